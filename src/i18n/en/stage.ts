@@ -187,6 +187,8 @@ export const stage = {
   noKey: (key: string) => `no key "${key}"`,
   /** Where the key does not fit. */
   noValue: 'no key',
+  timeouts: (ms: number, seconds: number) => `heartbeat ${ms} ms · election timeout ${seconds} s`,
+  preVoteSetting: (isOn: boolean) => `PreVote: ${isOn ? 'on' : 'off'}`,
   elapsed: (duration: string, action: string) => `${duration} since ${action}`,
   elapsedSince: {
     put: 'the put was sent',

@@ -16,7 +16,7 @@ steps:
       en: "Leader n1 keeps sending heartbeats. Each one resets a follower’s *election timer*, the ring around it."
       zh: "Leader n1 不断发送心跳。Follower 每收到一次，就重置*选举计时器*（外圈的圆环）。"
     of: stage
-    draw: [links, roles, terms, heartbeats, timers, votes, messageLabels]
+    draw: [links, roles, terms, heartbeats, timers, votes, messageLabels, timeouts]
   - ask:
       en: "The heartbeat interval is 100 ms, the election timeout 1 s. If n1 crashes, how long is there no leader?"
       zh: "心跳间隔 100 ms，选举超时 1 秒。如果 n1 宕机，集群会有多久没有 Leader？"
@@ -26,8 +26,8 @@ steps:
       - text: {en: "1 to 2 seconds", zh: "1 到 2 秒"}
         isRight: true
         why:
-          en: "Each follower has a randomized election timeout of 1 to 2 s. Then PreVote and RequestVote take one round trip each."
-          zh: "每个 Follower 的选举超时在 1 到 2 秒之间随机；超时后，PreVote 和正式投票各只需一个来回。"
+          en: "Each follower waits a random time, between one and two times the configured 1 s. The election itself takes only two round trips."
+          zh: "每个 Follower 实际等待的时间是随机的，为配置值（1 秒）的 1 到 2 倍。选举本身只需两个来回。"
       - text: {en: "About 100 ms: one missed heartbeat", zh: "约 100 ms：丢一次心跳"}
         why: {en: "One missed heartbeat proves nothing: networks drop packets.", zh: "网络本来就会丢包，丢一次心跳不能说明 Leader 故障。"}
       - text: {en: "Until an operator intervenes", zh: "直到人工介入"}
@@ -46,7 +46,7 @@ steps:
       en: "Without heartbeats, the timers run down. Each has a *random length*, and n2’s is shorter."
       zh: "心跳停了，计时器不再重置。它们的*时长是随机的*，n2 的更短。"
     of: stage
-    draw: [+elapsed, -values]
+    draw: [+elapsed, -values, -timeouts]
   - until: role(n2) == preCandidate
   - do: wait 5ms
   - expect: inFlight(MsgPreVote) && term(n2) == 1
@@ -54,20 +54,27 @@ steps:
       en: "n2 times out first, and sends *PreVote*: “Would you vote for me in term 2?”"
       zh: "n2 先超时，发出 *PreVote*：“任期 2 你愿意选我吗？”"
     of: stage
+  - until: inFlight(MsgPreVoteResp)
+  - do: wait 5ms
+  - expect: inFlight(MsgPreVoteResp) && term(n3) == 1
+  - say:
+      en: "n3 no longer hears from a leader either, so it answers yes."
+      zh: "n3 同样收不到 Leader 的心跳，于是表示同意。"
+    of: stage
     draw: [-timers]
   - until: inFlight(MsgVote)
   - do: wait 5ms
   - expect: role(n2) == candidate && term(n2) == 2 && vote(n2) == n2 && inFlight(MsgVote)
   - say:
-      en: "n3 would, so n2 becomes a *candidate*: it starts term 2, votes for itself, and sends RequestVote."
-      zh: "n3 愿意，于是 n2 成为 *Candidate*：进入任期 2，投自己一票，再发出 RequestVote。"
+      en: "Now n2 becomes a *candidate*: it starts term 2, votes for itself, and sends RequestVote."
+      zh: "n2 成为 *Candidate*：进入任期 2，投自己一票，再发出 RequestVote。"
     of: stage
   - until: inFlight(MsgVoteResp)
   - do: wait 7ms
   - expect: vote(n3) == n2 && leader() == 0 && quorum() == 2
   - say:
-      en: "n3 grants its vote. Once it arrives, n2 has the two votes it needs: a *majority* of three."
-      zh: "n3 投票给 n2。这一票送到后，n2 就凑够了 2 票，即 3 个节点的*多数派*。"
+      en: "n3 grants its vote. Once it arrives, n2 has two of the three votes: a *majority*."
+      zh: "n3 投票给 n2。这一票送到后，n2 就拿到了 3 票中的 2 票，达到*多数派*。"
     of: stage
   - until: leader() == n2
   - expect: since() >= 1s && since() <= 2s && term(n2) == 2
@@ -76,16 +83,20 @@ steps:
   - until: commit(n3) == 3
   - expect: kv(n2, pet) == cat
   - say:
-      en: "n2’s log has `pet=cat`, as it must: a majority saved it, a majority voted, and *majorities overlap*."
-      zh: "`pet=cat` 仍在新 Leader 的日志里：提交和当选都需要多数派，而*两个多数派必有交集*。"
+      en: "The committed write `pet=cat` has survived: it is in the new leader’s log."
+      zh: "已提交的 `pet=cat` 没有丢：它就在新 Leader 的日志里。"
     of: log
     draw: [-elapsed, -votes, +log, +commit, +internalEntries]
+  - say:
+      en: "Every majority includes a member with `pet=cat`, and that member votes for no candidate that lacks it."
+      zh: "这不是巧合：任何多数派里都有节点存着 `pet=cat`，而它不会投票给缺少这条写入的节点。"
+    of: log
     button: {en: "Restart n1", zh: "重启 n1"}
   - do: [start n1, wait 1500ms]
   - expect: leader() == n2 && role(n1) == follower && term(n1) == 2
   - say:
-      en: "n1 led term 1, but returns as n2’s follower in term 2: *the higher term wins*."
-      zh: "n1 曾是任期 1 的 Leader，重启后却成了任期 2 里 n2 的 Follower：*以较大的任期为准*。"
+      en: "The old leader n1 restarts as a follower, like any member. It learns of term 2, and follows n2."
+      zh: "节点重启后都是 Follower，原 Leader n1 也不例外。它得知任期已是 2，便跟随 n2。"
     id: oldLeaderReturns
     show: timeline
     draw: [-log]

@@ -2,8 +2,8 @@ title: {en: "PreVote and a flaky link", zh: "PreVote 与时断时续的链路"}
 chapter: 2
 minutes: 7
 summary:
-  en: "PreVote keeps a member that cannot win from deposing a healthy leader. Such faults happen: in 2020, a partly failed switch left Cloudflare’s etcd without a stable leader, and its API was degraded for over six hours."
-  zh: "PreVote 防止无法当选的节点迫使正常的 Leader 退位。这类故障确有其事：2020 年，Cloudflare 的一台交换机部分失效，etcd 选不出稳定的 Leader，API 受影响超过 6 小时。"
+  en: "PreVote keeps a member that cannot win from deposing a healthy leader. In 2020, a partly failed switch left Cloudflare’s etcd without a stable leader. That triggered database failovers, which degraded its API for over six hours."
+  zh: "PreVote 防止无法当选的节点迫使正常的 Leader 退位。2020 年，Cloudflare 的一台交换机部分失效，etcd 一度选不出稳定的 Leader；由此触发的数据库切换使 API 受影响超过 6 小时。"
 clients: {writer: {en: "Writer", zh: "写入方"}, reader: {en: "Reader", zh: "读取方"}}
 scenario: {preVote: false, electionTimeouts: {1: [10], 2: [19], 3: [12, 13, 11, 14]}}
 steps:
@@ -12,7 +12,7 @@ steps:
       en: "n1 leads term 1. To see why etcd has PreVote, we have *turned it off*."
       zh: "n1 是任期 1 的 Leader。为了看清 PreVote 的作用，先*把它关掉*。"
     of: stage
-    draw: [links, roles, terms, votes, messageLabels, log, commit, internalEntries]
+    draw: [links, roles, terms, votes, messageLabels, log, commit, internalEntries, preVote]
     button: {en: "Isolate n3", zh: "隔离 n3"}
   - do: isolate n3
   - until: inFlight(MsgVote)
@@ -37,7 +37,7 @@ steps:
       zh: "n3 每超时一次，任期就加 1，现在已是 5。它恢复连接后会怎样？"
     of: n3
     answers:
-      - text: {en: "n3 leads: its term is the highest", zh: "n3 当选：它的任期最大"}
+      - text: {en: "n3 becomes leader: its term is the highest", zh: "n3 当选：它的任期最大"}
         why: {en: "n3 has missed a write, so nobody votes for it.", zh: "n3 缺少一条写入，没有节点会投票给它。"}
       - text: {en: "n1 steps down, and an election follows", zh: "n1 退位，重新选举"}
         isRight: true
@@ -51,8 +51,8 @@ steps:
   - do: wait 5ms
   - expect: leader() == n1 && term(n3) == 5 && inFlight(MsgAppResp)
   - say:
-      en: "n3 is reconnected. From term 5, it answers n1’s heartbeat: “Your *term is too old*.”"
-      zh: "n3 恢复了连接。它已在任期 5，于是这样响应 n1 的心跳：“你的*任期过旧*。”"
+      en: "n3 is reconnected, and rejects n1’s heartbeat: “I am in term 5. Your *term is too old*.”"
+      zh: "n3 恢复了连接，拒绝了 n1 的心跳：“我已在任期 5，你的*任期过旧*。”"
     of: stage
     draw: [+replies]
   - until: leader() == 0
@@ -61,29 +61,38 @@ steps:
   - reveal:
     of: n1
     show: {view: memberLog, member: n1, line: MsgAppResp message with higher term}
-    draw: [-replies, -votes]
+    draw: [-replies]
+  - expect: last(n3) < last(n1) && last(n3) < last(n2)
+  - say:
+      en: "A high term does not make n3 the leader. Its log lacks `pet=cat`, so nobody will vote for it."
+      zh: "任期大并不能让 n3 当选：它的日志缺少 `pet=cat`，别的节点不会投票给它。"
+    of: log
   - until: leader() > 0
   - expect: leader() == n1 && term(n1) >= 6 && since() > 1s
   - say:
       en: "n1 is elected again, *over a second later*. Yet n1 and n2 were healthy all along."
       zh: "*过了 1 秒多*，n1 才重新当选。可 n1 和 n2 明明一直正常。"
     of: stage
-    draw: [+elapsed, +votes]
+    draw: [+elapsed]
 
   - scene: {}
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - do: [cut 1-3, n1$ put pet cat, wait 100ms]
-  - ask:
-      en: "A new cluster, still without PreVote. Only the link n1–n3 fails, returning briefly every 3 s. Does n1 stay leader?"
-      zh: "换一个集群，仍然关闭 PreVote。只有 n1–n3 链路断开，每隔 3 秒短暂恢复一次。n1 能一直当 Leader 吗？"
+  - say:
+      en: "Start again on a new cluster, still without PreVote. This time only the link n1–n3 is cut."
+      zh: "换一个新集群重来，仍然关闭 PreVote。这次只有 n1–n3 链路断开。"
     of: stage
     draw: [-elapsed]
+  - ask:
+      en: "Suppose that this link keeps coming back briefly, and failing again. Does n1 stay the leader?"
+      zh: "假如这条链路每隔几秒短暂恢复，随即又断开，n1 能一直当 Leader 吗？"
+    of: stage
     answers:
-      - text: {en: "Yes: it has a quorum", zh: "能：它与多数派连通"}
+      - text: {en: "Yes: together with n2, it has a quorum", zh: "能：它与多数派连通"}
         why: {en: "Whenever the link works, n3's higher term reaches n1.", zh: "链路每恢复一次，n3 更大的任期就会传到 n1。"}
       - text: {en: "No: it steps down again and again", zh: "不能：它会反复退位"}
         isRight: true
-        why: {en: "Whenever the link returns, n1 sees a higher term. Its three bars on the timeline each end that way.", zh: "链路每恢复一次，n1 就看到更大的任期，时间线上它的三段任期都是这样结束的。"}
+        why: {en: "Each thick bar is n1 leading, until n3’s higher term reaches it. Here n1 wins every new election; a win by n2 would end the cycle.", zh: "每段粗条都是 n1 在任，直到它看到 n3 更大的任期。这里每次都是 n1 再度当选；若 n2 当选，循环就会结束。"}
       - text: {en: "No: n3 takes over", zh: "不能：n3 会接任"}
         why:
           en: "While n2 hears from a leader, it ignores n3's requests. After that, n3's log is too old."
@@ -117,8 +126,8 @@ steps:
   - scene: {preVote: true}
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - say:
-      en: "Start again in term 1, this time *with PreVote*, as is etcd’s default."
-      zh: "从任期 1 重新开始，这次*开启 PreVote*（etcd 的默认设置）。"
+      en: "Start again on a new cluster, this time *with PreVote*, which is etcd’s default."
+      zh: "再换一个新集群，这次*开启 PreVote*（etcd 的默认设置）。"
     of: stage
     button: {en: "Cut the link n1–n3", zh: "切断 n1–n3 链路"}
   - do: cut 1-3
@@ -132,8 +141,8 @@ steps:
   - do: wait 50ms
   - expect: role(n3) == preCandidate && leader() == n1
   - say:
-      en: "n2 still hears the leader, so it *ignores the PreVote*. n3 cannot become a candidate."
-      zh: "n2 仍能收到 Leader 的心跳，所以*忽略了 PreVote*。n3 成不了 Candidate。"
+      en: "n2 still hears the leader, so it *ignores the PreVote*. Without a majority, n3 may not raise its term."
+      zh: "n2 仍能收到 Leader 的心跳，所以*忽略了 PreVote*。得不到多数派同意，n3 就不能增加任期。"
     show: {view: memberLog, member: n2, line: ignored MsgPreVote}
     button: {en: "Restore and cut twice", zh: "恢复、再断开，重复两次"}
   - do: [heal 1-3, wait 300ms, cut 1-3, wait 3s, heal 1-3, wait 300ms, cut 1-3, wait 3s]

@@ -2,7 +2,7 @@ title: {en: "Figure 8: on a majority, yet not committed", zh: "论文图 8：已
 chapter: 3
 minutes: 7
 summary:
-  en: "A leader counts replicas only for entries of its own term. An older entry is committed together with one of those; before that, even a majority may lose it."
+  en: "A leader counts replicas only for entries of its own term. An older entry is committed together with one of those; until then, it can be overwritten even on a majority."
   zh: "Leader 只对当前任期的条目按副本数提交，旧任期的条目随之一并提交。在那之前，旧条目即使已在多数派上，也可能被覆盖。"
 scenario:
   members: 5
@@ -51,7 +51,7 @@ steps:
     of: log
     draw: [-appends]
     answers:
-      - text: {en: "No: three of five have it", zh: "不会：5 个节点中已有 3 个存了它"}
+      - text: {en: "No: three of the five members have saved it", zh: "不会：5 个节点中已有 3 个存了它"}
         why:
           en: "A majority had it, but that did not keep n5 from being elected."
           zh: "多数派存了它，却没能阻止 n5 当选。"
@@ -62,8 +62,8 @@ steps:
       - text: {en: "Yes: n5 may be elected and overwrite it", zh: "会：n5 可能当选并覆盖它"}
         isRight: true
         why:
-          en: "n5’s entry of term 3 has replaced it on n2 and n3. This is Figure 8 (d)."
-          zh: "在 n2 和 n3 上，它已被 n5 任期 3 的条目覆盖。这就是图 8 的 (d)。"
+          en: "n5’s entry has replaced it on n2 and n3. Had n1 returned OK, an acknowledged write would be lost. This is case (d) in Figure 8 of the Raft paper."
+          zh: "它在 n2 和 n3 上被 n5 的条目覆盖了。假如 n1 当时返回了 OK，已确认的写入就丢了。这就是 Raft 论文图 8 的 (d)。"
   - expect: commit(n1) == 1 && last(n3) == 2
   - say:
       en: "n1 has not committed entry 2. Suppose it crashes now, and its no-op never reaches n3."
@@ -97,8 +97,12 @@ steps:
   - until: leader() == n1 && match(n1, n3) == 2
   - expect: commit(n1) == 1
   - say:
-      en: "Back to the question. Entry 2 can still be lost, so n1 keeps its commit index at 1."
-      zh: "回到提问的那一刻。条目 2 仍可能丢失，所以 n1 的 commit index 停在 1。"
+      en: "We *rewind* to before n1’s crash. Its entry 2 is on n1, n2 and n3 again."
+      zh: "现在*倒回* n1 宕机之前：任期 2 的条目 2 还在 n1、n2、n3 上。"
+    of: log
+  - say:
+      en: "Because entry 2 can still be lost, n1 keeps its commit index at 1."
+      zh: "正因为条目 2 仍可能丢失，n1 的 commit index 才停在 1。"
     of: log
   - do: wait 5ms
   - expect: last(n3) == 2 && inFlight(MsgApp)
@@ -116,8 +120,8 @@ steps:
     draw: [-appends]
   - until: commit(n2) == 3 && commit(n3) == 3
   - say:
-      en: "That also commits entry 2, before it. This is why a new leader appends a no-op."
-      zh: "排在前面的条目 2 随之提交。这正是新 Leader 要追加空条目的原因。"
+      en: "Committing entry 3 commits all earlier entries, including entry 2. That is why new leaders append a no-op."
+      zh: "提交条目 3，也就提交了它之前的所有条目，包括条目 2。这正是新 Leader 要追加空条目的原因。"
     of: log
     button: {en: "Crash n1, bring back n4 and n5", zh: "让 n1 宕机，恢复 n4 和 n5"}
   - do: [isolate n1, stop n1, wait 100ms, heal all, start n5]
@@ -126,16 +130,16 @@ steps:
   - do: wait 5ms
   - expect: leader() == 0 && terms(n2) == 124 && terms(n3) == 124
   - say:
-      en: "Now n5 cannot win. n2 and n3 reject it: their logs end in term 4."
-      zh: "这回 n5 无法当选：n2 和 n3 最后一个条目的任期是 4，都拒绝了它。"
+      en: "Now only n4 supports n5. n2 and n3 reject it, because their logs end in term 4."
+      zh: "这回只有 n4 支持 n5。n2 和 n3 最后一个条目的任期是 4，比 n5 的新，所以都拒绝了它。"
     of: stage
     draw: [+votes]
   - until: leader() == n3 || leader() == n2
   - do: wait 500ms
   - expect: all(n => termAt(n, 2) == 2 && commit(n) == 4)
   - say:
-      en: "Entry 2 of term 2 survives under the next leader, in every log. This is Figure 8 (e)."
-      zh: "换了 Leader，任期 2 的条目 2 仍在，而且每份日志里都有。这就是图 8 的 (e)。"
+      en: "Under the next leader, every log has entry 2 of term 2. This is the paper’s case (e)."
+      zh: "换了 Leader，每份日志里都有任期 2 的条目 2。这就是论文图 8 的 (e)。"
     of: log
     draw: [-votes]
 challenge:

@@ -3,8 +3,8 @@ chapter: 3
 minutes: 5
 clients: {alice: {en: "Alice", zh: "小艾"}}
 summary:
-  en: "After a lost connection or a timeout, a write may or may not take effect. Read before you retry, or better, make the retry idempotent: harmless if it runs twice."
-  zh: "连接中断或超时后，写入可能生效，也可能不生效。重试前先读一下；更稳妥的做法是保证重试幂等，即执行两次也不出错。"
+  en: "After a lost connection or a timeout, a write may still take effect, even after a read has missed it. So make the retry idempotent: harmless if it runs twice."
+  zh: "连接中断或超时后，写入仍可能生效；即使暂时没读到，它也可能稍后才提交。所以重试必须幂等，即执行两次也不出错。"
 scenario: {electionTimeouts: {1: [10, 19], 2: [15], 3: [12]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
@@ -38,16 +38,16 @@ steps:
   - do: [start n1, wait 500ms]
   - expect: all(n => terms(n) == 12 && kv(n, pet) == '')
   - say:
-      en: "The no-op has overwritten the only copy. Losing it is allowed: Alice never got OK."
-      zh: "唯一的副本被空条目覆盖，写入丢了。这不违反保证：小艾没收到过 OK。"
+      en: "The no-op has overwritten `pet=cat` on n1. Losing this write is allowed: Alice never got OK."
+      zh: "n1 上的 `pet=cat` 被空条目覆盖，写入丢了。这不违反保证：小艾没收到过 OK。"
     of: log
 
   - scene: {}
   - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
   - do: [cut 1>3 2>1, wait 1ms]
   - say:
-      en: "Start again, with one difference: n1 can send to n2, but n2 cannot reply."
-      zh: "重来一次，只有一处不同：n1 能发消息给 n2，但 n2 无法响应。"
+      en: "Start again on a new cluster. This time n1’s messages reach n2, but n2’s replies cannot return."
+      zh: "换一个新集群重来。这次 n1 的消息能送到 n2，但 n2 的响应送不回来。"
     of: stage
     button: {en: "Alice: `put pet cat`", zh: "小艾：`put pet cat`"}
   - do: second = alice@n1$ put pet cat
@@ -55,8 +55,8 @@ steps:
   - do: wait 5ms
   - expect: waits(second) && commit(n1) == 1 && last(n3) == 1
   - say:
-      en: "n2 saves `pet=cat` too. Its reply cannot cross the cut, so n1 does not commit."
-      zh: "n2 也保存了 `pet=cat`，但确认送不回去，n1 无法提交。"
+      en: "n2 saves `pet=cat` too. Its reply, “saved”, is lost, so n1 cannot commit."
+      zh: "n2 也保存了 `pet=cat`，但它的确认在途中丢失，n1 无法提交。"
     of: stage
     draw: [+replies]
     button: {en: "Crash n1, heal the links", zh: "让 n1 宕机，修复链路"}
@@ -85,7 +85,7 @@ steps:
   - do: wait 5ms
   - expect: role(n3) == preCandidate && role(n2) == follower
   - say:
-      en: "n3 asks first, but n2 rejects it: n3’s log lacks entry 2."
+      en: "n3 asks for votes first, but n2 rejects it: n3’s log lacks entry 2."
       zh: "n3 先发起选举，但它缺少条目 2，被 n2 拒绝。"
     of: stage
     draw: [-timers, +votes]

@@ -28,7 +28,7 @@ steps:
         why:
           en: "`pet=dog` is on 2 of 5 members. That is no quorum, so Alice waits."
           zh: "5 个节点中只有 2 个存了 `pet=dog`，不够多数派，小艾只能等待。"
-      - text: {en: "It is committed: the leader decides", zh: "提交成功：Leader 说了算"}
+      - text: {en: "n1 commits it, because the leader decides", zh: "n1 会提交它，因为 Leader 说了算"}
         why:
           en: "Without a quorum, a leader can append entries but not commit them."
           zh: "得不到多数派确认，Leader 只能追加条目，不能提交。"
@@ -62,8 +62,8 @@ steps:
   - until: ok(fish)
   - expect: waits(dog) && commit(n1) == 2
   - say:
-      en: "Bob gets OK, while Alice still waits. Only the side with a quorum can commit."
-      zh: "小博收到 OK，小艾还在等。只有多数派一侧能提交。"
+      en: "Bob gets OK, because three of five are a quorum. Alice, on the smaller side, still waits."
+      zh: "小博收到 OK：5 个节点中的 3 个构成多数派。少数派一侧的小艾还在等。"
     of: stage
   - until: role(n1) != leader
   - expect: term(n1) == 1

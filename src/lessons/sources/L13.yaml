@@ -42,7 +42,7 @@ steps:
         why:
           en: "Here n1 was elected, and committed `dog` together with its no-op."
           zh: "这次 n1 当选，`dog` 随它的空条目一并提交了。"
-      - text: {en: "Not set: memory is lost", zh: "不存在：内存数据都丢了"}
+      - text: {en: "Not set: everything in memory is lost", zh: "不存在：内存数据都丢了"}
         why:
           en: "A member persists its term, vote and log before it responds."
           zh: "节点在响应之前，就已把任期、投票和日志落盘。"
@@ -80,8 +80,8 @@ steps:
       - wait 20ms
   - expect: last(n1) == 3 && last(n2) == 2
   - say:
-      en: "Back to the outage, with `pet=dog` on n1 alone. This time n1 will restart last."
-      zh: "回到断电的那一刻，`pet=dog` 只在 n1 上。这次让 n1 最后重启。"
+      en: "We *rewind* to the outage, with `pet=dog` on n1 alone. This time n1 will restart last."
+      zh: "现在*倒回*断电的那一刻，`pet=dog` 只在 n1 上。这次让 n1 最后重启。"
     of: log
     draw: [-values]
     button: {en: "Restart n2 and n3", zh: "重启 n2 和 n3"}

@@ -14,28 +14,38 @@ steps:
       en: "All three members store `x=old`. n3 has just been isolated."
       zh: "3 个节点都存着 `x=old`。n3 刚刚被隔离。"
     of: stage
-    draw: [links, roles, values, clients]
+    draw: [links, roles, values, log, commit, internalEntries]
     button: {en: "Alice: `put x new`", zh: "小艾：`put x new`"}
   - do: write = alice@n1$ put x new
   - until: ok(write)
+  - expect: commit(n1) == 3 && last(n2) == 3
+  - say:
+      en: "`x=new` is in the logs of n1 and n2, a majority. n1 commits it, and Alice gets OK."
+      zh: "`x=new` 已写入 n1 和 n2 的日志，达到多数派。n1 提交它，小艾收到 OK。"
+    of: stage
+    draw: [+clients]
   - do: wait 4ms
   - expect: kv(n1, x) == new && kv(n2, x) == old && inFlight(MsgApp)
   - say:
-      en: "n1 commits `new`, and Alice gets OK. n2 stores `old` until it learns of the commit."
-      zh: "n1 提交了 `new`，小艾收到 OK。n2 在得知提交之前，存的仍是 `old`。"
+      en: "n2 has the entry, but its store keeps `old` until it learns of the commit."
+      zh: "n2 的日志里已有这个条目，但在得知提交之前，它存储的值仍是 `old`。"
     of: stage
-    draw: [+appends, +commit, +messageLabels]
+    draw: [-clients, +appends, +messageLabels]
   - do: wait 70ms
   - expect: kv(n2, x) == new && kv(n3, x) == old
   - say:
-      en: "A moment later n2 has `new` too. n3 hears nothing, and keeps `old`."
-      zh: "片刻之后 n2 也变成 `new`。n3 收不到消息，还是 `old`。"
+      en: "A moment later, n2’s store has `new` too. n3 hears nothing, and keeps `old`."
+      zh: "片刻之后，n2 存储的值也变成 `new`。n3 收不到消息，还是 `old`。"
     of: stage
     draw: [-appends]
+    button: {en: "Bob and Carol: read from n3", zh: "小博和小卡：从 n3 读取"}
+  - do: [plain = bob@n3$ get x, local = carol@n3$ get x --consistency=s, wait 0.05ms]
+  - expect: waits(plain) && waits(local)
   - ask:
-      en: "Bob sends n3 a default `get x`; Carol adds `--consistency=s` to hers. What do they get?"
-      zh: "小博向 n3 发送默认的 `get x`，小卡的 get 则加上 `--consistency=s`。两人各读到什么？"
+      en: "Bob sends n3 a default `get x`. Carol adds `--consistency=s`, for a *serializable* read. What do they get?"
+      zh: "小博向 n3 发送默认的 `get x`；小卡加上了 `--consistency=s`，即*串行化读*。两人各读到什么？"
     of: n3
+    draw: [+clients, -log]
     answers:
       - text: {en: "Bob gets `new`, Carol `old`", zh: "小博读到 `new`，小卡读到 `old`"}
         why:
@@ -50,43 +60,57 @@ steps:
         why:
           en: "A default get never misses a write that has already got OK."
           zh: "默认的 get 不会漏掉已经返回 OK 的写入。"
-  - do: [plain = bob@n3$ get x, local = carol@n3$ get x --consistency=s, wait 100ms]
+  - do: wait 100ms
   - expect: prints(local) == 'x old' && waits(plain)
   - reveal:
     of: stage
   - say:
-      en: "Carol’s read is *serializable*: served from n3’s own store, so it is fast but can be stale."
-      zh: "小卡用的是*串行化读*：只读 n3 的本地存储，速度快，但可能读到旧值。"
+      en: "For Carol’s *serializable* read, n3 asks no other member. That is fast, but the value can be stale."
+      zh: "处理小卡的*串行化读*时，n3 不询问其他节点：速度快，但可能读到旧值。"
     of: stage
   - say:
-      en: "Bob’s is *linearizable*: it must see every write that finished before it began. So he waits."
+      en: "Bob’s read is *linearizable*: it must see every write that finished before it began. So he waits."
       zh: "小博用的是*线性一致读*：必须看到在它开始前完成的所有写入，所以他还在等。"
     of: stage
     button: {en: "Reconnect n3", zh: "恢复 n3 的网络"}
   - do: rejoin n3
+  - until: kv(n3, x) == new
+  - expect: waits(plain)
+  - say:
+      en: "n3 catches up to `new`. Bob still waits: n3 cannot tell whether that is the latest value."
+      zh: "n3 同步到了 `new`。但它不确定这是不是最新的值，所以小博还得等。"
+    of: stage
   - until: inFlight(MsgReadIndex)
   - do: wait 5ms
   - expect: waits(plain) && kv(n3, x) == new && inFlight(MsgReadIndex)
   - say:
-      en: "n3 has `new`, but is that the latest? It asks the leader for its commit index: *ReadIndex*."
-      zh: "n3 有了 `new`，但不确定它是不是最新的，于是向 Leader 询问 commit index，这叫 *ReadIndex*。"
+      en: "So n3 asks the leader for its commit index. This request is called *ReadIndex*."
+      zh: "于是 n3 向 Leader 询问 commit index，这个请求叫 *ReadIndex*。"
     of: stage
     draw: [+heartbeats]
+  - until: inFlight(MsgReadIndexResp)
+  - do: wait 5ms
+  - expect: commit(n1) == 3 && applied(n3) == 3 && inFlight(MsgReadIndexResp)
+  - say:
+      en: "The leader answers with index 3. n3 has already applied that entry, so it may read its store."
+      zh: "Leader 回答：索引 3。n3 已经应用了这个条目，可以读本地存储了。"
+    of: stage
+    draw: [+log, -clients, +replies]
   - until: ok(plain)
   - expect: prints(plain) == 'x new'
   - say:
-      en: "n3 has caught up that far, so Bob gets `new`: late, but not stale."
-      zh: "n3 已追到这个位置，于是小博读到 `new`：慢了些，但不是旧值。"
+      en: "Bob gets `new`. A linearizable read may be slow, but it is never stale."
+      zh: "小博读到了 `new`。线性一致读可能慢，但不会读到旧值。"
     of: stage
-    draw: [-heartbeats]
+    draw: [-heartbeats, -replies, -log, +clients]
 
   - scene: {}
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - do: [alice@n1$ put x old, wait 1050ms]
   - expect: all(n => kv(n, x) == old)
   - say:
-      en: "Start again with `x=old`. Can the leader, at least, trust its own store?"
-      zh: "从 `x=old` 重新开始。Leader 总可以直接读本地数据吧？"
+      en: "Start again on a new cluster, with `x=old`. Can the leader, at least, answer without asking anyone?"
+      zh: "换一个新集群，从 `x=old` 重新开始。Leader 总可以不问别人，直接读本地数据吧？"
     of: n1
     draw: [+terms, -clients]
     button: {en: "Isolate n1", zh: "隔离 n1"}
@@ -102,12 +126,12 @@ steps:
   - until: ok(write) && kv(n3, x) == new
   - expect: role(n1) == leader && term(n1) == 1
   - ask:
-      en: "Alice has OK for `new`. If n1 served a get from its own store, what would it return?"
+      en: "Alice got OK for `new`. If n1 answered a get without asking anyone, what would it return?"
       zh: "小艾写入 `new`，收到了 OK。如果 n1 直接读本地数据，get 会返回什么？"
     of: n1
     draw: [+clients, -values]
     answers:
-      - text: {en: "`old`: a stale read", zh: "`old`：读到旧值"}
+      - text: {en: "`old`: the previous value", zh: "`old`：之前的值"}
         isRight: true
         why:
           en: "Carol tries it with `--consistency=s`, and gets `old` after Alice’s OK."
@@ -134,11 +158,11 @@ steps:
       zh: "所以处理默认的 get 时，n1 即使是 Leader 也要先发一轮心跳，确认多数派仍然认可自己。"
     of: stage
     draw: [+heartbeats]
-  - until: role(n1) != leader
-  - expect: waits(plain)
+  - do: wait 30ms
+  - expect: waits(plain) && role(n1) == leader
   - say:
-      en: "No reply comes, and n1 steps down. Bob keeps waiting rather than get `old`."
-      zh: "n1 收不到响应，随后退位。小博继续等待，不会读到 `old`。"
+      en: "No reply comes, so n1 does not answer. Bob keeps waiting instead of getting `old`."
+      zh: "n1 得不到确认，就不返回结果。小博继续等待，不会读到 `old`。"
     of: stage
     draw: [-heartbeats]
     button: {en: "Reconnect n1", zh: "恢复 n1 的网络"}

@@ -7,5 +7,5 @@ export const DEFAULT_PARTS = [
   ...(['notes', 'quorum', 'card', 'headline', 'controls', 'storeDetails'] as const),
 ] as const;
 
-export const PICTURE_PARTS = [...DEFAULT_PARTS, 'latencies', 'elapsed'] as const;
+export const PICTURE_PARTS = [...DEFAULT_PARTS, 'latencies', 'elapsed', 'timeouts', 'preVote'] as const;
 export type PicturePart = (typeof PICTURE_PARTS)[number];

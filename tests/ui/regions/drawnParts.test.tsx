@@ -134,6 +134,14 @@ test('latencies and the elapsed time are drawn only on request', () => {
   ]);
 });
 
+test('settings are drawn only on request', () => {
+  expect(textsOf(render(open(2_380, ['elapsed'])), '[data-setting]')).toEqual([]);
+  expect(textsOf(render(open(2_380, ['timeouts', 'preVote'])), '[data-setting]')).toEqual([
+    'heartbeat 100 ms · election timeout 1 s',
+    'PreVote: on',
+  ]);
+});
+
 test('sentences use the names, except in quoted commands and for other clients', async () => {
   const { events, storeChart } = withClientNames(ENGLISH, NAMES);
   expect(events.request(1, 'put client 2', 'n1')).toBe('Alice sends “put client 2” to n1');

@@ -10,7 +10,6 @@ import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { ActionTarget, useActionTarget } from './ActionTarget.tsx';
 import { FlightTooltip, useFlightTooltip } from './canvas/FlightTooltip.tsx';
 import { StageCanvas } from './canvas/StageCanvas.tsx';
-import { ELAPSED_HEIGHT, ElapsedTime } from './ElapsedTime.tsx';
 import { hintOnLink } from './geometry/hintPositions.ts';
 import type { StageLayout } from './geometry/layout.ts';
 import type { Box, Segment } from './geometry/primitives.ts';
@@ -24,6 +23,7 @@ import { MemberLayer } from './members/MemberLayer.tsx';
 import { type Menus, useMenus } from './menus/useMenus.ts';
 import styles from './Stage.module.css';
 import { StageA11y } from './StageA11y.tsx';
+import { FOOTER_HEIGHT, StageFooter } from './StageFooter.tsx';
 import { useBox, useLayout } from './useLayout.ts';
 import { usePartitionViews } from './walls/usePartitionViews.ts';
 import { useWallDrag } from './walls/useWallDrag.ts';
@@ -45,9 +45,10 @@ export function Stage({ hasMiniLogs = false, hasRevisions = false }: StageProps)
   const element = useRef<HTMLElement>(null);
   const measured = useBox(element);
   const drawn = useDrawn();
+  const hasFooter = drawn.elapsed || drawn.timeouts || drawn.preVote;
   const box = useMemo(
-    () => (measured && drawn.elapsed ? { ...measured, height: measured.height - ELAPSED_HEIGHT } : measured),
-    [measured, drawn.elapsed],
+    () => (measured && hasFooter ? { ...measured, height: measured.height - FOOTER_HEIGHT } : measured),
+    [measured, hasFooter],
   );
   return (
     <section ref={element} className={styles.stage} data-region="stage" aria-label={useMessages().stage.title}>
@@ -58,7 +59,7 @@ export function Stage({ hasMiniLogs = false, hasRevisions = false }: StageProps)
           hasRevisions={hasRevisions && drawn.storeDetails === true}
         />
       )}
-      {drawn.elapsed && <ElapsedTime />}
+      {hasFooter && <StageFooter />}
     </section>
   );
 }

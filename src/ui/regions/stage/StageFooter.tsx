@@ -1,0 +1,43 @@
+/** The row below the members: the settings that a lesson’s stop names, and the virtual time since the last action. */
+import { useMessages } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
+import { useFrame, useFrameValue, useRun } from '../../core/hooks.ts';
+import styles from './Stage.module.css';
+
+/** px */
+export const FOOTER_HEIGHT = 32;
+
+export function StageFooter() {
+  const messages = useMessages().stage;
+  const drawn = useDrawn();
+  const timeouts = useFrame(({ timing }) => messages.timeouts(timing.heartbeat / 1_000, timing.electionTimeout / 1_000_000));
+  const preVote = useFrame(({ timing }) => timing.preVote);
+  return (
+    <div className={styles.footer} style={{ height: FOOTER_HEIGHT }}>
+      {drawn.timeouts && <p data-setting>{timeouts}</p>}
+      {drawn.preVote && <p data-setting>{messages.preVoteSetting(preVote)}</p>}
+      {drawn.elapsed && <ElapsedTime />}
+    </div>
+  );
+}
+
+function ElapsedTime() {
+  const messages = useMessages().stage;
+  const run = useRun();
+  const lastBefore = (time: number) => run.journal().findLast(({ at }) => at < time);
+  const names: Partial<Record<string, string>> = messages.elapsedSince;
+  const type = useFrameValue(({ time }) => {
+    const action = lastBefore(time)?.action;
+    return action?.type === 'call' && action.request.type in names ? action.request.type : action?.type;
+  });
+  const ms = useFrameValue(({ time }) => {
+    const last = lastBefore(time);
+    return last && Math.round((time - last.at) / 1_000);
+  });
+  if (type === undefined || ms === undefined) return undefined;
+  return (
+    <p role="timer">
+      {messages.elapsed(ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(2)} s`, names[type] ?? messages.elapsedSince.other)}
+    </p>
+  );
+}
