@@ -42,10 +42,10 @@ it('generates the exercises on the store of version 2', () => {
   // They have more cases.
   const seeds = [...Array(100).keys(), ...SEEDS.slice(-3)];
   expect(Object.fromEntries(STORE_KINDS.map((kind) => [kind, digestOf(kind, seeds)]))).toEqual({
-    keyMetadata: '8edf0f6263015524',
-    get: 'c019f797e873e390',
-    watch: '08b6e55074d6b061',
-    txn: 'aef96e0a7fc86259',
+    keyMetadata: 'c61fdb551af3bbc7',
+    get: '61b3886095c31bc3',
+    watch: '76b5d01ac7bc47e2',
+    txn: 'e09015a1b59d4476',
   });
 });
 
@@ -60,5 +60,5 @@ it('assigns the exercises of version 1', () => {
 
 it('generates the client histories of version 2', () => {
   expect(generatorOf(['history'])).toBe(2);
-  expect(digestOf('history')).toBe('6bf0cf94d0d9035f');
+  expect(digestOf('history')).toBe('7cadc88cdd5354bd');
 });

@@ -87,6 +87,15 @@ it.each([...new Set(Object.values(MISCONCEPTIONS).flat())])('%s leads to its wro
 const textOf = (outcome: StoreOutcome) => describeStoreOutcome(ENGLISH, outcome).text;
 const partsOf = (outcome: StoreOutcome) => textOf(outcome).split(', ');
 const itemCountOf = (outcome: StoreOutcome) => ('items' in outcome ? outcome.items.length : 0);
+const sumOf = (outcome: StoreOutcome) =>
+  outcome.type === 'metadata' ? outcome.version + outcome.createRevision + outcome.modRevision : 0;
+
+/** Whether the numbers contradict each other, whatever the commands were. */
+function isImpossible(outcome: StoreOutcome): boolean {
+  if (outcome.type !== 'metadata') return false;
+  const [updates, laterRevisions] = [outcome.version - 1, outcome.modRevision - outcome.createRevision];
+  return updates > laterRevisions || updates < Math.min(1, laterRevisions);
+}
 
 /** A guesser sorts the options by one of these, and always takes the same rank. */
 const MEASURES: Record<string, (option: StoreOutcome, all: readonly StoreOutcome[]) => number> = {
@@ -94,7 +103,9 @@ const MEASURES: Record<string, (option: StoreOutcome, all: readonly StoreOutcome
   length: (option) => textOf(option).length,
   items: itemCountOf,
   errorThenItems: (option) => (option.type === 'compacted' ? 9 : itemCountOf(option)),
-  sum: (option) => (option.type === 'metadata' ? option.version + option.createRevision + option.modRevision : 0),
+  sum: sumOf,
+  largestPossible: (option) => (isImpossible(option) ? 0 : sumOf(option)),
+  smallestPossible: (option) => (isImpossible(option) ? 99 : sumOf(option)),
   similarity: (option, all) =>
     all.flatMap(partsOf).filter((part) => partsOf(option).includes(part)).length / partsOf(option).length,
 };

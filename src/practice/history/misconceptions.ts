@@ -36,7 +36,9 @@ function whyChosen(verdict: Exclude<ValueVerdict, { type: 'possible' }>): Histor
 /** Both values are possible. */
 function whyLeftOut(history: readonly KeyOperation[], value: number, preferred: number): HistoryMisconception {
   const [get, put, other] = [askedGet(history), putOf(history, value), putOf(history, preferred)];
-  if (put && !precedes(put, get)) return put.isTimedOut ? 'timeoutFails' : 'effectAtReturn';
-  if (other && !precedes(other, get)) return other.isTimedOut ? 'timeoutSucceeds' : 'effectAtCall';
+  // A put that an earlier get has read has taken effect, even if it has not returned.
+  const isPending = (write: KeyOperation) => !history.some((each) => each.value === write.value && precedes(each, get));
+  if (put && isPending(put)) return put.isTimedOut ? 'timeoutFails' : 'effectAtReturn';
+  if (other && isPending(other)) return other.isTimedOut ? 'timeoutSucceeds' : 'effectAtCall';
   return 'fixedPutOrder';
 }

@@ -9,13 +9,14 @@ import { getCommand, type ReadCommand, type StoreCommand, type TxnCommand, type 
 /** `outside` starts with `stem`, but is not below `stem/`. */
 const KEY_SETS = [
   { stem: '/app', main: '/app/logo', sibling: '/app/menu', outside: '/apple' },
-  { stem: '/car', main: '/car/roof', sibling: '/car/door', outside: '/cart' },
-  { stem: '/pen', main: '/pen/ink', sibling: '/pen/cap', outside: '/pencil' },
+  { stem: '/zoo', main: '/zoo/west', sibling: '/zoo/east', outside: '/zoom' },
+  { stem: '/pet', main: '/pet/bob', sibling: '/pet/ann', outside: '/peter' },
 ] as const;
 
 type KeySet = (typeof KEY_SETS)[number];
 
-const VALUES = ['red', 'blue', 'green', 'gold', 'pink', 'white'];
+/** No colours or numbers, which could be confused with the chart's own. */
+const VALUES = ['cat', 'dog', 'fox', 'owl', 'bear', 'lion'];
 
 export function metadataCommands(prng: Prng): readonly StoreCommand[] {
   const keys = pick(prng, KEY_SETS);

@@ -39,12 +39,13 @@ const RACE_CASES: readonly StoreOutcome[] = [...BRANCHES, { type: 'branches', su
 /** The case of a race is its outcome, and that of another kind a misconception. Undefined if no commands had the case. */
 export function findStoreExercise(kind: StoreExerciseKind, prng: Prng): FoundStoreExercise | undefined {
   const wanted = kind === 'txn' ? pick(prng, RACE_CASES) : pick(prng, MISCONCEPTIONS[kind]);
-  // Most misconceptions lose keys or events, which would make the longest option a good guess.
-  const mayBeLongest = chance(prng, 1, 2);
+  // Most misconceptions lose keys, events or revisions, which would make the largest option a good guess.
+  // Ruling it out more often would make the second largest a good guess.
+  const mayBeLargest = kind === 'keyMetadata' ? chance(prng, 2, 3) : chance(prng, 1, 2);
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     const commands = COMMANDS[kind](prng);
     const options = typeof wanted === 'string' ? optionsWith(prng, kind, commands, wanted) : raceOptions(commands, wanted);
-    if (options.length < OPTION_COUNT || (!mayBeLongest && isRightLongest(options))) continue;
+    if (options.length < OPTION_COUNT || (!mayBeLargest && isRightLargest(options))) continue;
     const store = runCommands(commands);
     const answer = options.findIndex(({ outcome }) => deepEqual(outcome, store.outcomes[kind]));
     assert(options[answer]?.misconceptions.length === 0, "the engine's outcome is the option without a misconception", { kind });
@@ -81,7 +82,8 @@ function optionsWith(
   if (hidesMistakes) plans.push([...singles, ...others.map((second) => [first, second])]);
   for (const plan of plans) {
     const options = distinctOptions(kind, commands, [[], [first], ...plan]);
-    if (options.length < OPTION_COUNT) continue;
+    // Only the case itself may lead to an impossible option, or too few would be left to guess from.
+    if (options.length < OPTION_COUNT || isImpossible(options[2]?.outcome)) continue;
     // If one misconception explains an option, it is named instead of two.
     const simple = distinctOptions(kind, commands, [[], [first], ...singles]);
     return shuffled(prng, options.slice(0, OPTION_COUNT)).map(
@@ -113,9 +115,23 @@ function distinctOptions(
   return options;
 }
 
-function isRightLongest(options: readonly ExplainedOption[]): boolean {
-  const most = Math.max(...options.map(({ outcome }) => itemCountOf(outcome)));
-  return options.every(({ outcome, misconceptions }) => misconceptions.length === 0 || itemCountOf(outcome) < most);
+function isRightLargest(options: readonly ExplainedOption[]): boolean {
+  const most = Math.max(...options.map(({ outcome }) => magnitudeOf(outcome)));
+  return options.every(({ outcome, misconceptions }) => misconceptions.length === 0 || magnitudeOf(outcome) < most);
+}
+
+/** The number of items, or the sum of the metadata if that is possible. */
+function magnitudeOf(outcome: StoreOutcome): number {
+  if (outcome.type !== 'metadata') return itemCountOf(outcome);
+  return isImpossible(outcome) ? 0 : outcome.version + outcome.createRevision + outcome.modRevision;
+}
+
+/** Whether no key can have this metadata, so that a student can discard it without reading the commands. */
+function isImpossible(outcome: StoreOutcome | undefined): boolean {
+  if (outcome?.type !== 'metadata') return false;
+  const { version, createRevision, modRevision } = outcome;
+  const span = modRevision - createRevision;
+  return span === 0 ? version !== 1 : version < 2 || version > span + 1;
 }
 
 function itemCountOf(outcome: StoreOutcome): number {
