@@ -17,6 +17,8 @@ test('practice explains a wrong answer, shows its run, and continues where it wa
 
   await test.step('a second Enter leaves the explanation in place', async () => {
     await expect(dialog.getByRole('heading', { level: 3 })).toBeFocused();
+    await page.keyboard.press('Tab');
+    await expect(options.first()).toBeFocused();
     await expect(options.last()).toBeInViewport({ ratio: 1 });
     await expectAccessible(page, { within: 'dialog' });
     const [frame, card, option] = await Promise.all([
@@ -86,5 +88,14 @@ test('practice explains a wrong answer, shows its run, and continues where it wa
     await expect(dialog.locator('[data-chart] [data-request]')).toContainText(command);
     await expect(dialog.locator('[data-chart] [data-bar]').first()).toBeInViewport();
     await expectAccessible(page, { within: 'dialog' });
+  });
+
+  await test.step('the charts of both txns come into view with the verdict', async () => {
+    await dialog.getByRole('button', { name: 'Other exercises' }).click();
+    await page.getByRole('button', { name: /^Data model/ }).click();
+    await page.getByRole('button', { name: /^Racing txns/ }).click();
+    await dialog.locator('[data-exercise="txn"] [data-answer="A"]').click();
+    await expect(dialog.locator('[data-chart] [data-request]').nth(1)).toBeInViewport();
+    await expect(verdict).toBeInViewport();
   });
 });

@@ -22,7 +22,7 @@ const misconceptions: Readonly<Record<StoreMisconception, readonly [belief: stri
   versionCountsUpdates: ['A new key has version 0', 'It has version 1. Version 0 means that the key does not exist.'],
   versionIsRevision: [
     'Version and revision are the same',
-    'A version counts the puts of one key. A revision counts the changes of the whole store.',
+    'A version counts the puts of one key, starting again after a delete. A revision counts the changes of the whole store.',
   ],
   keyIsPrefix: [
     'A key that ends in / includes the keys below it',
@@ -62,7 +62,7 @@ const misconceptions: Readonly<Record<StoreMisconception, readonly [belief: stri
   ],
   deleteAwaitsCompaction: [
     'A get returns a deleted key until compaction',
-    'The key is gone from the revision of its delete on. Only an earlier --rev finds the deleted value.',
+    'A delete takes effect at once. Only a --rev from before the delete finds the deleted value.',
   ],
   watchSendsCurrent: ['A watch first sends the existing values', 'It sends only changes. Use a get for the existing values.'],
   watchReplaysAll: ['A watch starts with the whole history', 'Without --rev, it gets only the changes made after it was opened.'],
@@ -129,9 +129,9 @@ export const storeExercises = {
   misconceptions,
   captions: {
     keyMetadata:
-      'The put that last created the key sets create_revision, and the latest put mod_revision. The version counts its puts from the one to the other.',
-    get: 'A get reads one revision: that of --rev, or else the latest.',
-    watch: 'A watch starts at --rev, or else at the next revision.',
+      'A put that creates the key sets create_revision, and version 1. Each further put adds 1 to the version. Every put sets mod_revision.',
+    get: 'A get reads the store as it was at --rev. Without --rev, it reads the latest revision.',
+    watch: 'A watch starts at --rev. Without --rev, it starts with the next change.',
   },
   txnCaption: (position: number): string => (position === 0 ? 'T1 is applied first.' : 'T2 is applied to the store as T1 left it.'),
 };

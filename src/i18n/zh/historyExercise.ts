@@ -13,7 +13,7 @@ export const historyExercise: typeof english = {
   overlaps: (operations) => `与它重叠的操作：${operations.join('、')}。`,
 
   misconceptions: {
-    staleRead: ['get 可能看不到已完成的 put', 'put 返回之后发起的 get，只能读到它写入的值或更新的值。'],
+    staleRead: ['get 可能看不到已完成的 put', 'put 返回之后发起的 get，只能读到它写入的值或在它之后写入的值。'],
     futureRead: ['只要有 put 写这个值，就可能读到', 'put 不可能在调用之前生效。'],
     oldUntilReturn: [
       'put 返回之前，总能读到旧值',

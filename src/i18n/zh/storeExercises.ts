@@ -27,16 +27,16 @@ export const storeExercises: typeof english = {
     revisionPerKey: ['每个 key 各有一个 revision 计数器', '整个存储只有一个计数器，任何 key 的变更都会使它递增。'],
     getAddsRevision: ['get 也会使 revision 递增', '只有改动了 key 的命令才会使它递增。'],
     deleteAddsNoRevision: ['只有 put 会使 revision 递增', '删除 key 也是变更，同样产生新的 revision。'],
-    emptyDeleteCounts: ['每条 del 都算一次变更', '没有删到 key 的 del 不产生 revision，也不产生事件。'],
+    emptyDeleteCounts: ['每条 del 都算一次变更', '没有匹配到 key 的 del 不产生 revision，也不产生事件。'],
     revisionPerDeletedKey: ['每删一个 key 就占用一个 revision', '一条 del 无论删除多少个 key，都只产生一个 revision。'],
     sameValueIsIgnored: ['写入相同的值不算变更', '每次 put 都会增大 key 的 version 和 mod_revision，并产生 watch 事件。'],
     deleteKeepsMetadata: [
-      'key 删除后仍保留 version 和各 revision',
+      'key 删除后仍保留 version 和 revision 信息',
       '删除后它们都归零。再次 put 会重新创建这个 key：version 为 1，create_revision 也是新的。',
     ],
     putResetsCreate: ['每次 put 都会更新 create_revision', '对已存在的 key 执行 put，mod_revision 会变，create_revision 不变。'],
     versionCountsUpdates: ['新建 key 的 version 是 0', '新建时 version 是 1，0 表示 key 不存在。'],
-    versionIsRevision: ['version 就是 revision', 'version 是单个 key 的 put 次数，revision 是整个存储的变更序号。'],
+    versionIsRevision: ['version 就是 revision', 'version 是单个 key 的 put 次数，删除后重新计数；revision 是整个存储的变更序号。'],
     keyIsPrefix: ['以 / 结尾的 key 包含它下面的 key', 'etcd 没有目录。不加 --prefix 时只匹配完全相同的 key。'],
     prefixIsDirectory: ['前缀就是目录', '凡是以这些字符开头的 key 都匹配，不管后面是不是 /。'],
     compactionIsInclusive: ['压缩到 N 会连 revision N 一起删除', '只删除 N 之前的 revision，--rev=N 仍然可用。'],
@@ -77,8 +77,8 @@ export const storeExercises: typeof english = {
   captions: {
     keyMetadata:
       'create_revision 对应最近一次创建该 key 的 put，mod_revision 对应最后一次 put，version 是自这次创建起的 put 次数。',
-    get: 'get 只读一个 revision：由 --rev 指定，默认是最新的。',
-    watch: 'watch 从 --rev 开始，默认从下一个 revision 开始。',
+    get: 'get 读取存储在 --rev 时的状态；不加 --rev 则读取最新状态。',
+    watch: 'watch 从 --rev 开始；不加 --rev 则从下一次变更开始。',
   },
-  txnCaption: (position) => (position === 0 ? '先执行 T1。' : '再在 T1 执行后的状态上执行 T2。'),
+  txnCaption: (position) => (position === 0 ? '先执行 T1。' : '然后执行 T2，它看到的是 T1 执行后的状态。'),
 };

@@ -66,6 +66,11 @@ test('every choice gets its verdict, and a wrong one the missed rules with the n
     }
 });
 
+test('the possible values of a history are explained first', () => {
+  const verdicts = render(ENGLISH, generateExercise('history', 1), [0]).match(/\d is \w*possible/g);
+  expect(verdicts).toEqual(['1 is possible', '3 is possible', '0 is impossible', '2 is impossible']);
+});
+
 test.each([
   [
     'candidate',

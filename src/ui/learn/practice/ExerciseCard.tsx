@@ -1,5 +1,5 @@
 /** One exercise: what is given, the options, and after the first answer the verdict with its explanation. */
-import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { indexesOf } from '../../../assignments/index.ts';
 import { describeExercise, describeMistakes, describeOptions } from '../../../i18n/index.ts';
 import { type Choice, type Exercise, isChooseAll, isRightAnswer, mistakesOf } from '../../../practice/index.ts';
@@ -35,6 +35,7 @@ function Card({ exercise, choice, onAnswer, children }: ExerciseCardProps) {
   const { question, assumptions } = describeExercise(messages, exercise);
   const id = useId();
   const heading = useRef<HTMLHeadingElement>(null);
+  const columns = useRef<HTMLDivElement>(null);
   const verdict = useRef<HTMLDivElement>(null);
   const isAnswered = choice !== undefined;
   const [wasAnswered] = useState(isAnswered);
@@ -44,18 +45,32 @@ function Card({ exercise, choice, onAnswer, children }: ExerciseCardProps) {
     heading.current?.closest('dialog')?.scrollTo(0, 0);
     heading.current?.focus();
   }, []);
+  const hasCharts = 'store' in exercise || exercise.kind === 'history';
   useEffect(() => {
-    if (isAnswered && !wasAnswered) verdict.current?.focus();
-  }, [isAnswered, wasAnswered]);
+    if (!isAnswered || wasAnswered) return;
+    if (hasCharts) columns.current?.scrollIntoView({ block: 'nearest' });
+    verdict.current?.focus();
+  }, [isAnswered, wasAnswered, hasCharts]);
+  /** Tab goes from the question to the options. Shift+Tab then reaches the terms in between. */
+  function skipTerms(event: KeyboardEvent): void {
+    if (event.key !== 'Tab' || event.shiftKey || event.target !== heading.current) return;
+    event.preventDefault();
+    columns.current?.querySelector<HTMLElement>('[data-answer]:enabled')?.focus();
+  }
   return (
     <section className={styles.card} aria-labelledby={id} data-exercise={exercise.kind}>
-      <h3 ref={heading} id={id} className={styles.question} tabIndex={-1}>
+      <h3 ref={heading} id={id} className={styles.question} tabIndex={-1} onKeyDown={skipTerms}>
         <GlossaryText>{question}</GlossaryText>
       </h3>
       <p className={styles.assumptions}>
         <GlossaryText>{assumptions}</GlossaryText>
       </p>
-      <div className={styles.columns} data-store={'store' in exercise || undefined}>
+      <div
+        ref={columns}
+        className={styles.columns}
+        data-store={'store' in exercise || undefined}
+        data-charts={hasCharts || undefined}
+      >
         <div className={styles.given}>
           <Given exercise={exercise} isAnswered={isAnswered} />
         </div>
@@ -69,7 +84,7 @@ function Card({ exercise, choice, onAnswer, children }: ExerciseCardProps) {
                 </div>
                 {children && <div className={styles.actions}>{children}</div>}
               </div>
-              <Explanation exercise={exercise} choice={choice} />
+              {!hasCharts && <Explanation exercise={exercise} choice={choice} />}
             </>
           )}
         </div>
@@ -78,8 +93,8 @@ function Card({ exercise, choice, onAnswer, children }: ExerciseCardProps) {
             <StoreSolution exercise={exercise} />
           </div>
         )}
+        {isAnswered && exercise.kind === 'history' && <ValueVerdicts history={exercise.question} />}
       </div>
-      {isAnswered && exercise.kind === 'history' && <ValueVerdicts history={exercise.question} />}
     </section>
   );
 }

@@ -1,13 +1,11 @@
 /** Explains an exercise's answer with the components of the Rules panel and of the log editor. */
 import { indexesOf } from '../../../assignments/index.ts';
 import { namesOf } from '../../../i18n/index.ts';
-import type { Choice, Exercise } from '../../../practice/index.ts';
+import type { Choice, FigureExercise, RaftExercise } from '../../../practice/index.ts';
 import { SingleVerdict } from '../../features/logEditor/Verdicts.tsx';
 import { DecisionSteps } from '../../regions/panels/rules/RuleList.tsx';
 
-export function Explanation({ exercise, choice }: { readonly exercise: Exercise; readonly choice: Choice }) {
-  // Their charts need more room than this column has.
-  if ('store' in exercise || exercise.kind === 'history') return null;
+export function Explanation({ exercise, choice }: { readonly exercise: RaftExercise | FigureExercise; readonly choice: Choice }) {
   // Figure 2 has no rule for a reply of an older term.
   if ('decision' in exercise) return exercise.decision.uses.length > 0 && <DecisionSteps decision={exercise.decision} />;
   const { kind, question: figure, verdict, answer } = exercise;

@@ -23,10 +23,12 @@ export function GivenHistory({ history }: { readonly history: readonly KeyOperat
 export function ValueVerdicts({ history }: { readonly history: readonly KeyOperation[] }) {
   const messages = useMessages();
   const texts = messages.historyExercise;
+  // The possible values come first, below the note on their dots.
+  const verdicts = judgeValues(history).toSorted((a, b) => Number(b.type === 'possible') - Number(a.type === 'possible'));
   return (
     <div className={styles.verdicts}>
       <p className={card.note}>{texts.points}</p>
-      {judgeValues(history).map((verdict) => (
+      {verdicts.map((verdict) => (
         <div key={verdict.value} className={card.box}>
           <h4>{texts.verdict(verdict.value, verdict.type === 'possible')}</h4>
           <HistoryBars history={history} verdict={verdict} />
