@@ -84,8 +84,8 @@ function problemsOf({ selector, minHeight, isOutlined }: { selector: string; min
     if (excess > 1) problems.push(`${Math.round(excess)} px clipped by ${parent.tagName}`);
   }
   const outlined = element.closest('[data-subject-view]') ?? element;
-  const isAlone = element.matches('[data-has-stage-only] [data-region="stage"]');
-  if (isOutlined && !isAlone && getComputedStyle(outlined).outlineStyle === 'none') problems.push('no outline');
+  const isSimplified = element.matches(':is([data-has-stage-only], [data-hides-controls]) [data-region="stage"]');
+  if (isOutlined && !isSimplified && getComputedStyle(outlined).outlineStyle === 'none') problems.push('no outline');
   const line = document.querySelector('[data-sheet-slot]');
   if (line?.parentElement && line.getBoundingClientRect().bottom > line.parentElement.getBoundingClientRect().bottom + 1)
     problems.push('the console is cut off');
