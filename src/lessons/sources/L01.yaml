@@ -3,8 +3,8 @@ chapter: 1
 minutes: 4
 clients: {you: {en: "You", zh: "你"}}
 summary:
-  en: "A write is committed once a majority has saved it; the followers are told afterwards. They cannot veto it, so this is not two-phase commit (2PC)."
-  zh: "多数派保存后，写入即可提交，之后再通知 Follower。Follower 无权否决，所以这不是两阶段提交（2PC）。"
+  en: "A write is committed once a majority has saved it: any other majority then includes a copy. Followers are told afterwards and cannot veto, so this is not two-phase commit (2PC)."
+  zh: "多数派保存后，写入即可提交：任何多数派里都至少有一份副本。Follower 事后才得到通知，也无权否决，所以这不是两阶段提交（2PC）。"
 scenario: {uneven: {1-3: 0.08}, electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.4s
@@ -27,10 +27,10 @@ steps:
   - do: wait 2ms
   - expect: last(n2) == 1 && last(n3) == 1
   - say:
-      en: "n1 saves your write in its log, as entry 2. (It added the blank entry 1 when elected.)"
-      zh: "n1 先把你的写入记进日志，成为条目 2。（空白的条目 1 是它当选时添的。）"
+      en: "n1 saves your write in its log, as entry 2. (It added entry 1 when elected.)"
+      zh: "n1 先把你的写入记进日志，成为条目 2。（条目 1 是它当选时写的。）"
     of: log
-    draw: [+log, +clients]
+    draw: [+log, +commit]
   - expect: waits(w)
   - ask:
       en: "n2 is 10 ms away, and n3 80 ms. When does your put get its OK?"
@@ -57,7 +57,7 @@ steps:
       en: "*Phase one*, replication: n1 sends the entry to both followers at once."
       zh: "*第一阶段*是复制：n1 把条目同时发给两个 Follower。"
     of: stage
-    draw: [+appends, +elapsed]
+    draw: [+appends, +clients, +elapsed]
   - until: inFlight(MsgAppResp)
   - do: wait 5ms
   - expect: last(n2) == 2 && last(n3) == 1 && commit(n1) == 1 && inFlight(MsgAppResp) == 1
@@ -69,10 +69,10 @@ steps:
   - until: commit(n1) == 2
   - expect: last(n2) == 2 && last(n3) == 1
   - say:
-      en: "Two of three have it: a majority, or *quorum*. So n1 *commits* it, and its cell turns solid."
-      zh: "三个节点有两个已保存，达到*多数派*。于是 n1 *提交*它，格子变成实心。"
+      en: "Two of three have entry 2: a majority, or *quorum*. So n1 *commits* it: its cell turns solid."
+      zh: "3 个节点中有 2 个存下了条目 2，达到*多数派*。于是 n1 *提交*它，格子变成实心。"
     of: log
-    draw: [+commit, -replies]
+    draw: [-replies]
   - until: ok(w)
   - expect: took(w) >= 20ms && took(w) <= 60ms && last(n3) == 1
   - reveal:
@@ -80,7 +80,7 @@ steps:
   - expect: commit(n1) == 2 && commit(n2) == 1
   - say:
       en: "Each bar marks a *commit index*: how far that member knows the log is committed. n2’s is behind."
-      zh: "竖线是 *commit index*：各节点只知道日志提交到了这里。n2 的还落在后面。"
+      zh: "竖线是 *commit index*：该节点所知的提交位置。n2 的还落在后面。"
     of: log
   - do: wait 4ms
   - expect: commit(n2) == 1 && inFlight(MsgApp) == 3
@@ -100,8 +100,8 @@ steps:
   - do: wait 3ms
   - expect: commit(n3) == 1 && !kv(n3, name)
   - say:
-      en: "Only now, after 80 ms, does n3 get the entry. It cannot apply it until “committed” arrives."
-      zh: "过了 80 ms，n3 才收到条目。要等“已提交”的通知到了，它才能应用。"
+      en: "Only now does n3 have the entry. It cannot apply it until “committed” arrives."
+      zh: "直到现在，n3 才收到条目。要等“已提交”的通知到了，它才能应用。"
     of: stage
   - do: wait 200ms
   - expect: all(n => applied(n) == 2 && kv(n, name) == etcd) && !inFlight(MsgApp)

@@ -48,8 +48,8 @@ steps:
           zh: "4 个节点的多数派是 3 个，只能容忍 1 个故障，和 3 节点集群一样。"
   - do: [stop n4, wait 50ms]
   - say:
-      en: "n4 crashes first. Three members are left."
-      zh: "先让 n4 宕机，还剩 3 个节点。"
+      en: "n4 crashes first. The cluster still has four members, and three of them are running."
+      zh: "先让 n4 宕机。集群仍是 4 个节点，其中 3 个在运行。"
     of: stage
     button: "`put pet cat`"
   - do: [cat = you@n1$ put pet cat, wait 100ms]
@@ -105,24 +105,24 @@ steps:
   - do: wait 5ms
   - expect: termAt(leader(), 3) == 1 && last(n3) == 2 && commit(leader()) == 2
   - say:
-      en: "With n3 back, three members can elect a leader. Its log still has `dog`."
-      zh: "n3 回来了，3 个节点又能选出 Leader。它的日志里还留着 `dog`。"
+      en: "With n3 back, three members can elect a leader. The new leader’s log still has `dog`."
+      zh: "n3 恢复后，3 个节点又能选出 Leader。新 Leader 的日志里还留着 `dog`。"
     of: log
   - until: all(n => kv(n, pet) == dog)
   - reveal:
     of: log
   - expect: failed(dog) && kv(n3, pet) == dog
   - say:
-      en: "Your put took effect after all: `pet` is `dog`. A timeout means *unknown*, not failed."
-      zh: "这次 put 最终生效了，`pet` 成了 `dog`。超时表示*结果未知*，不代表失败。"
+      en: "`pet` is `dog` after all, but nobody tells you. A timeout means *unknown*, not failed."
+      zh: "`pet` 最终成了 `dog`，但你不会收到通知。超时表示*结果未知*，不代表失败。"
     of: stage
     draw: [+values]
 
   - scene: {members: 7, electionTimeouts: {1: [10], 2: [19], 3: [19], 4: [19], 5: [19], 6: [19], 7: [19]}}
   - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
   - say:
-      en: "To survive N crashes, you need N+1 members left: *2N+1* in all. For three crashes, that is seven."
-      zh: "要容忍 N 个故障，得剩下 N+1 个节点，总共 *2N+1* 个。容忍 3 个故障，就要 7 个节点。"
+      en: "To survive N crashes, N+1 members must keep running: *2N+1* in all. This new cluster has seven, so N is 3."
+      zh: "要容忍 N 个故障，得有 N+1 个节点继续运行，总共 *2N+1* 个。这个新集群有 7 个节点，N 就是 3。"
     of: stage
     draw: [links, roles]
     button: {en: "Crash three, then put", zh: "宕机 3 个，再写入"}
@@ -174,5 +174,5 @@ challenge:
         zh: "写入成功。再宕机一个节点，还能成功吗？"
     - when: count(n => true) == 3 && leader() > 0 && since() > 2s
       text:
-        en: "Three members are left, and they have a leader. Put a key now, even if an earlier put got no response."
-        zh: "还剩 3 个节点，也有 Leader。现在写入一个 key；之前的 put 没有响应的话，就再试一次。"
+        en: "Three members are running, and they have a leader. Put a key now, even if an earlier put got no response."
+        zh: "有 3 个节点在运行，也有 Leader。现在写入一个 key；之前的 put 没有响应的话，就再试一次。"

@@ -2,8 +2,8 @@ title: {en: "How a leader repairs logs", zh: "Leader 如何修复日志"}
 chapter: 3
 minutes: 6
 summary:
-  en: "The leader finds the last entry that a follower shares with it, and replaces everything after that with its own entries."
-  zh: "Leader 找到 Follower 与自己一致的最后一个条目，之后的内容一律以自己的日志为准。"
+  en: "The leader moves a follower’s nextIndex, the next entry to send, back to where their logs agree. It replaces everything after that with its own entries."
+  zh: "Leader 把 Follower 的 nextIndex（下一个要发送的条目）回退到双方日志一致的位置，之后的内容一律以自己的日志为准。"
 scenario: {electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
@@ -12,30 +12,30 @@ steps:
       en: "All three logs match. Let us make n3 miss some writes."
       zh: "三份日志现在完全一致。我们让 n3 错过几次写入。"
     of: log
-    draw: [links, roles, log, commit]
+    draw: [links, roles, log]
     button: {en: "Isolate n3, put 3 times", zh: "隔离 n3，写入 3 次"}
-  - do: [isolate n3, "w = n1$ for pet in cat dog fox; do etcdctl put pet $pet; done"]
+  - do: [isolate n3, "w = n1$ for pet in cat dog fox; do etcdctl put k $pet; done"]
   - until: ok(w) && commit(n2) == 4
   # Reconnect between two heartbeats, so that the put reaches n3 first.
   - until: inFlight(MsgHeartbeatResp)
   - do: wait 30ms
   - expect: last(n1) == 4 && last(n3) == 1
   - ask:
-      en: "n3 has missed entries 2 to 4. How will it get them once it is reconnected?"
-      zh: "n3 错过了条目 2 到 4。恢复连接后，它怎样补齐日志？"
+      en: "n3 is isolated (the grey area), and has missed entries 2 to 4. How will it get them once reconnected?"
+      zh: "n3 被隔离（灰色区域），错过了条目 2 到 4。恢复连接后，它怎样补齐日志？"
     id: missedEntries
     of: log
     answers:
       - text: {en: "It rejects an append; the leader resends", zh: "拒绝追加，Leader 回退重发"}
         isRight: true
         why:
-          en: "n1 lowers its nextIndex for n3, the next entry to send, to 2, and resends from there."
-          zh: "n1 把 n3 的 nextIndex（下一个要发送的条目）回退到 2，从那里开始重发。"
+          en: "n1 goes back and resends from entry 2. Without a new write, n3’s next heartbeat reply would have started this repair."
+          zh: "n1 回退到条目 2，从那里重发。即使没有新的写入，n3 的下一次心跳响应也会触发修复。"
       - text: {en: "It requests them from the leader", zh: "主动向 Leader 拉取"}
         why: {en: "Followers never fetch entries. They only respond to the leader.", zh: "Follower 不会主动拉取日志，只会响应 Leader。"}
       - text: {en: "n2 passes them on", zh: "由 n2 转发给它"}
         why: {en: "In Raft, entries flow only from the leader to its followers.", zh: "Raft 的日志只从 Leader 流向 Follower。"}
-  - do: [rejoin n3, n1$ put pet owl]
+  - do: [rejoin n3, n1$ put k owl]
   - until: last(n1) == 5
   - do: wait 5ms
   - expect: inFlight(MsgApp) >= 2 && last(n3) == 1
@@ -59,7 +59,7 @@ steps:
     of: stage
     draw: [-replies, +appends]
   - until: all(n => commit(n) == 5)
-  - expect: leader() == n1 && all(n => terms(n) == 11111 && kv(n, pet) == owl)
+  - expect: leader() == n1 && all(n => terms(n) == 11111 && kv(n, k) == owl)
   - say:
       en: "n3 does have entry 1, so it accepts entries 2 to 5. The logs match again."
       zh: "n3 有条目 1，于是接受了条目 2 到 5。三份日志又一致了。"
@@ -79,10 +79,10 @@ steps:
         6: {terms: [1, 1, 1, 4, 4, 4, 4], term: 7, commit: 3}
         7: {terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], term: 7, commit: 3}
   - say:
-      en: "Seven logs after many crashes (Figure 7 of the Raft paper). Each cell shows its entry’s term."
-      zh: "多次宕机之后的 7 份日志（Raft 论文图 7）。格子里的数字是条目的任期。"
+      en: "Here is another cluster, after many crashes (Figure 7 of the Raft paper). Each cell shows its entry’s term."
+      zh: "换一个经历过多次宕机的集群（Raft 论文图 7）。格子里的数字是条目的任期。"
     of: log
-    draw: [-appends, -links, +internalEntries]
+    draw: [-appends, +commit, +internalEntries]
   - expect: last(n2) < last(n1) && last(n3) < last(n1) && last(n4) > last(n1) && last(n5) > last(n1)
   - say:
       en: "n2 and n3 lack some of n1’s entries. n4 and n5 have extra ones; n6 and n7, different ones."
@@ -92,7 +92,7 @@ steps:
   - do: wait 4ms
   - expect: role(n1) == candidate && count(n => vote(n) == n1) == 4 && vote(n4) != n1 && vote(n5) != n1
   - say:
-      en: "n1 campaigns. Members that are behind can still vote; n4 and n5, with newer logs, refuse."
+      en: "n1 asks for votes. Members that are behind can still vote; n4 and n5 have newer logs, and refuse."
       zh: "n1 发起选举。日志落后的节点照样能投票；n4 和 n5 的日志比它新，所以拒绝。"
     of: stage
     draw: [+votes]
@@ -114,29 +114,35 @@ steps:
       - text: {en: "They are overwritten", zh: "被 n1 的日志覆盖"}
         isRight: true
         why:
-          en: "n1’s entries 4 to 11 are about to replace them. None was committed, or n1 could not have won without it."
-          zh: "n1 的条目 4 到 11 即将覆盖它们。它们都没有提交，否则缺少它们的 n1 不可能当选。"
+          en: "n1’s entries 4 to 11 are about to replace them. They were never committed: a member that lacks a committed entry cannot become leader."
+          zh: "n1 的条目 4 到 11 即将覆盖它们。它们肯定没有提交过：缺少已提交条目的节点当不上 Leader。"
   - until: count(n => commit(n) == 11) == 6
   - expect: count(n => terms(n) == terms(n1)) == 6 && terms(n7) == 11122233333
   - say:
-      en: "n1 has repaired five followers. Only n7 still has its old log."
-      zh: "n1 已经修复了 5 个 Follower。只有 n7 的日志还是老样子。"
+      en: "n1 has repaired five followers. Only n7, whose link is slow, still has its old log."
+      zh: "n1 已经修复了 5 个 Follower。只有 n7 因为链路慢，日志还是老样子。"
     of: log
+    draw: [+latencies]
   - until: term(n7) == 8 && inFlight(MsgApp) == 0
   - do: wait 30ms
   - expect: inFlight(MsgAppResp) == 1 && termAt(n7, 10) == 3 && termAt(n1, 10) == 6
   - say:
-      en: "n7 rejects n1’s entry 11, because their entries 10 differ: term 3 against term 6."
-      zh: "n7 拒绝了 n1 的条目 11，因为双方的条目 10 对不上：一个是任期 3，一个是任期 6。"
+      en: "n7 rejects n1’s entry 11, because entry 10 differs: n7’s has term 3, and n1’s term 6."
+      zh: "n7 拒绝了 n1 的条目 11，因为条目 10 对不上：n7 的是任期 3，n1 的是任期 6。"
     of: log
-    draw: [+replies]
+    draw: [+replies, -latencies]
+  - expect: termAt(n1, 4) > 3 && termAt(n1, 3) == termAt(n7, 3)
+  - say:
+      en: "n7 reports that its entry 10 has term 3. n1’s entries 4 to 10 have higher terms, so none can match."
+      zh: "n7 告诉 n1，自己的条目 10 属于任期 3。n1 的条目 4 到 10 任期都更大，不可能对得上。"
+    of: log
   - until: inFlight(MsgApp)
   - do: wait 20ms
   - expect: inFlight(MsgApp) == 1 && terms(n7) == 11122233333
   - say:
-      en: "Their logs agree only up to entry 3. So n1 sends n7 everything from entry 4 on."
-      zh: "两份日志只有前 3 个条目一致，于是 n1 从条目 4 起全部发给 n7。"
-    of: log
+      en: "So n1 goes back to entry 3, where their logs agree, and sends n7 everything after it."
+      zh: "于是 n1 回退到双方一致的条目 3，把之后的条目全部发给 n7。"
+    of: stage
     draw: [+appends, -replies]
   - do: wait 20ms
   - expect: terms(n7) == 11122233333

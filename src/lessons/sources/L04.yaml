@@ -25,15 +25,15 @@ steps:
   - do: wait 4ms
   - expect: inFlight(MsgPreVoteResp) == 2 && all(n => term(n) == 1 && vote(n) == 0)
   - say:
-      en: "The others have no leader either, so both grant a pre-vote: not yet a vote."
-      zh: "另外两个节点也没有 Leader，都同意了 PreVote。这还不是正式投票。"
+      en: "The others have no leader either, so they agree. Their *pre-votes* are still on the way to n1."
+      zh: "另外两个节点也没有 Leader，所以都同意。它们的 *PreVote 票*还在发往 n1 的路上。"
     of: stage
   - until: inFlight(MsgVote) == 2
   - do: wait 5ms
   - expect: role(n1) == candidate && term(n1) == 2 && vote(n1) == n1 && inFlight(MsgVote) == 2
   - say:
-      en: "n1 becomes a *candidate*: it increments its term, votes for itself, and sends RequestVote."
-      zh: "n1 成为 *Candidate*：任期加 1，投自己一票，再发出 RequestVote。"
+      en: "Now the real election: n1 becomes a *candidate* in term 2, votes for itself, and sends RequestVote."
+      zh: "正式选举开始：n1 成为 *Candidate*，任期加 1，投自己一票，再发出 RequestVote。"
     of: stage
   - until: inFlight(MsgVoteResp) == 2
   - do: wait 4ms
@@ -44,8 +44,8 @@ steps:
     of: stage
   - until: leader() == n1
   - say:
-      en: "A *majority*, two votes of three, is enough: n1 is the leader."
-      zh: "3 票中得到 2 票就是*多数派*，n1 当选 Leader。"
+      en: "n1 is the leader. Its own vote and the first reply were already a *majority* of the three."
+      zh: "n1 当选 Leader。自己的一票加上最先送到的一票，就已是 3 个节点的*多数派*。"
     of: stage
   - say:
       en: "n1’s *server log* (etcd’s stderr) records these steps. At the marked line, the second vote has arrived."
@@ -55,13 +55,13 @@ steps:
   - scene: {members: 1, electionTimeouts: {1: [10]}}
   - expect: role(n1) == follower && term(n1) == 1 && last(n1) == 1 && commit(n1) == 1
   - say:
-      en: "A cluster of just one member starts. Its server log says: follower, term 1."
-      zh: "现在启动一个单节点集群。服务日志显示：它是任期 1 的 Follower。"
+      en: "We start again, with a cluster of just one member. Its server log says: follower, term 1."
+      zh: "从头再来，这次启动一个单节点集群。服务日志显示：它是任期 1 的 Follower。"
     id: started
     show: {view: memberLog, member: n1, line: became follower at term 1}
   - say:
-      en: "Before any election, the *Raft log* has one config entry per member: here, just one."
-      zh: "还没选举，*Raft 日志*里就已为每个节点写好一个配置条目，这里只有一条。"
+      en: "Before any election, etcd writes one *config* entry per member into the Raft log. This one adds n1."
+      zh: "选举之前，etcd 先在 Raft 日志里为每个节点写一个*成员变更*条目。这一条把 n1 加入集群。"
     of: log
     draw: [+log, +internalEntries, +commit]
   - ask:
@@ -73,7 +73,7 @@ steps:
         why: {en: "Even a single member holds an election, and a candidate increments its term.", zh: "单节点也要选举，而成为 Candidate 时任期会加 1。"}
       - text: {en: "Term 2", zh: "任期 2"}
         isRight: true
-        why: {en: "It was in term 1, and a candidate increments its term.", zh: "原来的任期是 1，成为 Candidate 时加 1。"}
+        why: {en: "A candidate increments its term. (Most other lessons omit the config entries of term 1, so their first leader has term 1.)", zh: "成为 Candidate 时任期加 1。（其他课大多省略了任期 1 的成员变更，首任 Leader 才会在任期 1。）"}
       - text: {en: "Term 3", zh: "任期 3"}
         why: {en: "PreVote comes before the election, but does not increment the term.", zh: "正式选举前虽然有一轮 PreVote，但 PreVote 不增加任期。"}
   - until: leader() == n1
@@ -87,14 +87,18 @@ steps:
       zh: "步骤完全一样：PreCandidate、Candidate、Leader。单节点集群里，1 票就是多数派。"
     show: {view: memberLog, member: n1, line: has received 1 MsgVoteResp}
   - say:
-      en: "With no other leader to wait for, etcd had advanced the timer by 9 *ticks* of 100 ms (`forward-ticks`)."
-      zh: "单节点不必等别的 Leader，所以 etcd 启动时把计时器快进了 9 个 *tick*，每个 100 ms（`forward-ticks`）。"
+      en: "A single member has no leader to wait for, so etcd skipped 900 ms of its election timer at startup."
+      zh: "单节点不必等别的 Leader，所以 etcd 启动时把选举计时器快进了 900 ms。"
     show: {view: memberLog, member: n1, line: fast-forwarding}
   - until: applied(n1) == 4
   - expect: terms(n1) == 1222
   - say:
-      en: "A leader begins its term with an empty entry, the *no-op*. n1’s attributes and the cluster version follow."
-      zh: "Leader 上任后先写一个*空条目*（no-op）。后面两条是节点信息和集群版本。"
+      en: "A leader begins its term with an empty entry, the *no-op*. It follows the config entry, which most lessons omit."
+      zh: "Leader 上任后先写一个*空条目*（no-op）。它前面的成员变更条目，其他课大多省略了。"
+    of: log
+  - say:
+      en: "etcd adds two more: entry 3 records n1’s name and address, and entry 4 the cluster’s version."
+      zh: "etcd 又写了两条：条目 3 记录 n1 的名称和地址，条目 4 记录集群版本。"
     of: log
   - ask:
       en: "After entry 4, a client runs put, get, del and get. How many entries does that add?"

@@ -17,7 +17,7 @@ steps:
       en: "n1 leads five members. Two links are *faster* than the others: n2–n3 and n4–n5."
       zh: "5 节点集群，Leader 是 n1。有两条链路比其他的*更快*：n2–n3 和 n4–n5。"
     of: stage
-    draw: [links, roles, terms, latencies, votes, messageLabels, notes]
+    draw: [links, roles, terms, latencies, votes, messageLabels]
     button: {en: "Crash n1", zh: "让 n1 宕机"}
   - do: [stop n1, wait 1150ms]
   - expect: all(n => role(n) == follower)
@@ -91,8 +91,8 @@ steps:
   - do: wait 850ms
   - expect: role(n3) == follower && all(n => term(n) == 2)
   - say:
-      en: "The election timers have restarted with new *random lengths*. This time, n3’s ring runs out first."
-      zh: "选举计时器已重新开始，*时长重新随机*。这次 n3 的圆环最先走完。"
+      en: "Each new term gives the timers new *random lengths*. n3’s is about to expire, well before n4’s."
+      zh: "每进入新任期，选举计时器都会*重新随机取时长*。n3 的马上到期，比 n4 的早得多。"
     of: stage
     draw: [+timers]
   - until: all(n => term(n) == 3 && vote(n) == n3)

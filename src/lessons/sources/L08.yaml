@@ -12,14 +12,14 @@ scenario:
     3: {terms: [1, 1], term: 2, vote: 2, commit: 2}
 steps:
   - say:
-      en: "Each cell shows its entry’s term. n1 wrote four entries in term 1; only two reached the others."
-      zh: "格子里的数字是条目的任期。n1 在任期 1 写了 4 个条目，只有前 2 个复制了出去。"
+      en: "Each cell shows its entry’s term. n1 led term 1 and wrote four entries; only two reached the others."
+      zh: "格子里的数字是条目的任期。n1 是任期 1 的 Leader，写了 4 个条目，只有前 2 个复制了出去。"
     of: log
     draw: [links, roles, terms, log, commit, internalEntries, messageLabels]
   - expect: leader() == 0 && termAt(n2, 3) == 2
   - say:
-      en: "n2 wrote one entry in term 2, which reached nobody. Now there is no leader."
-      zh: "n2 在任期 2 写了 1 个条目，没来得及复制。现在没有 Leader。"
+      en: "n2 led term 2 and wrote one entry, which reached nobody. Now there is no leader."
+      zh: "n2 是任期 2 的 Leader，写了 1 个条目，没来得及复制。现在没有 Leader。"
     of: log
     button: {en: "Crash n3", zh: "让 n3 宕机"}
   - do: [stop n3, wait 20ms]
@@ -36,7 +36,7 @@ steps:
           zh: "投票时不比较 commit index：节点可能只是还没收到提交的消息。"
       - text: {en: "n1: its log is longer", zh: "n1：日志更长"}
         why: {en: "Length counts only if the last entries have the same term.", zh: "只有最后一个条目的任期相同，才比较长度。"}
-      - text: {en: "n2: its last term is higher", zh: "n2：末尾条目的任期更大"}
+      - text: {en: "n2: its last entry has a higher term", zh: "n2：末尾条目的任期更大"}
         isRight: true
         why:
           en: "Voters compare the last entries, first by term and then by index. Term 2, index 3 beats term 1, index 4."
@@ -57,12 +57,20 @@ steps:
       zh: "n2 拒绝了 n1：自己最后一个条目的任期是 2，日志虽短，却*比 n1 的新*。"
     id: voteRejected
     of: stage
+  - until: role(n2) == preCandidate
+  - until: inFlight(MsgPreVoteResp)
+  - do: wait 5ms
+  - expect: role(n2) == preCandidate && inFlight(MsgPreVoteResp)
+  - say:
+      en: "Then n2 times out and sends its own PreVote. n1 grants it."
+      zh: "随后 n2 超时，也发出 PreVote。n1 同意了。"
+    of: stage
   - until: role(n2) == candidate && inFlight(MsgVote)
   - do: wait 5ms
   - expect: term(n2) == 3 && inFlight(MsgVote)
   - say:
-      en: "Then n2 times out, and asks for votes in term 3."
-      zh: "随后 n2 超时，发起任期 3 的选举。"
+      en: "So n2 becomes a candidate, and asks for votes in term 3."
+      zh: "于是 n2 成为 Candidate，发起任期 3 的选举。"
     of: stage
   - until: inFlight(MsgVoteResp)
   - do: wait 5ms
@@ -71,25 +79,36 @@ steps:
       en: "n1 compares their last entries too: term 2 beats term 1. It votes for n2."
       zh: "n1 同样比较最后一个条目：任期 2 大于任期 1，于是投票给 n2。"
     of: stage
+  - expect: terms(n1) == 1111 && terms(n2) == 112
+  - reveal:
+    of: log
   - until: leader() == n2
   - do: wait 3ms
-  - reveal:
-    of: stage
+  - say:
+      en: "n2 is the leader. It begins term 3 with an empty entry, the no-op."
+      zh: "n2 当选 Leader，并写下任期 3 的第一个条目：空条目。"
+    of: log
     draw: [-votes]
   - expect: terms(n1) == 1111 && terms(n2) == 1123 && commit(n1) == 2
   - say:
-      en: "n1’s entries 3 and 4 conflict with the leader’s. They were never committed, so they can be replaced."
-      zh: "n1 的条目 3、4 与 Leader 的冲突。它们从未提交，所以可以覆盖。"
+      en: "n1’s entries 3 and 4 conflict with the leader’s. They were never committed, so no client got an OK."
+      zh: "n1 的条目 3、4 与 Leader 的冲突。它们从未提交，所以没有客户端收到过 OK。"
     of: log
   - until: all(n => commit(n) == 4)
   - expect: all(n => terms(n) == 1123) && last(n3) == 2
   - say:
-      en: "n2 has replaced them with its own, and committed those. n3 lacks both: could it win and erase them?"
-      zh: "n2 用自己的条目覆盖了它们，并已提交。n3 没有这两个条目，它会不会当选，再把它们抹掉？"
+      en: "n2 has overwritten them. The new entries 3 and 4 are committed, but n3 lacks them."
+      zh: "n2 覆盖了它们。新的条目 3、4 已经提交，但 n3 还没有。"
     of: log
     button: {en: "Crash n2, restart n3", zh: "让 n2 宕机，重启 n3"}
-  # n3's first attempt only tells it the current term.
-  - do: [stop n2, start n3, timeout n3, wait 1100ms, timeout n3]
+  - do: [stop n2, start n3, timeout n3, wait 1100ms]
+  - expect: term(n3) == 3 && role(n3) == follower && last(n3) == 2
+  - say:
+      en: "n3 is back, and has learned the current term, 3, from n1. Could it win, and erase entries 3 and 4?"
+      zh: "n3 重启后，从 n1 得知当前任期是 3。它会不会当选，再抹掉条目 3 和 4？"
+    of: stage
+    button: {en: "Let n3 time out", zh: "让 n3 选举超时"}
+  - do: timeout n3
   - until: inFlight(MsgPreVoteResp)
   - do: wait 5ms
   - expect: role(n3) == preCandidate && term(n3) == term(n1) && role(n1) == follower

@@ -21,26 +21,32 @@ steps:
   - do: wait 100ms
   - expect: 'error(early) == "etcdserver: unhealthy cluster" && voters() == 3'
   - say:
-      en: "etcd refuses: “unhealthy cluster”. To see why, restart n3, wait the required 5 s, and try again."
-      zh: "etcd 拒绝了：unhealthy cluster。这项检查在防什么？我们重启 n3，等够 etcd 要求的 5 秒再试。"
+      en: "etcd refuses: “unhealthy cluster”. To see what this check prevents, restart n3 and try again."
+      zh: "etcd 拒绝了：unhealthy cluster。这项检查在防什么？我们重启 n3 再试。"
     show: {view: memberLog, member: n1, line: rejecting member add}
     draw: [+clients]
-    button: {en: "Restart n3, add n4", zh: "重启 n3，添加 n4"}
+    button: {en: "Restart n3", zh: "重启 n3"}
+  - do: [start n3, wait 6s]
+  - say:
+      en: "n3 is running again. etcd counts it as healthy once it has been connected for 5 s."
+      zh: "n3 已恢复运行。连通满 5 秒后，etcd 才认为它是健康的。"
+    of: stage
+    draw: [-clients, +elapsed]
+    button: "`member add n4`"
   - do:
-      - start n3
-      - wait 6s
       - add = you@n1$ member add n4 --peer-urls=http://n4:2380
       - wait 300ms
   - expect: ok(add) && voters() == 4 && isVoter(n4) && role(n4) == stopped
   - say:
-      en: "n4 is added as a full member, a *voter*. But it is misconfigured, and never starts."
-      zh: "n4 成了正式的*投票节点*。但它配置有误，一直没能启动。"
+      en: "This time n4 is added. But suppose that it is misconfigured: it never starts."
+      zh: "这次 n4 添加成功。但假设它配置有误，一直没能启动。"
     of: n4
+    draw: [+clients, -elapsed]
     button: {en: "Crash n3", zh: "让 n3 宕机"}
   - do: [stop n3, wait 20ms]
   - ask:
-      en: "n3 has failed for good, and n4 never started. Can n1 and n2 still commit?"
-      zh: "n3 彻底损坏，n4 从未启动。n1 和 n2 还能提交吗？"
+      en: "n3 has crashed again, and n4 never started. Can n1 and n2 still commit?"
+      zh: "n3 再次宕机，n4 从未启动。n1 和 n2 还能提交吗？"
     of: stage
     answers:
       - text: {en: "Yes, after we remove n3", zh: "能，移除 n3 就行"}
@@ -49,7 +55,7 @@ steps:
         why: {en: "A voter counts as soon as the change is applied, whether it runs or not.", zh: "成员变更一经应用，新节点就计入总数，与是否启动无关。"}
       - text: {en: "No: four voters need three", zh: "不能：4 个节点需要 3 票"}
         isRight: true
-        why: {en: "Adding n4 raised the quorum from two to three.", zh: "加入 n4 后，多数派从 2 个变成了 3 个。"}
+        why: {en: "A new member is a voter by default, even before it starts. So n4 raised the quorum from two to three.", zh: "新节点默认是投票节点，没启动也算数。所以加入 n4 后，多数派从 2 个变成了 3 个。"}
   - do: [w1 = you@n1$ put pet cat, wait 200ms]
   - expect: waits(w1) && quorum() == 3 && last(n2) == 3 && commit(n1) == 2
   - reveal:
@@ -59,8 +65,8 @@ steps:
   - do: [remove = you@n1$ member remove $n3, wait 200ms]
   - expect: waits(remove) && last(n2) == 4 && commit(n1) == 2
   - say:
-      en: "The removal is a log entry too, number 4. It needs the same missing quorum."
-      zh: "移除节点也要写日志，就是条目 4。它同样凑不够多数派。"
+      en: "The removal is a log entry too: config entry 4. With only two copies, it cannot be committed either."
+      zh: "移除节点也要写日志，就是条目 4。它只有 2 份副本，同样无法提交。"
     of: log
   - until: failed(w1) && failed(remove)
   - expect: leader() == 0 && voters() == 4 && quorum() == 3
@@ -73,10 +79,10 @@ steps:
   - until: leader() == n1 && since() >= 6500ms
   - do: [stop n3, wait 300ms]
   - say:
-      en: "Start again: n3 has crashed. This time, remove it first."
-      zh: "从头再来：n3 宕机了。这次先移除它。"
+      en: "We start again with three members, and n3 has crashed. This time, remove it first."
+      zh: "从头再来：还是 3 个节点，n3 宕机了。这次先移除它。"
     of: stage
-    draw: [-clients]
+    draw: [-clients, -log, -card]
     button: {en: "Remove n3", zh: "移除 n3"}
   - do: [removed = you@n1$ member remove $n3, wait 200ms]
   - expect: ok(removed) && voters() == 2 && !isVoter(n3)
@@ -97,7 +103,7 @@ steps:
     answers:
       - text: {en: "Yes: n1 and n2 are the quorum", zh: "能：n1 和 n2 就是多数派"}
         isRight: true
-        why: {en: "A learner receives the log, but does not vote or count towards the quorum.", zh: "Learner 只同步日志，不投票，也不计入多数派。"}
+        why: {en: "Removing n3 first kept the quorum at two. A learner only receives the log: it neither votes nor counts.", zh: "先移除了 n3，所以多数派仍是 2 个。Learner 只同步日志，不投票，也不计入多数派。"}
       - text: {en: "No: a cluster needs three voters", zh: "不能：至少要 3 个投票节点"}
         why: {en: "Two voters can commit. They just tolerate no failure.", zh: "2 个投票节点也能提交，只是不能容忍任何故障。"}
       - text: {en: "No: n4 must catch up first", zh: "不能：要等 n4 追上日志"}
@@ -106,13 +112,14 @@ steps:
   - expect: ok(v1) && quorum() == 2
   - reveal:
     of: log
+    draw: [+log, +card]
     button: {en: "Start n4", zh: "启动 n4"}
   - do: start n4
   - until: kv(n4, pet) == cat && match(n1, n4) == last(n1)
   - do: wait 100ms
   - say:
-      en: "n4 is running and has caught up. Only now is it safe to make it a voter."
-      zh: "n4 已启动并追上日志。这时再把它提升为投票节点才安全。"
+      en: "n4 has caught up. Only now will etcd promote it, so a broken learner never becomes a voter."
+      zh: "n4 已追上日志，这时 etcd 才允许提升它。所以启动不了的 Learner 不会成为投票节点。"
     of: log
     button: {en: "Promote n4", zh: "提升 n4"}
   - do: [promote = you@n1$ member promote $n4, wait 200ms]
