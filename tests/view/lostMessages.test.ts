@@ -176,5 +176,7 @@ test.each([3, 5])('a candidate among %i saves its own vote before it counts', (m
   expect(pageSentences(frame(), ['stage']).join()).toContain('saving its vote');
   expect(page()).toContain('Its own vote counts once it is on disk.');
   play(3);
-  expect(labels()[0]).toMatch(/^1 of \d votes/);
+  const needed = Math.floor(members / 2) + 1;
+  expect(labels()).toEqual([`1 vote, needs ${needed}`, `has 1, needs ${needed}`, `1, needs ${needed}`]);
+  expect(labels(zh)[0]).toBe(`得 1 票，需 ${needed} 票`);
 });

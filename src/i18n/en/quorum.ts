@@ -135,8 +135,9 @@ export const quorum = {
   noQuorum: 'No quorum',
   nothingCommits: 'Nothing new can be committed.',
   shortage: (needed: number, have: number, isSplit: boolean, side: VoterCount['side']) => {
-    const quorum = side === undefined ? `A quorum is ${needed}` : `Joint consensus needs ${needed} of the ${side} voters`;
-    return `${quorum}, with ${isSplit ? `at most ${have} connected` : `${have} running`}.`;
+    const quorum =
+      side === undefined ? `A quorum needs ${plural(needed, 'member')}` : `Joint consensus needs ${needed} of the ${side} voters`;
+    return `${quorum}, but ${isSplit ? 'at most ' : ''}${have} ${have === 1 ? 'is' : 'are'} ${isSplit ? 'connected' : 'running'}.`;
   },
   faults: describeFaults,
   callWaits: (call: string, responder: string, hasTimeout: boolean) =>

@@ -65,13 +65,13 @@ export const stage = {
   willStart: 'will start on play',
   willPause: 'will pause on play',
   willResume: 'will resume on play',
-  votes: (have: number, need: number, isPreVote: boolean) => `${have} of ${need} ${isPreVote ? 'pre-votes' : 'votes'} needed`,
+  votes: (have: number, need: number, isPreVote: boolean) => `${plural(have, isPreVote ? 'pre-vote' : 'vote')}, needs ${need}`,
   /** Beside a candidate. A joint configuration has two quorums, so only the granted votes are counted. */
   tally: {
     saving: 'saving its vote',
     savingShort: 'saving',
-    full: (have: number, need: number, isPreVote: boolean) => `${have} of ${plural(need, isPreVote ? 'pre-vote' : 'vote')}`,
-    short: (have: number, need: number) => `${have} of ${need}`,
+    short: (have: number, need: number) => `has ${have}, needs ${need}`,
+    shortest: (have: number, need: number) => `${have}, needs ${need}`,
     joint: (have: number, isPreVote: boolean) => plural(have, isPreVote ? 'pre-vote' : 'vote'),
   },
 

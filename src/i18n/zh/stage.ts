@@ -56,12 +56,12 @@ export const stage: typeof english = {
   joiningLearner: 'Learner，未启动',
   removed: '已移除',
   catchingUp: '追赶中',
-  votes: (have, need, isPreVote) => `${isPreVote ? 'PreVote ' : ''}需要 ${need} 票，已有 ${have} 票`,
+  votes: (have, need, isPreVote) => `${isPreVote ? 'PreVote ' : ''}得 ${have} 票，需 ${need} 票`,
   tally: {
     saving: '自己的票落盘中',
     savingShort: '落盘中',
-    full: (have, need, isPreVote) => `${isPreVote ? 'PreVote' : '已得'} ${have}/${need} 票`,
-    short: (have, need) => `${have}/${need} 票`,
+    short: (have, need) => `${have} 票，需 ${need} 票`,
+    shortest: (have, need) => `得 ${have} 需 ${need}`,
     joint: (have, isPreVote) => `${isPreVote ? 'PreVote' : '已得'} ${have} 票`,
   },
 

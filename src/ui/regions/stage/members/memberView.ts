@@ -142,13 +142,14 @@ export function describeState(view: MemberView, messages: StageMessages): string
 }
 
 /** A candidate's votes in words: in full, and shorter. Empty for any other member. */
-export function describeVotes({ votes, needed, role }: MemberView, { tally }: StageMessages): readonly string[] {
+export function describeVotes({ votes, needed, role }: MemberView, messages: StageMessages): readonly string[] {
+  const { tally } = messages;
   if (votes.length < 2) return [];
   const granted = votes.filter((vote) => vote === 'granted').length;
   const isPreVote = role === 'preCandidate';
   if (granted === 0 && !isPreVote) return [tally.saving, tally.savingShort];
   if (needed === undefined) return [tally.joint(granted, isPreVote)];
-  return [tally.full(granted, needed, isPreVote), tally.short(granted, needed)];
+  return [messages.votes(granted, needed, isPreVote), tally.short(granted, needed), tally.shortest(granted, needed)];
 }
 
 /** Describes the action queued for a member while playback is paused; undefined if there is none. */
