@@ -73,7 +73,7 @@ steps:
       en: "n1 is elected again, *over a second later*. Yet n1 and n2 were healthy all along."
       zh: "*过了 1 秒多*，n1 才重新当选。可 n1 和 n2 明明一直正常。"
     of: stage
-    draw: [+elapsed]
+    draw: [+elapsed, -preVote]
 
   - scene: {}
   - until: leader() == n1 && all(n => commit(n) >= 1)
@@ -82,7 +82,7 @@ steps:
       en: "Start again on a new cluster, still without PreVote. This time only the link n1–n3 is cut."
       zh: "换一个新集群重来，仍然关闭 PreVote。这次只有 n1–n3 链路断开。"
     of: stage
-    draw: [-elapsed]
+    draw: [-elapsed, +preVote]
   - ask:
       en: "Suppose that this link keeps coming back briefly, and failing again. Does n1 stay the leader?"
       zh: "假如这条链路每隔几秒短暂恢复，随即又断开，n1 能一直当 Leader 吗？"
@@ -92,7 +92,7 @@ steps:
         why: {en: "Whenever the link works, n3's higher term reaches n1.", zh: "链路每恢复一次，n3 更大的任期就会传到 n1。"}
       - text: {en: "No: it steps down again and again", zh: "不能：它会反复退位"}
         isRight: true
-        why: {en: "Each thick bar is n1 leading, until n3’s higher term reaches it. Here n1 wins every new election; a win by n2 would end the cycle.", zh: "每段粗条都是 n1 在任，直到它看到 n3 更大的任期。这里每次都是 n1 再度当选；若 n2 当选，循环就会结束。"}
+        why: {en: "The three bars in n1’s row are its times as leader; n3’s higher term ends each. Here n1 wins every new election; a win by n2 would end the cycle.", zh: "n1 那一行的三段粗条是它在任的时间，每段都被 n3 更大的任期打断。这里每次都是 n1 再度当选；若 n2 当选，循环就会结束。"}
       - text: {en: "No: n3 takes over", zh: "不能：n3 会接任"}
         why:
           en: "While n2 hears from a leader, it ignores n3's requests. After that, n3's log is too old."

@@ -36,11 +36,16 @@ steps:
       zh: "n1 当选任期 4 的 Leader。和每任新 Leader 一样，它先追加一个*空条目*（no-op）。"
     of: log
   - until: match(n1, n2) == 3
+  - expect: last(n2) == 3 && last(n3) == 1
+  - say:
+      en: "n2 now has all of n1’s log, but n3 lacks entries 2 and 3."
+      zh: "n2 的日志已与 n1 一致，n3 还缺条目 2 和 3。"
+    of: log
   - do: wait 3ms
   - expect: last(n3) == 1 && inFlight(MsgApp)
   - say:
-      en: "n3 lacks two entries. Here each message carries only one, so the old entry 2 goes first."
-      zh: "n3 缺两个条目。这里每条消息只带一个，所以先发旧的条目 2。"
+      en: "In this cluster each message carries only one entry, so n1 sends the old entry 2 first."
+      zh: "在这个集群里，每条消息只带一个条目，所以 n1 先发旧的条目 2。"
     of: stage
     draw: [+appends]
   - until: match(n1, n3) == 2
@@ -127,11 +132,11 @@ steps:
   - do: [isolate n1, stop n1, wait 100ms, heal all, start n5]
   - until: role(n5) == preCandidate && term(n5) == 4
   - until: inFlight(MsgPreVoteResp) == 3
-  - do: wait 5ms
-  - expect: leader() == 0 && terms(n2) == 124 && terms(n3) == 124
+  - do: wait 15ms
+  - expect: role(n5) == preCandidate && leader() == 0 && terms(n2) == 124 && terms(n3) == 124
   - say:
-      en: "Now only n4 supports n5. n2 and n3 reject it, because their logs end in term 4."
-      zh: "这回只有 n4 支持 n5。n2 和 n3 最后一个条目的任期是 4，比 n5 的新，所以都拒绝了它。"
+      en: "Now n5 cannot get a majority. n2 and n3 reject it, because their logs end in term 4."
+      zh: "这回 n5 凑不够多数派：n2 和 n3 最后一个条目的任期是 4，比它的新，所以都拒绝了它。"
     of: stage
     draw: [+votes]
   - until: leader() == n3 || leader() == n2
