@@ -21,8 +21,8 @@ steps:
   - do: wait 30ms
   - expect: last(n1) == 4 && last(n3) == 1
   - ask:
-      en: "n3 is isolated (the grey area), and has missed entries 2 to 4. How will it get them once reconnected?"
-      zh: "n3 被隔离（灰色区域），错过了条目 2 到 4。恢复连接后，它怎样补齐日志？"
+      en: "While isolated, n3 missed entries 2 to 4. How will it get them once it is reconnected?"
+      zh: "隔离期间，n3 错过了条目 2 到 4。恢复连接后，它怎样补齐日志？"
     id: missedEntries
     of: log
     answers:
