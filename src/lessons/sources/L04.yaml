@@ -68,6 +68,7 @@ steps:
       en: "n1 starts in term 1, with nobody else to ask. In which term will it become the leader?"
       zh: "n1 从任期 1 开始，集群里没有别的节点。它会在哪个任期成为 Leader？"
     of: stage
+    draw: [-log]
     answers:
       - text: {en: "Term 1", zh: "任期 1"}
         why: {en: "Even a single member holds an election, and a candidate increments its term.", zh: "单节点也要选举，而成为 Candidate 时任期会加 1。"}
@@ -96,6 +97,7 @@ steps:
       en: "A leader begins its term with an empty entry, the *no-op*. It follows the config entry, which most lessons omit."
       zh: "Leader 上任后先写一个*空条目*（no-op）。它前面的成员变更条目，其他课大多省略了。"
     of: log
+    draw: [+log]
   - say:
       en: "etcd adds two more: entry 3 records n1’s name and address, and entry 4 the cluster’s version."
       zh: "etcd 又写了两条：条目 3 记录 n1 的名称和地址，条目 4 记录集群版本。"
