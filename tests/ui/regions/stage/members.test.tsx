@@ -71,9 +71,9 @@ it.each([
   const at = campaignTime(count);
   const [crashed, candidate, ...followers] = textsAt(at + 5);
   for (const text of ['crashed', 'term 1']) expect(crashed).toContain(text);
-  for (const text of ['candidate', 'term 2', `1 of ${(count + 1) / 2} votes`]) expect(candidate).toContain(text);
+  for (const text of ['candidate', 'term 2', `1 vote, needs ${(count + 1) / 2}`]) expect(candidate).toContain(text);
   for (const follower of followers) expect(follower).toContain('term 1');
-  for (const text of ['pre-candidate', 'term 1', 'pre-votes']) expect(textsAt(at - 5)[1]).toContain(text);
+  for (const text of ['pre-candidate', 'term 1', 'pre-vote, needs']) expect(textsAt(at - 5)[1]).toContain(text);
   for (const text of ['leader', 'term 2']) expect(textsAt(4_000)[1]).toContain(text);
 });
 

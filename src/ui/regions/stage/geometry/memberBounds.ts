@@ -81,19 +81,20 @@ export function labelRows(
   sizes: MemberSizes,
   label: Rect,
   content: 'client' | 'votes' | 'plain',
-): Partial<Record<LabelRow, number>> & { readonly align: number } {
+): Partial<Record<LabelRow, number>> & { readonly align: number; readonly isBeside: boolean } {
   const reserved = ROWS[sizes.detail];
   const isFree = content !== 'client' && reserved.includes('client');
   const rows = isFree ? [...new Set<LabelRow>([...reserved, 'role'])].filter((row) => row !== 'client') : reserved;
   const share = -label.y / label.height;
+  const isBeside = share > 0.2 && share <= 0.6;
   const beside = (['role', 'value', 'log', 'client'] as const).filter((row) => rows.includes(row));
-  const order = (share > 0.6 ? rows.toReversed() : share > 0.2 ? beside : rows).flatMap((row): readonly LabelRow[] =>
+  const order = (share > 0.6 ? rows.toReversed() : isBeside ? beside : rows).flatMap((row): readonly LabelRow[] =>
     row === 'role' && isFree && content === 'votes' ? [row, 'votes'] : [row],
   );
   const first = share > 0.6 ? label.height - heightOf(sizes, order) : 0;
   const tops = order.map((row, i) => [row, first + heightOf(sizes, order.slice(0, i))]);
   const across = -label.x / label.width;
-  return { ...Object.fromEntries(tops), align: across < 0.25 ? 0 : across > 0.75 ? 1 : 0.5 };
+  return { ...Object.fromEntries(tops), isBeside, align: across < 0.25 ? 0 : across > 0.75 ? 1 : 0.5 };
 }
 
 export function badgeRadius({ radius, fontSize }: MemberSizes): number {

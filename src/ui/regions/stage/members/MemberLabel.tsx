@@ -33,8 +33,9 @@ export function MemberLabel({ view, layout, rect }: MemberLabelProps) {
   const hasClient = useFrame((frame) => needsClientRows && clientViews(frame, view.ordinal, run, allMessages).length > 0);
   const rows = labelRows(layout, rect, hasClient ? 'client' : votes.length > 0 ? 'votes' : 'plain');
   const role = roleLine(view, rows.votes === undefined && rows.role !== undefined ? votes : [], messages, rect.width, layout);
-  // A member that is down has no value, so its state takes that row, which is nearer.
-  const roleTop = view.health === 'up' ? rows.role : (rows.value ?? rows.role);
+  // Without a value, the role takes that row, which is nearer to the member and farther from its clients.
+  const takesValueRow = view.health !== 'up' || (!drawn.values && !rows.isBeside && rows.votes === undefined);
+  const roleTop = takesValueRow ? (rows.value ?? rows.role) : rows.role;
   const row = (top: number) =>
     ({
       x: round(rows.align * rect.width),
