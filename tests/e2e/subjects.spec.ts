@@ -206,6 +206,11 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
         const endings = ['start', 'heal'].map((type) => `[data-cluster-action="${type}"]`);
         await expectTaskFits(page, 'figure8', '[data-region="sceneTask"] p', ...endings);
       });
+      await test.step('its ending is explained although the task is hidden', async () => {
+        await page.getByRole('button', { name: /Hide the task|隐藏任务/ }).click();
+        await page.locator('[data-cluster-action="heal"]').click();
+        await expect(page.locator('[data-marked="caption"]')).toContainText('(e) n1');
+      });
     });
   });
 }

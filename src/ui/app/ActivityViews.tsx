@@ -68,7 +68,7 @@ export function ActivityBanners() {
       )}
       {activity.type === 'scene' && activity.task !== undefined && (
         <ErrorBoundary isBanner>
-          <SceneTaskBar id={activity.task} />
+          <SceneTaskBar id={activity.task} isHidden={activity.isTaskHidden === true} />
         </ErrorBoundary>
       )}
     </>

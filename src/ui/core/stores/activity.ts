@@ -4,8 +4,8 @@ import type { EventRef } from '../../../view/index.ts';
 export type Activity =
   /** The user's own run: a new cluster, a file, a link or a saved run. */
   | { readonly type: 'free' }
-  /** One of the page's examples: a scene, a drill or a run of the lab. `task` is the id of the scene whose task is shown. */
-  | { readonly type: 'scene'; readonly task?: string | undefined }
+  /** One of the page's examples: a scene, a drill or a run of the lab. `task` is the id of a scene with a task. */
+  | { readonly type: 'scene'; readonly task?: string | undefined; readonly isTaskHidden?: boolean }
   | LessonActivity
   /** `row` counts from 1. */
   | { readonly type: 'tutorial'; readonly row: number }

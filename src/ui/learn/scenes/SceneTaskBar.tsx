@@ -1,4 +1,4 @@
-/** The banner with the current scene's task, which also watches for its endings. Hiding it is remembered with the run. */
+/** The banner with the current scene's task, which watches for its endings even while hidden. Hiding it is remembered with the run. */
 
 import { useEffect } from 'react';
 import { loadScene, SCENES } from '../../../lessons/index.ts';
@@ -7,12 +7,11 @@ import { Banner, BannerText } from '../../components/Banner.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
-import { SCENE } from '../../core/stores/activity.ts';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { CopyLinkButton, usePageUrl } from '../lessons/CopyLinkButton.tsx';
 import { captionEndings } from './captionEndings.ts';
 
-export function SceneTaskBar({ id }: { readonly id: string }) {
+export function SceneTaskBar({ id, isHidden }: { readonly id: string; readonly isHidden: boolean }) {
   const messages = useMessages().contentLinks;
   const language = useLanguage();
   const app = useApp();
@@ -27,7 +26,7 @@ export function SceneTaskBar({ id }: { readonly id: string }) {
     );
     return () => void watching.then((stop) => stop?.());
   }, [app, scene]);
-  if (scene === undefined) return undefined;
+  if (scene === undefined || isHidden) return undefined;
 
   return (
     <Banner
@@ -36,7 +35,10 @@ export function SceneTaskBar({ id }: { readonly id: string }) {
       buttons={
         <span className={styles.desktopOnly}>{pageUrl !== undefined && <CopyLinkButton link={`${pageUrl}?scene=${id}`} />}</span>
       }
-      close={{ label: messages.hideTask, onClick: () => app.runs.getState().setActivity(SCENE) }}
+      close={{
+        label: messages.hideTask,
+        onClick: () => app.runs.getState().setActivity({ type: 'scene', task: id, isTaskHidden: true }),
+      }}
     >
       <BannerText>
         <b>{scene.title[language]}</b> <InlineMarkup>{scene.text[language]}</InlineMarkup>
