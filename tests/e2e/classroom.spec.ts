@@ -3,11 +3,10 @@
  * discussion; both windows are reloaded, and the notes are closed.
  */
 import { readFileSync } from 'node:fs';
-import { expect } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
 import { test } from './fixtures.ts';
 import { inPage, openUnseeded } from './helpers.ts';
-import { serveReleasedLesson } from './lessonFixtures.ts';
 import { menuButton, openClassSetup } from './navigation.ts';
 
 test('the notes window controls the presentation, which shows no controls', async ({ page }) => {
@@ -65,7 +64,6 @@ test('the notes window controls the presentation, which shows no controls', asyn
 });
 
 test('PageDown alone goes through a lesson, past its question and on to the next lesson', async ({ page }) => {
-  await serveReleasedLesson(page, 'L01');
   await openUnseeded(page, './?lesson=L01');
   const lesson = page.locator('[data-lesson][data-step]');
   await expect(lesson).toHaveAttribute('data-lesson', 'L01');
@@ -73,9 +71,24 @@ test('PageDown alone goes through a lesson, past its question and on to the next
   const opening = page.waitForEvent('popup');
   await page.getByRole('button', { name: 'Open speaker notes' }).click();
   await (await opening).close();
-  const advance = async () => {
-    await page.keyboard.press('PageDown');
-    return lesson.getAttribute('data-lesson');
+  const advanceTo = async (target: Locator) => {
+    const advance = async () => (await target.isVisible()) || page.keyboard.press('PageDown');
+    await expect.poll(advance, { intervals: [100] }).toBe(true);
   };
-  await expect.poll(advance, { intervals: [100] }).not.toBe('L01');
+  await expect(page.getByRole('button', { name: 'End class' }), 'at a stop that hides the console').toBeInViewport({ ratio: 1 });
+
+  await test.step('the votes are beside the picture', async () => {
+    await inPage(page, (run) => run.advanceTo(run.state().annotations.marks.find(({ type }) => type === 'question')?.at ?? 0));
+    await page.getByLabel('Votes', { exact: true }).fill('5 12');
+    await page.keyboard.press('Enter');
+    const votes = page.getByRole('figure', { name: 'Show of hands' });
+    await expect(votes).toBeInViewport({ ratio: 1 });
+    const stage = await page.locator('[data-region="stage"]').boundingBox();
+    expect(await votes.evaluate((figure) => figure.getBoundingClientRect().right)).toBeLessThanOrEqual(stage?.x ?? 0);
+  });
+
+  await advanceTo(page.locator('[data-marked="end"]'));
+  await expect(page.locator('[data-action="nextInLesson"]'), 'starts the challenge').toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(lesson).not.toHaveAttribute('data-lesson', 'L01');
 });

@@ -32,6 +32,7 @@ export const classroom = {
   voteErrors: { words: 'Enter numbers only.', many: 'More numbers than answers.' },
   record: 'Record',
   next: 'Up next',
+  answerNext: 'The answer to the question.',
   nothingNext: 'That was the last stop.',
   advance: { next: 'Next', skip: 'Skip ahead', play: 'Play', pause: 'Pause' },
   back: 'Back',

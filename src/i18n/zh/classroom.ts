@@ -30,6 +30,7 @@ export const classroom: typeof english = {
   voteErrors: { words: '只能输入数字。', many: '数字的个数多于选项数。' },
   record: '记录',
   next: '接下来',
+  answerNext: '揭晓答案。',
   nothingNext: '已是最后一个暂停点。',
   advance: { next: '下一步', skip: '跳过播放', play: '播放', pause: '暂停' },
   back: '后退',

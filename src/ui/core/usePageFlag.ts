@@ -23,7 +23,6 @@ type PageFlag =
   | 'open-console'
   | 'pending-action'
   | 'pending-request'
-  | 'quorum-overlay'
   | 'recovery'
   | 'stage-only'
   | 'tutorial';

@@ -127,6 +127,7 @@ function Next({ projectorState }: Omit<PartProps, 'press'>) {
   const messages = useMessages().classroom;
   const { next, language, nextLesson, isAway } = projectorState;
   if (isAway) return undefined;
+  if (projectorState.revealsNext) return <p>{messages.answerNext}</p>;
   if (nextLesson !== undefined && nextLesson !== 'none') return <p>{messages.nextLesson(plainText(language, nextLesson))}</p>;
   if (next === undefined) return <p className={styles.muted}>{messages.nothingNext}</p>;
   return (

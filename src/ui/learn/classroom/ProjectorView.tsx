@@ -2,12 +2,13 @@
  * Classroom mode in the projector window: hides the controls, shows the votes, and offers fallback buttons without a notes window.
  */
 import { useEffect, useState } from 'react';
+import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import type { Mark } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { PHONE, useClusterKey, useMedia } from '../../core/hooks.ts';
 import { useShortcut } from '../../core/keyboardShortcuts.ts';
-import { usePageFlag } from '../../core/usePageFlag.ts';
 import { plainText } from '../../regions/annotations/annotationHelpers.ts';
 import { type ClassroomController, createClassroomController } from './classroomController.ts';
 import { openNotes } from './notesWindow.ts';
@@ -32,12 +33,15 @@ export function ProjectorView() {
       opened.dispose();
     };
   }, [app]);
-  return controller && <Overlays controller={controller} />;
+  return controller && <VotesAndControls controller={controller} />;
 }
 
-function Overlays({ controller }: { readonly controller: ClassroomController }) {
+function VotesAndControls({ controller }: { readonly controller: ClassroomController }) {
   const messages = useMessages().classroom;
   const { projectorState, hasNotes } = useStore(controller.store);
+  // Either one remounts the headline.
+  const clusterKey = useClusterKey();
+  const isPhone = useMedia(PHONE);
   useShortcut('classNext', () => controller.execute({ type: 'next' }));
   useShortcut('classBack', () => controller.execute({ type: 'back' }));
   const question = projectorState?.current.find((mark) => mark.type === 'question');
@@ -45,35 +49,33 @@ function Overlays({ controller }: { readonly controller: ClassroomController }) 
   return (
     <>
       {projectorState !== undefined && question !== undefined && projectorState.rounds.length > 0 && (
-        <RegionOverlay region="needed">
+        <BelowQuestion key={`${clusterKey} ${isPhone}`}>
           <VoteBars
             answers={question.answers.map(({ text }) => plainText(projectorState.language, text))}
             correctAnswer={projectorState.isAnswered ? question.answers.findIndex(({ isRight }) => isRight) : undefined}
             rounds={projectorState.rounds}
           />
-        </RegionOverlay>
+        </BelowQuestion>
       )}
       {!hasNotes && (
-        <RegionOverlay region="prompt">
-          <div className={styles.emptyState}>
-            <span role="status">{messages.notesClosed}</span>
-            <Button
-              kind="primary"
-              onClick={() => controller.execute({ type: projectorState?.isAway ? 'back' : isQuestionOpen ? 'reveal' : 'next' })}
-            >
-              {projectorState?.isAway
-                ? messages.backToLesson
-                : isQuestionOpen
-                  ? messages.reveal
-                  : projectorState?.button
-                    ? plainText(projectorState.language, projectorState.button)
-                    : messages.advance[projectorState?.forwardAction ?? 'next']}
-            </Button>
-            <Button onClick={() => openNotes(loadClass()?.name ?? '')}>{messages.reopen}</Button>
-            <Button onClick={() => controller.execute({ type: 'end' })}>{messages.end}</Button>
-            {isQuestionOpen && <VoteEntry controller={controller} question={question} />}
-          </div>
-        </RegionOverlay>
+        <section className={styles.controls} aria-label={messages.title}>
+          <span role="status">{messages.notesClosed}</span>
+          <Button
+            kind="primary"
+            onClick={() => controller.execute({ type: projectorState?.isAway ? 'back' : isQuestionOpen ? 'reveal' : 'next' })}
+          >
+            {projectorState?.isAway
+              ? messages.backToLesson
+              : isQuestionOpen
+                ? messages.reveal
+                : projectorState?.button
+                  ? plainText(projectorState.language, projectorState.button)
+                  : messages.advance[projectorState?.forwardAction ?? 'next']}
+          </Button>
+          <Button onClick={() => openNotes(loadClass()?.name ?? '')}>{messages.reopen}</Button>
+          <Button onClick={() => controller.execute({ type: 'end' })}>{messages.end}</Button>
+          {isQuestionOpen && <VoteEntry controller={controller} question={question} />}
+        </section>
       )}
     </>
   );
@@ -95,28 +97,9 @@ function VoteEntry({ controller, question }: { readonly controller: ClassroomCon
   );
 }
 
-/** Overlays a region that is unused in class: the quorum card while votes are shown, or the console. */
-function RegionOverlay({ region, children }: { readonly region: 'needed' | 'prompt'; readonly children: React.ReactNode }) {
-  const [rect, setRect] = useState<DOMRect>();
-  usePageFlag('quorum-overlay', region === 'needed');
-  useEffect(() => {
-    const find = () => document.querySelector(`[data-region="${region}"]`);
-    const measure = () => setRect(find()?.getBoundingClientRect());
-    const observer = new ResizeObserver(measure);
-    observer.observe(find() ?? document.body);
-    window.addEventListener('resize', measure);
-    measure();
-    return () => {
-      observer.disconnect();
-      window.removeEventListener('resize', measure);
-    };
-  }, [region]);
-  // The prompt is at the bottom of the window, so its overlay grows upward.
-  const edge = rect && (region === 'prompt' ? { bottom: window.innerHeight - rect.bottom } : { top: rect.top, bottom: 'auto' });
-  const style = rect && { ...edge, left: rect.left, width: rect.width, right: 'auto' };
-  return (
-    <section className={styles.overlay} style={style} data-over={region}>
-      {children}
-    </section>
-  );
+/** Renders into the headline, so that the votes cover no part of the picture. */
+function BelowQuestion({ children }: { readonly children: React.ReactNode }) {
+  const [headline, setHeadline] = useState<Element | null>(null);
+  useEffect(() => setHeadline(document.querySelector('[data-region="statement"]')), []);
+  return headline && createPortal(<div className={styles.votes}>{children}</div>, headline);
 }

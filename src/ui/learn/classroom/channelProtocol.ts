@@ -18,6 +18,8 @@ export interface ProjectorState {
   /** The label of the forward button, if the lesson's step names an action. */
   readonly button?: Mark['text'] | undefined;
   readonly next: Mark | undefined;
+  /** A lesson reveals an answer before `next`. */
+  readonly revealsNext?: boolean;
   /** Set when the lesson is over: the title of the next lesson, or 'none'. */
   readonly nextLesson: MarkText | 'none' | undefined;
   /** The current run is a branch or a challenge, not the lesson. */

@@ -11,7 +11,7 @@ import type { ProjectorState } from './channelProtocol.ts';
 
 type PresentationPosition = Pick<
   ProjectorState,
-  'current' | 'isPlaying' | 'forwardAction' | 'button' | 'next' | 'nextLesson' | 'position' | 'total' | 'isAnswered'
+  'current' | 'isPlaying' | 'forwardAction' | 'button' | 'next' | 'revealsNext' | 'nextLesson' | 'position' | 'total' | 'isAnswered'
 >;
 
 /** @param answered the answers chosen so far, by question */
@@ -45,6 +45,7 @@ export function positionInLesson(
     forwardAction: isPlaying && step?.type !== 'end' ? 'skip' : 'next',
     button: where === 'step' ? buttonOf(step) : undefined,
     next: next?.type === 'caption' || next?.type === 'ask' ? next.mark : undefined,
+    revealsNext: steps[at + 1]?.type === 'explain',
     nextLesson: where !== 'between' && step?.type === 'end' ? (nextOnPath(lesson.id)?.title ?? 'none') : undefined,
     position: at + 1,
     total: steps.length,

@@ -69,7 +69,7 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
           </p>
           <Progress current={current} />
         </div>
-        <div className={styles.navigation} data-lesson-part="navigation">
+        <div className={styles.navigation} data-lesson-part="navigation" data-names-action={namesAction(current) || undefined}>
           <p className={styles.expected}>{where === 'between' && <Prediction current={current} />}</p>
           {hasEnding ? (
             <IconButton
@@ -97,6 +97,11 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
       </p>
     </section>
   );
+}
+
+/** Whether the primary button says more than Next. Only then does class mode show it. */
+function namesAction({ steps, at, where }: LessonState): boolean {
+  return where === 'step' && (steps[at]?.type === 'end' || buttonOf(steps[at]) !== undefined);
 }
 
 /** Decided for the whole lesson and by its English text, so that the type and the button do not change from step to step. */
@@ -167,7 +172,7 @@ function NavigationButtons({ current }: { readonly current: LessonState }) {
         className={styles.next}
         kind={needsAnswer ? undefined : 'primary'}
         data-action="nextInLesson"
-        data-names-action={(button !== undefined && where === 'step') || undefined}
+        data-names-action={namesAction(current) || undefined}
         title={ending === undefined ? `${label} (→)` : undefined}
         aria-disabled={needsAnswer}
         onClick={ending?.run ?? player.next}

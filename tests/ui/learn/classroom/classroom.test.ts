@@ -101,6 +101,7 @@ describe('the position in the presenter notes', () => {
       isAnswered: false,
     });
     expect(inLesson(2)).toMatchObject({ isAnswered: true, next: marks[2] });
+    expect([0, 1, 2].map((step) => inLesson(step).revealsNext)).toEqual([false, true, false]);
     expect(inLesson(1, 'between').current).toEqual([]);
     expect(inLesson(4)).toMatchObject({ current: [], next: undefined, nextLesson: LESSONS[2]?.title });
     expect(positionInLesson({ lesson: { id: LESSONS.at(-1)?.id ?? '' }, steps, at: 4, where: 'step' }, false).nextLesson).toBe(
