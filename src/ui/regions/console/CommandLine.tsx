@@ -49,8 +49,9 @@ export function CommandLine({
   const atLive = useRunState((state) => state.atLive);
   const removed = useRemovedEndpoint(tab.member);
   const followedKey = usePageState((state) => exampleKeyOf(run, state.followedKey));
-  const canWrite = usePageState((state) => state.challengeActions?.includes('write') ?? true);
-  const example = canWrite ? messages.console.example(followedKey) : `etcdctl get ${followedKey}`;
+  // An arbitrary put could fail the attempt.
+  const isChallenge = usePageState((state) => state.challengeActions !== undefined);
+  const example = isChallenge ? `etcdctl get ${followedKey}` : messages.console.example(followedKey);
   // A request that has been sent by stepping no longer waits for play.
   const isWaitingForPlay = useRunState((state) => !state.playing && state.waiting.some((action) => action.type === 'call'));
   const isPaused = useFrame(({ faults }) => faults.pausedClients.includes(tab.client));
