@@ -176,6 +176,7 @@ function drawCompares(
     range: rowRangeOf(keys, compare),
     text: compareReport(compare, undefined).text,
     expected: `${compare.target} ${COMPARE_OPERATORS[compare.result]} ${formatOperand(compare.target, compare)}`,
+    field: compare.target === 'create' || compare.target === 'mod' ? `${compare.target}_revision` : compare.target,
     revision,
     holds: impliedByResponse,
     found: undefined,

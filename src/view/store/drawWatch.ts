@@ -7,6 +7,8 @@ import { rowRangeOf } from './storeRows.ts';
 
 export interface WatchDescription extends Pick<WatchLane, 'call' | 'client' | 'member' | 'text' | 'from'> {
   readonly request: WatchOptions;
+  /** The start revision of its current watcher. */
+  readonly watcherStart?: number | undefined;
   /** The changes that its client has received, in order. */
   readonly received: readonly KeyValue[];
   /** It needs a revision that its member has compacted, so no more events are promised. */
@@ -21,7 +23,7 @@ export interface PlacedWatch {
 }
 
 export function drawWatch(kv: Kv, keys: readonly Bytes[], watch: WatchDescription): PlacedWatch {
-  const { call, client, member, text, from, request, received, end } = watch;
+  const { call, client, member, text, from, request, received, end, watcherStart = 0 } = watch;
   const deliveredTo = received.at(-1)?.modRevision ?? 0;
   const next = Math.max(from, deliveredTo + 1);
   const matches = ({ key, version }: KeyValue) =>
@@ -31,7 +33,8 @@ export function drawWatch(kv: Kv, keys: readonly Bytes[], watch: WatchDescriptio
     visitChanges(kv, next, Number.POSITIVE_INFINITY, (change) => {
       if (matches(change) && pending++ === 0) pendingFrom = change.modRevision;
     });
-  const progress = { from, delivered: received.length, deliveredTo, pending, pendingFrom };
+  const resumedFrom = from > 0 && watcherStart > from ? watcherStart : 0;
+  const progress = { from, resumedFrom, delivered: received.length, deliveredTo, pending, pendingFrom };
   return {
     lane: { call, client, member, text, range: rowRangeOf(keys, request), ...progress, end: end && endOf(end, next) },
     dotOf(change) {

@@ -147,6 +147,8 @@ export interface DrawnCompare {
   readonly text: string;
   /** The same without the key: `value = "1"`. */
   readonly expected: string;
+  /** The compared field, such as `mod_revision`. */
+  readonly field: string;
   /** The revision at which it was evaluated; 0 = unknown. */
   readonly revision: number;
   /** Undefined: it was not evaluated, or its result is unknown. */
@@ -166,6 +168,8 @@ export interface WatchLane {
   readonly lag?: StoreLag | undefined;
   /** The first revision that it covers; 0 = it has not been created yet. */
   readonly from: number;
+  /** The revision that its client asked for after reconnecting; 0 = none later than `from`. */
+  readonly resumedFrom: number;
   /** The number of events that its client has received, and the revision of the last; 0 = none. */
   readonly delivered: number;
   readonly deliveredTo: number;

@@ -80,6 +80,7 @@ function describeWatch(
     text: callLabel(origin),
     request,
     from,
+    watcherStart: watcher?.options.startRevision,
     received,
     isBehindCompaction: kv !== undefined && watcher?.state !== 'synced' && needed < compactRevision(kv),
     end: history.endedWatches.findLast((each) => each.call === call && each.time < time),

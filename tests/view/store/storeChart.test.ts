@@ -67,7 +67,7 @@ it('evaluates nested compares before the first write, and says less after a comp
   expect(chart().request?.compares).toMatchObject([
     { holds: false, found: 'absent' },
     { holds: undefined, found: undefined },
-    { holds: true, expected: 'value = "2"', revision: 4, found: { row: 0, from: 4, actual: '"2"' } },
+    { holds: true, expected: 'value = "2"', field: 'value', revision: 4, found: { row: 0, from: 4, actual: '"2"' } },
   ]);
   ask(compaction(5));
   expect(chart({ call }).request?.compares).toMatchObject(
@@ -97,6 +97,16 @@ it('says why a watch has ended, and delivers nothing to a paused client', () => 
   ask(defaultWatch('a', '', 2), { client: 2, ms: 1 });
   for (let ms = 0; ms < 150; ms++, wait(1)) expect(chart().watches).toMatchObject([{ pending: 0 }]);
   expect(chart().watches).toMatchObject([{ end: { cause: 'compacted', from: 2, to: 5 } }]);
+});
+
+it('gives the revision from which a watch has resumed', () => {
+  const { ask, act, chart } = start();
+  ask(defaultWatch('a', '', 0), { member: 3, client: 2 });
+  ask(put('a', '3'));
+  expect(chart().watches).toMatchObject([{ from: 5, resumedFrom: 0 }]);
+  act({ type: 'crash', member: 3 });
+  act({ type: 'restart', member: 3 }, 3_000);
+  expect(chart().watches).toMatchObject([{ from: 5, resumedFrom: 6 }]);
 });
 
 it('follows a lock through an expiry and a revocation', () => {

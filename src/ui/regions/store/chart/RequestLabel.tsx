@@ -4,7 +4,7 @@ import type { DrawnRequest } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { keyEnds } from '../../log/cellText.ts';
 import styles from './ChartFooter.module.css';
-import { describeFound, describeOutcome, joinParts } from './chartTexts.ts';
+import { compareText, describeFound, describeOutcome, joinParts } from './chartTexts.ts';
 
 const MAX_CHARS = 64;
 const MAX_COMPARES = 2;
@@ -27,7 +27,7 @@ export function RequestLabel({ request, share, sender, nameOf }: RequestLabelPro
   return (
     <div className={styles.requestRow}>
       <i style={{ flexGrow: share }} />
-      <div className={styles.request} data-request={state}>
+      <div className={styles.request} data-request={state} data-compares={shown.length > 0 || undefined}>
         {shown.map((compare, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a txn may repeat a compare
           <p key={at}>
@@ -36,7 +36,7 @@ export function RequestLabel({ request, share, sender, nameOf }: RequestLabelPro
                 [
                   at === 0 && prefix,
                   at === 0 ? 'txn if' : 'and',
-                  keyEnds(compare.text, MAX_CHARS),
+                  keyEnds(compareText(compare), MAX_CHARS),
                   at > 0 && compares.length > MAX_COMPARES && '…',
                 ],
                 ' ',

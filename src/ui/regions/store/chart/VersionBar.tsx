@@ -16,17 +16,31 @@ interface VersionBarProps extends BarContext {
   readonly entry: { readonly term: number; readonly index: number } | undefined;
   /** The revision of the request's line. */
   readonly marked: number;
+  readonly compactRevision: number;
   readonly isSelected: boolean;
   readonly isNew: boolean;
   readonly onClick: () => void;
   readonly onHover: ((revision: number | undefined) => void) | undefined;
 }
 
-export function VersionBar({ id, bar, columns, entry, marked, isSelected, isNew, onClick, onHover, ...rest }: VersionBarProps) {
+export function VersionBar({
+  id,
+  bar,
+  columns,
+  entry,
+  marked,
+  compactRevision,
+  isSelected,
+  isNew,
+  onClick,
+  onHover,
+  ...rest
+}: VersionBarProps) {
   const messages = useMessages().storeChart;
   const drawn = useDrawn();
   const context = { ...rest, hidesVersion: !drawn.storeDetails };
   const { left, width } = columnSpan(columns, bar.from, bar.to);
+  const compacted = columnSpan(columns, bar.from, Math.min(bar.to, compactRevision)).width;
   const isCut = bar.from < columns.first;
   const lineX = bar.kind === 'value' && marked > bar.from && marked < bar.to ? columnCentre(columns, marked) : undefined;
   const title = barTitle(messages, bar, width);
@@ -60,6 +74,7 @@ export function VersionBar({ id, bar, columns, entry, marked, isSelected, isNew,
       onPointerEnter={() => onHover?.(bar.from)}
       onPointerLeave={() => onHover?.(undefined)}
     >
+      {compacted > 0 && <i className={styles.compacted} style={inEm({ width: compacted })} />}
       {lineX !== undefined && <i className={styles.crossing} style={inEm({ left: lineX - left })} />}
       <span className={styles.texts}>
         <b translate="no" data-large={(bar.kind === 'value' && fitsLarge(title, width)) || undefined}>

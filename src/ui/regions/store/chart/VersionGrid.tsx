@@ -95,6 +95,7 @@ export function VersionGrid(props: VersionGridProps) {
                     columns={layout}
                     entry={entryOf?.(bar.from)}
                     marked={marked}
+                    compactRevision={data.compactRevision}
                     clock={lease && leaseClock(lease, now)}
                     renewals={lease?.renewals}
                     compare={data.request?.compares.find(

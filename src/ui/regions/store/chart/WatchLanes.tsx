@@ -51,7 +51,11 @@ export function WatchLanes({ data, columns, maxLanes, nameOf }: WatchLanesProps)
         </div>
         <p className={styles.summary}>
           <code translate="no">{keyEnds(lane.text, MAX_CHARS)}</code>
-          {!lane.text.includes('--rev') && <span>{messages.from(from)}</span>}
+          {lane.resumedFrom > 0 ? (
+            <span>{messages.resumed(lane.resumedFrom)}</span>
+          ) : (
+            !lane.text.includes('--rev') && <span>{messages.from(from)}</span>
+          )}
           <b>
             {lane.delivered > 0 && <EventDot isDelivered />}
             {messages.delivered(lane.delivered)}

@@ -41,6 +41,12 @@ export function keyText({ key, bars }: StoreRow): string {
   return lease && key.endsWith(lease) ? key.slice(0, -lease.length) + shortHex(lease) : key;
 }
 
+/** With the id at the end of a lock's key shortened, as in its row. */
+export function compareText({ text, range }: DrawnCompare): string {
+  const id = /\/([0-9a-f]{15,16})$/.exec(range.key)?.[1];
+  return id === undefined ? text : text.replace(id, shortHex(id));
+}
+
 export interface BarContext {
   readonly hidesVersion?: boolean;
   readonly clock: LeaseClock | undefined;
@@ -93,8 +99,8 @@ export function barDetail(
   );
 }
 
-export function describeFound(messages: ChartMessages, { found, range }: DrawnCompare): string | undefined {
-  return found === 'absent' ? messages.notch(range.kind === 'key') : found && messages.request.found(found.actual);
+export function describeFound(messages: ChartMessages, { field, found, range }: DrawnCompare): string | undefined {
+  return found === 'absent' ? messages.notch(range.kind === 'key') : found && messages.request.found(field, found.actual);
 }
 
 /** Why a range has no row. The request may have found or written keys that this store does not have. */
@@ -122,7 +128,7 @@ export function keyCaption(messages: ChartMessages, data: StoreChartData, row: S
   const role = row.bars.find(({ emphasis }) => emphasis)?.emphasis ?? (operation && whyNotReturned(data, row, operation));
   if (operation !== undefined && operation.range.kind !== 'key') return messages.inRange(role && roles[role]);
   if (role !== undefined) return roles[role];
-  if (data.request?.compares.some(({ range }) => hasRow(range, index))) return roles.compared;
+  if (data.request?.compares.some(({ range }) => hasRow(range, index))) return roles.inCompare;
   if (newest !== undefined && newest.lease !== '') return messages.lease(shortHex(newest.lease));
   return data.watches.some(({ range, end }) => end === undefined && hasRow(range, index)) ? roles.watched : '';
 }
