@@ -35,8 +35,12 @@ steps:
       wait 3ms
   - expect: waits(la) && waits(lb)
   - say:
-      en: 'Each sends a *transaction* (txn): if, then, else. Its *compare*, `create("/lock") = "0"`, means “no such key”.'
-      zh: '两人各发一个*事务*（txn）：if、then、else。*条件* `create("/lock") = "0"` 表示“key 不存在”。'
+      en: "Each sends a *transaction* (txn): a condition, what to do if it holds, and what otherwise."
+      zh: "两人各发一个*事务*（txn）：先判断条件（if），成立就执行 then，否则执行 else。"
+    show: {view: store, command: la}
+  - say:
+      en: "The condition is called a *compare*. `create(\"/lock\") = \"0\"` holds only if that key does not exist."
+      zh: "这里的*条件*（compare）是 `create(\"/lock\") = \"0\"`，它只在这个 key 不存在时成立。"
     show: {view: store, command: la}
   - ask:
       en: "Bob sent his txn in the same millisecond, to another member. Who gets the lock?"
@@ -54,8 +58,8 @@ steps:
       - text: {en: "Exactly one gets it", zh: "恰好一个拿到锁"}
         isRight: true
         why:
-          en: "The log orders the two txns. Alice's came first, so only her *success branch* (then) ran."
-          zh: "日志给两个事务排了序。Alice 的在前，所以只有她执行了 *success 分支*（then）。"
+          en: "Txns run one at a time, in log order. Alice's was first, so only her *success branch* (then) ran."
+          zh: "事务按日志顺序逐个执行。Alice 的在前，所以只有她执行了 *success 分支*（then）。"
   - until: ok(la) && ok(lb)
   - do: wait 20ms
   - expect:
@@ -65,8 +69,12 @@ steps:
   - reveal:
     show: {view: store, command: la}
   - say:
-      en: "Bob's compare was false, so his *failure branch* (else) ran, and read who holds the lock."
-      zh: "Bob 的条件不成立，于是执行 *failure 分支*（else），读到锁在谁手里。"
+      en: "Each change gets a number, its *revision*. `/lock` was created at 2, its *create_revision*, which `create` tests."
+      zh: "每次修改都有编号，叫 *revision*。`/lock` 创建于 2，这就是它的 *create_revision*，即 `create` 比较的值。"
+    show: {view: store, command: lb}
+  - say:
+      en: "So Bob's compare was false. His *failure branch* (else) ran, and read who holds the lock."
+      zh: "所以 Bob 的条件不成立，执行的是 *failure 分支*（else），读到锁在谁手里。"
     show: {view: store, command: lb}
 
   - scene: {}
@@ -74,8 +82,8 @@ steps:
   - do: [alice@n1$ put order new, wait 100ms]
   - expect: mod(n1, order) == 2
   - say:
-      en: "Alice places an order. Each change gets a number, its *revision*. A key's latest is its *mod_revision*: here, 2."
-      zh: "Alice 下了一个订单。每次修改都有编号，叫 *revision*。订单最后修改于 2，这就是它的 *mod_revision*。"
+      en: "On a new cluster, Alice places an order. It was last written at revision 2, its *mod_revision*."
+      zh: "换一个新集群。Alice 下了一个订单，它最近一次写入在 revision 2，这就是它的 *mod_revision*。"
     show: store
     button: {en: "Alice pays", zh: "Alice 付款"}
   - do: |
@@ -93,6 +101,14 @@ steps:
       en: "Alice sends a txn: if the order's mod_revision is still 2, mark it `paid`."
       zh: "Alice 发出事务：如果订单的 mod_revision 仍是 2，就改为 `paid`（已付款）。"
     show: {view: store, command: a1}
+  - do: wait 3ms
+  - expect: all(n => last(n) == 10 && commit(n) == 9)
+  - say:
+      en: "Her txn is now entry 10 in every log, but she has no response yet."
+      zh: "她的事务已写入每个节点的日志（条目 10），但她还没收到响应。"
+    of: log
+    show: {view: store, command: a1}
+    draw: [+log, +commit]
     button: {en: "Crash n1", zh: "让 n1 宕机"}
   - do: stop n1
   - until: failed(a1)
@@ -100,19 +116,36 @@ steps:
   - say:
       en: "Alice loses her connection. She cannot know whether her txn will take effect."
       zh: "Alice 的连接断了，她无从得知事务会不会生效。"
+    draw: [-log]
     show: {view: store, command: a1}
   - until: leader() == n2 && all(n => kv(n, order) == paid)
   - say:
-      en: "It does take effect, under the new leader: the order is `paid`."
-      zh: "新 Leader 上任后，事务生效了：订单变为 `paid`。"
+      en: "The new leader commits her txn, so the order is `paid`. Nobody tells Alice."
+      zh: "新 Leader 提交了她的事务，订单变为 `paid`，但 Alice 并不知道。"
     show: {view: store, command: a1}
     button: {en: "Bob ships the order", zh: "Bob 发货"}
   - do: [b1 = bob@n3$ put order shipped, wait 150ms]
   - expect: ok(b1) && mod(n2, order) == 4
-  - ask:
-      en: "Bob has marked the order `shipped`. Alice retries her txn unchanged. What is the order afterwards?"
-      zh: "Bob 已把订单改为 `shipped`（已发货）。Alice 原样重试她的事务，之后订单是什么状态？"
+  - say:
+      en: "Meanwhile, Bob marks the order `shipped`."
+      zh: "这时，Bob 把订单改成了 `shipped`（已发货）。"
     show: {view: store, command: b1}
+    button: {en: "Alice retries", zh: "Alice 重试"}
+  - do: |
+      a2 = alice@n2$ txn <<EOF
+      mod("order") = "2"
+
+      put order paid
+
+      get order
+
+      EOF
+      wait 3ms
+  - expect: waits(a2)
+  - ask:
+      en: "Alice sends the same txn again. Which value will `order` have afterwards?"
+      zh: "Alice 把同一个事务原样再发一次。之后 `order` 的值是什么？"
+    show: {view: store, command: a2}
     answers:
       - text: {en: "paid: to etcd it is a new request", zh: "paid：对 etcd 来说这是新请求"}
         why:
@@ -127,24 +160,15 @@ steps:
         why:
           en: "The order has changed since revision 2, so the failure branch runs."
           zh: "order 在 revision 2 之后被改过，所以执行的是 failure 分支。"
-  - do: |
-      a2 = alice@n2$ txn <<EOF
-      mod("order") = "2"
-
-      put order paid
-
-      get order
-
-      EOF
-      wait 150ms
+  - do: wait 150ms
   - expect: prints(a2) == 'FAILURE order shipped' && rev(n2) == 4
   - reveal:
     show: {view: store, command: a2}
   - say:
-      en: "The retry did no harm. But FAILURE does not tell Alice whether her first attempt counted."
-      zh: "重试没有造成损害。但仅凭 FAILURE，Alice 无法判断第一次是否生效。"
+      en: "The retry did no harm. But FAILURE does not tell Alice whether her payment took effect."
+      zh: "重试没有造成损害。但仅凭 FAILURE，Alice 无法判断之前的付款是否生效。"
     show: {view: store, command: a2}
-    button: {en: "Use a request key", zh: "发送带请求 key 的事务"}
+    button: {en: "Alice closes the order", zh: "Alice 关闭订单"}
   - do: |
       t1 = alice@n2$ txn <<EOF
       create("/req/41") = "0"
@@ -157,8 +181,12 @@ steps:
       wait 150ms
   - expect: mod(n2, order) == 5 && create(n2, '/req/41') == 5
   - say:
-      en: "So her next txn also creates a key for this request, `/req/41`. Both puts share one revision."
-      zh: "所以她的下一个事务还为这次请求创建了专属的 key：`/req/41`。两个 put 共用一个 revision。"
+      en: "Her next txn closes the order. In the same revision, it records this request as `/req/41`."
+      zh: "她的下一个事务关闭订单，并在同一个 revision 写入 `/req/41`，记录这次请求。"
+    show: {view: store, command: t1}
+  - say:
+      en: "Its compare is different too: the txn writes only if `/req/41` does not exist yet."
+      zh: "条件也换了：只有 `/req/41` 还不存在时才写入。"
     show: {view: store, command: t1}
     button: {en: "Retry it", zh: "原样重试"}
   - do: |
@@ -173,8 +201,8 @@ steps:
       wait 150ms
   - expect: prints(t2) == FAILURE && rev(n2) == 5
   - say:
-      en: "The retry finds `/req/41` and changes nothing. Now FAILURE proves that the first attempt counted."
-      zh: "重试发现 `/req/41` 已存在，什么也不改。这时 FAILURE 就证明第一次已经生效。"
+      en: "A retry finds `/req/41` and changes nothing. Had Alice missed the response, this would prove that she closed the order."
+      zh: "重试发现 `/req/41` 已存在，什么也不改。即使上次的响应丢了，Alice 也能据此确认订单是自己关闭的。"
     show: {view: store, command: t2}
 challenge:
   text:

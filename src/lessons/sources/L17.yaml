@@ -10,8 +10,8 @@ steps:
   - until: leader() == n1 && applied(n1) >= 4
   - expect: rev(n1) == 1
   - say:
-      en: "The store has one counter for all its changes, the *revision*. Empty, it is at 1."
-      zh: "整个存储共用一个修改计数，叫 *revision*。空的存储处于 revision 1。"
+      en: "The store has one counter for all its changes, the *revision*. It starts at 1."
+      zh: "整个存储共用一个修改计数，叫 *revision*，从 1 开始。"
     show: store
     draw: [terms, storeDetails]
     button: "`put pet cat`"
@@ -25,7 +25,7 @@ steps:
   - do: [n1$ put toy ball, wait 30ms]
   - expect: rev(n1) == 3 && mod(n1, pet) == 2
   - say:
-      en: "Another key, the same counter: revision 3. `pet` is still `cat`, so its bar grows."
+      en: "Writing another key advances the same counter, to 3. `pet` is still `cat`, so its bar grows."
       zh: "换一个 key，计数照样加 1，到了 revision 3。`pet` 仍是 `cat`，所以色条向右延长。"
     show: store
     button: "`put pet dog`"
@@ -41,8 +41,8 @@ steps:
       zh: "`pet` 在 revision 2 创建，这是它的 *create_revision*；最近一次写入在 4，这是它的 *mod_revision*。"
     show: keys
   - ask:
-      en: "Next come `del pet` and `put pet fish`. What does `pet` have then?"
-      zh: "接着执行 `del pet` 和 `put pet fish`。之后 `pet` 的元数据是什么？"
+      en: "Next come `del pet` and `put pet fish`. What are the version and create_revision of `pet` then?"
+      zh: "接着执行 `del pet` 和 `put pet fish`。之后 `pet` 的 version 和 create_revision 各是多少？"
     show: store
     answers:
       - text: {en: "version 1, create_revision 6", zh: "version 为 1，create_revision 为 6"}
@@ -105,12 +105,12 @@ steps:
       en: "At revision 3 it finds `cat`. Keeping old versions readable is *MVCC*, multi-version concurrency control."
       zh: "在 revision 3 读到的是 `cat`。保留旧版本供读取，这就是 *MVCC*（多版本并发控制）。"
     show: store
-    button: "`del car`"
-  - do: [none = n1$ del car, wait 30ms]
+    button: "`del hobby`"
+  - do: [none = n1$ del hobby, wait 30ms]
   - expect: prints(none) == '0' && rev(n1) == 6 && last(n1) == 10
   - say:
-      en: "There is no `car`. This delete is log entry 10, but changes nothing: no new revision."
-      zh: "`car` 并不存在。这次删除是日志条目 10，但没有修改任何 key，所以不产生 revision。"
+      en: "There is no key `hobby`. Deleting it adds log entry 10, but the store stays at revision 6."
+      zh: "`hobby` 这个 key 不存在。删除它仍会追加日志条目 10，但存储还停在 revision 6。"
     show: store
     of: log
     draw: [+log, +commit, +internalEntries, +notes]

@@ -43,15 +43,15 @@ steps:
   - do: [both = n1$ get /cron/jobs/ --prefix, wait 60ms]
   - expect: prints(both) == '/cron/jobs/job1 backup /cron/jobs/job2 report'
   - say:
-      en: "`--prefix` returns every key that begins with these characters. Keys are sorted, so they form one range."
-      zh: "`--prefix` 返回以这些字符开头的所有 key。key 是有序的，所以它们连成一段范围。"
+      en: "`--prefix` returns every key that begins with `/cron/jobs/`. Keys are sorted, so these form one range."
+      zh: "`--prefix` 返回以 `/cron/jobs/` 开头的所有 key。key 是有序的，所以它们连成一段范围。"
     show: store
     button: {en: "Watch this prefix", zh: "watch 这个前缀"}
   - do: ["w = n2$ watch --prefix /cron/jobs/ --endpoints=n2:2379,n3:2379", wait 60ms]
   - expect: waits(w) && prints(w) == '' && rev(n2) == 3
   - say:
-      en: "A *watch* on n2 waits for changes in that range, from the next revision, 4."
-      zh: "连到 n2 的 *watch* 从下一个 revision（4）起，等待这个范围内的变化。"
+      en: "A client opens a *watch* on n2. It waits for changes in that range, from revision 4."
+      zh: "客户端在 n2 上创建了一个 *watch*，从 revision 4 起等待这个范围内的变化。"
     show: {view: store, command: w}
     button: {en: "Change job2", zh: "修改 job2"}
   - do: [n1$ put /cron/jobs/job2 email, wait 100ms]
@@ -68,16 +68,16 @@ steps:
       zh: "删除也是事件。事件按 revision 顺序到达：先 4，后 5。"
     show: store
   - ask:
-      en: "The watch uses n2, and also knows n3’s address. If n2 crashes and job3 is then written, is that event lost?"
-      zh: "watch 连着 n2，也知道 n3 的地址。如果 n2 宕机，随后写入 job3，这个事件会丢吗？"
+      en: "This watch uses n2. Suppose its client may also use n3. If n2 crashes and job3 is then written, is that event lost?"
+      zh: "watch 连着 n2，假设客户端也配置了 n3 的地址。如果 n2 宕机，随后写入 job3，这个事件会丢吗？"
     show: {view: store, command: w}
     id: watchFailover
     answers:
       - text: {en: "Delivered once, a little later", zh: "只收到一次，但稍有延迟"}
         isRight: true
         why:
-          en: "On n3 the watch continued after its last event, and received job3. Every member has the history."
-          zh: "watch 在 n3 上接着上一个事件续传，收到了 job3。每个节点都保存着历史版本。"
+          en: "The client resumed the watch on n3 from revision 6, and received job3. Every member has the history."
+          zh: "客户端在 n3 上从 revision 6 续传，收到了 job3。每个节点都保存着历史版本。"
       - text: {en: "Delivered twice", zh: "收到两次"}
         why:
           en: "The client resumes from exactly the next revision."
@@ -87,16 +87,16 @@ steps:
           en: "The client remembers the last revision it received."
           zh: "客户端记着自己收到的最后一个 revision。"
   - say:
-      en: "The watch remembers how far it has come: its last event was at revision 5."
-      zh: "watch 记着自己的进度：最后一个事件在 revision 5。"
+      en: "etcd’s client library remembers the revision of the last event that it received: 5."
+      zh: "etcd 的客户端库记着最后收到的事件的 revision：5。"
     show: {view: store, command: w}
     button: {en: "Crash n2, put job3", zh: "让 n2 宕机，写入 job3"}
   - do: [stop n2, third = n1$ put /cron/jobs/job3 clean]
   - until: ok(third)
   - expect: rev(n1) == 6 && prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job2'
   - say:
-      en: "With n2 down, the watch moves to n3. The event for job3, the hollow dot, is still to come."
-      zh: "n2 宕机后，watch 改连 n3。job3 的事件（空心点）还没有送到。"
+      en: "With n2 down, the client reconnects to n3. The event for job3, the hollow dot, is still to come."
+      zh: "n2 宕机后，客户端改连 n3。job3 的事件（空心点）还没有送到。"
     show: store
   - until: prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job2 PUT /cron/jobs/job3 clean'
   - do: wait 20ms

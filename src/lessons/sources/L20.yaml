@@ -1,37 +1,37 @@
 title: {en: "Leases: keys that expire", zh: "租约：会过期的 key"}
 chapter: 5
 minutes: 5
-clients: {service: {en: "Service", zh: "服务"}}
+clients: {app: {en: "App", zh: "应用"}}
 summary:
-  en: "A lease's keys are deleted once its keep-alives stop. Only the leader counts down, and a new leader starts again, so do not rely on a key to disappear on time."
-  zh: "续约一停，租约上的 key 到期后就会被删除。只有 Leader 在倒计时，换了 Leader 还会重新计时，所以不要指望 key 准时消失。"
+  en: "A lease's keys are deleted when its TTL passes without a keep-alive. Only the leader counts down, and a new leader starts again, so do not rely on a key to disappear on time."
+  zh: "超过 TTL 仍未续约，租约上的 key 就会被删除。只有 Leader 在倒计时，换了 Leader 还会重新计时，所以不要指望 key 准时消失。"
 scenario: {electionTimeouts: {1: [10], 2: [13], 3: [17]}}
 steps:
   - until: leader() == n1 && all(n => applied(n) >= 1) && now() >= 1.3s
-  - do: g = service@n1$ lease grant 5
+  - do: g = app@n1$ lease grant 5
   - until: ok(g)
   - expect: leases(n1) == 1
   - say:
-      en: "A service asks for a *lease*: a countdown with a time to live (*TTL*) of 5 s."
-      zh: "某个服务申请了一个*租约*：一个倒计时，存活时间（*TTL*）为 5 秒。"
+      en: "An app asks for a *lease*: a countdown with a time to live (*TTL*) of 5 s."
+      zh: "某个应用申请了一个*租约*：一个倒计时，存活时间（*TTL*）为 5 秒。"
     show: {view: store, command: g}
-    draw: [links, roles, clients, commit, internalEntries, storeDetails]
+    draw: [roles, clients, commit, internalEntries, storeDetails]
     button: "`put /svc/a up --lease=ID`"
-  - do: [p = service@n1$ put /svc/a up --lease=$g, wait 100ms]
+  - do: [p = app@n1$ put /svc/a up --lease=$g, wait 100ms]
   - expect: all(n => kv(n, '/svc/a') == up && last(n) == 3)
   - say:
-      en: "The service attaches its key `/svc/a` to the lease. When the lease expires, the key is deleted."
-      zh: "服务把自己的 key `/svc/a` 绑定到租约上。租约一到期，key 就会被删除。"
+      en: "The app attaches its key `/svc/a` to the lease. When the lease expires, the key is deleted."
+      zh: "应用把自己的 key `/svc/a` 绑定到租约上。租约一到期，key 就会被删除。"
     show: {view: store, command: p}
     id: registered
   - do: wait 2900ms
   - expect: kv(n1, '/svc/a') == up
   - say:
-      en: "Under 2 s are left. To keep its key, the service must renew the lease."
-      zh: "只剩不到 2 秒了。要保住 key，服务就得续约。"
+      en: "Under 2 s are left. To keep its key, the app must renew the lease."
+      zh: "只剩不到 2 秒了。要保住 key，应用就得续约。"
     show: store
     button: {en: "Renew the lease", zh: "续约"}
-  - do: [k = service@n1$ lease keep-alive --once $g, wait 20ms]
+  - do: [k = app@n1$ lease keep-alive --once $g, wait 20ms]
   - expect: ok(k) && last(n1) == 3
   - say:
       en: "This *keep-alive* has restarted the countdown from 5 s."
@@ -43,17 +43,16 @@ steps:
     show: {view: store, command: k}
     of: log
     draw: [+log]
-    button: {en: "Pause the service", zh: "暂停这个服务"}
-  - do: [pause client service, wait 3950ms]
+    button: {en: "Pause the app", zh: "暂停这个应用"}
+  - do: [pause client app, wait 3950ms]
   - expect: all(n => kv(n, '/svc/a') == up)
   - ask:
-      en: "The service hangs, and one second is left. Who deletes the key?"
-      zh: "服务卡死了，租约还剩 1 秒。这个 key 由谁来删除？"
-    draw: [-clients]
+      en: "The app hangs, and one second is left. Who deletes the key?"
+      zh: "应用卡死了，租约还剩 1 秒。这个 key 由谁来删除？"
     show: store
     answers:
-      - text: {en: "The service's client library", zh: "服务的客户端库"}
-        why: {en: "The service has hung. That is a case that leases are for.", zh: "服务已经卡死了，租约正是为这种情况设计的。"}
+      - text: {en: "The app's client library", zh: "应用的客户端库"}
+        why: {en: "The app has hung. That is a case that leases are for.", zh: "应用已经卡死了，租约正是为这种情况设计的。"}
       - text: {en: "Each member, by its own clock", zh: "各节点按自己的时钟删除"}
         why: {en: "Clocks differ, so the members' data would differ too.", zh: "各节点的时钟不一致，数据也会跟着不一致。"}
       - text: {en: "The leader, through the log", zh: "Leader 通过日志删除"}
@@ -64,29 +63,31 @@ steps:
   - until: last(n1) == 4
     within: 2s
   - do: wait 5ms
-  - expect: last(n2) == 3 && inFlight(MsgApp) == 2
+  - expect: last(n2) == 3
   - reveal:
     of: log
     show: store
-    draw: [+appends]
   - until: all(n => applied(n) == 4)
   - expect: all(n => kv(n, '/svc/a') == '' && rev(n) == 3)
   - say:
       en: "Every member applies entry 4, and deletes the key at the same revision, 3."
-      zh: "每个节点都应用条目 4，在同一个 revision（3）删除这个 key。"
+      zh: "每个节点都执行条目 4，在同一个 revision（3）删除这个 key。"
     show: store
     of: log
-    draw: [-appends]
 
   - scene: {}
   - until: leader() == n1 && all(n => applied(n) >= 1) && now() >= 1.3s
-  - do: [g = service@n3$ lease grant 5, wait 100ms, service@n3$ put /svc/b up --lease=$g, wait 3900ms]
+  - do: [g = app@n3$ lease grant 5, wait 100ms, app@n3$ put /svc/b up --lease=$g, wait 3900ms]
   - expect: all(n => kv(n, '/svc/b') == up)
-  - ask:
-      en: "Another 5 s lease has one second left. If n1 crashes now, what does the next leader do?"
-      zh: "另一个 5 秒的租约还剩 1 秒。如果 n1 现在宕机，新 Leader 会怎么处理它？"
+  - say:
+      en: "We start again on a new cluster. Here too, a lease of 5 s has one second left."
+      zh: "换一个新集群重新开始。这里也有一个 5 秒的租约，还剩 1 秒。"
     show: store
-    draw: [-log]
+    draw: [-log, -clients]
+  - ask:
+      en: "If the leader, n1, crashes now, what does the next leader do with this lease?"
+      zh: "如果 Leader n1 现在宕机，新 Leader 会怎么处理这个租约？"
+    show: store
     answers:
       - text: {en: "Revokes it at once: its time is up", zh: "立即撤销：时间已经到了"}
         why: {en: "The owner may have sent renewals while nobody could accept them.", zh: "没有 Leader 的这段时间里，持有者可能一直在尝试续约。"}

@@ -3,7 +3,7 @@ chapter: 6
 minutes: 4
 clients: {you: {en: "You", zh: "你"}}
 summary:
-  en: "A follower gets a snapshot if the leader has discarded the entries that it needs. By default, etcd keeps 5,000 for slow followers."
+  en: "A follower gets a snapshot if the leader has discarded the entries that it needs. By default, etcd keeps 5,000 entries for slow followers."
   zh: "Follower 需要的条目如果已被 Leader 丢弃，就改发快照。etcd 默认为慢节点保留 5000 个条目。"
 scenario: {snapshotCount: 5, catchUpEntries: 2, electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:
@@ -27,12 +27,16 @@ steps:
   - do: [you@n1$ put pet owl, wait 100ms]
   - expect: first(n1) == 5 && first(n2) == 5 && last(n1) == 6
   - say:
-      en: "So each member *compacts* its own log: it discards old entries (hatched), here all but two."
-      zh: "所以各节点会自行*压缩*日志：丢弃旧条目（斜线部分），这里只留 2 个。"
+      en: "Applied entries are no longer needed: their result, `pet=owl`, is saved in a *snapshot* (the hexagon)."
+      zh: "已应用的条目不必再保留：它们的结果 `pet=owl` 已存入*快照*（六边形）。"
+    of: log
+  - say:
+      en: "So each member *compacts* its own log: it discards applied entries (hatched), here all but two."
+      zh: "所以各节点会自行*压缩*日志：丢弃已应用的条目（斜线部分），这里只留 2 个。"
     of: log
   - expect: last(n3) == 1 && kv(n1, pet) == owl
   - ask:
-      en: "n3 needs entry 2 next, but the leader has discarded it. How will n3 catch up?"
+      en: "n3 needs entry 2 next, but the leader has discarded it. How will n3 catch up once we reconnect it?"
       zh: "n3 接下来需要条目 2，但 Leader 已经把它丢弃了。恢复连接后，n3 怎样追上？"
     of: log
     answers:
@@ -40,7 +44,7 @@ steps:
         why: {en: "A new member would need the discarded entries just as much.", zh: "新节点同样缺少这些已丢弃的条目。"}
       - text: {en: "The leader sends its whole store", zh: "Leader 发送整个存储"}
         isRight: true
-        why: {en: "This copy is a snapshot. It stands for all entries up to its index, here 6.", zh: "这份副本叫快照，可以代替到它的索引（这里是 6）为止的全部条目。"}
+        why: {en: "n3 is connected again, and n1 sends it a snapshot. That stands for all entries up to its index, here 6.", zh: "连接恢复后，n1 给 n3 发送快照，它代替了索引 6 及之前的全部条目。"}
       - text: {en: "The leader rebuilds the entry", zh: "Leader 从数据库还原该条目"}
         why: {en: "The database holds the results of entries, not the entries themselves.", zh: "数据库里存的是条目执行的结果，不是条目本身。"}
   - do: rejoin n3
@@ -54,8 +58,8 @@ steps:
   - do: wait 50ms
   - expect: first(n3) == 7 && all(n => kv(n, pet) == owl && term(n) == 1)
   - say:
-      en: "n3 installs the snapshot. It stores `pet=owl`, without ever receiving entries 2 to 6."
-      zh: "n3 安装了快照。它没收到过条目 2 到 6，却已经有了 `pet=owl`。"
+      en: "n3 replaces its store and log with the snapshot. It has `pet=owl`, without receiving entries 2 to 6."
+      zh: "n3 用快照替换了自己的存储和日志。它没收到过条目 2 到 6，却已经有了 `pet=owl`。"
     of: stage
     button: "`put pet bee`"
   - do: you@n1$ put pet bee
@@ -78,7 +82,7 @@ steps:
         why: {en: "Only the Raft log was compacted, not the history of the keys.", zh: "被压缩的只是 Raft 日志，不是 key 的历史版本。"}
       - text: {en: "The old value, `cat`", zh: "旧值 `cat`"}
         isRight: true
-        why: {en: "The snapshot holds the whole store, with the history of its keys.", zh: "快照包含整个存储，也包括 key 的历史版本。"}
+        why: {en: "The snapshot holds the whole store, with the history of its keys. (Revisions equal indexes here only by coincidence.)", zh: "快照包含整个存储，也包括 key 的历史版本。（这里 revision 与索引相等只是巧合。）"}
       - text: {en: "The latest value, `bee`", zh: "最新的值 `bee`"}
         why: {en: "A read at a revision returns the value of that revision, or an error.", zh: "指定 revision 的读取要么返回当时的值，要么报错。"}
   - do: old = you@n3$ get pet --rev=2
@@ -89,14 +93,14 @@ steps:
     draw: [+clients, +storeDetails]
   - expect: compacted(n3) == 0 && first(n3) == 7
   - say:
-      en: "n3’s log is compacted, but its store has every revision. Discarding those is the job of `etcdctl compaction`."
-      zh: "n3 的日志压缩了，存储里的 revision 却都还在。丢弃它们是 `etcdctl compaction` 的事。"
+      en: "n3’s log is compacted, but its store has every revision. Only `etcdctl compaction` or auto-compaction discards those."
+      zh: "n3 的日志压缩了，存储里的 revision 却都还在。只有 `etcdctl compaction` 或自动压缩才会丢弃它们。"
     of: log
     show: {view: store, member: n3}
 challenge:
   text:
-    en: "n3 is down, and the leader has discarded the entry that it needs next. Bring n3 up to date without a snapshot. A member's menu can start it, or transfer leadership to it."
-    zh: "n3 已宕机，它接下来需要的条目已被 Leader 丢弃。请不用快照，让 n3 追上日志。在节点的菜单里可以启动它，或把 Leader 转移给它。"
+    en: "n3 is down, and the leader has discarded the entry that it needs next. Bring n3 up to date without a snapshot. Select a member to start it or to make it the leader."
+    zh: "n3 已宕机，它接下来需要的条目已被 Leader 丢弃。请不用快照，让 n3 追上日志。点击节点，可以启动它，或把 Leader 转移给它。"
   why:
     en: "Each member compacts its own log, at its own time. n2 still had the entries, so as the leader it could send them."
     zh: "各节点独立压缩自己的日志，时机不一定相同。n2 还留着那些条目，它成为 Leader 后就能直接发送。"

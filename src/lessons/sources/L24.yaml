@@ -88,8 +88,8 @@ steps:
       wait 300ms
   - expect: keys(n1, 'job/') == 2 && rev(n1) == 3
   - say:
-      en: "Start again. This time each remembers their key's create_revision: 2 for Alice, 3 for Bob."
-      zh: "从头再来。这次两人都记下自己 key 的 create_revision：Alice 是 2，Bob 是 3。"
+      en: "We start again on a new cluster. Each client remembers its key's create_revision: 2 for Alice, 3 for Bob."
+      zh: "换一个新集群从头再来。这次两人都记下自己 key 的 create_revision：Alice 是 2，Bob 是 3。"
     show: store
     button: {en: "Pause Alice", zh: "暂停 Alice"}
   - do: pause client alice
@@ -124,8 +124,12 @@ steps:
   - expect: kv(n1, report) == fresh && rev(n1) == 5
   - reveal:
   - say:
-      en: "Bob's report survives. This is *fencing*: check and write are one step, so no pause fits between."
-      zh: "Bob 的报告保住了。这就是 *fencing*：检查和写入是一个原子操作，暂停插不进两者之间。"
+      en: "Bob's report survives. Rejecting the writes of a former lock holder is called *fencing*."
+      zh: "Bob 的报告保住了。拒绝已失去锁的客户端的写入，就叫 *fencing*。"
+    show: store
+  - say:
+      en: "The compare and the put must be one txn. Otherwise Alice could be paused between them."
+      zh: "比较和写入必须放在同一个事务里，否则 Alice 可能恰好在两步之间暂停。"
     show: store
 # The keys are put directly, because those of `etcdctl lock` end in 16 hex digits, which are hard to type.
 challenge:
