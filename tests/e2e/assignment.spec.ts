@@ -147,4 +147,5 @@ test('exercises are drawn from a name that stays fixed, and their first answers 
   await page.evaluate((hash) => location.assign(hash), new URL(link).hash);
   const row = page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: NAME }) });
   await expect(row.getByRole('cell')).toContainText(['–', score, score]);
+  await expect(page.locator('#results-note')).not.toContainText('Click a verdict');
 });

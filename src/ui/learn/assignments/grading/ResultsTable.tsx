@@ -100,7 +100,7 @@ export const ResultsTable = memo(function ResultsTable({ assignment, graded }: R
         </table>
       </section>
       <p id="results-note" className={styles.note}>
-        {texts.selfReported} {texts.howToOpen}
+        {texts.selfReported} {assignment.items.some(({ type }) => type === 'challenge') && texts.howToOpen}
       </p>
     </>
   );
