@@ -48,8 +48,11 @@ function Card({ exercise, choice, onAnswer, children }: ExerciseCardProps) {
   const hasCharts = 'store' in exercise || exercise.kind === 'history';
   useEffect(() => {
     if (!isAnswered || wasAnswered) return;
-    if (hasCharts) columns.current?.scrollIntoView({ block: 'nearest' });
     verdict.current?.focus();
+    if (!hasCharts) return;
+    // A chart has its final height only after it has measured itself.
+    const frame = requestAnimationFrame(() => columns.current?.scrollIntoView({ block: 'nearest' }));
+    return () => cancelAnimationFrame(frame);
   }, [isAnswered, wasAnswered, hasCharts]);
   /** Tab goes from the question to the options. Shift+Tab then reaches the terms in between. */
   function skipTerms(event: KeyboardEvent): void {
