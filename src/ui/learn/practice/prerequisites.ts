@@ -12,7 +12,7 @@ const LESSON_IDS: Readonly<Record<ExerciseKind, string>> = {
   safe: 'L10',
   keyMetadata: 'L17',
   get: 'L21',
-  watch: 'L18',
+  watch: 'L21',
   txn: 'L16',
   history: 'L14',
 };
