@@ -80,7 +80,7 @@ steps:
   - expect: commit(n1) == 2 && commit(n2) == 1
   - say:
       en: "Each bar marks a *commit index*: how far that member knows the log is committed. n2’s is behind."
-      zh: "竖线是 *commit index*：该节点所知的提交位置。n2 的还落在后面。"
+      zh: "竖线是 *commit index*：表示该节点知道日志已提交到哪里。n2 的还落在后面。"
     of: log
   - do: wait 4ms
   - expect: commit(n2) == 1 && inFlight(MsgApp) == 3
