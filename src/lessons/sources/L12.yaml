@@ -74,8 +74,12 @@ steps:
   - until: failed(dog)
   - expect: termAt(n1, 3) == 1 && termAt(n2, 3) == 1 && termAt(n4, 3) == 2
   - say:
-      en: "Alice’s put times out. Its entry 3, on n1 and n2, conflicts with the new leader’s."
-      zh: "小艾的 put 超时了。它留在 n1 和 n2 上的条目 3，与新 Leader 的条目 3 冲突。"
+      en: "Alice’s put times out: n1 could never commit it."
+      zh: "小艾的 put 超时了：n1 始终没能提交它。"
+    of: stage
+  - say:
+      en: "Her `pet=dog` is still entry 3 on n1 and n2. It conflicts with the new leader’s entry 3."
+      zh: "她的 `pet=dog` 还留在 n1 和 n2 的索引 3，与新 Leader 的条目 3 冲突。"
     of: log
     draw: [+notes]
     button: {en: "Heal the partition", zh: "修复分区"}

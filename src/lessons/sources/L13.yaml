@@ -21,14 +21,14 @@ steps:
   - say:
       en: "n2 and n3 are down. n1 has not noticed, and Bob is about to write."
       zh: "n2 和 n3 宕机了。n1 还没察觉，小博正准备写入。"
-    of: log
+    of: stage
     button: {en: "Bob: `put pet dog`", zh: "小博：`put pet dog`"}
   - do: [dog = bob@n1$ put pet dog, wait 50ms]
   - expect: waits(dog) && last(n1) == 3 && commit(n1) == 2
   - say:
       en: "Bob’s `pet=dog` reaches only n1’s disk. It is not committed, so he waits."
       zh: "小博的 `pet=dog` 只在 n1 上落了盘，没有提交，他只能等待。"
-    of: log
+    of: stage
     button: {en: "Crash n1 too", zh: "让 n1 也宕机"}
   - do: [stop n1, wait 20ms]
   - expect: failed(dog)
@@ -55,7 +55,7 @@ steps:
   - say:
       en: "All three restart as followers, with the term and log from their disks."
       zh: "3 个节点都以 Follower 身份重启，从磁盘恢复了任期和日志。"
-    of: log
+    of: stage
   - until: leader() == n1
   - do: wait 6ms
   - expect: terms(n1) == 1112 && last(n2) == 2
