@@ -47,8 +47,6 @@ export function flightText(
         return drawn.messageLabels ? ['AppendEntries', texts.noEntries] : [texts.noEntries];
       return drawn.messageLabels ? [texts.commit(commitIndex), '(AppendEntries)'] : [texts.committed];
     case 'ack':
-      // "lost: saved" would read as if the entry were lost.
-      if (flight.lostAt !== undefined && !drawn.messageLabels) return [texts.reply];
       return index === 0 ? withTerm(texts.reply) : [drawn.messageLabels ? texts.has(index) : texts.saved];
     case 'reject':
     case 'preVoteRefused':
