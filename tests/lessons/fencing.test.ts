@@ -39,6 +39,7 @@ const nestedRange = JSON.stringify({
 
 it.each<[string, ...string[]]>([
   ['Alice first', ALICE, BOB],
+  ['the put of the "Put a key" button first', 'put job/bob green', BOB, ALICE],
   ['a read and a repeated txn', 'get job/ --prefix', BOB, BOB, ALICE],
   ['a corrected revision', txn('create("job/bob") = "4"', FRESH), BOB, ALICE],
   ['mod_revision and value', txn('mod("job/bob") = "3"', FRESH), txn('value("job/alice") = "lock"', STALE)],

@@ -47,6 +47,17 @@ function openConsoles() {
   };
 }
 
+test('a paused client no longer appears to renew its lease', async () => {
+  const { run, type, wait, label } = openConsoles();
+  await type(1, 'lease grant 9');
+  const [lease] = run.frame().callIndex.leaseEntries.keys();
+  await type(1, `lease keep-alive ${lease}`);
+  expect(label(1)).toContain('→ renewed');
+  run.act({ type: 'pauseClient', client: 1 });
+  await wait(0.1);
+  expect(label(1)).toContain('→ paused');
+});
+
 test('a paused holder loses its lock without knowing, and a rewind shows the earlier queue', async () => {
   const { run, type, wait, headline, label, isRunning } = openConsoles();
   await type(1, 'lock job --ttl=2');
@@ -59,7 +70,7 @@ test('a paused holder loses its lock without knowing, and a rewind shows the ear
   run.act({ type: 'pauseClient', client: 1 });
   await wait(6);
   expect(headline()).toBe('Client 2 holds lock job: client 1’s lease expired (entry 6), and client 1 does not know.');
-  expect(headline(CHINESE)).toBe('客户端 2 持有锁 job：客户端 1 的租约已过期（条目 6），而客户端 1 还不知道。');
+  expect(headline(CHINESE)).toBe('客户端 2 持有锁 job：客户端 1 的租约已过期（条目 6），客户端 1 还不知道。');
   for (const isQuestionOpen of [false, true])
     expect([1, 2].map((member) => label(member, isQuestionOpen))).toEqual([
       'lock job → lost it, unaware',

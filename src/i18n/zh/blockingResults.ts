@@ -68,7 +68,7 @@ function describeHandOver(previous: LockDeparture, isLock: boolean): string {
   const name = ownerName(previous);
   if (cause === 'released') return `${name} ${isLock ? '已释放' : '已退出'}`;
   if (client === 0) return `${name} 被删除（条目 ${index}）`;
-  return `${name} ${LOSSES[cause]}（条目 ${index}）${isUnaware ? `，而${name} 还不知道` : ''}`;
+  return `${name} ${LOSSES[cause]}（条目 ${index}）${isUnaware ? `，${name} 还不知道` : ''}`;
 }
 
 function ownerName({ client, key }: LockOwner): string {

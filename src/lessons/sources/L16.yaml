@@ -58,8 +58,8 @@ steps:
       - text: {en: "Exactly one gets it", zh: "恰好一个拿到锁"}
         isRight: true
         why:
-          en: "Txns run one at a time, in log order. Alice's was first, so only her *success branch* (then) ran."
-          zh: "事务按日志顺序逐个执行。Alice 的在前，所以只有她执行了 *success 分支*（then）。"
+          en: "Txns run one at a time. Alice's was first, so only her *success branch* (then) ran."
+          zh: "事务是逐个执行的。Alice 的在前，所以只有她执行了 *success 分支*（then）。"
   - until: ok(la) && ok(lb)
   - do: wait 20ms
   - expect:
@@ -73,8 +73,10 @@ steps:
       zh: "每次修改都有编号，叫 *revision*。`/lock` 创建于 2，这就是它的 *create_revision*，即 `create` 比较的值。"
     show: {view: store, command: lb}
   - say:
-      en: "So Bob's compare was false. His *failure branch* (else) ran, and read who holds the lock."
-      zh: "所以 Bob 的条件不成立，执行的是 *failure 分支*（else），读到锁在谁手里。"
+      en: "Bob's txn came second, as entry 10, so its compare was false. Its *failure branch* (else) read who holds the lock."
+      zh: "Bob 的事务排在后面（条目 10），所以条件不成立，执行的是 *failure 分支*（else），读到锁在谁手里。"
+    of: log
+    draw: [+log, +commit]
     show: {view: store, command: lb}
 
   - scene: {}
@@ -84,6 +86,7 @@ steps:
   - say:
       en: "On a new cluster, Alice places an order. It was last written at revision 2, its *mod_revision*."
       zh: "换一个新集群。Alice 下了一个订单，它最近一次写入在 revision 2，这就是它的 *mod_revision*。"
+    draw: [-log]
     show: store
     button: {en: "Alice pays", zh: "Alice 付款"}
   - do: |
@@ -108,7 +111,7 @@ steps:
       zh: "她的事务已写入每个节点的日志（条目 10），但她还没收到响应。"
     of: log
     show: {view: store, command: a1}
-    draw: [+log, +commit]
+    draw: [+log]
     button: {en: "Crash n1", zh: "让 n1 宕机"}
   - do: stop n1
   - until: failed(a1)

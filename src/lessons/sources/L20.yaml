@@ -15,7 +15,7 @@ steps:
       en: "An app asks for a *lease*: a countdown with a time to live (*TTL*) of 5 s."
       zh: "某个应用申请了一个*租约*：一个倒计时，存活时间（*TTL*）为 5 秒。"
     show: {view: store, command: g}
-    draw: [roles, clients, commit, internalEntries, storeDetails]
+    draw: [links, roles, clients, commit, internalEntries, storeDetails]
     button: "`put /svc/a up --lease=ID`"
   - do: [p = app@n1$ put /svc/a up --lease=$g, wait 100ms]
   - expect: all(n => kv(n, '/svc/a') == up && last(n) == 3)
@@ -113,9 +113,14 @@ steps:
   - until: all(n => kv(n, '/svc/b') == '')
   - expect: since() > 7s && since() < 8500ms
   - say:
+      en: "Only when the new countdown ends does the lease expire, and the key is deleted."
+      zh: "新的倒计时走完，租约才过期，key 随之被删除。"
+    show: store
+  - say:
       en: "The key had one second left, yet outlived the crash by over 7 s. A TTL is a minimum."
       zh: "这个 key 本来只剩 1 秒，却在宕机后又存活了 7 秒多。TTL 只是下限。"
-    show: store
+    of: stage
+    draw: [+values]
 challenge:
   text:
     en: "/svc/c has a lease of 5 s, with 2 s left. You cannot renew it, but you can crash and start members. Keep the key until the clock shows 00:14.3, when it is 13 s old."

@@ -27,12 +27,12 @@ steps:
   - do: [you@n1$ put pet owl, wait 100ms]
   - expect: first(n1) == 5 && first(n2) == 5 && last(n1) == 6
   - say:
-      en: "Applied entries are no longer needed: their result, `pet=owl`, is saved in a *snapshot* (the hexagon)."
-      zh: "已应用的条目不必再保留：它们的结果 `pet=owl` 已存入*快照*（六边形）。"
+      en: "n1 and n2 have applied their entries: the result, `pet=owl`, is in their stores."
+      zh: "n1 和 n2 已经应用了这些条目，结果 `pet=owl` 保存在各自的存储里。"
     of: log
   - say:
-      en: "So each member *compacts* its own log: it discards applied entries (hatched), here all but two."
-      zh: "所以各节点会自行*压缩*日志：丢弃已应用的条目（斜线部分），这里只留 2 个。"
+      en: "So each *compacts* its log: it discards applied entries up to the hexagon, here all but two."
+      zh: "所以它们各自*压缩*日志：丢弃六边形之前已应用的条目，这里只留 2 个。"
     of: log
   - expect: last(n3) == 1 && kv(n1, pet) == owl
   - ask:
@@ -44,7 +44,7 @@ steps:
         why: {en: "A new member would need the discarded entries just as much.", zh: "新节点同样缺少这些已丢弃的条目。"}
       - text: {en: "The leader sends its whole store", zh: "Leader 发送整个存储"}
         isRight: true
-        why: {en: "n3 is connected again, and n1 sends it a snapshot. That stands for all entries up to its index, here 6.", zh: "连接恢复后，n1 给 n3 发送快照，它代替了索引 6 及之前的全部条目。"}
+        why: {en: "n3 is connected again, and n1 sends it this copy, a *snapshot*. It stands for all entries up to its index, here 6.", zh: "连接恢复后，n1 给 n3 发送存储的副本，即*快照*，它代替了索引 6 及之前的全部条目。"}
       - text: {en: "The leader rebuilds the entry", zh: "Leader 从数据库还原该条目"}
         why: {en: "The database holds the results of entries, not the entries themselves.", zh: "数据库里存的是条目执行的结果，不是条目本身。"}
   - do: rejoin n3

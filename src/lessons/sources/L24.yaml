@@ -134,8 +134,8 @@ steps:
 # The keys are put directly, because those of `etcdctl lock` end in 16 hex digits, which are hard to type.
 challenge:
   text:
-    en: "The lock key `job/alice` (create_revision 2) has expired; `job/bob` (3) has the lock. Send Bob's `put report fresh` and Alice's `put report stale`, each in a `txn -i` guarded by their own key."
-    zh: "锁 key `job/alice`（create_revision 为 2）已过期，`job/bob`（为 3）持有锁。请发送 Bob 的 `put report fresh` 和 Alice 的 `put report stale`：各用一个事务（`txn -i`），以自己的锁 key 为条件。"
+    en: "Alice's lock key `job/alice` has expired, and `job/bob` holds the lock. Send Bob's `put report fresh` and Alice's `put report stale`, each in a `txn -i` that compares their own key: `create(\"KEY\") = \"REVISION\"`."
+    zh: "Alice 的锁 key `job/alice` 已过期，`job/bob` 持有锁。请发送 Bob 的 `put report fresh` 和 Alice 的 `put report stale`：各用一个 `txn -i`，比较自己的 key：`create(\"KEY\") = \"REVISION\"`。"
   why:
     en: "Both clients did the same thing, and neither had to know who held the lock. etcd checked that at the moment of each write."
     zh: "两个客户端的做法完全一样，谁都不必知道锁在谁手里：etcd 会在写入的那一刻检查。"
@@ -155,7 +155,7 @@ challenge:
     - do: wait 100ms
     - expect: rev(n1) == 4 && applied(n1) == 6
   goal: guarded(n1, report, fresh, 'job/bob') && guarded(n1, report, stale, 'job/alice')
-  always: keys(n1, 'job/') == 1 && mod(n1, 'job/bob') == 3 && ver(n1, report) == guarded(n1, report, fresh, 'job/bob')
+  always: keys(n1, 'job/') == 1 && create(n1, 'job/bob') == 3 && ver(n1, report) == guarded(n1, report, fresh, 'job/bob')
   allowed: [write]
   limit: 10m
   hints:
@@ -186,7 +186,7 @@ challenge:
   temptation:
     - do: [n1$ put report stale, wait 300ms, n1$ put report fresh, wait 300ms]
   missed:
-    - when: keys(n1, 'job/') != 1 || mod(n1, 'job/bob') != 3
+    - when: keys(n1, 'job/') != 1 || create(n1, 'job/bob') != 3
       text:
         en: "You changed the keys under `job/`. Try again, and only compare them."
         zh: "你改动了 `job/` 下的 key。再试一次，只比较它们，不要修改。"

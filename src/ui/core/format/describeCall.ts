@@ -20,8 +20,11 @@ export function describeCallState(
   const { stage } = messages;
   // Otherwise a put's result is its revision.
   if (!drawn.storeDetails && call.kind === 'put' && call.state === 'ok') return 'OK';
+  const isPaused = frame.faults.pausedClients.includes(call.client);
+  // "Renewed" would suggest that the keep-alives continue.
+  if (isPaused && resultOf(frame, call.id)?.type === 'leaseRenewed') return stage.paused;
   const result = describeResult(frame, call.id, messages, isQuestionOpen);
   if (result !== undefined || call.state !== 'open') return result?.short ?? stage.callState.ended;
-  if (frame.faults.pausedClients.includes(call.client)) return stage.paused;
+  if (isPaused) return stage.paused;
   return call.kind === 'watch' ? stage.watching : stage.callState.open;
 }
