@@ -251,3 +251,8 @@ test.each<Stage>([
         expect(layout.members.filter((other) => other !== member && coversMember(layout, other, label))).toEqual([]);
   }
 });
+
+it.each([1, 2])('keeps %i large members inside a low box', (count) => {
+  const { members, radius } = layoutStage(count, { width: 390, height: 140 }, 96);
+  for (const { y } of members) expect(y + radius).toBeLessThanOrEqual(140);
+});

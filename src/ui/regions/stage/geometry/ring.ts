@@ -95,7 +95,7 @@ function placeWithLabels(params: RingParams): RingLayout | undefined {
   const { box, sizes } = params;
   const widest = box.width / 2 - reachOf(sizes) - EDGE.x - 2;
   for (const share of sizes.detail === 'none' ? [0] : [1, 0.75, 0.5, 0.25, 0]) {
-    for (const margins of marginChoices(params)) {
+    for (const margins of marginChoices(params).filter(({ top, bottom }) => top + bottom <= box.height)) {
       const members = placeOnEllipse(params, widest - share * labelSize(sizes).width, margins);
       const ring =
         linksAreClear(members, sizes) && wallsFit(members, sizes) ? memberLabeller({ ...sizes, box, members })([]) : undefined;
