@@ -252,7 +252,7 @@ test.each<Stage>([
   }
 });
 
-it.each([1, 2])('keeps %i large members inside a low box', (count) => {
+test.each([1, 2])('keeps %i large members inside a low box', (count) => {
   const { members, radius } = layoutStage(count, { width: 390, height: 140 }, 96);
   for (const { y } of members) expect(y + radius).toBeLessThanOrEqual(140);
 });
