@@ -1,7 +1,7 @@
 /** Reserves a label beside each member, outside the ring. Its size is fixed, so that a changing text moves nothing. */
 import { createPlacer } from './labelPlacer.ts';
 import type { MemberPosition, RingLayout } from './layoutTypes.ts';
-import { labelSize, leaderMarkRect, reachOf } from './memberBounds.ts';
+import { CLIENT_LINES, labelSize, leaderMarkRect, reachOf } from './memberBounds.ts';
 import { centreOf, distanceTo, inside, meanOf, polar, type Rect, type Segment } from './primitives.ts';
 
 /** Returns a function that gives every member a label clear of some walls, or undefined if they do not all fit. */
@@ -33,10 +33,14 @@ export function memberLabeller(layout: RingLayout): (walls: readonly Segment[]) 
 const MAX_ATTEMPTS = 5;
 
 /** The positions outside the ring that are nearer to a member than to any other, starting with those that face outwards. */
-function candidatesOf(owner: MemberPosition, offsets: readonly Rect[], { members, box }: RingLayout) {
+function candidatesOf(owner: MemberPosition, offsets: readonly Rect[], { members, box, clientLines }: RingLayout) {
   const middle = meanOf(members);
   // Labels are wider than high, so the sides are preferred.
   const [dx, dy] = members.length < 3 ? [0, 1] : [1.5 * (owner.x - middle.x), owner.y - middle.y];
+  const isNearestToOwner = (rect: Rect) => {
+    const distance = distanceTo(rect, owner) + 4;
+    return members.every((other) => other === owner || distanceTo(rect, other) > distance);
+  };
   const candidates = [];
   for (const offset of offsets) {
     const [x, y, { width, height }] = [owner.x + offset.x, owner.y + offset.y, offset];
@@ -44,8 +48,9 @@ function candidatesOf(owner: MemberPosition, offsets: readonly Rect[], { members
     const centre = centreOf(offset);
     const outwardness = (centre.x * dx + centre.y * dy) / Math.sqrt(centre.x ** 2 + centre.y ** 2);
     const rect = { x, y, width, height, offset, outwardness };
-    const distance = distanceTo(rect, owner) + 4;
-    const isOwn = members.every((other) => other === owner || distanceTo(rect, other) > distance);
+    // Several clients make a label so tall that it could begin at its member and end beside another.
+    const isOwn =
+      isNearestToOwner(rect) && (clientLines <= CLIENT_LINES.named || isNearestToOwner({ ...rect, y: y + height / 2, height: 0 }));
     if (isOwn && !(members.length > 2 && inside(members, centreOf(rect)))) candidates.push(rect);
   }
   return candidates.sort((a, b) => b.outwardness - a.outwardness);
