@@ -99,7 +99,7 @@ steps:
     of: log
     draw: [+log]
   - say:
-      en: "etcd adds two more: entry 3 records n1’s name and address, and entry 4 the cluster’s version."
+      en: "etcd adds two more: entry 3 records n1’s name and address, and entry 4 the cluster version."
       zh: "etcd 又写了两条：条目 3 记录 n1 的名称和地址，条目 4 记录集群版本。"
     of: log
   - ask:
