@@ -3,8 +3,8 @@ chapter: 1
 minutes: 4
 clients: {you: {en: "You", zh: "你"}}
 summary:
-  en: "A write is committed once a majority has saved it: any other majority then includes a copy. Followers are told afterwards and cannot veto, so this is not two-phase commit (2PC)."
-  zh: "多数派保存后，写入即可提交：任何多数派里都至少有一份副本。Follower 事后才得到通知，也无权否决，所以这不是两阶段提交（2PC）。"
+  en: "The leader commits a new write once a majority has saved it: any other majority then includes a copy. Followers are told afterwards and cannot veto, so this is not two-phase commit (2PC)."
+  zh: "新的写入被多数派保存后，Leader 即可提交：任何多数派里都至少有一份副本。Follower 事后才得到通知，也无权否决，所以这不是两阶段提交（2PC）。"
 scenario: {uneven: {1-3: 0.08}, electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.4s
@@ -17,8 +17,8 @@ steps:
     of: stage
     draw: [links, roles]
   - say:
-      en: "n3 is far away: a message from n1 takes 80 ms to reach it, but only 10 ms to n2."
-      zh: "n3 离得远：n1 的消息到 n2 只要 10 ms，到 n3 却要 80 ms。"
+      en: "One link is slow: n1’s messages take 80 ms to reach n3, but only 10 ms to n2."
+      zh: "有一条链路很慢：n1 的消息到 n2 只要 10 ms，到 n3 却要 80 ms。"
     of: stage
     draw: [+latencies]
     button: "`put name etcd`"

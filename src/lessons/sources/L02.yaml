@@ -3,8 +3,8 @@ chapter: 1
 minutes: 6
 clients: {you: {en: "You", zh: "你"}}
 summary:
-  en: "2N+1 members survive N crashes; one more only raises the quorum. A write that timed out may still be committed, so retry with care."
-  zh: "2N+1 个节点容忍 N 个故障，再加一个只会抬高多数派的门槛。超时的写入仍可能提交，重试时要考虑这一点。"
+  en: "2N+1 members survive N crashes. Adding one more member only raises the quorum. A write that timed out may still be committed, so retry with care."
+  zh: "2N+1 个节点容忍 N 个故障，再加一个节点只会抬高多数派的门槛。超时的写入仍可能提交，重试时要考虑这一点。"
 scenario: {members: 4, electionTimeouts: {1: [10], 2: [13], 3: [19], 4: [17]}}
 steps:
   - scene: {members: 3, electionTimeouts: {1: [10]}}
@@ -33,18 +33,18 @@ steps:
     of: stage
     draw: [-values, -clients]
     answers:
-      - text: {en: "2", zh: "2 个"}
+      - text: {en: "Two members", zh: "2 个"}
         why:
           en: "Two of four is not a majority: the two halves could commit conflicting entries."
           zh: "2 个只是一半，没有过半：两边可能各自提交相互冲突的条目。"
-      - text: {en: "3", zh: "3 个"}
+      - text: {en: "Three members", zh: "3 个"}
         why:
           en: "Then any member could commit alone, and their logs could diverge."
           zh: "那样每个节点都能独自提交，数据就会不一致。"
-      - text: {en: "1", zh: "1 个"}
+      - text: {en: "One member", zh: "1 个"}
         isRight: true
         why:
-          en: "The quorum of 4 is 3, so it tolerates one failure, just like a cluster of 3."
+          en: "Four members need a quorum of three, so they survive no more crashes than three members do."
           zh: "4 个节点的多数派是 3 个，只能容忍 1 个故障，和 3 节点集群一样。"
   - do: [stop n4, wait 50ms]
   - say:
@@ -94,8 +94,8 @@ steps:
       - text: {en: "It may still be committed", zh: "仍可能提交"}
         isRight: true
         why:
-          en: "n1 and n2 still have the entry. Only they can be elected, and the new leader commits it."
-          zh: "n1 和 n2 还存有这个条目，也只有它们能当选，新 Leader 会提交它。"
+          en: "The new leader still had the entry. It has copied it to n3, and committed it."
+          zh: "新 Leader 还存有这个条目，把它复制给 n3 后就提交了。"
       - text: {en: "Nothing, until n4 is back too", zh: "要等 n4 也恢复"}
         why: {en: "3 of 4 is a quorum again.", zh: "4 个节点恢复到 3 个，已经构成多数派。"}
       - text: {en: "It is discarded: the client saw an error", zh: "被丢弃：客户端已收到报错"}

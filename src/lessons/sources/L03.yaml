@@ -92,8 +92,8 @@ steps:
   - do: wait 4ms
   - expect: role(n1) == candidate && count(n => vote(n) == n1) == 4 && vote(n4) != n1 && vote(n5) != n1
   - say:
-      en: "n1 asks for votes. Members that are behind can still vote; n4 and n5 have newer logs, and refuse."
-      zh: "n1 发起选举。日志落后的节点照样能投票；n4 和 n5 的日志比它新，所以拒绝。"
+      en: "n1 asks for votes. Members with outdated logs can still vote. n4 and n5 refuse, because their extra entries are newer."
+      zh: "n1 发起选举。日志较旧的节点照样能投票；n4 和 n5 多出的条目比它的新，所以拒绝。"
     of: stage
     draw: [+votes]
   - until: leader() == n1
@@ -114,8 +114,8 @@ steps:
       - text: {en: "They are overwritten", zh: "被 n1 的日志覆盖"}
         isRight: true
         why:
-          en: "n1’s entries 4 to 11 are about to replace them. They were never committed: a member that lacks a committed entry cannot become leader."
-          zh: "n1 的条目 4 到 11 即将覆盖它们。它们肯定没有提交过：缺少已提交条目的节点当不上 Leader。"
+          en: "n1 is about to replace n7’s entries 4 to 11. Had they been committed, n1 could not have been elected without them."
+          zh: "n7 的条目 4 到 11 即将被覆盖。假如它们提交过，缺少这些条目的 n1 就不可能当选。"
   - until: count(n => commit(n) == 11) == 6
   - expect: count(n => terms(n) == terms(n1)) == 6 && terms(n7) == 11122233333
   - say:
@@ -127,14 +127,14 @@ steps:
   - do: wait 30ms
   - expect: inFlight(MsgAppResp) == 1 && termAt(n7, 10) == 3 && termAt(n1, 10) == 6
   - say:
-      en: "n7 rejects n1’s entry 11, because entry 10 differs: n7’s has term 3, and n1’s term 6."
-      zh: "n7 拒绝了 n1 的条目 11，因为条目 10 对不上：n7 的是任期 3，n1 的是任期 6。"
+      en: "n7 rejects n1’s entry 11, because entry 10 differs: it has term 3 on n7, but 6 on n1."
+      zh: "n7 拒绝了 n1 的条目 11，因为条目 10 对不上：它在 n7 上属于任期 3，在 n1 上属于任期 6。"
     of: log
     draw: [+replies, -latencies]
   - expect: termAt(n1, 4) > 3 && termAt(n1, 3) == termAt(n7, 3)
   - say:
-      en: "n7 reports that its entry 10 has term 3. n1’s entries 4 to 10 have higher terms, so none can match."
-      zh: "n7 告诉 n1，自己的条目 10 属于任期 3。n1 的条目 4 到 10 任期都更大，不可能对得上。"
+      en: "n7’s entries have term 3 at most. n1’s entries 4 to 10 have higher terms, so none can match."
+      zh: "n7 的条目任期最大只到 3。n1 的条目 4 到 10 任期都更大，不可能对得上。"
     of: log
   - until: inFlight(MsgApp)
   - do: wait 20ms

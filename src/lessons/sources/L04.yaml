@@ -25,15 +25,15 @@ steps:
   - do: wait 4ms
   - expect: inFlight(MsgPreVoteResp) == 2 && all(n => term(n) == 1 && vote(n) == 0)
   - say:
-      en: "The others have no leader either, so they agree. Their *pre-votes* are still on the way to n1."
-      zh: "另外两个节点也没有 Leader，所以都同意。它们的 *PreVote 票*还在发往 n1 的路上。"
+      en: "n2 and n3 both agree. Their answers, called *pre-votes*, are still on the way to n1."
+      zh: "n2 和 n3 都同意。它们的 *PreVote 票*还在发往 n1 的路上。"
     of: stage
   - until: inFlight(MsgVote) == 2
   - do: wait 5ms
   - expect: role(n1) == candidate && term(n1) == 2 && vote(n1) == n1 && inFlight(MsgVote) == 2
   - say:
-      en: "Now the real election: n1 becomes a *candidate* in term 2, votes for itself, and sends RequestVote."
-      zh: "正式选举开始：n1 成为 *Candidate*，任期加 1，投自己一票，再发出 RequestVote。"
+      en: "The real election starts a new term: n1 becomes a *candidate*, votes for itself, and sends RequestVote."
+      zh: "正式选举开启了新的任期 2。n1 成为 *Candidate*，投自己一票，再发出 RequestVote。"
     of: stage
   - until: inFlight(MsgVoteResp) == 2
   - do: wait 4ms
@@ -44,24 +44,24 @@ steps:
     of: stage
   - until: leader() == n1
   - say:
-      en: "n1 is the leader. Its own vote and the first reply were already a *majority* of the three."
-      zh: "n1 当选 Leader。自己的一票加上最先送到的一票，就已是 3 个节点的*多数派*。"
+      en: "A *majority* has voted for n1, so it is the leader of term 2."
+      zh: "*多数派*投票给了 n1，它成为任期 2 的 Leader。"
     of: stage
   - say:
-      en: "n1’s *server log* (etcd’s stderr) records these steps. At the marked line, the second vote has arrived."
-      zh: "这些步骤都记在 n1 的*服务日志*（etcd 的 stderr 输出）里。标出的一行表示第 2 票已送到。"
+      en: "n1’s *server log* (etcd’s stderr) records these steps. The marked line counts two votes, enough to win."
+      zh: "这些步骤都记在 n1 的*服务日志*（etcd 的 stderr 输出）里。标出的一行表示它已有 2 票，足以当选。"
     show: {view: memberLog, member: n1, line: has received 2 MsgVoteResp}
 
   - scene: {members: 1, electionTimeouts: {1: [10]}}
   - expect: role(n1) == follower && term(n1) == 1 && last(n1) == 1 && commit(n1) == 1
   - say:
-      en: "We start again, with a cluster of just one member. Its server log says: follower, term 1."
+      en: "We start again, with just one member. Its server log says: follower, term 1."
       zh: "从头再来，这次启动一个单节点集群。服务日志显示：它是任期 1 的 Follower。"
     id: started
     show: {view: memberLog, member: n1, line: became follower at term 1}
   - say:
-      en: "Before any election, etcd writes one *config* entry per member into the Raft log. This one adds n1."
-      zh: "选举之前，etcd 先在 Raft 日志里为每个节点写一个*成员变更*条目。这一条把 n1 加入集群。"
+      en: "A new cluster’s Raft log begins with one *config* entry per member. This one adds n1."
+      zh: "创建集群时，etcd 先在 Raft 日志里为每个节点写一个*成员变更*条目。这一条把 n1 加入集群。"
     of: log
     draw: [+log, +internalEntries, +commit]
   - ask:
@@ -74,7 +74,7 @@ steps:
         why: {en: "Even a single member holds an election, and a candidate increments its term.", zh: "单节点也要选举，而成为 Candidate 时任期会加 1。"}
       - text: {en: "Term 2", zh: "任期 2"}
         isRight: true
-        why: {en: "A candidate increments its term. (Most other lessons omit the config entries of term 1, so their first leader has term 1.)", zh: "成为 Candidate 时任期加 1。（其他课大多省略了任期 1 的成员变更，首任 Leader 才会在任期 1。）"}
+        why: {en: "Every election starts a new term. (Most other lessons simplify startup, so their first leader has term 1.)", zh: "每次选举都开启新的任期。（其他课大多简化了启动过程，首任 Leader 才会在任期 1。）"}
       - text: {en: "Term 3", zh: "任期 3"}
         why: {en: "PreVote comes before the election, but does not increment the term.", zh: "正式选举前虽然有一轮 PreVote，但 PreVote 不增加任期。"}
   - until: leader() == n1
@@ -88,8 +88,8 @@ steps:
       zh: "步骤完全一样：PreCandidate、Candidate、Leader。单节点集群里，1 票就是多数派。"
     show: {view: memberLog, member: n1, line: has received 1 MsgVoteResp}
   - say:
-      en: "A single member has no leader to wait for, so etcd skipped 900 ms of its election timer at startup."
-      zh: "单节点不必等别的 Leader，所以 etcd 启动时把选举计时器快进了 900 ms。"
+      en: "The election began almost at once, because etcd fast-forwards the election timer at startup."
+      zh: "选举几乎立刻就开始了，因为 etcd 启动时会把选举计时器快进一段。"
     show: {view: memberLog, member: n1, line: fast-forwarding}
   - until: applied(n1) == 4
   - expect: terms(n1) == 1222
@@ -99,8 +99,8 @@ steps:
     of: log
     draw: [+log]
   - say:
-      en: "etcd adds two more: entry 3 records n1’s name and address, and entry 4 the cluster version."
-      zh: "etcd 又写了两条：条目 3 记录 n1 的名称和地址，条目 4 记录集群版本。"
+      en: "etcd adds two more: entry 3 records n1’s attributes (“attrs”), and entry 4 the cluster version."
+      zh: "etcd 又写了两条：条目 3 记录 n1 的节点信息，条目 4 记录集群版本。"
     of: log
   - ask:
       en: "After entry 4, a client runs put, get, del and get. How many entries does that add?"

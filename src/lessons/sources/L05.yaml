@@ -2,8 +2,8 @@ title: {en: "The leader crashes", zh: "Leader 宕机"}
 chapter: 2
 minutes: 4
 summary:
-  en: "After a leader crashes, a follower times out and a majority elects it, usually in 1 to 2 s. Committed writes survive. A transfer, from a member’s menu or with `move-leader`, avoids the wait."
-  zh: "Leader 宕机后，Follower 超时并由多数派选为新 Leader，通常需要 1 到 2 秒，已提交的写入不会丢。用节点菜单或 `move-leader` 主动转移，可以省去这段等待。"
+  en: "After a leader crashes, a follower times out and a majority elects it, usually in 1 to 2 s. Nobody can win without the committed writes. A running leader can transfer leadership with no timeout."
+  zh: "Leader 宕机后，Follower 超时并由多数派选为新 Leader，通常需要 1 到 2 秒。缺少已提交写入的节点无法当选。Leader 还在运行时可以主动转移，不必等超时。"
 scenario: {electionTimeouts: {1: [10, 15], 2: [13], 3: [17]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
@@ -58,8 +58,8 @@ steps:
   - do: wait 5ms
   - expect: inFlight(MsgPreVoteResp) && term(n3) == 1
   - say:
-      en: "n3 no longer hears from a leader either, so it answers yes."
-      zh: "n3 同样收不到 Leader 的心跳，于是表示同意。"
+      en: "n3, which no longer hears from a leader either, answers yes."
+      zh: "n3 同样收不到 Leader 的心跳，它表示同意。"
     of: stage
     draw: [-timers]
   - until: inFlight(MsgVote)
@@ -88,8 +88,8 @@ steps:
     of: log
     draw: [-elapsed, -votes, +log, +commit, +internalEntries]
   - say:
-      en: "Every majority includes a member with `pet=cat`, and that member votes for no candidate that lacks it."
-      zh: "这不是巧合：任何多数派里都有节点存着 `pet=cat`，而它不会投票给缺少这条写入的节点。"
+      en: "n3 has `pet=cat` too, so it would only have voted for a candidate with that write."
+      zh: "这不是巧合：n3 也存着 `pet=cat`，它只会投票给同样有这条写入的节点。"
     of: log
     button: {en: "Restart n1", zh: "重启 n1"}
   - do: [start n1, wait 1500ms]

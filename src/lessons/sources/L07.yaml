@@ -38,7 +38,7 @@ steps:
     of: n3
     answers:
       - text: {en: "n3 becomes leader: its term is the highest", zh: "n3 当选：它的任期最大"}
-        why: {en: "n3 has missed a write, so nobody votes for it.", zh: "n3 缺少一条写入，没有节点会投票给它。"}
+        why: {en: "n3 has missed a write, so nobody else votes for it.", zh: "n3 缺少一条写入，别的节点不会投票给它。"}
       - text: {en: "n1 steps down, and an election follows", zh: "n1 退位，重新选举"}
         isRight: true
         why: {en: "A leader that sees a higher term becomes a follower, as n1’s server log shows.", zh: "Leader 看到更大的任期就会变成 Follower，n1 的服务日志记下了这一步。"}
@@ -64,14 +64,14 @@ steps:
     draw: [-replies]
   - expect: last(n3) < last(n1) && last(n3) < last(n2)
   - say:
-      en: "A high term does not make n3 the leader. Its log lacks `pet=cat`, so nobody will vote for it."
+      en: "A high term does not make n3 the leader. Its log lacks `pet=cat`, so nobody else will vote for it."
       zh: "任期大并不能让 n3 当选：它的日志缺少 `pet=cat`，别的节点不会投票给它。"
     of: log
   - until: leader() > 0
-  - expect: leader() == n1 && term(n1) >= 6 && since() > 1s
+  - expect: leader() == n1 && term(n1) == 7 && since() > 1s
   - say:
-      en: "n1 is elected again, *over a second later*. Yet n1 and n2 were healthy all along."
-      zh: "*过了 1 秒多*，n1 才重新当选。可 n1 和 n2 明明一直正常。"
+      en: "n1 is re-elected two terms and *over a second later*. Yet n1 and n2 were healthy all along."
+      zh: "*过了 1 秒多*，任期又加了 2，n1 才重新当选。可 n1 和 n2 明明一直正常。"
     of: stage
     draw: [+elapsed, -preVote]
 
@@ -92,7 +92,7 @@ steps:
         why: {en: "Whenever the link works, n3's higher term reaches n1.", zh: "链路每恢复一次，n3 更大的任期就会传到 n1。"}
       - text: {en: "No: it steps down again and again", zh: "不能：它会反复退位"}
         isRight: true
-        why: {en: "The three bars in n1’s row are its times as leader; n3’s higher term ends each. Here n1 wins every new election; a win by n2 would end the cycle.", zh: "n1 那一行的三段粗条是它在任的时间，每段都被 n3 更大的任期打断。这里每次都是 n1 再度当选；若 n2 当选，循环就会结束。"}
+        why: {en: "The three bars in n1’s row show when it led. Each time, n3’s higher term made it step down.", zh: "n1 那一行的三段粗条是它在任的时间，每段都被 n3 更大的任期打断。"}
       - text: {en: "No: n3 takes over", zh: "不能：n3 会接任"}
         why:
           en: "While n2 hears from a leader, it ignores n3's requests. After that, n3's log is too old."
@@ -141,7 +141,7 @@ steps:
   - do: wait 50ms
   - expect: role(n3) == preCandidate && leader() == n1
   - say:
-      en: "n2 still hears the leader, so it *ignores the PreVote*. Without a majority, n3 may not raise its term."
+      en: "n2 still hears the leader, so it *ignores the PreVote*. Without a majority, n3 cannot raise its term."
       zh: "n2 仍能收到 Leader 的心跳，所以*忽略了 PreVote*。得不到多数派同意，n3 就不能增加任期。"
     show: {view: memberLog, member: n2, line: ignored MsgPreVote}
     button: {en: "Restore and cut twice", zh: "恢复、再断开，重复两次"}
@@ -155,8 +155,8 @@ steps:
   - do: [w2 = writer@n2$ put pet dog, r = reader@n3$ get pet, wait 300ms]
   - expect: ok(w2) && waits(r)
   - say:
-      en: "The put succeeds, but the get at n3 waits. A healthy cluster can have an unusable member."
-      zh: "put 成功了，发给 n3 的 get 却还在等待。集群健康，不代表每个节点都可用。"
+      en: "The put succeeds. But the get at n3 waits, because n3 cannot reach the leader."
+      zh: "put 成功了，发给 n3 的 get 却还在等待，因为 n3 与 Leader 失联了。"
     of: stage
     draw: [+clients, +values]
     button: {en: "Restore the link", zh: "恢复链路"}

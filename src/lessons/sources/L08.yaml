@@ -97,15 +97,15 @@ steps:
   - until: all(n => commit(n) == 4)
   - expect: all(n => terms(n) == 1123) && last(n3) == 2
   - say:
-      en: "n2 has overwritten them. The new entries 3 and 4 are committed, but n3 lacks them."
-      zh: "n2 覆盖了它们。新的条目 3、4 已经提交，但 n3 还没有。"
+      en: "n2’s entries 3 and 4 have replaced n1’s. They are committed, but n3 lacks them."
+      zh: "n2 覆盖了 n1 的冲突条目。新的条目 3、4 已经提交，但 n3 还没有。"
     of: log
     button: {en: "Crash n2, restart n3", zh: "让 n2 宕机，重启 n3"}
   - do: [stop n2, start n3, timeout n3, wait 1100ms]
   - expect: term(n3) == 3 && role(n3) == follower && last(n3) == 2
   - say:
-      en: "n3 is back, and has learned the current term, 3, from n1. Could it win, and erase entries 3 and 4?"
-      zh: "n3 重启后，从 n1 得知当前任期是 3。它会不会当选，再抹掉条目 3 和 4？"
+      en: "n3 is back, in the same term as n1. Could it win, and erase entries 3 and 4?"
+      zh: "n3 已重启，和 n1 同在任期 3。它会不会当选，再抹掉条目 3 和 4？"
     of: stage
     button: {en: "Let n3 time out", zh: "让 n3 选举超时"}
   - do: timeout n3

@@ -44,8 +44,8 @@ steps:
   - do: wait 3ms
   - expect: last(n3) == 1 && inFlight(MsgApp)
   - say:
-      en: "In this cluster each message carries only one entry, so n1 sends the old entry 2 first."
-      zh: "在这个集群里，每条消息只带一个条目，所以 n1 先发旧的条目 2。"
+      en: "We have limited each message to one entry, so n1 sends the old entry 2 first."
+      zh: "我们特意限制每条消息只带一个条目，所以 n1 先发旧的条目 2。"
     of: stage
     draw: [+appends]
   - until: match(n1, n3) == 2
@@ -106,8 +106,8 @@ steps:
       zh: "现在*倒回* n1 宕机之前：任期 2 的条目 2 还在 n1、n2、n3 上。"
     of: log
   - say:
-      en: "Because entry 2 can still be lost, n1 keeps its commit index at 1."
-      zh: "正因为条目 2 仍可能丢失，n1 的 commit index 才停在 1。"
+      en: "Entry 2 is from an older term, so a majority is not enough. n1’s commit index stays at 1."
+      zh: "条目 2 属于旧任期，光复制到多数派还不够，所以 n1 的 commit index 停在 1。"
     of: log
   - do: wait 5ms
   - expect: last(n3) == 2 && inFlight(MsgApp)

@@ -38,16 +38,16 @@ steps:
   - do: [start n1, wait 500ms]
   - expect: all(n => terms(n) == 12 && kv(n, pet) == '')
   - say:
-      en: "The no-op has overwritten `pet=cat` on n1. Losing this write is allowed: Alice never got OK."
-      zh: "n1 上的 `pet=cat` 被空条目覆盖，写入丢了。这不违反保证：小艾没收到过 OK。"
+      en: "The no-op has overwritten `pet=cat` on n1. Losing this write is allowed: it was never committed."
+      zh: "n1 上的 `pet=cat` 被空条目覆盖，写入丢了。这不违反保证：它从未提交。"
     of: log
 
   - scene: {}
   - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
   - do: [cut 1>3 2>1, wait 1ms]
   - say:
-      en: "Start again on a new cluster. This time n1’s messages reach n2, but n2’s replies cannot return."
-      zh: "换一个新集群重来。这次 n1 的消息能送到 n2，但 n2 的响应送不回来。"
+      en: "Start again on a new cluster. This time n1’s messages reach only n2, and n2’s replies cannot return."
+      zh: "换一个新集群重来。这次 n1 的消息只能送到 n2，而 n2 的响应送不回来。"
     of: stage
     button: {en: "Alice: `put pet cat`", zh: "小艾：`put pet cat`"}
   - do: second = alice@n1$ put pet cat
@@ -85,8 +85,8 @@ steps:
   - do: wait 5ms
   - expect: role(n3) == preCandidate && role(n2) == follower
   - say:
-      en: "n3 asks for votes first, but n2 rejects it: n3’s log lacks entry 2."
-      zh: "n3 先发起选举，但它缺少条目 2，被 n2 拒绝。"
+      en: "n3 asks for pre-votes first, but n2 rejects it: n3’s log lacks entry 2."
+      zh: "n3 先发出 PreVote，但它缺少条目 2，被 n2 拒绝。"
     of: stage
     draw: [-timers, +votes]
   - until: leader() == n2

@@ -68,8 +68,8 @@ steps:
   - until: role(n1) != leader
   - expect: term(n1) == 1
   - say:
-      en: "n1 steps down, because it no longer hears from a majority. This rule is called *CheckQuorum*."
-      zh: "n1 迟迟收不到多数派的响应，主动退位。这条规则叫 *CheckQuorum*。"
+      en: "After a whole election timeout without hearing from a majority, n1 steps down. This is *CheckQuorum*."
+      zh: "n1 在整个选举超时内都没收到多数派的响应，于是退位。这条规则叫 *CheckQuorum*。"
     of: n1
   - until: failed(dog)
   - expect: termAt(n1, 3) == 1 && termAt(n2, 3) == 1 && termAt(n4, 3) == 2
@@ -95,8 +95,8 @@ steps:
   - do: wait 500ms
   - expect: all(n => kv(n, pet) == fish && termAt(n, 3) == 2) && leaders() == 1
   - say:
-      en: "All logs agree, and `pet=dog` is gone. That violates no guarantee: Alice never got OK."
-      zh: "日志恢复一致，`pet=dog` 被覆盖了。这不违反任何保证：小艾从未收到 OK。"
+      en: "All logs agree, and `pet=dog` is gone. That violates no guarantee: it was never committed."
+      zh: "日志恢复一致，`pet=dog` 被覆盖了。这不违反任何保证：它从未提交。"
     of: log
     draw: [-appends]
 challenge:

@@ -26,8 +26,8 @@ steps:
   - do: [dog = bob@n1$ put pet dog, wait 50ms]
   - expect: waits(dog) && last(n1) == 3 && commit(n1) == 2
   - say:
-      en: "Bob’s `pet=dog` reaches only n1’s disk. It is not committed, so he waits."
-      zh: "小博的 `pet=dog` 只在 n1 上落了盘，没有提交，他只能等待。"
+      en: "Bob’s `pet=dog` is saved only in n1’s log. It is not committed, so he waits."
+      zh: "小博的 `pet=dog` 只存进了 n1 的日志，没有提交，他只能等待。"
     of: stage
     button: {en: "Crash n1 too", zh: "让 n1 也宕机"}
   - do: [stop n1, wait 20ms]
@@ -60,8 +60,8 @@ steps:
   - do: wait 6ms
   - expect: terms(n1) == 1112 && last(n2) == 2
   - say:
-      en: "n1 is elected. It keeps its whole log, `pet=dog` included, and appends a no-op."
-      zh: "n1 当选。它保留包括 `pet=dog` 在内的全部日志，并追加一个空条目。"
+      en: "n1 happens to win. It keeps its whole log, `pet=dog` included, and appends a no-op."
+      zh: "这次碰巧是 n1 当选。它保留包括 `pet=dog` 在内的全部日志，并追加一个空条目。"
     of: log
   - until: all(n => kv(n, pet) == dog)
   - reveal:
@@ -96,8 +96,8 @@ steps:
   - do: [start n1, wait 500ms]
   - expect: all(n => terms(n) == 112 && kv(n, pet) == cat)
   - say:
-      en: "Bob’s entry is overwritten. Alice got OK, so hers stays in the log under any leader."
-      zh: "小博的条目被覆盖了。小艾的写入收到过 OK，无论谁当选都会留在日志里。"
+      en: "Bob’s entry is overwritten. Alice’s was committed, so it stays in the log under any leader."
+      zh: "小博的条目被覆盖了。小艾的条目已经提交，无论谁当选都会留在日志里。"
     of: log
     draw: [+values]
 challenge:

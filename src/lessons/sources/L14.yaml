@@ -3,8 +3,8 @@ chapter: 4
 minutes: 7
 clients: {alice: {en: "Alice", zh: "小艾"}, bob: {en: "Bob", zh: "小博"}, carol: {en: "Carol", zh: "小卡"}}
 summary:
-  en: "A default get is linearizable: it needs a quorum, and is never stale. A serializable get, despite its name, is weaker: it reads one member, which may be behind."
-  zh: "默认的 get 是线性一致读：需要多数派确认，不会读到旧值。串行化读名字听着严格，保证反而更弱：只读一个节点，数据可能落后。"
+  en: "A default get is linearizable: it needs a quorum, and is never stale. A serializable get is weaker: it reads one member, which may be behind."
+  zh: "默认的 get 是线性一致读：需要多数派确认，不会读到旧值。串行化读的保证更弱：只读一个节点，数据可能落后。"
 scenario: {electionTimeouts: {1: [10], 2: [14, 10], 3: [18, 16]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
@@ -84,23 +84,23 @@ steps:
   - do: wait 5ms
   - expect: waits(plain) && kv(n3, x) == new && inFlight(MsgReadIndex)
   - say:
-      en: "So n3 asks the leader for its commit index. This request is called *ReadIndex*."
-      zh: "于是 n3 向 Leader 询问 commit index，这个请求叫 *ReadIndex*。"
+      en: "For a linearizable read, n3 must ask the leader for its commit index: a *ReadIndex* request."
+      zh: "处理线性一致读时，n3 必须向 Leader 询问 commit index，这个请求叫 *ReadIndex*。"
     of: stage
     draw: [+heartbeats]
   - until: inFlight(MsgReadIndexResp)
   - do: wait 5ms
   - expect: commit(n1) == 3 && applied(n3) == 3 && inFlight(MsgReadIndexResp)
   - say:
-      en: "The leader answers with index 3. n3 has already applied that entry, so it may read its store."
-      zh: "Leader 回答：索引 3。n3 已经应用了这个条目，可以读本地存储了。"
+      en: "The leader, whose commit index is 3, replies. n3 has applied entry 3, so it may read its store."
+      zh: "Leader 的 commit index 是 3，它发回了响应。n3 已应用条目 3，可以读本地存储了。"
     of: stage
     draw: [+log, -clients, +replies]
   - until: ok(plain)
   - expect: prints(plain) == 'x new'
   - say:
-      en: "Bob gets `new`. A linearizable read may be slow, but it is never stale."
-      zh: "小博读到了 `new`。线性一致读可能慢，但不会读到旧值。"
+      en: "Bob gets `new`. A linearizable read may wait or fail, but is never stale."
+      zh: "小博读到了 `new`。线性一致读可能等待，也可能失败，但不会读到旧值。"
     of: stage
     draw: [-heartbeats, -replies, -log, +clients]
 

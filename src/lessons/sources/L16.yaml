@@ -39,19 +39,19 @@ steps:
       zh: "两人各发一个*事务*（txn）：先判断条件（if），成立就执行 then，否则执行 else。"
     show: {view: store, command: la}
   - say:
-      en: "The condition is called a *compare*. `create(\"/lock\") = \"0\"` holds only if that key does not exist."
-      zh: "这里的*条件*（compare）是 `create(\"/lock\") = \"0\"`，它只在这个 key 不存在时成立。"
+      en: "The condition is called a *compare*. `create(\"/lock\") = \"0\"` means “this key does not exist”."
+      zh: "这里的*条件*（compare）是 `create(\"/lock\") = \"0\"`，意思是“这个 key 不存在”。"
     show: {view: store, command: la}
   - ask:
-      en: "Bob sent his txn in the same millisecond, to another member. Who gets the lock?"
-      zh: "Bob 的事务在同一毫秒发往另一个节点。谁会拿到锁？"
+      en: "Bob’s txn has the same compare, and both are under way at once. Who gets the lock?"
+      zh: "Bob 的事务条件相同，两个事务同时在处理。谁会拿到锁？"
     show: {view: store, command: lb}
     answers:
       - text: {en: "Neither gets it: they conflict", zh: "都拿不到：两者冲突"}
         why:
           en: "Transactions are applied one at a time, so the first in the log finds no key."
           zh: "事务是逐条应用的，日志里靠前的那个一定看不到这个 key。"
-      - text: {en: "Both get the lock: each member sees no /lock", zh: "都拿到锁：各自的节点上都没有 /lock"}
+      - text: {en: "Both get the lock: neither txn sees /lock", zh: "都拿到锁：两个事务都看不到 /lock"}
         why:
           en: "The compare is checked when the entry is applied, not when the request arrives."
           zh: "条件是在应用条目时判断的，而不是在收到请求时。"
@@ -69,12 +69,12 @@ steps:
   - reveal:
     show: {view: store, command: la}
   - say:
-      en: "Each change gets a number, its *revision*. `/lock` was created at 2, its *create_revision*, which `create` tests."
-      zh: "每次修改都有编号，叫 *revision*。`/lock` 创建于 2，这就是它的 *create_revision*，即 `create` 比较的值。"
+      en: "Each change gets a number, its *revision*. `/lock` was created at revision 2, so its *create_revision* is no longer 0."
+      zh: "每次修改都有编号，叫 *revision*。`/lock` 在 revision 2 创建，所以它的 *create_revision* 不再是 0。"
     show: {view: store, command: lb}
   - say:
-      en: "Bob's txn came second, as entry 10, so its compare was false. Its *failure branch* (else) read who holds the lock."
-      zh: "Bob 的事务排在后面（条目 10），所以条件不成立，执行的是 *failure 分支*（else），读到锁在谁手里。"
+      en: "Bob's txn came second in the log, so its compare was false. Its *failure branch* (else) read who holds the lock."
+      zh: "Bob 的事务在日志里排在后面，所以条件不成立，执行的是 *failure 分支*（else），读到锁在谁手里。"
     of: log
     draw: [+log, +commit]
     show: {view: store, command: lb}
@@ -184,8 +184,8 @@ steps:
       wait 150ms
   - expect: mod(n2, order) == 5 && create(n2, '/req/41') == 5
   - say:
-      en: "Her next txn closes the order. In the same revision, it records this request as `/req/41`."
-      zh: "她的下一个事务关闭订单，并在同一个 revision 写入 `/req/41`，记录这次请求。"
+      en: "Her next txn closes the order. It also writes `/req/41`, a key that she uses for this request only."
+      zh: "她的下一个事务关闭订单，同时写入 `/req/41`：这是她为这次请求选的唯一标识。"
     show: {view: store, command: t1}
   - say:
       en: "Its compare is different too: the txn writes only if `/req/41` does not exist yet."

@@ -68,16 +68,16 @@ steps:
       zh: "删除也是事件。事件按 revision 顺序到达：先 4，后 5。"
     show: store
   - ask:
-      en: "This watch uses n2. Suppose its client may also use n3. If n2 crashes and job3 is then written, is that event lost?"
-      zh: "watch 连着 n2，假设客户端也配置了 n3 的地址。如果 n2 宕机，随后写入 job3，这个事件会丢吗？"
+      en: "This watch uses n2. Suppose its client may also use n3. If n2 crashes and job3 is then written, what happens to that event?"
+      zh: "watch 连着 n2，假设客户端也配置了 n3 的地址。如果 n2 宕机，随后写入 job3，这个事件会怎样？"
     show: {view: store, command: w}
     id: watchFailover
     answers:
       - text: {en: "Delivered once, a little later", zh: "只收到一次，但稍有延迟"}
         isRight: true
         why:
-          en: "The client resumed the watch on n3 from revision 6, and received job3. Every member has the history."
-          zh: "客户端在 n3 上从 revision 6 续传，收到了 job3。每个节点都保存着历史版本。"
+          en: "etcd’s client library resumed the watch on n3 from the next revision, 6, and received job3."
+          zh: "etcd 的客户端库在 n3 上从下一个 revision（6）续传，收到了 job3。"
       - text: {en: "Delivered twice", zh: "收到两次"}
         why:
           en: "The client resumes from exactly the next revision."
@@ -87,8 +87,8 @@ steps:
           en: "The client remembers the last revision it received."
           zh: "客户端记着自己收到的最后一个 revision。"
   - say:
-      en: "etcd’s client library remembers the revision of the last event that it received: 5."
-      zh: "etcd 的客户端库记着最后收到的事件的 revision：5。"
+      en: "So far, the last event that the watch has received is the DELETE, at revision 5."
+      zh: "目前，watch 最后收到的事件是 revision 5 的 DELETE。"
     show: {view: store, command: w}
     button: {en: "Crash n2, put job3", zh: "让 n2 宕机，写入 job3"}
   - do: [stop n2, third = n1$ put /cron/jobs/job3 clean]

@@ -80,8 +80,8 @@ steps:
   - do: [g = app@n3$ lease grant 5, wait 100ms, app@n3$ put /svc/b up --lease=$g, wait 3900ms]
   - expect: all(n => kv(n, '/svc/b') == up)
   - say:
-      en: "We start again on a new cluster. Here too, a lease of 5 s has one second left."
-      zh: "换一个新集群重新开始。这里也有一个 5 秒的租约，还剩 1 秒。"
+      en: "We start again on a new cluster. Here too, a key’s lease has one second left."
+      zh: "换一个新集群重新开始。这里也有一个 key，它的租约还剩 1 秒。"
     show: store
     draw: [-log, -clients]
   - ask:
@@ -98,8 +98,8 @@ steps:
       - text: {en: "Restarts the countdown", zh: "重新开始倒计时"}
         isRight: true
         why:
-          en: "It starts from the full TTL plus one election timeout: 6 s."
-          zh: "它从完整的 TTL 再加一个选举超时算起，共 6 秒。"
+          en: "It starts from 6 s: the full TTL of 5 s, plus the election timeout of 1 s."
+          zh: "它从 6 秒算起：完整的 TTL（5 秒）加上一个选举超时（1 秒）。"
   - do: [stop n1, wait 1100ms]
   - expect: leaders() == 0 && kv(n2, '/svc/b') == up
   - say:

@@ -19,8 +19,8 @@ steps:
   - do: [n1$ put size small, wait 30ms, n1$ put size big, wait 30ms, newest = n1$ put size huge, wait 30ms]
   - expect: rev(n1) == 6 && ver(n1, size) == 4 && mod(n1, owner) == 3
   - say:
-      en: "`size` is now `huge`, but its old versions remain: the history grows with every write."
-      zh: "`size` 现在是 `huge`，但旧版本都还在：每写一次，历史就变长一点。"
+      en: "The key `size` now holds `huge`, but its old versions remain: the history grows with every write."
+      zh: "`size` 这个 key 现在的值是 `huge`，但旧版本都还在：每写一次，历史就变长一点。"
     show: store
     button: "`get size --rev=4`"
   - do: [before = n1$ get size --rev=4, wait 30ms]
@@ -30,8 +30,8 @@ steps:
       zh: "所以在 revision 4 仍能读到 `small`。不过，每个旧版本都要占用空间。"
     show: store
   - ask:
-      en: "*Compaction* frees that space: `compaction 5` discards the history before revision 5. Which command will still work afterwards?"
-      zh: "*压缩*可以回收这些空间：`compaction 5` 丢弃 revision 5 之前的历史。执行之后，哪条命令还能成功？"
+      en: "*Compaction* at revision 5 discards the history before it. Which command will still work?"
+      zh: "在 revision 5 *压缩*，会丢弃它之前的历史。之后哪条命令还能成功？"
     show: {view: store, command: newest}
     answers:
       - text: {en: "`get size --rev=4`", zh: "`get size --rev=4`"}
@@ -42,16 +42,16 @@ steps:
         why:
           en: "The events that it needs are gone, so the watch is canceled."
           zh: "它需要的事件已被丢弃，watch 会被取消。"
-      - text: {en: "`get owner`, last written at revision 3", zh: "`get owner`（最后写于 revision 3）"}
+      - text: {en: "`get owner`", zh: "`get owner`"}
         isRight: true
         why:
-          en: "Compaction keeps the current value of every key, however old."
-          zh: "压缩会保留每个 key 的当前值，不论它是多久以前写的。"
+          en: "`owner` dates from revision 3, but compaction keeps every key’s current value."
+          zh: "`owner` 虽然写于 revision 3，但压缩会保留每个 key 的当前值。"
   - do: [n1$ compaction 5, wait 50ms]
   - expect: compacted(n1) == 5 && rev(n1) == 6
   - say:
-      en: "The hatched revisions can no longer be read, for any key. Two old versions of `size` are gone."
-      zh: "斜线部分的 revision 已被压缩，对任何 key 都不能再读。`size` 的两个旧版本没有了。"
+      en: "After `compaction 5`, the hatched revisions cannot be read, for any key. Two old versions of `size` are gone."
+      zh: "执行 `compaction 5` 后，斜线部分的 revision 对任何 key 都不能再读。`size` 的两个旧版本没有了。"
     show: store
     button: "`get owner`"
   - do: [kept = n1$ get owner, wait 30ms]
@@ -78,8 +78,8 @@ steps:
   - do: wait 20ms
   - expect: prints(late) == ''
   - say:
-      en: "An app watches from revision 2. Those changes are discarded, so its watch ends with an error."
-      zh: "某个应用想从 revision 2 开始 watch。这段历史已被丢弃，所以 watch 报错结束。"
+      en: "An app watches from revision 2. That revision is compacted, so the watch ends with an error."
+      zh: "某个应用想从 revision 2 开始 watch。这个 revision 已被压缩，所以 watch 报错结束。"
     show: {view: store, command: late}
     button: "`get size`"
   - do: [list = app@n1$ get size, wait 30ms]
@@ -99,8 +99,8 @@ steps:
   - do: [n1$ put size giant, wait 50ms]
   - expect: prints(resumed) == 'PUT size giant'
   - say:
-      en: "The new watch receives `giant`. It never learns the values that were compacted."
-      zh: "新的 watch 收到了 `giant`。至于被压缩掉的那些值，它永远不会知道。"
+      en: "The new watch receives `giant`. The app is up to date, but has skipped the values before `huge`."
+      zh: "新的 watch 收到了 `giant`。应用已同步到最新，但跳过了 `huge` 之前的那些值。"
     show: store
 challenge:
   text:

@@ -3,16 +3,16 @@ chapter: 6
 minutes: 7
 clients: {you: {en: "You", zh: "你"}}
 summary:
-  en: "Remove the failed member, add a learner, then promote it. A voter counts towards the quorum even before it runs; a learner never does."
-  zh: "先移除故障节点，再添加 Learner，最后提升。投票节点还没运行就会抬高多数派的门槛，Learner 则不会。"
+  en: "Remove the failed member, add a learner, then promote it. A new voter can raise the quorum even before it runs; a learner never does."
+  zh: "先移除故障节点，再添加 Learner，最后提升。新的投票节点还没运行就可能抬高多数派的门槛，Learner 则不会。"
 scenario: {electionTimeouts: {1: [10], 2: [14], 3: [18], 4: [19]}}
 steps:
   # etcd accepts a membership change only from a member that has been connected to a quorum for 5 s.
   - until: leader() == n1 && since() >= 6500ms
   - do: [stop n3, wait 300ms]
   - say:
-      en: "n3 has crashed. It seems safest to add a replacement before you remove it."
-      zh: "n3 宕机了。先添加新节点再移除它，似乎最保险。"
+      en: "n3 has crashed. It seems safest to add a replacement before you remove n3."
+      zh: "n3 宕机了。先添加新节点再移除 n3，似乎最保险。"
     of: stage
     draw: [links, roles]
     button: "`member add n4`"
@@ -71,8 +71,8 @@ steps:
   - until: failed(w1) && failed(remove)
   - expect: leader() == 0 && voters() == 4 && quorum() == 3
   - say:
-      en: "The removal times out. Unless n3 or n4 starts, only disaster recovery is left."
-      zh: "移除请求超时了。除非 n3 或 n4 能启动，否则只能做灾难恢复。"
+      en: "The removal times out. Unless n3 or n4 starts, this cluster can never commit again."
+      zh: "移除请求超时了。除非 n3 或 n4 能启动，否则这个集群再也无法提交。"
     of: stage
 
   - scene: {}
@@ -103,7 +103,7 @@ steps:
     answers:
       - text: {en: "Yes: n1 and n2 are the quorum", zh: "能：n1 和 n2 就是多数派"}
         isRight: true
-        why: {en: "Removing n3 first kept the quorum at two. A learner only receives the log: it neither votes nor counts.", zh: "先移除了 n3，所以多数派仍是 2 个。Learner 只同步日志，不投票，也不计入多数派。"}
+        why: {en: "A learner only receives the log. It is not a voter, so the quorum is still two.", zh: "Learner 只同步日志，不是投票节点，所以多数派仍是 2 个。"}
       - text: {en: "No: a cluster needs three voters", zh: "不能：至少要 3 个投票节点"}
         why: {en: "Two voters can commit. They just tolerate no failure.", zh: "2 个投票节点也能提交，只是不能容忍任何故障。"}
       - text: {en: "No: n4 must catch up first", zh: "不能：要等 n4 追上日志"}
@@ -118,8 +118,8 @@ steps:
   - until: kv(n4, pet) == cat && match(n1, n4) == last(n1)
   - do: wait 100ms
   - say:
-      en: "n4 has caught up. Only now will etcd promote it, so a broken learner never becomes a voter."
-      zh: "n4 已追上日志，这时 etcd 才允许提升它。所以启动不了的 Learner 不会成为投票节点。"
+      en: "n4 has caught up with the leader. Only now does etcd let you promote it to a voter."
+      zh: "n4 已追上日志，这时 etcd 才允许你把它提升为投票节点。"
     of: log
     button: {en: "Promote n4", zh: "提升 n4"}
   - do: [promote = you@n1$ member promote $n4, wait 200ms]

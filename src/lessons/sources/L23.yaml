@@ -10,7 +10,7 @@ steps:
   - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
   - expect: all(n => last(n) == 1)
   - say:
-      en: "Each log has one entry. Let us write more while n3 is cut off."
+      en: "Each log has one entry. Let us isolate n3, and then write more."
       zh: "每份日志现在只有 1 个条目。我们把 n3 隔离，再继续写入。"
     of: log
     draw: [links, roles, log, commit]
@@ -31,8 +31,8 @@ steps:
       zh: "n1 和 n2 已经应用了这些条目，结果 `pet=owl` 保存在各自的存储里。"
     of: log
   - say:
-      en: "So each *compacts* its log: it discards applied entries up to the hexagon, here all but two."
-      zh: "所以它们各自*压缩*日志：丢弃六边形之前已应用的条目，这里只留 2 个。"
+      en: "So each *compacts* its log: the hatched entries, 1 to 4, are discarded."
+      zh: "所以它们各自*压缩*日志：画斜线的条目 1 到 4 已被丢弃。"
     of: log
   - expect: last(n3) == 1 && kv(n1, pet) == owl
   - ask:
@@ -93,8 +93,8 @@ steps:
     draw: [+clients, +storeDetails]
   - expect: compacted(n3) == 0 && first(n3) == 7
   - say:
-      en: "n3’s log is compacted, but its store has every revision. Only `etcdctl compaction` or auto-compaction discards those."
-      zh: "n3 的日志压缩了，存储里的 revision 却都还在。只有 `etcdctl compaction` 或自动压缩才会丢弃它们。"
+      en: "n3’s log is compacted, but its store has every revision. Discarding those is a separate operation (`etcdctl compaction`)."
+      zh: "n3 的日志压缩了，存储里的 revision 却都还在。丢弃它们是另一种操作（`etcdctl compaction`）。"
     of: log
     show: {view: store, member: n3}
 challenge:

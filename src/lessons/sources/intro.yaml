@@ -124,8 +124,8 @@ steps:
   - do: wait 6ms
   - expect: term(n2) == 2 && term(n3) == 1 && inFlight(MsgVote)
   - say:
-      en: "Now the real vote: n2, a *candidate*, needs two votes. It has its own, and asks the others."
-      zh: "正式投票开始。n2 成为*候选人*（Candidate）：当选需要 2 票，它已有自己的 1 票。"
+      en: "n3 agreed, so the real vote begins. n2, a *candidate*, needs two votes and has its own."
+      zh: "n3 愿意，正式投票开始。n2 成为*候选人*（Candidate）：需要 2 票，已有自己的 1 票。"
     of: stage
   - expect: vote(n2) == n2 && quorum() == 2
   - say:
@@ -143,16 +143,16 @@ steps:
   - until: leader() == n2 && commit(n3) == 3
   - expect: all(n => kv(n, pet) == cat)
   - say:
-      en: "Two votes are a majority: n2 is the leader. `cat` has survived."
-      zh: "两票已是多数派，n2 当选 Leader。`cat` 没有丢。"
+      en: "n2 has won, and is the new leader. `cat` has survived the crash."
+      zh: "n2 赢得选举，成为新的 Leader。`cat` 没有丢。"
     of: stage
     draw: [-votes, +values]
     button: {en: "Restart n1", zh: "重启 n1"}
   - do: [start n1, wait 500ms]
   - expect: role(n1) == follower && term(n1) == 2
   - say:
-      en: "n1 is back. It sees the newer term and becomes a follower."
-      zh: "n1 回来了，发现已经是任期 2，就成了 Follower。"
+      en: "n1 is back as a follower, and has joined the new term."
+      zh: "n1 以 Follower 的身份回来了，也进入了任期 2。"
     of: stage
     button: {en: "Cut n2’s connections", zh: "切断 n2 的连接"}
   - do: [isolate n2, wait 50ms]
@@ -172,8 +172,8 @@ steps:
   - until: failed(dog)
   - expect: error(dog) == "context deadline exceeded" && leader() == n3 && leaders() == 1
   - say:
-      en: "Your put times out, and n2 stops leading. The majority elects n3."
-      zh: "你的写入超时了，n2 也已卸任。另一边是多数派，选出了 n3。"
+      en: "Without a majority, n2 stops leading. The others elect n3. Your put times out."
+      zh: "n2 与多数派失联，只好卸任。另一边选出了 n3。你的写入超时了。"
     of: stage
     draw: [-log]
     button: {en: "`put pet fish` on n3", zh: "向 n3 发送 `put pet fish`"}
@@ -190,7 +190,7 @@ steps:
         why: {en: "`dog` came first, but never reached a majority.", zh: "`dog` 写得早，但从未到达多数派。"}
       - text: {en: "`fish` on all three", zh: "都是 `fish`"}
         isRight: true
-        why: {en: "`fish` was committed, so it stays. `dog` was not, so n3’s blank entry 4 replaced it.", zh: "`fish` 已提交，所以保留；`dog` 没提交，被 n3 的空白条目 4 覆盖了。"}
+        why: {en: "`fish` was committed, so it stays. Leader n3 never had `dog`, and replaced it with its own entry 4.", zh: "`fish` 已提交，所以保留；Leader n3 没有 `dog`，用自己的条目 4 覆盖了它。"}
       - text: {en: "`dog` on n2, `fish` on the others", zh: "n2 是 `dog`，其余是 `fish`"}
         why: {en: "A follower’s log is made to match the leader’s.", zh: "Follower 的日志最终要与 Leader 一致。"}
   - do: heal
