@@ -140,24 +140,23 @@ function CellContent({ cell, chars, slidesIn = false }: CellProps & { readonly s
   const { termLabel, notes } = messages.log;
   if (cell.term === 0) return cell.compacted === 'last' && <SnapshotIcon />;
   const note = cell.replacedBy !== 0 ? notes.conflict : cell.fill === 'committed' ? notes.notApplied : undefined;
-  const hidesText = !drawn.internalEntries && !isWrite(cell) && !isPlaceholder(cell);
-  const content =
-    chars === 0 ? (
-      drawn.terms && cell.term
-    ) : (
-      <>
-        {drawn.terms && (
-          <span className={styles.head}>
-            <span className={styles.label}>{termLabel}</span>
-            {cell.term}
-            {drawn.notes && note !== undefined && chars >= Math.max(NOTE_CHARS, textWidth([...note]) + 2) && (
-              <span className={styles.note}>{note}</span>
-            )}
-          </span>
-        )}
-        <span className={styles.text}>{!hidesText && cellText(messages, cell, chars)}</span>
-      </>
-    );
+  const isBlank = !drawn.internalEntries && !isWrite(cell) && !isPlaceholder(cell);
+  const content = isBlank ? undefined : chars === 0 ? (
+    drawn.terms && cell.term
+  ) : (
+    <>
+      {drawn.terms && (
+        <span className={styles.head}>
+          <span className={styles.label}>{termLabel}</span>
+          {cell.term}
+          {drawn.notes && note !== undefined && chars >= Math.max(NOTE_CHARS, textWidth([...note]) + 2) && (
+            <span className={styles.note}>{note}</span>
+          )}
+        </span>
+      )}
+      <span className={styles.text}>{cellText(messages, cell, chars)}</span>
+    </>
+  );
   if (!slidesIn)
     return (
       <span className={styles.entry} translate="no">
