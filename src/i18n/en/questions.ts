@@ -6,7 +6,7 @@ export const questions = {
   submit: 'Submit answer',
   submitted: 'Answer recorded',
   /** Precedes the answer's explanation. */
-  answer: (text: string) => `${text}:`,
+  answer: (text: string) => text + (text.includes(': ') ? '.' : ':'),
   verdict: (isRight: boolean): string => (isRight ? 'Correct.' : 'Incorrect.'),
   /** Follows the option's text. */
   optionVerdict: (isRight: boolean): string => (isRight ? ' (right answer)' : ' (wrong answer)'),
