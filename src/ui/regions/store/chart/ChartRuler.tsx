@@ -60,7 +60,7 @@ export function ChartRuler({ data, columns, font, marked, chosen, onChoose }: Ch
     >
       <div className={styles.axisNames} style={inEm({ width: columns.keyWidth })}>
         <b>{messages.revision}</b>
-        {drawn.storeDetails && data.member > 0 && messages.raftIndex}
+        {drawn.storeDetails && data.member > 0 && data.revision > 1 && messages.raftIndex}
       </div>
       {data.columns.map(({ revision, entry }) => (
         <div key={revision} className={styles.tick} style={inEm({ width: columns.columnWidth })} data-column={revision}>
