@@ -56,7 +56,8 @@ export function callFlags(request: ApiRequest): string[] {
   switch (request.type) {
     case 'put':
       return flags({
-        lease: request.lease !== ZERO_ID && shortHex(formatHex(request.lease)),
+        // A script's request is not validated, and its label must not stop the run.
+        lease: request.lease !== ZERO_ID && shortHex(formatHex(String(request.lease))),
         'ignore-value': request.ignoreValue,
         'ignore-lease': request.ignoreLease,
       });
