@@ -61,12 +61,13 @@ steps:
   - reveal:
     of: n1
     show: {view: memberLog, member: n1, line: MsgAppResp message with higher term}
-    draw: [-replies]
+    draw: [-replies, -log]
   - expect: last(n3) < last(n1) && last(n3) < last(n2)
   - say:
       en: "A high term does not make n3 the leader. Its log lacks `pet=cat`, so nobody else will vote for it."
       zh: "任期大并不能让 n3 当选：它的日志缺少 `pet=cat`，别的节点不会投票给它。"
     of: log
+    draw: [+log]
   - until: leader() > 0
   - expect: leader() == n1 && term(n1) == 7 && since() > 1s
   - say:
