@@ -143,6 +143,12 @@ const SCENES: Readonly<Record<string, Scene>> = {
       await page.waitForSelector('section[data-panel="inspector"] >> text=prevLogIndex');
     },
   },
+  exercise: {
+    query: '?practice=history,1',
+    async play(page) {
+      await page.waitForSelector('dialog [data-type="asked"]');
+    },
+  },
   lecture: {
     query: '?scene=figure7',
     settings: { hall: true },
