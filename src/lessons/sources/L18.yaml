@@ -68,7 +68,7 @@ steps:
       zh: "删除也是事件。事件按 revision 顺序到达：先 4，后 5。"
     show: store
   - ask:
-      en: "This watch uses n2. Suppose its client may also use n3. If n2 crashes and job3 is then written, what happens to that event?"
+      en: "This watch uses n2; its client also knows n3. If n2 crashes, what happens to a later event, for job3?"
       zh: "watch 连着 n2，假设客户端也配置了 n3 的地址。如果 n2 宕机，随后写入 job3，这个事件会怎样？"
     show: {view: store, command: w}
     id: watchFailover
