@@ -1,6 +1,6 @@
 /** The shortening of labels on the stage. */
 import { expect, test } from 'vitest';
-import { shorten } from '../../../../src/ui/regions/stage/geometry/textWidth.ts';
+import { shorten, shorterPaths } from '../../../../src/ui/regions/stage/geometry/textWidth.ts';
 
 test.each([
   ['get /cron/jobs', 'get /cron/jobs'],
@@ -10,4 +10,8 @@ test.each([
   ['put /cron/jobs2 backup', 'put …/jobs2 backup'],
 ])('a key loses whole leading segments: %s', (text, shown) => {
   expect(shorten([text], 77, { fontSize: 10, charWidth: 1 })).toBe(shown);
+});
+
+test('a key of thousands of segments has no shorter paths', () => {
+  expect(shorterPaths('/a'.repeat(20_000))).toHaveLength(0);
 });

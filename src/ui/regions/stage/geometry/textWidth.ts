@@ -25,9 +25,12 @@ export function fits(text: string, width: number, { fontSize }: Font): boolean {
 
 /** A key with several segments, such as `/cron/jobs/job1` or `…/jobs/`. The group is all but the first. */
 const PATH = /…?\/[^\s/=]+(\/[^\s/=][^\s=]*)/;
+/** Bounds the recursion of `shorterPaths`, since a typed key can have any length. */
+const MAX_PATH_TEXT_LENGTH = 300;
 
 /** The text with ever fewer leading segments of its keys: `…/jobs/job1`, then `…/job1`. */
 export function shorterPaths(text: string): readonly string[] {
+  if (text.length > MAX_PATH_TEXT_LENGTH) return [];
   const shorter = text.replace(PATH, '…$1');
   return shorter === text ? [] : [shorter, ...shorterPaths(shorter)];
 }
