@@ -57,7 +57,7 @@ export function callFlags(request: ApiRequest): string[] {
     case 'put':
       return flags({
         // A script's request is not validated, and its label must not stop the run.
-        lease: request.lease !== ZERO_ID && shortHex(formatHex(String(request.lease))),
+        lease: request.lease !== ZERO_ID && shortHex(formatHex(request.lease ?? ZERO_ID)),
         'ignore-value': request.ignoreValue,
         'ignore-lease': request.ignoreLease,
       });
