@@ -14,15 +14,18 @@ export function builtInLesson(id: string): Lesson {
 }
 
 /** Replaces the chunk of a built-in lesson. Call it before the page first loads that lesson. */
+export async function serveLesson(page: Page, lesson: CompiledLesson): Promise<void> {
+  const body = `export default ${JSON.stringify(lesson)}`;
+  await page.route(`**/assets/${lesson.id}-*.js`, (route) => route.fulfill({ contentType: 'text/javascript', body }));
+}
+
 export async function serveReleasedLesson(page: Page, id: string): Promise<void> {
   const { scenes, challenge, ...rest } = releasedLesson(id);
-  const lesson: CompiledLesson = {
+  await serveLesson(page, {
     ...rest,
     scenes: scenes.map((scene) => writeRun(scene)),
     challenge: { ...challenge, run: writeRun(challenge.run) },
-  };
-  const body = `export default ${JSON.stringify(lesson)}`;
-  await page.route(`**/assets/${id}-*.js`, (route) => route.fulfill({ contentType: 'text/javascript', body }));
+  });
 }
 
 /** Opens a lesson from Learn as if the user had left off at this step, which saves playing the steps before it. */

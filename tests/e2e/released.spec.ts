@@ -9,7 +9,8 @@ import { createInterface } from 'node:readline';
 import { expect, type Page } from '@playwright/test';
 import { resetTab, test } from './fixtures.ts';
 import { advanceBy, consoleLines, drop, inPage, openPage, pause, ready, SECOND } from './helpers.ts';
-import { chooseMenuItem, learnButton, leaveLessonButton, openMyRuns, openTimeline } from './navigation.ts';
+import { serveLesson } from './lessonFixtures.ts';
+import { chooseMenuItem, learnButton, leaveLessonButton, openFromCatalog, openMyRuns, openTimeline } from './navigation.ts';
 
 const fileOf = (path: string) => readFileSync(new URL(`../released/recorded/${path}`, import.meta.url));
 const jsonOf = (path: string) => JSON.parse(fileOf(path).toString());
@@ -42,7 +43,16 @@ async function openWithStorage(page: Page, path: string, isSameTab: boolean): Pr
   await page.goto('./');
 }
 
-function testStoredRuns(release: string): void {
+async function expectSavedFile(page: Page, path: string): Promise<void> {
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Save as file', exact: true }).click(),
+  ]);
+  expect(JSON.parse(readFileSync(await download.path(), 'utf8'))).toMatchObject(jsonOf(path));
+}
+
+/** @param lesson the id of the lesson in `storage-in-lesson.json` */
+function testStoredRuns(release: string, lesson = 'L02'): void {
   const { hash, current, otherBranch } = jsonOf(`${release}/run.json`);
 
   async function expectRun(page: Page, expected: object): Promise<void> {
@@ -88,13 +98,14 @@ function testStoredRuns(release: string): void {
 
   test('a tab that was in a lesson continues it, and returns to the run before it', async ({ page }) => {
     await openWithStorage(page, `${release}/storage-in-lesson.json`, true);
-    await expect(page.getByRole('region', { name: /^Lesson 2/ })).toBeVisible();
+    await expect(page.locator(`section[data-lesson="${lesson}"]`)).toBeVisible();
     await leaveLessonButton(page).click();
     await expectBothBranches(page);
   });
 }
 
 for (const release of ['7237d82', '4eb0599c', 'ba615d7e', '2a0f1a36']) test.describe(release, () => testStoredRuns(release));
+test.describe('e565cf13', () => testStoredRuns('e565cf13', 'intro'));
 
 test('4eb0599c: an assignment continues with its answers and its attempt; the draft and the path are kept', async ({ page }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true });
@@ -104,8 +115,7 @@ test('4eb0599c: an assignment continues with its answers and its attempt; the dr
     await button('Tasks').click();
     await button('Hand in…').click();
     await expect(page.getByRole('textbox', { name: 'Your name' })).toHaveValue('张三');
-    const [download] = await Promise.all([page.waitForEvent('download'), button('Save as file').click()]);
-    expect(JSON.parse(readFileSync(await download.path(), 'utf8'))).toMatchObject(jsonOf('4eb0599c/submissions/passed.json'));
+    await expectSavedFile(page, '4eb0599c/submissions/passed.json');
     await page.keyboard.press('Escape');
     await button('Leave the assignment').click();
   });
@@ -140,8 +150,7 @@ test('ba615d7e: figure questions, exercises, the log editor and practice continu
     await button('Tasks').click();
     await button('Hand in…').click();
     await expect(page.getByRole('textbox', { name: 'Your name' })).not.toBeEditable();
-    const [download] = await Promise.all([page.waitForEvent('download'), button('Save as file').click()]);
-    expect(JSON.parse(readFileSync(await download.path(), 'utf8'))).toMatchObject(jsonOf('ba615d7e/submissions/complete.json'));
+    await expectSavedFile(page, 'ba615d7e/submissions/complete.json');
     await page.keyboard.press('Escape');
     await button('Leave the assignment').click();
   });
@@ -182,6 +191,41 @@ test('2a0f1a36: a submission is graded against its homework file', async ({ page
   await expect(page.getByRole('row', { name: /张三/ }).getByRole('cell')).toHaveText(['1/1', '–', '1/1', '1/1', 'submission.json']);
   await expect(page.getByRole('dialog')).toContainText('The assignment was read from homework.html.');
   await expect(page.getByRole('dialog')).not.toContainText(/skipped/i);
+});
+
+test('e565cf13: the introduction continues at its step with its answer, also as homework', async ({ page }) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const expectStep = (step: number) =>
+    expect(page.locator('[data-lesson][data-where="step"]')).toHaveAttribute('data-step', String(step));
+  async function expectStepAndAnswer(): Promise<void> {
+    await expectStep(25);
+    for (const step of [24, 23]) {
+      await button('Back').click();
+      await expectStep(step);
+    }
+    await expect(page.locator('[data-answer="A"]')).toHaveAttribute('aria-pressed', 'true');
+  }
+  // The release's own lesson, because a position in a rewritten lesson moves to its last question.
+  await serveLesson(page, jsonOf('e565cf13/compiled-intro.json'));
+
+  await test.step('in the same tab', async () => {
+    await openWithStorage(page, 'e565cf13/storage-in-lesson.json', true);
+    await expectStepAndAnswer();
+  });
+
+  await test.step('from Learn in a new tab', async () => {
+    await openWithStorage(page, 'e565cf13/storage-in-lesson.json', false);
+    await openFromCatalog(page, 'intro');
+    await expectStep(25);
+  });
+
+  await test.step('in homework, where handing in again gives the same submission', async () => {
+    await openWithStorage(page, 'e565cf13/storage-in-assignment.json', true);
+    await expectStepAndAnswer();
+    await button('Tasks').click();
+    await button('Hand in…').click();
+    await expectSavedFile(page, 'e565cf13/submission.json');
+  });
 });
 
 test('stored settings still apply, and a dropped snapshot becomes a cluster with its keys', async ({ page }) => {

@@ -4,16 +4,19 @@
  *
  *     npx tsx tests/released/recordStorage.ts CHECKOUT
  */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from '@playwright/test';
 import { CHROMIUM_ARGS, obtainChromium } from '../../scripts/test/findChromium.ts';
 import { serve } from '../../src/cli/page/staticServer.ts';
-import { advanceBy, inPage, openUnseeded, pause, ready, runLine, SECOND } from '../e2e/helpers.ts';
+import { practice } from '../../src/i18n/en/practice.ts';
+import { STORE_KINDS } from '../../src/practice/exercise.ts';
+import { advanceBy, inPage, openUnseeded, pause, runLine, SECOND, typeLine } from '../e2e/helpers.ts';
 import * as ui from '../e2e/navigation.ts';
 
-const RELEASE = '2a0f1a36';
+const RELEASE = 'e565cf13';
+const KINDS = [...STORE_KINDS, 'history'] as const;
 
 const checkout = process.argv[2] ?? '';
 const files = fileURLToPath(new URL(`recorded/${RELEASE}/`, import.meta.url));
@@ -64,54 +67,80 @@ async function recordBranches(page: Page): Promise<void> {
   await page.keyboard.press('Escape');
   await saveStorage(page, 'storage.json');
 
-  await ui.openFromCatalog(page, 'L02');
-  await page.getByRole('region', { name: /^Lesson 2/ }).waitFor();
-  await page.locator('[data-answer="A"]').click();
+  copyFileSync(join(checkout, 'src/lessons/compiled/lessons/intro.json'), `${files}compiled-intro.json`);
+  await ui.openFromCatalog(page, 'intro');
+  await playIntroductionTo(page, 25);
   await saveStorage(page, 'storage-in-lesson.json');
+  await playIntroductionTo(page, 28);
+  await ui.showAllControls(page);
+  writeJson('links.json', { intro: await saveRun(page, 'intro') });
+}
+
+/** Answers the question with A, and skips the playback between stops. @param step from 0 */
+async function playIntroductionTo(page: Page, step: number): Promise<void> {
+  await page.waitForFunction(
+    (target) => {
+      if (document.querySelector(`[data-lesson][data-step="${target}"][data-where="step"]`)) return true;
+      const answer = document.querySelector<HTMLElement>('[data-answer="A"]:enabled:not([aria-pressed="true"])');
+      (answer ?? document.querySelector<HTMLElement>('[data-action="nextInLesson"]'))?.click();
+      return false;
+    },
+    step,
+    { polling: 300, timeout: 60_000 },
+  );
 }
 
 async function recordHomework(page: Page): Promise<void> {
   await ui.chooseMenuItem(page, 'teach', 'assignments');
-  await fill(page, 'Title', 'Week 6 <作业>');
-  await page.getByText('Your own questions').click();
-  await click(page, 'Add a question');
-  await page.getByRole('textbox', { name: 'Question 1' }).fill('Is 2 of 4 a quorum?');
-  await fill(page, 'Answer A', 'Yes');
-  await fill(page, 'Answer B', 'No');
-  await page.getByRole('group', { name: 'Question 1' }).getByRole('checkbox').nth(1).check();
+  await fill(page, 'Title', 'Week 7 作业');
+  await page.getByText('Lessons and their challenges').click();
+  for (const pick of ['lesson intro', 'challenge L24']) await page.locator(`[data-pick="${pick}"]`).check();
+  await page.getByText('Practice exercises').click();
+  for (const kind of KINDS) await page.getByRole('checkbox', { name: practice.kinds[kind], exact: true }).check();
+  await fill(page, 'Number of exercises', String(KINDS.length));
   await click(page, 'Create link');
-  const [download] = await Promise.all([page.waitForEvent('download'), click(page, 'Save with etcdscope (.html)')]);
-  const html = readFileSync(await download.path(), 'utf8');
-  writeFileSync(`${files}homework.html`, html.replace(/(?<=id="payload">)[^<]+/, ''));
+  await saveFile(page, 'assignment.json');
+  await click(page, 'Open as a student');
 
-  await page.route('**/homework.html', (route) => route.fulfill({ contentType: 'text/html', body: html }));
-  await page.goto('./homework.html');
-  await click(page, 'B No');
-  await click(page, 'Submit answer');
-  await page.getByRole('dialog').getByRole('button', { name: 'Hand in…' }).click();
+  await click(page, /^Start · Practice/);
   await fill(page, 'Your name', '张三');
+  await click(page, 'Start with this name');
+  for (let number = 1; number <= KINDS.length; number++) {
+    await page.getByText(`Exercise ${number} of`).waitFor();
+    await answerExercise(page, number % 2 === 0 ? 'B' : 'A');
+    await click(page, number < KINDS.length ? 'Next exercise' : 'Back to the tasks');
+  }
+
+  await click(page, /^Start · Challenge/);
+  await page.locator('[data-challenge="open"]').waitFor();
+  await guardedPut(page, 'create("job/bob") = "3"', 'fresh');
+  await guardedPut(page, 'create("job/alice") = "2"', 'stale');
+  await click(page, 'Back to the tasks');
+
+  await click(page, /^Start · Lesson/);
+  await playIntroductionTo(page, 25);
+  await saveStorage(page, 'storage-in-assignment.json');
+  await click(page, 'Tasks');
+  await click(page, 'Hand in…');
   await saveFile(page, 'submission.json');
 }
 
-async function recordPaperAndSwitch(page: Page): Promise<void> {
-  async function playAndSave(name: string): Promise<string> {
-    await advanceBy(page, 3 * SECOND);
-    await runLine(page, 'put mine 123');
-    await inPage(page, (run) => run.act({ type: 'shutdown', member: 2 }));
-    await advanceBy(page, 3 * SECOND);
-    return saveRun(page, name);
-  }
-  await openUnseeded(page, './?preset=paper&seed=11');
-  const paper = await playAndSave('paper');
-  await page.evaluate(`etcdscope.open({ scenario: { members: 3, seed: 5, unsafe: ['keep-match-index'] } }).pause()`);
-  await ready(page);
-  writeJson('links.json', { paper, unsafe: await playAndSave('unsafe') });
+async function answerExercise(page: Page, letter: string): Promise<void> {
+  await page.locator(`[data-exercise] [data-answer="${letter}"]`).click();
+  const submit = page.locator('[data-exercise]').getByRole('button', { name: 'Submit answer' });
+  if (await submit.isVisible()) await submit.click();
+  await page.locator('[data-result]').waitFor();
+}
+
+async function guardedPut(page: Page, compare: string, value: string): Promise<void> {
+  for (const line of ['txn -i', compare, '', `put report ${value}`, '', '']) await typeLine(page, line);
+  await advanceBy(page, SECOND);
 }
 
 const server = await serve({ root: join(checkout, 'dist') });
 const browser = await chromium.launch({ executablePath: obtainChromium().path, args: [...CHROMIUM_ARGS] });
 try {
-  for (const record of [recordHomework, recordPaperAndSwitch, recordBranches]) {
+  for (const record of [recordBranches, recordHomework]) {
     const page = await browser.newPage({ baseURL: server.url, serviceWorkers: 'block', viewport: { width: 1440, height: 900 } });
     await openUnseeded(page);
     await record(page);
