@@ -37,7 +37,25 @@ const nestedRange = JSON.stringify({
   ],
 });
 
+const LONG = 'x'.repeat(130);
+const BOB_HAS_LEASE = `curl http://n2:2379/v3/kv/txn -d '${JSON.stringify({
+  compare: [{ key: btoa('job/bob'), target: 'LEASE', result: 'NOT_EQUAL', lease: 0 }],
+  success: [{ request_put: { key: btoa('report'), value: btoa('fresh') } }],
+})}'`;
+const bobHas = (value: string, success = FRESH) => txn(`value("job/bob") = "${value}"`, success);
+
 it.each<[string, ...string[]]>([
+  ['a lease that a put has kept', 'put job/bob x --ignore-lease', BOB_HAS_LEASE, ALICE],
+  ['a lease from a failure branch', txn(ALICE_HOLDS, 'put job/bob x', 'put job/bob y --ignore-lease'), BOB_HAS_LEASE, ALICE],
+  ['a long value', `put job/bob ${LONG}`, bobHas(LONG), ALICE],
+  ['a long value that a put has kept', txn('', `put job/bob ${LONG}`), 'put job/bob --ignore-value', bobHas(LONG), ALICE],
+  ['a refused txn on a long value', `put job/bob ${LONG}`, bobHas(LONG, `${FRESH} --lease=1`), BOB, ALICE],
+  [
+    'a guard that 0.5.0 accepted because it truncated a value',
+    `put other ${LONG}`,
+    txn(`create("job/bob") = "0"\\nvalue("other") != "${LONG}"`, '', FRESH),
+    ALICE,
+  ],
   ['Alice first', ALICE, BOB],
   ['the put of the "Put a key" button first', 'put job/bob green', BOB, ALICE],
   ['a read and a repeated txn', 'get job/ --prefix', BOB, BOB, ALICE],
