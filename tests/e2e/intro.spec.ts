@@ -5,6 +5,7 @@ import { readLesson } from '../../src/lessons/load.ts';
 import { stepsOf } from '../../src/ui/learn/lessons/steps.ts';
 import { test } from './fixtures.ts';
 import { openUnseeded, stageMember } from './helpers.ts';
+import { openShare } from './navigation.ts';
 
 const STEPS = stepsOf(readLesson(JSON.parse(readFileSync('src/lessons/compiled/lessons/intro.json', 'utf8'))));
 const TERMS = /\b(leader|log|commit|candidate|vote|term|raft|rev|watch|no-op|quorum|index|version|appl(?=y|ied))/g;
@@ -34,6 +35,26 @@ test('the introduction works by keyboard, and explains each term before it shows
       [...shown].filter((term) => !explained.has(term)),
       `stop ${at + 1}: ${texts}`,
     ).toEqual([]);
+
+    if (at === 3)
+      await test.step('an image has the caption without its markup, and only the parts of the stop', async () => {
+        const caption = await page.locator('[data-marked] h2').innerText();
+        await openShare(page);
+        await page.getByRole('button', { name: 'Export image' }).click();
+        await expect(page.getByRole('dialog').getByRole('img', { name: caption })).toBeVisible();
+        const [download] = await Promise.all([
+          page.waitForEvent('download'),
+          page.getByRole('button', { name: 'Save as SVG' }).click(),
+        ]);
+        const words = readFileSync(await download.path(), 'utf8')
+          .match(/[^>]+(?=<\/text>)/g)
+          ?.join(' ');
+        expect(words).toContain('n3');
+        expect(words).not.toMatch(/\*|no key|leader|term/i);
+        await page.keyboard.press('Escape');
+        await expect(page.getByRole('dialog')).toBeHidden();
+        await next.focus();
+      });
 
     if (step.type === 'ask') {
       await next.press('Enter');

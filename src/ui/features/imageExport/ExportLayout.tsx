@@ -4,7 +4,10 @@ import type { Messages } from '../../../i18n/index.ts';
 import type { Frame, IndexRange } from '../../../view/index.ts';
 import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { useMessages } from '../../core/appContext.tsx';
-import { useRun } from '../../core/hooks.ts';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
+import { isSimplified } from '../../core/drawn/drawnParts.ts';
+import { usePageState, useRun } from '../../core/hooks.ts';
+import { usePageFlag } from '../../core/usePageFlag.ts';
 import { useCurrentAnnotations } from '../../regions/annotations/useCurrentAnnotations.ts';
 import { Headline } from '../../regions/headline/Headline.tsx';
 import { Legend } from '../../regions/log/Legend.tsx';
@@ -46,6 +49,9 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
   const messages = useMessages();
   const excerpt = useMemo(() => timelineExcerpt(run.timeline()), [run]);
   const hasAnnotation = useCurrentAnnotations().length > 0;
+  const drawn = useDrawn();
+  const hasTimeline = usePageState(({ subject }) => subject?.region === 'timeline') || drawn.controls;
+  usePageFlag('one-hue', !drawn.terms);
   const switches = run.scenario.unsafe ?? [];
   return (
     <div className={styles.scene} data-part={layout} data-has-label={switches.length > 0 || undefined}>
@@ -58,18 +64,20 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
               <Stage />
             </div>
           </div>
-          <div className={styles.column} style={{ width: logWidth(run.frame(), messages, layout, range) }}>
-            <ReplicatedLog range={range} />
-            <QuorumStatus />
-            <Legend />
-          </div>
+          {(drawn.log || drawn.card) && (
+            <div className={styles.column} style={{ width: logWidth(run.frame(), messages, layout, range) }}>
+              {drawn.log && <ReplicatedLog range={range} />}
+              {drawn.card && <QuorumStatus />}
+              {!isSimplified(drawn) && <Legend />}
+            </div>
+          )}
         </>
       )}
       {layout === 'stage' && (
         <div className={styles.left}>
           {hasAnnotation && <Headline />}
           <div className={styles.stage}>
-            <Stage hasMiniLogs />
+            <Stage hasMiniLogs={drawn.log === true} />
           </div>
         </div>
       )}
@@ -83,7 +91,7 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
           </div>
         </div>
       )}
-      {(layout === 'whole' || layout === 'timeline') && (
+      {((layout === 'whole' && hasTimeline) || layout === 'timeline') && (
         <div className={styles.time}>
           <AnnotationLabel brief={layout === 'whole'} />
           <TimelineBar excerpt={excerpt} />

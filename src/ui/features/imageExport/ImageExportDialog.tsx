@@ -1,7 +1,6 @@
 /** The image export dialog: previews the current state as an image for a slide, then saves it as PNG or SVG, or copies it. */
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import type { Run } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { FrameDownloadNote } from '../../components/FrameDownloadNote.tsx';
@@ -9,16 +8,17 @@ import type { DisplayList } from '../../components/image/displayList.ts';
 import { type ImageType, toImageFile } from '../../components/image/imageFile.ts';
 import { rasterize } from '../../components/image/png.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { DrawnContext } from '../../core/drawn/drawnContext.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useLanguage, useRun, useWorkbench } from '../../core/hooks.ts';
 import { downloadBlob } from '../../core/stores/downloadFile.ts';
 import { isStoreVisible } from '../../core/storeVisibility.ts';
 import { IMAGE_LAYOUTS, type ImageLayout } from './ExportLayout.tsx';
+import { freezeRun } from './freezeRun.ts';
 import styles from './ImageExportDialog.module.css';
 import { defaultRange, lastExportable, MAX_INDEXES, parseRange } from './logRange.ts';
 import { type ImageTheme, OffscreenFrame } from './OffscreenFrame.tsx';
 import { RangeFields, type RangeText } from './RangeFields.tsx';
-import { timelineUntil } from './timelineExcerpt.ts';
 
 const THEMES: readonly ImageTheme[] = ['light', 'dark', 'black'];
 /** Image widths in px: for a projector, a high-resolution screen, and print. */
@@ -30,8 +30,8 @@ export function ImageExportDialog() {
   const title = allMessages.persistence.exportImage;
   const app = useApp();
   const run = useRun();
-  // Frozen, because playback may continue while the dialog is open.
-  const [frozenRun] = useState(() => freezeRun(run));
+  const [frozenRun] = useState(() => freezeRun(run, app.runs.getState().activity.type === 'lesson'));
+  const [drawn] = useState(app.pageState.getState().drawn);
   const language = useLanguage();
   const [layout, setLayout] = useState<ImageLayout>(isStoreVisible(app) ? 'store' : 'whole');
   const [theme, setTheme] = useState<ImageTheme>(() => themeOf(document.documentElement));
@@ -39,7 +39,7 @@ export function ImageExportDialog() {
   const [captured, setCaptured] = useState<{ readonly options: string; readonly displayList: DisplayList | undefined }>();
   const displayList = captured?.displayList;
   const [typedRange, setTypedRange] = useState<RangeText>();
-  const hasLog = layout === 'whole' || layout === 'log';
+  const hasLog = (layout === 'whole' && drawn.log) || layout === 'log';
   const showsProgress = useWorkbench((state) => state.showsProgress);
   const newest = lastExportable(frozenRun.frame(), showsProgress);
   const initialRange = defaultRange(frozenRun.frame(), allMessages, layout === 'log' ? 'log' : 'whole', showsProgress);
@@ -63,15 +63,17 @@ export function ImageExportDialog() {
         <Preview displayList={displayList} />
       )}
       {isValid && (
-        <OffscreenFrame
-          key={options}
-          run={frozenRun}
-          layout={layout}
-          range={range}
-          theme={theme}
-          language={language}
-          onCaptured={(displayList) => setCaptured({ options, displayList })}
-        />
+        <DrawnContext value={drawn}>
+          <OffscreenFrame
+            key={options}
+            run={frozenRun}
+            layout={layout}
+            range={range}
+            theme={theme}
+            language={language}
+            onCaptured={(displayList) => setCaptured({ options, displayList })}
+          />
+        </DrawnContext>
       )}
       <div className={styles.choices}>
         <RadioGroup
@@ -207,26 +209,4 @@ function ExportButtons({ displayList, isStale, outputWidth, name }: ExportButton
       </Button>
     </footer>
   );
-}
-
-/** Freezes a run at its playhead, so that an image can be rendered again in another theme while the real run continues. */
-function freezeRun(run: Run): Run {
-  const [frame, playhead, live] = [run.frame(), run.playhead(), run.live()];
-  const state = { ...run.state(), playing: false };
-  // Cloned because the run mutates its timeline in place.
-  const timeline = structuredClone(timelineUntil(run.timeline(), playhead));
-  return {
-    ...run,
-    state: () => state,
-    subscribe: () => () => undefined,
-    playhead: () => playhead,
-    live: () => live,
-    frame: () => frame,
-    publishedFrame: () => frame,
-    timeline: () => timeline,
-    animate: () => false,
-    play: () => undefined,
-    pause: () => undefined,
-    dispose: () => undefined,
-  };
 }

@@ -91,6 +91,8 @@ export function OffscreenFrame({ run, layout, range, theme, language, onCaptured
     const messageLabels = page.settings.getState().showsMessageLabels;
     const settings = createSettings(undefined, { theme, language, messageLabels, visits: 9, chipsDone: ['cut', 'split'] });
     const app = createAppServices(root, settings, run, () => run);
+    const { followedKey, subject } = page.pageState.getState();
+    app.pageState.setState({ followedKey, subject });
     copyProgressMarkers(page, app, run);
     if (layout === 'store') copyStoreChoices(page, app);
     applyLanguage(root, language);
