@@ -91,7 +91,8 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
     await button(page, 'B No').click();
     await button(page, 'Submit answer').click();
     await button(page, 'Hand in…').click();
-    await page.getByRole('textbox', { name: 'Your name' }).fill(NAME);
+    await expect(page.getByRole('textbox', { name: 'Your name' })).toBeFocused();
+    await page.keyboard.type(`${NAME}\n`);
     const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as file').click()]);
     await page.keyboard.press('Escape');
     await button(page, 'Leave the assignment').click();
@@ -124,7 +125,9 @@ test('exercises are drawn from a name that stays fixed, and their first answers 
     await expect(page.locator('[data-result]')).toBeVisible();
     return (await page.locator('[data-answer][data-verdict="wrong"]').count()) === 0 ? 1 : 0;
   };
+  await expect(page.getByText('The browser may delete stored data')).toBeVisible();
   await button(page, 'Start · Practice: 2 exercises').click();
+  await expect(name).toBeFocused();
   await name.fill(NAME);
   await name.press('Enter');
   const first = await answer('A');

@@ -1,5 +1,7 @@
 /** Messages for making an assignment, working on it and handing it in. */
 
+const MAY_EVICT = 'The browser may delete stored data when it needs space, or if you do not visit for a while (in Safari, a week).';
+
 export const assignments = {
   assignments: 'Assignments',
   assignment: 'Assignment',
@@ -77,8 +79,10 @@ export const assignments = {
   leave: 'Leave the assignment',
   rules: 'Your first answer to each question counts.',
   challengeRules: ' You can try a challenge as often as you like.',
-  progressStored: ' Your progress is kept in this browser.',
+  progressStored: ' Your progress is stored in this browser.',
   onlyProgressStored: ' This browser has stored your progress, but not the assignment: keep its link or file.',
+  mayEvictProgress: ` ${MAY_EVICT} Hand in before a long break.`,
+  mayEvictAssignment: ` ${MAY_EVICT}`,
   doneCount: (done: number, all: number) => `${done} of ${all} done`,
   types: { lesson: 'Lesson: ', challenge: 'Challenge: ', question: 'Question: ' },
   lessonStatus: { open: 'Not started', begun: 'In progress', done: 'Completed' },

@@ -1,6 +1,8 @@
 /** Chinese messages for making an assignment, working on it and handing it in. */
 import type { assignments as english } from '../en/assignments.ts';
 
+const MAY_EVICT = '存储空间不足或长时间未访问（Safari 为一周）时，浏览器可能会删除已保存的数据。';
+
 export const assignments: typeof english = {
   assignments: '作业',
   assignment: '作业',
@@ -74,6 +76,8 @@ export const assignments: typeof english = {
   challengeRules: '挑战可以反复尝试。',
   progressStored: '进度保存在此浏览器中。',
   onlyProgressStored: '此浏览器已保存进度，但未能保存作业本身，请保留作业链接或文件。',
+  mayEvictProgress: `${MAY_EVICT}长时间不用之前，请先交作业。`,
+  mayEvictAssignment: MAY_EVICT,
   doneCount: (done, all) => `已完成 ${done}/${all}`,
   types: { lesson: '课程：', challenge: '挑战：', question: '选择题：' },
   lessonStatus: { open: '未开始', begun: '进行中', done: '已完成' },

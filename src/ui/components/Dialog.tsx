@@ -14,7 +14,7 @@ interface DialogProps {
   /** Stays usable at the top of the window, above the dialog. */
   readonly banner?: ReactNode;
   readonly className?: string | undefined;
-  /** Gets the focus when the dialog opens, instead of its first control. */
+  /** Gets the focus when the dialog opens. The default is its first required field, or else its first control. */
   readonly initialFocus?: RefObject<HTMLElement | null>;
   readonly onKeyDown?: KeyboardEventHandler;
   readonly onClose: () => void;

@@ -5,7 +5,7 @@ export function useModal(initialFocus?: RefObject<HTMLElement | null>): RefObjec
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     dialog.current?.showModal();
-    initialFocus?.current?.focus();
+    (initialFocus?.current ?? dialog.current?.querySelector<HTMLElement>(':required:read-write'))?.focus();
   }, [initialFocus]);
   // The browser restores the focus only if the dialog is closed before it is removed.
   useLayoutEffect(() => {

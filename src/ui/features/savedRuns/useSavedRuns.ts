@@ -18,6 +18,7 @@ import { encodeRunFile, fileNameOf } from '../../persistence/importExport/runFil
 import { bytesOfFile } from '../../persistence/importExport/snapshotFile.ts';
 import { openSavedRunDb, type SavedRunDb } from '../../persistence/savedRunDb.ts';
 import { normalizeName, type SavedRunSummary } from '../../persistence/savedRunSummary.ts';
+import { useMayEvict } from '../../persistence/useMayEvict.ts';
 import { importRun } from '../../session/importRun.ts';
 import { loadRecentManager } from '../../session/recentRuns/loadManager.ts';
 
@@ -73,7 +74,8 @@ export function useSavedRuns(app: AppServices): SavedRuns {
   const [failure, setFailure] = useState<SavedRunsError>();
   const [partialExport, setPartialExport] = useState<string>();
   const [recent, setRecent] = useState<readonly RecentRun[]>([]);
-  const [mayEvict, setMayEvict] = useState(false);
+  const [hasSaved, setHasSaved] = useState(false);
+  const mayEvict = useMayEvict(hasSaved);
   const { actions, overlay, branches, runs, sessions, toasts } = app;
   const messages = useMessages();
   const current = useRun();
@@ -90,7 +92,6 @@ export function useSavedRuns(app: AppServices): SavedRuns {
 
   useEffect(() => {
     void loadRecentManager(app).then(async (manager) => setRecent((await manager?.list()) ?? []));
-    void isPersistent('persisted').then((isSafe) => setMayEvict(!isSafe));
   }, [app]);
 
   const known = Array.isArray(summaries) ? (summaries as readonly SavedRunSummary[]) : [];
@@ -103,7 +104,7 @@ export function useSavedRuns(app: AppServices): SavedRuns {
       if (saved === undefined) return undefined;
       setSummaries((before) => [saved, ...(Array.isArray(before) ? (before as readonly SavedRunSummary[]) : [])]);
       setFailure(undefined);
-      void isPersistent('persist').then((isSafe) => setMayEvict(!isSafe));
+      setHasSaved(true);
       return saved;
     } catch {
       setFailure({ kind: 'full' });
@@ -302,9 +303,4 @@ export function useSavedRuns(app: AppServices): SavedRuns {
       toasts.getState().show({ text: (messages) => messages.savedRuns.deleted(names), undo, tone: 'done' });
     },
   };
-}
-
-/** Checks ('persisted') or requests ('persist') persistent storage. Plain http has no `navigator.storage`. */
-async function isPersistent(method: 'persisted' | 'persist'): Promise<boolean> {
-  return (await navigator.storage?.[method]?.().catch(() => false)) === true;
 }

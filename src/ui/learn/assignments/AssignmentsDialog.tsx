@@ -9,6 +9,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { thisCopy } from '../../core/thisCopy.ts';
 import { safeFileName } from '../../persistence/importExport/runFile.ts';
 import { hasEarlierVersion, storeAssignment } from '../../persistence/storedAssignments.ts';
+import { useMayEvict } from '../../persistence/useMayEvict.ts';
 import { AssignmentForm } from './AssignmentForm.tsx';
 import styles from './Assignments.module.css';
 import { openAssignment } from './currentAssignment.ts';
@@ -19,6 +20,7 @@ export function AssignmentsDialog() {
   const app = useApp();
   const texts = useMessages().assignments;
   const [created, setCreated] = useState<{ readonly assignment: Assignment; readonly isStored: boolean }>();
+  const mayEvict = useMayEvict(created?.isStored === true);
   const close = () => app.overlay.getState().close('assignments');
   const show = (assignment: Assignment) => setCreated({ assignment, isStored: storeAssignment(assignment, true) });
   const grade = (assignment: Assignment) => {
@@ -46,6 +48,7 @@ export function AssignmentsDialog() {
             <DocumentExport content={created.assignment} />
             <p className={created.isStored ? content.intro : styles.warning}>
               {created.isStored ? texts.keepFile : texts.mustKeepFile}
+              {created.isStored && mayEvict && texts.mayEvictAssignment}
             </p>
             <p className={content.intro}>{texts.answersInLink}</p>
             <footer className={styles.foot}>

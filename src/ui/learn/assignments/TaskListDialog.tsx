@@ -7,6 +7,7 @@ import content from '../../components/dialogContent.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
+import { useMayEvict } from '../../persistence/useMayEvict.ts';
 import practiceStyles from '../practice/Practice.module.css';
 import styles from './Assignments.module.css';
 import type { AssignmentSession } from './assignmentSession.ts';
@@ -27,6 +28,7 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
   const { overlay } = useApp();
   const texts = useMessages().assignments;
   const { progress, isStored, challengeAt, selected } = useAssignmentState(session);
+  const mayEvict = useMayEvict(isStored);
   // A number is the index of a practice item.
   const [view, setView] = useState<'tasks' | 'handIn' | 'startOver' | number>('tasks');
   const { title, items } = session.assignment;
@@ -55,6 +57,7 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
               {texts.rules}
               {items.some(({ type }) => type === 'challenge') && texts.challengeRules}
               {isStored && (session.isAssignmentStored ? texts.progressStored : texts.onlyProgressStored)}
+              {isStored && mayEvict && texts.mayEvictProgress}
             </p>
             <ol className={styles.list} aria-label={texts.tasks}>
               {items.map((item, i) => {

@@ -1,7 +1,7 @@
 /**
  * Keeps a student's progress the same in every tab. Each tab holds a copy in memory, merges into it what it finds in localStorage,
  * and writes the result back. This also repairs a write that another tab has overwritten, since localStorage has no transactions.
- * What cannot be stored goes to the other tabs over a BroadcastChannel.
+ * Progress that cannot be stored goes to the other tabs over a BroadcastChannel.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Assignment } from '../../../assignments/index.ts';
