@@ -1,5 +1,5 @@
 /** Messages of the Store's details: keys, watches, leases, locks, and the selected version of a key. */
-import type { MemberWatch, PastLock } from '../../view/index.ts';
+import type { PastLock } from '../../view/index.ts';
 
 export const storeDetails = {
   label: 'Details:',
@@ -75,19 +75,12 @@ export const storeDetails = {
     ended: 'Ended',
     endedWhy: 'by the client',
     eventInFlight: 'event in flight',
-    range: (watch: Pick<MemberWatch, 'key' | 'range' | 'rangeEnd'>) => {
-      switch (watch.range) {
-        case 'key':
-          return watch.key;
-        case 'prefix':
-          return `${watch.key}…`;
-        case 'from':
-          return `from ${watch.key} on`;
-        case 'all':
-          return 'all keys';
-        case 'range':
-          return `${watch.key} up to ${watch.rangeEnd}`;
-      }
+    range: {
+      key: (key: string) => key,
+      prefix: (key: string) => `${key}…`,
+      from: (key: string) => `from ${key} on`,
+      all: () => 'all keys',
+      range: (key: string, end: string) => `${key} up to ${end}`,
     },
     from: (revision: number) => (revision === 0 ? 'events since its creation' : `from revision ${revision}`),
     only: { put: 'puts only', delete: 'deletes only' },

@@ -71,19 +71,12 @@ export const storeDetails: typeof english = {
     ended: '已结束',
     endedWhy: '由客户端结束',
     eventInFlight: '事件推送中',
-    range: (watch) => {
-      switch (watch.range) {
-        case 'key':
-          return watch.key;
-        case 'prefix':
-          return `${watch.key}…`;
-        case 'from':
-          return `从 ${watch.key} 起`;
-        case 'all':
-          return '所有 key';
-        case 'range':
-          return `${watch.key} 到 ${watch.rangeEnd} 之前`;
-      }
+    range: {
+      key: (key) => key,
+      prefix: (key) => `${key}…`,
+      from: (key) => `从 ${key} 起`,
+      all: () => '所有 key',
+      range: (key, end) => `${key} 到 ${end} 之前`,
     },
     from: (revision) => (revision === 0 ? '只接收创建之后的事件' : `从 revision ${revision} 起`),
     only: { put: '仅 PUT', delete: '仅 DELETE' },

@@ -49,8 +49,9 @@ export function latestResult(frame: Frame): CommandResult | undefined {
     .at(-1);
 }
 
-/** The result without what its client cannot know, which may be the answer to an open question. */
-export function asSeenByClient(frame: Frame, result: CommandResult): CommandResult {
+/** The result without the facts that its client cannot know, which may answer an open question. Undefined if it has no others. */
+export function asSeenByClient(frame: Frame, result: CommandResult | undefined): CommandResult | undefined {
+  if (result === undefined || result.type === 'watchBehind' || result.type === 'observer') return undefined;
   return frame.callIndex.byCall.get(result.call)?.result ?? result;
 }
 

@@ -5,7 +5,7 @@ import { isWorkloadCall, SECOND } from '../../sim/index.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
 import { entryText, isLeaseExpiry, isLeaseRevoke } from '../frame/entryTexts.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
-import { latestResult, resultOf } from '../results/selectResult.ts';
+import { asSeenByClient, latestResult, resultOf } from '../results/selectResult.ts';
 import { timeOf } from '../results/staleness.ts';
 import { highestAppliedIndex, storeLagOf } from '../selectors/storeLag.ts';
 import { defaultStoreMember, entryOfRevision, revisionOfEntry } from './keyData.ts';
@@ -18,7 +18,7 @@ const ENDED_WATCH_TIME = 60 * SECOND;
 /** Under a workload, the chart returns to the newest revisions this long after a result. */
 const RESULT_TIME_UNDER_LOAD = 5 * SECOND;
 
-/** What the historian is asked to draw. */
+/** The parameters of the historian's chart query. */
 export interface StoreSubject {
   readonly member: number;
   readonly request: SubjectRequest | undefined;
@@ -55,18 +55,24 @@ export function storeSubject(frame: Frame, chosenMember: number, selectedCall: n
   };
 }
 
-/** Adds the log entries, the causes of deletions, lag and the request's result. `frame` must be the one that gave the subject. */
-export function withTraceFacts(frame: Frame, chart: StoreChartData): StoreChartData {
+/**
+ * Adds the log entries, the causes of deletions, lag and the request's result.
+ *
+ * @param frame the one that gave the subject
+ * @param isQuestionOpen describes the request and the watches as their clients see them
+ */
+export function withTraceFacts(frame: Frame, chart: StoreChartData, isQuestionOpen = false): StoreChartData {
   if (frame.members[chart.member - 1]?.former !== undefined) return chart;
   const withCause = (bar: StoreBar): StoreBar => {
     const origin = bar.kind === 'deleted' ? entryOfRevision(frame, bar.from) : undefined;
     const entry = origin && entryText(frame.texts, origin.term, origin.index);
     return entry !== undefined && isLeaseRevoke(entry) ? { ...bar, kind: isLeaseExpiry(entry) ? 'expired' : 'revoked' } : bar;
   };
+  const result = chart.request && resultOf(frame, chart.request.call);
   return {
     ...chart,
     lag: storeLagOf(frame, chart.member),
-    watches: chart.watches.map((lane) => (lane.end ? lane : { ...lane, lag: storeLagOf(frame, lane.member) })),
+    watches: chart.watches.map((lane) => (lane.end || isQuestionOpen ? lane : { ...lane, lag: storeLagOf(frame, lane.member) })),
     columns: chart.columns.map(({ revision }) => ({ revision, entry: entryOfRevision(frame, revision) })),
     rows: chart.rows.map((row) => ({ ...row, bars: row.bars.map(withCause) })),
     leases: chart.leases.map((lease) => ({
@@ -74,7 +80,7 @@ export function withTraceFacts(frame: Frame, chart: StoreChartData): StoreChartD
       renewals: countUntil(frame.callIndex.renewals.get(lease.id) ?? [], frame.time),
     })),
     pausedClients: frame.faults.pausedClients,
-    request: chart.request && { ...chart.request, result: resultOf(frame, chart.request.call) },
+    request: chart.request && { ...chart.request, result: isQuestionOpen ? asSeenByClient(frame, result) : result },
   };
 }
 

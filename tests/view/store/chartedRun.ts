@@ -50,6 +50,7 @@ export interface ChartOptions extends Partial<StoreWindow> {
   readonly time?: number;
   readonly member?: number;
   readonly call?: number;
+  readonly isQuestionOpen?: boolean;
 }
 
 /** n1 is the first leader. */
@@ -79,10 +80,14 @@ export function startChartedRun(seed = 1) {
     act({ type: 'call', client, call, endpoints: [member], request, timeout, requireLeader: blocks, text: '' }, ms);
     return call;
   }
-  function chart({ time = run.kernel.now, member = 0, call, ...window }: ChartOptions = {}): StoreChartData {
+  function chart({ time = run.kernel.now, member = 0, call, isQuestionOpen, ...window }: ChartOptions = {}): StoreChartData {
     const frame = project(builder, time - 1);
     const subject = storeSubject(frame, member, call);
-    return withTraceFacts(frame, storeChartAt({ history, monitor }, time, subject, { rows: 99, columns: 999, ...window }));
+    return withTraceFacts(
+      frame,
+      storeChartAt({ history, monitor }, time, subject, { rows: 99, columns: 999, ...window }),
+      isQuestionOpen,
+    );
   }
   wait(2_500);
   return { run, notifications, wait, act, ask, chart };

@@ -6,8 +6,8 @@ import { DEFAULT_DRAWN, type Drawn } from '../drawn/drawnParts.ts';
 /** @param isQuestionOpen leaves out what the client cannot know, except who holds a lock, which the Store shows too */
 export function describeResult(frame: Frame, call: number, messages: Messages, isQuestionOpen = false): ResultTexts | undefined {
   const result = resultOf(frame, call);
-  if (isQuestionOpen && (result?.type === 'observer' || result?.type === 'watchBehind')) return undefined;
-  return result && formatResult(messages, isQuestionOpen && result.type !== 'lock' ? asSeenByClient(frame, result) : result, frame);
+  const shown = isQuestionOpen && result?.type !== 'lock' ? asSeenByClient(frame, result) : result;
+  return shown && formatResult(messages, shown, frame);
 }
 
 export function describeCallState(
@@ -20,11 +20,11 @@ export function describeCallState(
   const { stage } = messages;
   // Otherwise a put's result is its revision.
   if (!drawn.storeDetails && call.kind === 'put' && call.state === 'ok') return 'OK';
-  const isPaused = frame.faults.pausedClients.includes(call.client);
-  // "Renewed" would suggest that the keep-alives continue.
-  if (isPaused && resultOf(frame, call.id)?.type === 'leaseRenewed') return stage.paused;
   const result = describeResult(frame, call.id, messages, isQuestionOpen);
-  if (result !== undefined || call.state !== 'open') return result?.short ?? stage.callState.ended;
-  if (isPaused) return stage.paused;
+  const isWaiting = result === undefined && call.state === 'open';
+  // "Renewed" would suggest that the keep-alives continue.
+  if (frame.faults.pausedClients.includes(call.client) && (isWaiting || resultOf(frame, call.id)?.type === 'leaseRenewed'))
+    return stage.paused;
+  if (!isWaiting) return result?.short ?? stage.callState.ended;
   return call.kind === 'watch' ? stage.watching : stage.callState.open;
 }

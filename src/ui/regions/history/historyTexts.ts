@@ -44,7 +44,7 @@ export function historyTexts(messages: Messages, frame: Frame, isQuestionOpen = 
   function resultOf(operation: HistoryOperation): CommandResult | undefined {
     if (!results.has(operation)) {
       const result = operationResult(frame, operation);
-      results.set(operation, result && isQuestionOpen ? asSeenByClient(frame, result) : result);
+      results.set(operation, isQuestionOpen ? asSeenByClient(frame, result) : result);
     }
     return results.get(operation);
   }

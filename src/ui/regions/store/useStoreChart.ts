@@ -1,7 +1,6 @@
 /** Queries the chart's data at the playhead, for the chosen member and the selected or latest request. */
 import { useCallback, useRef } from 'react';
 import {
-  asSeenByClient,
   entryText,
   type Frame,
   revisionOfEntry,
@@ -48,12 +47,9 @@ export function useStoreChart(window: StoreWindow): StoreChartData | undefined {
     // Following the workload's newest change would scroll the rows several times a second.
     const staysAtTop = frame.faults.workload !== undefined && subject.request === undefined && reveal === undefined;
     const firstRow = window.firstRow ?? (staysAtTop ? 0 : undefined);
-    const chart = withTraceFacts(frame, await run.query('storeChart', time, subject, { ...window, reveal, firstRow }));
+    const chart = await run.query('storeChart', time, subject, { ...window, reveal, firstRow });
     hasLeases.current = chart.leases.length > 0;
-    const { request } = chart;
-    return isQuestionOpen && request?.result
-      ? { ...chart, request: { ...request, result: asSeenByClient(frame, request.result) } }
-      : chart;
+    return withTraceFacts(frame, chart, isQuestionOpen);
   }
   return useHistoryQuery(JSON.stringify([member, window, selected, isQuestionOpen, replayCheck]), query, frameKey);
 }

@@ -1,5 +1,6 @@
 /** The chart's geometry, navigation and words, over the data of real runs. */
 import { describe, expect, it } from 'vitest';
+import { defaultWatch } from '../../../../src/console/program/defaultRequests.ts';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { DEFAULT_DRAWN } from '../../../../src/ui/core/drawn/drawnParts.ts';
 import { textWidth } from '../../../../src/ui/regions/log/cellText.ts';
@@ -107,6 +108,15 @@ describe('the words', () => {
     });
     expect(notches).toEqual(['not in this store yet', 'not in this store yet', 'no such key']);
     expect([chart().lag, chart({ member: 3 }).lag]).toEqual([undefined, { revision: 10, clusterRevision: 11 }]);
+  });
+
+  it('do not say that a watch lags while a question is open', () => {
+    const { act, ask, chart } = startRun();
+    const call = ask(defaultWatch('a', '', 0), { member: 3, client: 2 });
+    act(isolation('cut', 3));
+    ask(put('a', 'w'));
+    expect(chart({ call })).toMatchObject({ request: { result: { clusterRevision: 11 } }, watches: [{ lag: { revision: 10 } }] });
+    expect(JSON.stringify(chart({ call, isQuestionOpen: true }))).not.toContain('clusterRevision');
   });
 
   it('keep the countdown on a narrow bar', () => {

@@ -17,6 +17,7 @@ import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, usePageState, useRunState } from '../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
+import { useIsQuestionOpen } from '../../annotations/useHideExplanation.ts';
 import { useHighlight } from '../../log/highlight.ts';
 import shared from '../../panels/shared/List.module.css';
 import { EmptyState } from '../../panels/shared/Panel.tsx';
@@ -121,7 +122,7 @@ function OpenWatchItem({ watch, name, isReceiving, highlighted, events }: OpenWa
   const t = messages.storeDetails.watches;
   const { selection } = useApp();
   const lag = useFrame((frame) => storeLagOf(frame, watch.member), deepEqual);
-  const position = watchPosition(watch, lag);
+  const position = watchPosition(watch, useIsQuestionOpen() ? undefined : lag);
   const [title, why] = describePosition(messages, position, name);
   /** All events up to this revision have been sent. */
   const at = 'at' in position ? position.at : position.revision;
@@ -141,7 +142,7 @@ function OpenWatchItem({ watch, name, isReceiving, highlighted, events }: OpenWa
       <div className={shared.text}>
         <p className={shared.first}>
           <b className={shared.name} translate="no">
-            {t.range(watch)}
+            {t.range[watch.range](watch.key, watch.rangeEnd)}
           </b>
           <span className={shared.note}>{`${name} · ${messages.console.clientName(watch.client)}`}</span>
         </p>
@@ -205,7 +206,7 @@ function DetachedWatchItem({ watch, state, mark, highlighted, title, why, events
       <div className={shared.text}>
         <p className={shared.first}>
           <b className={shared.name} translate="no">
-            {t.range(watch)}
+            {t.range[watch.range](watch.key, watch.rangeEnd)}
           </b>
           <span className={shared.note}>{messages.console.clientName(watch.client)}</span>
         </p>
