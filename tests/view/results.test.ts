@@ -157,6 +157,30 @@ describe('a result', () => {
     expect(ask({ type: 'leaseRevoke', id: LEASE })).toBe('The command revoked lease abc and deleted key k: revision 6 (entry 21).');
     expect(ask(timeToLive)).toBe('Lease abc has been revoked.');
   });
+
+  it('does not take a refused grant or revocation for the end of a lease', () => {
+    const { ask, wait } = start();
+    const grant = { type: 'leaseGrant', id: LEASE, ttl: 3 } as const;
+    const [revoke, keepAlive] = [
+      { type: 'leaseRevoke', id: LEASE },
+      { type: 'leaseKeepAlive', id: LEASE },
+    ] as const;
+    ask({ ...grant, ttl: 1e10 });
+    ask(revoke);
+    expect(ask(keepAlive)).toBe('Lease abc was not found.');
+    ask(grant);
+    wait(5_000);
+    ask({ ...grant, ttl: 1e10 });
+    expect(ask(keepAlive)).toBe('Lease abc has expired.');
+  });
+
+  it('does not take a refused revocation for the end of a lease whose grant timed out', () => {
+    const { ask, act } = start();
+    act(HOLD);
+    ask({ type: 'leaseGrant', id: LEASE, ttl: 1e10 }, 1, 5_100);
+    ask({ type: 'leaseRevoke', id: LEASE }, 3);
+    expect(ask({ type: 'leaseKeepAlive', id: LEASE }, 3)).toBe('Lease abc was not found.');
+  });
 });
 
 describe('a read', () => {
