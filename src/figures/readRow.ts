@@ -9,7 +9,7 @@ import { type FigureError, type FigureErrorCode, MAX_INDEX, MAX_TERM } from './t
 export interface TypedLog extends TextRow {
   readonly name: Source;
   readonly hasColon: boolean;
-  /** What follows the name. */
+  /** The text after the name. */
   readonly body: Source;
   readonly isUnknown: boolean;
   readonly terms: readonly number[];

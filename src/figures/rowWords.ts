@@ -31,7 +31,7 @@ const DESCRIBED_MEMBER = new RegExp(`^(?:\\w+ )?(?:${ROLES}|server|node|member) 
 const SEVERAL_MEMBERS =
   /\d *(?:[,+~/至到-]|\.{2,}|to|through|or) *\p{L}*\d|(?<!\p{L})(\p{L}+ ?)\d+(?:,| -| to| or)? +\1\d|^\(?[a-z]\)? *[,+~/(-] *\(?[a-z](?![a-z\d])| and |[&和与]|[ (][x×] ?\d/iu;
 
-/** What the names of a series share: `S#` for `S1 (leader)` and `S2`, and `@` for `a` and `b`. */
+/** The pattern of a series of names: `S#` for `S1 (leader)` and `S2`, and `@` for `a` and `b`. */
 export function patternOf(name: Source): string {
   return name.syntax
     .replace(/\(_*\)|[*`]/g, '')

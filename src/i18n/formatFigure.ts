@@ -17,7 +17,7 @@ export function describeClusterSize(messages: Messages, { logs, unknown = [] }: 
   return messages.figures.clusterSize(logs.length, unknown.filter((isUnknown) => isUnknown).length);
 }
 
-/** What the number of members and the unknown logs mean for a verdict, if anything. */
+/** A verdict's caveats about the number of members and the unknown logs, if any. */
 export function describeVerdictLimits(messages: Messages, verdict: FigureVerdict): string | undefined {
   const texts = messages.figures;
   if (verdict.possible === false) return ['noMajority', 'noHistory'].includes(verdict.rule.type) ? texts.moreMembers : undefined;

@@ -12,7 +12,7 @@ export interface RaftCase extends RandomRunPlan {
   readonly rules: readonly RuleId[];
 }
 
-/** What a wrong option changes, although no rule has changed it. */
+/** The state that a wrong option changes, although no rule has changed it. */
 export type Unchanged = 'term' | 'role' | 'votes' | 'log';
 
 export interface Mistakes {

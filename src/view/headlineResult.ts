@@ -3,11 +3,11 @@ import { isWorkloadCall } from '../sim/index.ts';
 import { reachesQuorum } from './availability/index.ts';
 import { describedCall } from './explain/clientRequests.ts';
 import type { Explanation } from './explain/explanation.ts';
+import { explainLeaseExpiry } from './explain/storeChanges.ts';
 import { explain } from './explainHeadline.ts';
 import type { CommandResult } from './frame/commandResult.ts';
 import { isLeaseExpiry } from './frame/entryTexts.ts';
 import type { Frame } from './frame/frame.ts';
-import { keyChanges } from './frame/keyChanges.ts';
 import { latestResult, resultOf } from './results/selectResult.ts';
 import { isCampaigning } from './selectors/election.ts';
 
@@ -44,12 +44,7 @@ function withLeaseExpiry(frame: Frame, explanation: Explanation, result: Command
   const isIdle = explanation.leaderStatus.type === 'leads' && explanation.activity === undefined;
   if (!isIdle || write === undefined || !isLeaseExpiry(write.entry)) return explanation;
   if (hasNewer(frame, explanation, { ...result, at: write.at })) return explanation;
-  const { key: lease, index } = write.entry;
-  return {
-    ...explanation,
-    activity: { type: 'leaseExpired' },
-    why: { type: 'revoked', lease, index, changes: keyChanges(frame, index) },
-  };
+  return { ...explanation, ...explainLeaseExpiry(frame, write.entry, true) };
 }
 
 function hasNewer(frame: Frame, { leaderStatus, activity, why }: Explanation, { at, call }: CommandResult): boolean {

@@ -9,7 +9,7 @@ export interface PastLine {
   readonly number: number;
   /** Virtual µs. */
   readonly time: number;
-  /** What the member's wall clock showed, in µs since the scenario's epoch. */
+  /** The member's wall clock time, in µs since the scenario's epoch. */
   readonly wallTime: number;
   /** `panic` and `fatal` end the process, and pass every filter. */
   readonly level: PanelLineLevel | 'panic' | 'fatal';

@@ -76,7 +76,7 @@ function reset(raft: Raft, term: Term): void {
   raft.leadTransferee = ZERO_ID;
   raft.tracker.votes.clear();
   const last = lastIndex(raft.log);
-  // What a peer acknowledged earlier may have been overwritten since. nextIndex is only a guess, which the consistency check
+  // Entries that a peer acknowledged may have been overwritten since. nextIndex is only a guess, which the consistency check
   // corrects. Raft §5.3, Figure 2.
   for (const peer of raft.tracker.progress) {
     const matchIndex = peer.id === raft.id ? last : (lab.initialMatchIndex?.(peer.matchIndex, last) ?? 0);

@@ -64,7 +64,7 @@ export const practice = {
   yourAnswer: (options: readonly string[]) => `You chose ${options.join(', ')}.`,
   missedRule: (name: string) => `Missed rule: ${name}.`,
   relevantRule: (name: string) => `Rule to review: ${name}.`,
-  /** What stays as it was, then why. */
+  /** The unchanged state, then the reason. */
   unchanged: {
     term: (term: number) => `Your term stays ${term}.`,
     termNotHigher: (term: number) => `The message’s term, ${term}, is not higher.`,

@@ -7,7 +7,7 @@ export interface KeyOperation {
   /** From 1. */
   readonly client: number;
   readonly type: 'put' | 'get';
-  /** What it writes or returns. The get that is asked about has none, and is the last get to be called. */
+  /** The value that it writes or returns. The get that is asked about has none, and is the last get to be called. */
   readonly value?: number;
   readonly call: number;
   /** When it returns or times out. */

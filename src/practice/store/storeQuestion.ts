@@ -51,7 +51,7 @@ export type StoreOutcome =
   | { readonly type: 'compacted' }
   | { readonly type: 'branches'; readonly succeeded: readonly boolean[] };
 
-/** What commands have returned. The engine and the misconceptions each fill one in. */
+/** The results of the commands. The engine and the misconceptions each fill one in. */
 export interface StoreOutcomes {
   /** Of the first key that the last get returned. */
   keyMetadata?: StoreOutcome | undefined;

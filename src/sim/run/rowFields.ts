@@ -1,5 +1,5 @@
 /**
- * What the columns of each kind of row mean. `p`, `q` and `r` are read only through these accessors (`npm run tidy` checks it).
+ * Names the columns of each kind of row. `p`, `q` and `r` are read only through these accessors (`npm run tidy` checks it).
  * Unless stated otherwise, `a` is the member, `ref` identifies the message or call, and unused columns are 0.
  *
  * Kinds without an accessor: action (`ref`: journal order), wipe, truncate (`index`: the first entry removed), durable (the last

@@ -30,7 +30,7 @@ export function isActivity(stored: unknown): stored is Activity {
   return Object.entries(VALIDATORS).some(([type, isValid]) => type === fields.type && isValid(fields));
 }
 
-/** What release 0.3.0 and earlier stored in place of the activity. */
+/** The fields that release 0.3.0 and earlier stored in place of the activity. */
 export interface ActivityFlags {
   readonly isGuided?: boolean;
   readonly isScene?: boolean;

@@ -3,6 +3,7 @@
 import { entryText, isLeaseExpiry } from '../frame/entryTexts.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { keyChanges } from '../frame/keyChanges.ts';
+import type { EntryText } from '../frame/logTypes.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import type { Finding } from './explanation.ts';
 
@@ -20,6 +21,10 @@ export function explainInternalWrite(frame: Frame, leader: MemberFrame): Finding
   const isApplied = index <= leader.appliedIndex;
   if (kind === 'compact')
     return isApplied ? { activity: { type: 'autoCompacted' }, why: { type: 'compacted', revision: Number(key) } } : undefined;
+  return explainLeaseExpiry(frame, entry, isApplied);
+}
+
+export function explainLeaseExpiry(frame: Frame, { key, index }: EntryText, isApplied: boolean): Finding {
   const changes = isApplied ? keyChanges(frame, index) : undefined;
   return { activity: { type: 'leaseExpired' }, why: { type: 'revoked', lease: key, index, changes } };
 }

@@ -33,7 +33,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, baseConte
     member.generation === 0
       ? baseContext
       : { ...baseContext, texts: (baseContext.later?.[member.generation - 1] ?? baseContext).texts };
-  // What a member of a replaced cluster commits is no part of the frame's committed log.
+  // Entries that a member of a replaced cluster commits are no part of the frame's committed log.
   const isCurrent = member.generation === (fold.newCluster?.generation ?? 0);
   if (row.kind === ROW_KIND.truncate || row.kind === ROW_KIND.snapshot)
     member.highestRemovedIndex = Math.max(member.highestRemovedIndex ?? 0, logEnd(member.log));

@@ -60,7 +60,7 @@ export function observedElection(command: string | undefined): string | undefine
   return command?.match(/^elect -l (.*)/)?.[1];
 }
 
-/** What a later call does for a contender whose latest step was `step`; undefined if it is not one of its calls. */
+/** The step that a later call takes for a contender whose latest step was `step`; undefined if it is not one of its calls. */
 export function nextStepOf(
   { client, name, key, lease, step }: LockContender & { readonly step: LockStep },
   { request, ...call }: CallAction,

@@ -52,7 +52,7 @@ export interface Citation {
   readonly sections: readonly string[];
 }
 
-/** What explanations cite besides rules. */
+/** The sources that explanations cite besides rules. */
 export type CitedTopic =
   | 'majority'
   | 'crashes'

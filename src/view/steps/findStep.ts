@@ -17,7 +17,7 @@ export interface PlaybackStep {
   readonly previous: { readonly at: SimTime; readonly subject: StepSubject } | undefined;
 }
 
-/** What a step's caption is about: the equal decisions of `members`, in ascending order, or another event. */
+/** The subject of a step's caption: the equal decisions of `members`, in ascending order, or another event. */
 export type StepSubject =
   | {
       readonly type: 'decision';

@@ -18,7 +18,7 @@ import { escapeBytes, rowOfKey } from './storeRows.ts';
 /** Characters. */
 const MAX_VALUE_LENGTH = 400;
 
-/** What is drawn on the store. */
+/** The overlays that are drawn on the store. */
 export interface StoreOverlays {
   readonly request?: RequestDescription | undefined;
   readonly watches?: readonly WatchDescription[];

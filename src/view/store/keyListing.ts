@@ -49,7 +49,7 @@ export function listKeys(kv: Kv, { prefix, revision: chosen, limit }: KeyListing
   return { prefix, revision, isNewest: revision === newest, rows, count: pairs.length };
 }
 
-/** What a revision wrote to a key, or without one its first change. Undefined if the store does not have it. */
+/** A revision's change to a key, or without a key its first change. Undefined if the store does not have it. */
 export function findVersion(kv: Kv, revision: number, key: Bytes | undefined): KeyVersion | undefined {
   let pair = key === undefined ? undefined : pairAt(kv, key, revision);
   if (key === undefined) {

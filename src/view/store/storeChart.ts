@@ -75,7 +75,7 @@ export interface StoreBar {
   readonly version: number;
   /** Hex without leading zeroes; '' = none. */
   readonly lease: string;
-  /** What the request did to this version. 'deleted' is on the version that it removed; a gap has no emphasis. */
+  /** The request's effect on this version. 'deleted' is on the version that it removed; a gap has no emphasis. */
   readonly emphasis: 'read' | 'written' | 'deleted' | undefined;
   readonly lock: LockRole | undefined;
   /** The watch events of the change at `from`, by the `call` of their lane. */
@@ -143,7 +143,7 @@ export interface DrawnOperation {
 
 export interface DrawnCompare {
   readonly range: RowRange;
-  /** What was expected, in etcdctl's notation: `value("a") = "1"`. */
+  /** The condition, in etcdctl's notation: `value("a") = "1"`. */
   readonly text: string;
   /** The same without the key: `value = "1"`. */
   readonly expected: string;

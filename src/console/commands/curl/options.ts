@@ -75,7 +75,7 @@ export function parseCurlOptions(args: readonly Bytes[]): Result<CurlOptions, By
   return ok(options);
 }
 
-/** What `curl --help` prints. */
+/** The output of `curl --help`. */
 export function help(): Bytes {
   const rows = OPTIONS.map(({ short, long, value }) => {
     const name = short === undefined ? `    --${long}` : `-${short}, --${long}`;

@@ -17,7 +17,7 @@ const SPACE = 0.35;
 /** A cell's borders, and its borders with padding and a margin for rounding, px. */
 const BORDERS = 2;
 const INSET = 11;
-/** What a column without text gains if the row has room, em. */
+/** The extra width of a column without text if the row has room, em. */
 const PADDING = 0.7;
 /** Characters in a wide column: at least, before any other is lengthened (6 each of key and value), and at most. */
 const MIN_CHARS = 5;

@@ -24,20 +24,14 @@ export function StageFooter() {
 function ElapsedTime() {
   const messages = useMessages().stage;
   const run = useRun();
-  const lastBefore = (time: number) => run.journal().findLast(({ at }) => at < time);
   const names: Partial<Record<string, string>> = messages.elapsedSince;
-  const type = useFrameValue(({ time }) => {
-    const action = lastBefore(time)?.action;
-    return action?.type === 'call' && action.request.type in names ? action.request.type : action?.type;
+  const text = useFrameValue(({ time }) => {
+    const last = run.journal().findLast(({ at }) => at < time);
+    if (last === undefined) return undefined;
+    const { action, at } = last;
+    const type = action.type === 'call' && action.request.type in names ? action.request.type : action.type;
+    const ms = Math.round((time - at) / 1_000);
+    return messages.elapsed(ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(2)} s`, names[type] ?? messages.elapsedSince.other);
   });
-  const ms = useFrameValue(({ time }) => {
-    const last = lastBefore(time);
-    return last && Math.round((time - last.at) / 1_000);
-  });
-  if (type === undefined || ms === undefined) return undefined;
-  return (
-    <p role="timer">
-      {messages.elapsed(ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(2)} s`, names[type] ?? messages.elapsedSince.other)}
-    </p>
-  );
+  return text && <p role="timer">{text}</p>;
 }

@@ -72,7 +72,7 @@ function draw(): void {
   if (optionsAcknowledged !== optionsReceived) {
     const painted = optionsReceived;
     optionsAcknowledged = optionsReceived;
-    // What was just painted is on screen by the next animation frame.
+    // The painted picture is on screen by the next animation frame.
     requestAnimationFrame(() => scope.postMessage(painted));
   }
   if (interpolator.isMoving(now)) scheduleDraw();

@@ -47,7 +47,7 @@ const MAX_COPIES = 4;
 const DIRECTIONS = [0, 180, 90, 270, 45, 135, 225, 315, 20, 160, 200, 340].map((degrees) => polar(1, degrees));
 /** From the centre of a mark to its label, in marks. */
 const DISTANCES = { playing: [0.55, 1.1], paused: [0.55, 1.1, 1.8, 2.8, 4.2] } as const;
-/** What each flaw costs, as a distance from the mark, in marks. */
+/** The cost of each flaw, as a distance from the mark, in marks. */
 const COST = { twoRows: 0.3, nameOnly: 9, hiddenMark: 4, onWall: 4, behindWall: 3, lostCopy: 2, change: 1 } as const;
 /** Clearance from other labels. While playing it also allows for the movement between two samples; px. */
 const MARGIN = { playing: 6, paused: 2 } as const;
