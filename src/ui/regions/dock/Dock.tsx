@@ -13,7 +13,7 @@ import { useIsUsed, useShowControls } from '../../core/useIsUsed.ts';
 import styles from './Dock.module.css';
 import { DOCK_TABLE } from './dockTable.ts';
 
-/** The window has room for the console above a view. */
+/** The window has room for the console above a view. In a shorter one, an open console hides the view. */
 const TALL = '(min-height: 850px)';
 
 /** Lazy-loaded: the shell and etcdctl are large, and are not needed until the cluster is on screen. */

@@ -25,7 +25,10 @@ const RADII: readonly (readonly [LabelDetail, number, number])[] = [
   ['term', 20, 10],
 ];
 const RADII_WITHOUT_MINI_LOGS: typeof RADII = RADII.map(([detail, ...radii]) => [detail === 'full' ? 'role' : detail, ...radii]);
-/** Beside the Store, labels give way before the revision inside a member does. */
+/**
+ * Beside the Store, labels are dropped first, so that a member stays large enough to hold its revision. If it must be smaller still,
+ * it gets a label with only the revision.
+ */
 const RADII_WITH_REVISIONS: typeof RADII = [
   ['role', Number.POSITIVE_INFINITY, 26],
   ['client', 26, MIN_TERM_RADIUS],
