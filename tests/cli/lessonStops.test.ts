@@ -14,7 +14,7 @@ import {
   stopsOf,
   writeRun,
 } from '../../src/runs/index.ts';
-import { withoutTexts } from '../../src/ui/learn/lessons/assignedLesson.ts';
+import { withoutTexts } from '../../src/ui/learn/lessons/player/assignedLesson.ts';
 import { withAnnotation } from '../../src/ui/regions/annotations/annotationHelpers.ts';
 import { isValid } from '../runs/jsonSchema.ts';
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { readLesson } from '../../src/lessons/load.ts';
-import { stepsOf } from '../../src/ui/learn/lessons/steps.ts';
+import { stepsOf } from '../../src/ui/learn/lessons/player/steps.ts';
 import { test } from './fixtures.ts';
 import { openUnseeded, stageMember } from './helpers.ts';
 import { openShare } from './navigation.ts';

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { type CompiledLesson, readLesson } from '../../src/lessons/load.ts';
 import type { Lesson } from '../../src/lessons/types.ts';
 import { writeRun } from '../../src/runs/index.ts';
-import { versionOf } from '../../src/ui/learn/lessons/lessonVersion.ts';
+import { versionOf } from '../../src/ui/learn/lessons/player/lessonVersion.ts';
 import type { LessonProgress } from '../../src/ui/persistence/courseProgress.ts';
 import { releasedLesson } from '../released/course.ts';
 import { openFromCatalog } from './navigation.ts';

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import type { Catalog, Lesson } from '../../src/lessons/types.ts';
 import { type Subject, subjectOf } from '../../src/ui/core/stores/subject.ts';
-import { type PlayerStep, stepsOf, stepWithId, subjectAt } from '../../src/ui/learn/lessons/steps.ts';
+import { type PlayerStep, stepsOf, stepWithId, subjectAt } from '../../src/ui/learn/lessons/player/steps.ts';
 import { rowActionsOf, subjectOfRow } from '../../src/ui/learn/tutorial/rows/row.ts';
 import { ROWS } from '../../src/ui/learn/tutorial/rows/table.ts';
 import { scaled } from '../scale.ts';

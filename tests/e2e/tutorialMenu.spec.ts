@@ -3,7 +3,7 @@
  * without a browser (tests/ui/learn/tutorial).
  */
 import { expect } from '@playwright/test';
-import { stepsOf, stepWithId } from '../../src/ui/learn/lessons/steps.ts';
+import { stepsOf, stepWithId } from '../../src/ui/learn/lessons/player/steps.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, inPage, openUnseeded, ready, SECOND } from './helpers.ts';
 import { builtInLesson } from './lessonFixtures.ts';

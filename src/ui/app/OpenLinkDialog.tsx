@@ -7,6 +7,7 @@ import { Dialog } from '../components/Dialog.tsx';
 import content from '../components/dialogContent.module.css';
 import { type AppServices, useApp, useMessages } from '../core/appContext.tsx';
 import { importRunLink } from '../session/importRun.ts';
+import { beginOpenRequest } from '../session/openRequests.ts';
 import { resetCluster } from '../session/replaceRun.ts';
 import styles from './OpenLinkDialog.module.css';
 import { type PastedLink, readPastedLink } from './pastedLink.ts';
@@ -54,8 +55,9 @@ export function OpenLinkDialog() {
 }
 
 async function openLink(app: AppServices, pasted: PastedLink): Promise<void> {
-  if (pasted.type === 'run') await importRunLink(app, pasted.address);
-  else if (pasted.type === 'content') await openLinkedContent(app, pasted.link);
+  const signal = beginOpenRequest(app);
+  if (pasted.type === 'run') await importRunLink(app, pasted.address, signal);
+  else if (pasted.type === 'content') await openLinkedContent(app, pasted.link, signal);
   else if (pasted.type === 'preset') resetCluster(app, DEFAULT_RUN.members, PRESET_FIELDS[pasted.preset]);
-  else await (await import('../learn/assignments/openDocument.ts')).openDocumentLink(app, pasted.hash);
+  else await (await import('../learn/assignments/openDocument.ts')).openDocumentLink(app, pasted.hash, signal);
 }

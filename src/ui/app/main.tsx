@@ -21,6 +21,7 @@ import { loadClass } from '../learn/classroom/storedClass.ts';
 import { runParamOf } from '../persistence/importExport/runLink.ts';
 import { selectSeededKeys, WEB_STORAGE } from '../persistence/storage.ts';
 import { createBrowserHistory } from '../session/browserHistory.ts';
+import { currentOpenRequest } from '../session/openRequests.ts';
 import { recordReplacedRuns } from '../session/recentRuns/loadManager.ts';
 import { showsWelcome } from './firstVisit.ts';
 import { browserSettings, mount } from './mount.tsx';
@@ -85,8 +86,8 @@ else if (canStart) {
       embed === undefined && window.parent === window
         ? createBrowserHistory(
             app,
-            (link) => openLinkedContent(app, link),
-            (digest) => returnToAssignment(app, digest),
+            (link, signal) => openLinkedContent(app, link, signal),
+            (digest, signal) => returnToAssignment(app, digest, signal),
           )
         : undefined;
     if (embed === undefined) recordReplacedRuns(app, history);
@@ -94,16 +95,18 @@ else if (canStart) {
     app.pageState.setState({ isWelcomeOpen: showsWelcome({ search, hash }, app.settings.getState().visits - 1) });
     openLinksOnHashChange(app, embed !== undefined);
     const homework = hasLink || contentLink ? undefined : embeddedAssignment();
+    const pageLoad = currentOpenRequest(app);
     // An assignment comes first, because it has its own copies of its lessons.
-    const assignmentsOpened = embed === undefined ? openAssignments(app, homework) : undefined;
+    const assignmentsOpened = embed === undefined ? openAssignments(app, pageLoad, homework) : undefined;
     const contentOpened =
-      contentLink && assignmentsOpened?.then(() => openLinkedContent(app, contentLink)).catch(app.actions.reportChunkError);
+      contentLink &&
+      assignmentsOpened?.then(() => openLinkedContent(app, contentLink, pageLoad)).catch(app.actions.reportChunkError);
     // A stored or shared run may take long to replay, and its progress bar is a lazy chunk.
     if (loading === undefined) deferLazyChunks(contentOpened ?? whenStarted(first));
     if (loadClass() !== undefined) app.overlay.getState().open('projector');
     if (embed === undefined && (contentLink ?? preset) !== undefined) WEB_STORAGE.lessonPosition.write(undefined);
     const hasLesson = embed === undefined && WEB_STORAGE.lessonPosition.read() !== undefined;
-    const lessonResumed = hasLesson ? resumeLesson(app, hasLink, assignmentsOpened) : undefined;
+    const lessonResumed = hasLesson ? resumeLesson(app, hasLink ? 'link' : 'reload', assignmentsOpened) : undefined;
     if (embed === undefined) void Promise.resolve(lessonResumed).then(() => playLessonFiles(app));
     const startAutosave = async () => {
       await Promise.all([whenStarted(first), rendered.then(afterFirstPaint)]);

@@ -2,10 +2,10 @@
 import type { AppServices } from '../core/appContext.tsx';
 import type { Activity } from '../core/stores/activity.ts';
 import { whenStarted } from '../core/stores/runs.ts';
-import { loadLessonPlayer } from '../learn/lessons/openLesson.ts';
+import { resumeLesson } from '../learn/lessons/openLesson.ts';
 import { showDecision } from '../learn/practice/showDecision.ts';
 import { WEB_STORAGE } from '../persistence/storage.ts';
-import { closeGuidedRun, suspendActivity } from '../session/replaceRun.ts';
+import { suspendActivity } from '../session/replaceRun.ts';
 
 /** After a reload, shows its banner at once. A lesson opens its own views (`resumeLesson`). */
 export async function resumeActivity(app: AppServices, activity: Activity): Promise<void> {
@@ -18,14 +18,8 @@ export async function resumeActivity(app: AppServices, activity: Activity): Prom
 export function resumeRestoredActivities(app: AppServices): void {
   app.runs.subscribe(({ run, isRestored, activity }, before) => {
     if (run === before.run || !isRestored) return;
-    (activity.type === 'lesson' ? showLesson(app) : showViews(app)).catch(app.actions.reportChunkError);
+    (activity.type === 'lesson' ? resumeLesson(app, 'restore') : showViews(app)).catch(app.actions.reportChunkError);
   });
-}
-
-async function showLesson(app: AppServices): Promise<void> {
-  const player = await loadLessonPlayer(app);
-  if (player === undefined) closeGuidedRun(app);
-  else await player.restore();
 }
 
 async function showViews(app: AppServices): Promise<void> {

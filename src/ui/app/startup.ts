@@ -4,6 +4,7 @@ import type { AppServices } from '../core/appContext.tsx';
 import { whenStarted } from '../core/stores/runs.ts';
 import { isDocumentLink, runParamOf } from '../persistence/importExport/runLink.ts';
 import { WEB_STORAGE } from '../persistence/storage.ts';
+import { beginOpenRequest } from '../session/openRequests.ts';
 import { initialRunSource } from './initialRunSource.ts';
 import { CONTENT_PARAMS, type UrlLink } from './urlParams.ts';
 
@@ -59,40 +60,43 @@ export function enableAutosave(app: AppServices, isNewTab: boolean): Promise<voi
 /** Opens a link that is pasted into the address bar of a loaded page, which does not reload for a hash change. */
 export function openLinksOnHashChange(app: AppServices, isEmbedded: boolean): void {
   window.addEventListener('hashchange', () => {
-    if (!isEmbedded && isDocumentLink(window.location.hash)) return void openAssignments(app);
+    if (!isEmbedded && isDocumentLink(window.location.hash)) return void openAssignments(app, beginOpenRequest(app));
     const link = runParamOf(window.location.hash);
     if (link === undefined) return;
     removeLinkFromUrl();
-    import('../session/importRun.ts').then(({ importRunLink }) => importRunLink(app, link)).catch(app.actions.reportChunkError);
+    const signal = beginOpenRequest(app);
+    import('../session/importRun.ts')
+      .then(({ importRunLink }) => importRunLink(app, link, signal))
+      .catch(app.actions.reportChunkError);
   });
 }
 
 /** Resumes the tab's assignment, and opens the assignment or submission in the URL, or else that of a homework file. Never rejects. */
-export async function openAssignments(app: AppServices, homework?: string): Promise<void> {
+export async function openAssignments(app: AppServices, signal: AbortSignal, homework?: string): Promise<void> {
   const { hash } = window.location;
   const link = isDocumentLink(hash) ? hash : undefined;
   if ((link ?? homework ?? WEB_STORAGE.openAssignment.read()) === undefined) return;
   try {
     const { resumeAssignment } = await import('../learn/assignments/openDocument.ts');
     if (link !== undefined) removeLinkFromUrl();
-    await resumeAssignment(app, link, homework);
+    await resumeAssignment(app, link, signal, homework);
   } catch {
     app.actions.reportChunkError();
   }
 }
 
 /** Enters the assignment of a history entry. Never rejects. */
-export async function returnToAssignment(app: AppServices, digest: string): Promise<void> {
+export async function returnToAssignment(app: AppServices, digest: string, signal: AbortSignal): Promise<void> {
   await import('../learn/assignments/openDocument.ts')
-    .then(({ enterStoredAssignment }) => enterStoredAssignment(app, digest))
+    .then(({ enterStoredAssignment }) => enterStoredAssignment(app, digest, signal))
     .catch(app.actions.reportChunkError);
 }
 
 /** Opens a URL's lesson, scene, logs or practice, and removes the parameter, so that a reload continues instead of starting over. */
-export async function openLinkedContent(app: AppServices, link: UrlLink): Promise<void> {
+export async function openLinkedContent(app: AppServices, link: UrlLink, signal: AbortSignal): Promise<void> {
   const [open] = await Promise.all([loadOpener(link), whenStarted(app.runs.getState().run)]);
   removeUrlParams(CONTENT_PARAMS);
-  await open(app, link.id);
+  if (!signal.aborted) await open(app, link.id, signal);
 }
 
 export function removeUrlParams(names: readonly string[]): void {
@@ -101,11 +105,11 @@ export function removeUrlParams(names: readonly string[]): void {
   window.history.replaceState(window.history.state, '', url);
 }
 
-async function loadOpener({ kind }: UrlLink): Promise<(app: AppServices, id: string) => unknown> {
+async function loadOpener({ kind }: UrlLink): Promise<(app: AppServices, id: string, signal: AbortSignal) => unknown> {
   if (kind === 'logs') return (await import('../features/logEditor/draft.ts')).openLinkedLogs;
   if (kind === 'practice') return (await import('../learn/practice/practiceStore.ts')).openLinkedPractice;
   const { openContent } = await import('../learn/openContent.ts');
-  return (app, id) => openContent(app, { kind, id });
+  return (app, id, signal) => openContent(app, { kind, id }, signal);
 }
 
 /** Removes the link and the names of its switches from the URL, so that a reload continues the run instead of reopening the link. */

@@ -9,6 +9,7 @@ import { originOf, tutorialRowOf } from '../core/stores/activity.ts';
 import type { ContentLink } from '../core/stores/overlay.ts';
 import type { Runs } from '../core/stores/runs.ts';
 import { WEB_STORAGE } from '../persistence/storage.ts';
+import { beginOpenRequest, currentOpenRequest } from './openRequests.ts';
 import { activityToRestore } from './replaceRun.ts';
 
 export interface BrowserHistory {
@@ -59,14 +60,17 @@ function isLoadedByTraversal(): boolean {
 
 export function createBrowserHistory(
   app: AppServices,
-  openLink: (link: ContentLink) => Promise<void>,
-  enterAssignment: (digest: string) => Promise<void>,
+  openLink: (link: ContentLink, signal: AbortSignal) => Promise<void>,
+  enterAssignment: (digest: string, signal: AbortSignal) => Promise<void>,
 ): BrowserHistory {
   const { overlay, recent, runs } = app;
   const isPracticeOpen = () => overlay.getState().opened.practice !== undefined;
   const currentId = () => recent.getState().infoOf(runs.getState().run).id;
   let isStarted = false;
-  let isReopening = false;
+  /** The request of the last Back or Forward, or of the page load. */
+  let request = currentOpenRequest(app);
+  /** The request that is opening an entry's link, whose run needs no new entry. */
+  let reopening: AbortSignal | undefined;
   let hasTraversed = isLoadedByTraversal() || currentEntry().runId !== RUN_ID_AT_LOAD;
 
   function write(method: 'pushState' | 'replaceState'): void {
@@ -83,21 +87,20 @@ export function createBrowserHistory(
     }
   }
 
-  async function reopen(link: ContentLink): Promise<void> {
-    isReopening = true;
-    await openLink(link).catch(app.actions.reportChunkError);
-    isReopening = false;
+  async function reopen(link: ContentLink, signal: AbortSignal): Promise<void> {
+    reopening = signal;
+    await openLink(link, signal).catch(app.actions.reportChunkError);
+    if (reopening === signal) reopening = undefined;
   }
 
-  async function showEntry(): Promise<void> {
+  async function showEntry(signal: AbortSignal): Promise<void> {
     const { runId: id, link, isPractice, assignment } = currentEntry();
     if (id === undefined) return;
     if (isPractice) overlay.getState().open('practice');
     else overlay.getState().close('practice');
     if (id !== currentId()) for (const dialog of RUN_DIALOGS) overlay.getState().close(dialog);
-    if (assignment !== undefined) await enterAssignment(assignment);
-    if (currentEntry().runId !== id) return;
-    await (await recent.getState().loadManager())?.revisit(id, link && (() => reopen(link)));
+    if (assignment !== undefined) await enterAssignment(assignment, signal);
+    await (await recent.getState().loadManager())?.revisit(id, signal, link && (() => reopen(link, signal)));
     // If its run is no longer stored, the entry stands for the one on the page.
     if (currentEntry().runId === id) write('replaceState');
   }
@@ -115,13 +118,14 @@ export function createBrowserHistory(
 
   window.addEventListener('popstate', () => {
     hasTraversed = true;
-    if (isStarted) void showEntry();
+    request = beginOpenRequest(app);
+    if (isStarted) void showEntry(request);
   });
 
   return {
     onReplaced(replaced) {
       const id = currentEntry().runId;
-      if (!isStarted || isReopening || id === currentId()) return true;
+      if (!isStarted || reopening?.aborted === false || id === currentId()) return true;
       const keepsEntry = continuesActivity(app, replaced);
       write(keepsEntry || id === undefined ? 'replaceState' : 'pushState');
       return !keepsEntry || id === undefined;
@@ -130,7 +134,7 @@ export function createBrowserHistory(
       const restoresEntry = hasTraversed && currentEntry().runId !== undefined;
       if (restoresEntry) await whenStored;
       isStarted = true;
-      if (restoresEntry) await showEntry();
+      if (restoresEntry && !request.aborted) await showEntry(request);
       else write('replaceState');
     },
   };

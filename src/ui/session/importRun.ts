@@ -26,17 +26,19 @@ export function startImportedRun(run: SavedRun): OpenedRun {
 }
 
 /** Replaces the current run with a link's run, with Undo. */
-export async function importRunLink(app: AppServices, link: string): Promise<void> {
-  importRun(app, '', await readLink(link));
+export async function importRunLink(app: AppServices, link: string, signal: AbortSignal): Promise<void> {
+  const read = await readLink(link);
+  if (!signal.aborted) importRun(app, '', read);
 }
 
 /** Replaces the current run with a file's run, with Undo. */
-export async function importRunFile(app: AppServices, file: File): Promise<void> {
+export async function importRunFile(app: AppServices, file: File, signal: AbortSignal): Promise<void> {
   try {
     const data = await bytesOfFile(file);
     const { readRunFile, withinRowBudget } = await loadRunFormat();
-    importRun(app, file.name, withinRowBudget(readRunFile(data)));
+    if (!signal.aborted) importRun(app, file.name, withinRowBudget(readRunFile(data)));
   } catch (error) {
+    if (signal.aborted) return;
     // For example, the file has been deleted.
     const message = error instanceof Error ? error.message : String(error);
     app.overlay.getState().open('openError', { name: file.name, error: { code: 'unreadable', message } });
@@ -58,7 +60,7 @@ export function importRun(app: AppServices, name: string, read: Result<ReadRun, 
 export function openSaved(
   app: AppServices,
   saved: SavedRun,
-  options: Pick<Replacement, 'activity' | 'info'>,
+  options: Pick<Replacement, 'activity' | 'info' | 'signal'>,
   ignored: readonly string[] = [],
 ): Run {
   const opened = startImportedRun(saved);

@@ -9,6 +9,7 @@ import type { Sessions } from '../core/stores/consoles.ts';
 import type { RunInfo } from '../core/stores/recentRuns.ts';
 import type { LocalizedText } from '../core/stores/toasts.ts';
 import { inheritedKind } from './inheritedKind.ts';
+import { beginOpenRequest } from './openRequests.ts';
 
 export interface Replacement {
   /** It may be the previous run. */
@@ -24,21 +25,24 @@ export interface Replacement {
   readonly disposesPrevious?: boolean;
   /** See `Runs.isRestored`. */
   readonly isRestored?: boolean;
+  /** The request that this is part of, which the caller has checked. Omitted: this is a new request. */
+  readonly signal?: AbortSignal;
 }
 
 const suspended = new WeakMap<Run, Activity>();
 
 /** Ends the current activity, keeps the user's run, and shows the new run with its consoles. */
-export function replaceRun(app: AppServices, { run, activity = FREE, sessions, info, toast, ...options }: Replacement): void {
+export function replaceRun(
+  app: AppServices,
+  { run, activity = FREE, sessions, info, toast, signal, ...options }: Replacement,
+): void {
   const { actions, pageState, recent, runs } = app;
+  if (signal === undefined) beginOpenRequest(app);
   const { activity: endedActivity, previousRun } = runs.getState();
   app.attachSessions({ run, sessions });
   if (run !== previousRun || info !== undefined) recent.getState().track(run, info);
-  if (tutorialRowOf(activity) === undefined) {
-    pageState.setState({ openingRow: undefined });
-    // As a scene, the row's run is one that "Back to my run" and leaving a lesson return to.
-    if (endedActivity.type === 'tutorial') suspendActivity(app, SCENE);
-  }
+  // As a scene, the row's run is one that "Back to my run" and leaving a lesson return to.
+  if (endedActivity.type === 'tutorial' && tutorialRowOf(activity) === undefined) suspendActivity(app, SCENE);
   // On a phone, only this tab shows the cluster and the activity's text.
   pageState.getState().setTab('stage');
   makeCurrent(app, run, activity, { isSameCluster: false, ...options });
@@ -122,8 +126,13 @@ export function activityToRestore({ runs }: AppServices, run: Run): Activity {
 }
 
 /** Returns to the run that the first of a series of guided runs replaced. */
-export async function leaveGuidedRuns({ recent }: AppServices): Promise<void> {
-  await (await recent.getState().loadManager())?.returnFromGuidedRuns();
+export async function leaveGuidedRuns(app: AppServices, signal = beginOpenRequest(app)): Promise<void> {
+  await (await app.recent.getState().loadManager())?.returnFromGuidedRuns(signal);
+}
+
+export async function openRecentRun(app: AppServices, key: string): Promise<void> {
+  const signal = beginOpenRequest(app);
+  await (await app.recent.getState().loadManager())?.open(key, signal);
 }
 
 export function undoReplacement(app: AppServices): boolean {

@@ -10,7 +10,7 @@ import type { AppServices } from '../../../src/ui/core/appContext.tsx';
 import { isReadOnly } from '../../../src/ui/core/stores/activity.ts';
 import { whenStarted } from '../../../src/ui/core/stores/runs.ts';
 import { lessonPlayerOf } from '../../../src/ui/learn/lessons/lessonPlayer.ts';
-import { stepsOf } from '../../../src/ui/learn/lessons/steps.ts';
+import { stepsOf } from '../../../src/ui/learn/lessons/player/steps.ts';
 import { openContent } from '../../../src/ui/learn/openContent.ts';
 import { openRow } from '../../../src/ui/learn/tutorial/openRow.ts';
 import { ROWS } from '../../../src/ui/learn/tutorial/rows/table.ts';

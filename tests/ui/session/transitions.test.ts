@@ -18,9 +18,9 @@ import { enterAssignment, leaveAssignment } from '../../../src/ui/learn/assignme
 import { openAttempt } from '../../../src/ui/learn/assignments/grading/openAttempt.ts';
 import { saveCoursePass } from '../../../src/ui/learn/challenge/saveCoursePass.ts';
 import { lessonPlayerOf } from '../../../src/ui/learn/lessons/lessonPlayer.ts';
-import { versionOf } from '../../../src/ui/learn/lessons/lessonVersion.ts';
 import { resumeLesson } from '../../../src/ui/learn/lessons/openLesson.ts';
-import { loadLessonPosition } from '../../../src/ui/learn/lessons/storedPosition.ts';
+import { versionOf } from '../../../src/ui/learn/lessons/player/lessonVersion.ts';
+import { loadLessonPosition } from '../../../src/ui/learn/lessons/player/storedPosition.ts';
 import { openContent } from '../../../src/ui/learn/openContent.ts';
 import { showInRun } from '../../../src/ui/learn/practice/PracticeDialog.tsx';
 import { openRow } from '../../../src/ui/learn/tutorial/openRow.ts';
@@ -35,7 +35,7 @@ import { createBrowserHistory } from '../../../src/ui/session/browserHistory.ts'
 import { importRun } from '../../../src/ui/session/importRun.ts';
 import { loadRecentManager, recordReplacedRuns } from '../../../src/ui/session/recentRuns/loadManager.ts';
 import { deleteRecent, historyOf, listRecent } from '../../../src/ui/session/recentRuns/records.ts';
-import { replaceRun, resetCluster, swapRuns } from '../../../src/ui/session/replaceRun.ts';
+import { openRecentRun, replaceRun, resetCluster, swapRuns } from '../../../src/ui/session/replaceRun.ts';
 import { ASSIGNMENT, bytesOf, submissionIn } from '../../assignments/support.ts';
 import { consolesOf, createInlineApp, pass, printed } from '../learn/tutorial/inlineApp.ts';
 
@@ -75,8 +75,8 @@ async function openPage(isPhone: boolean, hasHistory = false): Promise<AppServic
   const history = hasHistory
     ? createBrowserHistory(
         app,
-        (link) => openContent(app, link),
-        (digest) => returnToAssignment(app, digest),
+        (link, signal) => openContent(app, link, signal),
+        (digest, signal) => returnToAssignment(app, digest, signal),
       )
     : undefined;
   recordReplacedRuns(app, history);
@@ -131,7 +131,7 @@ describe.each([
       await open(app, to, isPhone);
     }
     await until(() => expect(app.recent.getState().previous?.title).toBe('mine'));
-    await (await loadRecentManager(app))?.open(app.recent.getState().previous?.key ?? '');
+    await openRecentRun(app, app.recent.getState().previous?.key ?? '');
     const { run, activity } = app.runs.getState();
     expect([run.state().annotations.title, activity.type]).toEqual(['mine', 'free']);
   });
@@ -182,7 +182,7 @@ describe('a reload', () => {
     await STARTS[name]?.(old);
     const before = shownIn(old);
     const app = await reload(old);
-    await resumeLesson(app, false);
+    await resumeLesson(app, 'reload');
     await whenStarted(app.runs.getState().run);
     expect(shownIn(app)).toEqual(before);
   });
@@ -190,11 +190,21 @@ describe('a reload', () => {
   it('closes a lesson that cannot resume', async () => {
     const old = await openPage(false);
     await open(old, 'lesson');
-    WEB_STORAGE.lessonPosition.write({ ...loadLessonPosition(), id: 'unknown' });
+    const position = { id: 'unknown', step: 0, chosen: [] };
+    old.runs.getState().setActivity({ type: 'lesson', where: 'step', tutorialRow: undefined, position });
+    WEB_STORAGE.lessonPosition.write(position);
     const app = await reload(old);
-    await resumeLesson(app, false);
+    await resumeLesson(app, 'reload');
     expect(app.runs.getState().activity).toEqual({ type: 'guided' });
     expect((await reload(old)).runs.getState().activity).toEqual({ type: 'guided' });
+  });
+
+  it('does not reopen the lesson over a Reset', async () => {
+    const old = await openPage(false);
+    await open(old, 'lesson');
+    const app = await reload(old);
+    await Promise.all([resumeLesson(app, 'reload'), resetCluster(app, 1)]);
+    expect([app.runs.getState().activity.type, loadLessonPosition()]).toEqual(['free', undefined]);
   });
 
   it('brings a lesson back with its text, if a link has replaced it first', async () => {
@@ -202,7 +212,7 @@ describe('a reload', () => {
     await open(old, 'lesson');
     const app = await reload(old);
     resetCluster(app, 1);
-    await resumeLesson(app, true);
+    await resumeLesson(app, 'link');
     await swap(app);
     expect(shownIn(app)).toMatchObject({ activity: { type: 'lesson' }, lesson: ['L01', 0] });
   });
@@ -220,7 +230,7 @@ describe('after a lesson has been rewritten', () => {
     setActivity({ type: 'lesson', where, tutorialRow: undefined, position });
     app.recent.getState().track(run, { isEdited: true });
     WEB_STORAGE.lessonPosition.write({ ...position, step: where === 'challenge' ? where : position.step });
-    await resumeLesson(app, false);
+    await resumeLesson(app, 'reload');
     const question = versionOf(await loadLesson('L02')).questions[1];
     return { app, run, migrated: { step: question, chosen: [[question, 2]] } };
   }
@@ -296,7 +306,7 @@ const openedIn = ({ runs, recent }: AppServices) => ({
 
 async function backToMyRun(app: AppServices): Promise<void> {
   await until(() => expect(app.recent.getState().previous?.title).toBe('mine'));
-  await (await loadRecentManager(app))?.open(app.recent.getState().previous?.key ?? '');
+  await openRecentRun(app, app.recent.getState().previous?.key ?? '');
 }
 
 it.each(Object.keys(ACTIVITIES))('Undo after "Back to my run" restores: %s', async (name) => {
@@ -372,6 +382,16 @@ describe('Back and Forward', () => {
     await goTo(1);
     expect(app.runs.getState().isInAssignment).toBe(true);
     expect(openedIn(app)).toEqual(task);
+  });
+
+  it('supersede a lesson that is loading, and yield to Reset', async () => {
+    const { app, goTo } = await openWithHistory();
+    await open(app, 'scene');
+    await Promise.all([lessonPlayerOf(app).open('L01'), goTo(0)]);
+    expect(app.runs.getState().run.state().annotations.title).toBe('mine');
+    await Promise.all([goTo(1), open(app, 'reset')]);
+    await listRecent();
+    expect(app.runs.getState().activity.type).toBe('free');
   });
 
   it('close a dialog that would share the replaced run', async () => {

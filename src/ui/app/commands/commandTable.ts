@@ -18,7 +18,7 @@ import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { thisCopy } from '../../core/thisCopy.ts';
 import { distinctNames } from '../../session/branches/branchNames.ts';
 import { describeSettings } from '../../session/comparison/describeSettings.ts';
-import { resetCluster, swapRuns } from '../../session/replaceRun.ts';
+import { openRecentRun, resetCluster, swapRuns } from '../../session/replaceRun.ts';
 import { openUserFiles } from '../files/openUserFiles.ts';
 import { memberCommands } from './clusterCommands.ts';
 import type { CommandGroup, PageCommand, PageCommandContext } from './command.ts';
@@ -155,7 +155,7 @@ const runs: CommandGroup = ({ app, messages }) => {
           ? persistence.toPreviousRun
           : persistence.backToMyRun
         ).long,
-        run: async () => (await recent.loadManager())?.open(previous.key),
+        run: () => openRecentRun(app, previous.key),
       },
       previousRun !== undefined && { id: 'goBack', text: text.previousCluster, run: () => swapRuns(app) },
     ]),

@@ -11,6 +11,7 @@ import { openRow } from '../../learn/tutorial/openRow.ts';
 import { rowActionsOf } from '../../learn/tutorial/rows/row.ts';
 import { ROWS } from '../../learn/tutorial/rows/table.ts';
 import { localize, plainText } from '../../regions/annotations/annotationHelpers.ts';
+import { beginOpenRequest, showPractice } from '../../session/openRequests.ts';
 import { linkCommands, memberCommands, quickActionCommands } from './clusterCommands.ts';
 import type { CommandGroup, PageCommand, PageCommandContext } from './command.ts';
 import { MENUS } from './commandTable.ts';
@@ -73,7 +74,7 @@ const learn: CommandGroup = ({ app, language, messages }) => [
     id: 'practice',
     text: messages.commands.practice,
     note: messages.commands.practiceNote,
-    run: () => app.overlay.getState().open('practice'),
+    run: () => showPractice(app),
   },
   {
     id: 'lab',
@@ -85,7 +86,10 @@ const learn: CommandGroup = ({ app, language, messages }) => [
     section: messages.commands.scenes,
     text: scene.title[language],
     note: plainText(language, scene.text),
-    run: async () => (await import('../../learn/openContent.ts')).openContent(app, { kind: 'scene', id: scene.id }),
+    async run() {
+      const signal = beginOpenRequest(app);
+      await (await import('../../learn/openContent.ts')).openContent(app, { kind: 'scene', id: scene.id }, signal);
+    },
   })),
 ];
 

@@ -3,6 +3,7 @@
 import type { AppServices } from '../../core/appContext.tsx';
 import { headOf, isDocument, isRunFile } from '../../persistence/importExport/fileHead.ts';
 import { offerRestore } from '../../persistence/importExport/snapshotFile.ts';
+import { beginOpenRequest } from '../../session/openRequests.ts';
 
 const MAY_HOLD_DOCUMENTS_NAME = /\.(?:eml|emlx|mbox|msg|html?|mht|rar|7z)$/i;
 
@@ -13,17 +14,18 @@ const MAY_HOLD_DOCUMENTS_NAME = /\.(?:eml|emlx|mbox|msg|html?|mht|rar|7z)$/i;
 export async function openUserFiles(app: AppServices, files: readonly (File | FileSystemEntry)[]): Promise<void> {
   const [file] = files;
   if (file === undefined) return;
+  const signal = beginOpenRequest(app);
   const isGrading = 'grading' in app.overlay.getState().opened;
   if (isGrading || !(file instanceof File) || (await Promise.all(files.map(isForGrading))).includes(true)) {
     await import('../../learn/assignments/openDocument.ts')
-      .then(({ openDocumentFiles }) => openDocumentFiles(app, files))
+      .then(({ openDocumentFiles }) => openDocumentFiles(app, files, signal))
       .catch(app.actions.reportChunkError);
   } else if (await isRunFile(file)) {
     await import('../../session/importRun.ts').then(
-      ({ importRunFile }) => importRunFile(app, file),
+      ({ importRunFile }) => importRunFile(app, file, signal),
       () => app.actions.reportChunkError(),
     );
-  } else await offerRestore(app.overlay, file);
+  } else if (!signal.aborted) await offerRestore(app.overlay, file);
 }
 
 async function isForGrading(file: File | FileSystemEntry): Promise<boolean> {

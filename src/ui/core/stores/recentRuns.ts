@@ -44,15 +44,15 @@ export interface RecentRun {
 
 export interface RecentActions {
   /** Puts a recent run on the page, with its branches and consoles. */
-  open(key: string): Promise<void>;
+  open(key: string, signal: AbortSignal): Promise<void>;
   /**
    * Restores the run of a history entry with its activity.
    *
    * @param id its {@link RunInfo.id} @param onMissing called if it is not stored; by default, a toast says so
    */
-  revisit(id: string, onMissing?: () => Promise<void>): Promise<void>;
+  revisit(id: string, signal: AbortSignal, onMissing?: () => Promise<void>): Promise<void>;
   /** Returns to the run that a lesson or the tutorial replaced. An edited run of the user's own stays on the page. */
-  returnFromGuidedRuns(): Promise<void>;
+  returnFromGuidedRuns(signal: AbortSignal): Promise<void>;
 }
 
 export interface Recent {

@@ -3,6 +3,7 @@
 import type { Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { tutorialOrFree } from '../../core/stores/activity.ts';
+import { beginOpenRequest } from '../../session/openRequests.ts';
 import { replaceRun } from '../../session/replaceRun.ts';
 
 /** An unused client ID: consoles count from 1 and external clients from 100. */
@@ -11,10 +12,11 @@ const SNAPSHOT_CLIENT_ID = 99;
 export async function restartFromSnapshot(app: AppServices): Promise<void> {
   const { runs, toasts } = app;
   const { run } = runs.getState();
+  const signal = beginOpenRequest(app);
   run.backToLive();
   run.play();
   const snapshot = await takeSnapshot(run);
-  if (runs.getState().run !== run) return; // the run was replaced in the meantime
+  if (signal.aborted || runs.getState().run !== run) return;
   if (snapshot === undefined) {
     toasts.getState().show({ text: (messages) => messages.externalClientsBar.noLeader, undo: undefined, tone: 'refused' });
     return;

@@ -20,7 +20,9 @@ import { openSavedRunDb, type SavedRunDb } from '../../persistence/savedRunDb.ts
 import { normalizeName, type SavedRunSummary } from '../../persistence/savedRunSummary.ts';
 import { useMayEvict } from '../../persistence/useMayEvict.ts';
 import { importRun } from '../../session/importRun.ts';
+import { beginOpenRequest } from '../../session/openRequests.ts';
 import { loadRecentManager } from '../../session/recentRuns/loadManager.ts';
+import { openRecentRun } from '../../session/replaceRun.ts';
 
 /** How long saving waits for the result digests, ms. */
 const DIGEST_TIMEOUT_MS = 2_000;
@@ -213,11 +215,13 @@ export function useSavedRuns(app: AppServices): SavedRuns {
     }),
     download: withChunkError(exportCurrent),
     open: withChunkError(async (summary) => {
+      const signal = beginOpenRequest(app);
       const file = await fileOf(summary);
       if (file === undefined) return;
       const read = (await loadRunFormat()).readRunFile(file);
       const tree = await readTree(savedKey(summary.id));
       const manager = tree && (await branches.getState().loadManager());
+      if (signal.aborted) return;
       close();
       const run = importRun(
         app,
@@ -245,7 +249,7 @@ export function useSavedRuns(app: AppServices): SavedRuns {
     export: withChunkError(exportSaved),
     openRecent: async ({ key }) => {
       close();
-      await (await loadRecentManager(app))?.open(key);
+      await openRecentRun(app, key);
     },
     exportRecent: withChunkError(exportRecent),
     exportAll: withChunkError(async () => {

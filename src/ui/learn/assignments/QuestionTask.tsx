@@ -7,7 +7,7 @@ import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import { FigureTable } from '../../features/logEditor/FigureTable.tsx';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
-import { answersToExplain } from '../lessons/lessonState.ts';
+import { answersToExplain } from '../lessons/player/lessonState.ts';
 import styles from './Assignments.module.css';
 
 interface QuestionTaskProps {

@@ -8,11 +8,12 @@ import type { AppServices } from '../../core/appContext.tsx';
 import { GUIDED_RUN } from '../../core/stores/activity.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { storeAssignment } from '../../persistence/storedAssignments.ts';
+import { beginOpenRequest } from '../../session/openRequests.ts';
 import { closeGuidedRun, leaveGuidedRuns, suspendActivity } from '../../session/replaceRun.ts';
 import { type Continuation, challengeSessionOf } from '../challenge/challengeSession.ts';
 import { openChallenge } from '../challenge/openChallenge.ts';
-import type { AssignedLesson } from '../lessons/assignedLesson.ts';
 import type { LessonPlayer } from '../lessons/lessonPlayer.ts';
+import type { AssignedLesson } from '../lessons/player/assignedLesson.ts';
 import {
   type ItemProgress,
   resetProgress,
@@ -104,6 +105,10 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
           backToTasks,
           answers: () => progress.sync().items[index]?.answers.map((choice) => indexesOf(choice)[0]) ?? [],
           commit: (question, chosen) => answer(index, question, chosen),
+          storedStep() {
+            const { step = 0, hasEnded } = store.getState().progress.items[index] ?? {};
+            return hasEnded ? 0 : step;
+          },
           onStep(step, isLast) {
             if (step !== store.getState().progress.items[index]?.step)
               change(index, (before) => withStep(before, step, isLast, Date.now()));
@@ -193,6 +198,7 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
   }
 
   async function openItem(index: number): Promise<void> {
+    const signal = beginOpenRequest(app);
     overlay.getState().close('assignmentTasks');
     pageState.getState().setTab('stage');
     const [lesson, challenge] = [lessons[index]?.lesson, challengeAt(index)];
@@ -202,8 +208,8 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
       return scheduler.wake();
     }
     if (lesson !== undefined) {
-      const { step = 0, hasEnded } = progress.sync().items[index] ?? {};
-      if (player.store.getState().current?.lesson.id !== lesson.id) await player.open(lesson.id, { step: hasEnded ? 0 : step });
+      progress.sync();
+      if (player.store.getState().current?.lesson.id !== lesson.id) await player.open(lesson.id, { step: 'stored' }, signal);
     } else if (challenge !== undefined) {
       openChallenge(app, challenge, { activity: GUIDED_RUN });
       store.setState({ challengeAt: index });

@@ -4,15 +4,21 @@ import { useSyncExternalStore } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { type Assignment, digestOf } from '../../../assignments/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { beginOpenRequest } from '../../session/openRequests.ts';
 import { leaveGuidedRuns } from '../../session/replaceRun.ts';
 import { loadLessonPlayer } from '../lessons/openLesson.ts';
 import { type AssignmentSession, type AssignmentState, createAssignmentSession } from './assignmentSession.ts';
 
 const current = createStore<{ readonly session: AssignmentSession | undefined }>(() => ({ session: undefined }));
 
-/** Starts the assignment mode. The run on the page stays until a task is opened. Undefined: a chunk failed to load. */
-export async function enterAssignment(app: AppServices, assignment: Assignment): Promise<AssignmentSession | undefined> {
+/** Starts the assignment mode. The run on the page stays until a task is opened. Undefined: it failed or was superseded. */
+export async function enterAssignment(
+  app: AppServices,
+  assignment: Assignment,
+  signal?: AbortSignal,
+): Promise<AssignmentSession | undefined> {
   const player = await loadLessonPlayer(app);
+  if (signal?.aborted) return undefined;
   const before = current.getState().session;
   if (player === undefined || before?.digest === digestOf(assignment)) return before;
   before?.close();
@@ -21,16 +27,17 @@ export async function enterAssignment(app: AppServices, assignment: Assignment):
   return session;
 }
 
-export async function openAssignment(app: AppServices, assignment: Assignment): Promise<void> {
-  (await enterAssignment(app, assignment))?.showTasks();
+export async function openAssignment(app: AppServices, assignment: Assignment, signal = beginOpenRequest(app)): Promise<void> {
+  (await enterAssignment(app, assignment, signal))?.showTasks();
 }
 
 /** Returns to the run that the first task replaced. */
 export async function leaveAssignment(app: AppServices): Promise<void> {
+  const signal = beginOpenRequest(app);
   const hadTask = current.getState().session?.close();
   app.overlay.getState().close('assignmentTasks');
   current.setState({ session: undefined });
-  if (hadTask) await leaveGuidedRuns(app);
+  if (hadTask) await leaveGuidedRuns(app, signal);
 }
 
 export function useAssignmentSession(): AssignmentSession | undefined {

@@ -3,9 +3,9 @@
 import type { LessonSummary } from '../../../lessons/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { annotationsAt } from '../../core/run/annotationNavigation.ts';
-import type { LessonState } from '../lessons/lessonState.ts';
-import { LEGACY_QUESTIONS } from '../lessons/lessonVersion.ts';
-import { buttonOf } from '../lessons/steps.ts';
+import type { LessonState } from '../lessons/player/lessonState.ts';
+import { LEGACY_QUESTIONS } from '../lessons/player/lessonVersion.ts';
+import { buttonOf } from '../lessons/player/steps.ts';
 import { nextOnPath } from '../lessons/storedPath.ts';
 import type { ProjectorState } from './channelProtocol.ts';
 

@@ -8,7 +8,7 @@ import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { ContinueButton } from '../challenge/ContinueButton.tsx';
 import { endingActions } from './endingActions.ts';
-import { isHandedOver, type LessonState } from './lessonState.ts';
+import { isHandedOver, type LessonState } from './player/lessonState.ts';
 import styles from './StepContent.module.css';
 import { useLessonPlayer } from './useLessonPlayer.ts';
 

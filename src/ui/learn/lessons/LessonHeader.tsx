@@ -13,13 +13,14 @@ import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { ControlsButton } from '../../regions/phone/ControlsButton.tsx';
 import { PointerIcon } from '../../regions/stage/ActionTarget.tsx';
+import { ContinueOffer } from './ContinueOffer.tsx';
 import { endingActions } from './endingActions.ts';
 import { LessonEnd } from './LessonEnd.tsx';
 import styles from './LessonHeader.module.css';
-import { isHandedOver, type LessonState } from './lessonState.ts';
+import { isHandedOver, isInScene, type LessonState } from './player/lessonState.ts';
+import { buttonOf } from './player/steps.ts';
 import { readingTime } from './readingTime.ts';
 import { stepPlainText } from './stepPlainText.ts';
-import { buttonOf } from './steps.ts';
 import { useLessonPlayer, useLessonState } from './useLessonPlayer.ts';
 
 const MAX_SHORT_CAPTION_LENGTH = 130;
@@ -91,6 +92,7 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
         <ControlsButton />
         <CloseButton data-action="leaveLesson" label={messages.leave} title={messages.leave} onClick={() => void player.leave()} />
       </div>
+      {current.at === 0 && isInScene(current) && <ContinueOffer current={current} />}
       {hasEnding ? <LessonEnd current={current} /> : where === 'branch' && <p className={styles.note}>{messages.experimenting}</p>}
       <p className="visually-hidden" aria-live="polite">
         {stepText}

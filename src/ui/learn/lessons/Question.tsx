@@ -13,7 +13,7 @@ import styles from '../../regions/annotations/Annotations.module.css';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { useHideExplanation } from '../../regions/annotations/useHideExplanation.ts';
-import { answerAt, answersToExplain, type LessonState } from './lessonState.ts';
+import { answerAt, answersToExplain, type LessonState } from './player/lessonState.ts';
 import { useLessonPlayer } from './useLessonPlayer.ts';
 
 /** The characters that fit above the Next button in the smallest type, and those that a paragraph's last line leaves unused. */

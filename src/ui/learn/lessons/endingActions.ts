@@ -1,8 +1,8 @@
-/** What a lesson's ending offers. The first action is the primary one. */
+/** The actions at a lesson's ending. The first is the primary one. */
 import type { Continuation } from '../challenge/challengeSession.ts';
-import { FILE_LESSON_ID } from './fileLesson.ts';
 import type { LessonPlayer } from './lessonPlayer.ts';
-import type { LessonState } from './lessonState.ts';
+import { FILE_LESSON_ID } from './player/fileLesson.ts';
+import type { LessonState } from './player/lessonState.ts';
 import { nextLessonAfter } from './storedPath.ts';
 
 export function endingActions({ lesson, assigned }: LessonState, player: LessonPlayer): readonly Continuation[] {

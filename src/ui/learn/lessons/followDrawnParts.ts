@@ -1,8 +1,9 @@
 /** Draws the parts of the current step, or of the step that playback is approaching. */
 import type { PicturePart, Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import type { LessonState, LessonStore } from './lessonState.ts';
-import { stepAfter, stepAt } from './steps.ts';
+import type { LessonState } from './player/lessonState.ts';
+import type { LessonStore } from './player/playerState.ts';
+import { stepAfter, stepAt } from './player/steps.ts';
 
 export function followDrawnParts({ pageState, runs, scheduler }: AppServices, store: LessonStore): void {
   const update = () => {

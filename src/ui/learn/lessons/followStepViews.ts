@@ -3,16 +3,26 @@ import type { Action } from '../../../workers/index.ts';
 import { PHONE } from '../../core/hooks.ts';
 import { isPanel } from '../../core/stores/panels.ts';
 import { openView, showSubject } from '../../regions/annotations/showSubject.ts';
-import { isHandedOver, type LessonState, type LessonStore } from './lessonState.ts';
-import { buttonOf, subjectAt, usesStore } from './steps.ts';
+import { NO_VIEWS, openViewsOf, setOpenViews } from './openViews.ts';
+import { isHandedOver, type LessonState } from './player/lessonState.ts';
+import type { LessonStore } from './player/playerState.ts';
+import { buttonOf, subjectAt, usesStore } from './player/steps.ts';
 
 type Stores = Parameters<typeof showSubject>[0];
 
 export function followStepViews(app: Stores, store: LessonStore): void {
   let undo: (() => void) | undefined;
+  let userViews = NO_VIEWS;
   store.subscribe(({ current }, { current: before }) => {
     if (current?.where === before?.where && current?.at === before?.at && current?.lesson === before?.lesson) return;
-    if (current?.lesson !== before?.lesson) app.pageState.setState({ showsControls: false });
+    if (current?.lesson.id !== before?.lesson.id) {
+      undo?.();
+      undo = undefined;
+      if (before === undefined) userViews = openViewsOf(app);
+      // Each step opens the panel that it refers to. Others could cover its text.
+      setOpenViews(app, current === undefined ? userViews : NO_VIEWS);
+      app.pageState.setState({ showsControls: false });
+    }
     app.pageState.setState({ stepAction: current && actionOf(current) });
     if (current?.where === 'between' || (current?.where === 'branch' && !isHandedOver(current))) {
       // The Store or a panel stays open during playback and while the user experiments. A phone shows the cluster instead,

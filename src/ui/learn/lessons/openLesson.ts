@@ -3,9 +3,11 @@
 import type { AppServices } from '../../core/appContext.tsx';
 import { lazyService } from '../../core/lazy/lazyService.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
+import { beginOpenRequest, currentOpenRequest } from '../../session/openRequests.ts';
 import { closeGuidedRun } from '../../session/replaceRun.ts';
-import { isUnplayedLesson } from './fileLesson.ts';
-import type { LessonStart } from './lessonState.ts';
+import { isUnplayedLesson } from './player/fileLesson.ts';
+import type { LessonStart } from './player/lessonState.ts';
+import type { ResumeCause } from './player/resumeDecision.ts';
 
 let chunk: typeof import('./lessonChunk.ts') | undefined;
 
@@ -19,16 +21,25 @@ export function loadedLessonViews(): typeof chunk {
   return chunk;
 }
 
-/** Resumes the tab's lesson after a reload, or closes it if that fails. @param assignmentsOpened an assignment has its own lessons */
-export async function resumeLesson(app: AppServices, hasLink: boolean, assignmentsOpened?: Promise<void>): Promise<void> {
+/** Continues the lesson of the tab or of a restored run, or closes it. @param assignmentsOpened an assignment has its own lessons */
+export async function resumeLesson(app: AppServices, cause: ResumeCause, assignmentsOpened?: Promise<void>): Promise<void> {
+  const signal = currentOpenRequest(app);
+  const { clusterKey } = app.runs.getState();
   const [player] = await Promise.all([loadLessonPlayer(app), assignmentsOpened]);
-  await player?.resume(hasLink);
-  if (app.runs.getState().activity.type === 'lesson' && player?.store.getState().current === undefined) closeGuidedRun(app);
+  await player?.resume(cause, signal);
+  const now = app.runs.getState();
+  const hasFailed = now.activity.type === 'lesson' && player?.store.getState().current === undefined;
+  if (hasFailed && now.clusterKey === clusterKey) closeGuidedRun(app);
 }
 
-/** Resolves when the lesson is on screen. @param id e.g. L05; omitted: the first lesson */
-export async function openLesson(app: AppServices, id?: string, start?: LessonStart): Promise<void> {
-  await (await loadLessonPlayer(app))?.open(id, start);
+/** Resolves when the lesson is on screen, or has been superseded. @param id e.g. L05; omitted: the first lesson */
+export async function openLesson(
+  app: AppServices,
+  id?: string,
+  start?: LessonStart,
+  signal = beginOpenRequest(app),
+): Promise<void> {
+  await (await loadLessonPlayer(app))?.open(id, start, signal);
 }
 
 /** Starts the player whenever the user opens a compiled lesson, including the run that is on the page now. */

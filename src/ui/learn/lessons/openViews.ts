@@ -2,6 +2,8 @@
 import type { AppServices } from '../../core/appContext.tsx';
 import type { PanelId } from '../../core/stores/panels.ts';
 
+type Stores = Pick<AppServices, 'panels' | 'storeView'>;
+
 interface OpenViews {
   readonly panels: readonly PanelId[];
   readonly showsStore: boolean;
@@ -9,11 +11,11 @@ interface OpenViews {
 
 export const NO_VIEWS: OpenViews = { panels: [], showsStore: false };
 
-export function openViewsOf({ panels, storeView }: AppServices): OpenViews {
+export function openViewsOf({ panels, storeView }: Stores): OpenViews {
   return { panels: panels.getState().open, showsStore: storeView.getState().isShown };
 }
 
-export function setOpenViews({ panels, storeView }: AppServices, views: OpenViews): void {
+export function setOpenViews({ panels, storeView }: Stores, views: OpenViews): void {
   panels.setState({ open: views.panels, focusTarget: undefined });
   storeView.getState().setShown(views.showsStore);
 }

@@ -2,7 +2,7 @@
 
 import type { Run } from '../../../workers/index.ts';
 import type { Scheduler } from '../../core/rendering/frameScheduler.ts';
-import type { PlayerStep } from './steps.ts';
+import type { PlayerStep } from './player/steps.ts';
 
 /** Playback speeds up after this long. */
 const SPEED_UP_AFTER_MS = 3_000;

@@ -3,7 +3,7 @@ import { unreachable } from '../../../base/index.ts';
 import type { Language, Messages } from '../../../i18n/index.ts';
 import { lettersOf } from '../../components/question/answerLetters.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
-import { answerAt, answersToExplain, type LessonState } from './lessonState.ts';
+import { answerAt, answersToExplain, type LessonState } from './player/lessonState.ts';
 
 export function stepPlainText(
   current: Pick<LessonState, 'lesson' | 'steps' | 'at' | 'chosen'>,

@@ -2,7 +2,7 @@
 import { useSyncExternalStore } from 'react';
 import { useApp } from '../../core/appContext.tsx';
 import { type LessonPlayer, lessonPlayerOf } from './lessonPlayer.ts';
-import type { LessonState } from './lessonState.ts';
+import type { LessonState } from './player/lessonState.ts';
 
 export function useLessonPlayer(): LessonPlayer {
   return lessonPlayerOf(useApp());

@@ -6,9 +6,10 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { SCENE } from '../../core/stores/activity.ts';
+import { showPractice } from '../../session/openRequests.ts';
 
 export function PracticeBar() {
-  const { overlay, runs } = useApp();
+  const app = useApp();
   const texts = useMessages().practice;
   const run = useRun();
   useTitlePart('activity', texts.title);
@@ -20,11 +21,11 @@ export function PracticeBar() {
       aria-label={texts.title}
       data-region="practice"
       buttons={
-        <Button ref={back} onClick={() => overlay.getState().open('practice')}>
+        <Button ref={back} onClick={() => showPractice(app)}>
           {texts.back}
         </Button>
       }
-      close={{ label: texts.close, onClick: () => runs.getState().setActivity(SCENE) }}
+      close={{ label: texts.close, onClick: () => app.runs.getState().setActivity(SCENE) }}
     >
       <BannerText>
         <b>{texts.runTitle}</b> {!run.scenario.checkQuorum && texts.noCheckQuorum}
@@ -34,15 +35,15 @@ export function PracticeBar() {
 }
 
 export function PausedPracticeBar() {
-  const { overlay, pageState } = useApp();
+  const app = useApp();
   const texts = useMessages().practice;
   return (
     <Banner
       variant="compact"
       aria-label={texts.title}
       data-region="practice"
-      buttons={<Button onClick={() => overlay.getState().open('practice')}>{texts.back}</Button>}
-      close={{ label: texts.close, onClick: () => pageState.setState({ isPracticePaused: false }) }}
+      buttons={<Button onClick={() => showPractice(app)}>{texts.back}</Button>}
+      close={{ label: texts.close, onClick: () => app.pageState.setState({ isPracticePaused: false }) }}
     >
       <BannerText>{texts.paused}</BannerText>
     </Banner>

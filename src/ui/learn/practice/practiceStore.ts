@@ -12,6 +12,7 @@ import {
 import type { AppServices } from '../../core/appContext.tsx';
 import { perApp } from '../../core/perApp.ts';
 import { type StorageItem, WEB_STORAGE } from '../../persistence/storage.ts';
+import { showPractice } from '../../session/openRequests.ts';
 
 /** Every such number is a safe integer. */
 export const MAX_SEED_DIGITS = 15;
@@ -105,11 +106,11 @@ export const practiceOf = perApp(() => createPractice(WEB_STORAGE.practice, Math
 
 export function openPractice(app: AppServices, kinds: readonly ExerciseKind[]): void {
   practiceOf(app).getState().chooseKinds(kinds);
-  app.overlay.getState().open('practice');
+  showPractice(app);
 }
 
 /** Opens practice with the value of `?practice=`. */
 export function openLinkedPractice(app: AppServices, link: string): void {
   practiceOf(app).getState().start(link);
-  app.overlay.getState().open('practice');
+  showPractice(app);
 }

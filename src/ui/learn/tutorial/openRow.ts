@@ -8,17 +8,16 @@ import { FREE, originOf, tutorialRowOf } from '../../core/stores/activity.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
 import { showSubject } from '../../regions/annotations/showSubject.ts';
+import { beginOpenRequest } from '../../session/openRequests.ts';
 import { replaceRun, suspendActivity } from '../../session/replaceRun.ts';
 import { openLesson } from '../lessons/openLesson.ts';
-import { stepsOf, stepWithId } from '../lessons/steps.ts';
+import { stepsOf, stepWithId } from '../lessons/player/steps.ts';
 import { preparedRun } from './preparedRun.ts';
 import { type PageTarget, type RowTarget, rowActionsOf, type SceneTarget, subjectOfRow } from './rows/row.ts';
 import { ROWS } from './rows/table.ts';
 import { saveVisit } from './storedProgress.ts';
 
 interface TutorialState {
-  /** Rows open one after the other, so that a slow one cannot replace a later one. */
-  opening: Promise<void>;
   hideView: (() => void) | undefined;
 }
 
@@ -27,30 +26,26 @@ interface TutorialState {
  *
  * @param number counted from 1 @param title the title for its run @param target if not the row's own
  */
-export function openRow(app: AppServices, number: number, title: string, target = ROWS[number - 1]?.opens): Promise<void> {
-  if (target === undefined) return Promise.resolve();
-  const state = stateOf(app);
+export async function openRow(app: AppServices, number: number, title: string, target = ROWS[number - 1]?.opens): Promise<void> {
+  if (target === undefined) return;
   const { open, close } = app.overlay.getState();
-  const request = { row: number };
-  const isCurrentRequest = () => app.pageState.getState().openingRow === request;
+  const signal = beginOpenRequest(app);
+  const endOpening = () => app.pageState.setState({ openingRow: undefined });
+  signal.addEventListener('abort', endOpening);
   saveVisit(ROWS.length, number);
   close('tutorial');
-  app.pageState.setState({ openingRow: request });
-  state.opening = state.opening.then(async () => {
-    if (!isCurrentRequest()) return;
-    try {
-      await openTarget(app, number, target, title, isCurrentRequest);
-    } catch {
-      if (isCurrentRequest()) endTutorial(app);
-      return app.actions.reportChunkError();
-    }
-    if (!isCurrentRequest()) return;
-    const { exhibit } = rowActionsOf(target);
-    showRow(app, target);
-    app.pageState.setState({ openingRow: undefined });
-    if (exhibit !== undefined) open('exhibit', { exhibit });
-  });
-  return state.opening;
+  app.pageState.setState({ openingRow: { row: number } });
+  try {
+    await openTarget(app, number, target, title, signal);
+  } catch {
+    if (!signal.aborted) endTutorial(app);
+    return app.actions.reportChunkError();
+  }
+  if (signal.aborted) return;
+  const { exhibit } = rowActionsOf(target);
+  showRow(app, target);
+  endOpening();
+  if (exhibit !== undefined) open('exhibit', { exhibit });
 }
 
 /** Brings the row's view back with its run. */
@@ -61,16 +56,16 @@ export function resumeRow(app: AppServices, number: number): void {
 }
 
 /** Closes the tutorial's bar. A lesson stays open; any other run of a row becomes the user's own. */
-export function endTutorial({ pageState, runs }: AppServices): void {
-  const { activity, setActivity } = runs.getState();
-  pageState.setState({ openingRow: undefined });
+export function endTutorial(app: AppServices): void {
+  const { activity, setActivity } = app.runs.getState();
+  if (app.pageState.getState().openingRow !== undefined) beginOpenRequest(app);
   if (activity.type === 'lesson') setActivity({ ...activity, tutorialRow: undefined });
   else if (activity.type === 'tutorial') setActivity(FREE);
 }
 
 /** Creates the state on first use. From then on the row's view closes with the tutorial. */
 const stateOf = perApp(({ runs }): TutorialState => {
-  const state: TutorialState = { opening: Promise.resolve(), hideView: undefined };
+  const state: TutorialState = { hideView: undefined };
   runs.subscribe(({ activity }) => tutorialRowOf(activity) === undefined && hideView(state));
   return state;
 });
@@ -86,33 +81,25 @@ function showRow(app: AppServices, target: RowTarget): void {
   if (rowActionsOf(target).isRealTime === true) app.runs.getState().run.setSpeed(1);
 }
 
-async function openTarget(
-  app: AppServices,
-  row: number,
-  target: RowTarget,
-  title: string,
-  isCurrentRequest: () => boolean,
-): Promise<void> {
+async function openTarget(app: AppServices, row: number, target: RowTarget, title: string, signal: AbortSignal): Promise<void> {
   if (target.type === 'lesson') {
     const step = target.step === undefined ? 0 : stepWithId(stepsOf(await loadLesson(target.id)), target.step);
-    if (!isCurrentRequest()) return;
+    if (signal.aborted) return;
     const { activity } = app.runs.getState();
     clearPage(app);
     // A step's dock tab would otherwise remember an earlier row's console, and reopen it when the step ends.
     if (originOf(activity) === 'guided') app.workbench.setState({ isConsoleOpen: false });
-    await openLesson(app, target.id, { step, tutorialRow: row });
-    // The bar may have been closed while the lesson started.
-    if (app.pageState.getState().openingRow === undefined) endTutorial(app);
-    return;
+    return openLesson(app, target.id, { step, tutorialRow: row }, signal);
   }
   const saved = await loadRun(target, title);
-  if (!isCurrentRequest()) return;
+  if (signal.aborted) return;
   const run = openSavedRun(saved);
   clearPage(app);
   replaceRun(app, {
     run,
     activity: { type: 'tutorial', row },
     sessions: importSessions({ ...saved.consoles, isOpen: false }),
+    signal,
   });
   app.pageState.getState().followKey((target.type === 'page' ? (target.follows ?? target.puts?.at(-1)?.[0]) : undefined) ?? 'name');
   await whenStarted(run);

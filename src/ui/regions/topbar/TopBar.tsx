@@ -21,6 +21,7 @@ import {
   useSettings,
 } from '../../core/hooks.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
+import { openRecentRun } from '../../session/replaceRun.ts';
 import { CommandMenu } from './CommandMenu.tsx';
 import { Clock, LiveIndicator, PlaybackButtons, SpeedMenu } from './PlaybackControls.tsx';
 import styles from './TopBar.module.css';
@@ -81,7 +82,8 @@ function ClusterMenu() {
 /** Appears once a run that the user worked in has been replaced. Where space is short, it has a shorter label below its icon. */
 function BackToMyRun() {
   const messages = useMessages();
-  const { infoOf, loadManager, previous: target } = useRecent((recent) => recent);
+  const app = useApp();
+  const { infoOf, previous: target } = useRecent((recent) => recent);
   const run = useRun();
   const isFree = useActivity(({ type }) => type === 'free');
   const isInOwnRun = useRunState(() => isFree && infoOf(run).isEdited);
@@ -96,7 +98,7 @@ function BackToMyRun() {
       data-action="backToMyRun"
       aria-label={name}
       title={name}
-      onClick={() => void loadManager().then((manager) => manager?.open(target.key))}
+      onClick={() => void openRecentRun(app, target.key)}
     >
       <Icon name="history" />
       <span>{long}</span>

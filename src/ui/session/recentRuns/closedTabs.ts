@@ -3,6 +3,7 @@
 import type { AppServices } from '../../core/appContext.tsx';
 import type { AutosaveDb } from '../../persistence/autosaveDb.ts';
 import { deleteOrphans } from '../../persistence/branchDb.ts';
+import { openRecentRun } from '../replaceRun.ts';
 import type { RecentManager } from './manager.ts';
 import { recentKey } from './records.ts';
 
@@ -34,7 +35,7 @@ export async function offerClosedTab(app: AppServices, db: AutosaveDb, manager: 
     if (key === undefined || closedTab.savedAt < Date.now() - OFFER_FOR_MS) continue;
     const accept = () => {
       app.recent.setState((recent) => ({ keys: [...keys, ...recent.keys] }));
-      void manager.open(key);
+      void openRecentRun(app, key);
       // The next new tab offers the next run.
       db.amend(closedTab, { savedAt: 0 }).catch(() => undefined);
     };

@@ -40,8 +40,6 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
   });
   /** Strictly increasing, so that the order survives a clock that stands still or goes back. */
   let newestAt = 0;
-  /** Only the latest request to open a run is carried out. */
-  let requestCount = 0;
 
   const ofTab = (all: readonly RecentRun[]) => all.filter(({ key }) => recent.getState().keys.includes(key));
 
@@ -102,14 +100,17 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
   }
 
   /** @param isRevisit the run keeps its id and its activity, whatever its kind @returns whether the run is now on the page */
-  async function restore(choose: (all: readonly RecentRun[]) => RecentRun | undefined, isRevisit = false): Promise<boolean> {
-    const request = ++requestCount;
+  async function restore(
+    choose: (all: readonly RecentRun[]) => RecentRun | undefined,
+    signal: AbortSignal,
+    isRevisit = false,
+  ): Promise<boolean> {
     const summary = choose(await listRecent());
     const serialized = summary && (await readTree(summary.key));
     const stored = serialized?.left.get(serialized.tree.present);
     const isOwn = summary?.key === recentKey(tab, summary?.id ?? '');
     const openTabs = summary === undefined || isOwn ? [] : [...(await tabsInUse())];
-    if (request !== requestCount || summary === undefined || serialized === undefined || stored === undefined) return false;
+    if (signal.aborted || summary === undefined || serialized === undefined || stored === undefined) return false;
     const { id, key } = summary;
     suspendActivity(app);
     const info = { id: isOwn || isRevisit ? id : randomId(), isEdited: holdsWork(summary) };
@@ -143,15 +144,13 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     scheduleRefresh();
   }
 
-  async function revisit(id: string, onMissing: () => unknown = reportUnreadable): Promise<void> {
-    requestCount++;
-    if (id === current().id) return;
+  async function revisit(id: string, signal: AbortSignal, onMissing: () => unknown = reportUnreadable): Promise<void> {
+    if (signal.aborted || id === current().id) return;
     if (isInMemory(id)) return returnToPreviousRun(app);
-    const request = requestCount + 1;
     // A duplicated tab has records with the same ids.
     const newest = (all: readonly RecentRun[]) => othersOf(all, current()).find((each) => each.id === id);
-    const isRestored = await restore((all) => newest(ofTab(all)) ?? newest(all), true);
-    if (!isRestored && request === requestCount) await onMissing();
+    const isRestored = await restore((all) => newest(ofTab(all)) ?? newest(all), signal, true);
+    if (!isRestored && !signal.aborted) await onMissing();
   }
 
   onTreeWrite((failureCount) => reportWrite(app, 'branches', failureCount));
@@ -162,15 +161,14 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     revisit,
     refresh: scheduleRefresh,
     list: async () => othersOf(await listRecent(), current()).filter(holdsWork),
-    async open(key) {
-      const request = requestCount + 1;
-      if (await restore((all) => all.find((each) => each.key === key)))
+    async open(key, signal) {
+      if (await restore((all) => all.find((each) => each.key === key), signal))
         actions.announceReplacement(
           (messages) => messages.persistence.runRestored,
           () => undoReplacement(app),
         );
-      else if (request === requestCount) reportUnreadable();
+      else if (!signal.aborted) reportUnreadable();
     },
-    returnFromGuidedRuns: async () => void (await restore((all) => runBeforeGuidedRuns(ofTab(all), current()))),
+    returnFromGuidedRuns: async (signal) => void (await restore((all) => runBeforeGuidedRuns(ofTab(all), current()), signal)),
   };
 }

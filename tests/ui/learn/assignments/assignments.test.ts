@@ -6,13 +6,8 @@ import { draftOf } from '../../../../src/ui/core/annotationDraft.ts';
 import { buildAssignment, ownChallengeOf, sizeOf } from '../../../../src/ui/learn/assignments/assignmentDraft.ts';
 import { emptyProgress, type ItemProgress, withAnswer, withAttempt } from '../../../../src/ui/learn/assignments/progress.ts';
 import { loadProgress, saveProgress } from '../../../../src/ui/learn/assignments/storedProgress.ts';
-import {
-  type AssignedLesson,
-  commitAnswer,
-  committedAnswers,
-  lastAllowedStep,
-} from '../../../../src/ui/learn/lessons/assignedLesson.ts';
-import { stepsOf } from '../../../../src/ui/learn/lessons/steps.ts';
+import { type AssignedLesson, committedAnswers, lastAllowedStep } from '../../../../src/ui/learn/lessons/player/assignedLesson.ts';
+import { stepsOf } from '../../../../src/ui/learn/lessons/player/steps.ts';
 import { loadAssignment, storeAssignment, storedAssignments } from '../../../../src/ui/persistence/storedAssignments.ts';
 import {
   type AssignmentDraft,
@@ -127,7 +122,8 @@ test('in every lesson, a committed answer unlocks the steps up to the next quest
       number: 1,
       backToTasks: { id: 'backToTasks', label: () => '', run: undefined },
       answers: () => givenAnswers,
-      commit: (question, answer) => givenAnswers.splice(question, 1, answer),
+      commit: () => {},
+      storedStep: () => 0,
       onStep: () => {},
     };
     const steps = stepsOf(lesson);
@@ -135,7 +131,7 @@ test('in every lesson, a committed answer unlocks the steps up to the next quest
       if (step.type !== 'ask') continue;
       expect(lastAllowedStep(steps, committedAnswers(assigned, steps))).toBe(at);
       const right = step.mark.answers.findIndex(({ isRight }) => isRight);
-      commitAnswer(assigned, steps, at, right);
+      givenAnswers.push(right);
       expect(committedAnswers(assigned, steps).get(at)).toBe(right);
     }
     const questions = lesson.scenes.flatMap(({ marks }) => marks.filter((mark) => mark.type === 'question'));

@@ -4,7 +4,7 @@ import { LESSONS } from '../../../../src/lessons/index.ts';
 import { minutesOf, parseMinutes } from '../../../../src/ui/learn/classroom/classDuration.ts';
 import { positionInLesson, positionInRun, questionKey } from '../../../../src/ui/learn/classroom/presentationPosition.ts';
 import { mostVotedAnswer, parseVoteCounts, shareOf } from '../../../../src/ui/learn/classroom/voteCounts.ts';
-import { stepsOf } from '../../../../src/ui/learn/lessons/steps.ts';
+import { stepsOf } from '../../../../src/ui/learn/lessons/player/steps.ts';
 import type { Mark } from '../../../../src/workers/index.ts';
 
 describe('vote counts', () => {

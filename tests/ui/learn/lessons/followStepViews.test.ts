@@ -8,10 +8,11 @@ import { createSequenceStore } from '../../../../src/ui/core/stores/sequence.ts'
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { createStoreView } from '../../../../src/ui/core/stores/storeView.ts';
 import { createWorkbench, visibleDockView } from '../../../../src/ui/core/stores/workbench.ts';
-import { followFirstKey } from '../../../../src/ui/learn/lessons/followFirstKey.ts';
 import { followStepViews } from '../../../../src/ui/learn/lessons/followStepViews.ts';
-import { createLessonStore, type LessonState } from '../../../../src/ui/learn/lessons/lessonState.ts';
-import { buttonOf, stepsOf, subjectAt } from '../../../../src/ui/learn/lessons/steps.ts';
+import { followFirstKey } from '../../../../src/ui/learn/lessons/player/followFirstKey.ts';
+import type { LessonState } from '../../../../src/ui/learn/lessons/player/lessonState.ts';
+import { createLessonStore } from '../../../../src/ui/learn/lessons/player/playerState.ts';
+import { buttonOf, stepsOf, subjectAt } from '../../../../src/ui/learn/lessons/player/steps.ts';
 import { showSubject } from '../../../../src/ui/regions/annotations/showSubject.ts';
 import { releasedLesson } from '../../../released/course.ts';
 

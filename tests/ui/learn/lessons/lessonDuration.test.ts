@@ -2,10 +2,10 @@
 import { expect, it } from 'vitest';
 import { LANGUAGES, type Language, loadMessages } from '../../../../src/i18n/index.ts';
 import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
+import { stepsOf } from '../../../../src/ui/learn/lessons/player/steps.ts';
 import { readingTime } from '../../../../src/ui/learn/lessons/readingTime.ts';
 import { MAX_STEP_WAIT_MS } from '../../../../src/ui/learn/lessons/speedUp.ts';
 import { stepPlainText } from '../../../../src/ui/learn/lessons/stepPlainText.ts';
-import { stepsOf } from '../../../../src/ui/learn/lessons/steps.ts';
 
 /** To think, to raise hands and to count them, ms. */
 const VOTE = 30_000;

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
 import type { SavedRun } from '../../../../src/runs/index.ts';
 import type { JournalEntry } from '../../../../src/sim/index.ts';
-import { type ComparableRun, isUnmodifiedScene, sceneUpTo } from '../../../../src/ui/learn/lessons/sceneRun.ts';
+import { type ComparableRun, isUnmodifiedScene, sceneUpTo } from '../../../../src/ui/learn/lessons/player/sceneRun.ts';
 import type { RunState } from '../../../../src/workers/index.ts';
 
 /** A stub of the scene's run at time `at`. */

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { loadLesson } from '../../../../src/lessons/index.ts';
 import type { Mark } from '../../../../src/runs/index.ts';
 import { matchersOf } from '../../../../src/ui/core/actions/stepAction.ts';
-import { withoutTexts } from '../../../../src/ui/learn/lessons/assignedLesson.ts';
-import { answerAt } from '../../../../src/ui/learn/lessons/lessonState.ts';
+import { withoutTexts } from '../../../../src/ui/learn/lessons/player/assignedLesson.ts';
+import { answerAt } from '../../../../src/ui/learn/lessons/player/lessonState.ts';
+import { buttonOf, stepsOf, subjectAt } from '../../../../src/ui/learn/lessons/player/steps.ts';
 import { catchUpSpeed } from '../../../../src/ui/learn/lessons/speedUp.ts';
-import { buttonOf, stepsOf, subjectAt } from '../../../../src/ui/learn/lessons/steps.ts';
 import { nextAnnotationTime } from '../../../../src/workers/mainThread/annotationStops.ts';
 
 test('a reveal has its own moment, subject and button, after the captions before it', async () => {

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { SavedRun } from '../../../../src/runs/index.ts';
 import { freshScenario } from '../../../../src/sim/index.ts';
-import { type PlayerStep, stepAfter, stepAt, stepBefore, stepsOf } from '../../../../src/ui/learn/lessons/steps.ts';
+import { type PlayerStep, stepAfter, stepAt, stepBefore, stepsOf } from '../../../../src/ui/learn/lessons/player/steps.ts';
 
 const caption = (at: number) => ({ type: 'caption' as const, at, text: `said at ${at}` });
 const question = (at: number, answers: number) => ({

@@ -14,7 +14,7 @@ import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
 import { stopsOf } from '../../../../src/runs/index.ts';
 import { digestsInline } from '../../../../src/sim/index.ts';
 import { lessonPlayerOf } from '../../../../src/ui/learn/lessons/lessonPlayer.ts';
-import { stepsOf } from '../../../../src/ui/learn/lessons/steps.ts';
+import { stepsOf } from '../../../../src/ui/learn/lessons/player/steps.ts';
 import { reopenRun } from '../../../../src/ui/persistence/reopenRun.ts';
 import { serializeBranch } from '../../../../src/ui/session/branches/serializeBranch.ts';
 import type { Frame } from '../../../../src/view/index.ts';

@@ -1,7 +1,7 @@
 /** The tutorial's table: its texts, its references to lessons, its search, and the stored progress. rows.test.ts opens the rows. */
 import { expect, it, test } from 'vitest';
 import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
-import { stepsOf, stepWithId } from '../../../../src/ui/learn/lessons/steps.ts';
+import { stepsOf, stepWithId } from '../../../../src/ui/learn/lessons/player/steps.ts';
 import { matchesSearch, numberOf } from '../../../../src/ui/learn/tutorial/filterRowsByQuery.ts';
 import type { TutorialRow } from '../../../../src/ui/learn/tutorial/rows/row.ts';
 import { ROWS, SECTIONS } from '../../../../src/ui/learn/tutorial/rows/table.ts';

@@ -14,7 +14,7 @@ import { createBranchManager } from '../../../../src/ui/session/branches/branchM
 import { loadRecentManager, recordReplacedRuns } from '../../../../src/ui/session/recentRuns/loadManager.ts';
 import { deleteRecent, historyOf, listRecent } from '../../../../src/ui/session/recentRuns/records.ts';
 import { RECENT_LIMIT } from '../../../../src/ui/session/recentRuns/retentionPolicy.ts';
-import { replaceRun, swapRuns } from '../../../../src/ui/session/replaceRun.ts';
+import { leaveGuidedRuns, replaceRun, swapRuns } from '../../../../src/ui/session/replaceRun.ts';
 import type { Run } from '../../../../src/workers/index.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 
@@ -121,7 +121,7 @@ describe('a replaced run', { tags: 'long' }, () => {
 
   it('comes back on leaving a lesson even if untouched, unless the user has begun another run', async () => {
     const { app, run, work, replace } = await openPage();
-    const leave = async () => (await loadRecentManager(app))?.returnFromGuidedRuns();
+    const leave = () => leaveGuidedRuns(app);
     const first = run();
     await replace(GUIDED_RUN);
     await leave();
@@ -147,7 +147,7 @@ describe('work in a scene or a tutorial row', { tags: 'long' }, () => {
     work('homework');
     await replace(GUIDED_RUN);
     expect(previousTitle(app)).toBe(backLabel);
-    await (await loadRecentManager(app))?.returnFromGuidedRuns();
+    await leaveGuidedRuns(app);
     expect(run().state().annotations.title).toBe('homework');
   });
 

@@ -1,9 +1,9 @@
 /** Chooses the key that is shown under the members of a prepared run while no log has a put. */
-import { readableKey } from '../../../base/index.ts';
-import { contenderOf } from '../../../view/index.ts';
-import type { SavedRun } from '../../../workers/index.ts';
-import type { AppServices } from '../../core/appContext.tsx';
-import { DEFAULT_KEY } from '../../core/stores/pageState.ts';
+import { readableKey } from '../../../../base/index.ts';
+import { contenderOf } from '../../../../view/index.ts';
+import type { SavedRun } from '../../../../workers/index.ts';
+import type { AppServices } from '../../../core/appContext.tsx';
+import { DEFAULT_KEY } from '../../../core/stores/pageState.ts';
 
 export function followFirstKey({ pageState }: Pick<AppServices, 'pageState'>, { journal }: SavedRun): void {
   const [key] = journal.flatMap(({ action }) => {

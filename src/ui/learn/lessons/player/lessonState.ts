@@ -1,19 +1,18 @@
-/** The lesson player's state: the current step, the chosen answers and the challenge's status. */
+/** The position in a lesson: its current step and the chosen answers. Pure. */
 
-import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Mark, SavedRun } from '../../../workers/index.ts';
-import type { LessonActivity } from '../../core/stores/activity.ts';
+import type { Mark, SavedRun } from '../../../../workers/index.ts';
+import type { LessonActivity, LessonPlace } from '../../../core/stores/activity.ts';
 import type { AssignedLesson, PlayedLesson } from './assignedLesson.ts';
 import { committedAnswers, lastAllowedStep } from './assignedLesson.ts';
-import { versionOf } from './lessonVersion.ts';
+import { isCurrentVersion, versionOf } from './lessonVersion.ts';
 import type { PlayerStep } from './steps.ts';
 import { stepsOf } from './steps.ts';
 
 export interface LessonStart {
-  /** Counted from 0. 'stored': where the user has left off in the course. */
+  /** Counted from 0. 'stored': where the user has left off in the course. Omitted: the first, with an offer to continue. */
   readonly step?: number | 'stored' | undefined;
   /** The row of the tutorial that opens the lesson. Its bar describes the step, so the scene does not play up to it first. */
-  readonly tutorialRow?: number;
+  readonly tutorialRow?: number | undefined;
 }
 
 export interface LessonState {
@@ -30,20 +29,24 @@ export interface LessonState {
   readonly isAutoplay: boolean;
 }
 
-/** Undefined: no lesson is open. */
-export type LessonStore = StoreApi<{ readonly current: LessonState | undefined }>;
-
-export function createLessonStore(): LessonStore {
-  return createStore(() => ({ current: undefined }));
+export function placeOf({ lesson, at, chosen }: LessonState): LessonPlace {
+  return { id: lesson.id, step: at, chosen: [...chosen], version: versionOf(lesson) };
 }
 
-export function lessonActivity({ lesson, at, chosen, where }: LessonState, tutorialRow: number | undefined): LessonActivity {
-  return {
-    type: 'lesson',
-    where,
-    tutorialRow,
-    position: { id: lesson.id, step: at, chosen: [...chosen], version: versionOf(lesson) },
-  };
+export function lessonActivity(state: LessonState, tutorialRow: number | undefined): LessonActivity {
+  return { type: 'lesson', where: state.where, tutorialRow, position: placeOf(state) };
+}
+
+/** Whether the run on the page is the lesson's own, and not a branch or the challenge. */
+export function isInScene({ where }: LessonState): boolean {
+  return where === 'step' || where === 'between';
+}
+
+/** Adds the answers of an earlier visit to the same lesson. Homework has its own record of them. */
+export function withEarlierAnswers(state: LessonState, earlier: LessonState | undefined): LessonState {
+  if (earlier === undefined || state.assigned !== undefined || earlier.lesson.id !== state.lesson.id) return state;
+  if (!isCurrentVersion(state.lesson, versionOf(earlier.lesson))) return state;
+  return { ...state, chosen: new Map([...earlier.chosen, ...state.chosen]) };
 }
 
 export function sceneOf({ lesson, steps, at }: LessonState): SavedRun | undefined {

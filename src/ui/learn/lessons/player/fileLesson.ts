@@ -1,5 +1,5 @@
 /** A teacher's compiled lesson, from a file or a link. Its run holds all of it, so the player needs no other copy. Pure. */
-import { type Run, stopsOf } from '../../../workers/index.ts';
+import { type Run, stopsOf } from '../../../../workers/index.ts';
 import type { PlayedLesson } from './assignedLesson.ts';
 
 /** Stored with the position. */

@@ -2,8 +2,8 @@
  * Migrates what was stored about an earlier version of a built-in lesson. All versions have the same questions in the same order, so a
  * position is stored with the step indexes of its version's questions. Pure.
  */
-import { digestOf } from '../../../base/index.ts';
-import type { LessonPlace, LessonVersion } from '../../core/stores/activity.ts';
+import { digestOf } from '../../../../base/index.ts';
+import type { LessonPlace, LessonVersion } from '../../../core/stores/activity.ts';
 import type { PlayedLesson } from './assignedLesson.ts';
 import { questionSteps, stepsOf } from './steps.ts';
 

@@ -1,8 +1,8 @@
 /** A lesson that is part of an assignment: its first answers are final, and nothing after an unanswered question is shown. Pure. */
 
-import type { Challenge, Lesson } from '../../../lessons/index.ts';
-import { type SavedRun, stopsOf } from '../../../workers/index.ts';
-import type { Continuation } from '../challenge/challengeSession.ts';
+import type { Challenge, Lesson } from '../../../../lessons/index.ts';
+import { type SavedRun, stopsOf } from '../../../../workers/index.ts';
+import type { Continuation } from '../../challenge/challengeSession.ts';
 import { type PlayerStep, questionSteps } from './steps.ts';
 
 /** The fields of a lesson that the player needs. An assigned one has no challenge: that is a task of its own. */
@@ -23,6 +23,8 @@ export interface AssignedLesson {
   /** The first answer to each question, as an index into its answers. */
   answers(): readonly (number | undefined)[];
   commit(question: number, answer: number): void;
+  /** The step at which the student left off; 0 once the lesson has been finished. */
+  storedStep(): number;
   onStep(step: number, isLast: boolean): void;
 }
 
@@ -35,12 +37,6 @@ export function committedAnswers(assigned: AssignedLesson, steps: readonly Playe
       return step?.type === 'ask' && step.mark.answers[answer] !== undefined ? [[at, answer] as const] : [];
     }),
   );
-}
-
-export function commitAnswer(assigned: AssignedLesson, steps: readonly PlayerStep[], step: number, answer: number): void {
-  const question = questionSteps(steps).indexOf(step);
-  const questionStep = steps[step];
-  if (questionStep?.type === 'ask' && questionStep.mark.answers[answer] !== undefined) assigned.commit(question, answer);
 }
 
 /** The last step that may be shown: the first unanswered question, or the end. */

@@ -1,6 +1,9 @@
 /** Opens a lesson scene at a given time, and recognizes whether a stored run is still that scene. Pure. */
-import { deepEqual } from '../../../base/index.ts';
-import type { ExampleCalls, JournalEntry, Mark, Run, SavedRun } from '../../../workers/index.ts';
+import { deepEqual } from '../../../../base/index.ts';
+import { playingChallenge } from '../../../../lessons/index.ts';
+import type { ExampleCalls, JournalEntry, Run, SavedRun } from '../../../../workers/index.ts';
+import { withoutTexts } from './assignedLesson.ts';
+import { type LessonState, sceneOf } from './lessonState.ts';
 
 /** A scene up to some time. Its later journal entries are scheduled, and run when playback reaches them. */
 interface OpenedScene {
@@ -20,6 +23,16 @@ export function sceneUpTo(scene: SavedRun, at: number): OpenedScene {
     },
     examples: { exampleCalls: 0, planned: scene.journal.filter((entry) => entry.at >= at) },
   };
+}
+
+/** The run for a position. @param playsLeadIn a scene opens before its first step, and plays up to it */
+export function runAt(state: LessonState, playsLeadIn: boolean): (Partial<OpenedScene> & Pick<OpenedScene, 'run'>) | undefined {
+  const { lesson, assigned, steps, at, where } = state;
+  if (where === 'challenge') return lesson.challenge && { run: playingChallenge(lesson.challenge) };
+  const [step, scene] = [steps[at], sceneOf(state)];
+  if (step === undefined || scene === undefined) return undefined;
+  const from = playsLeadIn && steps[at - 1]?.scene !== step.scene ? Math.min(scene.place.at, step.at) : step.at;
+  return sceneUpTo({ ...(assigned ? withoutTexts(scene, lesson) : scene), title: '' }, from);
 }
 
 /** The parts of a run that are compared with a scene. */
@@ -45,11 +58,4 @@ export function isUnmodifiedScene(run: ComparableRun, scene: SavedRun): boolean 
 /** Omits `order`, which depends on when the entry was added. */
 function withoutOrder({ at, action }: JournalEntry): Pick<JournalEntry, 'at' | 'action'> {
   return { at, action };
-}
-
-export type QuestionMark = Extract<Mark, { readonly type: 'question' }>;
-
-/** Finds the run's own copy of a question, which is a different object after a reload. */
-export function questionIn(run: Pick<Run, 'state'>, question: QuestionMark): QuestionMark | undefined {
-  return run.state().annotations.marks.find((mark): mark is QuestionMark => mark.type === 'question' && mark.at === question.at);
 }

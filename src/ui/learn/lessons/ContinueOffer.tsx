@@ -1,0 +1,23 @@
+/** At a lesson's first step, offers to continue where the user left off. */
+import { Button } from '../../components/Button.tsx';
+import { useMessages } from '../../core/appContext.tsx';
+import styles from './LessonHeader.module.css';
+import type { LessonState } from './player/lessonState.ts';
+import { storedStep } from './player/storedPosition.ts';
+import { useLessonPlayer } from './useLessonPlayer.ts';
+
+export function ContinueOffer({ current: { lesson, assigned } }: { readonly current: LessonState }) {
+  const messages = useMessages().lessons;
+  const player = useLessonPlayer();
+  const step = storedStep(lesson, assigned);
+  if (step === 0) return undefined;
+  return (
+    <Button
+      className={styles.continue}
+      data-action="continueLesson"
+      onClick={() => void player.open(lesson.id, { step: 'stored' })}
+    >
+      {messages.continueAt(step + 1)}
+    </Button>
+  );
+}

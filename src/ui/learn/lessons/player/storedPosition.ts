@@ -1,0 +1,60 @@
+/** Writes and reads the stored copies of the player's position. `../README.md` lists them. */
+
+import type { AppServices } from '../../../core/appContext.tsx';
+import { type LessonPlace, tutorialRowOf } from '../../../core/stores/activity.ts';
+import { isInProgress, readProgress, saveProgress } from '../../../persistence/courseProgress.ts';
+import { WEB_STORAGE } from '../../../persistence/storage.ts';
+import type { AssignedLesson, PlayedLesson } from './assignedLesson.ts';
+import { FILE_LESSON_ID } from './fileLesson.ts';
+import { type LessonState, lessonActivity, placeOf } from './lessonState.ts';
+import { migratePlace, versionOf } from './lessonVersion.ts';
+
+export interface LessonPosition extends Omit<LessonPlace, 'step'> {
+  /** Index of the step, or 'challenge'. */
+  readonly step: number | 'challenge';
+  /** Whether the current run was a branch, or another run than the lesson's. The name is stored. */
+  readonly isAway: boolean;
+}
+
+/** With the query string: a different one means that the page has a different run. */
+interface StoredPosition extends LessonPosition {
+  readonly search: string;
+}
+
+/** Undefined: the tab is not in a lesson. */
+export function loadLessonPosition(): LessonPosition | undefined {
+  // Written by `saveLessonPosition`. A record with another shape is ignored.
+  const position = WEB_STORAGE.lessonPosition.read() as Partial<StoredPosition> | undefined;
+  if (typeof position?.id !== 'string' || position.step === undefined || !Array.isArray(position.chosen)) return undefined;
+  const { search } = window.location;
+  const isAway = position.isAway === true || (position.search ?? search) !== search;
+  return { id: position.id, step: position.step, chosen: position.chosen, version: position.version, isAway };
+}
+
+/** Writes the run's activity and the tab's position. @param state undefined: the tab is no longer in a lesson */
+export function saveLessonPosition({ runs }: AppServices, state: LessonState | undefined): void {
+  const { activity, setActivity } = runs.getState();
+  if (state !== undefined) setActivity(lessonActivity(state, tutorialRowOf(activity)));
+  const position: StoredPosition | undefined = state && {
+    ...placeOf(state),
+    step: state.where === 'challenge' ? 'challenge' : state.at,
+    isAway: state.where === 'branch',
+    search: window.location.search,
+  };
+  WEB_STORAGE.lessonPosition.write(position);
+}
+
+/** Writes the progress in the course or the assignment. */
+export function saveLessonProgress({ lesson, assigned, steps, at }: LessonState): void {
+  if (lesson.id === FILE_LESSON_ID) return;
+  const isDone = steps[at]?.type === 'end';
+  if (assigned === undefined) saveProgress(lesson.id, { step: at, version: versionOf(lesson), isDone });
+  else assigned.onStep(at, isDone);
+}
+
+/** The step at which the user left off; 0 if the lesson is new or finished. */
+export function storedStep(lesson: PlayedLesson, assigned: AssignedLesson | undefined): number {
+  if (assigned !== undefined) return assigned.storedStep();
+  const progress = readProgress()[lesson.id];
+  return progress && isInProgress(progress) ? migratePlace(lesson, { ...progress, id: lesson.id, chosen: [] }).step : 0;
+}

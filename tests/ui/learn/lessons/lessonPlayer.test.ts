@@ -1,0 +1,104 @@
+// @vitest-environment happy-dom
+/**
+ * The lesson player's commands and effects on a page with real runs.
+ *
+ * @module-tag long
+ */
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { lessonItem } from '../../../../src/assignments/index.ts';
+import { loadLesson } from '../../../../src/lessons/index.ts';
+import { enterAssignment, leaveAssignment } from '../../../../src/ui/learn/assignments/currentAssignment.ts';
+import { challengeSessionOf } from '../../../../src/ui/learn/challenge/challengeSession.ts';
+import { lessonPlayerOf } from '../../../../src/ui/learn/lessons/lessonPlayer.ts';
+import { questionSteps, stepsOf } from '../../../../src/ui/learn/lessons/player/steps.ts';
+import { loadLessonPosition } from '../../../../src/ui/learn/lessons/player/storedPosition.ts';
+import { readProgress } from '../../../../src/ui/persistence/courseProgress.ts';
+import { createBranchManager } from '../../../../src/ui/session/branches/branchManager.ts';
+import { ASSIGNMENT } from '../../../assignments/support.ts';
+import { WAIT_TIMEOUT_MS } from '../../../scale.ts';
+import { createInlineApp } from '../tutorial/inlineApp.ts';
+
+const LESSON = await loadLesson('L03');
+const [FIRST_QUESTION = 0, SECOND_QUESTION = 0] = questionSteps(stepsOf(LESSON));
+
+function openPage() {
+  const app = createInlineApp(false);
+  const manager = createBranchManager(app);
+  app.branches.setState({ loadManager: async () => manager });
+  const player = lessonPlayerOf(app);
+  const shown = () => player.store.getState().current;
+  const reach = (where: string) => vi.waitUntil(() => shown()?.where === where, { interval: 1, timeout: WAIT_TIMEOUT_MS });
+  return { app, player, shown, reach, run: () => app.runs.getState().run, press: app.pageState.getState().navigateLesson };
+}
+
+test('homework opens no further than its first open question, records each answer, and continues there', async () => {
+  const { app, player, shown, reach, run } = openPage();
+  onTestFinished(() => leaveAssignment(app));
+  const session = await enterAssignment(app, { ...ASSIGNMENT, items: [lessonItem(LESSON)] });
+  for (const [answer, question] of [FIRST_QUESTION, SECOND_QUESTION].entries()) {
+    await player.open('L03', { step: Infinity });
+    expect(shown()?.at).toBe(question);
+    const time = run().playhead();
+    await run().advanceTo(time + 1_000);
+    await reach('step');
+    expect(run().playhead()).toBe(time);
+    expect(JSON.stringify(run().state().annotations)).not.toContain('isRight');
+    player.choose(answer);
+  }
+  expect(session?.store.getState().progress.items[0]?.answers).toEqual([0, 1]);
+  await player.leave();
+  await session?.openItem(0);
+  expect([shown()?.at, readProgress()]).toEqual([SECOND_QUESTION, {}]);
+});
+
+test('only a clicker or a class passes a question, and Play between steps is the page’s', async () => {
+  const { app, player, shown, press } = openPage();
+  await player.open('L03', { step: FIRST_QUESTION });
+  expect([press('next'), press('play'), shown()?.where]).toEqual([true, true, 'step']);
+  expect([press('forward'), press('play'), shown()?.where]).toEqual([true, false, 'between']);
+  await player.open('L03', { step: FIRST_QUESTION });
+  app.overlay.getState().open('projector');
+  player.next();
+  expect(shown()?.where).toBe('between');
+});
+
+test('a branch is stored as one, and the way back leads to the lesson’s own run', async () => {
+  const { app, player, shown, reach, run, press } = openPage();
+  await player.open('L03', { step: FIRST_QUESTION, tutorialRow: 3 });
+  const own = run();
+  app.actions.inject({ type: 'pause', member: 2 });
+  await vi.waitUntil(() => app.toasts.getState().current, { interval: 1, timeout: WAIT_TIMEOUT_MS });
+  expect([shown()?.where, loadLessonPosition()?.isAway, press('next')]).toEqual(['branch', true, false]);
+  expect(app.branches.getState().tree?.branches[0]?.name).toBe(LESSON.title.en);
+  player.returnToLesson();
+  await reach('step');
+  expect([run() === own, app.toasts.getState().current]).toEqual([true, undefined]);
+  await player.startChallenge();
+  expect(app.runs.getState().activity).toMatchObject({ where: 'challenge', tutorialRow: 3 });
+  const { store } = challengeSessionOf(app);
+  expect(store.getState().owner?.next?.id).toBe('nextLesson');
+  await player.leave();
+  expect(store.getState().owner).toBeUndefined();
+});
+
+test('a scene plays up to its first step, except for a row of the tutorial', async () => {
+  const { player, shown, run } = openPage();
+  await player.open('L01');
+  expect([shown()?.where, run().state().playing]).toEqual(['between', true]);
+  await player.open('L01', { step: 0, tutorialRow: 1 });
+  expect([shown()?.where, run().state().playing]).toEqual(['step', false]);
+});
+
+test('Back returns from a cluster that was handed over, unless the user has worked in it; leaving keeps it', async () => {
+  const { app, player, reach, run, press } = openPage();
+  await player.open('intro', { step: Infinity });
+  expect(press('back')).toBe(true);
+  await reach('step');
+  player.next();
+  app.recent.getState().track(run(), { isEdited: true });
+  expect(press('back')).toBe(false);
+  await player.leave();
+  expect([app.runs.getState().activity.type, readProgress().intro?.isDone]).toEqual(['free', true]);
+  await player.open('intro', { step: 'stored' });
+  expect(loadLessonPosition()?.step).toBe(0);
+});
