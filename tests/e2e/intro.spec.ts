@@ -47,7 +47,7 @@ test('the introduction works by keyboard, and explains each term before it shows
           page.getByRole('button', { name: 'Save as SVG' }).click(),
         ]);
         const words = readFileSync(await download.path(), 'utf8')
-          .match(/[^>]+(?=<\/text>)/g)
+          .match(/(?<=>)[^<>]+(?=<\/text>)/g)
           ?.join(' ');
         expect(words).toContain('n3');
         expect(words).not.toMatch(/\*|no key|leader|term/i);
