@@ -35,6 +35,7 @@ export const PAGE_CHUNKS: readonly Tier[] = [
           'learn/openContent.ts',
           'learn/scenes/SceneTaskBar.tsx',
           'regions/annotations/Annotations.tsx',
+          'regions/annotations/BackToNotesBanner.tsx',
           'regions/timeline/AnnotationRow.tsx',
         ),
         'src/lessons/load.ts',

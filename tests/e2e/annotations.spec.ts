@@ -73,13 +73,14 @@ test('a question is added by keyboard, shared in a link, and answered in another
 
 test('playback pauses at a note, also after a reload; notes can be moved and deleted, with Undo', async ({ page }) => {
   await openUnseeded(page);
-  const first = await playhead(page);
+  // A note is at the last instant that has been simulated.
+  const first = (await playhead(page)) - 1;
   await page.getByRole('button', { name: 'Add a note or question' }).click();
   await page.getByRole('textbox', { name: 'Note' }).fill('Here it begins.');
   await page.getByRole('button', { name: 'Save' }).click();
   await advanceBy(page, SECOND / 4);
   await addNote(page, 'Here it ends.');
-  const second = await playhead(page);
+  const second = (await playhead(page)) - 1;
   const tab = await whenAutosaving(page);
   await expect
     .poll(async () => (await storedValue(page, 'etcdscope', 'places', tab)) ?? {})
@@ -99,6 +100,16 @@ test('playback pauses at a note, also after a reload; notes can be moved and del
   await page.keyboard.press('Space');
   await expect(page.getByRole('heading', { name: 'Here it ends.' })).toBeVisible();
   expect(await inPage(page, (run) => [run.playhead(), run.state().playing])).toEqual([second, false]);
+
+  await test.step('after an action at a note, a button leads back to the later notes', async () => {
+    await page.keyboard.press('PageUp');
+    await page.getByRole('button', { name: 'Crash leader' }).click();
+    await page.getByRole('button', { name: 'Back to the notes' }).press('Enter');
+    await expect(page.getByRole('heading', { name: 'Here it begins.' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Back to the notes' })).toBeHidden();
+    await page.keyboard.press('PageDown');
+    await expect(page.getByRole('heading', { name: 'Here it ends.' })).toBeVisible();
+  });
 
   // Drag it to another time, and undo.
   const mark = page.getByRole('navigation', { name: 'Notes and questions' }).getByRole('button').first();
@@ -120,6 +131,19 @@ test('playback pauses at a note, also after a reload; notes can be moved and del
   await expect(page.getByRole('heading', { name: 'Here it begins.' })).toBeHidden();
   await toastUndoButton(page).click();
   await expect(page.getByRole('heading', { name: 'Here it begins.' })).toBeVisible();
+
+  await test.step('the notes before and after an action each have a pin', async () => {
+    await page.keyboard.press('l');
+    await addNote(page, 'All are up.');
+    await page.getByRole('button', { name: 'Crash leader' }).click();
+    await page.keyboard.press('ArrowRight');
+    await expect(page.getByRole('heading', { name: 'All are up.' })).toBeHidden();
+    await addNote(page, 'One is down.');
+    await page.getByRole('button', { name: 'All are up.' }).click();
+    await expect(page.getByRole('button', { name: 'Crash leader' })).toBeEnabled();
+    await page.getByRole('button', { name: 'One is down.' }).click();
+    await expect(page.getByRole('button', { name: 'Crash leader' })).toBeDisabled();
+  });
 });
 
 test('a run that diverges from its saved digests says from when', async ({ page }) => {

@@ -12,6 +12,8 @@ export const share = {
   withAttempt: 'Include my attempt',
   playFromStart: 'Play from the start',
   activeBranchOnly: 'Only the current branch is shared.',
+  partialLesson:
+    'Only the cluster on screen is saved or shared, as far as you have played it. The rest of the lesson and your answers are not included.',
   code: 'QR code of the link',
   dense: 'The link is long, so the QR code is dense: scan it from close up.',
   tooLongForQrCode: 'The link is too long for a QR code.',

@@ -11,6 +11,7 @@ export const share: typeof english = {
   withAttempt: '附带我的解题过程',
   playFromStart: '从头播放',
   activeBranchOnly: '只分享当前分支。',
+  partialLesson: '只会保存或分享当前集群已播放的部分，不含课程的其余内容和你的作答。',
   code: '链接的二维码',
   dense: '链接较长，二维码较密：请靠近扫描。',
   tooLongForQrCode: '链接过长，无法生成二维码。',

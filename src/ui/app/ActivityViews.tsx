@@ -2,7 +2,7 @@
 import { useLayoutEffect } from 'react';
 import { ChunkError } from '../components/ChunkError.tsx';
 import { ErrorBoundary } from '../components/ErrorBoundary.tsx';
-import { useActivity, usePageState, useRunState, useRuns } from '../core/hooks.ts';
+import { useActivity, useBranches, usePageState, useRunState, useRuns } from '../core/hooks.ts';
 import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
 import type { StepProps } from '../core/slots.ts';
 import { tutorialRowOf } from '../core/stores/activity.ts';
@@ -21,6 +21,10 @@ const PausedPracticeBar = lazyComponent(
   ChunkError,
 );
 const MysteryBar = lazyComponent(() => import('../learn/lab/MysteryBar.tsx').then((m) => m.MysteryBar), ChunkError);
+const BackToNotesBanner = lazyComponent(
+  () => import('../regions/annotations/BackToNotesBanner.tsx').then((m) => m.BackToNotesBanner),
+  () => undefined,
+);
 const ChallengeBar = lazyComponent(
   () => import('../learn/challenge/ChallengeBar.tsx').then((m) => m.ChallengeBar),
   () => undefined,
@@ -36,6 +40,7 @@ export function ActivityBanners() {
   const isInAssignment = useRuns((runs) => runs.isInAssignment);
   const opening = usePageState((page) => page.openingRow);
   const isPracticePaused = usePageState((page) => page.isPracticePaused);
+  const hasBranchWithNotes = useBranches(({ marksByBranch }) => [...marksByBranch.values()].some((marks) => marks.length > 0));
   const row = opening?.row ?? tutorialRowOf(activity);
   const views = useLessonViews();
   const hasChallenge = useHasChallenge();
@@ -69,6 +74,11 @@ export function ActivityBanners() {
       {activity.type === 'scene' && activity.task !== undefined && (
         <ErrorBoundary isBanner>
           <SceneTaskBar id={activity.task} isHidden={activity.isTaskHidden === true} />
+        </ErrorBoundary>
+      )}
+      {hasBranchWithNotes && (
+        <ErrorBoundary isBanner>
+          <BackToNotesBanner />
         </ErrorBoundary>
       )}
     </>

@@ -31,7 +31,7 @@ function FollowAnnotations(): undefined {
   const stopTime = useFrameValue(() => {
     const time = run.playhead();
     if (challenge !== undefined && time >= challenge.at) return undefined;
-    return (annotationsAt(marks, time)[0] ?? marks.find(({ at }) => at > time))?.at;
+    return (annotationsAt(marks, run)[0] ?? marks.find(({ at }) => at > time))?.at;
   });
   const parts = marks.findLast(({ at }) => at === stopTime)?.draw;
   useLayoutEffect(() => {

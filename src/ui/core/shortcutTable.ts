@@ -1,8 +1,8 @@
 /** The table of all keyboard shortcuts that do not belong to one focused widget. The help dialog lists its labelled rows. */
 
 import type { Messages } from '../../i18n/index.ts';
+import { clickBack, clickForward } from './actions/annotationClicker.ts';
 import type { AppServices } from './appContext.tsx';
-import { goToAnnotation } from './run/annotationNavigation.ts';
 import { STORE_DETAILS } from './stores/storeView.ts';
 import { MAXIMIZABLE_REGIONS } from './stores/workbench.ts';
 import { isStoreVisible, toggleStore } from './storeVisibility.ts';
@@ -57,9 +57,14 @@ export const SHORTCUTS: readonly Shortcut[] = [
   // In both windows of a class, the keys that a presentation clicker sends work wherever the focus is.
   { key: /^PageDown$/, when: isOutsideDialogs, capture: () => true, run: 'classNext' },
   { key: /^PageUp$/, when: isOutsideDialogs, capture: () => true, run: 'classBack' },
-  // So they do in a lesson, unless the user has tabbed to a list or a slider that has a use for them.
-  { key: /^Page(Up|Down)$/, when: isOutsideDialogs, capture: hasPointerFocus, run: goToAdjacentStep },
-  { key: /^Page(Up|Down)$/, help: ['PgUp PgDn', 'goToAnnotation'], run: goToAdjacentAnnotation },
+  // So they do in a lesson or among notes, unless the user has tabbed to a list or a slider that has a use for them.
+  {
+    key: /^Page(Up|Down)$/,
+    when: isOutsideDialogs,
+    capture: hasPointerFocus,
+    help: ['PgUp PgDn', 'goToAnnotation'],
+    run: pressClicker,
+  },
   // A letter that is also a shortcut of the page chooses an answer only while the question has the focus.
   { key: LETTER, when: (press) => isIn(press, '[data-question]'), run: 'chooseAnswer' },
   { key: /^m$/, help: ['M', 'annotate'], run: (app) => app.actions.editAnnotation() },
@@ -198,12 +203,11 @@ export function stepForward({ pageState, runs }: AppServices, { shiftKey }: Pick
   else if (!pageState.getState().navigateLesson('next')) void run.goToStep('next');
 }
 
-function goToAdjacentStep({ pageState }: AppServices, { key }: KeyPress): boolean {
-  return pageState.getState().navigateLesson(key === 'PageUp' ? 'back' : 'forward');
-}
-
-function goToAdjacentAnnotation({ runs }: AppServices, { key }: KeyPress): boolean {
-  return goToAnnotation(runs.getState().run, key === 'PageUp');
+function pressClicker(app: AppServices, { key }: KeyPress): boolean {
+  const { navigateLesson, editedAnnotation } = app.pageState.getState();
+  if (navigateLesson(key === 'PageUp' ? 'back' : 'forward')) return true;
+  if (app.runs.getState().activity.type === 'lesson' || editedAnnotation !== undefined) return false;
+  return key === 'PageUp' ? clickBack(app) : clickForward(app);
 }
 
 function focusConsole({ pageState }: AppServices): void {

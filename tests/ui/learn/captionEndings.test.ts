@@ -34,7 +34,7 @@ test.each<[string, (app: AppServices) => unknown, number]>([
   run.play();
   captionEndings(app, summary, scene);
   const { marks } = run.state().annotations;
-  expect(annotationsAt(marks, run.playhead()).map(({ text }) => localize('en', text).slice(0, label.length))).toEqual([label]);
+  expect(annotationsAt(marks, run).map(({ text }) => localize('en', text).slice(0, label.length))).toEqual([label]);
   expect([run.state().playing, run.frame().highestCommitIndex]).toEqual([false, commitIndex]);
 
   // As after a reload.

@@ -11,6 +11,7 @@ import type { AppServices } from '../../core/appContext.tsx';
 import { CLUSTER_SIZES } from '../../core/format/clusterSizes.ts';
 import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
 import { PANEL_KEYS } from '../../core/stores/panels.ts';
+import { canAnnotate } from '../../core/stores/runs.ts';
 import { RESIZABLE_REGIONS } from '../../core/stores/settings.ts';
 import { DOCK_TABS, isDockTabVisible, MAXIMIZABLE_REGIONS } from '../../core/stores/workbench.ts';
 import { isStoreVisible, toggleStore } from '../../core/storeVisibility.ts';
@@ -122,7 +123,7 @@ const runs: CommandGroup = ({ app, messages }) => {
     { id: 'open', text: persistence.openRun, run: () => openFile(app) },
     { id: 'openLink', text: text.openLink, run: () => open('openLink') },
     { id: 'image', text: persistence.exportImage, run: () => open('imageExport') },
-    !isInAssignment(app) && { id: 'mark', text: persistence.addAnnotation, keys: 'M', run: app.actions.editAnnotation },
+    canAnnotate(app.runs.getState()) && { id: 'mark', text: persistence.addAnnotation, keys: 'M', run: app.actions.editAnnotation },
     !isInAssignment(app) && {
       id: 'goal',
       text: run.state().annotations.challenge === undefined ? text.setGoal : text.editGoal,

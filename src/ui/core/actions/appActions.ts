@@ -5,10 +5,10 @@
 
 import type { Action, Mark } from '../../../workers/index.ts';
 import type { Scheduler } from '../rendering/frameScheduler.ts';
-import { annotationsAt } from '../run/annotationNavigation.ts';
+import { shownAnnotations } from '../run/annotationNavigation.ts';
 import { isReadOnly } from '../stores/activity.ts';
 import type { PageStateStore } from '../stores/pageState.ts';
-import type { RunStore } from '../stores/runs.ts';
+import { canAnnotate, type RunStore } from '../stores/runs.ts';
 import type { SettingsStore } from '../stores/settings.ts';
 import type { LocalizedText, ToastStore } from '../stores/toasts.ts';
 import { type ClusterRequests, createClusterRequests } from './clusterRequests.ts';
@@ -110,10 +110,10 @@ function annotationActions(
 ): AnnotationActions {
   return {
     editAnnotation() {
-      if (runs.getState().isInAssignment) return;
+      if (!canAnnotate(runs.getState())) return;
       run().pause();
       pageState.getState().setTab('stage');
-      pageState.getState().setEditedAnnotation(annotationsAt(run().state().annotations.marks, run().playhead()).at(-1) ?? 'new');
+      pageState.getState().setEditedAnnotation(shownAnnotations(run()).at(-1) ?? 'new');
     },
     setAnnotations(text, marks) {
       const currentRun = run();

@@ -1,19 +1,31 @@
-/** Finds the annotations at the playhead and jumps between them. Part of the first view; the annotation UI is lazy-loaded. */
+/** Finds the annotations at the playhead. Part of the first view; the annotation UI is lazy-loaded. */
 import type { Mark, RunPlayback } from '../../../workers/index.ts';
 
-/** In order. A run shared from its past opens 1 µs after the shared moment, so annotations 1 µs before the playhead count too. */
-export function annotationsAt(marks: readonly Mark[], playhead: number): readonly Mark[] {
-  const at = marks.findLast((mark) => mark.at <= playhead)?.at ?? Number.NEGATIVE_INFINITY;
-  return at < playhead - 1 ? [] : marks.filter((mark) => mark.at === at);
+export type RunPosition = Pick<RunPlayback, 'playhead' | 'live'>;
+
+/**
+ * The last instant whose events are on screen, and so the time of an annotation that is placed now. The live edge has yet to be
+ * simulated: the next action gets its time, and would appear in an annotation there.
+ */
+export function shownTime(run: RunPosition): number {
+  return Math.max(0, Math.min(run.playhead(), run.live() - 1));
 }
 
-/** Goes to the next or the previous annotation. @returns false if there is none */
-export function goToAnnotation(run: RunPlayback, isBack: boolean): boolean {
-  const { marks } = run.state().annotations;
-  const playhead = run.playhead();
-  const mark = isBack ? marks.findLast(({ at }) => at < playhead - 1) : marks.find(({ at }) => at > playhead);
-  if (mark !== undefined) seekOrPlayTo(run, mark.at);
-  return mark !== undefined;
+/** The annotations at the playhead, or else at the {@link shownTime}, in order. */
+export function annotationsAt(marks: readonly Mark[], run: RunPosition): readonly Mark[] {
+  const at = marks.findLast((mark) => mark.at <= run.playhead())?.at ?? Number.NEGATIVE_INFINITY;
+  return at < shownTime(run) ? [] : marks.filter((mark) => mark.at === at);
+}
+
+/** Empty during playback, and while a run is still replaying to the time at which it opens. */
+export function shownAnnotations(run: RunPlayback): readonly Mark[] {
+  const { annotations, playing, phase } = run.state();
+  return playing || phase === 'starting' ? [] : annotationsAt(annotations.marks, run);
+}
+
+/** Whether a correct answer has been chosen. @param answered the answers chosen so far, by question */
+export function isRevealed(question: Mark, answered: ReadonlyMap<Mark, readonly number[]>): boolean {
+  return question.type === 'question' && (answered.get(question) ?? []).some((answer) => question.answers[answer]?.isRight);
 }
 
 /** Seeks to `time`, and plays on if that is beyond the live edge. */

@@ -2,7 +2,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Messages } from '../../../i18n/index.ts';
 import type { ActionDescription } from '../../../view/index.ts';
-import type { ExampleCalls, Run, SavedRun } from '../../../workers/index.ts';
+import type { ExampleCalls, Mark, Run, SavedRun } from '../../../workers/index.ts';
 import type { SerializedRun } from './serializedRun.ts';
 
 export interface ActionSummary extends ActionDescription {
@@ -47,8 +47,8 @@ export interface SerializedTree {
 export interface BranchManager {
   /** Starts a branch at the playhead. @param act called once the new branch is current */
   startBranch(act?: () => void): void;
-  /** Makes a branch current, paused at its end. */
-  switchTo(id: number): void;
+  /** Makes a branch current, paused. @param at virtual µs; omitted: its end */
+  switchTo(id: number, at?: number): void;
   /** Shows the current run and this branch side by side. @param names the display names of both */
   compare(id: number, names: readonly [string, string]): void;
   /** Shows the current run and a saved run side by side. */
@@ -82,6 +82,8 @@ export type SameActions = Readonly<Record<'skipped' | 'redirected' | 'extended',
 export interface Branches {
   /** Undefined: the run has only one branch. */
   readonly tree: BranchTree | undefined;
+  /** The annotations of each branch when it was last left, by id. */
+  readonly marksByBranch: ReadonlyMap<number, readonly Mark[]>;
   readonly pending: PendingBranch | undefined;
   /** Lazy-loads the branch manager. Undefined: its chunk failed to load. */
   readonly loadManager: () => Promise<BranchManager | undefined>;
@@ -92,6 +94,7 @@ export type BranchStore = StoreApi<Branches>;
 export function createBranches(): BranchStore {
   return createStore<Branches>()(() => ({
     tree: undefined,
+    marksByBranch: new Map(),
     pending: undefined,
     loadManager: async () => undefined,
   }));

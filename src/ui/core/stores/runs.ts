@@ -50,6 +50,11 @@ export function isContinuation({ clusterKey, activity, run }: Runs, before: Runs
   return challenge !== undefined && deepEqual(challenge, before.run.state().annotations.challenge);
 }
 
+/** A lesson shows its own texts instead of the run's annotations, so an edit would have no effect there. */
+export function canAnnotate({ activity, isInAssignment }: Runs): boolean {
+  return activity.type !== 'lesson' && !isInAssignment;
+}
+
 /** Resolves when a new run is ready or has failed. */
 export function whenStarted(run: Run): Promise<void> {
   if (run.state().phase !== 'starting') return Promise.resolve();

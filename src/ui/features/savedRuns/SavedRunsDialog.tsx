@@ -7,6 +7,7 @@ import { chooseFile } from '../../components/chooseFile.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import { FrameDownloadNote } from '../../components/FrameDownloadNote.tsx';
+import { PartialLessonNote } from '../../components/PartialLessonNote.tsx';
 import { UpdatePrompt } from '../../components/UpdatePrompt.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
@@ -32,6 +33,7 @@ export function SavedRunsDialog() {
     <Dialog title={title} size="text" onClose={close}>
       <div ref={content}>
         {summaries !== undefined && <SaveForm library={library} />}
+        <PartialLessonNote className={styles.note} />
         {library.error !== undefined && <ErrorMessage failure={library.error} />}
         <p className={styles.note} role="status" hidden={library.partialExport === undefined}>
           {library.partialExport !== undefined && messages.activeBranchOnly(library.partialExport || messages.unnamed)}

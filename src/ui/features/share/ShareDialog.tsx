@@ -8,6 +8,7 @@ import { Button } from '../../components/Button.tsx';
 import { CopyButton } from '../../components/CopyButton.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { FrameDownloadNote } from '../../components/FrameDownloadNote.tsx';
+import { PartialLessonNote } from '../../components/PartialLessonNote.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useBranches, useRun } from '../../core/hooks.ts';
@@ -79,6 +80,7 @@ export function ShareDialog() {
           {shownLink !== undefined && <LinkQrCode link={shownLink} />}
           <div className={styles.actions}>
             <p>{noLinkReason ?? intro}</p>
+            <PartialLessonNote className={styles.local} />
             {challenge && (
               <label>
                 <input type="checkbox" checked={hasAttempt} onChange={(event) => setHasAttempt(event.target.checked)} />{' '}

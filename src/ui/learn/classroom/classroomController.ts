@@ -2,8 +2,8 @@
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Mark, Run } from '../../../workers/index.ts';
+import { clickBack, clickForward } from '../../core/actions/annotationClicker.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { goToAnnotation } from '../../core/run/annotationNavigation.ts';
 import type { LessonPlayer } from '../lessons/lessonPlayer.ts';
 import { loadLessonPlayer } from '../lessons/openLesson.ts';
 import { isHandedOver } from '../lessons/player/lessonState.ts';
@@ -70,7 +70,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     const lesson = lessonState();
     const moment =
       lesson === undefined
-        ? positionInRun(annotations.marks, run.playhead(), playing, pageState.getState().answered)
+        ? positionInRun(annotations.marks, run, playing, pageState.getState().answered)
         : positionInLesson(lesson, playing);
     const question = moment.current.find((mark) => mark.type === 'question');
     const rounds = question === undefined ? [] : (classState.votes[voteKey(question)] ?? []);
@@ -109,32 +109,34 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     if (nextLesson !== undefined) return void openNextLesson(nextLesson.id);
     if (lesson?.where === 'step' && lesson.steps[lesson.at]?.type === 'ask' && !lesson.chosen.has(lesson.at)) return void reveal();
     if (app.pageState.getState().navigateLesson('next')) return;
-    if (run.state().playing) {
-      if (!goToAnnotation(run, false)) run.pause();
-    } else run.play();
+    if (reveal() || clickForward(app)) return;
+    if (run.state().playing) run.pause();
+    else run.play();
   }
 
-  function goBack(run: Run): void {
+  function goBack(): void {
     if (app.pageState.getState().navigateLesson('back')) return;
     // From a branch or a challenge, Back returns to the lesson.
     if (player?.store.getState().current !== undefined) player.returnToLesson();
-    else goToAnnotation(run, true);
+    else clickBack(app);
   }
 
-  function reveal(): void {
+  /** @returns false if no question is open */
+  function reveal(): boolean {
     const { current = [], rounds = [], isAnswered } = store.getState().projectorState ?? {};
     const question = current.find((mark) => mark.type === 'question');
-    if (question === undefined || isAnswered) return;
+    if (question === undefined || isAnswered) return false;
     const right = question.answers.findIndex(({ isRight }) => isRight);
     const mostVoted = mostVotedAnswer(rounds);
     if (lessonState() !== undefined) {
       if (mostVoted === undefined) player?.next();
       else player?.choose(mostVoted);
-      return;
+      return true;
     }
     // Mark the most popular answer as wrong, then explain the correct one.
     if (mostVoted !== undefined && mostVoted !== right) pageState.getState().answer(question, mostVoted);
     pageState.getState().answer(question, right);
+    return true;
   }
 
   function count(round: number, votes: VoteCounts): void {
@@ -163,7 +165,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
         goForward(run);
         break;
       case 'back':
-        goBack(run);
+        goBack();
         break;
       case 'reveal':
         reveal();

@@ -2,7 +2,7 @@
 
 import type { LessonSummary } from '../../../lessons/index.ts';
 import type { Mark } from '../../../workers/index.ts';
-import { annotationsAt } from '../../core/run/annotationNavigation.ts';
+import { annotationsAt, isRevealed, type RunPosition } from '../../core/run/annotationNavigation.ts';
 import type { LessonState } from '../lessons/player/lessonState.ts';
 import { LEGACY_QUESTIONS } from '../lessons/player/lessonVersion.ts';
 import { buttonOf } from '../lessons/player/steps.ts';
@@ -17,17 +17,17 @@ type PresentationPosition = Pick<
 /** @param answered the answers chosen so far, by question */
 export function positionInRun(
   marks: readonly Mark[],
-  playhead: number,
+  run: RunPosition,
   isPlaying: boolean,
   answered: ReadonlyMap<Mark, readonly number[]>,
 ): PresentationPosition {
-  const current = isPlaying ? [] : annotationsAt(marks, playhead);
-  const position = marks.filter(({ at }) => at <= playhead).length;
+  const current = isPlaying ? [] : annotationsAt(marks, run);
+  const position = marks.filter(({ at }) => at <= run.playhead()).length;
   const next = marks[position];
   // After the last annotation there is nothing to skip to, so the button plays or pauses.
   const forwardAction = isPlaying ? (next === undefined ? 'pause' : 'skip') : next === undefined ? 'play' : 'next';
   const question = current.find((mark) => mark.type === 'question');
-  const isAnswered = question !== undefined && (answered.get(question) ?? []).some((answer) => question.answers[answer]?.isRight);
+  const isAnswered = question !== undefined && isRevealed(question, answered);
   return { current, isPlaying, forwardAction, next, nextLesson: undefined, position, total: marks.length, isAnswered };
 }
 

@@ -102,7 +102,8 @@ function exportUpTo(
       ),
       ...(sessions?.open === true ? { isOpen: true } : {}),
     },
-    marks: run.about.marks.filter(({ at }) => at <= end),
+    // In the past, an annotation at `end` may be about an action that is left out.
+    marks: run.about.marks.filter(({ at }) => at <= Math.min(end, until)),
     digests: [],
     ...(run.about.challenge && { challenge: run.about.challenge }),
     ...(run.about.clients && { clients: run.about.clients }),

@@ -15,6 +15,7 @@ import {
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrameValue, useLanguage, useRun, useRunState } from '../../core/hooks.ts';
+import { shownTime } from '../../core/run/annotationNavigation.ts';
 import { subjectOf } from '../../core/stores/subject.ts';
 import styles from './AnnotationEditor.module.css';
 import { withAnnotation } from './annotationHelpers.ts';
@@ -32,10 +33,10 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
   const openedStore = subjectOf({ show: view })?.region === 'store';
   const [opensStore, setOpensStore] = useState(mark === 'new' ? storeView.getState().isShown : openedStore);
   const [error, setError] = useState<DraftError>();
-  const playhead = useFrameValue(() => run.playhead());
+  const now = useFrameValue(() => shownTime(run));
   const [chosen, setChosen] = useState(mark === 'new' ? undefined : mark.at);
   // A new annotation follows the playhead.
-  const at = chosen ?? playhead;
+  const at = chosen ?? now;
   const first = useRef<HTMLTextAreaElement>(null);
   useEffect(() => first.current?.focus(), []);
 
@@ -107,7 +108,7 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
         </Button>
         <Button onClick={close}>{messages.cancel}</Button>
         {mark !== 'new' && <Button onClick={remove}>{messages.remove}</Button>}
-        {at !== playhead && <Button onClick={() => setChosen(playhead)}>{messages.moveHere(formatClock(playhead))}</Button>}
+        {at !== now && <Button onClick={() => setChosen(now)}>{messages.moveHere(formatClock(now))}</Button>}
         <span className={styles.note} role="status">
           {error === undefined
             ? messages.editorTitle(formatClock(at))

@@ -4,6 +4,7 @@ import type { Mark } from '../../../workers/index.ts';
 import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage, usePageState } from '../../core/hooks.ts';
+import { isRevealed } from '../../core/run/annotationNavigation.ts';
 import styles from './Annotations.module.css';
 import { localize } from './annotationHelpers.ts';
 import { useHideExplanation } from './useHideExplanation.ts';
@@ -12,11 +13,12 @@ export function AnnotationQuestion({ question }: { readonly question: Extract<Ma
   const messages = useMessages();
   const language = useLanguage();
   const { pageState } = useApp();
-  const tried = usePageState((state) => state.answered.get(question)) ?? [];
+  const answered = usePageState((state) => state.answered);
+  const tried = answered.get(question) ?? [];
   const { answers } = question;
   const last = answers[tried.at(-1) ?? -1];
   const container = useRef<HTMLDivElement>(null);
-  useHideExplanation(container, tried.some((i) => answers[i]?.isRight) ? undefined : 'marks');
+  useHideExplanation(container, isRevealed(question, answered) ? undefined : 'marks');
   const feedback = last && (
     <>
       <b>{messages.questions.verdict(last.isRight)}</b> {localize(language, last.why)}

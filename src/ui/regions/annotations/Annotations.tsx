@@ -7,6 +7,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { estimateTextWidth } from '../../core/format/estimateTextWidth.ts';
 import { useActivity, useLanguage, usePageState, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
+import { canAnnotate } from '../../core/stores/runs.ts';
 import { subjectOf } from '../../core/stores/subject.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
 import { AnnotationEditor } from './AnnotationEditor.tsx';
@@ -105,7 +106,7 @@ function ContinueButton() {
 function EditButton() {
   const messages = useMessages().annotations;
   const { actions } = useApp();
-  if (useRuns((runs) => runs.isInAssignment)) return undefined;
+  if (!useRuns(canAnnotate)) return undefined;
   return (
     <Button
       kind="quiet"

@@ -5,7 +5,7 @@ import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useLanguage, useRun, useRunState } from '../../core/hooks.ts';
-import { seekOrPlayTo } from '../../core/run/annotationNavigation.ts';
+import { seekOrPlayTo, shownTime } from '../../core/run/annotationNavigation.ts';
 import { localize, withAnnotation } from '../annotations/annotationHelpers.ts';
 import { useCurrentAnnotations } from '../annotations/useCurrentAnnotations.ts';
 import styles from './AnnotationRow.module.css';
@@ -63,9 +63,9 @@ export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
     if (current === undefined || plot.current === undefined || row.current === null) return;
     if (current.to === undefined && Math.abs(event.clientX - current.from) <= CLICK_TOLERANCE) return;
     const pointerTime = Math.round(timeOf(plot.current, event.clientX - row.current.getBoundingClientRect().left));
-    current.to = Math.max(0, Math.min(run.live(), pointerTime));
     // Previews the target time during the drag.
-    run.seek(current.to);
+    run.seek(pointerTime);
+    current.to = shownTime(run);
     event.currentTarget.style.translate = `${xOf(plot.current, current.to)}px`;
     scheduler.wake();
   };
@@ -118,11 +118,15 @@ export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
 /** Positions the annotations directly in the DOM, since this may run in every frame. Each may extend up to the next. */
 function place(row: HTMLElement, plot: Plot, marks: readonly Mark[]): void {
   const places = marks.map(({ at }) => xOf(plot, at));
-  marks.forEach((_, i) => {
+  // The notes before and after an action are 1 µs apart, and would cover each other at any zoom.
+  marks.forEach(({ at }, i) => {
+    if (marks[i - 1]?.at === at - 1) places[i] = (places[i - 1] ?? 0) + PIN_WIDTH;
+  });
+  marks.forEach(({ at }, i) => {
     const element = row.children[i];
     const x = places[i] ?? 0;
     if (!(element instanceof HTMLElement)) return;
-    const isVisible = x >= plot.left - 1 && x <= plot.right;
+    const isVisible = x >= plot.left - 1 && xOf(plot, at) <= plot.right;
     element.hidden = !isVisible;
     if (!isVisible) return;
     const next = Math.min(plot.right, places[i + 1] ?? plot.right);

@@ -9,6 +9,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useActivity, useBranches, useFrame, usePainter, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
+import { canAnnotate } from '../../core/stores/runs.ts';
 import { useIsUsed } from '../../core/useIsUsed.ts';
 import type { ScaleListener } from './branches/BranchTracks.tsx';
 import {
@@ -70,7 +71,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt }
   // A lesson presents its annotations step by step, so the timeline must not reveal them.
   const isInLesson = useActivity(({ type }) => type === 'lesson');
   const hasUsedViews = useIsUsed('views');
-  const isInAssignment = useRuns((runs) => runs.isInAssignment);
+  const offersNote = useRuns(canAnnotate);
   const marks = useRunState((state) => state.annotations.marks);
   const hasAnnotations = marks.length > 0 && !isInLesson && !hidesAnnotations;
   const placeAnnotations = useRef<(plot: Plot) => void>(undefined);
@@ -234,7 +235,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt }
       style={rows}
     >
       {hasBranches && <Tracks onScale={onScale} tall={tall} />}
-      {!tall && !isLanes && !isInAssignment && hasUsedViews && (
+      {!tall && !isLanes && offersNote && hasUsedViews && (
         <IconButton
           icon="mark"
           className={styles.annotate}

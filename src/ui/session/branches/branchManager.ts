@@ -73,7 +73,8 @@ export function createBranchManager(app: AppServices): BranchManager {
   }
 
   function publish(run: Run): void {
-    branches.setState({ tree: forkedBranchSet(run)?.tree });
+    const { tree, left = [] } = forkedBranchSet(run) ?? {};
+    branches.setState({ tree, marksByBranch: new Map([...left].map(([id, { about }]) => [id, about.marks])) });
     // Autosave switches to a run once it has started. Until then the stored branches must remain those of the stored run.
     void Promise.all([ownTabName, whenStarted(run)]).then(([tab]) => {
       if (runs.getState().run !== run || !hasReplayed(run)) return;
@@ -164,7 +165,7 @@ export function createBranchManager(app: AppServices): BranchManager {
     );
   }
 
-  async function switchTo(id: number): Promise<void> {
+  async function switchTo(id: number, at?: number): Promise<void> {
     const { run: old, previousRun } = runs.getState();
     const branchSet = branchSetOf(old);
     const left = branchSet.left.get(id);
@@ -173,11 +174,11 @@ export function createBranchManager(app: AppServices): BranchManager {
     if (previousRun !== undefined && previousBranch?.branchSet === branchSet && previousBranch.id === id) {
       old.pause();
       await old.whenIdle();
-      previousRun.backToLive();
+      previousRun.seek(at ?? previousRun.live());
       makeCurrent(previousRun, branchSet, switchBranch(branchSet.tree, id));
       return;
     }
-    const opened = reopenRun({ ...left, playhead: left.live, isPlaying: false });
+    const opened = reopenRun({ ...left, playhead: at ?? left.live, isPlaying: false });
     if (await replay(opened)) makeCurrent(opened.run, branchSet, switchBranch(branchSet.tree, id));
   }
 
@@ -248,7 +249,7 @@ export function createBranchManager(app: AppServices): BranchManager {
     compare: compareBranch,
     compareWith,
     startBranch: (act = () => {}) => void startBranch(act),
-    switchTo: (id) => void switchTo(id),
+    switchTo: (id, at) => void switchTo(id, at),
   };
 }
 

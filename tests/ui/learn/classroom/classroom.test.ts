@@ -65,7 +65,7 @@ describe('the position in the presenter notes', () => {
   ];
   const [, question] = marks as [Mark, Mark, Mark];
   const at = (playhead: number, isPlaying = false, givenAnswers: readonly number[] = []) =>
-    positionInRun(marks, playhead, isPlaying, new Map([[question, givenAnswers]]));
+    positionInRun(marks, { playhead: () => playhead, live: () => playhead }, isPlaying, new Map([[question, givenAnswers]]));
 
   it('has the current and the next annotation, and the progress', () => {
     expect(at(20)).toMatchObject({ current: [question], next: marks[2], position: 2, total: 3, isAnswered: false });

@@ -32,7 +32,7 @@ export function ViolationView({ first: { invariant, isRisk, violation } }: { rea
     const isPhone = app.media(PHONE).matches;
     if (isPhone) app.pageState.getState().setTab('stage');
     // On a phone the panel has hidden any caption at this time, which is to be read first.
-    if (!isPhone || annotationsAt(run.state().annotations.marks, run.playhead()).length === 0) run.play();
+    if (!isPhone || annotationsAt(run.state().annotations.marks, run).length === 0) run.play();
     app.scheduler.wake();
   }
 

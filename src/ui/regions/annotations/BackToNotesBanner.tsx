@@ -1,0 +1,34 @@
+/** In a branch that lacks the later annotations, offers the way back to them. */
+import { useState } from 'react';
+import type { Run } from '../../../workers/index.ts';
+import { Banner, BannerText } from '../../components/Banner.tsx';
+import { Button } from '../../components/Button.tsx';
+import { findAnnotatedBranch, returnToAnnotatedBranch } from '../../core/actions/annotatedBranch.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useBranches, useRun, useRunState } from '../../core/hooks.ts';
+
+export function BackToNotesBanner() {
+  const messages = useMessages().annotations;
+  const app = useApp();
+  const run = useRun();
+  const [closedIn, setClosedIn] = useState<Run>();
+  // Subscribes to the inputs of `findAnnotatedBranch`.
+  useBranches(({ marksByBranch }) => marksByBranch);
+  useRunState(({ annotations }) => annotations);
+  const branch = findAnnotatedBranch(app);
+  if (branch === undefined || closedIn === run) return undefined;
+  return (
+    <Banner
+      variant="compact"
+      aria-label={messages.back}
+      buttons={
+        <Button kind="primary" onClick={() => returnToAnnotatedBranch(app, branch)}>
+          {messages.back}
+        </Button>
+      }
+      close={{ label: messages.stay, onClick: () => setClosedIn(run) }}
+    >
+      <BannerText>{messages.inOtherBranch}</BannerText>
+    </Banner>
+  );
+}
