@@ -10,10 +10,13 @@ import { loadLesson } from '../../../../src/lessons/index.ts';
 import { enterAssignment, leaveAssignment } from '../../../../src/ui/learn/assignments/currentAssignment.ts';
 import { challengeSessionOf } from '../../../../src/ui/learn/challenge/challengeSession.ts';
 import { lessonPlayerOf } from '../../../../src/ui/learn/lessons/lessonPlayer.ts';
+import { resumeLesson } from '../../../../src/ui/learn/lessons/openLesson.ts';
+import { performEffect } from '../../../../src/ui/learn/lessons/player/performEffect.ts';
 import { questionSteps, stepsOf } from '../../../../src/ui/learn/lessons/player/steps.ts';
 import { loadLessonPosition } from '../../../../src/ui/learn/lessons/player/storedPosition.ts';
 import { readProgress } from '../../../../src/ui/persistence/courseProgress.ts';
 import { createBranchManager } from '../../../../src/ui/session/branches/branchManager.ts';
+import { returnToPreviousRun } from '../../../../src/ui/session/replaceRun.ts';
 import { ASSIGNMENT } from '../../../assignments/support.ts';
 import { WAIT_TIMEOUT_MS } from '../../../scale.ts';
 import { createInlineApp } from '../tutorial/inlineApp.ts';
@@ -101,4 +104,22 @@ test('Back returns from a cluster that was handed over, unless the user has work
   expect([app.runs.getState().activity.type, readProgress().intro?.isDone]).toEqual(['free', true]);
   await player.open('intro', { step: 'stored' });
   expect(loadLessonPosition()?.step).toBe(0);
+});
+
+test('restoring an earlier run of the lesson keeps the answers given since', async () => {
+  const { app, player, shown } = openPage();
+  await player.open('L03', { step: FIRST_QUESTION });
+  await player.open('L03', { step: SECOND_QUESTION });
+  player.choose(1);
+  returnToPreviousRun(app);
+  await resumeLesson(app, 'restore');
+  expect([shown()?.at, shown()?.chosen.get(SECOND_QUESTION)]).toEqual([FIRST_QUESTION, 1]);
+});
+
+test('discarding a run disposes of it, and not of the run on the page', () => {
+  const { app, run } = openPage();
+  const opened = { run: app.runs.getState().start(1), sessions: undefined };
+  const disposals = [opened.run, run()].map((each) => vi.spyOn(each, 'dispose'));
+  performEffect(app, { type: 'discardRun', opened }, vi.fn());
+  expect(disposals.map(({ mock }) => mock.calls.length)).toEqual([1, 0]);
 });
