@@ -39,9 +39,7 @@ export function findAnnotatedBranch({ runs, branches }: AnnotationStores): Annot
 }
 
 export function returnToAnnotatedBranch({ branches, pageState, toasts }: AnnotationStores, { id, at }: AnnotatedBranch): void {
-  // The toast of an action in this branch would contradict the other.
-  const { current: toast, dismiss } = toasts.getState();
-  if (toast?.tone === 'done' && toast.button === undefined) dismiss(toast.id);
+  toasts.getState().dismissAction();
   pageState.getState().setTab('stage');
   void branches
     .getState()

@@ -25,6 +25,8 @@ export interface Toasts {
   show(toast: Omit<Toast, 'id'>): void;
   /** Removes toast `id` if it is still the current one. */
   dismiss(id: number): void;
+  /** Removes the toast of the user's last action, which would contradict the picture of another branch. */
+  dismissAction(): void;
 }
 
 export type ToastStore = StoreApi<Toasts>;
@@ -34,6 +36,10 @@ export function createToasts(): ToastStore {
   return createStore<Toasts>()((set, get) => ({
     current: undefined,
     show: (toast) => set({ current: { ...toast, id: ++last } }),
+    dismissAction: () => {
+      const { current } = get();
+      if (current?.tone === 'done' && current.button === undefined) set({ current: undefined });
+    },
     dismiss: (id) => {
       if (get().current?.id === id) set({ current: undefined });
     },

@@ -77,9 +77,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     setAutoplay: (isAutoplay) => dispatch({ type: 'setAutoplay', isAutoplay }),
     returnToLesson() {
       beginOpenRequest(app);
-      // The toast of the user's action would contradict the lesson's picture.
-      const { current: toast, dismiss } = toasts.getState();
-      if (toast?.tone === 'done' && toast.button === undefined) dismiss(toast.id);
+      toasts.getState().dismissAction();
       const { tree } = branches.getState();
       const hasLessonBranch = tree?.branches.some(({ id }) => id === ORIGINAL_BRANCH && id !== tree.present) === true;
       dispatch({ type: 'returnToLesson', hasLessonBranch });

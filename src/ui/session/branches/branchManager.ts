@@ -174,6 +174,7 @@ export function createBranchManager(app: AppServices): BranchManager {
     if (previousRun !== undefined && previousBranch?.branchSet === branchSet && previousBranch.id === id) {
       old.pause();
       await old.whenIdle();
+      if (runs.getState().run !== old) return;
       previousRun.seek(at ?? previousRun.live());
       makeCurrent(previousRun, branchSet, switchBranch(branchSet.tree, id));
       return;

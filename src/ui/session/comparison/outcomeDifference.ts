@@ -5,7 +5,7 @@
 import type { ActionOutcome, RunOutcomes } from '../../../view/index.ts';
 
 export interface OutcomeDifference {
-  /** What differs; a duration is reported only if no action differs in anything else. */
+  /** The kind of difference; a duration is reported only if no action differs in anything else. */
   readonly field: (typeof RESULTS)[number] | (typeof DURATIONS)[number];
   readonly outcomes: readonly [ActionOutcome, ActionOutcome];
 }

@@ -16,7 +16,7 @@ import { questionSteps, stepsOf } from '../../../../src/ui/learn/lessons/player/
 import { loadLessonPosition } from '../../../../src/ui/learn/lessons/player/storedPosition.ts';
 import { readProgress } from '../../../../src/ui/persistence/courseProgress.ts';
 import { createBranchManager } from '../../../../src/ui/session/branches/branchManager.ts';
-import { returnToPreviousRun } from '../../../../src/ui/session/replaceRun.ts';
+import { resetCluster, returnToPreviousRun } from '../../../../src/ui/session/replaceRun.ts';
 import { ASSIGNMENT } from '../../../assignments/support.ts';
 import { WAIT_TIMEOUT_MS } from '../../../scale.ts';
 import { createInlineApp } from '../tutorial/inlineApp.ts';
@@ -82,6 +82,17 @@ test('a branch is stored as one, and the way back leads to the lesson’s own ru
   expect(store.getState().owner?.next?.id).toBe('nextLesson');
   await player.leave();
   expect(store.getState().owner).toBeUndefined();
+});
+
+test('Reset wins over a return to the lesson’s branch that is under way', async () => {
+  const { app, player, reach, run } = openPage();
+  await player.open('L03', { step: FIRST_QUESTION });
+  app.actions.inject({ type: 'pause', member: 2 });
+  await reach('branch');
+  vi.spyOn(run(), 'whenIdle').mockImplementationOnce(async () => resetCluster(app, 1));
+  player.returnToLesson();
+  await new Promise((resolve) => setImmediate(resolve));
+  expect(run().scenario.members).toBe(1);
 });
 
 test('a scene plays up to its first step, except for a row of the tutorial', async () => {

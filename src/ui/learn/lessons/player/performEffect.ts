@@ -32,7 +32,7 @@ export function performEffect(app: AppServices, effect: PlayerEffect, dispatch: 
       run.backToLive();
       return run.advanceTo(effect.skip.time).finally(() => dispatch({ type: 'skipped', skip: effect.skip }));
     case 'load':
-      return startRun(effect.load, currentOpenRequest(app), dispatch);
+      return startRun(app, effect.load, dispatch);
     case 'showRun':
       return showRun(app, effect);
     case 'discardRun':
@@ -58,15 +58,23 @@ export function performEffect(app: AppServices, effect: PlayerEffect, dispatch: 
   }
 }
 
-async function startRun(load: Load, signal: AbortSignal, dispatch: Dispatch): Promise<void> {
-  const abort = () => dispatch({ type: 'loadAborted', load });
+async function startRun(app: AppServices, load: Load, dispatch: Dispatch): Promise<void> {
+  const signal = currentOpenRequest(app);
   const source = runAt(load.target, load.start?.tutorialRow === undefined);
-  if (source === undefined) return abort();
+  if (source === undefined) return dispatch({ type: 'loadAborted', load });
   const run = openSavedRun(source.run, source.examples);
+  const abort = () => {
+    dispatch({ type: 'loadAborted', load });
+    run.dispose();
+  };
   signal.addEventListener('abort', abort);
   await whenStarted(run);
   signal.removeEventListener('abort', abort);
-  if (run.state().phase === 'failed') abort();
+  if (signal.aborted) return;
+  if (run.state().phase === 'failed') {
+    abort();
+    return app.actions.reportChunkError();
+  }
   const sessions = isInScene(load.target) ? importSessions(source.run.consoles) : undefined;
   dispatch({ type: 'loaded', load, opened: { run, sessions } });
 }
