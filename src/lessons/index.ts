@@ -18,7 +18,7 @@ export { countInFlight, MESSAGE_FUNCTIONS, MESSAGE_KINDS } from './conditions/me
 export { compileCondition, type Scope, type Signature } from './conditions/typeCheck.ts';
 export { CHAPTERS, INTRO_ID, PATH_IDS, PATHS, type PathId, TOPIC_IDS, type TopicId } from './course.ts';
 export type { CompiledDrill, CompiledLesson } from './load.ts';
-export type { BilingualText, Catalog, Challenge, Lesson, LessonSummary, SceneSummary } from './types.ts';
+export type { BilingualText, Catalog, Challenge, Lesson, LessonSummary, LessonTask, SceneSummary } from './types.ts';
 
 export const CATALOG: Catalog = catalogJson;
 

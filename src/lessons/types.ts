@@ -20,7 +20,7 @@ export interface Lesson extends LessonSummary {
   readonly look?: BilingualText;
   /** For the ending: what the user now knows, and things to try on the last scene's cluster. */
   readonly summary?: BilingualText;
-  readonly try?: readonly BilingualText[];
+  readonly try?: readonly LessonTask[];
   /** Played in order. Each is a separate run with marks, played from its `place` to its `end`. */
   readonly scenes: readonly SavedRun[];
   /** Only the introduction has none. */
@@ -62,4 +62,9 @@ export interface Catalog {
   readonly lessons: readonly LessonSummary[];
   readonly drills: readonly DrillSummary[];
   readonly scenes: readonly SceneSummary[];
+}
+
+export interface LessonTask extends BilingualText {
+  /** The condition that ticks it off. */
+  readonly done?: string;
 }

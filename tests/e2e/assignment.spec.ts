@@ -111,6 +111,8 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
 
 test('exercises are drawn from a name that stays fixed, and their first answers are graded', async ({ page }) => {
   await openUnseeded(page);
+  // Chromium grants persistent storage to a site that earlier tests have used much.
+  await page.evaluate(() => void Object.assign(navigator.storage, { persist: async () => false, persisted: async () => false }));
   await chooseMenuItem(page, 'teach', 'assignments');
   await page.getByRole('textbox', { name: 'Title' }).fill('Votes');
   await page.getByText('Practice exercises').click();

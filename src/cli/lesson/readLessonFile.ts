@@ -1,7 +1,14 @@
 /** Reads a lesson file (docs/lessons.md) and validates all of it before anything plays. */
 
 import { describeFullWidth } from '../../base/index.ts';
-import { type BilingualText, CHAPTERS, CLUSTER_FUNCTIONS, describeUnknown, type Scope } from '../../lessons/index.ts';
+import {
+  type BilingualText,
+  CHAPTERS,
+  CLUSTER_FUNCTIONS,
+  describeUnknown,
+  type LessonTask,
+  type Scope,
+} from '../../lessons/index.ts';
 import {
   ACTION_KINDS,
   type ActionKind,
@@ -37,7 +44,7 @@ export interface LessonSource {
   readonly minutes: number;
   readonly look: BilingualText | undefined;
   readonly summary: BilingualText | undefined;
-  readonly try: readonly BilingualText[] | undefined;
+  readonly try: readonly LessonTask[] | undefined;
   /** The display names of clients, by their names in commands. */
   readonly clients: ReadonlyMap<string, MarkText>;
   readonly scenes: readonly SceneSource[];
@@ -136,8 +143,8 @@ export function readSource(text: string, file: string): LessonSource {
     minutes: minutes === undefined ? 0 : readMinutes(minutes),
     look: look && readBilingualText(look),
     summary: summary && readBilingualText(summary),
-    try: suggestions?.oneOrMore().map(readBilingualText),
     scenes: readScenes(steps ?? node.fail('steps is missing'), base, members),
+    try: suggestions?.oneOrMore().map((task) => readTask(task, pageScope(members))),
     challenge: challenge && readChallenge(challenge, challenge.fields(...CHALLENGE_KEYS), base, members),
   };
   checkScenarioMembers(scenario, members);
@@ -266,6 +273,12 @@ function readChallenge(
 /** The page evaluates these conditions, and the user's commands have no names there. */
 function pageScope(members: ReadonlySet<number>): Scope {
   return { functions: CLUSTER_FUNCTIONS, members: [...members], commands: [] };
+}
+
+function readTask(node: YamlNode, scope: Scope): LessonTask {
+  if (!Object.hasOwn(Object(node.json()), 'text')) return readBilingualText(node);
+  const { text = node, done } = node.fields('text', 'done');
+  return { ...readBilingualText(text), ...(done && { done: readCondition(done, scope).text }) };
 }
 
 function readConditionalTexts(list: YamlNode, scope: Scope): readonly ConditionalText[] {

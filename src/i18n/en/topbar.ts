@@ -4,6 +4,8 @@ export const topbar = {
   learn: 'Learn',
   teach: 'Teach',
   runs: 'Runs',
+  viewSwitch: 'Level of detail',
+  viewModes: { simple: 'Simple', detailed: 'Detailed' },
   view: 'View',
   search: 'Search',
   labCommand: { text: 'Lab: change a rule…', note: 'Unsafe, stuck or harmless?' },

@@ -6,6 +6,8 @@ export const topbar: typeof english = {
   learn: '学习',
   teach: '教学',
   runs: '运行记录',
+  viewSwitch: '显示详略',
+  viewModes: { simple: '简洁', detailed: '详细' },
   view: '视图',
   search: '搜索',
   labCommand: { text: '实验室：改动一条规则…', note: '不安全、卡住，还是无害？' },

@@ -112,7 +112,7 @@ const FUNCTIONS = {
     return index === 0 || next === 0 ? 0 : next - committedTerm(frame, index);
   },
   /** Time since the last fault or repair. Client requests do not count. */
-  since: ({ frame, journal }: RunPoint) => frame.time - (journal.findLast(({ action }) => isFaultOrRepair(action))?.at ?? 0),
+  since: ({ frame, journal }: RunPoint) => frame.time - lastChangeAt(journal),
   /** Time since the current partition began; 0 if there is none. */
   parted: ({ frame, journal }: RunPoint) => {
     const last = journal.findLast(({ action }) => action.type === 'cut' || action.type === 'heal');
@@ -123,9 +123,16 @@ const FUNCTIONS = {
    * count.
    */
   answered: ({ frame, journal }: RunPoint) => {
-    const changedAt = journal.findLast(({ action }) => isFaultOrRepair(action))?.at ?? 0;
+    const changedAt = lastChangeAt(journal);
     const puts = frame.calls.filter(({ kind, state, begunAt }) => kind === 'put' && state === 'ok' && begunAt >= changedAt);
     return Math.max(0, ...puts.map(({ begunAt, endedAt }) => endedAt - begunAt));
+  },
+  /** 'ok' or 'failed', for the latest command of this kind that has ended since the last fault or repair; '' if there is none. */
+  outcome: ({ frame, journal }: RunPoint, command: Value) => {
+    const request = command === 'get' ? 'range' : command;
+    const last = frame.callIndex.commands.findLast(({ result }) => result.request === request && result.at <= frame.time)?.result;
+    if (last === undefined || last.at < lastChangeAt(journal)) return '';
+    return ['failed', 'compacted', 'futureRevision', 'leaseMissing'].includes(last.type) ? 'failed' : 'ok';
   },
   /** Number of distinct values that simultaneous serializable reads of one key have just returned. */
   answers: (point: RunPoint) =>
@@ -134,6 +141,10 @@ const FUNCTIONS = {
       ...serializableReads(point).map((reads) => new Set(reads.map(({ member, key }) => valueAt(point, member, key))).size),
     ),
 } as const;
+
+function lastChangeAt(journal: RunPoint['journal']): number {
+  return journal.findLast(({ action }) => isFaultOrRepair(action))?.at ?? 0;
+}
 
 /** Journal action types, for the verbs that have another name there. */
 const ACTION_TYPES: Readonly<Record<string, string>> = { stop: 'crash', start: 'restart', timeout: 'electionTimeout' };
@@ -177,6 +188,7 @@ export const CLUSTER_FUNCTIONS: Readonly<Record<keyof typeof FUNCTIONS, Signatur
   since: { parameters: [], result: 'time' },
   parted: { parameters: [], result: 'time', isOptional: true },
   answered: { parameters: [], result: 'time', isOptional: true },
+  outcome: { parameters: ['text'], result: 'text', isOptional: true },
   answers: { parameters: [], result: 'number', isOptional: true },
 };
 

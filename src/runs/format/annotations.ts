@@ -68,7 +68,7 @@ function shownViewShape(version: FormatVersion): Shape<ShownView> {
   );
 }
 
-const PARTS = list(word(...PICTURE_PARTS), { most: PICTURE_PARTS.length });
+export const PARTS = list(word(...PICTURE_PARTS), { most: PICTURE_PARTS.length });
 
 function markShape(version: FormatVersion): Shape<Mark> {
   const at = required(MOMENT);

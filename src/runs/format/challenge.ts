@@ -5,10 +5,10 @@ import { DEFAULT_CHALLENGE_LIMIT, MAX_CHALLENGE_LIMIT, MAX_CONDITION_LENGTH, MAX
 import type { FormatVersion } from '../model/savedRun.ts';
 import { VIEW_NAMES } from '../model/shownView.ts';
 import { MOMENT } from '../notation/sharedShapes.ts';
-import { list, optional, record, required, withDefault } from '../validation/containers.ts';
+import { fieldsIf, list, optional, record, required, withDefault } from '../validation/containers.ts';
 import { scaled, text, word } from '../validation/scalars.ts';
 import type { Shape } from '../validation/shape.ts';
-import { LOCALIZED_TEXT, subjectName } from './annotations.ts';
+import { LOCALIZED_TEXT, PARTS, subjectName } from './annotations.ts';
 
 /** In a file, the setup is the journal before `at`. */
 export type ChallengeFields = Omit<RunChallenge, 'setup'>;
@@ -33,6 +33,7 @@ export function challengeShape(version: FormatVersion): Shape<ChallengeFields> {
     story: optional(BILINGUAL_TEXT, 'An incident report, shown before the task'),
     why: optional(BILINGUAL_TEXT, 'Shown when the challenge is passed'),
     show: optional(subjectName(VIEW_NAMES, version), 'The view to open'),
+    ...fieldsIf(version >= 4, { draw: optional(PARTS, 'The parts of the picture that the task is about') }),
     goal: required(CONDITION, 'The condition to make true'),
     always: optional(CONDITION, 'A condition that must hold throughout'),
     impossibleAfter: optional(CONDITION, 'For a goal that cannot be reached: when the user has tried enough'),

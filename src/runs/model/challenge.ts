@@ -1,5 +1,6 @@
 /** Types of a challenge: a task with a goal and rules. `src/lessons/challenges` judges attempts. */
 import type { JournalEntry, SimTime } from '../../sim/index.ts';
+import type { PicturePart } from './pictureParts.ts';
 import type { ShownView } from './shownView.ts';
 
 /** The kinds of requests that change the cluster. Requests that only read are always allowed. */
@@ -21,6 +22,8 @@ export interface BilingualText {
 
 /** Conditions are texts in the language of docs/lessons.md. */
 export interface ChallengeRules {
+  /** The parts that the task is about, which its Simple view draws. Omitted: the challenge opens in the Detailed view. */
+  readonly draw?: readonly PicturePart[] | undefined;
   readonly text: BilingualText;
   /** A drill's incident report, shown before the task. */
   readonly story?: BilingualText | undefined;

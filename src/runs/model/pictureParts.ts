@@ -7,5 +7,17 @@ export const DEFAULT_PARTS = [
   ...(['notes', 'quorum', 'card', 'headline', 'controls', 'storeDetails'] as const),
 ] as const;
 
+/** The controls that a student needs to act. */
+export const HANDS_ON_PARTS = ['prompt', 'quickActions', 'play'] as const;
+
+/** `controls` means all of these. */
+export const CONTROL_PARTS = [...HANDS_ON_PARTS, 'timeline', 'panels'] as const;
+
+export const SIMPLE_PARTS = [
+  ...(['links', 'roles', 'values', 'clients', 'log', 'commit'] as const),
+  ...(['appends', 'replies', 'heartbeats', 'timers', 'votes', 'terms', 'headline'] as const),
+  ...HANDS_ON_PARTS,
+] as const;
+
 export const PICTURE_PARTS = [...DEFAULT_PARTS, 'latencies', 'elapsed', 'timeouts', 'preVote'] as const;
-export type PicturePart = (typeof PICTURE_PARTS)[number];
+export type PicturePart = (typeof PICTURE_PARTS | typeof CONTROL_PARTS)[number];

@@ -172,7 +172,7 @@ const Desktop = memo(function Desktop() {
   const starting = useStarting();
   const maximized = useWorkbench((state) => state.maximized);
   const drawn = useDrawn();
-  const hasRail = useHasRail() && drawn.controls;
+  const hasRail = useHasRail() && drawn.panels;
   const isLogBelow = useIsLogBelowStage();
   const showsStore = useStoreView((view) => view.isShown);
   const hasPanel = usePanels(({ open }) => open.length > 0);
@@ -186,8 +186,8 @@ const Desktop = memo(function Desktop() {
         data-has-rail={hasRail || undefined}
         data-store={showsStore ? (hasPanel ? 'besidePanel' : 'alone') : undefined}
         data-maximized={maximized}
-        data-hides-controls={!drawn.controls || undefined}
-        data-narrow-stage={(hasOneMember && !drawn.clients && !drawn.controls) || undefined}
+        data-hides-controls={!drawn.prompt || undefined}
+        data-narrow-stage={(hasOneMember && !drawn.clients && !drawn.prompt) || undefined}
         data-tall-column={isColumnTall || undefined}
       >
         <ErrorBoundary>
@@ -240,7 +240,7 @@ function StoreColumn() {
   return (
     <div className={styles.store} data-maximizable="store">
       <ErrorBoundary>
-        <LazyStore regionSwitch={drawn.controls && <RegionSwitch current="store" />} />
+        <LazyStore regionSwitch={drawn.prompt && <RegionSwitch current="store" />} />
         {needsLog && <ReplicatedLog />}
       </ErrorBoundary>
       <MaximizeButton region="store" />
@@ -278,7 +278,7 @@ function StageKindLabel() {
 function Scrubber() {
   const hasLanes = useWorkbench((state) => visibleDockView(state) === 'timeline' && (state.maximized ?? 'dock') === 'dock');
   const isSubject = usePageState(({ subject }) => subject?.region === 'timeline');
-  if (!useDrawn().controls && !isSubject) return undefined;
+  if (!useDrawn().timeline && !isSubject) return undefined;
   return <TimelineBar form="scrubber" hidesAnnotations={hasLanes} />;
 }
 

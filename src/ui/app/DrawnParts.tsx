@@ -13,7 +13,7 @@ export function DrawnParts({ children }: { readonly children: ReactNode }) {
   const isInLesson = useActivity(({ type }) => type === 'lesson');
   const isInBranch = useBranches(({ tree }) => tree !== undefined && tree.present !== ORIGINAL_BRANCH);
   const isEditing = usePageState((page) => page.editedAnnotation !== undefined);
-  usePageFlag('stage-only', !(drawn.log || drawn.card || drawn.controls));
+  usePageFlag('stage-only', !(drawn.log || drawn.card || drawn.prompt));
   usePageFlag('one-hue', !drawn.terms);
   return (
     <DrawnContext value={drawn}>
@@ -35,10 +35,10 @@ function FollowAnnotations(): undefined {
   });
   const parts = marks.findLast(({ at }) => at === stopTime)?.draw;
   useLayoutEffect(() => {
-    const { setDrawn } = pageState.getState();
-    setDrawn(parts);
+    const { setPicture } = pageState.getState();
+    setPicture({ stopParts: parts });
     return () => {
-      if (runs.getState().activity.type !== 'lesson') setDrawn(undefined);
+      if (runs.getState().activity.type !== 'lesson') setPicture({ stopParts: undefined });
     };
   }, [pageState, runs, parts]);
 }

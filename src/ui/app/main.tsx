@@ -19,6 +19,7 @@ import { type StartRun, whenStarted } from '../core/stores/runs.ts';
 import { embeddedAssignment, thisCopy } from '../core/thisCopy.ts';
 import { loadClass } from '../learn/classroom/storedClass.ts';
 import { runParamOf } from '../persistence/importExport/runLink.ts';
+import { removeUrlParams } from '../persistence/removeUrlParams.ts';
 import { selectSeededKeys, WEB_STORAGE } from '../persistence/storage.ts';
 import { createBrowserHistory } from '../session/browserHistory.ts';
 import { currentOpenRequest } from '../session/openRequests.ts';
@@ -33,7 +34,6 @@ import {
   openAssignments,
   openLinkedContent,
   openLinksOnHashChange,
-  removeUrlParams,
   returnToAssignment,
 } from './startup.ts';
 import { readUrlParams, resumesStoredRun } from './urlParams.ts';
@@ -72,14 +72,11 @@ else if (canStart) {
   const startFirst = (): Run => start(DEFAULT_RUN.members, undefined, preset && PRESET_FIELDS[preset]);
   const loading = loadInitialRun(window.location, resumes);
   const begin = (first: Run): AppServices => {
+    const settings = browserSettings(embed);
+    // An embed has no switch, so it ignores the reader's setting.
+    settings.setState({ linkedViewMode: params.viewMode ?? (embed && 'detailed') });
     // The scripting API is available at once; the first render waits for the fonts.
-    const { app, rendered } = mount(
-      element,
-      first,
-      start,
-      browserSettings(embed),
-      installFonts(PRELOADED_FONTS, whenStarted(first)),
-    );
+    const { app, rendered } = mount(element, first, start, settings, installFonts(PRELOADED_FONTS, whenStarted(first)));
     window.etcdscope = createScriptingApi(app, rendered);
     // A frame shares its history with the page around it.
     const history =

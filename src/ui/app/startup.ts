@@ -3,6 +3,7 @@ import type { Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 import { whenStarted } from '../core/stores/runs.ts';
 import { isDocumentLink, runParamOf } from '../persistence/importExport/runLink.ts';
+import { removeUrlParams } from '../persistence/removeUrlParams.ts';
 import { WEB_STORAGE } from '../persistence/storage.ts';
 import { beginOpenRequest } from '../session/openRequests.ts';
 import { initialRunSource } from './initialRunSource.ts';
@@ -97,12 +98,6 @@ export async function openLinkedContent(app: AppServices, link: UrlLink, signal:
   const [open] = await Promise.all([loadOpener(link), whenStarted(app.runs.getState().run)]);
   removeUrlParams(CONTENT_PARAMS);
   if (!signal.aborted) await open(app, link.id, signal);
-}
-
-export function removeUrlParams(names: readonly string[]): void {
-  const url = new URL(window.location.href);
-  for (const name of names) url.searchParams.delete(name);
-  window.history.replaceState(window.history.state, '', url);
 }
 
 async function loadOpener({ kind }: UrlLink): Promise<(app: AppServices, id: string, signal: AbortSignal) => unknown> {

@@ -1,5 +1,6 @@
 /** Parses the page's URL parameters. */
 import { CLUSTER_PRESETS, type ClusterPreset } from '../../workers/index.ts';
+import { VIEW_MODES, type ViewMode } from '../core/drawn/drawnParts.ts';
 import type { ContentLink } from '../core/stores/overlay.ts';
 import { type EmbedOptions, parseEmbedParams } from '../pages/embed/embedParams.ts';
 
@@ -10,6 +11,8 @@ interface UrlParams {
   readonly quotaBytes: number | undefined;
   /** `?preset=paper` starts a new cluster of that kind. */
   readonly preset: ClusterPreset | undefined;
+  /** `?view=simple` or `?view=detailed` opens that view, without remembering it. */
+  readonly viewMode: ViewMode | undefined;
   /** `?embed=stage,log` shows these parts and nothing else. */
   readonly embed: EmbedOptions | undefined;
   /** `?notes=NAME` opens the presenter notes of a class. */
@@ -32,6 +35,7 @@ export function readUrlParams(search: string): UrlParams {
     seed: numberIn(search, 'seed'),
     quotaBytes: numberIn(search, 'quota'),
     preset: CLUSTER_PRESETS.find((name) => name === params.get('preset')?.toLowerCase()),
+    viewMode: VIEW_MODES.find((name) => name === params.get('view')?.toLowerCase()),
     embed: parseEmbedParams(params),
     notes: params.get('notes') ?? undefined,
     isLive: params.has('live'),

@@ -7,6 +7,9 @@ export function usePhoneLesson(): string {
   const where = useActivity((activity) => (activity.type === 'lesson' ? activity.where : undefined));
   const isCovered = usePageState((page) => page.tab !== 'stage' || page.editedAnnotation !== undefined);
   const showsControls = usePageState((page) => page.showsControls);
+  const isTakenOver = usePageState((page) => page.drawn.quickActions);
   if (where === undefined || isCovered) return '';
-  return [(where === 'step' || where === 'between') && styles.steps, !showsControls && styles.noControls].filter(Boolean).join(' ');
+  return [(where === 'step' || where === 'between') && !isTakenOver && styles.steps, !showsControls && styles.noControls]
+    .filter(Boolean)
+    .join(' ');
 }

@@ -20,7 +20,7 @@ export function MaximizeButton({ region, className = styles.corner }: MaximizeBu
   // Until then, the View menu and the F key maximize a region.
   const hasUsedPanels = useIsUsed('panels');
   const drawn = useDrawn();
-  if (!(hasUsedPanels && drawn.controls) && !isMaximized) return undefined;
+  if (!(hasUsedPanels && drawn.panels) && !isMaximized) return undefined;
   const label = isMaximized ? messages.restore : messages.maximize[region];
   return (
     <button

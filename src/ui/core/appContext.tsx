@@ -8,6 +8,7 @@ import { createScheduler, type Scheduler } from './rendering/frameScheduler.ts';
 import { type BranchStore, createBranches } from './stores/branches.ts';
 import type { ConsoleRegistry } from './stores/consoleRegistry.ts';
 import type { Sessions } from './stores/consoles.ts';
+import { followViewMode } from './stores/followViewMode.ts';
 import { createOverlayStore, type OverlayStore } from './stores/overlay.ts';
 import { createPageState, DEFAULT_KEY, type PageStateStore } from './stores/pageState.ts';
 import { createPanels, hasOwnTab, type PanelId, type PanelStore, shownPanels } from './stores/panels.ts';
@@ -77,6 +78,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
   const toasts = createToasts();
   const stageTool = createStageToolStore();
   const pageState = createPageState();
+  followViewMode(runs, pageState, settings);
   const scheduler = createScheduler();
   scheduler.attach(first);
   runs.subscribe(({ run }, before) => run !== before.run && scheduler.attach(run));

@@ -1,5 +1,6 @@
 /** The table of all keyboard shortcuts that do not belong to one focused widget. The help dialog lists its labelled rows. */
 
+import { flushSync } from 'react-dom';
 import type { Messages } from '../../i18n/index.ts';
 import { clickBack, clickForward } from './actions/annotationClicker.ts';
 import type { AppServices } from './appContext.tsx';
@@ -210,8 +211,12 @@ function pressClicker(app: AppServices, { key }: KeyPress): boolean {
   return key === 'PageUp' ? clickBack(app) : clickForward(app);
 }
 
-function focusConsole({ pageState }: AppServices): void {
-  pageState.getState().setTab('stage');
+export function focusConsole({ pageState }: AppServices): void {
+  // The prompt must be rendered before the next key arrives.
+  flushSync(() => {
+    pageState.getState().navigateLesson('takeOver');
+    pageState.getState().setTab('stage');
+  });
   pageState.getState().prompt?.focus();
 }
 

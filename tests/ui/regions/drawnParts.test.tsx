@@ -15,6 +15,7 @@ import { createLabeller } from '../../../src/ui/regions/stage/flightLabels/label
 import { layoutStage } from '../../../src/ui/regions/stage/geometry/layout.ts';
 import { Stage } from '../../../src/ui/regions/stage/Stage.tsx';
 import { createBranchManager } from '../../../src/ui/session/branches/branchManager.ts';
+import { resetCluster } from '../../../src/ui/session/replaceRun.ts';
 import { DEFAULT_PARTS, type PicturePart, type Run } from '../../../src/workers/index.ts';
 import { openInlineRun, put } from '../inlineRun.ts';
 import { createInlineApp } from '../learn/tutorial/inlineApp.ts';
@@ -156,7 +157,7 @@ test('a client named "You" keeps its label, and is "your client" in sentences', 
   expect(events.response.ok('n1', 1, 'get x')).toBe('n1 returns OK to your client for “get x”');
 });
 
-test('a branch of a lesson, and leaving it, show everything', async () => {
+test('a branch of a lesson keeps the stop’s parts and gains controls', async () => {
   const app = createInlineApp(false);
   const manager = createBranchManager(app);
   app.branches.setState({ loadManager: async () => manager });
@@ -169,11 +170,11 @@ test('a branch of a lesson, and leaving it, show everything', async () => {
   const simplified = await drawnIn('step');
   expect(simplified).not.toHaveProperty('terms');
   app.actions.inject({ type: 'pause', member: 1 });
-  expect(await drawnIn('branch')).toEqual(DEFAULT_DRAWN);
+  expect(await drawnIn('branch')).toEqual({ ...simplified, prompt: true, quickActions: true, play: true });
   await expect.poll(() => app.toasts.getState().current, { timeout: 30_000 }).toBeDefined();
   player.returnToLesson();
   expect(await drawnIn('step')).toEqual(simplified);
   expect(app.toasts.getState().current).toBeUndefined();
-  await player.leave();
+  resetCluster(app, 1);
   expect(app.pageState.getState().drawn).toEqual(DEFAULT_DRAWN);
 });

@@ -61,9 +61,10 @@ export function createAppActions({ runs, toasts, pageState, settings, scheduler,
   };
   return {
     ...wrapActions(branching, (act, isSameAs) => {
-      const { stepAction, navigateLesson } = pageState.getState();
+      const { stepAction, drawn, navigateLesson } = pageState.getState();
       if (isWritable()) act();
-      else if (stepAction !== undefined && isSameAs(stepAction)) navigateLesson('next');
+      // A student who has taken over keeps the controls, whatever the lesson would have done next.
+      else if (stepAction !== undefined && !drawn.quickActions && isSameAs(stepAction)) navigateLesson('next');
       else runInNewBranch(act);
     }),
     ...annotationActions(dispatcher, runs, pageState, undoStack),

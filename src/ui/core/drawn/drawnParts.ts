@@ -1,16 +1,43 @@
-/** The parts of the picture that are drawn at the current stop of a lesson or an annotated run. Pure. */
-import { DEFAULT_PARTS, type PicturePart } from '../../../workers/index.ts';
+/** The parts of the picture that are drawn: those of a stop, or else of the Simple or the Detailed view. Pure. */
+import { CONTROL_PARTS, DEFAULT_PARTS, HANDS_ON_PARTS, type PicturePart, SIMPLE_PARTS } from '../../../workers/index.ts';
 
 /** Plain data, so that it can be posted to the painter worker. */
-export type Drawn = Readonly<Partial<Record<PicturePart, true>>>;
+export type Drawn = Readonly<Partial<Record<Exclude<PicturePart, 'controls'>, true>>>;
 
-export function drawnOf(parts: readonly PicturePart[] = DEFAULT_PARTS): Drawn {
-  return Object.fromEntries(parts.map((part) => [part, true]));
+export const VIEW_MODES = ['simple', 'detailed'] as const;
+export type ViewMode = (typeof VIEW_MODES)[number];
+
+type Parts = readonly PicturePart[];
+
+export interface Picture {
+  readonly viewMode: ViewMode;
+  /** The parts of the stop that is being shown or approached. They override the view. */
+  readonly stopParts?: Parts | undefined;
+  /** In a lesson's branch, the parts of the stop at which the student took over. They replace those of Simple. */
+  readonly branchParts?: Parts | undefined;
+  /** The same for a challenge. */
+  readonly challengeParts?: Parts | undefined;
+}
+
+export function expandControls(parts: Parts = DEFAULT_PARTS): readonly (keyof Drawn)[] {
+  return parts.flatMap((part) => (part === 'controls' ? CONTROL_PARTS : [part]));
+}
+
+export function drawnOf(parts?: Parts): Drawn {
+  return Object.fromEntries(expandControls(parts).map((part) => [part, true]));
+}
+
+export function drawnIn({ viewMode, stopParts, branchParts, challengeParts }: Picture): Drawn {
+  const own = challengeParts ?? branchParts ?? SIMPLE_PARTS;
+  return drawnOf(stopParts ?? [...own, ...(viewMode === 'simple' ? HANDS_ON_PARTS : DEFAULT_PARTS)]);
 }
 
 export const DEFAULT_DRAWN = drawnOf();
 
+/** A lesson's stop never has the quick actions, so they do not count. */
+const DETAILED_PARTS = expandControls().filter((part) => part !== 'quickActions');
+
 /** Whether anything is left out. */
 export function isSimplified(drawn: Drawn): boolean {
-  return DEFAULT_PARTS.some((part) => !drawn[part]);
+  return DETAILED_PARTS.some((part) => !drawn[part]);
 }

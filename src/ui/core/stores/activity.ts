@@ -49,6 +49,8 @@ export interface LessonPlace {
   readonly step: number;
   /** Pairs of step index and answer index. */
   readonly chosen: readonly (readonly [number, number])[];
+  /** Of the ending's tasks. Omitted: none. */
+  readonly doneTaskCount?: number;
   /** The version that the indexes refer to. Earlier releases did not store it. */
   readonly version?: LessonVersion | undefined;
 }

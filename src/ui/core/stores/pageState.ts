@@ -4,15 +4,16 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { shallow } from 'zustand/vanilla/shallow';
-import type { Action, ActionKind, ClientBridgeState, Mark, PicturePart } from '../../../workers/index.ts';
-import { DEFAULT_DRAWN, type Drawn, drawnOf } from '../drawn/drawnParts.ts';
+import { deepEqual } from '../../../base/index.ts';
+import type { Action, ActionKind, ClientBridgeState, Mark } from '../../../workers/index.ts';
+import { DEFAULT_DRAWN, type Drawn, drawnIn, type Picture } from '../drawn/drawnParts.ts';
 import type { Subject } from './subject.ts';
 
 /** The region that a phone shows. */
 export type PhoneTab = 'stage' | 'log' | 'store' | 'time' | 'inspect' | 'invariants';
 
 /** 'forward' is a clicker's Next, which also passes a question, because a clicker cannot answer. */
-export type PlaybackControl = 'back' | 'next' | 'forward' | 'play';
+export type PlaybackControl = 'back' | 'next' | 'forward' | 'play' | 'takeOver';
 
 /** Lets other components control the console. */
 export interface PromptHandle {
@@ -42,7 +43,8 @@ export interface PageState {
   readonly showsControls: boolean;
   /** The subject of the current lesson step, tutorial row or caption. */
   readonly subject: Subject | undefined;
-  /** The parts that the current stop draws. Regions read it with `useDrawn`. */
+  readonly picture: Picture;
+  /** The parts that follow from `picture`. Regions read it with `useDrawn`. */
   readonly drawn: Drawn;
   /** The action that the lesson's primary button performs. Doing it in another way advances the lesson too. */
   readonly stepAction: Action | undefined;
@@ -68,8 +70,7 @@ export interface PageState {
   readonly revealedClusterKey: number;
   /** Offers a playback control to the open lesson. @returns whether it has handled it */
   navigateLesson(control: PlaybackControl): boolean;
-  /** Undefined: the default parts. */
-  setDrawn(parts: readonly PicturePart[] | undefined): void;
+  setPicture(changes: Partial<Picture>): void;
   setTab(tab: PhoneTab): void;
   setPrompt(prompt: PromptHandle | undefined): void;
   followKey(key: string): void;
@@ -87,6 +88,7 @@ export function createPageState(): PageStateStore {
     tab: 'stage',
     showsControls: false,
     subject: undefined,
+    picture: { viewMode: 'detailed' },
     drawn: DEFAULT_DRAWN,
     stepAction: undefined,
     challengeActions: undefined,
@@ -100,10 +102,13 @@ export function createPageState(): PageStateStore {
     isWelcomeOpen: false,
     revealedClusterKey: 0,
     navigateLesson: () => false,
-    setDrawn(parts) {
-      const drawn = drawnOf(parts);
-      set((page) => (shallow(drawn, page.drawn) ? page : { drawn }));
-    },
+    setPicture: (changes) =>
+      set((page) => {
+        const picture = { ...page.picture, ...changes };
+        if (deepEqual(picture, page.picture)) return page;
+        const drawn = drawnIn(picture);
+        return { picture, drawn: shallow(drawn, page.drawn) ? page.drawn : drawn };
+      }),
     setTab: (tab) => set({ tab }),
     setPrompt: (prompt) => set({ prompt }),
     followKey: (followedKey) => set({ followedKey }),

@@ -1,6 +1,7 @@
 /** The user's settings, persisted in localStorage where the browser allows it. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Language } from '../../../i18n/index.ts';
+import type { ViewMode } from '../drawn/drawnParts.ts';
 
 /** 'black': the dark theme with a black stage, for projectors in dark rooms. */
 export type ThemeChoice = 'light' | 'dark' | 'black' | 'system';
@@ -26,6 +27,10 @@ export interface Settings {
   /** Presentation mode: everything is large enough to read from the back row. */
   readonly isPresentationMode: boolean;
   readonly showsMessageLabels: boolean;
+  /** The view that the user last chose with the switch. */
+  readonly viewMode: ViewMode;
+  /** From `?view=`. It overrides `viewMode` until the user chooses, and is not stored. */
+  readonly linkedViewMode?: ViewMode | undefined;
   readonly language: Language;
   /** This visit's number, counting from 1. */
   readonly visits: number;
@@ -37,6 +42,7 @@ export interface Settings {
   readonly unusedControls: readonly ControlGroup[];
   /** Shows a group of controls permanently. */
   markUsed(group: ControlGroup): void;
+  setViewMode(viewMode: ViewMode): void;
   setTheme(theme: ThemeChoice): void;
   setPresentationMode(isPresentationMode: boolean): void;
   setShowsMessageLabels(showsMessageLabels: boolean): void;
@@ -66,6 +72,8 @@ interface StoredSettings {
   readonly chipsDone: readonly FirstRunHintId[];
   readonly sizes: RegionSizes;
   readonly dockView?: DockView;
+  /** Omitted: detailed. */
+  readonly view?: 'simple';
   /** Omitted while they are shown. */
   readonly messageLabels?: boolean;
   /** Omitted once all are used, and by releases that showed all from the start. */
@@ -87,6 +95,7 @@ export function createSettings(
     theme: stored.theme ?? 'system',
     isPresentationMode: stored.hall ?? false,
     showsMessageLabels: stored.messageLabels ?? true,
+    viewMode: stored.view ?? 'detailed',
     language: stored.language,
     visits: (stored.visits ?? 0) + 1,
     completedHints: stored.chipsDone ?? [],
@@ -98,6 +107,7 @@ export function createSettings(
       if (unusedControls.includes(group)) set({ unusedControls: unusedControls.filter((other) => other !== group) });
     },
     setDockView: (dockView) => set({ dockView }),
+    setViewMode: (viewMode) => set({ viewMode, linkedViewMode: undefined }),
     setTheme: (theme) => set({ theme }),
     setPresentationMode: (isPresentationMode) => set({ isPresentationMode }),
     setShowsMessageLabels: (showsMessageLabels) => set({ showsMessageLabels }),
@@ -120,6 +130,7 @@ export function createSettings(
     dockView,
     unusedControls,
     showsMessageLabels,
+    viewMode,
   }: Settings) =>
     storage?.write({
       theme,
@@ -128,6 +139,7 @@ export function createSettings(
       visits,
       chipsDone: completedHints,
       sizes,
+      ...(viewMode === 'simple' && { view: viewMode }),
       ...(dockView && { dockView }),
       ...(!showsMessageLabels && { messageLabels: false }),
       ...(unusedControls.length > 0 && { unusedControls }),
@@ -140,12 +152,13 @@ export function createSettings(
 /** The stored settings, without invalid fields. */
 export function parseSettings(value: unknown): Partial<StoredSettings> {
   if (typeof value !== 'object' || value === null) return {};
-  const { theme, hall, language, visits, chipsDone, sizes, dockView, unusedControls, messageLabels } = value as Record<
+  const { theme, hall, language, visits, chipsDone, sizes, dockView, unusedControls, messageLabels, view } = value as Record<
     string,
     unknown
   >; // checked above to be an object
   return {
     ...(theme === 'light' || theme === 'dark' || theme === 'black' || theme === 'system' ? { theme } : {}),
+    ...(view === 'simple' ? { view } : {}),
     ...(typeof hall === 'boolean' ? { hall } : {}),
     ...(typeof messageLabels === 'boolean' ? { messageLabels } : {}),
     ...(language === 'en' || language === 'zh' ? { language } : {}),

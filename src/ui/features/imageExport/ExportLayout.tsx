@@ -50,7 +50,7 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
   const excerpt = useMemo(() => timelineExcerpt(run.timeline()), [run]);
   const hasAnnotation = useCurrentAnnotations().length > 0;
   const drawn = useDrawn();
-  const hasTimeline = usePageState(({ subject }) => subject?.region === 'timeline') || drawn.controls;
+  const hasTimeline = usePageState(({ subject }) => subject?.region === 'timeline') || drawn.timeline;
   usePageFlag('one-hue', !drawn.terms);
   const switches = run.scenario.unsafe ?? [];
   return (

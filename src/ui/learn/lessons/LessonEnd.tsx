@@ -1,4 +1,4 @@
-/** The last step of a lesson: its summary, any things to try, and its challenge or else the next lesson. */
+/** The last step of a lesson: any tasks to try, its summary, and its challenge or else the next lesson. */
 
 import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
@@ -16,41 +16,56 @@ export function LessonEnd({ current }: { readonly current: LessonState }) {
   const messages = useMessages().lessons;
   const language = useLanguage();
   const player = useLessonPlayer();
-  const { lesson } = current;
+  const { lesson, doneTaskCount } = current;
   const { challenge, summary } = lesson;
   const actions = endingActions(current, player);
   // The header has the primary action in place of Next, unless the cluster was handed over.
   const ownActions = isHandedOver(current) ? actions : actions.slice(1);
+  const isFinished = lesson.try?.[doneTaskCount]?.done === undefined;
   return (
     <div className={`${said.current} ${styles.ending}`} data-marked="end" tabIndex={-1}>
-      <p className={styles.success}>
-        <Icon name="check" /> {messages.ended(localize(language, lesson.title))}
-      </p>
-      {summary !== undefined && (
+      {lesson.try !== undefined && <Tasks current={current} />}
+      {isFinished && (
+        <p className={styles.success}>
+          <Icon name="check" /> {messages.ended(localize(language, lesson.title))}
+        </p>
+      )}
+      {isFinished && summary !== undefined && (
         <p className={styles.summary}>
           <InlineMarkup>{localize(language, summary)}</InlineMarkup>
         </p>
-      )}
-      {lesson.try !== undefined && (
-        <div className={styles.thingsToTry}>
-          <h2>{messages.thingsToTry}</h2>
-          <ol>
-            {lesson.try.map((text) => (
-              <li key={text.en}>
-                <InlineMarkup>{localize(language, text)}</InlineMarkup>
-              </li>
-            ))}
-          </ol>
-        </div>
       )}
       {challenge !== undefined && <p className={styles.intro}>{messages.challenge}</p>}
       {ownActions.length > 0 && (
         <div className={styles.actions}>
           {ownActions.map((action) => (
-            <ContinueButton key={action.id} next={action} isPrimary={action === actions[0]} />
+            <ContinueButton key={action.id} next={action} isPrimary={isFinished && action === actions[0]} />
           ))}
         </div>
       )}
+    </div>
+  );
+}
+
+/** The tasks that are done, and the current one. If that has no condition, the rest are listed with it. */
+function Tasks({ current: { lesson, doneTaskCount } }: { readonly current: LessonState }) {
+  const messages = useMessages().lessons;
+  const language = useLanguage();
+  const tasks = lesson.try ?? [];
+  const shown = tasks[doneTaskCount]?.done === undefined ? tasks : tasks.slice(0, doneTaskCount + 1);
+  return (
+    <div className={styles.tasks}>
+      <h2>{messages.tasks(doneTaskCount, tasks.length)}</h2>
+      <ol>
+        {shown.map((task, i) => (
+          <li key={task.en} className={styles.text} data-task={i < doneTaskCount ? 'done' : 'open'}>
+            {i < doneTaskCount && <Icon name="check" />}
+            <span>
+              <InlineMarkup>{localize(language, task)}</InlineMarkup>
+            </span>
+          </li>
+        ))}
+      </ol>
     </div>
   );
 }

@@ -3,14 +3,16 @@
 import { useEffect, useRef } from 'react';
 import { lessonNumber } from '../../../lessons/index.ts';
 import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
-import { useMessages } from '../../core/appContext.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { estimateTextWidth } from '../../core/format/estimateTextWidth.ts';
-import { useLanguage } from '../../core/hooks.ts';
+import { PHONE, useLanguage } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
+import { focusConsole } from '../../core/shortcutTable.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
+import { useHideExplanation } from '../../regions/annotations/useHideExplanation.ts';
 import { ControlsButton } from '../../regions/phone/ControlsButton.tsx';
 import { PointerIcon } from '../../regions/stage/ActionTarget.tsx';
 import { ContinueOffer } from './ContinueOffer.tsx';
@@ -42,14 +44,17 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
   const messages = allMessages.lessons;
   const language = useLanguage();
   const player = useLessonPlayer();
-  const { lesson, where } = current;
+  const { lesson, where, isTakenOver } = current;
   const number = current.assigned?.number ?? lessonNumber(lesson.id);
   const title = localize(language, lesson.title);
   const hasEnding = isHandedOver(current);
   const stepText = where === 'step' || hasEnding ? stripMarkup(stepPlainText(current, allMessages, language)) : '';
   useAutoplay(current, stepText);
   const container = useRef<HTMLElement>(null);
-  useFocus(container, hasEnding);
+  useFocus(container, hasEnding, isTakenOver || where === 'branch');
+  const hasOpenQuestion =
+    current.assigned !== undefined && current.steps[current.at]?.type === 'ask' && !current.chosen.has(current.at);
+  useHideExplanation(container, where === 'branch' && hasOpenQuestion ? 'lesson' : undefined);
   usePageFlag('lesson');
   usePageFlag('short-captions', (where === 'step' || where === 'between') && hasShortCaptions(current));
   usePageFlag('long-step', where === 'step' && current.steps[current.at]?.type !== 'caption');
@@ -70,7 +75,11 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
           </p>
           <Progress current={current} />
         </div>
-        <div className={styles.navigation} data-lesson-part="navigation" data-names-action={namesAction(current) || undefined}>
+        <div
+          className={styles.navigation}
+          data-lesson-part="navigation"
+          data-names-action={namesAction(current) || isTakenOver || undefined}
+        >
           <p className={styles.expected}>{where === 'between' && <Prediction current={current} />}</p>
           {hasEnding ? (
             <IconButton
@@ -81,8 +90,13 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
               title={messages.backToLesson}
               onClick={player.returnToLesson}
             />
-          ) : where === 'branch' || where === 'challenge' ? (
-            <Button data-action="comeBack" onClick={player.returnToLesson}>
+          ) : !isInScene(current) || isTakenOver ? (
+            <Button
+              className={where === 'challenge' ? undefined : styles.next}
+              kind={where === 'challenge' ? undefined : 'primary'}
+              data-action="comeBack"
+              onClick={player.returnToLesson}
+            >
               {messages.backToLesson}
             </Button>
           ) : (
@@ -92,7 +106,7 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
         <ControlsButton />
         <CloseButton data-action="leaveLesson" label={messages.leave} title={messages.leave} onClick={() => void player.leave()} />
       </div>
-      {current.at === 0 && isInScene(current) && <ContinueOffer current={current} />}
+      {current.at === 0 && isInScene(current) && !isTakenOver && <ContinueOffer current={current} />}
       {hasEnding ? <LessonEnd current={current} /> : where === 'branch' && <p className={styles.note}>{messages.experimenting}</p>}
       <p className="visually-hidden" aria-live="polite">
         {stepText}
@@ -114,14 +128,15 @@ function hasShortCaptions({ steps }: LessonState): boolean {
 }
 
 /** Replacing the run remounts the page and loses the focus. This moves it to the Next button for keyboard users. */
-function useFocus(container: React.RefObject<HTMLElement | null>, hasEnding: boolean): void {
+function useFocus(container: React.RefObject<HTMLElement | null>, hasEnding: boolean, isAway: boolean): void {
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the way back and Next replace each other
   useEffect(() => {
     const page = container.current?.ownerDocument;
     if (page !== undefined && isFocusFree(page))
       container.current
         ?.querySelector<HTMLElement>(hasEnding ? '[data-marked="end"]' : '[data-action="nextInLesson"], [data-action="comeBack"]')
         ?.focus({ preventScroll: true });
-  }, [container, hasEnding]);
+  }, [container, hasEnding, isAway]);
 }
 
 /** During autoplay, advances once there has been time to read the step. */
@@ -145,11 +160,24 @@ function NavigationButtons({ current }: { readonly current: LessonState }) {
   const needsAnswer = where === 'step' && step?.type === 'ask' && !chosen.has(at) && !isAutoplay;
   const [ending] = step?.type === 'end' && where === 'step' ? endingActions(current, player) : [];
   const language = useLanguage();
+  const app = useApp();
+  // A phone's keyboard would cover the picture.
+  const takeOver = () => (app.media(PHONE).matches ? app.pageState.getState().navigateLesson('takeOver') : focusConsole(app));
   const button = where === 'step' ? buttonOf(step) : undefined;
   const label =
     ending?.label(allMessages, language) ?? (button === undefined ? messages.next : stripMarkup(localize(language, button)));
   return (
     <>
+      <Button
+        className={styles.takeOver}
+        kind="quiet"
+        data-action="takeOver"
+        aria-keyshortcuts="/"
+        title={`${messages.takeOver} (/)`}
+        onClick={takeOver}
+      >
+        {messages.takeOver}
+      </Button>
       {current.assigned === undefined && (
         <Button
           className={styles.autoplay}

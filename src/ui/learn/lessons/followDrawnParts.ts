@@ -1,27 +1,37 @@
 /** Draws the parts of the current step, or of the step that playback is approaching. */
 import type { PicturePart, Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import type { LessonState } from './player/lessonState.ts';
+import { expandControls } from '../../core/drawn/drawnParts.ts';
+import { isHandedOver, isInScene, type LessonState } from './player/lessonState.ts';
 import type { LessonStore } from './player/playerState.ts';
 import { stepAfter, stepAt } from './player/steps.ts';
 
 export function followDrawnParts({ pageState, runs, scheduler }: AppServices, store: LessonStore): void {
   const update = () => {
     const { current } = store.getState();
-    pageState.getState().setDrawn(current && partsOf(current, runs.getState().run));
+    pageState.getState().setPicture({
+      stopParts: current && isInScene(current) ? stopPartsOf(current, runs.getState().run) : undefined,
+      branchParts: current?.where === 'branch' && !isHandedOver(current) ? partsAt(current, current.at) : undefined,
+    });
   };
-  store.subscribe(update);
+  store.subscribe(({ current }, before) => current !== before.current && update());
   runs.subscribe(() => store.getState().current && update());
   // Seeking can pass a step without changing the lesson's state.
   scheduler.register(() => store.getState().current?.where === 'between' && update(), 'publish');
 }
 
-/** Undefined in a branch and in the challenge. The ending keeps the parts of the last stop. */
-function partsOf({ where, steps, at }: LessonState, run: Run): readonly PicturePart[] | undefined {
-  if (where === 'branch' || where === 'challenge') return undefined;
+function stopPartsOf(current: LessonState, run: Run): readonly PicturePart[] {
+  const { where, steps, at } = current;
   const { phase, playing } = run.state();
   const reached = where === 'step' || phase === 'starting' ? at : playing ? undefined : stepAt(steps, at, run.playhead());
-  const step = steps[Math.min(reached ?? stepAfter(steps, at, run.playhead()), steps.length - 2)];
-  if (step === undefined || step.type === 'end') return undefined;
-  return (step.type === 'explain' ? (step.mark.reveal ?? step.mark) : step.mark).draw;
+  const parts = partsAt(current, reached ?? stepAfter(steps, at, run.playhead()));
+  // Until the student takes over, a quick action would look like the next step.
+  return current.isTakenOver ? [...parts, 'prompt', 'quickActions'] : parts.filter((part) => part !== 'quickActions');
+}
+
+/** The ending keeps the parts of the last stop. */
+function partsAt({ steps }: LessonState, at: number): readonly PicturePart[] {
+  const step = steps[Math.min(at, steps.length - 2)];
+  const stop = step?.type === 'end' ? undefined : step?.type === 'explain' ? (step.mark.reveal ?? step.mark) : step?.mark;
+  return expandControls(stop?.draw);
 }

@@ -31,7 +31,7 @@ export function followStepViews(app: Stores, store: LessonStore): void {
       const keepsRoom = app.media(PHONE).matches
         ? region === 'store' && subjectAt(current.steps, current.at + 1)?.region === 'store'
         : region === 'store' || isPanel(region);
-      if (current.where !== 'between' || !keepsRoom) app.pageState.setState({ subject: undefined });
+      if (!keepsRoom || (current.where === 'branch' && region !== 'store')) app.pageState.setState({ subject: undefined });
       return;
     }
     undo?.();

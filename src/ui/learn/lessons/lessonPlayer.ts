@@ -10,6 +10,7 @@ import { leaveGuidedRuns, suspendActivity } from '../../session/replaceRun.ts';
 import { challengeSessionOf } from '../challenge/challengeSession.ts';
 import { followDrawnParts } from './followDrawnParts.ts';
 import { followStepViews } from './followStepViews.ts';
+import { followTasks } from './followTasks.ts';
 import { type AssignedLesson, committedAnswers } from './player/assignedLesson.ts';
 import { drivePlayer, whenLoaded } from './player/driver.ts';
 import { FILE_LESSON_ID, lessonOfRun } from './player/fileLesson.ts';
@@ -38,7 +39,7 @@ export interface LessonPlayer {
   choose(answer: number): void;
   /** Turns automatic advancing on or off. */
   setAutoplay(isAutoplay: boolean): void;
-  /** Returns from a branch or a challenge to the last step. */
+  /** Returns from taking over, a branch or a challenge to the last step. */
   returnToLesson(): void;
   startChallenge(): Promise<void>;
   /** Closes the lesson and returns to the run that it replaced. A file's run stays, as does one that was handed over. */
@@ -104,6 +105,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
       player.returnToLesson();
     else if (!isInScene(current) || (control === 'play' && current.where !== 'step')) return false;
     else if (control === 'back') player.back();
+    else if (control === 'takeOver') dispatch({ type: 'takeOver' });
     else if (control === 'forward') dispatch({ type: 'next', isPresenter: true });
     else player.next();
     return true;
@@ -113,6 +115,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   followStepViews(app, store);
   followDrawnParts(app, store);
   followChallenge(app, player);
+  followTasks(scheduler, store, dispatch);
   speedUpLongWaits(scheduler, (run) => {
     const { current } = store.getState();
     return current?.where === 'between' ? current.steps[stepAfter(current.steps, current.at, run.playhead())] : undefined;

@@ -33,8 +33,12 @@ export function stepPlainText(
         })
         .join(' ');
     }
-    case 'end':
-      return `${messages.lessons.ended(translate(current.lesson.title))} ${translate(current.lesson.summary ?? '')}`.trim();
+    case 'end': {
+      const { lesson, doneTaskCount } = current;
+      const task = lesson.try?.[doneTaskCount];
+      if (task?.done !== undefined) return `${messages.lessons.tasks(doneTaskCount, lesson.try?.length ?? 0)}. ${translate(task)}`;
+      return `${messages.lessons.ended(translate(lesson.title))} ${translate(lesson.summary ?? '')}`.trim();
+    }
     default:
       return unreachable(step);
   }

@@ -60,7 +60,7 @@ function open(app: Stores, { region, details, needsLog }: Subject): (() => void)
   if (region === 'needed' || isTallView(region)) return undoAll(setStoreView(app, { isShown: false }), setPanels(app, []));
   if (region !== 'store') return openView(app, region);
   // A table must leave the chart its height.
-  const hasTallControls = app.pageState.getState().drawn.controls && (isConsoleOpen || app.settings.getState().isPresentationMode);
+  const hasTallControls = app.pageState.getState().drawn.prompt && (isConsoleOpen || app.settings.getState().isPresentationMode);
   const hasRoom = !needsLog && (canStack || !hasTallControls);
   return openStore(app, hasRoom ? details : undefined);
 }

@@ -115,8 +115,7 @@ export function Headline() {
   // A change of leadership fades in. Activity changes at once, because the stage already animates its cause.
   const key = JSON.stringify(leaderStatus);
   first.current ??= key; // the first headline is not animated
-  // In a lesson a quick action would look like the next step, but start a branch.
-  const actionBar = phase !== 'failed' && lessonAt !== 'step' && lessonAt !== 'between' && drawn.controls && <ActionBar />;
+  const actionBar = phase !== 'failed' && drawn.quickActions && <ActionBar />;
   const defaultHeadline = mode !== 'none' ? why : drawn.headline ? sentence : '';
   const fallback =
     defaultHeadline === '' ? (
@@ -167,7 +166,10 @@ export function Headline() {
       ) : lessonAt !== 'step' || isEditingAnnotation ? (
         <LazyCaption marks={currentAnnotations} defaultHeadline={defaultHeadline} actionBar={actionBar} fallback={fallback} />
       ) : (
-        <LessonStep page={defaultHeadline} />
+        <>
+          <LessonStep page={defaultHeadline} />
+          {actionBar}
+        </>
       )}
       <FailureAlerts />
       {/* In a challenge, the steps to recover would give the solution away. */}

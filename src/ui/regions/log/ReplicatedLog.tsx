@@ -235,7 +235,7 @@ export function ReplicatedLog({ range, regionSwitch, isEnlarged = false }: Repli
         {!hasScrollbar && grid.entriesAfter > 0 && (
           <small className={styles.offscreen}>{messages.log.moreEntries(grid.entriesAfter)}</small>
         )}
-        {range === undefined && drawn.controls && offersProgress && (
+        {range === undefined && drawn.panels && offersProgress && (
           <button
             type="button"
             className={styles.progress}
@@ -247,7 +247,7 @@ export function ReplicatedLog({ range, regionSwitch, isEnlarged = false }: Repli
             nextIndex
           </button>
         )}
-        {range === undefined && drawn.controls && (phone || hasUsedPanels || isZoomed) && (
+        {range === undefined && drawn.panels && (phone || hasUsedPanels || isZoomed) && (
           <button
             type="button"
             className={styles.zoom}

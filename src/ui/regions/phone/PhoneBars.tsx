@@ -2,11 +2,13 @@
 import { type KeyboardEvent, type ReactNode, useRef } from 'react';
 import type { Messages } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { usePageState } from '../../core/hooks.ts';
 import type { PhoneTab } from '../../core/stores/pageState.ts';
 import { InvariantIndicator } from '../panels/InvariantIndicator.tsx';
 import { OutlineIcon } from '../panels/shared/OutlineIcon.tsx';
 import { LiveIndicator, PlaybackButtons, SpeedMenu } from '../topbar/PlaybackControls.tsx';
+import { ViewSwitch } from '../topbar/ViewSwitch.tsx';
 import styles from './PhoneBars.module.css';
 
 const TABS: readonly { readonly tab: PhoneTab; readonly icon?: string }[] = [
@@ -23,14 +25,16 @@ const TABS: readonly { readonly tab: PhoneTab; readonly icon?: string }[] = [
 
 export function PhoneTransport({ children }: { readonly children?: ReactNode }) {
   const messages = useMessages();
+  const drawn = useDrawn();
   return (
     <section className={styles.transport} data-region="transport" aria-label={messages.chrome.playback}>
       <div data-playback>
         <PlaybackButtons />
       </div>
       <div className={styles.clock} data-playback>
-        <SpeedMenu withClock />
+        {drawn.timeline && <SpeedMenu withClock />}
         <LiveIndicator />
+        <ViewSwitch className={styles.viewSwitch} />
       </div>
       {children}
     </section>
@@ -41,14 +45,16 @@ export function PhoneTabBar() {
   const messages = useMessages();
   const current = usePageState((state) => state.tab);
   const setTab = usePageState((state) => state.setTab);
+  const isSimple = usePageState(({ picture, drawn }) => picture.stopParts === undefined && !drawn.panels);
+  const tabs = TABS.filter(({ tab }) => !isSimple || [current, 'stage', 'log', 'store'].includes(tab));
   const list = useRef<HTMLDivElement>(null);
 
   function onKeyDown(event: KeyboardEvent): void {
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     if (step === undefined) return;
     event.preventDefault();
-    const at = TABS.findIndex(({ tab }) => tab === current);
-    const next = TABS[(at + step + TABS.length) % TABS.length]?.tab ?? current;
+    const at = tabs.findIndex(({ tab }) => tab === current);
+    const next = tabs[(at + step + tabs.length) % tabs.length]?.tab ?? current;
     setTab(next);
     list.current?.querySelector<HTMLElement>(`[data-tab="${next}"]`)?.focus();
   }
@@ -63,7 +69,7 @@ export function PhoneTabBar() {
         onKeyDown={onKeyDown}
         tabIndex={-1}
       >
-        {TABS.map(({ tab, icon }) => (
+        {tabs.map(({ tab, icon }) => (
           <button
             key={tab}
             type="button"

@@ -94,7 +94,7 @@ function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { re
       data-tool={mode}
       data-past={!atLive}
       data-drawing={wall.draft !== undefined}
-      title={atLive || !drawn.controls ? undefined : messages.past}
+      title={atLive || !drawn.quickActions ? undefined : messages.past}
       onPointerDown={(event) => {
         wall.start(event);
         tip.press(event);
@@ -174,7 +174,7 @@ function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { re
       {showsTooltip && wall.draft === undefined && (
         <WithFrame>{(now) => <FlightTooltip tip={tip} frame={now} layout={layout} />}</WithFrame>
       )}
-      <StageHint layout={layout} menus={menus} drawn={wall.draft} isHidden={showsTooltip || !drawn.controls} />
+      <StageHint layout={layout} menus={menus} drawn={wall.draft} isHidden={showsTooltip || !drawn.quickActions} />
       {isReady && <StageMenus layout={layout} menus={menus} />}
       <A11yDescription past={!atLive} />
       <FollowNewestPut />

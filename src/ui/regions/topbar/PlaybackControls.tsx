@@ -5,6 +5,7 @@ import { Button, IconButton } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
 import { usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import { writeText } from '../../core/rendering/domWrites.ts';
@@ -17,6 +18,7 @@ export function PlaybackButtons() {
   const app = useApp();
   const playing = useRunState((state) => state.playing);
   const atLive = useRunState((state) => state.atLive);
+  const { timeline } = useDrawn();
   const playLabel = playing ? messages.chrome.pause : atLive ? messages.chrome.play : messages.chrome.replay;
   const press = (act: (event: MouseEvent) => void) => (event: MouseEvent) => {
     act(event);
@@ -24,13 +26,15 @@ export function PlaybackButtons() {
   };
   return (
     <fieldset className={controls.group} aria-label={messages.chrome.playback}>
-      <IconButton
-        icon="back"
-        data-action="stepBack"
-        label={messages.chrome.stepBack}
-        title={`${messages.chrome.stepBack} (←)`}
-        onClick={press(() => stepBack(app))}
-      />
+      {timeline && (
+        <IconButton
+          icon="back"
+          data-action="stepBack"
+          label={messages.chrome.stepBack}
+          title={`${messages.chrome.stepBack} (←)`}
+          onClick={press(() => stepBack(app))}
+        />
+      )}
       <Button
         className={styles.play}
         kind="primary"
@@ -42,13 +46,15 @@ export function PlaybackButtons() {
         <Icon name={playing ? 'pause' : 'play'} />
         <span className={styles.playLabel}>{playLabel}</span>
       </Button>
-      <IconButton
-        icon="step"
-        data-action="step"
-        label={messages.chrome.step}
-        title={messages.chrome.stepTitle}
-        onClick={press((event) => stepForward(app, event))}
-      />
+      {timeline && (
+        <IconButton
+          icon="step"
+          data-action="step"
+          label={messages.chrome.step}
+          title={messages.chrome.stepTitle}
+          onClick={press((event) => stepForward(app, event))}
+        />
+      )}
     </fieldset>
   );
 }
@@ -102,6 +108,7 @@ export function LiveIndicator() {
   const { scheduler } = useApp();
   const atLive = useRunState((state) => state.atLive);
   const playing = useRunState((state) => state.playing);
+  if (!useDrawn().timeline && atLive) return undefined;
   return (
     <div className={styles.live} data-live={atLive}>
       {atLive ? (

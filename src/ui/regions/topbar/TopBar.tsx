@@ -25,6 +25,7 @@ import { openRecentRun } from '../../session/replaceRun.ts';
 import { CommandMenu } from './CommandMenu.tsx';
 import { Clock, LiveIndicator, PlaybackButtons, SpeedMenu } from './PlaybackControls.tsx';
 import styles from './TopBar.module.css';
+import { ViewSwitch } from './ViewSwitch.tsx';
 
 const SEARCH_KEYS = /Mac|iPhone|iPad/.test(navigator.userAgent) ? '⌘ K' : 'Ctrl K';
 
@@ -34,7 +35,7 @@ export function TopBar() {
   const phone = useMedia(PHONE);
   // Only a lesson has buttons of its own to continue with.
   const isInLesson = useActivity(({ type }) => type === 'lesson');
-  const hasPlayback = useDrawn().controls || !isInLesson;
+  const drawn = useDrawn();
   return (
     <header className={styles.bar} data-region="topbar">
       <div className={styles.left}>
@@ -48,14 +49,10 @@ export function TopBar() {
       </div>
       {!phone && (
         <div className={styles.middle}>
-          {hasPlayback && (
-            <>
-              <PlaybackButtons />
-              <Clock />
-              <SpeedMenu />
-              <LiveIndicator />
-            </>
-          )}
+          {(drawn.play || !isInLesson) && <PlaybackButtons />}
+          {drawn.timeline && <Clock />}
+          {drawn.timeline && <SpeedMenu />}
+          {(drawn.play || !isInLesson) && <LiveIndicator />}
         </div>
       )}
       <div className={styles.right}>
@@ -130,6 +127,7 @@ function ToolButtons() {
           </kbd>
         </button>
       )}
+      <ViewSwitch className={styles.viewSwitch} />
       <button {...button} data-action="send" onClick={() => open('share')}>
         <span className={styles.decoration}>
           <Icon name="send" />

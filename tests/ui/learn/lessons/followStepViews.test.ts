@@ -29,7 +29,18 @@ function playerOf(id: string, isPhone = false, lesson: Lesson = releasedLesson(i
   const store = createLessonStore();
   followStepViews(app, store);
   const go = (at: number, where: LessonState['where'] = 'step') =>
-    store.setState({ current: { lesson, steps: stepsOf(lesson), at, where, chosen: new Map(), isAutoplay: false } });
+    store.setState({
+      current: {
+        lesson,
+        steps: stepsOf(lesson),
+        at,
+        where,
+        chosen: new Map(),
+        isAutoplay: false,
+        isTakenOver: false,
+        doneTaskCount: 0,
+      },
+    });
   return { ...app, steps: stepsOf(lesson), go, leave: () => store.setState({ current: undefined }) };
 }
 
@@ -103,7 +114,7 @@ it.each([
   'opens the table that a step names only if the chart keeps its height (console: %s, parts: %j)',
   (isConsoleOpen, parts, details) => {
     const { pageState, storeView, workbench, go } = playerOf('L20');
-    pageState.getState().setDrawn(parts);
+    pageState.getState().setPicture({ stopParts: parts });
     workbench.getState().setConsoleOpen(isConsoleOpen);
     go(0);
     expect(storeView.getState()).toMatchObject({ isShown: true, details });

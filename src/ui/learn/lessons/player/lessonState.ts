@@ -27,10 +27,14 @@ export interface LessonState {
   readonly chosen: ReadonlyMap<number, number>;
   /** Steps advance automatically. */
   readonly isAutoplay: boolean;
+  /** At a step, the student has the prompt and the quick actions. The first action starts a branch. */
+  readonly isTakenOver: boolean;
+  /** Of the tasks in a cluster that was handed over. */
+  readonly doneTaskCount: number;
 }
 
-export function placeOf({ lesson, at, chosen }: LessonState): LessonPlace {
-  return { id: lesson.id, step: at, chosen: [...chosen], version: versionOf(lesson) };
+export function placeOf({ lesson, at, chosen, doneTaskCount }: LessonState): LessonPlace {
+  return { id: lesson.id, step: at, chosen: [...chosen], version: versionOf(lesson), ...(doneTaskCount > 0 && { doneTaskCount }) };
 }
 
 export function lessonActivity(state: LessonState, tutorialRow: number | undefined): LessonActivity {
@@ -71,7 +75,17 @@ export function stateAt(
 ): LessonState {
   const steps = stepsOf(lesson);
   const chosen = assigned ? committedAnswers(assigned, steps) : new Map(answers);
-  const first: LessonState = { lesson, assigned, steps, at: 0, where: 'between', chosen, isAutoplay: false };
+  const first: LessonState = {
+    lesson,
+    assigned,
+    steps,
+    at: 0,
+    where: 'between',
+    chosen,
+    isAutoplay: false,
+    isTakenOver: false,
+    doneTaskCount: 0,
+  };
   return { ...first, at: Math.max(0, Math.min(step, lastStepOf(first))) };
 }
 

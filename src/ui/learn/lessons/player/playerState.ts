@@ -62,6 +62,8 @@ export type LessonEvent =
   /** `committed`: the homework's answers, to which another tab may have added. */
   | { readonly type: 'choose'; readonly answer: number; readonly committed: LessonState['chosen'] | undefined }
   | { readonly type: 'setAutoplay'; readonly isAutoplay: boolean }
+  | { readonly type: 'takeOver' }
+  | { readonly type: 'taskDone' }
   | { readonly type: 'startChallenge' }
   /** The user may have deleted the lesson's branch. */
   | { readonly type: 'returnToLesson'; readonly hasLessonBranch: boolean }

@@ -55,7 +55,8 @@ export function decideResume(facts: ResumeFacts): ResumeDecision {
     const holdsWork = cause === 'restore' ? isEdited : where === 'branch';
     return holdsWork ? { type: 'offerUpdate', target } : reopen;
   }
-  if (where === 'branch' || where === 'challenge') return { type: 'enter', target: { ...target, where } };
+  if (where === 'branch' || where === 'challenge')
+    return { type: 'enter', target: { ...target, where, doneTaskCount: position.doneTaskCount ?? 0 } };
   const isSameVersion = isCurrentVersion(loaded.lesson, position.version);
   // Starting an assignment over moves its lessons back to their first question.
   if (target.at === position.step) {

@@ -28,7 +28,7 @@ export function loadLessonPosition(): LessonPosition | undefined {
   if (typeof position?.id !== 'string' || position.step === undefined || !Array.isArray(position.chosen)) return undefined;
   const { search } = window.location;
   const isAway = position.isAway === true || (position.search ?? search) !== search;
-  return { id: position.id, step: position.step, chosen: position.chosen, version: position.version, isAway };
+  return { ...position, id: position.id, step: position.step, chosen: position.chosen, isAway };
 }
 
 /** Writes the run's activity and the tab's position. @param state undefined: the tab is no longer in a lesson */

@@ -57,10 +57,14 @@ function handleInLesson(state: OpenState, event: LessonEvent, playback: Playback
       const changed = change(state, { isAutoplay: event.isAutoplay });
       return event.isAutoplay ? to(changed) : to(changed, { type: 'pause' });
     }
+    case 'takeOver':
+      return takeOver(state, playback);
+    case 'taskDone':
+      return to(change(state, { doneTaskCount: current.doneTaskCount + 1 }));
     case 'startChallenge':
       return current.lesson.challenge === undefined ? to(state) : load(state, { ...current, where: 'challenge' }, playback);
     case 'returnToLesson':
-      if (isInScene(current)) return to(state);
+      if (isInScene(current)) return to(change(state, { isTakenOver: false }));
       if (isHandedOver(current)) return loadScene(state, current.at - 1, playback);
       return current.where === 'branch' && event.hasLessonBranch
         ? to(state, { type: 'showLessonBranch' })
@@ -112,7 +116,7 @@ function goTo(state: OpenState, requested: number, playback: Playback, plays: bo
   const goal = steps[step];
   if (goal === undefined) return to(state);
   if (goal.scene !== steps[at]?.scene || playback.phase === 'failed') return loadScene(state, step, playback);
-  const inScene = { ...state, load: undefined };
+  const inScene = change({ ...state, load: undefined }, { isTakenOver: false });
   return plays && goal.at > playback.playhead ? to(inScene, { type: 'play' }) : show(inScene, step, playback);
 }
 
@@ -127,7 +131,7 @@ function show(state: OpenState, step: number, { live }: Playback): Transition {
 }
 
 function arrive(state: OpenState, at: number, ...effects: readonly PlayerEffect[]): Transition {
-  const handedOver = change(state, { at, where: 'branch', isAutoplay: false });
+  const handedOver = change(state, { at, where: 'branch', isAutoplay: false, isTakenOver: false });
   if (isHandedOver(handedOver.current)) return to(handedOver, ...effects, { type: 'play' });
   return to(change(state, { at, where: 'step' }), ...effects);
 }
@@ -149,8 +153,18 @@ function followBranch(state: OpenState, isLessonBranch: boolean, playback: Playb
   if (current.where === 'challenge') return to(state);
   if (isLessonBranch && !isHandedOver(current)) return show(state, current.at, playback);
   // Always a new position, so that the branch's activity is written from it.
-  const branched = to({ ...state, current: { ...current, where: 'branch', isAutoplay: false } });
+  const branched = to({ ...state, current: { ...current, where: 'branch', isAutoplay: false, isTakenOver: false } });
   return current.where === 'branch' ? branched : also(branched, { type: 'nameLessonBranch', state: current });
+}
+
+/** During playback, the student gets the step that it is approaching. */
+function takeOver(state: OpenState, playback: Playback): Transition {
+  if (!canNavigate(state, playback)) return to(state);
+  const { steps, at, where } = state.current;
+  const taken = change({ ...state, load: undefined }, { isTakenOver: true, isAutoplay: false });
+  if (where === 'step' || state.skip !== undefined) return to(taken);
+  const step = Math.min(stepAfter(steps, at, playback.playhead), lastStepOf(state.current));
+  return show(taken, steps[step]?.scene === steps[at]?.scene ? step : at, playback);
 }
 
 /** Locks in an answer and plays its result. In homework, the first answer is final. */
@@ -183,7 +197,13 @@ function showLoaded(state: PlayerState, { load, opened }: EventOf<'loaded'>): Tr
 function positionAfter({ current, previous }: PlayerState, { target, start }: Load): LessonState {
   if (start?.step === 'stored') return withEarlierAnswers(target, current ?? previous);
   if (start !== undefined || current === undefined) return target;
-  return { ...target, chosen: current.chosen, isAutoplay: current.isAutoplay && isInScene(target) };
+  return {
+    ...target,
+    chosen: current.chosen,
+    isTakenOver: false,
+    doneTaskCount: 0,
+    isAutoplay: current.isAutoplay && isInScene(target),
+  };
 }
 
 function awaitedLoad({ load }: PlayerState, { nowMs }: Playback): Load | undefined {

@@ -24,10 +24,10 @@ import { SubjectView } from './SubjectView.tsx';
 
 /** A log of a few rows that would be alone in the column goes below the stage, where it is wider. */
 export function useIsLogBelowStage(): boolean {
-  const { log, card, controls } = useDrawn();
+  const { log, card, prompt } = useDrawn();
   const hasFewRows = useFrame(({ members }) => members.length <= 3);
   const showsStore = useStoreView((view) => view.isShown);
-  return log === true && !card && !controls && hasFewRows && !showsStore;
+  return log === true && !card && !prompt && hasFewRows && !showsStore;
 }
 
 export function Sidebar() {
@@ -48,7 +48,7 @@ export function Sidebar() {
   const region = subject?.region;
   const tallView = shown.length === 0 && isTallView(region) ? region : undefined;
   const isPanelSubject = place === 'below' && shown[0] === region && !subject?.needsLog;
-  const isLogAlone = !drawn.card && !drawn.controls && place === undefined && tallView === undefined;
+  const isLogAlone = !drawn.card && !drawn.prompt && place === undefined && tallView === undefined;
   const panels = (
     <div className={styles.panels} data-maximizable="panel">
       {shown.map((panel) => (
@@ -78,7 +78,7 @@ export function Sidebar() {
             {hasLog && (
               <div className={styles.log} data-maximizable="log" data-tall={showsProgress || undefined}>
                 <ErrorBoundary>
-                  <ReplicatedLog regionSwitch={drawn.controls && <RegionSwitch current="log" />} isEnlarged={isLogAlone} />
+                  <ReplicatedLog regionSwitch={drawn.prompt && <RegionSwitch current="log" />} isEnlarged={isLogAlone} />
                 </ErrorBoundary>
                 <MaximizeButton region="log" />
               </div>

@@ -1,10 +1,9 @@
 /** Which parts of the picture a message belongs to. */
 import type { Flight, FlightKind } from '../../../../view/index.ts';
-import type { PicturePart } from '../../../../workers/index.ts';
 import type { Drawn } from '../../../core/drawn/drawnParts.ts';
 
 /** A message is drawn if all of its parts are. */
-const PARTS: Readonly<Record<FlightKind, readonly PicturePart[]>> = {
+const PARTS: Readonly<Record<FlightKind, readonly (keyof Drawn)[]>> = {
   append: ['appends'],
   snapshot: ['appends'],
   forward: ['appends'],
@@ -27,6 +26,6 @@ const PARTS: Readonly<Record<FlightKind, readonly PicturePart[]>> = {
 const MESSAGE_PARTS = [...new Set(Object.values(PARTS).flat())];
 
 export function drawnFlights(flights: readonly Flight[], drawn: Drawn): readonly Flight[] {
-  const isDrawn = (part: PicturePart) => drawn[part];
+  const isDrawn = (part: keyof Drawn) => drawn[part];
   return MESSAGE_PARTS.every(isDrawn) ? flights : flights.filter(({ kind }) => PARTS[kind].every(isDrawn));
 }

@@ -64,7 +64,7 @@ function ClientCard({ view, name, slot, lines, position, layout }: ClientCardPro
   const labels = useMessages().console;
   const { inspect } = useApp();
   const drawn = useDrawn();
-  const hasInspector = useHasInspector() && drawn.controls;
+  const hasInspector = useHasInspector() && drawn.panels;
   const [rect] = labelRects(position);
   const rows = position.label && labelRows(layout, position.label, 'client');
   if (rect === undefined || rows?.client === undefined) return undefined;

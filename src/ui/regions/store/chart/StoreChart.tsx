@@ -70,7 +70,7 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
   // A watch is drawn as its lane.
   const request = data?.watches.some(({ call }) => call === data.request?.call) ? undefined : data?.request;
   const marked = request === undefined ? 0 : requestRevision(request);
-  const highlighted = drawn.storeDetails && drawn.controls ? [...highlightedRevisions, chosenRevision] : [chosenRevision];
+  const highlighted = drawn.storeDetails && drawn.panels ? [...highlightedRevisions, chosenRevision] : [chosenRevision];
   return (
     <div
       ref={box}

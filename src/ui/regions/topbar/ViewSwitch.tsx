@@ -1,0 +1,31 @@
+/** The switch "Simple | Detailed". A stop chooses its own parts, and has none. */
+import styles from '../../components/RegionSwitch.module.css';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { VIEW_MODES, type ViewMode } from '../../core/drawn/drawnParts.ts';
+import { usePageState } from '../../core/hooks.ts';
+import { useIsOperatorView } from '../../core/operatorView.ts';
+import { removeUrlParams } from '../../persistence/removeUrlParams.ts';
+
+export function ViewSwitch({ className }: { readonly className: string | undefined }) {
+  const { topbar } = useMessages();
+  const { pageState, settings } = useApp();
+  const current = usePageState(({ picture }) => (picture.stopParts === undefined ? picture.viewMode : undefined));
+  if (useIsOperatorView() || current === undefined) return undefined;
+
+  function choose(viewMode: ViewMode): void {
+    // A reload would bring the link's view back.
+    if (settings.getState().linkedViewMode !== undefined) removeUrlParams(['view']);
+    settings.getState().setViewMode(viewMode);
+    pageState.getState().setPicture({ viewMode });
+  }
+
+  return (
+    <fieldset className={`${styles.switch} ${className}`} aria-label={topbar.viewSwitch}>
+      {VIEW_MODES.map((mode) => (
+        <button key={mode} type="button" data-view-mode={mode} aria-pressed={mode === current} onClick={() => choose(mode)}>
+          {topbar.viewModes[mode]}
+        </button>
+      ))}
+    </fieldset>
+  );
+}
