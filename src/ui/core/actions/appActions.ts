@@ -114,7 +114,14 @@ function annotationActions(
       if (!canAnnotate(runs.getState())) return;
       run().pause();
       pageState.getState().setTab('stage');
-      pageState.getState().setEditedAnnotation(shownAnnotations(run()).at(-1) ?? 'new');
+      const atPlayhead = () => shownAnnotations(run()).at(-1) ?? 'new';
+      const opened = atPlayhead();
+      const { setEditedAnnotation } = pageState.getState();
+      setEditedAnnotation(opened);
+      // A step that is under way leaves that annotation behind.
+      void run()
+        .whenIdle()
+        .then(() => opened !== 'new' && pageState.getState().editedAnnotation === opened && setEditedAnnotation(atPlayhead()));
     },
     setAnnotations(text, marks) {
       const currentRun = run();

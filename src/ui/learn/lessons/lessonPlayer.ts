@@ -77,7 +77,9 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     },
     setAutoplay: (isAutoplay) => dispatch({ type: 'setAutoplay', isAutoplay }),
     returnToLesson() {
-      beginOpenRequest(app);
+      // A new request would restart the run that an earlier press is waiting for.
+      const { load } = store.getState();
+      if (load === undefined || load.start !== undefined) beginOpenRequest(app);
       toasts.getState().dismissAction();
       const { tree } = branches.getState();
       const hasLessonBranch = tree?.branches.some(({ id }) => id === ORIGINAL_BRANCH && id !== tree.present) === true;

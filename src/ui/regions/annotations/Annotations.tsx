@@ -43,7 +43,7 @@ export function Annotations({ marks, defaultHeadline, actionBar }: AnnotationsPr
   const canContinue = useCanContinue(marks[0]?.at ?? 0) && hasPanels && question === undefined;
   usePageFlag('annotation-editor', edited !== undefined);
   usePageFlag('annotation-question', edited === undefined && question !== undefined);
-  if (edited !== undefined) return <AnnotationEditor mark={edited} />;
+  if (edited !== undefined) return <AnnotationEditor key={edited === 'new' ? edited : edited.at} mark={edited} />;
   const captions = marks.filter((mark) => mark.type === 'caption');
   return (
     <div className={styles.current} data-marked={question === undefined ? 'caption' : 'question'}>

@@ -107,6 +107,9 @@ test('Back returns from a cluster that was handed over, unless the user has work
   const { app, player, reach, run, press } = openPage();
   await player.open('intro', { step: Infinity });
   expect(press('back')).toBe(true);
+  const { load } = player.store.getState();
+  press('back');
+  expect(player.store.getState().load).toBe(load);
   await reach('step');
   player.next();
   app.recent.getState().track(run(), { isEdited: true });

@@ -145,3 +145,14 @@ it.each(['step', 'between', 'branch', 'challenge'] as const)('edits no note in a
   expect(app.pageState.getState().editedAnnotation).toBeUndefined();
   expect(page.textContent).toBe(where === 'challenge' ? '' : ENGLISH.share.partialLesson);
 });
+
+it('opens a new note if Next step is still under way', async () => {
+  const app = await openPage([]);
+  addNote(app, 'before');
+  app.actions.stop(1);
+  const stepping = runOf(app).goToStep('next');
+  press(app, 'm');
+  await stepping;
+  await runOf(app).whenIdle();
+  expect(app.pageState.getState().editedAnnotation).toBe('new');
+});
