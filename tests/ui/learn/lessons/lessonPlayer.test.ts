@@ -11,6 +11,7 @@ import { enterAssignment, leaveAssignment } from '../../../../src/ui/learn/assig
 import { challengeSessionOf } from '../../../../src/ui/learn/challenge/challengeSession.ts';
 import { lessonPlayerOf } from '../../../../src/ui/learn/lessons/lessonPlayer.ts';
 import { resumeLesson } from '../../../../src/ui/learn/lessons/openLesson.ts';
+import { stateAt, withEarlierAnswers } from '../../../../src/ui/learn/lessons/player/lessonState.ts';
 import { performEffect } from '../../../../src/ui/learn/lessons/player/performEffect.ts';
 import { questionSteps, stepsOf } from '../../../../src/ui/learn/lessons/player/steps.ts';
 import { loadLessonPosition } from '../../../../src/ui/learn/lessons/player/storedPosition.ts';
@@ -136,4 +137,17 @@ test('discarding a run disposes of it, and not of the run on the page', () => {
   const disposals = [opened.run, run()].map((each) => vi.spyOn(each, 'dispose'));
   performEffect(app, { type: 'discardRun', opened }, vi.fn());
   expect(disposals.map(({ mock }) => mock.calls.length)).toEqual([1, 0]);
+});
+
+test('a restored position keeps its own answer to a question that another visit answered differently', () => {
+  const answered = (answer: number) => stateAt(LESSON, undefined, FIRST_QUESTION, [[FIRST_QUESTION, answer]]);
+  expect(withEarlierAnswers(answered(0), answered(1)).chosen.get(FIRST_QUESTION)).toBe(0);
+});
+
+test('a jump to another step wakes the scheduler', async () => {
+  const { app, player } = openPage();
+  await player.open('L03', { step: FIRST_QUESTION });
+  const wake = vi.spyOn(app.scheduler, 'wake');
+  player.back();
+  expect(wake).toHaveBeenCalled();
 });
