@@ -54,8 +54,8 @@ import {
   type SubmittedAttempt,
 } from './model.ts';
 
-/** Version 2 added `chooseAll`, `figure`, `practice` items and lists of chosen answers. Version 3 added runs of version 3. */
-export const LATEST_VERSION = 3;
+/** Version 2 added `chooseAll`, `figure`, `practice` items and lists of chosen answers. Versions 3 and 4 added runs of those versions. */
+export const LATEST_VERSION = 4;
 const LATEST_SUBMISSION_VERSION = 2;
 const FORMAT = /^etcdscope (assignment|submission|run) ([1-9][0-9]{0,8})$/;
 const MAX_SCENES = 50;
@@ -175,7 +175,8 @@ function formatName(type: Document['type'], version: number): string {
 
 /** The oldest version that can hold the content. It is the one that is written, so digests stay and older releases read what they can. */
 export function versionOf(content: Assignment | Submission): number {
-  if (!('name' in content) && content.items.flatMap(runsOf).some((run) => formatVersionOf(run) >= 3)) return 3;
+  const runVersion = 'name' in content ? 1 : Math.max(1, ...content.items.flatMap(runsOf).map(formatVersionOf));
+  if (runVersion >= 3) return runVersion;
   const needsVersion2 =
     'name' in content
       ? content.items.some(({ answers }) => answers.some(Array.isArray))

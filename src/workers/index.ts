@@ -42,7 +42,7 @@ export {
   stopsOf,
   zoneOf,
 } from '../runs/index.ts';
-export { CONTROL_PARTS, DEFAULT_PARTS, HANDS_ON_PARTS, SIMPLE_PARTS } from '../runs/model/pictureParts.ts';
+export { DEFAULT_PARTS, expandControls, HANDS_ON_PARTS, SIMPLE_PARTS } from '../runs/model/pictureParts.ts';
 export type {
   Action,
   ClusterKind,

@@ -1,6 +1,13 @@
 /** A stop's parts, button and reveal, and named clients: from YAML to run files, links and assignments. */
 import { assert, expect, it } from 'vitest';
-import { encodeDocumentLink, inLanguage, lessonItem, readDocuments, writeDocumentFile } from '../../src/assignments/index.ts';
+import {
+  challengeItem,
+  encodeDocumentLink,
+  inLanguage,
+  lessonItem,
+  readDocuments,
+  writeDocumentFile,
+} from '../../src/assignments/index.ts';
 import { compile } from '../../src/cli/lesson/compile.ts';
 import { readSource } from '../../src/cli/lesson/readLessonFile.ts';
 import {
@@ -62,6 +69,34 @@ it('keeps the drawn parts until the next draw, also across scenes', async () => 
   ]);
 });
 
+it('splits controls when one of them changes, and joins them when all are drawn', async () => {
+  const [scene] = await scenesOf(
+    ['[all, -prompt]', '[+prompt]', '[log, play]', '[-controls]'].map((draw) => `say: A, draw: ${draw}`),
+  );
+  expect(scene.marks.map(({ draw }) => draw)).toEqual([
+    [...DEFAULT_PARTS.filter((part) => part !== 'controls'), 'quickActions', 'play', 'timeline', 'panels'],
+    undefined,
+    ['log', 'play'],
+    ['log'],
+  ]);
+  expect(isValid(runSchema(4), writeRun(scene))).toBe(true);
+  expect(readRun(writeRun(scene))).toMatchObject({ value: { run: { marks: scene.marks } } });
+});
+
+it.each([
+  [1, 'draw: all, hiddenActions: []', {}],
+  [4, 'draw: []', { draw: [] }],
+  [4, 'draw: [+links]', { draw: ['links', 'log'] }],
+  [4, 'hiddenActions: [put, stop]', { hiddenActions: ['stop', 'put'] }],
+])('writes an assignment of version %d for a challenge with %s', async (version, keys, fields) => {
+  const { challenge } = await compile(sourceOf(['say: A, draw: [log]'], `challenge: {text: T, goal: leader() == n2, ${keys}}`));
+  assert(challenge);
+  const link = encodeDocumentLink(inLanguage({ title: '', items: [challengeItem({ title: TITLE, challenge })] }, 'en'));
+  assert(link.ok);
+  expect(link.value).toContain(`#assignment=${version}`);
+  expect(readDocuments(link.value)).toMatchObject([{ value: { assignment: { items: [{ challenge: fields }] } } }]);
+});
+
 it('gives a reveal its own moment and subject, which a file and a link keep', async () => {
   const scene = await stagedScene();
   expect(stopsOf(scene.marks)).toMatchObject([
@@ -94,6 +129,9 @@ it.each([
   [3, ['say: A, button: B', 'do: stop n1']],
   [3, [ASK, 'reveal: ']],
   [3, ['do: alice@n1$ get x']],
+  [3, ['say: A, draw: [prompt, quickActions, play, timeline, panels]']],
+  [4, ['say: A, draw: [prompt]', 'do: alice@n1$ get x']],
+  [4, [ASK, 'reveal: {draw: [-panels]}']],
 ])('writes version %d for %j', async (version, steps) => {
   expect((await scenesOf(steps)).map(formatVersionOf)).toEqual([version]);
 });

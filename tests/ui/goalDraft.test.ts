@@ -49,8 +49,11 @@ it('edits a challenge without losing its translations, and drops its feedback wi
   const rules = {
     ...rulesOf({ ...draft, seconds: '９０', hints: { en: 'One\n\n Two ', zh: '一\n二' } }),
     missed: [{ when: 'true', text: inBothLanguages('No') }],
-  };
+    draw: ['log'],
+    hiddenActions: ['put'],
+  } as const;
   expect(rules).toMatchObject({ limit: 90_000_000, hints: [{ zh: '一' }, { en: 'Two', zh: '二' }] });
   expect(rulesOf(draftOf(rules))).toEqual(rules);
-  expect(rulesOf(withGoal(draftOf(rules), 'leader() == n3')).missed).toEqual([]);
+  const { missed, hiddenActions, draw } = rulesOf(withGoal(draftOf(rules), 'leader() == n3'));
+  expect([missed, hiddenActions, draw]).toEqual([[], undefined, ['log']]);
 });

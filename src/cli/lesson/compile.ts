@@ -67,18 +67,20 @@ export async function compileChallenge(
   clients?: LessonSource['clients'],
 ): Promise<Challenge> {
   const opening = await withBackup(source, report);
-  const { text, why, show, goal, always, impossibleAfter, allowed, limit, hints, solution, wrongSolution, missed } = source;
+  const { text, why, show, draw, goal, always, impossibleAfter, allowed, hiddenActions = [], limit, hints, missed } = source;
   const { player } = await playScene(opening, report);
   const { at } = player;
   const challenge: Challenge = {
     text,
     ...(why && { why }),
     ...(show && { show }),
+    ...(draw && { draw }),
     run: withDigests(toRun(player, title, at + 1, [], clients), player),
     goal: goal?.text ?? 'false',
     ...(always && { always: always.text }),
     ...(impossibleAfter && { impossibleAfter: impossibleAfter.text }),
     allowed,
+    ...(hiddenActions.length > 0 && { hiddenActions }),
     limit,
     hints,
     missed: missed.map((miss) => ({ when: miss.when.text, text: miss.text })),
@@ -99,6 +101,7 @@ export async function compileChallenge(
     await attemptPlayer.drainCommands();
     return verdict;
   };
+  const { solution, wrongSolution } = source;
   if (solution.length > 0) {
     const verdict = await attempt(solution);
     if (impossibleAfter && verdict.outcome === 'solved') fail(goal, 'the solution reaches a goal that is said to be impossible');

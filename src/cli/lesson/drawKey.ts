@@ -1,7 +1,7 @@
-/** The `draw` key of a step: the parts of the picture that are drawn from this stop on. */
+/** The `draw` key of a step or a challenge: the parts of the picture that are drawn from there on. */
 import { deepEqual } from '../../base/index.ts';
 import { describeUnknown } from '../../lessons/index.ts';
-import { DEFAULT_PARTS, type MarkStop, PICTURE_PARTS } from '../../runs/index.ts';
+import { CONTROL_PARTS, DEFAULT_PARTS, expandControls, isControlPart, type MarkStop, PICTURE_PARTS } from '../../runs/index.ts';
 import type { YamlNode } from './yaml.ts';
 
 /** Reads `all`, a list of parts, or a list of changes to `before` or to `all`. @returns undefined for the default parts */
@@ -10,16 +10,22 @@ export function readDraw(node: YamlNode, before: MarkStop['draw']): MarkStop['dr
   const first = items[0]?.text() ?? '';
   const isAll = first === 'all';
   const hasChanges = isAll || /^[+-]/.test(first);
-  const drawn = new Set(hasChanges ? ((isAll ? undefined : before) ?? DEFAULT_PARTS) : []);
+  const drawn = new Set(hasChanges ? expandControls(isAll ? undefined : before) : []);
   for (const item of items.slice(isAll ? 1 : 0)) {
     const [, sign, name = ''] = /^([+-]?) *(.*)$/s.exec(item.text()) ?? [];
     if (name === 'all') item.fail('all comes first, without a sign; for no parts, write []');
     if (/[, ]/.test(name)) item.failSyntax('several parts need brackets and commas: [+log, +commit]');
     const part = PICTURE_PARTS.find((each) => each === name) ?? item.failSyntax(describeUnknown('part', name, PICTURE_PARTS));
     if ((sign !== '') !== hasChanges) item.fail('expected either parts, [links, log], or changes, [+log, -card]');
-    if (sign === '-') drawn.delete(part);
-    else drawn.add(part);
+    for (const each of expandControls([part])) {
+      if (sign === '-') drawn.delete(each);
+      else drawn.add(each);
+    }
   }
-  const parts = PICTURE_PARTS.filter((part) => drawn.has(part));
+  // All controls together are written as `controls`, which version 3 of the run format can express.
+  const hasAllControls = CONTROL_PARTS.every((part) => drawn.has(part));
+  const parts = PICTURE_PARTS.filter((part) =>
+    part === 'controls' ? hasAllControls : drawn.has(part) && !(hasAllControls && isControlPart(part)),
+  );
   return deepEqual(parts, DEFAULT_PARTS) ? undefined : parts;
 }

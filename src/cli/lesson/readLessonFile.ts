@@ -12,14 +12,17 @@ import {
 import {
   ACTION_KINDS,
   type ActionKind,
+  type ChallengeRules,
   DEFAULT_CHALLENGE_LIMIT,
   type JsonObject,
   MAX_CHALLENGE_LIMIT,
   MAX_HINTS,
   type MarkText,
+  QUICK_ACTIONS,
   type ShownView,
 } from '../../runs/index.ts';
 import { MILLISECOND, type Scenario, SECOND, type SimTime } from '../../sim/index.ts';
+import { readDraw } from './drawKey.ts';
 import { readDuration } from './parseDoLines.ts';
 import {
   type Condition,
@@ -58,7 +61,7 @@ export interface SceneSource {
 }
 
 /** A prepared cluster with a task for the user: a lesson's challenge, or a scene of the menu. */
-export interface ChallengeSource {
+export interface ChallengeSource extends Pick<ChallengeRules, 'draw' | 'hiddenActions'> {
   readonly text: BilingualText;
   /** Shown when the goal is reached. */
   readonly why: BilingualText | undefined;
@@ -104,9 +107,11 @@ const GOAL_KEYS = [
   'backup',
   'why',
   'show',
+  'draw',
   'always',
   'impossibleAfter',
   'allowed',
+  'hiddenActions',
   'limit',
   'hints',
   'solution',
@@ -136,6 +141,7 @@ export function readSource(text: string, file: string): LessonSource {
   const base = mergeScenario(DEFAULT_SCENARIO, scenario);
   /** The members of any scene. */
   const members = new Set<number>();
+  const lesson: LessonScope = { draw: undefined, stepIds: new Set() };
   const source: Omit<LessonSource, 'clients'> = {
     node,
     title: readTitle(title ?? node.fail('title is missing')),
@@ -143,9 +149,10 @@ export function readSource(text: string, file: string): LessonSource {
     minutes: minutes === undefined ? 0 : readMinutes(minutes),
     look: look && readBilingualText(look),
     summary: summary && readBilingualText(summary),
-    scenes: readScenes(steps ?? node.fail('steps is missing'), base, members),
+    scenes: readScenes(steps ?? node.fail('steps is missing'), base, members, lesson),
     try: suggestions?.oneOrMore().map((task) => readTask(task, pageScope(members))),
-    challenge: challenge && readChallenge(challenge, challenge.fields(...CHALLENGE_KEYS), base, members),
+    challenge:
+      challenge && readChallenge(challenge, challenge.fields(...CHALLENGE_KEYS), base, members, { drawnBefore: lesson.draw }),
   };
   checkScenarioMembers(scenario, members);
   const allSteps = [...source.scenes, source.challenge?.opening].flatMap((scene) => scene?.steps ?? []);
@@ -201,14 +208,13 @@ export function runTitle({ en, zh }: BilingualText): string {
 }
 
 /** Splits the steps at each `scene:`. @param allMembers receives the members of each scene */
-function readScenes(list: YamlNode, base: JsonObject, allMembers: Set<number>): readonly SceneSource[] {
+function readScenes(list: YamlNode, base: JsonObject, allMembers: Set<number>, lesson: LessonScope): readonly SceneSource[] {
   const groups: { readonly overrides?: YamlNode; readonly steps: YamlNode[] }[] = [{ steps: [] }];
   for (const step of list.items()) {
     const { scene } = stepFields(step);
     if (scene === undefined) groups.at(-1)?.steps.push(step);
     else groups.push({ overrides: scene, steps: [] });
   }
-  const lesson: LessonScope = { draw: undefined, stepIds: new Set() };
   return groups.map(({ overrides, steps }) => {
     const node = overrides ?? list;
     const { scenario } = readRunPart(node, { scenario: mergeScenario(base, overrides) }, 1);
@@ -226,9 +232,9 @@ function readChallenge(
   fields: Readonly<Partial<Record<(typeof CHALLENGE_KEYS)[number], YamlNode>>>,
   base: JsonObject,
   allMembers: Set<number>,
-  { hasCaptions = false }: { readonly hasCaptions?: boolean } = {},
+  { hasCaptions = false, drawnBefore }: { readonly hasCaptions?: boolean; readonly drawnBefore?: LessonScope['draw'] } = {},
 ): ChallengeSource {
-  const { text, why, show, goal, always, impossibleAfter, allowed, limit, hints, missed } = fields;
+  const { text, why, show, draw, goal, always, impossibleAfter, allowed, hiddenActions, limit, hints, missed } = fields;
   if (goal === undefined) for (const key of GOAL_KEYS) fields[key]?.fail('has no effect without a goal');
   if (why === undefined) impossibleAfter?.fail('needs why, to explain that the goal cannot be reached');
   for (const list of [hints, missed]) list?.oneOrMore()[MAX_HINTS]?.fail(`at most ${MAX_HINTS} entries are possible`);
@@ -256,12 +262,14 @@ function readChallenge(
     text: readBilingualText(text ?? node.fail('text is missing')),
     why: why && readBilingualText(why),
     show: show && readView(show),
+    draw: draw && readDraw(draw, drawnBefore),
     backup: fields.backup && { node: fields.backup, scenario, steps: readSteps(fields.backup, new StepReader(scenario.members)) },
     opening: { node, scenario, steps },
     goal: goal && readCondition(goal, scope),
     always: always && readCondition(always, scope),
     impossibleAfter: impossibleAfter && readCondition(impossibleAfter, scope),
-    allowed: allowed === undefined ? ACTION_KINDS : readAllowed(allowed),
+    allowed: allowed === undefined ? ACTION_KINDS : readNames(allowed, 'kind of action', ACTION_KINDS),
+    hiddenActions: hiddenActions && readNames(hiddenActions, 'quick action', QUICK_ACTIONS),
     limit: limit === undefined ? DEFAULT_CHALLENGE_LIMIT : readLimit(limit),
     hints: (hints?.items() ?? []).map(readBilingualText),
     solution,
@@ -291,14 +299,13 @@ function readConditionalTexts(list: YamlNode, scope: Scope): readonly Conditiona
   });
 }
 
-/** In the order of `ACTION_KINDS`. */
-function readAllowed(list: YamlNode): readonly ActionKind[] {
-  const known: readonly string[] = ACTION_KINDS;
+/** In the order of `known`. */
+function readNames<Name extends string>(list: YamlNode, noun: string, known: readonly Name[]): readonly Name[] {
   const names = list.items().map((item) => {
     const name = item.text();
-    return known.includes(name) ? name : item.fail(describeFullWidth(name) ?? describeUnknown('kind of action', name, known));
+    return known.find((each) => each === name) ?? item.fail(describeFullWidth(name) ?? describeUnknown(noun, name, known));
   });
-  return ACTION_KINDS.filter((kind) => names.includes(kind));
+  return known.filter((name) => names.includes(name));
 }
 
 /** Also in minutes: `2m`. */

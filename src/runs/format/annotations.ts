@@ -1,7 +1,7 @@
 /** Shapes of captions (`{"at": 4.2, "say": "…"}`) and questions. */
 
 import { MAX_ANSWERS, MAX_MARKS, MAX_TEXT_LENGTH } from '../model/limits.ts';
-import { PICTURE_PARTS } from '../model/pictureParts.ts';
+import { isControlPart, PICTURE_PARTS, type PicturePart } from '../model/pictureParts.ts';
 import {
   type ButtonStop,
   type Caption,
@@ -13,6 +13,7 @@ import {
   TOPICS,
 } from '../model/savedRun.ts';
 import { type ShownView, VIEW_NAMES } from '../model/shownView.ts';
+import { stopsOf } from '../model/stops.ts';
 import { CALL, MEMBER, MOMENT } from '../notation/sharedShapes.ts';
 import { fieldsIf, list, optional, record, required, withDefault } from '../validation/containers.ts';
 import { flag, integer, text, word } from '../validation/scalars.ts';
@@ -68,14 +69,17 @@ function shownViewShape(version: FormatVersion): Shape<ShownView> {
   );
 }
 
-export const PARTS = list(word(...PICTURE_PARTS), { most: PICTURE_PARTS.length });
+export function partsShape(version: FormatVersion): Shape<readonly PicturePart[]> {
+  const parts = PICTURE_PARTS.filter((part) => version >= 4 || !isControlPart(part));
+  return list(word(...parts), { most: parts.length });
+}
 
 function markShape(version: FormatVersion): Shape<Mark> {
   const at = required(MOMENT);
   const picture = {
     of: optional(subjectName(TOPICS, version), 'The member or part of the page to point at'),
     ...fieldsIf(version >= 2, { show: optional(shownViewShape(version), 'The view to open') }),
-    ...fieldsIf(version >= 3, { draw: optional(PARTS, 'The parts of the picture that are drawn') }),
+    ...fieldsIf(version >= 3, { draw: optional(partsShape(version), 'The parts of the picture that are drawn') }),
   };
   const button = fieldsIf(version >= 3, { button: optional(LOCALIZED_TEXT, 'The label of the button that plays the next action') });
   const id = fieldsIf(version >= 3, { id: optional(MARK_TEXT, 'Identifies the step when its lesson is edited') });
@@ -127,6 +131,7 @@ export function marksShape(version: FormatVersion): Shape<readonly Mark[]> {
 
 /** The oldest version that can express the marks. */
 export function marksVersionOf(marks: readonly Mark[]): FormatVersion {
+  if (stopsOf(marks).some(({ draw }) => draw?.some(isControlPart))) return 4;
   const needsVersion3 = (mark: Mark) =>
     [mark.of, mark.show?.view].includes('store') ||
     (mark.id ?? mark.draw ?? (mark.type === 'caption' ? mark.button : mark.reveal)) !== undefined;

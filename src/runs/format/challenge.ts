@@ -1,6 +1,6 @@
 /** The shape of a run's challenge. Its conditions are checked by `src/lessons`. */
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
-import { ACTION_KINDS, type BilingualText, type Miss, type RunChallenge } from '../model/challenge.ts';
+import { ACTION_KINDS, type BilingualText, type Miss, QUICK_ACTIONS, type RunChallenge } from '../model/challenge.ts';
 import { DEFAULT_CHALLENGE_LIMIT, MAX_CHALLENGE_LIMIT, MAX_CONDITION_LENGTH, MAX_HINTS } from '../model/limits.ts';
 import type { FormatVersion } from '../model/savedRun.ts';
 import { VIEW_NAMES } from '../model/shownView.ts';
@@ -8,7 +8,7 @@ import { MOMENT } from '../notation/sharedShapes.ts';
 import { fieldsIf, list, optional, record, required, withDefault } from '../validation/containers.ts';
 import { scaled, text, word } from '../validation/scalars.ts';
 import type { Shape } from '../validation/shape.ts';
-import { LOCALIZED_TEXT, PARTS, subjectName } from './annotations.ts';
+import { LOCALIZED_TEXT, partsShape, subjectName } from './annotations.ts';
 
 /** In a file, the setup is the journal before `at`. */
 export type ChallengeFields = Omit<RunChallenge, 'setup'>;
@@ -33,7 +33,10 @@ export function challengeShape(version: FormatVersion): Shape<ChallengeFields> {
     story: optional(BILINGUAL_TEXT, 'An incident report, shown before the task'),
     why: optional(BILINGUAL_TEXT, 'Shown when the challenge is passed'),
     show: optional(subjectName(VIEW_NAMES, version), 'The view to open'),
-    ...fieldsIf(version >= 4, { draw: optional(PARTS, 'The parts of the picture that the task is about') }),
+    ...fieldsIf(version >= 4, {
+      draw: optional(partsShape(version), 'The parts of the picture that the task is about'),
+      hiddenActions: optional(list(word(...QUICK_ACTIONS), { most: QUICK_ACTIONS.length }), 'Quick actions that are not offered'),
+    }),
     goal: required(CONDITION, 'The condition to make true'),
     always: optional(CONDITION, 'A condition that must hold throughout'),
     impossibleAfter: optional(CONDITION, 'For a goal that cannot be reached: when the user has tried enough'),
@@ -46,4 +49,10 @@ export function challengeShape(version: FormatVersion): Shape<ChallengeFields> {
     hints: withDefault(list(BILINGUAL_TEXT, { most: MAX_HINTS }), [], 'Shown one by one on request'),
     missed: withDefault(list(MISS, { most: MAX_HINTS }), [], 'Feedback while the goal is not reached'),
   });
+}
+
+/** The oldest version that can express the challenge. */
+export function challengeVersionOf({ show, draw, hiddenActions }: ChallengeFields): FormatVersion {
+  if ((draw ?? hiddenActions) !== undefined) return 4;
+  return show === 'store' ? 3 : 2;
 }

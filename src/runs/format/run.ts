@@ -26,7 +26,7 @@ import {
   type ShapeError,
 } from '../validation/shape.ts';
 import { LOCALIZED_TEXT, marksShape, marksVersionOf } from './annotations.ts';
-import { type ChallengeFields, challengeShape } from './challenge.ts';
+import { type ChallengeFields, challengeShape, challengeVersionOf } from './challenge.ts';
 import { CONSOLE_LINES, MAX_CALLS } from './consoleLines.ts';
 import { commonPrefixLength, journalShape, journalVersionOf } from './journal.ts';
 import { scenarioShape, scenarioVersionOf } from './scenario.ts';
@@ -103,7 +103,12 @@ function runShape(version: FormatVersion): Shape<RunFile> {
   );
 }
 
-const RUN_SHAPES: Readonly<Record<FormatVersion, Shape<RunFile>>> = { 1: runShape(1), 2: runShape(2), 3: runShape(3) };
+const RUN_SHAPES: Readonly<Record<FormatVersion, Shape<RunFile>>> = {
+  1: runShape(1),
+  2: runShape(2),
+  3: runShape(3),
+  4: runShape(4),
+};
 
 export function runShapeSchema(version: FormatVersion): JsonObject {
   return RUN_SHAPES[version].schema;
@@ -119,9 +124,14 @@ export function formatVersionOf(
   run: Pick<SavedRun, 'scenario' | 'journal' | 'end' | 'marks' | 'challenge' | 'clients'>,
 ): FormatVersion {
   const challenge = writtenChallenge(run);
-  if (challenge?.show === 'store' || (run.clients ?? []).length > 0) return 3;
-  const versions = [marksVersionOf(run.marks), scenarioVersionOf(run.scenario), journalVersionOf(run.journal)];
-  return versions.reduce((newest, version) => (version > newest ? version : newest), challenge === undefined ? 1 : 2);
+  const versions: readonly FormatVersion[] = [
+    scenarioVersionOf(run.scenario),
+    journalVersionOf(run.journal),
+    marksVersionOf(run.marks),
+    challenge === undefined ? 1 : challengeVersionOf(challenge),
+    (run.clients ?? []).length > 0 ? 3 : 1,
+  ];
+  return versions.reduce((newest, version) => (version > newest ? version : newest));
 }
 
 /** A file takes a challenge's start from its journal, so a run that ends or branches before the start is written without it. */

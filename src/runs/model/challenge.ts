@@ -15,6 +15,10 @@ export const FAULT_KINDS = [
 export const ACTION_KINDS = [...REQUEST_KINDS, ...FAULT_KINDS] as const;
 export type ActionKind = (typeof ACTION_KINDS)[number];
 
+/** The buttons of the action bar. */
+export const QUICK_ACTIONS = ['stop', 'start', 'cut', 'split', 'heal', 'put', 'faults'] as const;
+export type QuickAction = (typeof QUICK_ACTIONS)[number];
+
 export interface BilingualText {
   readonly en: string;
   readonly zh: string;
@@ -38,6 +42,8 @@ export interface ChallengeRules {
   /** For a goal that cannot be reached: the condition under which the user has tried enough, and passes. */
   readonly impossibleAfter?: string | undefined;
   readonly allowed: readonly ActionKind[];
+  /** Quick actions that are allowed but not offered, because they work against the task. They do not affect the verdict. */
+  readonly hiddenActions?: readonly QuickAction[] | undefined;
   /** The longest duration of an attempt, in virtual time. */
   readonly limit: SimTime;
   /** Shown one by one on request. */

@@ -1,4 +1,4 @@
-/** The parts of the picture that a stop of a lesson can leave out. Their names are stored. */
+/** The parts of the picture that a stop of a lesson or a challenge can leave out. Their names are stored. */
 
 /** The parts drawn unless a stop has its own list. */
 export const DEFAULT_PARTS = [
@@ -19,5 +19,13 @@ export const SIMPLE_PARTS = [
   ...HANDS_ON_PARTS,
 ] as const;
 
-export const PICTURE_PARTS = [...DEFAULT_PARTS, 'latencies', 'elapsed', 'timeouts', 'preVote'] as const;
-export type PicturePart = (typeof PICTURE_PARTS | typeof CONTROL_PARTS)[number];
+export const PICTURE_PARTS = [...DEFAULT_PARTS, 'latencies', 'elapsed', 'timeouts', 'preVote', ...CONTROL_PARTS] as const;
+export type PicturePart = (typeof PICTURE_PARTS)[number];
+
+export function isControlPart(part: PicturePart): boolean {
+  return CONTROL_PARTS.some((control) => control === part);
+}
+
+export function expandControls(parts: readonly PicturePart[] = DEFAULT_PARTS): readonly Exclude<PicturePart, 'controls'>[] {
+  return parts.flatMap((part) => (part === 'controls' ? CONTROL_PARTS : [part]));
+}

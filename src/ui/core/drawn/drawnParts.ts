@@ -1,5 +1,5 @@
 /** The parts of the picture that are drawn: those of a stop, or else of the Simple or the Detailed view. Pure. */
-import { CONTROL_PARTS, DEFAULT_PARTS, HANDS_ON_PARTS, type PicturePart, SIMPLE_PARTS } from '../../../workers/index.ts';
+import { DEFAULT_PARTS, expandControls, HANDS_ON_PARTS, type PicturePart, SIMPLE_PARTS } from '../../../workers/index.ts';
 
 /** Plain data, so that it can be posted to the painter worker. */
 export type Drawn = Readonly<Partial<Record<Exclude<PicturePart, 'controls'>, true>>>;
@@ -17,10 +17,6 @@ export interface Picture {
   readonly branchParts?: Parts | undefined;
   /** The same for a challenge. */
   readonly challengeParts?: Parts | undefined;
-}
-
-export function expandControls(parts: Parts = DEFAULT_PARTS): readonly (keyof Drawn)[] {
-  return parts.flatMap((part) => (part === 'controls' ? CONTROL_PARTS : [part]));
 }
 
 export function drawnOf(parts?: Parts): Drawn {

@@ -1,7 +1,6 @@
 /** Draws the parts of the current step, or of the step that playback is approaching. */
-import type { PicturePart, Run } from '../../../workers/index.ts';
+import { expandControls, type PicturePart, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { expandControls } from '../../core/drawn/drawnParts.ts';
 import { isHandedOver, isInScene, type LessonState } from './player/lessonState.ts';
 import type { LessonStore } from './player/playerState.ts';
 import { stepAfter, stepAt } from './player/steps.ts';

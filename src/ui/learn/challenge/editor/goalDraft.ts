@@ -21,7 +21,8 @@ const SECOND = 1_000_000;
 export const MAX_SECONDS = MAX_CHALLENGE_LIMIT / SECOND;
 
 /** A text that is typed replaces both languages. One from a template or a file keeps its translation until then. */
-export interface GoalDraft extends Pick<ChallengeRules, 'text' | 'show' | 'goal' | 'allowed' | 'impossibleAfter' | 'missed'> {
+export interface GoalDraft
+  extends Pick<ChallengeRules, 'text' | 'show' | 'draw' | 'goal' | 'allowed' | 'hiddenActions' | 'impossibleAfter' | 'missed'> {
   /** Undefined: the goal was typed. */
   readonly template: { readonly id: TemplateId; readonly value: number } | undefined;
   /** The task was typed, so a template does not replace it. */
@@ -46,6 +47,8 @@ export function newDraft(start: RunPoint): GoalDraft {
 export function draftOf({
   text,
   show,
+  draw,
+  hiddenActions,
   goal,
   always = '',
   impossibleAfter,
@@ -61,6 +64,8 @@ export function draftOf({
     hasOwnText: true,
     text,
     show,
+    draw,
+    hiddenActions,
     goal,
     always,
     impossibleAfter,
@@ -72,9 +77,9 @@ export function draftOf({
   };
 }
 
-/** The feedback and `impossibleAfter` of a loaded challenge belong to its goal, and go with it. */
+/** The feedback, `hiddenActions` and `impossibleAfter` of a loaded challenge belong to its goal, and go with it. */
 export function withGoal(draft: GoalDraft, goal: string): GoalDraft {
-  return { ...draft, goal, template: undefined, impossibleAfter: undefined, missed: [] };
+  return { ...draft, goal, template: undefined, hiddenActions: undefined, impossibleAfter: undefined, missed: [] };
 }
 
 /** @param chosen by default the template's first value */
@@ -111,6 +116,8 @@ export function problemsOf(draft: GoalDraft, start: RunPoint): Problems {
 export function rulesOf({
   text,
   show,
+  draw,
+  hiddenActions,
   goal,
   always,
   impossibleAfter,
@@ -125,6 +132,8 @@ export function rulesOf({
     text,
     ...(why.en.trim() !== '' && { why }),
     ...(show !== undefined && { show }),
+    ...(draw !== undefined && { draw }),
+    ...(hiddenActions !== undefined && { hiddenActions }),
     goal: goal.trim(),
     ...(always.trim() !== '' && { always: always.trim() }),
     ...(impossibleAfter !== undefined && { impossibleAfter }),
