@@ -87,7 +87,11 @@ export function ActivityBanners() {
 
 /** Names the outlined region for `subject.css`. A member's corners take the place of the stage's outline. */
 function useSubjectOutline(): void {
-  const region = usePageState(({ subject }) => (subject?.region === 'stage' && subject.member ? undefined : subject?.region));
+  const isInLesson = useActivity(({ type }) => type === 'lesson');
+  const region = usePageState(({ subject, drawn }) => {
+    const isTakenOver = isInLesson && drawn.quickActions;
+    return subject?.region === 'stage' && (subject.member || isTakenOver) ? undefined : subject?.region;
+  });
   useLayoutEffect(() => {
     if (region === undefined) return;
     document.documentElement.dataset.subject = region;

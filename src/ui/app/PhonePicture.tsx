@@ -20,7 +20,10 @@ export function PhonePicture() {
   const isInLesson = useActivity(({ type }) => type === 'lesson');
   const isSmall = useFrame(({ members }) => members.length <= MAX_MEMBERS_WITH_LOG);
   const drawn = useDrawn();
-  const namesLog = drawn.log === true && isSimplified(drawn);
+  const hasOwnParts = usePageState(
+    ({ picture }) => (picture.stopParts ?? picture.branchParts ?? picture.challengeParts) !== undefined,
+  );
+  const namesLog = drawn.log === true && isSimplified(drawn) && hasOwnParts;
   const hasLog = isInLesson && isSmall && (view === 'log' || (view === undefined && namesLog));
   if (view !== undefined && !hasLog)
     return (

@@ -58,7 +58,12 @@ function Tasks({ current: { lesson, doneTaskCount } }: { readonly current: Lesso
       <h2>{messages.tasks(doneTaskCount, tasks.length)}</h2>
       <ol>
         {shown.map((task, i) => (
-          <li key={task.en} className={styles.text} data-task={i < doneTaskCount ? 'done' : 'open'}>
+          <li
+            key={task.en}
+            className={styles.text}
+            data-is-earlier={i < doneTaskCount - 1 || doneTaskCount === tasks.length}
+            data-task={i < doneTaskCount ? 'done' : 'open'}
+          >
             {i < doneTaskCount && <Icon name="check" />}
             <span>
               <InlineMarkup>{localize(language, task)}</InlineMarkup>

@@ -56,7 +56,7 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
     current.assigned !== undefined && current.steps[current.at]?.type === 'ask' && !current.chosen.has(current.at);
   useHideExplanation(container, where === 'branch' && hasOpenQuestion ? 'lesson' : undefined);
   usePageFlag('lesson');
-  usePageFlag('short-captions', (where === 'step' || where === 'between') && hasShortCaptions(current));
+  usePageFlag('short-captions', where !== 'challenge' && !hasEnding && hasShortCaptions(current));
   usePageFlag('long-step', where === 'step' && current.steps[current.at]?.type !== 'caption');
   return (
     <section

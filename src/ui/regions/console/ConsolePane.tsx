@@ -12,6 +12,7 @@ import styles from './ConsolePane.module.css';
 import { ConsoleToolbar } from './ConsoleToolbar.tsx';
 import { ResultAnnouncement } from './ResultAnnouncement.tsx';
 import { SessionPane } from './SessionPane.tsx';
+import { useCollapseAtStop } from './useCollapseAtStop.ts';
 import { useConsoles } from './useConsoles.ts';
 import { usePromptHandle } from './usePromptHandle.ts';
 import { useSheetHeight } from './useSheetHeight.ts';
@@ -33,6 +34,7 @@ export function ConsolePane({ isAlwaysOpen = false, isSheet = false }: ConsolePa
 
   const activeInput = useCallback(() => root.current?.querySelector<HTMLInputElement>('[data-pane][data-active] input'), []);
   const focusInput = useCallback(() => activeInput()?.focus(), [activeInput]);
+  useCollapseAtStop(store);
   usePromptHandle(store, focusInput);
   useSheetHeight(root, phone && open);
   usePageFlag('open-console', open);

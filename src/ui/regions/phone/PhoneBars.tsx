@@ -28,9 +28,7 @@ export function PhoneTransport({ children }: { readonly children?: ReactNode }) 
   const drawn = useDrawn();
   return (
     <section className={styles.transport} data-region="transport" aria-label={messages.chrome.playback}>
-      <div data-playback>
-        <PlaybackButtons />
-      </div>
+      <div data-playback>{(drawn.play || !drawn.quickActions) && <PlaybackButtons />}</div>
       <div className={styles.clock} data-playback>
         {drawn.timeline && <SpeedMenu withClock />}
         <LiveIndicator />

@@ -19,6 +19,7 @@ const ACTIONS: Record<string, (page: SimulatedPage, n: number) => unknown> = {
   back: (page) => page.send(BACK),
   choose: (page, n) => page.choose(n % 4),
   autoplay: (page, n) => page.send({ ...AUTOPLAY, isAutoplay: n % 3 > 0 }),
+  takeOver: (page) => page.send({ type: 'takeOver' }),
   challenge: (page) => page.send({ type: 'startChallenge' }),
   branch: (page, n) => page.showBranch(n % 2 === 0),
   return: (page, n) => page.send({ type: 'returnToLesson', hasLessonBranch: n % 2 === 0 }),
@@ -84,7 +85,7 @@ function actAndCheck(page: SimulatedPage, action: string, n: number): void {
   assert.equal(steps[at]?.scene, steps[page.shown?.at ?? -1]?.scene, 'the step is in the scene on the page');
   assert.equal(where === 'challenge', page.shown?.where === 'challenge');
   if (where === 'step') assert.deepEqual([page.playback.playhead, page.playback.playing], [steps[at]?.at, false]);
-  if (where === 'branch' || where === 'challenge') assert.ok(!isAutoplay);
+  if (where === 'branch' || where === 'challenge') assert.ok(!isAutoplay && !current.isTakenOver);
 }
 
 /** The loads that are under way never finish. */
@@ -129,6 +130,13 @@ test('Next plays, a second Next skips, and a third waits for the skip', () => {
   expect([page.skip?.step, page.playback.playing]).toEqual([1, false]);
   page.passTime();
   expect(placeOf(page)).toBe('intro step 1');
+});
+
+test('taking over during playback stops autoplay, at the step that it approaches', () => {
+  const page = pageAt('intro', 0);
+  for (const event of [AUTOPLAY, NEXT, { type: 'takeOver' } as const]) page.send(event);
+  page.passTime();
+  expect(page.state.current).toMatchObject({ at: 1, where: 'step', isTakenOver: true, isAutoplay: false });
 });
 
 test('Back during a skip returns to the step before', () => {

@@ -1,0 +1,13 @@
+/** Collapses the console when the student returns to a stop that does not draw it. */
+import { useLayoutEffect } from 'react';
+import { useApp } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
+import type { ConsoleStore } from '../../core/stores/consoles.ts';
+
+export function useCollapseAtStop(store: ConsoleStore): void {
+  const { pageState } = useApp();
+  const { prompt } = useDrawn();
+  useLayoutEffect(() => {
+    if (!prompt && pageState.getState().subject?.region !== 'console') store.getState().setOpen(false);
+  }, [pageState, store, prompt]);
+}

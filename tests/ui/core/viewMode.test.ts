@@ -1,0 +1,96 @@
+// @vitest-environment happy-dom
+/**
+ * The view that each activity opens in, taking over at a stop, and the introduction's tasks.
+ *
+ * @module-tag long
+ */
+import { expect, test } from 'vitest';
+import { DRILLS } from '../../../src/lessons/index.ts';
+import { readUrlParams } from '../../../src/ui/app/urlParams.ts';
+import type { AppServices } from '../../../src/ui/core/appContext.tsx';
+import { DEFAULT_DRAWN, drawnIn, drawnOf } from '../../../src/ui/core/drawn/drawnParts.ts';
+import { createSettings } from '../../../src/ui/core/stores/settings.ts';
+import { challengeSessionOf } from '../../../src/ui/learn/challenge/challengeSession.ts';
+import { isTaskDone } from '../../../src/ui/learn/lessons/followTasks.ts';
+import { lessonPlayerOf } from '../../../src/ui/learn/lessons/lessonPlayer.ts';
+import { openContent } from '../../../src/ui/learn/openContent.ts';
+import { resetCluster } from '../../../src/ui/session/replaceRun.ts';
+import { consolesOf, createInlineApp, pass } from '../learn/tutorial/inlineApp.ts';
+
+const viewOf = (app: AppServices) => app.pageState.getState().picture.viewMode;
+
+test('`controls` means all of them, and Detailed adds to a challenge’s own parts', () => {
+  expect(Object.keys(drawnOf(['controls']))).toEqual(['prompt', 'quickActions', 'play', 'timeline', 'panels']);
+  const challengeParts = ['latencies'] as const;
+  expect(Object.keys(drawnIn({ viewMode: 'simple', challengeParts }))).toEqual(['latencies', 'prompt', 'quickActions', 'play']);
+  expect(drawnIn({ viewMode: 'detailed', challengeParts })).toEqual({ ...DEFAULT_DRAWN, latencies: true });
+  expect(drawnIn({ viewMode: 'detailed' })).toEqual(DEFAULT_DRAWN);
+});
+
+test('the switch is remembered, and a link is not', () => {
+  let stored: unknown;
+  const visit = () => createSettings({ read: () => stored, write: (settings) => (stored = settings) });
+  const linkedViewMode = readUrlParams('?view=Simple').viewMode;
+  visit().setState({ linkedViewMode });
+  expect([linkedViewMode, visit().getState().viewMode]).toEqual(['simple', 'detailed']);
+  visit().getState().setViewMode('simple');
+  expect(visit().getState().viewMode).toBe('simple');
+});
+
+test.each([
+  ['lab', 'answer-before-commit', 'detailed'],
+  ['drill', DRILLS[0]?.id ?? '', 'detailed'],
+  ['scene', 'figure7', 'detailed'],
+  ['scene', 'twoLeaders', 'simple'],
+] as const)('for a user of Simple, the %s %s opens %s', async (kind, id, view) => {
+  const app = createInlineApp(false);
+  app.settings.getState().setViewMode('simple');
+  await openContent(app, { kind, id });
+  expect(viewOf(app)).toBe(view);
+  resetCluster(app, 1);
+  expect(viewOf(app)).toBe('simple');
+});
+
+test('another attempt at a challenge keeps the chosen view', async () => {
+  const app = createInlineApp(false);
+  await openContent(app, { kind: 'drill', id: DRILLS[0]?.id ?? '' });
+  app.pageState.getState().setPicture({ viewMode: 'simple' });
+  challengeSessionOf(app).tryAgain();
+  expect(viewOf(app)).toBe('simple');
+});
+
+test('taking over adds the prompt and the quick actions to the stop, until the lesson goes on', async () => {
+  const app = createInlineApp(false);
+  const player = lessonPlayerOf(app);
+  await player.open('intro', { step: 6 });
+  const { drawn, navigateLesson } = app.pageState.getState();
+  for (const goOn of [player.returnToLesson, player.back]) {
+    navigateLesson('takeOver');
+    expect(app.pageState.getState().drawn).toEqual({ ...drawn, prompt: true, quickActions: true });
+    goOn();
+    expect(app.pageState.getState().drawn).not.toHaveProperty('prompt');
+  }
+});
+
+test('the introduction ends in Simple, where each task is done by doing it', async () => {
+  const app = createInlineApp(false);
+  const player = lessonPlayerOf(app);
+  await player.open('intro', { step: Infinity });
+  const { run } = app.runs.getState();
+  const { current } = player.store.getState();
+  const type = (line: string) => () => consolesOf(app).getState().submit(1, line);
+  const crashLeader = () =>
+    app.actions.stop(run.frame().members.find(({ role, health }) => role === 'leader' && health === 'up')?.ordinal ?? 0);
+  const tasks = [[type('put a 1'), type('get pet')], [crashLeader], [crashLeader, type('put a 2')]];
+  for (const [doneTaskCount, actions] of tasks.entries()) {
+    const isDone = () => isTaskDone(current && { ...current, doneTaskCount }, run);
+    for (const act of actions) {
+      expect(isDone(), `before task ${doneTaskCount}`).toBe(false);
+      act();
+      await pass(app, 8);
+    }
+    expect(isDone(), `task ${doneTaskCount}`).toBe(true);
+  }
+  await player.leave();
+  expect([viewOf(app), app.settings.getState().viewMode]).toEqual(['simple', 'detailed']);
+});
