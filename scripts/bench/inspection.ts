@@ -59,7 +59,7 @@ export async function countCalls(page: Page, scripts: readonly string[]): Promis
 
 export interface DiagramTimes {
   readonly messages: number;
-  /** From the click on its tab, with loading its code and indexing the whole run, ms. */
+  /** From the click on its menu item, with loading its code and indexing the whole run, ms. */
   readonly open: number;
   /** The times between frames while it is panned in every frame, ms. */
   readonly pans: readonly { readonly zoom: string; readonly intervals: readonly number[] }[];
@@ -67,9 +67,11 @@ export interface DiagramTimes {
 
 export async function measureDiagram(page: Page): Promise<DiagramTimes> {
   await page.evaluate(`${HELPERS} etcdscope.whenIdle()`);
+  await page.click('[data-menu="panels"] > button');
+  await page.waitForSelector('[data-choice="sequence"]');
   const open = await page.evaluate<number>(`(async () => {
     const start = performance.now();
-    document.querySelector('[data-dock-tab="sequence"]').click();
+    document.querySelector('[data-choice="sequence"]').click();
     await frameWhen(() => document.querySelector('${SURFACE} canvas[width]') !== null);
     return performance.now() - start;
   })()`);

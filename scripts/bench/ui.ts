@@ -283,7 +283,8 @@ async function inspection(browser: Browser, url: string): Promise<BenchFigure[]>
   // The diagram's and the inspector's code is what opening them has loaded.
   const scripts = (await loadedScripts(page)).filter((url) => !scriptsBefore.includes(url));
   const openCalls = await countCalls(page, scripts);
-  await page.click('[data-dock-tab="sequence"]');
+  await page.click('[data-menu="panels"] > button');
+  await page.click('[data-choice="sequence"]');
   const closedCalls = await countCalls(page, scripts);
   await page.context().close();
   return [

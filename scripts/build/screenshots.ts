@@ -67,7 +67,6 @@ const SCENES: Readonly<Record<string, Scene>> = {
         stage: 0.96,
         log: 0.91,
         needed: 0.92,
-        rail: 0.5,
         prompt: 0.5,
         timeline: 0.35,
       });
@@ -210,7 +209,7 @@ async function numberRegions(page: Page, regions: Readonly<Record<string, number
     badge.textContent = i + 1;
     badge.style.cssText = 'position:fixed;z-index:999;width:26px;border-radius:50%;background:#111;color:#fff;font:700 15px/26px var(--font-ui);text-align:center';
     badge.style.left = box.left + box.width * across - 13 + 'px';
-    badge.style.top = box.top + box.height * (region === 'rail' ? 0.95 : 0.5) - 13 + 'px'; // below the rail's buttons
+    badge.style.top = box.top + box.height * 0.5 - 13 + 'px';
   })`);
 }
 

@@ -4,7 +4,7 @@ import { PNG } from 'pngjs';
 import { termHue } from '../../src/ui/core/theme/termHue.ts';
 import { test, whileVisible } from './fixtures.ts';
 import { advanceBy, advanceUntil, type Box, boxOf, inPage, leaderOf, openPage, SECOND, stageMember } from './helpers.ts';
-import { dockTab, openTimeline, timeline } from './navigation.ts';
+import { chooseMenuItem, openTimeline, timeline } from './navigation.ts';
 
 /** The largest difference in a colour channel at which a pixel still matches. Thin lines are antialiased. */
 const TOLERANCE = 24;
@@ -81,7 +81,7 @@ for (const theme of ['light', 'dark'] as const) {
     });
 
     await test.step('the sequence diagram has arrows between its lifelines', async () => {
-      await dockTab(page, 'sequence').click();
+      await chooseMenuItem(page, 'panels', 'sequence');
       const diagram = await boxOf(page.locator('[data-region="sequence"] canvas[width]'));
       await sampled(diagram, 'columns').toBeGreaterThan(diagram.width / 2);
       // The lifelines are horizontal, and fill few rows.

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { inPage, leaderOf, openPage, runLine } from './helpers.ts';
-import { dockTab, panel } from './navigation.ts';
+import { chooseMenuItem, panel } from './navigation.ts';
 
 test('the client history shows a stale serializable read as allowed, and inspects the put that it missed', async ({ page }) => {
   await openPage(page);
@@ -17,7 +17,7 @@ test('the client history shows a stale serializable read as allowed, and inspect
   await runLine(page, 'put color blue');
   expect(await runLine(page, `get color --consistency=s --endpoints=n${follower}:2379`)).toEqual(['color', 'red']);
 
-  await dockTab(page, 'history').click();
+  await chooseMenuItem(page, 'panels', 'history');
   await page.getByRole('searchbox', { name: 'Key prefix' }).fill('col');
   const history = page.getByRole('listbox', { name: 'Client history' });
   await expect(history.getByRole('option')).toHaveText([/put color red → rev/, /put color blue → rev/, /get color → red/]);

@@ -1,12 +1,12 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, inPage, openPage, SECOND } from './helpers.ts';
-import { dockTab } from './navigation.ts';
+import { chooseMenuItem } from './navigation.ts';
 
 test('the event list follows the playhead, filters, and inspects by keyboard', async ({ page }) => {
   await openPage(page);
   await advanceBy(page, SECOND);
-  await dockTab(page, 'events').click();
+  await chooseMenuItem(page, 'panels', 'events');
   const list = page.getByRole('listbox', { name: 'Events' });
   const current = list.locator('[aria-current]');
   await expect(current).toBeInViewport();

@@ -72,15 +72,12 @@ test('a first visit has at most 25 controls; others appear once used, stay, and 
     expect(await boxes(), `after ${action}`).toEqual(before);
   }
 
-  const [rules, events] = [page.locator('[data-region="rail"] [data-panel="rules"]'), page.locator('[data-dock-tab="events"]')];
-  await page.getByRole('button', { name: 'More views' }).click();
-  await expect(page.locator('[data-dock-tab="console"]')).toBeFocused();
+  const maximize = page.locator('[data-maximizable="stage"] [data-action="maximize"]');
   await page.reload();
-  await expect(events).toBeVisible();
   await expect(page.locator('[data-action="faults"]')).toBeVisible();
-  await expect(rules).toBeHidden();
+  await expect(maximize).toHaveCount(0);
   await page.keyboard.press('4');
-  await expect(rules).toBeVisible();
+  await expect(maximize).toHaveCount(1);
   await page.reload();
-  await expect(rules).toBeVisible();
+  await expect(maximize).toHaveCount(1);
 });

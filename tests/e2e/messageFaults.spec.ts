@@ -3,6 +3,7 @@ import { expect } from '@playwright/test';
 import { MESSAGE_CODE, ROW_KIND } from '../../src/sim/index.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, allAgree, inPage, leaderOf, openPage, typeLine } from './helpers.ts';
+import { chooseMenuItem } from './navigation.ts';
 
 test('one AppendEntries is dropped in the past, and the leader repairs the log', async ({ page }) => {
   await openPage(page);
@@ -16,7 +17,7 @@ test('one AppendEntries is dropped in the past, and the leader repairs the log',
     run.seek(inFlightAt);
     return { id: flight?.id ?? 0, to: flight?.to ?? 0 };
   });
-  await page.locator('[data-region="rail"] [data-panel="inspector"]').click();
+  await chooseMenuItem(page, 'panels', 'inspector');
   await page.getByRole('button', { name: new RegExp(`^n${leader} → n${to} · AppendEntries`) }).click();
   await page.getByRole('button', { name: 'Drop', exact: true }).click();
   await expect(page.locator('[data-fate="lost"]')).toBeVisible();

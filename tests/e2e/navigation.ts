@@ -22,7 +22,7 @@ export async function switchLanguage(page: Page, to: Language): Promise<void> {
 
 // The top bar's menus
 
-type MenuName = 'cluster' | 'teach' | 'runs' | 'view' | 'more';
+type MenuName = 'cluster' | 'teach' | 'runs' | 'view' | 'more' | 'panels';
 
 export const menuButton = (page: Page, menu: MenuName) => page.locator(`[data-menu="${menu}"] > button`);
 /** @param id of a row in src/ui/app/commands/commandTable.ts */
@@ -122,17 +122,13 @@ export const putHereButton = (page: Page) => page.locator('[role="menuitem"][dat
 
 /** The scrubber, or the phone's timeline. */
 export const timeline = (page: Page) => page.getByRole('slider', { name: 'Timeline' });
-export const dockTab = (page: Page, tab: 'console' | 'timeline' | 'sequence' | 'events' | 'history') =>
+export const dockTab = (page: Page, tab: 'timeline' | 'sequence' | 'events' | 'history') =>
   page.locator(`[data-dock-tab="${tab}"]`);
 
 /** Opens the dock's Timeline tab, which has the lanes, the branch tracks and the annotations' texts. */
 export async function openTimeline(page: Page): Promise<void> {
-  // Without stored settings, the tabs are behind one button.
-  await page.locator('[data-dock-tabs]').evaluate((tabs) => tabs.querySelector<HTMLElement>('[data-action="showViews"]')?.click());
-  const tab = dockTab(page, 'timeline');
-  // In presentation mode, the open console hides the tabs.
-  if ((await tab.getAttribute('aria-expanded')) === 'false')
-    await ((await tab.isVisible()) ? tab.click() : chooseMenuItem(page, 'view', 'timeline'));
+  if (!(await page.locator('[data-dock-tab="timeline"][aria-expanded="true"]').isVisible()))
+    await chooseMenuItem(page, 'view', 'timeline');
   await expect(page.locator('[data-region="lanes"]')).toBeVisible();
 }
 
@@ -156,8 +152,6 @@ type PanelId = keyof typeof PANELS;
 
 export const panel = (page: Page, id: PanelId) => page.getByRole('region', { name: PANELS[id].name, exact: true });
 export const panelButton = (page: Page, id: PanelId) => page.getByRole('button', { name: PANELS[id].name, exact: true });
-/** A new user's rail has one button, which shows those of the panels. */
-export const showPanelButtons = (page: Page) => page.locator('[data-action="showPanels"]').click();
 export const openPanel = (page: Page, id: PanelId) => pressShortcut(page, PANELS[id].shortcut);
 export const phoneTab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true });
 
@@ -183,7 +177,7 @@ export async function tabTo(page: Page, target: Locator, key: 'Tab' | 'Shift+Tab
 
 // The console
 
-export const endpointButton = (page: Page) => page.locator(`${ACTIVE_PANE} [aria-haspopup="menu"]`);
+export const endpointButton = (page: Page) => page.locator(`${ACTIVE_PANE} :not([data-menu="panels"]) > [aria-haspopup="menu"]`);
 export const newSessionButton = (page: Page) => page.locator(ACTIVE_PANE).getByRole('button', { name: 'New session' });
 
 export async function openConsole(page: Page): Promise<void> {

@@ -112,8 +112,8 @@ test("homework in a course site's frame works, or says to download the file", as
   await test.step('the sequence diagram and the log editor say that a download may be blocked', async () => {
     await page.keyboard.press('Escape');
     await frame.locator('[data-region="assignment"] button').last().click();
-    await frame.locator('[data-action="showViews"]').click();
-    await frame.locator('[data-dock-tab="sequence"]').click();
+    await frame.locator('[data-menu="panels"] > button').click();
+    await frame.locator('[data-choice="sequence"]').click();
     await expect(frame.locator('[data-region="sequence"] canvas[width]').first()).toBeVisible();
     await frame.locator('[data-menu="sequenceExport"] > button').click();
     await frame.locator('[data-choice="mermaid"]').click();

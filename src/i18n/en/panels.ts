@@ -1,20 +1,16 @@
-/** Messages of the side panels, their rail and the server log. */
+/** Messages of the side panels, their menu and the server log. */
 
 export const panels = {
-  rail: 'Panels',
+  menu: 'Panels',
   names: {
     inspector: 'Inspector',
     memberLog: 'Server log',
     invariants: 'Invariants',
     rules: 'Rules',
   },
-  /** Labels for the panel rail, which is 52 px wide. The invariants panel has its indicator instead. */
-  short: { inspector: 'Inspect', memberLog: 'Server log', rules: 'Rules' },
   inspect: 'Inspect',
   /** The indicator and the timeline. The panel's own messages are in `invariants.ts`. */
   invariants: {
-    hold: 'Invariants hold',
-    qualified: { unchecked: 'Not checked', excused: 'Excused damage', undecided: 'Partly checked' },
     compact: { unchecked: 'Not checked', excused: 'Damage', undecided: 'Undecided' },
     names: {
       electionSafety: 'Election Safety',
@@ -28,8 +24,6 @@ export const panels = {
       watches: 'Watch guarantees',
       leases: 'Lease safety',
     },
-    /** Adds soft hyphens to the words that are too long for the rail. */
-    hyphenate: (name: string) => name.replace(/Complete|Lineariz|agree|guaran/, '$&\u00ad'),
     state: (isRisk: boolean): string => (isRisk ? 'At risk' : 'Violated'),
     verdict: (name: string, isRisk: boolean) => `${name}: ${isRisk ? 'at risk' : 'violated'}.`,
     marker: (name: string) => `${name} violated`,
@@ -40,7 +34,6 @@ export const panels = {
   whyTitle: 'Explain this in the inspector',
   inspectVote: (name: string) => `Inspect ${name}’s vote`,
   close: (name: string) => `Close ${name}`,
-  open: (name: string, key: string) => `${name} (${key})`,
   memberPicker: 'Member to inspect',
   followLeader: 'Current leader',
   member: (name: string, role: string) => (role === '' ? name : `${name}, ${role}`),

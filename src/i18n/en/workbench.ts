@@ -6,9 +6,6 @@ export const workbench = {
   regionSwitch: 'Choose a view',
   showInStore: 'Show in Store',
   tabs: { console: 'Console', timeline: 'Timeline', sequence: 'Sequence diagram', events: 'Events', history: 'Client history' },
-  /** Where the full names would leave no room for the prompt. */
-  moreViews: 'More views',
-  shortTabs: { sequence: 'Sequence', history: 'History' },
   branches: (count: number) => `${count} branches`,
   maximize: {
     stage: 'Maximize the cluster diagram',

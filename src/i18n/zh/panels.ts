@@ -1,19 +1,16 @@
-/** Chinese messages of the side panels, their rail and the server log. */
+/** Chinese messages of the side panels, their menu and the server log. */
 import type { panels as english } from '../en/panels.ts';
 
 export const panels: typeof english = {
-  rail: '面板',
+  menu: '面板',
   names: {
     inspector: '检查器',
     memberLog: '服务日志',
     invariants: '安全检查',
     rules: '规则',
   },
-  short: { inspector: '检查器', memberLog: '服务日志', rules: '规则' },
   inspect: '详情',
   invariants: {
-    hold: '安全检查\u200b通过',
-    qualified: { unchecked: '未检查', excused: '预期内\u200b的损害', undecided: '部分\u200b无法判定' },
     compact: { unchecked: '未检查', excused: '有损害', undecided: '未判定' },
     names: {
       electionSafety: '选举安全',
@@ -27,7 +24,6 @@ export const panels: typeof english = {
       watches: 'watch 保证',
       leases: '租约安全',
     },
-    hyphenate: (name) => name,
     state: (isRisk) => (isRisk ? '有风险' : '被违反'),
     verdict: (name, isRisk) => `${name}：${isRisk ? '有风险' : '被违反'}。`,
     marker: (name) => `${name}被违反`,
@@ -37,7 +33,6 @@ export const panels: typeof english = {
   whyTitle: '在检查器中查看原因',
   inspectVote: (name) => `查看 ${name} 的投票`,
   close: (name) => `关闭“${name}”`,
-  open: (name, key) => `${name}（${key}）`,
   memberPicker: '要查看的节点',
   followLeader: '当前 Leader',
   member: (name, role) => (role === '' ? name : `${name}，${role}`),

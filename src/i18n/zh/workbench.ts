@@ -8,8 +8,6 @@ export const workbench: typeof english = {
   regionSwitch: '选择视图',
   showInStore: '在存储中查看',
   tabs: { console: '终端', timeline: '时间线', sequence: '时序图', events: '事件', history: '客户端历史' },
-  moreViews: '更多视图',
-  shortTabs: { sequence: '时序图', history: '历史' },
   branches: (count) => `${count} 个分支`,
   maximize: {
     stage: '最大化集群图',

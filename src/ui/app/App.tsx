@@ -1,12 +1,11 @@
 /** The root component: applies theme and language, and picks the layout (desktop with all regions, phone with tabs, embed, or a drill's operator view). */
 
 import { LazyMotion, MotionConfig } from 'framer-motion';
-import { memo, useEffect, useMemo, useState } from 'react';
+import { type CSSProperties, memo, useEffect, useMemo, useState } from 'react';
 import { type Messages, withClientNames } from '../../i18n/index.ts';
 import { ChunkError } from '../components/ChunkError.tsx';
 import { ErrorBoundary, SaveRunContext } from '../components/ErrorBoundary.tsx';
 import { MaximizeButton } from '../components/MaximizeButton.tsx';
-import { RegionSwitch } from '../components/RegionSwitch.tsx';
 import { useApplyRegionSizes } from '../components/ResizeHandle.tsx';
 import { Toasts } from '../components/Toasts.tsx';
 import { AppProvider, type AppServices, MessagesProvider, useApp } from '../core/appContext.tsx';
@@ -20,11 +19,9 @@ import {
   useLanguage,
   useMedia,
   usePageState,
-  usePanels,
   useRun,
   useRunState,
   useSettings,
-  useStoreView,
   useWorkbench,
 } from '../core/hooks.ts';
 import { HasInspector } from '../core/inspectorContext.ts';
@@ -35,9 +32,8 @@ import { useIsOperatorView } from '../core/operatorView.ts';
 import { useTitlePart } from '../core/rendering/useTitlePart.ts';
 import { type Slots, SlotsContext } from '../core/slots.ts';
 import { hidesSwitches } from '../core/stores/activity.ts';
-import { shownPanels } from '../core/stores/panels.ts';
 import { inlineViewOf } from '../core/stores/subject.ts';
-import { visibleDockView } from '../core/stores/workbench.ts';
+import { uncoveredDockView } from '../core/stores/workbench.ts';
 import { applyFontWidth, applyTheme } from '../core/theme/applyTheme.ts';
 import { DARK, FORCED_COLORS } from '../core/theme/mediaQueries.ts';
 import { useDoubleClickGuard } from '../core/useDoubleClickGuard.ts';
@@ -51,8 +47,7 @@ import { Legend } from '../regions/log/Legend.tsx';
 import { ReplicatedLog } from '../regions/log/ReplicatedLog.tsx';
 import { LazyPanel } from '../regions/panels/LazyPanel.tsx';
 import { InspectTab } from '../regions/panels/PhoneTabs.tsx';
-import { PanelRail, useHasRail } from '../regions/panels/sidebar/PanelRail.tsx';
-import { Sidebar, useIsLogBelowStage } from '../regions/panels/sidebar/Sidebar.tsx';
+import { Sidebar } from '../regions/panels/sidebar/Sidebar.tsx';
 import { PhoneTabBar, PhoneTransport } from '../regions/phone/PhoneBars.tsx';
 import { QuorumStatus } from '../regions/quorum/QuorumStatus.tsx';
 import { Stage } from '../regions/stage/Stage.tsx';
@@ -62,12 +57,14 @@ import { SharedTimelineScale } from '../regions/timeline/timelineScale.tsx';
 import { TopBar } from '../regions/topbar/TopBar.tsx';
 import { ActivityBanners, ActivityHeader, LessonStep } from './ActivityViews.tsx';
 import styles from './App.module.css';
+import desktop from './Desktop.module.css';
 import { DrawnParts } from './DrawnParts.tsx';
 import { FileDropTarget } from './files/FileDropTarget.tsx';
 import { openUserFiles } from './files/openUserFiles.ts';
 import { Overlays } from './Overlays.tsx';
 import { PhonePicture } from './PhonePicture.tsx';
 import { readUrlParams } from './urlParams.ts';
+import { useDesktopLayout } from './useDesktopLayout.ts';
 import { usePhoneLesson } from './usePhoneLesson.ts';
 import { ViolationAlert } from './ViolationAlert.tsx';
 
@@ -172,95 +169,58 @@ const Desktop = memo(function Desktop() {
   const starting = useStarting();
   const maximized = useWorkbench((state) => state.maximized);
   const drawn = useDrawn();
-  const hasRail = useHasRail() && drawn.panels;
-  const isLogBelow = useIsLogBelowStage();
-  const showsStore = useStoreView((view) => view.isShown);
-  const hasPanel = usePanels(({ open }) => open.length > 0);
-  const hasOneMember = useFrame(({ members }) => members.length === 1);
-  const isColumnTall = useTallColumn() && maximized === undefined;
+  const isConsoleOpen = useWorkbench((state) => state.isConsoleOpen);
+  const view = useWorkbench(uncoveredDockView);
+  const memberCount = useFrame(({ members }) => members.length);
+  const layout = useDesktopLayout(memberCount, view !== undefined);
+  const { column, isLogBelowStage } = layout;
+  const style = { '--rows': memberCount } as CSSProperties; // the type omits custom properties
   return (
     <SharedTimelineScale>
       <div
         className={styles.desktop}
         data-starting={starting}
-        data-has-rail={hasRail || undefined}
-        data-store={showsStore ? (hasPanel ? 'besidePanel' : 'alone') : undefined}
         data-maximized={maximized}
-        data-hides-controls={!drawn.prompt || undefined}
-        data-narrow-stage={(hasOneMember && !drawn.clients && !drawn.prompt) || undefined}
-        data-tall-column={isColumnTall || undefined}
+        data-hides-controls={!drawn.panels || undefined}
       >
         <ErrorBoundary>
           <TopBar />
         </ErrorBoundary>
-        <main className={styles.main}>
+        {/* The regions are the same elements in every grid, so they keep their focus and state. */}
+        <main
+          className={desktop.grid}
+          style={style}
+          data-grid={layout.grid}
+          data-text={layout.text}
+          data-column={column}
+          data-panels={layout.panels}
+          data-console={isConsoleOpen || undefined}
+          data-view={view}
+        >
           <ErrorBoundary>
-            <Headline />
+            <Headline isColumn={layout.text !== undefined} />
           </ErrorBoundary>
-          <div className={styles.regions}>
-            <div className={styles.area} data-maximizable="stage" data-has-log={isLogBelow || undefined} inert={starting}>
-              <StageKindLabel />
-              <ErrorBoundary>
-                <Stage hasMiniLogs={maximized === 'stage'} hasRevisions={showsStore && maximized !== 'stage'} />
-              </ErrorBoundary>
-              {isLogBelow && (
-                <ErrorBoundary>
-                  <ReplicatedLog />
-                </ErrorBoundary>
-              )}
-              <MaximizeButton region="stage" />
-            </div>
-            {showsStore && <StoreColumn />}
+          <div className={desktop.stage} data-maximizable="stage" data-has-log={isLogBelowStage || undefined} inert={starting}>
+            <StageKindLabel />
             <ErrorBoundary>
-              <Sidebar />
+              <Stage hasMiniLogs={maximized === 'stage'} hasRevisions={column === 'store' || column === 'largeStore'} />
             </ErrorBoundary>
-            {hasRail && (
-              <ErrorBoundary>
-                <PanelRail />
-              </ErrorBoundary>
-            )}
+            <ErrorBoundary>{isLogBelowStage && <ReplicatedLog />}</ErrorBoundary>
+            <MaximizeButton region="stage" />
           </div>
+          <ErrorBoundary>{column !== undefined && <Sidebar layout={layout} />}</ErrorBoundary>
+          <ErrorBoundary>
+            <Dock view={view} />
+          </ErrorBoundary>
         </main>
         <Toasts />
         <ErrorBoundary>
-          <Dock isNarrow={isColumnTall} />
-        </ErrorBoundary>
-        <ErrorBoundary>
-          <Scrubber />
+          <Scrubber hasLanes={view === 'timeline'} />
         </ErrorBoundary>
       </div>
     </SharedTimelineScale>
   );
 });
-
-/** The log is below the Store while a step speaks of both. */
-function StoreColumn() {
-  const drawn = useDrawn();
-  const needsLog = usePageState(({ subject }) => subject?.region === 'store' && subject.needsLog);
-  return (
-    <div className={styles.store} data-maximizable="store">
-      <ErrorBoundary>
-        <LazyStore regionSwitch={drawn.prompt && <RegionSwitch current="store" />} />
-        {needsLog && <ReplicatedLog />}
-      </ErrorBoundary>
-      <MaximizeButton region="store" />
-    </div>
-  );
-}
-
-/**
- * Whether the right column extends beside the dock, if the dock can spare the width: while a panel below the log has much text, or
- * shares a short window with the console.
- */
-function useTallColumn(): boolean {
-  const belowLog = usePanels((panels) => (panels.maxShown === 1 ? shownPanels(panels)[0] : undefined));
-  const isShort = useWorkbench((state) => state.isConsoleOpen && !state.canStack);
-  const needsHeight = belowLog !== undefined && (isShort || ['inspector', 'invariants', 'rules'].includes(belowLog));
-  const isWideEnough = useMedia(
-    useSettings((settings) => settings.isPresentationMode) ? '(min-width: 1270px)' : '(min-width: 1000px)',
-  );
-  return needsHeight && isWideEnough;
-}
 
 /** Only a cluster that elects differently from etcd is labelled. A lesson explains its own settings. */
 function StageKindLabel() {
@@ -275,10 +235,8 @@ function StageKindLabel() {
 }
 
 /** The annotations move from the scrubber to the lanes while those are visible. */
-function Scrubber() {
-  const hasLanes = useWorkbench((state) => visibleDockView(state) === 'timeline' && (state.maximized ?? 'dock') === 'dock');
-  const isSubject = usePageState(({ subject }) => subject?.region === 'timeline');
-  if (!useDrawn().timeline && !isSubject) return undefined;
+function Scrubber({ hasLanes }: { readonly hasLanes: boolean }) {
+  if (!useDrawn().timeline && !hasLanes) return undefined;
   return <TimelineBar form="scrubber" hidesAnnotations={hasLanes} />;
 }
 

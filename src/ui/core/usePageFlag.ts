@@ -6,14 +6,10 @@ import { useInsertionEffect } from 'react';
 import { useApp } from './appContext.tsx';
 
 type PageFlag =
-  | 'annotation-editor'
-  | 'annotation-question'
   | 'back-button'
   | 'branch-button'
   | 'challenge'
-  | 'console-hint'
   | 'console-sheet'
-  | 'failure'
   | 'inline-view'
   | 'lesson'
   | 'short-captions'
@@ -23,7 +19,6 @@ type PageFlag =
   | 'open-console'
   | 'pending-action'
   | 'pending-request'
-  | 'recovery'
   | 'stage-only'
   | 'tutorial';
 

@@ -13,7 +13,6 @@ import { termHue } from '../../core/theme/termHue.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import dock from '../../regions/dock/Dock.module.css';
 import headline from '../../regions/headline/Headline.module.css';
-import rail from '../../regions/panels/sidebar/PanelRail.module.css';
 import side from '../../regions/panels/sidebar/Sidebar.module.css';
 import phone from '../../regions/phone/PhoneBars.module.css';
 import { linkSegment, memberPairs, positionOf } from '../../regions/stage/geometry/layout.ts';
@@ -29,6 +28,7 @@ import stage from '../../regions/stage/Stage.module.css';
 import timeline from '../../regions/timeline/TimelineBar.module.css';
 import topbar from '../../regions/topbar/TopBar.module.css';
 import app from '../App.module.css';
+import desktop from '../Desktop.module.css';
 import { showsWelcome } from '../firstVisit.ts';
 import { initialRunSource } from '../initialRunSource.ts';
 import { readUrlParams, resumesStoredRun } from '../urlParams.ts';
@@ -63,7 +63,7 @@ function predictCluster(): readonly MemberView[] {
 }
 
 function draw(root: HTMLElement, members: readonly MemberView[]): void {
-  const { theme = 'system', hall = false, sizes = {}, dockView, visits = 0 } = parseSettings(WEB_STORAGE.settings.read());
+  const { theme = 'system', hall = false, sizes = {}, dockView, view, visits = 0 } = parseSettings(WEB_STORAGE.settings.read());
   const tokens = createTokens(root);
   applyTheme(root, { theme, isPresentationMode: hall }, tokens);
   applyRegionSizes(root, sizes);
@@ -72,15 +72,16 @@ function draw(root: HTMLElement, members: readonly MemberView[]): void {
   placeholder.id = 'opening';
   placeholder.ariaHidden = 'true';
   if (showsWelcome(window.location, visits)) placeholder.append(element(<div className={banner.welcome} />));
+  const isSimple = (readUrlParams(window.location.search).viewMode ?? view) === 'simple';
   const isPhone = matchMedia(PHONE).matches;
-  const container = element(<div className={isPhone ? app.cluster : app.area} />);
+  const container = element(<div className={isPhone ? app.cluster : desktop.stage} />);
   const header = <HeadlinePlaceholder />;
   placeholder.append(
     element(
       isPhone ? (
         <PhoneSkeleton header={header}>{container}</PhoneSkeleton>
       ) : (
-        <DesktopSkeleton header={header} view={dockView} hasRail={!hall}>
+        <DesktopSkeleton header={header} view={isSimple ? undefined : dockView} hasScrubber={!isSimple}>
           {container}
         </DesktopSkeleton>
       ),
@@ -107,22 +108,20 @@ interface SkeletonProps {
 function DesktopSkeleton({
   header,
   view,
-  hasRail,
+  hasScrubber,
   children,
-}: SkeletonProps & { readonly view: DockView | undefined; readonly hasRail: boolean }) {
+}: SkeletonProps & { readonly view: DockView | undefined; readonly hasScrubber: boolean }) {
   return (
-    <div className={app.desktop} data-has-rail={hasRail || undefined}>
+    <div className={app.desktop}>
       <header className={topbar.bar} />
-      <div className={app.main}>
+      <div className={desktop.grid} data-view={view}>
         {header}
-        <div className={app.regions}>
-          {children}
-          <div className={side.column} />
-          {hasRail && <div className={rail.rail} />}
-        </div>
+        {children}
+        <div className={side.column} />
+        <div className={dock.console} />
+        {view && <div className={dock.view} />}
       </div>
-      <div className={dock.dock} data-view={view} />
-      <footer className={timeline.bar} data-form="scrubber" />
+      {hasScrubber && <footer className={timeline.bar} data-form="scrubber" />}
     </div>
   );
 }
@@ -149,7 +148,7 @@ function PhoneSkeleton({ header, children }: SkeletonProps) {
 /** Reserves the headline's space. Its text appears when the app mounts. */
 function HeadlinePlaceholder() {
   return (
-    <div className={headline.headline}>
+    <header className={headline.headline}>
       <div className={headline.summary}>
         <div className={headline.text}>
           <div className={headline.statement}>{BLANK_LINE}</div>
@@ -157,7 +156,7 @@ function HeadlinePlaceholder() {
         </div>
         <div className={headline.actionBar} />
       </div>
-    </div>
+    </header>
   );
 }
 

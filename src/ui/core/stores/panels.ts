@@ -1,7 +1,7 @@
 /** The panel store: which panels are open, which member they show, and which one takes the focus. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 
-/** In the order of the rail. */
+/** In the order of the Panels menu. */
 export const PANELS = ['inspector', 'memberLog', 'invariants', 'rules'] as const;
 
 /** The type checker requires a row in `regions/panels/panelTable.ts` and labels in the translations for each id. */

@@ -18,7 +18,7 @@ export type ResizableRegion = (typeof RESIZABLE_REGIONS)[number];
 /** px, for the regions that the user has resized. */
 type RegionSizes = Readonly<Partial<Record<ResizableRegion, number>>>;
 
-/** Groups of controls that a new user does not see at first: the panel rail, the dock's tabs, and the Faults button. */
+/** Groups of controls that a new user does not see at first: those that come with a first panel or dock view, and the Faults button. */
 const CONTROL_GROUPS = ['panels', 'views', 'faults'] as const;
 export type ControlGroup = (typeof CONTROL_GROUPS)[number];
 

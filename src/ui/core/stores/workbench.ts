@@ -1,4 +1,4 @@
-/** The workbench store: what the bottom dock shows, which region is maximized, and whether the log has progress markers. */
+/** The workbench store: what the dock shows, which region is maximized, and whether the log has progress markers. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { DOCK_VIEWS, type DockView, type SettingsStore } from './settings.ts';
 
@@ -13,6 +13,10 @@ export interface Workbench {
   readonly dockView: DockView | undefined;
   /** Mirrors `open` of the current run's console store, which is lazy-loaded. The dock synchronizes the two. */
   readonly isConsoleOpen: boolean;
+  /** Mirrors whether that store has two panes. */
+  readonly isConsoleSplit: boolean;
+  /** The steps to recover a cluster are shown. */
+  readonly showsRecovery: boolean;
   /** The window is tall enough for the console above a view. */
   readonly canStack: boolean;
   readonly maximized: MaximizableRegion | undefined;
@@ -41,6 +45,11 @@ export function visibleDockView({ dockView, isConsoleOpen, canStack }: Workbench
   return isConsoleOpen && !canStack ? undefined : dockView;
 }
 
+/** The same, unless another region is maximized. */
+export function uncoveredDockView(state: Workbench): DockView | undefined {
+  return (state.maximized ?? 'dock') === 'dock' ? visibleDockView(state) : undefined;
+}
+
 export function isDockTabVisible(state: Workbench, tab: DockTab): boolean {
   return tab === 'console' ? state.isConsoleOpen : visibleDockView(state) === tab;
 }
@@ -60,6 +69,8 @@ export function createWorkbench(settings: SettingsStore): WorkbenchStore {
     return {
       dockView: settings.getState().dockView,
       isConsoleOpen: false,
+      isConsoleSplit: false,
+      showsRecovery: false,
       canStack: false,
       maximized: undefined,
       showsProgress: false,

@@ -26,7 +26,7 @@ import { type EmbedOptions, type EmbedPart, withDrillParts } from './embedParams
 import { useEmbedBehaviour } from './useEmbedBehaviour.ts';
 
 const PARTS: Readonly<Record<EmbedPart, (props: { readonly parts: readonly EmbedPart[] }) => ReactNode>> = {
-  statement: Headline,
+  statement: () => <Headline />,
   stage: ({ parts }) => <Stage hasMiniLogs={!parts.includes('log')} hasRevisions={parts.includes('store')} />,
   store: () => <LazyStore />,
   log: () => <ReplicatedLog />,

@@ -9,7 +9,6 @@ import { useActivity, useLanguage, usePageState, useRun, useRunState, useRuns } 
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { canAnnotate } from '../../core/stores/runs.ts';
 import { subjectOf } from '../../core/stores/subject.ts';
-import { usePageFlag } from '../../core/usePageFlag.ts';
 import { AnnotationEditor } from './AnnotationEditor.tsx';
 import { AnnotationQuestion } from './AnnotationQuestion.tsx';
 import styles from './Annotations.module.css';
@@ -41,8 +40,6 @@ export function Annotations({ marks, defaultHeadline, actionBar }: AnnotationsPr
   }, [app, hasPanels, view]);
   const question = marks.find((mark) => mark.type === 'question');
   const canContinue = useCanContinue(marks[0]?.at ?? 0) && hasPanels && question === undefined;
-  usePageFlag('annotation-editor', edited !== undefined);
-  usePageFlag('annotation-question', edited === undefined && question !== undefined);
   if (edited !== undefined) return <AnnotationEditor key={edited === 'new' ? edited : edited.at} mark={edited} />;
   const captions = marks.filter((mark) => mark.type === 'caption');
   return (

@@ -1,5 +1,14 @@
 /** The etcdctl console: one pane of sessions, or two side by side. Collapsed or on a phone, it shows only the active pane. */
-import { type KeyboardEvent, useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
+import {
+  type KeyboardEvent,
+  type ReactNode,
+  useCallback,
+  useEffect,
+  useEffectEvent,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
 import { flushSync } from 'react-dom';
 import { useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
@@ -21,10 +30,12 @@ interface ConsolePaneProps {
   readonly isAlwaysOpen?: boolean;
   /** It is in the phone layout's slot, and opens as a sheet. */
   readonly isSheet?: boolean;
+  /** The layout's buttons in the row of tabs. */
+  readonly tools?: ReactNode;
 }
 
 /** @param isAlwaysOpen it has a place of its own, and cannot be collapsed */
-export function ConsolePane({ isAlwaysOpen = false, isSheet = false }: ConsolePaneProps) {
+export function ConsolePane({ isAlwaysOpen = false, isSheet = false, tools }: ConsolePaneProps) {
   const messages = useMessages().console;
   const { store, consoles } = useConsoles();
   const { tabs, active, open } = consoles;
@@ -132,6 +143,7 @@ export function ConsolePane({ isAlwaysOpen = false, isSheet = false }: ConsolePa
             toolbar={
               (!isSplit || side === 'right') && (
                 <ConsoleToolbar
+                  tools={tools}
                   open={open}
                   isSplit={isSplit}
                   onOpenSides={offersSides ? () => changePanes(consoles.openSides) : undefined}

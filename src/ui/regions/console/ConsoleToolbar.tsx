@@ -1,11 +1,13 @@
 /** The buttons that act on the whole console: a console on each side, Go code, split and collapse. */
 
+import type { ReactNode } from 'react';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { PHONE, useMedia, useSettings } from '../../core/hooks.ts';
 import styles from './ConsolePane.module.css';
 
 interface ConsoleToolbarProps {
+  readonly tools: ReactNode;
   readonly open: boolean;
   readonly isSplit: boolean;
   /** Undefined: there is no partition, or each side has its console. */
@@ -17,7 +19,7 @@ interface ConsoleToolbarProps {
   readonly onToggleOpen: (() => void) | undefined;
 }
 
-export function ConsoleToolbar({ open, isSplit, onOpenSides, hasSides, onToggleSplit, onToggleOpen }: ConsoleToolbarProps) {
+export function ConsoleToolbar({ tools, open, isSplit, onOpenSides, hasSides, onToggleSplit, onToggleOpen }: ConsoleToolbarProps) {
   const { console: messages, chrome } = useMessages();
   const { actions, overlay } = useApp();
   const phone = useMedia(PHONE);
@@ -78,9 +80,10 @@ export function ConsoleToolbar({ open, isSplit, onOpenSides, hasSides, onToggleS
             <path d="M1.75 3h12.5v10H1.75zM8 3v10" fill="none" stroke="currentColor" strokeWidth="1.5" strokeLinejoin="round" />
             {isSplit && <path d="M8 3h6v10H8z" fill="currentColor" />}
           </svg>
-          <span className={isPresenting ? 'visually-hidden' : undefined}>{messages.split}</span>
+          <span className={isPresenting || isSplit ? 'visually-hidden' : undefined}>{messages.split}</span>
         </button>
       )}
+      {tools}
       {onToggleOpen && (
         <button
           type="button"

@@ -17,7 +17,6 @@ import { useFrame, useSelection } from '../../core/hooks.ts';
 import { useIsOperatorView } from '../../core/operatorView.ts';
 import { type ConsoleTab, linesReadByCommands, memberAtLine } from '../../core/stores/consoles.ts';
 import { isSameSelectable, type Selectable } from '../../core/stores/selection.ts';
-import { usePageFlag } from '../../core/usePageFlag.ts';
 import { type Highlight, useHighlight } from '../log/highlight.ts';
 import { ContinuationLines } from './ContinuationLines.tsx';
 import { InspectButton } from './InspectButton.tsx';
@@ -63,7 +62,6 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
   );
   const shown = allLines.slice(-pages * PAGE);
   const newest = shown.at(-1);
-  usePageFlag('console-hint', newest?.kind === 'hint');
   const inputLines = linesReadByCommands(allLines);
   const unknownOutcomes = shown.filter(isUnknownOutcome);
   const outcomes = useFrame((frame) => unknownOutcomes.map(({ hint }) => settledIndexOf(frame, hint)), shallow);

@@ -1,12 +1,18 @@
-/** The dock's Console tab. Keeps `open` of the run's console store and the workbench store equal. */
+/** The desktop's console. Keeps `open` of the run's console store and the workbench store equal. */
 import { useLayoutEffect } from 'react';
+import { MaximizeButton } from '../../components/MaximizeButton.tsx';
 import { useApp } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { ConsolePane } from '../console/ConsolePane.tsx';
 import { useConsoles } from '../console/useConsoles.ts';
+import { PanelsMenu } from './PanelsMenu.tsx';
 
-export function DockConsole() {
+export function DockConsole({ hasView }: { readonly hasView: boolean }) {
   const { workbench } = useApp();
-  const { store } = useConsoles();
+  const { store, consoles } = useConsoles();
+  const drawn = useDrawn();
+  const isConsoleSplit = consoles.panes.length > 1;
+  useLayoutEffect(() => workbench.setState({ isConsoleSplit }), [workbench, isConsoleSplit]);
   useLayoutEffect(() => {
     workbench.getState().setConsoleOpen(store.getState().open);
     const subscriptions = [
@@ -21,5 +27,14 @@ export function DockConsole() {
       for (const unsubscribe of subscriptions) unsubscribe();
     };
   }, [store, workbench]);
-  return <ConsolePane />;
+  return (
+    <ConsolePane
+      tools={
+        <>
+          {drawn.panels && <PanelsMenu />}
+          {consoles.open && !hasView && <MaximizeButton region="dock" className="" />}
+        </>
+      }
+    />
+  );
 }

@@ -7,6 +7,7 @@ import { describeAction } from '../../../view/index.ts';
 import { ActionBarIcon } from '../../components/Icon.tsx';
 import type { AppActions } from '../../core/actions/appActions.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { PHONE, useFrame, useMedia, usePageState, useRunState, useStageTool } from '../../core/hooks.ts';
 import { isOffered } from '../../core/offeredActions.ts';
 import type { StageToolState } from '../../core/stores/stageTool.ts';
@@ -19,6 +20,7 @@ import styles from './Headline.module.css';
 export const ActionBar = memo(function ActionBar() {
   const messages = useMessages();
   const app = useApp();
+  const drawn = useDrawn();
   const brief = useMedia(PHONE);
   const atLive = useRunState((state) => state.atLive);
   const mode = useStageTool((tool) => tool.mode);
@@ -57,9 +59,9 @@ export const ActionBar = memo(function ActionBar() {
   return (
     <div className={styles.actionBar} role="toolbar" aria-label={messages.chrome.quickActions} data-past={!atLive}>
       {items.filter((item) => !isExtra(item)).map(renderButton)}
-      {isOffered('faults', kinds) && <FaultsButton />}
+      {drawn.panels && isOffered('faults', kinds) && <FaultsButton />}
       {items.filter(isExtra).map(renderButton)}
-      {atLive ? <PendingActions /> : <BranchButton />}
+      {atLive ? <PendingActions /> : drawn.timeline && <BranchButton />}
     </div>
   );
 });

@@ -7,7 +7,6 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useRun, useRunState, useRuns } from '../../core/hooks.ts';
-import { usePageFlag } from '../../core/usePageFlag.ts';
 import { resetCluster, swapRuns } from '../../session/replaceRun.ts';
 import styles from './Headline.module.css';
 
@@ -19,7 +18,6 @@ export function FailureAlerts() {
   const limit = useRunState((state) => (state.atLive ? state.limit : undefined));
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
   const isShown = memberErrors.length > 0 || failure !== '' || differs || limit !== undefined;
-  usePageFlag('failure', isShown);
   if (!isShown) return undefined;
   return (
     <div className={styles.failures} role="alert">

@@ -50,7 +50,14 @@ const LazyRecoveryNotice = lazyComponent(
 /** The start of the fade-in. It is already readable, in case the animation chunk fails to load. */
 const FADE_FROM = { opacity: 0.3, y: 4 };
 
-export function Headline() {
+/** The reasons that give a command's result or say why it waits. The others describe the mechanism, and go with the quorum card. */
+const OUTCOMES: readonly Explanation['why']['type'][] = [
+  ...(['result', 'neverCommitted', 'revoked', 'breach', 'splitBrain'] as const),
+  ...(['request', 'tooFew', 'hearsNoQuorum', 'stepsDown', 'waitsForSync', 'alarm', 'faults'] as const),
+];
+
+/** @param isColumn it is the text column, so the status and the quick actions get a bar of their own, over the cluster */
+export function Headline({ isColumn = false }: { readonly isColumn?: boolean }) {
   const messages = useMessages();
   const explanation = useExplanation();
   const mode = useStageTool((tool) => tool.mode);
@@ -64,7 +71,7 @@ export function Headline() {
   const stepCaption = useStepCaption();
   const isFree = useActivity(({ type }) => type === 'free');
   const isUnplayed = useRunState(({ playing }) => !playing && run.live() <= 1);
-  const rationale = messages.headline.why(explanation.why);
+  const rationale = drawn.card || OUTCOMES.includes(explanation.why.type) ? messages.headline.why(explanation.why) : '';
   const why =
     mode === 'none'
       ? (stepCaption ?? (isFree && isUnplayed ? messages.chrome.pressPlay(rationale) : rationale))
@@ -83,8 +90,11 @@ export function Headline() {
     isDrawn && !isEditingAnnotation && (lessonAt === undefined ? currentAnnotations.length === 0 : lessonAt !== 'step');
   const offersStore = useOffersStore() && showsDefault && mode === 'none' && stepCaption === undefined && !hasChallenge;
   const storeCall = offersStore && explanation.why.type === 'result' ? explanation.why.result.call : undefined;
-  useFitText(headline, showsDefault ? sentence : '', phone ? 0.83 : 0.7);
-  useFitText(reason, showsDefault ? why + (storeCall === undefined ? '' : messages.workbench.showInStore) : '', 0.89);
+  const hasQuestion = lessonAt === undefined && currentAnnotations.some(({ type }) => type === 'question');
+  const hasStatusBar = isColumn && drawn.quickActions && !isEditingAnnotation && !hasQuestion;
+  const place = `${hasStatusBar} ${drawn.headline}`;
+  useFitText(headline, showsDefault ? sentence : '', phone ? 0.83 : 0.7, place);
+  useFitText(reason, showsDefault ? why + (storeCall === undefined ? '' : messages.workbench.showInStore) : '', 0.89, place);
   if (phase === 'starting' && !isDrawn) {
     return (
       <header className={styles.headline} data-region="statement" data-headline="starting" data-summary-first>
@@ -117,14 +127,23 @@ export function Headline() {
   first.current ??= key; // the first headline is not animated
   const actionBar = phase !== 'failed' && drawn.quickActions && <ActionBar />;
   const defaultHeadline = mode !== 'none' ? why : drawn.headline ? sentence : '';
-  const fallback =
-    defaultHeadline === '' ? (
-      actionBar
+  // Beside a step or a caption the sentences only keep their space, so that the buttons stay in place.
+  const hasSentences = showsDefault || !hasStatusBar;
+  const status =
+    defaultHeadline === '' || (hasStatusBar && !drawn.headline) ? (
+      <>
+        {actionBar}
+        {mode !== 'none' && (
+          <p className={styles.why} data-mode={mode}>
+            {why}
+          </p>
+        )}
+      </>
     ) : (
       <div className={styles.summary} data-summary>
-        <div className={styles.text}>
+        <div className={hasSentences ? styles.text : `${styles.text} ${styles.placeholder}`}>
           <div>
-            {showsDefault && <WhyButton explanation={explanation} />}
+            {showsDefault && drawn.panels && <WhyButton explanation={explanation} />}
             <m.h2
               ref={headline}
               key={key}
@@ -133,7 +152,7 @@ export function Headline() {
               animate={{ opacity: 1, y: 0 }}
               transition={{ duration: 0.18, ease: 'easeOut' }}
             >
-              <Sentence text={sentence} />
+              {hasSentences && <Sentence text={sentence} />}
             </m.h2>
           </div>
           <div className={styles.secondLine}>
@@ -144,44 +163,57 @@ export function Headline() {
               data-mode={mode}
               data-step-caption={(mode === 'none' && stepCaption !== undefined) || undefined}
             >
-              {mode === 'none' ? <Sentence text={why} /> : why}
+              {mode === 'none' ? hasSentences && <Sentence text={why} /> : why}
             </p>
           </div>
         </div>
         {actionBar}
       </div>
     );
+  const [fallback, inlineActions] = hasStatusBar ? [] : [status, actionBar];
   return (
-    <header
-      className={styles.headline}
-      data-region="statement"
-      data-headline={leaderStatus.type}
-      data-activity={activity?.type}
-      data-why={explanation.why.type}
-      data-summary-first={(showsDefault && lessonAt === undefined && !hasChallenge) || undefined}
-    >
-      <ActivityHeader />
-      {showsDefault ? (
-        fallback
-      ) : lessonAt !== 'step' || isEditingAnnotation ? (
-        <LazyCaption marks={currentAnnotations} defaultHeadline={defaultHeadline} actionBar={actionBar} fallback={fallback} />
-      ) : (
-        <>
-          <LessonStep page={defaultHeadline} />
-          {actionBar}
-        </>
+    <>
+      <header
+        className={styles.headline}
+        data-region="statement"
+        data-headline={leaderStatus.type}
+        data-activity={activity?.type}
+        data-why={explanation.why.type}
+        data-summary-first={(showsDefault && lessonAt === undefined && !hasChallenge) || undefined}
+      >
+        <ActivityHeader />
+        {showsDefault ? (
+          fallback
+        ) : lessonAt !== 'step' || isEditingAnnotation ? (
+          <LazyCaption marks={currentAnnotations} defaultHeadline={defaultHeadline} actionBar={inlineActions} fallback={fallback} />
+        ) : (
+          <>
+            <LessonStep page={defaultHeadline} />
+            {inlineActions}
+          </>
+        )}
+        <FailureAlerts />
+        {/* In a challenge, the steps to recover would give the solution away. */}
+        {hasLostData && drawn.headline && !hasChallenge && phase !== 'failed' && <LazyRecoveryNotice />}
+        <p className="visually-hidden" aria-live="polite">
+          {drawn.headline && messages.headline.leaderStatus(leaderStatus)}
+        </p>
+        {/* `data-mode` hides it in a challenge, like the line that it repeats. */}
+        <p className="visually-hidden" aria-live="polite" data-mode="none" data-step-announcement>
+          {showsDefault &&
+            drawn.headline &&
+            (stepCaption ?? (['overwrites', 'result'].includes(explanation.why.type) && rationale))}
+        </p>
+      </header>
+      {hasStatusBar && (
+        <div
+          className={drawn.headline ? `${styles.headline} ${styles.status}` : `${styles.status} ${styles.actionsOnly}`}
+          data-region="status"
+        >
+          {status}
+        </div>
       )}
-      <FailureAlerts />
-      {/* In a challenge, the steps to recover would give the solution away. */}
-      {hasLostData && drawn.headline && !hasChallenge && phase !== 'failed' && <LazyRecoveryNotice />}
-      <p className="visually-hidden" aria-live="polite">
-        {drawn.headline && messages.headline.leaderStatus(leaderStatus)}
-      </p>
-      {/* `data-mode` hides it in a challenge, like the line that it repeats. */}
-      <p className="visually-hidden" aria-live="polite" data-mode="none" data-step-announcement>
-        {showsDefault && drawn.headline && (stepCaption ?? (['overwrites', 'result'].includes(explanation.why.type) && rationale))}
-      </p>
-    </header>
+    </>
   );
 }
 

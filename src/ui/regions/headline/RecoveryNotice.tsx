@@ -1,5 +1,5 @@
 /** The notice below the headline after a wipe, a forced new cluster or a panic: what happened, etcd's last log line, and how to recover. */
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useLayoutEffect, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { exitErrorOf, nameMembers, type Recovery, reconfigAllowedAt, recoveryOf } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
@@ -8,7 +8,6 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrame, useFrameValue } from '../../core/hooks.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
-import { usePageFlag } from '../../core/usePageFlag.ts';
 import styles from './RecoveryNotice.module.css';
 
 export function RecoveryNotice() {
@@ -17,7 +16,11 @@ export function RecoveryNotice() {
   const [dismissed, dismiss] = useState('');
   const key = `${recovery?.member} ${recovery?.problem} ${recovery?.since}`;
   const isShown = recovery !== undefined && key !== dismissed;
-  usePageFlag('recovery', isShown);
+  const { workbench } = useApp();
+  useLayoutEffect(() => {
+    workbench.setState({ showsRecovery: isShown });
+    return () => workbench.setState({ showsRecovery: false });
+  }, [workbench, isShown]);
   if (!isShown) return undefined;
   const { problem, step } = recovery;
   return (

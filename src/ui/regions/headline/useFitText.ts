@@ -20,8 +20,9 @@ interface Measurement {
  * text is not measured.
  *
  * @param text '' while the element is not rendered
+ * @param place changes when the element is mounted elsewhere
  */
-export function useFitText(ref: RefObject<HTMLElement | null>, text: string, minScale: number): void {
+export function useFitText(ref: RefObject<HTMLElement | null>, text: string, minScale: number, place: string): void {
   const line = useRef<Measurement | undefined>(undefined);
   useLayoutEffect(() => {
     const element = ref.current;
@@ -32,6 +33,7 @@ export function useFitText(ref: RefObject<HTMLElement | null>, text: string, min
     else line.current = fitIn(element, minScale);
   }, [ref, text, minScale]);
   const isRendered = text !== '';
+  // biome-ignore lint/correctness/useExhaustiveDependencies: in another place, the element has another parent
   useLayoutEffect(() => {
     const parent = ref.current?.parentElement;
     if (!isRendered || parent == null) return;
@@ -45,7 +47,7 @@ export function useFitText(ref: RefObject<HTMLElement | null>, text: string, min
       observer.disconnect();
       document.fonts.removeEventListener('loadingdone', refit);
     };
-  }, [ref, isRendered, minScale]);
+  }, [ref, isRendered, minScale, place]);
 }
 
 function fitIn(element: HTMLElement, minScale: number): Measurement {

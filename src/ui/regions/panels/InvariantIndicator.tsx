@@ -1,10 +1,9 @@
-/** The indicator of the invariants at the playhead. It is the content of their panel's button, in the rail and in the phone's tab bar. */
+/** The indicator of the invariants at the playhead. It is the content of their panel's button, beside Panels and in the phone's tab bar. */
 import { useMessages } from '../../core/appContext.tsx';
 import { useRunState } from '../../core/hooks.ts';
 import { useIsMonitored } from '../../core/useIsMonitored.ts';
 import { useInvariantCaveat, useLatestViolation } from '../../core/useLatestViolation.ts';
 import styles from './InvariantIndicator.module.css';
-import { PANEL_TABLE } from './panelTable.ts';
 import { OutlineIcon } from './shared/OutlineIcon.tsx';
 
 /** A warning triangle. */
@@ -27,32 +26,31 @@ export function useHasInvariantReport(): boolean {
   return latest !== undefined || exception !== undefined || hasStopped;
 }
 
-/** @param isCompact for a label of one line */
-export function InvariantIndicator({ isCompact = false }: { readonly isCompact?: boolean }) {
+export function InvariantIndicator() {
   const { names, invariants: texts } = useMessages().panels;
   const latest = useLatestViolation();
   const exception = useInvariantCaveat();
   const qualified = useIsMonitored() ? exception : 'unchecked';
   if (latest === undefined && qualified !== undefined)
     return (
-      <span className={styles.indicator} data-invariants={qualified} data-compact={isCompact}>
+      <span className={styles.indicator} data-invariants={qualified}>
         <OutlineIcon path={QUALIFIED_ICONS[qualified]} />
         <span className="visually-hidden">{names.invariants} </span>
-        {(isCompact ? texts.compact : texts.qualified)[qualified]}
+        {texts.compact[qualified]}
       </span>
     );
   if (latest === undefined)
     return (
       <span className={styles.indicator} data-invariants="hold">
-        <OutlineIcon path={PANEL_TABLE.invariants.icon} />
-        {isCompact ? names.invariants : texts.hold}
+        <OutlineIcon path={`${SHIELD}M7 10l2.2 2.2L13.2 8`} />
+        {names.invariants}
       </span>
     );
   const { invariant, isRisk } = latest;
   return (
     <span className={styles.indicator} data-invariants="violated">
       <OutlineIcon path={VIOLATED_ICON} />
-      <span aria-hidden="true">{isCompact ? texts.state(isRisk) : texts.hyphenate(texts.names[invariant])}</span>
+      <span aria-hidden="true">{texts.state(isRisk)}</span>
       <span className="visually-hidden">{texts.verdict(texts.names[invariant], isRisk)}</span>
     </span>
   );

@@ -11,7 +11,7 @@ import { Panel } from './shared/Panel.tsx';
 const components: Partial<Record<PanelId, ComponentType>> = {};
 
 export function LazyPanel({ panel }: { readonly panel: PanelId }) {
-  components[panel] ??= lazyComponent(PANEL_TABLE[panel].load, () => <LoadFailed panel={panel} />);
+  components[panel] ??= lazyComponent(PANEL_TABLE[panel], () => <LoadFailed panel={panel} />);
   return <ErrorBoundary key={panel}>{createElement(components[panel])}</ErrorBoundary>;
 }
 

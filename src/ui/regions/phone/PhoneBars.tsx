@@ -80,7 +80,7 @@ export function PhoneTabBar() {
             tabIndex={tab === current ? 0 : -1}
             onClick={() => setTab(tab)}
           >
-            {icon === undefined ? <InvariantIndicator isCompact /> : <OutlineIcon path={icon} />}
+            {icon === undefined ? <InvariantIndicator /> : <OutlineIcon path={icon} />}
             {tab !== 'invariants' && tabName(messages, tab)}
           </button>
         ))}

@@ -78,7 +78,7 @@ it('returns to a violation that is reported late, shows its facts, and links the
   const { app, page, shown } = await render(run);
   await shown('[data-invariant]');
   expect(page.querySelectorAll('[data-holds="true"]')).toHaveLength(10);
-  expect(page.textContent).toContain('Invariants hold');
+  expect(page.querySelector('[data-invariants="hold"]')?.textContent).toBe('Invariants');
 
   await act(async () => {
     await run.advanceTo((await loadLabRun('count-only-own-vote')).run.end);
