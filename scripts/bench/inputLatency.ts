@@ -6,7 +6,7 @@ import type { Browser, Page } from 'playwright';
 import { median } from './median.ts';
 import { startPutWorkload } from './putWorkload.ts';
 
-const CPU_SLOWDOWN = 4;
+export const CPU_SLOWDOWN = 4;
 const PUTS_PER_SECOND = 10;
 const PACE = 1 / 100;
 const ROUNDS = 5;
@@ -31,16 +31,21 @@ export async function measureInputLatency(browser: Browser, url: string): Promis
   // Round 0 is a warm-up that loads the lazy chunks.
   for (let round = 0; round <= ROUNDS; round++)
     for (const [name, act, undo] of INTERACTIONS) {
-      await page.waitForTimeout(SETTLE_MS);
-      await page.evaluate('answers.length = 0');
-      await act(page);
-      await page.waitForTimeout(SETTLE_MS);
-      const longest = await page.evaluate<number>('Math.max(0, ...answers)');
+      const longest = await latencyOf(page, act);
       if (round > 0) samples.set(name, [...(samples.get(name) ?? []), longest]);
       await undo?.(page);
     }
   await context.close();
   return new Map([...samples].map(([name, latencies]) => [name, median(latencies)]));
+}
+
+/** In ms, on a page that runs `OBSERVE_LATENCY`. */
+export async function latencyOf(page: Page, act: Interaction): Promise<number> {
+  await page.waitForTimeout(SETTLE_MS);
+  await page.evaluate('answers.length = 0');
+  await act(page);
+  await page.waitForTimeout(SETTLE_MS);
+  return page.evaluate<number>('Math.max(0, ...answers)');
 }
 
 const CONSOLE_INPUT = '[data-region="prompt"] input';
@@ -62,6 +67,8 @@ const key = (name: string): Interaction => {
   return (page) => page.keyboard.press(name, { delay: PRESS_MS });
 };
 
+export const openMemberMenu = press('[data-stage-member="2"] circle');
+
 const INTERACTIONS: readonly (readonly [name: string, act: Interaction, undo?: Interaction])[] = [
   ['letter', (page) => page.locator(CONSOLE_INPUT).press('k', { delay: PRESS_MS })],
   [
@@ -72,7 +79,7 @@ const INTERACTIONS: readonly (readonly [name: string, act: Interaction, undo?: I
     },
     key('Escape'),
   ],
-  ['member', press('[data-stage-member="2"] circle'), key('Escape')],
+  ['member', openMemberMenu, key('Escape')],
   ['pause', key('Space'), key('Space')],
   ['cut', press('button[data-cluster-action="cut"]'), key('Escape')],
   ['split', press('button[data-cluster-action="split"]'), press('button[data-cluster-action="heal"]')],
@@ -82,7 +89,7 @@ const INTERACTIONS: readonly (readonly [name: string, act: Interaction, undo?: I
 ];
 
 /** Runs in the page and collects each interaction's duration (ms) in `answers`. Browsers report none below 16 ms. */
-const OBSERVE_LATENCY = `
+export const OBSERVE_LATENCY = `
   localStorage.setItem('etcdscope.settings', JSON.stringify({ theme: 'light', language: 'en', visits: 9, chipsDone: [] }));
   globalThis.answers = [];
   new PerformanceObserver((list) => {

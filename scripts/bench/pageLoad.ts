@@ -20,7 +20,7 @@ const CLASS_SIZE = 100;
 /** A browser's limit for one server. */
 const CONNECTIONS = 6;
 
-const GOALS: Readonly<Record<string, Goal>> = {
+export const GOALS: Readonly<Record<'cluster' | 'lesson' | 'version' | 'pipe', Goal>> = {
   cluster: { query: '', reach: (page) => until(page, '((run) => run && run.live() > run.openAt)(window.etcdscope?.run())') },
   lesson: { query: '?lesson=L05', reach: (page) => until(page, `document.querySelector('[data-lesson][data-step="0"]') !== null`) },
   version: { query: '', reach: (page) => answer(page, 'version', 'API version') },
@@ -64,7 +64,7 @@ interface Load {
 }
 
 /** Loads the page through the proxy, with an empty cache. */
-async function load(browser: Browser, url: string, { query, reach }: Goal): Promise<Load> {
+export async function load(browser: Browser, url: string, { query, reach }: Goal): Promise<Load> {
   const proxy = await startThrottlingProxy(url);
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   try {
