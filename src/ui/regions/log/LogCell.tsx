@@ -141,14 +141,15 @@ function CellContent({ cell, chars, slidesIn = false }: CellProps & { readonly s
   if (cell.term === 0) return cell.compacted === 'last' && <SnapshotIcon />;
   const note = cell.replacedBy !== 0 ? notes.conflict : cell.fill === 'committed' ? notes.notApplied : undefined;
   const isBlank = !drawn.internalEntries && !isWrite(cell) && !isPlaceholder(cell);
+  const term = cell.replacedBy === 0 ? cell.term : <span className={styles.struckTerm}>{cell.term}</span>;
   const content = isBlank ? undefined : chars === 0 ? (
-    drawn.terms && cell.term
+    drawn.terms && term
   ) : (
     <>
       {drawn.terms && (
         <span className={styles.head}>
           <span className={styles.label}>{termLabel}</span>
-          {cell.term}
+          {term}
           {drawn.notes && note !== undefined && chars >= Math.max(NOTE_CHARS, textWidth([...note]) + 2) && (
             <span className={styles.note}>{note}</span>
           )}

@@ -65,7 +65,9 @@ export function VotersBar({ voters, learners = [], term, needed, mark, hollow = 
           onPointerEnter={() => selection.getState().hover({ type: 'member', member: voter.member })}
           onPointerLeave={() => selection.getState().hover(undefined)}
         >
-          <span className={styles.box}>{voter.name}</span>
+          <span className={styles.box}>
+            <span>{voter.name}</span>
+          </span>
           <span className={styles.text}>{voter.label}</span>
           {hasButtons && (
             <button
