@@ -13,6 +13,7 @@ export interface MenuProps {
   readonly choices: readonly MenuItem[];
   /** Called before the menu opens. */
   readonly onOpen?: () => void;
+  readonly onClose?: () => void;
   readonly kind?: 'quiet' | 'plain';
   readonly iconOnly?: boolean;
   /** Replaces the standard look of the button. */
@@ -29,6 +30,7 @@ export function Menu({
   button,
   choices,
   onOpen,
+  onClose,
   kind = 'quiet',
   iconOnly = false,
   buttonClass = controls.button,
@@ -48,6 +50,7 @@ export function Menu({
 
   /** Moves the focus synchronously, so that a dialog opened by an item returns it to the button. */
   function close(): void {
+    onClose?.();
     setAnchor(undefined);
     anchor?.focus();
   }

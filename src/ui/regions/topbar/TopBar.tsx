@@ -1,7 +1,6 @@
 /** The top bar: Learn, the Cluster, Teach and Runs menus, playback controls, search, Share, the View menu, language and help. */
 
 import { LANGUAGES } from '../../../i18n/index.ts';
-import { reconfigAllowedAt } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
@@ -11,7 +10,6 @@ import {
   PHONE,
   useActivity,
   useFrame,
-  useFrameValue,
   useLanguage,
   useMedia,
   usePageState,
@@ -71,8 +69,6 @@ export function TopBar() {
 function ClusterMenu() {
   const { chrome, topbar } = useMessages();
   const size = useFrame(({ config }) => config.voters.length + config.learners.length);
-  // Time alone can make etcd accept a new member, which changes the items' notes.
-  useFrameValue((frame) => reconfigAllowedAt(frame, { type: 'add' }));
   return <CommandMenu menu="cluster" name="cluster" label={chrome.sceneMenu(chrome.scene(size))} button={topbar.cluster} />;
 }
 
