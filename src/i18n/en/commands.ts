@@ -38,6 +38,7 @@ export const commands = {
   compareBranch: (name: string) => `With the branch “${name}”`,
   goBack: 'Go back',
   previousCluster: 'Back to the previous cluster',
+  onlyDetailed: 'Shown in the Detailed view',
   messageLabels: 'Message labels',
   layout: 'Layout',
   maximize: 'Maximize',

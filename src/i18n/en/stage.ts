@@ -112,6 +112,7 @@ export const stage = {
     end: { loss: 'End message loss', duplicate: 'End duplication', reorder: 'End reordering' },
   },
   linkMenu: (a: string, b: string) => `Link ${a}–${b}`,
+  moreActions: 'More',
   memberLinks: 'Links',
   toggleLink: { cut: (a: string, b: string) => `Cut ${a}–${b}`, heal: (a: string, b: string) => `Heal ${a}–${b}` },
   allLinks: {

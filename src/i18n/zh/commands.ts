@@ -39,6 +39,7 @@ export const commands: typeof english = {
   compareBranch: (name) => `与分支“${name}”对比`,
   goBack: '返回',
   previousCluster: '回到之前的集群',
+  onlyDetailed: '在详细视图中显示',
   messageLabels: '消息标签',
   layout: '布局',
   maximize: '最大化',

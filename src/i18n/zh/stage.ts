@@ -98,6 +98,7 @@ export const stage: typeof english = {
     end: { loss: '结束丢包', duplicate: '结束重复', reorder: '结束乱序' },
   },
   linkMenu: (a, b) => `链路 ${a}–${b}`,
+  moreActions: '更多',
   memberLinks: '链路',
   toggleLink: { cut: (a, b) => `切断 ${a}–${b}`, heal: (a, b) => `修复 ${a}–${b}` },
   allLinks: {

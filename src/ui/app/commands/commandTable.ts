@@ -8,6 +8,7 @@ import { reconfigAllowedAt } from '../../../view/index.ts';
 import { CLUSTER_PRESETS, clusterKindOf, defaultScenario, PRESET_FIELDS } from '../../../workers/index.ts';
 import { chooseFile } from '../../components/chooseFile.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { labelsMessages } from '../../core/drawn/drawnParts.ts';
 import { CLUSTER_SIZES } from '../../core/format/clusterSizes.ts';
 import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
 import { PANEL_KEYS } from '../../core/stores/panels.ts';
@@ -181,6 +182,7 @@ const view: CommandGroup = (context) => {
     {
       id: 'messageLabels',
       text: messages.commands.messageLabels,
+      note: labelsMessages(app.pageState.getState().picture) ? undefined : messages.commands.onlyDetailed,
       chosen: showsMessageLabels,
       isToggle: true,
       run: () => setShowsMessageLabels(!showsMessageLabels),

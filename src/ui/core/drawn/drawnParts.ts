@@ -28,6 +28,11 @@ export function drawnIn({ viewMode, stopParts, branchParts, challengeParts }: Pi
   return drawnOf(stopParts ?? [...own, ...(viewMode === 'simple' ? HANDS_ON_PARTS : DEFAULT_PARTS)]);
 }
 
+/** Without `messageLabels`, a lesson's own picture labels messages in plain words, but the Simple view has no labels. */
+export function labelsMessages({ viewMode, stopParts, branchParts, challengeParts }: Picture): boolean {
+  return viewMode === 'detailed' || (stopParts ?? challengeParts ?? branchParts) !== undefined;
+}
+
 export const DEFAULT_DRAWN = drawnOf();
 
 /** A lesson's stop never has the quick actions, so they do not count. */

@@ -336,7 +336,8 @@ export function ReplicatedLog({ range, regionSwitch, isEnlarged = false }: Repli
 function useOffersProgress(showsProgress: boolean): boolean {
   const run = useRun();
   const [offeredIn, setOfferedIn] = useState<typeof run | undefined>(undefined);
-  const isUseful = useFrame(needsRepair) || showsProgress;
+  const { panels } = useDrawn();
+  const isUseful = useFrame((frame) => panels && needsRepair(frame)) || showsProgress;
   if (isUseful && offeredIn !== run) setOfferedIn(run);
   return offeredIn === run;
 }

@@ -4,8 +4,17 @@ import { memo, type ReactNode, useMemo, useRef } from 'react';
 import { cutState, type Frame } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
+import { labelsMessages } from '../../core/drawn/drawnParts.ts';
 import { FollowNewestPut, useShownKey } from '../../core/followedKey.ts';
-import { useFrame, useRunState, useScreenReaderFrame, useSelection, useSettings, useStageTool } from '../../core/hooks.ts';
+import {
+  useFrame,
+  usePageState,
+  useRunState,
+  useScreenReaderFrame,
+  useSelection,
+  useSettings,
+  useStageTool,
+} from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { ActionTarget, useActionTarget } from './ActionTarget.tsx';
 import { FlightTooltip, useFlightTooltip } from './canvas/FlightTooltip.tsx';
@@ -17,7 +26,7 @@ import { placeWall } from './geometry/wallPosition.ts';
 import { LinkLayer } from './links/LinkLayer.tsx';
 import { pendingLinkAction } from './links/linkView.ts';
 import { MemberBadges } from './members/Badges.tsx';
-import { ClientLabel } from './members/ClientLabel.tsx';
+import { ClientCardsProvider, ClientLabels } from './members/ClientLabel.tsx';
 import { FirstRunHint, useFirstRunHint } from './members/FirstRunHint.tsx';
 import { MemberLayer } from './members/MemberLayer.tsx';
 import { type Menus, useMenus } from './menus/useMenus.ts';
@@ -75,7 +84,8 @@ function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { re
   const isReady = useRunState((state) => state.phase !== 'starting');
   const mode = useStageTool((state) => state.mode);
   const selected = useSelection((state) => state.selected);
-  const showsLabels = useSettings((settings) => settings.showsMessageLabels);
+  const hasLabels = usePageState(({ picture }) => labelsMessages(picture));
+  const showsLabels = useSettings((settings) => settings.showsMessageLabels) && hasLabels;
   const drawn = useDrawn();
   const layout = useLayout(box, hasMiniLogs, hasRevisions);
   const partitions = usePartitionViews(layout);
@@ -118,47 +128,46 @@ function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { re
         }
       }}
     >
-      <svg
-        className={styles.picture}
-        width={box.width}
-        height={box.height}
-        viewBox={`0 0 ${box.width} ${box.height}`}
-        role="presentation"
-      >
-        <IslandShading islands={partitions.islands} />
-        <WallGrips walls={partitions.walls} />
-        <LinkLayer
-          className={styles.links}
-          layout={layout}
-          menus={menus}
-          draft={draft}
-          shaded={partitions.shadedMembers}
-          walls={partitions.walls}
-          captions={partitions.captions}
+      <ClientCardsProvider layout={layout} walls={partitions.walls} occupied={partitions.captions}>
+        <svg
+          className={styles.picture}
+          width={box.width}
+          height={box.height}
+          viewBox={`0 0 ${box.width} ${box.height}`}
+          role="presentation"
         >
-          {draft !== undefined && <DraftWall segment={draft} state="drawn" />}
-          <PendingWalls layout={layout} />
-          <Walls walls={partitions.walls} onRemove={actions.removeWall} onKey={wall.press} onBlur={wall.leave} />
-          <MemberLayer
-            className={styles.members}
+          <IslandShading islands={partitions.islands} />
+          <WallGrips walls={partitions.walls} />
+          <LinkLayer
+            className={styles.links}
             layout={layout}
             menus={menus}
-            hasRevisions={hasRevisions}
+            draft={draft}
             shaded={partitions.shadedMembers}
-          />
-          <g className={styles.members}>
-            {drawn.clients &&
-              layout.members.map((position) => <ClientLabel key={position.ordinal} position={position} layout={layout} />)}
-          </g>
-        </LinkLayer>
-      </svg>
-      <StageCanvas className={styles.canvas} layout={layout} shaded={partitions.shaded} highlighted={highlighted}>
-        {(onLabels) =>
-          showsLabels && (
-            <FlightLabels layout={layout} walls={partitions.walls} occupied={partitions.captions} onChange={onLabels} />
-          )
-        }
-      </StageCanvas>
+            walls={partitions.walls}
+            captions={partitions.captions}
+          >
+            {draft !== undefined && <DraftWall segment={draft} state="drawn" />}
+            <PendingWalls layout={layout} />
+            <Walls walls={partitions.walls} onRemove={actions.removeWall} onKey={wall.press} onBlur={wall.leave} />
+            <MemberLayer
+              className={styles.members}
+              layout={layout}
+              menus={menus}
+              hasRevisions={hasRevisions}
+              shaded={partitions.shadedMembers}
+            />
+            <g className={styles.members}>{drawn.clients && <ClientLabels layout={layout} />}</g>
+          </LinkLayer>
+        </svg>
+        <StageCanvas className={styles.canvas} layout={layout} shaded={partitions.shaded} highlighted={highlighted}>
+          {(onLabels) =>
+            showsLabels && (
+              <FlightLabels layout={layout} walls={partitions.walls} occupied={partitions.captions} onChange={onLabels} />
+            )
+          }
+        </StageCanvas>
+      </ClientCardsProvider>
       <svg className={styles.badges} width={box.width} height={box.height} aria-hidden="true">
         {layout.members.map((position) => (
           <MemberBadges

@@ -15,14 +15,18 @@ export function fitLabels(
   frame: Pick<Frame, 'islands' | 'walls'>,
   faults: readonly FaultLabel[],
   messages: Pick<Messages['stage'], 'groupAbility'>,
+  hasIslandLabels = true,
 ): StageLayout {
   const attempt = (stage: StageLayout) => {
     const layout = avoidWalls(stage, frame.walls);
-    const { walls, islands, captions } = placePartition(frame, layout, messages);
+    const { walls, islands, captions } = placePartition(frame, layout, messages, hasIslandLabels);
     const lines = walls.map(({ segment }) => segment);
     const droppedFaults = faults.length - placeFaultLabels(faults, layout, lines, captions).length;
     // A label of a wall or an island outweighs all labels of faults.
-    return { layout, cost: (walls.length + islands.length - captions.length) * (faults.length + 1) + droppedFaults };
+    return {
+      layout,
+      cost: (walls.length + (hasIslandLabels ? islands.length : 0) - captions.length) * (faults.length + 1) + droppedFaults,
+    };
   };
   let best = attempt(ring);
   for (const detail of lesserDetails(best.layout.detail)) {

@@ -70,6 +70,9 @@ export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean)
   );
   const faults = useFaultLabels();
   const messages = useMessages().stage;
-  const target = useMemo(() => fitLabels(ring, frame, faults, messages), [ring, frame, faults, messages]);
+  const target = useMemo(
+    () => fitLabels(ring, frame, faults, messages, drawn.quorum === true),
+    [ring, frame, faults, messages, drawn.quorum],
+  );
   return useLayoutTransition(target);
 }

@@ -5,9 +5,9 @@ import { zh } from '../../../../src/i18n/zh/index.ts';
 import { labelRectAt } from '../../../../src/ui/regions/stage/canvas/paintLabels.ts';
 import { groupFlights, readableFlights } from '../../../../src/ui/regions/stage/flightLabels/groupFlights.ts';
 import { createLabeller, MAX_LABELS } from '../../../../src/ui/regions/stage/flightLabels/labeller.ts';
-import { layoutStage } from '../../../../src/ui/regions/stage/geometry/layout.ts';
+import { layoutStage, linkSegment } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { coversMember } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
-import { rectsOverlap } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
+import { rectCrossesSegment, rectsOverlap } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
 import type { Flight, Frame } from '../../../../src/view/index.ts';
 import { flightOf, quietFrame } from '../../../view/buildFrame.ts';
 import { createSceneRun } from '../../inlineRun.ts';
@@ -119,4 +119,16 @@ describe.for([
     expect(problems).toEqual([]);
     expect(shown).toBeGreaterThan(30);
   });
+});
+
+test.each([2, 3, 4, 5])('the refusal of n%i does not lie on another voter’s link', (from) => {
+  const layout = layoutStage(5, { width: 520, height: 520 });
+  const frame = frameWith({ kind: 'reject', entryTerm: 0, from, to: 1, sentAt: 0, arrivesAt: 10_000 });
+  for (const time of [2_000, 5_000, 8_000]) {
+    const rects = createLabeller(layout, [], ENGLISH)(frame, time, 0).flatMap(({ label }) =>
+      label ? labelRectAt(label, time) : [],
+    );
+    const others = [2, 3, 4, 5].filter((voter) => voter !== from);
+    expect(rects.map((rect) => others.filter((voter) => rectCrossesSegment(rect, linkSegment(layout, 1, voter))))).toEqual([[]]);
+  }
 });

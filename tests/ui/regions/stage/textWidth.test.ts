@@ -1,6 +1,6 @@
 /** The shortening of labels on the stage. */
 import { expect, test } from 'vitest';
-import { shorten, shorterPaths } from '../../../../src/ui/regions/stage/geometry/textWidth.ts';
+import { shorten, shorterPaths, wrap } from '../../../../src/ui/regions/stage/geometry/textWidth.ts';
 
 test.each([
   ['get /cron/jobs', 'get /cron/jobs'],
@@ -14,4 +14,12 @@ test.each([
 
 test('a key of thousands of segments has no shorter paths', () => {
   expect(shorterPaths('/a'.repeat(20_000))).toHaveLength(0);
+});
+
+test.each([
+  ['waits for client 1', ['waits for ', 'client 1']],
+  ['/cron/jobs/job10', ['/cron/jobs', '/job10']],
+  ['租约已经续期，10 秒', ['租约已经续', '期，10 秒']],
+])('wraps %s', (text, lines) => {
+  expect(wrap(text, 60, { fontSize: 10, charWidth: 1 })).toEqual(lines);
 });

@@ -6,6 +6,7 @@ import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { usePainter, useRun } from '../../../core/hooks.ts';
 import type { FlightLabel } from '../canvas/paintLabels.ts';
 import { type FaultLabelsProps, usePlacedFaultLabels } from '../links/FaultLabels.tsx';
+import { useClientCards } from '../members/ClientLabel.tsx';
 import { createLabeller, type LabelledGroup } from './labeller.ts';
 
 interface FlightLabelsProps extends FaultLabelsProps {
@@ -18,6 +19,7 @@ export function FlightLabels({ onChange, ...stage }: FlightLabelsProps) {
   const drawn = useDrawn();
   const { layout, occupied } = stage;
   const faults = usePlacedFaultLabels(stage);
+  const cards = useClientCards();
   // By content, since the partition's views are rebuilt whenever a member changes.
   const obstacles = JSON.stringify([occupied, faults]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: see `obstacles`; another run has other messages with the same ids
@@ -29,7 +31,7 @@ export function FlightLabels({ onChange, ...stage }: FlightLabelsProps) {
   const sent = useRef(groups);
   function update(shown: Run): void {
     const { playing, factor } = shown.state();
-    const next = labeller(shown.frame(), shown.playhead(), playing ? factor : 0);
+    const next = labeller(shown.frame(), shown.playhead(), playing ? factor : 0, cards);
     if (next === sent.current) return;
     sent.current = next;
     onChange(next.flatMap(({ label }) => label ?? []));
@@ -38,7 +40,7 @@ export function FlightLabels({ onChange, ...stage }: FlightLabelsProps) {
   usePainter(update, 'second');
   // Places the labels in the commit that moves the members, so that no frame has the labels of another layout.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the scheduler handles all other changes
-  useLayoutEffect(() => update(run), [labeller]);
+  useLayoutEffect(() => update(run), [labeller, cards]);
   // Also a layout effect, so that it runs before a replacement of this component sends its labels.
   useLayoutEffect(() => () => onChange([]), [onChange]);
 

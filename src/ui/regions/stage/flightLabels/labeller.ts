@@ -20,9 +20,10 @@ const MAX_GROUPS = 8;
 
 /**
  * @param speed virtual seconds per real second; 0 while paused
+ * @param cards those of the clients, which change too often to start again for each
  * @returns the same list until it changes
  */
-type Labeller = (frame: Frame, time: number, speed: number) => readonly LabelledGroup[];
+type Labeller = (frame: Frame, time: number, speed: number, cards?: readonly Rect[]) => readonly LabelledGroup[];
 
 /** @param occupied the labels of walls, islands and faults */
 export function createLabeller(
@@ -32,12 +33,15 @@ export function createLabeller(
   drawn: Drawn = DEFAULT_DRAWN,
 ): Labeller {
   let groups: readonly LabelledGroup[] = [];
-  let last: { readonly flights: readonly Flight[]; readonly time: number; readonly isPlaying: boolean } | undefined;
-  return (frame, time, speed) => {
+  let last:
+    | { readonly flights: readonly Flight[]; readonly time: number; readonly isPlaying: boolean; readonly cards: unknown }
+    | undefined;
+  return (frame, time, speed, cards) => {
     const isPlaying = speed > 0;
-    if (!isPlaying && last?.isPlaying === false && last.time === time && last.flights === frame.flights) return groups;
+    if (!isPlaying && last?.isPlaying === false && last.time === time && last.flights === frame.flights && last.cards === cards)
+      return groups;
     const isContinued = isPlaying && last?.isPlaying === true && time >= last.time;
-    last = { flights: frame.flights, time, isPlaying };
+    last = { flights: frame.flights, time, isPlaying, cards };
     const walls = placeWalls(frame.walls, layout);
     const positionAt = (flight: Flight, at: number) => flightPosition(flight, at, layout, walls, true);
     const fateOf = (flight: Flight) => {
@@ -54,7 +58,7 @@ export function createLabeller(
     const placed = kept.flatMap((group) => group?.label ?? []);
     const scene = {
       layout,
-      occupied,
+      occupied: [...occupied, ...(cards ?? [])],
       walls: walls.map(({ segment }) => segment),
       flights: drawnFlights(frame.flights, drawn),
       time,

@@ -3,16 +3,17 @@
  * take it onto a member or another label. Candidates are compared at a few sample times.
  */
 import type { Flight } from '../../../../view/index.ts';
+import { isReply } from '../canvas/messageMarks.ts';
 import { type FlightLabel, labelRectAt, labelRowHeight } from '../canvas/paintLabels.ts';
 import { isClear } from '../geometry/labelPlacer.ts';
-import type { StageLayout } from '../geometry/layout.ts';
+import { linkSegment, memberPairs, placedOrdinals, type StageLayout } from '../geometry/layout.ts';
 import {
-  type Box,
   centreOf,
   crossing,
   distanceTo,
   grow,
   meanOf,
+  offsetOf,
   type Point,
   polar,
   type Rect,
@@ -48,7 +49,16 @@ const DIRECTIONS = [0, 180, 90, 270, 45, 135, 225, 315, 20, 160, 200, 340].map((
 /** From the centre of a mark to its label, in marks. */
 const DISTANCES = { playing: [0.55, 1.1], paused: [0.55, 1.1, 1.8, 2.8, 4.2] } as const;
 /** The cost of each flaw, as a distance from the mark, in marks. */
-const COST = { twoRows: 0.3, nameOnly: 9, hiddenMark: 4, onWall: 4, behindWall: 3, lostCopy: 2, change: 1 } as const;
+const COST = {
+  twoRows: 0.3,
+  nameOnly: 9,
+  hiddenMark: 4,
+  onWall: 4,
+  onOtherLink: 5,
+  behindWall: 3,
+  lostCopy: 2,
+  change: 1,
+} as const;
 /** Clearance from other labels. While playing it also allows for the movement between two samples; px. */
 const MARGIN = { playing: 6, paused: 2 } as const;
 
@@ -63,6 +73,11 @@ export function placeFlightLabel(
   const mode = scene.isPlaying ? 'playing' : 'paused';
   const forms = formsOf(group, layout);
   const middle = meanOf(layout.members);
+  // On another link of the same member, the label would be read as a message on that link.
+  const otherLinks = memberPairs(placedOrdinals(layout))
+    .filter((pair) => group.flights.some(({ kind, from, to }) => pair.includes(isReply(kind) ? to : from)))
+    .filter((pair) => !group.flights.some(({ from, to }) => pair.includes(from) && pair.includes(to)))
+    .map(([a, b]) => linkSegment(layout, a, b));
   let best: PlacedFlightLabel | undefined;
   let bestCost = Number.POSITIVE_INFINITY;
   for (const flight of copiesOf(group, previous)) {
@@ -90,6 +105,9 @@ export function placeFlightLabel(
           const flaws =
             (labels.some((other) => rectsOverlap(grow(rect, MARGIN[mode]), other)) ? Number.POSITIVE_INFINITY : 0) +
             COST.hiddenMark * marks.filter((each) => distanceTo(rect, each) < layout.glyph * 0.4).length +
+            (otherLinks.some((link) => rectCrossesSegment(rect, link) || crossing({ from: mark, to: centreOf(rect) }, link))
+              ? COST.onOtherLink
+              : 0) +
             (walls.some((wall) => rectCrossesSegment(rect, wall)) ? COST.onWall : 0) +
             (walls.some((wall) => crossing({ from: mark, to: centreOf(rect) }, wall) !== undefined) ? COST.behindWall : 0);
           cost += (distanceTo(rect, mark) / layout.glyph + flaws) / samples.length;
@@ -125,12 +143,6 @@ function formsOf({ text: [name, detail], flights }: FlightGroup, layout: StageLa
     return [isEntry ? inRow(0, name, detail) : inRow(0, `${name} ${detail}`), stacked(name, detail), inRow(COST.nameOnly, name)];
   const space = isEntry || name.length < MIN_WRAPPED_CHARS ? -1 : name.indexOf(' ', name.length / 3);
   return space < 0 ? [inRow(0, name)] : [inRow(0, name), stacked(name.slice(0, space), name.slice(space + 1))];
-}
-
-/** From a mark to the centre of a label whose edge is `distance` px away. */
-function offsetOf({ width, height }: Box, [dx, dy]: readonly [number, number], distance: number): Point {
-  const toEdge = (share: number) => Math.max(-1, Math.min(1, 1.5 * share)) / 2;
-  return { x: dx * distance + toEdge(dx) * width, y: dy * distance + toEdge(dy) * height };
 }
 
 /** Where a message, all marks and the other labels are, from now until it stops or arrives. */

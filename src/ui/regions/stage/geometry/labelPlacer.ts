@@ -64,3 +64,8 @@ export function isObstructed(rect: Rect, owner: Point | undefined, wall: Segment
     (owner !== undefined && crossing({ from: owner, to: centreOf(rect) }, wall) !== undefined)
   );
 }
+
+/** The corner of the button that maximizes the stage. */
+export function maximizeButtonRect({ box }: RingLayout): Rect {
+  return { x: box.width - 36, y: 0, width: 36, height: 36 };
+}

@@ -214,3 +214,9 @@ export function polar(radius: number, degrees: number): readonly [number, number
   const angle = ((degrees - 90) * Math.PI) / 180;
   return [radius * Math.cos(angle), radius * Math.sin(angle)];
 }
+
+/** From a point to the centre of a box whose edge is `distance` px away. */
+export function offsetOf({ width, height }: Box, [dx, dy]: readonly [number, number], distance: number): Point {
+  const toEdge = (share: number) => Math.max(-1, Math.min(1, 1.5 * share)) / 2;
+  return { x: dx * distance + toEdge(dx) * width, y: dy * distance + toEdge(dy) * height };
+}

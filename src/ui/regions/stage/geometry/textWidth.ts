@@ -36,13 +36,29 @@ export function shorterPaths(text: string): readonly string[] {
 }
 
 /** The first of `forms` that fits. Otherwise the last loses the leading segments of its keys, and then its end. */
-export function shorten(forms: readonly string[], width: number, font: Font): string {
-  const whole = forms.find((form) => fits(form, width, font));
+export function shorten(forms: readonly string[], width: number, font: Font, mayCondense = true): string {
+  const isShort = (text: string) => (mayCondense ? fits(text, width, font) : textWidth(text, font) <= width);
+  const whole = forms.find(isShort);
   if (whole !== undefined) return whole;
   const last = forms.at(-1) ?? '';
   const shorter = shorterPaths(last);
-  if (shorter.length > 0) return shorten(shorter, width, font);
+  if (shorter.length > 0) return shorten(shorter, width, font, mayCondense);
   const chars = [...last];
-  while (chars.length > 1 && !fits(`${chars.join('')}…`, width, font)) chars.pop();
+  while (chars.length > 1 && !isShort(`${chars.join('')}…`)) chars.pop();
   return `${chars.join('')}…`;
+}
+
+/** A word with its spaces, or a Chinese character with its punctuation. */
+const WORD = /（?(?:\p{Script=Han}|[^\s\p{Script=Han}（]+)[\s，：）]*|./gsu;
+
+/** Breaks a text between words. A word that is too long breaks before a slash, or else anywhere. Lines keep their trailing spaces. */
+export function wrap(text: string, width: number, font: Font): readonly string[] {
+  const isShort = (line: string) => textWidth(line.trimEnd(), font) <= width;
+  if (isShort(text)) return [text];
+  const pieces = (text.match(WORD) ?? [])
+    .flatMap((word) => (isShort(word) ? word : word.split(/(?=\/)/)))
+    .flatMap((segment) => (isShort(segment) ? segment : [...segment]));
+  const lines: string[] = [];
+  for (const piece of pieces) lines.push(lines.length > 0 && isShort(lines.at(-1) + piece) ? lines.pop() + piece : piece);
+  return lines;
 }

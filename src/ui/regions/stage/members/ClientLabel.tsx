@@ -1,95 +1,112 @@
 /**
- * The clients in a member's label. Each has its request, and below it a speech bubble with the member's name and the result, or
+ * The clients beside the members. Each has its request, and below it a speech bubble with the member's name and the result, or
  * with a watch's latest event. The request opens the inspector.
  */
 
-import { memo } from 'react';
+import { createContext, memo, type ReactNode, useCallback, useContext, useMemo } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
-import type { CallFrame } from '../../../../view/index.ts';
+import type { CallFrame, Frame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useFrame, useRun } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
 import { useIsQuestionOpen } from '../../annotations/useHideExplanation.ts';
-import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
-import { CLIENT_LINES, clientGap, labelRects, labelRows, lineHeight } from '../geometry/memberBounds.ts';
+import { maximizeButtonRect } from '../geometry/labelPlacer.ts';
+import type { StageLayout } from '../geometry/layout.ts';
+import { lineHeight } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
-import { shorten, textWidth } from '../geometry/textWidth.ts';
+import { type FaultLabelsProps, usePlacedFaultLabels } from '../links/FaultLabels.tsx';
 import { AnimatedChange } from './AnimatedChange.tsx';
-import { type ClientView, clientViews } from './clientViews.ts';
-import { FittedText } from './FittedText.tsx';
+import { CARD_PADDING, type ClientCard, ICON_WIDTH, placeClientCards } from './clientCards.ts';
+import { clientViews } from './clientViews.ts';
 import styles from './MemberLabel.module.css';
 
-/** Between the text and the sides of the label, px. The card extends 2 px further. */
-const PADDING = 4;
+/** React's types lack this attribute for SVG. */
+const UNTRANSLATED = { translate: 'no' };
 /** Head and shoulders, in 16 px. */
 const PERSON_PATH = 'M8 1.5a3.2 3.2 0 1 0 .01 0ZM2 15a6 6 0 0 1 12 0Z';
 
-interface ClientLabelProps {
-  readonly position: MemberPosition;
-  readonly layout: StageLayout;
-}
+const CardsContext = createContext<readonly ClientCard[]>([]);
 
-export const ClientLabel = memo(function ClientLabel({ position, layout }: ClientLabelProps) {
-  const views = useClientViews(position.ordinal).slice(0, Math.floor(layout.clientLines / CLIENT_LINES.plain));
-  const name = useFrame((frame) => frame.members[position.ordinal - 1]?.name ?? '');
-  const lines = layout.clientLines >= views.length * CLIENT_LINES.named ? CLIENT_LINES.named : CLIENT_LINES.plain;
-  // The first slot stays mounted, so that an event that fills it is animated.
-  return [views[0], ...views.slice(1)].map((view, slot) => (
-    // biome-ignore lint/suspicious/noArrayIndexKey: clients move through fixed slots
-    <AnimatedChange key={slot} value={view?.eventAt} keyframes={{ scale: [0.6, 1.12, 1], opacity: [0, 1, 1] }}>
-      {view !== undefined && <ClientCard view={view} name={name} slot={slot} lines={lines} position={position} layout={layout} />}
-    </AnimatedChange>
-  ));
-});
-
-function useClientViews(ordinal: number): readonly ClientView[] {
+/** Places the cards once, for their layer and for the labels of messages, without re-rendering the stage. */
+export function ClientCardsProvider({ children, ...stage }: FaultLabelsProps & { readonly children: ReactNode }) {
+  const { layout, walls, occupied } = stage;
   const messages = useMessages();
   const isQuestionOpen = useIsQuestionOpen();
   const run = useRun();
   const drawn = useDrawn();
-  return useFrame((frame) => clientViews(frame, ordinal, run, messages, isQuestionOpen, drawn), deepEqual);
+  const faults = usePlacedFaultLabels(stage);
+  const select = useCallback(
+    (frame: Frame) =>
+      drawn.clients ? layout.members.map(({ ordinal }) => clientViews(frame, ordinal, run, messages, isQuestionOpen, drawn)) : [],
+    [layout, run, messages, isQuestionOpen, drawn],
+  );
+  const views = useFrame(select, deepEqual);
+  const cards = useMemo(
+    () =>
+      placeClientCards(
+        views,
+        layout,
+        walls.map(({ segment }) => segment),
+        [maximizeButtonRect(layout), ...occupied, ...faults],
+      ),
+    [views, layout, walls, occupied, faults],
+  );
+  return <CardsContext value={cards}>{children}</CardsContext>;
 }
 
-interface ClientCardProps extends ClientLabelProps {
-  readonly view: ClientView;
-  /** Of the member. */
-  readonly name: string;
-  /** Counted from the member outwards, and the lines of each. */
-  readonly slot: number;
-  readonly lines: number;
+export function useClientCards(): readonly ClientCard[] {
+  return useContext(CardsContext);
 }
 
-function ClientCard({ view, name, slot, lines, position, layout }: ClientCardProps) {
+export function ClientLabels({ layout }: { readonly layout: StageLayout }) {
+  const cards = useClientCards();
+  return layout.members.map(({ ordinal }) => (
+    <MemberCards key={ordinal} cards={cards.filter(({ member }) => member === ordinal)} layout={layout} />
+  ));
+}
+
+const MemberCards = memo(function MemberCards({
+  cards,
+  layout,
+}: {
+  readonly cards: readonly ClientCard[];
+  readonly layout: StageLayout;
+}) {
+  // The first slot stays mounted, so that an event that fills it is animated.
+  return [cards[0], ...cards.slice(1)].map((card, slot) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: clients move through fixed slots
+    <AnimatedChange key={slot} value={card?.view.eventAt} keyframes={{ scale: [0.6, 1.12, 1], opacity: [0, 1, 1] }}>
+      {card?.line && (
+        <line className={styles.line} x1={card.line.from.x} y1={card.line.from.y} x2={card.line.to.x} y2={card.line.to.y} />
+      )}
+      {card && <Card card={card} layout={layout} />}
+    </AnimatedChange>
+  ));
+}, deepEqual);
+
+function Card({ card, layout }: { readonly card: ClientCard; readonly layout: StageLayout }) {
+  const { view, title, request, result } = card;
   const labels = useMessages().console;
   const { inspect } = useApp();
   const drawn = useDrawn();
   const hasInspector = useHasInspector() && drawn.panels;
-  const [rect] = labelRects(position);
-  const rows = position.label && labelRows(layout, position.label, 'client');
-  if (rect === undefined || rows?.client === undefined) return undefined;
   const [line, size] = [lineHeight(layout), layout.fontSize];
-  const indent = size * 1.35;
-  const isIdle = view.state === 'idle';
-  const title =
-    view.isNamed && (isIdle || lines === CLIENT_LINES.named) ? shorten([view.client ?? ''], rect.width - indent, layout) : '';
-  const request = shorten(
-    [view.client === undefined || title !== '' ? view.request : `${view.client}: ${view.request}`],
-    rect.width,
-    layout,
-  );
-  const isResponse = view.state !== 'event' && view.client === undefined && !view.isExample;
-  const named = !isResponse ? view.result : view.result === '' ? name : `${name}: ${view.result}`;
-  const top = title === '' ? 0 : line;
-  const height = top + (isIdle ? 0 : 2 * line);
-  const offset = slot * lines * (line + 1);
-  // Above a member, the cards are stacked upwards.
-  const y = rows.client === 0 ? layout.clientLines * (line + 1) - 2 - offset - height : rows.client + clientGap(layout) + offset;
-  const result = shorten([named, view.result], rect.width - indent, layout);
-  const width = Math.min(
-    rect.width - 2 * PADDING,
-    Math.max(textWidth(request, layout), indent + textWidth(result, layout), indent + textWidth(title, layout)),
-  );
+  const iconAt = (row: number) => `translate(1 ${round(row * line + size * 0.1)}) scale(${round(size / 16)})`;
+  const textAt = (row: number, indent: number, lines: readonly string[], className?: string) =>
+    lines.map((text, i) => (
+      <text
+        // biome-ignore lint/suspicious/noArrayIndexKey: lines have no identity
+        key={i}
+        className={className}
+        x={round(indent * size)}
+        y={round((row + i) * line + size * 0.92)}
+        fontSize={size}
+        {...UNTRANSLATED}
+      >
+        {text}
+      </text>
+    ));
   const open = () => inspect({ type: 'call', call: view.id });
   const button = {
     role: 'button',
@@ -105,39 +122,24 @@ function ClientCard({ view, name, slot, lines, position, layout }: ClientCardPro
   return (
     <g
       className={styles.client}
-      transform={`translate(${round(rect.x + PADDING + rows.align * (rect.width - 2 * PADDING - width))} ${round(rect.y + y)})`}
-      data-client-at={position.ordinal}
+      transform={`translate(${round(card.x + CARD_PADDING)} ${round(card.y)})`}
+      data-client-at={card.member}
       data-state={view.state}
       data-named={view.isNamed}
       {...(hasInspector && view.id !== 0 ? button : { 'aria-hidden': true })}
     >
-      <rect className={styles.card} x={-2 - PADDING} width={round(width + 4 + 2 * PADDING)} height={round(height)} rx={4} />
-      {title !== '' && (
+      <rect className={styles.card} x={-CARD_PADDING} width={round(card.width)} height={card.height} rx={4} />
+      {title.length > 0 && (
         <g className={styles.clientName}>
-          <path d={PERSON_PATH} transform={`translate(1 ${round(size * 0.1)}) scale(${round(size / 16)})`} />
-          <FittedText x={round(indent)} y={round(size * 0.95)} text={title} maxWidth={width - indent + 0.01} layout={layout} />
+          <path d={PERSON_PATH} transform={iconAt(0)} />
+          {textAt(0, ICON_WIDTH, title)}
         </g>
       )}
-      <FittedText
-        className={styles.request}
-        translate="no"
-        y={round(top + size * 0.92)}
-        text={request}
-        maxWidth={width}
-        layout={layout}
-      />
-      <g transform={`translate(1 ${round(top + line + size * 0.1)}) scale(${round(size / 16)})`}>
+      {textAt(title.length, 0, request, styles.request)}
+      <g transform={iconAt(title.length + request.length)}>
         {view.state !== 'idle' && <ClientMark state={view.state === 'event' ? 'ok' : view.state} />}
       </g>
-      <FittedText
-        className={styles.result}
-        translate="no"
-        x={round(indent)}
-        y={round(top + line + size * 0.92)}
-        text={result}
-        maxWidth={width - indent + 0.01}
-        layout={layout}
-      />
+      {textAt(title.length + request.length, ICON_WIDTH, result, styles.result)}
     </g>
   );
 }

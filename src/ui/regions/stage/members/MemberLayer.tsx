@@ -37,13 +37,14 @@ export function MemberLayer({ className, layout, menus, hasRevisions, shaded }: 
   const waiting = useRunState((state) => state.waiting);
   const hovered = useSelection((state) => state.hovered);
   const views = useFrame((frame) => {
-    const window = newestWindow(frame, MINI_LOG.cells);
+    const window = layout.detail === 'full' ? newestWindow(frame, MINI_LOG.cells) : [];
     return frame.members.filter(isPresent).map((member) =>
       drawnMember(
         memberView(frame, member, {
           key: followedKey,
           window,
           hasRevisions,
+          hidesNotes: !drawn.notes,
           shaded: shaded.has(member.ordinal),
           roleText: (word) =>
             describePendingAction(waiting, member.ordinal, messages) ??

@@ -27,6 +27,8 @@ export interface ClientView {
   /** The run gives it its name. */
   readonly isNamed?: boolean;
   readonly isExample?: boolean;
+  /** The member's name, if the result is its response. */
+  readonly responder?: string | undefined;
   /** When the watch event was received, if the result is one. */
   readonly eventAt?: number;
 }
@@ -49,7 +51,11 @@ export function clientViews(
     return view === undefined ? [] : { ...view, client: messages.console.clientName(client), isNamed: true };
   });
   const others = viewOf(calls.filter((call) => !named.some(({ client }) => client === call.client)));
-  return [...views, others ?? []].flat().sort((a, b) => Number(a.state === 'idle') - Number(b.state === 'idle'));
+  const isResponse = others?.state !== 'event' && others?.client === undefined && !others?.isExample;
+  const responder = isResponse ? frame.members[ordinal - 1]?.name : undefined;
+  return [...views, others === undefined ? [] : { ...others, responder }]
+    .flat()
+    .sort((a, b) => Number(a.state === 'idle') - Number(b.state === 'idle'));
 }
 
 const IDLE: ClientView = { id: 0, state: 'idle', request: '', result: '' };

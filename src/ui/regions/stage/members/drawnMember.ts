@@ -11,7 +11,6 @@ export function drawnMember(view: MemberView, drawn: Drawn): MemberView {
     ...(!drawn.roles && { role: 'follower', leaderMark: 'none' }),
     ...((!drawn.votes || (view.role === 'preCandidate' && !drawn.messageLabels)) && { votes: [] }),
     ...(!drawn.values && { followedKey: '' }),
-    ...(!drawn.notes && { isValueOld: false, pendingValue: undefined }),
     showsTerm: view.showsTerm && (drawn.terms ?? view.revision !== undefined),
     cells: view.cells.map((cell) => ({ ...cell, fill: drawnFill(cell.fill, drawn) })),
   };

@@ -68,6 +68,7 @@ interface MemberViewOptions {
   readonly key: string;
   readonly window: readonly number[];
   readonly hasRevisions?: boolean;
+  readonly hidesNotes?: boolean;
   readonly shaded: boolean;
   readonly roleText: (word: RoleLabel | undefined) => string;
 }
@@ -89,12 +90,12 @@ export function memberView(frame: Frame, member: MemberFrame, options: MemberVie
     votes: member.health === 'up' ? voteMarks(frame, member) : [],
     needed: frame.config.votersOutgoing.length === 0 ? frame.quorum : undefined,
     membership: membershipStatusOf(member),
-    catchingUp: catchUp(frame, member),
+    catchingUp: options.hidesNotes ? undefined : catchUp(frame, member),
     cells: miniCells(member, options.window),
     followedKey: options.key,
     value: appliedValue(frame, member, options.key).value,
-    isValueOld: isOutdated(frame, member, options.key),
-    pendingValue: uncommittedPut(frame, member, options.key),
+    isValueOld: !options.hidesNotes && isOutdated(frame, member, options.key),
+    pendingValue: options.hidesNotes ? undefined : uncommittedPut(frame, member, options.key),
     shaded: options.shaded,
   };
 }
@@ -105,6 +106,7 @@ export function sameView(a: MemberView, b: MemberView): boolean {
     (Object.keys(rest) as (keyof typeof rest)[]).every((key) => a[key] === b[key]) && // `rest` has no other keys
     votes.length === b.votes.length &&
     votes.every((vote, i) => vote === b.votes[i]) &&
+    cells.length === b.cells.length &&
     cells.every((cell, i) => {
       const other = b.cells[i];
       return other !== undefined && cell.index === other.index && cell.term === other.term && cell.fill === other.fill;

@@ -37,6 +37,7 @@ export interface StageMenuItem {
     | 'replace'
     | 'remove'
     | 'add'
+    | 'more'
     | 'timer'
     | 'timers';
   /** Injects a fault, so its icon is red. */
@@ -193,5 +194,6 @@ const ICONS: Readonly<Record<StageMenuItem['icon'], ReactNode>> = {
     </>
   ),
   inspect: <path d="M13 7.8a5.2 5.2 0 1 1-10.4 0a5.2 5.2 0 0 1 10.4 0M11.7 11.7l4 4" />,
+  more: <path d="M3.5 9h.1M9 9h.1M14.5 9h.1" strokeWidth={2.6} />,
   follow: <path d="M2.5 3.5L7 8L2.5 12.5M9 13.5H15.5" />,
 };

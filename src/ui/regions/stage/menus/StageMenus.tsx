@@ -1,14 +1,16 @@
 /** The menus of members and links. A lazy-loaded chunk, since they are not needed before the cluster is running. */
+
+import { useState } from 'react';
 import { type Frame, frameAfter } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { isKeyboardFocus } from '../../../core/focusOrigin.ts';
 import { useFollowedKey } from '../../../core/followedKey.ts';
 import { useFrame, useFrameValue, usePageState, useRun, useRunState } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
 import type { StageLayout } from '../geometry/layout.ts';
-import { MenuPopover } from './MenuPopover.tsx';
-import { memberLinkItems } from './memberLinkItems.ts';
-import { linkMenuItems, memberMenuItems, membershipGateKey } from './menuItems.ts';
+import { MenuPopover, type StageMenuItem } from './MenuPopover.tsx';
+import { fullMemberMenu, linkMenuItems, membershipGateKey, shortMemberMenu } from './menuItems.ts';
 import type { LinkMenuTarget, Menus } from './useMenus.ts';
 
 interface MenuProps {
@@ -24,11 +26,18 @@ export function StageMenus({ layout, menus }: MenuProps) {
 }
 
 /** The frame after the actions that wait for playback. They do not apply to the past. */
-function useMenuFrame(): Frame {
+function useMenuFrame(isSame?: (a: Frame, b: Frame) => boolean): Frame {
   const run = useRun();
-  useFrame((frame) => frame);
+  useFrame((frame) => frame, isSame);
   const waiting = useRunState((state) => (state.atLive ? state.waiting : undefined));
   return frameAfter(run.frame(), waiting ?? []);
+}
+
+/** Compares all that the basic items of a short menu depend on. */
+function hasSameFaults(a: Frame, b: Frame): boolean {
+  const healthOf = ({ members }: Frame) =>
+    members.map(({ health, isDestroyed, isLearner }) => [health, isDestroyed, isLearner]).join();
+  return a.faults === b.faults && a.cut === b.cut && a.config === b.config && healthOf(a) === healthOf(b);
 }
 
 interface MemberMenuProps {
@@ -39,24 +48,31 @@ interface MemberMenuProps {
 
 function MemberMenu({ ordinal, layout, onClose }: MemberMenuProps) {
   const app = useApp();
-  const inspect = useHasInspector() ? app.inspect : undefined;
+  const { panels } = useDrawn();
+  const [isExpanded, setExpanded] = useState(false);
+  const isFull = panels || isExpanded;
+  const allowed = usePageState((page) => page.challengeActions);
+  const isBasic = !isFull && allowed === undefined;
+  const inspect = useHasInspector() && panels ? app.inspect : undefined;
   const messages = useMessages().stage;
   const run = useRun();
   const followedKey = useFollowedKey();
   const prompt = usePageState((state) => state.prompt);
-  const frame = useMenuFrame();
+  const frame = useMenuFrame(isBasic ? hasSameFaults : undefined);
   const member = frame.members[ordinal - 1];
   // Time alone can make etcd accept a membership change, so re-render when that happens.
-  useFrameValue((now) => membershipGateKey(now, ordinal));
+  useFrameValue((now) => (isBasic ? '' : membershipGateKey(now, ordinal)));
   const center = layout.members.find((place) => place.ordinal === ordinal);
   if (member === undefined || center === undefined) return undefined;
   const onDone = () => onClose(isKeyboardFocus());
   const context = { frame, messages, actions: app.actions, run, prompt, followedKey, inspect, onDone };
-  const [faults = [], ...others] = memberMenuItems(member, context);
+  const more: StageMenuItem = { id: 'more', text: messages.moreActions, icon: 'more', fault: false, act: () => setExpanded(true) };
   return (
     <MenuPopover
+      // A new menu takes the focus, which was on "More".
+      key={String(isFull)}
       label={messages.memberActions(member.name)}
-      groups={[[...faults, ...memberLinkItems(member, context)], ...others]}
+      groups={isFull ? fullMemberMenu(member, context) : [shortMemberMenu(member, context, allowed), [more]]}
       center={center}
       radius={layout.outer + 10}
       onClose={() => onClose(true)}

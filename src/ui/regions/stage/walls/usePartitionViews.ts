@@ -3,9 +3,10 @@ import { useMemo } from 'react';
 import type { Messages } from '../../../../i18n/index.ts';
 import { type Frame, islandAbility } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
+import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useFrame } from '../../../core/hooks.ts';
 import { placeWalls } from '../geometry/flightPosition.ts';
-import { createPlacer } from '../geometry/labelPlacer.ts';
+import { createPlacer, maximizeButtonRect } from '../geometry/labelPlacer.ts';
 import { linkSegments, type StageLayout } from '../geometry/layout.ts';
 import type { Point, Rect, Segment } from '../geometry/primitives.ts';
 import { islandArea, separatedIslands } from './islandLayout.ts';
@@ -26,9 +27,13 @@ interface PartitionViews {
 
 export function usePartitionViews(layout: StageLayout): PartitionViews {
   const messages = useMessages().stage;
+  const { quorum = false } = useDrawn();
   const frame = useFrame((current) => current, isSamePartitioning);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the frame changes with every message, and `islandsKey` covers what matters
-  const placed = useMemo(() => placePartition(frame, layout, messages), [islandsKey(frame), frame.walls, layout, messages]);
+  const placed = useMemo(
+    () => placePartition(frame, layout, messages, quorum),
+    [islandsKey(frame), frame.walls, layout, messages, quorum],
+  );
   return useMemo(() => {
     const islands = placed.islands.map((before): IslandView => {
       const island = frame.islands.find(({ label }) => label === before.label) ?? before;
@@ -58,14 +63,14 @@ export function placePartition(
   frame: Pick<Frame, 'islands' | 'walls'>,
   layout: StageLayout,
   messages: Pick<Messages['stage'], 'groupAbility'>,
+  hasIslandLabels = true,
 ) {
   const groups = frame.islands.length < 2 ? [] : frame.islands;
   const placedWalls = placeWalls(frame.walls, layout);
   const lines = placedWalls.map((wall) => wall.segment);
-  const maximizeButton = { x: layout.box.width - 36, y: 0, width: 36, height: 36 };
   const captions: Rect[] = [];
   const placerAmong = (walls: readonly Segment[]) =>
-    createPlacer({ ring: layout, links: linkSegments(layout), walls, labels: [maximizeButton, ...captions] });
+    createPlacer({ ring: layout, links: linkSegments(layout), walls, labels: [maximizeButtonRect(layout), ...captions] });
   // Walls choose first, since their buttons have the fewest positions.
   const walls = placedWalls.map(({ id, segment, links }): WallView => {
     const label = placerAmong(lines.filter((line) => line !== segment))(wallButton(segment, layout));
@@ -79,7 +84,9 @@ export function placePartition(
       const areas = withAreas.flatMap((other) =>
         other === island || other.polygon === undefined || (other.hasQuorum && !other.walled) ? [] : [other.polygon],
       );
-      const caption = placerAmong(lines)(islandLabel(island, Object.values(messages.groupAbility), areas, layout));
+      const caption = hasIslandLabels
+        ? placerAmong(lines)(islandLabel(island, Object.values(messages.groupAbility), areas, layout))
+        : undefined;
       if (caption !== undefined) captions.push(caption);
       return { ...island, caption };
     });

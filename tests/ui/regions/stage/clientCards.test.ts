@@ -1,0 +1,41 @@
+/** Clients' cards are present, whole and clear of everything else. */
+import { expect, test } from 'vitest';
+import { layoutStage } from '../../../../src/ui/regions/stage/geometry/layout.ts';
+import { coversMember } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
+import { rectsOverlap } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
+import { textWidth } from '../../../../src/ui/regions/stage/geometry/textWidth.ts';
+import { placeClientCards } from '../../../../src/ui/regions/stage/members/clientCards.ts';
+import type { ClientView } from '../../../../src/ui/regions/stage/members/clientViews.ts';
+
+const WATCH: ClientView = { id: 1, state: 'open', request: 'watch /app/ --prefix', result: 'behind: 4 of 6' };
+const LOCK: ClientView = { id: 2, state: 'open', request: 'lock job', result: 'waits for client 1' };
+
+test.each([
+  ['a laptop', 506, 516, 56, false],
+  ['a phone', 390, 400, 42, false],
+  ['a presentation of the Store', 426, 500, 70, true],
+  ['a presentation of the Store with two consoles', 426, 380, 70, true],
+])('on %s, two neighbours’ cards are whole', (_, width, height, base, hasRevisions) => {
+  const layout = layoutStage(5, { width, height }, base, 1, false, hasRevisions);
+  for (const first of layout.members.keys()) {
+    const views = layout.members.map((_, i) => (i === first ? [WATCH] : i === (first + 1) % 5 ? [LOCK] : []));
+    const cards = placeClientCards(views, layout, [], []);
+    expect(cards.map(({ request, result }) => [...request, ...result].join(''))).toEqual(
+      views.flat().map(({ request, result }) => request + result),
+    );
+    for (const card of cards) {
+      for (const line of card.request) expect(textWidth(line.trimEnd(), layout)).toBeLessThan(card.width);
+      expect(Math.min(card.x, card.y, width - card.x - card.width, height - card.y - card.height)).toBeGreaterThanOrEqual(0);
+      expect(cards.filter((other) => rectsOverlap(card, other))).toEqual([card]);
+      expect(layout.members.filter((each) => each.ordinal !== card.member && coversMember(layout, each, card))).toEqual([]);
+    }
+  }
+});
+
+test('a client for which the label has no rows stands nearby, with a line to its member', () => {
+  const cards = placeClientCards([[LOCK, WATCH]], layoutStage(3, { width: 480, height: 420 }), [], []);
+  expect(cards.map(({ view, line }) => [view, line !== undefined])).toEqual([
+    [LOCK, false],
+    [WATCH, true],
+  ]);
+});
