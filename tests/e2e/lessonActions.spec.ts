@@ -55,6 +55,15 @@ test('a step’s action on the stage advances the lesson, whose cluster is the u
   await expect(ending.getByRole('listitem')).toHaveCount(1);
   await page.keyboard.type('/get pet\n');
   await expect(ending.locator('[data-task="done"]')).toHaveCount(1);
+  await expect(page.locator('[data-client-at]')).toContainText(['You', 'App']);
+  await test.step('a member’s short menu leads to the whole one', async () => {
+    await n1.press('Enter');
+    await expect(page.getByRole('menuitem')).toHaveText([/^Crash/, /^Pause/, 'Isolate', /^Put/, 'More']);
+    await page.getByRole('menuitem', { name: 'More' }).press('Enter');
+    await expect(page.getByRole('menuitem', { name: 'Links' })).toBeVisible();
+    await expect(page.getByRole('menuitem').first()).toBeFocused();
+    await page.keyboard.press('Escape');
+  });
   const actionCount = () => inPage(page, (run) => run.journal().length);
   const before = await actionCount();
   await actionButton(page, 'stopLeader').click();

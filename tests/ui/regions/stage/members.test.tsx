@@ -55,6 +55,10 @@ function draw(run: Run, layout: StageLayout): readonly Element[] {
     ),
   );
   const members = [...page.querySelectorAll('[data-stage-member]')];
+  expect(
+    [...page.querySelectorAll('[textLength]')].map((text) => text.textContent),
+    'condensed texts',
+  ).toEqual([]);
   act(() => root.unmount());
   return members;
 }
@@ -73,7 +77,8 @@ it.each([
   for (const text of ['crashed', 'term 1']) expect(crashed).toContain(text);
   for (const text of ['candidate', 'term 2', `1 vote, needs ${(count + 1) / 2}`]) expect(candidate).toContain(text);
   for (const follower of followers) expect(follower).toContain('term 1');
-  for (const text of ['pre-candidate', 'term 1', 'pre-vote, needs']) expect(textsAt(at - 5)[1]).toContain(text);
+  const preVotes = layout.detail === 'role' ? '1 pre-vote, needs' : 'has 1, needs';
+  for (const text of ['pre-candidate', 'term 1', preVotes]) expect(textsAt(at - 5)[1]).toContain(text);
   for (const text of ['leader', 'term 2']) expect(textsAt(4_000)[1]).toContain(text);
 });
 
@@ -84,7 +89,7 @@ it('keeps the value and the term of a member whose client takes the row of its r
     [2_500, { ...put(2, 2, 'k', 'w'), client: 2 } as Action],
   ]; // `put` returns a call
   const values = draw(open(9, steps, 3_000), layout).map((member) => member.querySelector('[data-member-value]')?.textContent);
-  expect(values.slice(0, 3)).toEqual(['k=w, leader, term 1', 'k=w, term 1', 'k=w']);
+  expect(values.slice(0, 3)).toEqual(['k=w, term 1', 'k=w, term 1', 'k=w']);
 });
 
 it('draws mini logs only on request', () => {

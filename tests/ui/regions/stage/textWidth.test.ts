@@ -9,7 +9,7 @@ test.each([
   ['put /cron/jobs/job2 backup', 'put …/job2 backup'],
   ['put /cron/jobs2 backup', 'put …/jobs2 backup'],
 ])('a key loses whole leading segments: %s', (text, shown) => {
-  expect(shorten([text], 77, { fontSize: 10, charWidth: 1 })).toBe(shown);
+  expect(shorten([text], 93.5, { fontSize: 10, charWidth: 1 })).toBe(shown);
 });
 
 test('a key of thousands of segments has no shorter paths', () => {

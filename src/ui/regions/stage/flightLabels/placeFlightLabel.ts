@@ -54,7 +54,7 @@ const COST = {
   nameOnly: 9,
   hiddenMark: 4,
   onWall: 4,
-  onOtherLink: 5,
+  onOtherLink: 4,
   behindWall: 3,
   lostCopy: 2,
   change: 1,
@@ -102,12 +102,13 @@ export function placeFlightLabel(
         const label = { ...form, flight: flight.id, entryTerm, start, end, choice };
         for (const { time, mark, marks, labels } of samples) {
           const rect = labelRectAt(label, time);
+          const crossed = otherLinks.filter(
+            (link) => rectCrossesSegment(rect, link) || crossing({ from: mark, to: centreOf(rect) }, link),
+          );
           const flaws =
             (labels.some((other) => rectsOverlap(grow(rect, MARGIN[mode]), other)) ? Number.POSITIVE_INFINITY : 0) +
             COST.hiddenMark * marks.filter((each) => distanceTo(rect, each) < layout.glyph * 0.4).length +
-            (otherLinks.some((link) => rectCrossesSegment(rect, link) || crossing({ from: mark, to: centreOf(rect) }, link))
-              ? COST.onOtherLink
-              : 0) +
+            COST.onOtherLink * Math.sqrt(crossed.length) +
             (walls.some((wall) => rectCrossesSegment(rect, wall)) ? COST.onWall : 0) +
             (walls.some((wall) => crossing({ from: mark, to: centreOf(rect) }, wall) !== undefined) ? COST.behindWall : 0);
           cost += (distanceTo(rect, mark) / layout.glyph + flaws) / samples.length;

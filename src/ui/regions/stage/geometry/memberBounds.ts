@@ -61,7 +61,7 @@ function heightOf(sizes: MemberSizes, rows: readonly LabelRow[]): number {
   return rows.reduce((sum, row) => sum + (heights[row] ?? line), 0);
 }
 
-/** Wide enough for a put with a key and a value of six characters each, which a narrow label condenses. */
+/** Wide enough for a key and a value of six characters each. */
 export function labelSize(sizes: MemberSizes): Box {
   const { detail, fontSize } = sizes;
   return {

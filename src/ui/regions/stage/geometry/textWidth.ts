@@ -3,8 +3,8 @@ import type { StageLayout } from './layout.ts';
 
 type Font = Pick<StageLayout, 'fontSize' | 'charWidth'>;
 
-/** A text that is too wide is condensed by up to this factor before it is shortened. */
-const MAX_CONDENSING = 1.35;
+/** The share of its estimate that Latin text typically takes. */
+const TYPICAL_SHARE = 0.9;
 
 /** In px, for bold type; rather too much than too little. */
 export function textWidth(text: string, { fontSize, charWidth }: Font): number {
@@ -18,9 +18,14 @@ export function textWidth(text: string, { fontSize, charWidth }: Font): number {
   return ems * fontSize * charWidth;
 }
 
-/** Whether a text can be condensed to a width. A wider font is condensed further, so that it shows the same text. */
+/** Without the estimate's reserve, for text that has no box around it. The width of Chinese characters is exact. */
+export function tightWidth(text: string, font: Font): number {
+  return textWidth(text, font) - (1 - TYPICAL_SHARE) * textWidth(text.replace(/[^ -\u00ff…]/g, ''), font);
+}
+
+/** In Inter. A wider fallback font shows the same text, condensed. */
 export function fits(text: string, width: number, { fontSize }: Font): boolean {
-  return textWidth(text, { fontSize, charWidth: 1 }) <= width * MAX_CONDENSING;
+  return tightWidth(text, { fontSize, charWidth: 1 }) <= width;
 }
 
 /** A key with several segments, such as `/cron/jobs/job1` or `…/jobs/`. The group is all but the first. */
@@ -36,13 +41,13 @@ export function shorterPaths(text: string): readonly string[] {
 }
 
 /** The first of `forms` that fits. Otherwise the last loses the leading segments of its keys, and then its end. */
-export function shorten(forms: readonly string[], width: number, font: Font, mayCondense = true): string {
-  const isShort = (text: string) => (mayCondense ? fits(text, width, font) : textWidth(text, font) <= width);
+export function shorten(forms: readonly string[], width: number, font: Font, isBoxed = false): string {
+  const isShort = (text: string) => (isBoxed ? textWidth(text, font) <= width : fits(text, width, font));
   const whole = forms.find(isShort);
   if (whole !== undefined) return whole;
   const last = forms.at(-1) ?? '';
   const shorter = shorterPaths(last);
-  if (shorter.length > 0) return shorten(shorter, width, font, mayCondense);
+  if (shorter.length > 0) return shorten(shorter, width, font, isBoxed);
   const chars = [...last];
   while (chars.length > 1 && !isShort(`${chars.join('')}…`)) chars.pop();
   return `${chars.join('')}…`;

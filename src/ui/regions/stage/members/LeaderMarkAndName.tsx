@@ -22,7 +22,7 @@ export function termLine({ radius, scale }: RingLayout): Readonly<Record<'fontSi
   // Text is at least 16 px in presentation mode.
   const fontSize = round(Math.max(scale === 1 ? 12 : 13 * scale, radius * 0.32));
   const baseline = round(fontSize * 0.55 + radius * 0.2);
-  return { fontSize, baseline, width: 2 * Math.sqrt((radius * 0.93) ** 2 - baseline ** 2) };
+  return { fontSize, baseline, width: 2 * Math.sqrt(radius ** 2 - (baseline - fontSize * 0.3) ** 2) };
 }
 
 interface NameProps {

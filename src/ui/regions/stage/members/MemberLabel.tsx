@@ -7,13 +7,14 @@ import type { StageLayout } from '../geometry/layout.ts';
 import { hasTermInside, labelRows, MINI_LOG } from '../geometry/memberBounds.ts';
 import type { Rect } from '../geometry/primitives.ts';
 import { round } from '../geometry/svgPaths.ts';
-import { fits, shorten, shorterPaths } from '../geometry/textWidth.ts';
+import { fits, shorten, shorterPaths, tightWidth } from '../geometry/textWidth.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
 import { clientViews } from './clientViews.ts';
 import { FittedText } from './FittedText.tsx';
 import styles from './MemberLabel.module.css';
 import { MiniLog } from './MiniLog.tsx';
 import { describeVotes, type MemberView } from './memberView.ts';
+import { ABBREVIATIONS } from './NumberText.tsx';
 
 interface MemberLabelProps {
   readonly view: MemberView;
@@ -44,17 +45,21 @@ export function MemberLabel({ view, layout, rect }: MemberLabelProps) {
       maxWidth: rect.width,
       layout,
     }) as const;
-  // Without a row for the role, the term follows the value, as does the role of a leader or a candidate.
-  const suffixes = [
-    ...(view.role === 'follower' || role === '' ? [] : [role]),
-    ...(hasTermInside(layout) || !view.showsTerm ? [] : [messages.term(view.term)]),
-  ];
-  const parts = valueParts(view, rows.role === undefined ? suffixes : [], messages, rect.width, layout);
+  const term = termOutside(view, messages, layout);
+  const hasValue = view.followedKey !== '' && view.health === 'up';
+  // A term that has no room beside the role follows the value, or takes the row that is free without one.
+  const movedTerm = term === undefined || (roleTop !== undefined && role.endsWith(term)) ? [] : [term];
+  const freeTop = hasValue ? undefined : [rows.value, rows.role].find((top) => top !== roleTop);
+  // Without a row of its own, the role of a leader or a candidate follows the value too.
+  const suffixes = [...(rows.role !== undefined || view.role === 'follower' || role === '' ? [] : [role]), ...movedTerm];
+  const parts = valueParts(view, suffixes, messages, rect.width, layout);
   return (
     <g className={styles.label} transform={`translate(${round(rect.x)} ${round(rect.y)})`} data-member-label>
       {role !== '' && roleTop !== undefined && (
         <FittedText className={styles.role} text={role} data-quiet={view.role === 'follower'} {...row(roleTop)} />
       )}
+      {freeTop !== undefined &&
+        movedTerm.map((text) => <FittedText key={text} className={styles.role} text={text} data-quiet {...row(freeTop)} />)}
       {rows.votes !== undefined && (
         <FittedText className={styles.role} text={shorten(votes, rect.width, layout)} {...row(rows.votes)} />
       )}
@@ -65,7 +70,7 @@ export function MemberLabel({ view, layout, rect }: MemberLabelProps) {
           <MiniLog cells={view.cells} />
         </g>
       )}
-      {view.followedKey !== '' && view.health === 'up' && rows.value !== undefined && (
+      {hasValue && rows.value !== undefined && (
         <FittedText
           className={styles.value}
           text={parts.join('')}
@@ -84,25 +89,30 @@ export function MemberLabel({ view, layout, rect }: MemberLabelProps) {
   );
 }
 
-/**
- * The role, followed by the term if that does not fit inside the member, or else by the votes that have no row of their own. The
- * term and the role of a leader or a candidate are condensed rather than cut.
- */
+/** The term of a member that is too small to have it inside. */
+function termOutside(view: MemberView, messages: StageMessages, layout: StageLayout): string | undefined {
+  return view.showsTerm && !hasTermInside(layout) ? messages.term(view.term) : undefined;
+}
+
+/** The role and, if there is room, the term that does not fit inside the member, or else the votes that have no row of their own. */
 function roleLine(view: MemberView, votes: readonly string[], messages: StageMessages, width: number, layout: StageLayout): string {
-  if (layout.detail === 'revision') return view.revision === undefined ? '' : messages.revision(view.revision);
+  if (layout.detail === 'revision')
+    return view.revision === undefined
+      ? ''
+      : shorten([messages.revision(view.revision), ABBREVIATIONS.revision + view.revision], width, layout);
   const downText = view.membership === 'joining' ? messages.joining : messages.stopped;
   const role = view.roleText || (view.health === 'up' ? '' : downText);
   const withRole = (text: string) => role + messages.comma + text;
-  if (!view.showsTerm || hasTermInside(layout)) return shorten([...votes.map(withRole), role], width, layout);
-  const term = messages.term(view.term);
-  return role === '' ? term : shorten([role], width * 0.75, layout) + messages.comma + term;
+  const term = termOutside(view, messages, layout);
+  if (role === '' && term !== undefined) return term;
+  return shorten([...(term === undefined ? votes : [term]).map(withRole), role], width, layout);
 }
 
 /**
  * The value line in four parts, of which the second is emphasized: `key=`, the applied value and a note that it is old; or
  * `key=applied→` and `uncommitted?`. The key is shortened first, keeping its end, which is the distinctive part.
  *
- * @param suffixes for the last part: the first that fits, or else the last
+ * @param suffixes for the last part: the first that fits
  */
 function valueParts(
   view: MemberView,
@@ -112,17 +122,17 @@ function valueParts(
   layout: StageLayout,
 ): readonly [string, string, string, string] {
   const { followedKey, value, isValueOld, pendingValue } = view;
-  const short = (text: string, share: number) => shorten([text], width * share, layout);
-  const [before, newest, note] =
-    pendingValue !== undefined
-      ? [value === undefined ? '' : `${short(value, 0.43)}→`, `${short(pendingValue, 0.43)}?`, '']
-      : value === undefined
-        ? ['', '', '']
-        : ['', short(value, 0.7), isValueOld ? `\u00a0${messages.oldValue}` : ''];
+  const short = (text: string, beside: string, room = width) =>
+    shorten([text], room - tightWidth(beside, { ...layout, charWidth: 1 }), layout);
+  const note = isValueOld && value !== undefined && pendingValue === undefined ? `\u00a0${messages.oldValue}` : '';
+  const newest =
+    pendingValue === undefined
+      ? short(value ?? '', note)
+      : `${short(pendingValue, '?', value === undefined ? width : width * 0.6)}?`;
+  const before = value === undefined || pendingValue === undefined ? '' : `${short(value, `→${newest}`)}→`;
   const isMissing = value === undefined && pendingValue === undefined;
   const forms = suffixes.map((each) => messages.comma + each);
-  const suffix =
-    forms.find((each) => fits((isMissing ? messages.noValue : before) + newest + note + each, width, layout)) ?? forms.at(-1) ?? '';
+  const suffix = forms.find((each) => fits((isMissing ? messages.noValue : before) + newest + note + each, width, layout)) ?? '';
   const chars = [...followedKey].slice(-20);
   const endings = chars.slice(5).map((_, i) => `…${chars.slice(i + 1).join('')}`);
   const key =

@@ -3,11 +3,13 @@ import { memo } from 'react';
 import { useMessages } from '../../../core/appContext.tsx';
 import type { StageLayout } from '../geometry/layout.ts';
 import { round } from '../geometry/svgPaths.ts';
-import { textWidth } from '../geometry/textWidth.ts';
+import { fits, tightWidth } from '../geometry/textWidth.ts';
 import { AnimatedChange } from './AnimatedChange.tsx';
-import { FittedText } from './FittedText.tsx';
 import { termLine } from './LeaderMarkAndName.tsx';
 import styles from './MemberNode.module.css';
+
+/** For a long number in a small member. */
+export const ABBREVIATIONS = { term: 'T', revision: 'r' } as const;
 
 interface NumberTextProps {
   readonly kind: 'term' | 'revision';
@@ -19,19 +21,20 @@ export const NumberText = memo(function NumberText({ kind, value, layout }: Numb
   const { fontSize, baseline, width } = termLine(layout);
   const font = { ...layout, fontSize };
   const number = String(value);
-  const whole = useMessages().stage[kind](value);
+  const full = useMessages().stage[kind](value);
+  const whole = fits(full, width, font) ? full : ABBREVIATIONS[kind] + number;
   const word = whole.slice(0, -number.length);
-  const condensing = Math.min(1, width / textWidth(whole, font));
-  const widthOf = (text: string) => textWidth(text, font) * condensing;
-  const split = widthOf(word) - widthOf(whole) / 2;
-  const part = (text: string) => ({ text, y: baseline, maxWidth: widthOf(text), layout: font });
+  const start = -tightWidth(whole, font) / 2;
+  const endOf = (text: string) => round(start + tightWidth(text, font));
   return (
     <g className={styles.term} data-member-term={kind === 'term' || undefined}>
-      <FittedText x={round(split - widthOf(' '))} textAnchor="end" {...part(word.trim())}>
+      <text x={endOf(word.trim())} y={baseline} fontSize={fontSize} textAnchor="end">
         {word}
-      </FittedText>
+      </text>
       <AnimatedChange key={kind} value={value} keyframes={{ y: [fontSize, 0], opacity: [0, 1] }}>
-        <FittedText x={round(split)} fontWeight={700} {...part(number)} />
+        <text x={endOf(word)} y={baseline} fontSize={fontSize} fontWeight={700}>
+          {number}
+        </text>
       </AnimatedChange>
     </g>
   );

@@ -44,7 +44,7 @@ export const ICON_WIDTH = 1.35;
 const GAP = 3;
 /** The widths that a card tries before that of a label, and the length at which a text is shortened in any case; em. */
 const WIDTHS = [17, 13, 11];
-const MAX_TEXT_WIDTH = 28;
+const MAX_TEXT_WIDTH = 32;
 /** From a member to a card outside its label, em. */
 const DISTANCES = [0.5, 1.2, 2, 3, 4.5, 6];
 const DIRECTIONS = Array.from({ length: 24 }, (_, i) => polar(1, i * 15));
@@ -121,7 +121,7 @@ function cardText(view: ClientView, maxWidth: number, wraps: boolean, hasTitle: 
   const indent = ICON_WIDTH * layout.fontSize;
   const room = maxWidth - 2 * CARD_PADDING;
   const linesOf = (forms: readonly string[], width: number) =>
-    wraps ? wrap(shorten(forms, MAX_TEXT_WIDTH * layout.fontSize, layout), width, layout) : [shorten(forms, width, layout, false)];
+    wraps ? wrap(shorten(forms, MAX_TEXT_WIDTH * layout.fontSize, layout), width, layout) : [shorten(forms, width, layout, true)];
   const { client, responder } = view;
   const isIdle = view.state === 'idle';
   const title = view.isNamed && (isIdle || hasTitle) ? linesOf([client ?? ''], room - indent) : [];
