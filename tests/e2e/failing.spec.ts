@@ -25,7 +25,7 @@ import {
   typeLine,
   waitForPrompt,
 } from './helpers.ts';
-import { chooseMenuItem, openFromCatalog, panel, showPanelButtons } from './navigation.ts';
+import { chooseMenuItem, openFromCatalog, panel, menuButton } from './navigation.ts';
 
 /** A site whose files can be removed while a page is open. */
 interface Site {
@@ -62,6 +62,11 @@ async function openSite(headers: Readonly<Record<string, string>> = {}): Promise
 }
 
 const invariantBadge = (page: Page) => page.locator('[data-invariants]');
+
+async function expectNoInvariantReport(page: Page): Promise<void> {
+  await expect(menuButton(page, 'panels')).toBeVisible();
+  await expect(invariantBadge(page)).toHaveCount(0);
+}
 const failure = (page: Page) => page.locator('[data-failure="run"]');
 
 for (const [language, part] of [
@@ -91,8 +96,7 @@ for (const [language, part] of [
       .click();
     await ready(page);
     await expect(failure(page)).toHaveCount(0);
-    await showPanelButtons(page);
-    await expect(invariantBadge(page)).toHaveAttribute('data-invariants', 'hold');
+    await expectNoInvariantReport(page);
     site.close();
   });
 }
@@ -119,7 +123,7 @@ test('a page loads only its language, falls back to English, and says so if that
 test('a missing chunk of a panel or of a dialog’s worker is reported in place, and the run continues', async ({ page }) => {
   const site = await openSite();
   await openUnseeded(page, site.url);
-  await expect(invariantBadge(page)).toHaveAttribute('data-invariants', 'hold'); // although the run has never played
+  await expectNoInvariantReport(page); // although the run has never played
   const expectReported = async (within: Locator) => {
     const alert = within.getByRole('alert').filter({ hasText: ENGLISH.panels.missing }).first();
     await expect(alert.getByRole('button', { name: ENGLISH.chrome.reload })).toBeVisible();
@@ -129,7 +133,7 @@ test('a missing chunk of a panel or of a dialog’s worker is reported in place,
   await advanceUntilAnswered(page);
   await page.getByRole('button', { name: 'Why?' }).first().click();
   await expectReported(panel(page, 'inspector'));
-  await expect(invariantBadge(page)).toHaveAttribute('data-invariants', 'hold');
+  await expectNoInvariantReport(page);
   await expect(failure(page)).toHaveCount(0);
 
   const dialog = page.getByRole('dialog');

@@ -14,12 +14,12 @@ import {
   stageMember,
   typeLine,
 } from './helpers.ts';
-import { actionButton, openPanel, putHereButton, tabTo } from './navigation.ts';
+import { menuButton, menuItem, actionButton, openPanel, putHereButton, tabTo } from './navigation.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 
 interface Question {
-  readonly clicks: readonly [Locator, Locator?, Locator?];
+  readonly clicks: readonly [Locator, Locator?, Locator?, Locator?];
   readonly byKeyboard: () => Promise<void>;
   readonly expectAnswer: () => Promise<void>;
 }
@@ -159,7 +159,7 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
   // Term 2 is long over.
   const [election, rival] = [button('Why did n3 win term 2?'), button('Why did n3 win term 2 and not n2?')];
   await ask(page, 'why did n3 win and not n2?', {
-    clicks: [page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name: 'Inspect' }), election, rival],
+    clicks: [menuButton(page, 'panels'), menuItem(page, 'inspector'), election, rival],
     byKeyboard: () => fromOverview(election, rival),
     async expectAnswer() {
       await expect(inspector.locator('[data-why="election"]')).toContainText(/n3 timed out before n2.*n2’s timer/);

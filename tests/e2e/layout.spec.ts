@@ -103,6 +103,14 @@ async function expectLayoutAt(
   }
 }
 
+/** The lines of output that the console has room for. */
+function outputLineCount(page: Page): Promise<number> {
+  return page.getByRole('log').evaluate((log) => {
+    const { paddingTop, lineHeight } = getComputedStyle(log);
+    return Math.floor((log.clientHeight - Number.parseFloat(paddingTop)) / Number.parseFloat(lineHeight));
+  });
+}
+
 async function expectPhoneTabs(page: Page): Promise<void> {
   await resize(page, PHONE);
   for (const tab of ['log', 'store', 'time', 'invariants', 'stage']) {
@@ -135,12 +143,22 @@ test('in presentation mode', async ({ page }) => {
   await openConsole(page);
   await typeLine(page, 'help');
   await expectLayoutAt(page, 'the console', [DESKTOP]);
-  const [stage, log, output] = await Promise.all(['stage', 'log', 'prompt'].map((name) => region(page, name).boundingBox()));
+  const [stage, log] = await Promise.all(['stage', 'log'].map((name) => region(page, name).boundingBox()));
   expect(stage?.width).toBeGreaterThanOrEqual(700);
-  expect(stage?.height).toBeGreaterThanOrEqual(400);
+  expect(stage?.height).toBeGreaterThanOrEqual(550);
   expect(log?.width).toBeGreaterThanOrEqual(520);
-  expect(output?.height).toBeLessThanOrEqual(150);
-  await expect(region(page, 'rail')).toHaveCount(0);
+  expect(await outputLineCount(page)).toBeGreaterThanOrEqual(5);
+  await test.step('the console keeps its focus and its input in another grid', async () => {
+    await page.keyboard.press('Control+\\');
+    await page.keyboard.type('get na');
+    await expect(page.getByRole('main')).toHaveAttribute('data-grid', 'wideConsole');
+    await page.getByRole('button', { name: 'Store', exact: true }).dispatchEvent('click');
+    await expect(page.getByRole('main')).toHaveAttribute('data-grid', 'columns');
+    await expect(prompt(page)).toBeFocused();
+    await expect(prompt(page)).toHaveValue('get na');
+    await page.locator('[data-action="split-console"]').click();
+    await pressShortcut(page, 's');
+  });
   await expectLayoutAt(page, 'the console', [LARGE]);
   await pressShortcut(page, 't');
   await expect(page.getByRole('log'), 'the console stays above the timeline').toBeVisible();
@@ -155,7 +173,8 @@ test('in presentation mode', async ({ page }) => {
     await expectLayoutAt(page, 'the Store', [DESKTOP]);
     const store = await boxOf(region(page, 'store'));
     expect(store.width / DESKTOP.width).toBeCloseTo(2 / 3, 1);
-    expect(store.height).toBeGreaterThanOrEqual(400);
+    expect(store.height).toBeGreaterThanOrEqual(360);
+    expect(await outputLineCount(page)).toBeGreaterThanOrEqual(5);
     await page.keyboard.press('s');
     await expect(page.getByRole('button', { name: 'Raft log', pressed: true })).toBeFocused();
   });
@@ -255,15 +274,24 @@ test('a wide table scrolls, and roles and terms stay readable beside it', BUNDLE
   await expectLayoutAt(page, 'a learner', [DESKTOP]);
 });
 
-test('neither the headline’s length nor pending actions move the ring or the buttons', BUNDLED_FONTS, async ({ page }) => {
+test('neither output, the headline’s length nor pending actions move the ring or the buttons', BUNDLED_FONTS, async ({ page }) => {
   await openPage(page);
   const positions = async () => [
     Object.values((await region(page, 'stage').boundingBox()) ?? {}).map(Math.round),
     (await page.locator('[data-cluster-action]').first().boundingBox())?.y,
   ];
-  const above = await positions();
+  await resize(page, LAPTOP);
+  const before = await positions();
   await openConsole(page);
-  const beside = await positions();
+  await typeLine(page, 'help');
+  await expect(page.getByRole('log')).toContainText('lease');
+  expect(await outputLineCount(page), 'under the log').toBeGreaterThanOrEqual(9);
+  await expect(region(page, 'needed').locator('h2')).toBeVisible();
+  await expect(region(page, 'needed').locator('p')).toBeHidden();
+  await pressShortcut(page, 's');
+  await expect(region(page, 'store')).toBeVisible();
+  expect(await outputLineCount(page), 'under the Store').toBeGreaterThanOrEqual(6);
+  await pressShortcut(page, 's');
   await inPage(page, (run) => {
     const members = [1, 2, 3, 4, 5];
     run.act({ type: 'cut', cause: 'hand', links: members.flatMap((a) => members.flatMap((b) => (a === b ? [] : [[a, b]]))) });
@@ -273,9 +301,9 @@ test('neither the headline’s length nor pending actions move the ring or the b
     await page.locator('button[data-cluster-action="put"]').click();
     await expect(page.locator('[data-waiting]').first()).toHaveAttribute('data-waiting', String(times));
   }
-  expect(await positions()).toEqual(beside);
+  expect(await positions()).toEqual(before);
   await closeConsole(page);
-  await expect.poll(positions).toEqual(above);
+  await expect.poll(positions).toEqual(before);
   await expectLayoutAt(page, 'five pre-candidates', [DESKTOP, PHONE]);
 });
 
@@ -306,7 +334,7 @@ test(
     await expectSize('column', 320);
     await expectLayoutAt(page, 'the narrowest column', [DESKTOP]);
     await edge('column').press('End');
-    await expectSize('column', 536);
+    await expectSize('column', 720);
     await openPanel(page, 'memberLog');
     await expect(region(page, 'panel'), 'the panel has loaded and taken the focus').toBeFocused();
     await expectSize('panels', 500);
@@ -322,10 +350,10 @@ test(
     await ready(page);
     await expect(dockTab(page, 'timeline')).toHaveAttribute('aria-expanded', 'true');
     await expectSize('console', 264);
-    await expectSize('column', 536);
+    await expectSize('column', 720);
     await expectSpaceForRing(page);
     await edge('column').dblclick();
-    await expectSize('column', 486);
+    await expectSize('column', 640);
   },
 );
 
@@ -426,4 +454,21 @@ test('a lesson’s Next button follows the text and keeps its place', BUNDLED_FO
   expect(await boxOf(next)).toEqual(first);
   const answer = await boxOf(page.locator('[data-answer]').last());
   expect(first.y).toBeGreaterThan(answer.y + answer.height);
+
+  await test.step('after taking over, the quick actions are over the cluster and keep their place', async () => {
+    await pressShortcut(page, '/');
+    const action = (name: string) => region(page, 'status').locator(`[data-cluster-action="${name}"]`);
+    await expect(region(page, 'status').locator('h2'), 'the state could give the answer away').toHaveText('');
+    const boxes = () => Promise.all([action('cut'), region(page, 'stage')].map(boxOf));
+    const before = await boxes();
+    await action('put').click();
+    await expect(page.locator('[data-where="branch"]')).toBeVisible();
+    await pauseWhenReady(page);
+    await advanceUntil(page, (run) => run.frame().members.some(({ role, health }) => role === 'leader' && health === 'up'));
+    await action('stop').click();
+    await advanceBy(page, 1_200_000);
+    await expect(action('start')).toBeVisible();
+    expect(await boxes()).toEqual(before);
+    await expectLayoutAt(page, 'a lesson’s branch', [SHORT]);
+  });
 });

@@ -1,0 +1,61 @@
+// @vitest-environment happy-dom
+/** The headline, the panels and the dock in the Simple view. */
+import { act } from 'react';
+import { expect, onTestFinished, test } from 'vitest';
+import { ENGLISH } from '../../../src/i18n/index.ts';
+import { freshScenario, MILLISECOND } from '../../../src/sim/index.ts';
+import { DrawnParts } from '../../../src/ui/app/DrawnParts.tsx';
+import { AppProvider, type AppServices, createAppServices, MessagesProvider } from '../../../src/ui/core/appContext.tsx';
+import { HasInspector } from '../../../src/ui/core/inspectorContext.ts';
+import { createSettings } from '../../../src/ui/core/stores/settings.ts';
+import { Headline } from '../../../src/ui/regions/headline/Headline.tsx';
+import { openInlineRun, put } from '../inlineRun.ts';
+import { createTestRoot } from '../testRoot.ts';
+
+/** A key is put at 3000 ms. */
+function visit(stored: object, ms = 2_900): AppServices {
+  const journal = [{ at: 3_000 * MILLISECOND, order: 0, action: put(1, 1, 'pet', 'cat') }];
+  const run = openInlineRun(freshScenario(3, 1), journal, 3_500 * MILLISECOND);
+  onTestFinished(run.dispose);
+  run.seek(ms * MILLISECOND);
+  const settings = createSettings({ read: () => stored, write: () => undefined });
+  return createAppServices(document.documentElement, settings, run, () => run);
+}
+
+function headlineOf(app: AppServices): string {
+  const page = document.createElement('div');
+  act(() => createTestRoot(page).render(
+    <AppProvider app={app}><MessagesProvider messages={ENGLISH}><HasInspector value><DrawnParts><Headline /></DrawnParts></HasInspector></MessagesProvider></AppProvider>));
+  return page.textContent;
+}
+
+test('the headline has the state and a result, but no mechanism, Why? or Faults', () => {
+  expect(headlineOf(visit({}))).toMatch(/Why\?.*leads.*heartbeat.*Faults/);
+  expect(headlineOf(visit({ view: 'simple' }))).not.toMatch(/Why\?|heartbeat|Faults/);
+  expect(headlineOf(visit({ view: 'simple' }, 3_400))).toMatch(/leads.*pet = cat/);
+});
+
+test('a stored view and an open panel are left out until the user asks for them', () => {
+  const { workbench, panels, pageState } = visit({ view: 'simple', dockView: 'events' });
+  const shown = () => [workbench.getState().dockView, ...panels.getState().open];
+  expect(shown()).toEqual([undefined]);
+  pageState.getState().setPicture({ viewMode: 'detailed' });
+  panels.getState().show('rules');
+  expect(shown()).toEqual(['events', 'rules']);
+  pageState.getState().setPicture({ viewMode: 'simple' });
+  expect(shown()).toEqual([undefined]);
+  workbench.getState().toggleDockTab('events');
+  panels.getState().toggleByKey('6');
+  expect(shown()).toEqual(['events', 'rules']);
+});
+
+test.each([
+  [{}, 'timeline'],
+  [{ view: 'simple' }, undefined],
+  [{ hall: true }, undefined],
+])('with the settings %o, a new branch opens the view %s', (stored, view) => {
+  const { branches, runs, workbench } = visit(stored);
+  branches.setState({ pending: { run: runs.getState().run, at: 0 } });
+  branches.setState({ pending: undefined });
+  expect(workbench.getState().dockView).toBe(view);
+});
