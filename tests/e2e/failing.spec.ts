@@ -25,7 +25,7 @@ import {
   typeLine,
   waitForPrompt,
 } from './helpers.ts';
-import { chooseMenuItem, openFromCatalog, panel, menuButton } from './navigation.ts';
+import { chooseMenuItem, menuButton, openFromCatalog, panel } from './navigation.ts';
 
 /** A site whose files can be removed while a page is open. */
 interface Site {

@@ -108,7 +108,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
   });
   const workbench = createWorkbench(settings);
   const branches = createBranches();
-  revealOpenedContent(workbench, { runs, panels, storeView, pageState, branches, settings });
+  revealOpenedContent(workbench, { runs, panels, storeView, pageState, branches, settings, selection });
   const runInNewBranch = (act: () => void) => {
     // Later actions belong to the branch, even the one that would advance the lesson.
     pageState.setState({ stepAction: undefined });

@@ -63,7 +63,7 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
   const column = maximized === 'stage' ? undefined : chooseColumn();
 
   function chooseGrid(): DesktopLayout['grid'] {
-    if (column === undefined) return 'stage';
+    if (column === undefined && maximized !== 'dock') return 'stage';
     if (maximized !== undefined) return 'maximized';
     const isColumnNarrow = (isPresentationMode && !showsStore) || panels === 'beside' || text !== undefined || width < 1200;
     return input.console === 'split' && isColumnNarrow ? 'wideConsole' : 'columns';

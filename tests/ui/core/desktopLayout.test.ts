@@ -5,8 +5,18 @@ import { DEFAULT_DRAWN } from '../../../src/ui/core/drawn/drawnParts.ts';
 import { subjectOf } from '../../../src/ui/core/stores/subject.ts';
 
 const LAPTOP: LayoutInput = {
-  width: 1366, height: 657, isPresentationMode: false, text: undefined, drawn: DEFAULT_DRAWN, subject: undefined, memberCount: 5,
-  showsStore: false, panel: undefined, console: 'closed', hasDockView: false, maximized: undefined,
+  width: 1366,
+  height: 657,
+  isPresentationMode: false,
+  text: undefined,
+  drawn: DEFAULT_DRAWN,
+  subject: undefined,
+  memberCount: 5,
+  showsStore: false,
+  panel: undefined,
+  console: 'closed',
+  hasDockView: false,
+  maximized: undefined,
 };
 const show = { view: 'inspector' } as const;
 

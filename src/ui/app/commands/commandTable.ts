@@ -212,7 +212,8 @@ const layout: CommandGroup = ({ app, messages }) => {
   const text = messages.commands;
   const workbench = app.workbench.getState();
   const split = app.pageState.getState().prompt?.split;
-  const hasPanel = app.panels.getState().open.length > 0;
+  const { log, card } = app.pageState.getState().drawn;
+  const isPresent = { stage: true, store: true, dock: true, log, quorum: card, panel: app.panels.getState().open.length > 0 };
   return [
     ...DOCK_TABS.map((id) => ({
       id,
@@ -228,7 +229,7 @@ const layout: CommandGroup = ({ app, messages }) => {
       id: 'maximize',
       text: text.maximize,
       keys: 'F',
-      submenu: MAXIMIZABLE_REGIONS.filter((region) => region !== 'panel' || hasPanel).map((region) => ({
+      submenu: MAXIMIZABLE_REGIONS.filter((region) => isPresent[region]).map((region) => ({
         id: `maximize-${region}`,
         text: messages.workbench.maximize[region],
         chosen: region === workbench.maximized,

@@ -4,12 +4,14 @@ import type { BranchStore } from './branches.ts';
 import type { PageStateStore } from './pageState.ts';
 import type { PanelStore } from './panels.ts';
 import type { RunStore } from './runs.ts';
+import type { SelectionStore } from './selection.ts';
 import type { SettingsStore } from './settings.ts';
 import type { StoreViewStore } from './storeView.ts';
 import type { WorkbenchStore } from './workbench.ts';
 
 interface ContentStores {
   readonly settings: SettingsStore;
+  readonly selection: SelectionStore;
   readonly runs: RunStore;
   readonly panels: PanelStore;
   readonly storeView: StoreViewStore;
@@ -19,14 +21,15 @@ interface ContentStores {
 
 export function revealOpenedContent(
   workbench: WorkbenchStore,
-  { runs, panels, storeView, pageState, branches, settings }: ContentStores,
+  { runs, panels, storeView, pageState, branches, settings, selection }: ContentStores,
 ): void {
   panels.subscribe(({ open, focusTarget, maxShown }, before) => {
     const hasOpened = open.some((panel) => !before.open.includes(panel));
     if (workbench.getState().maximized === 'panel' ? open.length === 0 : hasOpened) workbench.getState().restore();
     // Below the log of a short window, a panel that the user opens takes the place of the console's output.
     const hasRoom = workbench.getState().canStack || maxShown > 1 || storeView.getState().isShown;
-    if (hasOpened && focusTarget !== undefined && !hasRoom) workbench.getState().setConsoleOpen(false);
+    const inspectsCommand = focusTarget === 'inspector' && selection.getState().selected?.type === 'call';
+    if (hasOpened && focusTarget !== undefined && !hasRoom && !inspectsCommand) workbench.getState().setConsoleOpen(false);
   });
   // The Store and the log share a place, which stays maximized when they are switched.
   storeView.subscribe(({ isShown }) => {

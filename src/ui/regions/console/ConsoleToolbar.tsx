@@ -73,6 +73,7 @@ export function ConsoleToolbar({ tools, open, isSplit, onOpenSides, hasSides, on
           className={styles.split}
           data-action="split-console"
           title={messages.splitTitle}
+          aria-label={messages.split}
           aria-pressed={isSplit}
           onClick={onToggleSplit}
         >
@@ -80,7 +81,7 @@ export function ConsoleToolbar({ tools, open, isSplit, onOpenSides, hasSides, on
             <path d="M1.75 3h12.5v10H1.75zM8 3v10" fill="none" stroke="currentColor" strokeWidth="1.5" strokeLinejoin="round" />
             {isSplit && <path d="M8 3h6v10H8z" fill="currentColor" />}
           </svg>
-          <span className={isPresenting || isSplit ? 'visually-hidden' : undefined}>{messages.split}</span>
+          {!isPresenting && !isSplit && <span>{messages.split}</span>}
         </button>
       )}
       {tools}

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** The headline, the panels and the dock in the Simple view. */
+/** The headline, the panels and the dock in the Simple and the Detailed view. */
 import { act } from 'react';
 import { expect, onTestFinished, test } from 'vitest';
 import { ENGLISH } from '../../../src/i18n/index.ts';
@@ -23,9 +23,22 @@ function visit(stored: object, ms = 2_900): AppServices {
 }
 
 function headlineOf(app: AppServices): string {
+  // happy-dom has no font loading.
+  Object.defineProperty(document, 'fonts', { value: new EventTarget(), configurable: true });
   const page = document.createElement('div');
-  act(() => createTestRoot(page).render(
-    <AppProvider app={app}><MessagesProvider messages={ENGLISH}><HasInspector value><DrawnParts><Headline /></DrawnParts></HasInspector></MessagesProvider></AppProvider>));
+  act(() =>
+    createTestRoot(page).render(
+      <AppProvider app={app}>
+        <MessagesProvider messages={ENGLISH}>
+          <HasInspector value>
+            <DrawnParts>
+              <Headline />
+            </DrawnParts>
+          </HasInspector>
+        </MessagesProvider>
+      </AppProvider>,
+    ),
+  );
   return page.textContent;
 }
 
@@ -55,7 +68,17 @@ test.each([
   [{ hall: true }, undefined],
 ])('with the settings %o, a new branch opens the view %s', (stored, view) => {
   const { branches, runs, workbench } = visit(stored);
-  branches.setState({ pending: { run: runs.getState().run, at: 0 } });
+  branches.setState({ pending: { run: runs.getState().run, cancel: () => undefined } });
   branches.setState({ pending: undefined });
   expect(workbench.getState().dockView).toBe(view);
+});
+
+test('in a short window a panel takes the place of the output, unless it inspects a command', () => {
+  const { inspect, panels, workbench } = visit({});
+  panels.getState().setWide(false);
+  workbench.getState().setConsoleOpen(true);
+  inspect({ type: 'call', call: 1 });
+  expect(workbench.getState().isConsoleOpen).toBe(true);
+  panels.getState().show('rules');
+  expect(workbench.getState().isConsoleOpen).toBe(false);
 });
