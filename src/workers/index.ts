@@ -83,7 +83,7 @@ export type { ClientBridgeState } from './mainThread/externalClients/clientBridg
 export { prestartBus } from './mainThread/prestartBus.ts';
 export type { SnapshotReadError, SnapshotSummary } from './mainThread/readSnapshot.ts';
 export type { Run, RunHistory, RunPlayback, RunState } from './mainThread/runInterface.ts';
-export { openExampleRun, openPlannedRun, openRestoredRun, openRun, openSavedRun, type RunPlan } from './openRun.ts';
+export { openEmptyRun, openFirstRun, openPlannedRun, openRestoredRun, openSavedRun, type RunPlan } from './openRun.ts';
 export { PREBUILT_BATCH } from './prebuilt/prebuiltBatch.ts';
 export { createRequestClient, type RequestOutcome } from './requestClient.ts';
 export type { Checkpoint } from './shared/checkpoint.ts';

@@ -18,7 +18,7 @@ import type { Checkpoint } from './shared/checkpoint.ts';
 import {
   DEFAULT_RUN,
   type ExampleCalls,
-  exampleRunSetup,
+  emptyRunSetup,
   freshRunSetup,
   restoredRunSetup,
   savedRunSetup,
@@ -40,22 +40,20 @@ export interface RunPlan {
 }
 
 /**
- * Opens a fresh cluster in its own workers.
+ * Opens the page's first cluster, with its example puts.
  *
- * @param members 1 … 9
  * @param quotaBytes of each member's store; 0 = etcd's default
  * @param kind omitted: etcd
  */
-export function openRun(members: number, seed: number, quotaBytes = 0, kind?: KindFields): Run {
-  const setup = freshRunSetup(members, seed, quotaBytes, kind);
-  const isDefault =
-    members === DEFAULT_RUN.members && seed === DEFAULT_RUN.seed && quotaBytes === 0 && clusterKindOf(setup.scenario) === 'etcd';
+export function openFirstRun(seed: number, quotaBytes = 0, kind?: KindFields): Run {
+  const setup = freshRunSetup(DEFAULT_RUN.members, seed, quotaBytes, kind);
+  const isDefault = seed === DEFAULT_RUN.seed && quotaBytes === 0 && clusterKindOf(setup.scenario) === 'etcd';
   return openPageRun({ ...setup, prebuiltBatch: isDefault ? PREBUILT_BATCH : undefined }, startWorker);
 }
 
-/** Opens a fresh cluster with other settings than the defaults. */
-export function openExampleRun(scenario: Scenario): Run {
-  return openPageRun(exampleRunSetup(scenario), startWorker);
+/** Opens a new cluster that the user has asked for. It has no example puts. */
+export function openEmptyRun(scenario: Scenario): Run {
+  return openPageRun(emptyRunSetup(scenario), startWorker);
 }
 
 /**

@@ -1,7 +1,7 @@
 /** The lab: its question, its prepared runs, and how it starts and marks a run with switches. */
 import { expect } from '@playwright/test';
 import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
-import { inPage, memberState, openPage, pauseWhenReady } from './helpers.ts';
+import { advanceBy, inPage, memberState, openPage, pauseWhenReady, SECOND } from './helpers.ts';
 import { chooseClusterSize, openFromCatalog, shareLink } from './navigation.ts';
 
 test('loses an acknowledged write without fsync', MEMBER_WORKERS, async ({ page }) => {
@@ -28,6 +28,9 @@ test('loses an acknowledged write without fsync', MEMBER_WORKERS, async ({ page 
   await chooseClusterSize(page, 3);
   await expect(banner).toBeHidden();
   await expect(page).toHaveTitle(/^etcdscope/);
+  await pauseWhenReady(page);
+  await advanceBy(page, SECOND);
+  expect(await inPage(page, (run) => run.journal()), 'a new cluster has no example puts').toEqual([]);
 });
 
 test('asks for the verdict first, excludes conflicting switches, and starts the paper’s cluster', async ({ page }) => {

@@ -27,7 +27,7 @@ const kind = {
   title: 'Kind of cluster',
   names: { etcd: 'etcd', paper: 'Raft paper', custom: 'Custom cluster' } satisfies Record<ClusterKind, string>,
   notes: {
-    etcd: 'PreVote, CheckQuorum and example data',
+    etcd: 'PreVote and CheckQuorum',
     paper: 'Empty logs, no PreVote or CheckQuorum',
   } satisfies Record<ClusterPreset, string>,
 };

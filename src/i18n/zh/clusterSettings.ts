@@ -7,7 +7,7 @@ export const clusterSettings: typeof english = {
   kind: {
     title: '集群类型',
     names: { etcd: 'etcd', paper: 'Raft 论文', custom: '自定义集群' },
-    notes: { etcd: '启用 PreVote 和 CheckQuorum，带示例数据', paper: '日志为空，不启用 PreVote 和 CheckQuorum' },
+    notes: { etcd: '启用 PreVote 和 CheckQuorum', paper: '日志为空，不启用 PreVote 和 CheckQuorum' },
   },
   fields: {
     members: { label: '节点数', note: '超过半数即为多数派。' },

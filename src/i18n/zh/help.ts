@@ -7,7 +7,7 @@ export const help: typeof english = {
   first: '先试试让 Leader 宕机，看其他节点如何选出新 Leader。',
   slow: (latency, speed) =>
     `页面默认慢放。一条消息约 ${latency} ms 就能送达，肉眼看不清，所以处理请求和选举时以 ${speed} 倍速播放，空闲时再加快。`,
-  example: 'name 和 color 这两个 key 是页面自动写入的示例数据。',
+  example: '页面初次打开的集群里，name 和 color 这两个 key 是示例数据。',
   legend: '图例',
   colour: '颜色和数字表示任期，节点通过消息得知新任期。',
   red: '红色表示注入的故障。',

@@ -6,7 +6,16 @@ import { enableFormsInFrame } from '../core/sandboxedFrame.ts';
 import { playLessonFiles, resumeLesson } from '../learn/lessons/openLesson.ts';
 import '../core/fonts/preloadFonts.ts';
 import { createRoot } from 'react-dom/client';
-import { DEFAULT_RUN, keepMembersInline, openRestoredRun, openRun, PRESET_FIELDS, type Run } from '../../workers/index.ts';
+import {
+  DEFAULT_RUN,
+  defaultScenario,
+  keepMembersInline,
+  openEmptyRun,
+  openFirstRun,
+  openRestoredRun,
+  PRESET_FIELDS,
+  type Run,
+} from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 import { installFocusRecovery } from '../core/focusRecovery.ts';
 import { loadFontFaces } from '../core/fonts/loadFontFaces.ts';
@@ -67,9 +76,9 @@ else if (canStart && isLive && thisCopy().isSite)
 else if (canStart) {
   const start: StartRun = (members, restored, kind) =>
     restored === undefined
-      ? openRun(members, seed, quotaBytes, kind)
+      ? openEmptyRun({ ...defaultScenario(seed), members, ...kind, quotaBytes })
       : openRestoredRun(members, seed, restored.snapshot, restored.options, quotaBytes);
-  const startFirst = (): Run => start(DEFAULT_RUN.members, undefined, preset && PRESET_FIELDS[preset]);
+  const startFirst = (): Run => openFirstRun(seed, quotaBytes, preset && PRESET_FIELDS[preset]);
   const loading = loadInitialRun(window.location, resumes);
   const begin = (first: Run): AppServices => {
     const settings = browserSettings(embed);

@@ -1,6 +1,6 @@
 /**
  * Prestarts the bus worker of the page's first run. The first-paint script calls it, so that the worker loads its code in parallel
- * with the main bundle; `openRun` then takes the worker over.
+ * with the main bundle; `openFirstRun` then takes the worker over.
  */
 import { createWorker } from '../shared/createWorker.ts';
 

@@ -1,6 +1,7 @@
 /**
  * Builds the `RunSetup` from which a run is opened: fresh, restored from a snapshot, or saved. A fresh etcd cluster opens with an
- * elected leader, two keys written and one more example put about to start. The paper's waits before its first election.
+ * elected leader; the page's first one also with two keys written and one more example put about to start. The paper's waits before its
+ * first election.
  */
 import { type Bytes, utf8Encode } from '../../base/index.ts';
 import type { RestoreOptions } from '../../engine/server/index.ts';
@@ -71,16 +72,20 @@ export function freshRunSetup(members: number, seed: number, quotaBytes = 0, kin
   return exampleRunSetup({ ...freshScenario(members, seed), ...kind, quotaBytes });
 }
 
-/**
- * A fresh run of this scenario. With a longer election timeout, its example puts wait for the first election. A cluster that boots with
- * empty logs gets none, and opens paused.
- */
-export function exampleRunSetup(scenario: Scenario): RunSetup {
+/** A cluster without keys, after its first election. One that boots with empty logs opens before it, paused. */
+export function emptyRunSetup(scenario: Scenario): RunSetup {
   if (scenario.boot === 'lean') return { ...justStartedSetup(scenario), startsPaused: true };
   const delay = 2 * Math.max(0, (scenario.options?.electionTimeout ?? SECOND) - SECOND);
+  return { ...justStartedSetup(scenario), openAt: OPEN_AT + delay };
+}
+
+/** Adds the example puts to a cluster that opens after its first election. */
+export function exampleRunSetup(scenario: Scenario): RunSetup {
+  const empty = emptyRunSetup(scenario);
+  if (empty.startsPaused) return empty;
   const journal = EXAMPLE_PUTS.map(
     ({ at, key, value }, i): JournalEntry => ({
-      at: at + delay,
+      at: at + empty.openAt - OPEN_AT,
       order: i,
       action: {
         type: 'call',
@@ -94,14 +99,7 @@ export function exampleRunSetup(scenario: Scenario): RunSetup {
       },
     }),
   );
-  return {
-    scenario,
-    journal,
-    openAt: OPEN_AT + delay,
-    nextCall: EXAMPLE_PUTS.length + 1,
-    exampleCalls: EXAMPLE_PUTS.length,
-    pacing: 'horizons',
-  };
+  return { ...empty, journal, nextCall: EXAMPLE_PUTS.length + 1, exampleCalls: EXAMPLE_PUTS.length };
 }
 
 /** Opens just after the members have started, so that their initial state is visible. */

@@ -6,7 +6,7 @@ import {
   CUSTOM_NETWORK,
   changedSettings,
   defaultScenario,
-  openExampleRun,
+  openEmptyRun,
   SETTINGS,
   type SettingError,
   type SettingFlag,
@@ -59,7 +59,7 @@ export function ClusterSettingsDialog() {
       return;
     }
     const scenario = { ...newScenario.value, ...newClusterKind({ ...newScenario.value, boot: inheritedKind(app).boot }) };
-    const run = openExampleRun(scenario);
+    const run = openEmptyRun(scenario);
     close();
     const plain = { ...defaults, members: scenario.members };
     replaceRun(app, {

@@ -5,7 +5,7 @@ import {
   conflictingSwitches,
   defaultScenario,
   needsPaperCluster,
-  openExampleRun,
+  openEmptyRun,
   PRESET_FIELDS,
   switchesOf,
   UNSAFE_SWITCHES,
@@ -51,7 +51,7 @@ export function LabDialog() {
     // With an odd number of members, `half-is-quorum` would change nothing.
     const members = selected.includes('half-is-quorum') && current.members % 2 === 1 ? 4 : current.members;
     const scenario = withSwitches({ ...defaultScenario(current.seed), ...inheritedKind(app), members }, selected);
-    const run = openExampleRun({ ...scenario, ...(isPaper && PRESET_FIELDS.paper) });
+    const run = openEmptyRun({ ...scenario, ...(isPaper && PRESET_FIELDS.paper) });
     close();
     replaceRun(app, { run, toast: (messages) => messages.chrome.newCluster(members) });
   }
