@@ -36,6 +36,7 @@ import {
   withShown,
 } from './consolePanes.ts';
 import type { ConsoleStore, Consoles, ConsoleTab, Sessions } from './consoleState.ts';
+import { memberOfNamedClient } from './namedClients.ts';
 import { submitTyped } from './sideConsoles.ts';
 
 export type { ConsoleStore, Consoles, ConsoleTab, Sessions };
@@ -283,6 +284,17 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       },
     };
   });
+  const followNamedClients = (): void => {
+    for (const tab of store.getState().tabs) {
+      const member = isCustomized(tab) ? undefined : memberOfNamedClient(run, tab.client);
+      if (member === undefined || member === tab.member) continue;
+      const moved = { ...tab, member, asked: [{ fromLine: 0, member }] };
+      store.setState(({ tabs }) => ({ tabs: tabs.map((each) => (each === tab ? moved : each)) }));
+      shells.get(tab.client)?.setEndpoints(endpointsOf(run, member));
+    }
+  };
+  followNamedClients();
+  run.subscribe(followNamedClients);
   if (stored !== undefined) void run.whenIdle().then(() => resume(run, stored.tabs, store.getState()));
   return store;
 }
