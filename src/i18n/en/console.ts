@@ -49,6 +49,10 @@ export const console = {
   collapse: 'Collapse the console',
   done: 'Done',
   earlier: 'Show earlier lines',
+  moreLines: (count: number) => `${count} more ${count === 1 ? 'line' : 'lines'}`,
+  earlierLines: (count: number) => `${count} earlier ${count === 1 ? 'line' : 'lines'}`,
+  moreColumns: (count: number) => `${count} more ${count === 1 ? 'column' : 'columns'}`,
+  fewerColumns: 'Fewer columns',
   past: 'A command entered here starts a new branch.',
   backToLive: 'Back to live',
   /** Shown while playback is paused: the pending command and those queued after it. */

@@ -47,6 +47,10 @@ export const console: typeof english = {
   collapse: '收起终端',
   done: '完成',
   earlier: '显示更早的输出',
+  moreLines: (count) => `还有 ${count} 行`,
+  earlierLines: (count) => `之前还有 ${count} 行`,
+  moreColumns: (count) => `还有 ${count} 列`,
+  fewerColumns: '只看主要列',
   past: '在此处执行命令会新建分支。',
   backToLive: '回到最新',
   pendingCommands: ([line = '', next, ...more]) =>

@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { PHONE, useMedia, useSettings } from '../../core/hooks.ts';
 import styles from './ConsolePane.module.css';
 
@@ -24,6 +25,7 @@ export function ConsoleToolbar({ tools, open, isSplit, onOpenSides, hasSides, on
   const { actions, overlay } = useApp();
   const phone = useMedia(PHONE);
   const isPresenting = useSettings((settings) => settings.isPresentationMode);
+  const drawn = useDrawn();
   const sides = onOpenSides && (
     <button type="button" className={styles.sides} data-action="side-consoles" onClick={onOpenSides}>
       <span className={styles.longLabel}>{phone ? messages.sidesShort : messages.sides}</span>
@@ -55,7 +57,7 @@ export function ConsoleToolbar({ tools, open, isSplit, onOpenSides, hasSides, on
   return (
     <>
       {sides}
-      {open && !isPresenting && (
+      {open && drawn.panels && !isPresenting && (
         <button
           type="button"
           className={styles.go}

@@ -1,5 +1,6 @@
 /** Opens a request in the inspector. Its label is drawn by CSS, so that it is not part of copied console text. */
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { useSettings } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import styles from './InspectButton.module.css';
@@ -17,7 +18,8 @@ export function InspectButton({ call, command, showsWhy, isInLine = false }: Ins
   const messages = useMessages().console;
   const { inspect } = useApp();
   const isPresenting = useSettings((settings) => settings.isPresentationMode);
-  if (!useHasInspector() || isPresenting) return undefined;
+  const drawn = useDrawn();
+  if (!useHasInspector() || !drawn.panels || isPresenting) return undefined;
   const label = showsWhy ? messages.why : messages.inspect;
   return (
     <button

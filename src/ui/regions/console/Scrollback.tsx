@@ -1,7 +1,8 @@
 /** The scrollback of one console session up to the playhead. It follows new output unless the user has scrolled up. */
 
-import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
+import { deepEqual } from '../../../base/index.ts';
 import {
   type Hint,
   isLogOrProgressLine,
@@ -13,22 +14,25 @@ import {
   withSettledIndex,
 } from '../../../console/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useFrame, useSelection } from '../../core/hooks.ts';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
+import { PHONE, useFrame, useMedia, useSelection } from '../../core/hooks.ts';
+import { useHasInspector } from '../../core/inspectorContext.ts';
 import { useIsOperatorView } from '../../core/operatorView.ts';
 import { type ConsoleTab, linesReadByCommands, memberAtLine } from '../../core/stores/consoles.ts';
 import { isSameSelectable, type Selectable } from '../../core/stores/selection.ts';
 import { type Highlight, useHighlight } from '../log/highlight.ts';
 import { ContinuationLines } from './ContinuationLines.tsx';
+import { edgeHeight, headingOf, measureHiddenLines, NO_HIDDEN_LINES } from './hiddenLines.ts';
 import { InspectButton } from './InspectButton.tsx';
+import { OutputTable } from './OutputTable.tsx';
+import { groupTables } from './outputTables.ts';
 import styles from './Scrollback.module.css';
 import { hangingIndent, lineFormat, lineTranslation, ScrollbackLine } from './ScrollbackLine.tsx';
 
 /** Number of lines rendered at first, and added each time the user asks for earlier ones. */
 const PAGE = 400;
 /** Within this distance of the bottom, the scrollback follows new output; px. */
-const FOLLOW_THRESHOLD_PX = 24;
-/** A longer command could cover its own error if it stayed in view; characters. */
-const MAX_PINNED_LENGTH = 40;
+const FOLLOW_THRESHOLD_PX = 12;
 
 interface ScrollbackProps {
   readonly tab: ConsoleTab;
@@ -42,10 +46,14 @@ interface ScrollbackProps {
 
 export function Scrollback({ tab, names, until, label, pendingLinesId }: ScrollbackProps) {
   const messages = useMessages();
-  const { selection, inspect } = useApp();
+  const { selection, inspect, workbench } = useApp();
+  const drawn = useDrawn();
+  const phone = useMedia(PHONE);
   const log = useRef<HTMLDivElement>(null);
   const [pages, setPages] = useState(1);
   const atEnd = useRef(true);
+  const followedTo = useRef<number>(undefined);
+  const [hidden, setHidden] = useState(NO_HIDDEN_LINES);
   const highlighted = useHighlight();
   const selected = useSelection((state) => state.selected);
   /** Number of the line that the arrow keys have reached. */
@@ -57,6 +65,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
     setOpened(new Set(opened.has(line) ? [...opened].filter((one) => one !== line) : [...opened, line]));
 
   const isOperatorView = useIsOperatorView();
+  const isInDock = useHasInspector() && !phone && !isOperatorView;
   const allLines = shownLines(tab.session, until).filter(
     (line) => !(isOperatorView && mayDiagnose(line, messages.console.shellReset)),
   );
@@ -71,42 +80,35 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
     shallow,
   );
 
-  const lastCommandLine = shown.findLast((line) => line.kind === 'echo')?.number;
-  // Entering a command resumes following, wherever the user had scrolled.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: runs after each entered line
-  useLayoutEffect(() => {
-    atEnd.current = true;
-  }, [lastCommandLine, tab.begun]);
-
-  // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever the content changes
-  useLayoutEffect(() => {
-    const element = log.current;
-    // A hint follows the error that it explains, so it is always scrolled into view.
-    const isHint =
-      newest?.kind === 'hint' && newest.command === tab.session.lines.findLast((line) => line.kind === 'echo')?.command;
-    if (element === null || !(atEnd.current || isHint)) return;
-    const outputTop = isHint ? undefined : longOutputStart(element, tab.session);
-    // Long output is shown from its start. The next command scrolls to the end again.
-    atEnd.current = outputTop === undefined;
-    element.scrollTop = outputTop ?? endOffset(element);
-    element.scrollLeft = 0;
-  }, [newest, tab.client, tab.begun]);
-
-  // An earlier hint that grows must not push the newest line out of view.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: runs whenever a write's outcome becomes known
-  useLayoutEffect(() => {
-    const element = log.current;
-    if (element !== null && atEnd.current) element.scrollTop = endOffset(element);
-  }, [outcomes]);
-
-  // Completions and a phone's keyboard shrink the scrollback.
-  useLayoutEffect(() => {
+  const measure = (element: HTMLElement): void => {
+    const now = measureHiddenLines(element);
+    setHidden((before) => (deepEqual(before, now) ? before : now));
+  };
+  const follow = (): void => {
     const element = log.current;
     if (element === null) return;
-    const observer = new ResizeObserver(() => {
-      if (atEnd.current) element.scrollTop = endOffset(element);
-    });
-    observer.observe(element);
+    if (atEnd.current) {
+      element.scrollTop = endOffset(element);
+      followedTo.current = element.scrollTop;
+    }
+    measure(element);
+  };
+
+  const lastCommandLine = shown.findLast((line) => line.kind === 'echo')?.number;
+  const lastHintLine = shown.findLast((line) => line.kind === 'hint')?.number;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an entered line or a hint resumes following, wherever the user had scrolled
+  useLayoutEffect(() => {
+    atEnd.current = true;
+  }, [lastCommandLine, lastHintLine, tab.begun]);
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs whenever the content changes
+  useLayoutEffect(follow, [newest, tab.begun, outcomes, opened, pages, messages]);
+
+  // Completions and a phone's keyboard shrink the scrollback.
+  const onResize = useEffectEvent(follow);
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(() => onResize());
+    if (log.current !== null) observer.observe(log.current);
     return () => observer.disconnect();
   }, []);
 
@@ -120,7 +122,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
         tab.session,
         shown.find((line) => line.number === cursor),
       );
-      if (target?.type === 'call') inspect(target);
+      if (target?.type === 'call' && drawn.panels) inspect(target);
       else choose(target);
     } else if (event.key === 'Escape' && selected !== undefined) {
       // The first Esc clears the selection; only the next one closes the console.
@@ -140,85 +142,140 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
   };
   const leave = () => selection.getState().hover(undefined);
 
+  const promptOf = ({ number }: SessionLine): string =>
+    inputLines.has(number) ? '' : `${names[memberAtLine(tab, number) - 1] ?? ''} $ `;
+  const renderLine = (line: SessionLine) => {
+    const target = targetOf(tab.session, line);
+    const isDiagnostic = line.kind === 'stderr' && isLogOrProgressLine(line.text);
+    return (
+      // The scrollback handles the arrow keys and Enter for its lines.
+      <div
+        key={line.number}
+        className={styles.line}
+        translate={lineTranslation(line)}
+        data-kind={line.kind === 'said' ? 'hint' : line.kind}
+        data-diagnostic={isDiagnostic ? (opened.has(line.number) ? 'whole' : 'collapsed') : undefined}
+        // The client's warning is a line of JSON, and the error after it says the same.
+        aria-hidden={(isDiagnostic && line.text.includes('retrying of unary invoker failed')) || undefined}
+        data-line={line.number}
+        data-form={lineFormat(line)}
+        style={hangingIndent(line)}
+        data-revision={target?.type === 'revision' ? target.revision : undefined}
+        data-related={isLineHighlighted(highlighted, tab.session, line) || undefined}
+        data-selected={(target !== undefined && isSameSelectable(target, selected)) || undefined}
+        data-cursor={line.number === cursor || undefined}
+        onPointerEnter={() => selection.getState().hover(target)}
+        onClick={() => {
+          // A drag that selected text is not a click.
+          if (window.getSelection()?.isCollapsed === false) return;
+          if (isDiagnostic) toggle(line.number);
+          else choose(target);
+        }}
+      >
+        <ScrollbackLine
+          line={
+            isUnknownOutcome(line) ? { ...line, hint: withSettledIndex(line.hint, outcomes[unknownOutcomes.indexOf(line)]) } : line
+          }
+          prompt={promptOf(line)}
+          messages={messages}
+        />
+        {line.kind === 'echo' && target?.type === 'call' && !inputLines.has(line.number) && (
+          <InspectButton
+            isInLine
+            call={target.call}
+            command={line.text}
+            showsWhy={waitingCalls.includes(target.call) || hasFailed(tab.session, line.command, until)}
+          />
+        )}
+      </div>
+    );
+  };
+
+  const unrendered = allLines.slice(0, -shown.length).map(({ number }) => number);
+  const heading = hidden.above.length === 0 ? undefined : headingOf(allLines, [...unrendered, ...hidden.above]);
+  /** Maximizes the console, or if that is not possible, scrolls by a page. */
+  const showMore = (direction: number): void => {
+    const element = log.current;
+    if (element === null) return;
+    if (isInDock && workbench.getState().maximized === undefined) workbench.getState().toggleMaximized('dock');
+    else element.scrollBy({ top: direction * Math.max(edgeHeight(element), element.clientHeight - 3 * edgeHeight(element)) });
+    element.focus({ preventScroll: true });
+  };
+
   return (
-    <div
-      ref={log}
-      className={styles.lines}
-      role="log"
-      data-arrows="own"
-      aria-live="polite"
-      aria-label={label}
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
-      tabIndex={0}
-      onScroll={({ currentTarget }) => {
-        atEnd.current = endOffset(currentTarget) - currentTarget.scrollTop < FOLLOW_THRESHOLD_PX;
-      }}
-      onKeyDown={onKeyDown}
-      onBlur={() => {
-        setCursor(undefined);
-        leave();
-      }}
-      onPointerLeave={leave}
-    >
-      {allLines.length > shown.length && (
-        <button type="button" className={styles.earlier} onClick={() => setPages(pages + 1)}>
-          {messages.console.earlier}
-        </button>
+    <>
+      {heading !== undefined && (
+        <div className={styles.edge} data-hidden-lines="top">
+          <span translate="no">
+            {heading.command && <ScrollbackLine line={heading.command} prompt={promptOf(heading.command)} messages={messages} />}
+          </span>
+          {heading.outputCount + heading.earlierCount > 0 && (
+            <button type="button" className={styles.more} onClick={() => showMore(-1)}>
+              ↑{' '}
+              {heading.outputCount > 0
+                ? messages.console.moreLines(heading.outputCount)
+                : messages.console.earlierLines(heading.earlierCount)}
+            </button>
+          )}
+        </div>
       )}
-      {shown.length === 0 && until === Number.POSITIVE_INFINITY && <p className={styles.empty}>{messages.console.empty}</p>}
-      {shown.map((line) => {
-        const target = targetOf(tab.session, line);
-        const isDiagnostic = line.kind === 'stderr' && isLogOrProgressLine(line.text);
-        return (
-          // The scrollback handles the arrow keys and Enter for its lines.
-          <div
-            key={line.number}
-            className={styles.line}
-            translate={lineTranslation(line)}
-            data-kind={line.kind === 'said' ? 'hint' : line.kind}
-            data-diagnostic={isDiagnostic ? (opened.has(line.number) ? 'whole' : 'collapsed') : undefined}
-            // The client's warning is a line of JSON, and the error after it says the same.
-            aria-hidden={(isDiagnostic && line.text.includes('retrying of unary invoker failed')) || undefined}
-            data-line={line.number}
-            data-pinned={(line.number === lastCommandLine && isPinned(tab.session, line, until)) || undefined}
-            data-form={lineFormat(line)}
-            style={hangingIndent(line)}
-            data-revision={target?.type === 'revision' ? target.revision : undefined}
-            data-related={isLineHighlighted(highlighted, tab.session, line) || undefined}
-            data-selected={(target !== undefined && isSameSelectable(target, selected)) || undefined}
-            data-cursor={line.number === cursor || undefined}
-            onPointerEnter={() => selection.getState().hover(target)}
-            onClick={() => {
-              // A drag that selected text is not a click.
-              if (window.getSelection()?.isCollapsed === false) return;
-              if (isDiagnostic) toggle(line.number);
-              else choose(target);
-            }}
-          >
-            <ScrollbackLine
-              line={
-                isUnknownOutcome(line)
-                  ? { ...line, hint: withSettledIndex(line.hint, outcomes[unknownOutcomes.indexOf(line)]) }
-                  : line
-              }
-              prompt={inputLines.has(line.number) ? '' : `${names[memberAtLine(tab, line.number) - 1] ?? ''} $ `}
-              messages={messages}
-            />
-            {line.kind === 'echo' && target?.type === 'call' && !inputLines.has(line.number) && (
-              <InspectButton
-                isInLine
-                call={target.call}
-                command={line.text}
-                showsWhy={waitingCalls.includes(target.call) || hasFailed(tab.session, line.command, until)}
-              />
-            )}
-          </div>
-        );
-      })}
-      {tab.begun !== '' && (
-        <ContinuationLines id={pendingLinesId} pendingLines={tab.begun} prompt={`${names[tab.member - 1] ?? ''} $ `} />
+      <div
+        ref={log}
+        className={styles.lines}
+        role="log"
+        data-arrows="own"
+        data-says-more={heading !== undefined || hidden.belowCount > 0 || undefined}
+        aria-live="polite"
+        aria-label={label}
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
+        tabIndex={0}
+        onScroll={({ currentTarget }) => {
+          // The event for `follow` arrives later, when the content may have grown again.
+          if (currentTarget.scrollTop !== followedTo.current) {
+            atEnd.current = endOffset(currentTarget) - currentTarget.scrollTop < FOLLOW_THRESHOLD_PX;
+            followedTo.current = undefined;
+          }
+          measure(currentTarget);
+        }}
+        onKeyDown={onKeyDown}
+        onBlur={() => {
+          setCursor(undefined);
+          leave();
+        }}
+        onPointerLeave={leave}
+      >
+        {allLines.length > shown.length && (
+          <button type="button" className={styles.earlier} onClick={() => setPages(pages + 1)}>
+            {messages.console.earlier}
+          </button>
+        )}
+        {shown.length === 0 && until === Number.POSITIVE_INFINITY && <p className={styles.empty}>{messages.console.empty}</p>}
+        {groupTables(shown).map((group) =>
+          Array.isArray(group) ? (
+            <OutputTable
+              key={group[0]?.number}
+              lines={group}
+              hasCursor={group.some(({ number }) => number === cursor)}
+              onResize={follow}
+            >
+              {group.map(renderLine)}
+            </OutputTable>
+          ) : (
+            renderLine(group)
+          ),
+        )}
+        {tab.begun !== '' && (
+          <ContinuationLines id={pendingLinesId} pendingLines={tab.begun} prompt={`${names[tab.member - 1] ?? ''} $ `} />
+        )}
+      </div>
+      {hidden.belowCount > 0 && (
+        <div className={styles.edge} data-hidden-lines="bottom">
+          <button type="button" className={styles.more} onClick={() => showMore(1)}>
+            ↓ {messages.console.moreLines(hidden.belowCount)}
+          </button>
+        </div>
       )}
-    </div>
+    </>
   );
 }
 
@@ -227,26 +284,11 @@ function endOffset(log: HTMLElement): number {
   const end = log.scrollHeight - log.clientHeight;
   const error = log.lastElementChild?.previousElementSibling;
   if (!error || !log.lastElementChild?.matches('[data-kind="stderr"] + [data-kind="hint"]')) return end;
-  return Math.min(end, offsetIn(log, error) - (log.querySelector('[data-pinned]')?.clientHeight ?? 0));
+  return Math.min(end, offsetIn(log, error) - edgeHeight(log));
 }
 
 function offsetIn(log: HTMLElement, line: Element): number {
   return log.scrollTop + line.getBoundingClientRect().top - log.getBoundingClientRect().top;
-}
-
-/**
- * The scroll offset of the last command, if it printed more at once than fits. Undefined for streamed output, which is followed.
- */
-function longOutputStart(log: HTMLElement, { lines, running }: SessionState): number | undefined {
-  const typed = lines.findLastIndex((line) => line.kind === 'echo');
-  const [echo, first, ...more] = lines.slice(typed);
-  if (echo === undefined || first === undefined || running?.waiting !== undefined || more.some(({ at }) => at !== first.at))
-    return undefined;
-  const element = log.querySelector(`[data-line="${echo.number}"]`);
-  if (element === null) return undefined;
-  const top = offsetIn(log, element);
-  // The bottom padding need not fit, and both heights are rounded to whole pixels.
-  return log.scrollHeight - top > log.clientHeight + 2 ? top : undefined;
 }
 
 /** The lines up to `until`. Exit lines are shown only for commands ended by Ctrl-C. */
@@ -294,10 +336,6 @@ function isLineHighlighted(highlighted: Highlight, session: SessionState, line: 
 function hasFailed({ finished }: SessionState, command: number, until: number): boolean {
   const found = finished.findLast((each) => each.command === command);
   return found !== undefined && found.until <= until && found.exit.code !== 0 && found.exit.signal === undefined;
-}
-
-function isPinned(session: SessionState, line: SessionLine, until: number): boolean {
-  return line.kind === 'echo' && line.text.length <= MAX_PINNED_LENGTH && hasFailed(session, line.command, until);
 }
 
 /** The trace id of a command's latest call; 0 = none. */
