@@ -25,6 +25,7 @@ export const URLS_BY_KIND: readonly (readonly string[])[] = [
   ['?embed=stage,log,console', '?embed=statement,stage,needed,timeline,console'],
   releasedLinks('links.json'),
   releasedLinks('assignment.txt'),
+  ['?view=simple'],
 ];
 
 const SIZES = [
@@ -50,7 +51,7 @@ const COMMANDS = [
   'lock door',
   'compact 2',
   'member list -w table',
-  'endpoint status --cluster',
+  'endpoint status --cluster -w table',
   'get name | wc -l',
   'fault crash n1',
   'fault isolate n2',

@@ -2,6 +2,7 @@
 import type { Browser, Page } from '@playwright/test';
 import { chooseInlineMembers, makeTransparent, whileVisible } from '../fixtures.ts';
 import { ignoreFontDeadlines } from '../realTime.ts';
+import { findTextDefects } from '../textDefects.ts';
 import { MARKER, type StepSource } from './chooseSteps.ts';
 import { type Observation, observe } from './observe.ts';
 import { installClock, trackBrowserWork, trackWorkers } from './pageClock.ts';
@@ -62,7 +63,7 @@ export async function visit(
       const before = seen;
       seen = await page.evaluate(observe, { ...timing, marker, maxRuns: MAX_RUNS });
       positions.push(seen.position);
-      for (const finding of check(step, before, seen)) report(finding);
+      for (const finding of [...check(step, before, seen), ...(await page.evaluate(findTextDefects))]) report(finding);
     }
     if (screenshot !== undefined) await whileVisible(page, () => page.screenshot({ path: screenshot }));
   } catch (error) {

@@ -1,0 +1,61 @@
+/** The check for overlapping, squeezed and clipped text: on fixed HTML, and at the start of every challenge. */
+import { expect } from '@playwright/test';
+import catalog from '../../src/lessons/compiled/heads.json' with { type: 'json' };
+import { stepsOf } from '../../src/ui/learn/lessons/player/steps.ts';
+import { test } from './fixtures.ts';
+import { openUnseeded } from './helpers.ts';
+import { builtInLesson, continueLessonAt } from './lessonFixtures.ts';
+import { findTextDefects } from './textDefects.ts';
+
+const OVER = 'position: absolute; top: 0; left: 0';
+const NARROW = 'width: 30px; white-space: nowrap; overflow: hidden';
+const LOW = 'height: 20px; overflow: auto';
+
+const CASES: readonly (readonly [html: string, defect?: string])[] = [
+  ['one <b>line</b><br>and <button>another</button>'],
+  [`sentence<div style="${OVER}">label</div>`, 'overlapping'],
+  [`sentence<button style="${OVER}; width: 30px; height: 20px"></button>`, 'overlapping'],
+  [`sentence<div style="${OVER}" role="menu">item</div>`],
+  [`sentence<div style="${OVER}; visibility: hidden">label</div>`],
+  ['sentence<div style="position: sticky; margin-top: -20px">label</div>', 'overlapping'],
+  ['sentence<div style="position: sticky; margin-top: -20px; background: white">label</div>'],
+  ['<svg><text y="20" textLength="40" lengthAdjust="spacingAndGlyphs">a long sentence</text></svg>', 'squeezed'],
+  ['<div style="transform: scaleX(0.8)">sentence</div>', 'squeezed'],
+  ['<div style="transform: scale(0.8)">sentence</div>'],
+  ['<div style="width: 1px; overflow-wrap: anywhere">sentence</div>', 'squeezed'],
+  [`<div style="${NARROW}">a long sentence</div>`, 'clipped'],
+  [`<div style="${NARROW}; text-overflow: ellipsis">a long sentence</div>`],
+  [`<div style="${NARROW}; text-overflow: ellipsis; display: flex">a long sentence</div>`, 'clipped'],
+  [`<div style="${LOW}">one<br>two</div>below`, 'clipped'],
+  [`<div style="${LOW}" data-says-more>one<br>two</div>1 more line`],
+  ['<div style="margin-left: -20px">sentence</div>', 'clipped'],
+];
+
+test('the text check tells defects from their remedies', async ({ page }) => {
+  for (const [html, defect] of CASES) {
+    await page.setContent(`<body style="margin: 0; font: 16px/20px sans-serif">${html}`);
+    const kinds = (await page.evaluate(findTextDefects)).map((found) => found.split(' ')[0]);
+    expect.soft(kinds, html).toEqual(defect === undefined ? [] : [defect]);
+  }
+});
+
+test('every challenge starts with readable text, on a laptop and on a phone', async ({ page }) => {
+  const laptop = { width: 1366, height: 657 };
+  const lessons = catalog.lessons.map(({ id }) => builtInLesson(id)).filter(({ challenge }) => challenge !== undefined);
+  expect(lessons.length).toBeGreaterThan(20);
+  await page.setViewportSize(laptop);
+  await openUnseeded(page);
+  for (const lesson of lessons) {
+    await continueLessonAt(page, lesson, stepsOf(lesson).length - 1);
+    await page.getByRole('button', { name: 'Try the challenge' }).click();
+    await page.locator('[data-challenge="open"]').waitFor();
+    for (const size of [{ width: 390, height: 664 }, laptop]) {
+      await page.setViewportSize(size);
+      const defects = async (): Promise<string[]> => {
+        await page.evaluate(() => Promise.all([window.etcdscope?.whenIdle(), document.fonts.ready.then(() => undefined)]));
+        return page.evaluate(findTextDefects);
+      };
+      await expect.configure({ soft: true }).poll(defects, `${lesson.id} at ${size.width} px`).toEqual([]);
+    }
+  }
+});
