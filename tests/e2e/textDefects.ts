@@ -51,15 +51,15 @@ export function findTextDefects(): string[] {
     if (style.overflow === 'visible' || isInline) return [];
     const { left, right, top, bottom } = element.getBoundingClientRect();
     const saysMore = element.hasAttribute('data-says-more');
-    const hasSign =
-      saysMore || style.maskImage !== 'none' || style.backgroundAttachment.includes('local') || style.webkitLineClamp !== 'none';
+    const shadowAxis = style.backgroundAttachment.includes('local') && (style.backgroundImage.includes('to right') ? 'x' : 'y');
+    const hasSign = saysMore || style.maskImage !== 'none' || style.webkitLineClamp !== 'none';
     // A flex or grid container draws no ellipsis.
     const hasEllipsis = style.textOverflow === 'ellipsis' && !/flex|grid/.test(style.display);
     // The rows that count hidden content lie over the scroll padding.
     const inset = saysMore ? Number.parseFloat(style.scrollPaddingTop) || 0 : 0;
     const clips: Clip[] = [];
-    if (style.overflowX !== 'visible') clips.push({ element, axis: 'x', from: left, to: right, hasSign: hasSign || hasEllipsis });
-    if (style.overflowY !== 'visible') clips.push({ element, axis: 'y', from: top + inset, to: bottom - inset, hasSign });
+    if (style.overflowX !== 'visible') clips.push({ element, axis: 'x', from: left, to: right, hasSign: hasSign || hasEllipsis || shadowAxis === 'x' });
+    if (style.overflowY !== 'visible') clips.push({ element, axis: 'y', from: top + inset, to: bottom - inset, hasSign: hasSign || shadowAxis === 'y' });
     return clips;
   }
 
