@@ -81,6 +81,7 @@ test('output', async ({ page, context }) => {
     const printed = await log.locator('[data-form="table"]').allTextContents();
     await expect(log.getByRole('cell', { name: 'true' })).toBeInViewport({ ratio: 1 });
     expect(await log.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
+    await expect(log.getByText('Leader: n4')).toBeInViewport({ ratio: 1 });
     await context.grantPermissions(['clipboard-read']);
     await log.focus();
     await log.getByRole('table').selectText();

@@ -254,7 +254,7 @@ test('a wide table scrolls, and roles and terms stay readable beside it', BUNDLE
   await openPage(page);
   await advanceBy(page, 6_000_000);
   await openConsole(page);
-  const printed = await runLine(page, 'endpoint status -w table');
+  const printed = await runLine(page, 'member list -w table');
   const log = page.getByRole('log');
   for (const size of [PHONE, DESKTOP]) {
     await resize(page, size);
@@ -262,7 +262,7 @@ test('a wide table scrolls, and roles and terms stay readable beside it', BUNDLE
     await expect(lines).toHaveCount(printed.length);
     const heights = await lines.evaluateAll((rows) => rows.map((row) => row.getBoundingClientRect().height));
     expect(Math.max(...heights), 'no row wraps').toBeLessThan(30);
-    expect(await log.evaluate((element) => element.scrollWidth > element.clientWidth)).toBe(true);
+    await expect(log.getByRole('button', { name: /more columns? →/ })).toBeVisible();
     expect(await page.evaluate(() => document.documentElement.scrollWidth), 'the page does not scroll').toBe(size.width);
   }
   const { leader, term } = await leaderOf(page);

@@ -58,8 +58,10 @@ export function findTextDefects(): string[] {
     // The rows that count hidden content lie over the scroll padding.
     const inset = saysMore ? Number.parseFloat(style.scrollPaddingTop) || 0 : 0;
     const clips: Clip[] = [];
-    if (style.overflowX !== 'visible') clips.push({ element, axis: 'x', from: left, to: right, hasSign: hasSign || hasEllipsis || shadowAxis === 'x' });
-    if (style.overflowY !== 'visible') clips.push({ element, axis: 'y', from: top + inset, to: bottom - inset, hasSign: hasSign || shadowAxis === 'y' });
+    if (style.overflowX !== 'visible')
+      clips.push({ element, axis: 'x', from: left, to: right, hasSign: hasSign || hasEllipsis || shadowAxis === 'x' });
+    if (style.overflowY !== 'visible')
+      clips.push({ element, axis: 'y', from: top + inset, to: bottom - inset, hasSign: hasSign || shadowAxis === 'y' });
     return clips;
   }
 
@@ -84,8 +86,13 @@ export function findTextDefects(): string[] {
 
   /** The factor by which an element narrows its text. */
   function widthRatio(element: Element, style: CSSStyleDeclaration): number {
-    if (element instanceof SVGTextContentElement && element.hasAttribute('textLength'))
-      return element.textLength.baseVal.value / element.getComputedTextLength();
+    const textLength = element.getAttribute('textLength');
+    if (element instanceof SVGTextContentElement && textLength !== null) {
+      element.removeAttribute('textLength');
+      const naturalLength = element.getComputedTextLength();
+      element.setAttribute('textLength', textLength);
+      return Number(textLength) / naturalLength;
+    }
     if (style.transform === 'none') return 1;
     const { a, b, c, d } = new DOMMatrix(style.transform);
     return Math.hypot(a, b) / Math.hypot(c, d);

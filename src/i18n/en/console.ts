@@ -52,6 +52,7 @@ export const console = {
   moreLines: (count: number) => `${count} more ${count === 1 ? 'line' : 'lines'}`,
   earlierLines: (count: number) => `${count} earlier ${count === 1 ? 'line' : 'lines'}`,
   moreColumns: (count: number) => `${count} more ${count === 1 ? 'column' : 'columns'}`,
+  leaders: (endpoints: string) => `Leader: ${endpoints}`,
   fewerColumns: 'Fewer columns',
   past: 'A command entered here starts a new branch.',
   backToLive: 'Back to live',

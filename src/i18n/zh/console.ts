@@ -50,6 +50,7 @@ export const console: typeof english = {
   moreLines: (count) => `还有 ${count} 行`,
   earlierLines: (count) => `之前还有 ${count} 行`,
   moreColumns: (count) => `还有 ${count} 列`,
+  leaders: (endpoints) => `Leader：${endpoints}`,
   fewerColumns: '只看主要列',
   past: '在此处执行命令会新建分支。',
   backToLive: '回到最新',

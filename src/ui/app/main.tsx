@@ -76,7 +76,7 @@ else if (canStart && isLive && thisCopy().isSite)
 else if (canStart) {
   const start: StartRun = (members, restored, kind) =>
     restored === undefined
-      ? openEmptyRun({ ...defaultScenario(seed), members, ...kind, quotaBytes })
+      ? openEmptyRun({ ...defaultScenario(seed), members, ...kind, quotaBytes: quotaBytes ?? 0 })
       : openRestoredRun(members, seed, restored.snapshot, restored.options, quotaBytes);
   const startFirst = (): Run => openFirstRun(seed, quotaBytes, preset && PRESET_FIELDS[preset]);
   const loading = loadInitialRun(window.location, resumes);

@@ -22,10 +22,10 @@ import { type ConsoleTab, linesReadByCommands, memberAtLine } from '../../core/s
 import { isSameSelectable, type Selectable } from '../../core/stores/selection.ts';
 import { type Highlight, useHighlight } from '../log/highlight.ts';
 import { ContinuationLines } from './ContinuationLines.tsx';
-import { edgeHeight, headingOf, measureHiddenLines, NO_HIDDEN_LINES } from './hiddenLines.ts';
 import { InspectButton } from './InspectButton.tsx';
-import { OutputTable } from './OutputTable.tsx';
-import { groupTables } from './outputTables.ts';
+import { edgeHeight, headingOf, measureHiddenLines, NO_HIDDEN_LINES } from './overflow/hiddenLines.ts';
+import { OutputTable } from './overflow/OutputTable.tsx';
+import { groupTables } from './overflow/outputTables.ts';
 import styles from './Scrollback.module.css';
 import { hangingIndent, lineFormat, lineTranslation, ScrollbackLine } from './ScrollbackLine.tsx';
 
@@ -52,7 +52,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
   const log = useRef<HTMLDivElement>(null);
   const [pages, setPages] = useState(1);
   const atEnd = useRef(true);
-  const followedTo = useRef<number>(undefined);
+  const followedSize = useRef('');
   const [hidden, setHidden] = useState(NO_HIDDEN_LINES);
   const highlighted = useHighlight();
   const selected = useSelection((state) => state.selected);
@@ -87,10 +87,8 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
   const follow = (): void => {
     const element = log.current;
     if (element === null) return;
-    if (atEnd.current) {
-      element.scrollTop = endOffset(element);
-      followedTo.current = element.scrollTop;
-    }
+    if (atEnd.current) element.scrollTop = endOffset(element);
+    followedSize.current = sizeOf(element);
     measure(element);
   };
 
@@ -230,11 +228,9 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
         tabIndex={0}
         onScroll={({ currentTarget }) => {
-          // The event for `follow` arrives later, when the content may have grown again.
-          if (currentTarget.scrollTop !== followedTo.current) {
-            atEnd.current = endOffset(currentTarget) - currentTarget.scrollTop < FOLLOW_THRESHOLD_PX;
-            followedTo.current = undefined;
-          }
+          // A change of size also scrolls, but only the user stops the following.
+          if (sizeOf(currentTarget) !== followedSize.current) follow();
+          else atEnd.current = endOffset(currentTarget) - currentTarget.scrollTop < FOLLOW_THRESHOLD_PX;
           measure(currentTarget);
         }}
         onKeyDown={onKeyDown}
@@ -285,6 +281,10 @@ function endOffset(log: HTMLElement): number {
   const error = log.lastElementChild?.previousElementSibling;
   if (!error || !log.lastElementChild?.matches('[data-kind="stderr"] + [data-kind="hint"]')) return end;
   return Math.min(end, offsetIn(log, error) - edgeHeight(log));
+}
+
+function sizeOf({ clientWidth, clientHeight, scrollHeight }: HTMLElement): string {
+  return `${clientWidth} ${clientHeight} ${scrollHeight}`;
 }
 
 function offsetIn(log: HTMLElement, line: Element): number {

@@ -62,6 +62,8 @@ export function SessionPane({
   const shell = store.getState().shell(tab.client);
   const summary = summaries[tab.member - 1];
   const name = summary?.name ?? `n${tab.member}`;
+  // The row of tabs has no room for a pending request's text.
+  const isWaitInLine = open && !phone;
   const pendingLinesId = `${id}-begun`;
   // Completions expire when the input changes.
   const currentOffer = offer?.client === tab.client && offer.text === tab.session.input ? offer : undefined;
@@ -114,7 +116,7 @@ export function SessionPane({
           onPick={onPick}
         />
         <div className={styles.right}>
-          {side === undefined && !isOperatorView && <PendingRequest client={tab.client} />}
+          {!isWaitInLine && !isOperatorView && <PendingRequest client={tab.client} />}
           {toolbar}
         </div>
       </div>
@@ -164,8 +166,7 @@ export function SessionPane({
           onSecondPane={onSecondPane}
           onOffer={setOffer}
         >
-          {/* The header of half a console has no room for it. */}
-          {side !== undefined && !isOperatorView && <PendingRequest client={tab.client} ownOnly />}
+          {isWaitInLine && !isOperatorView && <PendingRequest client={tab.client} ownOnly />}
         </CommandLine>
         {phone && open && <AccessoryKeys inputRef={input} shell={shell} />}
       </div>

@@ -104,7 +104,10 @@ it('connects a named client to its member at the playhead, until the user choose
     action: { ...put(order + 1, member, 'a', 'b'), client },
   }));
   const run = openInlineRun(freshScenario(3, 1), journal, 4 * SECOND);
-  const annotations = { ...run.state().annotations, clients: ['You', 'App'].map((en, at) => ({ client: at + 1, name: { en } })) };
+  const annotations = {
+    ...run.state().annotations,
+    clients: ['You', 'App'].map((en, at) => ({ client: at + 1, name: { en, zh: en } })),
+  };
   const consoles = createConsoles({ ...run, journal: () => journal, state: () => ({ ...run.state(), annotations }) }, options);
   const endpoints = () => consoles.getState().tabs.map(({ member, session }) => `${member} ${session.endpoints}`);
   expect(endpoints()).toEqual(['1 n1:2379', '3 n3:2379']);

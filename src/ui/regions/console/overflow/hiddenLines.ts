@@ -1,5 +1,5 @@
 /** Counts the lines that are scrolled out of the scrollback, for the rows at its edges that say so. */
-import type { SessionLine } from '../../../console/index.ts';
+import type { SessionLine } from '../../../../console/index.ts';
 
 /** A line has this much space above and below its glyphs; px. */
 const LEADING_PX = 3;
@@ -32,7 +32,7 @@ export function measureHiddenLines(log: HTMLElement): HiddenLines {
   return { above: beyond(({ top }) => top - view.top), belowCount: beyond(({ bottom }) => view.bottom - bottom).length };
 }
 
-export interface Heading {
+export interface CommandHeading {
   /** The command that printed the last hidden line. */
   readonly command: SessionLine | undefined;
   /** Hidden lines of its output. */
@@ -42,7 +42,7 @@ export interface Heading {
 }
 
 /** @param hidden numbers of the lines above the view, in order */
-export function headingOf(lines: readonly SessionLine[], hidden: readonly number[]): Heading {
+export function headingOf(lines: readonly SessionLine[], hidden: readonly number[]): CommandHeading {
   const last = lines.findLast(({ number }) => number === hidden.at(-1));
   const own = lines.filter(({ command }) => command === last?.command);
   const command = own.find((line) => line.kind === 'echo' && line.text.trim() !== '');

@@ -1,6 +1,7 @@
 /** A table in the scrollback. If it is too wide, a status table shows its main columns, and any other scrolls and counts the hidden ones. */
 import { Fragment, type ReactNode, type RefObject, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
-import { useMessages } from '../../core/appContext.tsx';
+import { useMessages } from '../../../core/appContext.tsx';
+import styles from '../Scrollback.module.css';
 import {
   columnsOutside,
   ERRORS_COLUMN,
@@ -9,7 +10,6 @@ import {
   summarizeStatus,
   type TableLine,
 } from './outputTables.ts';
-import styles from './Scrollback.module.css';
 
 /** In a narrower console, errors stand under their member's row; characters. */
 const MIN_WIDTH_FOR_ERRORS = 68;
@@ -53,6 +53,9 @@ export function OutputTable({ lines, hasCursor, onResize, children }: OutputTabl
 
   const summary = width < text.length ? summarizeStatus(lines) : undefined;
   const isSummarized = summary !== undefined && !isExpanded && !hasCursor;
+  const leaders = (summary?.rows ?? [])
+    .flatMap(({ cells, isLeader }) => (isLeader ? cells[0]?.replace(/^\w+:\/\/|:2379$/g, '') : []))
+    .join(', ');
   useCopyOriginal(root, isSummarized);
   const { left, right } = isSummarized ? { left: 0, right: 0 } : columnsOutside(text, offset, offset + width);
   const scroll = (direction: number): void => original.current?.scrollBy({ left: direction * 0.8 * original.current.clientWidth });
@@ -70,6 +73,8 @@ export function OutputTable({ lines, hasCursor, onResize, children }: OutputTabl
         {children}
       </div>
       {isSummarized && <StatusTable summary={summary} hasErrorColumn={summary.hasErrors && width >= MIN_WIDTH_FOR_ERRORS} />}
+      {/* In a low console, the leader's row and the headings may be scrolled out. */}
+      {isSummarized && leaders !== '' && <b className={styles.leaders}>{messages.leaders(leaders)}</b>}
       {summary !== undefined && (
         <button type="button" className={styles.more} aria-expanded={!isSummarized} onClick={() => setExpanded(isSummarized)}>
           {isSummarized ? messages.moreColumns(summary.omittedColumnCount) : messages.fewerColumns}
