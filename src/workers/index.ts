@@ -12,6 +12,7 @@ export type {
   Mark,
   MarkText,
   PicturePart,
+  QuickAction,
   ReadRun,
   RunChallenge,
   RunReadError,

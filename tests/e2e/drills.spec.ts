@@ -66,7 +66,7 @@ test('a lost quorum is repaired by a restore on the named members, and the verdi
   await expect(prompt(page)).toBeFocused();
 });
 
-test('the challenge of lesson 2 does not say how many members may fail, until Reveal', async ({ page }) => {
+test('the challenge of lesson 2 does not say how many members may fail, until asked', async ({ page }) => {
   await openUnseeded(page);
   const { run, text, goal } = JSON.parse(readFileSync('src/lessons/compiled/lessons/L02.json', 'utf8')).challenge;
   const file = { ...run, format: 'etcdscope run 3', challenge: { at: run.place.at, text, goal } };
@@ -75,6 +75,6 @@ test('the challenge of lesson 2 does not say how many members may fail, until Re
   const answers = page.getByText(/may fail/).filter({ visible: true });
   await expect(page.getByText(/may fail/).first()).toBeAttached();
   await expect(answers).toHaveCount(0);
-  await page.getByRole('button', { name: 'Reveal' }).click();
+  await page.getByRole('button', { name: 'Explain the state' }).click();
   await expect(answers.first()).toBeVisible();
 });

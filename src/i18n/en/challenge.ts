@@ -2,10 +2,9 @@
 
 export const challenge = {
   region: 'Challenge',
-  timeLeft: (time: string) => `${time} left`,
-  timeLeftAtStart: (time: string) => `Time limit ${time} from your first action`,
+  rules: (time: string) => `Rules · ${time} left`,
+  clockRule: 'The limit is in virtual time, which starts with your first action, and stands still while you pause.',
   startClock: 'Start clock',
-  timeLeftTitle: 'Virtual time. It stands still while you pause.',
   allowed: (kinds: readonly string[]) => `Allowed: ${['reads', ...kinds].join(', ')}`,
   forbidden: (kinds: readonly string[]) => `Not allowed: ${kinds.join(', ')}`,
   kinds: {
@@ -35,7 +34,8 @@ export const challenge = {
   hideHint: 'Hide hint',
   hint: (number: number, count: number) => `Hint ${number} of ${count}:`,
   reveal: 'Reveal',
-  revealChallenge: 'Show the explanations, which may give the answer away',
+  showExplanations: 'Explain the state',
+  revealChallenge: 'Say why the cluster is in its state, which may give the answer away',
   revealDrill: 'Show the cluster diagram, the Raft log and the faults',
   operatorTools: 'You have the console, server logs and metrics. For example:',
   tryAgain: 'Try again',

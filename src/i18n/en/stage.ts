@@ -191,6 +191,8 @@ export const stage = {
   timeouts: (ms: number, seconds: number) => `heartbeat ${ms} ms · election timeout ${seconds} s`,
   preVoteSetting: (isOn: boolean) => `PreVote: ${isOn ? 'on' : 'off'}`,
   elapsed: (duration: string, action: string) => `${duration} since ${action}`,
+  putTook: (duration: string) => `The put took ${duration}`,
+  requestTook: (duration: string) => `The request took ${duration}`,
   elapsedSince: {
     put: 'the put was sent',
     moveLeader: 'move-leader was sent',

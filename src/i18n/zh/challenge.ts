@@ -3,10 +3,9 @@ import type { challenge as english } from '../en/challenge.ts';
 
 export const challenge: typeof english = {
   region: '挑战',
-  timeLeft: (time) => `剩余 ${time}`,
-  timeLeftAtStart: (time) => `限时 ${time}，首次操作后计时`,
+  rules: (time) => `规则 · 剩余 ${time}`,
+  clockRule: '按虚拟时间计时，从首次操作开始，暂停时不计时。',
   startClock: '开始计时',
-  timeLeftTitle: '按虚拟时间计算，暂停时不计时。',
   allowed: (kinds) => `允许：${['读取', ...kinds].join('、')}`,
   forbidden: (kinds) => `禁止：${kinds.join('、')}`,
   kinds: {
@@ -36,7 +35,8 @@ export const challenge: typeof english = {
   hideHint: '收起提示',
   hint: (number, count) => `提示 ${number}/${count}：`,
   reveal: '揭晓',
-  revealChallenge: '显示讲解（可能会透露答案）',
+  showExplanations: '解释当前状态',
+  revealChallenge: '说明集群为何处于当前状态（可能会透露答案）',
   revealDrill: '显示集群图、Raft 日志和故障',
   operatorTools: '可用的工具有终端、服务日志和监控指标。例如：',
   tryAgain: '再试一次',

@@ -168,6 +168,8 @@ export const stage: typeof english = {
   timeouts: (ms, seconds) => `心跳间隔 ${ms} ms · 选举超时 ${seconds} 秒`,
   preVoteSetting: (isOn) => `PreVote：${isOn ? '开启' : '关闭'}`,
   elapsed: (duration, action) => `${action}后 ${duration}`,
+  putTook: (duration) => `put 耗时 ${duration}`,
+  requestTook: (duration) => `请求耗时 ${duration}`,
   elapsedSince: {
     put: 'put 发出',
     moveLeader: 'move-leader 发出',

@@ -135,12 +135,13 @@ steps:
     draw: [+values, +clients]
 challenge:
   text:
-    en: "Five members: crash as many as you can while a new put still succeeds."
-    zh: "5 节点集群：在 put 仍能成功的前提下，让尽量多的节点宕机。"
+    en: "Crash as many members as you can, and still get an OK for a new put."
+    zh: "让尽量多的节点宕机，同时新的 put 仍能成功。"
   why:
     en: "Three of five are still a quorum. Two could not commit."
     zh: "剩 3 个节点仍是多数派，只剩 2 个就无法提交了。"
   scenario: {members: 5, electionTimeouts: {1: [10]}}
+  draw: [links, roles, clients, log, commit, appends, votes]
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: count(n => true) == 3 && answered() > 0

@@ -159,12 +159,13 @@ steps:
     draw: [-appends]
 challenge:
   text:
-    en: "Let n6 and n7 fall ten entries behind, then crash n1. Get both to vote for the new leader before their logs are repaired. You can pause playback to do several things at once."
-    zh: "让 n6 和 n7 落后 10 个条目，再让 n1 宕机，并让它们在日志修复之前投票给新 Leader。暂停播放后，可以在同一时刻做多个操作。"
+    en: "Let n6 and n7 fall ten entries behind, then crash n1. Both must vote for the new leader before they catch up. Pause to do several things at once."
+    zh: "让 n6 和 n7 落后 10 个条目，再让 n1 宕机。两者须在追上之前投票给新 Leader。暂停后可同时做多个操作。"
   why:
     en: "n6 and n7 could vote, but not win: the others have newer logs. Any leader can repair them, not only the one whose entries they missed."
     zh: "n6 和 n7 可以投票，但不可能当选，因为其他节点的日志更“新”。任何一任 Leader 都能修复它们，不必是当初写下这些条目的那一任。"
   scenario: {members: 7, electionTimeouts: {1: [10], 2: [17], 3: [18], 4: [19], 5: [19], 6: [12], 7: [14]}}
+  draw: [links, roles, terms, log, commit, internalEntries, appends, votes, messageLabels]
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: >-

@@ -135,12 +135,13 @@ steps:
     show: {view: store, command: d}
 challenge:
   text:
-    en: "A new cluster of three was stopped before its first election. Predict the index of the first leader's no-op entry. Then get a leader elected, check, and run `put noop INDEX`."
-    zh: "一个新建的 3 节点集群在首次选举前全部宕机了。先猜一猜：首任 Leader 的空条目索引是几？然后启动节点选出 Leader，核对后执行 `put noop INDEX`（INDEX 换成该索引）。"
+    en: "Get this new cluster its first leader. At which index is its no-op entry? Answer with `put noop INDEX`."
+    zh: "让这个新集群选出首任 Leader。它的空条目索引是几？用 `put noop INDEX` 作答（INDEX 换成该索引）。"
   why:
     en: "Entries 1 to 3 each add one member, running or not, so the first leader's no-op entry has index 4."
     zh: "条目 1 到 3 各添加一个节点（无论它是否在运行），所以首任 Leader 的空条目索引是 4。"
   scenario: {electionTimeouts: {1: [10], 2: [13], 3: [17]}}
+  draw: [links, roles, terms, timers, votes, messageLabels, log, commit, internalEntries, panels]
   steps:
     - do: [wait 20ms, "stop n1,n2,n3"]
   goal: kv(leader(), noop) == 4

@@ -120,11 +120,12 @@ steps:
   - expect: took(m) < 300ms
 challenge:
   text:
-    en: "Make n3 the leader without a crash, and without waiting for an election timeout."
-    zh: "不让任何节点宕机，也不等选举超时，让 n3 成为 Leader。"
+    en: "Make n3 the leader, without a crash or an election timeout."
+    zh: "不让节点宕机，也不等选举超时，让 n3 成为 Leader。"
   why:
     en: "The old leader sent TimeoutNow, so n3 started an election at once: about 35 ms instead of 1 to 2 s. etcdctl returns after 0.1 s, because the member checks once per heartbeat interval."
     zh: "原 Leader 发出 TimeoutNow，n3 立即发起选举：只需约 35 ms，不用等一两秒。节点每个心跳间隔才检查一次结果，所以 etcdctl 要 0.1 秒后才返回。"
+  draw: [links, roles, terms, timers, heartbeats, votes, messageLabels]
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: leader() == n3 && count(n => true) == 3

@@ -109,12 +109,13 @@ steps:
     show: timeline
 challenge:
   text:
-    en: "Cause two split votes in a row: no leader in term 2 or in term 3. A follower's menu can trigger election timeouts."
-    zh: "连续制造两次选票瓜分：让任期 2 和任期 3 都选不出 Leader。在 Follower 的菜单里可以触发选举超时。"
+    en: "Cause two split votes in a row: no leader in term 2 or 3. A follower's menu can trigger timeouts."
+    zh: "连续制造两次选票瓜分，让任期 2 和 3 都没有 Leader。Follower 的菜单可以触发选举超时。"
   why:
     en: "You had to synchronize the timeouts twice. Raft has no limit on split votes; randomized timeouts only make a long series unlikely."
     zh: "你两次让节点同时超时才做到。Raft 并不限制选票瓜分的次数，只是靠随机超时让它很难连续发生。"
   scenario: {seed: 6, latency: 0.01, uneven: {}, electionTimeouts: {1: [10], 2: [16], 3: [17], 4: [18], 5: [19]}}
+  draw: [links, roles, terms, timers, votes, messageLabels]
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: count(n => true) >= 4 && all(n => term(n) >= 3 && vote(n) > 0 && count(m => vote(m) == n) < 3)

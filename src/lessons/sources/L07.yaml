@@ -175,6 +175,7 @@ challenge:
     en: "PreVote stops only elections that cannot be won. When a quorum has really lost its leader, the term still increases."
     zh: "PreVote 只阻止注定失败的选举。多数派真的与 Leader 失联时，任期照样会增加。"
   scenario: {preVote: true, electionTimeouts: {1: [10], 2: [13], 3: [17]}}
+  draw: [links, roles, terms, timers, votes, messageLabels, preVote]
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: term(n3) >= 3

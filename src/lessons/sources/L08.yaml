@@ -126,12 +126,13 @@ steps:
     draw: [-votes]
 challenge:
   text:
-    en: "n1, the leader of term 1, is isolated with a long log. Get a member elected whose log is shorter than both others."
-    zh: "任期 1 的 Leader n1 被隔离，日志很长。请让日志比另外两个节点都短的节点当选。"
+    en: "n1 is isolated, with a long log. Get a member elected whose log is shorter than both others."
+    zh: "n1 被隔离，日志很长。让日志比另外两个节点都短的节点当选。"
   why:
     en: "The shortest log won: its last entry has a higher term than that of its voter. The longer logs had only uncommitted entries to lose."
     zh: "最短的日志胜出：它最后一个条目的任期比投票者的大。较长的日志里多出来的，都是未提交的条目。"
   scenario: {logs: {}, electionTimeouts: {1: [10], 2: [13], 3: [17]}}
+  draw: [links, roles, terms, log, commit, internalEntries, votes, messageLabels]
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
     - do:

@@ -152,6 +152,7 @@ challenge:
   why:
     en: "The entry of term 4 reached a majority without n3, and committing it also committed entry 2."
     zh: "任期 4 的条目不经过 n3 也达到了多数派，条目 2 随它一并提交。"
+  draw: [links, roles, terms, log, commit, internalEntries, notes, appends, messageLabels, timeline]
   steps:
     - do:
         - stop n5

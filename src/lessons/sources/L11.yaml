@@ -112,11 +112,12 @@ steps:
     of: stage
 challenge:
   text:
-    en: "Make an unacknowledged write to `x` survive two leader changes before it is committed. A link's menu (right-click or long-press) can cut one direction."
-    zh: "让一条没收到响应的 `x` 写入经历两次 Leader 切换后才提交。在链路的菜单（右键或长按）里可以只切断一个方向。"
+    en: "Make a put of `x` survive two leader changes before it is committed. Right-click or long-press a link to cut one direction."
+    zh: "让一条 `x` 的写入经历两次 Leader 切换后才提交。右键或长按链路，可以只切断一个方向。"
   why:
     en: "Each new leader had the entry in its log, and the last one committed it."
     zh: "每一任新 Leader 的日志里都有这条写入，最后一任提交了它。"
+  draw: [links, roles, terms, clients, log, commit, internalEntries, appends, replies, votes, timeline]
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: outlived(x) >= 2

@@ -101,15 +101,18 @@ steps:
     draw: [-appends]
 challenge:
   text:
-    en: "Partition the cluster for three seconds, so that n1 stays the leader. A member's menu can isolate it."
-    zh: "制造一次持续 3 秒的网络分区，并让 n1 继续担任 Leader。在节点的菜单里可以隔离它。"
+    en: "Partition the cluster for three seconds, and keep n1 the leader. A member's menu can isolate it."
+    zh: "制造 3 秒的网络分区，并让 n1 一直是 Leader。在节点的菜单里可以隔离它。"
   why:
     en: "The leader is on the majority side, so no election starts there. PreVote keeps the minority side from increasing its term."
     zh: "Leader 在多数派一侧，这一侧不会发起选举；少数派一侧通不过 PreVote，任期也不会增加。"
+  draw: [links, roles, terms, heartbeats, timers, votes, elapsed]
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: parted() >= 3s && leader() == n1 && all(n => term(n) == 1)
   allowed: [write, cut, heal]
+  # Partition puts the leader in the minority.
+  hiddenActions: [split]
   limit: 2m
   hints:
     - en: "A leader stays in office only while it hears from a majority."

@@ -107,6 +107,7 @@ challenge:
   why:
     en: "x=1 was on two of three disks before its OK. Every majority includes one of them, and that member votes only for a log that has x=1."
     zh: "返回 OK 之前，x=1 已在 2 个节点上落盘。任何多数派都包含其中至少一个，而它只会投票给含有 x=1 的日志。"
+  draw: [links, roles, terms, values, log, commit, internalEntries, votes]
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
     - do:

@@ -175,11 +175,12 @@ steps:
     of: stage
 challenge:
   text:
-    en: "Get three different values from three `get x --consistency=s` at the same instant. Commands that you enter while playback is paused start together, each in a console of its own."
-    zh: "在同一时刻发出三个 `get x --consistency=s`，让它们返回三个不同的值。暂停播放后，在不同终端里输入的命令会同时发出。"
+    en: "Make three `get x --consistency=s` return three different values at the same instant. Pause, and enter each in its own console."
+    zh: "让三个 `get x --consistency=s` 在同一时刻返回三个不同的值。暂停后，在三个终端里各输入一条。"
   why:
     en: "Each member read its local store: n3 was isolated, and n2 learns of a commit slightly later than n1."
     zh: "每个节点读的都是本地存储：n3 被隔离，n2 得知提交又比 n1 稍晚。"
+  draw: [links, roles, values, clients, log, commit, appends, timeline]
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: answers() == 3

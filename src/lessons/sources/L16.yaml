@@ -209,17 +209,20 @@ steps:
     show: {view: store, command: t2}
 challenge:
   text:
-    en: "In one transaction (`txn -i`), set order to paid and create /req/42 to record the request. Then send the same transaction again: it must change nothing."
-    zh: "用一个事务（`txn -i`）把 order 改为 paid，并创建 /req/42 记录这次请求。然后原样再发一次：这次重试不能改动任何数据。"
+    en: "In one `txn -i`, set `order` to `paid` and create `/req/42`. Then send the same transaction again: it must change nothing."
+    zh: "用一个 `txn -i` 把 `order` 改为 `paid`，并创建 `/req/42`。再原样发一次：这次不能改动任何数据。"
   why:
     en: "The request's key is written atomically with the order, so it exists exactly if the request counted. A retry that checks it is idempotent."
     zh: "请求的 key 与订单是原子写入的：它存在，就说明这次请求已生效。重试时先检查它，就能保证幂等。"
   show: store
+  draw: [links, roles, clients, storeDetails]
   steps:
     - until: leader() == n1 && all(n => applied(n) >= 8)
     - do: [n1$ put order new, wait 300ms]
   goal: retried() && kv(n1, order) == paid && ver(n1, order) == 2 && mod(n1, '/req/42') == mod(n1, order) && rev(n1) == mod(n1, order)
   allowed: [write]
+  # It would write the order outside the transaction.
+  hiddenActions: [put]
   limit: 10m
   hints:
     - en: "`txn -i` asks for the compares, the success branch and the failure branch. An empty line ends each part."

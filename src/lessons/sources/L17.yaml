@@ -124,12 +124,13 @@ steps:
     of: log
 challenge:
   text:
-    en: "Starting again from revision 4, give the key `k` version 3 (three writes) and create_revision 10 (created at revision 10)."
-    zh: "从 revision 4 重新开始，让 key `k` 的 version 为 3（写入 3 次），create_revision 为 10（在 revision 10 创建）。"
+    en: "Give the key `k` version 3 and create_revision 10. The store starts at revision 4."
+    zh: "从 revision 4 开始，让 key `k` 的 version 为 3，create_revision 为 10。"
   why:
     en: "Every change to any key advances the revision. Only puts of k advance its version."
     zh: "任何 key 的修改都会推进 revision；只有对 k 的 put 才会增加它的 version。"
   show: store
+  draw: [terms, storeDetails]
   steps:
     - until: leader() == n1 && applied(n1) >= 4
     - do: [n1$ put pet cat, wait 20ms, n1$ put toy ball, wait 20ms, n1$ put pet dog, wait 20ms]

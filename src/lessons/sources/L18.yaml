@@ -108,12 +108,13 @@ steps:
     show: {view: store, command: w}
 challenge:
   text:
-    en: "Write a key that `get /cron/jobs --prefix` returns although it is not in the “directory” /cron/jobs/."
+    en: "Write a key outside the “directory” /cron/jobs/ that `get /cron/jobs --prefix` still returns."
     zh: "写入一个不在 /cron/jobs/ “目录”下，却能被 `get /cron/jobs --prefix` 查到的 key。"
   why:
     en: "A prefix is just the first bytes of a key. End it with a slash to match only keys “in the directory”."
     zh: "前缀只是 key 开头的若干字节。要只匹配“目录下”的 key，前缀必须以斜杠结尾。"
   show: store
+  draw: [links, roles, terms, storeDetails]
   steps:
     - until: leader() == n1 && all(n => applied(n) >= 8)
     - do:

@@ -123,12 +123,13 @@ steps:
     draw: [+values]
 challenge:
   text:
-    en: "/svc/c has a lease of 5 s, with 2 s left. You cannot renew it, but you can crash and start members. Keep the key until the clock shows 00:14.3, when it is 13 s old."
-    zh: "/svc/c 的租约为 5 秒，还剩 2 秒。不能续约，但可以让节点宕机，也可以重新启动它。请让这个 key 保留到时钟显示 00:14.3，即总共存活 13 秒。"
+    en: "The lease of /svc/c has 2 s left. Without renewing it, keep the key until the clock shows 00:14.3. You may crash members."
+    zh: "/svc/c 的租约还剩 2 秒。让这个 key 保留到时钟显示 00:14.3。不能续约，但可以让节点宕机和重启。"
   why:
     en: "Only a leader expires leases, and each new leader restarts the countdown. A cluster with no stable leader keeps the keys of dead clients."
     zh: "只有 Leader 会让租约过期，而每个新 Leader 都会重新计时。Leader 不稳定时，已崩溃的客户端留下的 key 就一直不会消失。"
   show: leases
+  draw: [links, roles, terms, values, votes, storeDetails, timeline]
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
     - do: [g = n1$ lease grant 5, wait 100ms, n1$ put /svc/c up --lease=$g, wait 2950ms]

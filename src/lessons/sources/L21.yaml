@@ -104,12 +104,13 @@ steps:
     show: store
 challenge:
   text:
-    en: "A client read size=tiny and went offline. Change size twice, and make sure that the client can never learn the value in between."
-    zh: "某个客户端读到 size=tiny 后离线了。把 size 修改两次，并让它永远无法得知中间的那个值。"
+    en: "A client read size=tiny and went offline. Change `size` twice, and make sure it can never learn the value in between."
+    zh: "客户端读到 size=tiny 后离线了。把 `size` 修改两次，并让它永远无法得知中间的值。"
   why:
     en: "The client's relist returns the latest value, without any error. So write clients that act on the current state, not on having seen every event."
     zh: "客户端 relist 时只会读到最新值，而且没有任何报错。所以客户端应当依据当前状态行事，不能假定自己见过每个事件。"
   show: store
+  draw: [terms, storeDetails]
   steps:
     - until: leader() == n1 && applied(n1) >= 4
     - do: [n1$ put size tiny, wait 20ms]

@@ -137,11 +137,12 @@ steps:
     of: log
 challenge:
   text:
-    en: "Grow the cluster from three to five running voters. At every moment it must be able to lose one voter and keep its quorum. The members' menus can add and promote members."
-    zh: "把集群从 3 个投票节点扩到 5 个，并且全部在运行。任何时刻都要能容忍一个投票节点故障。在节点的菜单里可以添加和提升节点。"
+    en: "Grow to five running voters, using the members' menus. At every moment, the cluster must be able to lose one voter."
+    zh: "通过节点的菜单，扩容到 5 个运行中的投票节点。任何时刻都要能容忍一个投票节点故障。"
   why:
     en: "Four voters need three, so the fourth had to be running before it counted. A learner makes that possible."
     zh: "4 个投票节点需要 3 票，所以第 4 个必须先运行起来，再计入多数派。Learner 正是为此设计的。"
+  draw: [links, roles, clients, log, commit, internalEntries]
   steps:
     - until: leader() == n1 && since() >= 6500ms
   goal: voters() == 5 && count(n => isVoter(n)) == 5

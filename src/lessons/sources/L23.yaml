@@ -99,14 +99,15 @@ steps:
     show: {view: store, member: n3}
 challenge:
   text:
-    en: "n3 is down, and the leader has discarded the entry that it needs next. Bring n3 up to date without a snapshot. Select a member to start it or to make it the leader."
-    zh: "n3 已宕机，它接下来需要的条目已被 Leader 丢弃。请不用快照，让 n3 追上日志。点击节点，可以启动它，或把 Leader 转移给它。"
+    en: "n1 has discarded the entry that n3 needs next. Bring n3 up to date without a snapshot. A member's menu can make it the leader."
+    zh: "n3 需要的下一个条目已被 n1 丢弃。不用快照，让 n3 追上日志。在节点的菜单里可以转移 Leader。"
   why:
     en: "Each member compacts its own log, at its own time. n2 still had the entries, so as the leader it could send them."
     zh: "各节点独立压缩自己的日志，时机不一定相同。n2 还留着那些条目，它成为 Leader 后就能直接发送。"
   # The task needs the log. Without a view of its own, the challenge would keep the Store.
   show: console
   scenario: {snapshotCount: 8}
+  draw: [links, roles, log, commit, appends, messageLabels]
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
     - do: a = n1$ for i in $(seq 7); do etcdctl put k $i; done

@@ -134,12 +134,13 @@ steps:
 # The keys are put directly, because those of `etcdctl lock` end in 16 hex digits, which are hard to type.
 challenge:
   text:
-    en: "Alice's lock key `job/alice` has expired, and `job/bob` holds the lock. Send Bob's `put report fresh` and Alice's `put report stale`, each in a `txn -i` that compares their own key: `create(\"KEY\") = \"REVISION\"`."
-    zh: "Alice 的锁 key `job/alice` 已过期，`job/bob` 持有锁。请发送 Bob 的 `put report fresh` 和 Alice 的 `put report stale`：各用一个 `txn -i`，比较自己的 key：`create(\"KEY\") = \"REVISION\"`。"
+    en: "With `txn -i`, send Bob's `put report fresh` if `create(\"job/bob\") = \"3\"`. Guard Alice's `put report stale` likewise: her expired `job/alice` had create_revision 2."
+    zh: "用 `txn -i` 发送 Bob 的 `put report fresh`，条件是 `create(\"job/bob\") = \"3\"`。再照此发送 Alice 的 `put report stale`：已过期的 `job/alice` 的 create_revision 是 2。"
   why:
     en: "Both clients did the same thing, and neither had to know who held the lock. etcd checked that at the moment of each write."
     zh: "两个客户端的做法完全一样，谁都不必知道锁在谁手里：etcd 会在写入的那一刻检查。"
-  show: store
+  show: keys
+  draw: [links, roles, clients, storeDetails]
   steps:
     - *ready
     - do:
@@ -157,6 +158,8 @@ challenge:
   goal: guarded(n1, report, fresh, 'job/bob') && guarded(n1, report, stale, 'job/alice')
   always: keys(n1, 'job/') == 1 && create(n1, 'job/bob') == 3 && ver(n1, report) == guarded(n1, report, fresh, 'job/bob')
   allowed: [write]
+  # It would overwrite Bob's lock, or the report without a guard.
+  hiddenActions: [put]
   limit: 10m
   hints:
     - en: 'A guard has the form `create("KEY") = "REVISION"`. `job/alice` was created at revision 2, and `job/bob` at 3.'

@@ -1,5 +1,7 @@
-/** Hides the buttons and menu items that a challenge forbids, or that have no part in a lesson. */
-import type { ActionKind } from '../../workers/index.ts';
+/** Hides the buttons and menu items that a challenge forbids or does not offer. */
+import type { ActionKind, ChallengeRules, QuickAction } from '../../workers/index.ts';
+
+export type ChallengeActions = Pick<ChallengeRules, 'allowed' | 'hiddenActions'>;
 
 /** The kind of action of each button of the action bar, and of each item of the stage's menus, by its id. */
 const KINDS: Readonly<Record<string, readonly ActionKind[]>> = {
@@ -35,8 +37,15 @@ const KINDS: Readonly<Record<string, readonly ActionKind[]>> = {
   faults: ['workload', 'messages', 'disk', 'clock', 'clients'],
 };
 
-/** @param id e.g. `stop`, or `cut-1-2` for a kind of `cut` @param kinds undefined: all */
-export function isOffered(id: string, kinds: readonly ActionKind[] | undefined): boolean {
+/** @param id e.g. `stop`, or `cut-1-2` for a kind of `cut` @param actions undefined: all */
+export function isOffered(id: string, actions: ChallengeActions | undefined): boolean {
   const needed = KINDS[id] ?? KINDS[id.split('-')[0] ?? ''];
-  return kinds === undefined || needed === undefined || needed.some((kind) => kinds.includes(kind));
+  if (actions === undefined || needed === undefined) return true;
+  // A member's menu sends the same put as the quick action. Its other items let the user choose the target.
+  if (id === 'put' && actions.hiddenActions?.includes(id)) return false;
+  return needed.some((kind) => actions.allowed.includes(kind));
+}
+
+export function isQuickActionOffered(id: QuickAction, actions: ChallengeActions | undefined): boolean {
+  return isOffered(id, actions) && !actions?.hiddenActions?.includes(id);
 }

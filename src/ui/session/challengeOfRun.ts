@@ -3,13 +3,18 @@ import { deepEqual } from '../../base/index.ts';
 import { type Challenge, challengeOf } from '../../lessons/index.ts';
 import type { Run } from '../../workers/index.ts';
 
-const RULES = ['text', 'goal', 'always', 'impossibleAfter', 'allowed', 'limit'] as const;
+const RULES = ['goal', 'always', 'impossibleAfter', 'allowed', 'limit'] as const;
 
-/** Whether the run's challenge has the same scenario, start time and rules. */
+/** Whether the run's challenge has the same scenario, start and rules. Its task may be worded differently. */
 export function matchesChallenge(run: Run, challenge: Challenge): boolean {
   const annotated = run.state().annotations.challenge;
   if (annotated?.at !== challenge.run.end) return false;
+  if (!hasSameTask(run, challenge) && !deepEqual(annotated.setup, challenge.run.journal)) return false;
   return RULES.every((name) => deepEqual(annotated[name], challenge[name])) && deepEqual(run.scenario, challenge.run.scenario);
+}
+
+export function hasSameTask(run: Run, challenge: Challenge | undefined): boolean {
+  return deepEqual(run.state().annotations.challenge?.text, challenge?.text);
 }
 
 /**

@@ -3,7 +3,7 @@
 import { act } from 'react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ENGLISH, loadMessages, withClientNames } from '../../../src/i18n/index.ts';
-import { INTRO_ID } from '../../../src/lessons/index.ts';
+import { INTRO_ID, runWithChallenge } from '../../../src/lessons/index.ts';
 import { type Action, freshScenario, MILLISECOND } from '../../../src/sim/index.ts';
 import { DrawnParts } from '../../../src/ui/app/DrawnParts.tsx';
 import { AppProvider, createAppServices, MessagesProvider } from '../../../src/ui/core/appContext.tsx';
@@ -18,6 +18,7 @@ import { Stage } from '../../../src/ui/regions/stage/Stage.tsx';
 import { createBranchManager } from '../../../src/ui/session/branches/branchManager.ts';
 import { resetCluster } from '../../../src/ui/session/replaceRun.ts';
 import { type ActionKind, DEFAULT_PARTS, type PicturePart, type Run } from '../../../src/workers/index.ts';
+import { releasedLesson } from '../../released/course.ts';
 import { openInlineRun, put } from '../inlineRun.ts';
 import { createInlineApp } from '../learn/tutorial/inlineApp.ts';
 import { createTestRoot } from '../testRoot.ts';
@@ -160,6 +161,16 @@ test('latencies and the elapsed time are drawn only on request', () => {
     '10 ms',
     '80 ms since the put was sent',
   ]);
+});
+
+test.each([
+  [2_310, '10 ms since the put was sent'],
+  [2_380, 'The put took 24 ms'],
+])('in a challenge, the elapsed time ends at the response: %d ms', (ms, text) => {
+  const run = open(ms);
+  const { challenge } = runWithChallenge({ ...releasedLesson('L01').challenge, draw: ['elapsed'] });
+  run.setAnnotations({ title: '', marks: [], challenge });
+  expect(textsOf(render(run), '[role="timer"]')).toEqual([text]);
 });
 
 test('settings are drawn only on request', () => {

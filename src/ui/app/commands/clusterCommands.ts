@@ -1,5 +1,6 @@
 /** The commands that act on the current cluster, taken from the quick actions and from the menus of members and links. */
 import { frameAfter, isPresent, type MemberFrame } from '../../../view/index.ts';
+import { isQuickActionOffered } from '../../core/offeredActions.ts';
 import { labelOf, press } from '../../regions/headline/ActionBar.tsx';
 import { actionBarItems } from '../../regions/headline/actionBarItems.ts';
 import type { StageMenuItem } from '../../regions/stage/menus/MenuPopover.tsx';
@@ -7,7 +8,8 @@ import { linkMenuItems, type MemberMenuContext, memberMenuItems } from '../../re
 import type { PageCommand, PageCommandContext } from './command.ts';
 
 export function quickActionCommands({ app, messages }: PageCommandContext): readonly PageCommand[] {
-  const items = actionBarItems(app.runs.getState().run.frame());
+  const { challengeActions } = app.pageState.getState();
+  const items = actionBarItems(app.runs.getState().run.frame()).filter(({ type }) => isQuickActionOffered(type, challengeActions));
   // Starting a member is one of that member's commands.
   return items
     .filter((item) => item.type !== 'start' && (item.type !== 'stop' || item.member !== 0))

@@ -5,8 +5,9 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { shallow } from 'zustand/vanilla/shallow';
 import { deepEqual } from '../../../base/index.ts';
-import type { Action, ActionKind, ClientBridgeState, Mark } from '../../../workers/index.ts';
+import type { Action, ClientBridgeState, Mark } from '../../../workers/index.ts';
 import { DEFAULT_DRAWN, type Drawn, drawnIn, type Picture } from '../drawn/drawnParts.ts';
+import type { ChallengeActions } from '../offeredActions.ts';
 import type { Subject } from './subject.ts';
 
 /** The region that a phone shows. */
@@ -49,7 +50,7 @@ export interface PageState {
   /** The action that the lesson's primary button performs. Doing it in another way advances the lesson too. */
   readonly stepAction: Action | undefined;
   /** The kinds of action that a challenge allows, until its verdict. Undefined: all. */
-  readonly challengeActions: readonly ActionKind[] | undefined;
+  readonly challengeActions: ChallengeActions | undefined;
   /** Undefined while no console is mounted. */
   readonly prompt: PromptHandle | undefined;
   /** The key whose value is shown under each member. */

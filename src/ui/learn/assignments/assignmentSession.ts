@@ -8,6 +8,7 @@ import type { AppServices } from '../../core/appContext.tsx';
 import { GUIDED_RUN } from '../../core/stores/activity.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { storeAssignment } from '../../persistence/storedAssignments.ts';
+import { hasSameTask } from '../../session/challengeOfRun.ts';
 import { beginOpenRequest } from '../../session/openRequests.ts';
 import { closeGuidedRun, leaveGuidedRuns, suspendActivity } from '../../session/replaceRun.ts';
 import { type Continuation, challengeSessionOf } from '../challenge/challengeSession.ts';
@@ -161,7 +162,9 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
     if (runs.getState().activity.type === 'grading') gradedId = id;
     const { resetAt } = store.getState().progress;
     const isDiscarded = attemptRuns.has(id) && attemptRuns.get(id) !== resetAt;
-    const index = id === gradedId || isDiscarded ? undefined : [store.getState().challengeAt, ...items.keys()].find(isOpen);
+    const matches = id === gradedId || isDiscarded ? [] : [store.getState().challengeAt, ...items.keys()].filter(isOpen);
+    // Two items may differ only in their task.
+    const index = matches.find((each) => hasSameTask(runs.getState().run, challengeAt(each))) ?? matches[0];
     const challenge = challengeAt(index);
     store.setState({ challengeAt: index });
     detachChallenge();

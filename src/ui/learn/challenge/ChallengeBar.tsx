@@ -1,4 +1,4 @@
-/** The current run's challenge, above the headline: its task and rules, hints on request, feedback and the verdict. */
+/** The current run's challenge: its task and rules, hints on request, feedback and the verdict. */
 
 import { useEffect, useRef, useSyncExternalStore } from 'react';
 import { type Challenge, isPassed } from '../../../lessons/index.ts';
@@ -8,7 +8,9 @@ import { Banner } from '../../components/Banner.tsx';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { isFocusFree } from '../../core/focusRecovery.ts';
+import { isShortText } from '../../core/format/estimateTextWidth.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { PHONE, useFrameValue, useLanguage, useMedia, useRunState } from '../../core/hooks.ts';
 import { reveal, useIsUnrevealed } from '../../core/operatorView.ts';
@@ -37,6 +39,7 @@ export function ChallengeBar() {
   }, []);
   const isUnrevealed = useIsUnrevealed();
   useHideExplanation(container, isUnrevealed && challenge !== undefined ? 'challenge' : undefined);
+  const drawn = useDrawn();
   const hintElement = useRef<HTMLParagraphElement>(null);
   // In a short window a hint can begin below the visible part of the headline.
   useEffect(() => {
@@ -66,7 +69,7 @@ export function ChallengeBar() {
           <InlineMarkup>{challenge.story[language]}</InlineMarkup>
         </p>
       )}
-      <p className={styles.task} data-task>
+      <p className={styles.task} data-task={challenge.story === undefined && isShortText(challenge.text.en) ? 'short' : 'long'}>
         <InlineMarkup>{challenge.text[language]}</InlineMarkup>
       </p>
     </>
@@ -78,7 +81,7 @@ export function ChallengeBar() {
           {hint < 0 ? texts.showHint : hint + 1 < hints.length ? texts.nextHint : texts.hideHint}
         </Button>
       )}
-      {isUnrevealed && (
+      {isUnrevealed && (challenge.story || drawn.headline || drawn.card) && (
         <Button
           data-action="revealChallenge"
           title={challenge.story ? texts.revealDrill : texts.revealChallenge}
@@ -87,7 +90,7 @@ export function ChallengeBar() {
             takeFocus(container.current);
           }}
         >
-          {texts.reveal}
+          {challenge.story ? texts.reveal : texts.showExplanations}
         </Button>
       )}
       <Button
@@ -101,6 +104,7 @@ export function ChallengeBar() {
       {owner?.next === undefined && (
         <CloseButton data-action="leaveChallenge" label={texts.leave} title={texts.leave} onClick={() => leave(app)} />
       )}
+      {verdict === undefined && <Rules challenge={challenge} />}
     </>
   );
   const footer = (
@@ -123,12 +127,9 @@ export function ChallengeBar() {
       buttons={buttons}
       footer={footer}
     >
-      <div className={styles.text}>
-        {verdict === undefined && <Rules challenge={challenge} isWaiting={isWaiting} />}
-        <p role="status">
-          <Result {...state} challenge={challenge} />
-        </p>
-      </div>
+      <p className={styles.text} role="status">
+        <Result {...state} challenge={challenge} />
+      </p>
     </Banner>
   );
 }
@@ -142,22 +143,21 @@ function leave({ runs, toasts }: AppServices): void {
   toasts.getState().show({ text: (messages) => messages.challenge.left, undo: () => set(challenge), tone: 'done' });
 }
 
-/** The time left at the playhead, and the shorter of the lists of allowed and forbidden actions. */
-function Rules({ challenge, isWaiting }: { readonly challenge: Challenge; readonly isWaiting: boolean }) {
+/** The time left at the playhead. Unfolded, also the shorter of the lists of allowed and forbidden actions. */
+function Rules({ challenge }: { readonly challenge: Challenge }) {
   const texts = useMessages().challenge;
   const { allowed, limit, run } = challenge;
   const seconds = useFrameValue(({ time }) => Math.ceil(Math.max(0, Math.min(limit, run.end + limit - time)) / 1e6));
   const forbidden = ACTION_KINDS.filter((kind) => !allowed.includes(kind));
   const names = (kinds: typeof allowed) => kinds.map((kind) => texts.kinds[kind]);
   return (
-    <p className={styles.secondary}>
-      <span title={texts.timeLeftTitle}>
-        {(isWaiting ? texts.timeLeftAtStart : texts.timeLeft)(formatClock(seconds * 1e6).slice(0, -4))}
-      </span>
-      {forbidden.length > 0 && ' · '}
-      {forbidden.length > 0 &&
-        (forbidden.length < allowed.length ? texts.forbidden(names(forbidden)) : texts.allowed(names(allowed)))}
-    </p>
+    <details className={styles.rules}>
+      <summary>{texts.rules(formatClock(seconds * 1e6).slice(0, -4))}</summary>
+      {forbidden.length > 0 && (
+        <p>{forbidden.length < allowed.length ? texts.forbidden(names(forbidden)) : texts.allowed(names(allowed))}</p>
+      )}
+      <p>{texts.clockRule}</p>
+    </details>
   );
 }
 

@@ -22,7 +22,7 @@ import { reveal } from '../../core/operatorView.ts';
 import { perApp } from '../../core/perApp.ts';
 import { originOf, SCENE } from '../../core/stores/activity.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
-import { matchesChallenge } from '../../session/challengeOfRun.ts';
+import { hasSameTask, matchesChallenge } from '../../session/challengeOfRun.ts';
 import { replaceRun } from '../../session/replaceRun.ts';
 import { saveCoursePass } from './saveCoursePass.ts';
 
@@ -98,7 +98,9 @@ function createChallengeSession(app: AppServices): ChallengeSession {
     const known = judged.get(run);
     if (known?.runChallenge === runChallenge) return known;
     const own = attached && matchesChallenge(run, attached.challenge) ? attached : undefined;
-    const challenge = own?.challenge ?? challengeOf({ ...annotations, scenario: run.scenario });
+    // A run keeps its own wording, which may be older or edited.
+    const challenge =
+      own && hasSameTask(run, own.challenge) ? own.challenge : challengeOf({ ...annotations, scenario: run.scenario });
     if (runChallenge === undefined || challenge === undefined) return undefined;
     const fresh = { runChallenge, challenge, owner: own?.owner, judge: new Judge(challenge, run.recording()) };
     judged.set(run, fresh);
@@ -142,7 +144,7 @@ function createChallengeSession(app: AppServices): ChallengeSession {
     const [challenge, verdict, miss] = [now?.challenge, now?.judge.verdict, now?.judge.miss];
     if (challenge === before.challenge && now?.owner === before.owner && verdict === before.verdict && miss === before.miss) return;
     const hint = deepEqual(challenge?.hints, before.challenge?.hints) ? before.hint : -1;
-    pageState.setState({ challengeActions: verdict === undefined ? challenge?.allowed : undefined });
+    pageState.setState({ challengeActions: verdict === undefined ? challenge : undefined });
     store.setState({ challenge, owner: now?.owner, verdict, miss, hint });
   }
 

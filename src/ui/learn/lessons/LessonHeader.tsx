@@ -5,7 +5,7 @@ import { lessonNumber } from '../../../lessons/index.ts';
 import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
-import { estimateTextWidth } from '../../core/format/estimateTextWidth.ts';
+import { isShortText } from '../../core/format/estimateTextWidth.ts';
 import { PHONE, useLanguage } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { focusConsole } from '../../core/shortcutTable.ts';
@@ -24,8 +24,6 @@ import { buttonOf } from './player/steps.ts';
 import { readingTime } from './readingTime.ts';
 import { stepPlainText } from './stepPlainText.ts';
 import { useLessonPlayer, useLessonState } from './useLessonPlayer.ts';
-
-const MAX_SHORT_CAPTION_LENGTH = 130;
 
 export function LessonHeader() {
   const current = useLessonState();
@@ -122,9 +120,7 @@ function namesAction({ steps, at, where }: LessonState): boolean {
 
 /** Decided for the whole lesson and by its English text, so that the type and the button do not change from step to step. */
 function hasShortCaptions({ steps }: LessonState): boolean {
-  return steps.every(
-    (step) => step.type !== 'caption' || estimateTextWidth(localize('en', step.mark.text)) <= MAX_SHORT_CAPTION_LENGTH,
-  );
+  return steps.every((step) => step.type !== 'caption' || isShortText(localize('en', step.mark.text)));
 }
 
 /** Replacing the run remounts the page and loses the focus. This moves it to the Next button for keyboard users. */

@@ -9,7 +9,7 @@ import type { AppActions } from '../../core/actions/appActions.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { PHONE, useFrame, useMedia, usePageState, useRunState, useStageTool } from '../../core/hooks.ts';
-import { isOffered } from '../../core/offeredActions.ts';
+import { isQuickActionOffered } from '../../core/offeredActions.ts';
 import type { StageToolState } from '../../core/stores/stageTool.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
 import { type ActionBarItem, actionBarItems, slotOf, undoesFault } from './actionBarItems.ts';
@@ -24,8 +24,8 @@ export const ActionBar = memo(function ActionBar() {
   const brief = useMedia(PHONE);
   const atLive = useRunState((state) => state.atLive);
   const mode = useStageTool((tool) => tool.mode);
-  const kinds = usePageState((page) => page.challengeActions);
-  const items = useFrame(actionBarItems, sameItems).filter(({ type }) => isOffered(type, kinds));
+  const offered = usePageState((page) => page.challengeActions);
+  const items = useFrame(actionBarItems, sameItems).filter(({ type }) => isQuickActionOffered(type, offered));
   const isExtra = (item: ActionBarItem) => undoesFault(item) && slotOf(item) !== 'split';
 
   function renderButton(item: ActionBarItem) {
@@ -59,7 +59,7 @@ export const ActionBar = memo(function ActionBar() {
   return (
     <div className={styles.actionBar} role="toolbar" aria-label={messages.chrome.quickActions} data-past={!atLive}>
       {items.filter((item) => !isExtra(item)).map(renderButton)}
-      {drawn.panels && isOffered('faults', kinds) && <FaultsButton />}
+      {drawn.panels && isQuickActionOffered('faults', offered) && <FaultsButton />}
       {items.filter(isExtra).map(renderButton)}
       {atLive ? <PendingActions /> : drawn.timeline && <BranchButton />}
     </div>

@@ -1,7 +1,7 @@
 /** The row below the members: the settings that a lesson’s stop names, and the virtual time since the last action. */
 import { useMessages } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
-import { useFrame, useFrameValue, useRun } from '../../core/hooks.ts';
+import { useFrame, useFrameValue, usePageState, useRun } from '../../core/hooks.ts';
 import styles from './Stage.module.css';
 
 /** px */
@@ -25,13 +25,22 @@ function ElapsedTime() {
   const messages = useMessages().stage;
   const run = useRun();
   const names: Partial<Record<string, string>> = messages.elapsedSince;
-  const text = useFrameValue(({ time }) => {
+  // A stop holds the clock at the moment that its text speaks of. Elsewhere it runs on, and a request's latency would be lost.
+  const endsAtResponse = usePageState(({ picture }) => picture.stopParts === undefined);
+  const text = useFrameValue(({ time, callIndex }) => {
     const last = run.journal().findLast(({ at }) => at < time);
     if (last === undefined) return undefined;
     const { action, at } = last;
+    const result = endsAtResponse && action.type === 'call' ? callIndex.byCall.get(action.call)?.result : undefined;
+    if (result !== undefined && result.at <= time)
+      return (result.request === 'put' ? messages.putTook : messages.requestTook)(formatElapsed(result.at - at));
     const type = action.type === 'call' && action.request.type in names ? action.request.type : action.type;
-    const ms = Math.round((time - at) / 1_000);
-    return messages.elapsed(ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(2)} s`, names[type] ?? messages.elapsedSince.other);
+    return messages.elapsed(formatElapsed(time - at), names[type] ?? messages.elapsedSince.other);
   });
   return text && <p role="timer">{text}</p>;
+}
+
+function formatElapsed(duration: number): string {
+  const ms = Math.round(duration / 1_000);
+  return ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(2)} s`;
 }

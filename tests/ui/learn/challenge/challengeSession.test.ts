@@ -3,7 +3,7 @@
 
 import { expect, test, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
-import { type Challenge, loadDrill, runWithChallenge } from '../../../../src/lessons/index.ts';
+import { type Challenge, loadDrill, loadLesson, runWithChallenge } from '../../../../src/lessons/index.ts';
 import { paletteEntries } from '../../../../src/ui/app/commands/paletteEntries.ts';
 import type { AppServices } from '../../../../src/ui/core/appContext.tsx';
 import { isOperatorView, reveal } from '../../../../src/ui/core/operatorView.ts';
@@ -13,6 +13,7 @@ import { openChallenge } from '../../../../src/ui/learn/challenge/openChallenge.
 import { readProgress } from '../../../../src/ui/persistence/courseProgress.ts';
 import { startChaos } from '../../../../src/ui/regions/faults/chaos/startChaos.ts';
 import { createBranchManager } from '../../../../src/ui/session/branches/branchManager.ts';
+import { withChallenge } from '../../../lessons/withChallenge.ts';
 import { releasedLesson } from '../../../released/course.ts';
 import { consolesOf, createInlineApp, pass, printed } from '../tutorial/inlineApp.ts';
 
@@ -39,6 +40,33 @@ test('a run does not hold a challenge that differs only in its scenario', async 
   const { isOpen } = challengeSessionOf(await open(challenge));
   const scenario = { ...challenge.run.scenario, seed: challenge.run.scenario.seed + 1 };
   expect([isOpen(challenge), isOpen({ ...challenge, run: { ...challenge.run, scenario } })]).toEqual([true, false]);
+});
+
+test('an attempt at an older wording keeps its text, and counts for the lesson', async () => {
+  const { challenge } = withChallenge(await loadLesson('L01'));
+  const text = { en: 'Older', zh: '旧' };
+  const app = await open({ ...structuredClone(challenge), text, draw: undefined });
+  const session = challengeSessionOf(app);
+  const onVerdict = vi.fn();
+  session.attach(challenge, { onVerdict });
+  expect(session.store.getState().challenge?.text).toEqual(text);
+  const journal = [{ at: 1, order: 0, action: { type: 'crash', member: 3 } }] as const;
+  expect(session.isOpen({ ...challenge, run: { ...challenge.run, journal } })).toBe(false);
+
+  consolesOf(app).getState().submit(1, 'put a b --endpoints=n3:2379');
+  await pass(app, 0.5);
+  await until(() => expect(outcomeOf(app)).toBe('solved'));
+  expect(onVerdict).toHaveBeenCalledOnce();
+  await until(() => expect(readProgress().L01?.isMet).toBe(true));
+});
+
+test('a retry draws the same parts, and hides the same quick actions', async () => {
+  const app = await open({ ...releasedLesson('L02').challenge, draw: ['log'], hiddenActions: ['put'] });
+  challengeSessionOf(app).tryAgain();
+  await pass(app, 0.1);
+  expect(Object.keys(app.pageState.getState().drawn)).toEqual(['log', 'prompt', 'quickActions', 'play']);
+  const keys = paletteEntries({ app, language: 'en', messages: ENGLISH }, []).map(({ key }) => key);
+  expect(keys.filter((key) => key.startsWith('quickActions/'))).toEqual(['quickActions/stop']);
 });
 
 test.each<[string, (app: AppServices) => unknown]>([

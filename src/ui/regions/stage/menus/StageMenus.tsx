@@ -51,7 +51,7 @@ function MemberMenu({ ordinal, layout, onClose }: MemberMenuProps) {
   const { panels } = useDrawn();
   const [isExpanded, setExpanded] = useState(false);
   const isFull = panels || isExpanded;
-  const allowed = usePageState((page) => page.challengeActions);
+  const allowed = usePageState((page) => page.challengeActions?.allowed);
   const isBasic = !isFull && allowed === undefined;
   const inspect = useHasInspector() && panels ? app.inspect : undefined;
   const messages = useMessages().stage;

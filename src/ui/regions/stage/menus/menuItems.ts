@@ -72,7 +72,7 @@ export function shortMemberMenu(
   const kinds = allowed.filter((kind) => !BASIC_KINDS.includes(kind));
   // An item without a kind is always offered.
   const isNeeded = ({ id, submenu = [] }: StageMenuItem): boolean =>
-    isOffered(id, []) ? submenu.flat().some(isNeeded) : isOffered(id, kinds);
+    isOffered(id, { allowed: [] }) ? submenu.flat().some(isNeeded) : isOffered(id, { allowed: kinds });
   return kinds.length === 0 ? basic : [...basic, ...fullMemberMenu(member, context).flat().filter(isNeeded)];
 }
 
