@@ -49,6 +49,7 @@ export { type FlightSummary, summarizeFlights, topicOf } from './flightSummaries
 export { repairOf } from './fold/faults/messages.ts';
 export { activeFaultsOf, describeAction, describeFault, undoFault } from './fold/faults/table.ts';
 export { STOP_WORKLOAD } from './fold/faults/workload.ts';
+export { HOLD_POINT } from './fold/flights.ts';
 export { type WatchResult, watchResultAt } from './fold/readResults.ts';
 export { recordedRow } from './fold/rowStore.ts';
 export {

@@ -113,9 +113,9 @@ export function inspectRing(page: Page): Promise<RingReport> {
           problems.push(`${name} overlaps ${other.name}`);
       for (const member of members)
         if (distanceFrom(label, member) < member.r - 6) problems.push(`${name} lies on n${member.name}`);
-      // A wall's button lies on its wall. It and the labels of faults and messages have a background, which hides the links.
+      // A wall's button lies on its wall. It and the labels of faults, clients and messages have a background, which hides the links.
       if (element.closest('[data-wall], [data-flight-label]') !== null) continue;
-      const lines = element.matches('[data-fault-label]') ? walls : [...walls, ...links];
+      const lines = element.matches('[data-fault-label], [data-client-at]') ? walls : [...walls, ...links];
       if (lines.some((line) => pointsOf(line).some((at) => distanceFrom(label, at) === 0)))
         problems.push(`a line runs through ${name}`);
       const from = members.find((member) => member.name === label.owner);

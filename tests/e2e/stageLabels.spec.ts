@@ -97,7 +97,8 @@ function drawSituation(prng: Prng, members: number, turn: number) {
     ...faults.map((fault) => [4, fault] as const),
   ];
   const journal = steps.map(([at, action], order) => ({ at: Math.round(at * SECOND), order, action }));
-  const clients = { [one]: /^put abcdef yellow\S/, [other]: /^put abcdef purple\S/, [reader]: /^get abcdef.*uvwxyz$/ };
+  // On a phone, the labels of the wall and the faults can leave no room for the key.
+  const clients = { [one]: /^put abcdef yellow\S/, [other]: /^put (abcdef|…) purple\S/, [reader]: /^get abcdef.*uvwxyz$/ };
   return { plan: { scenario: { members, seed: 7 }, journal, nextCall: 5, openAt: between(prng, 42, 60) * 100_000 }, clients };
 }
 
@@ -125,7 +126,7 @@ for (const [index, { presentation, sizes }] of WINDOWS.entries())
           expect.soft(report.smallestFont, state).toBeGreaterThanOrEqual(presentation ? 16 : 12);
           expect
             .soft(report.values, state)
-            .toEqual(Array(running).fill(expect.stringMatching(/^(abcdef=)?(uvwxyz|yellow|purple)/)));
+            .toEqual(Array(running).fill(expect.stringMatching(/^(abcdef=)?(uvw…→)?(uvwxyz|yellow|purple)/)));
           const expected = Object.entries(clients).map(([member, text]) => [member, expect.stringMatching(text)]);
           expect.soft(report.clients, state).toEqual(Object.fromEntries(expected));
         }

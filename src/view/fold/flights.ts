@@ -34,7 +34,7 @@ export function loseFlight(fold: Fold, flight: Flight): void {
 }
 
 /** Where a held message waits, as a fraction of its link: short of the middle, so that the two directions are apart. */
-const HOLD_POINT = 0.35;
+export const HOLD_POINT = 0.35;
 
 export function foldMessageFault(fold: Fold, row: Row, { actions }: FoldContext): void {
   const { time, a, b, ref } = row;

@@ -39,3 +39,14 @@ test('a client for which the label has no rows stands nearby, with a line to its
     [WATCH, true],
   ]);
 });
+
+test('without any free space, a put keeps its value', () => {
+  const box = { width: 360, height: 330 };
+  const cards = placeClientCards(
+    [[{ ...LOCK, request: 'put abcdef purple' }]],
+    layoutStage(5, box, 42),
+    [],
+    [{ x: 0, y: 0, ...box }],
+  );
+  expect(cards[0]?.request).toEqual(['put … purple']);
+});

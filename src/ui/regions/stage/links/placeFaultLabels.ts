@@ -1,4 +1,5 @@
 /** Places the labels of link faults and client faults, which come last on the stage. */
+import { HOLD_POINT } from '../../../../view/index.ts';
 import { createPlacer } from '../geometry/labelPlacer.ts';
 import { linkSegment, linkSegments, type StageLayout, scissorsPosition } from '../geometry/layout.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
@@ -10,6 +11,8 @@ export interface FaultLabel {
   readonly forms: readonly string[];
   /** The link that it lies on; without one, it lies near the middle of the ring. */
   readonly link?: readonly [number, number];
+  /** The directed links on which held messages wait. */
+  readonly held?: readonly (readonly [number, number])[];
   /** It states a setting of the scenario, and lacks the colour of faults. */
   readonly isSetting?: true;
 }
@@ -26,7 +29,7 @@ export function placeFaultLabels(
 ): readonly (Rect & Pick<FaultLabel, 'isSetting'> & { readonly text: string })[] {
   const place = createPlacer({ ring: layout, links: linkSegments(layout), walls, labels: occupied });
   const middle = meanOf(layout.members);
-  return labels.flatMap(({ forms, link, isSetting }) => {
+  return labels.flatMap(({ forms, link, held = [], isSetting }) => {
     const candidates = forms.flatMap((text) => {
       const lines = text.split('\n');
       const width = Math.max(...lines.map((line) => textWidth(line, layout))) + 8;
@@ -35,10 +38,12 @@ export function placeFaultLabels(
         return gridOver(layout.box, size, (rect) =>
           Math.hypot(rect.x + width / 2 - middle.x, rect.y + size.height / 2 - middle.y),
         ).map((rect) => ({ ...rect, text }));
-      // Preferably clear of the link's scissors and cut bars.
+      // Preferably clear of held messages, and then of the link's scissors and cut bars.
+      const queues = held.map((each) => along(linkSegment(layout, ...each), HOLD_POINT));
+      const coversQueue = (rect: Rect) => Number(queues.some((queue) => distanceTo(rect, queue) < layout.glyph));
       const coversScissors = (rect: Rect) => Number(distanceTo(rect, scissorsPosition(layout, ...link)) < 10);
       return FRACTIONS.map((fraction) => ({ ...rectAround(along(linkSegment(layout, ...link), fraction), size), text })).sort(
-        (a, b) => coversScissors(a) - coversScissors(b),
+        (a, b) => coversQueue(a) - coversQueue(b) || coversScissors(a) - coversScissors(b),
       );
     });
     // Messages would cover a label that lies on its link.

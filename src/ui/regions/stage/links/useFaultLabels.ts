@@ -29,10 +29,13 @@ function faultLabelsOf(frame: Frame, all: Messages, drawn: Drawn): readonly Faul
   const { pausedClients: paused, isolatedClients: isolated } = frame.faults;
   const ordinals = presentOrdinals(frame);
   const links = memberPairs(drawn.links ? ordinals : []).map(([a, b]) => linkFaults(frame, a, b, all));
+  const held = frame.faults.rules
+    .flatMap((rule) => (rule.type === 'hold' ? rule.links : []))
+    .filter((link) => link.every((member) => ordinals.includes(member)));
   return [
     ...(paused.length === 0 ? [] : [{ forms: [all.stage.clientsPaused(paused.map(all.console.clientName).join(', '))] }]),
     ...(isolated.length === 0 ? [] : [{ forms: [all.stage.clientsIsolated(isolated.map(all.console.clientName).join(', '))] }]),
-    ...linkLabels(links, ordinals.length, all.stage),
+    ...linkLabels(links, ordinals.length, all.stage).map((label) => ({ ...label, held })),
     ...(drawn.latencies ? latencyLabels(frame, links, all.stage) : []),
   ];
 }

@@ -19,7 +19,7 @@ import {
   rectCrossesSegment,
   type Segment,
 } from '../geometry/primitives.ts';
-import { shorten, textWidth, wrap } from '../geometry/textWidth.ts';
+import { shorten, shorterPaths, textWidth, wrap } from '../geometry/textWidth.ts';
 import type { ClientView } from './clientViews.ts';
 
 interface CardText extends Box {
@@ -85,11 +85,12 @@ export function placeClientCards(
     const inLabel = (size: Box) => (slot === undefined ? [] : positionsAt(slot, size, owner, layout));
     const nearby = (size: Box) => positionsAround(owner, size, ring);
     const lastResort = (): (Stack & Position) | undefined => {
-      if (slot === undefined) return attempt(true, nearby, true) ?? attempt(false, nearby, true);
+      if (slot === undefined) return attempt(false, nearby, true);
       const form = stackOf(slot.width, false);
       return { ...form, ...alignIn(slot, form, slot.align) };
     };
-    const found = attempt(true, inLabel) ?? attempt(true, nearby) ?? attempt(false, inLabel) ?? lastResort();
+    const whole = (coversLinks: boolean) => attempt(true, inLabel, coversLinks) ?? attempt(true, nearby, coversLinks);
+    const found = whole(false) ?? whole(true) ?? attempt(false, inLabel) ?? lastResort();
     if (found === undefined) return;
     let { y } = found;
     for (const text of slot?.isAbove ? found.texts.toReversed() : found.texts) {
@@ -125,9 +126,10 @@ function cardText(view: ClientView, maxWidth: number, wraps: boolean, hasTitle: 
   const { client, responder } = view;
   const isIdle = view.state === 'idle';
   const title = view.isNamed && (isIdle || hasTitle) ? linesOf([client ?? ''], room - indent) : [];
-  const request = isIdle
-    ? []
-    : linesOf([client === undefined || title.length > 0 ? view.request : `${client}: ${view.request}`], room);
+  const command = client === undefined || title.length > 0 ? view.request : `${client}: ${view.request}`;
+  // A put loses its key before its value, since the member's label names the key.
+  const shorter = wraps ? [] : [...shorterPaths(command), command.replace(/\bput \S+ /, 'put … '), command];
+  const request = isIdle ? [] : linesOf([command, ...shorter], room);
   const result = isIdle ? [] : linesOf([[responder, view.result].filter(Boolean).join(': '), view.result], room - indent);
   const widthOf = (line: string) => textWidth(line.trimEnd(), layout);
   const widths = [...request.map(widthOf), ...[...title, ...result].map((line) => indent + widthOf(line))];

@@ -1,0 +1,16 @@
+/** The position of a fault's label on its link. */
+import { expect, test } from 'vitest';
+import { layoutStage, linkSegment } from '../../../../src/ui/regions/stage/geometry/layout.ts';
+import { along, distanceTo } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
+import { placeFaultLabels } from '../../../../src/ui/regions/stage/links/placeFaultLabels.ts';
+import { HOLD_POINT } from '../../../../src/view/index.ts';
+
+test.each([
+  [1, 4],
+  [4, 1],
+])('messages that are held from n%i to n%i do not cover the label', (from, to) => {
+  const layout = layoutStage(5, { width: 457, height: 568 }, 70, 1, false, true);
+  const queue = along(linkSegment(layout, from, to), HOLD_POINT);
+  const labels = placeFaultLabels([{ forms: ['hold MsgApp'], link: [1, 4], held: [[from, to]] }], layout, [], []);
+  expect(labels.map((label) => distanceTo(label, queue) >= layout.glyph)).toEqual([true]);
+});
