@@ -1,7 +1,6 @@
 /** Hides the buttons and menu items that a challenge forbids or does not offer. */
-import type { ActionKind, ChallengeRules, QuickAction } from '../../workers/index.ts';
-
-export type ChallengeActions = Pick<ChallengeRules, 'allowed' | 'hiddenActions'>;
+import type { ActionKind, QuickAction } from '../../workers/index.ts';
+import type { ChallengeActions } from './stores/pageState.ts';
 
 /** The kind of action of each button of the action bar, and of each item of the stage's menus, by its id. */
 const KINDS: Readonly<Record<string, readonly ActionKind[]>> = {

@@ -5,10 +5,11 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { shallow } from 'zustand/vanilla/shallow';
 import { deepEqual } from '../../../base/index.ts';
-import type { Action, ClientBridgeState, Mark } from '../../../workers/index.ts';
+import type { Action, ChallengeRules, ClientBridgeState, Mark } from '../../../workers/index.ts';
 import { DEFAULT_DRAWN, type Drawn, drawnIn, type Picture } from '../drawn/drawnParts.ts';
-import type { ChallengeActions } from '../offeredActions.ts';
 import type { Subject } from './subject.ts';
+
+export type ChallengeActions = Pick<ChallengeRules, 'allowed' | 'hiddenActions'>;
 
 /** The region that a phone shows. */
 export type PhoneTab = 'stage' | 'log' | 'store' | 'time' | 'inspect' | 'invariants';
