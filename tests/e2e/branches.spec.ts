@@ -24,6 +24,7 @@ import {
   openFromCatalog,
   openMyRuns,
   openTimeline,
+  pressShortcut,
   recoverButton,
   savedRunList,
   toastUndoButton,
@@ -127,6 +128,14 @@ test('two branches are compared side by side on one clock, and the list switches
   await expect.poll(() => digests(page)).toEqual(old);
 });
 
+/** Opens the timeline of a run that may still be loading. */
+async function expectTwoBranches(page: Page): Promise<void> {
+  await expect(async () => {
+    if (!(await page.locator('[data-dock-tabs]').isVisible())) await pressShortcut(page, 't');
+    await expect(page.getByText('2 branches')).toBeVisible({ timeout: 1_000 });
+  }).toPass();
+}
+
 test('branches are stored with their run', async ({ page }) => {
   const { old, tree } = await openTwoBranches(page);
   const stopped = await digests(page);
@@ -163,8 +172,7 @@ test('branches are stored with their run', async ({ page }) => {
     await expect(tree).toHaveCount(0);
     await page.reload();
     await leaveLessonButton(page).click();
-    await expect(page.getByText('2 branches')).toBeVisible();
-    await openTimeline(page);
+    await expectTwoBranches(page);
     await expect(others).toBeVisible();
 
     await openMyRuns(page);
@@ -179,8 +187,7 @@ test('branches are stored with their run', async ({ page }) => {
     await expect(tree).toHaveCount(0);
     await openMyRuns(page);
     await saved.click();
-    await expect(page.getByText('2 branches')).toBeVisible();
-    await openTimeline(page);
+    await expectTwoBranches(page);
     await others.click();
     await expect.poll(() => digests(page)).toEqual(stopped);
   });
@@ -204,8 +211,7 @@ test('closed tabs are recovered with all their branches, the latest first', asyn
   ]) {
     await next.goto('./');
     await recoverButton(next).click();
-    await expect(next.getByText('2 branches')).toBeVisible();
-    await openTimeline(next);
+    await expectTwoBranches(next);
     const tree = branchList(next);
     await expect(tree.getByRole('listitem')).toHaveCount(2);
     // The branches are listed while the run is still replaying.

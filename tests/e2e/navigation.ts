@@ -127,6 +127,7 @@ export const dockTab = (page: Page, tab: 'timeline' | 'sequence' | 'events' | 'h
 
 /** Opens the dock's Timeline tab, which has the lanes, the branch tracks and the annotations' texts. */
 export async function openTimeline(page: Page): Promise<void> {
+  await page.locator('[data-starting="false"]').waitFor();
   if (!(await page.locator('[data-dock-tab="timeline"][aria-expanded="true"]').isVisible()))
     await chooseMenuItem(page, 'view', 'timeline');
   await expect(page.locator('[data-region="lanes"]')).toBeVisible();

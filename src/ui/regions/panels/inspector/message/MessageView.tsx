@@ -16,6 +16,7 @@ import { useQueryAtPlayhead } from '../parts/useQueryAtPlayhead.ts';
 import { MemberLink, Value, ValueField } from '../parts/Value.tsx';
 import styles from '../parts/views.module.css';
 import { Why } from '../why/Why.tsx';
+import faults from './MessageFaultButtons.module.css';
 import { MessageFaultButtons } from './MessageFaultButtons.tsx';
 import { MessageOutcome, messageNameOf } from './MessageOutcome.tsx';
 
@@ -31,13 +32,15 @@ export function MessageView({ flight, sentAt }: { readonly flight: number; reado
   const why = <Why subject={{ type: 'flight', flight, sentAt }} />;
   return (
     <>
-      <ViewHeader title={texts.title(messageNameOf(texts, type), type)}>
-        <MemberLink member={from} /> → <MemberLink member={to} /> · {texts.sent(formatClock(sentAt))} ·{' '}
-        <b data-fate={fate.type}>
-          {fate.type === 'received' ? texts.receivedAfter(formatMs(fate.at - sentAt)) : texts.status[fate.type]}
-        </b>
-      </ViewHeader>
-      <MessageFaultButtons message={message} />
+      <div className={faults.withHeader}>
+        <ViewHeader title={texts.title(messageNameOf(texts, type), type)}>
+          <MemberLink member={from} /> → <MemberLink member={to} /> · {texts.sent(formatClock(sentAt))} ·{' '}
+          <b data-fate={fate.type}>
+            {fate.type === 'received' ? texts.receivedAfter(formatMs(fate.at - sentAt)) : texts.status[fate.type]}
+          </b>
+        </ViewHeader>
+        <MessageFaultButtons message={message} />
+      </div>
       {isWhyFirst && why}
       <MessageFields message={message} />
       <MessageOutcome message={message} playhead={answer.playhead} />
