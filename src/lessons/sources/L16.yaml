@@ -215,7 +215,7 @@ challenge:
     en: "The request's key is written atomically with the order, so it exists exactly if the request counted. A retry that checks it is idempotent."
     zh: "请求的 key 与订单是原子写入的：它存在，就说明这次请求已生效。重试时先检查它，就能保证幂等。"
   show: store
-  draw: [links, roles, clients, storeDetails]
+  draw: [links, roles, clients, log, commit, storeDetails]
   steps:
     - until: leader() == n1 && all(n => applied(n) >= 8)
     - do: [n1$ put order new, wait 300ms]

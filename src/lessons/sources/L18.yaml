@@ -114,7 +114,7 @@ challenge:
     en: "A prefix is just the first bytes of a key. End it with a slash to match only keys “in the directory”."
     zh: "前缀只是 key 开头的若干字节。要只匹配“目录下”的 key，前缀必须以斜杠结尾。"
   show: store
-  draw: [links, roles, terms, storeDetails]
+  draw: [links, roles, terms, log, commit, storeDetails]
   steps:
     - until: leader() == n1 && all(n => applied(n) >= 8)
     - do:

@@ -129,7 +129,7 @@ challenge:
     en: "Only a leader expires leases, and each new leader restarts the countdown. A cluster with no stable leader keeps the keys of dead clients."
     zh: "只有 Leader 会让租约过期，而每个新 Leader 都会重新计时。Leader 不稳定时，已崩溃的客户端留下的 key 就一直不会消失。"
   show: leases
-  draw: [links, roles, terms, values, votes, storeDetails, timeline]
+  draw: [links, roles, terms, values, votes, log, commit, storeDetails, timeline]
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
     - do: [g = n1$ lease grant 5, wait 100ms, n1$ put /svc/c up --lease=$g, wait 2950ms]

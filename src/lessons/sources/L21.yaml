@@ -110,7 +110,7 @@ challenge:
     en: "The client's relist returns the latest value, without any error. So write clients that act on the current state, not on having seen every event."
     zh: "客户端 relist 时只会读到最新值，而且没有任何报错。所以客户端应当依据当前状态行事，不能假定自己见过每个事件。"
   show: store
-  draw: [terms, storeDetails]
+  draw: [terms, log, commit, storeDetails]
   steps:
     - until: leader() == n1 && applied(n1) >= 4
     - do: [n1$ put size tiny, wait 20ms]

@@ -139,8 +139,8 @@ challenge:
   why:
     en: "Both clients did the same thing, and neither had to know who held the lock. etcd checked that at the moment of each write."
     zh: "两个客户端的做法完全一样，谁都不必知道锁在谁手里：etcd 会在写入的那一刻检查。"
-  show: keys
-  draw: [links, roles, clients, storeDetails]
+  show: store
+  draw: [links, roles, clients, log, commit, storeDetails]
   steps:
     - *ready
     - do:
