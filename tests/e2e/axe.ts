@@ -18,7 +18,8 @@ export async function expectAccessible(page: Page, { within, rules }: AxeScope =
     for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
     await Promise.allSettled(document.getAnimations().map((animation) => animation.finished));
     // axe does not judge the contrast of text on a gradient.
-    for (const name of ['--scroll-shadows', '--stage-scroll-shadows', '--sideways-scroll-shadows']) document.body.style.setProperty(name, 'none');
+    for (const name of ['--scroll-shadows', '--stage-scroll-shadows', '--sideways-scroll-shadows'])
+      document.body.style.setProperty(name, 'none');
     return 'axe' in window;
   });
   // The defaults cost several times the check itself: every call would compile axe again, open a second page to merge the results
