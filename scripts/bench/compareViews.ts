@@ -38,7 +38,7 @@ async function measure(browser: Browser, url: string, query: string): Promise<Fi
   await page.evaluate(`void etcdscope.open(${JSON.stringify(PLAN)})`);
   await page.waitForFunction(IS_READY);
   await page.evaluate('etcdscope.run().setPace(1); etcdscope.run().play(); etcdscope.wake()');
-  const closeMenu = () => page.getByRole('menu').press('Escape');
+  const closeMenu = () => page.press('[role="menu"]', 'Escape');
   // Loads the menu's chunks.
   await openMemberMenu(page);
   await closeMenu();
@@ -86,6 +86,7 @@ try {
     for (const { name, root, query } of subjects) {
       const server = await serve({ root });
       const figures = await measure(browser, server.url, query).finally(() => server.close());
+      process.stderr.write(`${name}: ${JSON.stringify(figures)}\n`);
       results.set(name, [...(results.get(name) ?? []), figures]);
     }
     // Each is first once.
