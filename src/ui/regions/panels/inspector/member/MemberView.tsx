@@ -38,10 +38,10 @@ export function MemberView({ member }: { readonly member: number }) {
     <>
       <ViewHeader title={`${shown.name} · ${summary}`} />
       {state === undefined && <p className={styles.note}>{texts.down(logEnd(shown.log))}</p>}
+      {state?.role === 'StateLeader' && <ProgressTable progress={state.progress.filter((peer) => peer.member !== member)} />}
       <Why subject={{ type: 'role', member }} />
       {state !== undefined && (
         <>
-          {state.role === 'StateLeader' && <ProgressTable progress={state.progress.filter((peer) => peer.member !== member)} />}
           <RaftStateFields state={state} />
           <Timers state={state} playhead={answer.playhead} />
           <Why subject={{ type: 'term', member }} />
