@@ -57,14 +57,14 @@ import { SharedTimelineScale } from '../regions/timeline/timelineScale.tsx';
 import { TopBar } from '../regions/topbar/TopBar.tsx';
 import { ActivityBanners, ActivityHeader, LessonStep } from './ActivityViews.tsx';
 import styles from './App.module.css';
-import desktop from './Desktop.module.css';
 import { DrawnParts } from './DrawnParts.tsx';
+import desktop from './desktop/Desktop.module.css';
+import { useDesktopLayout } from './desktop/useDesktopLayout.ts';
 import { FileDropTarget } from './files/FileDropTarget.tsx';
 import { openUserFiles } from './files/openUserFiles.ts';
 import { Overlays } from './Overlays.tsx';
 import { PhonePicture } from './PhonePicture.tsx';
 import { readUrlParams } from './urlParams.ts';
-import { useDesktopLayout } from './useDesktopLayout.ts';
 import { usePhoneLesson } from './usePhoneLesson.ts';
 import { ViolationAlert } from './ViolationAlert.tsx';
 

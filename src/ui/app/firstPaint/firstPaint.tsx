@@ -28,7 +28,7 @@ import stage from '../../regions/stage/Stage.module.css';
 import timeline from '../../regions/timeline/TimelineBar.module.css';
 import topbar from '../../regions/topbar/TopBar.module.css';
 import app from '../App.module.css';
-import desktop from '../Desktop.module.css';
+import desktop from '../desktop/Desktop.module.css';
 import { showsWelcome } from '../firstVisit.ts';
 import { initialRunSource } from '../initialRunSource.ts';
 import { readUrlParams, resumesStoredRun } from '../urlParams.ts';

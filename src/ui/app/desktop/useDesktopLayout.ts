@@ -1,10 +1,10 @@
 /** Reads the inputs of `chooseLayout` from the stores, and tells them how much the window can show. */
 import { useLayoutEffect, useSyncExternalStore } from 'react';
-import { useApp } from '../core/appContext.tsx';
-import { chooseLayout, type DesktopLayout } from '../core/desktopLayout.ts';
-import { useDrawn } from '../core/drawn/drawnContext.ts';
-import { useActivity, usePageState, usePanels, useRunState, useSettings, useStoreView, useWorkbench } from '../core/hooks.ts';
-import { useCurrentAnnotations } from '../regions/annotations/useCurrentAnnotations.ts';
+import { useApp } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
+import { useActivity, usePageState, usePanels, useRunState, useSettings, useStoreView, useWorkbench } from '../../core/hooks.ts';
+import { chooseLayout, type DesktopLayout } from '../../core/stores/desktopLayout.ts';
+import { useCurrentAnnotations } from '../../regions/annotations/useCurrentAnnotations.ts';
 
 function onResize(listener: () => void): () => void {
   window.addEventListener('resize', listener);

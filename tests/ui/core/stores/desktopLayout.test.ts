@@ -1,8 +1,8 @@
 /** The choice of the desktop's grid, starting from a laptop's window with five members. */
 import { expect, test } from 'vitest';
-import { chooseLayout, type DesktopLayout, type LayoutInput } from '../../../src/ui/core/desktopLayout.ts';
-import { DEFAULT_DRAWN } from '../../../src/ui/core/drawn/drawnParts.ts';
-import { subjectOf } from '../../../src/ui/core/stores/subject.ts';
+import { DEFAULT_DRAWN } from '../../../../src/ui/core/drawn/drawnParts.ts';
+import { chooseLayout, type DesktopLayout, type LayoutInput } from '../../../../src/ui/core/stores/desktopLayout.ts';
+import { subjectOf } from '../../../../src/ui/core/stores/subject.ts';
 
 const LAPTOP: LayoutInput = {
   width: 1366,

@@ -1,8 +1,8 @@
 /** Chooses the desktop's grid and the place of each region, from the window, the activity and what is open. Pure. */
-import type { Drawn } from './drawn/drawnParts.ts';
-import type { PanelId } from './stores/panels.ts';
-import { isTallView, type Subject } from './stores/subject.ts';
-import type { MaximizableRegion } from './stores/workbench.ts';
+import type { Drawn } from '../drawn/drawnParts.ts';
+import type { PanelId } from './panels.ts';
+import { isTallView, type Subject } from './subject.ts';
+import type { MaximizableRegion } from './workbench.ts';
 
 export interface LayoutInput {
   readonly width: number;
@@ -22,7 +22,7 @@ export interface LayoutInput {
 }
 
 export interface DesktopLayout {
-  /** A grid of `src/ui/app/Desktop.module.css`. */
+  /** A grid of `src/ui/app/desktop/Desktop.module.css`. */
   readonly grid: 'stage' | 'columns' | 'wideConsole' | 'maximized';
   /** The content of the left column. Without one, all text is above the cluster. */
   readonly text: LayoutInput['text'];
