@@ -52,6 +52,8 @@ test('a first visit has at most 25 controls; others appear once used, stay, and 
   const controls = await page.locator('button, input, select, [role="button"], [role="tab"]').evaluateAll((all) =>
     all
       .filter((control) => control.checkVisibility({ visibilityProperty: true }))
+      // The two halves of the switch are one control.
+      .filter((control) => !control.matches('[data-view-mode="detailed"]'))
       // Members and links are drawn in SVG, and glossary words are part of a sentence.
       .filter((control) => control.closest('svg, h2, p') === null)
       .map((control) => control.ariaLabel ?? control.textContent)

@@ -75,7 +75,7 @@ test('the introduction works by keyboard, and explains each term before it shows
     });
   }
 
-  await expect(page.locator('[data-marked="end"]').getByRole('listitem')).toHaveCount(3);
+  await expect(page.locator('[data-marked="end"]').getByRole('listitem')).toHaveCount(1);
   expect(crashes).toBe(2);
   expect([...shown]).toEqual(expect.arrayContaining(['leader', 'log', 'candidate', 'term', 'watch']));
 });

@@ -6,7 +6,7 @@ import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { answerAt, answersToExplain, type LessonState } from './player/lessonState.ts';
 
 export function stepPlainText(
-  current: Pick<LessonState, 'lesson' | 'steps' | 'at' | 'chosen'>,
+  current: Pick<LessonState, 'lesson' | 'steps' | 'at' | 'chosen' | 'doneTaskCount'>,
   messages: Messages,
   language: Language,
 ): string {

@@ -44,7 +44,7 @@ export function Sidebar({ layout }: { readonly layout: DesktopLayout }) {
         {hasStore && (
           <div className={styles.store} data-maximizable="store">
             <ErrorBoundary>
-              <LazyStore regionSwitch={drawn.prompt && <RegionSwitch current="store" />} />
+              <LazyStore regionSwitch={drawn.prompt && drawn.log && <RegionSwitch current="store" />} />
               {subject?.region === 'store' && subject.needsLog && <ReplicatedLog />}
             </ErrorBoundary>
             <MaximizeButton region="store" />
