@@ -14,7 +14,7 @@ const LOW = 'height: 20px; overflow: auto';
 const CASES: readonly (readonly [html: string, defect?: string])[] = [
   ['one <b>line</b><br>and <button>another</button>'],
   [`sentence<div style="${OVER}">label</div>`, 'overlapping'],
-  [`sentence<button style="${OVER}; width: 30px; height: 20px"></button>`, 'overlapping'],
+  [`sentence<button data-tone="fault" style="${OVER}; width: 30px; height: 20px"></button>`, 'overlapping'],
   [`sentence<div style="${OVER}" role="menu">item</div>`],
   [`sentence<div style="${OVER}; visibility: hidden">label</div>`],
   ['sentence<div style="position: sticky; margin-top: -20px">label</div>', 'overlapping'],
