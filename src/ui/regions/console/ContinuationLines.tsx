@@ -1,5 +1,5 @@
 /** The lines entered so far of an unfinished multi-line command, shown at the end of the scrollback. */
-import styles from './Scrollback.module.css';
+import styles from './output/Scrollback.module.css';
 
 interface ContinuationLinesProps {
   readonly id: string;

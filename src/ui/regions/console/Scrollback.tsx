@@ -23,11 +23,11 @@ import { isSameSelectable, type Selectable } from '../../core/stores/selection.t
 import { type Highlight, useHighlight } from '../log/highlight.ts';
 import { ContinuationLines } from './ContinuationLines.tsx';
 import { InspectButton } from './InspectButton.tsx';
-import { edgeHeight, headingOf, measureHiddenLines, NO_HIDDEN_LINES } from './overflow/hiddenLines.ts';
-import { OutputTable } from './overflow/OutputTable.tsx';
-import { groupTables } from './overflow/outputTables.ts';
-import styles from './Scrollback.module.css';
-import { hangingIndent, lineFormat, lineTranslation, ScrollbackLine } from './ScrollbackLine.tsx';
+import { edgeHeight, headingOf, measureHiddenLines, NO_HIDDEN_LINES } from './output/hiddenLines.ts';
+import { OutputTable } from './output/OutputTable.tsx';
+import { groupTables } from './output/outputTables.ts';
+import styles from './output/Scrollback.module.css';
+import { hangingIndent, lineFormat, lineTranslation, ScrollbackLine } from './output/ScrollbackLine.tsx';
 
 /** Number of lines rendered at first, and added each time the user asks for earlier ones. */
 const PAGE = 400;

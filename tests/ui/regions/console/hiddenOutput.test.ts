@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { renderTable } from '../../../../src/console/print/printTable.ts';
 import { importLines } from '../../../../src/ui/persistence/importExport/consoleLines.ts';
-import { headingOf } from '../../../../src/ui/regions/console/overflow/hiddenLines.ts';
-import { columnsOutside, groupTables, summarizeStatus } from '../../../../src/ui/regions/console/overflow/outputTables.ts';
+import { headingOf } from '../../../../src/ui/regions/console/output/hiddenLines.ts';
+import { columnsOutside, groupTables, summarizeStatus } from '../../../../src/ui/regions/console/output/outputTables.ts';
 
 /** Numbered from 1. A command begins with `$`. */
 const linesOf = (text: string) =>

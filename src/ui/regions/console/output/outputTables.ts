@@ -1,6 +1,6 @@
 /** Finds etcdctl's tables among the scrollback's lines, and reads their columns from the text, which is all that a saved run has. */
 import type { SessionLine } from '../../../../console/index.ts';
-import { lineFormat } from '../ScrollbackLine.tsx';
+import { lineFormat } from './ScrollbackLine.tsx';
 
 export type TableLine = Extract<SessionLine, { readonly kind: 'stdout' | 'stderr' }>;
 

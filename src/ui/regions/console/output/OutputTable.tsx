@@ -1,7 +1,6 @@
 /** A table in the scrollback. If it is too wide, a status table shows its main columns, and any other scrolls and counts the hidden ones. */
 import { Fragment, type ReactNode, type RefObject, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { useMessages } from '../../../core/appContext.tsx';
-import styles from '../Scrollback.module.css';
 import {
   columnsOutside,
   ERRORS_COLUMN,
@@ -10,6 +9,7 @@ import {
   summarizeStatus,
   type TableLine,
 } from './outputTables.ts';
+import styles from './Scrollback.module.css';
 
 /** In a narrower console, errors stand under their member's row; characters. */
 const MIN_WIDTH_FOR_ERRORS = 68;

@@ -1,7 +1,7 @@
 /** Renders the text of one scrollback line, and classifies lines by how they wrap. */
 import type { CSSProperties } from 'react';
-import type { SessionLine } from '../../../console/index.ts';
-import { formatHint, type Messages } from '../../../i18n/index.ts';
+import type { SessionLine } from '../../../../console/index.ts';
+import { formatHint, type Messages } from '../../../../i18n/index.ts';
 import styles from './Scrollback.module.css';
 
 /** Lines with their own wrapping rules: rows and borders of etcdctl tables, JSON, and name-description pairs in help output. */
