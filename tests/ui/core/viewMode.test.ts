@@ -4,7 +4,7 @@
  *
  * @module-tag long
  */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { DRILLS } from '../../../src/lessons/index.ts';
 import { readUrlParams } from '../../../src/ui/app/urlParams.ts';
 import type { AppServices } from '../../../src/ui/core/appContext.tsx';
@@ -64,12 +64,15 @@ test('taking over adds the prompt and the quick actions to the stop, until the l
   const player = lessonPlayerOf(app);
   await player.open('intro', { step: 6 });
   const { drawn, navigateLesson } = app.pageState.getState();
+  const activateIdle = vi.fn();
+  app.pageState.getState().setPrompt({ activateIdle, focus() {}, submit() {} });
   for (const goOn of [player.returnToLesson, player.back]) {
     navigateLesson('takeOver');
     expect(app.pageState.getState().drawn).toEqual({ ...drawn, prompt: true, quickActions: true });
     goOn();
     expect(app.pageState.getState().drawn).not.toHaveProperty('prompt');
   }
+  expect(activateIdle).toHaveBeenCalledTimes(2);
 });
 
 test('the introduction ends in Simple, where each task is done by doing it', async () => {

@@ -99,6 +99,12 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     },
   };
 
+  function takeOver(): void {
+    // The lesson may have paused the client of the active console.
+    if (!store.getState().current?.isTakenOver) pageState.getState().prompt?.activateIdle();
+    dispatch({ type: 'takeOver' });
+  }
+
   function navigateLesson(control: PlaybackControl): boolean {
     const { current } = store.getState();
     if (current === undefined) return false;
@@ -107,7 +113,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
       player.returnToLesson();
     else if (!isInScene(current) || (control === 'play' && current.where !== 'step')) return false;
     else if (control === 'back') player.back();
-    else if (control === 'takeOver') dispatch({ type: 'takeOver' });
+    else if (control === 'takeOver') takeOver();
     else if (control === 'forward') dispatch({ type: 'next', isPresenter: true });
     else player.next();
     return true;
