@@ -156,7 +156,7 @@ test('without storage the page says so, asks before it unloads, and hands in the
   await openUnseeded(page);
   await openUnseeded(other);
   await openAssignment(page, link);
-  await expect(page.getByText('Your progress is kept')).toBeVisible();
+  await expect(page.getByText('Your progress is stored')).toBeVisible();
   await page.evaluate(FAILURES.full); // during the work
   await answer(page, 0, 1);
   await other.evaluate(FAILURES.blocked); // from the start

@@ -20,6 +20,8 @@ export async function expectAccessible(page: Page, { within, rules }: AxeScope =
     // axe does not judge the contrast of text on a gradient.
     for (const name of ['--scroll-shadows', '--stage-scroll-shadows', '--sideways-scroll-shadows'])
       document.body.style.setProperty(name, 'none');
+    for (const element of document.querySelectorAll<HTMLElement>('body *'))
+      if (getComputedStyle(element).backgroundImage === 'none, none') element.style.backgroundImage = 'none';
     return 'axe' in window;
   });
   // The defaults cost several times the check itself: every call would compile axe again, open a second page to merge the results

@@ -164,7 +164,7 @@ test('input and completion', async ({ page }) => {
   });
 });
 
-test('the console opens on request, grows to a limit, never covers the stage, and stays open for a stage tool', async ({
+test('the console opens on request, keeps its height, never covers the stage, and stays open for a stage tool', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -178,7 +178,7 @@ test('the console opens on request, grows to a limit, never covers the stage, an
   };
   const expectNoOverlap = async () => {
     const [stage, console] = [await boxOf('stage'), await boxOf('prompt')];
-    expect(stage.y + stage.height).toBeLessThanOrEqual(console.y);
+    expect(stage.x + stage.width).toBeLessThanOrEqual(console.x);
     expect(stage.height).toBeGreaterThan(149);
     return console.height;
   };
@@ -195,15 +195,13 @@ test('the console opens on request, grows to a limit, never covers the stage, an
   await page.keyboard.press('/');
   await expect(prompt(page)).toBeFocused();
   await expect(page.getByRole('log')).toContainText('Error: context deadline exceeded');
-  // A hint raises the limit, so the growth is measured without one.
   await typeLine(page, 'clear');
   await expect(page.getByRole('log')).not.toContainText('Error');
-  const short = await expectNoOverlap();
-  expect(short).toBeGreaterThan(collapsed);
-  await typeLine(page, 'help get');
-  await expect.poll(expectNoOverlap).toBeGreaterThan(short);
   const open = await expectNoOverlap();
-  expect(open).toBeLessThan(720 / 4);
+  expect(open).toBeGreaterThan(collapsed);
+  await typeLine(page, 'help get');
+  await expect(page.getByRole('log')).toContainText('--prefix');
+  expect(await expectNoOverlap()).toBe(open);
   // Entering a command scrolls back to the end.
   const log = page.getByRole('log');
   await log.evaluate((element) => element.scrollTo(0, 0));

@@ -16,7 +16,7 @@ export const lessons = {
   recorded: (letter: string) => `Your answer ${letter} has been recorded.`,
   expected: 'Your answer:',
   updated: 'This lesson has been updated. Your run is from its earlier version.',
-  experimenting: 'Type a command or press an action. The lesson stays as it is.',
+  experimenting: 'The cluster is yours to try things on. The lesson is unchanged.',
   takeOver: 'Try it yourself',
   backToLesson: 'Back to the lesson',
   ended: (title: string) => `You have finished “${title}”.`,

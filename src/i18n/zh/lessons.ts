@@ -17,7 +17,7 @@ export const lessons: typeof english = {
   recorded: (letter) => `已记录你的答案 ${letter}。`,
   expected: '你的答案：',
   updated: '本课已更新，当前运行来自旧版课程。',
-  experimenting: '可以输入命令或点击操作按钮，课程不受影响。',
+  experimenting: '集群现在由你操作，课程不受影响。',
   takeOver: '自己试试',
   backToLesson: '回到课程',
   ended: (title) => `你已学完《${title}》。`,

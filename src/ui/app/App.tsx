@@ -210,7 +210,7 @@ const Desktop = memo(function Desktop() {
           </div>
           <ErrorBoundary>{column !== undefined && <Sidebar layout={layout} />}</ErrorBoundary>
           <ErrorBoundary>
-            <Dock view={view} />
+            <Dock view={view} isAlone={column === 'console'} />
           </ErrorBoundary>
         </main>
         <Toasts />

@@ -64,7 +64,7 @@ test('taking over adds the prompt and the quick actions to the stop, until the l
   const player = lessonPlayerOf(app);
   await player.open('intro', { step: 6 });
   const { drawn, navigateLesson } = app.pageState.getState();
-  const activateIdle = vi.fn();
+  const activateIdle = vi.fn(() => 1);
   app.pageState.getState().setPrompt({ activateIdle, focus() {}, submit() {} });
   for (const goOn of [player.returnToLesson, player.back]) {
     navigateLesson('takeOver');
@@ -73,6 +73,9 @@ test('taking over adds the prompt and the quick actions to the stop, until the l
     expect(app.pageState.getState().drawn).not.toHaveProperty('prompt');
   }
   expect(activateIdle).toHaveBeenCalledTimes(2);
+  await player.open('L05', { step: 3 });
+  navigateLesson('takeOver');
+  expect(activateIdle, 'n1 has crashed').toHaveBeenLastCalledWith(2);
 });
 
 test('the introduction ends in Simple, where each task is done by doing it', async () => {

@@ -22,7 +22,7 @@ export interface PromptHandle {
   /** Focuses the prompt, opening the console if needed. */
   focus(): void;
   /** Activates an idle session without hiding a running watch. @returns the ordinal of the member that it connects to */
-  activateIdle(): number;
+  activateIdle(member?: number): number;
   /** Runs a line in that idle session as if typed. @param onFailed gets the last line on stderr if it fails */
   submit(line: string, onFailed?: (error: string) => void): void;
   /** Connects the active session to this member and opens the console. Undefined if the console cannot. */

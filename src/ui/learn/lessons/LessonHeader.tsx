@@ -130,7 +130,9 @@ function useFocus(container: React.RefObject<HTMLElement | null>, hasEnding: boo
     const page = container.current?.ownerDocument;
     if (page !== undefined && isFocusFree(page))
       container.current
-        ?.querySelector<HTMLElement>(hasEnding ? '[data-marked="end"]' : '[data-action="nextInLesson"], [data-action="comeBack"]')
+        ?.querySelector<HTMLElement>(
+          hasEnding ? '[data-marked="end"]' : '[data-action="nextInLesson"], [data-action="comeBack"][data-kind="primary"]',
+        )
         ?.focus({ preventScroll: true });
   }, [container, hasEnding, isAway]);
 }

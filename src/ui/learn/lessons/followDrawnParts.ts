@@ -10,7 +10,8 @@ export function followDrawnParts({ pageState, runs, scheduler }: AppServices, st
     const { current } = store.getState();
     pageState.getState().setPicture({
       stopParts: current && isInScene(current) ? stopPartsOf(current, runs.getState().run) : undefined,
-      branchParts: current?.where === 'branch' && !isHandedOver(current) ? partsAt(current, current.at) : undefined,
+      // The clients show the results of the student's requests.
+      branchParts: current?.where === 'branch' && !isHandedOver(current) ? [...partsAt(current, current.at), 'clients'] : undefined,
     });
   };
   store.subscribe(({ current }, before) => current !== before.current && update());

@@ -100,8 +100,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   };
 
   function takeOver(): void {
-    // The lesson may have paused the client of the active console.
-    if (!store.getState().current?.isTakenOver) pageState.getState().prompt?.activateIdle();
+    if (!store.getState().current?.isTakenOver) activateUsableConsole(app);
     dispatch({ type: 'takeOver' });
   }
 
@@ -129,6 +128,17 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     return current?.where === 'between' ? current.steps[stepAfter(current.steps, current.at, run.playhead())] : undefined;
   });
   return player;
+}
+
+/** The lesson may have paused the active console's client, or crashed its member. */
+function activateUsableConsole({ pageState, runs }: AppServices): void {
+  const { prompt } = pageState.getState();
+  const member = prompt?.activateIdle();
+  const running = runs
+    .getState()
+    .run.frame()
+    .members.filter(({ health }) => health === 'up');
+  if (!running.some(({ ordinal }) => ordinal === member)) prompt?.activateIdle(running[0]?.ordinal);
 }
 
 /** Makes the lesson the owner of its challenge, so that a pass leads to the next lesson. */

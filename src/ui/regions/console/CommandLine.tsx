@@ -70,7 +70,7 @@ export function CommandLine({
     if (isPaused && busy) return messages.console.pausedPlaceholder;
     const error = open || busy || !atLive ? undefined : unreadError(tab);
     const time = !atLive ? 'past' : isWaitingForPlay ? 'paused' : 'live';
-    return error ?? placeholderOf(messages, tab, time, example, open || !phone);
+    return error ?? placeholderOf(messages, tab, time, example, open);
   };
 
   return (

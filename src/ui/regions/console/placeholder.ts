@@ -4,13 +4,13 @@ import type { Messages } from '../../../i18n/index.ts';
 import type { ConsoleTab } from '../../core/stores/consoles.ts';
 import { plainLine } from './SessionTabs.tsx';
 
-/** @param hasPromptSign false for a phone's closed console */
+/** @param isOpen a closed console may have no room for the prompt sign */
 export function placeholderOf(
   messages: Messages,
   { session, begun }: Pick<ConsoleTab, 'session' | 'begun'>,
   time: 'live' | 'paused' | 'past',
   example: string,
-  hasPromptSign: boolean,
+  isOpen: boolean,
 ): string {
   const { console } = messages;
   if (time === 'past') return console.past;
@@ -19,7 +19,7 @@ export function placeholderOf(
     return quote === undefined ? console.continuation : console.openQuote(quote);
   }
   const { running, queue } = session;
-  if (running === undefined) return session.lines.length === 0 ? example : hasPromptSign ? '' : 'etcdctl …';
+  if (running === undefined) return session.lines.length === 0 ? example : isOpen ? '' : 'etcdctl …';
   if (wantsSecret(session)) return console.passwordInput;
   if (wantsInput(session)) return console.readingInput;
   const line = plainLine(running.line);

@@ -12,8 +12,8 @@ export function usePromptHandle(store: ConsoleStore, focusInput: () => void): vo
     const isSplit = () => store.getState().open && store.getState().panes.length > 1;
     const handle = {
       focus: focusInput,
-      activateIdle: () => {
-        const client = store.getState().activateIdle();
+      activateIdle: (member?: number) => {
+        const client = store.getState().activateIdle(member);
         return store.getState().tabs.find((each) => each.client === client)?.member ?? 1;
       },
       submit: (line: string, onFailed?: (message: string) => void) => {

@@ -20,7 +20,8 @@ const DockConsole = lazyComponent(() => import('./DockConsole.tsx').then((module
 /** Cached, because React remounts a component whose identity changes. */
 const views: Partial<Record<DockView, ComponentType>> = {};
 
-export function Dock({ view }: { readonly view: DockView | undefined }) {
+/** @param isAlone the console has the right column to itself */
+export function Dock({ view, isAlone }: { readonly view: DockView | undefined; readonly isAlone: boolean }) {
   const { panels, workbench: messages } = useMessages();
   const { workbench } = useApp();
   const { toggleDockTab, restore } = workbench.getState();
@@ -39,7 +40,7 @@ export function Dock({ view }: { readonly view: DockView | undefined }) {
       >
         {isConsoleOpen && view === undefined && <ResizeHandle region="console" side="top" />}
         <ErrorBoundary>
-          <DockConsole hasView={view !== undefined} />
+          <DockConsole hasView={view !== undefined} isAlone={isAlone} />
         </ErrorBoundary>
       </div>
       {view !== undefined && (

@@ -7,7 +7,7 @@ import { ConsolePane } from '../console/ConsolePane.tsx';
 import { useConsoles } from '../console/useConsoles.ts';
 import { PanelsMenu } from './PanelsMenu.tsx';
 
-export function DockConsole({ hasView }: { readonly hasView: boolean }) {
+export function DockConsole({ hasView, isAlone }: { readonly hasView: boolean; readonly isAlone: boolean }) {
   const { workbench } = useApp();
   const { store, consoles } = useConsoles();
   const drawn = useDrawn();
@@ -27,6 +27,11 @@ export function DockConsole({ hasView }: { readonly hasView: boolean }) {
       for (const unsubscribe of subscriptions) unsubscribe();
     };
   }, [store, workbench]);
+  // Collapsed, it would leave an empty column.
+  const fillsColumn = isAlone && drawn.prompt && !hasView;
+  useLayoutEffect(() => {
+    if (fillsColumn) store.getState().setOpen(true);
+  }, [store, fillsColumn]);
   return (
     <ConsolePane
       tools={

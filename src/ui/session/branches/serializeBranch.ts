@@ -1,6 +1,6 @@
 /** Serializes a run as a branch, either whole or truncated at the playhead. */
 import { commandAt } from '../../../console/index.ts';
-import type { JournalEntry, Run, SavedRun } from '../../../workers/index.ts';
+import type { JournalEntry, Mark, Run, SavedRun } from '../../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../../core/stores/consoles.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
 import { exportActionsToPlayhead } from '../../persistence/importExport/exportRun.ts';
@@ -33,6 +33,11 @@ export function toSavedRun({ about, scenario, journal, live, undone }: Serialize
   };
 }
 
+/** Playback would pause there, although the branch has another outcome. */
+function withoutLaterReveal(mark: Mark, end: number): Mark {
+  return mark.type === 'question' && (mark.reveal?.at ?? 0) > end ? { ...mark, reveal: undefined } : mark;
+}
+
 /** The run truncated at the playhead. */
 export function serializeToPlayhead(run: Run, sessions: Sessions | undefined): SerializedRun {
   const { marks, journal, end } = exportActionsToPlayhead(run);
@@ -45,7 +50,7 @@ export function serializeToPlayhead(run: Run, sessions: Sessions | undefined): S
     isPlaying: false,
     undone: [],
     examples: { exampleCalls: run.exampleCalls, planned: [] },
-    about: { ...run.state().annotations, marks },
+    about: { ...run.state().annotations, marks: marks.map((mark) => withoutLaterReveal(mark, end)) },
     sessions: sessions && { ...sessions, tabs: sessions.tabs.map((tab) => tabAt(tab, end, calls)) },
   };
 }

@@ -7,6 +7,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { lessonItem } from '../../../../src/assignments/index.ts';
 import { loadLesson } from '../../../../src/lessons/index.ts';
+import { stopsOf } from '../../../../src/runs/index.ts';
 import { enterAssignment, leaveAssignment } from '../../../../src/ui/learn/assignments/currentAssignment.ts';
 import { challengeSessionOf } from '../../../../src/ui/learn/challenge/challengeSession.ts';
 import { lessonPlayerOf } from '../../../../src/ui/learn/lessons/lessonPlayer.ts';
@@ -73,6 +74,7 @@ test('a branch is stored as one, and the way back leads to the lesson’s own ru
   app.actions.inject({ type: 'pause', member: 2 });
   await vi.waitUntil(() => app.toasts.getState().current, { interval: 1, timeout: WAIT_TIMEOUT_MS });
   expect([shown()?.where, loadLessonPosition()?.isAway, press('next')]).toEqual(['branch', true, false]);
+  expect(stopsOf(run().state().annotations.marks).at(-1)?.at, 'playback has no later stop').toBe(own.playhead());
   expect(app.branches.getState().tree?.branches[0]?.name).toBe(LESSON.title.en);
   player.returnToLesson();
   await reach('step');
