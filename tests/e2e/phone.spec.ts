@@ -101,7 +101,7 @@ test('the console fits above the keyboard, with all session tabs and the member 
   await expect.poll(() => coveredMenuItems(page)).toEqual([]);
 });
 
-test('a put, its response and the start of the help are visible above the keyboard', async ({ page }) => {
+test('a put, its response and the end of the help are visible above the keyboard', async ({ page }) => {
   await page.addInitScript(() => {
     const viewport = Object.assign(new EventTarget(), { height: 480, offsetTop: 0 });
     Object.defineProperty(window, 'visualViewport', { value: viewport });
@@ -118,7 +118,8 @@ test('a put, its response and the start of the help are visible above the keyboa
   await expect(log.getByText('OK', { exact: true })).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('button', { name: 'Show in Store' })).toBeInViewport({ ratio: 1 });
   await typeLine(page, 'help');
-  await expect(log.getByText('n1 $ help')).toBeInViewport();
+  await expect(page.locator('[data-hidden-lines="top"]').getByText('n1 $ help')).toBeInViewport();
+  await expect(log.locator('[data-kind]').last()).toBeInViewport();
 
   // In landscape a response still fits, and so do the buttons.
   await page.setViewportSize({ width: 844, height: 340 });

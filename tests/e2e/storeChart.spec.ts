@@ -82,7 +82,7 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
   });
 
   await test.step('an older command is drawn until the next one is sent', async () => {
-    await page.locator(ACTIVE_PANE).getByText('--rev=6').click();
+    await page.locator(ACTIVE_PANE).getByRole('log').getByText('--rev=6').click();
     await expect(chart.locator('[data-request]')).toContainText('--rev=6');
     await runLine(page, 'get zone');
     await expect(chart.locator('[data-request]')).toContainText('get zone');

@@ -10,7 +10,8 @@ import { ORIGINAL_BRANCH } from '../session/branches/branchTree.ts';
 export function DrawnParts({ children }: { readonly children: ReactNode }) {
   const drawn = usePageState((page) => page.drawn);
   const hasParts = useRunState(({ annotations }) => annotations.marks.some(({ draw }) => draw !== undefined));
-  const isInLesson = useActivity(({ type }) => type === 'lesson');
+  // A lesson that is being left has already reopened the user's panels, which a stop's parts would close.
+  const isInLesson = useActivity(({ type }) => type === 'lesson' || type === 'guided');
   const isInBranch = useBranches(({ tree }) => tree !== undefined && tree.present !== ORIGINAL_BRANCH);
   const isEditing = usePageState((page) => page.editedAnnotation !== undefined);
   usePageFlag('stage-only', !(drawn.log || drawn.card || drawn.prompt));

@@ -5,9 +5,10 @@ import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import type { ConsoleStore } from '../../core/stores/consoles.ts';
 
 export function useCollapseAtStop(store: ConsoleStore): void {
-  const { pageState } = useApp();
+  const { pageState, runs } = useApp();
   const { prompt } = useDrawn();
   useLayoutEffect(() => {
-    if (!prompt && pageState.getState().subject?.region !== 'console') store.getState().setOpen(false);
-  }, [pageState, store, prompt]);
+    const isInLesson = runs.getState().activity.type === 'lesson';
+    if (isInLesson && !prompt && pageState.getState().subject?.region !== 'console') store.getState().setOpen(false);
+  }, [pageState, runs, store, prompt]);
 }
