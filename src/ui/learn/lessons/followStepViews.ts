@@ -21,8 +21,8 @@ export function followStepViews(app: Stores, store: LessonStore): void {
       if (before === undefined) userViews = openViewsOf(app);
       // Each step opens the panel that it refers to. Others could cover its text.
       setOpenViews(app, current === undefined ? userViews : NO_VIEWS);
-      app.pageState.setState({ showsControls: false });
     }
+    if (current?.steps !== before?.steps) app.pageState.setState({ showsControls: false });
     app.pageState.setState({ stepAction: current && actionOf(current) });
     if (current?.where === 'between' || (current?.where === 'branch' && !isHandedOver(current))) {
       // The Store or a panel stays open during playback and while the user experiments. A phone shows the cluster instead,
