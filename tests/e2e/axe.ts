@@ -22,6 +22,8 @@ export async function expectAccessible(page: Page, { within, rules }: AxeScope =
       document.body.style.setProperty(name, 'none');
     for (const element of document.querySelectorAll<HTMLElement>('body *'))
       if (getComputedStyle(element).backgroundImage === 'none, none') element.style.backgroundImage = 'none';
+    // axe does not know the top layer, and would take the page to cover a dialog.
+    for (const dialog of document.querySelectorAll('dialog')) dialog.style.zIndex = '9999';
     return 'axe' in window;
   });
   // The defaults cost several times the check itself: every call would compile axe again, open a second page to merge the results

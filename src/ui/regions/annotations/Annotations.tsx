@@ -53,7 +53,11 @@ export function Annotations({ marks, defaultHeadline, actionBar }: AnnotationsPr
             ))}
             {question !== undefined && <AnnotationText mark={question} />}
           </div>
-          {question === undefined && <p className={styles.page}>{defaultHeadline}</p>}
+          {question === undefined && (
+            <p className={styles.page}>
+              <span>{defaultHeadline}</span>
+            </p>
+          )}
         </div>
         {canContinue && <ContinueButton />}
         <EditButton />
