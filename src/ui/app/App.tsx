@@ -10,6 +10,7 @@ import { useApplyRegionSizes } from '../components/ResizeHandle.tsx';
 import { Toasts } from '../components/Toasts.tsx';
 import { AppProvider, type AppServices, MessagesProvider, useApp } from '../core/appContext.tsx';
 import { useDrawn } from '../core/drawn/drawnContext.ts';
+import { isSimplified } from '../core/drawn/drawnParts.ts';
 import {
   hasVisibleFrame,
   PHONE,
@@ -243,6 +244,7 @@ function Scrubber({ hasLanes }: { readonly hasLanes: boolean }) {
 const Phone = memo(function Phone() {
   const tab = usePageState((page) => page.tab);
   const starting = useStarting();
+  const drawn = useDrawn();
   const lessonClasses = usePhoneLesson();
   return (
     <div className={`${styles.phone} ${lessonClasses}`} data-starting={starting} data-has-stage={tab === 'stage' || undefined}>
@@ -257,10 +259,8 @@ const Phone = memo(function Phone() {
               <ErrorBoundary>
                 <ReplicatedLog />
               </ErrorBoundary>
-              <ErrorBoundary>
-                <QuorumStatus />
-              </ErrorBoundary>
-              <Legend />
+              <ErrorBoundary>{drawn.card && <QuorumStatus />}</ErrorBoundary>
+              {!isSimplified(drawn) && <Legend />}
             </section>
           )}
           {tab === 'time' && (
