@@ -56,6 +56,7 @@ test('every challenge starts with readable text, on a laptop and on a phone', as
         return page.evaluate(findTextDefects);
       };
       await expect.configure({ soft: true }).poll(defects, `${lesson.id} at ${size.width} px`).toEqual([]);
+      if (lesson.id === 'L24') await expect(page.locator('[data-region="store"]')).toContainText(/create(_revision)? 3/);
     }
   }
 });

@@ -140,7 +140,7 @@ challenge:
     en: "Both clients did the same thing, and neither had to know who held the lock. etcd checked that at the moment of each write."
     zh: "两个客户端的做法完全一样，谁都不必知道锁在谁手里：etcd 会在写入的那一刻检查。"
   show: store
-  draw: [links, roles, clients, log, commit, storeDetails]
+  draw: [links, roles, clients, log, commit, storeDetails, createRevisions]
   steps:
     - *ready
     - do:

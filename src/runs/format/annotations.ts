@@ -1,7 +1,7 @@
 /** Shapes of captions (`{"at": 4.2, "say": "…"}`) and questions. */
 
 import { MAX_ANSWERS, MAX_MARKS, MAX_TEXT_LENGTH } from '../model/limits.ts';
-import { isControlPart, PICTURE_PARTS, type PicturePart } from '../model/pictureParts.ts';
+import { needsRun4, PICTURE_PARTS, type PicturePart } from '../model/pictureParts.ts';
 import {
   type ButtonStop,
   type Caption,
@@ -70,7 +70,7 @@ function shownViewShape(version: FormatVersion): Shape<ShownView> {
 }
 
 export function partsShape(version: FormatVersion): Shape<readonly PicturePart[]> {
-  const parts = PICTURE_PARTS.filter((part) => version >= 4 || !isControlPart(part));
+  const parts = PICTURE_PARTS.filter((part) => version >= 4 || !needsRun4(part));
   return list(word(...parts), { most: parts.length });
 }
 
@@ -131,7 +131,7 @@ export function marksShape(version: FormatVersion): Shape<readonly Mark[]> {
 
 /** The oldest version that can express the marks. */
 export function marksVersionOf(marks: readonly Mark[]): FormatVersion {
-  if (stopsOf(marks).some(({ draw }) => draw?.some(isControlPart))) return 4;
+  if (stopsOf(marks).some(({ draw }) => draw?.some(needsRun4))) return 4;
   const needsVersion3 = (mark: Mark) =>
     [mark.of, mark.show?.view].includes('store') ||
     (mark.id ?? mark.draw ?? (mark.type === 'caption' ? mark.button : mark.reveal)) !== undefined;

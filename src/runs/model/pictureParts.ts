@@ -19,11 +19,23 @@ export const SIMPLE_PARTS = [
   ...HANDS_ON_PARTS,
 ] as const;
 
-export const PICTURE_PARTS = [...DEFAULT_PARTS, 'latencies', 'elapsed', 'timeouts', 'preVote', ...CONTROL_PARTS] as const;
+export const PICTURE_PARTS = [
+  ...DEFAULT_PARTS,
+  'latencies',
+  'elapsed',
+  'timeouts',
+  'preVote',
+  ...CONTROL_PARTS,
+  'createRevisions',
+] as const;
 export type PicturePart = (typeof PICTURE_PARTS)[number];
 
 export function isControlPart(part: PicturePart): boolean {
   return CONTROL_PARTS.some((control) => control === part);
+}
+
+export function needsRun4(part: PicturePart): boolean {
+  return isControlPart(part) || part === 'createRevisions';
 }
 
 export function expandControls(parts: readonly PicturePart[] = DEFAULT_PARTS): readonly Exclude<PicturePart, 'controls'>[] {

@@ -49,6 +49,7 @@ export function compareText({ text, range }: DrawnCompare): string {
 
 export interface BarContext {
   readonly hidesVersion?: boolean;
+  readonly showsCreateRevision?: boolean;
   readonly clock: LeaseClock | undefined;
   readonly renewals?: number | undefined;
   readonly compare: DrawnCompare | undefined;
@@ -70,11 +71,12 @@ export function barTitle(messages: ChartMessages, { kind, value, lock, from }: S
 export function barDetail(
   messages: ChartMessages,
   bar: StoreBar,
-  { clock, renewals = 0, compare, hidesVersion }: BarContext,
+  { clock, renewals = 0, compare, hidesVersion, showsCreateRevision }: BarContext,
   width: number,
   isCut = false,
 ): string {
   if (bar.kind !== 'value') return '';
+  if (showsCreateRevision) return firstFitting(width, `create_revision ${bar.createRevision}`, `create ${bar.createRevision}`);
   const version = hidesVersion ? '' : bar.lock ? `create_revision ${bar.createRevision}` : `version ${bar.version}`;
   const seconds = clock?.type === 'running' ? clock.seconds.toFixed(clock.seconds < 10 ? 1 : 0) : '';
   const renewed = renewals > 0 && messages.renewals(renewals);
