@@ -10,7 +10,7 @@ import type { ConsoleRegistry } from './stores/consoleRegistry.ts';
 import type { Sessions } from './stores/consoles.ts';
 import { followViewMode } from './stores/followViewMode.ts';
 import { createOverlayStore, type OverlayStore } from './stores/overlay.ts';
-import { createPageState, DEFAULT_KEY, type PageStateStore } from './stores/pageState.ts';
+import { createPageState, type PageStateStore } from './stores/pageState.ts';
 import { createPanels, hasOwnTab, type PanelId, type PanelStore, shownPanels } from './stores/panels.ts';
 import { createRecent, type RecentStore } from './stores/recentRuns.ts';
 import { revealOpenedContent } from './stores/revealOpenedContent.ts';
@@ -90,7 +90,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
   runs.subscribe((now, before) => {
     if (now.run === before.run) return;
     if (isContinuation(now, before)) now.run.setSpeed(before.run.state().chosenSpeed);
-    else pageState.getState().followKey(DEFAULT_KEY);
+    else pageState.getState().followKey('');
   });
   // Selection, tool and editor refer to the cluster that was replaced.
   runs.subscribe(({ clusterKey }, before) => {

@@ -1,5 +1,6 @@
 /** Recognizes a drill, which is a challenge with an incident report, however its run was opened. */
 import type { Run } from '../../../workers/index.ts';
+import { DEFAULT_KEY } from '../stores/pageState.ts';
 
 export function isDrill(run: Run): boolean {
   return run.state().annotations.challenge?.story !== undefined;
@@ -7,5 +8,5 @@ export function isDrill(run: Run): boolean {
 
 /** The key that the page's example puts write. In a drill, the followed key may be data that the goal protects. */
 export function exampleKeyOf(run: Run, followedKey: string): string {
-  return isDrill(run) ? '/status' : followedKey;
+  return isDrill(run) ? '/status' : followedKey || DEFAULT_KEY;
 }

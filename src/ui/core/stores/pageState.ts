@@ -54,7 +54,7 @@ export interface PageState {
   readonly challengeActions: ChallengeActions | undefined;
   /** Undefined while no console is mounted. */
   readonly prompt: PromptHandle | undefined;
-  /** The key whose value is shown under each member. */
+  /** The key whose value is shown under each member; '' = none yet. */
   readonly followedKey: string;
   /** The annotation in the editor. Undefined: the editor is closed. */
   readonly editedAnnotation: Mark | 'new' | undefined;
@@ -80,7 +80,7 @@ export interface PageState {
   answer(question: Mark, answer: number): void;
 }
 
-/** The followed key of a cluster without puts. */
+/** The key of the example puts. */
 export const DEFAULT_KEY = 'color';
 
 export type PageStateStore = StoreApi<PageState>;
