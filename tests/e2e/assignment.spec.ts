@@ -53,6 +53,13 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
     await expect.poll(() => inPage(page, (run) => [run.playhead(), run.live() > run.playhead()])).toEqual([questionTime, true]);
     expect(await inPage(page, (run) => JSON.stringify(run.state().about))).not.toMatch(/timeout|isRight/);
     await expect(page.locator('[data-region="writer"], [data-action="mark"]')).toHaveCount(0);
+    await page.keyboard.press('/');
+    await page.locator('[data-region="prompt"] input').fill('put a 1');
+    await page.keyboard.press('Enter');
+    await page.locator('[data-where="branch"]').waitFor();
+    await button(page, 'Detailed').click();
+    await expect(page.locator('html')).toHaveAttribute('data-question-open', 'lesson');
+    await button(page, 'Back to the lesson').click();
     await answers.getByRole('button', { name: /one missed heartbeat/ }).click();
     await button(page, 'Skip').click();
     await expect(page.getByRole('listitem').filter({ hasText: 'randomized election timeout' })).toBeVisible();

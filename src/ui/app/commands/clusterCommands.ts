@@ -1,6 +1,6 @@
 /** The commands that act on the current cluster, taken from the quick actions and from the menus of members and links. */
 import { frameAfter, isPresent, type MemberFrame } from '../../../view/index.ts';
-import { isQuickActionOffered } from '../../core/offeredActions.ts';
+import { isOffered, isQuickActionOffered } from '../../core/offeredActions.ts';
 import { labelOf, press } from '../../regions/headline/ActionBar.tsx';
 import { actionBarItems } from '../../regions/headline/actionBarItems.ts';
 import type { StageMenuItem } from '../../regions/stage/menus/MenuPopover.tsx';
@@ -34,7 +34,7 @@ export function memberCommands(context: PageCommandContext, only?: string): read
     memberMenuItems(member, menu)
       .flat()
       .filter(isIncluded)
-      .map((item) => commandOf(context, item, [member])),
+      .flatMap((item) => commandsOf(context, item, [member])),
   );
 }
 
@@ -45,7 +45,7 @@ export function linkCommands(context: PageCommandContext): readonly PageCommand[
   return pairs.flatMap(([a, b]) =>
     linkMenuItems(a.ordinal, b.ordinal, menu)
       .flat()
-      .map((item) => commandOf(context, item, [a, b])),
+      .flatMap((item) => commandsOf(context, item, [a, b])),
   );
 }
 
@@ -63,15 +63,18 @@ function membersOf({ frame }: MemberMenuContext): readonly MemberFrame[] {
 }
 
 /** Names the member or link where the menu item does not. An item that asks for members applies to all that it offers. */
-function commandOf({ messages }: PageCommandContext, item: StageMenuItem, members: readonly MemberFrame[]): PageCommand {
+function commandsOf({ app, messages }: PageCommandContext, item: StageMenuItem, members: readonly MemberFrame[]): PageCommand[] {
+  if (!isOffered(item.id, app.pageState.getState().challengeActions)) return [];
   const names = members.map(({ name }) => name);
   const offered = item.choice?.members ?? [];
   const offer = item.choice?.actionFor(offered.map(({ ordinal }) => ordinal));
   const { withSubject } = messages.commands;
-  return {
-    id: [item.id, ...names].join('-'),
-    text: names.every((name) => item.text.includes(name)) ? item.text : withSubject(names.join(' – '), item.text),
-    note: offer === undefined ? (item.disabledReason ?? item.note) : withSubject(offer.text, offer.note),
-    run: offer?.act ?? item.act,
-  };
+  return [
+    {
+      id: [item.id, ...names].join('-'),
+      text: names.every((name) => item.text.includes(name)) ? item.text : withSubject(names.join(' – '), item.text),
+      note: offer === undefined ? (item.disabledReason ?? item.note) : withSubject(offer.text, offer.note),
+      run: offer?.act ?? item.act,
+    },
+  ];
 }

@@ -25,7 +25,11 @@ export const ActionBar = memo(function ActionBar() {
   const atLive = useRunState((state) => state.atLive);
   const mode = useStageTool((tool) => tool.mode);
   const offered = usePageState((page) => page.challengeActions);
-  const items = useFrame(actionBarItems, sameItems).filter(({ type }) => isQuickActionOffered(type, offered));
+  // In Simple, a verdict adds no button that would move another one under the pointer.
+  const challenge = useRunState(({ annotations }) => (drawn.panels ? undefined : annotations.challenge));
+  const items = useFrame(actionBarItems, sameItems).filter((item) =>
+    isQuickActionOffered(item.type, undoesFault(item) ? offered : (offered ?? challenge)),
+  );
   const isExtra = (item: ActionBarItem) => undoesFault(item) && slotOf(item) !== 'split';
 
   function renderButton(item: ActionBarItem) {

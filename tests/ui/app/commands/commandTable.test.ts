@@ -27,6 +27,15 @@ const chinese = (app: AppServices) => ({ app, language: 'zh', messages: zh }) as
 const leavesOf = (item: MenuItem): readonly MenuItem[] => item.submenu?.flatMap(leavesOf) ?? [item];
 
 describe('the command table', { tags: 'long' }, () => {
+  it('leaves out of the palette the put that a challenge hides', () => {
+    const app = createApp();
+    app.pageState.getState().setPrompt({ focus() {}, activateIdle: () => 1, submit() {}, follow() {} });
+    const puts = () => paletteEntries(english(app), []).filter(({ command }) => /^put(-n\d)?$/.test(command.id));
+    expect(puts().length).toBeGreaterThan(1);
+    app.pageState.setState({ challengeActions: { allowed: ['write'], hiddenActions: ['put'] } });
+    expect(puts()).toEqual([]);
+  });
+
   it('offers every menu item, lesson and scene in the palette, once and in both languages', () => {
     const app = createApp();
     const entries = paletteEntries(english(app), [chinese(app)]);

@@ -2,6 +2,7 @@
 import { AnimatePresence, m } from 'framer-motion';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useMedia, usePageState, useSettings } from '../../../core/hooks.ts';
+import { isOffered } from '../../../core/offeredActions.ts';
 import type { FirstRunHintId } from '../../../core/stores/settings.ts';
 import type { Point } from '../geometry/primitives.ts';
 import styles from './FirstRunHint.module.css';
@@ -10,14 +11,14 @@ const MAX_VISITS = 3;
 
 type StageHint = Extract<FirstRunHintId, 'cut'>;
 
-/** The hint to show for the hovered element. Undefined once it is retired, below the welcome banner, and on touch screens. */
+/** The hint to show for the hovered element. Undefined once it is retired, below the welcome banner, where a challenge forbids it, and on touch screens. */
 export function useFirstRunHint(at: StageHint | undefined): StageHint | undefined {
   const isPointer = useMedia('(hover: hover)');
   const isNew = useSettings(
     ({ visits, completedHints }) => visits <= MAX_VISITS && at !== undefined && !completedHints.includes(at),
   );
-  const isWelcomeOpen = usePageState((page) => page.isWelcomeOpen);
-  return isPointer && isNew && !isWelcomeOpen ? at : undefined;
+  const isWanted = usePageState((page) => !page.isWelcomeOpen && isOffered('cut', page.challengeActions));
+  return isPointer && isNew && isWanted ? at : undefined;
 }
 
 /** @param at the point that the hint's arrow touches */
@@ -31,7 +32,7 @@ export function FirstRunHint({ hintId, at }: { readonly hintId: StageHint | unde
           key={hintId}
           className={styles.hint}
           data-first-run-hint={hintId}
-          role="note"
+          role="tooltip"
           style={{ left: at.x, top: at.y }}
           initial={{ opacity: 0, y: -6 }}
           animate={{ opacity: 1, y: 0 }}
