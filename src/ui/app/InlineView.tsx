@@ -17,9 +17,15 @@ import styles from './InlineView.module.css';
 
 type InlineViewId = Exclude<SubjectRegion, 'stage'>;
 
-export function InlineView({ view, cluster }: { readonly view: InlineViewId; readonly cluster: ReactNode }) {
+interface InlineViewProps {
+  readonly view: InlineViewId;
+  readonly cluster: ReactNode;
+  readonly startsWithCluster: boolean;
+}
+
+export function InlineView({ view, cluster, startsWithCluster }: InlineViewProps) {
   const { chrome, log, panels, workbench } = useMessages();
-  const [isClusterChosen, setClusterChosen] = useState(false);
+  const [isClusterChosen, setClusterChosen] = useState(startsWithCluster);
   // The Cut a link tool acts on the diagram.
   const showsCluster = useStageTool(({ mode }) => mode !== 'none') || isClusterChosen;
   const name = { ...panels.names, ...workbench.tabs, log: log.title, store: workbench.store, needed: workbench.quorumCard }[view];

@@ -16,9 +16,11 @@ const InlineView = lazyComponent(() => import('./InlineView.tsx').then((module) 
 const MAX_MEMBERS_WITH_LOG = 3;
 
 export function PhonePicture() {
-  const view = usePageState((page) => inlineViewOf(page.subject));
   const isInLesson = useActivity(({ type }) => type === 'lesson');
   const isSmall = useFrame(({ members }) => members.length <= MAX_MEMBERS_WITH_LOG);
+  const subjectView = usePageState((page) => inlineViewOf(page.subject));
+  const isTaskAboutLog = usePageState(({ picture }) => picture.challengeParts?.includes('log'));
+  const view = subjectView ?? (isTaskAboutLog && !isSmall ? 'log' : undefined);
   const drawn = useDrawn();
   const hasOwnParts = usePageState(
     ({ picture }) => (picture.stopParts ?? picture.branchParts ?? picture.challengeParts) !== undefined,
@@ -28,7 +30,11 @@ export function PhonePicture() {
   if (view !== undefined && !hasLog)
     return (
       <ErrorBoundary key={view}>
-        <InlineView view={view} cluster={<Stage hasMiniLogs hasRevisions={view === 'store'} />} />
+        <InlineView
+          view={view}
+          startsWithCluster={subjectView === undefined}
+          cluster={<Stage hasMiniLogs hasRevisions={view === 'store'} />}
+        />
       </ErrorBoundary>
     );
   return (
