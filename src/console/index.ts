@@ -28,6 +28,7 @@ export { lookalikeIn } from './parse/lookalikeCharacters.ts';
 export { decodeNewlines, encodeNewlines } from './parse/newlineSymbol.ts';
 export { canonicalProgramName, locateCommand } from './parse/normalizeInvocation.ts';
 export { quoteWord, tokenize, type Variables } from './parse/tokenize.ts';
+export { isTxnSketch } from './parse/txnSketch.ts';
 export { etcdctlCommand, formatOperation } from './print/etcdctlCommand.ts';
 export { exampleGoProgram } from './print/exampleGoProgram.ts';
 export { goProgram } from './print/generateGoCode.ts';

@@ -58,6 +58,8 @@ export interface PageState {
   readonly followedKey: string;
   /** The annotation in the editor. Undefined: the editor is closed. */
   readonly editedAnnotation: Mark | 'new' | undefined;
+  /** The latest request to open the txn form. Undefined: the form is closed. */
+  readonly txnForm: { readonly sketch: string } | undefined;
   /** The indexes of the answers chosen for each question, in order. */
   readonly answered: ReadonlyMap<Mark, readonly number[]>;
   /** The tutorial row that the user has chosen, until its run is on the page. */
@@ -97,6 +99,7 @@ export function createPageState(): PageStateStore {
     prompt: undefined,
     followedKey: DEFAULT_KEY,
     editedAnnotation: undefined,
+    txnForm: undefined,
     answered: new Map(),
     openingRow: undefined,
     isPracticePaused: false,

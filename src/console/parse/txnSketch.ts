@@ -1,0 +1,16 @@
+/**
+ * Recognizes a sketch: a transaction, or a part of one, in the page's notation instead of etcdctl's. Examples are `txn…`,
+ * `txn if create("a") = "3" then put a 1; else get a`, and `mod("a") > "0"`.
+ */
+
+/** The sender's name on the Store's request line. */
+const SENDER = String.raw`(?:[^:"'()\n]{1,40}: +)?`;
+/** `txn` with an argument, which is neither a flag nor shell syntax. */
+const WITH_ARGUMENT = String.raw`(?:etcdctl +)?txn(?: *(?:…|\.\.\.)| +(?!\d*[<>])[^\s|&;#$\\\p{Dash}])`;
+const COMPARE = String.raw`(?:(?:if|and) +)?(?:val|ver|create|mod|lease)\w* *\(.+\) *[=!<>≠]`;
+const BRANCH = '(?:then|else) +(?:put|get|del) ';
+const SKETCH = new RegExp(`^${SENDER}(?:${WITH_ARGUMENT}|${COMPARE}|${BRANCH})`, 'iu');
+
+export function isTxnSketch(line: string): boolean {
+  return SKETCH.test(line.trim().normalize('NFKC'));
+}
