@@ -4,12 +4,23 @@ import type { Failure, Hint } from '../console/index.ts';
 import type { Messages } from './en/messages.ts';
 import { formatDiagnosis } from './formatDiagnosis.ts';
 import { formatResult } from './formatResult.ts';
+import { joinRich, propose, type RichText, toPlainText } from './proposals.ts';
 
 /** The console's advice, merged with the member diagnoses that the rest of the page also uses. */
 type Hints = Messages['consoleHints'] & Messages['diagnoses'];
 
 /** Returns the one or two sentences shown beside an error or an empty result. */
 export function formatHint(messages: Messages, hint: Hint): string {
+  return toPlainText(sentencesOf(messages, hint));
+}
+
+/** The same with its proposed commands. @param corrections the typed line with the hint applied; see `correctedLines` */
+export function formatRichHint(messages: Messages, hint: Hint, corrections: readonly string[]): RichText {
+  if (hint.code === 'unknownCommand' && corrections.length > 0) return messages.consoleHints.unknownCommand(corrections);
+  return joinRich([sentencesOf(messages, hint), ...corrections.map(propose)], ' ');
+}
+
+function sentencesOf(messages: Messages, hint: Hint): RichText {
   const hints: Hints = { ...messages.consoleHints, ...messages.diagnoses };
   switch (hint.code) {
     case 'noTls':
@@ -29,6 +40,15 @@ export function formatHint(messages: Messages, hint: Hint): string {
     case 'forceNewCluster':
     case 'noSnapshot':
       return hints[hint.code];
+    case 'basicHelp': {
+      const { examples, more } = hints.basicHelp;
+      return joinRich(
+        [...Object.entries(examples).map(([line, purpose]) => joinRich([propose(line), purpose], '  # ')), more],
+        '\n',
+      );
+    }
+    case 'leaseGranted':
+      return hints.leaseGranted(hint.id);
     case 'noEndpoints':
       return hints.noEndpoints(hint.endpoints.join(','));
     case 'unset':
@@ -38,7 +58,7 @@ export function formatHint(messages: Messages, hint: Hint): string {
     case 'unknownFlag':
       return hints.unknownFlag(hint.command, hint.suggestion);
     case 'meant':
-      return hints.didYouMean(hint.line);
+      return hints.didYouMean(proposeIfCommand(hint.line));
     case 'ttl':
       return hints.ttl(hint.seconds, hint.put);
     case 'missingValue':
@@ -75,7 +95,7 @@ export function formatHint(messages: Messages, hint: Hint): string {
     case 'singleMember':
       return hints.singleMember;
     case 'without':
-      return hints.without(hint.name, hint.command);
+      return hints.without(hint.name, proposeIfCommand(hint.command));
     case 'placeholder':
       return hints.placeholder(hint.names);
     case 'plainHttp':
@@ -85,9 +105,9 @@ export function formatHint(messages: Messages, hint: Hint): string {
     case 'online':
       return hints.online(hint.command);
     case 'oldApi':
-      return hints.oldApi(hint.typed, hint.today);
+      return hints.oldApi(hint.typed, hint.today && proposeIfCommand(hint.today));
     case 'keysInstead':
-      return hints.keysInstead(hint.today);
+      return hints.keysInstead(propose(hint.today));
     case 'lookalike':
       return hints.lookalike[lookalikeKind(hint.found, hint.meant)](hint.found, hint.meant);
     case 'powerShell':
@@ -136,12 +156,18 @@ export function formatHint(messages: Messages, hint: Hint): string {
   }
 }
 
-function formatRequestError({ refused, noSpace }: Hints, { error, room }: Extract<Hint, { readonly code: 'refused' }>): string {
+/** A replacement may also be a flag, a comparison of a txn, the program's name, or the two commands that give a key a TTL. */
+function proposeIfCommand(text: string): RichText {
+  if (/^(?:-\S+$|\w+\(|etcdctl$)/.test(text)) return text;
+  return joinRich(text.split(/(?<=^lease grant SECONDS), /).map(propose), ', ');
+}
+
+function formatRequestError({ refused, noSpace }: Hints, { error, room }: Extract<Hint, { readonly code: 'refused' }>): RichText {
   if (error === 'noSpace') return noSpace[room ?? 'compaction'];
   return refused[error in refused ? (error as keyof typeof refused) : 'other']; // the check before it makes it one of the keys
 }
 
-function formatDeadline(messages: Messages, hints: Hints, hint: Extract<Hint, { readonly code: 'deadline' }>): string {
+function formatDeadline(messages: Messages, hints: Hints, hint: Extract<Hint, { readonly code: 'deadline' }>): RichText {
   const { request, endpoints, timeout, isOwnStore, diagnosis, outcome } = hint;
   // The write was committed despite the timeout, so the cause does not matter.
   if (outcome === 'committed') return hints.outcome.committed;
@@ -169,15 +195,15 @@ function formatDeadline(messages: Messages, hints: Hints, hint: Extract<Hint, { 
 }
 
 /** Empty if the cause is unknown. */
-function formatCause(messages: Messages, hints: Hints, { unreached, diagnosis }: Failure): string {
+function formatCause(messages: Messages, hints: Hints, { unreached, diagnosis }: Failure): RichText {
   if (unreached === undefined) return diagnosis === undefined ? '' : formatDiagnosis(messages, diagnosis, true);
   if (unreached.type === 'isolatedClient') return hints.isolatedClient(unreached.client);
   const { address, members } = unreached;
   return /^https:/.test(address) ? hints.https(address) : hints.unknownAddress(address, members);
 }
 
-function joinSentences({ sentenceSeparator }: Hints, ...sentences: readonly string[]): string {
-  return sentences.filter((sentence) => sentence !== '').join(sentenceSeparator);
+function joinSentences({ sentenceSeparator }: Hints, ...sentences: readonly RichText[]): RichText {
+  return joinRich(sentences, sentenceSeparator);
 }
 
 /** Describes a write's outcome at the time of the error and, once known, whether it was later committed or lost. */

@@ -14,7 +14,7 @@ export { formatEvent, mermaidLabels } from './formatEvent.ts';
 export { describeExercise, describeMistakes, describeOptions } from './formatExercise.ts';
 export * from './formatFigure.ts';
 export * from './formatGrades.ts';
-export { formatHint } from './formatHint.ts';
+export { formatHint, formatRichHint } from './formatHint.ts';
 export { explainPick } from './formatPick.ts';
 export { formatResult, type ResultTexts } from './formatResult.ts';
 export { explainUse, ruleName } from './formatRule.ts';
@@ -36,3 +36,4 @@ export async function loadMessages(language: Language): Promise<Messages> {
   return language === 'en' ? (await import('./en/index.ts')).en : (await import('./zh/index.ts')).zh;
 }
 export { describeKeyOperation, explainValue, labelKeyOperation } from './formatHistoryExercise.ts';
+export { partsOf, type RichText } from './proposals.ts';

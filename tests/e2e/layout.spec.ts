@@ -141,7 +141,7 @@ test('in presentation mode', async ({ page }) => {
   await partitionAndElect(page);
   await expectLayoutAt(page, 'a partition', [DESKTOP, LARGE]);
   await openConsole(page);
-  await typeLine(page, 'help');
+  await typeLine(page, 'etcdctl help');
   await expectLayoutAt(page, 'the console', [DESKTOP]);
   const [stage, log] = await Promise.all(['stage', 'log'].map((name) => region(page, name).boundingBox()));
   expect(stage?.width).toBeGreaterThanOrEqual(700);
@@ -283,7 +283,13 @@ test('neither output, the headline’s length nor pending actions move the ring 
   await resize(page, LAPTOP);
   const before = await positions();
   await openConsole(page);
-  await typeLine(page, 'help');
+  await test.step('a bare help fits, and a press on an example fills the prompt', async () => {
+    await typeLine(page, 'help');
+    await page.getByRole('log').getByRole('button', { name: 'etcdctl help' }).click();
+    await expect(page.locator('[data-hidden-lines]')).toHaveCount(0);
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('log')).toContainText('alarm disarm');
+  });
   await expect(page.getByRole('log')).toContainText('lease');
   expect(await outputLineCount(page), 'under the log').toBeGreaterThanOrEqual(9);
   await expect(region(page, 'needed').locator('h2')).toBeVisible();

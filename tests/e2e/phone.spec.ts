@@ -117,8 +117,8 @@ test('a put, its response and the end of the help are visible above the keyboard
   await advanceBy(page, 1_000_000);
   await expect(log.getByText('OK', { exact: true })).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('button', { name: 'Show in Store' })).toBeInViewport({ ratio: 1 });
-  await typeLine(page, 'help');
-  await expect(page.locator('[data-hidden-lines="top"]').getByText('n1 $ help')).toBeInViewport();
+  await typeLine(page, 'etcdctl help');
+  await expect(page.locator('[data-hidden-lines="top"]').getByText('n1 $ etcdctl help')).toBeInViewport();
   await expect(log.locator('[data-kind]').last()).toBeInViewport();
 
   // In landscape a response still fits, and so do the buttons.

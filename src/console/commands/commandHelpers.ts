@@ -61,6 +61,8 @@ export interface CommandOptions {
   readonly isPiped?: boolean | undefined;
   /** The caller runs the command of `lock`. So `lock` prints that command's variables as JSON, and holds until an interrupt. */
   readonly hasExternalChild?: boolean | undefined;
+  /** The command was entered by itself at the page's prompt, so `help` is short and `lease grant` offers the next steps. */
+  readonly offersGuidance?: boolean | undefined;
   /** Whether `etcd` is a command. */
   readonly canStartMember?: boolean | undefined;
   /** Converts an argument to bytes; defaults to UTF-8. */

@@ -5,7 +5,7 @@ import type { LeaseTimeToLiveResponse, ResponseHeader, UnaryRequest } from '../.
 import { GLOBAL, LEASE_KEEP_ALIVE, LEASE_TIMETOLIVE } from '../parse/commandTable.ts';
 import { boolFlag, durationFlag } from '../parse/flags.ts';
 import { goQuote, parseGoInt, signedHex } from '../parse/goText.ts';
-import { callWithin, type ExitCode, now, print, type Steps } from '../program/effects.ts';
+import { callWithin, type ExitCode, emitHint, now, print, type Steps } from '../program/effects.ts';
 import { createLeaseKeeper, nextKeeperEvent } from '../program/leaseKeepAlive.ts';
 import {
   type ClientConfig,
@@ -37,7 +37,10 @@ export function* leaseGrant(context: CommandContext): Steps<ExitCode> {
     return yield* exitForError(client.value, 'leaseGrant', outcome.error, timeout, {
       wrap: (text) => `failed to grant lease (${text})`,
     });
-  return yield* display(outcome.response, client.value);
+  const exit = yield* display(outcome.response, client.value);
+  if (exit === EXIT.success && context.options.offersGuidance)
+    yield* emitHint({ code: 'leaseGranted', id: signedHex(outcome.response.id) });
+  return exit;
 }
 
 /** `lease revoke ID`. */

@@ -1,5 +1,7 @@
 /** Detects characters that resemble shell syntax, such as curly quotes and dashes from editors, web pages and input methods. */
+
 import { maskQuoted } from './detectExpansions.ts';
+import { quoteWord } from './tokenize.ts';
 
 export interface Lookalike {
   /** The character as typed, or its code point (`U+00A0`) if it is invisible. */
@@ -30,7 +32,7 @@ export function lookalikeIn(line: string): Lookalike | undefined {
   const mark = quote?.[1] ?? quote?.[2];
   if (mark !== undefined) return { found: mark, meant: DOUBLE.includes(mark) ? '"' : "'" };
   const [, dashes, name = ''] = FLAG.exec(plain) ?? [];
-  if (dashes !== undefined) return { found: `${dashes}${name}`, meant: `${name.length === 1 ? '-' : '--'}${name}` };
+  if (dashes !== undefined) return { found: `${dashes}${name}`, meant: withDashes(name) };
   for (const word of plain.split(/[ \t\r\n]+/)) {
     if (CJK.test(word)) continue;
     const [space] = SPACE.exec(word) ?? [];
@@ -39,6 +41,22 @@ export function lookalikeIn(line: string): Lookalike | undefined {
     if (full !== undefined) return { found: full, meant: String.fromCharCode(full.charCodeAt(0) - FULL_WIDTH_OFFSET) };
   }
   return undefined;
+}
+
+/** Replaces typographic quotes around an argument, and typographic dashes before a flag. Quoted text stays. */
+export function replaceLookalikes(line: string): string {
+  const quoted = `(?<=^|[\\s=])(?:[${DOUBLE}](.*?)[${DOUBLE}]|[${SINGLE}](.*?)[${SINGLE}])(?=$|\\s)`;
+  const plain = maskQuoted(line);
+  const matches = [...plain.matchAll(new RegExp(`${quoted}|${FLAG.source}`, 'g'))];
+  return matches.reduceRight((text, { 0: found, 4: flag, index }) => {
+    const end = index + found.length;
+    const meant = flag === undefined ? quoteWord(line.slice(index + 1, end - 1)) : ` ${withDashes(flag)}`;
+    return text.slice(0, index) + meant + text.slice(end);
+  }, line);
+}
+
+function withDashes(flag: string): string {
+  return `${flag.length === 1 ? '-' : '--'}${flag}`;
 }
 
 /** HTML entities, as copied from the source of a web page. */

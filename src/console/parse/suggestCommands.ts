@@ -1,8 +1,10 @@
 /** Hints that give the line which was probably meant, for the mistakes that people bring from other tools. */
+
 import type { Hint } from '../program/hints.ts';
 import { COMMAND_NAMES, type CommandSpec } from './commandTable.ts';
 import { nearest } from './findCommand.ts';
 import { quoteFlag, replacementCommand, replacementFlag } from './legacyCommands.ts';
+import { asLiteral } from './placeholders.ts';
 
 /** The names of etcdctl's commands in other key-value stores and shells. */
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
@@ -105,7 +107,10 @@ function secondsIn(duration: string): number | undefined {
 /** `put KEY` or `put KEY=VALUE`. */
 export function hintForMissingValue(key: string): Hint {
   const [, name, value] = /^([^=]+)=(.+)$/s.exec(key) ?? [];
-  return { code: 'missingValue', instead: lineOf(['put', name ?? key, value ?? 'VALUE']) };
+  return {
+    code: 'missingValue',
+    instead: `put ${key.startsWith('-') || value?.startsWith('-') ? '-- ' : ''}${asLiteral(quoteFlag(name ?? key))} ${quoteFlag(value ?? 'VALUE')}`,
+  };
 }
 
 function lineOf(words: readonly string[]): string {

@@ -111,7 +111,11 @@ export function shellWord(arg: Bytes): string {
   const text = quoteGo(arg)
     .slice(1, -1)
     .replace(/\\(["\\])/g, '$1');
-  return utf8Encode(text) === arg ? quoteWord(text) : `$'${arg.replace(/[^ -&(-[\]-~]/g, hexEscape)}'`;
+  return utf8Encode(text) === arg ? quoteWord(text) : escapedWord(arg);
+}
+
+export function escapedWord(arg: Bytes): string {
+  return `$'${arg.replace(/[^ -&(-[\]-~]/g, hexEscape)}'`;
 }
 
 function hexEscape(byte: Bytes): string {

@@ -5,6 +5,10 @@ import type { CommandResult, Diagnosis, UnreachableVoters, WriteOutcome } from '
 
 /** Discriminated by `code`. Run files store a hint's text, but autosave stores this data, so codes and fields keep their spelling. */
 export type Hint =
+  /** The response to a bare `help`: the basic commands, with an example each. */
+  | { readonly code: 'basicHelp' }
+  /** The next steps with a new lease. `id` is in hexadecimal. */
+  | { readonly code: 'leaseGranted'; readonly id: string }
   /** A flag requests TLS or names a TLS file, but members do not support TLS and the file does not exist. */
   | { readonly code: 'noTls' }
   /** A command written for a TLS cluster was served without checking its certificates. */

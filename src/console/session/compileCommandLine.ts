@@ -142,11 +142,14 @@ export function programOf(words: readonly string[], options: CommandOptions): Pr
   const serverArguments = options.canStartMember === true ? serverArgumentsOf(words) : undefined;
   if (serverArguments !== undefined) return etcd(serverArguments);
   if (isHostProgram(name)) return reportMissingProgram(words);
+  if (name === 'help' && words.length === 1 && options.offersGuidance) return basicHelp();
   if (name === 'etcdutl') return etcdutl(words.slice(1).map(encode), options);
   if (name === 'fault') return fault(words.slice(1));
   if (name === 'curl') return curl(words.slice(1).map(encode));
   if (isProgram(name))
-    return runInShell(words.map(encode), options.env, (args, inner) => etcdctl(args, { ...options, env: inner }));
+    return runInShell(words.map(encode), options.env, (args, inner) =>
+      etcdctl(args, { ...options, env: inner, offersGuidance: false }),
+    );
   return etcdctl(name === 'etcdctl' ? words.slice(1) : words, options);
 }
 
@@ -205,7 +208,7 @@ export function* etcdctl(args: readonly string[], options: CommandOptions): Prog
     words,
     inherited,
     options,
-    etcdctl: (nested, env) => etcdctl(nested, { ...options, env }),
+    etcdctl: (nested, env) => etcdctl(nested, { ...options, env, offersGuidance: false }),
   };
   const command = COMMANDS.get(name);
   assert(command !== undefined, 'every command of the table is there', { name });
@@ -250,6 +253,11 @@ function* completion(context: CommandContext): Steps<ExitCode> {
 
 function* version(): Steps<ExitCode> {
   yield* print(`etcdctl version: ${ETCDCTL_VERSION}\nAPI version: ${API_VERSION}\n`);
+  return EXIT.success;
+}
+
+function* basicHelp(): Program {
+  yield* emitHint({ code: 'basicHelp' });
   return EXIT.success;
 }
 

@@ -49,7 +49,7 @@ export interface Shell {
   end(): void;
 }
 
-export interface ShellOptions extends Pick<CommandOptions, 'helpTexts' | 'timestampOf'> {
+export interface ShellOptions extends Pick<CommandOptions, 'helpTexts' | 'timestampOf' | 'offersGuidance'> {
   /** Adds the current state of the cluster to a hint. @param ownEndpoint the address that localhost resolves to */
   readonly enrichHint?: (hint: Hint, ownEndpoint: string | undefined) => Hint;
   /** The cluster is real rather than simulated, so localhost is not mapped to a member. */
@@ -76,6 +76,7 @@ export function createShell(
   {
     helpTexts,
     timestampOf,
+    offersGuidance = false,
     enrichHint = (hint) => hint,
     isReal = false,
     save = () => {},
@@ -208,7 +209,11 @@ export function createShell(
     }
     const isPlain = entry.is !== 'script' && check(entry.text).is !== 'shell' && scripts?.loaded()?.hasOptionsOrTraps() !== true;
     if (scripts === undefined || isPlain) {
-      const compiled = compileLine(entry.text, options, statusOf(state));
+      const compiled = compileLine(
+        entry.text,
+        { ...options, offersGuidance: offersGuidance && state.queue.length === 0 },
+        statusOf(state),
+      );
       setEnv(compiled.env);
       program = run(compiled.program);
       return;

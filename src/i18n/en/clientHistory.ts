@@ -1,4 +1,5 @@
 /** Messages of the client history. Operations and times arrive formatted. */
+import { propose, rich } from '../proposals.ts';
 
 export const clientHistory = {
   hint:
@@ -7,7 +8,7 @@ export const clientHistory = {
   keys:
     'Left and right arrows select the previous and next operation; up and down change the client. Enter inspects the request, and ' +
     'Shift+Enter moves the playhead to its call. Plus and minus zoom, Shift with an arrow pans, Home zooms out, and End follows the playhead.',
-  none: 'No client has read or written a key yet. Try put x 1 and get x in the console.',
+  none: rich`No client has read or written a key yet. Try ${propose('put x 1')} and ${propose('get x')} in the console.`,
   noneForKey: (key: string) => `No operation touches a key that starts with “${key}”.`,
   keyFilter: 'Key prefix',
   fit: 'Zoom out fully (Home)',

@@ -6,6 +6,7 @@ export const console = {
   output: (member: string) => `Console output ${member}`,
   toType: 'to type',
   example: (key: string) => `etcdctl put ${key} blue`,
+  fillPrompt: (line: string) => `Write into the prompt: ${line}`,
   empty: 'Type an etcdctl command. The leading “etcdctl” is optional.',
   shellReset: 'The shell was restarted: the files and functions created above are gone.',
   startedMember: 'Started a single etcd member, named n1 here',

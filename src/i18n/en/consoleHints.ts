@@ -1,4 +1,5 @@
 /** Console hints shown beside an error or an empty result: the cause and what to try, in one or two short sentences. */
+import { joinRich, propose, type RichText, rich } from '../proposals.ts';
 
 /** Alternatives to shell constructs that the console does not support. */
 const ALTERNATIVES: Readonly<Record<string, string>> = {
@@ -9,25 +10,42 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
 };
 
 export const consoleHints = {
+  basicHelp: {
+    examples: {
+      'put pet cat': 'write a key',
+      'get pet': 'read it',
+      'del pet': 'delete it',
+      'get p --prefix': 'list keys',
+      'watch pet': 'follow changes',
+      'lease grant 60': 'expire keys',
+      'txn -i': 'if, then, else',
+      'lock job': 'take a lock',
+    },
+    more: rich`All commands: ${propose('etcdctl help')} · Faults: ${propose('fault help')}`,
+  },
+  leaseGranted: (id: string) =>
+    rich`Attach a key: ${propose(`put KEY VALUE --lease=${id}`)} Then: ${propose(`lease timetolive ${id}`)} ${propose(`lease keep-alive ${id}`)} ${propose(`lease revoke ${id}`)}`,
   unknownCommand: (suggestions: readonly string[]) =>
-    suggestions.length === 0 ? 'help lists every command.' : `Did you mean ${suggestions.join(' or ')}?`,
+    suggestions.length === 0
+      ? rich`${propose('etcdctl help')} lists every command.`
+      : rich`Did you mean ${joinRich(suggestions.map(propose), ' or ')}?`,
   unknownFlag: (command: string, suggestion: string | undefined) =>
-    suggestion === undefined ? `${command} --help lists its flags.` : `Did you mean ${suggestion}?`,
-  didYouMean: (line: string) => `Did you mean: ${line}`,
+    suggestion === undefined ? rich`${propose(`${command} --help`)} lists its flags.` : `Did you mean ${suggestion}?`,
+  didYouMean: (line: RichText) => rich`Did you mean: ${line}`,
   ttl: (seconds: string, put: string) =>
-    `A key expires with its lease. Run lease grant ${seconds}, then use the ID that it prints: ${put} --lease=ID`,
+    rich`A key expires with its lease. Run ${propose(`lease grant ${seconds}`)}, then use the ID that it prints: ${propose(`${put} --lease=ID`)}`,
   missingValue: (instead: string) =>
-    `The value is missing, so put reads it from standard input until Ctrl-D. Ctrl-C cancels. To give it on the line: ${instead}`,
+    rich`The value is missing, so put reads it from standard input until Ctrl-D. Ctrl-C cancels. To give it on the line: ${propose(instead)}`,
   txnInput:
     'txn waits for three blocks, each ended by an empty line: comparisons, success requests and failure requests. Ctrl-C cancels.',
-  forceNewCluster: 'To force a new cluster from member N, crash it and enter: fault start N --force-new-cluster',
+  forceNewCluster: rich`To force a new cluster from member N, crash it and enter: ${propose('fault start N --force-new-cluster')}`,
   dashValue: (typed: string) => `An argument that starts with a dash is parsed as a flag. Put -- before it: -- ${typed}`,
-  usage: (command: string) => `${command} --help shows its usage.`,
+  usage: (command: string) => rich`${propose(`${command} --help`)} shows its usage.`,
   memberId: (typed: string) =>
-    `etcdctl expects a member ID here. Press Tab after ${typed} to replace it with the ID, or run member list.`,
+    rich`etcdctl expects a member ID here. Press Tab after ${typed} to replace it with the ID, or run ${propose('member list')}.`,
   decimalId: (hex: string) => `This ID looks decimal, as in JSON output. etcdctl takes it in hexadecimal: ${hex}`,
   noTimeLimit: (command: string, line: string) =>
-    `${command} has no time limit of its own. To end it after a set time, use: ${line}`,
+    rich`${command} has no time limit of its own. To end it after a set time, use: ${propose(line)}`,
   endsByInterrupt: {
     lock: 'To release a lock, press Ctrl-C in the console that runs lock, or kill its background job.',
     elect: 'To step down, press Ctrl-C in the console that runs elect, or kill its background job.',
@@ -58,19 +76,20 @@ export const consoleHints = {
     log: (log: string) => `Each member’s log output is in the “${log}” panel.`,
     options: (log: string) => `A member’s flags are on the “Running:” line of the “${log}” panel.`,
     stop: () =>
-      'Enter fault stop 2, fault start 2, fault pause 2 (kill -STOP) or fault resume 2, or click the member in the cluster diagram.',
-    shutdown: () => 'To send a member SIGTERM, enter fault shutdown 2, or click it in the cluster diagram and choose “Shut down”.',
+      rich`Enter ${propose('fault stop 2')}, ${propose('fault start 2')}, ${propose('fault pause 2')} (kill -STOP) or ${propose('fault resume 2')}, or click the member in the cluster diagram.`,
+    shutdown: () =>
+      rich`To send a member SIGTERM, enter ${propose('fault shutdown 2')}, or click it in the cluster diagram and choose “Shut down”.`,
     network: () =>
-      'Cut and heal links in the cluster diagram; a link’s menu (right-click, long press or M) adds latency. endpoint health --cluster shows which members respond.',
-    processes: () => 'endpoint status --cluster -w table shows every member.',
-    size: () => 'endpoint status --cluster -w table shows each member’s database size.',
-    load: () => 'check perf puts load on the cluster.',
+      rich`Cut and heal links in the cluster diagram; a link’s menu (right-click, long press or M) adds latency. ${propose('endpoint health --cluster')} shows which members respond.`,
+    processes: () => rich`${propose('endpoint status --cluster -w table')} shows every member.`,
+    size: () => rich`${propose('endpoint status --cluster -w table')} shows each member’s database size.`,
+    load: () => rich`${propose('check perf')} puts load on the cluster.`,
   },
-  without: (name: string, command: string) => `${name} is not needed here: ${command}`,
+  without: (name: string, command: RichText) => rich`${name} is not needed here: ${command}`,
   noInternet: 'Only the members are reachable from here: n1:2379 and so on.',
-  oldApi: (typed: string, replacement: string | undefined) =>
-    `${typed} belongs to an older etcdctl. ${replacement === undefined ? 'It is no longer needed.' : `Use: ${replacement}`}`,
-  keysInstead: (replacement: string) => `That command works on the shell’s files. For keys, use: ${replacement}`,
+  oldApi: (typed: string, replacement: RichText | undefined) =>
+    rich`${typed} belongs to an older etcdctl. ${replacement === undefined ? 'It is no longer needed.' : rich`Use: ${replacement}`}`,
+  keysInstead: (replacement: RichText) => rich`That command works on the shell’s files. For keys, use: ${replacement}`,
   lookalike: {
     blank: (found: string) => `The line contains a character that only looks like a space (${found}). Retype the space.`,
     quote: (found: string, intended: string) =>
@@ -86,7 +105,7 @@ export const consoleHints = {
   powerShellContinuation: (found: string, intended: string) =>
     `A trailing ${found} is the line continuation of ${found === '^' ? 'cmd' : 'PowerShell'}. Use ${intended} instead.`,
   dropped: (words: string, instead: string | undefined) =>
-    `etcdctl ignored ${words}.${instead === undefined ? '' : ` Try: ${instead}`}`,
+    rich`etcdctl ignored ${words}.${instead === undefined ? '' : rich` Try: ${propose(instead)}`}`,
   txnCompare: (instead: string) =>
     `A comparison needs double quotes around the key and the value, and spaces around =, !=, > or <: ${instead}`,
   txnTarget:
@@ -104,7 +123,7 @@ export const consoleHints = {
   uncheckedTls: 'Certificates are not checked here: the members use plain HTTP.',
   noEndpoints: (endpoints: string) => `--endpoints names no member. Omit it, or use --endpoints=${endpoints}`,
   unset: (names: readonly string[], line: string) =>
-    `${names.join(' and ')} ${names.length === 1 ? 'is' : 'are'} not set and expanded to nothing. Run this first: ${line}`,
+    rich`${names.join(' and ')} ${names.length === 1 ? 'is' : 'are'} not set and expanded to nothing. Run this first: ${propose(line)}`,
   noDns: 'DNS discovery is not available here. Use --endpoints=n1:2379.',
   noShell: 'This console needs no completion script: press Tab to complete.',
   storeAsMemory:
@@ -115,9 +134,10 @@ export const consoleHints = {
     `To restore a new cluster from the file, drop it on this page or choose “${choice}” in the Cluster menu.`,
   placeholder: (names: readonly string[]) =>
     `${names.join(' and ')} ${names.length === 1 ? 'is a placeholder' : 'are placeholders'}. Replace ${names.length === 1 ? 'it with your own value' : 'them with your own values'}.`,
-  noFolder: (folder: string) => `The directory does not exist. Create it with mkdir -p ${folder}`,
-  online: (command: string) => `The members’ data directories are not accessible here. Use the online equivalent: ${command}`,
-  noSnapshot: 'etcdctl snapshot save FILE writes a file that etcdutl can read here.',
+  noFolder: (folder: string) => rich`The directory does not exist. Create it with ${propose(`mkdir -p ${folder}`)}`,
+  online: (command: string) =>
+    rich`The members’ data directories are not accessible here. Use the online equivalent: ${propose(command)}`,
+  noSnapshot: rich`${propose('etcdctl snapshot save FILE')} writes a file that etcdutl can read here.`,
   noSuchKey: (key: string) => `Key ${key} does not exist: etcdctl prints nothing and succeeds. To match a prefix, add --prefix.`,
   /** `revision` 0 means the latest revision. */
   nothingFound: {
@@ -139,12 +159,13 @@ export const consoleHints = {
   },
   unknownAddress: (address: string, members: readonly string[]) =>
     `No member listens on ${address}. The endpoints are ${members.join(', ')}.`,
-  isolatedClient: (client: number) => `This client was cut off from all members. “fault rejoin client ${client}” reconnects it.`,
+  isolatedClient: (client: number) =>
+    rich`This client was cut off from all members. “${propose(`fault rejoin client ${client}`)}” reconnects it.`,
   https: (address: string) => `The members do not use TLS: use ${address.replaceAll('https://', 'http://')}`,
   timeoutTooShort: (name: string, seconds: string) =>
     `${name} had a leader and a quorum, but ${seconds} s is too short: try --command-timeout=5s.`,
   notLeader: (leader: string | undefined) =>
-    `move-leader needs the leader’s endpoint. ${leader === undefined ? 'endpoint status --cluster -w table shows which member leads.' : `Use --endpoints=${leader}:2379`}`,
+    rich`move-leader needs the leader’s endpoint. ${leader === undefined ? rich`${propose('endpoint status --cluster -w table')} shows which member leads.` : `Use --endpoints=${leader}:2379`}`,
   deadline: (endpoint: string, seconds: string) => `${endpoint} did not respond within ${seconds} s.`,
   /** The outcome of a write at the time of the error. */
   outcome: {
@@ -175,10 +196,9 @@ export const consoleHints = {
   watchWithoutLeader: (endpoint: string) => `${endpoint} has had no leader for too long and cancelled the watch.`,
   /** Keyed by the next step needed to free space. */
   noSpace: {
-    compaction:
-      'The storage quota is exceeded, and alarm disarm alone frees no space. Run in order: compaction REVISION, defrag --cluster, alarm disarm. If the current data alone exceeds the quota, first delete keys or raise the quota.',
-    defrag: 'The database has free space, but its file has not shrunk. Run in order: defrag --cluster, alarm disarm.',
-    disarm: 'Space has been freed, but the NOSPACE alarm is still active. Run alarm disarm.',
+    compaction: rich`The storage quota is exceeded, and alarm disarm alone frees no space. Run in order: ${propose('compaction REVISION')}, ${propose('defrag --cluster')}, ${propose('alarm disarm')}. If the current data alone exceeds the quota, first delete keys or raise the quota.`,
+    defrag: rich`The database has free space, but its file has not shrunk. Run in order: ${propose('defrag --cluster')}, ${propose('alarm disarm')}.`,
+    disarm: rich`Space has been freed, but the NOSPACE alarm is still active. Run ${propose('alarm disarm')}.`,
   },
   refused: {
     emptyKey: 'A key cannot be empty. For all keys, use "" with --prefix or --from-key.',
@@ -202,13 +222,13 @@ export const consoleHints = {
     tooManyOperations: 'Each branch of a transaction is limited to 128 operations.',
     notEnoughStartedMembers:
       'The started members would not form a quorum. Start the members added earlier, or add this one with --learner.',
-    memberNotFound: 'member list shows the current members.',
+    memberNotFound: rich`${propose('member list')} shows the current members.`,
     peerUrlExists: 'Another member already uses this peer URL.',
     tooManyLearners: 'Only one learner is allowed at a time: promote or remove it first.',
     memberNotLearner: 'Only a learner can be promoted; this member is already a voter.',
     learnerNotReady: 'The learner needs at least 90% of the leader’s log. Retry after it catches up.',
     learnerNotSupported: 'A learner serves few requests besides get --consistency=s and endpoint status.',
-    badLeaderTransferee: 'Leadership can be transferred only to a voter. member list shows which members are learners.',
+    badLeaderTransferee: rich`Leadership can be transferred only to a voter. ${propose('member list')} shows which members are learners.`,
     userEmpty: 'Authentication is enabled: add --user name:password.',
     authFailed: 'The user name or password is incorrect.',
     permissionDenied: 'None of the user’s roles permits this. user get and role get show the permissions.',

@@ -8,6 +8,7 @@ export const storeDetails = {
   version: {
     title: 'Selected version',
     deleted: (revision: number) => `deleted at revision ${revision}`,
+    commands: 'Commands for this key',
     noLease: 'none',
     truncated: (size: string) => `… (${size} in all)`,
     toEntry: (index: number) => `Raft index ${index} →`,

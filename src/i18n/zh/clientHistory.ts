@@ -1,12 +1,14 @@
 /** Chinese messages of the client history. */
+
 import type { clientHistory as english } from '../en/clientHistory.ts';
+import { propose, rich } from '../proposals.ts';
 
 export const clientHistory: typeof english = {
   hint: '每个横条是一次操作，从调用到返回。圆点是线性化点，即操作生效的瞬间，连线表示它们的先后顺序。横轴不按时间比例绘制。',
   keys:
     '左右方向键选择上一个或下一个操作，上下方向键切换客户端。Enter 查看请求详情，Shift+Enter 跳转到调用的时刻。' +
     '加减号缩放，Shift 加方向键平移，Home 缩到最小，End 跟随播放位置。',
-  none: '还没有客户端读写过 key。可以在终端试试 put x 1 和 get x。',
+  none: rich`还没有客户端读写过 key。可以在终端试试 ${propose('put x 1')} 和 ${propose('get x')}。`,
   noneForKey: (key) => `没有操作涉及以“${key}”开头的 key。`,
   keyFilter: 'key 前缀',
   fit: '缩到最小（Home）',

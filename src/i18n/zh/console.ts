@@ -7,6 +7,7 @@ export const console: typeof english = {
   output: (member) => `终端输出 ${member}`,
   toType: '开始输入',
   example: (key) => `etcdctl put ${key} blue`,
+  fillPrompt: (line) => `填入命令行：${line}`,
   empty: '输入 etcdctl 命令，开头的 etcdctl 可以省略。',
   newOutput: '有新输出',
   shellReset: 'shell 已重启：之前创建的文件和函数没有保留。',

@@ -1,5 +1,7 @@
 /** Chinese messages for the console hints shown beside an error or an empty result. */
+
 import type { consoleHints as english } from '../en/consoleHints.ts';
+import { joinRich, propose, rich } from '../proposals.ts';
 
 const INSTEAD: Readonly<Record<string, string>> = {
   '&': '要同时运行多条命令，请点 + 再开一个终端。',
@@ -9,20 +11,39 @@ const INSTEAD: Readonly<Record<string, string>> = {
 };
 
 export const consoleHints: typeof english = {
+  basicHelp: {
+    examples: {
+      'put pet cat': '写入 key',
+      'get pet': '读取',
+      'del pet': '删除',
+      'get p --prefix': '按前缀查',
+      'watch pet': '监听变更',
+      'lease grant 60': '创建租约',
+      'txn -i': '事务',
+      'lock job': '加锁',
+    },
+    more: rich`全部命令：${propose('etcdctl help')} · 故障：${propose('fault help')}`,
+  },
+  leaseGranted: (id) =>
+    rich`绑定 key：${propose(`put KEY VALUE --lease=${id}`)} 之后可用：${propose(`lease timetolive ${id}`)} ${propose(`lease keep-alive ${id}`)} ${propose(`lease revoke ${id}`)}`,
   unknownCommand: (suggestions) =>
-    suggestions.length === 0 ? '输入 help 可查看所有命令。' : `是不是想用 ${suggestions.join(' 或 ')}？`,
+    suggestions.length === 0
+      ? rich`输入 ${propose('etcdctl help')} 可查看所有命令。`
+      : rich`是不是想用 ${joinRich(suggestions.map(propose), ' 或 ')}？`,
   unknownFlag: (command, suggestion) =>
-    suggestion === undefined ? `用 ${command} --help 查看可用选项。` : `是不是想用 ${suggestion}？`,
-  didYouMean: (line) => `你要输入的可能是：${line}`,
-  ttl: (seconds, put) => `key 的过期靠租约实现。先运行 lease grant ${seconds}，再用它输出的 ID：${put} --lease=ID`,
-  missingValue: (instead) => `缺少 value，put 正在从标准输入读取，按 Ctrl-D 结束，按 Ctrl-C 取消。也可以写在同一行：${instead}`,
+    suggestion === undefined ? rich`用 ${propose(`${command} --help`)} 查看可用选项。` : `是不是想用 ${suggestion}？`,
+  didYouMean: (line) => rich`你要输入的可能是：${line}`,
+  ttl: (seconds, put) =>
+    rich`key 的过期靠租约实现。先运行 ${propose(`lease grant ${seconds}`)}，再用它输出的 ID：${propose(`${put} --lease=ID`)}`,
+  missingValue: (instead) =>
+    rich`缺少 value，put 正在从标准输入读取，按 Ctrl-D 结束，按 Ctrl-C 取消。也可以写在同一行：${propose(instead)}`,
   txnInput: 'txn 正在等待三段输入，每段以空行结束：比较条件、success 请求、failure 请求。按 Ctrl-C 取消。',
-  forceNewCluster: '要用节点 N 强制组建新集群，先让它宕机，再输入：fault start N --force-new-cluster',
+  forceNewCluster: rich`要用节点 N 强制组建新集群，先让它宕机，再输入：${propose('fault start N --force-new-cluster')}`,
   dashValue: (typed) => `以短横线开头的参数会被解析为选项，请在前面加 --：-- ${typed}`,
-  usage: (command) => `用 ${command} --help 查看用法。`,
-  memberId: (typed) => `这里需要成员 ID。在 ${typed} 后按 Tab 可替换为 ID，也可用 member list 查看。`,
+  usage: (command) => rich`用 ${propose(`${command} --help`)} 查看用法。`,
+  memberId: (typed) => rich`这里需要成员 ID。在 ${typed} 后按 Tab 可替换为 ID，也可用 ${propose('member list')} 查看。`,
   decimalId: (hex) => `这个 ID 像是十进制的（JSON 输出用十进制），etcdctl 需要十六进制：${hex}`,
-  noTimeLimit: (command, line) => `${command} 本身不会超时。要让它到时退出，请用：${line}`,
+  noTimeLimit: (command, line) => rich`${command} 本身不会超时。要让它到时退出，请用：${propose(line)}`,
   endsByInterrupt: {
     lock: '要释放锁，请在运行 lock 的终端按 Ctrl-C，或 kill 对应的后台任务。',
     elect: '要退出选举，请在运行 elect 的终端按 Ctrl-C，或 kill 对应的后台任务。',
@@ -49,18 +70,20 @@ export const consoleHints: typeof english = {
     install: () => '无需安装：节点已在运行，etcdctl、etcdutl 和 curl 可直接使用。',
     log: (log) => `节点的日志输出见“${log}”面板。`,
     options: (log) => `节点的启动参数见“${log}”面板的“Running:”一行。`,
-    stop: () => '请输入 fault stop 2、fault start 2、fault pause 2（kill -STOP）或 fault resume 2，或点击集群图中的节点。',
-    shutdown: () => '要向节点发送 SIGTERM，请输入 fault shutdown 2，或点击集群图中的节点并选择“关闭”。',
+    stop: () =>
+      rich`请输入 ${propose('fault stop 2')}、${propose('fault start 2')}、${propose('fault pause 2')}（kill -STOP）或 ${propose('fault resume 2')}，或点击集群图中的节点。`,
+    shutdown: () => rich`要向节点发送 SIGTERM，请输入 ${propose('fault shutdown 2')}，或点击集群图中的节点并选择“关闭”。`,
     network: () =>
-      '可在集群图中切断、修复链路，或在链路菜单（右键、长按或按 M）中增加延迟。用 endpoint health --cluster 查看哪些节点有响应。',
-    processes: () => '用 endpoint status --cluster -w table 查看各节点的状态。',
-    size: () => '用 endpoint status --cluster -w table 查看各节点的数据库大小。',
-    load: () => '可用 check perf 对集群做压测。',
+      rich`可在集群图中切断、修复链路，或在链路菜单（右键、长按或按 M）中增加延迟。用 ${propose('endpoint health --cluster')} 查看哪些节点有响应。`,
+    processes: () => rich`用 ${propose('endpoint status --cluster -w table')} 查看各节点的状态。`,
+    size: () => rich`用 ${propose('endpoint status --cluster -w table')} 查看各节点的数据库大小。`,
+    load: () => rich`可用 ${propose('check perf')} 对集群做压测。`,
   },
-  without: (name, command) => `这里不需要 ${name}：${command}`,
+  without: (name, command) => rich`这里不需要 ${name}：${command}`,
   noInternet: '这里只能访问集群节点，如 n1:2379。',
-  oldApi: (typed, today) => `${typed} 是旧版 etcdctl 的用法。${today === undefined ? '现已不再需要。' : `请改用：${today}`}`,
-  keysInstead: (today) => `这条命令操作的是 shell 中的文件。要操作 key，请用：${today}`,
+  oldApi: (typed, today) =>
+    rich`${typed} 是旧版 etcdctl 的用法。${today === undefined ? '现已不再需要。' : rich`请改用：${today}`}`,
+  keysInstead: (today) => rich`这条命令操作的是 shell 中的文件。要操作 key，请用：${today}`,
   lookalike: {
     blank: (found) => `这一行含有${found === 'U+3000' ? '全角空格' : '特殊空格'}（${found}），请改用半角空格。`,
     quote: (found, meant) => `shell 不把 ${found} 当作引号，请改用 ${meant}`,
@@ -72,7 +95,7 @@ export const consoleHints: typeof english = {
     `${found} 是 PowerShell 的写法，而这里是 bash：循环写作 for i in 1 2 3; do …; done，变量写作 name="value"。`,
   powerShellContinuation: (found, meant) =>
     `行尾的 ${found} 是 ${found === '^' ? 'cmd' : 'PowerShell'} 的续行符。这里请用 ${meant}`,
-  dropped: (words, instead) => `etcdctl 忽略了 ${words}。${instead === undefined ? '' : `也许想输入：${instead}`}`,
+  dropped: (words, instead) => rich`etcdctl 忽略了 ${words}。${instead === undefined ? '' : rich`也许想输入：${propose(instead)}`}`,
   txnCompare: (instead) => `比较条件的 key 和值要用双引号，=、!=、>、< 两边要有空格：${instead}`,
   txnTarget: '比较条件只能比较 key 的 value、version、create 或 mod。例如 create("key") = "0" 表示 key 不存在。',
   txnEmptyLine: (before) => `txn 的三段都要以空行结束，这一行之前缺少空行：${before}`,
@@ -85,16 +108,16 @@ export const consoleHints: typeof english = {
   noTls: '这里的节点未启用 TLS，也没有证书文件，去掉该选项即可。',
   uncheckedTls: '这里的节点使用明文 HTTP，不校验证书。',
   noEndpoints: (endpoints) => `--endpoints 没有指定任何节点。去掉它，或写成 --endpoints=${endpoints}`,
-  unset: (names, line) => `变量 ${names.join('、')} 未设置，展开后为空。请先执行：${line}`,
+  unset: (names, line) => rich`变量 ${names.join('、')} 未设置，展开后为空。请先执行：${propose(line)}`,
   noDns: '这里不支持 DNS 发现，请用 --endpoints=n1:2379 指定节点。',
   noShell: '这里不需要补全脚本，直接按 Tab 即可补全。',
   storeAsMemory: '这里的节点不是独立进程，无法统计内存；显示的是所连节点的存储增量。',
   mirrorsItself: '目标位置就在同一集群的镜像范围内，每次写入都会被再次镜像。按 Ctrl-C 结束，并用 --dest-prefix 指定其他前缀。',
   restoreHere: (choice) => `要用该文件恢复出新集群，把它拖到页面上，或在“集群”菜单中选择“${choice}”。`,
   placeholder: (names) => `${names.join('、')} 是占位符，请替换为实际的值。`,
-  noFolder: (folder) => `目录不存在，请先创建：mkdir -p ${folder}`,
-  online: (command) => `这里无法直接访问节点的数据目录，请改用在线命令：${command}`,
-  noSnapshot: '先用 etcdctl snapshot save FILE 保存快照，etcdutl 才有文件可读。',
+  noFolder: (folder) => rich`目录不存在，请先创建：${propose(`mkdir -p ${folder}`)}`,
+  online: (command) => rich`这里无法直接访问节点的数据目录，请改用在线命令：${propose(command)}`,
+  noSnapshot: rich`先用 ${propose('etcdctl snapshot save FILE')} 保存快照，etcdutl 才有文件可读。`,
   noSuchKey: (key) => `key ${key} 不存在，此时 etcdctl 没有输出并正常退出。按前缀查询请加 --prefix。`,
   nothingFound: {
     all: (revision) => (revision === 0 ? '存储为空。' : `在 revision ${revision} 时存储为空。`),
@@ -111,12 +134,12 @@ export const consoleHints: typeof english = {
     ownStore: '串行化读直接读取节点的本地存储，数据可能是旧的。去掉 --consistency=s 即为线性一致读。',
   },
   unknownAddress: (address, members) => `没有节点监听 ${address}，可用的地址有 ${members.join('、')}。`,
-  isolatedClient: (client) => `当时此客户端已断网，连不上任何节点。输入“fault rejoin client ${client}”可恢复。`,
+  isolatedClient: (client) => rich`当时此客户端已断网，连不上任何节点。输入“${propose(`fault rejoin client ${client}`)}”可恢复。`,
   https: (address) => `节点未启用 TLS，请改用 ${address.replaceAll('https://', 'http://')}`,
   timeoutTooShort: (name, seconds) =>
     `${name} 与 Leader 和多数派的连接正常，只是 ${seconds} 秒的超时太短，请改用 --command-timeout=5s。`,
   notLeader: (leader) =>
-    `move-leader 必须发给 Leader。${leader === undefined ? '可用 endpoint status --cluster -w table 查看谁是 Leader。' : `请改用 --endpoints=${leader}:2379`}`,
+    rich`move-leader 必须发给 Leader。${leader === undefined ? rich`可用 ${propose('endpoint status --cluster -w table')} 查看谁是 Leader。` : `请改用 --endpoints=${leader}:2379`}`,
   deadline: (endpoint, seconds) => `${endpoint} 在 ${seconds} 秒内没有响应。`,
   outcome: {
     committed: '这次写入其实已经提交，只是客户端没有收到响应。',
@@ -144,10 +167,9 @@ export const consoleHints: typeof english = {
   futureRevision: '响应的节点上还没有该 revision。',
   watchWithoutLeader: (endpoint) => `${endpoint} 长时间没有 Leader，已取消 watch。`,
   noSpace: {
-    compaction:
-      '存储空间已耗尽，仅执行 alarm disarm 不会释放空间。请依次执行：compaction REVISION、defrag --cluster、alarm disarm。如果当前数据本身已超出配额，请先删除 key 或调高配额。',
-    defrag: '数据库内部已有空闲空间，但文件还没有缩小。请依次执行：defrag --cluster、alarm disarm。',
-    disarm: '空间已释放，但 NOSPACE 告警尚未解除。请执行 alarm disarm。',
+    compaction: rich`存储空间已耗尽，仅执行 alarm disarm 不会释放空间。请依次执行：${propose('compaction REVISION')}、${propose('defrag --cluster')}、${propose('alarm disarm')}。如果当前数据本身已超出配额，请先删除 key 或调高配额。`,
+    defrag: rich`数据库内部已有空闲空间，但文件还没有缩小。请依次执行：${propose('defrag --cluster')}、${propose('alarm disarm')}。`,
+    disarm: rich`空间已释放，但 NOSPACE 告警尚未解除。请执行 ${propose('alarm disarm')}。`,
   },
   refused: {
     emptyKey: 'key 不能为空。要匹配所有 key，请用 "" 加 --prefix 或 --from-key。',
@@ -170,13 +192,13 @@ export const consoleHints: typeof english = {
     duplicateKey: '事务的一个分支里，每个 key 最多写一次。',
     tooManyOperations: '事务的一个分支最多有 128 个操作。',
     notEnoughStartedMembers: '变更后已启动的节点将不足多数派。请先启动之前添加的节点，或加上 --learner。',
-    memberNotFound: '用 member list 查看现有成员。',
+    memberNotFound: rich`用 ${propose('member list')} 查看现有成员。`,
     peerUrlExists: '该 peer URL 已被其他节点使用。',
     tooManyLearners: '同时只能有一个 Learner：请先提升或移除它。',
     memberNotLearner: '只有 Learner 可以提升，该节点已有投票权。',
     learnerNotReady: 'Learner 的日志至少要达到 Leader 的 90%，请等它追上后重试。',
     learnerNotSupported: 'Learner 只处理 get --consistency=s、endpoint status 等少数请求。',
-    badLeaderTransferee: 'Leader 只能转移给投票节点，可用 member list 查看哪些是 Learner。',
+    badLeaderTransferee: rich`Leader 只能转移给投票节点，可用 ${propose('member list')} 查看哪些是 Learner。`,
     userEmpty: '已启用认证，请加上 --user 用户名:密码。',
     authFailed: '用户名或密码错误。',
     permissionDenied: '该用户的角色没有此权限，可用 user get 和 role get 查看。',

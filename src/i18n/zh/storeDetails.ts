@@ -8,6 +8,7 @@ export const storeDetails: typeof english = {
   version: {
     title: '选中的版本',
     deleted: (revision) => `在 revision ${revision} 被删除`,
+    commands: '操作这个 key 的命令',
     noLease: '无',
     truncated: (size) => `…（共 ${size}）`,
     toEntry: (index) => `Raft index ${index} →`,

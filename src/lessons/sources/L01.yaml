@@ -149,8 +149,8 @@ challenge:
   hints:
     - en: "A follower forwards a put to the leader. Which follower is farthest from the leader n1?"
       zh: "Follower 会把 put 转发给 Leader。哪个 Follower 离 Leader n1 最远？"
-    - en: "Send the put to n3: `put name etcd --endpoints=n3:2379`."
-      zh: "把 put 发给 n3：`put name etcd --endpoints=n3:2379`。"
+    - en: "Send the put to n3: `put name etcd --endpoints=n3:2379`{prompt}."
+      zh: "把 put 发给 n3：`put name etcd --endpoints=n3:2379`{prompt}。"
   solution:
     - do: w = n3$ put name etcd
     - until: ok(w)

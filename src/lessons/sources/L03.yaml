@@ -174,8 +174,8 @@ challenge:
   allowed: [write, stop, start, cut, heal, timeout]
   limit: 10m
   hints:
-    - en: "Crash n6 and n7, then write ten times: `for i in $(seq 10); do etcdctl put k $i; done`."
-      zh: "先让 n6 和 n7 宕机，再写入 10 次：`for i in $(seq 10); do etcdctl put k $i; done`。"
+    - en: "Crash n6 and n7, then write ten times: `for i in $(seq 10); do etcdctl put k $i; done`{prompt}."
+      zh: "先让 n6 和 n7 宕机，再写入 10 次：`for i in $(seq 10); do etcdctl put k $i; done`{prompt}。"
     - en: "A leader repairs a follower as soon as it reaches it. Pause playback, crash n1, start n6 and n7, and then play on."
       zh: "Leader 一连上 Follower 就会修复它。请先暂停播放，让 n1 宕机，启动 n6 和 n7，再继续播放。"
   solution:

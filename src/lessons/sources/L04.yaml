@@ -135,8 +135,8 @@ steps:
     show: {view: store, command: d}
 challenge:
   text:
-    en: "Get this new cluster its first leader. At which index is its no-op entry? Answer with `put noop INDEX`."
-    zh: "让这个新集群选出首任 Leader。它的空条目索引是几？用 `put noop INDEX` 作答（INDEX 换成该索引）。"
+    en: "Get this new cluster its first leader. At which index is its no-op entry? Answer with `put noop INDEX`{prompt}."
+    zh: "让这个新集群选出首任 Leader。它的空条目索引是几？用 `put noop INDEX`{prompt} 作答（INDEX 换成该索引）。"
   why:
     en: "Entries 1 to 3 each add one member, running or not, so the first leader's no-op entry has index 4."
     zh: "条目 1 到 3 各添加一个节点（无论它是否在运行），所以首任 Leader 的空条目索引是 4。"

@@ -134,8 +134,8 @@ challenge:
   hints:
     - en: "A leader can transfer its leadership. Open the menu of n3."
       zh: "Leader 可以主动转移给别的节点。打开 n3 的菜单看看。"
-    - en: "In the console: find n3's ID with `member list`, and send `move-leader ID` to the leader."
-      zh: "也可以在终端里用 `member list` 查到 n3 的 ID，再向 Leader 发送 `move-leader ID`。"
+    - en: "In the console: find n3's ID with `member list`{prompt}, and send `move-leader ID`{prompt} to the leader."
+      zh: "也可以在终端里用 `member list`{prompt} 查到 n3 的 ID，再向 Leader 发送 `move-leader ID`{prompt}。"
   solution:
     - do: w = n1$ move-leader $n3
     - until: ok(w)

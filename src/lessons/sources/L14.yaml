@@ -175,8 +175,8 @@ steps:
     of: stage
 challenge:
   text:
-    en: "Make three `get x --consistency=s` return three different values at the same instant. Pause, and enter each in its own console."
-    zh: "让三个 `get x --consistency=s` 在同一时刻返回三个不同的值。暂停后，在三个终端里各输入一条。"
+    en: "Make three `get x --consistency=s`{prompt} return three different values at the same instant. Pause, and enter each in its own console."
+    zh: "让三个 `get x --consistency=s`{prompt} 在同一时刻返回三个不同的值。暂停后，在三个终端里各输入一条。"
   why:
     en: "Each member read its local store: n3 was isolated, and n2 learns of a commit slightly later than n1."
     zh: "每个节点读的都是本地存储：n3 被隔离，n2 得知提交又比 n1 稍晚。"

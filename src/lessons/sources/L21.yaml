@@ -120,8 +120,8 @@ challenge:
   hints:
     - en: "Overwriting is not enough: `get size --rev=3` can read an old value."
       zh: "光覆盖还不够：`get size --rev=3` 仍能读到旧值。"
-    - en: "After two puts, the store is at revision 4. Run `compaction 4`."
-      zh: "两次 put 之后存储处于 revision 4，执行 `compaction 4`。"
+    - en: "After two puts, the store is at revision 4. Run `compaction 4`{prompt}."
+      zh: "两次 put 之后存储处于 revision 4，执行 `compaction 4`{prompt}。"
   solution:
     - do: [n1$ put size small, wait 20ms, n1$ put size big, wait 20ms, n1$ compaction 4, wait 50ms]
   temptation:

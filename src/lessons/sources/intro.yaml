@@ -4,11 +4,11 @@ minutes: 8
 clients: {you: {en: "You", zh: "你"}, app: {en: "App", zh: "应用"}}
 summary: {en: "A write is committed once a majority has saved it, so three members survive one crash. The lessons explain the rest of this page.", zh: "多数派保存后写入才算提交，所以 3 个节点里坏 1 个也不怕。页面上的其他内容，后面的课程会讲。"}
 try:
-  - text: {en: "Type `get pet` at the prompt, and press Enter.", zh: "在命令行输入 `get pet`，再按回车。"}
+  - text: {en: "Type `get pet`{prompt} at the prompt, and press Enter.", zh: "在命令行输入 `get pet`{prompt}，再按回车。"}
     done: outcome(get) == "ok"
   - text: {en: "Crash the leader. Who takes over?", zh: "让 Leader 宕机，看看谁来接任。"}
     done: did(stop) >= 2 && term(leader()) > 3
-  - text: {en: "Crash a second member, then put a key. Do you get OK?", zh: "再让一个节点宕机，然后写入一个 key。还能收到 OK 吗？"}
+  - text: {en: "Crash a second member, then try `put pet dog`{prompt}. Do you get OK?", zh: "再让一个节点宕机，然后试试 `put pet dog`{prompt}。还能收到 OK 吗？"}
     done: count(n => true) <= 1 && outcome(put) == "failed"
 # The values are not colours, which a beginner would take for those of the terms.
 scenario: {members: 1}

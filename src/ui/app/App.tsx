@@ -6,8 +6,10 @@ import { type Messages, withClientNames } from '../../i18n/index.ts';
 import { ChunkError } from '../components/ChunkError.tsx';
 import { ErrorBoundary, SaveRunContext } from '../components/ErrorBoundary.tsx';
 import { MaximizeButton } from '../components/MaximizeButton.tsx';
+import { FillPromptContext } from '../components/ProposedCommand.tsx';
 import { useApplyRegionSizes } from '../components/ResizeHandle.tsx';
 import { Toasts } from '../components/Toasts.tsx';
+import { fillPrompt } from '../core/actions/fillPrompt.ts';
 import { AppProvider, type AppServices, MessagesProvider, useApp } from '../core/appContext.tsx';
 import { useDrawn } from '../core/drawn/drawnContext.ts';
 import { isSimplified } from '../core/drawn/drawnParts.ts';
@@ -129,41 +131,49 @@ function Layout({ initialMessages }: { readonly initialMessages: Messages }) {
   // Used as a key, so that a new cluster remounts the layout and resets all component state.
   const clusterKey = useClusterKey();
   const isOperatorView = useIsOperatorView();
+  const fill = usePromptFiller(embed === undefined || embed.parts.includes('console') || isOperatorView);
   return (
     <MessagesProvider messages={messages}>
-      <LazyMotion features={loadMotion} strict>
-        <MotionConfig reducedMotion="user">
-          {!isMystery && (
+      <FillPromptContext value={fill}>
+        <LazyMotion features={loadMotion} strict>
+          <MotionConfig reducedMotion="user">
+            {!isMystery && (
+              <ErrorBoundary isBanner>
+                <UnsafeBanner hasLab={embed === undefined} />
+              </ErrorBoundary>
+            )}
             <ErrorBoundary isBanner>
-              <UnsafeBanner hasLab={embed === undefined} />
+              <WelcomeBar />
             </ErrorBoundary>
-          )}
-          <ErrorBoundary isBanner>
-            <WelcomeBar />
-          </ErrorBoundary>
-          <ErrorBoundary key={clusterKey}>
-            <DrawnParts>
-              {isOperatorView ? (
-                <OperatorView isEmbedded={embed !== undefined} />
-              ) : embed !== undefined ? (
-                <EmbedPage embed={embed} />
-              ) : (
-                <HasInspector value>{phone ? <Phone /> : <Desktop />}</HasInspector>
-              )}
-            </DrawnParts>
-          </ErrorBoundary>
-          {!isOperatorView && (
-            <ErrorBoundary isBanner>
-              <ViolationAlert />
+            <ErrorBoundary key={clusterKey}>
+              <DrawnParts>
+                {isOperatorView ? (
+                  <OperatorView isEmbedded={embed !== undefined} />
+                ) : embed !== undefined ? (
+                  <EmbedPage embed={embed} />
+                ) : (
+                  <HasInspector value>{phone ? <Phone /> : <Desktop />}</HasInspector>
+                )}
+              </DrawnParts>
             </ErrorBoundary>
-          )}
-          <ActivityBanners />
-          <Overlays />
-          <FileDropTarget />
-        </MotionConfig>
-      </LazyMotion>
+            {!isOperatorView && (
+              <ErrorBoundary isBanner>
+                <ViolationAlert />
+              </ErrorBoundary>
+            )}
+            <ActivityBanners />
+            <Overlays />
+            <FileDropTarget />
+          </MotionConfig>
+        </LazyMotion>
+      </FillPromptContext>
     </MessagesProvider>
   );
+}
+
+function usePromptFiller(hasConsole: boolean): ((line: string) => void) | undefined {
+  const app = useApp();
+  return useMemo(() => (hasConsole ? (line) => fillPrompt(app, line) : undefined), [app, hasConsole]);
 }
 
 const Desktop = memo(function Desktop() {

@@ -1,6 +1,8 @@
 /** The layout of a drill until it is revealed: the task, the console and the server logs. No other region is mounted. */
+
 import { useEffect, useLayoutEffect } from 'react';
 import { ErrorBoundary } from '../components/ErrorBoundary.tsx';
+import { ProposedCommand } from '../components/ProposedCommand.tsx';
 import { Toasts } from '../components/Toasts.tsx';
 import { useApp, useMessages } from '../core/appContext.tsx';
 import { hasVisibleFrame, PHONE, useMedia, useRun, useRunState } from '../core/hooks.ts';
@@ -106,8 +108,8 @@ function Task({ isStarting }: { readonly isStarting: boolean }) {
     <header className={`${headline.headline} ${styles.task}`}>
       {isStarting ? <h2 className={headline.statement}>{messages.chrome.starting}</h2> : <ActivityHeader />}
       <p className={styles.tools}>
-        {messages.challenge.operatorTools} <code translate="no">curl n1:2379/metrics</code> ·{' '}
-        <code translate="no">fault stop 2</code> · <code translate="no">fault start 2</code>
+        {messages.challenge.operatorTools} <ProposedCommand line="curl n1:2379/metrics" /> · <ProposedCommand line="fault stop 2" />{' '}
+        · <ProposedCommand line="fault start 2" />
       </p>
       <FailureAlerts />
     </header>

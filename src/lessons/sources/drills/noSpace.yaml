@@ -29,12 +29,12 @@ challenge:
   allowed: [write, lease, maintenance, moveLeader, stop, start]
   limit: 15m
   hints:
-    - en: "Try a `put`, then run `alarm list` and `endpoint status --cluster -w table`. Compare DB SIZE with QUOTA."
-      zh: "先试一次 `put`，再执行 `alarm list` 和 `endpoint status --cluster -w table`，对比 DB SIZE 和 QUOTA。"
-    - en: "`get /report -w fields` shows its version: etcd still stores every earlier value. Drop them, shrink the file of every member, and clear the alarm last."
-      zh: "`get /report -w fields` 显示了它的 version：etcd 还保存着此前的每一个值。先清理旧版本，再缩小每个节点的文件，最后解除告警。"
-    - en: "Read the Revision in `endpoint status -w fields`. Run `compaction REVISION`, `defrag --cluster` and `alarm disarm`."
-      zh: "从 `endpoint status -w fields` 读出 Revision，依次执行 `compaction REVISION`、`defrag --cluster` 和 `alarm disarm`。"
+    - en: "Try a `put`, then run `alarm list`{prompt} and `endpoint status --cluster -w table`{prompt}. Compare DB SIZE with QUOTA."
+      zh: "先试一次 `put`，再执行 `alarm list`{prompt} 和 `endpoint status --cluster -w table`{prompt}，对比 DB SIZE 和 QUOTA。"
+    - en: "`get /report -w fields`{prompt} shows its version: etcd still stores every earlier value. Drop them, shrink the file of every member, and clear the alarm last."
+      zh: "`get /report -w fields`{prompt} 显示了它的 version：etcd 还保存着此前的每一个值。先清理旧版本，再缩小每个节点的文件，最后解除告警。"
+    - en: "Read the Revision in `endpoint status -w fields`{prompt}. Run `compaction REVISION`{prompt}, `defrag --cluster`{prompt} and `alarm disarm`{prompt}."
+      zh: "从 `endpoint status -w fields`{prompt} 读出 Revision，依次执行 `compaction REVISION`{prompt}、`defrag --cluster`{prompt} 和 `alarm disarm`{prompt}。"
   solution:
     - do:
         - n1$ etcdctl compaction $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')

@@ -28,12 +28,12 @@ challenge:
   allowed: [write, lease, maintenance, moveLeader, stop, start]
   limit: 15m
   hints:
-    - en: "Run `endpoint status --cluster -w table` twice, and compare the RAFT INDEX of the members. Then read the server log of the one that is stuck."
-      zh: "执行两次 `endpoint status --cluster -w table`，对比各节点的 RAFT INDEX，再看停住的那个节点的服务日志。"
+    - en: "Run `endpoint status --cluster -w table`{prompt} twice, and compare the RAFT INDEX of the members. Then read the server log of the one that is stuck."
+      zh: "执行两次 `endpoint status --cluster -w table`{prompt}，对比各节点的 RAFT INDEX，再看停住的那个节点的服务日志。"
     - en: "n3 keeps logging “is starting a new election”, so it does not hear the leader n1. Which member can talk to both others?"
       zh: "n3 不断打印“is starting a new election”，说明它收不到 Leader n1 的消息。哪个节点与另外两个都能正常通信？"
-    - en: "At n1’s prompt, run `move-leader ID` with n2’s ID from `member list`."
-      zh: "用 `member list` 查到 n2 的 ID，在 n1 的终端执行 `move-leader ID`。"
+    - en: "At n1’s prompt, run `move-leader ID`{prompt} with n2’s ID from `member list`{prompt}."
+      zh: "用 `member list`{prompt} 查到 n2 的 ID，在 n1 的终端执行 `move-leader ID`{prompt}。"
   solution:
     - do: [n1$ move-leader $n2, wait 2s, n3$ put /status ok, wait 200ms]
   temptation:

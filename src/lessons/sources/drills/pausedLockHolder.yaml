@@ -47,12 +47,12 @@ challenge:
   allowed: [write, lease, moveLeader]
   limit: 15m
   hints:
-    - en: "A lock is a queue of keys: `get /locks/billing/ --prefix --keys-only --sort-by=CREATE`. The oldest one holds it."
-      zh: "锁其实是一组排队的 key：`get /locks/billing/ --prefix --keys-only --sort-by=CREATE`，最早创建的那个持有锁。"
-    - en: "Each key ends in the ID of its owner’s lease. `lease timetolive ID --keys` shows whose it is, and how long you would have to wait."
-      zh: "每个 key 都以其租约 ID 结尾。`lease timetolive ID --keys` 可以看出它属于谁、还要等多久才过期。"
-    - en: "The oldest key under `/locks/billing/` ends in an ID. Run `lease revoke ID` with it."
-      zh: "用 `/locks/billing/` 下最早那个 key 末尾的 ID 执行 `lease revoke ID`。"
+    - en: "A lock is a queue of keys: `get /locks/billing/ --prefix --keys-only --sort-by=CREATE`{prompt}. The oldest one holds it."
+      zh: "锁其实是一组排队的 key：`get /locks/billing/ --prefix --keys-only --sort-by=CREATE`{prompt}，最早创建的那个持有锁。"
+    - en: "Each key ends in the ID of its owner’s lease. `lease timetolive ID --keys`{prompt} shows whose it is, and how long you would have to wait."
+      zh: "每个 key 都以其租约 ID 结尾。`lease timetolive ID --keys`{prompt} 可以看出它属于谁、还要等多久才过期。"
+    - en: "The oldest key under `/locks/billing/` ends in an ID. Run `lease revoke ID`{prompt} with it."
+      zh: "用 `/locks/billing/` 下最早那个 key 末尾的 ID 执行 `lease revoke ID`{prompt}。"
   solution:
     - do: [n1$ lease revoke $holder, wait 500ms]
   temptation:

@@ -38,16 +38,16 @@ challenge:
   allowed: [write, lease, maintenance, member, moveLeader, stop, start, wipe, forceNewCluster]
   limit: 15m
   hints:
-    - en: "Run `endpoint status --endpoints=n1:2379,n2:2379 -w table`. Is there a leader? Do the survivors have the same RAFT INDEX?"
-      zh: "执行 `endpoint status --endpoints=n1:2379,n2:2379 -w table`。有 Leader 吗？幸存节点的 RAFT INDEX 一样吗？"
-    - en: "Two of five can never elect a leader. One survivor must start a new cluster with its data. Compare `get /orders/ --prefix --consistency=s` on both."
-      zh: "5 个节点只剩 2 个，永远选不出 Leader，只能由一个幸存节点带着数据建立新集群。在两个节点上分别执行 `get /orders/ --prefix --consistency=s` 对比一下。"
-    - en: "n2 is ahead. Run `fault stop 1,2`, then `fault start 2 --force-new-cluster` and `export ETCDCTL_ENDPOINTS=n2:2379`."
-      zh: "n2 的日志更新一些。先执行 `fault stop 1,2`，再执行 `fault start 2 --force-new-cluster` 和 `export ETCDCTL_ENDPOINTS=n2:2379`。"
-    - en: "Once n2 runs alone as a new cluster, run `member add n1 --peer-urls=http://n1:2380`. After `sleep 6`, do the same for n6: etcd refuses until a quorum of the enlarged cluster, here n1 and n2, has been connected for 5 s."
-      zh: "n2 作为新集群单独运行后，执行 `member add n1 --peer-urls=http://n1:2380`，`sleep 6` 之后再同样添加 n6：扩容后的多数派（这里是 n1 和 n2）连通满 5 秒，etcd 才允许再加节点。"
-    - en: "Instead of forcing a new cluster, you can restore a snapshot: `snapshot save s.db --endpoints=n2:2379`, then `etcdutl snapshot restore s.db --name=n2 --initial-advertise-peer-urls=http://n2:2380 --initial-cluster=n1=http://n1:2380,n2=http://n2:2380,n6=http://n6:2380`. The page restores all three."
-      zh: "不强制新建集群的话，也可以从快照恢复：先执行 `snapshot save s.db --endpoints=n2:2379`，再执行 `etcdutl snapshot restore s.db --name=n2 --initial-advertise-peer-urls=http://n2:2380 --initial-cluster=n1=http://n1:2380,n2=http://n2:2380,n6=http://n6:2380`，页面会恢复全部 3 个节点。"
+    - en: "Run `endpoint status --endpoints=n1:2379,n2:2379 -w table`{prompt}. Is there a leader? Do the survivors have the same RAFT INDEX?"
+      zh: "执行 `endpoint status --endpoints=n1:2379,n2:2379 -w table`{prompt}。有 Leader 吗？幸存节点的 RAFT INDEX 一样吗？"
+    - en: "Two of five can never elect a leader. One survivor must start a new cluster with its data. Compare `get /orders/ --prefix --consistency=s`{prompt} on both."
+      zh: "5 个节点只剩 2 个，永远选不出 Leader，只能由一个幸存节点带着数据建立新集群。在两个节点上分别执行 `get /orders/ --prefix --consistency=s`{prompt} 对比一下。"
+    - en: "n2 is ahead. Run `fault stop 1,2`{prompt}, then `fault start 2 --force-new-cluster`{prompt} and `export ETCDCTL_ENDPOINTS=n2:2379`{prompt}."
+      zh: "n2 的日志更新一些。先执行 `fault stop 1,2`{prompt}，再执行 `fault start 2 --force-new-cluster`{prompt} 和 `export ETCDCTL_ENDPOINTS=n2:2379`{prompt}。"
+    - en: "Once n2 runs alone as a new cluster, run `member add n1 --peer-urls=http://n1:2380`{prompt}. After `sleep 6`{prompt}, do the same for n6: etcd refuses until a quorum of the enlarged cluster, here n1 and n2, has been connected for 5 s."
+      zh: "n2 作为新集群单独运行后，执行 `member add n1 --peer-urls=http://n1:2380`{prompt}，`sleep 6`{prompt} 之后再同样添加 n6：扩容后的多数派（这里是 n1 和 n2）连通满 5 秒，etcd 才允许再加节点。"
+    - en: "Instead of forcing a new cluster, you can restore a snapshot: `snapshot save s.db --endpoints=n2:2379`{prompt}, then `etcdutl snapshot restore s.db --name=n2 --initial-advertise-peer-urls=http://n2:2380 --initial-cluster=n1=http://n1:2380,n2=http://n2:2380,n6=http://n6:2380`{prompt}. The page restores all three."
+      zh: "不强制新建集群的话，也可以从快照恢复：先执行 `snapshot save s.db --endpoints=n2:2379`{prompt}，再执行 `etcdutl snapshot restore s.db --name=n2 --initial-advertise-peer-urls=http://n2:2380 --initial-cluster=n1=http://n1:2380,n2=http://n2:2380,n6=http://n6:2380`{prompt}，页面会恢复全部 3 个节点。"
   solution:
     - do: stop n1,n2
     - do: start n2 --force-new-cluster

@@ -37,12 +37,12 @@ challenge:
   allowed: [write, lease, maintenance, moveLeader, stop, start, wipe]
   limit: 15m
   hints:
-    - en: "Run `get /config/ --prefix -w fields`, and note the Revision. Can `--rev` still read an earlier one? What does `etcdutl snapshot status backup.db -w table` say?"
-      zh: "执行 `get /config/ --prefix -w fields`，记下 Revision。加上 `--rev` 还能读到更早的版本吗？再看看 `etcdutl snapshot status backup.db -w table`。"
+    - en: "Run `get /config/ --prefix -w fields`{prompt}, and note the Revision. Can `--rev` still read an earlier one? What does `etcdutl snapshot status backup.db -w table`{prompt} say?"
+      zh: "执行 `get /config/ --prefix -w fields`{prompt}，记下 Revision。加上 `--rev` 还能读到更早的版本吗？再看看 `etcdutl snapshot status backup.db -w table`{prompt}。"
     - en: "The history is compacted, so only the backup has the keys. It is at revision 4, and clients have seen 30: after a plain restore, their watches would wait for revision 31."
       zh: "历史版本已被压缩，只有备份里还有这些 key。备份的 revision 是 4，客户端却已见过 30：如果直接恢复，它们的 watch 会一直等 revision 31。"
-    - en: "Run `etcdutl snapshot restore backup.db --data-dir=restored --bump-revision=1000 --mark-compacted`, and confirm: the page restores all three members. Then run `put /status ok`."
-      zh: "执行 `etcdutl snapshot restore backup.db --data-dir=restored --bump-revision=1000 --mark-compacted` 并确认，页面会恢复全部 3 个节点。然后执行 `put /status ok`。"
+    - en: "Run `etcdutl snapshot restore backup.db --data-dir=restored --bump-revision=1000 --mark-compacted`{prompt}, and confirm: the page restores all three members. Then run `put /status ok`{prompt}."
+      zh: "执行 `etcdutl snapshot restore backup.db --data-dir=restored --bump-revision=1000 --mark-compacted`{prompt} 并确认，页面会恢复全部 3 个节点。然后执行 `put /status ok`{prompt}。"
   solution:
     - do:
         - n1$ etcdutl snapshot restore backup.db --data-dir=restored --bump-revision=1000 --mark-compacted

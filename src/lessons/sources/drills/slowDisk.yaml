@@ -30,14 +30,14 @@ challenge:
   allowed: [write, lease, maintenance, member, moveLeader, stop, start, wipe]
   limit: 15m
   hints:
-    - en: "Find the leader with `endpoint status --cluster -w table`, and read the warnings in its server log."
-      zh: "用 `endpoint status --cluster -w table` 找到 Leader，查看它服务日志中的警告。"
-    - en: "n1 logs “leader is overloaded likely from slow disk”. Confirm it with `curl -s n1:2379/metrics | grep wal_fsync`, and compare with n2."
-      zh: "n1 的日志里有“leader is overloaded likely from slow disk”。用 `curl -s n1:2379/metrics | grep wal_fsync` 确认，并与 n2 对比。"
-    - en: "First take the leadership away: at n1’s prompt, run `move-leader ID` with n2’s ID from `member list`."
-      zh: "先把 Leader 转走：用 `member list` 查到 n2 的 ID，在 n1 的终端执行 `move-leader ID`。"
-    - en: "Once n2 leads, replace n1: run `export ETCDCTL_ENDPOINTS=n2:2379`, `member remove ID` with n1’s ID, and `member add n4 --peer-urls=http://n4:2380`."
-      zh: "n2 成为 Leader 后再替换 n1：执行 `export ETCDCTL_ENDPOINTS=n2:2379`，用 n1 的 ID 执行 `member remove ID`，再执行 `member add n4 --peer-urls=http://n4:2380`。"
+    - en: "Find the leader with `endpoint status --cluster -w table`{prompt}, and read the warnings in its server log."
+      zh: "用 `endpoint status --cluster -w table`{prompt} 找到 Leader，查看它服务日志中的警告。"
+    - en: "n1 logs “leader is overloaded likely from slow disk”. Confirm it with `curl -s n1:2379/metrics | grep wal_fsync`{prompt}, and compare with n2."
+      zh: "n1 的日志里有“leader is overloaded likely from slow disk”。用 `curl -s n1:2379/metrics | grep wal_fsync`{prompt} 确认，并与 n2 对比。"
+    - en: "First take the leadership away: at n1’s prompt, run `move-leader ID`{prompt} with n2’s ID from `member list`{prompt}."
+      zh: "先把 Leader 转走：用 `member list`{prompt} 查到 n2 的 ID，在 n1 的终端执行 `move-leader ID`{prompt}。"
+    - en: "Once n2 leads, replace n1: run `export ETCDCTL_ENDPOINTS=n2:2379`{prompt}, `member remove ID`{prompt} with n1’s ID, and `member add n4 --peer-urls=http://n4:2380`{prompt}."
+      zh: "n2 成为 Leader 后再替换 n1：执行 `export ETCDCTL_ENDPOINTS=n2:2379`{prompt}，用 n1 的 ID 执行 `member remove ID`{prompt}，再执行 `member add n4 --peer-urls=http://n4:2380`{prompt}。"
   solution:
     - do: m = n1$ move-leader $n2
     - until: ok(m)

@@ -30,12 +30,12 @@ challenge:
   allowed: [write, lease, maintenance, member, moveLeader, stop, start, wipe]
   limit: 15m
   hints:
-    - en: "Run `endpoint health --cluster`, then read the end of n3’s server log."
-      zh: "先执行 `endpoint health --cluster`，再看 n3 服务日志的最后几行。"
+    - en: "Run `endpoint health --cluster`{prompt}, then read the end of n3’s server log."
+      zh: "先执行 `endpoint health --cluster`{prompt}，再看 n3 服务日志的最后几行。"
     - en: "“has already been bootstrapped”: n3’s data directory is empty, but the others still know its ID. It has to join as a new member."
       zh: "“has already been bootstrapped”表示 n3 的数据目录是空的，而其他节点还记得它的 ID。它必须以新节点的身份加入。"
-    - en: "Find n3’s ID with `member list`. Run `member remove ID`, then `member add n3 --peer-urls=http://n3:2380`. The page starts the new member."
-      zh: "用 `member list` 查到 n3 的 ID，执行 `member remove ID`，再执行 `member add n3 --peer-urls=http://n3:2380`。页面会自动启动新节点。"
+    - en: "Find n3’s ID with `member list`{prompt}. Run `member remove ID`{prompt}, then `member add n3 --peer-urls=http://n3:2380`{prompt}. The page starts the new member."
+      zh: "用 `member list`{prompt} 查到 n3 的 ID，执行 `member remove ID`{prompt}，再执行 `member add n3 --peer-urls=http://n3:2380`{prompt}。页面会自动启动新节点。"
   solution:
     - do:
         - n1$ member remove $n3

@@ -1,8 +1,8 @@
 title: {en: "Storage quota exceeded", zh: "存储空间耗尽"}
 order: 8
 text:
-  en: "Every put is rejected: free space with `compaction 6` and `defrag` on each member, then run `alarm disarm`."
-  zh: "所有 put 都被拒绝：先执行 `compaction 6`，再对每个节点执行 `defrag` 释放空间，最后执行 `alarm disarm`。"
+  en: "Every put is rejected: free space with `compaction 6`{prompt} and `defrag --cluster`{prompt}, then run `alarm disarm`{prompt}."
+  zh: "所有 put 都被拒绝：先执行 `compaction 6`{prompt}，再执行 `defrag --cluster`{prompt} 释放空间，最后执行 `alarm disarm`{prompt}。"
 scenario: {quotaBytes: 40960, electionTimeouts: {1: [10], 2: [13], 3: [17]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)

@@ -146,6 +146,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
         endpointsOf(run, member),
         {
           helpTexts: options.helpText,
+          offersGuidance: true,
           save: options.save,
           scripts,
           ...(options.readSnapshot === undefined ? {} : { readSnapshot: options.readSnapshot }),

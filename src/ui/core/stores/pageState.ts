@@ -25,6 +25,8 @@ export interface PromptHandle {
   activateIdle(member?: number): number;
   /** Runs a line in that idle session as if typed. @param onFailed gets the last line on stderr if it fails */
   submit(line: string, onFailed?: (error: string) => void): void;
+  /** Writes a line into the prompt of an idle session, preferably this one. See `fillPrompt`. */
+  readonly fill?: (line: string, client?: number) => void;
   /** Connects the active session to this member and opens the console. Undefined if the console cannot. */
   readonly follow?: (member: number) => void;
   /** Shows two consoles side by side, or one again. */

@@ -12,7 +12,7 @@ import { useLanguage, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { FigureTable } from '../../features/logEditor/FigureTable.tsx';
 import type { AssignmentDraft, DraftQuestion, PickType } from '../../persistence/storedDraft.ts';
 import { AnswerFields } from '../../regions/annotations/AnnotationEditor.tsx';
-import { localize } from '../../regions/annotations/annotationHelpers.ts';
+import { localize, plainText } from '../../regions/annotations/annotationHelpers.ts';
 import { BilingualField } from '../../regions/annotations/BilingualField.tsx';
 import styles from './Assignments.module.css';
 import { itemsIn, ownChallengeOf } from './assignmentDraft.ts';
@@ -191,7 +191,7 @@ export function FigureQuestions({ draft: { figureQuestions }, onChange }: Sectio
       {questions.map(({ file, item }) => (
         <div key={file} className={styles.task}>
           <div className={styles.text}>
-            <p className={styles.lines}>{localize(language, item.text)}</p>
+            <p className={styles.lines}>{plainText(language, item.text)}</p>
             {item.figure && <FigureTable figure={item.figure} />}
             <p className={styles.note}>
               {texts.rightAnswers(item.answers.filter(({ isRight }) => isRight).map(({ text }) => localize(language, text)))}

@@ -24,7 +24,7 @@ const MAX_CHALLENGE_TITLE_LENGTH = 80;
 /** Undefined: no file can hold it. @param runTitle without one, the task is the title */
 export function ownChallengeOf(challenge: Challenge, runTitle: string): OwnChallenge | undefined {
   const titleIn = (language: Language) => {
-    const letters = [...(runTitle || challenge.text[language])];
+    const letters = [...(runTitle || challenge.text[language].replaceAll('`{prompt}', '`'))];
     return letters.slice(0, MAX_CHALLENGE_TITLE_LENGTH).join('') + (letters.length > MAX_CHALLENGE_TITLE_LENGTH ? '…' : '');
   };
   const file = writeDocumentFile({

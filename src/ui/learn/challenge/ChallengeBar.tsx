@@ -16,7 +16,7 @@ import { PHONE, useFrameValue, useLanguage, useMedia, useRunState } from '../../
 import { reveal, useIsUnrevealed } from '../../core/operatorView.ts';
 import { subjectOf } from '../../core/stores/subject.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
-import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
+import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { openView, showSubject } from '../../regions/annotations/showSubject.ts';
 import { useHideExplanation } from '../../regions/annotations/useHideExplanation.ts';
 import { ContinueButton } from './ContinueButton.tsx';
@@ -69,7 +69,10 @@ export function ChallengeBar() {
           <InlineMarkup>{challenge.story[language]}</InlineMarkup>
         </p>
       )}
-      <p className={styles.task} data-task={challenge.story === undefined && isShortText(challenge.text.en) ? 'short' : 'long'}>
+      <p
+        className={styles.task}
+        data-task={challenge.story === undefined && isShortText(stripMarkup(challenge.text.en)) ? 'short' : 'long'}
+      >
         <InlineMarkup>{challenge.text[language]}</InlineMarkup>
       </p>
     </>

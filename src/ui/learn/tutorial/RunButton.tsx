@@ -1,7 +1,10 @@
 /** The tutorial bar's button that runs the row's next command. After the last one, it starts the row over. */
+
 import { useEffect } from 'react';
 import styles from '../../components/Banner.module.css';
 import { Button } from '../../components/Button.tsx';
+import { FillPromptContext, ProposedCommand } from '../../components/ProposedCommand.tsx';
+import { fillPrompt } from '../../core/actions/fillPrompt.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { PHONE, useMedia } from '../../core/hooks.ts';
 import { useConsoles } from '../../regions/console/useConsoles.ts';
@@ -26,7 +29,13 @@ export function RunButton({ rowActions, onRestart }: { readonly rowActions: RowA
   const label = commands.length === 1 ? messages.runCommand : messages.runStep(count + 1, commands.length);
   return (
     <span className={styles.command}>
-      {isPhone && next !== undefined && <code translate="no">{next.line}</code>}
+      {isPhone && next !== undefined && (
+        <FillPromptContext value={(line) => fillPrompt(app, line, next.client)}>
+          
+            <ProposedCommand line={next.line} />
+          
+        </FillPromptContext>
+      )}
       <Button
         kind={next && 'primary'}
         data-action="runCommand"

@@ -1,5 +1,7 @@
 /** The live page's console: one etcdctl session against the real cluster. */
+
 import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { useStore } from 'zustand/react';
 import { utf8Decode, utf8Encode } from '../../../base/index.ts';
 import {
@@ -17,6 +19,7 @@ import {
 } from '../../../console/index.ts';
 import { describeHelp, type Messages } from '../../../i18n/index.ts';
 import { createScripts } from '../../../shell/index.ts';
+import { FillPromptContext } from '../../components/ProposedCommand.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { download } from '../../core/stores/downloadFile.ts';
 import { InputLine, isInterrupt } from '../../regions/console/InputLine.tsx';
@@ -24,6 +27,7 @@ import lines from '../../regions/console/output/Scrollback.module.css';
 import { hangingIndent, lineFormat, lineTranslation, ScrollbackLine } from '../../regions/console/output/ScrollbackLine.tsx';
 import { placeholderOf } from '../../regions/console/placeholder.ts';
 import { applyCompletion, type CompletionList, Completions } from '../../regions/console/prompt/Completions.tsx';
+import { selectFirstPlaceholder } from '../../regions/console/selectPlaceholder.ts';
 import styles from './LivePage.module.css';
 import { limitScrollback } from './limitScrollback.ts';
 import type { LiveCluster, LiveClusterProps } from './liveCluster.ts';
@@ -87,6 +91,10 @@ export function LiveConsole({ live }: LiveClusterProps) {
     shell.edit(line.text);
     input.current?.focus();
   };
+  const fill = (line: string) => {
+    flushSync(() => shell.edit(line));
+    if (input.current !== null) selectFirstPlaceholder(input.current);
+  };
   const onKeyDown = (event: KeyboardEvent) => {
     if (!isInterrupt(event) || event.defaultPrevented) return;
     event.preventDefault();
@@ -127,7 +135,9 @@ export function LiveConsole({ live }: LiveClusterProps) {
               data-diagnostic={line.kind === 'stderr' && isLogOrProgressLine(line.text) ? 'complete' : undefined}
               style={hangingIndent(line)}
             >
-              <ScrollbackLine line={line} prompt="$ " messages={allMessages} />
+              <FillPromptContext value={session.running === undefined && begun === '' ? fill : undefined}>
+                <ScrollbackLine line={line} prompt="$ " lines={session.lines} />
+              </FillPromptContext>
             </div>
           ))}
       </div>

@@ -1,6 +1,6 @@
 /** The scrollback of one console session up to the playhead. It follows new output unless the user has scrolled up. */
 
-import { type KeyboardEvent, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, useCallback, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { deepEqual } from '../../../base/index.ts';
 import {
@@ -13,6 +13,8 @@ import {
   type UnknownOutcomeHint,
   withSettledIndex,
 } from '../../../console/index.ts';
+import { FillPromptContext } from '../../components/ProposedCommand.tsx';
+import { fillPrompt } from '../../core/actions/fillPrompt.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { PHONE, useFrame, useMedia, useSelection } from '../../core/hooks.ts';
@@ -46,7 +48,9 @@ interface ScrollbackProps {
 
 export function Scrollback({ tab, names, until, label, pendingLinesId }: ScrollbackProps) {
   const messages = useMessages();
-  const { selection, inspect, workbench } = useApp();
+  const app = useApp();
+  const { selection, inspect, workbench } = app;
+  const fill = useCallback((line: string) => fillPrompt(app, line, tab.client), [app, tab.client]);
   const drawn = useDrawn();
   const phone = useMedia(PHONE);
   const log = useRef<HTMLDivElement>(null);
@@ -135,6 +139,8 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
       setCursor(line.number);
       selection.getState().hover(targetOf(tab.session, line));
       log.current?.querySelector(`[data-line="${line.number}"]`)?.scrollIntoView({ block: 'nearest' });
+    } else if (event.key === 'ArrowLeft' && !event.altKey && !event.metaKey && event.target === event.currentTarget) {
+      [...event.currentTarget.querySelectorAll<HTMLElement>('[data-proposal]')].at(-1)?.focus();
     } else return;
     event.preventDefault();
   };
@@ -175,7 +181,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
             isUnknownOutcome(line) ? { ...line, hint: withSettledIndex(line.hint, outcomes[unknownOutcomes.indexOf(line)]) } : line
           }
           prompt={promptOf(line)}
-          messages={messages}
+          lines={shown}
         />
         {line.kind === 'echo' && target?.type === 'call' && !inputLines.has(line.number) && (
           <InspectButton
@@ -201,11 +207,11 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
   };
 
   return (
-    <>
+    <FillPromptContext value={fill}>
       {heading !== undefined && (
         <div className={styles.edge} data-hidden-lines="top">
           <span translate="no">
-            {heading.command && <ScrollbackLine line={heading.command} prompt={promptOf(heading.command)} messages={messages} />}
+            {heading.command && <ScrollbackLine line={heading.command} prompt={promptOf(heading.command)} lines={shown} />}
           </span>
           {heading.outputCount + heading.earlierCount > 0 && (
             <button type="button" className={styles.more} onClick={() => showMore(-1)}>
@@ -271,7 +277,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
           </button>
         </div>
       )}
-    </>
+    </FillPromptContext>
   );
 }
 

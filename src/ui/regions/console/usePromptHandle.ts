@@ -1,11 +1,14 @@
 /** Registers the handle through which the rest of the page focuses the console, selects its member and runs commands in it. */
+
 import { useLayoutEffect } from 'react';
+import { flushSync } from 'react-dom';
 import { useApp } from '../../core/appContext.tsx';
 import { type ConsoleStore, onCommandFailure } from '../../core/stores/consoles.ts';
+import { selectFirstPlaceholder } from './selectPlaceholder.ts';
 
 /** @param focusInput focuses the input of the active pane */
 export function usePromptHandle(store: ConsoleStore, focusInput: () => void): void {
-  const { pageState } = useApp();
+  const { pageState, runs } = useApp();
   // A layout effect, so that the `/` shortcut works from the first paint.
   useLayoutEffect(() => {
     let focusRequest = 0;
@@ -25,6 +28,13 @@ export function usePromptHandle(store: ConsoleStore, focusInput: () => void): vo
         if (onFailed !== undefined && command !== undefined) onCommandFailure(store, client, command, onFailed);
         store.getState().submit(client, line);
       },
+      fill: (line: string, client = store.getState().active) => {
+        // Renders at once, because a phone opens its keyboard only during the tap.
+        flushSync(() => writeLine(store, line, client, runs.getState().run.state().atLive));
+        focusInput();
+        if (document.activeElement instanceof HTMLInputElement) selectFirstPlaceholder(document.activeElement);
+        runs.getState().run.setTyping(true);
+      },
       follow: (member: number) => {
         store.getState().activateIdle(member);
         focusRequest = requestAnimationFrame(focusInput);
@@ -43,5 +53,18 @@ export function usePromptHandle(store: ConsoleStore, focusInput: () => void): vo
       cancelAnimationFrame(focusRequest);
       if (pageState.getState().prompt === handle) pageState.getState().setPrompt(undefined);
     };
-  }, [pageState, store, focusInput]);
+  }, [pageState, runs, store, focusInput]);
+}
+
+function writeLine(store: ConsoleStore, line: string, preferred: number, isLive: boolean): void {
+  const { activate, activateIdle, add, setOpen, shell } = store.getState();
+  const last = shell(preferred)?.state().lines.at(-1);
+  // A put that waits for its missing value has sent nothing, and its correction takes its place.
+  if (isLive && last?.kind === 'hint' && last.hint.code === 'missingValue') shell(preferred)?.interrupt();
+  if (shell(preferred) !== undefined) activate(preferred);
+  activate(activateIdle());
+  // The line must not continue an unfinished command.
+  if (shell(store.getState().active)?.pendingLines() !== '') add();
+  setOpen(true);
+  shell(store.getState().active)?.edit(line);
 }

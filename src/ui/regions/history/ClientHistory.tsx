@@ -5,6 +5,7 @@ import { firstWhere } from '../../../base/index.ts';
 import { type HistoryOperation, latestResult } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
+import { TextWithProposals } from '../../components/ProposedCommand.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useFrameValue, usePainter, useRun, useSelection, useSequenceView } from '../../core/hooks.ts';
 import { useIsQuestionOpen } from '../annotations/useHideExplanation.ts';
@@ -92,7 +93,13 @@ export function ClientHistory() {
       </div>
       {operations.length === 0 && (
         <p className={styles.empty}>
-          {shown === undefined ? <QueryPending /> : key === '' ? historyMessages.none : historyMessages.noneForKey(key)}
+          {shown === undefined ? (
+            <QueryPending />
+          ) : key === '' ? (
+            <TextWithProposals text={historyMessages.none} />
+          ) : (
+            historyMessages.noneForKey(key)
+          )}
         </p>
       )}
       <div className={`${diagram.tools} ${styles.tools}`}>

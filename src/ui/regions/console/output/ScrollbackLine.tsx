@@ -1,7 +1,7 @@
 /** Renders the text of one scrollback line, and classifies lines by how they wrap. */
 import type { CSSProperties } from 'react';
 import type { SessionLine } from '../../../../console/index.ts';
-import { formatHint, type Messages } from '../../../../i18n/index.ts';
+import { HintText } from './HintText.tsx';
 import styles from './Scrollback.module.css';
 
 /** Lines with their own wrapping rules: rows and borders of etcdctl tables, JSON, and name-description pairs in help output. */
@@ -9,16 +9,15 @@ const FORMATS = { table: /^(\|.*\||\+[-+]+\+)$/, json: /^[[{]"/, help: /^ +(\S.*
 /** Separates the columns of help output. */
 const TABS = /(\t+)/;
 
-/** @param prompt the prompt at which the line was typed; '' if a running command read it as input */
-export function ScrollbackLine({
-  line,
-  prompt,
-  messages,
-}: {
+interface ScrollbackLineProps {
   readonly line: SessionLine;
+  /** The prompt at which the line was typed; '' if a running command read it as input. */
   readonly prompt: string;
-  readonly messages: Messages;
-}) {
+  /** The lines that are shown with it. */
+  readonly lines: readonly SessionLine[];
+}
+
+export function ScrollbackLine({ line, prompt, lines }: ScrollbackLineProps) {
   switch (line.kind) {
     case 'echo':
       return (
@@ -33,10 +32,22 @@ export function ScrollbackLine({
     case 'said':
       return line.text;
     case 'hint':
-      return formatHint(messages, line.hint);
+      return (
+        <HintText
+          hint={line.hint}
+          typed={typedLineOf(lines, line.command)}
+          isNewest={lines.findLast(({ kind }) => kind === 'hint')?.number === line.number}
+        />
+      );
     case 'exit':
       return '^C';
   }
+}
+
+/** '' if the command has several lines. */
+function typedLineOf(lines: readonly SessionLine[], command: number): string {
+  const [echo, other] = lines.filter((line) => line.command === command && line.kind === 'echo' && line.text.trim() !== '');
+  return echo?.kind === 'echo' && other === undefined ? echo.text : '';
 }
 
 /** Wraps the tabs between a name and its description in a span, which a narrow console collapses. */

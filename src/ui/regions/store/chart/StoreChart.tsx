@@ -1,6 +1,8 @@
 /** Draws a window of an MVCC store, keys down and revisions across, with a request and the watches. It needs no run. */
+
 import { memo, useEffect, useRef } from 'react';
 import type { StoreChartData } from '../../../../view/index.ts';
+import { ProposedCommand } from '../../../components/ProposedCommand.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { ChartMarks } from './ChartMarks.tsx';
@@ -123,7 +125,7 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
         <p className={styles.empty}>
           {props.suggestsCommand ? (
             <>
-              {messages.emptyWithHint} <code translate="no">put color blue</code>
+              {messages.emptyWithHint} <ProposedCommand line="put color blue" />
             </>
           ) : (
             messages.empty

@@ -81,6 +81,7 @@ export function VersionGrid(props: VersionGridProps) {
                 className={styles.key}
                 style={inEm({ width: layout.keyWidth })}
                 title={row.key}
+                onClick={() => moveTo({ row: index, revision: Math.max(row.bars.at(-1)?.from ?? 0, layout.first) })}
               >
                 <code translate="no">{keys[at]}</code> <span>{caption}</span>
               </th>

@@ -1,11 +1,14 @@
-/** The fields of the selected bar under etcd's names, and a button to the log entry that wrote it. */
-import { useEffect } from 'react';
+/** The fields of the selected bar under etcd's names, commands for its key, and a button to the log entry that wrote it. */
+
+import { useContext, useEffect } from 'react';
 import { type Bytes, deepEqual } from '../../../../base/index.ts';
+import { commandsForKey } from '../../../../console/index.ts';
 import { entryOfRevision } from '../../../../view/index.ts';
 import { Button, CloseButton } from '../../../components/Button.tsx';
+import { FillPromptContext, ProposedCommand } from '../../../components/ProposedCommand.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatSize } from '../../../core/format/formatSize.ts';
-import { useFrame, useSelection, useStoreView } from '../../../core/hooks.ts';
+import { useFrame, usePageState, useSelection, useStoreView } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
 import { showEntryInLog } from '../../../core/storeNavigation.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
@@ -62,6 +65,7 @@ function VersionFields({ member, revision, storeKey }: VersionFieldsProps) {
           ))}
         </dl>
       )}
+      <KeyCommands storeKey={found.bytes} />
       <EntryButton revision={found.modRevision} />
       <CloseButton
         label={messages.panels.close(text.title)}
@@ -71,6 +75,21 @@ function VersionFields({ member, revision, storeKey }: VersionFieldsProps) {
         }}
       />
     </section>
+  );
+}
+
+function KeyCommands({ storeKey }: { readonly storeKey: Bytes }) {
+  const text = useMessages().storeDetails.version;
+  const hasPrompt = useContext(FillPromptContext) !== undefined;
+  const canWrite = usePageState(({ challengeActions }) => challengeActions?.allowed.includes('write') ?? true);
+  const commands = commandsForKey(storeKey).filter(({ name }) => canWrite || name === 'get' || name === 'watch');
+  if (!hasPrompt || commands.length === 0) return undefined;
+  return (
+    <div className={styles.commands} role="toolbar" aria-label={text.commands}>
+      {commands.map(({ name, line }, at) => (
+        <ProposedCommand key={name} line={line} label={name} isTabStop={at === 0} />
+      ))}
+    </div>
   );
 }
 

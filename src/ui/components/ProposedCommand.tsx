@@ -1,0 +1,57 @@
+/** A command that the page proposes: a button that writes it into the prompt. Where there is no prompt, it is plain code. */
+import { createContext, type KeyboardEvent, useContext } from 'react';
+import { partsOf, type RichText } from '../../i18n/index.ts';
+import { useMessages } from '../core/appContext.tsx';
+import styles from './ProposedCommand.module.css';
+
+/** Writes a line into the prompt. Undefined: the page has none. */
+export const FillPromptContext = createContext<((line: string) => void) | undefined>(undefined);
+
+interface ProposedCommandProps {
+  readonly line: string;
+  /** Shown instead of the line. */
+  readonly label?: string;
+  /** False: the arrow keys reach it from another proposal of its log or toolbar. */
+  readonly isTabStop?: boolean;
+}
+
+export function ProposedCommand({ line, label = line, isTabStop = true }: ProposedCommandProps) {
+  const fill = useContext(FillPromptContext);
+  const messages = useMessages().console;
+  if (fill === undefined) return <code translate="no">{label}</code>;
+  return (
+    <button
+      type="button"
+      className={styles.command}
+      translate="no"
+      data-proposal
+      title={messages.fillPrompt(line)}
+      tabIndex={isTabStop ? undefined : -1}
+      onKeyDown={moveAmongProposals}
+      onClick={(event) => {
+        // A click on a line of the scrollback would select its request.
+        event.stopPropagation();
+        fill(line);
+      }}
+    >
+      {label}
+    </button>
+  );
+}
+
+/** @param tabStopCount how many of the proposals are in the tab order, from the first; by default all */
+export function TextWithProposals({ text, tabStopCount }: { readonly text: RichText; readonly tabStopCount?: number }) {
+  const parts = partsOf(text);
+  const tabStops = parts.filter((part) => typeof part !== 'string').slice(0, tabStopCount);
+  return parts.map((part) =>
+    typeof part === 'string' ? part : <ProposedCommand key={part.line} line={part.line} isTabStop={tabStops.includes(part)} />,
+  );
+}
+
+function moveAmongProposals(event: KeyboardEvent<HTMLElement>): void {
+  const group = event.currentTarget.closest('[role="log"], [role="toolbar"]');
+  if (group === null || event.altKey || event.metaKey || (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight')) return;
+  const proposals = [...group.querySelectorAll<HTMLElement>('[data-proposal]')];
+  proposals[proposals.indexOf(event.currentTarget) + (event.key === 'ArrowLeft' ? -1 : 1)]?.focus();
+  event.preventDefault();
+}

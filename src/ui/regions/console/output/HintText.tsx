@@ -1,0 +1,54 @@
+/** A hint of the scrollback, with the commands that it proposes. Only the first command of the newest hint is in the tab order. */
+import { memo } from 'react';
+import { correctedLines, type Hint } from '../../../../console/index.ts';
+import { formatRichHint } from '../../../../i18n/index.ts';
+import { ProposedCommand, TextWithProposals } from '../../../components/ProposedCommand.tsx';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useHasInspector } from '../../../core/inspectorContext.ts';
+import styles from './Scrollback.module.css';
+
+interface HintTextProps {
+  readonly hint: Hint;
+  /** The command line that it is about; '' if unknown. */
+  readonly typed: string;
+  readonly isNewest: boolean;
+}
+
+/** Memoized, because the scrollback renders on every keystroke. */
+export const HintText = memo(function HintText({ hint, typed, isNewest }: HintTextProps) {
+  const messages = useMessages();
+  if (hint.code === 'basicHelp') return <BasicHelp isNewest={isNewest} />;
+  return <TextWithProposals text={formatRichHint(messages, hint, correctedLines(typed, hint))} tabStopCount={isNewest ? 1 : 0} />;
+});
+
+function BasicHelp({ isNewest }: { readonly isNewest: boolean }) {
+  const { consoleHints, tutorial } = useMessages();
+  const { examples, more } = consoleHints.basicHelp;
+  const { overlay } = useApp();
+  const isFullPage = useHasInspector();
+  return (
+    <>
+      <div className={styles.examples}>
+        {Object.entries(examples).map(([line, purpose], at) => (
+          <div key={line}>
+            <ProposedCommand line={line} isTabStop={isNewest && at === 0} /> {purpose}
+          </div>
+        ))}
+      </div>
+      <TextWithProposals text={more} tabStopCount={0} />
+      {isFullPage && (
+        <>
+          {' · '}
+          <button
+            type="button"
+            className={styles.link}
+            tabIndex={isNewest ? undefined : -1}
+            onClick={() => overlay.getState().open('tutorial')}
+          >
+            {tutorial.title}
+          </button>
+        </>
+      )}
+    </>
+  );
+}
