@@ -4,7 +4,7 @@ import type { Failure, Hint } from '../console/index.ts';
 import type { Messages } from './en/messages.ts';
 import { formatDiagnosis } from './formatDiagnosis.ts';
 import { formatResult } from './formatResult.ts';
-import { joinRich, propose, type RichText, toPlainText } from './proposals.ts';
+import { joinRich, propose, type RichText, toPlainText } from './richText/proposals.ts';
 
 /** The console's advice, merged with the member diagnoses that the rest of the page also uses. */
 type Hints = Messages['consoleHints'] & Messages['diagnoses'];

@@ -36,4 +36,4 @@ export async function loadMessages(language: Language): Promise<Messages> {
   return language === 'en' ? (await import('./en/index.ts')).en : (await import('./zh/index.ts')).zh;
 }
 export { describeKeyOperation, explainValue, labelKeyOperation } from './formatHistoryExercise.ts';
-export { partsOf, type RichText } from './proposals.ts';
+export { partsOf, type RichText } from './richText/proposals.ts';

@@ -3,17 +3,29 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { utf8Encode } from '../../src/base/index.ts';
 import { Terminal } from '../../src/cli/shell/terminal.ts';
-import { commandsForKey, correctedLines, decodeNewlines, findPlaceholder, type Hint, isTxnSketch } from '../../src/console/index.ts';
+import {
+  commandsForKey,
+  correctedLines,
+  decodeNewlines,
+  findPlaceholder,
+  type Hint,
+  isTxnSketch,
+} from '../../src/console/index.ts';
 import { ENGLISH, formatRichHint, partsOf } from '../../src/i18n/index.ts';
 import { consoleHints as chinese } from '../../src/i18n/zh/consoleHints.ts';
 import { SECOND } from '../../src/sim/index.ts';
 
 function openTerminal(members = 1) {
   let output = { hints: [] as Hint[], stdout: '', stderr: '' };
-  const terminal = new Terminal({ members, onHint: (hint) => output.hints.push(hint), onOutput: (to, data) => (output[to] += data), onDone: () => {} });
+  const terminal = new Terminal({
+    members,
+    onHint: (hint) => output.hints.push(hint),
+    onOutput: (to, data) => (output[to] += data),
+    onDone: () => {},
+  });
   return async (line: string) => {
     output = { hints: [], stdout: '', stderr: '' };
-    await terminal.enter(line, SECOND / 10);
+    await terminal.enter(line, SECOND / 50);
     return output;
   };
 }
@@ -21,7 +33,9 @@ function openTerminal(members = 1) {
 /** They must be the same in both languages. */
 function proposalsOf(hint: Hint, typed = ''): readonly string[] {
   const [english = [], translated] = [ENGLISH, { ...ENGLISH, consoleHints: chinese }].map((messages) =>
-    partsOf(formatRichHint(messages, hint, correctedLines(typed, hint))).flatMap((part) => (typeof part === 'string' ? [] : part.line)),
+    partsOf(formatRichHint(messages, hint, correctedLines(typed, hint))).flatMap((part) =>
+      typeof part === 'string' ? [] : part.line,
+    ),
   );
   expect(translated).toEqual(english);
   return english;
@@ -37,7 +51,7 @@ const MISTAKES: readonly (readonly [typed: string, ...proposed: string[]])[] = [
   ['put a “b c”', "put a 'b c'"],
   ['put a b c', 'put a "b c"'],
   ['put a -5', 'put a -- -5'],
-  ['put ID', "put 'ID' VALUE"],
+  ['put ID', "put 'ID' VALUE", 'put --help'],
   ["delete 'a `b`{prompt} $c'", "del 'a `b`{prompt} $c'"],
   ['put a b --ttl 5', 'lease grant 5', 'put a b --lease=ID'],
   ['etcdctl set a b --ttl 5', 'lease grant SECONDS', 'put a b --lease=ID'],
@@ -78,7 +92,10 @@ it('accepts every proposed command', { tags: 'long' }, async () => {
   const rejections = /^(?:unknown|usage|meant|oldApi|dropped|dashValue|memberId|missingValue|notHere|noProgram|lookalike|unclosed)/;
   for (const line of [...lines].filter((each) => !isTxnSketch(each))) {
     const { hints, stderr } = await openTerminal(line.startsWith('fault') ? 3 : 1)(withoutPlaceholders(line));
-    expect(hints.filter(({ code }) => rejections.test(code)), line).toEqual([]);
+    expect(
+      hints.filter(({ code }) => rejections.test(code)),
+      line,
+    ).toEqual([]);
     expect(stderr, line).not.toMatch(/unknown|syntax|usage|expect|command not found/i);
   }
 });

@@ -6,7 +6,12 @@ import { replaceLookalikes } from './lookalikeCharacters.ts';
 
 /** Only lines whose command and flags etcdctl can parse are returned. */
 export function correctedLines(typed: string, hint: Hint): readonly string[] {
-  return candidates(typed.trim(), hint).filter((line) => line !== typed.trim() && parseEtcdctlLine(line, () => '0') !== undefined);
+  return candidates(typed.trim(), hint).filter((line) => line !== typed.trim() && isCommand(line));
+}
+
+/** A group such as `lease` needs one of its subcommands. */
+function isCommand(line: string): boolean {
+  return parseEtcdctlLine(line, () => '0')?.path.at(-1)?.children.length === 0;
 }
 
 function candidates(line: string, hint: Hint): readonly string[] {

@@ -1,5 +1,5 @@
 /** Messages of the client history. Operations and times arrive formatted. */
-import { propose, rich } from '../proposals.ts';
+import { propose, rich } from '../richText/proposals.ts';
 
 export const clientHistory = {
   hint:

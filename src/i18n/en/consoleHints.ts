@@ -1,5 +1,5 @@
 /** Console hints shown beside an error or an empty result: the cause and what to try, in one or two short sentences. */
-import { joinRich, propose, type RichText, rich } from '../proposals.ts';
+import { joinRich, propose, type RichText, rich } from '../richText/proposals.ts';
 
 /** Alternatives to shell constructs that the console does not support. */
 const ALTERNATIVES: Readonly<Record<string, string>> = {

@@ -1,7 +1,7 @@
 /** Chinese messages of the client history. */
 
 import type { clientHistory as english } from '../en/clientHistory.ts';
-import { propose, rich } from '../proposals.ts';
+import { propose, rich } from '../richText/proposals.ts';
 
 export const clientHistory: typeof english = {
   hint: '每个横条是一次操作，从调用到返回。圆点是线性化点，即操作生效的瞬间，连线表示它们的先后顺序。横轴不按时间比例绘制。',

@@ -1,7 +1,7 @@
 /** Chinese messages for the console hints shown beside an error or an empty result. */
 
 import type { consoleHints as english } from '../en/consoleHints.ts';
-import { joinRich, propose, rich } from '../proposals.ts';
+import { joinRich, propose, rich } from '../richText/proposals.ts';
 
 const INSTEAD: Readonly<Record<string, string>> = {
   '&': '要同时运行多条命令，请点 + 再开一个终端。',

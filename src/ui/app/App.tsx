@@ -6,7 +6,7 @@ import { type Messages, withClientNames } from '../../i18n/index.ts';
 import { ChunkError } from '../components/ChunkError.tsx';
 import { ErrorBoundary, SaveRunContext } from '../components/ErrorBoundary.tsx';
 import { MaximizeButton } from '../components/MaximizeButton.tsx';
-import { FillPromptContext } from '../components/ProposedCommand.tsx';
+import { FillPromptContext } from '../components/proposal/ProposedCommand.tsx';
 import { useApplyRegionSizes } from '../components/ResizeHandle.tsx';
 import { Toasts } from '../components/Toasts.tsx';
 import { fillPrompt } from '../core/actions/fillPrompt.ts';

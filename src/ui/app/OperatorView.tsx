@@ -2,7 +2,7 @@
 
 import { useEffect, useLayoutEffect } from 'react';
 import { ErrorBoundary } from '../components/ErrorBoundary.tsx';
-import { ProposedCommand } from '../components/ProposedCommand.tsx';
+import { ProposedCommand } from '../components/proposal/ProposedCommand.tsx';
 import { Toasts } from '../components/Toasts.tsx';
 import { useApp, useMessages } from '../core/appContext.tsx';
 import { hasVisibleFrame, PHONE, useMedia, useRun, useRunState } from '../core/hooks.ts';

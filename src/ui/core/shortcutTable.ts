@@ -1,8 +1,8 @@
 /** The table of all keyboard shortcuts that do not belong to one focused widget. The help dialog lists its labelled rows. */
 
-import { flushSync } from 'react-dom';
 import type { Messages } from '../../i18n/index.ts';
 import { clickBack, clickForward } from './actions/annotationClicker.ts';
+import { focusConsole } from './actions/focusConsole.ts';
 import type { AppServices } from './appContext.tsx';
 import { STORE_DETAILS } from './stores/storeView.ts';
 import { MAXIMIZABLE_REGIONS } from './stores/workbench.ts';
@@ -209,15 +209,6 @@ function pressClicker(app: AppServices, { key }: KeyPress): boolean {
   if (navigateLesson(key === 'PageUp' ? 'back' : 'forward')) return true;
   if (app.runs.getState().activity.type === 'lesson' || editedAnnotation !== undefined) return false;
   return key === 'PageUp' ? clickBack(app) : clickForward(app);
-}
-
-export function focusConsole({ pageState }: AppServices): void {
-  // The prompt must be rendered before the next key arrives.
-  flushSync(() => {
-    pageState.getState().navigateLesson('takeOver');
-    pageState.getState().setTab('stage');
-  });
-  pageState.getState().prompt?.focus();
 }
 
 /** Returns to live, but lets an open panel close first unless the timeline has the focus. */

@@ -1,14 +1,15 @@
 /** Writes a proposed command into the prompt, and brings up the console wherever the user is. It never runs the command. */
+
+import type { PageStateStore } from '../stores/pageState.ts';
+import { focusConsole } from './focusConsole.ts';
 import { isTxnSketch, openTxnForm } from './openTxnForm.ts';
-import type { AppServices } from '../appContext.tsx';
-import { focusConsole } from '../shortcutTable.ts';
 
 /** Call it from an event handler. @param client the session to use if it is idle; by default, the active one */
-export function fillPrompt(app: AppServices, line: string, client?: number): void {
+export function fillPrompt(app: { readonly pageState: PageStateStore }, line: string, client?: number): void {
   if (isTxnSketch(line)) {
- openTxnForm(app, line);
- return;
-}
+    openTxnForm(app, line);
+    return;
+  }
   const { pageState } = app;
   // On a phone, a console that is the subject may be hidden behind the cluster diagram.
   if (pageState.getState().prompt === undefined && pageState.getState().subject?.region === 'console')

@@ -3,7 +3,7 @@
 import { useEffect } from 'react';
 import styles from '../../components/Banner.module.css';
 import { Button } from '../../components/Button.tsx';
-import { FillPromptContext, ProposedCommand } from '../../components/ProposedCommand.tsx';
+import { FillPromptContext, ProposedCommand } from '../../components/proposal/ProposedCommand.tsx';
 import { fillPrompt } from '../../core/actions/fillPrompt.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { PHONE, useMedia } from '../../core/hooks.ts';
@@ -31,9 +31,7 @@ export function RunButton({ rowActions, onRestart }: { readonly rowActions: RowA
     <span className={styles.command}>
       {isPhone && next !== undefined && (
         <FillPromptContext value={(line) => fillPrompt(app, line, next.client)}>
-          
-            <ProposedCommand line={next.line} />
-          
+          <ProposedCommand line={next.line} />
         </FillPromptContext>
       )}
       <Button

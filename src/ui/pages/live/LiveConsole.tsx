@@ -19,7 +19,7 @@ import {
 } from '../../../console/index.ts';
 import { describeHelp, type Messages } from '../../../i18n/index.ts';
 import { createScripts } from '../../../shell/index.ts';
-import { FillPromptContext } from '../../components/ProposedCommand.tsx';
+import { FillPromptContext } from '../../components/proposal/ProposedCommand.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { download } from '../../core/stores/downloadFile.ts';
 import { InputLine, isInterrupt } from '../../regions/console/InputLine.tsx';

@@ -1,7 +1,7 @@
 /** Renders the inline markup of lesson text: glossary terms, `code`, *emphasis* and `a proposed command`{prompt}. */
 
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
-import { ProposedCommand } from '../../components/ProposedCommand.tsx';
+import { ProposedCommand } from '../../components/proposal/ProposedCommand.tsx';
 
 /** Splitting on this puts the marked-up spans at odd indexes. */
 const MARKUP = /(`[^`]+`(?:\{prompt\})?|\*[^*]+\*)/;

@@ -13,7 +13,7 @@ import {
   type UnknownOutcomeHint,
   withSettledIndex,
 } from '../../../console/index.ts';
-import { FillPromptContext } from '../../components/ProposedCommand.tsx';
+import { FillPromptContext } from '../../components/proposal/ProposedCommand.tsx';
 import { fillPrompt } from '../../core/actions/fillPrompt.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';

@@ -5,7 +5,7 @@ import { firstWhere } from '../../../base/index.ts';
 import { type HistoryOperation, latestResult } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
-import { TextWithProposals } from '../../components/ProposedCommand.tsx';
+import { TextWithProposals } from '../../components/proposal/ProposedCommand.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useFrameValue, usePainter, useRun, useSelection, useSequenceView } from '../../core/hooks.ts';
 import { useIsQuestionOpen } from '../annotations/useHideExplanation.ts';

@@ -2,7 +2,7 @@
 /** Pressing a proposed command fills the prompt of an idle session, and runs nothing. */
 import { act } from 'react';
 import { beforeEach, expect, it } from 'vitest';
-import { FillPromptContext } from '../../../../src/ui/components/ProposedCommand.tsx';
+import { FillPromptContext } from '../../../../src/ui/components/proposal/ProposedCommand.tsx';
 import { fillPrompt } from '../../../../src/ui/core/actions/fillPrompt.ts';
 import { AppProvider, type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { usePageState } from '../../../../src/ui/core/hooks.ts';
@@ -29,12 +29,23 @@ beforeEach(async () => {
   const run = createSceneRun('single');
   app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   const root = createTestRoot(document.body.appendChild(document.createElement('div')));
-  await act(async () => root.render(<AppProvider app={app}><Page /></AppProvider>));
+  await act(async () =>
+    root.render(
+      <AppProvider app={app}>
+        <Page />
+      </AppProvider>,
+    ),
+  );
 });
 
 const consoles = () => consolesOf(app).getState();
 const proposals = () => [...document.querySelectorAll<HTMLElement>('[data-proposal]')];
-const press = (text: string) => act(async () => proposals().findLast(({ textContent }) => textContent.startsWith(text))?.click());
+const press = (text: string) =>
+  act(async () =>
+    proposals()
+      .findLast(({ textContent }) => textContent.startsWith(text))
+      ?.click(),
+  );
 const input = () => document.activeElement as HTMLInputElement; // a press focuses the prompt
 const selected = () => input().value.slice(input().selectionStart ?? 0, input().selectionEnd ?? 0);
 const enter = (line: string) =>
@@ -66,7 +77,13 @@ it('replaces a put that waits for its value, but leaves a watch running', { tags
 });
 
 it('guides only after a lone help or lease grant, with one tab stop', { tags: 'long' }, async () => {
-  for (const line of ['etcdctl lease grant 60 | cat', 'lease grant 60\nversion', "sh -c 'etcdctl lease grant 60'", 'help | head -1']) await enter(line);
+  for (const line of [
+    'etcdctl lease grant 60 | cat',
+    'lease grant 60\nversion',
+    "sh -c 'etcdctl lease grant 60'",
+    'help | head -1',
+  ])
+    await enter(line);
   expect(proposals()).toHaveLength(1);
   await enter('help');
   expect(printed(app)).not.toContain('alarm disarm');

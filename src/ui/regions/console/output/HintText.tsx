@@ -2,7 +2,7 @@
 import { memo } from 'react';
 import { correctedLines, type Hint } from '../../../../console/index.ts';
 import { formatRichHint } from '../../../../i18n/index.ts';
-import { ProposedCommand, TextWithProposals } from '../../../components/ProposedCommand.tsx';
+import { ProposedCommand, TextWithProposals } from '../../../components/proposal/ProposedCommand.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
 import styles from './Scrollback.module.css';

@@ -2,7 +2,7 @@
 
 import { memo, useEffect, useRef } from 'react';
 import type { StoreChartData } from '../../../../view/index.ts';
-import { ProposedCommand } from '../../../components/ProposedCommand.tsx';
+import { ProposedCommand } from '../../../components/proposal/ProposedCommand.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { ChartMarks } from './ChartMarks.tsx';

@@ -5,7 +5,7 @@ import { type Bytes, deepEqual } from '../../../../base/index.ts';
 import { commandsForKey } from '../../../../console/index.ts';
 import { entryOfRevision } from '../../../../view/index.ts';
 import { Button, CloseButton } from '../../../components/Button.tsx';
-import { FillPromptContext, ProposedCommand } from '../../../components/ProposedCommand.tsx';
+import { FillPromptContext, ProposedCommand } from '../../../components/proposal/ProposedCommand.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatSize } from '../../../core/format/formatSize.ts';
 import { useFrame, usePageState, useSelection, useStoreView } from '../../../core/hooks.ts';

@@ -1,7 +1,7 @@
 /** A command that the page proposes: a button that writes it into the prompt. Where there is no prompt, it is plain code. */
 import { createContext, type KeyboardEvent, useContext } from 'react';
-import { partsOf, type RichText } from '../../i18n/index.ts';
-import { useMessages } from '../core/appContext.tsx';
+import { partsOf, type RichText } from '../../../i18n/index.ts';
+import { useMessages } from '../../core/appContext.tsx';
 import styles from './ProposedCommand.module.css';
 
 /** Writes a line into the prompt. Undefined: the page has none. */

@@ -1,11 +1,11 @@
 /** Messages that propose commands. They are lists of parts and are never parsed, so a user's text cannot become markup. */
 
 /** A command that the page offers to write into the prompt. */
-export interface Proposal {
+export interface CommandProposal {
   readonly line: string;
 }
 
-export type RichText = string | readonly (string | Proposal)[];
+export type RichText = string | readonly (string | CommandProposal)[];
 
 /** @param line a complete command, with its arguments quoted for the shell */
 export function propose(line: string): RichText {
@@ -22,7 +22,7 @@ export function joinRich(texts: readonly RichText[], separator: string): RichTex
   return texts.filter((text) => text.length > 0).flatMap((text, at) => [at === 0 ? '' : separator, ...partsOf(text)]);
 }
 
-export function partsOf(text: RichText): readonly (string | Proposal)[] {
+export function partsOf(text: RichText): readonly (string | CommandProposal)[] {
   return typeof text === 'string' ? [text] : text;
 }
 
