@@ -61,4 +61,5 @@ export type { PasteChecker, Script, ScriptShell, Scripts } from './session/scrip
 export { createShell, type Shell, type ShellOptions } from './session/sessionDriver.ts';
 export * from './session/sessionReducer.ts';
 export { countCommands, type SyntaxVerdict } from './session/splitInput.ts';
+export { type Suggestion, type SuggestionData, type Suggestions, suggest } from './session/suggestions.ts';
 export * from './session/tabCompletion.ts';

@@ -108,7 +108,7 @@ export function memberAt(history: History, member: number, time: SimTime): Histo
 /**
  * A member's keys that start with `prefix`, just before `time`.
  *
- * @param maxKeys limit on the keys returned
+ * @param maxKeys limit on the keys returned; 0 = none
  * @param maxVersions limit on the versions of each key; the latest are returned
  */
 export function storeAt(
@@ -204,7 +204,7 @@ export function leasesAt(
  * The keys, leases, members, users and roles that a member knows just before `time`.
  *
  * @param prefix filters the keys
- * @param maxKeys limit on the keys returned
+ * @param maxKeys limit on the keys returned; 0 = none
  */
 export function namesAt(history: History, member: number, time: SimTime, prefix: Bytes, maxKeys: number): HistoricNames {
   return namesOf(runAt(history, time).hosts.get(member), prefix, maxKeys);

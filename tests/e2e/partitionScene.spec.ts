@@ -19,7 +19,7 @@ for (const [name, viewport, presentation] of [
   ['projector', { width: 1280, height: 720 }, true],
   ['phone', { width: 390, height: 664 }, false],
 ] as const)
-  test(`three clicks and two commands on a ${name}`, async ({ page }) => {
+  test(`a write on each side of a partition, on a ${name}`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await openPage(page, { presentation });
     await advanceUntilAnswered(page);
@@ -32,7 +32,14 @@ for (const [name, viewport, presentation] of [
     await expect(page.getByRole('textbox', { name: `etcdctl, n${leader}` })).toBeFocused();
     await expect(consoles.getByRole('tab', { name: /[AB]/ })).toHaveCount(2);
 
-    await page.keyboard.type('put color blue\nput color yellow\n');
+    await page.keyboard.type('put color blue\n');
+    if (!presentation) {
+      // A phone shows one session, so it stays with the write.
+      await expect(page.getByRole('log')).toContainText('put color blue');
+      await consoles.getByRole('tab', { selected: false }).click();
+      await expect(prompt(page)).toBeFocused();
+    }
+    await page.keyboard.type('put color yellow\n');
     await expect(consoles.getByText('Runs once this side has a leader')).toBeInViewport();
     await advanceUntil(page, (run) => run.frame().calls.some((call) => call.id > 4 && call.state !== 'open'), {
       within: 4 * SECOND,

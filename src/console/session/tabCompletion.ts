@@ -18,6 +18,20 @@ export interface Completion {
   readonly query: CompletionQuery | undefined;
   /** Display names for candidates that are IDs. */
   readonly labels?: ReadonlyMap<string, string> | undefined;
+  /** Undefined: the line is no etcdctl command. */
+  readonly position?: CommandPosition | undefined;
+}
+
+/** The place of the cursor in an etcdctl command. */
+export interface CommandPosition {
+  /** Such as `lease grant`; '' before the command's name. */
+  readonly name: string;
+  readonly command: CommandSpec;
+  /** `flag` includes its value. */
+  readonly slot: 'argument' | 'flag';
+  /** The arguments and flags before the cursor. Each flag is listed in both spellings. */
+  readonly argumentCount: number;
+  readonly flags: readonly string[];
 }
 
 /** A lookup of names in the cluster. */
@@ -121,12 +135,12 @@ export function complete(line: string, cursor: number, known: CompletionData): C
   const { words } = before.value;
   if (words[0] === 'fault' && known.faultWords === undefined)
     return { from, to: cursor, candidates: [], query: { kind: 'faultWords', prefix: typed } };
-  const suggestions: Suggestions =
+  const suggestions: Candidates =
     words[0] === 'fault'
       ? { source: known.faultWords?.(words.slice(1)) }
       : words[0] === 'curl'
         ? suggestUrls(typed, known)
-        : suggestionsFor(words, typed);
+        : candidatesFor(words, typed);
   const { source, head = '' } = suggestions;
   const available = source === undefined ? [] : typeof source === 'string' ? known[source] : source;
   const rest = typed.slice(head.length);
@@ -142,6 +156,7 @@ export function complete(line: string, cursor: number, known: CompletionData): C
     candidates,
     query: typeof source === 'string' ? { kind: source, prefix: rest } : undefined,
     labels,
+    position: suggestions.position,
   };
 }
 
@@ -155,14 +170,15 @@ export function commonPrefix(candidates: readonly string[]): string {
 }
 
 /** The candidates for a position. `head` is the typed part that precedes them: a flag's name, or earlier list elements. */
-interface Suggestions {
+interface Candidates {
   readonly source: CandidateSource | undefined;
   readonly head?: string;
   /** Keep the candidates' order instead of sorting them. */
   readonly isOrdered?: boolean;
+  readonly position?: CommandPosition;
 }
 
-function suggestionsFor(line: readonly string[], typed: string): Suggestions {
+function candidatesFor(line: readonly string[], typed: string): Candidates {
   const isFirst = line.length === 0;
   if (isFirst && typed.startsWith('ETCDCTL_')) return { source: GLOBAL_FLAGS.map((spec) => `${variableOf(spec.name)}=`) };
   const words = line[0] === 'etcdctl' ? line.slice(1) : line;
@@ -170,25 +186,39 @@ function suggestionsFor(line: readonly string[], typed: string): Suggestions {
   if (!found.ok) return { source: undefined };
   const { path, words: rest } = found.value;
   const specs = [...visibleFlags(path), HELP_FLAG];
+  const command = path.at(-1) ?? ROOT; // a path is never empty
+  const name = command === ROOT ? '' : commandName(path);
+  const parsed = parseFlags(specs, rest);
+  const argumentCount = parsed.ok ? parsed.value.args.length : 0;
+  const flags = specs
+    .map(spellingsOf)
+    .filter((spellings) => rest.some((word) => spellings.includes(word.split('=')[0] ?? '')))
+    .flat();
+  const at = (slot: CommandPosition['slot'], candidates: Candidates): Candidates => ({
+    ...candidates,
+    position: { name, command, slot, argumentCount, flags },
+  });
   if (!rest.includes('--')) {
     const awaiting = flagAwaitingValue(rest.at(-1), specs);
-    if (awaiting !== undefined) return suggestValue(awaiting, '', typed);
-    if (typed.startsWith('-')) return suggestFlags(specs, rest, typed);
+    if (awaiting !== undefined) return at('flag', suggestValue(awaiting, '', typed));
+    if (typed.startsWith('-')) return at('flag', suggestFlags(specs, flags, typed));
   }
-  const command = path.at(-1) ?? ROOT; // a path is never empty
   if (command.children.length > 0) {
     const names = command.children.map((child) => child.name);
-    return { source: isFirst ? [...names, ...PROGRAMS] : names };
+    return argumentCount > 0 ? { source: undefined } : at('argument', { source: isFirst ? [...names, ...PROGRAMS] : names });
   }
-  const name = commandName(path);
-  const flags = parseFlags(specs, rest);
-  if (!flags.ok || boolFlag(flags.value, HELP_FLAG)) return { source: undefined };
-  if (name === 'help') return { source: childrenNamed(rest) };
-  return { source: ARGUMENTS[name]?.[flags.value.args.length] };
+  if (!parsed.ok || boolFlag(parsed.value, HELP_FLAG)) return { source: undefined };
+  const source = name === 'help' ? childrenNamed(rest) : ARGUMENTS[name]?.[argumentCount];
+  // No flag can follow `--`.
+  return rest.includes('--') ? { source } : at('argument', { source });
+}
+
+function spellingsOf({ name, shorthand }: FlagSpec): readonly string[] {
+  return shorthand ? [`--${name}`, `-${shorthand}`] : [`--${name}`];
 }
 
 /** Completes member addresses for curl, and after an address, its HTTP paths. */
-function suggestUrls(typed: string, known: CompletionData): Suggestions {
+function suggestUrls(typed: string, known: CompletionData): Candidates {
   const host = /^(?:http:\/\/)?[^/]+(?=\/)/.exec(typed)?.[0];
   if (host === undefined || typed.startsWith('-')) return typed.startsWith('-') ? { source: undefined } : { source: urlsOf(known) };
   return { source: [...STATUS_ENDPOINTS.keys(), ...[...UNARY_METHODS.keys()].map((path) => `/v3${path}`)], head: host };
@@ -216,20 +246,19 @@ function flagAwaitingValue(word: string | undefined, specs: readonly FlagSpec[])
 }
 
 /** Completes unused flags, with `=` if they take a value. After the `=`, completes the value. */
-function suggestFlags(specs: readonly FlagSpec[], rest: readonly string[], typed: string): Suggestions {
+function suggestFlags(specs: readonly FlagSpec[], used: readonly string[], typed: string): Candidates {
   const equals = typed.indexOf('=');
   if (equals > 0) {
     const spec = specs.find((one) => `--${one.name}` === typed.slice(0, equals));
     return spec === undefined ? { source: undefined } : suggestValue(spec, typed.slice(0, equals + 1), typed);
   }
-  const used = (spec: FlagSpec) => rest.some((word) => word === `--${spec.name}` || word.startsWith(`--${spec.name}=`));
-  const isOpen = (spec: FlagSpec) => !used(spec) || spec.kind === 'list';
+  const isOpen = (spec: FlagSpec) => !used.includes(`--${spec.name}`) || spec.kind === 'list';
   // The command's own flags come before the global ones.
   return { source: specs.filter(isOpen).map((spec) => `--${spec.name}${spec.kind === 'bool' ? '' : '='}`), isOrdered: true };
 }
 
 /** @param head the flag with its `=`, where its value is part of the same word */
-function suggestValue(spec: FlagSpec, head: string, typed: string): Suggestions {
+function suggestValue(spec: FlagSpec, head: string, typed: string): Candidates {
   if (spec.kind === 'bool') return { source: ['false', 'true'], head };
   const comma = spec.kind === 'list' ? typed.lastIndexOf(',') + 1 : 0;
   return { source: VALUES[spec.name], head: typed.slice(0, Math.max(head.length, comma)) };

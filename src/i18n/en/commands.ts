@@ -9,6 +9,7 @@ export const commands = {
     members: 'Member',
     links: 'Link',
     lessons: 'Lesson',
+    drills: 'Incident drill',
     tutorial: 'Tutorial',
     exhibits: 'Demonstration',
     glossary: 'Glossary',

@@ -72,7 +72,6 @@ export const console = {
   slow: (menu: string, shown: string) =>
     `Playback is slowed down to show each step. To speed it up, use the “${menu}” menu beside the clock (now “${shown}”).`,
   stop: 'Ctrl-C',
-  complete: 'Complete (Tab)',
   stopLabel: 'Stop the command (Ctrl-C)',
   endInput: 'Ctrl-D',
   endInputLabel: 'End the input (Ctrl-D)',
@@ -88,8 +87,7 @@ export const console = {
     have >= needed ? `on a quorum: ${have} persisted, ${needed} needed` : `persisted on ${have} of the ${needed} members needed`,
   queued: (lines: number) => (lines === 1 ? '1 line queued' : `${lines} lines queued`),
   completions: (count: number) => `${count} completions`,
-  more: (count: number) => `and ${count} more`,
-  keys: 'Keys',
+  suggestions: 'Suggestions',
   up: 'Previous command',
   reaches: (have: number, needed: number) => `reaches ${have} ${have === 1 ? 'voter' : 'voters'}, quorum is ${needed}`,
   canCommit: 'can commit',

@@ -10,6 +10,7 @@ export const commands: typeof english = {
     members: '节点',
     links: '链路',
     lessons: '课程',
+    drills: '故障演练',
     tutorial: '教程',
     exhibits: '演示',
     glossary: '术语',

@@ -57,9 +57,11 @@ import { locksOf, watchEventsOf } from './coordinationQueries.ts';
 import type { DigestTracker } from './digestTracker.ts';
 import { EVENT_QUERIES, loadEventLog } from './eventQueries.ts';
 import { RULE_QUERIES } from './ruleQueries.ts';
+import { sampleKeys } from './sampleKeys.ts';
 
 /** Limit on the keys in a response; the user finds others by prefix. */
 const MAX_KEYS = 400;
+const MAX_SAMPLED_KEYS = 100;
 const MAX_VERSIONS = 400;
 /** Values are truncated to this length; a `get` returns the whole value. */
 const MAX_VALUE_LENGTH = 400;
@@ -147,11 +149,11 @@ const QUERIES = {
   },
   /** The leases, by the leader's clock. */
   leases: ({ history }, time): PastLeases => leasesOf(history, time),
-  /** The keys that start with `prefix`, leases, members, users and roles that a member knows. */
-  names({ history }, time, member: number, prefix: string): PastNames {
-    const { keys, leases, members, users, roles } = namesAt(history, member, time, utf8Encode(prefix), MAX_KEYS);
+  /** The keys that start with `prefix`, leases, members, users and roles that a member knows. `isSample`: a sample of all those keys, not the first ones. */
+  names({ history }, time, member: number, prefix: string, isSample?: boolean): PastNames {
+    const { keys, leases, members, users, roles } = namesAt(history, member, time, utf8Encode(prefix), isSample ? 0 : MAX_KEYS);
     return {
-      keys: keys.map(utf8Decode),
+      keys: (isSample ? sampleKeys(keys, MAX_SAMPLED_KEYS) : keys).map(utf8Decode),
       // Formatted as etcdctl prints them: lease ids keep their leading zeros.
       leases: [...leases],
       members: members.map(formatHex),

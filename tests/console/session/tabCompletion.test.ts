@@ -133,7 +133,7 @@ describe('other names', () => {
 });
 
 test('replaces the word at the cursor', () => {
-  expect(complete('get na --rev=3', 6, KNOWN)).toEqual({
+  expect(complete('get na --rev=3', 6, KNOWN)).toMatchObject({
     from: 4,
     to: 6,
     candidates: ['name'],

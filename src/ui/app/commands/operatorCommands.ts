@@ -12,7 +12,7 @@ const OFFERED: Readonly<Record<string, RegExp>> = {
   view: VIEW_AND_TEACH,
   more: VIEW_AND_TEACH,
   ...Object.fromEntries(
-    ['learn', 'page', 'playback', 'speed', 'lessons', 'exhibits', 'glossary', 'tutorial'].map((id) => [id, /./]),
+    ['learn', 'page', 'playback', 'speed', 'lessons', 'drills', 'exhibits', 'glossary', 'tutorial'].map((id) => [id, /./]),
   ),
 };
 

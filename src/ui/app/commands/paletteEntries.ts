@@ -1,7 +1,8 @@
 /** Lists everything that the palette finds: the menus' commands and the groups that have no menu, with their texts in all languages. */
 import type { Messages } from '../../../i18n/index.ts';
-import { LESSONS, numberedTitle, SCENES } from '../../../lessons/index.ts';
+import { DRILLS, LESSONS, numberedTitle, SCENES } from '../../../lessons/index.ts';
 import { glossarySections } from '../../components/glossary/glossary.ts';
+import type { AppServices } from '../../core/appContext.tsx';
 import { stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
 import { EXHIBITS } from '../../core/stores/overlay.ts';
 import { PANEL_KEYS, PANELS } from '../../core/stores/panels.ts';
@@ -15,6 +16,7 @@ import { beginOpenRequest, showPractice } from '../../session/openRequests.ts';
 import { linkCommands, memberCommands, quickActionCommands } from './clusterCommands.ts';
 import type { CommandGroup, PageCommand, PageCommandContext } from './command.ts';
 import { MENUS } from './commandTable.ts';
+import { KEYWORDS } from './keywords.ts';
 import { offeredCommands } from './operatorCommands.ts';
 import type { SearchTexts } from './search.ts';
 
@@ -67,6 +69,11 @@ const panels: CommandGroup = ({ app, messages }) => [
   })),
 ];
 
+async function open(app: AppServices, kind: 'scene' | 'drill', id: string): Promise<void> {
+  const signal = beginOpenRequest(app);
+  await (await import('../../learn/openContent.ts')).openContent(app, { kind, id }, signal);
+}
+
 const learn: CommandGroup = ({ app, language, messages }) => [
   { id: 'catalog', text: messages.commands.catalog, run: () => app.overlay.getState().open('catalog') },
   { id: 'tutorial', text: messages.persistence.tutorial, run: () => app.overlay.getState().open('tutorial') },
@@ -86,10 +93,7 @@ const learn: CommandGroup = ({ app, language, messages }) => [
     section: messages.commands.scenes,
     text: scene.title[language],
     note: plainText(language, scene.text),
-    async run() {
-      const signal = beginOpenRequest(app);
-      await (await import('../../learn/openContent.ts')).openContent(app, { kind: 'scene', id: scene.id }, signal);
-    },
+    run: () => open(app, 'scene', scene.id),
   })),
 ];
 
@@ -100,6 +104,9 @@ const lessons: CommandGroup = ({ app, language }) =>
     section: id,
     run: () => openLesson(app, id),
   }));
+
+const drills: CommandGroup = ({ app, language }) =>
+  DRILLS.map(({ id, title }) => ({ id, text: title[language], run: () => open(app, 'drill', id) }));
 
 const tutorial: CommandGroup = ({ app, language, messages }) =>
   ROWS.map(({ claim, task, opens }, i) => ({
@@ -139,6 +146,7 @@ function groupsOf(messages: Messages): Readonly<Record<string, readonly [name: s
     speed: [chrome.speedMenu, MENUS.speed],
     members: [groups.members, memberCommands],
     lessons: [groups.lessons, lessons],
+    drills: [groups.drills, drills],
     exhibits: [groups.exhibits, exhibits],
     glossary: [groups.glossary, glossary],
     links: [groups.links, linkCommands],
@@ -157,7 +165,7 @@ export function paletteEntries(page: PageCommandContext, others: readonly PageCo
       command,
       group,
       titles: rows.map((row) => row.command.text),
-      categories: rows.flatMap((row) => [row.group, row.command.section ?? '']),
+      categories: [KEYWORDS[key] ?? '', ...rows.flatMap((row) => [row.group, row.command.section ?? ''])],
       notes: rows.map((row) => row.command.note ?? ''),
     };
   });

@@ -24,6 +24,8 @@ const SYNONYMS: readonly (readonly string[])[] = [
   ['speed', 'slow', 'fast', '速度', '倍速'],
   ['language', 'chinese', '语言'],
   ['remove', 'delete', '移除', '删除'],
+  ['election', 'elect', '选举', '选主'],
+  ['transaction', 'txn', '事务'],
   ['image', 'picture', 'screenshot', '图片', '截图'],
 ];
 

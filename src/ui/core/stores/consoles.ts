@@ -166,7 +166,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
         },
       );
       const input = withMultilineInput(baseShell, {
-        submit: (text) => submitTyped(run, store, client, text),
+        submit: (text) => submitTyped(run, store, client, text, options.canSplit()),
         onPendingLines: (begun) => change(client, { begun }),
       });
       const interrupt = () => {

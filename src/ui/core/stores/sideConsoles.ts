@@ -19,8 +19,8 @@ export function hasSideConsoles(frame: Frame, { open, sides, tabs }: Consoles): 
   return open && opposingSides(frame)?.every((side, at) => side.members.includes(members[at] ?? 0)) === true;
 }
 
-/** Submits a line that the user has entered. */
-export function submitTyped(run: Run, store: ConsoleStore, client: number, text: string): void {
+/** Submits a line that the user has entered. @param showsBothSides if not, the write's own session stays in view */
+export function submitTyped(run: Run, store: ConsoleStore, client: number, text: string, showsBothSides = false): void {
   const { sides, tabs, postponed, submit, activate } = store.getState();
   const tabOf = (wanted: number | undefined) => store.getState().tabs.find((tab) => tab.client === wanted);
   const tab = tabs.find((each) => each.client === client);
@@ -32,7 +32,7 @@ export function submitTyped(run: Run, store: ConsoleStore, client: number, text:
     return;
   }
   submit(client, text);
-  if (!isFirstWrite || client !== sides[0] || sideOf(run.frame(), tab.member)?.hasQuorum !== false) return;
+  if (!showsBothSides || !isFirstWrite || client !== sides[0] || sideOf(run.frame(), tab.member)?.hasQuorum !== false) return;
   const [own, other] = sides.map(tabOf);
   const isBlocked = own?.session.running !== undefined && !wantsInput(own.session);
   if (isBlocked && other !== undefined && other.session.running === undefined) activate(other.client);

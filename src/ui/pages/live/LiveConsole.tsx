@@ -26,7 +26,8 @@ import { InputLine, isInterrupt } from '../../regions/console/InputLine.tsx';
 import lines from '../../regions/console/output/Scrollback.module.css';
 import { hangingIndent, lineFormat, lineTranslation, ScrollbackLine } from '../../regions/console/output/ScrollbackLine.tsx';
 import { placeholderOf } from '../../regions/console/placeholder.ts';
-import { applyCompletion, type CompletionList, Completions } from '../../regions/console/prompt/Completions.tsx';
+import { SuggestionRow } from '../../regions/console/prompt/SuggestionRow.tsx';
+import { useLineEditor } from '../../regions/console/prompt/useLineEditor.ts';
 import { selectFirstPlaceholder } from '../../regions/console/selectPlaceholder.ts';
 import styles from './LivePage.module.css';
 import { limitScrollback } from './limitScrollback.ts';
@@ -77,20 +78,26 @@ export function LiveConsole({ live }: LiveClusterProps) {
   const input = useRef<HTMLInputElement>(null);
   const log = useRef<HTMLDivElement>(null);
   const atEnd = useRef(true);
-  const [offer, setOffer] = useState<CompletionList | undefined>(undefined);
   const endpoints = useStore(live.connection, ({ info }) => info?.endpoints) ?? [];
-  const offered = offer?.text === session.input ? offer : undefined;
+  const editor = useLineEditor({
+    inputRef: input,
+    tab: { session, begun },
+    shell,
+    source: {
+      known: { ...EMPTY_COMPLETION_DATA, endpoints },
+      scope: '',
+      version: '',
+      lookUp: ({ prefix }) => fetchCompletions(live, prefix),
+    },
+    // A lookup is a request to the real cluster.
+    isAutomatic: false,
+  });
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever the lines change
   useLayoutEffect(() => {
     if (log.current !== null && atEnd.current) log.current.scrollTop = log.current.scrollHeight;
   }, [session.lines]);
 
-  const pick = ({ text, completion }: CompletionList, candidate: string) => {
-    const line = applyCompletion({ text, from: completion.to, to: completion.to }, { ...completion, candidates: [candidate] });
-    shell.edit(line.text);
-    input.current?.focus();
-  };
   const fill = (line: string) => {
     flushSync(() => shell.edit(line));
     if (input.current !== null) selectFirstPlaceholder(input.current);
@@ -141,24 +148,18 @@ export function LiveConsole({ live }: LiveClusterProps) {
             </div>
           ))}
       </div>
-      {offered !== undefined && (
-        <Completions completion={offered.completion} max={12} onPick={(candidate) => pick(offered, candidate)} />
-      )}
+      {editor.isListed && <SuggestionRow editor={editor} />}
       <div className={styles.line}>
         <span aria-hidden="true">{begun !== '' ? '>' : session.running === undefined ? '$' : '·'}</span>
         <InputLine
-          inputRef={input}
-          tab={{ client: 1, session, begun }}
-          shell={shell}
+          editor={editor}
           label={messages.label}
           above={undefined}
           placeholder={placeholderOf(allMessages, { session, begun }, 'live', 'name', true)}
           onOpen={() => {
             atEnd.current = true;
           }}
-          onOffer={setOffer}
-          completionData={{ ...EMPTY_COMPLETION_DATA, endpoints }}
-          namesOf={(prefix) => fetchCompletions(live, prefix)}
+          suggestsOnTab={false}
         />
         {session.running !== undefined && (
           <button
@@ -212,12 +213,9 @@ function useShell(live: LiveCluster, messages: Messages): { shell: MultilineShel
   return { shell: instance.shell, session: instance.shell.state(), begun: instance.begun() };
 }
 
-async function fetchCompletions(
-  { connection, target }: LiveCluster,
-  prefix: string,
-): Promise<Omit<CompletionData, 'endpoints' | 'peerUrls'>> {
+async function fetchCompletions({ connection, target }: LiveCluster, prefix: string): Promise<Pick<CompletionData, 'keys'>> {
   const { key, rangeEnd } = keyRange(utf8Encode(prefix), true, false, '');
   const request = { ...rangeRequest(key, rangeEnd), keysOnly: true, limit: MAX_COMPLETION_KEYS };
   const outcome = await sendRequest(target, connection.getState().info?.endpoints ?? [], request);
-  return { ...EMPTY_COMPLETION_DATA, keys: outcome.ok ? outcome.response.kvs.map((kv) => utf8Decode(kv.key)) : [] };
+  return { keys: outcome.ok ? outcome.response.kvs.map((kv) => utf8Decode(kv.key)) : [] };
 }

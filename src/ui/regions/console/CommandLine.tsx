@@ -1,9 +1,11 @@
-/** A pane's bottom row: the prompt sign, the input and the buttons beside it. */
+/** A pane's prompt: its sign, the input, the buttons beside it and the suggestions. */
 
 import { deepEqual } from '../../../base/index.ts';
 import { membershipStatusOf, modelOf, servingMember } from '../../../view/index.ts';
-import { useMessages } from '../../core/appContext.tsx';
-import { PHONE, useFrame, useMedia, usePageState, useRun, useRunState } from '../../core/hooks.ts';
+import { openTxnForm } from '../../core/actions/openTxnForm.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
+import { PHONE, useFrame, useMedia, usePageState, useRun, useRunState, useSettings } from '../../core/hooks.ts';
 import { exampleKeyOf } from '../../core/run/drill.ts';
 import { type ConsoleStore, type ConsoleTab, unreadError } from '../../core/stores/consoles.ts';
 import styles from './ConsolePane.module.css';
@@ -12,7 +14,10 @@ import { addressesOf } from './endpoint/useMemberSummaries.ts';
 import { InputLine } from './InputLine.tsx';
 import { LineButtons } from './LineButtons.tsx';
 import { placeholderOf } from './placeholder.ts';
-import type { CompletionList } from './prompt/Completions.tsx';
+import { AccessoryKeys } from './prompt/AccessoryKeys.tsx';
+import { SuggestionRow } from './prompt/SuggestionRow.tsx';
+import { useClusterNames } from './prompt/useClusterNames.ts';
+import { useLineEditor } from './prompt/useLineEditor.ts';
 
 interface CommandLineProps {
   readonly inputRef: React.RefObject<HTMLInputElement | null>;
@@ -26,7 +31,6 @@ interface CommandLineProps {
   readonly pendingLinesId: string;
   /** Opens or focuses the other pane. Undefined: it is not offered. */
   readonly onSecondPane: (() => void) | undefined;
-  readonly onOffer: (offer: CompletionList | undefined) => void;
   /** Shown after the input. */
   readonly children?: React.ReactNode;
 }
@@ -40,7 +44,6 @@ export function CommandLine({
   name,
   pendingLinesId,
   onSecondPane,
-  onOffer,
   children,
 }: CommandLineProps) {
   const messages = useMessages();
@@ -65,6 +68,19 @@ export function CommandLine({
         : '';
   const busy = atLive && tab.session.running !== undefined;
 
+  const app = useApp();
+  const isPresenting = useSettings((settings) => settings.isPresentationMode);
+  const drawn = useDrawn();
+  const editor = useLineEditor({
+    inputRef,
+    tab,
+    shell: store.getState().shell(tab.client),
+    source: useClusterNames(tab, addressesOf(summaries)),
+    isAutomatic: open && (phone || (!isPresenting && drawn.prompt === true)),
+    onTyping: (isTyping) => run.setTyping(isTyping),
+    onTxnForm: () => openTxnForm(app),
+  });
+
   const placeholder = (): string => {
     if (removed !== undefined && atLive && !busy) return phone ? messages.console.removedShort : messages.console.removed(name);
     if (isPaused && busy) return messages.console.pausedPlaceholder;
@@ -74,54 +90,53 @@ export function CommandLine({
   };
 
   return (
-    <div className={styles.line} data-busy={busy || undefined}>
-      <span className={styles.sign} translate="no" aria-hidden="true">
-        {tab.begun !== '' ? '>' : busy ? '·' : `${name} $`}
-      </span>
-      <InputLine
-        key={tab.client}
-        inputRef={inputRef}
-        tab={tab}
-        shell={store.getState().shell(tab.client)}
-        label={messages.console.input(name)}
-        above={open && tab.begun !== '' ? pendingLinesId : undefined}
-        placeholder={placeholder()}
-        onOpen={() => store.getState().setOpen(true)}
-        onOffer={onOffer}
-        onTyping={(isTyping) => run.setTyping(isTyping)}
-        completionData={addressesOf(summaries)}
-        namesOf={(prefix) => run.query('names', run.playhead() + 1, tab.member, prefix)}
-      />
-      {note !== '' && (
-        <span className={styles.note} role="status">
-          {note}
+    <div className={styles.prompt}>
+      <div className={styles.line} data-busy={busy || undefined}>
+        <span className={styles.sign} translate="no" aria-hidden="true">
+          {tab.begun !== '' ? '>' : busy ? '·' : `${name} $`}
         </span>
-      )}
-      {children}
-      {onSecondPane !== undefined && (
-        <button
-          type="button"
-          className={styles.second}
-          data-action="second-console"
-          aria-keyshortcuts="Control+\"
-          onClick={onSecondPane}
-        >
-          {messages.console.second}
-          <kbd translate="no">Ctrl+\</kbd>
-        </button>
-      )}
-      <LineButtons
-        tab={tab}
-        store={store}
-        open={open}
-        atLive={atLive}
-        replacement={
-          removed === undefined || removed.replacement === 0
-            ? undefined
-            : { member: removed.replacement, name: summaries[removed.replacement - 1]?.name ?? '' }
-        }
-        onDone={() => inputRef.current?.focus()}
-      />
+        <InputLine
+          key={tab.client}
+          editor={editor}
+          label={messages.console.input(name)}
+          above={open && tab.begun !== '' ? pendingLinesId : undefined}
+          placeholder={placeholder()}
+          onOpen={() => store.getState().setOpen(true)}
+          suggestsOnTab={open}
+        />
+        {note !== '' && (
+          <span className={styles.note} role="status">
+            {note}
+          </span>
+        )}
+        {children}
+        {onSecondPane !== undefined && (
+          <button
+            type="button"
+            className={styles.second}
+            data-action="second-console"
+            aria-keyshortcuts="Control+\"
+            onClick={onSecondPane}
+          >
+            {messages.console.second}
+            <kbd translate="no">Ctrl+\</kbd>
+          </button>
+        )}
+        <LineButtons
+          tab={tab}
+          store={store}
+          open={open}
+          atLive={atLive}
+          replacement={
+            removed === undefined || removed.replacement === 0
+              ? undefined
+              : { member: removed.replacement, name: summaries[removed.replacement - 1]?.name ?? '' }
+          }
+          onDone={() => inputRef.current?.focus()}
+        />
+      </div>
+      {open &&
+        (phone ? <AccessoryKeys editor={editor} /> : (editor.isAutomatic || editor.isListed) && <SuggestionRow editor={editor} />)}
     </div>
   );
 }

@@ -1,78 +1,19 @@
 /** The console's text input, with shell key bindings, history and Tab completion. Enter or a multi-line paste runs the command. */
 
-import { type ClipboardEvent, type KeyboardEvent, useLayoutEffect, useRef } from 'react';
-import {
-  type Completion,
-  type CompletionData,
-  complete,
-  encodeNewlines,
-  type MultilineShell,
-  wantsInput,
-  wantsSecret,
-} from '../../../console/index.ts';
-import { loadRunFormat } from '../../../workers/index.ts';
+import { type ClipboardEvent, type KeyboardEvent, useRef } from 'react';
+import { encodeNewlines, wantsInput, wantsSecret } from '../../../console/index.ts';
 import { useHeldKey } from '../../core/keyboardShortcuts.ts';
 import { shortcutKeyOf } from '../../core/keyEvents.ts';
-import type { ConsoleTab } from '../../core/stores/consoles.ts';
 import styles from './ConsolePane.module.css';
-import { applyCompletion, type CompletionList } from './prompt/Completions.tsx';
-import { type EditableLine, editByControl, type HistoryMatch, insert, lineOf, searchHistory } from './prompt/lineEditing.ts';
+import { editByControl, type HistoryMatch, insert, lineOf, searchHistory } from './prompt/lineEditing.ts';
+import type { LineEditor } from './prompt/useLineEditor.ts';
 
-export function InputLine(props: InputLineProps) {
-  const { inputRef, tab, shell, label, above, placeholder, onOpen, onTyping, onOffer, completionData, namesOf } = props;
-  const { session, client, begun } = tab;
+export function InputLine({ editor, label, above, placeholder, suggestsOnTab, onOpen }: InputLineProps) {
+  const { inputRef, shell, write, onTyping } = editor;
+  const { session } = editor.tab;
   const isTabbing = useHeldKey('Tab');
-  /** The caret or selection to restore once React has rendered the text. */
-  const caret = useRef<Pick<EditableLine, 'from' | 'to'> | undefined>(undefined);
   const found = useRef<HistoryMatch | undefined>(undefined);
-
-  // biome-ignore lint/correctness/useExhaustiveDependencies: runs after each change of the text
-  useLayoutEffect(() => {
-    const element = inputRef.current;
-    if (element === null || caret.current === undefined) return;
-    element.setSelectionRange(caret.current.from, caret.current.to);
-    element.scrollLeft = element.scrollWidth;
-    caret.current = undefined;
-  }, [session.input]);
-
-  const write = (line: EditableLine) => {
-    onTyping?.(line.text !== '');
-    caret.current = line;
-    shell?.edit(line.text);
-    inputRef.current?.setSelectionRange(line.from, line.to);
-  };
-
-  const acceptCompletion = (line: EditableLine, completion: Completion): void => {
-    const next = applyCompletion(line, completion);
-    if (next !== line) write(next);
-    onOffer(completion.candidates.length > 1 ? { client, text: next.text, completion: { ...completion, to: next.to } } : undefined);
-  };
-
-  const completeLine = (line: EditableLine, names: CompletionData): Completion => {
-    // After a trailing backslash, the line continues those above it.
-    const above = begun.endsWith('\\\n') ? begun : '';
-    const { from, to, ...completion } = complete(above + line.text, above.length + line.to, names);
-    return { ...completion, from: from - above.length, to: to - above.length };
-  };
-
-  const completeAtCaret = (line: EditableLine): void => {
-    const completion = completeLine(line, completionData);
-    if (completion.query === undefined || completion.candidates.length > 0) {
-      acceptCompletion(line, completion);
-      return;
-    }
-    const { kind, prefix } = completion.query;
-    const lookup: Promise<Partial<CompletionData>> =
-      kind === 'faultWords' ? loadRunFormat().then(({ nextFaultWords }) => ({ faultWords: nextFaultWords })) : namesOf(prefix);
-    lookup.then(
-      (names) => {
-        // Discards the result if the line has changed meanwhile.
-        if (shell?.state().input === line.text) acceptCompletion(line, completeLine(line, { ...completionData, ...names }));
-      },
-      // The lookup failed, so there are no completions.
-      () => onOffer(undefined),
-    );
-  };
+  const value = encodeNewlines(session.input);
 
   const search = (): void => {
     const next = wantsInput(session) ? undefined : searchHistory(session.history, session.input, found.current);
@@ -101,19 +42,20 @@ export function InputLine(props: InputLineProps) {
       return;
     }
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    // Tab on an empty line, and Shift-Tab, move the focus as usual.
     if (event.key === 'Tab') {
-      if (event.shiftKey || element.value === '' || wantsInput(session)) return;
-      event.preventDefault();
-      completeAtCaret(lineOf(element));
-      return;
-    }
-    if (event.key === 'Enter') void shell?.enter(lineOf(element).text);
+      // On an empty line it moves the focus, which goes to the suggestions. If those are hidden, it first shows them.
+      const movesFocus = element.value === '' && (!suggestsOnTab || editor.isAutomatic || editor.isListed);
+      if (event.shiftKey || movesFocus || wantsInput(session)) return;
+      editor.complete();
+    } else if (event.key === 'Escape' && editor.isListed) {
+      event.stopPropagation();
+      editor.closeList();
+    } else if (event.key === 'Enter') void shell?.enter(lineOf(element).text);
     else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {
       if (event.key === 'ArrowUp') shell?.historyUp();
       else shell?.historyDown();
-      const end = shell?.state().input.length ?? 0;
-      caret.current = { from: end, to: end };
+      const text = shell?.state().input ?? '';
+      editor.selectAfterRender({ text, from: text.length, to: text.length });
     } else return;
     event.preventDefault();
   };
@@ -127,55 +69,53 @@ export function InputLine(props: InputLineProps) {
   };
 
   return (
-    <input
-      ref={inputRef}
-      className={styles.input}
-      type={wantsSecret(session) ? 'password' : 'text'}
-      value={encodeNewlines(session.input)}
-      aria-label={label}
-      aria-describedby={above}
-      placeholder={placeholder}
-      autoComplete="off"
-      autoCapitalize="off"
-      autoCorrect="off"
-      spellCheck={false}
-      enterKeyHint="send"
-      data-waiting={session.running !== undefined || undefined}
-      onChange={(event) => {
-        // Typing overrides a pending caret position.
-        caret.current = undefined;
-        // An input method's text arrives without a key press.
-        onOpen();
-        onTyping?.(event.currentTarget.value !== '');
-        shell?.edit(lineOf(event.currentTarget).text);
-      }}
-      onFocus={() => !isTabbing() && onOpen()}
-      onBlur={() => onTyping?.(false)}
-      onClick={onOpen}
-      onKeyDown={onKeyDown}
-      onPaste={onPaste}
-    />
+    <span className={styles.field}>
+      <input
+        ref={inputRef}
+        className={styles.input}
+        type={wantsSecret(session) ? 'password' : 'text'}
+        value={value}
+        aria-label={label}
+        aria-describedby={above}
+        placeholder={placeholder}
+        autoComplete="off"
+        autoCapitalize="off"
+        autoCorrect="off"
+        spellCheck={false}
+        enterKeyHint="send"
+        data-waiting={session.running !== undefined || undefined}
+        onChange={(event) => {
+          // Typing overrides a pending caret position.
+          editor.selectAfterRender(undefined);
+          // An input method's text arrives without a key press.
+          onOpen();
+          onTyping?.(event.currentTarget.value !== '');
+          shell?.edit(lineOf(event.currentTarget).text);
+        }}
+        onFocus={() => !isTabbing() && onOpen()}
+        onBlur={() => onTyping?.(false)}
+        onClick={onOpen}
+        onKeyDown={onKeyDown}
+        onPaste={onPaste}
+        onSelect={(event) => editor.trackSelection(lineOf(event.currentTarget))}
+      />
+      {editor.usage !== '' && (
+        <span className={styles.usage} aria-hidden="true" data-typed={value.replace(/ ?$/, ' ')} data-usage={editor.usage} />
+      )}
+    </span>
   );
 }
 
 interface InputLineProps {
-  readonly inputRef: React.RefObject<HTMLInputElement | null>;
-  readonly tab: Pick<ConsoleTab, 'client' | 'session' | 'begun'>;
-  readonly shell: MultilineShell | undefined;
+  readonly editor: LineEditor;
   readonly label: string;
   /** DOM id of the earlier lines of a multi-line command. */
   readonly above: string | undefined;
   readonly placeholder: string;
   /** Called when the user is about to type. */
   readonly onOpen: () => void;
-  /** Called on each keystroke, with whether a command is half typed. */
-  readonly onTyping?: (isTyping: boolean) => void;
-  /** Called with the candidates of an ambiguous completion, or with undefined to hide them. */
-  readonly onOffer: (offer: CompletionList | undefined) => void;
-  /** Completion data that needs no lookup: the members' addresses. */
-  readonly completionData: CompletionData;
-  /** Looks up completion data at the session's member, with the keys that start with `prefix`. */
-  readonly namesOf: (prefix: string) => Promise<Omit<CompletionData, 'endpoints' | 'peerUrls'>>;
+  /** Tab on an empty line may show the suggestions. */
+  readonly suggestsOnTab: boolean;
 }
 
 /** The key that is pressed with Ctrl alone. With Shift too, it is the browser's, such as Ctrl-Shift-R. */

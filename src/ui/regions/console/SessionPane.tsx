@@ -1,6 +1,6 @@
-/** One pane of the console: a header with its session tabs, then the scrollback, completions and input of the selected session. */
+/** One pane of the console: a header with its session tabs, then the scrollback and prompt of the selected session. */
 
-import { type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useId, useRef } from 'react';
 import { useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, useRun } from '../../core/hooks.ts';
 import { shortcutKeyOf } from '../../core/keyEvents.ts';
@@ -12,8 +12,6 @@ import { EndpointStatus } from './EndpointStatus.tsx';
 import { useMemberSummaries } from './endpoint/useMemberSummaries.ts';
 import { isInterrupt } from './InputLine.tsx';
 import { PendingRequest } from './PendingRequest.tsx';
-import { AccessoryKeys } from './prompt/AccessoryKeys.tsx';
-import { applyCompletion, type CompletionList, Completions } from './prompt/Completions.tsx';
 import { Scrollback } from './Scrollback.tsx';
 import { SessionTabs } from './SessionTabs.tsx';
 import { SlowPlaybackNotice } from './SlowPlaybackNotice.tsx';
@@ -56,7 +54,6 @@ export function SessionPane({
   const summaries = useMemberSummaries();
   const isOperatorView = useIsOperatorView();
   const input = useRef<HTMLInputElement>(null);
-  const [offer, setOffer] = useState<CompletionList | undefined>(undefined);
   const id = useId();
 
   const shell = store.getState().shell(tab.client);
@@ -65,14 +62,6 @@ export function SessionPane({
   // The row of tabs has no room for a pending request's text.
   const isWaitInLine = open && !phone;
   const pendingLinesId = `${id}-begun`;
-  // Completions expire when the input changes.
-  const currentOffer = offer?.client === tab.client && offer.text === tab.session.input ? offer : undefined;
-
-  const pick = ({ text, completion }: CompletionList, candidate: string): void => {
-    const line = applyCompletion({ text, from: completion.to, to: completion.to }, { ...completion, candidates: [candidate] });
-    shell?.edit(line.text);
-    input.current?.focus();
-  };
 
   const activate = (): void => {
     const { active } = store.getState();
@@ -80,10 +69,7 @@ export function SessionPane({
   };
 
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === 'Escape' && currentOffer !== undefined) {
-      event.stopPropagation();
-      setOffer(undefined);
-    } else if (isInterrupt(event) && !event.defaultPrevented) {
+    if (isInterrupt(event) && !event.defaultPrevented) {
       // Ctrl-C also works with the focus on a tab or the scrollback, as in a terminal.
       event.preventDefault();
       shell?.interrupt();
@@ -148,13 +134,6 @@ export function SessionPane({
             </button>
           </p>
         )}
-        {currentOffer !== undefined && (
-          <Completions
-            completion={currentOffer.completion}
-            max={phone ? 10 : 24}
-            onPick={(candidate) => pick(currentOffer, candidate)}
-          />
-        )}
         <CommandLine
           inputRef={input}
           store={store}
@@ -164,11 +143,9 @@ export function SessionPane({
           name={name}
           pendingLinesId={pendingLinesId}
           onSecondPane={onSecondPane}
-          onOffer={setOffer}
         >
           {isWaitInLine && !isOperatorView && <PendingRequest client={tab.client} ownOnly />}
         </CommandLine>
-        {phone && open && <AccessoryKeys inputRef={input} shell={shell} />}
       </div>
     </div>
   );

@@ -77,7 +77,7 @@ export function SessionTabs({ store, tabs, active, summaries, panel, canClose, o
               {summary?.side !== undefined && (
                 <span className={styles.side}>{phone ? summary.side : messages.side(summary.side)}</span>
               )}
-              {(!phone || isBlocked(tab)) && <span className={styles.client}>{messages.clientName(tab.client)}</span>}
+              {(!phone || (isActive && isBlocked(tab))) && <span className={styles.client}>{messages.clientName(tab.client)}</span>}
               <ClientFaults client={tab.client} />
               {atLive && tab.session.nextLine > tab.seen && (
                 <span className={styles.unread}>

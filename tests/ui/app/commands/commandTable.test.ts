@@ -6,6 +6,7 @@ import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { zh } from '../../../../src/i18n/zh/index.ts';
 import { LESSONS, SCENES } from '../../../../src/lessons/index.ts';
 import { runCommand } from '../../../../src/ui/app/commands/command.ts';
+import { KEYWORDS } from '../../../../src/ui/app/commands/keywords.ts';
 import { menuItemsOf } from '../../../../src/ui/app/commands/menuItems.ts';
 import { paletteEntries } from '../../../../src/ui/app/commands/paletteEntries.ts';
 import { search } from '../../../../src/ui/app/commands/search.ts';
@@ -88,6 +89,26 @@ describe('the command table', { tags: 'long' }, () => {
       const found = Object.keys(expected).map((query) => [query, search(entries, query)[0]?.key]);
       expect(Object.fromEntries(found)).toEqual(expected);
     }
+  });
+
+  it('finds lessons and drills by their titles and subjects', () => {
+    const app = createApp();
+    const entries = paletteEntries(english(app), [chinese(app)]);
+    expect(entries.map(({ key }) => key)).toEqual(expect.arrayContaining(Object.keys(KEYWORDS)));
+    const expected = {
+      'Slow writes': 'drills/slowDisk',
+      backup: 'drills/restoreBackup',
+      备份: 'drills/restoreBackup',
+      选主: 'lessons/L04',
+      mvcc: 'lessons/L17',
+    };
+    for (const [query, key] of Object.entries(expected))
+      expect(
+        search(entries, query)
+          .slice(0, 6)
+          .map((entry) => entry.key),
+        query,
+      ).toContain(key);
   });
 
   it('shows the definition of a term in the language of the page', () => {

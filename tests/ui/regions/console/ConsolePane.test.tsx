@@ -2,10 +2,12 @@
 /** The console rendered in a DOM and driven by role and label: focus, running commands, tabs, rewinding and completion. */
 
 import { act } from 'react';
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
+import { loadDrill } from '../../../../src/lessons/index.ts';
 import { AppProvider, type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { useKeyboardShortcuts } from '../../../../src/ui/core/keyboardShortcuts.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { useHideExplanation } from '../../../../src/ui/regions/annotations/useHideExplanation.ts';
 import { ConsolePane } from '../../../../src/ui/regions/console/ConsolePane.tsx';
 import type { Run } from '../../../../src/workers/index.ts';
 import { createSceneRun } from '../../inlineRun.ts';
@@ -164,8 +166,10 @@ it('Tab completes names from the member, and addresses without a lookup', { tags
   const queries: string[] = [];
   const names = (_name: string, _time: number, member: number, prefix: string) => {
     queries.push(`${member} ${prefix}`);
-    return Promise.resolve({ keys: ['color'], leases: ['694d77aa9e38260f'], members: [], users: ['alice'], roles: [] });
+    return Promise.resolve({ keys: ['color'], leases: [], members: [], users: ['alice'], roles: [] });
   };
+  // Here nothing is looked up before Tab.
+  await act(async () => app.settings.setState({ isPresentationMode: true }));
   Object.assign(run, { query: names });
   await act(async () => input().focus());
   const tab = async (text: string) => {
@@ -174,12 +178,81 @@ it('Tab completes names from the member, and addresses without a lookup', { tags
     return input().value;
   };
   expect(await tab('get col')).toBe('get color ');
-  expect(await tab('lease revoke ')).toBe('lease revoke 694d77aa9e38260f ');
   expect(await tab('user get a')).toBe('user get alice ');
-  expect(queries).toEqual(['1 col', '1 ', '1 a']);
+  expect(queries).toEqual(['1 col', '1 a']);
   expect(await tab('make-mirror n2')).toBe('make-mirror n2:2379 ');
   expect(await tab('curl n3')).toBe('curl n3:2379/');
-  expect(queries).toHaveLength(3);
+  expect(queries).toHaveLength(2);
+});
+
+const suggestions = () => [...page.querySelectorAll<HTMLElement>('[data-suggestions] button')];
+const suggested = () => suggestions().map((button) => button.textContent);
+const choose = (text: string) => act(async () => suggestions()[suggested().indexOf(text)]?.click());
+
+/** The member has the keys `color` and `secret`, and a lease with 8 s left. */
+function stubNames(): void {
+  const names = { keys: ['color', 'secret'], leases: ['0000000000000abc'], members: [], users: [], roles: [] };
+  const leases = [{ id: 'abc', ttl: 10, endsAt: run.playhead() + 8_500_000 }];
+  Object.assign(run, { query: async (name: string) => (name === 'leases' ? { leases } : names) });
+}
+
+it('suggestions write a command, count as typing, and neither run nor announce it', { tags: 'long' }, async () => {
+  stubNames();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  const setTyping = vi.spyOn(run, 'setTyping');
+  await act(async () => input().click());
+  await choose('put');
+  expect(setTyping).toHaveBeenLastCalledWith(true);
+  await choose('secret');
+  expect(page.querySelector<HTMLElement>('[data-usage]')?.dataset.usage).toBe('<value> [--lease=ID] [--prev-kv]');
+  await type(`${input().value}1 `);
+  await act(() => vi.advanceTimersByTimeAsync(200));
+  await choose('--lease=0000000000000abc 8 s left');
+  expect([input().value, output()]).toEqual(['put secret 1 --lease=0000000000000abc ', []]);
+  expect(page.querySelector('[data-suggestions]')?.closest('[role="status"], [aria-live]')).toBeNull();
+
+  await type('get se');
+  expect(suggested()).toEqual(['secret']);
+  await press('Enter');
+  expect(output()).toEqual(['n1 $ get se']);
+});
+
+it('presentation mode suggests only on Tab, which then writes each suggestion in turn', { tags: 'long' }, async () => {
+  stubNames();
+  await act(async () => app.settings.setState({ isPresentationMode: true }));
+  await act(async () => input().focus());
+  await type('get ');
+  expect([suggested(), page.querySelector('[data-usage]')]).toEqual([[], null]);
+  for (const expected of ['get ', 'get color', 'get secret', 'get color']) {
+    await press('Tab');
+    expect([input().value, suggested()]).toEqual([expected, ['color', 'secret']]);
+  }
+  await press('Escape');
+  expect([suggested(), document.activeElement]).toEqual([[], input()]);
+});
+
+it('an open question hides the keys, also from Tab', { tags: 'long' }, async () => {
+  stubNames();
+  await type('get ');
+  expect(suggested()).toEqual(['color', 'secret']);
+  function Question() {
+    useHideExplanation({ current: page }, 'lesson');
+    return undefined;
+  }
+  await act(async () => createTestRoot(document.createElement('div')).render(<Question />));
+  await press('Tab');
+  expect([input().value, suggested()]).toEqual(['get ', []]);
+});
+
+it('a drill suggests only the names that the session has printed', { tags: 'long' }, async () => {
+  await act(async () => app.pageState.getState().prompt?.submit('put color 1\nget color'));
+  await act(() => run.advanceTo(run.live() + 400_000));
+  stubNames();
+  const { challenge, story } = await loadDrill('noSpace');
+  const state = { ...run.state(), annotations: { ...run.state().annotations, challenge: { ...challenge, story } } };
+  Object.assign(run, { state: () => state });
+  await type('get ');
+  expect(suggested()).toEqual(['color']);
 });
 
 it('Tab on an empty line and Shift-Tab move the focus', { tags: 'long' }, async () => {

@@ -1,66 +1,39 @@
-/** A row of keys above a phone's keyboard, for symbols and shell keys that it lacks or hides. They leave the focus in the input. */
-import type { MultilineShell } from '../../../../console/index.ts';
+/** The row above a phone's keyboard: the suggestions, or else the symbols and shell keys that it lacks. They leave the focus in the input. */
 import { useMessages } from '../../../core/appContext.tsx';
 import styles from './AccessoryKeys.module.css';
 import { insert, lineOf } from './lineEditing.ts';
+import { SuggestionRow } from './SuggestionRow.tsx';
+import type { LineEditor } from './useLineEditor.ts';
 
-const TEXTS = ['--', '/', '"', '-', '='] as const;
+const SYMBOLS = ['-', '"', '=', '(', ')', '/'];
 
-interface AccessoryKeysProps {
-  readonly inputRef: React.RefObject<HTMLInputElement | null>;
-  readonly shell: MultilineShell | undefined;
-}
-
-export function AccessoryKeys({ inputRef, shell }: AccessoryKeysProps) {
+export function AccessoryKeys({ editor }: { readonly editor: LineEditor }) {
   const messages = useMessages().console;
-  const press = (act: (shell: MultilineShell, input: HTMLInputElement) => void) => () => {
-    const input = inputRef.current;
-    if (input === null || shell === undefined) return;
-    input.focus();
-    act(shell, input);
-  };
+  const { inputRef, shell, tab, items } = editor;
+  const hasSuggestions = items.length > 0;
+  // A new key may begin with a slash.
+  const symbols = !hasSuggestions ? SYMBOLS : tab.session.input === '' ? [] : ['/'];
+  const key = (text: string, act: (input: HTMLInputElement) => void, label?: string) => (
+    <button
+      key={text}
+      type="button"
+      className={styles.key}
+      translate="no"
+      aria-label={label}
+      onPointerDown={(event) => event.preventDefault()}
+      onClick={() => {
+        inputRef.current?.focus();
+        if (inputRef.current !== null) act(inputRef.current);
+      }}
+    >
+      {text}
+    </button>
+  );
   return (
-    <div className={styles.keys} role="toolbar" aria-label={messages.keys} onPointerDown={(event) => event.preventDefault()}>
-      {TEXTS.map((text) => (
-        <button
-          key={text}
-          type="button"
-          className={styles.key}
-          translate="no"
-          onClick={press((typing, input) => typing.edit(insert(lineOf(input), text).text))}
-        >
-          {text}
-        </button>
-      ))}
-      <button
-        type="button"
-        className={styles.key}
-        translate="no"
-        aria-label={messages.complete}
-        onClick={press((_, input) =>
-          input.dispatchEvent(new KeyboardEvent('keydown', { key: 'Tab', bubbles: true, cancelable: true })),
-        )}
-      >
-        ⇥
-      </button>
-      <button
-        type="button"
-        className={styles.key}
-        translate="no"
-        aria-label={messages.stopLabel}
-        onClick={press((typing) => typing.interrupt())}
-      >
-        ^C
-      </button>
-      <button
-        type="button"
-        className={styles.key}
-        translate="no"
-        aria-label={messages.up}
-        onClick={press((typing) => typing.historyUp())}
-      >
-        ↑
-      </button>
+    <div className={styles.keys}>
+      {hasSuggestions ? <SuggestionRow editor={editor} /> : key('^C', () => shell?.interrupt(), messages.stopLabel)}
+      {symbols.map((text) => key(text, (input) => editor.write(insert(lineOf(input), text))))}
+      {key('↑', () => shell?.historyUp(), messages.up)}
     </div>
   );
 }

@@ -1,5 +1,5 @@
 /** Shell-style line editing as pure functions of text and selection: Ctrl-A, E, U, K and the Ctrl-R history search. */
-import { decodeNewlines } from '../../../../console/index.ts';
+import { commonPrefix, decodeNewlines } from '../../../../console/index.ts';
 
 export interface EditableLine {
   readonly text: string;
@@ -45,6 +45,19 @@ export function searchHistory(history: readonly string[], typed: string, last: H
 export function insert(line: EditableLine, inserted: string): EditableLine {
   const at = line.from + inserted.length;
   return { text: line.text.slice(0, line.from) + inserted + line.text.slice(line.to), from: at, to: at };
+}
+
+/** Replaces a word with the candidates' common prefix. A single candidate is inserted whole, followed by a space. */
+export function applyCompletion(
+  line: EditableLine,
+  { from, to }: Omit<EditableLine, 'text'>,
+  candidates: readonly string[],
+): EditableLine {
+  const prefix = commonPrefix(candidates);
+  if (candidates.length !== 1 && prefix.length <= line.from - from) return line;
+  // No space after a flag's `=` or after a `/`, since the argument continues.
+  const gap = candidates.length === 1 && !/(=|\/'?)$/.test(prefix) && line.text[to] !== ' ' ? ' ' : '';
+  return insert({ text: line.text, from, to }, prefix + gap);
 }
 
 /** The text and selection of an input element. */

@@ -1,0 +1,68 @@
+/** The prompt's suggestions: one row that is a single tab stop, or after Tab a list that screen readers announce. */
+import { type KeyboardEvent, useLayoutEffect, useRef } from 'react';
+import { useMessages } from '../../../core/appContext.tsx';
+import styles from './SuggestionRow.module.css';
+import type { LineEditor } from './useLineEditor.ts';
+
+/** Before Tab lists them all. */
+const MAX_SHOWN = 12;
+
+export function SuggestionRow({ editor }: { readonly editor: LineEditor }) {
+  const { items, isListed, current, inputRef } = editor;
+  const messages = useMessages().console;
+  const row = useRef<HTMLDivElement>(null);
+  const isScrolled = useRef(false);
+  const shown = isListed ? items : items.slice(0, MAX_SHOWN);
+
+  // Scrolling forces a layout, so most keystrokes skip it.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: other suggestions are shown from their start
+  useLayoutEffect(() => {
+    const marked = row.current?.querySelector<HTMLElement>('[aria-current="true"]');
+    if (marked || isScrolled.current) row.current?.scrollTo(marked?.offsetLeft ?? 0, marked?.offsetTop ?? 0);
+  }, [current, items[0]?.text]);
+
+  function onKeyDown(event: KeyboardEvent<HTMLButtonElement>): void {
+    const { key, currentTarget } = event;
+    const neighbour = { ArrowLeft: currentTarget.previousSibling, ArrowRight: currentTarget.nextSibling }[key];
+    const isTyped = /^\S$/.test(key) && !event.ctrlKey && !event.metaKey;
+    if (neighbour === undefined && !isTyped && key !== 'Escape') return;
+    event.stopPropagation();
+    if (neighbour === undefined) inputRef.current?.focus();
+    else if (neighbour instanceof HTMLButtonElement) neighbour.focus();
+  }
+
+  return (
+    <div
+      // A live region is announced when it is inserted, not when an element gets its role.
+      key={String(isListed)}
+      ref={row}
+      className={styles.row}
+      data-suggestions
+      {...(isListed
+        ? { role: 'status', 'aria-label': messages.completions(items.length) }
+        : { role: 'toolbar', 'aria-label': messages.suggestions })}
+      onScroll={({ currentTarget }) => {
+        isScrolled.current = currentTarget.scrollLeft > 0;
+      }}
+    >
+      {shown.map((item, at) => (
+        <button
+          key={item.text}
+          type="button"
+          tabIndex={at === 0 ? 0 : -1}
+          className={styles.item}
+          translate="no"
+          aria-current={item === current}
+          // The input keeps the focus, and so a phone its keyboard.
+          onMouseDown={(event) => event.preventDefault()}
+          onKeyDown={onKeyDown}
+          onClick={() => editor.pick(item)}
+        >
+          {item.text}
+          {item.note !== undefined && <span className={styles.note}> {item.note}</span>}
+        </button>
+      ))}
+      {items.length > shown.length && <span aria-hidden="true">…</span>}
+    </div>
+  );
+}
