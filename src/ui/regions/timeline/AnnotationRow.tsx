@@ -131,6 +131,8 @@ function place(row: HTMLElement, plot: Plot, marks: readonly Mark[]): void {
     if (!isVisible) return;
     const next = Math.min(plot.right, places[i + 1] ?? plot.right);
     element.style.translate = `${x.toFixed(1)}px`;
-    element.style.maxWidth = `${Math.max(PIN_WIDTH, next - x - GAP).toFixed(0)}px`;
+    const room = Math.round((places[i + 1] ?? Number.POSITIVE_INFINITY) - x);
+    element.toggleAttribute('data-narrow', room < PIN_WIDTH);
+    element.style.maxWidth = `${Math.max(0, Math.min(room, PIN_WIDTH), next - x - GAP).toFixed(0)}px`;
   });
 }

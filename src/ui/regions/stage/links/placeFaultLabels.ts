@@ -47,19 +47,23 @@ export function placeFaultLabels(
       );
     });
     // Messages would cover a label that lies on its link.
-    const beside = isSetting && link && place({ candidates: candidates.map((rect) => besideLink(rect, layout, link)) });
+    const beside =
+      isSetting &&
+      link &&
+      place({ candidates: [1, 1.5, 2].flatMap((factor) => candidates.map((rect) => besideLink(rect, layout, link, factor))) });
     const placed = beside ?? place({ candidates, isOpaque: true });
     return placed === undefined ? [] : { ...placed, ...(isSetting && { isSetting }) };
   });
 }
 
-/** Moves a label from its link to the side that faces away from the middle of the ring. */
-function besideLink<Label extends Rect>(label: Label, layout: StageLayout, link: readonly [number, number]): Label {
+/** Moves a label from its link to the side that faces away from the middle of the ring. `factor` multiplies the least distance. */
+function besideLink<Label extends Rect>(label: Label, layout: StageLayout, link: readonly [number, number], factor: number): Label {
   const { from, to } = linkSegment(layout, ...link);
   const middle = meanOf(layout.members);
   const angle = Math.atan2(to.y - from.y, to.x - from.x);
   const [dx, dy] = [Math.sin(angle), -Math.cos(angle)];
   const side = dx * (from.x - middle.x) + dy * (from.y - middle.y) < 0 ? -1 : 1;
-  const distance = (side * (Math.abs(dx) * (label.width + layout.glyph) + Math.abs(dy) * (label.height + layout.glyph))) / 2;
+  const distance =
+    (side * factor * (Math.abs(dx) * (label.width + layout.glyph) + Math.abs(dy) * (label.height + layout.glyph))) / 2;
   return { ...label, x: label.x + dx * distance, y: label.y + dy * distance };
 }
