@@ -56,7 +56,7 @@ export function clamp(value: number, min: number, max: number): number {
 
 /** Room for seven revisions and a few keys. A lesson's stop is larger while it has fewer revisions, or leaves out the details. */
 export function chartScaling({ storeDetails, prompt }: Drawn, revision: number): ChartScaling {
-  if (!storeDetails) return { width: 28, height: 13, maxScale: 2.4 };
+  if (!storeDetails) return { width: 28, height: prompt ? 17 : 13, maxScale: 2.4 };
   if (prompt || revision > 7) return { width: 54, height: 22, maxScale: 1.4 };
   return { width: MIN_KEY_WIDTH + Math.max(5, revision - 1) * COLUMN_WIDTH.min + 0.5, height: 16, maxScale: 1.8 };
 }
