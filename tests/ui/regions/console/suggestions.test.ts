@@ -42,8 +42,8 @@ test('each usual flag is one of its command', () => {
 });
 
 test('a suggestion replaces a selected placeholder, and a prefix gets no space', () => {
-  const line = { text: 'put KEY 1', from: 4, to: 7 };
-  expect(applyCompletion(line, line, ['a']).text).toBe('put a 1');
+  const line = { text: 'put KEY VALUE', from: 4, to: 7 };
+  expect(applyCompletion(line, line, ['a'])).toEqual({ text: 'put a VALUE', from: 6, to: 11 });
   expect(applyCompletion({ ...line, text: 'get KEY' }, line, ["'任务/'"]).text).toBe("get '任务/'");
 });
 

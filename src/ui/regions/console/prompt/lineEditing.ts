@@ -1,5 +1,5 @@
 /** Shell-style line editing as pure functions of text and selection: Ctrl-A, E, U, K and the Ctrl-R history search. */
-import { commonPrefix, decodeNewlines } from '../../../../console/index.ts';
+import { commonPrefix, decodeNewlines, findPlaceholder } from '../../../../console/index.ts';
 
 export interface EditableLine {
   readonly text: string;
@@ -47,7 +47,7 @@ export function insert(line: EditableLine, inserted: string): EditableLine {
   return { text: line.text.slice(0, line.from) + inserted + line.text.slice(line.to), from: at, to: at };
 }
 
-/** Replaces a word with the candidates' common prefix. A single candidate is inserted whole, followed by a space. */
+/** Replaces a word with the candidates' common prefix. A single candidate is inserted whole, followed by a space, and the next placeholder is selected. */
 export function applyCompletion(
   line: EditableLine,
   { from, to }: Omit<EditableLine, 'text'>,
@@ -56,8 +56,9 @@ export function applyCompletion(
   const prefix = commonPrefix(candidates);
   if (candidates.length !== 1 && prefix.length <= line.from - from) return line;
   // No space after a flag's `=` or after a `/`, since the argument continues.
-  const gap = candidates.length === 1 && !/(=|\/'?)$/.test(prefix) && line.text[to] !== ' ' ? ' ' : '';
-  return insert({ text: line.text, from, to }, prefix + gap);
+  const isWhole = candidates.length === 1 && !/(=|\/'?)$/.test(prefix);
+  const next = insert({ text: line.text, from, to }, isWhole && line.text[to] !== ' ' ? `${prefix} ` : prefix);
+  return isWhole ? { ...next, ...findPlaceholder(next.text, next.to) } : next;
 }
 
 /** The text and selection of an input element. */
