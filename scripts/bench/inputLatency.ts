@@ -48,7 +48,7 @@ export async function latencyOf(page: Page, act: Interaction): Promise<number> {
   return page.evaluate<number>('Math.max(0, ...answers)');
 }
 
-const CONSOLE_INPUT = '[data-region="prompt"] input';
+export const CONSOLE_INPUT = '[data-region="prompt"] input';
 
 type Interaction = (page: Page) => Promise<void>;
 

@@ -11,15 +11,15 @@ const TURNS = 3;
 const TURN_MS = 5_000;
 const CONTENT = { log: '[data-region="log"]', store: '[data-region="store"] [data-bar]' } as const;
 
-/** A snapshot file with 10,000 keys and 100,000 revisions. */
-export function largeSnapshot(): Bytes {
+/** A snapshot file with numbered keys, which are written in turns. */
+export function snapshotWithKeys(prefix: string, keyCount: number, revisionCount: number): Bytes {
   const run = createInlineRun(freshScenario(1, 1));
   advanceInline(run, 2 * SECOND);
   const member = run.hosts.get(1)?.member;
   assert(member !== undefined, 'the member has started');
-  for (let i = 0; i < 100_000; i++) {
+  for (let i = 0; i < revisionCount; i++) {
     const write = beginWrite(member.kv);
-    writePut(write, defaultPut(`/jobs/${i % 10_000}`, `v${i}`, ZERO_ID));
+    writePut(write, defaultPut(`${prefix}${i % keyCount}`, `v${i}`, ZERO_ID));
     endWrite(write);
   }
   return encodeSnapshotFile(captureState(member));

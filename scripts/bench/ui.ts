@@ -20,7 +20,7 @@ import { measureInputLatency } from './inputLatency.ts';
 import { countCalls, loadedScripts, measureDiagram, measureInspector } from './inspection.ts';
 import { measurePageLoad } from './pageLoad.ts';
 import { ETCDSCOPE, measureStartup } from './startupTime.ts';
-import { largeSnapshot, measureRegionFrameRates, measureStoreOpening } from './storeView.ts';
+import { measureRegionFrameRates, measureStoreOpening, snapshotWithKeys } from './storeView.ts';
 
 /** The part of the scripting API (src/ui/app/scriptingApi.ts) that this benchmark uses. */
 interface ScriptingApi {
@@ -305,7 +305,12 @@ async function inspection(browser: Browser, url: string): Promise<BenchFigure[]>
 /** The Store view with 10,000 keys and 100,000 revisions, and beside the log under a workload of 10 requests a second. */
 async function store(browser: Browser, url: string): Promise<BenchFigure[]> {
   const large = await open(browser, url);
-  await openPlannedRun(large, { snapshot: largeSnapshot() }, workload(3 * SECOND, 4 * SECOND, 1), 4 * SECOND);
+  await openPlannedRun(
+    large,
+    { snapshot: snapshotWithKeys('/jobs/', 10_000, 100_000) },
+    workload(3 * SECOND, 4 * SECOND, 1),
+    4 * SECOND,
+  );
   const [first = Number.NaN, ...later] = await measureStoreOpening(large);
   await large.context().close();
   const busy = await open(browser, url);
