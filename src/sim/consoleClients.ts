@@ -2,7 +2,7 @@
  * Callback API through which consoles use the simulated cluster, in the page or inline. Requests become journal actions, and client
  * notifications become callbacks at their exact virtual time. A {@link Caller} structurally matches the console's `ConsoleTarget`.
  */
-import type { Bytes } from '../base/index.ts';
+import type { Bytes, Id64 } from '../base/index.ts';
 import type {
   ApiError,
   ApiRequest,
@@ -26,6 +26,8 @@ interface CallOptions {
   readonly login?: { readonly name: Bytes; readonly password: Bytes } | undefined;
   readonly once?: boolean | undefined;
   readonly command?: string | undefined;
+  /** A script or a paste makes the call after its first request. The action does not record this. */
+  readonly isScripted?: boolean;
 }
 
 /** An attempt that failed, with the address that the client is, or was, connected to. */
@@ -70,7 +72,8 @@ export interface Caller {
     onEvent: (event: StreamEvent) => void,
     onFailed?: (failed: AttemptFailure) => void,
   ): Handle;
-  sleep(duration: SimTime, onDone: () => void): Handle;
+  /** @param renewedLease set if the timer's only purpose is to keep this lease alive */
+  sleep(duration: SimTime, onDone: () => void, renewedLease?: Id64): Handle;
   /** Reports whether the journal has paused this client: now, and at the time of each change. Replaces an earlier listener. */
   onPause(listener: (isPaused: boolean) => void): void;
 }
@@ -91,7 +94,20 @@ interface Dependencies {
   memberAdded?(member: MemberInfo): void;
 }
 
+/** The state of the consoles' programs that the trace does not show. */
+export interface ClientActivity {
+  /** The latest time at which a script had a request open, other than its first; -Infinity = never. */
+  readonly scriptActiveAt: SimTime;
+  /** A program waits for a timer, as `sleep` does. */
+  readonly isSleeping: boolean;
+  /** The leases that running programs keep alive. A paused client sets no further timers, so its lease drops out. */
+  readonly renewedLeases: readonly Id64[];
+  /** The calls of scripts after their first request, and periodic keep-alives. */
+  readonly automaticCalls: ReadonlySet<number>;
+}
+
 export interface Callers {
+  activity(): ClientActivity;
   /** The same object for the same client. */
   of(client: number): Caller;
   /** Whether any call is open. */
@@ -120,7 +136,11 @@ interface PauseChange {
 /** One instance serves all clients of a run. */
 export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], memberAdded }: Dependencies): Callers {
   const open = new Map<number, (notifications: ClientNotification) => void>();
-  const timers = new Set<{ readonly at: SimTime; readonly wake: () => void }>();
+  const timers = new Set<{ readonly at: SimTime; readonly wake: () => void; readonly renewedLease: Id64 | undefined }>();
+  let isTimerFiring = false;
+  const automaticCalls = new Set<number>();
+  const openScriptRequests = new Set<number>();
+  let scriptActiveAt = Number.NEGATIVE_INFINITY;
   const callers = new Map<number, Caller>();
   let nextCall = firstCall;
   const pauses: PauseChange[] = [];
@@ -143,7 +163,7 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
    */
   function begin(
     client: number,
-    { endpoints, token, login, once, command }: CallOptions,
+    { endpoints, token, login, once, command, isScripted = false }: CallOptions,
     spec: { readonly request: ApiRequest; readonly timeout: SimTime | undefined; readonly requireLeader: boolean },
     onNotification: (notifications: ResponseNotification) => void,
     onFailed: ((failed: AttemptFailure) => void) | undefined,
@@ -152,9 +172,12 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
     const call = known ?? nextCall++;
     const text = callTextWithin(command, spec.request);
     const ordinals = endpoints.map(ordinalOf);
+    const isPeriodic = isTimerFiring && spec.request.type === 'leaseKeepAlive';
+    if (isScripted || isPeriodic) automaticCalls.add(call);
     const isStarted =
       known !== undefined || act({ type: 'call', client, call, text, endpoints: ordinals, ...spec, token, login, once });
     if (!isStarted) return undefined;
+    if (isScripted && !isPeriodic && spec.request.type !== 'watch') openScriptRequests.add(call);
     open.set(call, (notifications) => {
       if (notifications.type === 'begin') return;
       if (notifications.type !== 'failed') return onNotification(notifications);
@@ -164,9 +187,15 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
     return {
       id: call,
       cancel: () => {
-        if (open.delete(call)) act({ type: 'cancel', call });
+        if (close(call)) act({ type: 'cancel', call });
       },
     };
+  }
+
+  /** Returns whether the call was open. */
+  function close(call: number): boolean {
+    if (openScriptRequests.delete(call)) scriptActiveAt = live();
+    return open.delete(call);
   }
 
   function callerOf(client: number): Caller {
@@ -198,8 +227,8 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
         if (handle === undefined) onEvent({ type: 'end', error: { code: 'canceled' } });
         return handle ?? NULL_HANDLE;
       },
-      sleep(duration, onDone) {
-        const timer = { at: now() + duration, wake: onDone };
+      sleep(duration, onDone, renewedLease) {
+        const timer = { at: now() + duration, wake: onDone, renewedLease };
         timers.add(timer);
         return { id: undefined, cancel: () => void timers.delete(timer) };
       },
@@ -211,6 +240,12 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
   }
 
   return {
+    activity: () => ({
+      scriptActiveAt: openScriptRequests.size > 0 ? live() : scriptActiveAt,
+      isSleeping: [...timers].some(({ renewedLease }) => renewedLease === undefined),
+      renewedLeases: [...timers].flatMap(({ renewedLease }) => renewedLease ?? []),
+      automaticCalls,
+    }),
     of(client) {
       const caller = callers.get(client) ?? callerOf(client);
       callers.set(client, caller);
@@ -266,7 +301,7 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
     }
     instant = item.time;
     const onNotification = open.get(item.call);
-    if (item.type === 'end') open.delete(item.call);
+    if (item.type === 'end') close(item.call);
     onNotification?.(item);
   }
 
@@ -275,7 +310,9 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
     for (const timer of [...timers].sort((a, b) => a.at - b.at)) {
       if (timer.at > until || !timers.delete(timer)) continue;
       instant = timer.at;
+      isTimerFiring = true;
       timer.wake();
+      isTimerFiring = false;
     }
   }
 }

@@ -5,7 +5,7 @@ export * from './chaos/randomFaults.ts';
 export { drawLinks, drawPartition, shuffled } from './chaos/targets.ts';
 export { isRefusal } from './checkers/clients/historyQuery.ts';
 export * from './checkers/index.ts';
-export { type Caller, type Callers, createCallers } from './consoleClients.ts';
+export { type Caller, type Callers, type ClientActivity, createCallers } from './consoleClients.ts';
 export * from './driver/inlineDriver.ts';
 export { type CallSpec, type ClientEffect, type ClientEvent, createClient } from './environment/client/state.ts';
 export { beginCall, cancelCall, handleClientEvent } from './environment/client.ts';

@@ -1,5 +1,7 @@
-/** Chooses the automatic playback speed, and the size of a step, from the cluster's activity. */
+/** Chooses the automatic playback speed, and the size of a step, from the activity of the cluster and of the consoles. */
 
+import { formatHex } from '../base/index.ts';
+import type { ClientActivity } from '../sim/index.ts';
 import {
   activeLeaders,
   carries,
@@ -15,18 +17,26 @@ import { logEnd, matchingIndex } from './frame/lookup.ts';
 import { syncTimeOf } from './frame/machineSelectors.ts';
 import { hasRecentRefusal } from './frame/recentVoteRefusals.ts';
 import { quorumStatusOf } from './quorumStatus/index.ts';
+import type { PastLease } from './store/leaseData.ts';
 
 /**
  * 'decide': slow motion while a decision is in progress; 'idle': all members hear a leader; 'overwrite': as slow as 'idle',
- * until a heartbeat reaches a member with conflicting entries; 'wait': real time, waiting for timeouts or showing a workload.
+ * until a heartbeat reaches a member with conflicting entries; 'wait': real time, waiting for timeouts or showing a workload;
+ * 'script': real time, for a script's requests after its first; 'countdown': real time, until a `sleep` ends or a lease expires.
  */
-export type SpeedMode = 'decide' | 'idle' | 'overwrite' | 'wait';
+export type SpeedMode = 'decide' | 'idle' | 'overwrite' | 'wait' | 'script' | 'countdown';
+
+/** The scripts, timers and leases that the user may be waiting for. */
+export interface Waits extends ClientActivity {
+  readonly leases: readonly PastLease[];
+}
 
 /**
  * Virtual seconds per real second. Within limits, a message or an fsync takes half a real second, and a heartbeat interval and an
  * election timeout take one. With the default settings the speeds are 1/50, 1/10 and 1.
  */
 export function autoSpeedOf(mode: SpeedMode, { slowestStep, heartbeat, electionTimeout }: RaftTiming): number {
+  if (mode === 'script' || mode === 'countdown') return 1;
   const decide = clamp(slowestStep / 500_000, 1 / 250, 1 / 2);
   if (mode === 'decide') return decide;
   // Never below real time while waiting, because the clients' timeouts do not shrink with the cluster's.
@@ -67,12 +77,49 @@ function clamp(value: number, min: number, max: number): number {
 /** µs; one real second in slow motion. */
 const MAX_WATCHED_SYNC = 20_000;
 
-export function speedModeOf(frame: Frame): SpeedMode {
-  if (frame.faults.workload !== undefined) return isDecidingUnderLoad(frame) ? 'decide' : 'wait';
-  if (isDeciding(frame)) return 'decide';
-  if (activeLeaders(frame).some((leader) => frame.members.some((member) => willOverwrite(frame, leader, member))))
-    return 'overwrite';
-  return frame.members.every((member) => hearsLeader(frame, member)) && hasNoPendingCall(frame) ? 'idle' : 'wait';
+/** @param waits omitted if only the cluster decides, as in a lesson */
+export function speedModeOf(frame: Frame, waits?: Waits): SpeedMode {
+  const awaited = waits && awaitedModeOf(frame, waits);
+  const calls = awaited === undefined ? frame.calls : frame.calls.filter(({ id }) => !waits?.automaticCalls.has(id));
+  const hasFollowedCall = calls.some((call) => isFollowed(frame, call));
+  if (frame.faults.workload !== undefined) return hasFollowedCall || isElectingUnderLoad(frame) ? 'decide' : 'wait';
+  const isOverwriting = () =>
+    activeLeaders(frame).some((leader) => frame.members.some((member) => willOverwrite(frame, leader, member)));
+  if (awaited === 'script' && !hasFollowedCall && !isElectingOrRepairing(frame) && !isOverwriting()) return 'script';
+  if (isDeciding(frame, calls)) return 'decide';
+  if (isOverwriting()) return 'overwrite';
+  return frame.members.every((member) => hearsLeader(frame, member)) && hasNoPendingCall({ calls }) ? (awaited ?? 'idle') : 'wait';
+}
+
+/** The messages and fsyncs, one after another, in which a request is answered and applied everywhere. */
+const STEPS_PER_REQUEST = 5;
+/** A lease that has longer to live does not speed up playback; µs. */
+const MAX_LEASE_WAIT = 60_000_000;
+
+/** The mode for the user's wait, if there is one. A fault or an election suspends it for the duration of one request. */
+function awaitedModeOf(frame: Frame, waits: Waits): 'script' | 'countdown' | undefined {
+  const isRecent = (time = Number.NEGATIVE_INFINITY) => frame.time - time <= STEPS_PER_REQUEST * frame.timing.slowestStep;
+  if (isRecent(frame.lastFaultOrElectionAt)) return undefined;
+  if (isRecent(waits.scriptActiveAt)) return 'script';
+  const renewed = waits.renewedLeases.map(formatHex);
+  const isRunningOut = ({ id, keyCount, endsAt }: PastLease) =>
+    keyCount > 0 && endsAt > 0 && endsAt - frame.time <= MAX_LEASE_WAIT && !renewed.includes(id);
+  return waits.isSleeping || waits.leases.some(isRunningOut) ? 'countdown' : undefined;
+}
+
+/** The messages of reads and writes in a healthy cluster. */
+const ROUTINE_FLIGHTS: ReadonlySet<FlightKind> = new Set([
+  'forward',
+  'append',
+  'ack',
+  'readIndex',
+  'readIndexAnswer',
+  'heartbeat',
+  'heartbeatAck',
+]);
+
+function isElectingOrRepairing(frame: Frame): boolean {
+  return frame.flights.some((flight) => !ROUTINE_FLIGHTS.has(flight.kind) && isDecisive(frame, flight) && arrives(frame, flight));
 }
 
 /** Whether its leader's heartbeats can reach it. A member that is not running counts as true. */
@@ -83,8 +130,8 @@ function hearsLeader(frame: Frame, member: MemberFrame): boolean {
 }
 
 /** No client is waiting for a response; watches do not count. */
-function hasNoPendingCall(frame: Frame): boolean {
-  return frame.calls.every((call) => call.state !== 'open' || call.kind === 'watch');
+function hasNoPendingCall({ calls }: Pick<Frame, 'calls'>): boolean {
+  return calls.every((call) => call.state !== 'open' || call.kind === 'watch');
 }
 
 /** A step ends at the next row that matches `stop`, and no later than `until` (virtual µs). */
@@ -114,9 +161,9 @@ export function earliestDeadline(frame: Frame): number {
   return earliest;
 }
 
-function isDeciding(frame: Frame): boolean {
+function isDeciding(frame: Frame, calls: readonly CallFrame[]): boolean {
   for (const flight of frame.flights) if (isDecisive(frame, flight) && arrives(frame, flight)) return true;
-  for (const call of frame.calls) {
+  for (const call of calls) {
     if (frame.time < call.arrivesAt) return true;
     if (call.answer !== undefined && frame.time < call.answer.arrivesAt) return true;
   }
@@ -129,17 +176,19 @@ function isSyncingBriefly(frame: Frame, member: MemberFrame): boolean {
   return member.durableIndex < member.log.end - 1 && (syncTimeOf(frame, member.ordinal) ?? 0) <= MAX_WATCHED_SYNC;
 }
 
-/** How long a user's call is followed in slow motion under a workload, virtual µs. A normal one takes less than half of it. */
+/** How long a user's call is followed in slow motion beside a workload or a script, virtual µs. A normal one takes less than half of it. */
 const FOLLOWED_CALL_TIME = 120_000;
+
+function isFollowed(frame: Frame, { state, kind, begunAt }: CallFrame): boolean {
+  return state === 'open' && kind !== 'watch' && frame.time - begunAt < FOLLOWED_CALL_TIME;
+}
 
 /** Without pre-votes, which a minority repeats for as long as a partition stands. */
 const SLOW_UNDER_LOAD: ReadonlySet<FlightKind> = new Set(['vote', 'voteGranted', 'voteRefused']);
 
 /** A workload always has entries and reads on their way, so only elections and the user's own calls slow playback down. */
-function isDecidingUnderLoad(frame: Frame): boolean {
-  const isFollowed = ({ state, kind, begunAt }: CallFrame) =>
-    state === 'open' && kind !== 'watch' && frame.time - begunAt < FOLLOWED_CALL_TIME;
-  return frame.calls.some(isFollowed) || frame.flights.some((flight) => SLOW_UNDER_LOAD.has(flight.kind) && arrives(frame, flight));
+function isElectingUnderLoad(frame: Frame): boolean {
+  return frame.flights.some((flight) => SLOW_UNDER_LOAD.has(flight.kind) && arrives(frame, flight));
 }
 
 function isDecisive(frame: Frame, flight: Flight): boolean {

@@ -37,7 +37,16 @@ export {
   type Workload,
 } from '../sim/index.ts';
 export { type ActionOutcome, outcomesOf, type RunOutcomes } from './actionOutcomes.ts';
-export { autoSpeedOf, cutOffLeaderOf, earliestDeadline, speedLimitOf, speedModeOf, stepLimitOf } from './autoSpeed.ts';
+export {
+  autoSpeedOf,
+  cutOffLeaderOf,
+  earliestDeadline,
+  type SpeedMode,
+  speedLimitOf,
+  speedModeOf,
+  stepLimitOf,
+  type Waits,
+} from './autoSpeed.ts';
 export * from './availability/index.ts';
 export * from './clientHistory/index.ts';
 export * from './diagnosis/index.ts';

@@ -4,6 +4,7 @@ import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, consoleLines, openPage, prompt, SECOND, typeLine, waitForPrompt } from './helpers.ts';
 import { playButton } from './navigation.ts';
+import { SLOWEST } from './realTime.ts';
 
 /** Pastes into the line, as Ctrl-V does. */
 async function paste(page: Page, text: string): Promise<void> {
@@ -83,14 +84,15 @@ test('pasted and typed scripts', async ({ page }) => {
     await waitForLine(page, '[1]+  Terminated              etcdctl watch beside | grep -v PUT');
   });
 
-  await test.step('during a slow script, the page points to the speed menu', async () => {
+  await test.step('during a script at a slow fixed speed, the page points to the speed menu', async () => {
     await prompt(page).press('Control+l');
-    await paste(page, 'for i in 1 2 3 4 5 6 7 8 9; do put k $i; done\nput k end\n');
-    const notice = page.getByRole('status').filter({ hasText: 'use the “Speed” menu beside the clock (now “Auto speed”).' });
+    await paste(page, 'while true; do put k v; done\n');
+    const notice = page.getByRole('status').filter({ hasText: 'use the “Speed” menu beside the clock (now “Fixed speed”).' });
+    await page.evaluate((speed) => window.etcdscope?.run().setSpeed(speed), SLOWEST);
     await expect(notice).toHaveCount(0);
     await playButton(page).click();
     await expect(notice).toBeVisible();
-    await prompt(page).press('Control+c');
+    await page.evaluate(() => window.etcdscope?.run().setSpeed('auto'));
     await expect(notice).toHaveCount(0);
   });
 });

@@ -2,7 +2,7 @@
  * The interface through which programs reach a cluster. Simulation clients, in a worker or inline, implement {@link ConsoleTarget}.
  * Results are delivered by callbacks, possibly synchronously, so no promises or timers are needed.
  */
-import type { Bytes } from '../../base/index.ts';
+import type { Bytes, Id64 } from '../../base/index.ts';
 import type { CallOutcome, StreamRequest, UnaryRequest } from '../../engine/server/api/index.ts';
 import type { RetryWarning } from './clientRetryWarnings.ts';
 import type { Login, StreamEvent } from './effects.ts';
@@ -24,6 +24,8 @@ export interface TargetCall {
   readonly once?: boolean | undefined;
   /** The `lock` or `elect` command that makes the call, such as `lock job`. */
   readonly command?: string | undefined;
+  /** A script or a paste makes the call after its first request. This only affects the playback speed. */
+  readonly isScripted?: boolean;
 }
 
 /** A stream to open. */
@@ -38,6 +40,7 @@ export interface TargetStream {
   /** As in {@link TargetCall}. The stream is not resumed either; it ends with `connectionLost`. */
   readonly once?: boolean | undefined;
   readonly command?: string | undefined;
+  readonly isScripted?: boolean;
 }
 
 /** A handle to a pending call, stream or timer. No callback fires after `cancel`. */
@@ -57,8 +60,12 @@ export interface ConsoleTarget {
   request(call: TargetCall, onReply: (outcome: CallOutcome) => void, onFailed?: (failed: RetryWarning) => void): TargetHandle;
   /** Delivers messages in order, then at most one final `end`. `onFailed` reports each failed authentication. */
   openStream(stream: TargetStream, onEvent: (event: StreamEvent) => void, onFailed?: (failed: RetryWarning) => void): TargetHandle;
-  /** Calls back once after `duration` µs of virtual time, unless cancelled. */
-  sleep(duration: number, onDone: () => void): TargetHandle;
+  /**
+   * Calls back once after `duration` µs of virtual time, unless cancelled.
+   *
+   * @param renewedLease set if the timer's only purpose is to keep this lease alive. This only affects the playback speed.
+   */
+  sleep(duration: number, onDone: () => void, renewedLease?: Id64): TargetHandle;
   /** Reports whether a fault has paused this client: now, and at each change. Omitted if none can. */
   onPause?(listener: (isPaused: boolean) => void): void;
 }

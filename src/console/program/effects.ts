@@ -2,7 +2,7 @@
  * The effect system of commands. A command is a generator that yields effects as plain data and receives their replies. It uses no
  * promises and no clock, so it can be driven in virtual time, through a worker, or by a test.
  */
-import { assert, type Bytes } from '../../base/index.ts';
+import { assert, type Bytes, type Id64 } from '../../base/index.ts';
 import type { ApiError } from '../../engine/server/api/errors.ts';
 import type {
   ApiRequest,
@@ -110,7 +110,14 @@ export type Effect =
    * Waits for the first of: an event on an open stream, the outcome of a call started with `begin`, a line of standard input (with
    * `input`), or the virtual time `until`. With `secret`, the input is not echoed.
    */
-  | { readonly type: 'receive'; readonly input: boolean; readonly until?: number; readonly secret?: HiddenInput | undefined }
+  | {
+      readonly type: 'receive';
+      readonly input: boolean;
+      readonly until?: number;
+      /** Set if `until` only serves to keep this lease alive. */
+      readonly renewedLease?: Id64 | undefined;
+      readonly secret?: HiddenInput | undefined;
+    }
   | { readonly type: 'sleep'; readonly duration: number }
   /** Reads standard input to its end. */
   | { readonly type: 'readInput' }

@@ -56,7 +56,7 @@ export function withLocalhostAs(target: ConsoleTarget, ownEndpoint: string | und
     endpoints.find((endpoint) => endpoint === peer || resolveLoopback(endpoint, ownEndpoint) === peer);
   return {
     now: () => target.now(),
-    sleep: (duration, onDone) => target.sleep(duration, onDone),
+    sleep: (duration, onDone, renewedLease) => target.sleep(duration, onDone, renewedLease),
     request: (call, onReply, onFailed) =>
       target.request(resolve(call), onReply, (failed) => onFailed?.({ ...failed, peer: typed(call.endpoints, failed.peer) })),
     openStream: (stream, onEvent, onFailed) =>

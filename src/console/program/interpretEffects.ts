@@ -317,15 +317,16 @@ class Runner implements RunningProgram {
     this.#deliverInterrupt();
   }
 
-  #wakeLate(effect: Effect, after: number): void {
+  #wakeLate(effect: Extract<Effect, { type: 'receive' }>, after: number): void {
     let hasTimedOut = false;
-    const handle = this.#target.sleep(Math.max(0, after), () => {
+    const onTimeout = (): void => {
       hasTimedOut = true;
       if (this.#parked !== effect) return;
       this.#parked = undefined;
       this.#pending = undefined;
       this.advance({ type: 'timedOut' });
-    });
+    };
+    const handle = this.#target.sleep(Math.max(0, after), onTimeout, effect.renewedLease);
     if (!hasTimedOut) this.#pending = handle;
   }
 

@@ -88,9 +88,10 @@ export function createIdleKeeper(connection: Connection): LeaseKeeper {
 export function* nextKeeperEvent(keeper: LeaseKeeper, input = false, until = Number.POSITIVE_INFINITY): Steps<KeeperEvent> {
   const stashed = keeper.stash.shift();
   if (stashed !== undefined) return stashed;
+  const renewedLease = Number.isFinite(until) ? undefined : keeper.lease;
   for (;;) {
     const wake = Math.min(keeper.tick ?? until, until);
-    const reply = yield Number.isFinite(wake) ? { type: 'receive', input, until: wake } : { type: 'receive', input };
+    const reply = yield Number.isFinite(wake) ? { type: 'receive', input, until: wake, renewedLease } : { type: 'receive', input };
     if (reply.type === 'timedOut') {
       if (wake < (keeper.tick ?? Number.POSITIVE_INFINITY)) return reply;
       const expired = yield* tick(keeper);

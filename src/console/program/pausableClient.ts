@@ -47,7 +47,7 @@ export function pausable(target: ConsoleTarget, onLateStart: (id: number) => voi
     request: (call, onReply, onFailed = () => {}) => start((defer) => target.request(call, defer(onReply), defer(onFailed))),
     openStream: (stream, onEvent, onFailed = () => {}) =>
       start((defer) => target.openStream(stream, defer(onEvent), defer(onFailed))),
-    sleep: (duration, onDone) => start((defer) => target.sleep(duration, defer<void>(onDone))),
+    sleep: (duration, onDone, renewedLease) => start((defer) => target.sleep(duration, defer<void>(onDone), renewedLease)),
     isPaused: () => isPaused,
     pause: () => {
       isPaused = true;

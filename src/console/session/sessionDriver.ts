@@ -9,6 +9,7 @@ import { runProgram } from '../program/interpretEffects.ts';
 import { pausable } from '../program/pausableClient.ts';
 import type { ProgramIo, RunningProgram } from '../program/programIo.ts';
 import { type CommandOptions, compileLine } from './compileCommandLine.ts';
+import { type SubmittedInput, withScriptedRequests } from './scriptedRequests.ts';
 import type { PasteChecker, Script, ScriptShell, Scripts } from './scriptRunnerInterface.ts';
 import { createSession, type SessionAction, type SessionCommand, type SessionState, stepSession } from './sessionReducer.ts';
 import {
@@ -134,8 +135,17 @@ export function createShell(
     return verdict.is === 'shell' && scripts === undefined ? { is: 'complete' } : verdict;
   };
 
+  const submissions = new WeakMap<QueuedInput, SubmittedInput>();
+  /** The queue of a restored session counts as one paste. */
+  const restoredSubmission: SubmittedInput = { hasSentRequest: false };
+  const addToSubmission = (entries: readonly QueuedInput[], submission: SubmittedInput): void => {
+    for (const entry of entries) submissions.set(entry, submission);
+  };
+
   const submit = (text: string): void => {
-    dispatch({ type: 'submit', text, entries: readEntries(text, checkWithFallback), at: target.now() });
+    const entries = readEntries(text, checkWithFallback);
+    addToSubmission(entries, { hasSentRequest: false });
+    dispatch({ type: 'submit', text, entries, at: target.now() });
   };
 
   /** Dispatches the output of background jobs, regardless of the running command. */
@@ -161,6 +171,7 @@ export function createShell(
     };
     const [ownEndpoint] = state.endpoints;
     const localTarget = withLocalhostAs(target, isReal ? undefined : ownEndpoint);
+    const submission = submissions.get(entry) ?? restoredSubmission;
     let hasShellExited = false;
     const leaveShell = (): void => {
       hasShellExited = true;
@@ -185,7 +196,7 @@ export function createShell(
       waiting: (waiting) => report({ type: 'waiting', waiting, at: target.now() }),
       exited: (exit) => report({ type: 'exited', exit, hasShellExited, at: target.now() }),
     });
-    const run = (toRun: Program) => runProgram(toRun, localTarget, io);
+    const run = (toRun: Program) => runProgram(toRun, withScriptedRequests(localTarget, submission, false), io);
     const options = {
       env: state.env,
       endpoints: state.endpoints,
@@ -221,12 +232,13 @@ export function createShell(
     const withShell = (shell: ScriptShell): void => {
       const entries =
         entry.is === 'script' ? readEntries(entry.text, combineCheckers(check, shell.createPasteChecker(state.env))) : [entry];
+      addToSubmission(entries, submission);
       const [first] = entries;
       if (entries.length === 1 && first?.is === 'refused') program = run(reportRejected(first.refusal));
       else if (entries.length === 1 && first?.text === entry.text)
         program = script = shell.run(
           { text: entry.text, options, status: statusOf(state), setEnv, backgroundIo, onShellExit: leaveShell },
-          localTarget,
+          withScriptedRequests(localTarget, submission, true),
           io,
         );
       else dispatch({ type: 'expandScript', entries, at: target.now() });

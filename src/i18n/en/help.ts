@@ -6,7 +6,7 @@ export const help = {
   first: 'Start here: crash the leader and watch the others elect a new one.',
   /** @param latency in ms, or a range @param speed such as 1/50 */
   slow: (latency: string, speed: string) =>
-    `Playback is slowed down on purpose. A message takes about ${latency} ms, too short to see, so requests and elections play at ${speed} speed, and idle periods faster.`,
+    `Playback is slowed down on purpose. A message takes about ${latency} ms, too short to see, so single requests and elections play at ${speed} speed, and idle periods faster.`,
   example: 'In the cluster that the page opens with, the keys name and color are example data.',
   legend: 'Legend',
   colour: 'Colour and number show the term. Members learn of a new term from messages.',

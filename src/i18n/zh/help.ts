@@ -6,7 +6,7 @@ export const help: typeof english = {
   etcd: 'etcd 是分布式键值存储，Kubernetes 的全部状态就保存在其中。每个节点都有一份完整副本，少数节点故障时集群仍然可用。所有写入由 Leader 排序，在多数派节点落盘后即为提交。',
   first: '先试试让 Leader 宕机，看其他节点如何选出新 Leader。',
   slow: (latency, speed) =>
-    `页面默认慢放。一条消息约 ${latency} ms 就能送达，肉眼看不清，所以处理请求和选举时以 ${speed} 倍速播放，空闲时再加快。`,
+    `页面默认慢放。一条消息约 ${latency} ms 就能送达，肉眼看不清，所以处理单个请求和选举时以 ${speed} 倍速播放，空闲时再加快。`,
   example: '页面初次打开的集群里，name 和 color 这两个 key 是示例数据。',
   legend: '图例',
   colour: '颜色和数字表示任期，节点通过消息得知新任期。',

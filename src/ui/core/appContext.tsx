@@ -5,6 +5,7 @@ import type { Messages } from '../../i18n/index.ts';
 import type { Run } from '../../workers/index.ts';
 import { type AppActions, createAppActions } from './actions/appActions.ts';
 import { createScheduler, type Scheduler } from './rendering/frameScheduler.ts';
+import { hasTask } from './stores/activity.ts';
 import { type BranchStore, createBranches } from './stores/branches.ts';
 import type { ConsoleRegistry } from './stores/consoleRegistry.ts';
 import type { Sessions } from './stores/consoles.ts';
@@ -82,6 +83,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
   const scheduler = createScheduler();
   scheduler.attach(first);
   runs.subscribe(({ run }, before) => run !== before.run && scheduler.attach(run));
+  runs.subscribe(({ run, activity }) => run.setHasTask(hasTask(activity)));
   const selection = createSelection();
   const panels = createPanels();
   const storeView = createStoreView();

@@ -4,7 +4,7 @@ import type { RunState } from '../../workers/index.ts';
 import { useFrame, useMedia, useRunState } from './hooks.ts';
 import { REDUCED_MOTION } from './theme/mediaQueries.ts';
 
-/** The highest fixed speed at which changes are far enough apart to animate. The automatic speed slows down for each. */
+/** The highest fixed speed at which changes are far enough apart to animate. The automatic speed slows down for each, except in a script. */
 const MAX_SPEED = 1 / 4;
 /** With more requests open, one animation would not end before the next begins. */
 const MAX_OPEN_CALLS = 4;
@@ -23,8 +23,8 @@ export function useAnimatesChanges(): boolean {
   return isSlow && !isBusy && !isReduced;
 }
 
-function isMovingSlowly({ hasJumped, playing, speed }: RunState): boolean {
-  return !hasJumped && (!playing || speed === 'auto' || speed <= MAX_SPEED);
+function isMovingSlowly({ hasJumped, playing, speed, isScriptSpedUp }: RunState): boolean {
+  return !hasJumped && (!playing || (speed === 'auto' ? !isScriptSpedUp : speed <= MAX_SPEED));
 }
 
 /** Whether requests change the frame faster than one can follow. */

@@ -14,6 +14,8 @@ interface Dependencies {
   readonly afterOpening: (act: () => void) => void;
   /** Whether one of the page's example puts has been sent and not answered. */
   readonly isExampleOpen: () => boolean;
+  /** Other actions brake the clock, and end its wait for typing. */
+  readonly keepsSpeed: (action: Action) => boolean;
 }
 
 interface ActionSender {
@@ -41,7 +43,7 @@ interface ActionSender {
   hasActed(): boolean;
 }
 
-export function createActionSender({ clock, publisher, bus, afterOpening, isExampleOpen }: Dependencies): ActionSender {
+export function createActionSender({ clock, publisher, bus, afterOpening, isExampleOpen, keepsSpeed }: Dependencies): ActionSender {
   const { state, update } = publisher;
   const pending = createPendingActions();
   let hasActed = false;
@@ -72,8 +74,10 @@ export function createActionSender({ clock, publisher, bus, afterOpening, isExam
   }
 
   function sendOrHold(action: Action): void {
-    brake(clock);
-    setTyping(clock, false);
+    if (!keepsSpeed(action)) {
+      brake(clock);
+      setTyping(clock, false);
+    }
     if (state().playing) {
       pending.trackSent(action);
       if (behindExample.length > 0 || (!hasSent && isExampleOpen())) behindExample.push(action);

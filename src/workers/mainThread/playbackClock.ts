@@ -1,5 +1,14 @@
 /** The playback clock: decides how far virtual time advances in one animation frame. Playback speed exists only here. */
-import { autoSpeedOf, cutOffLeaderOf, earliestDeadline, type Frame, speedLimitOf, speedModeOf } from '../../view/index.ts';
+import {
+  autoSpeedOf,
+  cutOffLeaderOf,
+  earliestDeadline,
+  type Frame,
+  type SpeedMode,
+  speedLimitOf,
+  speedModeOf,
+  type Waits,
+} from '../../view/index.ts';
 import type { Speed } from './runInterface.ts';
 
 /** Upper limit on a frame's duration, for a tab that was hidden or a slow machine; ms. */
@@ -14,6 +23,8 @@ const TYPING_WAIT_MS = 10_000;
 
 export interface Clock {
   speed: Speed;
+  /** The latest mode of the automatic speed; undefined at a fixed speed. */
+  mode: SpeedMode | undefined;
   /** Current speed, in virtual seconds per real second. */
   factor: number;
   /** The slowest automatic speed for the run's settings. */
@@ -35,6 +46,7 @@ const INITIAL_SPEED = 1 / 50;
 export function createClock(): Clock {
   return {
     speed: 'auto',
+    mode: undefined,
     factor: INITIAL_SPEED,
     slowest: INITIAL_SPEED,
     lastFrame: undefined,
@@ -49,7 +61,7 @@ export function createClock(): Clock {
  *
  * @param hasStopAhead playback will pause at an annotation, so the user needs no time to act before that
  */
-export function frameBudget(clock: Clock, nowMs: number, frame: Frame, hasStopAhead = false): number {
+export function frameBudget(clock: Clock, nowMs: number, frame: Frame, hasStopAhead = false, waits?: Waits): number {
   // A frame's timestamp can be earlier than that of a `passTime` call made between frames.
   const last = clock.lastFrame ?? nowMs;
   const elapsed = Math.max(0, Math.min(MAX_FRAME_MS, nowMs - last));
@@ -58,6 +70,7 @@ export function frameBudget(clock: Clock, nowMs: number, frame: Frame, hasStopAh
   const cutOff = clock.speed === 'auto' && !hasStopAhead ? cutOffLeaderOf(frame) : undefined;
   clock.cutOffMs = cutOff === undefined ? 0 : clock.cutOffMs + elapsed;
   if (clock.typingWaitMs > 0) return 0;
+  clock.mode = clock.speed === 'auto' ? speedModeOf(frame, waits) : undefined;
   setFactor(clock, frame, elapsed, cutOff === undefined ? Number.POSITIVE_INFINITY : speedLimitOf(frame, cutOff, clock.cutOffMs));
   const exact = elapsed * 1_000 * clock.factor + clock.remainder;
   const whole = Math.floor(exact);
@@ -95,11 +108,9 @@ export function resetFrameTiming(clock: Clock): void {
 
 function setFactor(clock: Clock, frame: Frame, elapsed: number, limit: number): void {
   clock.slowest = autoSpeedOf('decide', frame.timing);
-  if (clock.speed !== 'auto') {
-    clock.factor = clock.speed;
-    return;
-  }
-  const target = Math.min(autoSpeedOf(speedModeOf(frame), frame.timing), limit);
+  if (clock.speed !== 'auto') clock.factor = clock.speed;
+  if (clock.mode === undefined) return;
+  const target = Math.min(autoSpeedOf(clock.mode, frame.timing), limit);
   if (target <= clock.factor) clock.factor = target;
   else {
     const eased = clock.factor * (target / clock.factor) ** Math.min(1, elapsed / EASE_MS);

@@ -20,6 +20,7 @@ import type { Run } from './runInterface.ts';
 import { createStepQueue } from './stepQueue.ts';
 import { MAX_STEP, nextStepTime, previousStepTime } from './stepTargets.ts';
 import { createTraceBuffer } from './traceBuffer.ts';
+import { createWaitTracker } from './waitTracker.ts';
 
 /** Virtual µs per advance while fast-forwarding to `openAt`; progress is updated after each. */
 const OPENING_STRIDE = 5_000_000;
@@ -84,13 +85,11 @@ export function openPageRun(
     onFailure: fail,
   });
   const isExampleOpen = () => frameBuilder.frame.calls.some((call) => call.id <= setup.exampleCalls && call.state === 'open');
-  const actions = createActionSender({
-    clock,
-    bus,
-    publisher: trace.publisher,
-    afterOpening: (act) => void opened.then(act),
-    isExampleOpen,
-  });
+  const hasActed = (): boolean => actions.hasActed();
+  const waits = createWaitTracker({ setup, clock, trace, callers, query: historian.query, hasActed });
+  const { keepsSpeed } = waits;
+  const afterOpening = (act: () => void): void => void opened.then(act);
+  const actions = createActionSender({ clock, bus, publisher: trace.publisher, afterOpening, isExampleOpen, keepsSpeed });
   const { release } = actions;
   const actAll = (all: readonly Action[]) => !isDisposed && actions.perform(all);
   const perform = (action: Action) => actAll([action]);
@@ -242,11 +241,11 @@ export function openPageRun(
     if (state().isWaitingToStart) return;
     const before = trace.playhead();
     const stop = trace.nextStop(before);
-    const budget = frameBudget(clock, nowMs, frameBuilder.frame, Number.isFinite(stop));
-    update({ factor: displayFactor(clock), isWaitingForTyping: clock.typingWaitMs > 0 });
+    const budget = frameBudget(clock, nowMs, frameBuilder.frame, Number.isFinite(stop), waits.poll());
+    update({ factor: displayFactor(clock), isWaitingForTyping: clock.typingWaitMs > 0, isScriptSpedUp: clock.mode === 'script' });
     if (budget === 0) return;
     const goal = Math.min(stop, clampToDeadline(clock, before, before + budget, frameBuilder.frame));
-    if (atLive) void advance(clampToNextWake(goal));
+    if (atLive) void advance(clampToNextWake(goal), waits.stopBefore(goal));
     else {
       seekTo(goal);
       pauseAtMark(before);
@@ -343,6 +342,7 @@ export function openPageRun(
       const hasExamples = setup.exampleCalls > 0 && plannedEntries(setup, recording.live, actions.hasActed()).length > 0;
       if (isTyping && playing && phase === 'ready' && hasExamples) actions.cancelExamples();
     },
+    setHasTask: waits.setHasTask,
     act: perform,
     actAll,
     setGuard: actions.setGuard,
@@ -381,7 +381,7 @@ export function openPageRun(
     journal: () => journal,
     pendingActions: actions.unexecuted,
     planned: () => plannedEntries(setup, recording.live, actions.hasActed()),
-    hasActed: actions.hasActed,
+    hasActed,
     traceHash: () => traceHash,
     async verifyReplay() {
       await settled(historian.whenBackfilled());

@@ -99,6 +99,11 @@ export function isReadOnly(activity: Activity): boolean {
   return activity.type === 'lesson' && (activity.where === 'step' || activity.where === 'between');
 }
 
+/** Whether a lesson or a scene asks the user to do something, for which the slow clock leaves time. */
+export function hasTask(activity: Activity): boolean {
+  return activity.type === 'lesson' || (activity.type === 'scene' && activity.task !== undefined && activity.isTaskHidden !== true);
+}
+
 export function hidesSwitches(activity: Activity): boolean {
   return activity.type === 'mystery' && activity.status === 'open';
 }

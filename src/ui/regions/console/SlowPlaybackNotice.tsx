@@ -1,16 +1,18 @@
-/** When a script takes long, a notice that playback is slower than real time and where to change the speed. */
+/** A notice about where to change the speed, for a script that stays slower than real time, as in a lesson or at a fixed speed. */
 import { useEffect, useState } from 'react';
 import type { SessionState } from '../../../console/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useRunState } from '../../core/hooks.ts';
 import styles from './SlowPlaybackNotice.module.css';
 
-/** Real time that a script may run before the notice appears. */
+/** Real time that a script may run slowly before the notice appears. */
 const NOTICE_DELAY_MS = 5000;
 
 export function SlowPlaybackNotice({ session }: { readonly session: SessionState }) {
   const messages = useMessages();
-  const isSlow = useRunState(({ speed, playing, atLive }) => playing && atLive && (speed === 'auto' || speed < 1));
+  const isSlow = useRunState(
+    ({ factor, playing, atLive, isWaitingForTyping }) => playing && atLive && factor < 1 && !isWaitingForTyping,
+  );
   const isAuto = useRunState(({ speed }) => speed === 'auto');
   const isSlowScript = isSlow && isScript(session);
   const [isLong, setLong] = useState(false);

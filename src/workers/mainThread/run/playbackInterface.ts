@@ -30,6 +30,8 @@ export interface RunState {
   readonly chosenSpeed: Speed;
   /** Virtual seconds per real second right now. */
   readonly factor: number;
+  /** The automatic speed is playing a script's requests in real time. */
+  readonly isScriptSpedUp?: boolean;
   /** The clock stands still, because the user is typing a command. */
   readonly isWaitingForTyping?: boolean;
   /** The clock stands still at the start of a challenge that has opened playing, until the first action or `play`. */
@@ -106,10 +108,12 @@ export interface RunPlayback {
   /** @param isTemporary the page sets it for a while, so a branch does not inherit it */
   setSpeed(speed: Speed, isTemporary?: boolean): void;
   /**
-   * Call with true at each keystroke in a half-typed command, and with false when it is entered or abandoned. During playback a
-   * keystroke cancels the remaining example puts, and stops the automatic speed for up to 10 real seconds.
+   * Call with true at each keystroke, chosen suggestion or form edit in an unfinished command, and with false when it is entered or
+   * abandoned. During playback a keystroke cancels the remaining example puts, and stops the automatic speed for up to 10 real seconds.
    */
   setTyping(isTyping: boolean): void;
+  /** In a lesson or a scene's task, as in a challenge, the automatic speed does not speed up for scripts, `sleep` or leases. */
+  setHasTask(hasTask: boolean): void;
   /** Sets the title and annotations, without affecting the simulation. */
   setAnnotations(annotations: RunAnnotations): void;
 

@@ -1,0 +1,70 @@
+/** Collects the automatic speed's inputs that are not in the frame: the consoles' scripts and timers, and the historian's leases. */
+import type { Action, Callers, SimTime, StopAt } from '../../sim/index.ts';
+import type { PastLease, Waits } from '../../view/index.ts';
+import { plannedEntries, type RunSetup } from '../shared/runSetup.ts';
+import type { Clock } from './playbackClock.ts';
+import type { Run } from './runInterface.ts';
+import type { TraceBuffer } from './traceBuffer.ts';
+
+interface Dependencies extends Pick<Run, 'query' | 'hasActed'> {
+  readonly setup: RunSetup;
+  readonly clock: Clock;
+  readonly trace: TraceBuffer;
+  readonly callers: Callers;
+}
+
+interface WaitTracker extends Pick<Run, 'setHasTask'> {
+  /** Call once per frame. Undefined if only the cluster decides the speed. */
+  poll(): Waits | undefined;
+  /** Whether a program has sent this by itself, so that it neither brakes nor ends the user's typing. */
+  keepsSpeed(action: Action): boolean;
+  /** Where an advance to `goal` stops early. In real time, one frame could skip the whole revocation of an expired lease. */
+  stopBefore(goal: SimTime): StopAt | undefined;
+}
+
+export function createWaitTracker({ setup, clock, trace, callers, query, hasActed }: Dependencies): WaitTracker {
+  const { state } = trace.publisher;
+  let hasTask = false;
+  let leases: readonly PastLease[] = [];
+  let queriedRevision: number | undefined;
+  let isQuerying = false;
+
+  /** False in lessons, tasks and challenges, and before recorded actions and annotations, which real time would rush past. */
+  function isEnabled(): boolean {
+    const { atLive, annotations } = state();
+    const { live } = trace.recording;
+    if (!atLive || hasTask || annotations.challenge !== undefined || Number.isFinite(trace.nextStop(live))) return false;
+    return (setup.journal.at(-1)?.at ?? -1) < live || plannedEntries(setup, live, hasActed()).length === 0;
+  }
+
+  /** Sends one query at a time, and only if the frame has changed. Leases exist only after a grant or a restore. */
+  function refreshLeases(): void {
+    const { callIndex, newCluster } = trace.frameBuilder.frame;
+    const mayHaveLeases = callIndex.leaseEntries.size > 0 || setup.scenario.snapshot !== undefined || newCluster !== undefined;
+    if (!mayHaveLeases || isQuerying || state().revision === queriedRevision) return;
+    isQuerying = true;
+    queriedRevision = state().revision;
+    // The historian answers for its latest time without a replay.
+    query('leases', Number.POSITIVE_INFINITY).then(
+      (result) => {
+        leases = result.leases;
+        isQuerying = false;
+      },
+      () => {}, // the run has failed or been disposed
+    );
+  }
+
+  return {
+    poll() {
+      if (!isEnabled()) return undefined;
+      if (clock.mode === 'idle' || clock.mode === 'countdown') refreshLeases();
+      return { ...callers.activity(), leases };
+    },
+    keepsSpeed: (action) =>
+      action.type === 'call' && clock.mode !== 'idle' && isEnabled() && callers.activity().automaticCalls.has(action.call),
+    stopBefore: (goal) => (clock.mode === 'countdown' && leases.some(({ endsAt }) => endsAt <= goal) ? 'decision' : undefined),
+    setHasTask(value) {
+      hasTask = value;
+    },
+  };
+}
