@@ -1,6 +1,8 @@
 /** Public API of the console: the etcdctl and curl interpreters, console sessions, and the HTTP and gRPC front ends. */
 export { type ApiError, describeApiError } from '../engine/server/api/errors.ts';
 export type { CallOutcome, KeyValue, MemberInfo, StatusResponse, UnaryRequest } from '../engine/server/api/index.ts';
+export { COMPARE_OPERATORS } from '../engine/server/api/index.ts';
+export { txnSketchOf } from './commands/txnHints.ts';
 export {
   type HttpEnd,
   type HttpHead,
@@ -15,6 +17,7 @@ export { serveHttp } from './gateway/routeRequest.ts';
 export { proxiedRequest } from './gateway/webSocket.ts';
 export { decodeGrpcResponse, encodeGrpcRequest, type GrpcRequest, PROGRESS_REQUEST } from './grpc/clientCodec.ts';
 export { beginGrpc } from './grpc/dispatch.ts';
+export { parseEtcdctlLine } from './parse/classifyLine.ts';
 export { COMMAND_NAMES } from './parse/commandTable.ts';
 export { correctedLines } from './parse/correctLine.ts';
 export { unclosedQuoteIn } from './parse/detectContinuation.ts';
@@ -63,3 +66,5 @@ export * from './session/sessionReducer.ts';
 export { countCommands, type SyntaxVerdict } from './session/splitInput.ts';
 export { type Suggestion, type SuggestionData, type Suggestions, suggest } from './session/suggestions.ts';
 export * from './session/tabCompletion.ts';
+export * from './txnForm/draft.ts';
+export { fitsField, readSketch, type SketchContent } from './txnForm/readSketch.ts';

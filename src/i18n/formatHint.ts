@@ -36,6 +36,10 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
     case 'noInternet':
     case 'txnEnd':
     case 'txnTarget':
+    case 'txnHeading':
+    case 'txnComment':
+    case 'txnSketch':
+    case 'shortenedLease':
     case 'txnInput':
     case 'forceNewCluster':
     case 'noSnapshot':
@@ -116,6 +120,8 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
       return hints.dropped(hint.words.join(' '), hint.instead);
     case 'txnCompare':
       return hints.txnCompare(hint.instead);
+    case 'txnLookalike':
+      return hints.txnLookalike(hint.found, hint.instead);
     case 'txnEmptyLine':
       return hints.txnEmptyLine(hint.before);
     case 'txnOperation':

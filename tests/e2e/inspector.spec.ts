@@ -96,7 +96,7 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
     async expectAnswer() {
       await expect(inspector.getByRole('heading', { name: 'AppendEntries (MsgApp)' })).toBeVisible();
       await expect(inspector.locator('[data-field="index"]')).toContainText(`prevLogIndexindex${last}`);
-      await expect(inspector.locator('[data-field="entries"]')).toContainText('put size = large');
+      await expect(inspector.locator('[data-field="entries"]')).toContainText('put size large');
       await expect(inspector.locator('[data-field="commit"]')).toBeInViewport();
     },
   });

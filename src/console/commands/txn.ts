@@ -70,10 +70,7 @@ function* readCompare(line: Bytes): Steps<Result<Compare, ExitCode>> {
   if (compare.ok) return compare;
   const { text, isPanic } = compare.error;
   const typed = utf8Decode(line);
-  if (isPanic) {
-    const suggestion = suggestCompare(typed);
-    return fail(yield* panic(text, suggestion === undefined ? undefined : { code: 'txnCompare', instead: suggestion }));
-  }
+  if (isPanic) return fail(yield* panic(text, suggestCompare(typed) === undefined ? undefined : hintForCompare(typed)));
   const exit = yield* exitWithError(EXIT.invalidInput, text);
   yield* emitHint(hintForCompare(typed));
   return fail(exit);

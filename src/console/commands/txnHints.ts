@@ -1,7 +1,8 @@
 /** Suggests corrections for lines that `txn` rejects. */
 import { utf8Encode } from '../../base/index.ts';
 import { callsEtcdctl, isCommandLine } from '../parse/classifyLine.ts';
-import { type Lookalike, lookalikeIn } from '../parse/lookalikeCharacters.ts';
+import { type Lookalike, lookalikeIn, toAscii, withAsciiSyntax } from '../parse/lookalikeCharacters.ts';
+import { isTxnSketch } from '../parse/txnSketch.ts';
 import type { Hint } from '../program/hints.ts';
 import { parseCompare } from './txnParser.ts';
 
@@ -52,20 +53,49 @@ const OPERATIONS: Readonly<Record<string, string>> = {
 /** A quoted or bare word. */
 const WORD = `("(?:[^"\\\\]|\\\\.)*"|'[^']*'|[^\\s"'()]+)`;
 const COMPARE = new RegExp(`^([\\w-]+)\\s*\\(\\s*${WORD}\\s*\\)\\s*([=!<>]+)\\s*${WORD}$`);
+/** The prompts of `txn -i`, and other names of its blocks. */
+const HEADING =
+  /^(?:compares?|comparisons?|(?:success|failure)(?: requests?)?(?: *\(.*\))?|if|then|else|如果|那么|否则)\s*(?::|$)/i;
+const COMMENT = /^(?:#|\/\/|\/\*|-- )/;
 const EXAMPLE = 'mod("key") > "0"';
 
 /** @param line a line that is not a valid comparison */
 export function hintForCompare(line: string): Hint {
+  const notInput = hintForNonInput(line);
+  if (notInput !== undefined) return notInput;
   if (operationOf(line) !== undefined || callsEtcdctl(line)) return { code: 'txnEmptyLine', before: line };
   const [, target] = /^([\w-]+)\s*\(/.exec(toAscii(line)) ?? [];
   const suggestion = suggestCompare(line);
+  const found = lookalikesIn(line, suggestion ?? withAsciiSyntax(line));
+  if (found !== '') return { code: 'txnLookalike', found, instead: suggestion ?? EXAMPLE };
   if (target === undefined || VALID_TARGET.test(target)) return { code: 'txnCompare', instead: suggestion ?? EXAMPLE };
   return suggestion === undefined ? { code: 'txnTarget' } : { code: 'meant', line: suggestion };
 }
 
+/** The sketch with which a hint opens the txn form. Undefined: it is not about a txn. */
+export function txnSketchOf(hint: Hint): string | undefined {
+  if (hint.code === 'txnSketch' || hint.code === 'meant') return isTxnSketch(hint.line) ? hint.line : undefined;
+  if ((hint.code === 'txnCompare' || hint.code === 'txnLookalike') && hint.instead !== EXAMPLE) return hint.instead;
+  return hint.code.startsWith('txn') ? 'txn…' : undefined;
+}
+
+/** A heading, a comment or the page's notation, in any block. */
+function hintForNonInput(line: string): Hint | undefined {
+  const text = toAscii(line);
+  if (COMMENT.test(text)) return { code: 'txnComment' };
+  if (HEADING.test(text)) return { code: 'txnHeading' };
+  return /^(?:txn|if|and|then|else)\b/i.test(text) && isTxnSketch(line) ? { code: 'txnSketch', line } : undefined;
+}
+
+/** The visible lookalike characters of a line that its correction no longer has. */
+function lookalikesIn(line: string, corrected: string): string {
+  return [...new Set(line)].filter((char) => ![char, ' '].includes(toAscii(char)) && !corrected.includes(char)).join(' ');
+}
+
 /** Returns the comparison that the line probably intends, or undefined if there is no good guess. */
 export function suggestCompare(line: string): string | undefined {
-  const [, target = '', key = '', operator = '', value = ''] = COMPARE.exec(toAscii(line)) ?? [];
+  const [, target = '', key = '', operator = '', value = ''] =
+    COMPARE.exec(withAsciiSyntax(line).trim()) ?? COMPARE.exec(toAscii(line).trim()) ?? [];
   const [known, sign] = [lookUp(TARGETS, target.toLowerCase().replace(/[_-]/g, '')), lookUp(OPERATORS, operator)];
   if (known === undefined || sign === undefined) return undefined;
   const suggestionText = `${VALID_TARGET.test(target) ? target : known}(${inQuotes(key)}) ${sign} ${inQuotes(value)}`;
@@ -74,6 +104,8 @@ export function suggestCompare(line: string): string | undefined {
 
 /** @param line a line that is not a valid operation @param isLast the line is in the last block */
 export function hintForOperation(line: string, isLast: boolean): Hint {
+  const notInput = hintForNonInput(line);
+  if (notInput !== undefined) return notInput;
   if (isNextCommand(line, isLast)) return { code: 'txnEmptyLine', before: line };
   const lookalike = lookalikeIn(line);
   if (lookalike !== undefined) return lookalikeHint(lookalike);
@@ -99,15 +131,6 @@ function operationOf(line: string): string | undefined {
   const [, name = '', rest = ''] = /^(?:etcdctl\s+)?([A-Za-z]+)(?=\s|$)([\s\S]*)$/.exec(line) ?? [];
   const known = lookUp(OPERATIONS, name.toLowerCase());
   return known === undefined ? undefined : known + rest;
-}
-
-function toAscii(line: string): string {
-  return line
-    .replace(/[“”„‟〝〞]/g, '"')
-    .replace(/[‘’‚‛]/g, "'")
-    .replace(/[\uff01-\uff5e]/g, (full) => String.fromCharCode(full.charCodeAt(0) - 0xfee0))
-    .replace(/[\u00a0\u3000]/g, ' ')
-    .trim();
 }
 
 function inQuotes(word: string): string {

@@ -38,7 +38,7 @@ export function lookalikeIn(line: string): Lookalike | undefined {
     const [space] = SPACE.exec(word) ?? [];
     if (space !== undefined) return { found: `U+${space.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`, meant: ' ' };
     const [full] = FULL_WIDTH.exec(word) ?? [];
-    if (full !== undefined) return { found: full, meant: String.fromCharCode(full.charCodeAt(0) - FULL_WIDTH_OFFSET) };
+    if (full !== undefined) return { found: full, meant: toAscii(full) };
   }
   return undefined;
 }
@@ -57,6 +57,26 @@ export function replaceLookalikes(line: string): string {
 
 function withDashes(flag: string): string {
   return `${flag.length === 1 ? '-' : '--'}${flag}`;
+}
+
+/** Replaces typographic quotes, full-width forms and Unicode spaces. */
+export function toAscii(text: string): string {
+  return text.replace(/[^ -~]/g, (char) => {
+    if (DOUBLE.includes(char)) return '"';
+    if (SINGLE.includes(char)) return "'";
+    if (SPACE.test(char)) return ' ';
+    return FULL_WIDTH.test(char) ? String.fromCharCode(char.charCodeAt(0) - FULL_WIDTH_OFFSET) : char;
+  });
+}
+
+const QUOTED_OR_CHARACTER = new RegExp(String.raw`("(?:[^"\\]|\\.)*")|[${DOUBLE}]([^"${DOUBLE}]*)["${DOUBLE}]|.`, 'g');
+
+/** Like {@link toAscii}, but keeps the text between double quotes. */
+export function withAsciiSyntax(line: string): string {
+  return line.replace(
+    QUOTED_OR_CHARACTER,
+    (match, plain?: string, inner?: string) => plain ?? (inner === undefined ? toAscii(match) : `"${inner}"`),
+  );
 }
 
 /** HTML entities, as copied from the source of a web page. */

@@ -4,12 +4,12 @@
  */
 
 /** The sender's name on the Store's request line. */
-const SENDER = String.raw`(?:[^:"'()\n]{1,40}: +)?`;
+export const SENDER = String.raw`[\p{L}\d-]+(?: \d+)?: +`;
 /** `txn` with an argument, which is neither a flag nor shell syntax. */
-const WITH_ARGUMENT = String.raw`(?:etcdctl +)?txn(?: *(?:…|\.\.\.)| +(?!\d*[<>])[^\s|&;#$\\\p{Dash}])`;
-const COMPARE = String.raw`(?:(?:if|and) +)?(?:val|ver|create|mod|lease)\w* *\(.+\) *[=!<>≠]`;
+const WITH_ARGUMENT = String.raw`(?:etcdctl +)?txn(?: *(?:…|\.\.\.)| +(?!\d+[<>])[^\s<>|&;#$\\\p{Dash}])`;
+const COMPARE = String.raw`(?:(?:if|and) +)?(?:c|m|(?:val|ver|create|mod|lease)\w*) *\([^)].*\) *[=!<>]`;
 const BRANCH = '(?:then|else) +(?:put|get|del) ';
-const SKETCH = new RegExp(`^${SENDER}(?:${WITH_ARGUMENT}|${COMPARE}|${BRANCH})`, 'iu');
+const SKETCH = new RegExp(`^(?:${SENDER})?(?:${WITH_ARGUMENT}|${COMPARE}|${BRANCH})`, 'iu');
 
 export function isTxnSketch(line: string): boolean {
   return SKETCH.test(line.trim().normalize('NFKC'));

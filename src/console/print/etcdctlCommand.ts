@@ -75,7 +75,7 @@ export function formatOperation(operation: Exclude<TxnOperation, TxnRequest>): s
 function txnInput({ compare, success, failure }: TxnRequest): string | undefined {
   const operationLine = (operation: TxnOperation) => {
     const invocation = operation.type === 'txn' || operation.type === 'empty' ? undefined : invocationOf(operation);
-    return invocation && joinWords(invocation, (arg) => (isPlainWord(arg) ? arg : quoteGo(arg)));
+    return invocation && joinWords(invocation, (arg) => (isPlainWord(arg) ? arg : quoteInTxn(arg)));
   };
   const blocks = [compare.map(compareLine), success.map(operationLine), failure.map(operationLine)];
   if (blocks.some((lines) => lines.includes(undefined))) return undefined;
@@ -84,16 +84,18 @@ function txnInput({ compare, success, failure }: TxnRequest): string | undefined
 
 function compareLine(compare: Compare): string | undefined {
   if (compare.rangeEnd !== '' || compare.target === 'lease') return undefined;
+  return `${compare.target}(${quoteInTxn(compare.key)}) ${COMPARE_OPERATORS[compare.result]} ${quoteInTxn(operandOf(compare))}`;
+}
+
+export function operandOf(compare: Exclude<Compare, { readonly target: 'lease' }>): Bytes {
   const { target } = compare;
-  const operand =
-    target === 'value'
-      ? compare.value
-      : target === 'version'
-        ? compare.version
-        : target === 'mod'
-          ? compare.modRevision
-          : compare.createRevision;
-  return `${target}(${quoteGo(compare.key)}) ${COMPARE_OPERATORS[compare.result]} ${quoteGo(String(operand))}`;
+  if (target === 'value') return compare.value;
+  return String(target === 'version' ? compare.version : target === 'mod' ? compare.modRevision : compare.createRevision);
+}
+
+/** Also escapes the symbol that the prompt reads as a newline in a recalled command. */
+function quoteInTxn(text: Bytes): string {
+  return quoteGo(text).replaceAll('\u23ce', '\\u23ce');
 }
 
 function joinWords({ command, args, flags }: Invocation, quote: (arg: Bytes) => string): string {

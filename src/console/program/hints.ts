@@ -103,6 +103,15 @@ export type Hint =
   | { readonly code: 'txnOperation'; readonly instead: string | undefined }
   /** Standard input ended before the third empty line. */
   | { readonly code: 'txnEnd' }
+  /** A comparison with full-width or typographic characters. */
+  | { readonly code: 'txnLookalike'; readonly found: string; readonly instead: string }
+  /** The input of `txn` contains the name of a block. */
+  | { readonly code: 'txnHeading' }
+  | { readonly code: 'txnComment' }
+  /** A transaction in the page's notation. */
+  | { readonly code: 'txnSketch'; readonly line: string }
+  /** A lease ID as the page abbreviates it. */
+  | { readonly code: 'shortenedLease' }
   /** The lazy-loaded shell failed to load. */
   | { readonly code: 'notLoaded' }
   /** A program that the console does not have; builtInPrograms.ts lists the available ones. */

@@ -4,6 +4,7 @@ import { isShellVariable } from '../parse/detectExpansions.ts';
 import type { Hint } from '../program/hints.ts';
 import type { ProgramIo } from '../program/programIo.ts';
 import { hintForMissingKey, withInputHint } from './inputHints.ts';
+import { withLabelHint } from './labelHints.ts';
 import { withLookalikeHint } from './lookalikeHints.ts';
 import type { SessionState } from './sessionReducer.ts';
 
@@ -11,7 +12,8 @@ import type { SessionState } from './sessionReducer.ts';
 type LineContext = Pick<SessionState, 'env' | 'endpoints' | 'queue'>;
 
 /** Wraps `io` to add the hints for unset variables, lookalike characters and missing input. @param line the line as typed */
-export function withLineHints(line: string, context: LineContext, io: ProgramIo): ProgramIo {
+export function withLineHints(line: string, context: LineContext, sessionIo: ProgramIo): ProgramIo {
+  const io = withLabelHint(line, sessionIo);
   const { env, endpoints } = context;
   const onHint = (hint: Hint): void => {
     const names = suggestsMissingArgument(hint) ? unsetVariablesIn(line, env) : [];

@@ -18,7 +18,7 @@ export const consoleHints = {
       'get p --prefix': 'list keys',
       'watch pet': 'follow changes',
       'lease grant 60': 'expire keys',
-      'txn -i': 'if, then, else',
+      'txn…': 'if, then, else',
       'lock job': 'take a lock',
     },
     more: rich`All commands: ${propose('etcdctl help')} · Faults: ${propose('fault help')}`,
@@ -115,6 +115,12 @@ export const consoleHints = {
     instead === undefined
       ? 'This block takes put, get and del. Comparisons go before the first empty line.'
       : `The operations are put, get and del: ${instead}`,
+  txnLookalike: (found: string, instead: string) =>
+    `The line has full-width or typographic characters: ${found}. Type them in ASCII: ${instead}`,
+  txnHeading: 'Do not type the names of the blocks. Enter only their comparisons or requests, and an empty line after each block.',
+  txnComment: 'The input of txn cannot contain comments. Leave this line out.',
+  txnSketch: 'etcdctl does not know this notation. txn -i reads comparisons and requests line by line, without if, then or else.',
+  shortenedLease: rich`This lease ID is shortened. ${propose('lease list')} prints the full IDs.`,
   txnEnd: 'A txn has three blocks, each ended by an empty line: comparisons, success requests and failure requests.',
   notLoaded: 'The shell that runs pipes and loops failed to load. Plain commands still work; try again.',
   noProgram: (name: string) => `${name} is not available here: only echo, true, false, curl, sleep, sh -c and etcdctl are.`,

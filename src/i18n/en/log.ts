@@ -38,7 +38,7 @@ export const log = {
   leaderMark: { current: 'leader', stale: 'stale leader' },
   entry: {
     noop: (term: number) => `no-op entry from the new leader of term ${term}`,
-    put: (key: string, value: string) => `put ${key} = ${value}`,
+    put: (key: string, value: string) => `put ${key} ${value}`,
     delete: (key: string) => `delete ${key}`,
     txn: 'transaction',
     lease: 'lease',

@@ -63,6 +63,7 @@ export { storeDetails } from './storeDetails.ts';
 export { storeExercises } from './storeExercises.ts';
 export { topbar } from './topbar.ts';
 export { tutorial } from './tutorial.ts';
+export { txnForm } from './txnForm.ts';
 export { violations } from './violations.ts';
 export { why } from './why.ts';
 export { workbench } from './workbench.ts';

@@ -35,7 +35,7 @@ export const log: typeof english = {
   leaderMark: { current: 'Leader', stale: '旧 Leader' },
   entry: {
     noop: (term) => `空条目（no-op），由任期 ${term} 的新 Leader 写入`,
-    put: (key, value) => `put ${key} = ${value}`,
+    put: (key, value) => `put ${key} ${value}`,
     delete: (key) => `删除 ${key}`,
     txn: '事务',
     lease: '租约',

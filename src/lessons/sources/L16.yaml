@@ -209,8 +209,8 @@ steps:
     show: {view: store, command: t2}
 challenge:
   text:
-    en: "In one `txn -i`, set `order` to `paid` and create `/req/42`. Then send the same transaction again: it must change nothing."
-    zh: "用一个 `txn -i` 把 `order` 改为 `paid`，并创建 `/req/42`。再原样发一次：这次不能改动任何数据。"
+    en: "In one `txn…`{prompt}, set `order` to `paid` and create `/req/42`. Then send the same transaction again: it must change nothing."
+    zh: "用一个 `txn…`{prompt} 把 `order` 改为 `paid`，并创建 `/req/42`。再原样发一次：这次不能改动任何数据。"
   why:
     en: "The request's key is written atomically with the order, so it exists exactly if the request counted. A retry that checks it is idempotent."
     zh: "请求的 key 与订单是原子写入的：它存在，就说明这次请求已生效。重试时先检查它，就能保证幂等。"
@@ -225,12 +225,12 @@ challenge:
   hiddenActions: [put]
   limit: 10m
   hints:
-    - en: "`txn -i` asks for the compares, the success branch and the failure branch. An empty line ends each part."
-      zh: "`txn -i` 会依次询问条件、success 分支和 failure 分支，每部分以空行结束。"
-    - en: 'The condition `create("/req/42") = "0"` holds only while that key does not exist.'
-      zh: '条件 `create("/req/42") = "0"` 只在这个 key 不存在时成立。'
-    - en: 'Enter `txn -i`, `create("/req/42") = "0"`, an empty line, `put order paid`, `put /req/42 done` and two empty lines. Then do it all again.'
-      zh: '依次输入 `txn -i`、`create("/req/42") = "0"`、一个空行、`put order paid`、`put /req/42 done` 和两个空行；然后完整地再做一遍。'
+    - en: "In `txn…`{prompt}, both puts go under Then, whose + adds a row. If needs a compare that holds only the first time."
+      zh: "在 `txn…`{prompt} 里，两个 put 都填在“那么”下，点 + 可以加一行。“如果”要填一个只有第一次才成立的条件。"
+    - en: "A key's create_revision is 0 only while that key does not exist."
+      zh: "只有 key 不存在时，它的 create_revision 才是 0。"
+    - en: "Write both keys only if the create_revision of `/req/42` is 0. Then open `txn…`{prompt} again, and run it unchanged."
+      zh: "仅当 `/req/42` 的 create_revision 为 0 时才写入两个 key。然后再打开 `txn…`{prompt}，原样执行一次。"
   solution:
     - &guarded
       do: |

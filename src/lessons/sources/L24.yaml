@@ -134,8 +134,8 @@ steps:
 # The keys are put directly, because those of `etcdctl lock` end in 16 hex digits, which are hard to type.
 challenge:
   text:
-    en: "With `txn -i`, send Bob's `put report fresh` if `create(\"job/bob\") = \"3\"`. Guard Alice's `put report stale` likewise: her expired `job/alice` had create_revision 2."
-    zh: "用 `txn -i` 发送 Bob 的 `put report fresh`，条件是 `create(\"job/bob\") = \"3\"`。再照此发送 Alice 的 `put report stale`：已过期的 `job/alice` 的 create_revision 是 2。"
+    en: "With `txn…`{prompt}, send Bob's `put report fresh` if `job/bob` has create_revision 3. Guard Alice's `put report stale` likewise: her expired `job/alice` had 2."
+    zh: "点 `txn…`{prompt} 发送 Bob 的 `put report fresh`，条件是 `job/bob` 的 create_revision 为 3。再照此发送 Alice 的 `put report stale`（`job/alice` 过期前为 2）。"
   why:
     en: "Both clients did the same thing, and neither had to know who held the lock. etcd checked that at the moment of each write."
     zh: "两个客户端的做法完全一样，谁都不必知道锁在谁手里：etcd 会在写入的那一刻检查。"
@@ -162,12 +162,12 @@ challenge:
   hiddenActions: [put]
   limit: 10m
   hints:
-    - en: 'A guard has the form `create("KEY") = "REVISION"`. `job/alice` was created at revision 2, and `job/bob` at 3.'
-      zh: '条件的写法是 `create("KEY") = "REVISION"`。`job/alice` 创建于 revision 2，`job/bob` 创建于 revision 3。'
-    - en: 'For Bob, enter `txn -i`, `create("job/bob") = "3"`, an empty line, `put report fresh` and two empty lines.'
-      zh: 'Bob 的事务：依次输入 `txn -i`、`create("job/bob") = "3"`、一个空行、`put report fresh` 和两个空行。'
-    - en: 'For Alice, enter `txn -i`, `create("job/alice") = "2"`, an empty line, `put report stale` and two empty lines.'
-      zh: 'Alice 的事务：依次输入 `txn -i`、`create("job/alice") = "2"`、一个空行、`put report stale` 和两个空行。'
+    - en: "Each client sends its own `txn…`{prompt}. The compare on its lock key goes under If, and its put under Then."
+      zh: "两人各发一个 `txn…`{prompt}：“如果”比较自己的锁 key，“那么”填要执行的 put。"
+    - en: "Under If, choose create_revision instead of value. `job/bob` was created at revision 3, and `job/alice` at 2."
+      zh: "在“如果”一行把 value 改选为 create_revision。`job/bob` 创建于 revision 3，`job/alice` 创建于 revision 2。"
+    - en: "`txn…`{prompt} keeps your last txn. For Alice, change the key, the revision and the value. `job/alice` is gone, so type it."
+      zh: "`txn…`{prompt} 会保留上一个事务。发送 Alice 的事务时，只需改 key、revision 和值。`job/alice` 已被删除，要手动输入。"
   solution:
     - do: |
         n1$ txn <<EOF
@@ -211,5 +211,5 @@ challenge:
         zh: "Alice 的写入被挡住了。现在发送 `put report fresh`，条件是 `job/bob` 的 create_revision。"
     - when: applied(n1) > 6
       text:
-        en: "That was neither guarded write. Compare the writer's own key with its create_revision, and write in the success branch."
-        zh: "这还不是要求的写入。条件要比较写入者自己 key 的 create_revision，put 要放在 success 分支。"
+        en: "That was neither guarded write. Compare the writer's own key with its create_revision, and write in the success branch (Then)."
+        zh: "这还不是要求的写入。条件要比较写入者自己 key 的 create_revision，put 要放在 success 分支（“那么”）。"

@@ -13,11 +13,12 @@ interface ProposedCommandProps {
   readonly label?: string;
   /** False: the arrow keys reach it from another proposal of its log or toolbar. */
   readonly isTabStop?: boolean;
+  readonly opensTxnForm?: boolean;
 }
 
-export function ProposedCommand({ line, label = line, isTabStop = true }: ProposedCommandProps) {
+export function ProposedCommand({ line, label = line, isTabStop = true, opensTxnForm = line === 'txn…' }: ProposedCommandProps) {
   const fill = useContext(FillPromptContext);
-  const messages = useMessages().console;
+  const messages = useMessages();
   if (fill === undefined) return <code translate="no">{label}</code>;
   return (
     <button
@@ -25,7 +26,7 @@ export function ProposedCommand({ line, label = line, isTabStop = true }: Propos
       className={styles.command}
       translate="no"
       data-proposal
-      title={messages.fillPrompt(line)}
+      title={opensTxnForm ? messages.txnForm.open : messages.console.fillPrompt(line)}
       tabIndex={isTabStop ? undefined : -1}
       onKeyDown={moveAmongProposals}
       onClick={(event) => {

@@ -6,15 +6,16 @@ import { isTxnSketch, openTxnForm } from './openTxnForm.ts';
 
 /** Call it from an event handler. @param client the session to use if it is idle; by default, the active one */
 export function fillPrompt(app: { readonly pageState: PageStateStore }, line: string, client?: number): void {
-  if (isTxnSketch(line)) {
-    openTxnForm(app, line);
-    return;
-  }
   const { pageState } = app;
   // On a phone, a console that is the subject may be hidden behind the cluster diagram.
   if (pageState.getState().prompt === undefined && pageState.getState().subject?.region === 'console')
     pageState.setState({ subject: undefined });
   focusConsole(app);
+  if (isTxnSketch(line)) {
+    openTxnForm(app, line);
+    return;
+  }
+  pageState.setState({ txnForm: undefined });
   const fill = () => pageState.getState().prompt?.fill?.(line, client);
   if (pageState.getState().prompt !== undefined) {
     fill();

@@ -63,6 +63,10 @@ const SYNTAX_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
   'txnEmptyLine',
   'txnOperation',
   'txnEnd',
+  'txnLookalike',
+  'txnHeading',
+  'txnComment',
+  'txnSketch',
   'placeholder',
   'noSuchKey',
 ]);

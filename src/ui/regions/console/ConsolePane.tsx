@@ -21,6 +21,7 @@ import styles from './ConsolePane.module.css';
 import { ConsoleToolbar } from './ConsoleToolbar.tsx';
 import { ResultAnnouncement } from './ResultAnnouncement.tsx';
 import { SessionPane } from './SessionPane.tsx';
+import { useTxnForm } from './txnForm/useTxnForm.tsx';
 import { useCollapseAtStop } from './useCollapseAtStop.ts';
 import { useConsoles } from './useConsoles.ts';
 import { usePromptHandle } from './usePromptHandle.ts';
@@ -43,10 +44,14 @@ export function ConsolePane({ isAlwaysOpen = false, isSheet = false, tools }: Co
   const atLive = useRunState((state) => state.atLive);
   const root = useRef<HTMLElement>(null);
 
-  const activeInput = useCallback(() => root.current?.querySelector<HTMLInputElement>('[data-pane][data-active] input'), []);
+  const activeInput = useCallback(
+    () => root.current?.querySelector<HTMLInputElement>('[data-pane][data-active] input, form input'),
+    [],
+  );
   const focusInput = useCallback(() => activeInput()?.focus(), [activeInput]);
   useCollapseAtStop(store);
   usePromptHandle(store, focusInput);
+  const txnForm = useTxnForm(store, focusInput);
   useSheetHeight(root, phone && open);
   usePageFlag('open-console', open);
   usePageFlag('console-sheet', isSheet && open);
@@ -127,9 +132,10 @@ export function ConsolePane({ isAlwaysOpen = false, isSheet = false, tools }: Co
       onBlur={() => setTyping(false)}
       onKeyDown={onKeyDown}
     >
+      {txnForm}
       {panes.map(({ clients }, at) => {
         const tab = shown[at];
-        if (tab === undefined || (!isSplit && tab !== current)) return undefined;
+        if (txnForm !== undefined || tab === undefined || (!isSplit && tab !== current)) return undefined;
         const side = at === 0 ? 'left' : 'right';
         return (
           <SessionPane

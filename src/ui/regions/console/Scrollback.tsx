@@ -30,6 +30,7 @@ import { OutputTable } from './output/OutputTable.tsx';
 import { groupTables } from './output/outputTables.ts';
 import styles from './output/Scrollback.module.css';
 import { hangingIndent, lineFormat, lineTranslation, ScrollbackLine } from './output/ScrollbackLine.tsx';
+import { TxnFormOffer } from './txnForm/TxnFormOffer.tsx';
 
 /** Number of lines rendered at first, and added each time the user asks for earlier ones. */
 const PAGE = 400;
@@ -183,6 +184,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
           prompt={promptOf(line)}
           lines={shown}
         />
+        {line.kind === 'hint' && <TxnFormOffer hint={line.hint} isTabStop={line.command === shown.at(-1)?.command} />}
         {line.kind === 'echo' && target?.type === 'call' && !inputLines.has(line.number) && (
           <InspectButton
             isInLine

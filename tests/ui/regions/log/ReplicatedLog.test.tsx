@@ -42,7 +42,7 @@ it('labels each cell with its member, its entry and the state of that entry', { 
   expect({ ...cell(4, highestCommitIndex).dataset }).toMatchObject({ term: '3', fill: 'applied', kind: 'noop' });
   expect(cell(4, highestCommitIndex).dataset.replaced).toBeUndefined();
   expect(cell(1, highestCommitIndex).getAttribute('aria-label')).toBe(
-    `put color = red · term 2 · index ${highestCommitIndex} · persisted on n1 · conflicts with the committed entry of term 3`,
+    `put color red · term 2 · index ${highestCommitIndex} · persisted on n1 · conflicts with the committed entry of term 3`,
   );
   expect([...page.querySelectorAll('tbody')].map((group) => group.dataset.quorum)).toEqual(['false', 'true']);
 });

@@ -116,7 +116,7 @@ it('announces each new selection, and names the command in a forwarded proposal'
   await run.advanceTo(run.frame().time + 3_000);
   select(flightItem(run, ({ from }) => from === 2));
   await announces('Forwarded proposal (MsgProp)');
-  expect(cells('[data-field="entries"]')[2]).toContain('put a = 1');
+  expect(cells('[data-field="entries"]')[2]).toContain('put a 1');
 });
 
 it('blames a link’s fault only on the actions that are still in effect', () => {

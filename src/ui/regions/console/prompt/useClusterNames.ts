@@ -10,14 +10,18 @@ import type { NameSource } from './useLineEditor.ts';
 
 const SECOND = 1_000_000;
 
+/** A challenge hides explanations, but not the store. */
+export function useQuestionHidesNames(): boolean {
+  const isChallenge = usePageState((page) => page.challengeActions !== undefined);
+  return useIsQuestionOpen() && !isChallenge;
+}
+
 export function useClusterNames({ client, member, session }: ConsoleTab, known: SuggestionData): NameSource {
   const { pageState } = useApp();
   const run = useRun();
   const messages = useMessages().storeChart;
   const isOperatorView = useIsOperatorView();
-  // A challenge hides explanations, but not the store.
-  const isChallenge = usePageState((page) => page.challengeActions !== undefined);
-  const isHidden = useIsQuestionOpen() && !isChallenge;
+  const isHidden = useQuestionHidesNames();
   const version = useFrame(({ members, time }) =>
     session.input === '' ? '' : `${members[member - 1]?.appliedIndex} ${Math.floor(time / SECOND)}`,
   );

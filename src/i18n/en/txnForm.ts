@@ -1,0 +1,31 @@
+/** Messages of the console's txn form. */
+export const txnForm = {
+  title: 'Transaction',
+  open: 'Open the txn form',
+  parts: { compare: 'If', success: 'Then', failure: 'Else' },
+  add: (part: string) => `${part}: add a row`,
+  remove: 'Remove this row',
+  fields: {
+    target: 'Field to compare',
+    operator: 'Operator',
+    operation: 'Operation',
+    key: 'key',
+    prefix: 'prefix (empty: all keys)',
+    value: 'value',
+    number: 'number',
+    lease: 'lease ID',
+    revision: 'revision',
+  },
+  pick: { keys: 'Existing keys', leases: 'Existing leases' },
+  problems: {
+    key: 'Enter a key: etcd rejects an empty one.',
+    operand: 'Enter digits only (up to 15). A missing key has 0.',
+    revision: 'Enter digits only (up to 15).',
+    lease: 'Enter the hex ID that lease grant printed.',
+  },
+  omitted: (parts: readonly string[]) => `Left out, as shortened or not supported by this form: ${parts.join(', ')}`,
+  sendsTo: (member: string) => `Sends a txn to ${member}`,
+  clear: 'Clear',
+  close: 'Close',
+  run: 'Run',
+};
