@@ -1,6 +1,8 @@
 /** Recognizes a drill, which is a challenge with an incident report, however its run was opened. */
 import type { Run } from '../../../workers/index.ts';
-import { DEFAULT_KEY } from '../stores/pageState.ts';
+
+/** The key of the example puts. */
+export const DEFAULT_KEY = 'color';
 
 export function isDrill(run: Run): boolean {
   return run.state().annotations.challenge?.story !== undefined;

@@ -7,6 +7,7 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { deepEqual } from '../../../base/index.ts';
 import type { Action, ChallengeRules, ClientBridgeState, Mark } from '../../../workers/index.ts';
 import { DEFAULT_DRAWN, type Drawn, drawnIn, type Picture } from '../drawn/drawnParts.ts';
+import { DEFAULT_KEY } from '../run/drill.ts';
 import type { Subject } from './subject.ts';
 
 export type ChallengeActions = Pick<ChallengeRules, 'allowed' | 'hiddenActions'>;
@@ -83,9 +84,6 @@ export interface PageState {
   setEditedAnnotation(annotation: Mark | 'new' | undefined): void;
   answer(question: Mark, answer: number): void;
 }
-
-/** The key of the example puts. */
-export const DEFAULT_KEY = 'color';
 
 export type PageStateStore = StoreApi<PageState>;
 

@@ -3,7 +3,7 @@ import { readableKey } from '../../../../base/index.ts';
 import { contenderOf } from '../../../../view/index.ts';
 import type { SavedRun } from '../../../../workers/index.ts';
 import type { AppServices } from '../../../core/appContext.tsx';
-import { DEFAULT_KEY } from '../../../core/stores/pageState.ts';
+import { DEFAULT_KEY } from '../../../core/run/drill.ts';
 
 export function followFirstKey({ pageState }: Pick<AppServices, 'pageState'>, { journal }: SavedRun): void {
   const [key] = journal.flatMap(({ action }) => {
