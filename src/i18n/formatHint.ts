@@ -4,7 +4,7 @@ import type { Failure, Hint } from '../console/index.ts';
 import type { Messages } from './en/messages.ts';
 import { formatDiagnosis } from './formatDiagnosis.ts';
 import { formatResult } from './formatResult.ts';
-import { joinRich, propose, type RichText, toPlainText } from './richText/proposals.ts';
+import { joinRich, propose, proposeAs, type RichText, toPlainText } from './richText/proposals.ts';
 
 /** The console's advice, merged with the member diagnoses that the rest of the page also uses. */
 type Hints = Messages['consoleHints'] & Messages['diagnoses'];
@@ -51,8 +51,10 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
         '\n',
       );
     }
-    case 'leaseGranted':
-      return hints.leaseGranted(hint.id);
+    case 'leaseGranted': {
+      const others = ['timetolive', 'keep-alive', 'revoke'].map((name) => proposeAs(name, `lease ${name} ${hint.id}`));
+      return hints.leaseGranted(joinRich([propose(`put KEY VALUE --lease=${hint.id}`), ...others], ' · '));
+    }
     case 'noEndpoints':
       return hints.noEndpoints(hint.endpoints.join(','));
     case 'unset':

@@ -15,16 +15,13 @@ export const consoleHints = {
       'put pet cat': 'write a key',
       'get pet': 'read it',
       'del pet': 'delete it',
-      'get p --prefix': 'list keys',
       'watch pet': 'follow changes',
       'lease grant 60': 'expire keys',
       'txn…': 'if, then, else',
-      'lock job': 'take a lock',
     },
-    more: rich`All commands: ${propose('etcdctl help')} · Faults: ${propose('fault help')}`,
+    more: rich`All commands: ${propose('etcdctl help')}`,
   },
-  leaseGranted: (id: string) =>
-    rich`Attach a key: ${propose(`put KEY VALUE --lease=${id}`)} Then: ${propose(`lease timetolive ${id}`)} ${propose(`lease keep-alive ${id}`)} ${propose(`lease revoke ${id}`)}`,
+  leaseGranted: (steps: RichText) => rich`Next: ${steps}`,
   unknownCommand: (suggestions: readonly string[]) =>
     suggestions.length === 0
       ? rich`${propose('etcdctl help')} lists every command.`

@@ -3,13 +3,19 @@
 /** A command that the page offers to write into the prompt. */
 export interface CommandProposal {
   readonly line: string;
+  /** A shorter text for its button. */
+  readonly label: string;
 }
 
 export type RichText = string | readonly (string | CommandProposal)[];
 
 /** @param line a complete command, with its arguments quoted for the shell */
 export function propose(line: string): RichText {
-  return [{ line }];
+  return proposeAs(line, line);
+}
+
+export function proposeAs(label: string, line: string): RichText {
+  return [{ line, label }];
 }
 
 /** The tag for a template that contains proposals. */

@@ -16,16 +16,13 @@ export const consoleHints: typeof english = {
       'put pet cat': '写入 key',
       'get pet': '读取',
       'del pet': '删除',
-      'get p --prefix': '按前缀查',
       'watch pet': '监听变更',
       'lease grant 60': '创建租约',
       'txn…': '事务',
-      'lock job': '加锁',
     },
-    more: rich`全部命令：${propose('etcdctl help')} · 故障：${propose('fault help')}`,
+    more: rich`全部命令：${propose('etcdctl help')}`,
   },
-  leaseGranted: (id) =>
-    rich`绑定 key：${propose(`put KEY VALUE --lease=${id}`)} 之后可用：${propose(`lease timetolive ${id}`)} ${propose(`lease keep-alive ${id}`)} ${propose(`lease revoke ${id}`)}`,
+  leaseGranted: (steps) => rich`下一步：${steps}`,
   unknownCommand: (suggestions) =>
     suggestions.length === 0
       ? rich`输入 ${propose('etcdctl help')} 可查看所有命令。`

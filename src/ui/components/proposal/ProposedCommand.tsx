@@ -45,7 +45,7 @@ export function TextWithProposals({ text, tabStopCount }: { readonly text: RichT
   const parts = partsOf(text);
   const tabStops = parts.filter((part) => typeof part !== 'string').slice(0, tabStopCount);
   return parts.map((part) =>
-    typeof part === 'string' ? part : <ProposedCommand key={part.line} line={part.line} isTabStop={tabStops.includes(part)} />,
+    typeof part === 'string' ? part : <ProposedCommand key={part.line} {...part} isTabStop={tabStops.includes(part)} />,
   );
 }
 

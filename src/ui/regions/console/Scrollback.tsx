@@ -283,12 +283,14 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
   );
 }
 
-/** The scroll offset that shows the newest output. A hint gives way to the error that it explains. */
+/** The scroll offset that shows the newest output. A hint gives way to the line that it is about. */
 function endOffset(log: HTMLElement): number {
   const end = log.scrollHeight - log.clientHeight;
-  const error = log.lastElementChild?.previousElementSibling;
-  if (!error || !log.lastElementChild?.matches('[data-kind="stderr"] + [data-kind="hint"]')) return end;
-  return Math.min(end, offsetIn(log, error) - edgeHeight(log));
+  const subject = log.lastElementChild?.previousElementSibling;
+  if (!subject || !log.lastElementChild?.matches('[data-kind] + [data-kind="hint"]')) return end;
+  // A command that has scrolled out stays visible as the heading.
+  const first = subject.matches('[data-kind="echo"]') ? log.lastElementChild : subject;
+  return Math.min(end, offsetIn(log, first) - edgeHeight(log));
 }
 
 function sizeOf({ clientWidth, clientHeight, scrollHeight }: HTMLElement): string {

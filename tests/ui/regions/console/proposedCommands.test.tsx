@@ -92,5 +92,7 @@ it('guides only after a lone help or lease grant, with one tab stop', { tags: 'l
   const [, first, ...others] = proposals().filter((button) => !button.hasAttribute('tabindex'));
   expect([first?.textContent, others]).toEqual([`put KEY VALUE --lease=${id}`, []]);
   await act(async () => first?.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true })));
-  expect(document.activeElement?.textContent).toBe(`lease timetolive ${id}`);
+  expect(document.activeElement?.textContent).toBe('timetolive');
+  await press('timetolive');
+  expect(input().value).toBe(`lease timetolive ${id}`);
 });

@@ -31,7 +31,7 @@ function BasicHelp({ isNewest }: { readonly isNewest: boolean }) {
       <div className={styles.examples}>
         {Object.entries(examples).map(([line, purpose], at) => (
           <div key={line}>
-            <ProposedCommand line={line} isTabStop={isNewest && at === 0} /> {purpose}
+            <ProposedCommand line={line} isTabStop={isNewest && at === 0} /> <span>{purpose}</span>
           </div>
         ))}
       </div>
