@@ -105,7 +105,7 @@ export function CommandLine({
           suggestsOnTab={open}
         />
         {note !== '' && (
-          <span className={styles.note} role="status">
+          <span className={styles.note} role="status" data-clock-waits={note === messages.console.clockWaits || undefined}>
             {note}
           </span>
         )}

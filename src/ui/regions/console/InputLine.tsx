@@ -36,7 +36,7 @@ export function InputLine({ editor, label, above, placeholder, suggestsOnTab, on
       else if (control === 'r') search();
       else if (control === 'l') shell?.clear();
       else if (control === 'd' && element.value === '') shell?.endOfInput();
-      else if (isInterrupt(event) && element.selectionStart === element.selectionEnd) shell?.interrupt();
+      else if (isInterrupt(event)) shell?.interrupt();
       else return;
       event.preventDefault();
       return;
@@ -58,6 +58,16 @@ export function InputLine({ editor, label, above, placeholder, suggestsOnTab, on
       editor.selectAfterRender({ text, from: text.length, to: text.length });
     } else return;
     event.preventDefault();
+  };
+
+  /** The input shows a symbol for each newline, which a real shell would not understand. */
+  const onCopy = (event: ClipboardEvent<HTMLInputElement>) => {
+    const line = lineOf(event.currentTarget);
+    const selected = line.text.slice(line.from, line.to);
+    if (!selected.includes('\n')) return;
+    event.preventDefault();
+    event.clipboardData.setData('text/plain', selected);
+    if (event.type === 'cut') write(insert(line, ''));
   };
 
   const onPaste = (event: ClipboardEvent<HTMLInputElement>) => {
@@ -97,6 +107,8 @@ export function InputLine({ editor, label, above, placeholder, suggestsOnTab, on
         onClick={onOpen}
         onKeyDown={onKeyDown}
         onPaste={onPaste}
+        onCopy={onCopy}
+        onCut={onCopy}
         onSelect={(event) => editor.trackSelection(lineOf(event.currentTarget))}
       />
       {editor.usage !== '' && (
@@ -125,5 +137,10 @@ function controlKeyOf(event: KeyboardEvent): string | undefined {
 
 /** Whether this is Ctrl-C with no text selected to copy. */
 export function isInterrupt(event: KeyboardEvent): boolean {
-  return controlKeyOf(event) === 'c' && (getSelection()?.isCollapsed ?? true);
+  if (controlKeyOf(event) !== 'c') return false;
+  const { target } = event;
+  // The document's selection does not include that of an input.
+  return (
+    !(target instanceof HTMLInputElement && target.selectionStart !== target.selectionEnd) && (getSelection()?.isCollapsed ?? true)
+  );
 }

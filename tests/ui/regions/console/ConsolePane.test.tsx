@@ -255,6 +255,15 @@ it('a drill suggests only the names that the session has printed', { tags: 'long
   expect(suggested()).toEqual(['color']);
 });
 
+it('Ctrl-C copies a selected command with its real newlines, and keeps it', { tags: 'long' }, async () => {
+  await type('txn <<EOF⏎EOF');
+  input().select();
+  await press('c', { ctrlKey: true });
+  const clipboardData = new DataTransfer();
+  await act(async () => input().dispatchEvent(new ClipboardEvent('copy', { clipboardData, bubbles: true, cancelable: true })));
+  expect([clipboardData.getData('text/plain'), input().value]).toEqual(['txn <<EOF\nEOF', 'txn <<EOF⏎EOF']);
+});
+
 it('Tab on an empty line and Shift-Tab move the focus', { tags: 'long' }, async () => {
   await act(async () => input().focus());
   const tab = async (more: KeyboardEventInit = {}) => {

@@ -44,6 +44,7 @@ test('each usual flag is one of its command', () => {
 test('a suggestion replaces a selected placeholder, and a prefix gets no space', () => {
   const line = { text: 'put KEY VALUE', from: 4, to: 7 };
   expect(applyCompletion(line, line, ['a'])).toEqual({ text: 'put a VALUE', from: 6, to: 11 });
+  expect(applyCompletion(line, line, [])).toEqual({ ...line, from: 8, to: 13 });
   expect(applyCompletion({ ...line, text: 'get KEY' }, line, ["'任务/'"]).text).toBe("get '任务/'");
 });
 

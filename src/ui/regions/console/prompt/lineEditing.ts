@@ -47,12 +47,16 @@ export function insert(line: EditableLine, inserted: string): EditableLine {
   return { text: line.text.slice(0, line.from) + inserted + line.text.slice(line.to), from: at, to: at };
 }
 
-/** Replaces a word with the candidates' common prefix. A single candidate is inserted whole, followed by a space, and the next placeholder is selected. */
+/**
+ * Replaces a word with the candidates' common prefix. A single candidate is inserted whole, followed by a space. Once the word is
+ * complete, or has no candidate, the next placeholder is selected.
+ */
 export function applyCompletion(
   line: EditableLine,
   { from, to }: Omit<EditableLine, 'text'>,
   candidates: readonly string[],
 ): EditableLine {
+  if (candidates.length === 0) return { ...line, ...findPlaceholder(line.text, line.to) };
   const prefix = commonPrefix(candidates);
   if (candidates.length !== 1 && prefix.length <= line.from - from) return line;
   // No space after a flag's `=` or after a `/`, since the argument continues.

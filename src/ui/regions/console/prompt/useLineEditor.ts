@@ -79,7 +79,8 @@ export function useLineEditor(options: LineEditorOptions): LineEditor {
   if (listing !== undefined && (listing.input !== input || listing.scope !== source.scope)) setListing(undefined);
 
   function suggestFor({ text, from, to }: EditableLine, names: Names | undefined): Suggestions {
-    if (wantsInput(tab.session)) return NONE;
+    const isInsideWord = /\S/.test(text.charAt(to));
+    if (isInsideWord || wantsInput(tab.session)) return NONE;
     // After a trailing backslash, the line continues those above it.
     const above = tab.begun.endsWith('\\\n') ? tab.begun : '';
     const all = suggest(above + text, above.length + from, { ...source.known, ...names });
@@ -87,11 +88,11 @@ export function useLineEditor(options: LineEditorOptions): LineEditor {
   }
 
   const line = listing?.line ?? (selection?.text === input ? selection : { text: input, from: input.length, to: input.length });
-  // The caret may be inside a word, and a further line may be part of a string or a here-document.
-  const isAtWordEnd = line.text.charAt(line.to).trim() === '' && (tab.begun === '' || tab.begun.endsWith('\\\n'));
+  // A further line may be part of a string or a here-document.
+  const isCommand = tab.begun === '' || tab.begun.endsWith('\\\n');
   const suggestions =
     listing?.suggestions ??
-    (isAutomatic && isAtWordEnd ? suggestFor(line, found?.scope === source.scope ? found.names : undefined) : NONE);
+    (isAutomatic && isCommand ? suggestFor(line, found?.scope === source.scope ? found.names : undefined) : NONE);
 
   const query = listing === undefined ? suggestions.query : undefined;
   useThrottledLookup(query && JSON.stringify([query, source.scope, source.version]), async () => {
