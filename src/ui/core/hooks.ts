@@ -205,7 +205,7 @@ function useStore<S, T>(store: Pick<StoreApi<S>, 'subscribe' | 'getState'>, sele
 }
 
 /** @param source returns the same object until the state changes */
-function useSelected<S, T>(
+export function useSelected<S, T>(
   subscribe: (listener: () => void) => () => void,
   source: () => S,
   select: (state: S) => T,

@@ -4,7 +4,7 @@ import type { PageStateStore } from '../stores/pageState.ts';
 import { focusConsole } from './focusConsole.ts';
 import { isTxnSketch, openTxnForm } from './openTxnForm.ts';
 
-/** Call it from an event handler. @param client the session to use if it is idle; by default, the active one */
+/** Call it from an event handler. @param client the session to use unless it is blocked; by default, the active one */
 export function fillPrompt(app: { readonly pageState: PageStateStore }, line: string, client?: number): void {
   const { pageState } = app;
   // On a phone, a console that is the subject may be hidden behind the cluster diagram.

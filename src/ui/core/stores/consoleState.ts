@@ -46,6 +46,8 @@ export interface Consoles {
    * @returns its client number
    */
   activateIdle(member?: number): number;
+  /** Activates the session for the user's next command: the active one, unless its command blocks it or would read the line. */
+  activateForInput(): void;
   /** Expands the console and activates the other pane, which is opened first if there is only one. */
   activateOtherPane(): void;
   /** Runs the lines that are queued in a session in an idle one, and shows that. */

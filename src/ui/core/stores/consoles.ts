@@ -16,6 +16,7 @@ import {
   type SessionLine,
   type SessionState,
   type ShellOptions,
+  wantsInput,
   withMultilineInput,
 } from '../../../console/index.ts';
 import { createScripts } from '../../../shell/index.ts';
@@ -235,6 +236,10 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
         if (get().active === client || member !== undefined) get().activate(client);
         if (member !== undefined) get().setMember(client, member);
         return client;
+      },
+      activateForInput: () => {
+        const tab = tabOf(get().active);
+        if (tab === undefined || isBlocked(tab) || wantsInput(tab.session)) get().activate(get().activateIdle());
       },
       activateOtherPane: () => {
         const current = tabOf(get().active);

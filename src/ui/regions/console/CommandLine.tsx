@@ -1,5 +1,6 @@
 /** A pane's prompt: its sign, the input, the buttons beside it and the suggestions. */
 
+import { useStore } from 'zustand/react';
 import { deepEqual } from '../../../base/index.ts';
 import { membershipStatusOf, modelOf, servingMember } from '../../../view/index.ts';
 import { openTxnForm } from '../../core/actions/openTxnForm.ts';
@@ -38,7 +39,7 @@ interface CommandLineProps {
 export function CommandLine({
   inputRef,
   store,
-  tab,
+  tab: paneTab,
   open,
   summaries,
   name,
@@ -47,6 +48,8 @@ export function CommandLine({
   children,
 }: CommandLineProps) {
   const messages = useMessages();
+  // With the current input. A session that has just been closed is no longer in the store.
+  const tab = useStore(store, ({ tabs }) => tabs.find(({ client }) => client === paneTab.client)) ?? paneTab;
   const run = useRun();
   const phone = useMedia(PHONE);
   const atLive = useRunState((state) => state.atLive);

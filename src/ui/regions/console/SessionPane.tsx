@@ -1,7 +1,6 @@
 /** One pane of the console: a header with its session tabs, then the scrollback and prompt of the selected session. */
 
-import { type KeyboardEvent, memo, type ReactNode, useId, useRef } from 'react';
-import { deepEqual } from '../../../base/index.ts';
+import { type KeyboardEvent, type ReactNode, useId, useRef } from 'react';
 import { useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, useRun } from '../../core/hooks.ts';
 import { shortcutKeyOf } from '../../core/keyEvents.ts';
@@ -16,11 +15,6 @@ import { PendingRequest } from './PendingRequest.tsx';
 import { Scrollback } from './Scrollback.tsx';
 import { SessionTabs } from './SessionTabs.tsx';
 import { SlowPlaybackNotice } from './SlowPlaybackNotice.tsx';
-
-/** A keystroke changes only the session's input, which the scrollback does not show. */
-const MemoizedScrollback = memo(Scrollback, (a, b) =>
-  deepEqual(a, { ...b, tab: { ...b.tab, session: { ...b.tab.session, input: a.tab.session.input } } }),
-);
 
 interface SessionPaneProps {
   readonly store: ConsoleStore;
@@ -122,7 +116,7 @@ export function SessionPane({
       >
         {phone && open && !isOperatorView && <EndpointStatus summary={summary} member={tab.member} />}
         {open && (
-          <MemoizedScrollback
+          <Scrollback
             key={tab.client}
             tab={tab}
             names={summaries.map((each) => each.name)}

@@ -1,10 +1,12 @@
 /** Subscribes to the console sessions of the current run, and keeps the language of the console registry current. */
-import { useEffect, useSyncExternalStore } from 'react';
+import { useEffect } from 'react';
+import { deepEqual } from '../../../base/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useLanguage, useRun } from '../../core/hooks.ts';
+import { useLanguage, useRun, useSelected } from '../../core/hooks.ts';
 import type { ConsoleStore, Consoles } from '../../core/stores/consoles.ts';
 import { consoleRegistryOf } from './appConsoles.ts';
 
+/** A keystroke renders only the prompt, so the sessions' `input` may be out of date here. */
 export function useConsoles(): { readonly store: ConsoleStore; readonly consoles: Consoles } {
   const messages = useMessages();
   const language = useLanguage();
@@ -12,5 +14,20 @@ export function useConsoles(): { readonly store: ConsoleStore; readonly consoles
   const registry = consoleRegistryOf(useApp(), messages);
   useEffect(() => registry.setMessages(messages, language), [registry, messages, language]);
   const store = registry.storeFor(run);
-  return { store, consoles: useSyncExternalStore(store.subscribe, store.getState) };
+  return {
+    store,
+    consoles: useSelected(
+      store.subscribe,
+      store.getState,
+      (state) => state,
+      (a, b) => deepEqual(withoutInput(a), withoutInput(b)),
+    ),
+  };
+}
+
+function withoutInput(consoles: Consoles): object {
+  return {
+    ...consoles,
+    tabs: consoles.tabs.map((tab) => ({ ...tab, session: { ...tab.session, input: tab.session.input !== '' } })),
+  };
 }

@@ -57,12 +57,12 @@ export function usePromptHandle(store: ConsoleStore, focusInput: () => void): vo
 }
 
 function writeLine(store: ConsoleStore, line: string, preferred: number, isLive: boolean): void {
-  const { activate, activateIdle, add, setOpen, shell } = store.getState();
+  const { activate, activateForInput, add, setOpen, shell } = store.getState();
   const last = shell(preferred)?.state().lines.at(-1);
   // A put that waits for its missing value has sent nothing, and its correction takes its place.
   if (isLive && last?.kind === 'hint' && last.hint.code === 'missingValue') shell(preferred)?.interrupt();
   if (shell(preferred) !== undefined) activate(preferred);
-  activate(activateIdle());
+  activateForInput();
   // The line must not continue an unfinished command.
   if (shell(store.getState().active)?.pendingLines() !== '') add();
   setOpen(true);

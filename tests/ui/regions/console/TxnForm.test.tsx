@@ -70,6 +70,9 @@ it('runs a txn as a command, and keeps its draft', { tags: 'long' }, async () =>
   await pass(app, 0.1);
   expect(document.querySelector('[aria-label="Existing keys"]')).toBeNull();
 
+  // It stays behind a request in flight, so that the two keep their order.
+  consolesOf(app).getState().submit(1, 'put seat taken');
   fillPrompt(app, 'get seat');
+  expect(consolesOf(app).getState().active).toBe(1);
   expect(document.activeElement).toHaveProperty('value', 'get seat');
 });

@@ -14,7 +14,7 @@ interface HintTextProps {
   readonly isNewest: boolean;
 }
 
-/** Memoized, because the scrollback renders on every keystroke. */
+/** Memoized, because the scrollback renders with each line of output. */
 export const HintText = memo(function HintText({ hint, typed, isNewest }: HintTextProps) {
   const messages = useMessages();
   if (hint.code === 'basicHelp') return <BasicHelp isNewest={isNewest} />;

@@ -32,13 +32,13 @@ export function useTxnForm(store: ConsoleStore, focusInput: () => void): ReactNo
 
   useLayoutEffect(() => {
     if (!isOpen) return;
-    const { active, shell, activate, activateIdle, setOpen } = store.getState();
+    const { active, shell, activateForInput, setOpen } = store.getState();
     const session = shell(active)?.state();
     // The form replaces a `txn` that is waiting for its lines.
     const isReadingTxn =
       session !== undefined && wantsInput(session) && parseEtcdctlLine(session.running?.line ?? '')?.name === 'txn';
     if (isReadingTxn && runs.getState().run.state().atLive) shell(active)?.interrupt();
-    activate(activateIdle());
+    activateForInput();
     setOpen(true);
     const hide = () => pageState.setState({ txnForm: undefined });
     const subscriptions = [
