@@ -13,7 +13,6 @@ import {
   type MemberUrls,
   type MultilineShell,
   requeueRunningCommand,
-  type SessionLine,
   type SessionState,
   type ShellOptions,
   wantsInput,
@@ -38,6 +37,7 @@ import {
 } from './consolePanes.ts';
 import type { ConsoleStore, Consoles, ConsoleTab, Sessions } from './consoleState.ts';
 import { memberOfNamedClient } from './namedClients.ts';
+import { unreadError } from './sessionLines.ts';
 import { submitTyped } from './sideConsoles.ts';
 
 export type { ConsoleStore, Consoles, ConsoleTab, Sessions };
@@ -366,30 +366,6 @@ function otherMember(run: Run, taken: number, preferred: number | undefined): nu
 /** A session has exactly one endpoint. */
 function endpointsOf(run: Run, member: number): readonly string[] {
   return [`${run.frame().members[member - 1]?.name ?? `n${member}`}:2379`];
-}
-
-/** The latest command's last line on stderr, if the user has not seen it. */
-export function unreadError({ session, seen }: ConsoleTab): string | undefined {
-  const command = session.lines.at(-1)?.command;
-  const error = session.lines.findLast((line) => line.kind === 'stderr' && line.text !== '' && !isLogOrProgressLine(line.text));
-  return error?.kind === 'stderr' && error.command === command && error.number >= seen ? error.text : undefined;
-}
-
-/** Ordinal of the member that the session was connected to at a line. */
-export function memberAtLine(tab: ConsoleTab, line: number): number {
-  return tab.asked.findLast((each) => each.fromLine <= line)?.member ?? tab.member;
-}
-
-/** Numbers of the lines that a command read from stdin, which are shown without a prompt. Blank lines start no command. */
-export function linesReadByCommands(lines: readonly SessionLine[]): ReadonlySet<number> {
-  const begun = new Set<number>();
-  const read = new Set<number>();
-  for (const line of lines) {
-    if (line.kind !== 'echo') continue;
-    if (begun.has(line.command)) read.add(line.number);
-    else if (line.text.trim() !== '') begun.add(line.command);
-  }
-  return read;
 }
 
 /** The key of the last line that puts, gets or deletes a single key, if there is one. */

@@ -2,7 +2,8 @@
 import { utf8Encode } from '../../../base/index.ts';
 import type { FinishedCommand, Hint, SessionLine, SessionState } from '../../../console/index.ts';
 import type { KeptLine, SavedConsoleTab } from '../../../workers/index.ts';
-import { type ConsoleTab, linesReadByCommands, memberAtLine } from '../../core/stores/consoles.ts';
+import type { ConsoleTab } from '../../core/stores/consoles.ts';
+import { linesReadByCommands, memberAtLine } from '../../core/stores/sessionLines.ts';
 
 /** Limits for the lines of all consoles together. */
 interface LineBudget {

@@ -10,10 +10,10 @@ import {
   type ConsoleOptions,
   type ConsoleStore,
   createConsoles,
-  memberAtLine,
   onCommandFailure,
   type Sessions,
 } from '../../../../src/ui/core/stores/consoles.ts';
+import { memberAtLine } from '../../../../src/ui/core/stores/sessionLines.ts';
 import { createSceneRun, openInlineRun, put } from '../../inlineRun.ts';
 
 interface PendingCall {

@@ -1,0 +1,27 @@
+/** Queries over the lines of a console session. */
+import { isLogOrProgressLine, type SessionLine } from '../../../console/index.ts';
+import type { ConsoleTab } from './consoleState.ts';
+
+/** The latest command's last line on stderr, if the user has not seen it. */
+export function unreadError({ session, seen }: ConsoleTab): string | undefined {
+  const command = session.lines.at(-1)?.command;
+  const error = session.lines.findLast((line) => line.kind === 'stderr' && line.text !== '' && !isLogOrProgressLine(line.text));
+  return error?.kind === 'stderr' && error.command === command && error.number >= seen ? error.text : undefined;
+}
+
+/** Ordinal of the member that the session was connected to at a line. */
+export function memberAtLine(tab: ConsoleTab, line: number): number {
+  return tab.asked.findLast((each) => each.fromLine <= line)?.member ?? tab.member;
+}
+
+/** Numbers of the lines that a command read from stdin, which are shown without a prompt. Blank lines start no command. */
+export function linesReadByCommands(lines: readonly SessionLine[]): ReadonlySet<number> {
+  const begun = new Set<number>();
+  const read = new Set<number>();
+  for (const line of lines) {
+    if (line.kind !== 'echo') continue;
+    if (begun.has(line.command)) read.add(line.number);
+    else if (line.text.trim() !== '') begun.add(line.command);
+  }
+  return read;
+}
