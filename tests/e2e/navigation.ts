@@ -11,7 +11,7 @@ const button = (page: Page, name: string | RegExp) => page.getByRole('button', {
 
 // The top bar
 
-export const helpButton = (page: Page) => button(page, 'Help');
+export const helpButton = (page: Page) => button(page, /^Help$/);
 
 /** Switches between English and Chinese. */
 export async function switchLanguage(page: Page, to: Language): Promise<void> {

@@ -91,7 +91,7 @@ test('the console fits above the keyboard, with all session tabs and the member 
     const box = await element.boundingBox();
     return box === null ? Number.NaN : box.y + box.height;
   };
-  await expect.poll(() => bottom(page.getByRole('toolbar', { name: 'Keys' }))).toBeLessThanOrEqual(visibleHeight);
+  await expect.poll(() => bottom(page.getByRole('toolbar', { name: 'Suggestions' }))).toBeLessThanOrEqual(visibleHeight);
   expect(await bottom(prompt(page))).toBeLessThan(visibleHeight);
   await typeLine(page, 'watch "/cron/jobs/" --prefix');
   await advanceBy(page, 100_000);
@@ -130,8 +130,8 @@ test('a put, its response and the end of the help are visible above the keyboard
   await typeLine(page, 'get greeting');
   await advanceBy(page, 1_000_000);
   await expect(log.getByText('hello', { exact: true })).toBeInViewport({ ratio: 1 });
-  const keys = await page.getByRole('toolbar', { name: 'Keys' }).boundingBox();
-  expect((keys?.y ?? 0) + (keys?.height ?? 0)).toBeLessThanOrEqual(195);
+  const row = await page.getByRole('toolbar', { name: 'Suggestions' }).boundingBox();
+  expect((row?.y ?? 0) + (row?.height ?? 0)).toBeLessThanOrEqual(195);
   await page.getByRole('button', { name: 'Done' }).tap();
   await inPage(page, (run) => void run.act({ type: 'crash', member: 1 }));
   await advanceBy(page, 10_000);

@@ -14,5 +14,5 @@ it('gives the chosen speed and the followed key to a branch, but not to another 
   showBranch(app, createSceneRun('single'), false);
   expect(inherited()).toEqual([1 / 50, 'old']);
   resetCluster(app, 1);
-  expect(inherited()).toEqual(['auto', 'color']);
+  expect(inherited()).toEqual(['auto', '']);
 });
