@@ -50,6 +50,13 @@ const MISTAKES: readonly (readonly [typed: string, ...proposed: string[]])[] = [
   ['get a —prefix', 'get a --prefix'],
   ['put a “b c”', "put a 'b c'"],
   ['put a b c', 'put a "b c"'],
+  ['etcdctl --endpoints n1:2379 put a b c --prev-kv --lease=0', 'put a "b c" --endpoints=n1:2379 --prev-kv --lease=0'],
+  ['put -w json -- -a b c', 'put --write-out=json -- -a "b c"'],
+  ['put a=1 --lease=0', 'put a 1 --lease=0', 'put --help'],
+  ['etcdctl --endpoints=n1:2379 set a 1', 'put a 1 --endpoints=n1:2379'],
+  ['etcdctl --endpoints=n1:2379 delete a', 'del a --endpoints=n1:2379'],
+  ['put a {"x": 1} --prev-kv', `put a '{"x": 1}' --prev-kv`],
+  ['put\u3000a\u3000"1\u30002"', 'put a "1\u30002"'],
   ['put a -5', 'put a -- -5'],
   ['put ID', "put 'ID' VALUE", 'put --help'],
   ["delete 'a `b`{prompt} $c'", "del 'a `b`{prompt} $c'"],
@@ -66,6 +73,12 @@ it.each(MISTAKES)('corrects %s', async (typed, ...proposed) => {
   const { hints } = await openTerminal()(typed);
   expect(hints).not.toEqual([]);
   expect(hints.flatMap((hint) => proposalsOf(hint, typed))).toEqual(proposed);
+});
+
+it('proposes --prefix for the start of a key', async () => {
+  const enter = openTerminal();
+  await enter('put color red');
+  expect((await enter('get col')).hints.flatMap((hint) => proposalsOf(hint, 'get col'))).toEqual(['get col --prefix']);
 });
 
 function findInFiles(folder: string, extension: string, pattern: RegExp): string[] {

@@ -109,7 +109,7 @@ function* readOperation(context: CommandContext, line: Bytes, isLast: boolean): 
   const name = commandName(path);
   const operation = { name, flags: flags.value, args: flags.value.args };
   const lookalike = lookalikeIn(utf8Decode(line));
-  yield* emitHint(lookalike === undefined ? hintForIgnoredArguments(name, operation.args) : lookalikeHint(lookalike));
+  yield* emitHint(lookalike === undefined ? hintForIgnoredArguments(name, flags.value) : lookalikeHint(lookalike));
   if (name === 'get') return yield* getRequest(operation);
   if (name === 'del') return yield* delRequest(operation);
   return yield* putRequest(operation, noValue);

@@ -3,6 +3,7 @@ import type { Hint } from '../program/hints.ts';
 import { parseEtcdctlLine } from './classifyLine.ts';
 import { maskQuoted } from './detectExpansions.ts';
 import { replaceLookalikes } from './lookalikeCharacters.ts';
+import { quoteWord } from './tokenize.ts';
 
 /** Only lines whose command and flags etcdctl can parse are returned. */
 export function correctedLines(typed: string, hint: Hint): readonly string[] {
@@ -29,10 +30,19 @@ function candidates(line: string, hint: Hint): readonly string[] {
     case 'decimalId':
       return [replaceWord(line, BigInt(`0x${hint.hex}`).toString(), hint.hex)];
     case 'lookalike':
-      return [replaceLookalikes(line)];
+      return [replaceLookalikes(hint.meant === ' ' ? withAsciiSpaces(line) : line)];
+    case 'dropped':
+      return hint.instead === undefined ? [line.replace(/(?<= )[{[].*[}\]](?= -|$)/, quoteWord)] : [];
+    case 'noSuchKey':
+      return /[#\n]| -- /.test(line) ? [] : [`${line} --prefix`];
     default:
       return [];
   }
+}
+
+function withAsciiSpaces(line: string): string {
+  const masked = maskQuoted(line);
+  return line.replace(/[^\S\n]/g, (space, at: number) => (masked[at] === space ? ' ' : space));
 }
 
 /** Replaces an unquoted word, or one side of `--flag=value`. If it occurs more than once, the line stays. */

@@ -1,8 +1,11 @@
 /** Hints that give the line which was probably meant, for the mistakes that people bring from other tools. */
 
+import { utf8Decode } from '../../base/index.ts';
 import type { Hint } from '../program/hints.ts';
 import { COMMAND_NAMES, type CommandSpec } from './commandTable.ts';
+import { maskQuoted } from './detectExpansions.ts';
 import { nearest } from './findCommand.ts';
+import type { ParsedFlags } from './flags.ts';
 import { quoteFlag, replacementCommand, replacementFlag } from './legacyCommands.ts';
 import { asLiteral } from './placeholders.ts';
 
@@ -105,12 +108,25 @@ function secondsIn(duration: string): number | undefined {
 }
 
 /** `put KEY` or `put KEY=VALUE`. */
-export function hintForMissingValue(key: string): Hint {
-  const [, name, value] = /^([^=]+)=(.+)$/s.exec(key) ?? [];
-  return {
-    code: 'missingValue',
-    instead: `put ${key.startsWith('-') || value?.startsWith('-') ? '-- ' : ''}${asLiteral(quoteFlag(name ?? key))} ${quoteFlag(value ?? 'VALUE')}`,
-  };
+export function hintForMissingValue(flags: ParsedFlags): Hint {
+  const key = utf8Decode(flags.args[0] ?? '');
+  const [, name = key, value = 'VALUE'] = /^([^=]+)=(.+)$/s.exec(key) ?? [];
+  return { code: 'missingValue', instead: withFlags(putLine(asLiteral(quoteFlag(name)), quoteFlag(value)), flags) };
+}
+
+/** The key and the value are already quoted. */
+export function putLine(key: string, value: string): string {
+  return `put ${[key, value].some((word) => /^['"]?-/.test(word)) ? '-- ' : ''}${key} ${value}`;
+}
+
+/** Adds the typed line's flags to its correction, which would otherwise lose its lease, endpoint or user. */
+export function withFlags(line: string, { values, lists }: ParsedFlags): string {
+  const flags = [...new Set([...values.keys(), ...lists.keys()])].map((name) => {
+    const value = lists.get(name)?.join() ?? values.get(name) ?? '';
+    return ` ${quoteFlag(value === 'true' ? `--${name}` : `--${name}=${utf8Decode(value)}`)}`;
+  });
+  const end = maskQuoted(line).search(/ -- |$/);
+  return line.slice(0, end) + flags.join('') + line.slice(end);
 }
 
 function lineOf(words: readonly string[]): string {

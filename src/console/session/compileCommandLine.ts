@@ -49,7 +49,7 @@ import { API_VERSION, ETCDCTL_VERSION, fallbackHelpTexts, renderHelp } from '../
 import { formatMissingProgram, hintForProgram, isHostProgram } from '../parse/hostPrograms.ts';
 import { replacementCommand, replacementFlag, toEtcdutlCommand } from '../parse/legacyCommands.ts';
 import { stripWrappers } from '../parse/normalizeInvocation.ts';
-import { hintForCommand, hintForFlag, hintForSubcommand, suggestName } from '../parse/suggestCommands.ts';
+import { hintForCommand, hintForFlag, hintForSubcommand, suggestName, withFlags } from '../parse/suggestCommands.ts';
 import { tokenize } from '../parse/tokenize.ts';
 import { changeVariables } from '../parse/variables.ts';
 import { type ExitCode, emitHint, type Program, print, printError, type Steps } from '../program/effects.ts';
@@ -166,13 +166,7 @@ export function* etcdctl(args: readonly string[], options: CommandOptions): Prog
     const suggestionText =
       suggestions.length === 0 ? '' : `\n\nDid you mean this?\n${suggestions.map((name) => `\t${name}\n`).join('')}`;
     yield* printError(`Error: unknown command ${goQuote(typed)} for "etcdctl"${suggestionText}\nRun 'etcdctl --help' for usage.\n`);
-    const line = args.slice(args.indexOf(utf8Decode(typed)));
-    const replacement = replacementCommand(line);
-    yield* emitHint(
-      replacement === undefined
-        ? (hintForCommand(line) ?? { code: 'unknownCommand', typed, suggestions })
-        : oldApi(utf8Decode(typed), replacement),
-    );
+    yield* emitHint(hintForOtherName(args, utf8Decode(typed)) ?? { code: 'unknownCommand', typed, suggestions });
     return EXIT.error;
   }
   const { path, firstArgument } = found.value;
@@ -213,7 +207,7 @@ export function* etcdctl(args: readonly string[], options: CommandOptions): Prog
   const command = COMMANDS.get(name);
   assert(command !== undefined, 'every command of the table is there', { name });
   const exit = yield* command(context);
-  if (exit === EXIT.success) yield* emitHint(hintForIgnoredArguments(name, flags.value.args));
+  if (exit === EXIT.success) yield* emitHint(hintForIgnoredArguments(name, flags.value));
   return exit;
 }
 
@@ -222,6 +216,17 @@ function* reportMissingProgram(words: readonly string[]): Program {
   yield* printError(utf8Encode(formatMissingProgram(words)));
   yield* emitHint(hintForProgram(words));
   return 127;
+}
+
+/** A legacy command or a synonym. Its replacement keeps the global flags that precede it. */
+function hintForOtherName(args: readonly string[], typed: string): Hint | undefined {
+  const at = args.indexOf(typed);
+  const leading = parseFlags(visibleFlags([ROOT]), args.slice(0, at).map(utf8Encode));
+  const withLeading = (line: string): string => (leading.ok && line !== '' ? withFlags(line, leading.value) : line);
+  const replacement = replacementCommand(args.slice(at));
+  if (replacement !== undefined) return oldApi(typed, withLeading(replacement));
+  const hint = hintForCommand(args.slice(at));
+  return hint?.code === 'meant' ? { ...hint, line: withLeading(hint.line) } : hint;
 }
 
 function oldApi(typed: string, replacement: string): Hint {

@@ -1,5 +1,3 @@
-/** Hints that say what a typed line is missing: a key, or input that the command would otherwise take from the next lines. */
-import { utf8Decode } from '../../base/index.ts';
 import { parseEtcdctlLine } from '../parse/classifyLine.ts';
 import { hintForMissingValue } from '../parse/suggestCommands.ts';
 import type { Hint } from '../program/hints.ts';
@@ -14,7 +12,7 @@ export function withInputHint(line: string, io: ProgramIo): ProgramIo {
       if (waiting?.for === 'input' && !waiting.secret && !hasWaited) {
         hasWaited = true;
         const parsed = parseEtcdctlLine(line);
-        if (parsed?.name === 'put') io.hint(hintForMissingValue(utf8Decode(parsed.flags.args[0] ?? '')));
+        if (parsed?.name === 'put') io.hint(hintForMissingValue(parsed.flags));
         else if (parsed?.name === 'txn') io.hint({ code: 'txnInput' });
       }
       io.waiting?.(waiting);
