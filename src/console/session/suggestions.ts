@@ -60,10 +60,12 @@ export function suggest(line: string, cursor: number, known: SuggestionData): Su
   const offer = (items: readonly Suggestion[], usage = ''): Suggestions => ({ from, to, query, items, usage });
   if (position === undefined) return offer(completion.candidates.map(word));
 
+  // The form writes a command of its own, which would lack the typed flags.
+  const forms = position.flags.length === 0 ? [TXN_FORM] : [];
   if (position.name === '' && position.slot === 'argument') {
-    if (typed === '') return offer(COMMON_COMMANDS.map((name) => (name === 'txn' ? TXN_FORM : word(name))));
+    if (typed === '') return offer(COMMON_COMMANDS.map((name) => (name === 'txn' ? (forms[0] ?? word(name)) : word(name))));
     const names = withFirst(COMMON_COMMANDS, completion.candidates);
-    return offer(names.flatMap((name) => (name === 'txn' ? [TXN_FORM, word(name)] : [word(name)])));
+    return offer(names.flatMap((name) => (name === 'txn' ? [...forms, word(name)] : [word(name)])));
   }
 
   const missing = missingArguments(position, typed);
@@ -76,7 +78,7 @@ export function suggest(line: string, cursor: number, known: SuggestionData): Su
   if (position.slot === 'argument' && typed === '' && missing.length === 0 && position.name in USUAL_FLAGS) {
     const items = flagTexts.flatMap((flag) => (flag === '--lease=' ? leaseFlags : [flag])).map(word);
     const leaseQuery = flagTexts.includes('--lease=') ? ({ kind: 'leases', prefix: '' } as const) : undefined;
-    return { ...offer(position.name === 'txn' ? [TXN_FORM, ...items] : items, usage), query: leaseQuery };
+    return { ...offer(position.name === 'txn' ? [...forms, ...items] : items, usage), query: leaseQuery };
   }
   if (query?.kind === 'keys' && position.slot === 'argument') {
     const keys = known.keys.filter((key) => key.startsWith(query.prefix));

@@ -146,10 +146,11 @@ export function complete(line: string, cursor: number, known: CompletionData): C
   const rest = typed.slice(head.length);
   const labels = source === 'members' ? known.memberNames : undefined;
   const fits = (candidate: string) => candidate.startsWith(rest) || labels?.get(candidate)?.startsWith(rest) === true;
+  const isReadAsFlag = (candidate: string) => suggestions.position?.slot === 'argument' && /^-./.test(candidate);
   const fitting = [...new Set(available.filter((candidate) => fits(candidate) && head + candidate !== ''))];
   const candidates = (suggestions.isOrdered === true ? fitting : fitting.sort(byText))
     .slice(0, MAX_CANDIDATES)
-    .map((candidate) => quoteAfter(head, candidate));
+    .map((candidate) => (isReadAsFlag(candidate) ? '-- ' : '') + quoteAfter(head, candidate));
   return {
     from,
     to: cursor,

@@ -1,11 +1,11 @@
 /** The console's text input, with shell key bindings, history and Tab completion. Enter or a multi-line paste runs the command. */
 
-import { type ClipboardEvent, type KeyboardEvent, useRef } from 'react';
+import { type ChangeEvent, type ClipboardEvent, type KeyboardEvent, useRef } from 'react';
 import { encodeNewlines, wantsInput, wantsSecret } from '../../../console/index.ts';
 import { useHeldKey } from '../../core/keyboardShortcuts.ts';
 import { shortcutKeyOf } from '../../core/keyEvents.ts';
 import styles from './ConsolePane.module.css';
-import { editByControl, type HistoryMatch, insert, lineOf, searchHistory } from './prompt/lineEditing.ts';
+import { editByControl, type HistoryMatch, insert, lineOf, searchHistory, skipToPlaceholder } from './prompt/lineEditing.ts';
 import type { LineEditor } from './prompt/useLineEditor.ts';
 
 export function InputLine({ editor, label, above, placeholder, suggestsOnTab, onOpen }: InputLineProps) {
@@ -60,6 +60,24 @@ export function InputLine({ editor, label, above, placeholder, suggestsOnTab, on
     event.preventDefault();
   };
 
+  const onChange = ({ currentTarget: element, nativeEvent }: ChangeEvent<HTMLInputElement>) => {
+    // An input method's unfinished text may contain spaces.
+    const isTyped = nativeEvent instanceof InputEvent && nativeEvent.inputType === 'insertText' && !nativeEvent.isComposing;
+    const skipped = isTyped ? skipToPlaceholder(lineOf(element)) : undefined;
+    if (skipped !== undefined) {
+      element.value = encodeNewlines(skipped.text);
+      element.setSelectionRange(skipped.from, skipped.to);
+    }
+    const line = lineOf(element);
+    // Typing overrides a pending caret position.
+    editor.selectAfterRender(undefined);
+    // An input method's text arrives without a key press.
+    onOpen();
+    onTyping?.(line.text !== '');
+    editor.trackSelection(line);
+    shell?.edit(line.text);
+  };
+
   /** The input shows a symbol for each newline, which a real shell would not understand. */
   const onCopy = (event: ClipboardEvent<HTMLInputElement>) => {
     const line = lineOf(event.currentTarget);
@@ -94,14 +112,7 @@ export function InputLine({ editor, label, above, placeholder, suggestsOnTab, on
         spellCheck={false}
         enterKeyHint="send"
         data-waiting={session.running !== undefined || undefined}
-        onChange={(event) => {
-          // Typing overrides a pending caret position.
-          editor.selectAfterRender(undefined);
-          // An input method's text arrives without a key press.
-          onOpen();
-          onTyping?.(event.currentTarget.value !== '');
-          shell?.edit(lineOf(event.currentTarget).text);
-        }}
+        onChange={onChange}
         onFocus={() => !isTabbing() && onOpen()}
         onBlur={() => onTyping?.(false)}
         onClick={onOpen}

@@ -61,9 +61,11 @@ it('fills the prompt from another tab, and selects one placeholder after the oth
   await act(async () => app.pageState.getState().setTab('store'));
   await press('put');
   expect([input().value, selected(), printed(app, ['echo'])]).toEqual(['put KEY VALUE', 'KEY', '']);
-  input().setSelectionRange(7, 7);
-  await act(async () => input().dispatchEvent(new InputEvent('beforeinput', { inputType: 'insertText', data: ' ' })));
-  expect(selected()).toBe('VALUE');
+  // A predictive keyboard inserts a word with its space. React notices only a value that is set through the native setter.
+  Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set?.call(input(), 'put foo  VALUE');
+  input().setSelectionRange(8, 8);
+  await act(async () => input().dispatchEvent(new InputEvent('input', { inputType: 'insertText', data: 'foo ', bubbles: true })));
+  expect([input().value, selected()]).toEqual(['put foo VALUE', 'VALUE']);
 });
 
 it('replaces a put that waits for its value, but leaves a watch running', { tags: 'long' }, async () => {

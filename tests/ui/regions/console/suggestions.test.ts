@@ -27,6 +27,7 @@ test.each([
   ['lease grant ', '', '<ttl>'],
   ['lease revoke ', 'b2, a1', '<leaseID>'],
   ['txn ', 'txn…, -i', '[-i]'],
+  ['etcdctl --endpoints=n2:2379 tx', 'txn', ''],
   ['echo ', '', ''],
   ['get a | ', '', ''],
 ])('%j', (line, texts, usage) => {
@@ -46,6 +47,18 @@ test('a suggestion replaces a selected placeholder, and a prefix gets no space',
   expect(applyCompletion(line, line, ['a'])).toEqual({ text: 'put a VALUE', from: 6, to: 11 });
   expect(applyCompletion(line, line, [])).toEqual({ ...line, from: 8, to: 13 });
   expect(applyCompletion({ ...line, text: 'get KEY' }, line, ["'任务/'"]).text).toBe("get '任务/'");
+});
+
+test.each([
+  ['get 配', "get '配置/'"],
+  ["get '配", "get '配置/"],
+])('Tab completes %j to %j', (text, completed) => {
+  const line = { text, from: text.length, to: text.length };
+  expect(applyCompletion(line, { ...line, from: 4 }, ["'配置/甲'", "'配置/乙'"]).text).toBe(completed);
+});
+
+test('a key that starts with a dash follows --', () => {
+  expect(['get ', 'get -- '].map((line) => textsAt(line, { ...KNOWN, keys: ['-n'] }))).toEqual([['-- -n'], ['-n']]);
 });
 
 test('10,000 keys with one prefix do not hide the prefixes after them', () => {
