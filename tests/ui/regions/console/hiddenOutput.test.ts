@@ -42,5 +42,6 @@ it('counts the columns that are not wholly in view', () => {
 it('counts a command’s hidden output apart from earlier lines', () => {
   const lines = linesOf('$ put a 1\nOK\n$ get a\na\n1');
   expect(headingOf(lines, [1, 2, 3, 4])).toMatchObject({ command: { text: '$ get a' }, outputCount: 1, earlierCount: 2 });
+  expect(headingOf(lines, [1, 1, 1]), 'a command of several lines').toMatchObject({ outputCount: 2, earlierCount: 0 });
   expect(headingOf(lines, [1])).toMatchObject({ command: { text: '$ put a 1' }, outputCount: 0, earlierCount: 0 });
 });

@@ -5,7 +5,7 @@ import type { SessionLine } from '../../../../console/index.ts';
 const LEADING_PX = 3;
 
 export interface HiddenLines {
-  /** Numbers of the rendered lines that are wholly or partly above the view. */
+  /** Numbers of the rendered lines that are wholly or partly above the view. A multi-line command has one for each of its lines. */
   readonly above: readonly number[];
   readonly belowCount: number;
 }
@@ -20,22 +20,37 @@ export function edgeHeight(log: HTMLElement): number {
 export function measureHiddenLines(log: HTMLElement): HiddenLines {
   if (log.scrollHeight <= log.clientHeight) return NO_HIDDEN_LINES;
   const view = log.getBoundingClientRect();
-  const lines = [...log.querySelectorAll<HTMLElement>('[data-line]:not(.visually-hidden > *)')].map((line) => ({
-    number: Number(line.dataset.line),
-    box: line.getBoundingClientRect(),
-  }));
+  const lines = [...log.querySelectorAll<HTMLElement>('[data-line]:not(.visually-hidden > *)')].flatMap(rowsOf);
   const edge = edgeHeight(log);
-  const beyond = (insetOf: (box: DOMRect) => number): readonly number[] =>
-    lines.some(({ box }) => insetOf(box) < -LEADING_PX)
-      ? lines.filter(({ box }) => insetOf(box) < edge - LEADING_PX).map(({ number }) => number)
+  const beyond = (insetOf: (row: Row) => number): readonly number[] =>
+    lines.some((row) => insetOf(row) < -LEADING_PX)
+      ? lines.filter((row) => insetOf(row) < edge - LEADING_PX).map(({ number }) => number)
       : [];
   return { above: beyond(({ top }) => top - view.top), belowCount: beyond(({ bottom }) => view.bottom - bottom).length };
+}
+
+interface Row {
+  readonly number: number;
+  readonly top: number;
+  readonly bottom: number;
+}
+
+/** A multi-line command is one element. Its lines are taken to be equally high. */
+function rowsOf(line: HTMLElement): readonly Row[] {
+  const { top, height } = line.getBoundingClientRect();
+  const count = line.dataset.kind === 'echo' ? line.textContent.split('\n').length : 1;
+  const offset = (row: number): number => top + (height * row) / count;
+  return Array.from({ length: count }, (_, row) => ({
+    number: Number(line.dataset.line),
+    top: offset(row),
+    bottom: offset(row + 1),
+  }));
 }
 
 export interface CommandHeading {
   /** The command that printed the last hidden line. */
   readonly command: SessionLine | undefined;
-  /** Hidden lines of its output. */
+  /** Hidden lines of its input and output. */
   readonly outputCount: number;
   /** Lines before it. */
   readonly earlierCount: number;
@@ -47,9 +62,10 @@ export function headingOf(lines: readonly SessionLine[], hidden: readonly number
   const own = lines.filter(({ command }) => command === last?.command);
   const command = own.find((line) => line.kind === 'echo' && line.text.trim() !== '');
   const start = command?.number ?? Number.POSITIVE_INFINITY;
+  const headingAt = hidden.indexOf(start);
   return {
     command,
-    outputCount: hidden.filter((number) => number > start).length,
+    outputCount: hidden.filter((number, at) => number >= start && at !== headingAt).length,
     earlierCount: hidden.filter((number) => number < start).length,
   };
 }
