@@ -108,6 +108,9 @@ function roleLine(view: MemberView, votes: readonly string[], messages: StageMes
   return shorten([...(term === undefined ? votes : [term]).map(withRole), role], width, layout);
 }
 
+/** The share of its room that a value may fill. It is bold, and digits or repeated letters are wider than typical text. */
+const VALUE_SHARE = 0.94;
+
 /**
  * The value line in four parts, of which the second is emphasized: `key=`, the applied value and a note that it is old; or
  * `key=applied→` and `uncommitted?`. The key is shortened first, keeping its end, which is the distinctive part.
@@ -123,7 +126,7 @@ function valueParts(
 ): readonly [string, string, string, string] {
   const { followedKey, value, isValueOld, pendingValue } = view;
   const short = (text: string, beside: string, room = width) =>
-    shorten([text], room - tightWidth(beside, { ...layout, charWidth: 1 }), layout);
+    shorten([text], VALUE_SHARE * (room - tightWidth(beside, { ...layout, charWidth: 1 })), layout);
   const note = isValueOld && value !== undefined && pendingValue === undefined ? `\u00a0${messages.oldValue}` : '';
   const newest =
     pendingValue === undefined
