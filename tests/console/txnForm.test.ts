@@ -159,6 +159,8 @@ it.each([
   ],
   ['value（“a”） ＝ “好，的”', 'value("a") = "好，的"|||', []],
   ['txn put "a b" {"x":1} --lease=1f', String.raw`|put "a b" "{\"x\":1}" --lease=1f||`, []],
+  ['etcdctl --endpoints=n2:2379 txn if mod("a") = "1"', 'mod("a") = "1"|||', ['--endpoints=n2:2379']],
+  ['txn。。。 put a 1', '|put a 1||', []],
   ['txn seat', 'value("seat") = ""|||', []],
   ['txn if lease("a") = "1f" then put a long…, get a --limit=1', '|put a ""|get a||', ['lease("a") = "1f"', 'long…', '--limit=1']],
 ])('fills the form from %j', (sketch, lines, omitted) => {

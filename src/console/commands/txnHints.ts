@@ -72,8 +72,19 @@ export function hintForCompare(line: string): Hint {
   return suggestion === undefined ? { code: 'txnTarget' } : { code: 'meant', line: suggestion };
 }
 
-/** The sketch with which a hint opens the txn form. Undefined: it is not about a txn. */
-export function txnSketchOf(hint: Hint): string | undefined {
+/**
+ * The sketch with which a hint opens the txn form. Undefined: it is not about a txn.
+ *
+ * @param input the lines that the user has typed into `txn`, which the form takes over
+ */
+export function txnSketchOf(hint: Hint, input: readonly string[] = []): string | undefined {
+  const sketch = sketchInHint(hint);
+  const lines = input.map((line) => line.trim()).filter((line) => !COMMENT.test(toAscii(line)) && !HEADING.test(toAscii(line)));
+  if (sketch === undefined || lines.join('') === '') return sketch;
+  return ['txn if', ...lines.map((line, at) => line || (at === lines.indexOf('') ? 'then' : 'else'))].join('\n');
+}
+
+function sketchInHint(hint: Hint): string | undefined {
   if (hint.code === 'txnSketch' || hint.code === 'meant') return isTxnSketch(hint.line) ? hint.line : undefined;
   if ((hint.code === 'txnCompare' || hint.code === 'txnLookalike') && hint.instead !== EXAMPLE) return hint.instead;
   return hint.code.startsWith('txn') ? 'txn…' : undefined;

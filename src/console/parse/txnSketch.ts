@@ -5,8 +5,11 @@
 
 /** The sender's name on the Store's request line. */
 export const SENDER = String.raw`[\p{L}\d-]+(?: \d+)?: +`;
+/** The command up to `txn`. The group holds its global flags. */
+export const TXN_COMMAND = String.raw`(?:etcdctl +)?((?:--(?:[\w-]+=|endpoints +)\S+ +)*)txn`;
+export const ELLIPSIS = '(?:…+|[.。]{3})';
 /** `txn` with an argument, which is neither a flag nor shell syntax. */
-const WITH_ARGUMENT = String.raw`(?:etcdctl +)?txn(?: *(?:…|\.\.\.)| +(?!\d+[<>])[^\s<>|&;#$\\\p{Dash}])`;
+const WITH_ARGUMENT = String.raw`${TXN_COMMAND}(?: *${ELLIPSIS}| +(?!\d+[<>])[^\s<>|&;#$\\\p{Dash}])`;
 const COMPARE = String.raw`(?:(?:if|and) +)?(?:c|m|(?:val|ver|create|mod|lease)\w*) *\([^)].*\) *[=!<>]`;
 const BRANCH = '(?:then|else) +(?:put|get|del) ';
 const SKETCH = new RegExp(`^(?:${SENDER})?(?:${WITH_ARGUMENT}|${COMPARE}|${BRANCH})`, 'iu');

@@ -4,7 +4,7 @@ import { suggestCompare } from '../commands/txnHints.ts';
 import { parseCompare, splitWords } from '../commands/txnParser.ts';
 import { maskQuoted } from '../parse/detectExpansions.ts';
 import { withAsciiSyntax } from '../parse/lookalikeCharacters.ts';
-import { SENDER } from '../parse/txnSketch.ts';
+import { ELLIPSIS, SENDER, TXN_COMMAND } from '../parse/txnSketch.ts';
 import { operandOf } from '../print/etcdctlCommand.ts';
 import { BLANK_COMPARE, BLANK_OPERATION, type CompareDraft, OPERATION_KINDS, type OperationDraft, type TxnDraft } from './draft.ts';
 
@@ -14,7 +14,7 @@ export interface SketchContent {
   readonly omitted: readonly string[];
 }
 
-const START = new RegExp(String.raw`^(?:${SENDER})?(?:(?:etcdctl +)?txn\s*(?:…|\.\.\.)?)?`, 'iu');
+const START = new RegExp(String.raw`^(?:${SENDER})?(?:${TXN_COMMAND}\s*${ELLIPSIS}?)?`, 'iu');
 /** The clauses, in a text whose quotes are masked. The page draws values unquoted, so an operation lasts until the next one. */
 const CLAUSE = new RegExp(
   [
@@ -28,7 +28,7 @@ const CLAUSE = new RegExp(
 
 /** Undefined for a bare `txn…`. */
 export function readSketch(sketch: string): SketchContent | undefined {
-  const text = withAsciiSyntax(sketch).trim().replace(START, '').trim();
+  const text = withAsciiSyntax(sketch).trim().replace(START, '$1').trim();
   if (text === '') return undefined;
   const compare: CompareDraft[] = [];
   const success: OperationDraft[] = [];
@@ -41,7 +41,8 @@ export function readSketch(sketch: string): SketchContent | undefined {
     else if (groups.operation !== undefined) branch.push(readOperation(clause, omitted));
     else if (groups.compare !== undefined) compare.push(readCompare(clause, omitted));
     // Client history draws `txn KEY`.
-    else if (clause === text) compare.push({ ...BLANK_COMPARE, key: fieldText(utf8Encode(clause), omitted) });
+    else if (clause === text && !text.startsWith('--'))
+      compare.push({ ...BLANK_COMPARE, key: fieldText(utf8Encode(clause), omitted) });
     else omitted.push(clause);
   }
   return { draft: { compare, success, failure }, omitted };

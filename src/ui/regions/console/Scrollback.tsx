@@ -150,6 +150,9 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
 
   const promptOf = ({ number }: SessionLine): string =>
     inputLines.has(number) ? '' : `${names[memberAtLine(tab, number) - 1] ?? ''} $ `;
+  const typedInput = shown.filter(({ number }) => inputLines.has(number));
+  const inputOf = ({ command }: SessionLine): readonly string[] =>
+    typedInput.flatMap((line) => (line.command === command && line.kind === 'echo' ? line.text : []));
   const renderLine = (line: SessionLine) => {
     const target = targetOf(tab.session, line);
     const isDiagnostic = line.kind === 'stderr' && isLogOrProgressLine(line.text);
@@ -178,6 +181,9 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
           else choose(target);
         }}
       >
+        {line.kind === 'hint' && (
+          <TxnFormOffer hint={line.hint} input={inputOf(line)} isTabStop={line.command === shown.at(-1)?.command} />
+        )}
         <ScrollbackLine
           line={
             isUnknownOutcome(line) ? { ...line, hint: withSettledIndex(line.hint, outcomes[unknownOutcomes.indexOf(line)]) } : line
@@ -185,7 +191,6 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
           prompt={promptOf(line)}
           lines={shown}
         />
-        {line.kind === 'hint' && <TxnFormOffer hint={line.hint} isTabStop={line.command === shown.at(-1)?.command} />}
         {line.kind === 'echo' && target?.type === 'call' && !inputLines.has(line.number) && (
           <InspectButton
             isInLine
@@ -289,8 +294,9 @@ function endOffset(log: HTMLElement): number {
   const end = log.scrollHeight - log.clientHeight;
   const subject = log.lastElementChild?.previousElementSibling;
   if (!subject || !log.lastElementChild?.matches('[data-kind] + [data-kind="hint"]')) return end;
-  // A command that has scrolled out stays visible as the heading.
-  const first = subject.matches('[data-kind="echo"]') ? log.lastElementChild : subject;
+  // A command that has scrolled out stays visible as the heading, and a correction matters more than its error.
+  const isCorrected = subject.matches('[data-kind="stderr"]') && log.lastElementChild.querySelector('[data-proposal]') !== null;
+  const first = isCorrected || subject.matches('[data-kind="echo"]') ? log.lastElementChild : subject;
   return Math.min(end, offsetIn(log, first) - edgeHeight(log));
 }
 

@@ -63,6 +63,16 @@ it('runs a txn as a command, and keeps its draft', { tags: 'long' }, async () =>
     `etcdctl txn <<'EOF'\nvalue("seat") = "free"\n\nput seat "$me"\n\n\nEOF`,
   );
 
+  // A slip ends `txn -i`, and the form takes over its lines.
+  for (const line of ['export ETCDCTL_ENDPOINTS=n1:2379', 'txn -i', 'mod("a") = "0"', '', 'put b 1', '', 'del c', 'ptu d']) {
+    consolesOf(app).getState().submit(1, line);
+    await pass(app, 0.01);
+  }
+  (await find('[data-kind="stderr"] + :last-child [data-proposal]')).click();
+  expect((await find('form pre')).textContent).toBe(`etcdctl txn <<'EOF'\nmod("a") = "0"\n\nput b 1\n\ndel c\n\nEOF`);
+  expect((await find('form')).textContent).toMatch(/ptu.*Sends a txn to n1:2379/);
+  press('Escape');
+
   document.documentElement.dataset.questionOpen = 'lesson';
   onTestFinished(() => document.documentElement.removeAttribute('data-question-open'));
   fillPrompt(app, 'txn if create("a") = "3"');

@@ -23,11 +23,13 @@ import styles from './TxnForm.module.css';
 export interface TxnFormProps {
   /** Ordinal of the member that the session connects to. */
   readonly member: number;
+  /** The session's ETCDCTL_ENDPOINTS, which overrides its member. */
+  readonly endpoints: string | undefined;
   readonly onRun: (command: string) => void;
   readonly onClose: () => void;
 }
 
-export function TxnForm({ member, onRun, onClose }: TxnFormProps) {
+export function TxnForm({ member, endpoints, onRun, onClose }: TxnFormProps) {
   const app = useApp();
   const run = useRun();
   const texts = useMessages().txnForm;
@@ -140,7 +142,7 @@ export function TxnForm({ member, onRun, onClose }: TxnFormProps) {
       </div>
       <div className={styles.footer}>
         {problem === undefined ? (
-          <p className={styles.member}>{texts.sendsTo(name)}</p>
+          <p className={styles.member}>{texts.sendsTo(endpoints || name)}</p>
         ) : (
           <p id={problemId} role="alert">
             {texts.problems[problem.field]}

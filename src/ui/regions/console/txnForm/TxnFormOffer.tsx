@@ -1,16 +1,23 @@
-/** The button after a hint about a txn, which opens the form. The hint's own text cannot offer it, because other consoles have none. */
+/** The button in a hint about a txn, which opens the form. The hint's own text cannot offer it, because other consoles have none. */
 import { type Hint, txnSketchOf } from '../../../../console/index.ts';
 import { ProposedCommand } from '../../../components/proposal/ProposedCommand.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
+import styles from '../output/Scrollback.module.css';
 
-export function TxnFormOffer({ hint, isTabStop }: { readonly hint: Hint; readonly isTabStop: boolean }) {
+interface TxnFormOfferProps {
+  readonly hint: Hint;
+  /** The lines that the hint's command has read. */
+  readonly input: readonly string[];
+  readonly isTabStop: boolean;
+}
+
+export function TxnFormOffer({ hint, input, isTabStop }: TxnFormOfferProps) {
   const { open } = useMessages().txnForm;
-  const sketch = txnSketchOf(hint);
+  const sketch = txnSketchOf(hint, input);
   if (sketch === undefined) return undefined;
   return (
-    <>
-      {' '}
+    <span className={styles.offer}>
       <ProposedCommand line={sketch} label={open} isTabStop={isTabStop} opensTxnForm />
-    </>
+    </span>
   );
 }

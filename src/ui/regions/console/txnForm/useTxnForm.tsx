@@ -62,5 +62,6 @@ export function useTxnForm(store: ConsoleStore, focusInput: () => void): ReactNo
     close();
     store.getState().submit(store.getState().active, command);
   };
-  return <TxnForm member={activeTabOf(store.getState())?.member ?? 1} onRun={run} onClose={close} />;
+  const tab = activeTabOf(store.getState());
+  return <TxnForm member={tab?.member ?? 1} endpoints={tab?.session.env.ETCDCTL_ENDPOINTS} onRun={run} onClose={close} />;
 }
