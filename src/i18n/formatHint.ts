@@ -10,8 +10,8 @@ import { joinRich, propose, proposeAs, type RichText, toPlainText } from './rich
 type Hints = Messages['consoleHints'] & Messages['diagnoses'];
 
 /** Returns the one or two sentences shown beside an error or an empty result. */
-export function formatHint(messages: Messages, hint: Hint): string {
-  return toPlainText(sentencesOf(messages, hint));
+export function formatHint(messages: Messages, hint: Hint, corrections: readonly string[] = []): string {
+  return toPlainText(formatRichHint(messages, hint, corrections));
 }
 
 /** The same with its proposed commands. @param corrections the typed line with the hint applied; see `correctedLines` */

@@ -25,3 +25,9 @@ export function linesReadByCommands(lines: readonly SessionLine[]): ReadonlySet<
   }
   return read;
 }
+
+/** '' if the command has several lines. */
+export function typedLineOf(lines: readonly SessionLine[], command: number): string {
+  const [echo, other] = lines.filter((line) => line.command === command && line.kind === 'echo' && line.text.trim() !== '');
+  return echo?.kind === 'echo' && other === undefined ? echo.text : '';
+}

@@ -3,7 +3,7 @@ import { utf8Encode } from '../../../base/index.ts';
 import type { FinishedCommand, Hint, SessionLine, SessionState } from '../../../console/index.ts';
 import type { KeptLine, SavedConsoleTab } from '../../../workers/index.ts';
 import type { ConsoleTab } from '../../core/stores/consoles.ts';
-import { linesReadByCommands, memberAtLine } from '../../core/stores/sessionLines.ts';
+import { linesReadByCommands, memberAtLine, typedLineOf } from '../../core/stores/sessionLines.ts';
 
 /** Limits for the lines of all consoles together. */
 interface LineBudget {
@@ -13,19 +13,21 @@ interface LineBudget {
   readonly width: number;
 }
 
+/** @param typed the command line that the hint is about */
+export type HintFormatter = (hint: Hint, typed: string) => string;
+
 /** The run format's limit on calls per command (`src/runs/`). A command with more is a script, which cannot be resumed. */
 export const MAX_COMMAND_CALLS = 1_000;
 
 /**
  * @param until later lines are dropped, virtual µs
  * @param resumedCommand the number of a command that will be resumed, and so prints its lines again
- * @param format formats a hint
  */
 export function exportLines(
   tab: ConsoleTab,
   until: number,
   resumedCommand: number | undefined,
-  format: (hint: Hint) => string,
+  format: HintFormatter,
 ): readonly KeptLine[] {
   const { lines, finished } = tab.session;
   const read = linesReadByCommands(lines);
@@ -46,7 +48,7 @@ export function exportLines(
       case 'stderr':
         return { at, err: line.text };
       case 'hint':
-        return { at, hint: format(line.hint) };
+        return { at, hint: format(line.hint, typedLineOf(lines, line.command)) };
       case 'said':
         return { at, hint: line.text };
       default:

@@ -1,7 +1,7 @@
 /** Converts a run to the format of files and links, either up to the playhead or whole. */
 import {
   commandAt,
-  type Hint,
+  correctedLines,
   isLogOrProgressLine,
   isUnknownOutcomeHint,
   settledIndexOf,
@@ -11,7 +11,7 @@ import { formatHint, type Messages } from '../../../i18n/index.ts';
 import type { Run, SavedConsoleTab, SavedRun } from '../../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../../core/stores/consoles.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
-import { exportLines, MAX_COMMAND_CALLS, newestLines } from './consoleLines.ts';
+import { exportLines, type HintFormatter, MAX_COMMAND_CALLS, newestLines } from './consoleLines.ts';
 
 /** Limits of the run format (`src/runs/`). */
 const MAX_TABS = 50;
@@ -48,8 +48,8 @@ export function exportWholeRun(run: Run, sessions: Sessions | undefined, message
 /** Like {@link exportWholeRun}, for a run that is not running. */
 export function exportSerializedRun(stored: SerializedRun, messages: Messages): SavedRun {
   const { scenario, journal, undone, live, playhead, isPlaying, about, sessions } = stored;
-  return exportUpTo(live, playhead, { scenario, journal, undone, live, isPlaying, about }, sessions, (hint) =>
-    formatHint(messages, hint),
+  return exportUpTo(live, playhead, { scenario, journal, undone, live, isPlaying, about }, sessions, (hint, typed) =>
+    formatHint(messages, hint, correctedLines(typed, hint)),
   );
 }
 
@@ -68,9 +68,14 @@ function dataOf(run: Run): RunData {
 }
 
 /** Formats hints with the outcomes that the run knows by now. */
-function hintFormatterOf(run: Run, messages: Messages): (hint: Hint) => string {
+function hintFormatterOf(run: Run, messages: Messages): HintFormatter {
   const frame = run.frame();
-  return (hint) => formatHint(messages, isUnknownOutcomeHint(hint) ? withSettledIndex(hint, settledIndexOf(frame, hint)) : hint);
+  return (hint, typed) =>
+    formatHint(
+      messages,
+      isUnknownOutcomeHint(hint) ? withSettledIndex(hint, settledIndexOf(frame, hint)) : hint,
+      correctedLines(typed, hint),
+    );
 }
 
 /** @param at the time at which it opens */
@@ -79,7 +84,7 @@ function exportUpTo(
   at: number,
   run: RunData,
   sessions: Sessions | undefined,
-  formatHintText: (hint: Hint) => string,
+  formatHintText: HintFormatter,
 ): SavedRun {
   const executed = run.journal.filter(({ at }) => at < end);
   const pending = (end >= run.live ? run.undone : []).map((action, i) => ({ at: end, order: executed.length + i, action }));
@@ -133,7 +138,7 @@ interface TabExportOptions {
   readonly until: number;
   /** The calls made before `end`. */
   readonly calls: ReadonlySet<number>;
-  readonly formatHintText: (hint: Hint) => string;
+  readonly formatHintText: HintFormatter;
 }
 
 function exportTab(tab: ConsoleTab, { end, until, calls: known, formatHintText }: TabExportOptions): SavedConsoleTab {

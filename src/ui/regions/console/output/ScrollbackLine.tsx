@@ -1,6 +1,7 @@
 /** Renders the text of one scrollback line, and classifies lines by how they wrap. */
 import type { CSSProperties } from 'react';
 import type { SessionLine } from '../../../../console/index.ts';
+import { typedLineOf } from '../../../core/stores/sessionLines.ts';
 import { HintText } from './HintText.tsx';
 import styles from './Scrollback.module.css';
 
@@ -42,12 +43,6 @@ export function ScrollbackLine({ line, prompt, lines }: ScrollbackLineProps) {
     case 'exit':
       return '^C';
   }
-}
-
-/** '' if the command has several lines. */
-function typedLineOf(lines: readonly SessionLine[], command: number): string {
-  const [echo, other] = lines.filter((line) => line.command === command && line.kind === 'echo' && line.text.trim() !== '');
-  return echo?.kind === 'echo' && other === undefined ? echo.text : '';
 }
 
 /** Wraps the tabs between a name and its description in a span, which a narrow console collapses. */
