@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { commonPrefix, complete, EMPTY_COMPLETION_DATA, suggest } from '../../../../src/console/index.ts';
 import { USUAL_FLAGS } from '../../../../src/console/session/suggestions.ts';
-import { applyCompletion } from '../../../../src/ui/regions/console/prompt/lineEditing.ts';
+import { applyCompletion, skipToPlaceholder } from '../../../../src/ui/regions/console/prompt/lineEditing.ts';
 import { sampleKeys } from '../../../../src/workers/historian/sampleKeys.ts';
 
 const KNOWN = {
@@ -55,6 +55,10 @@ test.each([
 ])('Tab completes %j to %j', (text, completed) => {
   const line = { text, from: text.length, to: text.length };
   expect(applyCompletion(line, { ...line, from: 4 }, ["'配置/甲'", "'配置/乙'"]).text).toBe(completed);
+});
+
+test.each(['put a\\ ', 'put "a '])('the space in %j belongs to the key', (typed) => {
+  expect(skipToPlaceholder({ text: `${typed} VALUE`, from: typed.length, to: typed.length })).toBeUndefined();
 });
 
 test('a key that starts with a dash follows --', () => {

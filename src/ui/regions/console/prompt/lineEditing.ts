@@ -1,5 +1,5 @@
 /** Shell-style line editing as pure functions of text and selection: Ctrl-A, E, U, K and the Ctrl-R history search. */
-import { commonPrefix, decodeNewlines, findPlaceholder, tokenize } from '../../../../console/index.ts';
+import { commonPrefix, decodeNewlines, findPlaceholder, tokenize, unclosedQuoteIn } from '../../../../console/index.ts';
 
 export interface EditableLine {
   readonly text: string;
@@ -60,7 +60,7 @@ export function applyCompletion(
   const shared = commonPrefix(candidates);
   if (candidates.length !== 1 && (shared.length <= line.from - from || shared === "'")) return line;
   // A quote stays open only if the user has opened it.
-  const prefix = hasOpenQuote(shared) && !hasOpenQuote(line.text.slice(from, to)) ? `${shared}'` : shared;
+  const prefix = unclosedQuoteIn(shared) && !unclosedQuoteIn(line.text.slice(from, to)) ? `${shared}'` : shared;
   // No space after a flag's `=` or after a `/`, since the argument continues.
   const isWhole = candidates.length === 1 && !/(=|\/'?)$/.test(prefix);
   const next = insert({ text: line.text, from, to }, isWhole && line.text[to] !== ' ' ? `${prefix} ` : prefix);
@@ -69,15 +69,10 @@ export function applyCompletion(
 
 /** A space typed just before ` VALUE` selects VALUE, so that `put KEY VALUE` is completed by typing `a 1`. Otherwise undefined. */
 export function skipToPlaceholder({ text, from: caret }: EditableLine): EditableLine | undefined {
-  if (text.slice(caret - 1, caret + 1) !== '  ' || hasOpenQuote(text.slice(0, caret))) return undefined;
+  if (text.slice(caret - 1, caret + 1) !== '  ' || !tokenize(text.slice(0, caret - 1), () => '').ok) return undefined;
   const next = findPlaceholder(text, caret);
   if (next?.from !== caret + 1) return undefined;
   return { text: text.slice(0, caret) + text.slice(next.from), from: caret, to: next.to - 1 };
-}
-
-function hasOpenQuote(text: string): boolean {
-  const tokens = tokenize(text, () => '');
-  return !tokens.ok && tokens.error.code === 'unclosedQuote';
 }
 
 /** The text and selection of an input element. */
