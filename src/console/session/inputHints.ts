@@ -1,3 +1,4 @@
+/** Hints that say what a typed line is missing: a key, or input that the command would otherwise take from the next lines. */
 import { parseEtcdctlLine } from '../parse/classifyLine.ts';
 import { hintForMissingValue } from '../parse/suggestCommands.ts';
 import type { Hint } from '../program/hints.ts';

@@ -1,6 +1,6 @@
 /** Converts console scrollback to and from the format of run files and links. */
 import { utf8Encode } from '../../../base/index.ts';
-import type { FinishedCommand, Hint, SessionLine, SessionState } from '../../../console/index.ts';
+import { correctedLines, type FinishedCommand, type Hint, type SessionLine, type SessionState } from '../../../console/index.ts';
 import type { KeptLine, SavedConsoleTab } from '../../../workers/index.ts';
 import type { ConsoleTab } from '../../core/stores/consoles.ts';
 import { linesReadByCommands, memberAtLine, typedLineOf } from '../../core/stores/sessionLines.ts';
@@ -13,8 +13,7 @@ interface LineBudget {
   readonly width: number;
 }
 
-/** @param typed the command line that the hint is about */
-export type HintFormatter = (hint: Hint, typed: string) => string;
+export type HintFormatter = (hint: Hint, corrections: readonly string[]) => string;
 
 /** The run format's limit on calls per command (`src/runs/`). A command with more is a script, which cannot be resumed. */
 export const MAX_COMMAND_CALLS = 1_000;
@@ -48,7 +47,7 @@ export function exportLines(
       case 'stderr':
         return { at, err: line.text };
       case 'hint':
-        return { at, hint: format(line.hint, typedLineOf(lines, line.command)) };
+        return { at, hint: format(line.hint, correctedLines(typedLineOf(lines, line.command), line.hint)) };
       case 'said':
         return { at, hint: line.text };
       default:

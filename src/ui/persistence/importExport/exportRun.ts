@@ -1,12 +1,5 @@
 /** Converts a run to the format of files and links, either up to the playhead or whole. */
-import {
-  commandAt,
-  correctedLines,
-  isLogOrProgressLine,
-  isUnknownOutcomeHint,
-  settledIndexOf,
-  withSettledIndex,
-} from '../../../console/index.ts';
+import { commandAt, isLogOrProgressLine, isUnknownOutcomeHint, settledIndexOf, withSettledIndex } from '../../../console/index.ts';
 import { formatHint, type Messages } from '../../../i18n/index.ts';
 import type { Run, SavedConsoleTab, SavedRun } from '../../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../../core/stores/consoles.ts';
@@ -48,8 +41,8 @@ export function exportWholeRun(run: Run, sessions: Sessions | undefined, message
 /** Like {@link exportWholeRun}, for a run that is not running. */
 export function exportSerializedRun(stored: SerializedRun, messages: Messages): SavedRun {
   const { scenario, journal, undone, live, playhead, isPlaying, about, sessions } = stored;
-  return exportUpTo(live, playhead, { scenario, journal, undone, live, isPlaying, about }, sessions, (hint, typed) =>
-    formatHint(messages, hint, correctedLines(typed, hint)),
+  return exportUpTo(live, playhead, { scenario, journal, undone, live, isPlaying, about }, sessions, (hint, corrections) =>
+    formatHint(messages, hint, corrections),
   );
 }
 
@@ -70,12 +63,8 @@ function dataOf(run: Run): RunData {
 /** Formats hints with the outcomes that the run knows by now. */
 function hintFormatterOf(run: Run, messages: Messages): HintFormatter {
   const frame = run.frame();
-  return (hint, typed) =>
-    formatHint(
-      messages,
-      isUnknownOutcomeHint(hint) ? withSettledIndex(hint, settledIndexOf(frame, hint)) : hint,
-      correctedLines(typed, hint),
-    );
+  return (hint, corrections) =>
+    formatHint(messages, isUnknownOutcomeHint(hint) ? withSettledIndex(hint, settledIndexOf(frame, hint)) : hint, corrections);
 }
 
 /** @param at the time at which it opens */
