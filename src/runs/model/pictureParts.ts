@@ -27,6 +27,7 @@ export const PICTURE_PARTS = [
   'preVote',
   ...CONTROL_PARTS,
   'createRevisions',
+  'knownKeys',
 ] as const;
 export type PicturePart = (typeof PICTURE_PARTS)[number];
 
@@ -35,7 +36,7 @@ export function isControlPart(part: PicturePart): boolean {
 }
 
 export function needsRun4(part: PicturePart): boolean {
-  return isControlPart(part) || part === 'createRevisions';
+  return isControlPart(part) || part === 'createRevisions' || part === 'knownKeys';
 }
 
 export function expandControls(parts: readonly PicturePart[] = DEFAULT_PARTS): readonly Exclude<PicturePart, 'controls'>[] {
