@@ -2,11 +2,13 @@
 import { assert, deepEqual } from '../../base/index.ts';
 import type { JournalEntry } from '../../sim/index.ts';
 import {
+  appliedLease,
   appliedValue,
   type CallFrame,
   committedTerm,
   countGuardedWrites,
   type Frame,
+  hasComparedModRevision,
   highestTermLeader,
   isPaused,
   isPresent,
@@ -98,6 +100,12 @@ const FUNCTIONS = {
       value: String(value),
       guard: String(guard),
     }),
+  /** Whether a key's last write in a member's own store is a txn's put that a later mod_revision would have prevented. */
+  comparedMod: (point: RunPoint, n: Value, key: Value) =>
+    hasComparedModRevision(point.frame, point.journal, memberOf(point, n)?.appliedIndex ?? 0, String(key)),
+  /** The id of a key's lease in a member's own store; '' if it has none. */
+  leaseOf: (point: RunPoint, n: Value, key: Value) =>
+    appliedLease(point.frame, point.journal, memberOf(point, n)?.appliedIndex ?? 0, String(key)) ?? '',
   /** Time since the run began. */
   now: ({ frame }: RunPoint) => frame.time,
   /** Number of actions of this kind so far. */
@@ -182,6 +190,8 @@ export const CLUSTER_FUNCTIONS: Readonly<Record<keyof typeof FUNCTIONS, Signatur
   compacted: { parameters: ['member'], result: 'number', isOptional: true },
   retried: { parameters: [], result: 'boolean' },
   guarded: { parameters: ['member', 'text', 'text', 'text'], result: 'number', isOptional: true },
+  comparedMod: { parameters: ['member', 'text'], result: 'boolean' },
+  leaseOf: { parameters: ['member', 'text'], result: 'text', isOptional: true },
   now: { parameters: [], result: 'time' },
   did: { parameters: ['action'], result: 'number', isOptional: true },
   outlived: { parameters: ['text'], result: 'number', isOptional: true },
@@ -207,7 +217,7 @@ export function environmentOf(point: RunPoint): ConditionEnvironment {
 }
 
 /** The functions that need a store's whole history, which a frame lacks after a restore. */
-const REVISIONS: readonly string[] = ['rev', 'ver', 'create', 'mod', 'compacted', 'guarded'];
+const REVISIONS: readonly string[] = ['rev', 'ver', 'create', 'mod', 'compacted', 'guarded', 'comparedMod', 'leaseOf'];
 /** The functions that read a member's volatile state. Its term, vote and log are on its disk, and can be read while it is stopped. */
 const VOLATILE: ReadonlySet<string> = new Set(['commit', 'applied', 'match', 'kv', 'keys', 'inherited', ...REVISIONS]);
 

@@ -1,11 +1,10 @@
-/** Recognizes fenced writes by their effect: a txn is evaluated on a past store, once with its guard key and once without. */
-import { utf8Encode } from '../../base/index.ts';
+/** Recognizes conditional writes by their effect: a txn is evaluated on a past store, as it was and with one key changed. */
+import { type Bytes, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import { rangeContains } from '../../engine/kv/index.ts';
-import type { ApiRequest } from '../../engine/server/index.ts';
+import type { TxnOperation } from '../../engine/server/index.ts';
 import type { JournalEntry } from '../../sim/index.ts';
 import type { Frame } from '../frame/frame.ts';
-import { finalFateOf } from '../selectors/entryFate.ts';
-import { type AppliedRequests, dryRun, type KeyReader, legacyStore, replayedStore } from './pastStore.ts';
+import { appliedRequests, dryRun, type KeyReader, legacyStore, replayedStore } from './pastStore.ts';
 
 interface GuardedWrite {
   readonly key: string;
@@ -32,9 +31,7 @@ export function countGuardedWrites(
       const withoutGuard: KeyReader = (each, at) => (each === guard ? undefined : store(each, at));
       return (
         dryRun(frame, request, store, before).some((each) => each.type === 'put' && each.key === key && each.value === value) &&
-        !dryRun(frame, request, withoutGuard, before).some((each) =>
-          each.type === 'put' ? each.key === key : each.type === 'deleteRange' && rangeContains(each, key),
-        )
+        !writesTo(key, dryRun(frame, request, withoutGuard, before))
       );
     };
     // Earlier submissions keep their grades: a txn that counted still does, and one that etcd refused does not begin to.
@@ -42,13 +39,30 @@ export function countGuardedWrites(
   }).length;
 }
 
-function appliedRequests(frame: Frame, journal: readonly JournalEntry[], appliedIndex: number): AppliedRequests {
-  const requests = new Map<number, ApiRequest>();
-  for (const { action } of journal) {
-    if (action.type !== 'call') continue;
-    const entry = frame.entryOfCall.get(action.call);
-    if (entry !== undefined && entry.index <= appliedIndex && finalFateOf(frame, entry.term, entry.index) === 'committed')
-      requests.set(entry.index, action.request);
-  }
-  return new Map([...requests].sort(([a], [b]) => a - b));
+/** Whether the key's last write up to `appliedIndex` is a txn's put that would not have run if the key had had a later mod_revision. */
+export function hasComparedModRevision(
+  frame: Frame,
+  journal: readonly JournalEntry[],
+  appliedIndex: number,
+  name: string,
+): boolean {
+  const last = frame.changes.get(name)?.findLast(({ index }) => index <= appliedIndex);
+  const requests = appliedRequests(frame, journal, appliedIndex);
+  const request = last && requests.get(last.index);
+  if (last?.value === undefined || request?.type !== 'txn') return false;
+  const [key, store] = [utf8Encode(name), replayedStore(frame, requests)];
+  // The earliest and the latest revision that a competing write could have.
+  return [frame.revisionAt.get(last.index) ?? 0, Number.MAX_SAFE_INTEGER].every((modRevision) => {
+    const rewritten: KeyReader = (each, at) => {
+      if (each !== key) return store(each, at);
+      return { key, value: '', lease: ZERO_ID, version: 0, createRevision: 0, ...store(each, at), modRevision };
+    };
+    return !writesTo(key, dryRun(frame, request, rewritten, last.index));
+  });
+}
+
+function writesTo(key: Bytes, operations: readonly TxnOperation[]): boolean {
+  return operations.some((each) =>
+    each.type === 'put' ? each.key === key : each.type === 'deleteRange' && rangeContains(each, key),
+  );
 }

@@ -2,13 +2,38 @@
 import { type Bytes, firstWhere, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import { type Compare, type KeyValue, pairHolds, rangeContains } from '../../engine/kv/index.ts';
 import type { ApiRequest, PutRequest, TxnOperation, TxnRequest } from '../../engine/server/index.ts';
+import type { JournalEntry } from '../../sim/index.ts';
 import type { Frame } from '../frame/frame.ts';
+import { finalFateOf } from '../selectors/entryFate.ts';
 
 /** Reads a key as it was before the entry at `index`. */
 export type KeyReader = (key: Bytes, index: number) => KeyValue | undefined;
 
 /** By the index of their entry, ascending. */
-export type AppliedRequests = ReadonlyMap<number, ApiRequest>;
+type AppliedRequests = ReadonlyMap<number, ApiRequest>;
+
+export function appliedRequests(frame: Frame, journal: readonly JournalEntry[], appliedIndex: number): AppliedRequests {
+  const requests = new Map<number, ApiRequest>();
+  for (const { action } of journal) {
+    if (action.type !== 'call') continue;
+    const entry = frame.entryOfCall.get(action.call);
+    if (entry !== undefined && entry.index <= appliedIndex && finalFateOf(frame, entry.term, entry.index) === 'committed')
+      requests.set(entry.index, action.request);
+  }
+  return new Map([...requests].sort(([a], [b]) => a - b));
+}
+
+/** The id of a key's lease after the entry at `appliedIndex`. Undefined if it is absent or has none. */
+export function appliedLease(
+  frame: Frame,
+  journal: readonly JournalEntry[],
+  appliedIndex: number,
+  key: string,
+): string | undefined {
+  const store = replayedStore(frame, appliedRequests(frame, journal, appliedIndex));
+  const lease = store(utf8Encode(key), appliedIndex + 1)?.lease;
+  return lease === ZERO_ID ? undefined : lease;
+}
 
 export function replayedStore(frame: Frame, requests: AppliedRequests): KeyReader {
   const written = new Map<string, Contents>();
