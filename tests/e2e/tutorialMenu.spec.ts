@@ -41,14 +41,14 @@ test('the tutorial menu lists all rows, and opens one of each kind', async ({ pa
 
   // The next row opens a lesson at a given step.
   await nextTutorialRow(page);
-  const step = stepWithId(stepsOf(builtInLesson('L18')), 'watchFailover');
-  await expect(page.locator('[data-lesson="L18"]')).toHaveAttribute('data-step', String(step));
-  const question = page.locator('[data-marked="question"]').getByRole('heading');
-  await expect(question).toBeVisible();
+  const step = stepWithId(stepsOf(builtInLesson('L25')), 'configuration');
+  await expect(page.locator('[data-lesson="L25"]')).toHaveAttribute('data-step', String(step));
+  const caption = page.locator('[data-marked="caption"]').getByRole('heading');
+  await expect(caption).toBeVisible();
   // The row after it leaves the lesson, and opens an exhibit.
   await nextTutorialRow(page);
   await expect(page.locator('[data-exhibit="goProgram"]')).toBeVisible();
-  await expect(question).toHaveCount(0);
+  await expect(caption).toHaveCount(0);
   await page.keyboard.press('Escape');
   await tutorial.getByRole('button', { name: 'Tutorial 56/56' }).click();
   await expect(page.getByText('3 of 56 visited')).toBeVisible();

@@ -1,27 +1,9 @@
 /** The challenge of "Locks and fencing" accepts any pair of guarded writes, and nothing else. */
-import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { playScene, withBackup } from '../../src/cli/lesson/compile.ts';
-import { readSource } from '../../src/cli/lesson/readLessonFile.ts';
-import { judgeChallenge, loadLesson } from '../../src/lessons/index.ts';
-import { withChallenge } from './withChallenge.ts';
+import { attemptChallenge, txn } from './attemptChallenge.ts';
 
-const SOURCE = readFileSync(new URL('../../src/lessons/sources/L24.yaml', import.meta.url), 'utf8');
+const attempt = (commands: readonly string[]) => attemptChallenge('L24', commands);
 
-/** Plays the commands at a follower's prompt, in place of the solution. Returns the outcome and the feedback. */
-async function attempt(commands: readonly string[]): Promise<string> {
-  const lines = commands.flatMap((command) => [`n2$ ${command}`, 'wait 100ms']);
-  const text = SOURCE.replace(/ {2}solution:.*(?=\n {2}temptation:)/s, () => `  solution:\n    - do: ${JSON.stringify(lines)}`);
-  const source = readSource(text, 'L24').challenge ?? expect.fail('L24 has a challenge');
-  const opening = await withBackup(source, []);
-  const { player } = await playScene({ ...opening, steps: [...opening.steps, ...source.solution] }, []);
-  const { challenge } = withChallenge(await loadLesson('L24'));
-  const { outcome, miss } = judgeChallenge(challenge, [...player.run.kernel.journal], player.at + 1);
-  return miss === undefined ? outcome : `${outcome}: ${challenge.missed[miss]?.text.en}`;
-}
-
-const txn = (compares: string, success: string, failure = '') =>
-  `printf '${[compares, success, failure].map((part) => (part === '' ? '\\n' : `${part}\\n\\n`)).join('')}' | etcdctl txn`;
 const [FRESH, STALE] = ['put report fresh', 'put report stale'];
 const [BOB_HOLDS, ALICE_HOLDS] = ['create("job/bob") = "3"', 'create("job/alice") = "2"'];
 const [BOB, ALICE] = [txn(BOB_HOLDS, FRESH), txn(ALICE_HOLDS, STALE)];

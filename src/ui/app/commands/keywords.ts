@@ -22,6 +22,8 @@ export const KEYWORDS: Readonly<Record<string, string>> = {
   'lessons/L22': 'membership reconfiguration 成员变更',
   'lessons/L23': 'InstallSnapshot',
   'lessons/L24': 'distributed mutex 互斥',
+  'lessons/L25': 'use cases registry registration load balancer settings 应用场景 使用场景 服务注册 注册中心 负载均衡 配置管理',
+  'lessons/L26': 'k8s use cases kube-apiserver API server pod resourceVersion list-watch relist 409 410 应用场景 使用场景',
   'drills/wipedMember': 'wiped data directory 数据目录',
   'drills/noSpace': 'NOSPACE space quota alarm defrag 空间 配额 告警 碎片整理',
   'drills/slowDisk': 'disk fsync performance 磁盘 性能',

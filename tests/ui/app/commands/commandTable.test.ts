@@ -101,6 +101,10 @@ describe('the command table', { tags: 'long' }, () => {
       备份: 'drills/restoreBackup',
       选主: 'lessons/L04',
       mvcc: 'lessons/L17',
+      'service discovery': 'lessons/L25',
+      服务发现: 'lessons/L25',
+      配置中心: 'lessons/L25',
+      k8s: 'lessons/L26',
     };
     for (const [query, key] of Object.entries(expected))
       expect(

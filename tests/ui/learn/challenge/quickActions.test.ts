@@ -42,6 +42,8 @@ const HIDDEN: Readonly<Record<string, readonly [QuickAction, string]>> = {
   L12: ['split', 'the majority has elected a new one'],
   L16: ['put', 'written without /req/42'],
   L24: ['put', 'neither guarded write'],
+  L25: ['put', 'has no lease'],
+  L26: ['put', 'has not changed'],
 };
 
 /** These break the rule if nothing else is done, but the lesson's `solution` needs them. */

@@ -129,6 +129,6 @@ export const EXPECTATIONS: Readonly<Record<number, Expectation>> = {
   52: playing(JOBS, { view: 'store', prints: /jobs2\nother\n\/cron\/jobs\/job1\n.*\n\/cron\/jobs\/job2\n.*$/ }),
   53: playing(JOBS, { view: 'store', prints: /^$/ }),
   54: playing(JOBS, { view: 'store', prints: /PUT\n\/cron\/jobs\/job2\nemail\nDELETE\n\/cron\/jobs\/job2/ }),
-  55: lesson('count(n => true) == 3', { view: 'store' }),
+  55: lesson("keys(n1, '/config/') == 1", { view: 'store' }),
   56: playing(HAS_LEADER, { view: 'goProgram' }),
 };

@@ -35,6 +35,15 @@ test('a search finds rows by words of both languages, by commands and by numbers
   expect(found('zebra')).toEqual([]);
 });
 
+test.each([
+  ['service discovery', 'L25'],
+  ['配置中心', 'L25'],
+  ['k8s', 'L26'],
+])('the row on %s leads to %s', (search, id) => {
+  const rows = ROWS.filter((row) => matchesSearch(row, search));
+  expect(rows.map(({ opens, related }) => (opens.type === 'lesson' ? opens.id : related))).toEqual([id]);
+});
+
 test('visits are persisted, and invalid stored data is ignored', () => {
   const items = stubWebStorage('localStorage');
   expect(readProgress(56)).toEqual({ visited: [], last: 0 });

@@ -67,7 +67,7 @@ export const INTRODUCTION: readonly Section[] = [
       claim: bilingual('Kubernetes', 'Kubernetes'),
       task: bilingual(
         'Each pod is a key under /registry. The first command starts a controller that watches them. The second deletes a pod, and the controller creates it again.',
-        '每个 Pod 是 /registry 下的一个 key。第 1 条命令启动一个 watch 这些 key 的控制器；第 2 条删除一个 Pod，控制器随即重建它。',
+        'k8s 的每个 Pod 是 /registry 下的一个 key。第 1 条命令启动一个 watch 这些 key 的控制器；第 2 条删除一个 Pod，控制器随即重建它。',
       ),
       correction: bilingual(
         'Real controllers go through the API server, and give the new pod a new name.',
@@ -81,6 +81,7 @@ export const INTRODUCTION: readonly Section[] = [
         commands: [...inSecondSession(CONTROLLER), ...inFirstSession('del /registry/pods/default/web-1')],
         show: { view: 'store' },
       }),
+      related: 'L26',
     },
     {
       claim: bilingual('Cloud Foundry', 'Cloud Foundry'),
@@ -97,6 +98,7 @@ export const INTRODUCTION: readonly Section[] = [
         commands: inFirstSession('put /routes/shop 10.0.0.7:8080', 'get /routes/ --prefix --endpoints=n2:2379'),
         show: { view: 'store' },
       }),
+      related: 'L25',
     },
   ]),
   section('Problems of traditional stores', '传统存储模型的痛点', [

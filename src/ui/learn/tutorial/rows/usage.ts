@@ -187,8 +187,11 @@ export const USAGE: readonly Section[] = [
     },
     {
       claim: bilingual('It suits real-time configuration distribution', '适合实时分发配置'),
-      task: bilingual('The member that serves the watch crashes. Are any events missed?', 'watch 所连的节点宕机了，会漏掉事件吗？'),
-      opens: lesson('L18', 'watchFailover'),
+      task: bilingual(
+        'Change one setting, and see when each web server is told.',
+        '把 etcd 用作配置中心：修改一项配置，看每台 Web 服务器何时收到。',
+      ),
+      opens: lesson('L25', 'configuration'),
     },
   ]),
   section('etcd from Go', 'Go 连接 etcd', [

@@ -1,0 +1,227 @@
+# Assumes only the introduction.
+title: {en: "Service discovery and configuration", zh: "服务发现与配置中心"}
+chapter: 5
+minutes: 7
+clients: {web1: web1, web2: web2, balancer: {en: "Balancer", zh: "负载均衡器"}, you: {en: "You", zh: "你"}}
+summary:
+  en: "Servers register under a prefix, each with its own lease. Others read those keys, then watch from the next revision. Settings work the same way, without a lease."
+  zh: "服务器把地址注册到同一前缀下，各自绑定租约；使用方先读取，再从下一个 revision 开始 watch。配置也这样下发，只是不绑定租约。"
+scenario: {electionTimeouts: {1: [10], 2: [13], 3: [17]}}
+steps:
+  - &ready
+    until: leader() == n1 && all(n => applied(n) >= 1) && now() >= 1.3s
+  - expect: all(n => keys(n, '') == 0)
+  - say:
+      en: "A shop’s *load balancer* sends each visitor to a web server, web1 or web2. Which ones are running?"
+      zh: "网店的*负载均衡器*把访客分给 Web 服务器 web1 和 web2。它怎么知道哪台在运行？"
+    of: stage
+    draw: [links, roles, clients]
+    button: {en: "Start web1", zh: "启动 web1"}
+  - do: [lease1 = web1@n1$ lease grant 10, wait 100ms]
+  - expect: ok(lease1) && all(n => leases(n) == 1)
+  - say:
+      en: "First, web1 asks etcd for a *lease*: a countdown with a time to live (*TTL*) of 10 seconds."
+      zh: "web1 先向 etcd 申请一个*租约*（lease）：这是一个倒计时，有效期（*TTL*）为 10 秒。"
+    show: store
+    button: {en: "Put web1’s address", zh: "写入 web1 的地址"}
+  - do: ["first = web1@n1$ put /services/web/1 10.0.0.1:80 --lease=$lease1", wait 100ms]
+  - expect: ok(first) && kv(n1, '/services/web/1') == '10.0.0.1:80' && leaseOf(n1, '/services/web/1')
+  - say:
+      en: "web1 *registers*: it puts its address in a key that lasts only as long as the lease."
+      zh: "web1 把自己的地址写入一个 key，这叫*注册*。这个 key 绑定了租约，到期就会被删除。"
+    show: {view: store, command: first}
+    button: {en: "Keep the lease alive", zh: "让 web1 定期续约"}
+  - do: [wait 2s, renew1 = web1@n1$ lease keep-alive $lease1, wait 100ms]
+  - expect: waits(renew1) && prints(renew1) != '' && rev(n1) == 2
+  - say:
+      en: "Every few seconds, web1 *renews* the lease with a *keep-alive* message, which restarts the countdown."
+      zh: "web1 每隔几秒就*续约*（keep-alive）一次，让倒计时重新开始。"
+    show: store
+    button: {en: "Look up the servers", zh: "查询有哪些服务器"}
+  - do: [list = balancer@n3$ get /services/web/ --prefix, wait 100ms]
+  - expect: prints(list) == '/services/web/1 10.0.0.1:80' && rev(n3) == 2
+  - say:
+      en: "At revision 2, the balancer reads (*gets*) all keys that begin with the *prefix* `/services/web/`, and finds web1."
+      zh: "在 revision 2，负载均衡器*读取*（get）以 `/services/web/` 这个*前缀*开头的所有 key，找到了 web1。"
+    show: {view: store, command: list}
+    draw: [+knownKeys]
+    button: {en: "Start web2", zh: "启动 web2"}
+  - do:
+      - lease2 = web2@n2$ lease grant 10
+      - wait 100ms
+      - second = web2@n2$ put /services/web/2 10.0.0.2:80 --lease=$lease2
+      - wait 100ms
+  - expect: all(n => create(n, '/services/web/2') == 3) && leaseOf(n1, '/services/web/2') != leaseOf(n1, '/services/web/1')
+  - say:
+      en: "web2 registers at revision 3, with its own lease, so the balancer’s list is already out of date."
+      zh: "web2 用自己的租约在 revision 3 注册，负载均衡器手里的列表这就过时了。"
+    show: {view: store, command: second}
+  - ask:
+      en: "Only now will the balancer watch the prefix, starting from revision 3. Which servers will the watch report?"
+      zh: "负载均衡器现在才去 watch 这个前缀，并指定从 revision 3 开始。watch 会通知它哪些服务器？"
+    show: store
+    answers:
+      - text: {en: "None: it is too late", zh: "都不通知：已经晚了"}
+        why: {en: "That happens only if the watch names no revision.", zh: "不指定 revision 才会漏掉 web2。"}
+      - text: {en: "Only web2", zh: "只有 web2"}
+        isRight: true
+        why:
+          en: "etcd keeps past changes, and sends revision 3. Get, then watch from the next revision, and you miss nothing."
+          zh: "etcd 保留着修改历史，补发了 revision 3。先 get，再从下一个 revision 开始 watch，就不会遗漏。"
+      - text: {en: "web1 and web2", zh: "web1 和 web2"}
+        why: {en: "web1 registered before revision 3.", zh: "web1 在 revision 3 之前就注册了。"}
+  - do:
+      - renew2 = web2@n2$ lease keep-alive $lease2
+      - wait 100ms
+      - w = balancer@n3$ watch /services/web/ --prefix --rev=3
+      - wait 300ms
+  - expect: prints(w) == 'PUT /services/web/2 10.0.0.2:80'
+  - reveal:
+    show: {view: store, command: w}
+  - ask:
+      en: "web1 is about to lose its network connection. When will the balancer be told?"
+      zh: "web1 马上要断网了。负载均衡器什么时候会得到通知？"
+    show: store
+    answers:
+      - text: {en: "At once", zh: "立刻"}
+        why: {en: "A lost connection does not end a lease: web1 might reconnect.", zh: "连接断开不会终止租约，web1 还可能连回来。"}
+      - text: {en: "Never: web1 cannot delete its key", zh: "永远不会：web1 没法删除自己的 key"}
+        why: {en: "That would be so without a lease.", zh: "没有绑定租约才会这样。"}
+      - text: {en: "After several seconds", zh: "过几秒之后"}
+        isRight: true
+        why:
+          en: "web1’s lease ran out (expired), so etcd deleted its key, and the watch told the balancer."
+          zh: "web1 的租约过期，etcd 删除了它的 key，watch 随即通知了负载均衡器。"
+  - do: [isolate client web1, wait 6s]
+  - expect: all(n => keys(n, '/services/web/') == 2) && prints(w) == 'PUT /services/web/2 10.0.0.2:80'
+  - say:
+      en: "web1 cannot renew its lease, but it stays on the balancer’s list while the countdown runs."
+      zh: "web1 无法续约了，但倒计时还没走完，它仍留在负载均衡器的列表里。"
+    show: store
+  - until: prints(w) == 'PUT /services/web/2 10.0.0.2:80 DELETE /services/web/1'
+    within: 5s
+  - do: wait 50ms
+  - expect: all(n => keys(n, '/services/web/') == 1 && leases(n) == 1)
+  - reveal:
+    show: {view: store, command: w}
+  - expect: kv(n3, '/services/web/2') == '10.0.0.2:80' && waits(renew2)
+  - say:
+      en: "The balancer now lists only web2, and nobody edited its list by hand: this is *service discovery*."
+      zh: "列表里只剩 web2，全程不用人工修改，这就是*服务发现*。"
+    of: stage
+
+  - scene: {uneven: {1-3: 0.04}}
+  - *ready
+  - do: [ten = you@n1$ put /config/shop/discount 10%, wait 200ms]
+  - expect: ok(ten) && mod(n1, '/config/shop/discount') == 2 && !leaseOf(n1, '/config/shop/discount')
+  - say:
+      en: "On a new cluster, you store a setting, the shop’s discount. It has no lease, so it stays."
+      zh: "换一个新集群，你写入一项配置：网店的优惠幅度。它没有绑定租约，会一直保留。"
+    show: {view: store, command: ten}
+    id: configuration
+    button: {en: "Start both web servers", zh: "启动两台 Web 服务器"}
+  - do:
+      - get1 = web1@n2$ get /config/shop/discount
+      - get2 = web2@n3$ get /config/shop/discount
+      - wait 200ms
+      - watch1 = web1@n2$ watch /config/shop/discount --rev=3
+      - watch2 = web2@n3$ watch /config/shop/discount --rev=3
+      - wait 200ms
+  - expect: prints(get1) == '/config/shop/discount 10%' && prints(get2) == prints(get1) && waits(watch1) && waits(watch2)
+  - say:
+      en: "Each web server does what the balancer did: it gets the key, then watches from the next revision."
+      zh: "两台 Web 服务器的做法和负载均衡器一样：先 get，再从下一个 revision 开始 watch。"
+    show: store
+  - ask:
+      en: "You will change the discount to `25%`. When you get OK, must both web servers know it already?"
+      zh: "你要把优惠改成 `25%`。收到 OK 时，两台 Web 服务器一定都知道新值了吗？"
+    show: store
+    answers:
+      - text: {en: "No, they may be told a little later", zh: "不一定，通知可能稍后才到"}
+        isRight: true
+        why:
+          en: "OK does not wait for watches. You have yours, and web1 knows `25%`, but web2 still has `10%`."
+          zh: "OK 不会等 watch。你已收到 OK，web1 也拿到了 `25%`，web2 却还是 `10%`。"
+      - text: {en: "Yes, etcd tells them first", zh: "一定，etcd 会先通知它们"}
+        why: {en: "OK means that a majority of etcd’s members has saved the write.", zh: "OK 只表示 etcd 的多数派节点已保存这次写入。"}
+      - text: {en: "No, they must be restarted first", zh: "不会，要重启后才知道"}
+        why: {en: "Their watches tell them while they run.", zh: "有了 watch，运行中就能收到通知。"}
+  - do: change = you@n1$ put /config/shop/discount 25%
+  - until: ok(change) && prints(watch1) != ''
+  - do: wait 2ms
+  - expect: prints(watch1) == 'PUT /config/shop/discount 25%' && prints(watch2) == ''
+  - reveal:
+    of: stage
+  - do: wait 100ms
+  - expect: prints(watch2) == prints(watch1)
+  - say:
+      en: "Now web2 knows too: one put has changed every server’s *configuration*, without a restart."
+      zh: "web2 也收到了。一次 put 就更新了所有服务器的配置，不用重启，这就是*配置中心*。"
+    of: stage
+challenge:
+  text:
+    en: "web1 is back. Register `10.0.0.1:80` as `/services/web/1`, so that the key expires if web1 fails again. Begin with `lease grant 300`{prompt}."
+    zh: "web1 恢复了。把 `10.0.0.1:80` 注册到 `/services/web/1`，并且 web1 再出故障时 key 要能自动过期。先执行 `lease grant 300`{prompt}。"
+  why:
+    en: "An expired lease cannot be renewed. A server that comes back gets a new lease, puts its key again, and keeps renewing."
+    zh: "过期的租约无法续约。服务器恢复后，要申请新租约、重新写入 key，然后持续续约。"
+  show: store
+  draw: [links, roles]
+  steps:
+    - *ready
+    # Nobody renews web2's lease during the attempt, so it must outlast the limit.
+    - do:
+        - lease1 = web1@n1$ lease grant 2
+        - lease2 = web2@n2$ lease grant 3600
+        - wait 100ms
+        - web2@n2$ put /services/web/2 10.0.0.2:80 --lease=$lease2
+        - wait 100ms
+        - web1@n1$ put /services/web/1 10.0.0.1:80 --lease=$lease1
+        - wait 100ms
+    - until: all(n => keys(n, '/services/web/') == 1)
+    - do: wait 100ms
+    - expect: rev(n1) == 4 && mod(n1, '/services/web/2') == 2
+  goal: kv(n1, '/services/web/1') == '10.0.0.1:80' && leaseOf(n1, '/services/web/1') && leaseOf(n1, '/services/web/1') != leaseOf(n1, '/services/web/2')
+  always: mod(n1, '/services/web/2') == 2
+  allowed: [write, lease]
+  # It would put a colour, without a lease.
+  hiddenActions: [put]
+  limit: 15m
+  hints:
+    - en: "`lease grant 300`{prompt} creates a lease of 300 seconds, and prints its ID. The put must name that ID with `--lease`."
+      zh: "`lease grant 300`{prompt} 会创建一个 300 秒的租约，并输出它的 ID。put 时要用 `--lease` 带上这个 ID。"
+    - en: "Run `put /services/web/1 10.0.0.1:80 --lease=ID`{prompt}, with your new lease in place of ID."
+      zh: "执行 `put /services/web/1 10.0.0.1:80 --lease=ID`{prompt}，把 ID 换成你刚申请的租约。"
+  solution:
+    - do: [new = n1$ lease grant 300, wait 100ms, "n1$ put /services/web/1 10.0.0.1:80 --lease=$new", wait 100ms]
+  temptation:
+    - do: ["n1$ put /services/web/1 10.0.0.1:80", wait 100ms]
+  missed:
+    - when: mod(n1, '/services/web/2') != 2
+      text:
+        en: "You changed web2’s registration. Try again, and leave its key and its lease alone."
+        zh: "你改动了 web2 的注册信息。再试一次，不要动它的 key 和租约。"
+    - when: ver(n1, '/services/web/1') && !leaseOf(n1, '/services/web/1')
+      text:
+        en: "This key has no lease, so it would stay forever. Put it again, with `--lease=` and the ID of a new lease."
+        zh: "这个 key 没有绑定租约，永远不会过期。再 put 一次，加上 `--lease=` 和新租约的 ID。"
+    - when: leaseOf(n1, '/services/web/1') == leaseOf(n1, '/services/web/2')
+      text:
+        en: "That is web2’s lease, so the key would stay as long as web2 runs. Put it again, with a lease of its own."
+        zh: "这是 web2 的租约：只要 web2 还在，这个 key 就不会过期。换成 web1 自己的租约再 put 一次。"
+    - when: ver(n1, '/services/web/1')
+      text:
+        en: "The lease is right, but the value must be web1’s address, `10.0.0.1:80`."
+        zh: "租约对了，但值应该是 web1 的地址 `10.0.0.1:80`。"
+    - when: keys(n1, '') > 1
+      text:
+        en: "You put another key. web1’s is `/services/web/1`."
+        zh: "你写入的是别的 key，web1 的 key 是 `/services/web/1`。"
+    - when: leases(n1) > 1
+      text:
+        en: "You have a lease. Now put the key, with `--lease=` and that lease’s ID."
+        zh: "租约有了。现在 put 这个 key，并加上 `--lease=` 和租约的 ID。"
+    - when: applied(n1) > 6
+      text:
+        en: "web1 has neither a key nor a lease now. Begin with `lease grant 300`."
+        zh: "web1 现在既没有 key，也没有租约。先执行 `lease grant 300`。"
