@@ -5,7 +5,8 @@ import { test } from './fixtures.ts';
 import { ACTIVE_PANE, advanceBy, boxOf, openPage, runLine, SECOND, typeLine } from './helpers.ts';
 import { newSessionButton, phoneTab } from './navigation.ts';
 
-const JOBS = [1, 2, 3, 4].map((job) => `/cron/jobs/job${job}`);
+const NAMES = ['job1', 'job2', 'job3', 'job4'];
+const JOBS = NAMES.map((name) => `/cron/jobs/${name}`);
 
 /** The texts that are smaller than `minSize` px, truncated, or outside the chart. */
 function unreadableTexts(chart: Locator, minSize: number): Promise<readonly (string | null)[]> {
@@ -42,7 +43,8 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
     await runLine(page, 'get /cron/jobs/ --prefix --rev=6');
     await expect(chart.locator('[data-request]')).toContainText('3 keys · read at revision 6');
     await expect(chart.locator('[data-lane]')).toContainText('1 event received');
-    await expect(keys).toContainText(JOBS);
+    await expect(keys).toContainText(NAMES);
+    await expect(chart.locator('[data-prefix]')).toHaveText('/cron/jobs/');
     await expect(chart.locator('[data-column] b')).toContainText(['4', '5', '6', '7', '8', '9']);
     await expect.poll(() => unreadableTexts(chart, 16)).toEqual([]);
     await expectAccessibleInBothThemes(page, '[data-chart]');
@@ -92,7 +94,7 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
     await runLine(page, 'get /cron/jobs/ --prefix');
     await page.setViewportSize({ width: 390, height: 664 });
     await phoneTab(page, 'Store').click();
-    await expect(keys).toContainText(JOBS);
+    await expect(keys).toContainText(NAMES);
     await expect.poll(() => unreadableTexts(chart, 12)).toEqual([]);
   });
 });

@@ -13,7 +13,8 @@ import { drawRequest, type PlacedRequest, type RequestDescription } from './draw
 import { drawWatch, type WatchDescription } from './drawWatch.ts';
 import { type ContenderDescription, lockRoles } from './lockRoles.ts';
 import type { DrawnRequest, RowRange, StoreBar, StoreChartData, StoreWindow, WatchLane } from './storeChart.ts';
-import { escapeBytes, rowOfKey } from './storeRows.ts';
+import { describeKey, escapeBytes, rowOfKey } from './storeRows.ts';
+import { windowStarts } from './storeWindow.ts';
 
 /** Characters. */
 const MAX_VALUE_LENGTH = 400;
@@ -38,11 +39,11 @@ export function buildStoreChart(kv: Kv, window: StoreWindow, overlays: StoreOver
   // Revision 1 is the empty store, and has a column only if there is no other, or a request has read it.
   const reads = [...(request?.drawn.operations ?? []), ...(request?.drawn.compares ?? [])];
   const minRevision = revision === 1 || reads.some((each) => each.revision === 1) ? 1 : 2;
-  const revisions = wantedRevisions(kv, window, request?.drawn, lanes);
-  const first = windowStarts(minRevision, revision, window.columns, window.firstRevision, revisions).highest;
+  const revisions = positionsFrom(window.firstRevision, window.columns) ?? wantedRevisions(kv, window, request?.drawn, lanes);
+  const first = windowStarts(minRevision, revision, window.columns, revisions).highest;
   const last = Math.min(revision, first + window.columns - 1);
-  const rows = wantedRows(kv, keys, window, overlays.relatedKeys, request, lanes);
-  const firstRow = windowStarts(0, keys.length - 1, window.rows, window.firstRow, rows).lowest;
+  const rows = positionsFrom(window.firstRow, window.rows) ?? wantedRows(kv, keys, window, overlays.relatedKeys, request, lanes);
+  const firstRow = windowStarts(0, keys.length - 1, window.rows, rows).lowest;
 
   function barOf(span: VersionSpan): StoreBar {
     const { pair, next } = span;
@@ -57,7 +58,7 @@ export function buildStoreChart(kv: Kv, window: StoreWindow, overlays: StoreOver
       version: pair.version,
       lease: pair.lease === ZERO_ID ? '' : formatHex(pair.lease),
       emphasis: request?.emphasisOf(span),
-      lock: roleOf(pair),
+      lock: roleOf(span),
       dots: watches.flatMap((watch) => watch.dotOf(pair) ?? []),
     };
   }
@@ -72,8 +73,9 @@ export function buildStoreChart(kv: Kv, window: StoreWindow, overlays: StoreOver
     firstRow,
     rows: keys
       .slice(firstRow, firstRow + window.rows)
-      .map((bytes) => ({ bytes, key: escapeBytes(bytes), bars: versionSpans(kv, bytes, first, last).map(barOf) })),
+      .map((bytes) => ({ ...describeKey(keys, bytes), bars: versionSpans(kv, bytes, first, last).map(barOf) })),
     columns: Array.from({ length: last - first + 1 }, (_, i) => ({ revision: first + i })),
+    wanted: { rows, revisions },
     request: request?.drawn,
     watches: lanes,
     watchCount: lanes.length,
@@ -81,23 +83,8 @@ export function buildStoreChart(kv: Kv, window: StoreWindow, overlays: StoreOver
   };
 }
 
-/** The starts of a window within `min` … `max`. Unless one is `chosen`, it includes each wanted position that fits with those before. */
-function windowStarts(
-  min: number,
-  max: number,
-  length: number,
-  chosen: number | undefined,
-  wanted: readonly number[],
-): { readonly lowest: number; readonly highest: number } {
-  let [lowest, highest] = [min, Math.max(min, max - length + 1)];
-  if (chosen !== undefined) lowest = highest = Math.max(lowest, Math.min(highest, chosen));
-  for (const each of wanted) {
-    const position = Math.max(min, Math.min(max, each));
-    if (position < lowest || position >= highest + length) continue;
-    lowest = Math.max(lowest, position - length + 1);
-    highest = Math.min(highest, position);
-  }
-  return { lowest, highest };
+function positionsFrom(start: number | undefined, length: number): readonly number[] | undefined {
+  return start === undefined ? undefined : Array.from({ length }, (_, i) => start + i);
 }
 
 /** The most important first. */
@@ -116,6 +103,7 @@ function wantedRevisions(
     // The column before shows what was replaced, deleted or compacted.
     ...[writeRevision, compactedTo].flatMap((revision) => [revision, revision - 1]),
     ...read,
+    request?.revision ?? 0,
     ...(lane === undefined ? [] : [lane.pendingFrom, lane.deliveredTo, lane.from]),
     currentRevision(kv),
     ...read.map((revision) => revision - 1),
@@ -150,7 +138,7 @@ function wantedRows(
     ...ownLanes.flatMap((lane) => changedAt(lane.pendingFrom || lane.deliveredTo, lane.range)),
     ...ranges.flatMap(edgesOf),
     // A range that does not fit fills the window from its first row.
-    ...ranges.map(({ firstRow, endRow }) => Math.min(endRow, firstRow + rows) - 1),
+    ...ranges.flatMap(({ firstRow, endRow }) => positionsFrom(firstRow, Math.min(endRow - firstRow, rows)) ?? []),
     ...(ranges.length === 0 ? changedAt(currentRevision(kv)) : []),
     ...lanes.flatMap(({ range }) => edgesOf(range)),
     ...ranges.flatMap(({ firstRow, endRow }) => [endRow, firstRow - 1]),

@@ -53,18 +53,21 @@ export function drawRequest(kv: Kv, keys: readonly Bytes[], description: Request
   const writeRevision = isReported ? (exchanges.some(hasWritten) ? headerRevision : 0) : appliedRevision;
   // All compares, nested ones too, are evaluated before the first write.
   const comparedAt = writeRevision > 0 ? writeRevision - 1 : headerRevision;
+  const operations = exchanges.flatMap((each) => drawOperation(keys, each, writeRevision) ?? []);
+  const compaction = request.type === 'compaction' ? request.revision : 0;
   const drawn: DrawnRequest = {
     call,
     text,
     state,
-    operations: exchanges.flatMap((each) => drawOperation(keys, each, writeRevision) ?? []),
+    operations,
     compares: exchanges.flatMap(({ request, response }) =>
       request.type === 'txn' ? drawCompares(kv, keys, request, succeededOf(response), comparedAt) : [],
     ),
     branches: request.type === 'txn' ? describeBranches(request, succeededOf(response), exchanges) : undefined,
     succeeded: succeededOf(response),
     writeRevision,
-    compaction: request.type === 'compaction' ? request.revision : 0,
+    revision: writeRevision || compaction || (request.type === 'txn' ? headerRevision : (operations[0]?.revision ?? 0)),
+    compaction,
     lease: leaseOf(description),
   };
   return {

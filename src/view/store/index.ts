@@ -8,6 +8,7 @@ export { leasesOf } from './leasesQuery.ts';
 export { appliedLease } from './pastStore.ts';
 export type * from './storeChart.ts';
 export { storeChartAt } from './storeChartQuery.ts';
-export { rangeKind } from './storeRows.ts';
+export { rangeKind, slashPrefix } from './storeRows.ts';
 export { storeSubject, withTraceFacts } from './storeSubject.ts';
+export { cropColumns, cropRows } from './storeWindow.ts';
 export * from './watchData.ts';

@@ -64,6 +64,8 @@ export interface PastLease {
   readonly rate?: number;
   /** A new leader has extended it to its full TTL plus an election timeout, and no client has renewed it since. */
   readonly isExtended: boolean;
+  /** The client that it was granted to, if known. */
+  readonly client?: number | undefined;
   /** The keep-alives that have been answered. Only the chart counts them. */
   readonly renewals?: number | undefined;
   /** The first few keys in byte order, decoded as UTF-8. */

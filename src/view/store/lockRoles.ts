@@ -1,6 +1,6 @@
 /** Finds each key's place in the queue of a lock or election, in one store. Of the keys below `NAME/`, the oldest holds it. */
-import { type Bytes, prefixEnd } from '../../base/index.ts';
-import { compactRevision, currentRevision, type KeyValue, type Kv, versionSpans } from '../../engine/kv/index.ts';
+import { type Bytes, formatHex, prefixEnd } from '../../base/index.ts';
+import { compactRevision, currentRevision, type KeyValue, type Kv, type VersionSpan, versionSpans } from '../../engine/kv/index.ts';
 import type { LockContender } from '../frame/lockContenders.ts';
 import type { LockRole } from './storeChart.ts';
 import { rowRangeOf } from './storeRows.ts';
@@ -18,27 +18,28 @@ export function lockRoles(
   kv: Kv,
   keys: readonly Bytes[],
   contenders: readonly ContenderDescription[],
-): (pair: KeyValue) => LockRole | undefined {
+): (span: VersionSpan) => LockRole | undefined {
   const byKey = new Map(contenders.map((each) => [each.key, each]));
   const queues = new Map<Bytes, readonly QueuedKey[]>();
-  return (pair) => {
+  return ({ pair, next }) => {
     const contender = byKey.get(pair.key);
     const lock = contender ?? contenders.find(({ name }) => pair.key.startsWith(`${name}/`));
     if (lock === undefined) return undefined;
     const queue = queues.get(lock.name) ?? queueOf(kv, keys, lock.name);
     queues.set(lock.name, queue);
-    const at = queue.findIndex((each) => each.pair === pair);
+    const at = queue.findIndex((each) => each.pair.key === pair.key && each.pair.createRevision === pair.createRevision);
     const own = queue[at];
     if (own === undefined) return undefined;
-    const exists = !Number.isFinite(own.deleted);
-    // Any other key matters only while a contender is behind it.
+    const exists = next === undefined;
+    // A key that is not named after its lease matters only while a contender is behind it.
     if (
       contender === undefined &&
+      pair.key !== `${lock.name}/${formatHex(pair.lease)}` &&
       !(exists && queue.slice(at).some((each) => each.deleted === own.deleted && byKey.has(each.pair.key)))
     )
       return undefined;
     const older = queue.slice(0, at);
-    const ahead = older.filter(({ deleted }) => deleted >= own.deleted).length;
+    const ahead = older.filter(({ deleted }) => deleted >= (next?.modRevision ?? own.deleted)).length;
     const owner = { kind: lock.kind, client: contender?.client ?? 0 };
     if (ahead > 0) return { ...owner, state: exists ? 'waits' : 'waited', since: 0, position: exists ? ahead : 0 };
     const since = older.reduce((last, { deleted }) => Math.max(last, deleted), pair.createRevision);

@@ -9,7 +9,7 @@ import type { PastLease } from './leaseData.ts';
 
 /** The part of a store to draw. A position is clamped; without one, the window follows the request, or else the newest change. */
 export interface StoreWindow {
-  /** How many rows and revisions fit. */
+  /** The most rows and revisions that can fit. */
   readonly rows: number;
   readonly columns: number;
   readonly firstRow?: number | undefined;
@@ -37,6 +37,8 @@ export interface StoreChartData {
   readonly rows: readonly StoreRow[];
   /** Consecutive revisions, none above `revision`. */
   readonly columns: readonly StoreColumn[];
+  /** The rows and revisions that `cropRows` and `cropColumns` keep, the most important first. */
+  readonly wanted: { readonly rows: readonly number[]; readonly revisions: readonly number[] };
   readonly request: DrawnRequest | undefined;
   /** The first few, and the number of all of them. */
   readonly watches: readonly WatchLane[];
@@ -56,6 +58,12 @@ export interface StoreRow {
   readonly bytes: Bytes;
   /** The whole key. Control characters and bytes that are not UTF-8 are escaped. */
   readonly key: string;
+  /** The prefix, up to a slash, of all keys with the same first segment; '' if it is the only one. */
+  readonly sharedPrefix: string;
+  /** The longest of the first few keys that differ from it only after the last slash. */
+  readonly longestSibling: string;
+  /** The keys before and after it in the store. */
+  readonly neighbours: readonly string[];
   /** Those that overlap the window, oldest first. They may extend beyond it. */
   readonly bars: readonly StoreBar[];
 }
@@ -87,7 +95,7 @@ export interface LockRole {
   readonly kind: 'lock' | 'election';
   /** 0 = no known contender wrote the key. */
   readonly client: number;
-  /** 'held' and 'waited': the key has been deleted. */
+  /** 'held' and 'waited': this version has been deleted or replaced. */
   readonly state: 'holds' | 'waits' | 'held' | 'waited';
   /** The revision at which it became the holder; 0 = it has not, or that is compacted. */
   readonly since: number;
@@ -124,6 +132,8 @@ export interface DrawnRequest {
   readonly succeeded: boolean | undefined;
   /** The revision that it created; 0 = none. A lagging store may not have it yet. */
   readonly writeRevision: number;
+  /** The revision that it wrote, compacted to or read; 0 = none. A get within a txn may have read another. */
+  readonly revision: number;
   /** The revision that a compaction asked for; otherwise 0. */
   readonly compaction: number;
   /** The lease that a lease command is about; otherwise ''. */

@@ -22,14 +22,10 @@ export function StoreSolution({ exercise: { kind, store } }: { readonly exercise
 }
 
 function Chart({ kv, overlays }: { readonly kv: StoreExercise['store']['kv']; readonly overlays: StoreOverlays }) {
-  const [{ columns }, setCapacity] = useState(WHOLE_STORE);
   const [scroll, setScroll] = useState<ChartScroll>({});
   const [selectedBar, selectBar] = useState<SelectedBar>();
   const [chosenRevision, chooseRevision] = useState<number>();
-  const data = useMemo(
-    () => buildStoreChart(kv, { ...WHOLE_STORE, columns, ...scroll }, overlays),
-    [kv, columns, scroll, overlays],
-  );
+  const data = useMemo(() => buildStoreChart(kv, { ...WHOLE_STORE, ...scroll }, overlays), [kv, scroll, overlays]);
   return (
     <StoreChart
       data={data}
@@ -40,7 +36,6 @@ function Chart({ kv, overlays }: { readonly kv: StoreExercise['store']['kv']; re
       onChooseRevision={chooseRevision}
       onScroll={setScroll}
       onSelectBar={selectBar}
-      onCapacity={setCapacity}
     />
   );
 }

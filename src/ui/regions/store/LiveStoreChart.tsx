@@ -45,13 +45,9 @@ export function LiveStoreChart() {
   const drawn = useSelection(({ selected }) => (selected?.type === 'call' ? selected : undefined)) ?? entry;
   useEffect(() => drawn && deselectAtNextCommand(app), [app, drawn]);
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: runs when a bar is selected and when its details take rows away, not on scrolling
-  useEffect(() => {
-    if (selectedBar === undefined || selectedBar === outdatedBar.current) return;
-    const { key, modRevision } = selectedBar;
-    const isInView = data?.rows.some(({ bytes, bars }) => bytes === key && bars.some(({ from }) => from === modRevision));
-    if (!isInView) setPosition({ reveal: { key, revision: modRevision } });
-  }, [selectedBar, data?.rows.length]);
+  const revealBar = (bar: SelectedBar) => {
+    if (bar !== outdatedBar.current) setPosition({ reveal: { key: bar.key, revision: bar.modRevision } });
+  };
 
   const countdowns = useFrameValue(({ time }) =>
     data?.leases
@@ -90,6 +86,7 @@ export function LiveStoreChart() {
       onScroll={setPosition}
       gridRef={focusTarget === 'bar' ? takeFocus : undefined}
       onHoverRevision={(hovered) => hover(hovered === undefined ? undefined : { type: 'revision', revision: hovered })}
+      onSelectionOutOfView={revealBar}
       onSelectBar={selectBar}
       onChooseRevision={setRevision}
     />

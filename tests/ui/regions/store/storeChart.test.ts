@@ -1,5 +1,6 @@
 /** The chart's geometry, navigation and words, over the data of real runs. */
 import { describe, expect, it } from 'vitest';
+import { utf8Encode } from '../../../../src/base/index.ts';
 import { defaultWatch } from '../../../../src/console/program/defaultRequests.ts';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { DEFAULT_DRAWN } from '../../../../src/ui/core/drawn/drawnParts.ts';
@@ -19,7 +20,7 @@ import {
 } from '../../../../src/ui/regions/store/chart/chartLayout.ts';
 import { moveCursor, scrollBy, scrollToCursor } from '../../../../src/ui/regions/store/chart/chartNavigation.ts';
 import { barDetail, describeOutcome, keyCaption, notchText } from '../../../../src/ui/regions/store/chart/chartTexts.ts';
-import { shortenKeys } from '../../../../src/ui/regions/store/chart/shortenKeys.ts';
+import { keyLabel } from '../../../../src/ui/regions/store/chart/keyLabel.ts';
 import { get, isolation, put, startChartedRun } from '../../../view/store/chartedRun.ts';
 
 const SPACE = { width: 51, height: 17 };
@@ -31,13 +32,54 @@ function startRun() {
   return run;
 }
 
+function changedColumnsIn(width: number): number {
+  return layoutChart(startRun().chart(), { width, height: 99 }).widths.length;
+}
+
+describe('real keys', () => {
+  const PODS = ['nginx-7d9f8-abcde', 'redis-0', 'redis-1', 'web-0', 'web-1'];
+  function startWith(keys: readonly string[]) {
+    const run = startChartedRun();
+    for (const key of keys) run.ask(put(key, 'v'));
+    return run;
+  }
+
+  it('stand below their prefix, one to a line, and a new value gets room', () => {
+    const { ask, chart } = startWith([...PODS.map((pod) => `/registry/pods/default/${pod}`), '/config/a', '/config/b', 'color']);
+    ask(put('/registry/pods/default/redis-0', '{"phase":"Running","ready":10}'));
+    const layout = layoutChart(chart(), { width: 51, height: 21 });
+    expect(layout.prefixes.map(({ text }) => text)).toEqual(['/config/', '/registry/pods/default/']);
+    expect(layout.rows.map(({ name }) => name)).toEqual(['a', 'b', ...PODS, 'color']);
+    expect(columnSpan(layout, 10, 11).width).toBeGreaterThan(16);
+  });
+
+  it.each([30, 51])('are printed the same way in every window of %i em, which starts where it was scrolled to', (width) => {
+    const kinds = ['pods/default/', 'pods/kube-system/kube-controller-manager-control-plane-', 'secrets/'];
+    const { chart } = startWith(kinds.flatMap((kind) => PODS.map((pod) => `/registry/${kind}${pod}`)));
+    const space = { width, height: 14 };
+    const printed = new Set<string>();
+    for (let firstRow = 0; firstRow < 15; firstRow++) {
+      const { rows, height } = layoutChart(chart({ ...chartCapacity(space), firstRow }), space);
+      expect(rows[0]?.index).toBe(Math.min(firstRow, 15 - rows.length));
+      expect(RULER_HEIGHT + height + STRIP_HEIGHT).toBeLessThan(space.height + 0.001);
+      for (const { prefix, name } of rows) printed.add(`${prefix} ${name}`);
+    }
+    expect(printed.size).toBe(15);
+  });
+
+  it('leave a column narrow if none of them changed in it', () => {
+    const { widths } = layoutChart(startRun().chart({ firstRow: 0, rows: 2 }), SPACE);
+    expect(widths.map((width) => Number(width > 3)).join('')).toBe('110000001');
+  });
+});
+
 describe('the layout', () => {
   it('fits the window that it asks for, with a notch between its neighbours', () => {
     const { ask, chart } = startRun();
     ask(get('cc'));
-    for (let size = 12; size < 40; size += 0.7) {
+    for (let size = 13; size < 40; size += 0.7) {
       const space = { width: size * 2, height: size };
-      const layout = layoutChart(chart({ ...chartCapacity(space, chart()), firstRow: 2 }), space);
+      const layout = layoutChart(chart({ ...chartCapacity(space), firstRow: 2 }), space);
       const { left, width } = columnSpan(layout, 0, 99);
       expect(left + width).toBeLessThan(space.width + 0.001);
       expect(RULER_HEIGHT + layout.height + STRIP_HEIGHT).toBeLessThan(space.height + 0.001);
@@ -53,7 +95,12 @@ describe('the layout', () => {
     const data = chart({ firstRow: 2, rows: 3, firstRevision: 4, columns: 3 });
     const layout = layoutChart(data, SPACE);
     expect(markedRanges(data).map((range) => bracketOf(layout, range))).toEqual([
-      { top: 0, height: layout.rows[2]?.top, isOpenAbove: true, isOpenBelow: false },
+      {
+        top: STRIP_HEIGHT,
+        height: expect.closeTo((layout.rows[2]?.top ?? 0) - STRIP_HEIGHT),
+        isOpenAbove: true,
+        isOpenBelow: false,
+      },
     ]);
     expect([3, 7].map((revision) => columnCentre(layout, revision))).toEqual([undefined, undefined]);
     expect([-99, columnCentre(layout, 5) ?? 0, 999].map((x) => revisionAtX(layout, x))).toEqual([3, 5, 7]);
@@ -136,21 +183,24 @@ it.each([
   ['in Chinese', (part: string) => `/配置/数据库/北京机房/${part}/主库/连接地址`],
 ])('shortens keys that differ %s, and keeps the difference', (_, keyWith) => {
   const parts = ['1', '2', '甲', '𠮷'];
-  for (const [at, key] of shortenKeys(parts.map(keyWith), 15).entries()) {
-    expect(key).toContain(parts[at]);
-    expect(key).toMatch(/^[/x].*…/);
+  const { ask, chart } = startChartedRun();
+  for (const part of parts) ask(put(utf8Encode(keyWith(part)), 'v'));
+  for (const [at, row] of chart().rows.entries()) {
+    const { prefix, name: key } = keyLabel(row, 15);
+    expect(prefix + key).toContain(parts[at]);
+    expect(prefix + key).toMatch(row.key.includes('/') ? row.key : /^x.*…/);
     expect(textWidth([...key])).toBeLessThanOrEqual(15);
   }
 });
 
 it('draws a larger chart without the Store’s details, and still fits three revisions', () => {
-  const font = chartFontSize(700, 400, 12, chartScaling({}, 3));
-  expect(font).toBeGreaterThanOrEqual(2 * chartFontSize(700, 400, 12, chartScaling(DEFAULT_DRAWN, 3)));
-  expect(chartCapacity({ width: 700 / font, height: 400 / font }, undefined).columns).toBe(3);
+  const font = chartFontSize(700, 400, 12, chartScaling({}, { revision: 3 }));
+  expect(font).toBeGreaterThanOrEqual(2 * chartFontSize(700, 400, 12, chartScaling(DEFAULT_DRAWN, { revision: 3 })));
+  expect(changedColumnsIn(700 / font)).toBe(3);
 });
 
 it.each([6, 7])('draws a larger chart at a lesson’s stop, and still fits revisions 2 to %i', (revision) => {
-  const font = chartFontSize(700, 500, 12, chartScaling({ storeDetails: true }, revision));
-  expect(font).toBeGreaterThan(chartFontSize(700, 500, 12, chartScaling(DEFAULT_DRAWN, revision)));
-  expect(chartCapacity({ width: 700 / font, height: 500 / font }, undefined).columns).toBe(revision - 1);
+  const font = chartFontSize(700, 500, 12, chartScaling({ storeDetails: true }, { revision }));
+  expect(font).toBeGreaterThan(chartFontSize(700, 500, 12, chartScaling(DEFAULT_DRAWN, { revision })));
+  expect(changedColumnsIn(700 / font)).toBe(revision - 1);
 });

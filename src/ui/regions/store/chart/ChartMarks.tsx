@@ -1,7 +1,6 @@
-/** The chart's background: the columns, the hatching of compacted revisions, brackets, notches and the request's line. */
+/** The chart's background: the columns, the hatching of compacted revisions, brackets, prefixes, notches and the request's line. */
 import type { StoreChartData } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import { keyEnds } from '../../log/cellText.ts';
 import { bracketOf, columnCentre, columnSpan, inEm, markedRanges, rangeId, type StoreChartLayout } from './chartLayout.ts';
 import { notchText } from './chartTexts.ts';
 import styles from './StoreChart.module.css';
@@ -49,10 +48,15 @@ export function ChartMarks({ data, layout, marked, highlighted }: ChartMarksProp
           {messages.compacted}
         </span>
       )}
-      {layout.notches.map(({ range, top, height }) => (
+      {layout.prefixes.map(({ text, top }) => (
+        <code key={top} className={styles.prefix} style={inEm({ top })} translate="no" data-prefix aria-hidden>
+          {text}
+        </code>
+      ))}
+      {layout.notches.map(({ range, text, top, height }) => (
         <p key={rangeId(range)} className={styles.notch} style={inEm({ top, height })}>
-          <code translate="no" style={inEm({ width: layout.keyWidth })}>
-            {keyEnds(range.key, layout.keyChars)}
+          <code translate="no" style={inEm({ minWidth: layout.keyWidth })}>
+            {text}
           </code>
           <b>{notchText(messages, data, range)}</b>
           <i />

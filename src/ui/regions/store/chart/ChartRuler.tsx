@@ -34,7 +34,7 @@ export function ChartRuler({ data, columns, font, marked, chosen, onChoose }: Ch
     onChoose(clamp(value + step, oldest, newest));
   };
   // "now" is left out where a long number needs the whole column.
-  const fitsNow = String(newest).length * 0.75 + 3.2 < columns.columnWidth;
+  const fitsNow = String(newest).length * 0.75 + 3.2 < (columns.widths.at(-1) ?? 0);
   return (
     <div
       className={styles.ruler}
@@ -62,8 +62,8 @@ export function ChartRuler({ data, columns, font, marked, chosen, onChoose }: Ch
         <b>{messages.revision}</b>
         {drawn.storeDetails && data.member > 0 && data.revision > 1 && messages.raftIndex}
       </div>
-      {data.columns.map(({ revision, entry }) => (
-        <div key={revision} className={styles.tick} style={inEm({ width: columns.columnWidth })} data-column={revision}>
+      {data.columns.map(({ revision, entry }, at) => (
+        <div key={revision} className={styles.tick} style={inEm({ width: columns.widths[at] ?? 0 })} data-column={revision}>
           <b data-marked={revision === marked || undefined} data-chosen={revision === chosen || undefined}>
             {revision}
             {revision === newest && fitsNow && <small> {messages.now}</small>}

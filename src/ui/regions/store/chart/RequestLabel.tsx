@@ -1,24 +1,27 @@
 /** The label at the foot of the request's line: the command, what came back, and a txn's compares. */
 import { truncate } from '../../../../base/index.ts';
-import type { DrawnRequest } from '../../../../view/index.ts';
+import type { DrawnRequest, StoreChartData } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
+import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { keyEnds } from '../../log/cellText.ts';
 import styles from './ChartFooter.module.css';
-import { compareText, describeFound, describeOutcome, joinParts } from './chartTexts.ts';
+import { compareText, describeFound, describeOutcome, describeSource, joinParts } from './chartTexts.ts';
 
 const MAX_CHARS = 64;
 const MAX_COMPARES = 2;
 
 interface RequestLabelProps {
   readonly request: DrawnRequest;
+  readonly store: StoreChartData;
   /** The line's position, as a share of the chart's width. Dividing the free space in that ratio puts a label of any width under it. */
   readonly share: number;
   readonly sender: string | undefined;
   readonly nameOf: (member: number) => string;
 }
 
-export function RequestLabel({ request, share, sender, nameOf }: RequestLabelProps) {
+export function RequestLabel({ request, store, share, sender, nameOf }: RequestLabelProps) {
   const messages = useMessages();
+  const { storeDetails } = useDrawn();
   const { state, compares } = request;
   // The first false compare decides, so it is always among those shown.
   const end = Math.max(MAX_COMPARES, compares.findIndex(({ holds }) => holds === false) + 1);
@@ -57,7 +60,12 @@ export function RequestLabel({ request, share, sender, nameOf }: RequestLabelPro
               <CommandText request={request} />
             </span>
           </code>
-          <b>{describeOutcome(messages, request, nameOf)}</b>
+          <b>
+            {joinParts([
+              describeOutcome(messages, request, nameOf),
+              describeSource(messages.storeChart, store, nameOf, storeDetails),
+            ])}
+          </b>
         </p>
       </div>
       <i style={{ flexGrow: 1 - share }} />

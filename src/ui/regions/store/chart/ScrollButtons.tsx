@@ -27,8 +27,8 @@ export function ScrollButtons({ data, columns: { first, end, keyWidth }, onStep 
   );
   return (
     <div className={styles.scrollButtons}>
-      {above > 0 && button(`↑ ${below > 0 ? above : messages.keysAbove(above)}`, messages.keysAbove(above), -1, 0)}
-      {below > 0 && button(`↓ ${above > 0 ? below : messages.keysBelow(below)}`, messages.keysBelow(below), 1, 0)}
+      {above > 0 && button(`↑ ${messages.keysAbove(above)}`, messages.keysAbove(above), -1, 0, { className: styles.above })}
+      {below > 0 && button(`↓ ${messages.keysBelow(below)}`, messages.keysBelow(below), 1, 0)}
       <i />
       {first > data.minRevision &&
         button('←', messages.earlier, 0, -1, {

@@ -1,10 +1,11 @@
 /** Draws a window of an MVCC store, keys down and revisions across, with a request and the watches. It needs no run. */
 
-import { memo, useEffect, useRef } from 'react';
+import { memo, useEffect, useMemo, useRef } from 'react';
 import type { StoreChartData } from '../../../../view/index.ts';
 import { ProposedCommand } from '../../../components/proposal/ProposedCommand.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useDrawn } from '../../../core/drawn/drawnContext.ts';
+import type { SelectedBar } from '../../../core/stores/storeView.ts';
 import { ChartMarks } from './ChartMarks.tsx';
 import { ChartRuler } from './ChartRuler.tsx';
 import {
@@ -18,7 +19,7 @@ import {
   STRIP_HEIGHT,
 } from './chartLayout.ts';
 import { scrollBy, scrollToCursor } from './chartNavigation.ts';
-import { requestRevision } from './chartTexts.ts';
+import { markedRevision } from './chartTexts.ts';
 import { RequestLabel } from './RequestLabel.tsx';
 import { ScrollButtons } from './ScrollButtons.tsx';
 import styles from './StoreChart.module.css';
@@ -44,13 +45,15 @@ interface StoreChartProps extends VersionGridOptions {
   readonly sender?: string | undefined;
   readonly nameOf?: (member: number) => string;
   readonly onChooseRevision?: (revision: number | undefined) => void;
-  /** Reports the size of the window that fits. */
+  readonly onSelectionOutOfView?: (bar: SelectedBar) => void;
+  /** Reports the size of the window to query. */
   readonly onCapacity?: (capacity: ChartCapacity) => void;
 }
 
 export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
   const {
-    data,
+    data: queried,
+    selectedBar,
     scroll = {},
     chosenRevision,
     highlightedRevisions = [],
@@ -62,16 +65,23 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
   const box = useRef<HTMLDivElement>(null);
   const footer = useRef<HTMLDivElement>(null);
   const drawn = useDrawn();
-  const space = useChartSpace(box, footer, chartScaling(drawn, data?.revision ?? 1), props.fitsContent);
-  const { rows, columns } = chartCapacity(space, data);
+  const space = useChartSpace(box, footer, chartScaling(drawn, queried), props.fitsContent);
+  const { rows, columns } = chartCapacity(space);
+  const layout = useMemo(() => (queried?.isUp ? layoutChart(queried, space) : undefined), [queried, space]);
+  const data = layout?.data ?? queried;
   useEffect(() => onCapacity?.({ rows, columns }), [onCapacity, rows, columns]);
   const step = (down: number, right: number) => data && onScroll?.(scrollBy(data, scroll, down, right));
   const gestures = useScrollGestures(space.font, step);
 
-  const layout = data?.isUp ? layoutChart(data, space) : undefined;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs when a bar is selected and when its details take room away, not on scrolling
+  useEffect(() => {
+    const row = data?.rows.find(({ bytes }) => bytes === selectedBar?.key);
+    if (selectedBar && !row?.bars.some(({ from }) => from === selectedBar.modRevision)) props.onSelectionOutOfView?.(selectedBar);
+  }, [selectedBar, space]);
+
   // A watch is drawn as its lane.
   const request = data?.watches.some(({ call }) => call === data.request?.call) ? undefined : data?.request;
-  const marked = request === undefined ? 0 : requestRevision(request);
+  const marked = data === undefined || request === undefined ? 0 : markedRevision(data, request.revision);
   const highlighted = drawn.storeDetails && drawn.panels ? [...highlightedRevisions, chosenRevision] : [chosenRevision];
   return (
     <div
@@ -113,6 +123,7 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
         {layout && request && (
           <RequestLabel
             request={request}
+            store={layout.data}
             sender={props.sender}
             share={(columnCentre(layout, marked) ?? 0) / space.width}
             nameOf={nameOf}

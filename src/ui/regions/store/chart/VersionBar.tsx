@@ -4,9 +4,15 @@ import { useMessages } from '../../../core/appContext.tsx';
 import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
 import { type ChartColumns, columnCentre, columnSpan, inEm } from './chartLayout.ts';
-import { type BarContext, barDetail, barTitle, fitsLarge, joinParts } from './chartTexts.ts';
+import { type BarContext, barDetail, barTitle, fitsText, joinParts } from './chartTexts.ts';
+import { BAR_PADDING, labelStart, labelWidth } from './columnWidths.ts';
 import styles from './VersionGrid.module.css';
 import { EventDot } from './WatchLanes.tsx';
+
+/** Between a value and its detail on one line, em. */
+const DETAIL_GAP = 0.7;
+/** The font size of a value in a high row, em. */
+const LARGE_FONT = 1.2;
 
 interface VersionBarProps extends BarContext {
   readonly id: string | undefined;
@@ -16,6 +22,7 @@ interface VersionBarProps extends BarContext {
   readonly entry: { readonly term: number; readonly index: number } | undefined;
   /** The revision of the request's line. */
   readonly marked: number;
+  readonly isOneLine: boolean;
   readonly compactRevision: number;
   readonly isSelected: boolean;
   readonly isNew: boolean;
@@ -29,6 +36,7 @@ export function VersionBar({
   columns,
   entry,
   marked,
+  isOneLine,
   compactRevision,
   isSelected,
   isNew,
@@ -43,7 +51,14 @@ export function VersionBar({
   const compacted = columnSpan(columns, bar.from, Math.min(bar.to, compactRevision)).width;
   const isCut = bar.from < columns.first;
   const lineX = bar.kind === 'value' && marked > bar.from && marked < bar.to ? columnCentre(columns, marked) : undefined;
-  const title = barTitle(messages, bar, width);
+  const since = bar.lock?.since ?? 0;
+  const waited = since < columns.end ? columnSpan(columns, bar.from, since).width : 0;
+  const lock: StoreBar['lock'] = bar.lock && since >= columns.end ? { ...bar.lock, state: 'waited', since: 0 } : bar.lock;
+  const indent = columnSpan(columns, bar.from, labelStart(bar, compactRevision, columns.end)).width;
+  const room = width - indent;
+  const title = barTitle(messages, { ...bar, lock }, room);
+  const detailRoom = isOneLine ? room - labelWidth(title) - DETAIL_GAP : room;
+  const detail = barDetail(messages, bar, context, detailRoom, isCut);
   const pending = bar.dots.filter(({ isDelivered }) => !isDelivered).length;
   const label = joinParts([
     barTitle(messages, bar, Number.POSITIVE_INFINITY),
@@ -66,7 +81,7 @@ export function VersionBar({
       data-gap={bar.kind !== 'value' || undefined}
       data-hue={termHue(entry?.term ?? 0)}
       data-emphasis={bar.emphasis}
-      data-lock={bar.lock?.state}
+      data-lock={lock?.state}
       data-compared={(context.compare !== undefined && bar.lock === undefined) || undefined}
       data-cut={isCut || undefined}
       data-new={isNew || undefined}
@@ -74,15 +89,22 @@ export function VersionBar({
       onPointerEnter={() => onHover?.(bar.from)}
       onPointerLeave={() => onHover?.(undefined)}
     >
+      {waited > 0 && (
+        <i className={styles.waited} style={inEm({ width: waited })} data-waited>
+          {compacted === 0 && fitsText(messages.waited, waited - BAR_PADDING) && messages.waited}
+        </i>
+      )}
       {compacted > 0 && <i className={styles.compacted} style={inEm({ width: compacted })} />}
       {lineX !== undefined && <i className={styles.crossing} style={inEm({ left: lineX - left })} />}
-      <span className={styles.texts}>
-        <b translate="no" data-large={(bar.kind === 'value' && fitsLarge(title, width)) || undefined}>
+      <span className={styles.texts} style={inEm({ marginLeft: indent, columnGap: DETAIL_GAP })}>
+        <b translate="no" data-large={(bar.kind === 'value' && labelWidth(title) * LARGE_FONT <= room - BAR_PADDING) || undefined}>
           {title}
         </b>
-        <span>{barDetail(messages, bar, context, width, isCut)}</span>
+        {detail !== '' && (!isOneLine || fitsText(detail, detailRoom - BAR_PADDING)) && <span>{detail}</span>}
       </span>
-      {context.clock?.type === 'running' && <i className={styles.timeLeft} style={{ width: `${context.clock.share * 100}%` }} />}
+      {context.clock?.type === 'running' && (
+        <i className={styles.timeLeft} style={inEm({ left: indent, width: context.clock.share * (room - 0.4) })} />
+      )}
       {bar.dots.length > 0 && !isCut && <EventDot isDelivered={pending === 0} />}
     </td>
   );

@@ -1,13 +1,12 @@
 /** The keys and their bars. It is a table for screen readers, and one tab stop whose arrow keys select bars. */
-import { type KeyboardEvent, type Ref, useEffect, useId, useMemo, useState } from 'react';
+import { type KeyboardEvent, type Ref, useEffect, useId, useState } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
 import { leaseClock, type StoreChartData, type StoreColumn } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import type { SelectedBar } from '../../../core/stores/storeView.ts';
-import { type ChartScroll, inEm, type StoreChartLayout } from './chartLayout.ts';
+import { type ChartScroll, hasRow, inEm, type StoreChartLayout } from './chartLayout.ts';
 import { barNear, type ChartCursor, clampCursor, initialCursor, moveCursor, scrollBy, scrollToCursor } from './chartNavigation.ts';
-import { keyCaption, keyText } from './chartTexts.ts';
-import { shortenKeys } from './shortenKeys.ts';
+import { fitsText, keyCaption, markedRevision, pastReads } from './chartTexts.ts';
 import { VersionBar } from './VersionBar.tsx';
 import styles from './VersionGrid.module.css';
 
@@ -40,7 +39,6 @@ export function VersionGrid(props: VersionGridProps) {
   const activeRow = data.rows[cursor.row - data.firstRow];
   const activeBar = barNear(activeRow, cursor.revision);
   const newAfter = useAnimatedRevisions(data.revision, animates);
-  const keys = useMemo(() => shortenKeys(data.rows.map(keyText), layout.keyChars), [data.rows, layout.keyChars]);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Escape' && selectedBar !== undefined) {
       event.preventDefault(); // suppresses the global Esc shortcut
@@ -65,14 +63,17 @@ export function VersionGrid(props: VersionGridProps) {
       onKeyDown={onKeyDown}
     >
       <tbody>
-        {layout.rows.map(({ row, index, top, height }, at) => {
-          const caption = keyCaption(messages, data, row, index);
+        {layout.rows.map(({ row, index, prefix, name, top, height }) => {
+          const caption = keyCaption(messages, data, row, index, layout.isOneLine);
+          const hidesCaption = layout.isOneLine && !fitsText(caption, layout.captionWidth);
+          const pastRead = pastReads(data.request).find(({ range }) => hasRow(range, index));
           return (
             <tr
               key={row.bytes}
               className={styles.row}
               style={inEm({ top, height })}
               aria-rowindex={index + 1}
+              data-one-line={layout.isOneLine || undefined}
               data-high={height >= HIGH_ROW || undefined}
             >
               <th
@@ -81,9 +82,11 @@ export function VersionGrid(props: VersionGridProps) {
                 className={styles.key}
                 style={inEm({ width: layout.keyWidth })}
                 title={row.key}
+                aria-label={`${row.key} ${caption}`}
+                data-prefixed={prefix !== '' || undefined}
                 onClick={() => moveTo({ row: index, revision: Math.max(row.bars.at(-1)?.from ?? 0, layout.first) })}
               >
-                <code translate="no">{keys[at]}</code> <span>{caption}</span>
+                <code translate="no">{name}</code> {!hidesCaption && <span>{caption}</span>}
               </th>
               {row.bars.map((bar) => {
                 const lease = bar.isCurrent ? data.leases.find(({ id }) => id === bar.lease) : undefined;
@@ -96,6 +99,9 @@ export function VersionGrid(props: VersionGridProps) {
                     columns={layout}
                     entry={entryOf?.(bar.from)}
                     marked={marked}
+                    readAt={pastRead && bar.emphasis === 'read' ? markedRevision(data, pastRead.revision) : undefined}
+                    isOneLine={layout.isOneLine}
+                    leaseClient={lease?.client}
                     compactRevision={data.compactRevision}
                     clock={lease && leaseClock(lease, now)}
                     renewals={lease?.renewals}

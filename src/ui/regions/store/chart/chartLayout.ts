@@ -1,18 +1,33 @@
 /** The chart's geometry. All lengths are in em, so that one font size scales the whole picture. */
-import type { RowRange, StoreChartData, StoreRow, StoreWindow } from '../../../../view/index.ts';
+import {
+  cropColumns,
+  cropRows,
+  type RowRange,
+  type StoreChartData,
+  type StoreRow,
+  type StoreWindow,
+} from '../../../../view/index.ts';
 import type { Drawn } from '../../../core/drawn/drawnParts.ts';
-import { textWidth } from '../../log/cellText.ts';
+import { keyEnds } from '../../log/cellText.ts';
+import { COLUMN_WIDTH, columnWidths, sum } from './columnWidths.ts';
+import { type KeyLabel, keyLabel, monoWidth } from './keyLabel.ts';
 
 export const RULER_HEIGHT = 2.7;
-/** The strip below the rows, for the label of the hatching and the buttons that scroll. */
+/** A strip below or above the rows, for the label of the hatching and the buttons that scroll. */
 export const STRIP_HEIGHT = 1.4;
 const NOTCH_HEIGHT = 1.7;
 const MAX_NOTCHES = 2;
-/** The least sizes fit a value above "version 1". */
+const PREFIX_HEIGHT = 1.35;
+/** A row of two lines fits a value above "version 1". */
 const ROW_HEIGHT = { min: 2.6, max: 3.6 };
-const COLUMN_WIDTH = { min: 5.5, max: 10, maxWithLease: 18 };
+const ONE_LINE_HEIGHT = { min: 1.5, max: 2.2 };
+const MAX_TWO_LINE_KEYS = 4;
+const LANE_HEIGHT = 3.2;
 const MIN_KEY_WIDTH = 11;
-const KEY_PADDING = 1.7;
+/** The shares of the chart's width that keys may take, and up to which a caption beside them gets room. */
+const KEY_SHARE = { max: 0.5, withCaption: 0.3 };
+const CAPTION_WIDTH = 5;
+const KEY_PADDING = 2.3;
 const MONO_CHAR_WIDTH = 0.605;
 
 /** The room that the chart keeps when its font grows, and the most that it grows. */
@@ -22,8 +37,10 @@ export interface ChartScaling extends ChartSpace {
 
 export interface ChartSpace {
   readonly width: number;
-  /** Without the request's label and the watch lanes. */
+  /** Without the request's label and the watch lanes. Infinity: the chart is as high as its rows. */
   readonly height: number;
+  /** Keeps rows high enough to be tapped. */
+  readonly minRowHeight?: number;
 }
 
 export type ChartCapacity = Pick<StoreWindow, 'rows' | 'columns'>;
@@ -39,14 +56,23 @@ export interface ChartColumns {
   readonly first: number;
   readonly end: number;
   readonly keyWidth: number;
-  readonly columnWidth: number;
+  readonly widths: readonly number[];
 }
 
-export interface StoreChartLayout extends ChartColumns {
-  readonly keyChars: number;
-  readonly rows: readonly (ChartBand & { readonly row: StoreRow; readonly index: number })[];
+export interface StoreChartLayout extends ChartColumns, ChartBands {
+  /** Cropped to the rows and revisions that fit. */
+  readonly data: StoreChartData;
+  readonly isOneLine: boolean;
+  /** The room beside the longest key. */
+  readonly captionWidth: number;
+}
+
+interface ChartBands {
+  readonly rows: readonly (ChartBand & KeyLabel & { readonly row: StoreRow; readonly index: number })[];
+  /** Each stands over the consecutive rows that share it. */
+  readonly prefixes: readonly (ChartBand & { readonly text: string })[];
   /** The empty ranges, each in a low row of its own. */
-  readonly notches: readonly (ChartBand & { readonly range: RowRange })[];
+  readonly notches: readonly (ChartBand & { readonly range: RowRange; readonly text: string })[];
   readonly height: number;
 }
 
@@ -55,10 +81,14 @@ export function clamp(value: number, min: number, max: number): number {
 }
 
 /** Room for seven revisions and a few keys. A lesson's stop is larger while it has fewer revisions, or leaves out the details. */
-export function chartScaling({ storeDetails, prompt }: Drawn, revision: number): ChartScaling {
-  if (!storeDetails) return { width: 28, height: prompt ? 17 : 13, maxScale: 2.4 };
-  if (prompt || revision > 7) return { width: 54, height: 22, maxScale: 1.4 };
-  return { width: MIN_KEY_WIDTH + Math.max(5, revision - 1) * COLUMN_WIDTH.min + 0.5, height: 16, maxScale: 1.8 };
+export function chartScaling({ storeDetails, prompt }: Drawn, data: Partial<StoreChartData> = {}): ChartScaling {
+  const { revision = 1, rowCount = 0, watches = [] } = data;
+  const content = 7.5 + Math.min(rowCount, MAX_TWO_LINE_KEYS) * ROW_HEIGHT.min + watches.length * LANE_HEIGHT;
+  const widthFor = (columns: number) => MIN_KEY_WIDTH + columns * COLUMN_WIDTH.changed + 0.5;
+  if (!storeDetails)
+    return { width: widthFor(clamp(revision - 1, 3, 6)), height: Math.max(content, prompt ? 17 : 13), maxScale: 2.4 };
+  if (prompt || revision > 7) return { width: 54, height: prompt ? 22 : Math.max(content, 22), maxScale: 1.4 };
+  return { width: widthFor(Math.max(5, revision - 1)), height: Math.max(content, 16), maxScale: 1.8 };
 }
 
 /** The font size for a box: the page's smallest, or more where enough revisions and keys still fit. All in px. */
@@ -66,17 +96,12 @@ export function chartFontSize(width: number, height: number, smallest: number, l
   return Math.floor(clamp(Math.min(width / least.width, height / least.height), smallest, smallest * least.maxScale));
 }
 
-/** The window that fits. It does not depend on the rows in view, or a new window could change it again. */
-export function chartCapacity({ width, height }: ChartSpace, data: StoreChartData | undefined): ChartCapacity {
-  const notches = data === undefined ? 0 : emptyRanges(data).length;
+/** The largest window that can fit. It does not depend on the data, which `layoutChart` crops. */
+export function chartCapacity({ width, height }: ChartSpace): ChartCapacity {
   return {
-    rows: Math.max(1, Math.floor(heightForRows(height, notches) / ROW_HEIGHT.min)),
-    columns: Math.max(1, Math.floor((width - Math.max(MIN_KEY_WIDTH, width / 4)) / COLUMN_WIDTH.min)),
+    rows: Math.max(1, Math.floor((height - RULER_HEIGHT - STRIP_HEIGHT) / ONE_LINE_HEIGHT.min)),
+    columns: Math.max(1, Math.floor((width - MIN_KEY_WIDTH) / COLUMN_WIDTH.narrow)),
   };
-}
-
-function heightForRows(height: number, notches: number): number {
-  return height - RULER_HEIGHT - STRIP_HEIGHT - notches * NOTCH_HEIGHT;
 }
 
 /** The ranges that get a bracket or a notch: the request's, or else those of the watches. */
@@ -97,43 +122,71 @@ function emptyRanges(data: StoreChartData): readonly RowRange[] {
     .sort((a, b) => a.firstRow - b.firstRow || (a.key < b.key ? -1 : 1));
 }
 
-export function layoutChart(data: StoreChartData, space: ChartSpace): StoreChartLayout {
-  const { firstRow, rows, columns } = data;
-  const empty = emptyRanges(data).filter((range) => range.firstRow >= firstRow && range.firstRow <= firstRow + rows.length);
-  const rowHeight = clamp(heightForRows(space.height, empty.length) / Math.max(1, rows.length), ROW_HEIGHT.min, ROW_HEIGHT.max);
-  const longest = Math.max(0, ...[...rows, ...empty].map(({ key }) => textWidth([...key.slice(0, 100)])));
-  const spare = Math.min(space.width * 0.4, space.width - columns.length * COLUMN_WIDTH.min);
-  const keyWidth = clamp((longest + 0.5) * MONO_CHAR_WIDTH + KEY_PADDING, MIN_KEY_WIDTH, spare);
-  const hasLease = rows.some(({ bars }) => bars.some(({ lease }) => lease !== ''));
-  const first = columns[0]?.revision ?? data.revision;
-  return {
-    first,
-    end: first + columns.length,
-    keyWidth,
-    keyChars: Math.floor((keyWidth - KEY_PADDING) / MONO_CHAR_WIDTH),
-    columnWidth: clamp(
-      (space.width - keyWidth) / Math.max(1, columns.length),
-      1,
-      hasLease ? COLUMN_WIDTH.maxWithLease : COLUMN_WIDTH.max,
-    ),
-    rows: rows.map((row, at) => {
-      const notchesAbove = empty.filter((range) => range.firstRow <= firstRow + at).length;
-      return { row, index: firstRow + at, top: at * rowHeight + notchesAbove * NOTCH_HEIGHT, height: rowHeight };
-    }),
-    notches: empty.map((range, at) => ({
-      range,
-      top: (range.firstRow - firstRow) * rowHeight + at * NOTCH_HEIGHT,
-      height: NOTCH_HEIGHT,
-    })),
-    height: rows.length * rowHeight + empty.length * NOTCH_HEIGHT,
-  };
+/** Crops the rows until they fit with their prefixes, and then the columns until they fit with their labels. */
+export function layoutChart(queried: StoreChartData, space: ChartSpace): StoreChartLayout {
+  const keyChars = charsIn(Math.max(MIN_KEY_WIDTH, space.width * KEY_SHARE.max));
+  const labels = new Map(queried.rows.map((row) => [row.bytes, keyLabel(row, keyChars)]));
+  const stack = (data: StoreChartData, rowHeight: number) => stackBands(data, labels, rowHeight, space.width);
+  const roomPerRow = (data: StoreChartData) =>
+    (space.height - RULER_HEIGHT - STRIP_HEIGHT - stack(data, 0).height) / Math.max(1, data.rows.length);
+  const isOneLine = queried.rowCount > MAX_TWO_LINE_KEYS || roomPerRow(queried) < ROW_HEIGHT.min;
+  const { min, max } = isOneLine ? ONE_LINE_HEIGHT : ROW_HEIGHT;
+  const minHeight = Math.max(min, space.minRowHeight ?? 0);
+  let withRows = queried;
+  while (withRows.rows.length > 1 && roomPerRow(withRows) < minHeight) withRows = cropRows(queried, withRows.rows.length - 1);
+
+  const longest = Math.max(0, ...withRows.rows.map(({ bytes }) => monoWidth(labels.get(bytes)?.name ?? '')));
+  const namesWidth = longest * MONO_CHAR_WIDTH + KEY_PADDING;
+  const withCaption = isOneLine ? Math.min(namesWidth + CAPTION_WIDTH, space.width * KEY_SHARE.withCaption) : 0;
+  const keyWidth = Math.max(MIN_KEY_WIDTH, namesWidth, withCaption);
+  const available = space.width - keyWidth;
+  let [data, widths] = [withRows, columnWidths(withRows, available, isOneLine)];
+  while (widths.length > 1 && sum(widths) > available + 1e-6) {
+    data = cropColumns(withRows, widths.length - 1);
+    widths = columnWidths(data, available, isOneLine);
+  }
+
+  const first = data.columns[0]?.revision ?? data.revision;
+  const bands = stack(data, Number.isFinite(space.height) ? clamp(roomPerRow(data), minHeight, max) : minHeight);
+  return { ...bands, data, isOneLine, first, end: first + widths.length, keyWidth, captionWidth: keyWidth - namesWidth, widths };
+}
+
+function charsIn(width: number): number {
+  return Math.floor((width - KEY_PADDING) / MONO_CHAR_WIDTH);
+}
+
+function stackBands(data: StoreChartData, labels: ReadonlyMap<string, KeyLabel>, rowHeight: number, width: number): ChartBands {
+  const rows: ChartBands['rows'][number][] = [];
+  const prefixes: ChartBands['prefixes'][number][] = [];
+  const notches: ChartBands['notches'][number][] = [];
+  const empty = emptyRanges(data);
+  let bottom = data.firstRow > 0 ? STRIP_HEIGHT : 0;
+  function nextBand(height: number): ChartBand {
+    const top = bottom;
+    bottom += height;
+    return { top, height };
+  }
+  for (const [at, row] of [...data.rows, undefined].entries()) {
+    const index = data.firstRow + at;
+    for (const range of empty.filter(({ firstRow }) => firstRow === index))
+      notches.push({ ...nextBand(NOTCH_HEIGHT), range, text: keyEnds(range.key, charsIn(width - MIN_KEY_WIDTH)) });
+    const label = row && labels.get(row.bytes);
+    if (row === undefined || label === undefined) break;
+    if (label.prefix !== '' && label.prefix !== rows.at(-1)?.prefix)
+      prefixes.push({ ...nextBand(PREFIX_HEIGHT), text: keyEnds(label.prefix, charsIn(width)) });
+    rows.push({ ...nextBand(rowHeight), ...label, row, index });
+  }
+  return { rows, prefixes, notches, height: bottom };
 }
 
 /** The visible part of the revisions from `from` up to but excluding `to`. Its width is 0 if there is none. */
 export function columnSpan(columns: ChartColumns, from: number, to: number): { readonly left: number; readonly width: number } {
-  const { first, end, keyWidth, columnWidth } = columns;
+  const { first, end, keyWidth, widths } = columns;
   const start = clamp(from, first, end);
-  return { left: keyWidth + (start - first) * columnWidth, width: (clamp(to, start, end) - start) * columnWidth };
+  return {
+    left: keyWidth + sum(widths.slice(0, start - first)),
+    width: sum(widths.slice(start - first, clamp(to, start, end) - first)),
+  };
 }
 
 /** Undefined if the revision is out of view. */
@@ -143,8 +196,10 @@ export function columnCentre(columns: ChartColumns, revision: number): number | 
 }
 
 /** Beside the columns it is the next revision out of view, so that a drag scrolls. */
-export function revisionAtX({ first, end, keyWidth, columnWidth }: ChartColumns, x: number): number {
-  return clamp(first + Math.floor((x - keyWidth) / columnWidth), first - 1, end);
+export function revisionAtX(columns: ChartColumns, x: number): number {
+  let revision = columns.end;
+  while (revision >= columns.first && x < columnSpan(columns, revision, revision).left) revision--;
+  return revision;
 }
 
 export function hasRow({ firstRow, endRow }: RowRange, index: number): boolean {

@@ -13,12 +13,13 @@ import type {
 } from '../../../../view/index.ts';
 import { estimateTextWidth } from '../../../core/format/estimateTextWidth.ts';
 import { hasRow } from './chartLayout.ts';
+import { BAR_PADDING } from './columnWidths.ts';
+import { shortenLeaseId } from './keyLabel.ts';
 
 type ChartMessages = Messages['storeChart'];
 
 /** In em. */
 const CHAR_WIDTH = 0.48;
-const BAR_PADDING = 1;
 const BOLD_FACTOR = 1.08;
 
 export function joinParts(parts: readonly (string | false | undefined)[], separator = ' · '): string {
@@ -27,24 +28,16 @@ export function joinParts(parts: readonly (string | false | undefined)[], separa
 
 /** The first text that fits a bar of `width` em, or else the last. */
 function firstFitting(width: number, ...texts: readonly string[]): string {
-  return texts.find((text) => estimateTextWidth(text) * CHAR_WIDTH <= width - BAR_PADDING) ?? texts.at(-1) ?? '';
+  return texts.find((text) => fitsText(text, width - BAR_PADDING)) ?? texts.at(-1) ?? '';
 }
 
-/** Whether a title also fits in the larger font of a high row, even with wide letters. */
-export function fitsLarge(title: string, width: number): boolean {
-  return estimateTextWidth(title) * 0.72 <= width - BAR_PADDING;
-}
-
-/** A lock's key ends in the id of its lease, which is shortened. */
-export function keyText({ key, bars }: StoreRow): string {
-  const lease = bars.find(({ lock }) => lock)?.lease;
-  return lease && key.endsWith(lease) ? key.slice(0, -lease.length) + shortHex(lease) : key;
+export function fitsText(text: string, width: number): boolean {
+  return estimateTextWidth(text) * CHAR_WIDTH <= width;
 }
 
 /** With the id at the end of a lock's key shortened, as in its row. */
 export function compareText({ text, range }: DrawnCompare): string {
-  const id = /\/([0-9a-f]{15,16})$/.exec(range.key)?.[1];
-  return id === undefined ? text : text.replace(id, shortHex(id));
+  return text.replace(range.key, shortenLeaseId);
 }
 
 export interface BarContext {
@@ -52,6 +45,9 @@ export interface BarContext {
   readonly showsCreateRevision?: boolean;
   readonly clock: LeaseClock | undefined;
   readonly renewals?: number | undefined;
+  readonly leaseClient?: number | undefined;
+  /** Set if a txn's get returned the version from another revision than the txn's. */
+  readonly readAt?: number | undefined;
   readonly compare: DrawnCompare | undefined;
 }
 
@@ -62,42 +58,46 @@ export function barTitle(messages: ChartMessages, { kind, value, lock, from }: S
   const state = messages.lockState(lock);
   const owner = joinParts([lock.client > 0 && messages.client(lock.client), state], ' ');
   const place = lock.position > 0 ? messages.position(lock.position) : lock.since > from && messages.since(lock.since);
-  // A bar that began as a waiter overlaps the previous holder's, so the hand-over matters more than the client's name.
-  const handOver = lock.since > from ? [joinParts([state, value, place])] : [];
-  return firstFitting(width / BOLD_FACTOR, joinParts([owner, value, place]), ...handOver, joinParts([owner, value]), owner, state);
+  return firstFitting(width / BOLD_FACTOR, joinParts([owner, value, place]), joinParts([owner, value]), owner, state);
 }
 
 /** A bar's second line: its version or, in a lock's queue, its create_revision, then as much of its lease and its compare as fits. `isCut`: it began left of the window. */
 export function barDetail(
   messages: ChartMessages,
   bar: StoreBar,
-  { clock, renewals = 0, compare, hidesVersion, showsCreateRevision }: BarContext,
+  { clock, renewals = 0, leaseClient, readAt, compare, hidesVersion, showsCreateRevision }: BarContext,
   width: number,
   isCut = false,
 ): string {
   if (bar.kind !== 'value') return '';
   if (showsCreateRevision) return firstFitting(width, `create_revision ${bar.createRevision}`, `create ${bar.createRevision}`);
+  if (readAt) return firstFitting(width, messages.request.read(readAt), `--rev=${readAt}`);
   const version = hidesVersion ? '' : bar.lock ? `create_revision ${bar.createRevision}` : `version ${bar.version}`;
   const seconds = clock?.type === 'running' ? clock.seconds.toFixed(clock.seconds < 10 ? 1 : 0) : '';
   const renewed = renewals > 0 && messages.renewals(renewals);
   const left = clock && (clock.type === 'running' ? messages.secondsLeft(seconds) : messages.leaseStates[clock.type]);
+  const owner = leaseClient !== undefined && !bar.lock?.client && messages.client(leaseClient);
+  const shortLeft = seconds ? messages.secondsLeftShort(seconds) : left;
   const expected = compare && messages.request.expected(compare.expected);
   return firstFitting(
     width,
     joinParts([
       version,
       isCut && !bar.lock && messages.since(bar.from),
+      owner,
       left,
       renewed,
       expected,
       compare && describeFound(messages, compare),
     ]),
-    joinParts([version, left, expected]),
-    joinParts([version, left, compare && messages.roles.compared]),
-    ...(bar.lock && seconds ? [joinParts([version, messages.secondsLeftShort(seconds)])] : []),
+    ...(renewed && !bar.lock ? [joinParts([owner, left, renewed, expected])] : []),
+    joinParts([version, owner, left, expected]),
+    joinParts([version, owner, left, compare && messages.roles.compared]),
+    ...(bar.lock && seconds ? [joinParts([version, shortLeft])] : []),
     ...(bar.lock?.state === 'waits' && version ? [version] : []),
+    ...(owner ? [joinParts([owner, left]), joinParts([owner, shortLeft])] : []),
     left ?? version,
-    clock?.type === 'running' ? messages.secondsLeftShort(seconds) : (left ?? `ver. ${bar.version}`),
+    shortLeft ?? `ver. ${bar.version}`,
   );
 }
 
@@ -120,15 +120,15 @@ export function notchText(
   return messages.notch(range.kind === 'key');
 }
 
-/** The caption below a key: its part in the request, or else its owner, its lease or that it is watched. */
-export function keyCaption(messages: ChartMessages, data: StoreChartData, row: StoreRow, index: number): string {
+/** The caption of a key: its part in the request, or else its owner, its lease or that it is watched. */
+export function keyCaption(messages: ChartMessages, data: StoreChartData, row: StoreRow, index: number, isShort = false): string {
   const { roles } = messages;
   const newest = row.bars.filter(({ kind }) => kind === 'value').at(-1);
   const owner = newest?.lock?.client ?? 0;
   if (owner > 0) return joinParts([messages.client(owner), data.pausedClients?.includes(owner) && messages.paused]);
   const operation = data.request?.operations.find(({ range }) => hasRow(range, index));
   const role = row.bars.find(({ emphasis }) => emphasis)?.emphasis ?? (operation && whyNotReturned(data, row, operation));
-  if (operation !== undefined && operation.range.kind !== 'key') return messages.inRange(role && roles[role]);
+  if (!isShort && operation !== undefined && operation.range.kind !== 'key') return messages.inRange(role && roles[role]);
   if (role !== undefined) return roles[role];
   if (data.request?.compares.some(({ range }) => hasRow(range, index))) return roles.inCompare;
   if (newest !== undefined && newest.lease !== '') return messages.lease(shortHex(newest.lease));
@@ -148,9 +148,34 @@ function whyNotReturned(data: StoreChartData, row: StoreRow, operation: DrawnOpe
   return returned === undefined ? 'counted' : returned < count ? 'omitted' : undefined;
 }
 
-/** The revision at which the request's line stands; 0 = none. */
-export function requestRevision({ writeRevision, compaction, operations, compares }: DrawnRequest): number {
-  return writeRevision || compaction || ([...operations, ...compares].find(({ revision }) => revision > 0)?.revision ?? 0);
+/** The revision at which a request is marked; 0 if it succeeded at one that this store has compacted. */
+export function markedRevision({ request, compactRevision }: StoreChartData, revision: number): number {
+  return request?.state === 'ok' && revision < compactRevision ? 0 : revision;
+}
+
+/** The gets of a txn that read an earlier revision than the one at which it ran. */
+export function pastReads(request: DrawnRequest | undefined): readonly DrawnOperation[] {
+  if (request === undefined) return [];
+  const ranAt = request.writeRevision > 0 ? request.writeRevision - 1 : request.revision;
+  return request.operations.filter(({ type, revision }) => type === 'get' && revision > 0 && revision < ranAt);
+}
+
+/** The request's member if the store is another's, and a read that this store could not answer. `namesStore`: the page says whose store it is. */
+export function describeSource(
+  { request: words }: ChartMessages,
+  data: StoreChartData,
+  nameOf: (member: number) => string,
+  namesStore = false,
+): string {
+  const { result, state, operations = [] } = data.request ?? {};
+  if (result === undefined || result.type === 'lock') return '';
+  const compacted = operations.find(({ type, revision }) => type === 'get' && markedRevision(data, revision) !== revision);
+  // The outcome of a stale read names its member.
+  const isOther = result.member > 0 && result.member !== data.member && !('stale' in result && result.stale !== undefined);
+  return joinParts([
+    isOther && (namesStore || compacted) && (state === 'ok' ? words.answeredBy : words.sentTo)(nameOf(result.member)),
+    compacted && words.compactedOn(nameOf(data.member), compacted.revision),
+  ]);
 }
 
 /** The request's result, and the revision that it concerns. */
@@ -167,5 +192,5 @@ export function describeOutcome(messages: Messages, request: DrawnRequest, nameO
   if (result !== undefined && 'stale' in result && result.stale !== undefined)
     return joinParts([short, words.readFrom(nameOf(result.member), result.revision)]);
   if (request.succeeded !== undefined || operations[0]?.type === 'delete') return joinParts([short, words.unchanged]);
-  return joinParts([short, operations[0]?.type === 'get' && words.read(requestRevision(request))]);
+  return joinParts([short, operations[0]?.type === 'get' && words.read(request.revision)]);
 }

@@ -10,7 +10,7 @@ export interface MeasuredSpace extends ChartSpace {
 }
 
 /** The chart's height for each watch lane that it shows, em. */
-const HEIGHT_PER_LANE = 9;
+const HEIGHT_PER_LANE = 7.5;
 
 export function useChartSpace(
   box: RefObject<HTMLElement | null>,
@@ -25,10 +25,17 @@ export function useChartSpace(
     const measure = () => {
       const [width, height] = [outer.clientWidth, fitsContent ? 0 : outer.clientHeight];
       if (width === 0) return; // not laid out (yet)
-      const smallest = Number.parseFloat(getComputedStyle(outer).getPropertyValue('--fs-0')) || 12;
+      const pixelsOf = (property: string) => Number.parseFloat(getComputedStyle(outer).getPropertyValue(property)) || 0;
+      const smallest = pixelsOf('--fs-0') || 12;
       const font = chartFontSize(width, height, smallest, { width: minWidth, height: minHeight, maxScale });
       const maxLanes = Math.max(1, Math.floor(height / font / HEIGHT_PER_LANE));
-      const next = { width: width / font, height: (height - lower.offsetHeight) / font, font, maxLanes };
+      const next = {
+        width: width / font,
+        height: fitsContent ? Number.POSITIVE_INFINITY : (height - lower.offsetHeight) / font,
+        minRowHeight: (pixelsOf('--hit') * 0.6) / font,
+        font,
+        maxLanes,
+      };
       setSpace((before) => (deepEqual(before, next) ? before : next));
     };
     const observer = new ResizeObserver(measure);
