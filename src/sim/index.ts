@@ -64,6 +64,7 @@ export {
   type HistoryObserver,
   historyFrom,
   prependHistory,
+  type ReceivedEvent,
   replayHistory,
   runAt,
 } from './replayHistory.ts';

@@ -6,7 +6,7 @@ import { freshScenario, SECOND } from '../../src/sim/index.ts';
 import { createConsoles } from '../../src/ui/core/stores/consoles.ts';
 import { historyTexts } from '../../src/ui/regions/history/historyTexts.ts';
 import { cellText } from '../../src/ui/regions/log/cellText.ts';
-import { clientViews } from '../../src/ui/regions/stage/members/clientViews.ts';
+import { clientViews } from '../../src/ui/regions/stage/clients/clientViews.ts';
 import { entriesAt, explainWithResult, type HistoryOperation, importantIndexes } from '../../src/view/index.ts';
 import { putX } from '../view/clientHistoryBuilders.ts';
 import { openInlineRun } from './inlineRun.ts';

@@ -167,9 +167,14 @@ export const stage = {
     lastVoter: 'It is the only voter',
     full: 'The limit is nine members',
   },
+  clientIsolated: 'cut off',
+  knownKeys: {
+    heading: (prefix: string) => (prefix === '' ? 'knows' : `knows ${prefix}…`),
+    none: 'knows no keys',
+    marks: { changed: 'out of date', deleted: 'deleted', missing: 'missing' },
+    more: (count: number, marked: number) => `${count} more${marked > 0 ? `, ${marked} out of date or missing` : ''}`,
+  },
   /** Shown below a membership change that etcd does not accept yet. */
-  clientsPaused: (names: string) => `${names} paused`,
-  clientsIsolated: (names: string) => `${names} cut off`,
   notBefore: (clock: string) => `Available from ${clock}, 5 s after a quorum connected`,
   memberActions: (name: string) => `Actions for ${name}`,
 

@@ -149,8 +149,13 @@ export const stage: typeof english = {
     lastVoter: '它是唯一的投票节点',
     full: '最多支持 9 个节点',
   },
-  clientsPaused: (names) => `${names} 已暂停`,
-  clientsIsolated: (names) => `${names} 已断网`,
+  clientIsolated: '已断网',
+  knownKeys: {
+    heading: (prefix) => (prefix === '' ? '已知的 key' : `已知 ${prefix}…`),
+    none: '没有已知的 key',
+    marks: { changed: '已过时', deleted: '已删除', missing: '未收到' },
+    more: (count, marked) => `另有 ${count} 个${marked > 0 ? `，其中 ${marked} 个已过时或未收到` : ''}`,
+  },
   notBefore: (clock) => `${clock} 起可用（多数派需连接满 5 秒）`,
   memberActions: (name) => `${name} 的操作`,
 

@@ -1,6 +1,7 @@
 /** On a phone, the subject of a step, a row or a caption, in place of the cluster diagram. Buttons switch between the two. */
 import { type ReactNode, useEffect, useState } from 'react';
 import { useMessages } from '../core/appContext.tsx';
+import { useDrawn } from '../core/drawn/drawnContext.ts';
 import { usePageState, useStageTool } from '../core/hooks.ts';
 import { isPanel } from '../core/stores/panels.ts';
 import type { SubjectRegion } from '../core/stores/subject.ts';
@@ -11,6 +12,7 @@ import { ReplicatedLog } from '../regions/log/ReplicatedLog.tsx';
 import { LazyPanel } from '../regions/panels/LazyPanel.tsx';
 import tabs from '../regions/panels/PhoneTabs.module.css';
 import { QuorumStatus } from '../regions/quorum/QuorumStatus.tsx';
+import { WatcherCards } from '../regions/stage/clients/ClientList.tsx';
 import { LazyStore } from '../regions/store/LazyStore.tsx';
 import { TimelineBar } from '../regions/timeline/TimelineBar.tsx';
 import styles from './InlineView.module.css';
@@ -62,10 +64,12 @@ function contentOf(view: InlineViewId): ReactNode {
 
 /** The log is below the Store while a step speaks of both. */
 function InlineStore() {
+  const drawn = useDrawn();
   const needsLog = usePageState(({ subject }) => subject?.needsLog);
   return (
     <>
       <LazyStore />
+      {drawn.clients && drawn.knownKeys && <WatcherCards />}
       {needsLog && <ReplicatedLog />}
     </>
   );

@@ -88,7 +88,7 @@ function describeWatch(
 }
 
 /** A paused client reads nothing that arrives from this time on. */
-function pausedSince({ run }: History, time: SimTime, client: number): SimTime {
+export function pausedSince({ run }: History, time: SimTime, client: number): SimTime {
   let since = time;
   for (const { at, action } of run.kernel.journal) {
     if (at >= time) break;

@@ -33,6 +33,7 @@ import {
   findVersion,
   type KeyListing,
   type KeyListingOptions,
+  knownKeysAt,
   type LineFilter,
   leasesOf,
   listKeys,
@@ -89,6 +90,7 @@ const QUERIES = {
   ...EVENT_QUERIES,
   ...RULE_QUERIES,
   message: queryMessage,
+  knownKeys: knownKeysAt,
   storeChart: storeChartAt,
   keyListing({ history }, time, member: number, options: KeyListingOptions): KeyListing | 'down' {
     const kv = runAt(history, time).hosts.get(member)?.member.kv;

@@ -90,5 +90,5 @@ export function startChartedRun(seed = 1) {
     );
   }
   wait(2_500);
-  return { run, notifications, wait, act, ask, chart };
+  return { run, history, monitor, notifications, wait, act, ask, chart };
 }

@@ -20,11 +20,11 @@ import {
   markSize,
 } from '../../regions/stage/canvas/messageMarks.ts';
 import { paintRings } from '../../regions/stage/canvas/timerRings.ts';
+import { ClientMark } from '../../regions/stage/clients/Card.tsx';
 import { layoutStage, positionOf, type StageLayout } from '../../regions/stage/geometry/layout.ts';
 import { LinkLine } from '../../regions/stage/links/LinkLine.tsx';
 import linkStyles from '../../regions/stage/links/PeerLink.module.css';
 import { CatchUpBadge, MachineBadge, PausedBadge } from '../../regions/stage/members/Badges.tsx';
-import { ClientMark } from '../../regions/stage/members/ClientLabel.tsx';
 import { LeaderMark, Name } from '../../regions/stage/members/LeaderMarkAndName.tsx';
 import labelStyles from '../../regions/stage/members/MemberLabel.module.css';
 import memberStyles from '../../regions/stage/members/MemberNode.module.css';

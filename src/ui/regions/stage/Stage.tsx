@@ -19,6 +19,9 @@ import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { ActionTarget, useActionTarget } from './ActionTarget.tsx';
 import { FlightTooltip, useFlightTooltip } from './canvas/FlightTooltip.tsx';
 import { StageCanvas } from './canvas/StageCanvas.tsx';
+import { ClientCardsProvider, ClientLabels, ClientLines } from './clients/ClientLabel.tsx';
+import { ClientList } from './clients/ClientList.tsx';
+import { useListHeight } from './clients/useListedClients.ts';
 import { hintOnLink } from './geometry/hintPositions.ts';
 import type { StageLayout } from './geometry/layout.ts';
 import type { Box, Segment } from './geometry/primitives.ts';
@@ -26,7 +29,6 @@ import { placeWall } from './geometry/wallPosition.ts';
 import { LinkLayer } from './links/LinkLayer.tsx';
 import { pendingLinkAction } from './links/linkView.ts';
 import { MemberBadges } from './members/Badges.tsx';
-import { ClientCardsProvider, ClientLabels } from './members/ClientLabel.tsx';
 import { FirstRunHint, useFirstRunHint } from './members/FirstRunHint.tsx';
 import { MemberLayer } from './members/MemberLayer.tsx';
 import { type Menus, useMenus } from './menus/useMenus.ts';
@@ -55,15 +57,15 @@ export function Stage({ hasMiniLogs = false, hasRevisions = false }: StageProps)
   const measured = useBox(element);
   const drawn = useDrawn();
   const hasFooter = drawn.elapsed || drawn.timeouts || drawn.preVote;
-  const box = useMemo(
-    () => (measured && hasFooter ? { ...measured, height: measured.height - FOOTER_HEIGHT } : measured),
-    [measured, hasFooter],
-  );
+  const height = (measured?.height ?? 0) - (hasFooter ? FOOTER_HEIGHT : 0);
+  const listHeight = useListHeight(height, hasRevisions);
+  const box = useMemo(() => measured && { ...measured, height: height - listHeight }, [measured, height, listHeight]);
   return (
     <section ref={element} className={styles.stage} data-region="stage" aria-label={useMessages().stage.title}>
       {box !== undefined && box.width > 40 && box.height > 40 && (
         <Cluster
           box={box}
+          listHeight={listHeight}
           hasMiniLogs={hasMiniLogs && drawn.log === true}
           hasRevisions={hasRevisions && drawn.storeDetails === true}
         />
@@ -77,7 +79,12 @@ export function Stage({ hasMiniLogs = false, hasRevisions = false }: StageProps)
  * Subscribes only to state that rarely changes: membership, walls and menus. Each layer subscribes to per-message state itself, so
  * that ten updates a second do not re-render the whole stage.
  */
-function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { readonly box: Box }) {
+function Cluster({
+  box,
+  listHeight,
+  hasMiniLogs,
+  hasRevisions,
+}: Required<StageProps> & { readonly box: Box; readonly listHeight: number }) {
   const { actions } = useApp();
   const messages = useMessages().stage;
   const atLive = useRunState((state) => state.atLive);
@@ -87,7 +94,8 @@ function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { re
   const hasLabels = usePageState(({ picture }) => labelsMessages(picture));
   const showsLabels = useSettings((settings) => settings.showsMessageLabels) && hasLabels;
   const drawn = useDrawn();
-  const layout = useLayout(box, hasMiniLogs, hasRevisions);
+  const layout = useLayout(box, hasMiniLogs, hasRevisions, listHeight > 0);
+  const hasNamedClients = useRunState(({ annotations }) => Boolean(annotations.clients?.length));
   const partitions = usePartitionViews(layout);
   const menus = useMenus(layout);
   const wall = useWallDrag(layout, partitions.walls);
@@ -102,6 +110,7 @@ function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { re
     <div
       className={styles.cluster}
       data-tool={mode}
+      data-has-named-clients={hasNamedClients || listHeight > 0 || undefined}
       data-past={!atLive}
       data-drawing={wall.draft !== undefined}
       title={atLive || !drawn.quickActions ? undefined : messages.past}
@@ -128,6 +137,7 @@ function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { re
         }
       }}
     >
+      {listHeight > 0 && <ClientList layout={layout} height={listHeight} />}
       <ClientCardsProvider layout={layout} walls={partitions.walls} occupied={partitions.captions}>
         <svg
           className={styles.picture}
@@ -137,6 +147,7 @@ function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { re
           role="presentation"
         >
           <IslandShading islands={partitions.islands} />
+          <ClientLines />
           <WallGrips walls={partitions.walls} />
           <LinkLayer
             className={styles.links}

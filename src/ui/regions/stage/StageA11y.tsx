@@ -5,7 +5,6 @@ import {
   catchUp,
   cutState,
   type Frame,
-  formatCallFrame,
   idleState,
   islandAbility,
   isPaused,
@@ -24,6 +23,7 @@ import type { Drawn } from '../../core/drawn/drawnParts.ts';
 import { describeCallState } from '../../core/format/describeCall.ts';
 import { useIsQuestionOpen } from '../annotations/useHideExplanation.ts';
 import { drawnFlights } from './canvas/drawnFlights.ts';
+import { describeClientFault, describeRequest } from './clients/clientViews.ts';
 import { memberPairs } from './geometry/layout.ts';
 import { describeLink } from './links/linkView.ts';
 import { describeMachine } from './members/memberView.ts';
@@ -102,12 +102,18 @@ export function StageA11y({ frame, past, followedKey, clients }: StageA11yProps)
           <li key={at} data-call={call.id} data-state={call.state} data-at={call.member}>
             {clients?.some(({ client }) => client === call.client) && allMessages.console.clientName(call.client) + messages.comma}
             {messages.call(
-              formatCallFrame(call),
+              describeRequest(call),
               name(call.member),
               describeCallState(frame, call, allMessages, isQuestionOpen, drawn),
             )}
           </li>
         ))}
+        {drawn.clients &&
+          [...new Set([...frame.faults.pausedClients, ...frame.faults.isolatedClients])].map((client) => (
+            <li key={client}>
+              {allMessages.console.clientName(client) + messages.comma + describeClientFault(frame, client, allMessages)}
+            </li>
+          ))}
         {drawn.links && <li>{messages.flights(flights)}</li>}
       </ul>
       <p id="stage-member-help">{messages.memberHelp}</p>

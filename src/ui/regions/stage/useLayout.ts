@@ -5,13 +5,13 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { isSimplified } from '../../core/drawn/drawnParts.ts';
 import { useFrame, useRun } from '../../core/hooks.ts';
+import { mostNamedClients } from './clients/namedClients.ts';
 import { fitLabels } from './fitLabels.ts';
 import { chooseLayout } from './geometry/chooseLayout.ts';
 import type { StageLayout } from './geometry/layout.ts';
 import type { Box } from './geometry/primitives.ts';
 import { useLayoutTransition } from './geometry/useLayoutTransition.ts';
 import { useFaultLabels } from './links/useFaultLabels.ts';
-import { mostNamedClients } from './members/namedClients.ts';
 import { islandsKey } from './walls/usePartitionViews.ts';
 
 /** Tracks the size of an element; undefined until it has been measured. */
@@ -40,7 +40,7 @@ function firstPaintBox(): Box | undefined {
   return placeholder === null ? undefined : { width: placeholder.width.baseVal.value, height: placeholder.height.baseVal.value };
 }
 
-export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean): StageLayout {
+export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean, hasClientList: boolean): StageLayout {
   const { tokens } = useApp();
   const ordinalsKey = useFrame((frame) => presentOrdinals(frame).join(' '));
   const drawn = useDrawn();
@@ -61,8 +61,9 @@ export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean)
         hasRevisions,
         isEnlarged,
         namedClients,
+        hasClientList,
       }),
-    [ordinalsKey, box, hasMiniLogs, hasRevisions, isEnlarged, namedClients, tokens, tokenVersion],
+    [ordinalsKey, box, hasMiniLogs, hasRevisions, isEnlarged, namedClients, hasClientList, tokens, tokenVersion],
   );
   const frame = useFrame(
     (current) => current,

@@ -1,11 +1,11 @@
 /** Clients' cards are present, whole and clear of everything else. */
 import { expect, test } from 'vitest';
+import { placeClientCards } from '../../../../src/ui/regions/stage/clients/clientCards.ts';
+import type { ClientView } from '../../../../src/ui/regions/stage/clients/clientViews.ts';
 import { layoutStage } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { coversMember } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
 import { rectsOverlap } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
 import { textWidth } from '../../../../src/ui/regions/stage/geometry/textWidth.ts';
-import { placeClientCards } from '../../../../src/ui/regions/stage/members/clientCards.ts';
-import type { ClientView } from '../../../../src/ui/regions/stage/members/clientViews.ts';
 
 const WATCH: ClientView = { id: 1, state: 'open', request: 'watch /app/ --prefix', result: 'behind: 4 of 6' };
 const LOCK: ClientView = { id: 2, state: 'open', request: 'lock job', result: 'waits for client 1' };
@@ -20,11 +20,11 @@ test.each([
   for (const first of layout.members.keys()) {
     const views = layout.members.map((_, i) => (i === first ? [WATCH] : i === (first + 1) % 5 ? [LOCK] : []));
     const cards = placeClientCards(views, layout, [], []);
-    expect(cards.map(({ request, result }) => [...request, ...result].join(''))).toEqual(
+    expect(cards.map(({ rows }) => rows.map(({ text }) => text).join(''))).toEqual(
       views.flat().map(({ request, result }) => request + result),
     );
     for (const card of cards) {
-      for (const line of card.request) expect(textWidth(line.trimEnd(), layout)).toBeLessThan(card.width);
+      for (const { text } of card.rows) expect(textWidth(text.trimEnd(), layout)).toBeLessThan(card.width);
       expect(Math.min(card.x, card.y, width - card.x - card.width, height - card.y - card.height)).toBeGreaterThanOrEqual(0);
       expect(cards.filter((other) => rectsOverlap(card, other))).toEqual([card]);
       expect(layout.members.filter((each) => each.ordinal !== card.member && coversMember(layout, each, card))).toEqual([]);
@@ -48,5 +48,5 @@ test('without any free space, a put keeps its value', () => {
     [],
     [{ x: 0, y: 0, ...box }],
   );
-  expect(cards[0]?.request).toEqual(['put … purple']);
+  expect(cards[0]?.rows[0]?.text).toBe('put … purple');
 });

@@ -5,8 +5,8 @@ import { useMessages } from '../../../core/appContext.tsx';
 import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { usePainter, useRun } from '../../../core/hooks.ts';
 import type { FlightLabel } from '../canvas/paintLabels.ts';
+import { useClientCards } from '../clients/ClientLabel.tsx';
 import { type FaultLabelsProps, usePlacedFaultLabels } from '../links/FaultLabels.tsx';
-import { useClientCards } from '../members/ClientLabel.tsx';
 import { createLabeller, type LabelledGroup } from './labeller.ts';
 
 interface FlightLabelsProps extends FaultLabelsProps {

@@ -15,6 +15,8 @@ interface LayoutRequest {
   readonly isEnlarged: boolean;
   /** The most named clients that one member has at a time. */
   readonly namedClients: number;
+  /** The clients are listed below the box, and need no room in it. */
+  readonly hasClientList: boolean;
 }
 
 /** Base radii of an enlarged picture, px, and the share of it that a member must keep. */
@@ -23,6 +25,7 @@ const MIN_RADIUS_SHARE = 0.6;
 
 export function chooseLayout(request: LayoutRequest): StageLayout {
   const { ordinals, box, base, charWidth, hasMiniLogs, hasRevisions, isEnlarged, namedClients } = request;
+  if (request.hasClientList) return layoutStage(ordinals, box, base, charWidth, hasMiniLogs, false, 0);
   const attempt = (size: number, lines: number) =>
     layoutStage(
       ordinals,

@@ -35,7 +35,7 @@ export interface MemberSizes {
   /** A member has no timer ring. */
   readonly small: boolean;
   readonly detail: LabelDetail;
-  /** Lines that a label reserves for clients, if its detail has any. */
+  /** Lines that a label reserves for clients, if its detail has any. 0 if the clients are listed below the members. */
   readonly clientLines: number;
   /** Of all labels. */
   readonly fontSize: number;

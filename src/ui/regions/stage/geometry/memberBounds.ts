@@ -43,7 +43,7 @@ const ROWS: Readonly<Record<LabelDetail, readonly LabelRow[]>> = {
   none: [],
 };
 
-export function lineHeight({ fontSize }: MemberSizes): number {
+export function lineHeight({ fontSize }: Pick<MemberSizes, 'fontSize'>): number {
   return Math.ceil(fontSize * 1.22);
 }
 

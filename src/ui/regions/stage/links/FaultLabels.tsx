@@ -1,4 +1,4 @@
-/** Draws the labels of client and link faults. */
+/** Draws the labels of link faults. */
 import { useMemo } from 'react';
 import type { StageLayout } from '../geometry/layout.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';

@@ -1,4 +1,4 @@
-/** Places the labels of link faults and client faults, which come last on the stage. */
+/** Places the labels of link faults. */
 import { HOLD_POINT } from '../../../../view/index.ts';
 import { createPlacer } from '../geometry/labelPlacer.ts';
 import { linkSegment, linkSegments, type StageLayout, scissorsPosition } from '../geometry/layout.ts';

@@ -1,4 +1,4 @@
-/** The texts that name paused and isolated clients, the faults that many links share, and the latency and newest rule of each other link. */
+/** The texts that name the faults that many links share, and the latency and newest rule of each other link. */
 import { useMemo } from 'react';
 import type { Messages } from '../../../../i18n/index.ts';
 import { type Frame, presentOrdinals } from '../../../../view/index.ts';
@@ -26,15 +26,12 @@ export function useFaultLabels(): readonly FaultLabel[] {
 }
 
 function faultLabelsOf(frame: Frame, all: Messages, drawn: Drawn): readonly FaultLabel[] {
-  const { pausedClients: paused, isolatedClients: isolated } = frame.faults;
   const ordinals = presentOrdinals(frame);
   const links = memberPairs(drawn.links ? ordinals : []).map(([a, b]) => linkFaults(frame, a, b, all));
   const held = frame.faults.rules
     .flatMap((rule) => (rule.type === 'hold' ? rule.links : []))
     .filter((link) => link.every((member) => ordinals.includes(member)));
   return [
-    ...(paused.length === 0 ? [] : [{ forms: [all.stage.clientsPaused(paused.map(all.console.clientName).join(', '))] }]),
-    ...(isolated.length === 0 ? [] : [{ forms: [all.stage.clientsIsolated(isolated.map(all.console.clientName).join(', '))] }]),
     ...linkLabels(links, ordinals.length, all.stage).map((label) => ({ ...label, held })),
     ...(drawn.latencies ? latencyLabels(frame, links, all.stage) : []),
   ];

@@ -3,13 +3,13 @@
 import { useMessages } from '../../../core/appContext.tsx';
 import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useFrame, useRun } from '../../../core/hooks.ts';
+import { clientViews } from '../clients/clientViews.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { hasTermInside, labelRows, MINI_LOG } from '../geometry/memberBounds.ts';
 import type { Rect } from '../geometry/primitives.ts';
 import { round } from '../geometry/svgPaths.ts';
 import { fits, shorten, shorterPaths, tightWidth } from '../geometry/textWidth.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
-import { clientViews } from './clientViews.ts';
 import { FittedText } from './FittedText.tsx';
 import styles from './MemberLabel.module.css';
 import { MiniLog } from './MiniLog.tsx';
@@ -30,7 +30,7 @@ export function MemberLabel({ view, layout, rect }: MemberLabelProps) {
   const messages = allMessages.stage;
   const run = useRun();
   const votes = describeVotes(view, messages);
-  const needsClientRows = drawn.clients && (votes.length > 0 || layout.detail === 'client');
+  const needsClientRows = drawn.clients && layout.clientLines > 0 && (votes.length > 0 || layout.detail === 'client');
   const hasClient = useFrame((frame) => needsClientRows && clientViews(frame, view.ordinal, run, allMessages).length > 0);
   const rows = labelRows(layout, rect, hasClient ? 'client' : votes.length > 0 ? 'votes' : 'plain');
   const role = roleLine(view, rows.votes === undefined && rows.role !== undefined ? votes : [], messages, rect.width, layout);

@@ -1,4 +1,5 @@
-/** Finds the members beside which a run's named clients stand, from the requests in its journal and its plan. */
+/** Finds the members beside which a run's named clients stand, and all watches, from the requests in its journal and its plan. */
+import type { WatchAction } from '../../../../view/index.ts';
 import type { Run } from '../../../../workers/index.ts';
 
 type NamedRun = Pick<Run, 'state' | 'journal' | 'planned'>;
@@ -18,6 +19,12 @@ export function namedClientsAt(run: NamedRun, time: number): readonly { readonly
     const isEarly = marks.some(({ at, draw }) => at > time && at <= call.at && draw?.includes('clients') === false);
     return isEarly ? [] : { client, member: call.member };
   });
+}
+
+export function watchActions(run: NamedRun): readonly WatchAction[] {
+  return [...run.journal(), ...run.planned()].flatMap(({ action }) =>
+    action.type === 'call' && action.request.type === 'watch' ? { ...action, request: action.request } : [],
+  );
 }
 
 /** The most that one member has at any stop. Labels reserve that room throughout, so that no member moves. */

@@ -1,5 +1,5 @@
 /**
- * Words and places the cards of clients. A card starts in the rows that its member's label reserves, and widens or wraps into the free
+ * Places cards beside members. A card starts in the rows that its member's label reserves, and widens or wraps into the free
  * space around them. Failing that, it stands elsewhere near its member, with a line to it. It is shortened last, and never condensed.
  */
 import { createPlacer, EDGE } from '../geometry/labelPlacer.ts';
@@ -19,32 +19,24 @@ import {
   rectCrossesSegment,
   type Segment,
 } from '../geometry/primitives.ts';
-import { shorten, shorterPaths, textWidth, wrap } from '../geometry/textWidth.ts';
+import { type CardRow, cardRows, rowWidth } from './cardRows.ts';
 import type { ClientView } from './clientViews.ts';
 
 interface CardText extends Box {
   readonly view: ClientView;
-  /** The lines of each part. */
-  readonly title: readonly string[];
-  readonly request: readonly string[];
-  readonly result: readonly string[];
+  readonly rows: readonly CardRow[];
 }
 
 export interface ClientCard extends CardText, Rect {
   readonly member: number;
-  /** To its member, if the card is not in that member's label. */
-  readonly line?: Segment | undefined;
+  /** From its member. An unnamed client in that member's label has none. */
+  readonly line?: readonly Point[] | undefined;
 }
 
-/** Between a card's text and its sides, px. */
-export const CARD_PADDING = 4;
-/** The width of the icon before a name or a result, em. */
-export const ICON_WIDTH = 1.35;
 /** Between stacked cards, and between them and the member's own rows, px. */
 const GAP = 3;
-/** The widths that a card tries before that of a label, and the length at which a text is shortened in any case; em. */
+/** The widths that a card tries before that of a label, em. */
 const WIDTHS = [17, 13, 11];
-const MAX_TEXT_WIDTH = 32;
 /** From a member to a card outside its label, em. */
 const DISTANCES = [0.5, 1.2, 2, 3, 4.5, 6];
 const DIRECTIONS = Array.from({ length: 24 }, (_, i) => polar(1, i * 15));
@@ -94,14 +86,9 @@ export function placeClientCards(
     if (found === undefined) return;
     let { y } = found;
     for (const text of slot?.isAbove ? found.texts.toReversed() : found.texts) {
-      cards.push({
-        ...text,
-        member: owner.ordinal,
-        x: found.x,
-        y,
-        width: found.width,
-        line: y === found.y ? found.line : undefined,
-      });
+      const card = { ...text, member: owner.ordinal, x: found.x, y, width: found.width };
+      const { from, to } = lineTo(card, owner, layout);
+      cards.push({ ...card, line: found.isOutside || text.view.isNamed ? [from, to] : undefined });
       y += text.height + GAP;
     }
   }
@@ -119,28 +106,8 @@ export function placeClientCards(
 }
 
 function cardText(view: ClientView, maxWidth: number, wraps: boolean, hasTitle: boolean, layout: StageLayout): CardText {
-  const indent = ICON_WIDTH * layout.fontSize;
-  const room = maxWidth - 2 * CARD_PADDING;
-  const linesOf = (forms: readonly string[], width: number) =>
-    wraps ? wrap(shorten(forms, MAX_TEXT_WIDTH * layout.fontSize, layout), width, layout) : [shorten(forms, width, layout, true)];
-  const { client, responder } = view;
-  const isIdle = view.state === 'idle';
-  const title = view.isNamed && (isIdle || hasTitle) ? linesOf([client ?? ''], room - indent) : [];
-  const command = client === undefined || title.length > 0 ? view.request : `${client}: ${view.request}`;
-  // A put loses its key before its value, since the member's label names the key.
-  const shorter = wraps ? [] : [...shorterPaths(command), command.replace(/\bput \S+ /, 'put … '), command];
-  const request = isIdle ? [] : linesOf([command, ...shorter], room);
-  const result = isIdle ? [] : linesOf([[responder, view.result].filter(Boolean).join(': '), view.result], room - indent);
-  const widthOf = (line: string) => textWidth(line.trimEnd(), layout);
-  const widths = [...request.map(widthOf), ...[...title, ...result].map((line) => indent + widthOf(line))];
-  return {
-    view,
-    title,
-    request,
-    result,
-    width: Math.max(...widths) + 2 * CARD_PADDING,
-    height: widths.length * lineHeight(layout),
-  };
+  const rows = cardRows(view, maxWidth, { wraps, rows: hasTitle ? 3 : 2 }, layout);
+  return { view, rows, width: Math.max(...rows.map((row) => rowWidth(row, layout))), height: rows.length * lineHeight(layout) };
 }
 
 interface Stack extends Box {
@@ -176,7 +143,7 @@ function slotOf({ x, y, label }: MemberPosition, layout: StageLayout): Slot | un
   return { x: x + label.x, width: label.width, edge, isAbove, align: rows.align, otherRows };
 }
 
-type Position = Rect & Pick<ClientCard, 'line'>;
+type Position = Rect & { readonly isOutside?: true };
 
 function alignIn(slot: Slot, { width, height }: Box, align: number): Rect {
   return { x: slot.x + align * (slot.width - width), y: slot.edge - (slot.isAbove ? height : 0), width, height };
@@ -203,14 +170,18 @@ function* positionsAround(owner: MemberPosition, size: Box, ring: StageLayout): 
     for (const direction of DIRECTIONS) {
       const offset = offsetOf(size, direction, reach + ems * ring.fontSize);
       const rect = keepInside(rectAround({ x: owner.x + offset.x, y: owner.y + offset.y }, size), ring.box);
-      const to: Point = { x: clamp(owner.x, rect.x, rect.x + rect.width), y: clamp(owner.y, rect.y, rect.y + rect.height) };
-      const line = { from: along({ from: owner, to }, ring.outer / Math.max(1, distanceTo(rect, owner))), to };
+      const line = lineTo(rect, owner, ring);
       if (
         others.every((other) => distanceToSegment(line, other) > reach) &&
         !labels.some((label) => rectCrossesSegment(label, line))
       )
-        yield { ...rect, line };
+        yield { ...rect, isOutside: true };
     }
+}
+
+function lineTo(rect: Rect, owner: Point, { radius }: StageLayout): Segment {
+  const to = { x: clamp(owner.x, rect.x, rect.x + rect.width), y: clamp(owner.y, rect.y, rect.y + rect.height) };
+  return { from: along({ from: owner, to }, radius / Math.max(1, distanceTo(rect, owner))), to };
 }
 
 function keepInside(rect: Rect, box: Box): Rect {

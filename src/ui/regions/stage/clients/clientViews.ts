@@ -7,6 +7,7 @@ import {
   type Frame,
   formatCallFrame,
   isWorkloadCall,
+  presentOrdinals,
   resultOf,
   type WatchResult,
   watchResultAt,
@@ -24,8 +25,14 @@ export interface ClientView {
   readonly result: string;
   /** The client's name, if the result is about the client and not a member's response. */
   readonly client?: string;
-  /** The run gives it its name. */
+  /** The card is this client's own: the run names it, or it has a fault or known keys. */
   readonly isNamed?: boolean;
+  /** Of such a client. */
+  readonly ordinal?: number;
+  readonly fault?: string | undefined;
+  readonly isIsolated?: boolean;
+  /** It has no request to any present member, and stands at the first. */
+  readonly hasNoMember?: boolean;
   readonly isExample?: boolean;
   /** The member's name, if the result is its response. */
   readonly responder?: string | undefined;
@@ -33,7 +40,7 @@ export interface ClientView {
   readonly eventAt?: number;
 }
 
-/** One for each named client, and one that all others share. Those without a request come last. */
+/** One for each client that is named, has a fault or is among `watchers`, and one that all others share. Those without a request come last. */
 export function clientViews(
   frame: Frame,
   ordinal: number,
@@ -41,21 +48,53 @@ export function clientViews(
   messages: Messages,
   isQuestionOpen = false,
   drawn: Drawn = DEFAULT_DRAWN,
+  watchers: readonly number[] = [],
 ): readonly ClientView[] {
   const calls = clientCalls(frame, ordinal, run.exampleCalls);
   const viewOf = (own: readonly CallFrame[]) => callView(frame, own, run, messages, isQuestionOpen, drawn);
   const named = namedClientsAt(run, frame.time);
-  const views = named.flatMap(({ client, member }) => {
-    const hasCalled = frame.lastCalls?.[client] !== undefined || frame.calls.some((call) => call.client === client);
-    const view = hasCalled || member !== ordinal ? viewOf(calls.filter((call) => call.client === client)) : IDLE;
-    return view === undefined ? [] : { ...view, client: messages.console.clientName(client), isNamed: true };
+  const { pausedClients, isolatedClients } = frame.faults;
+  const own = new Set([...named.map(({ client }) => client), ...watchers, ...pausedClients, ...isolatedClients]);
+  const idleView = (client: number): ClientView | undefined => {
+    const members = presentOrdinals(frame);
+    if (members.some((each) => clientCalls(frame, each, run.exampleCalls).some((call) => call.client === client))) return undefined;
+    const member = named.find((each) => each.client === client && members.includes(each.member))?.member;
+    return (member ?? members[0]) === ordinal ? { ...IDLE, hasNoMember: member === undefined } : undefined;
+  };
+  const views = [...own].flatMap((client) => {
+    const view = viewOf(calls.filter((call) => call.client === client)) ?? idleView(client);
+    if (view === undefined) return [];
+    const fault = describeClientFault(frame, client, messages);
+    return {
+      ...view,
+      client: messages.console.clientName(client),
+      isNamed: true,
+      ordinal: client,
+      fault,
+      isIsolated: isolatedClients.includes(client),
+    };
   });
-  const others = viewOf(calls.filter((call) => !named.some(({ client }) => client === call.client)));
+  const others = viewOf(calls.filter((call) => !own.has(call.client)));
   const isResponse = others?.state !== 'event' && others?.client === undefined && !others?.isExample;
   const responder = isResponse ? frame.members[ordinal - 1]?.name : undefined;
   return [...views, others === undefined ? [] : { ...others, responder }]
     .flat()
     .sort((a, b) => Number(a.state === 'idle') - Number(b.state === 'idle'));
+}
+
+export function describeClientFault({ faults }: Frame, client: number, { stage }: Messages): string | undefined {
+  const words = [
+    faults.pausedClients.includes(client) && stage.paused,
+    faults.isolatedClients.includes(client) && stage.clientIsolated,
+  ];
+  return words.filter(Boolean).join(stage.comma) || undefined;
+}
+
+/** Characters. The keys under a prefix differ at their ends, so a card drops their leading segments instead. */
+const MAX_PATH_LENGTH = 100;
+
+export function describeRequest(call: CallFrame): string {
+  return formatCallFrame(call, call.key.includes('/') ? MAX_PATH_LENGTH : undefined);
 }
 
 const IDLE: ClientView = { id: 0, state: 'idle', request: '', result: '' };
@@ -86,14 +125,14 @@ function callView(
   if (latest !== undefined && !isWaiting && latest.event.time >= call.begunAt) {
     const { watch, event } = latest;
     const result = describeWatchEvent(event, watch.key);
-    return { id: watch.id, state: 'event', request: formatCallFrame(watch), result, eventAt: event.time };
+    return { id: watch.id, state: 'event', request: describeRequest(watch), result, eventAt: event.time };
   }
   const result = describeCallState(frame, call, messages, isQuestionOpen, drawn);
   const state = isUnsuccessful(resultOf(frame, call.id)) ? 'error' : call.state;
   if (call.id <= run.exampleCalls && call.state === 'open')
-    return { id: call.id, state: 'open', request: formatCallFrame(call), result: messages.stage.example, isExample: true };
+    return { id: call.id, state: 'open', request: describeRequest(call), result: messages.stage.example, isExample: true };
   const client = (call.partOf ?? call.command) && { client: messages.console.clientName(call.client) };
-  return { id: call.id, state, request: formatCallFrame(call), result, ...client };
+  return { id: call.id, state, request: describeRequest(call), result, ...client };
 }
 
 /** A compare can be false, and a lease or lock gone, although the last response was not an error. */

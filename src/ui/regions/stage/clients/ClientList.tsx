@@ -1,0 +1,69 @@
+/** Clients' cards as a list, where they have room for long keys and for the keys that a watcher knows. */
+import { useRef } from 'react';
+import { useMessages } from '../../../core/appContext.tsx';
+import { EDGE } from '../geometry/labelPlacer.ts';
+import type { StageLayout } from '../geometry/layout.ts';
+import { useBox } from '../useLayout.ts';
+import styles from './Card.module.css';
+import { Card, CardLines } from './Card.tsx';
+import type { ClientCard } from './clientCards.ts';
+import { knownRows } from './knownRows.ts';
+import { type ListedClient, listCards, stackCards } from './listCards.ts';
+import { useListedClients, useListFont } from './useListedClients.ts';
+
+/** Below the members. */
+export function ClientList({ layout, height }: { readonly layout: StageLayout; readonly height: number }) {
+  const clients = useListedClients();
+  const cards = listCards(clients, layout, height, useListFont(), useMessages().stage.knownKeys);
+  return <Cards clients={clients} cards={cards} width={layout.box.width} />;
+}
+
+/** px */
+const MAX_WATCHERS_HEIGHT = 200;
+
+/** Only the watchers' names, faults and keys, for a phone that shows the Store in place of the stage. */
+export function WatcherCards() {
+  const element = useRef<HTMLDivElement>(null);
+  const width = useBox(element)?.width ?? 0;
+  const clients = useListedClients().flatMap((each): readonly ListedClient[] =>
+    each.known ? [{ ...each, view: { ...each.view, id: 0, state: 'idle' } }] : [],
+  );
+  const area = { x: EDGE.x, y: EDGE.y, width: width - 2 * EDGE.x, height: MAX_WATCHERS_HEIGHT };
+  const cards = stackCards(clients, area, useListFont(), useMessages().stage.knownKeys);
+  return (
+    <div ref={element} data-watcher-cards>
+      <Cards clients={clients} cards={cards} width={width} />
+    </div>
+  );
+}
+
+interface CardsProps {
+  readonly clients: readonly ListedClient[];
+  readonly cards: readonly ClientCard[];
+  readonly width: number;
+}
+
+function Cards({ clients, cards, width }: CardsProps) {
+  const font = useListFont();
+  const { knownKeys, comma } = useMessages().stage;
+  const height = Math.max(0, ...cards.map((card) => card.y + card.height + EDGE.y));
+  return (
+    <>
+      <svg className={styles.list} width={width} height={height} role="presentation">
+        <CardLines cards={cards} />
+        {cards.map((card) => (
+          <Card key={`${card.member} ${card.view.ordinal}`} card={card} font={font} />
+        ))}
+      </svg>
+      {clients.map(({ view, known }) => {
+        if (known === undefined) return undefined;
+        const rows = knownRows(known, known.count, Number.POSITIVE_INFINITY, font, knownKeys);
+        return (
+          <p key={known.client} className="visually-hidden" data-known-keys>
+            {[view.client, view.fault, ...rows.map(({ text, tag = '' }) => `${text} ${tag}`.trim())].filter(Boolean).join(comma)}
+          </p>
+        );
+      })}
+    </>
+  );
+}

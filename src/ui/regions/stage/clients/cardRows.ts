@@ -1,0 +1,73 @@
+/** Words a client's card as rows of a given width. */
+import type { StageLayout } from '../geometry/layout.ts';
+import { shorten, shorterPaths, textWidth, wrap } from '../geometry/textWidth.ts';
+import type { ClientView } from './clientViews.ts';
+
+export type CardFont = Pick<StageLayout, 'fontSize' | 'charWidth'>;
+
+export interface CardRow {
+  readonly kind: 'request' | 'result' | 'note' | 'key';
+  /** The client's name, before the text. */
+  readonly name?: string;
+  readonly text: string;
+  /** At the right edge: the client's fault, or how a key is out of date. */
+  readonly tag?: string | undefined;
+  readonly isStruck?: boolean;
+}
+
+export interface CardForm {
+  /** Long texts wrap instead of being shortened. */
+  readonly wraps: boolean;
+  /** Before wrapping. With 2, the name shares the request's row, and with 1 the result does too. */
+  readonly rows: 1 | 2 | 3;
+}
+
+/** Between a card's text and its sides, px. */
+export const CARD_PADDING = 4;
+/** The width of the icon before a name or a result, and the length at which a text is shortened in any case; em. */
+const ICON_WIDTH = 1.35;
+const MAX_TEXT_WIDTH = 40;
+
+export function indentOf({ kind, name }: CardRow, { fontSize }: CardFont): number {
+  return name !== undefined || kind === 'result' || kind === 'key' ? ICON_WIDTH * fontSize : 0;
+}
+
+/** With the card's padding. */
+export function rowWidth(row: CardRow, font: CardFont): number {
+  const text = `${row.name ?? ''}${row.text.trimEnd()}${row.tag === undefined ? '' : `  ${row.tag}`}`;
+  return indentOf(row, font) + textWidth(text, font) + 2 * CARD_PADDING;
+}
+
+/** Gives a row the first of the texts that fits, or else shortens the last. */
+export function fillRow(row: Omit<CardRow, 'text'>, texts: readonly string[], width: number, font: CardFont): CardRow {
+  return { ...row, text: shorten(texts, width - rowWidth({ ...row, text: '' }, font), font, true) };
+}
+
+export function cardRows(view: ClientView, width: number, { wraps, rows }: CardForm, font: CardFont): readonly CardRow[] {
+  const { client = '', responder, fault, request } = view;
+  const rowsOf = (row: Omit<CardRow, 'text'>, texts: readonly string[]): readonly CardRow[] => {
+    if (!wraps) return [fillRow(row, texts, width, font)];
+    const whole = shorten(texts.slice(0, 1), MAX_TEXT_WIDTH * font.fontSize, font);
+    const room = width - rowWidth({ ...row, text: '' }, font);
+    return wrap(whole, room, font).map((text, i) => ({ ...row, text, tag: i === 0 ? row.tag : undefined }));
+  };
+  const title = rowsOf({ kind: 'request', name: '', tag: fault }, [client]).map((row) => ({ ...row, name: row.text, text: '' }));
+  if (view.state === 'idle') return title;
+  const result =
+    view.result === fault ? [] : rowsOf({ kind: 'result' }, [[responder, view.result].filter(Boolean).join(': '), view.result]);
+  if (view.isNamed && rows === 3) return [...title, ...rowsOf({ kind: 'request' }, requestForms(request)), ...result];
+  const command =
+    rows === 1 && result.length > 0 ? [...requestForms(`${request} → ${view.result}`), view.result] : requestForms(request);
+  const rest = rows === 1 ? [] : result;
+  const named = { kind: 'request', name: `${client}: `, tag: fault } as const;
+  if (view.isNamed && !wraps && rowWidth({ ...named, text: 'watch …/key' }, font) <= width)
+    return [fillRow(named, command, width, font), ...rest];
+  if (fault !== undefined) return [...title, ...(wraps ? rowsOf({ kind: 'request' }, command) : []), ...rest];
+  return [...rowsOf({ kind: 'request' }, client === '' ? command : command.map((text) => named.name + text)), ...rest];
+}
+
+/** From the longest. A put loses its key before its value, since the member's label or the Store names the key. */
+function requestForms(request: string): readonly string[] {
+  const brief = request.replace(/\b([0-9a-f]{4})[0-9a-f]{12}\b/g, '$1…');
+  return [request, brief, ...shorterPaths(brief), brief.replace(/\bput \S+ /, 'put … '), brief];
+}
