@@ -10,9 +10,9 @@ import {
   visitChanges,
 } from '../../engine/kv/index.ts';
 import { drawRequest, type PlacedRequest, type RequestDescription } from './drawRequest.ts';
-import { drawWatch, type WatchDescription } from './drawWatch.ts';
+import { drawWatch, type PlacedWatch, type WatchDescription } from './drawWatch.ts';
 import { type ContenderDescription, lockRoles } from './lockRoles.ts';
-import type { DrawnRequest, RowRange, StoreBar, StoreChartData, StoreWindow, WatchLane } from './storeChart.ts';
+import type { DrawnRequest, RowRange, StoreBar, StoreChartData, StoreWindow } from './storeChart.ts';
 import { describeKey, escapeBytes, rowOfKey } from './storeRows.ts';
 import { windowStarts } from './storeWindow.ts';
 
@@ -77,7 +77,7 @@ export function buildStoreChart(kv: Kv, window: StoreWindow, overlays: StoreOver
     columns: Array.from({ length: last - first + 1 }, (_, i) => ({ revision: first + i })),
     wanted: { rows, revisions },
     request: request?.drawn,
-    watches: lanes,
+    watches: watches.map(({ lane, eventsIn }) => ({ ...lane, events: eventsIn(first, last) })),
     watchCount: lanes.length,
     leases: [],
   };
@@ -92,7 +92,7 @@ function wantedRevisions(
   kv: Kv,
   { reveal }: StoreWindow,
   request: DrawnRequest | undefined,
-  lanes: readonly WatchLane[],
+  lanes: readonly PlacedWatch['lane'][],
 ): readonly number[] {
   const { writeRevision = 0, compaction = 0, operations = [], compares = [] } = request ?? {};
   const lane = lanes.find(({ call }) => call === request?.call);
@@ -117,7 +117,7 @@ function wantedRows(
   { reveal, rows }: StoreWindow,
   relatedKeys: readonly Bytes[] | undefined,
   request: PlacedRequest | undefined,
-  lanes: readonly WatchLane[],
+  lanes: readonly PlacedWatch['lane'][],
 ): readonly number[] {
   const rowsOf = (some: readonly Bytes[] = []) => some.slice(0, rows).map((key) => rowOfKey(keys, key));
   const changedAt = (revision: number, range?: RowRange) => {

@@ -1,4 +1,5 @@
 /** Each lease's remaining time, the member whose clock expires it and its keys; expired leases; and locks. */
+import { isWorkloadCall } from '../../sim/index.ts';
 import { isLeaseExpiry } from '../frame/entryTexts.ts';
 import type { Frame } from '../frame/frame.ts';
 
@@ -37,6 +38,14 @@ export interface PastContender {
   readonly client: number;
 }
 
+/** The client that a lease was last granted to before `time`; undefined for the workload's, and for one from a snapshot. */
+export function leaseClient({ callIndex, time: now }: Frame, id: string, time = now): number | undefined {
+  return callIndex.leaseEntries
+    .get(id)
+    ?.map(({ call }) => (isWorkloadCall(call) ? undefined : callIndex.byCall.get(call)?.result))
+    .findLast((result) => result?.type === 'leaseGranted' && result.at <= time)?.client;
+}
+
 /** The leases that have expired lately, newest first. */
 export function expiredLeases(frame: Frame): readonly ExpiredLease[] {
   const applied = Math.max(...frame.members.map((member) => member.appliedIndex));
@@ -64,7 +73,7 @@ export interface PastLease {
   readonly rate?: number;
   /** A new leader has extended it to its full TTL plus an election timeout, and no client has renewed it since. */
   readonly isExtended: boolean;
-  /** The client that it was granted to, if known. */
+  /** The client that it was granted to. Only the chart sets it. */
   readonly client?: number | undefined;
   /** The keep-alives that have been answered. Only the chart counts them. */
   readonly renewals?: number | undefined;

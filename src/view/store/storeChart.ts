@@ -44,6 +44,7 @@ export interface StoreChartData {
   readonly watches: readonly WatchLane[];
   readonly watchCount: number;
   readonly pausedClients?: readonly number[];
+  readonly isolatedClients?: readonly number[];
   /** The leases of the current bars in the window. `leaseClock` gives the time left. */
   readonly leases: readonly PastLease[];
 }
@@ -183,9 +184,13 @@ export interface WatchLane {
   /** The number of events that its client has received, and the revision of the last; 0 = none. */
   readonly delivered: number;
   readonly deliveredTo: number;
-  /** The number of this store's events that are still to come, and the revision of the first; 0 = none. */
+  /** The number of events that are known to be still to come, and the revision of the first; 0 = none. */
   readonly pending: number;
   readonly pendingFrom: number;
+  /** The first revision that has not been sent to it, if that is compacted, so that `pending` may be too low; otherwise 0. */
+  readonly unknownFrom: number;
+  /** One per revision in the window, also of keys outside it. The type is '' if a revision has both. */
+  readonly events: readonly { readonly revision: number; readonly type: 'PUT' | 'DELETE' | ''; readonly isDelivered: boolean }[];
   /** Undefined while it is open. With 'compacted', it missed the revisions from `from` up to but excluding `to`. */
   readonly end:
     | { readonly cause: 'compacted'; readonly from: number; readonly to: number }

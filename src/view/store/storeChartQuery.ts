@@ -1,6 +1,6 @@
 /** The history query of the Store view's chart. It collects a member's store and what the clients had received at one time. */
 import { formatHex } from '../../base/index.ts';
-import { compactRevision, createKv, getWatcher } from '../../engine/kv/index.ts';
+import { compactRevision, createKv, currentRevision, getWatcher } from '../../engine/kv/index.ts';
 import { type CallAction, callLabel, type History, type Monitor, runAt, type SimTime, watchEventsAt } from '../../sim/index.ts';
 import { buildStoreChart } from './buildStoreChart.ts';
 import type { RequestDescription } from './drawRequest.ts';
@@ -67,12 +67,17 @@ function describeWatch(
   if (origin === undefined) return undefined;
   const { client, request } = origin;
   const readUntil = isClientPaused ? pausedSince(history, time, client) : time;
-  const received = watchEventsAt(history, call, readUntil, Number.POSITIVE_INFINITY).events.map(({ event }) => event.kv);
+  const arrived = watchEventsAt(history, call, time, Number.POSITIVE_INFINITY).events.map(({ event }) => event.kv);
+  const readCount = watchEventsAt(history, call, readUntil, 0).count;
+  const ended = history.endedWatches.findLast((each) => each.call === call && each.time < time);
+  // A paused client reads its events before it learns that the server has ended the watch.
+  const end = readCount < arrived.length && (ended?.compactRevision || ended?.reason) ? undefined : ended;
   const start = history.watchStarts.get(call);
   const from = start !== undefined && start.time < time ? start.revision : 0;
   const kv = runAt(history, time).hosts.get(member)?.member.kv;
   const watcher = kv && getWatcher(kv, call);
-  const needed = watcher?.minRevision ?? Math.max(from, (received.at(-1)?.modRevision ?? 0) + 1);
+  const unsentFrom = kv && watcher?.state === 'synced' ? currentRevision(kv) + 1 : watcher?.minRevision;
+  const needed = unsentFrom ?? Math.max(from, (arrived.at(-1)?.modRevision ?? 0) + 1);
   return {
     call,
     client,
@@ -81,9 +86,11 @@ function describeWatch(
     request,
     from,
     watcherStart: watcher?.options.startRevision,
-    received,
-    isBehindCompaction: kv !== undefined && watcher?.state !== 'synced' && needed < compactRevision(kv),
-    end: history.endedWatches.findLast((each) => each.call === call && each.time < time),
+    received: arrived.slice(0, readCount),
+    unread: end === undefined ? arrived.slice(readCount) : [],
+    unsentFrom,
+    isEnding: ended !== undefined || (kv !== undefined && needed < compactRevision(kv)),
+    end,
   };
 }
 

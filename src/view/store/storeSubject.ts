@@ -9,6 +9,7 @@ import { asSeenByClient, latestResult, resultOf } from '../results/selectResult.
 import { timeOf } from '../results/staleness.ts';
 import { highestAppliedIndex, storeLagOf } from '../selectors/storeLag.ts';
 import { defaultStoreMember, entryOfRevision, revisionOfEntry } from './keyData.ts';
+import { leaseClient } from './leaseData.ts';
 import type { ContenderDescription } from './lockRoles.ts';
 import type { DrawnRequest, StoreBar, StoreChartData } from './storeChart.ts';
 
@@ -77,9 +78,11 @@ export function withTraceFacts(frame: Frame, chart: StoreChartData, isQuestionOp
     rows: chart.rows.map((row) => ({ ...row, bars: row.bars.map(withCause) })),
     leases: chart.leases.map((lease) => ({
       ...lease,
+      client: leaseClient(frame, lease.id),
       renewals: countUntil(frame.callIndex.renewals.get(lease.id) ?? [], frame.time),
     })),
     pausedClients: frame.faults.pausedClients,
+    isolatedClients: frame.faults.isolatedClients,
     request: chart.request && { ...chart.request, result: isQuestionOpen ? asSeenByClient(frame, result) : result },
   };
 }

@@ -1,5 +1,5 @@
 /** A run of three members with the page's frames and the historian's replay, which gives the Store chart at any time. */
-import { type Id64, ZERO_ID } from '../../../src/base/index.ts';
+import { formatHex, type Id64, ZERO_ID } from '../../../src/base/index.ts';
 import { defaultPut, rangeRequest } from '../../../src/console/program/defaultRequests.ts';
 import type { ApiRequest, RangeRequest } from '../../../src/engine/server/index.ts';
 import {
@@ -38,6 +38,13 @@ export const isolation = (type: 'cut' | 'heal', member: number): Action => ({
   cause: 'wall:1',
   links: [1, 2, 3].flatMap((other) => (other === member ? [] : [[member, other] as const, [other, member] as const])),
 });
+
+/** The txn with which `lock job` joins the queue. */
+export function enqueue(lease: Id64): ApiRequest {
+  const key = `job/${formatHex(lease)}`;
+  const compare = [{ key, rangeEnd: '', target: 'create', result: 'equal', createRevision: 0 } as const];
+  return { type: 'txn', compare, success: [put(key, '', lease), get('job/')], failure: [] };
+}
 
 /** `KEY@MOD_REVISION LABEL` for each bar with a label, sorted. */
 export function labeledBars({ rows }: StoreChartData, labelOf: (bar: StoreBar) => string | undefined): string[] {

@@ -3,13 +3,14 @@
  * charts after its end, so that nothing later may leak into them.
  */
 import { expect, it } from 'vitest';
-import { between, chance, createPrng, type Prng, pick, utf8Encode } from '../../../src/base/index.ts';
+import { between, chance, createPrng, formatHex, type Prng, pick, toId64, utf8Encode } from '../../../src/base/index.ts';
 import { defaultWatch } from '../../../src/console/program/defaultRequests.ts';
 import { type KeyRange, type KeyValue, type Kv, kvState, range } from '../../../src/engine/kv/index.ts';
 import type { ApiRequest, TxnOperation, UnaryResponse } from '../../../src/engine/server/index.ts';
-import type { ClientNotification } from '../../../src/sim/index.ts';
+import type { Action, ClientNotification } from '../../../src/sim/index.ts';
+import type { StoreChartData } from '../../../src/view/index.ts';
 import { scaled } from '../../scale.ts';
-import { compaction, get, isolation, labeledBars, put, startChartedRun } from './chartedRun.ts';
+import { compaction, enqueue, get, isolation, labeledBars, put, startChartedRun } from './chartedRun.ts';
 
 const KEYS = ['/a/1', '/a/2', '/a/3', '/b', utf8Encode('键'), '\xfe', '\xff'];
 const idOf = ({ key, modRevision }: KeyValue) => `${key}@${modRevision}`;
@@ -167,4 +168,83 @@ it('emphasizes the versions that were read, written or deleted, and fills the do
   const seen = new Set<string>();
   for (let seed = 1; seed <= scaled(8); seed++) checkRun(seed, seen);
   expect([...seen].sort()).toEqual(['deleted', 'dots', 'read', 'written']);
+});
+
+/** The action that starts a fault, and the one that ends it. */
+function randomFault(prng: Prng): readonly [Action, Action] {
+  const [client, member] = [between(prng, 1, 3), between(prng, 2, 3)];
+  return pick<readonly [Action, Action]>(prng, [
+    [
+      { type: 'pauseClient', client },
+      { type: 'resumeClient', client },
+    ],
+    [
+      { type: 'isolateClient', client },
+      { type: 'rejoinClient', client },
+    ],
+    [
+      { type: 'crash', member },
+      { type: 'restart', member },
+    ],
+    [isolation('cut', member), isolation('heal', member)],
+  ]);
+}
+
+/** Clients 1 to 3 watch a lock's queue through two faults, while others join it, proclaim, leave it and compact. */
+function runWithFaults(seed: number) {
+  const prng = createPrng(seed, 'store chart with faults');
+  const { act, ask, wait, chart, notifications } = startChartedRun(seed);
+  for (const client of [1, 2, 3]) ask(defaultWatch('job/', 'job0', 0), { client, member: client, blocks: true, ms: 20 });
+  const faults = [randomFault(prng), randomFault(prng)];
+  const charts: StoreChartData[] = [];
+  const leases = [];
+  for (let step = 0; step < 14; step++) {
+    for (const [at, [start]] of faults.entries()) if (step === 2 + 4 * at) act(start, 5);
+    const options = { client: 4 + step, ms: 60 };
+    if (step < 2 || chance(prng, 1, 3)) {
+      const id = toId64(BigInt(20 - step));
+      leases.push(id);
+      ask({ type: 'leaseGrant', id, ttl: 60 }, options);
+      ask(enqueue(id), { ...options, blocks: true });
+    } else {
+      const id = pick(prng, leases);
+      const compact = compaction((charts.at(-1)?.revision ?? 1) - between(prng, 0, 1));
+      ask(pick<ApiRequest>(prng, [{ type: 'leaseRevoke', id }, put(`job/${formatHex(id)}`, 'v', id), compact]), options);
+    }
+    charts.push(chart({ member: between(prng, 1, 3) }), chart());
+  }
+  for (const [, end] of faults) act(end, 5);
+  wait(6_000);
+  return { charts, last: chart(), notifications };
+}
+
+it('promises only events that arrive unless the watch is canceled, and gives a lock one holder at each revision', () => {
+  const seen = new Set<string>();
+  for (let seed = 1; seed <= scaled(12); seed++) {
+    const { charts, last, notifications } = runWithFaults(seed);
+    for (const [at, { watches, rows, revision, compactRevision }] of charts.entries()) {
+      const context = `seed ${seed}, chart ${at}`;
+      for (const { call, delivered, pending, unknownFrom, events } of watches) {
+        const final = last.watches.find((lane) => lane.call === call);
+        const arrived = eventsOf(notifications, call).map((id) => Number(id.split('@')[1]));
+        expect(final, context).toMatchObject({ delivered: arrived.length, pending: 0, unknownFrom: 0 });
+        // Each revision has one event, so a lane with nothing unknown accounts for all of them.
+        if (unknownFrom === 0 && at % 2 === 1) expect(delivered + pending, context).toBe(revision - 1);
+        if (pending > 0) seen.add(final?.end?.cause ?? (unknownFrom > 0 ? 'at least' : 'arrived'));
+        if (final?.end !== undefined) continue;
+        expect(arrived.length, context).toBeGreaterThanOrEqual(delivered + pending);
+        for (const event of events)
+          expect(event.isDelivered ? arrived.slice(0, delivered) : arrived.slice(delivered), context).toContain(event.revision);
+      }
+      for (let column = Math.max(2, compactRevision); column <= revision; column++) {
+        const queue = rows.flatMap(({ bars }) =>
+          bars.filter(({ kind, from, to }) => kind === 'value' && from <= column && column < to),
+        );
+        const solid = queue.filter(({ lock }) => !lock?.state.startsWith('wait') && (lock?.since ?? 0) <= column);
+        expect(solid, context).toEqual(queue.sort((a, b) => a.createRevision - b.createRevision).slice(0, 1));
+        if (solid.some(({ lock, from }) => (lock?.since ?? 0) > from)) seen.add('hand-over');
+      }
+    }
+  }
+  expect([...seen]).toEqual(expect.arrayContaining(['arrived', 'at least', 'compacted', 'hand-over']));
 });

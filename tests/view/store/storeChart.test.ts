@@ -1,12 +1,12 @@
 /** What the Store chart shows for each kind of request. */
 import { expect, it } from 'vitest';
-import { formatHex, toId64, utf8Encode } from '../../../src/base/index.ts';
+import { toId64, utf8Encode } from '../../../src/base/index.ts';
 import { defaultDelete, defaultWatch } from '../../../src/console/program/defaultRequests.ts';
 import { beginWrite, createKv, endWrite, writePut } from '../../../src/engine/kv/index.ts';
 import type { TxnRequest } from '../../../src/engine/server/index.ts';
 import { DEFAULT_WORKLOAD } from '../../../src/sim/index.ts';
 import { buildStoreChart, type StoreChartData } from '../../../src/view/index.ts';
-import { compaction, get, isolation, labeledBars, put, startChartedRun } from './chartedRun.ts';
+import { compaction, enqueue, get, isolation, labeledBars, put, startChartedRun } from './chartedRun.ts';
 
 const emphasized = (chart: StoreChartData) => labeledBars(chart, (bar) => bar.emphasis);
 
@@ -99,6 +99,18 @@ it('says why a watch has ended, and delivers nothing to a paused client', () => 
   expect(chart().watches).toMatchObject([{ end: { cause: 'compacted', from: 2, to: 5 } }]);
 });
 
+it('promises compacted events to a paused client, but not to an isolated one', () => {
+  const { ask, act, chart } = start();
+  for (const client of [2, 3]) ask(defaultWatch('a', '', 0), { client });
+  act({ type: 'pauseClient', client: 2 });
+  act({ type: 'isolateClient', client: 3 });
+  for (const request of [put('a', '3'), put('a', '4'), compaction(6)]) ask(request);
+  expect(chart().watches).toMatchObject([
+    { pending: 2, unknownFrom: 0, events: [5, 6].map((revision) => ({ revision, type: 'PUT', isDelivered: false })) },
+    { pending: 0, unknownFrom: 5, events: [] },
+  ]);
+});
+
 it('gives the revision from which a watch has resumed', () => {
   const { ask, act, chart } = start();
   ask(defaultWatch('a', '', 0), { member: 3, client: 2 });
@@ -113,15 +125,13 @@ it('follows a lock through an expiry and a revocation', () => {
   const { ask, wait, chart } = startChartedRun();
   for (const client of [3, 2, 1]) {
     const id = toId64(BigInt(client));
-    const key = `job/${formatHex(id)}`;
     ask({ type: 'leaseGrant', id, ttl: client === 3 ? 2 : 60 }, { client });
-    const compare = [{ key, rangeEnd: '', target: 'create', result: 'equal', createRevision: 0 } as const];
-    ask({ type: 'txn', compare, success: [put(key, '', id), get('job/')], failure: [] }, { client, blocks: true });
+    ask(enqueue(id), { client, blocks: true });
   }
   const roles = () =>
     labeledBars(chart(), ({ lock, kind }) => (lock ? `${lock.client} ${lock.state} ${lock.since || lock.position}` : kind));
   expect(roles()).toEqual(['job/1@4 1 waits 2', 'job/2@3 2 waits 1', 'job/3@2 3 holds 2']);
-  expect(chart({ rows: 1 })).toMatchObject({ request: { text: 'lock job' }, leases: [{ id: '1', ttl: 60 }] });
+  expect(chart({ rows: 1 })).toMatchObject({ request: { text: 'lock job' }, leases: [{ id: '1', ttl: 60, client: 1 }] });
   const [first = 0, second] = chart().columns.map(({ entry }) => entry?.index);
   expect(second, 'a lease grant has an index, but no revision').toBe(first + 2);
   wait(2_000);

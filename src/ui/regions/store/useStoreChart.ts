@@ -34,7 +34,13 @@ export function useStoreChart(window: StoreWindow): StoreChartData | undefined {
       const stores = frame.members.map(({ health, since, appliedIndex }) => [health, since, appliedIndex]);
       // The frame does not record lease renewals, the arrival of watch events, or the workload's responses.
       const dependsOnTime = hasLeases.current || subject.watches.length > 0 || subject.request?.state === 'waiting';
-      return JSON.stringify([subject, stores, frame.faults.pausedClients, dependsOnTime && frame.time]);
+      return JSON.stringify([
+        subject,
+        stores,
+        frame.faults.pausedClients,
+        frame.faults.isolatedClients,
+        dependsOnTime && frame.time,
+      ]);
     },
     [run, member, selected],
   );

@@ -19,9 +19,18 @@ import {
   STRIP_HEIGHT,
 } from '../../../../src/ui/regions/store/chart/chartLayout.ts';
 import { moveCursor, scrollBy, scrollToCursor } from '../../../../src/ui/regions/store/chart/chartNavigation.ts';
-import { barDetail, describeOutcome, keyCaption, notchText } from '../../../../src/ui/regions/store/chart/chartTexts.ts';
+import {
+  barDetail,
+  describeOutcome,
+  describeSource,
+  keyCaption,
+  markedRevision,
+  notchText,
+  pastReads,
+} from '../../../../src/ui/regions/store/chart/chartTexts.ts';
+import { labelStart } from '../../../../src/ui/regions/store/chart/columnWidths.ts';
 import { keyLabel } from '../../../../src/ui/regions/store/chart/keyLabel.ts';
-import { get, isolation, put, startChartedRun } from '../../../view/store/chartedRun.ts';
+import { compaction, get, isolation, put, startChartedRun } from '../../../view/store/chartedRun.ts';
 
 const SPACE = { width: 51, height: 17 };
 
@@ -144,6 +153,29 @@ describe('the words', () => {
     ask(get('a', { serializable: true }), { member: 3 });
     const { request } = chart();
     expect(request && describeOutcome(ENGLISH, request, (member) => `n${member}`)).toBe('v (stale) · n3 was still at revision 10');
+  });
+
+  it('name the member that answered, and stay out of the compacted revisions', () => {
+    const { act, ask, chart } = startRun();
+    act(isolation('cut', 3));
+    ask(compaction(5));
+    ask(get('a', { serializable: true, revision: 3 }), { member: 3 });
+    const marks = [1, 3].map((member) => {
+      const data = chart({ member });
+      const labels = data.rows[0]?.bars.map((bar) => labelStart(bar, data.compactRevision, 11));
+      return [markedRevision(data, 3), labels, describeSource(ENGLISH.storeChart, data, (each) => `n${each}`)];
+    });
+    expect(marks).toEqual([
+      [0, [5], 'answered by n3 · n1, shown here, has compacted revision 3'],
+      [3, [2], ''],
+    ]);
+  });
+
+  it('give an earlier revision only to the get of a txn that asked for it', () => {
+    const { ask, chart } = startRun();
+    ask({ type: 'txn', compare: [], success: [get('b', { revision: 3 }), get('a')], failure: [] });
+    expect(chart().request?.revision).toBe(10);
+    expect(pastReads(chart().request)).toMatchObject([{ revision: 3, range: { key: 'b' } }]);
   });
 
   it('tell a key that a lagging member lacks from one that does not exist', () => {

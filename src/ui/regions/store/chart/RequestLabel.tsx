@@ -7,7 +7,7 @@ import { keyEnds } from '../../log/cellText.ts';
 import styles from './ChartFooter.module.css';
 import { compareText, describeFound, describeOutcome, describeSource, joinParts } from './chartTexts.ts';
 
-const MAX_CHARS = 64;
+const MAX_CHARS = 80;
 const MAX_COMPARES = 2;
 
 interface RequestLabelProps {
@@ -26,6 +26,7 @@ export function RequestLabel({ request, store, share, sender, nameOf }: RequestL
   // The first false compare decides, so it is always among those shown.
   const end = Math.max(MAX_COMPARES, compares.findIndex(({ holds }) => holds === false) + 1);
   const shown = compares.slice(end - MAX_COMPARES, end);
+  const source = describeSource(messages.storeChart, store, nameOf, storeDetails);
   const prefix = sender && `${sender}:`;
   return (
     <div className={styles.requestRow}>
@@ -61,10 +62,10 @@ export function RequestLabel({ request, store, share, sender, nameOf }: RequestL
             </span>
           </code>
           <b>
-            {joinParts([
-              describeOutcome(messages, request, nameOf),
-              describeSource(messages.storeChart, store, nameOf, storeDetails),
-            ])}
+            <span>
+              {describeOutcome(messages, request, nameOf)}
+              {source && <span className={styles.source}> ({source})</span>}
+            </span>
           </b>
         </p>
       </div>

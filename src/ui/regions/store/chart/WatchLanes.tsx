@@ -5,6 +5,8 @@ import { useMessages } from '../../../core/appContext.tsx';
 import { keyEnds } from '../../log/cellText.ts';
 import styles from './ChartFooter.module.css';
 import { type ChartColumns, columnSpan, inEm } from './chartLayout.ts';
+import { clientFault, joinParts } from './chartTexts.ts';
+import { COLUMN_WIDTH } from './columnWidths.ts';
 
 const MAX_CHARS = 44;
 
@@ -16,46 +18,58 @@ interface WatchLanesProps {
 }
 
 export function WatchLanes({ data, columns, maxLanes, nameOf }: WatchLanesProps) {
-  const { watch: messages, compacted } = useMessages().storeChart;
+  const { storeChart } = useMessages();
+  const messages = storeChart.watch;
   const isDrawn = (lane: WatchLane) => Number(lane.call === data.request?.call);
   const lanes = [...data.watches].sort((a, b) => isDrawn(b) - isDrawn(a)).slice(0, maxLanes);
   return lanes.map((lane) => {
-    const { call, member, from, end, pending, lag } = lane;
-    const solidEnd = end !== undefined ? lane.deliveredTo + 1 : lane.pendingFrom || columns.end;
-    const missed = end?.cause === 'compacted' ? columnSpan(columns, end.from, end.to) : undefined;
+    const { call, client, member, from, end, pending, unknownFrom, lag } = lane;
+    const solidEnd =
+      end !== undefined ? lane.deliveredTo + 1 : Math.min(lane.pendingFrom || columns.end, unknownFrom || columns.end);
+    const gap =
+      end?.cause === 'compacted' ? end : unknownFrom > 0 && pending === 0 && { from: unknownFrom, to: data.compactRevision };
+    const missed = gap ? columnSpan(columns, gap.from, gap.to) : undefined;
+    const fault = end === undefined && clientFault(storeChart, data, client);
     return (
       <div key={call} className={styles.lane} data-lane={call}>
         <div className={styles.track}>
-          <b>{messages.name(member === 0 ? undefined : nameOf(member) + (lag ? ` (rev ${lag.revision})` : ''))}</b>
+          <b style={inEm({ width: columns.keyWidth - 1.5 })}>
+            {client > 0 && data.member > 0 ? storeChart.client(client) : 'watch'}
+          </b>
           {from > 0 && <i className={styles.delivered} style={inEm(columnSpan(columns, from, solidEnd))} />}
           {pending > 0 && <i className={styles.pending} style={inEm(columnSpan(columns, solidEnd, columns.end))} />}
           {missed !== undefined && missed.width > 0 && (
             <>
               <i className={styles.pending} style={inEm(missed)} />
               <span className={styles.event} style={inEm({ left: missed.left })}>
-                ✕ {compacted}
+                {end && '✕ '}
+                {storeChart.compacted}
               </span>
             </>
           )}
-          {eventsInView(data, call).map(({ revision, type, isDelivered }) => (
-            <span
-              key={revision}
-              className={styles.event}
-              style={inEm({ left: columnSpan(columns, revision, revision).left })}
-              aria-hidden
-            >
-              <EventDot isDelivered={isDelivered} />
-              {type}
-            </span>
-          ))}
+          {lane.events.map(({ revision, type, isDelivered }) => {
+            const { left, width } = columnSpan(columns, revision, revision + 1);
+            return (
+              width > 0 && (
+                <span key={revision} className={styles.event} style={inEm({ left })} aria-hidden>
+                  <EventDot isDelivered={isDelivered} />
+                  {width > COLUMN_WIDTH.changed - 0.1 && type}
+                </span>
+              )
+            );
+          })}
         </div>
         <p className={styles.summary}>
           <code translate="no">{keyEnds(lane.text, MAX_CHARS)}</code>
-          {lane.resumedFrom > 0 ? (
-            <span>{messages.resumed(lane.resumedFrom)}</span>
-          ) : (
-            !lane.text.includes('--rev') && <span>{messages.from(from)}</span>
-          )}
+          {fault && <b>{messages.clientFault(fault)}</b>}
+          <span>
+            {joinParts([
+              member > 0 &&
+                !data.isolatedClients?.includes(client) &&
+                messages.on(nameOf(member) + (lag ? ` (rev ${lag.revision})` : '')),
+              lane.resumedFrom > 0 ? messages.resumed(lane.resumedFrom) : !lane.text.includes('--rev') && messages.from(from),
+            ])}
+          </span>
           <b>
             {lane.delivered > 0 && <EventDot isDelivered />}
             {messages.delivered(lane.delivered)}
@@ -63,9 +77,10 @@ export function WatchLanes({ data, columns, maxLanes, nameOf }: WatchLanesProps)
           {pending > 0 && (
             <b>
               <EventDot isDelivered={false} />
-              {messages.pending(pending)}
+              {(unknownFrom > 0 ? messages.pendingAtLeast : messages.pending)(pending)}
             </b>
           )}
+          {unknownFrom > 0 && pending === 0 && <b>{messages.unknown(unknownFrom)}</b>}
           {end !== undefined && <b>{describeEnd(messages, end)}</b>}
           {lane === lanes.at(-1) && data.watchCount > lanes.length && <span>{messages.more(data.watchCount - lanes.length)}</span>}
         </p>
@@ -76,17 +91,6 @@ export function WatchLanes({ data, columns, maxLanes, nameOf }: WatchLanesProps)
 
 export function EventDot({ isDelivered }: { readonly isDelivered: boolean }) {
   return <i className={styles.dot} data-delivered={isDelivered} />;
-}
-
-/** One per revision. It has no type if it stands for both puts and deletes. */
-function eventsInView({ rows, columns }: StoreChartData, call: number) {
-  const bars = rows.flatMap((row) => row.bars).filter(({ dots }) => dots.some((dot) => dot.call === call));
-  return columns.flatMap(({ revision }) => {
-    const changes = bars.filter(({ from }) => from === revision);
-    const [type, other] = new Set(changes.map(({ kind }) => (kind === 'value' ? 'PUT' : 'DELETE')));
-    const isDelivered = changes.every(({ dots }) => dots.some((dot) => dot.call === call && dot.isDelivered));
-    return type === undefined ? [] : { revision, type: other === undefined ? type : '', isDelivered };
-  });
 }
 
 function describeEnd(messages: Messages['storeChart']['watch'], end: NonNullable<WatchLane['end']>): string {

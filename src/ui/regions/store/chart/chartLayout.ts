@@ -22,6 +22,7 @@ const PREFIX_HEIGHT = 1.35;
 const ROW_HEIGHT = { min: 2.6, max: 3.6 };
 const ONE_LINE_HEIGHT = { min: 1.5, max: 2.2 };
 const MAX_TWO_LINE_KEYS = 4;
+const REQUEST_HEIGHT = 2;
 const LANE_HEIGHT = 3.2;
 const MIN_KEY_WIDTH = 11;
 /** The shares of the chart's width that keys may take, and up to which a caption beside them gets room. */
@@ -80,14 +81,15 @@ export function clamp(value: number, min: number, max: number): number {
   return Math.max(min, Math.min(max, value));
 }
 
-/** Room for seven revisions and a few keys. A lesson's stop is larger while it has fewer revisions, or leaves out the details. */
+/** Room for seven revisions and for the keys. A lesson's stop is larger while it has fewer revisions, or leaves out the details. */
 export function chartScaling({ storeDetails, prompt }: Drawn, data: Partial<StoreChartData> = {}): ChartScaling {
   const { revision = 1, rowCount = 0, watches = [] } = data;
-  const content = 7.5 + Math.min(rowCount, MAX_TWO_LINE_KEYS) * ROW_HEIGHT.min + watches.length * LANE_HEIGHT;
+  const rowsHeight = Math.max(Math.min(rowCount, MAX_TWO_LINE_KEYS) * ROW_HEIGHT.min, rowCount * ONE_LINE_HEIGHT.min);
+  const content = RULER_HEIGHT + PREFIX_HEIGHT + STRIP_HEIGHT + REQUEST_HEIGHT + rowsHeight + watches.length * LANE_HEIGHT;
   const widthFor = (columns: number) => MIN_KEY_WIDTH + columns * COLUMN_WIDTH.changed + 0.5;
   if (!storeDetails)
     return { width: widthFor(clamp(revision - 1, 3, 6)), height: Math.max(content, prompt ? 17 : 13), maxScale: 2.4 };
-  if (prompt || revision > 7) return { width: 54, height: prompt ? 22 : Math.max(content, 22), maxScale: 1.4 };
+  if (prompt || revision > 7) return { width: 54, height: Math.max(content, 22), maxScale: 1.4 };
   return { width: widthFor(Math.max(5, revision - 1)), height: Math.max(content, 16), maxScale: 1.8 };
 }
 

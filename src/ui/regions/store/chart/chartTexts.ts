@@ -120,12 +120,19 @@ export function notchText(
   return messages.notch(range.kind === 'key');
 }
 
+export function clientFault(messages: ChartMessages, data: StoreChartData, client: number): string {
+  return joinParts([
+    data.pausedClients?.includes(client) && messages.paused,
+    data.isolatedClients?.includes(client) && messages.isolated,
+  ]);
+}
+
 /** The caption of a key: its part in the request, or else its owner, its lease or that it is watched. */
 export function keyCaption(messages: ChartMessages, data: StoreChartData, row: StoreRow, index: number, isShort = false): string {
   const { roles } = messages;
   const newest = row.bars.filter(({ kind }) => kind === 'value').at(-1);
   const owner = newest?.lock?.client ?? 0;
-  if (owner > 0) return joinParts([messages.client(owner), data.pausedClients?.includes(owner) && messages.paused]);
+  if (owner > 0) return joinParts([messages.client(owner), clientFault(messages, data, owner)]);
   const operation = data.request?.operations.find(({ range }) => hasRow(range, index));
   const role = row.bars.find(({ emphasis }) => emphasis)?.emphasis ?? (operation && whyNotReturned(data, row, operation));
   if (!isShort && operation !== undefined && operation.range.kind !== 'key') return messages.inRange(role && roles[role]);

@@ -9,6 +9,7 @@ const MAX_REQUIRED_CHARS = 40;
 /** The shortest useful text and the whole text: of a lease's client and countdown, and of a place in a lock's queue. */
 const LEASE_WIDTH = { required: 9, whole: 17 };
 const LOCK_WIDTH = { required: 8.5, whole: 15 };
+const LANE_LABEL_WIDTH = 6.5;
 const CHAR_WIDTHS: readonly (readonly [RegExp, number])[] = [
   [/[ijlI.,:;'|!· ]/, 0.3],
   [/[frt1/()[\]{}-]/, 0.45],
@@ -37,7 +38,7 @@ export function columnWidths(data: StoreChartData, available: number, isOneLine:
     .flatMap(({ bars }) => bars)
     .map((bar) => ({ bar, from: Math.max(first, labelStart(bar, compactRevision, end)) }))
     .sort((a, b) => b.from - a.from);
-  const isChanged = columns.map(({ revision }) => labels.some(({ bar }) => bar.from === revision));
+  const isChanged = columns.map(({ revision }) => revision >= compactRevision && labels.some(({ bar }) => bar.from === revision));
   const widths = columns.map(({ revision, entry }, at) => {
     const tick = String(Math.max(revision, entry?.index ?? 0)).length * 0.75 + 1;
     return Math.max(tick, isChanged[at] || revision === data.revision ? COLUMN_WIDTH.changed : COLUMN_WIDTH.narrow);
@@ -55,6 +56,12 @@ export function columnWidths(data: StoreChartData, available: number, isOneLine:
   if (compactRevision > first) widen(first, compactRevision, COLUMN_WIDTH.changed);
   for (const { bar, from } of labels) widen(from, bar.to, Math.max(COLUMN_WIDTH.changed, requiredWidth(bar, isOneLine)));
   for (const { bar, from } of labels) widen(from, bar.to, wholeWidth(bar, isOneLine), spare());
+  // The lanes label their events, and the revision at which they met a compaction.
+  const onLanes = data.watches.flatMap(({ events, unknownFrom, end: cause }) => [
+    cause?.cause === 'compacted' ? cause.from : unknownFrom,
+    ...events.map(({ revision }) => revision),
+  ]);
+  for (const revision of onLanes) if (revision >= first && revision < end) widen(revision, revision + 1, LANE_LABEL_WIDTH, spare());
   const share = spare() / Math.max(1, isChanged.filter(Boolean).length);
   return widths.map((width, at) => (isChanged[at] ? Math.max(width, Math.min(COLUMN_WIDTH.max, width + share)) : width));
 }

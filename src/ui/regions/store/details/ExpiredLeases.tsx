@@ -7,6 +7,7 @@ import { useFrameValue, useRun } from '../../../core/hooks.ts';
 import { useFollowCause } from '../../panels/inspector/why/useFollowCause.ts';
 import shared from '../../panels/shared/List.module.css';
 import { ExpandedWhy } from './ExpandedWhy.tsx';
+import { LeaseClient } from './LeaseClient.tsx';
 import styles from './Leases.module.css';
 
 /** The list changes with time alone, so it cannot wait for the run to publish a frame. */
@@ -45,7 +46,10 @@ function ExpiredLeaseItem({ lease: { id, term, index, at, keys, keyCount } }: { 
           <b className={shared.name} translate="no">
             {id}
           </b>
-          <span className={shared.note}>{text.deleted(keyCount)}</span>
+          <span className={shared.note}>
+            <LeaseClient id={id} time={at} />
+            {text.deleted(keyCount)}
+          </span>
         </p>
         <p className={styles.keys}>
           {keys.map((key) => (

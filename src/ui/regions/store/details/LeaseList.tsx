@@ -15,6 +15,7 @@ import { EmptyState } from '../../panels/shared/Panel.tsx';
 import { PanelPending } from '../../panels/shared/QueryPending.tsx';
 import { DetailsSection } from './DetailsSection.tsx';
 import { ExpiredLeases, useExpiredLeases } from './ExpiredLeases.tsx';
+import { LeaseClient } from './LeaseClient.tsx';
 import { LeaseRing } from './LeaseRing.tsx';
 import styles from './Leases.module.css';
 import { LockQueues } from './LockQueues.tsx';
@@ -86,7 +87,10 @@ function Lease({ lease, clockOwner }: { readonly lease: PastLease; readonly cloc
           <b className={shared.name} translate="no">
             {lease.id}
           </b>
-          <span className={shared.note}>{messages.keys(lease.keyCount)}</span>
+          <span className={shared.note}>
+            <LeaseClient id={lease.id} />
+            {messages.keys(lease.keyCount)}
+          </span>
         </p>
         <p>
           <b ref={left}>{title}</b>{' '}

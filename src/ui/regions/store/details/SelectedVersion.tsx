@@ -12,6 +12,7 @@ import { useFrame, usePageState, useSelection, useStoreView } from '../../../cor
 import { useHasInspector } from '../../../core/inspectorContext.ts';
 import { showEntryInLog } from '../../../core/storeNavigation.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
+import { LeaseClient } from './LeaseClient.tsx';
 import { useStoreQueryKey } from './revisionHooks.ts';
 import styles from './SelectedVersion.module.css';
 
@@ -60,7 +61,11 @@ function VersionFields({ member, revision, storeKey }: VersionFieldsProps) {
         <dl className={styles.fields} translate="no">
           {fields.map(([name, value]) => (
             <div key={name}>
-              <dt>{name}</dt> <dd>{value}</dd>
+              <dt>{name}</dt>{' '}
+              <dd>
+                {name === keys.columns.lease && <LeaseClient id={found.lease} />}
+                {value}
+              </dd>
             </div>
           ))}
         </dl>
