@@ -35,6 +35,15 @@ export function glossarySections(language: Language): readonly GlossarySection[]
 /** Matches anywhere but between two characters of a Latin word or flag. Chinese has no word boundaries. */
 const NOT_INSIDE_WORD = '(?!(?<=[\\w-])[\\w-])';
 
+/** Phrases in which a term's name has another sense. They are matched first, and stay plain. */
+const OTHER_SENSES = [
+  /(?:n\d|etcd|it) logs/,
+  /watch (?:how|what|who|whether|the others)/,
+  /(?:etcd|storage|Go) version/,
+  /409 Conflict/,
+  /锁定|死锁|压缩包/,
+].map(({ source }) => source);
+
 /** Returns a function that splits a text at glossary terms. Only the first occurrence of each term is matched. */
 export function createTermFinder(language: Language): (text: string) => readonly TextSegment[] {
   const terms = glossarySections(language)
@@ -45,7 +54,7 @@ export function createTermFinder(language: Language): (text: string) => readonly
   if (language === 'en') for (const [name, term] of [...byName]) byName.set(name.replace(/y$/, 'ies'), term);
   const names = [...byName.keys()].sort((a, b) => b.length - a.length).map((name) => name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
   const plural = language === 'en' ? '(?:e?s)?' : '';
-  const termPattern = new RegExp(`${NOT_INSIDE_WORD}(${names.join('|')})${plural}${NOT_INSIDE_WORD}`, 'giu');
+  const termPattern = new RegExp(`${NOT_INSIDE_WORD}(${[...OTHER_SENSES, ...names].join('|')})${plural}${NOT_INSIDE_WORD}`, 'giu');
   return (text) => {
     const pieces: TextSegment[] = [];
     const seen = new Set<GlossaryTerm>();

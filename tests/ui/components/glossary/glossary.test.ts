@@ -34,11 +34,21 @@ describe('terms in a sentence', () => {
     [
       'a snapshot of the log',
       [
-        ['snapshot', 'snapshot (Raft)'],
+        ['snapshot', 'snapshot'],
         ['log', 'log, Raft log'],
       ],
     ],
     ['two entries', [['entries', 'entry']]],
+    ['n1 logs a warning; watch what etcd version 3.6 does', []],
+    ['too old resource version', [['resource version', 'resourceVersion, resource version']]],
+    ['It is compacted', [['compacted', 'compaction, compact, compacted']]],
+    [
+      'Locks need fencing, not clocks',
+      [
+        ['Locks', 'lock'],
+        ['fencing', 'fencing'],
+      ],
+    ],
     ['in place of the host', []], // a term for contributors
   ])('%s', (text, expected) => {
     expect(found('en', text)).toEqual(expected);
@@ -55,6 +65,11 @@ describe('terms in a sentence', () => {
       ['多数派', '多数派（quorum）'],
       ['预投票', 'PreVote（预投票）'],
     ]);
+  });
+
+  test('中文: skips a term that is part of another word', () => {
+    expect(found('zh', '先锁定答案')).toEqual([]);
+    expect(found('zh', '拿到锁，再压缩').map(([text]) => text)).toEqual(['锁', '压缩']);
   });
 
   test('中文: matches English terms only as whole words', () => {
