@@ -36,7 +36,7 @@ test('the introduction works by keyboard, and explains each term before it shows
       `stop ${at + 1}: ${texts}`,
     ).toEqual([]);
 
-    if (at === 3)
+    if (at === 4)
       await test.step('an image has the caption without its markup, and only the parts of the stop', async () => {
         const caption = await page.locator('[data-marked] h2').innerText();
         await openShare(page);

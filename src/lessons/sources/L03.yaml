@@ -12,7 +12,7 @@ steps:
       en: "All three logs match. Let us make n3 miss some writes."
       zh: "三份日志现在完全一致。我们让 n3 错过几次写入。"
     of: log
-    draw: [links, roles, log]
+    draw: [links, roles, log, commit]
     button: {en: "Isolate n3, put 3 times", zh: "隔离 n3，写入 3 次"}
   - do: [isolate n3, "w = n1$ for pet in cat dog fox; do etcdctl put k $pet; done"]
   - until: ok(w) && commit(n2) == 4
@@ -82,7 +82,7 @@ steps:
       en: "Here is another cluster, after many crashes (Figure 7 of the Raft paper). Each cell shows its entry’s term."
       zh: "换一个经历过多次宕机的集群（Raft 论文图 7）。格子里的数字是条目的任期。"
     of: log
-    draw: [-appends, +commit, +internalEntries]
+    draw: [-appends, +internalEntries]
   - expect: last(n2) < last(n1) && last(n3) < last(n1) && last(n4) > last(n1) && last(n5) > last(n1)
   - say:
       en: "n2 and n3 lack some of n1’s entries. n4 and n5 have extra ones; n6 and n7, different ones."

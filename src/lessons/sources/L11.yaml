@@ -1,7 +1,7 @@
 title: {en: "A write with no response", zh: "没收到响应的写入"}
 chapter: 3
 minutes: 5
-clients: {alice: {en: "Alice", zh: "小艾"}}
+clients: {alice: Alice}
 summary:
   en: "After a lost connection or a timeout, a write may still take effect, even after a read has missed it. So make the retry idempotent: harmless if it runs twice."
   zh: "连接中断或超时后，写入仍可能生效；即使暂时没读到，它也可能稍后才提交。所以重试必须幂等，即执行两次也不出错。"
@@ -11,22 +11,22 @@ steps:
   - do: ["cut 1>2,3", wait 1ms]
   - say:
       en: "Alice is about to write through n1, whose outgoing links have just been cut."
-      zh: "小艾准备向 n1 写入，而 n1 的出向链路刚刚断了。"
+      zh: "Alice 准备向 n1 写入，而 n1 的出向链路刚刚断了。"
     of: stage
     draw: [links, roles, terms, clients, log, internalEntries, commit]
-    button: {en: "Alice: `put pet cat`", zh: "小艾：`put pet cat`"}
+    button: {en: "Alice: `put pet cat`", zh: "Alice：`put pet cat`"}
   - do: [first = alice@n1$ put pet cat, wait 60ms]
   - expect: waits(first) && last(n1) == 2 && last(n2) == 1 && last(n3) == 1
   - say:
       en: "`pet=cat` is in n1’s log alone. It is not committed, so Alice waits."
-      zh: "`pet=cat` 只在 n1 的日志里，没有提交，小艾只能等待。"
+      zh: "`pet=cat` 只在 n1 的日志里，没有提交，Alice 只能等待。"
     of: log
     button: {en: "Crash n1, heal the links", zh: "让 n1 宕机，修复链路"}
   - do: [stop n1, heal all, wait 20ms]
   - expect: failed(first)
   - say:
       en: "Alice gets an error: “disconnected”. It does not say what became of her write."
-      zh: "小艾收到连接断开的报错，但报错没说这条写入是否生效。"
+      zh: "Alice 收到连接断开的报错，但报错没说这条写入是否生效。"
     of: stage
   - until: leader() == n3 && commit(n2) == 2
   - expect: terms(n1) == 11 && terms(n3) == 12
@@ -49,7 +49,7 @@ steps:
       en: "Start again on a new cluster. This time n1’s messages reach only n2, and n2’s replies cannot return."
       zh: "换一个新集群重来。这次 n1 的消息只能送到 n2，而 n2 的响应送不回来。"
     of: stage
-    button: {en: "Alice: `put pet cat`", zh: "小艾：`put pet cat`"}
+    button: {en: "Alice: `put pet cat`", zh: "Alice：`put pet cat`"}
   - do: second = alice@n1$ put pet cat
   - until: last(n2) == 2
   - do: wait 5ms
@@ -64,7 +64,7 @@ steps:
   - expect: failed(second) && role(n3) == follower && last(n2) == 2 && last(n3) == 1
   - ask:
       en: "Alice gets the same error. n3’s election timer will run out first. What will `pet` be?"
-      zh: "小艾收到同样的报错。n3 会先选举超时，`pet` 最终是什么？"
+      zh: "Alice 收到同样的报错。n3 会先选举超时，`pet` 最终是什么？"
     of: log
     draw: [-replies, +timers]
     answers:
@@ -76,7 +76,7 @@ steps:
       - text: {en: "Not set: n2 deletes it after the error", zh: "不存在：报错后 n2 会删掉它"}
         why:
           en: "n2 does not know about Alice’s error."
-          zh: "n2 并不知道小艾收到了报错。"
+          zh: "n2 并不知道 Alice 收到了报错。"
       - text: {en: "Not set, as in the first run", zh: "不存在，和第一次一样"}
         why:
           en: "This time n3 could not win: n2’s log was more up-to-date."
@@ -101,14 +101,14 @@ steps:
   - reveal:
     of: log
     draw: [+values]
-    button: {en: "Alice: `get pet`", zh: "小艾：`get pet`"}
+    button: {en: "Alice: `get pet`", zh: "Alice：`get pet`"}
   - do: read = alice@n2$ get pet
   - until: ok(read)
   - do: wait 20ms
   - expect: prints(read) == 'pet cat'
   - say:
       en: "Alice reads `cat`: her write took effect, despite the error."
-      zh: "小艾读到了 `cat`：虽然报了错，写入却生效了。"
+      zh: "Alice 读到了 `cat`：虽然报了错，写入却生效了。"
     of: stage
 challenge:
   text:

@@ -1,7 +1,7 @@
 title: {en: "The leader in the minority partition", zh: "落在少数派分区的 Leader"}
 chapter: 4
 minutes: 5
-clients: {alice: {en: "Alice", zh: "小艾"}, bob: {en: "Bob", zh: "小博"}}
+clients: {alice: Alice, bob: Bob}
 summary:
   en: "A partition can leave two leaders, in different terms. Only one with a majority can commit, so there is no split-brain."
   zh: "网络分区时可能同时有两个任期不同的 Leader，但只有多数派一侧的能提交，所以不会脑裂。"
@@ -27,7 +27,7 @@ steps:
         isRight: true
         why:
           en: "`pet=dog` is on 2 of 5 members. That is no quorum, so Alice waits."
-          zh: "5 个节点中只有 2 个存了 `pet=dog`，不够多数派，小艾只能等待。"
+          zh: "5 个节点中只有 2 个存了 `pet=dog`，不够多数派，Alice 只能等待。"
       - text: {en: "n1 commits it, because the leader decides", zh: "n1 会提交它，因为 Leader 说了算"}
         why:
           en: "Without a quorum, a leader can append entries but not commit them."
@@ -57,13 +57,13 @@ steps:
       zh: "现在有两个 Leader，但任期不同：n1 还不知道任期 2。"
     of: stage
     draw: [-votes]
-    button: {en: "Bob: `put pet fish` on n4", zh: "小博：向 n4 发送 `put pet fish`"}
+    button: {en: "Bob: `put pet fish` on n4", zh: "Bob：向 n4 发送 `put pet fish`"}
   - do: fish = bob@n4$ put pet fish
   - until: ok(fish)
   - expect: waits(dog) && commit(n1) == 2
   - say:
       en: "Bob gets OK, because three of five are a quorum. Alice, on the smaller side, still waits."
-      zh: "小博收到 OK：5 个节点中的 3 个构成多数派。少数派一侧的小艾还在等。"
+      zh: "Bob 收到 OK：5 个节点中的 3 个构成多数派。少数派一侧的 Alice 还在等。"
     of: stage
   - until: role(n1) != leader
   - expect: term(n1) == 1
@@ -75,7 +75,7 @@ steps:
   - expect: termAt(n1, 3) == 1 && termAt(n2, 3) == 1 && termAt(n4, 3) == 2
   - say:
       en: "Alice’s put times out: n1 could never commit it."
-      zh: "小艾的 put 超时了：n1 始终没能提交它。"
+      zh: "Alice 的 put 超时了：n1 始终没能提交它。"
     of: stage
   - say:
       en: "Her `pet=dog` is still entry 3 on n1 and n2. It conflicts with the new leader’s entry 3."

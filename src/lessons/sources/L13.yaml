@@ -1,7 +1,7 @@
 title: {en: "A full power outage", zh: "整个集群断电"}
 chapter: 4
 minutes: 4
-clients: {alice: {en: "Alice", zh: "小艾"}, bob: {en: "Bob", zh: "小博"}}
+clients: {alice: Alice, bob: Bob}
 summary:
   en: "A write that got OK is on a majority of disks, and survives a full outage. Any other write may or may not survive."
   zh: "收到 OK 的写入已在多数派上落盘，整个集群断电也不会丢。没收到 OK 的写入则可能保留，也可能丢失。"
@@ -12,7 +12,7 @@ steps:
   - expect: ok(cat) && all(n => commit(n) == 2)
   - say:
       en: "Alice’s `pet=cat` is committed, and she has her OK. Then the power starts to fail."
-      zh: "小艾写入的 `pet=cat` 已提交，她收到了 OK。接下来，节点陆续断电。"
+      zh: "Alice 写入的 `pet=cat` 已提交，她收到了 OK。接下来，节点陆续断电。"
     of: log
     draw: [links, roles, terms, clients, log, internalEntries, commit]
     button: {en: "Crash n2 and n3", zh: "让 n2 和 n3 宕机"}
@@ -20,21 +20,21 @@ steps:
   - expect: leader() == n1 && count(n => true) == 1
   - say:
       en: "n2 and n3 are down. n1 has not noticed, and Bob is about to write."
-      zh: "n2 和 n3 宕机了。n1 还没察觉，小博正准备写入。"
+      zh: "n2 和 n3 宕机了。n1 还没察觉，Bob 正准备写入。"
     of: stage
-    button: {en: "Bob: `put pet dog`", zh: "小博：`put pet dog`"}
+    button: {en: "Bob: `put pet dog`", zh: "Bob：`put pet dog`"}
   - do: [dog = bob@n1$ put pet dog, wait 50ms]
   - expect: waits(dog) && last(n1) == 3 && commit(n1) == 2
   - say:
       en: "Bob’s `pet=dog` is saved only in n1’s log. It is not committed, so he waits."
-      zh: "小博的 `pet=dog` 只存进了 n1 的日志，没有提交，他只能等待。"
+      zh: "Bob 的 `pet=dog` 只存进了 n1 的日志，没有提交，他只能等待。"
     of: stage
     button: {en: "Crash n1 too", zh: "让 n1 也宕机"}
   - do: [stop n1, wait 20ms]
   - expect: failed(dog)
   - ask:
       en: "Alice got OK, and Bob an error. Once all three restart, what can `pet` be?"
-      zh: "小艾收到了 OK，小博收到了报错。3 个节点全部重启后，`pet` 可能是什么？"
+      zh: "Alice 收到了 OK，Bob 收到了报错。3 个节点全部重启后，`pet` 可能是什么？"
     of: log
     answers:
       - text: {en: "`cat`, or `dog` if n1 is elected", zh: "`cat`；若 n1 当选则是 `dog`"}
@@ -49,7 +49,7 @@ steps:
       - text: {en: "Always `cat`", zh: "一定是 `cat`"}
         why:
           en: "Bob’s error did not remove `dog` from n1’s disk."
-          zh: "小博虽然收到报错，`dog` 却还在 n1 的磁盘上。"
+          zh: "Bob 虽然收到报错，`dog` 却还在 n1 的磁盘上。"
   - do: ["start n1,n2,n3", wait 50ms]
   - expect: all(n => role(n) == follower && term(n) == 1) && last(n1) == 3
   - say:
@@ -97,7 +97,7 @@ steps:
   - expect: all(n => terms(n) == 112 && kv(n, pet) == cat)
   - say:
       en: "Bob’s entry is overwritten. Alice’s was committed, so it stays in the log under any leader."
-      zh: "小博的条目被覆盖了。小艾的条目已经提交，无论谁当选都会留在日志里。"
+      zh: "Bob 的条目被覆盖了。Alice 的条目已经提交，无论谁当选都会留在日志里。"
     of: log
     draw: [+values]
 challenge:

@@ -1,7 +1,7 @@
 title: {en: "Linearizable and serializable reads", zh: "线性一致读与串行化读"}
 chapter: 4
 minutes: 7
-clients: {alice: {en: "Alice", zh: "小艾"}, bob: {en: "Bob", zh: "小博"}, carol: {en: "Carol", zh: "小卡"}}
+clients: {alice: Alice, bob: Bob, carol: Carol}
 summary:
   en: "A default get is linearizable: it needs a quorum, and is never stale. A serializable get is weaker: it reads one member, which may be behind."
   zh: "默认的 get 是线性一致读：需要多数派确认，不会读到旧值。串行化读的保证更弱：只读一个节点，数据可能落后。"
@@ -15,13 +15,13 @@ steps:
       zh: "3 个节点都存着 `x=old`。n3 刚刚被隔离。"
     of: stage
     draw: [links, roles, values, log, commit, internalEntries]
-    button: {en: "Alice: `put x new`", zh: "小艾：`put x new`"}
+    button: {en: "Alice: `put x new`", zh: "Alice：`put x new`"}
   - do: write = alice@n1$ put x new
   - until: ok(write)
   - expect: commit(n1) == 3 && last(n2) == 3
   - say:
       en: "`x=new` is in the logs of n1 and n2, a majority. n1 commits it, and Alice gets OK."
-      zh: "`x=new` 已写入 n1 和 n2 的日志，达到多数派。n1 提交它，小艾收到 OK。"
+      zh: "`x=new` 已写入 n1 和 n2 的日志，达到多数派。n1 提交它，Alice 收到 OK。"
     of: stage
     draw: [+clients]
   - do: wait 4ms
@@ -38,24 +38,24 @@ steps:
       zh: "片刻之后，n2 存储的值也变成 `new`。n3 收不到消息，还是 `old`。"
     of: stage
     draw: [-appends]
-    button: {en: "Bob and Carol: read from n3", zh: "小博和小卡：从 n3 读取"}
+    button: {en: "Bob and Carol: read from n3", zh: "Bob 和 Carol：从 n3 读取"}
   - do: [plain = bob@n3$ get x, local = carol@n3$ get x --consistency=s, wait 0.05ms]
   - expect: waits(plain) && waits(local)
   - ask:
       en: "Bob sends n3 a default `get x`. Carol adds `--consistency=s`, for a *serializable* read. What do they get?"
-      zh: "小博向 n3 发送默认的 `get x`；小卡加上了 `--consistency=s`，即*串行化读*。两人各读到什么？"
+      zh: "Bob 向 n3 发送默认的 `get x`；Carol 加上了 `--consistency=s`，即*串行化读*。两人各读到什么？"
     of: n3
     draw: [+clients, -log]
     answers:
-      - text: {en: "Bob gets `new`, Carol `old`", zh: "小博读到 `new`，小卡读到 `old`"}
+      - text: {en: "Bob gets `new`, Carol `old`", zh: "Bob 读到 `new`，Carol 读到 `old`"}
         why:
           en: "No message reaches n3, so it cannot know about `new`."
           zh: "n3 收不到其他节点的消息，不可能读到 `new`。"
-      - text: {en: "Bob waits; Carol gets `old`", zh: "小博一直等待，小卡读到 `old`"}
+      - text: {en: "Bob waits; Carol gets `old`", zh: "Bob 一直等待，Carol 读到 `old`"}
         isRight: true
         why:
           en: "n3 answers Carol by itself. To answer Bob, it needs the leader."
-          zh: "n3 自己就能响应小卡；要响应小博，却得先问 Leader。"
+          zh: "n3 自己就能响应 Carol；要响应 Bob，却得先问 Leader。"
       - text: {en: "Both get `old`", zh: "都读到 `old`"}
         why:
           en: "A default get never misses a write that has already got OK."
@@ -66,11 +66,11 @@ steps:
     of: stage
   - say:
       en: "For Carol’s *serializable* read, n3 asks no other member. That is fast, but the value can be stale."
-      zh: "处理小卡的*串行化读*时，n3 不询问其他节点：速度快，但可能读到旧值。"
+      zh: "处理 Carol 的*串行化读*时，n3 不询问其他节点：速度快，但可能读到旧值。"
     of: stage
   - say:
       en: "Bob’s read is *linearizable*: it must see every write that finished before it began. So he waits."
-      zh: "小博用的是*线性一致读*：必须看到在它开始前完成的所有写入，所以他还在等。"
+      zh: "Bob 用的是*线性一致读*：必须看到在它开始前完成的所有写入，所以他还在等。"
     of: stage
     button: {en: "Reconnect n3", zh: "恢复 n3 的网络"}
   - do: rejoin n3
@@ -78,7 +78,7 @@ steps:
   - expect: waits(plain)
   - say:
       en: "n3 catches up to `new`. Bob still waits: n3 cannot tell whether that is the latest value."
-      zh: "n3 同步到了 `new`。但它不确定这是不是最新的值，所以小博还得等。"
+      zh: "n3 同步到了 `new`。但它不确定这是不是最新的值，所以 Bob 还得等。"
     of: stage
   - until: inFlight(MsgReadIndex)
   - do: wait 5ms
@@ -100,7 +100,7 @@ steps:
   - expect: prints(plain) == 'x new'
   - say:
       en: "Bob gets `new`. A linearizable read may wait or fail, but is never stale."
-      zh: "小博读到了 `new`。线性一致读可能等待，也可能失败，但不会读到旧值。"
+      zh: "Bob 读到了 `new`。线性一致读可能等待，也可能失败，但不会读到旧值。"
     of: stage
     draw: [-heartbeats, -replies, -log, +clients]
 
@@ -121,13 +121,13 @@ steps:
       en: "The others elect n2 in term 2. n1 has not noticed, and still considers itself the leader."
       zh: "另外两个节点选出了任期 2 的 Leader n2。n1 毫不知情，仍以为自己是 Leader。"
     of: stage
-    button: {en: "Alice: `put x new` on n2", zh: "小艾：向 n2 发送 `put x new`"}
+    button: {en: "Alice: `put x new` on n2", zh: "Alice：向 n2 发送 `put x new`"}
   - do: write = alice@n2$ put x new
   - until: ok(write) && kv(n3, x) == new
   - expect: role(n1) == leader && term(n1) == 1
   - ask:
       en: "Alice got OK for `new`. If n1 answered a get without asking anyone, what would it return?"
-      zh: "小艾写入 `new`，收到了 OK。如果 n1 直接读本地数据，get 会返回什么？"
+      zh: "Alice 写入 `new`，收到了 OK。如果 n1 直接读本地数据，get 会返回什么？"
     of: n1
     draw: [+clients, -values]
     answers:
@@ -135,7 +135,7 @@ steps:
         isRight: true
         why:
           en: "Carol tries it with `--consistency=s`, and gets `old` after Alice’s OK."
-          zh: "小卡用 `--consistency=s` 试了一下：小艾已收到 OK，她却读到 `old`。"
+          zh: "Carol 用 `--consistency=s` 试了一下：Alice 已收到 OK，她却读到 `old`。"
       - text: {en: "An error: it is no longer the leader", zh: "报错：它已不是 Leader"}
         why:
           en: "n1 has not seen the new term yet."
@@ -150,7 +150,7 @@ steps:
   - reveal:
     of: stage
     draw: [+values]
-    button: {en: "Bob: `get x` on n1", zh: "小博：向 n1 发送 `get x`"}
+    button: {en: "Bob: `get x` on n1", zh: "Bob：向 n1 发送 `get x`"}
   - do: [plain = bob@n1$ get x, wait 4ms]
   - expect: waits(plain) && role(n1) == leader
   - say:
@@ -162,7 +162,7 @@ steps:
   - expect: waits(plain) && role(n1) == leader
   - say:
       en: "No reply comes, so n1 does not answer. Bob keeps waiting instead of getting `old`."
-      zh: "n1 得不到确认，就不返回结果。小博继续等待，不会读到 `old`。"
+      zh: "n1 得不到确认，就不返回结果。Bob 继续等待，不会读到 `old`。"
     of: stage
     draw: [-heartbeats]
     button: {en: "Reconnect n1", zh: "恢复 n1 的网络"}
@@ -171,7 +171,7 @@ steps:
   - expect: prints(plain) == 'x new' && leader() == n2
   - say:
       en: "n1 follows n2 and catches up. Only now does Bob get his answer: `new`."
-      zh: "n1 成为 n2 的 Follower 并追上进度，小博这才得到结果：`new`。"
+      zh: "n1 成为 n2 的 Follower 并追上进度，Bob 这才得到结果：`new`。"
     of: stage
 challenge:
   text:

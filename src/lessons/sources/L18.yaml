@@ -1,6 +1,7 @@
 title: {en: "/cron/jobs: prefixes, and resuming a watch", zh: "/cron/jobs：前缀查询与 watch 断线续传"}
 chapter: 5
 minutes: 7
+clients: {app: {en: "App", zh: "应用"}}
 summary:
   en: "A prefix selects a range of sorted keys. A watch delivers changes in order and resumes after a crash, so etcd suits distributing configuration."
   zh: "key 是按序排列的字节串，前缀选中其中连续的一段。watch 按顺序推送变化，节点宕机后还能续传，所以 etcd 适合做配置分发。"
@@ -47,11 +48,11 @@ steps:
       zh: "`--prefix` 返回以 `/cron/jobs/` 开头的所有 key。key 是有序的，所以它们连成一段范围。"
     show: store
     button: {en: "Watch this prefix", zh: "watch 这个前缀"}
-  - do: ["w = n2$ watch --prefix /cron/jobs/ --endpoints=n2:2379,n3:2379", wait 60ms]
+  - do: ["w = app@n2$ watch --prefix /cron/jobs/ --endpoints=n2:2379,n3:2379", wait 60ms]
   - expect: waits(w) && prints(w) == '' && rev(n2) == 3
   - say:
-      en: "A client opens a *watch* on n2. It waits for changes in that range, from revision 4."
-      zh: "客户端在 n2 上创建了一个 *watch*，从 revision 4 起等待这个范围内的变化。"
+      en: "An app opens a *watch* on n2. It waits for changes in that range, from revision 4."
+      zh: "应用在 n2 上创建了一个 *watch*，从 revision 4 起等待这个范围内的变化。"
     show: {view: store, command: w}
     button: {en: "Change job2", zh: "修改 job2"}
   - do: [n1$ put /cron/jobs/job2 email, wait 100ms]
@@ -68,24 +69,24 @@ steps:
       zh: "删除也是事件。事件按 revision 顺序到达：先 4，后 5。"
     show: store
   - ask:
-      en: "This watch uses n2; its client also knows n3. If n2 crashes, what happens to a later event, for job3?"
-      zh: "watch 连着 n2，假设客户端也配置了 n3 的地址。如果 n2 宕机，随后写入 job3，这个事件会怎样？"
+      en: "This watch uses n2; the app also knows n3. If n2 crashes, what happens to a later event, for job3?"
+      zh: "watch 连着 n2，应用也配置了 n3 的地址。如果 n2 宕机，随后写入 job3，这个事件会怎样？"
     show: {view: store, command: w}
     id: watchFailover
     answers:
       - text: {en: "Delivered once, a little later", zh: "只收到一次，但稍有延迟"}
         isRight: true
         why:
-          en: "etcd’s client library resumed the watch on n3 from the next revision, 6, and received job3."
-          zh: "etcd 的客户端库在 n3 上从下一个 revision（6）续传，收到了 job3。"
+          en: "The app’s etcd library resumed the watch on n3 from the next revision, 6, and received job3."
+          zh: "应用里的 etcd 客户端库在 n3 上从下一个 revision（6）续传，收到了 job3。"
       - text: {en: "Delivered twice", zh: "收到两次"}
         why:
-          en: "The client resumes from exactly the next revision."
-          zh: "客户端正好从下一个 revision 续传，不会重复。"
+          en: "The app resumes from exactly the next revision."
+          zh: "应用正好从下一个 revision 续传，不会重复。"
       - text: {en: "Lost", zh: "会丢"}
         why:
-          en: "The client remembers the last revision it received."
-          zh: "客户端记着自己收到的最后一个 revision。"
+          en: "The app remembers the last revision it received."
+          zh: "应用记着自己收到的最后一个 revision。"
   - say:
       en: "So far, the last event that the watch has received is the DELETE, at revision 5."
       zh: "目前，watch 最后收到的事件是 revision 5 的 DELETE。"
@@ -95,8 +96,8 @@ steps:
   - until: ok(third)
   - expect: rev(n1) == 6 && prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job2'
   - say:
-      en: "With n2 down, the client reconnects to n3. The event for job3, the hollow dot, is still to come."
-      zh: "n2 宕机后，客户端改连 n3。job3 的事件（空心点）还没有送到。"
+      en: "With n2 down, the app reconnects to n3. The event for job3, the hollow dot, is still to come."
+      zh: "n2 宕机后，应用改连 n3。job3 的事件（空心点）还没有送到。"
     show: store
   - until: prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job2 PUT /cron/jobs/job3 clean'
   - do: wait 20ms

@@ -2,7 +2,7 @@ title: {en: "Introduction to etcd", zh: "etcd 入门"}
 chapter: 1
 minutes: 8
 clients: {you: {en: "You", zh: "你"}, app: {en: "App", zh: "应用"}}
-summary: {en: "A write is committed once a majority has saved it, so three members survive one crash. The lessons explain the rest of this page.", zh: "多数派保存后写入才算提交，所以 3 个节点里坏 1 个也不怕。页面上的其他内容，后面的课程会讲。"}
+summary: {en: "A write is committed once a majority has saved it, so three members survive one crash.", zh: "多数派保存后写入才算提交，所以 3 个节点里坏 1 个也不怕。"}
 try:
   - text: {en: "Type `get pet`{prompt} at the prompt, and press Enter.", zh: "在命令行输入 `get pet`{prompt}，再按回车。"}
     done: outcome(get) == "ok"
@@ -28,12 +28,19 @@ steps:
       zh: "写入成功，你收到 OK：`pet` 是名字，叫 *key*；`cat` 是它的*值*。"
     of: stage
     draw: [+values, +clients]
+  - do: read = app@n1$ get pet
+  - until: ok(read)
+  - expect: prints(read) == 'pet cat'
+  - say:
+      en: "An app reads (*gets*) it. That is what etcd is for: programs use it to share settings and find each other."
+      zh: "应用*读取*（get）到了它。这就是 etcd 的用途：让许多程序共享配置、找到彼此。"
+    of: stage
     button: {en: "Crash n1", zh: "让 n1 宕机（停止运行）"}
   - do: [stop n1, wait 10ms]
   - expect: count(n => true) == 0
   - say:
-      en: "n1 has crashed, so nobody can read `pet`. We need copies."
-      zh: "n1 宕机了，谁也读不到 `pet`。数据得多存几份。（点带虚线的词可看解释。）"
+      en: "n1 has crashed, so no program can read `pet`. We need copies."
+      zh: "n1 宕机了，所有程序都读不到 `pet`。数据得多存几份。（点带虚线的词可看解释。）"
     of: stage
     draw: [-clients]
 
@@ -211,6 +218,13 @@ steps:
       zh: "已提交的写入会进入*存储*，也就是每个节点保存 key 和值的那张表。每次修改都有一个编号，叫 *revision*。"
     show: {view: store, command: fish}
     draw: [links, roles, terms]
+  - expect: last(n3) == 5 && rev(n3) == 3
+  - say:
+      en: "An empty store is at revision 1. Blank entries change nothing, so `cat` is revision 2, and `fish`, entry 5, is 3."
+      zh: "空存储的 revision 是 1。空白条目不改数据，所以 `cat` 是 revision 2，条目 5 的 `fish` 是 3。"
+    show: {view: store, command: fish}
+    of: log
+    draw: [+log, +commit]
     button: {en: "Connect an app", zh: "接入一个应用"}
   - do: [watcher = app@n1$ watch pet, wait 50ms]
   - expect: waits(watcher)
@@ -218,7 +232,7 @@ steps:
       en: "The app starts a *watch*: “Tell me whenever `pet` changes.”"
       zh: "应用发起了 *watch*（监听）：“`pet` 一变就告诉我。”"
     of: stage
-    draw: [+values, +clients]
+    draw: [links, roles, terms, values, clients]
     button: "`put pet bird`"
   - do: [bird = you@n3$ put pet bird, wait 200ms]
   - expect: ok(bird) && prints(watcher) == "PUT pet bird"
