@@ -19,7 +19,9 @@ export const CHAPTERS: readonly BilingualText[] = [
 export const TOPIC_IDS = ['replication', 'elections', 'logSafety', 'partitions', 'dataModel', 'operations'] as const;
 export type TopicId = (typeof TOPIC_IDS)[number];
 
-export const PATH_IDS = ['beginners', 'raftCourse', 'operators', 'class'] as const;
+/** The paths that start with the introduction, and assume nothing else: Use etcd and Understand Raft. Path ids are stored. */
+export const ENTRY_PATH_IDS = ['beginners', 'raftBasics'] as const;
+export const PATH_IDS = [...ENTRY_PATH_IDS, 'raftCourse', 'operators', 'class'] as const;
 export type PathId = (typeof PATH_IDS)[number];
 
 /** A selection of the course for one audience. */
@@ -32,9 +34,9 @@ export interface LearningPath {
 }
 
 export const PATHS: Readonly<Record<PathId, LearningPath>> = {
-  // In the order of the tutorial.
-  beginners: {
-    lessons: [INTRO_ID, 'L01', 'L02', 'L03', 'L08', 'L10', 'L11', 'L04', 'L17', 'L18', 'L16', 'L20', 'L24'],
+  beginners: { lessons: [INTRO_ID, 'L25', 'L17', 'L18', 'L20', 'L16', 'L24', 'L26'], switches: [], hasDrills: false },
+  raftBasics: {
+    lessons: [INTRO_ID, 'L01', 'L02', 'L05', 'L06', 'L03', 'L08', 'L10', 'L11', 'L12'],
     switches: [],
     hasDrills: false,
   },

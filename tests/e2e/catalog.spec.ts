@@ -57,6 +57,8 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
       });
 
       await test.step('a path', async () => {
+        await button(/^Use etcd/).click();
+        await expect(catalog.getByRole('region', { name: 'My path' })).toContainText('How Kubernetes uses etcd');
         await catalog.getByRole('combobox', { name: 'Path' }).selectOption('Operators');
         await expect(button('Start: Why 2N+1?')).toBeVisible();
         await expect(catalog.getByRole('region', { name: 'My path' })).toContainText('Turn off CheckQuorum');

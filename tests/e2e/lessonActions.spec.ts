@@ -8,6 +8,7 @@ import { actionButton, leaveLessonButton, openFromCatalog, whenAutosaving } from
 test('a step’s action on the stage advances the lesson, whose cluster is the user’s at the end', async ({ page }) => {
   const lesson = page.locator('[data-lesson]');
   const next = page.locator('[data-action="nextInLesson"]');
+  const plainNext = next.filter({ hasText: /^Next$/ });
   const ending = page.locator('[data-marked="end"]');
   const n1 = page.locator('[data-stage-member="1"]');
   const pageDownUntil = (check: () => Promise<boolean>) =>
@@ -19,6 +20,7 @@ test('a step’s action on the stage advances the lesson, whose cluster is the u
     await drop(page, 'lesson.etcdscope.json', Buffer.from(JSON.stringify(scenes[0])));
     await expect(next).toHaveText(/put /);
     await n1.press('Enter');
+    await plainNext.click();
     await expect(next).toHaveText(/^Crash/);
     await whenAutosaving(page);
     await page.reload();
@@ -34,6 +36,7 @@ test('a step’s action on the stage advances the lesson, whose cluster is the u
   await openFromCatalog(page, 'intro');
   await expect(next).toHaveText(/put /);
   await n1.click();
+  await plainNext.click();
   await expect(next).toHaveText(/^Crash/);
   const prompt = page.locator('[data-region="prompt"] input');
   await test.step('`/` takes over without losing a key, and the way back hides the prompt again', async () => {
@@ -74,6 +77,6 @@ test('a step’s action on the stage advances the lesson, whose cluster is the u
   await page.getByRole('button', { name: 'Detailed' }).click();
   await expect(page.locator('[data-clock]')).toBeVisible();
   await expect.poll(actionCount).toBe(before + 1);
-  await ending.getByRole('button', { name: /^Next: / }).click();
-  await expect(lesson).toHaveAttribute('data-lesson', 'L01');
+  await ending.getByRole('button', { name: 'Use etcd' }).click();
+  await expect(lesson).toHaveAttribute('data-lesson', 'L25');
 });

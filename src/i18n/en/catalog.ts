@@ -6,8 +6,9 @@ export const catalog = {
   path: 'Path',
   wholeCourse: 'All lessons',
   paths: {
-    beginners: { name: 'Beginners', about: 'From the first write to leases, in the order of the tutorial' },
-    raftCourse: { name: 'Raft students', about: 'For a course in which you implement Raft' },
+    beginners: { name: 'Use etcd', about: 'Find servers, share settings, take turns' },
+    raftBasics: { name: 'Understand Raft', about: 'How its servers agree, even when some fail' },
+    raftCourse: { name: 'Implement Raft', about: 'For a course in which you implement Raft' },
     operators: { name: 'Operators', about: 'For those who run etcd' },
     class: { name: '45-minute class', about: 'For one class, with a vote on each question' },
   },

@@ -24,6 +24,7 @@ export const lessons = {
   challenge: 'The challenge starts on a new cluster.',
   explore: 'Explore this cluster',
   tryIt: 'Try the challenge',
+  choosePath: 'Choose what to learn next:',
   nextLesson: (title: string) => `Next: ${title}`,
   last: 'That was the last lesson on this path. Open Learn for other paths, exercises and drills.',
 };

@@ -7,7 +7,8 @@ export const catalog: typeof english = {
   path: '学习路线',
   wholeCourse: '全部课程',
   paths: {
-    beginners: { name: '入门', about: '按文章配套教程的顺序，从第一次写入学到租约' },
+    beginners: { name: '使用 etcd', about: '发现服务、共享配置、协调分工' },
+    raftBasics: { name: '理解 Raft', about: '部分节点故障时，集群如何保持一致' },
     raftCourse: { name: '实现 Raft', about: '适合正在课程中实现 Raft 的学生' },
     operators: { name: '运维', about: '适合运维 etcd 的工程师' },
     class: { name: '45 分钟课堂', about: '一节课的内容，含每道题的举手投票' },

@@ -25,6 +25,7 @@ export const lessons: typeof english = {
   challenge: '挑战会在一个新集群上进行。',
   explore: '自由操作这个集群',
   tryIt: '开始挑战',
+  choosePath: '接下来想学什么？',
   nextLesson: (title) => `下一课：${title}`,
   last: '这条路线已经学完。“学习”里还有其他路线、练习和故障演练。',
 };

@@ -1,4 +1,4 @@
-/** The Learn dialog: Start or Continue, and then the content of one topic, of the chosen path, or the student's homework. */
+/** The Learn dialog: the paths, Start or Continue, and then the content of one topic, of the chosen path, or the student's homework. */
 import { useRef, useState } from 'react';
 import { lessonsOf, TOPIC_IDS, type TopicId } from '../../../lessons/index.ts';
 import { EXERCISE_KINDS } from '../../../practice/index.ts';
@@ -13,8 +13,9 @@ import { perApp } from '../../core/perApp.ts';
 import { isInProgress, readProgress } from '../../persistence/courseProgress.ts';
 import { storedAssignments } from '../../persistence/storedAssignments.ts';
 import { usePageUrl } from '../lessons/CopyLinkButton.tsx';
+import { EntryPaths } from '../lessons/EntryPaths.tsx';
 import { openLesson } from '../lessons/openLesson.ts';
-import { chosenPath, PATH_CHOICES, savePathChoice } from '../lessons/storedPath.ts';
+import { chosenPath, PATH_CHOICES, type PathChoice, savePathChoice } from '../lessons/storedPath.ts';
 import { openContent } from '../openContent.ts';
 import { openPractice } from '../practice/practiceStore.ts';
 import styles from './CatalogDialog.module.css';
@@ -65,8 +66,8 @@ export function CatalogDialog() {
     setChosenTab(id);
   }
 
-  function choosePath(index: number): void {
-    savePathChoice(PATH_CHOICES[index] ?? 'all');
+  function choosePath(choice: PathChoice): void {
+    savePathChoice(choice);
     setPath(chosenPath());
     showTab('path');
   }
@@ -85,6 +86,7 @@ export function CatalogDialog() {
     <Dialog title={messages.topbar.learn} size="content" isTopAligned initialFocus={startButton} onClose={close}>
       <div className={styles.catalog}>
         <div className={styles.start}>
+          <EntryPaths chosen={path} onChoose={choosePath} />
           {next && (
             <Button ref={startButton} kind="primary" onClick={() => start(next.id)}>
               {(doneCount > 0 || isInProgress(progress[next.id]) ? texts.continue : texts.start)(next.title[language])}
@@ -92,7 +94,10 @@ export function CatalogDialog() {
           )}
           <label>
             {texts.path}
-            <select value={path ?? 'all'} onChange={(event) => choosePath(event.currentTarget.selectedIndex)}>
+            <select
+              value={path ?? 'all'}
+              onChange={(event) => choosePath(PATH_CHOICES[event.currentTarget.selectedIndex] ?? 'all')}
+            >
               {PATH_CHOICES.map((id) => (
                 <option key={id} value={id}>
                   {id === 'all' ? wholeCourse : paths[id].name}

@@ -55,7 +55,8 @@ export function catalogSections(
     const isStarted = isInProgress(progress[id]);
     return {
       id,
-      title: numberedTitle(lesson, language),
+      // A path has an order of its own.
+      title: chapter === 0 ? lesson.title[language] : numberedTitle(lesson, language),
       details: [isDone && texts.isDone, isStarted && texts.inProgress, isMet && texts.challengeSolved, minutes(lesson.minutes)],
       link: { kind: 'lesson', id },
       open: () => void openLesson(app, id, { step: 'stored' }),

@@ -1,5 +1,6 @@
 /** The last step of a lesson: any tasks to try, its summary, and its challenge or else the next lesson. */
 
+import { INTRO_ID, type PathId } from '../../../lessons/index.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
@@ -7,9 +8,11 @@ import said from '../../regions/annotations/Annotations.module.css';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { ContinueButton } from '../challenge/ContinueButton.tsx';
+import { EntryPaths } from './EntryPaths.tsx';
 import { endingActions } from './endingActions.ts';
 import { isHandedOver, type LessonState } from './player/lessonState.ts';
 import styles from './StepContent.module.css';
+import { nextLessonAfter, savePathChoice } from './storedPath.ts';
 import { useLessonPlayer } from './useLessonPlayer.ts';
 
 export function LessonEnd({ current }: { readonly current: LessonState }) {
@@ -22,6 +25,12 @@ export function LessonEnd({ current }: { readonly current: LessonState }) {
   // The header has the primary action in place of Next, unless the cluster was handed over.
   const ownActions = isHandedOver(current) ? actions : actions.slice(1);
   const isFinished = lesson.try?.[doneTaskCount]?.done === undefined;
+
+  function startPath(path: PathId): void {
+    savePathChoice(path);
+    nextLessonAfter(lesson.id, player.open).run?.();
+  }
+
   return (
     <div className={`${said.current} ${styles.ending}`} data-marked="end" tabIndex={-1}>
       {lesson.try !== undefined && <Tasks current={current} />}
@@ -38,9 +47,13 @@ export function LessonEnd({ current }: { readonly current: LessonState }) {
       {challenge !== undefined && <p className={styles.intro}>{messages.challenge}</p>}
       {ownActions.length > 0 && (
         <div className={styles.actions}>
-          {ownActions.map((action) => (
-            <ContinueButton key={action.id} next={action} isPrimary={isFinished && action === actions[0]} />
-          ))}
+          {ownActions.map((action) =>
+            lesson.id === INTRO_ID && action.id === 'nextLesson' ? (
+              <EntryPaths key={action.id} heading={messages.choosePath} onChoose={startPath} />
+            ) : (
+              <ContinueButton key={action.id} next={action} isPrimary={isFinished && action === actions[0]} />
+            ),
+          )}
         </div>
       )}
     </div>
