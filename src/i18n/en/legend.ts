@@ -39,7 +39,10 @@ export const legend = {
     timer: row('Election timer', 'The outer arc is the time left until the election timeout.'),
     contact: row('The leader’s arcs', 'One per other voter: solid if it was heard within an election timeout, otherwise dashed.'),
     tally: row('Quorum dots', 'As many dots as a quorum needs. The filled ones have been counted.'),
-    client: row('Client', 'Beside its member: the request, and below it the result or a watch’s latest event.'),
+    client: row(
+      'Client',
+      'Beside its member or joined to it by a line: the request, and the result or a watch’s latest event. Dashed if paused or cut off. In a lesson, it may list the keys that it knows.',
+    ),
     oldValue: row(
       'Old value',
       'A member shows the value that it has applied. Another member has applied a later write of this key.',

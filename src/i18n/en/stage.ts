@@ -169,7 +169,7 @@ export const stage = {
   },
   clientIsolated: 'cut off',
   knownKeys: {
-    heading: (prefix: string) => (prefix === '' ? 'knows' : `knows ${prefix}…`),
+    heading: (prefix: string) => (prefix === '' ? 'knows' : `knows ${prefix}`),
     none: 'knows no keys',
     marks: { changed: 'out of date', deleted: 'deleted', missing: 'missing' },
     more: (count: number, marked: number) => `${count} more${marked > 0 ? `, ${marked} out of date or missing` : ''}`,

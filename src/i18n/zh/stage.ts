@@ -151,7 +151,7 @@ export const stage: typeof english = {
   },
   clientIsolated: '已断网',
   knownKeys: {
-    heading: (prefix) => (prefix === '' ? '已知的 key' : `已知 ${prefix}…`),
+    heading: (prefix) => (prefix === '' ? '已知的 key' : `已知 ${prefix}`),
     none: '没有已知的 key',
     marks: { changed: '已过时', deleted: '已删除', missing: '未收到' },
     more: (count, marked) => `另有 ${count} 个${marked > 0 ? `，其中 ${marked} 个已过时或未收到` : ''}`,

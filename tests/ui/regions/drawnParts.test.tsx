@@ -9,6 +9,7 @@ import { DrawnParts } from '../../../src/ui/app/DrawnParts.tsx';
 import { AppProvider, createAppServices, MessagesProvider } from '../../../src/ui/core/appContext.tsx';
 import { DEFAULT_DRAWN, drawnOf, labelsMessages } from '../../../src/ui/core/drawn/drawnParts.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
+import { hasPendingQuery } from '../../../src/ui/core/useHistoryQuery.ts';
 import { lessonPlayerOf } from '../../../src/ui/learn/lessons/lessonPlayer.ts';
 import { ReplicatedLog } from '../../../src/ui/regions/log/ReplicatedLog.tsx';
 import { createLabeller } from '../../../src/ui/regions/stage/flightLabels/labeller.ts';
@@ -49,7 +50,7 @@ function open(ms: number, draw?: readonly PicturePart[]): Run {
   return run;
 }
 
-function render(run: Run, { width = 900, height = 560, hasRevisions = false } = {}): HTMLElement {
+function mount(run: Run, { width = 900, height = 560, hasRevisions = false } = {}) {
   vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(width);
   vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(height);
   const page = document.createElement('div');
@@ -68,6 +69,11 @@ function render(run: Run, { width = 900, height = 560, hasRevisions = false } = 
       </AppProvider>,
     ),
   );
+  return { page, root };
+}
+
+function render(...args: Parameters<typeof mount>): HTMLElement {
+  const { page, root } = mount(...args);
   const copy = document.createElement('div');
   copy.append(page.cloneNode(true));
   act(() => root.unmount());
@@ -150,6 +156,40 @@ test('each named client has its own request and result, also on a phone and besi
     { width: 310, height: 480, hasRevisions: true },
   ])
     expect(textsOf(render(open(2_305), box), '[data-client-at="1"]').join()).toMatch(/Alice.*rev 2,Bob.*waiting/);
+});
+
+test('a fault is on the card of its client, named or not', async () => {
+  const run = open(2_600, ['clients']);
+  run.act({ type: 'isolateClient', client: 2 });
+  run.act({ type: 'pauseClient', client: 3 });
+  await run.advanceTo(2_700 * MILLISECOND);
+  const page = render(run);
+  expect(textsOf(page, '[data-client-at][data-has-fault]').join()).toMatch(/^Bobcut offput pet dog.*,client 3paused$/);
+  expect(textsOf(page, 'li')).toContain('Bob, cut off');
+  expect(textsOf(page, '[data-client-line="1"]')).toHaveLength(2);
+  expect(textsOf(page, '[data-fault-label]')).toEqual([]);
+});
+
+test('a watcher’s card and its text version have its known keys, which an open question leaves unmarked', async () => {
+  const run = open(2_600);
+  const flags = { prevKv: false, noPut: false, noDelete: false, progressNotify: false };
+  run.act({ ...put(3, 1, '', ''), request: { type: 'watch', key: 'pet', rangeEnd: '', startRevision: 0, ...flags } } as Action); // a put is a call
+  await run.advanceTo(2_700 * MILLISECOND);
+  run.setAnnotations({
+    ...run.state().annotations,
+    marks: [{ type: 'caption', at: run.playhead(), text: 'Look', draw: ['clients', 'knownKeys'] }],
+  });
+  const shown = async () => {
+    const { page, root } = mount(run);
+    await act(() => vi.waitUntil(() => !hasPendingQuery(run), 10_000));
+    const texts = textsOf(page, '[data-row="key"], [data-known-keys]');
+    act(() => root.unmount());
+    return texts;
+  };
+  expect(await shown()).toEqual(['(pet)', 'Alice, knows, (pet) missing']);
+  document.documentElement.dataset.questionOpen = 'lesson';
+  onTestFinished(() => document.documentElement.removeAttribute('data-question-open'));
+  expect(await shown()).toEqual(['Alice, knows no keys']);
 });
 
 test('latencies and the elapsed time are drawn only on request', () => {

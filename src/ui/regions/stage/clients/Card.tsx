@@ -23,12 +23,12 @@ export function CardLines({ cards }: { readonly cards: readonly ClientCard[] }) 
     ({ line, member, view }) =>
       line &&
       !view.hasNoMember && (
-        <polyline
+        <path
           key={`${member} ${view.ordinal}`}
           className={styles.line}
           data-client-line={member}
           data-cut={view.isIsolated}
-          points={line.map(({ x, y }) => `${round(x)},${round(y)}`).join(' ')}
+          d={line.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${round(x)},${round(y)}`).join(' ')}
         />
       ),
   );
@@ -85,7 +85,11 @@ export function Card({ card, font }: { readonly card: ClientCard; readonly font:
               {row.text}
             </text>
             {row.tag && (
-              <text className={styles.tag} x={round(card.width - 2 * CARD_PADDING)} {...text}>
+              <text
+                className={i === 0 && !view.fault ? styles.member : styles.tag}
+                x={round(card.width - 2 * CARD_PADDING)}
+                {...text}
+              >
                 {row.tag}
               </text>
             )}

@@ -19,16 +19,17 @@ export function ClientList({ layout, height }: { readonly layout: StageLayout; r
 }
 
 /** px */
+const MARGIN = 5;
 const MAX_WATCHERS_HEIGHT = 200;
 
-/** Only the watchers' names, faults and keys, for a phone that shows the Store in place of the stage. */
+/** Only the clients' faults and known keys, for a phone that shows the Store in place of the stage. */
 export function WatcherCards() {
   const element = useRef<HTMLDivElement>(null);
   const width = useBox(element)?.width ?? 0;
   const clients = useListedClients().flatMap((each): readonly ListedClient[] =>
-    each.known ? [{ ...each, view: { ...each.view, id: 0, state: 'idle' } }] : [],
+    each.known || each.view.fault ? [{ ...each, view: { ...each.view, id: 0, state: 'idle' } }] : [],
   );
-  const area = { x: EDGE.x, y: EDGE.y, width: width - 2 * EDGE.x, height: MAX_WATCHERS_HEIGHT };
+  const area = { x: EDGE.x, y: MARGIN, width: width - 2 * EDGE.x, height: MAX_WATCHERS_HEIGHT };
   const cards = stackCards(clients, area, useListFont(), useMessages().stage.knownKeys);
   return (
     <div ref={element} data-watcher-cards>
@@ -46,7 +47,7 @@ interface CardsProps {
 function Cards({ clients, cards, width }: CardsProps) {
   const font = useListFont();
   const { knownKeys, comma } = useMessages().stage;
-  const height = Math.max(0, ...cards.map((card) => card.y + card.height + EDGE.y));
+  const height = Math.max(0, ...cards.map((card) => card.y + card.height + MARGIN));
   return (
     <>
       <svg className={styles.list} width={width} height={height} role="presentation">
@@ -57,7 +58,7 @@ function Cards({ clients, cards, width }: CardsProps) {
       </svg>
       {clients.map(({ view, known }) => {
         if (known === undefined) return undefined;
-        const rows = knownRows(known, known.count, Number.POSITIVE_INFINITY, font, knownKeys);
+        const rows = knownRows(known, { limit: known.count }, Number.POSITIVE_INFINITY, font, knownKeys);
         return (
           <p key={known.client} className="visually-hidden" data-known-keys>
             {[view.client, view.fault, ...rows.map(({ text, tag = '' }) => `${text} ${tag}`.trim())].filter(Boolean).join(comma)}

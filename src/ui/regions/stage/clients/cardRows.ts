@@ -6,11 +6,11 @@ import type { ClientView } from './clientViews.ts';
 export type CardFont = Pick<StageLayout, 'fontSize' | 'charWidth'>;
 
 export interface CardRow {
-  readonly kind: 'request' | 'result' | 'note' | 'key';
+  readonly kind: 'request' | 'result' | 'note' | 'key' | 'value';
   /** The client's name, before the text. */
   readonly name?: string;
   readonly text: string;
-  /** At the right edge: the client's fault, or how a key is out of date. */
+  /** At the right edge: the client's fault or member, or how a key is out of date. */
   readonly tag?: string | undefined;
   readonly isStruck?: boolean;
 }
@@ -29,7 +29,7 @@ const ICON_WIDTH = 1.35;
 const MAX_TEXT_WIDTH = 40;
 
 export function indentOf({ kind, name }: CardRow, { fontSize }: CardFont): number {
-  return name !== undefined || kind === 'result' || kind === 'key' ? ICON_WIDTH * fontSize : 0;
+  return name !== undefined || kind === 'result' || kind === 'value' ? ICON_WIDTH * fontSize : 0;
 }
 
 /** With the card's padding. */
@@ -51,7 +51,11 @@ export function cardRows(view: ClientView, width: number, { wraps, rows }: CardF
     const room = width - rowWidth({ ...row, text: '' }, font);
     return wrap(whole, room, font).map((text, i) => ({ ...row, text, tag: i === 0 ? row.tag : undefined }));
   };
-  const title = rowsOf({ kind: 'request', name: '', tag: fault }, [client]).map((row) => ({ ...row, name: row.text, text: '' }));
+  const title = rowsOf({ kind: 'request', name: '', tag: fault ?? view.endpoint }, [client]).map((row) => ({
+    ...row,
+    name: row.text,
+    text: '',
+  }));
   if (view.state === 'idle') return title;
   const result =
     view.result === fault ? [] : rowsOf({ kind: 'result' }, [[responder, view.result].filter(Boolean).join(': '), view.result]);
@@ -68,6 +72,5 @@ export function cardRows(view: ClientView, width: number, { wraps, rows }: CardF
 
 /** From the longest. A put loses its key before its value, since the member's label or the Store names the key. */
 function requestForms(request: string): readonly string[] {
-  const brief = request.replace(/\b([0-9a-f]{4})[0-9a-f]{12}\b/g, '$1…');
-  return [request, brief, ...shorterPaths(brief), brief.replace(/\bput \S+ /, 'put … '), brief];
+  return [request, ...shorterPaths(request), request.replace(/\bput \S+ /, 'put … '), request];
 }

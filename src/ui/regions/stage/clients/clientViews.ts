@@ -15,7 +15,7 @@ import {
 import type { Run } from '../../../../workers/index.ts';
 import { DEFAULT_DRAWN, type Drawn } from '../../../core/drawn/drawnParts.ts';
 import { describeCallState } from '../../../core/format/describeCall.ts';
-import { namedClientsAt } from './namedClients.ts';
+import { latestEndpoint, namedClientsAt } from './namedClients.ts';
 
 export interface ClientView {
   /** Of the call; 0 for a workload, and before a named client's first request. */
@@ -30,6 +30,8 @@ export interface ClientView {
   /** Of such a client. */
   readonly ordinal?: number;
   readonly fault?: string | undefined;
+  /** Names its member, where the card is far from it. */
+  readonly endpoint?: string;
   readonly isIsolated?: boolean;
   /** It has no request to any present member, and stands at the first. */
   readonly hasNoMember?: boolean;
@@ -55,14 +57,17 @@ export function clientViews(
   const named = namedClientsAt(run, frame.time);
   const { pausedClients, isolatedClients } = frame.faults;
   const own = new Set([...named.map(({ client }) => client), ...watchers, ...pausedClients, ...isolatedClients]);
-  const idleView = (client: number): ClientView | undefined => {
+  // Before its first request, or while its request reaches no member.
+  const unconnectedView = (client: number): ClientView | undefined => {
     const members = presentOrdinals(frame);
-    if (members.some((each) => clientCalls(frame, each, run.exampleCalls).some((call) => call.client === client))) return undefined;
-    const member = named.find((each) => each.client === client && members.includes(each.member))?.member;
-    return (member ?? members[0]) === ordinal ? { ...IDLE, hasNoMember: member === undefined } : undefined;
+    const callsAt = (member: number) => clientCalls(frame, member, run.exampleCalls).filter((call) => call.client === client);
+    if (members.some((member) => callsAt(member).length > 0)) return undefined;
+    const endpoint = latestEndpoint(run, client, frame.time)?.member ?? 0;
+    const hasNoMember = !members.includes(endpoint);
+    return (hasNoMember ? members[0] : endpoint) === ordinal ? { ...(viewOf(callsAt(0)) ?? IDLE), hasNoMember } : undefined;
   };
   const views = [...own].flatMap((client) => {
-    const view = viewOf(calls.filter((call) => call.client === client)) ?? idleView(client);
+    const view = viewOf(calls.filter((call) => call.client === client)) ?? unconnectedView(client);
     if (view === undefined) return [];
     const fault = describeClientFault(frame, client, messages);
     return {

@@ -7,7 +7,7 @@ import type { StageMessages } from '../menus/menuItems.ts';
 import { type CardFont, type CardForm, cardRows } from './cardRows.ts';
 import type { ClientCard } from './clientCards.ts';
 import type { ClientView } from './clientViews.ts';
-import { knownRows } from './knownRows.ts';
+import { type KeysForm, knownRows } from './knownRows.ts';
 
 export interface ListedClient {
   readonly view: ClientView;
@@ -24,11 +24,12 @@ const MAX_CARD_WIDTH = 32;
 const MIN_RING_HEIGHT = 11;
 
 /** From the tallest. */
-const FORMS: readonly (CardForm & { readonly keys: number })[] = [
-  { wraps: true, rows: 3, keys: 8 },
-  { wraps: false, rows: 3, keys: 5 },
-  { wraps: false, rows: 2, keys: 5 },
-  ...[5, 4, 3, 2].map((keys) => ({ wraps: false, rows: 1, keys }) as const),
+const FORMS: readonly (CardForm & KeysForm)[] = [
+  { wraps: true, rows: 3, limit: 8, hasValueRows: true },
+  { wraps: false, rows: 3, limit: 8, hasValueRows: true },
+  { wraps: false, rows: 2, limit: 5, hasValueRows: true },
+  { wraps: false, rows: 2, limit: 5 },
+  ...[5, 4, 3, 2].map((limit) => ({ wraps: false, rows: 1, limit }) as const),
 ];
 
 /** The part of the stage's height that the list takes. It does not depend on the cards' texts, so that no member moves. */
@@ -49,7 +50,7 @@ export function stackCards(
     const cards = clients.map(({ view, member, known }) => {
       const rows = [
         ...cardRows(view, area.width, form, font),
-        ...(known ? knownRows(known, form.keys, area.width, font, messages) : []),
+        ...(known ? knownRows(known, form, area.width, font, messages) : []),
       ];
       const card = { ...area, y: bottom, height: rows.length * lineHeight(font) + PADDING, view, member, rows };
       bottom += card.height + GAP;

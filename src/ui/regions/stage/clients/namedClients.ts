@@ -11,14 +11,23 @@ type NamedRun = Pick<Run, 'state' | 'journal' | 'planned'>;
 export function namedClientsAt(run: NamedRun, time: number): readonly { readonly client: number; readonly member: number }[] {
   const { clients = [], marks } = run.state().annotations;
   return clients.flatMap(({ client }) => {
-    const calls = [...run.journal(), ...run.planned()].flatMap(({ at, action }) =>
-      action.type === 'call' && action.client === client ? { at, member: action.endpoints[0] ?? 0 } : [],
-    );
-    const call = calls.findLast(({ at }) => at < time) ?? calls[0];
+    const call = latestEndpoint(run, client, time);
     if (call === undefined) return [];
     const isEarly = marks.some(({ at, draw }) => at > time && at <= call.at && draw?.includes('clients') === false);
     return isEarly ? [] : { client, member: call.member };
   });
+}
+
+/** Of a client's latest request, or else of its first. */
+export function latestEndpoint(
+  run: NamedRun,
+  client: number,
+  time: number,
+): { readonly at: number; readonly member: number } | undefined {
+  const calls = [...run.journal(), ...run.planned()].flatMap(({ at, action }) =>
+    action.type === 'call' && action.client === client ? { at, member: action.endpoints[0] ?? 0 } : [],
+  );
+  return calls.findLast(({ at }) => at < time) ?? calls[0];
 }
 
 export function watchActions(run: NamedRun): readonly WatchAction[] {

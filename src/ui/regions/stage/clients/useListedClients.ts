@@ -17,7 +17,7 @@ const MAX_CLIENTS_IN_LABELS = 2;
 
 export function useListFont(): CardFont {
   const { tokens } = useApp();
-  const fontSize = Math.max(13, Math.round(tokens.px('--member-radius') / 4));
+  const fontSize = Math.max(13, Math.round(tokens.px('--member-radius') / 5) + 4);
   const charWidth = tokens.fontWidthFactor();
   return useMemo(() => ({ fontSize, charWidth }), [fontSize, charWidth]);
 }
@@ -42,7 +42,10 @@ export function useListedClients(): readonly ListedClient[] {
     (frame: Frame) => {
       const watchers = known?.map(({ client }) => client);
       const all = presentOrdinals(frame).flatMap((member) =>
-        clientViews(frame, member, run, messages, isQuestionOpen, drawn, watchers).map((view) => ({ view, member })),
+        clientViews(frame, member, run, messages, isQuestionOpen, drawn, watchers).map((view) => ({
+          view: view.hasNoMember ? view : { ...view, endpoint: `→ ${frame.members[member - 1]?.name}` },
+          member,
+        })),
       );
       // A client with requests at several members has a card for each, and its keys on the first.
       return all.map((each) => ({
