@@ -35,7 +35,7 @@ export type Claim =
     }
   /** `member`, as the leader of `term`, commits the entry that it has at `index`; or it does not. */
   | { readonly type: 'commitsEntry' | 'entryBlocked'; readonly member: number; readonly term: number; readonly index: number }
-  /** Before the time `until`, `member` becomes the leader of `term`, or with `isPreVote` a candidate in it; or it does not. */
+  /** In its present campaign and before `until`, `member` becomes the leader of `term`, or with `isPreVote` a candidate in it; or it does not. */
   | {
       readonly type: 'wins' | 'loses';
       readonly member: number;

@@ -51,8 +51,11 @@ it.each([
   expect(checkSeed(seed).falseClaims).toEqual([]);
 });
 
-it('no claim is false in seed 996, where a leader that never steps down has no entry of its term', () => {
-  expect(checkSeed(996).falseClaims).toEqual([]);
+it.each([
+  [996, 'a leader that never steps down has no entry of its term'],
+  [991001, 'the initial tick advance starts another round of PreVote'],
+])('no claim is false in seed %i, where %s', (seed) => {
+  expect(checkSeed(seed).falseClaims).toEqual([]);
 });
 
 it('every switch is drawn, on the cluster that it needs and without a conflict', () => {

@@ -59,9 +59,17 @@ function experimentOf(
     case 'wins':
     case 'loses': {
       const roles = claim.isPreVote ? ['StateCandidate', 'StateLeader'] : ['StateLeader'];
+      let elapsed = 0;
+      let isRoundOver = false;
       return (claim.type === 'wins' ? always : never)({
         until: claim.until,
-        event: ({ raft }, ordinal) => ordinal === claim.member && raft.term === claim.term && roles.includes(raft.role),
+        event({ raft }, ordinal) {
+          if (ordinal !== claim.member) return false;
+          // etcd's initial tick advance can start the next round of PreVote, for the same term, before `until`.
+          isRoundOver ||= claim.type === 'loses' && raft.role === 'StatePreCandidate' && raft.electionElapsed < elapsed;
+          elapsed = raft.electionElapsed;
+          return !isRoundOver && raft.term === claim.term && roles.includes(raft.role);
+        },
       });
     }
     case 'tolerates':
