@@ -38,12 +38,14 @@ export function beginLockCall(fold: Fold, action: CallAction, time: number): Cal
   return undefined;
 }
 
-/** Notes the response to a keep-alive, unless its client is paused and so does not read it. */
+/** Notes the end of a keep-alive. A paused client does not read the response. */
 export function endLockCall(fold: Fold, call: CallFrame | undefined): void {
-  if (call?.partOf?.step !== 'keepAlive' || call.state !== 'ok' || fold.faults.pausedClients.includes(call.client)) return;
+  if (call?.partOf?.step !== 'keepAlive') return;
   const { key } = call.partOf.contender;
   fold.lockSessions = fold.lockSessions.map((each) => {
-    if (each.key !== key) return each;
+    if (each.key !== key || call.begunAt < (each.streamFailedAt ?? 0)) return each;
+    if (call.state !== 'ok') return { ...each, streamFailedAt: call.endedAt };
+    if (fold.faults.pausedClients.includes(call.client)) return each;
     // A late response does not revive a session that the client has given up. A later request shows that it has not.
     const deadline = keepAliveDeadline(each);
     return call.begunAt <= deadline && call.endedAt >= deadline ? each : { ...each, renewalCall: call.id, renewedAt: call.endedAt };

@@ -30,6 +30,8 @@ export interface LockSession extends LockContender {
   /** The last keep-alive that was answered, and when its response arrived. */
   readonly renewalCall?: number;
   readonly renewedAt: number;
+  /** When its keep-alive stream last failed. The client reads no responses to the keep-alives that it had sent by then. */
+  readonly streamFailedAt?: number;
   /** When its client was last paused. */
   readonly pausedAt: number;
 }
