@@ -1,41 +1,92 @@
 /** Puts the latest result into the line below the headline, until there is something newer to say. */
+
+import { formatHex } from '../base/index.ts';
 import { isWorkloadCall } from '../sim/index.ts';
-import { reachesQuorum } from './availability/index.ts';
+import { leaderWithQuorum, reachesQuorum } from './availability/index.ts';
 import { describedCall } from './explain/clientRequests.ts';
-import type { Explanation } from './explain/explanation.ts';
+import type { Explanation, Rationale } from './explain/explanation.ts';
+import { explainFaults } from './explain/members.ts';
 import { explainLeaseExpiry } from './explain/storeChanges.ts';
 import { explain } from './explainHeadline.ts';
 import type { CommandResult } from './frame/commandResult.ts';
 import { isLeaseExpiry } from './frame/entryTexts.ts';
-import type { Frame } from './frame/frame.ts';
+import type { CallFrame, Frame } from './frame/frame.ts';
+import { isAutomaticKeepAlive } from './frame/keepAlives.ts';
+import { watchStateOf } from './results/blockingResults.ts';
+import { appliedTerm, isInherited } from './results/leaseFacts.ts';
 import { latestResult, resultOf } from './results/selectResult.ts';
 import { isCampaigning } from './selectors/election.ts';
 
 /** Any other command only ends the previous result, because the headline describes what it does to the cluster. */
 const STORE_REQUEST = /^(?:put|range|deleteRange|txn|compaction|lease)/;
+/** The reasons that the headline gives when nothing is happening. */
+const IDLE_REASONS: readonly Rationale['type'][] = ['idle', 'heartbeats', 'faultTolerance', 'singleMember'];
 
 /** @param exampleCalls the number of initial calls that the page made itself, whose results do not stay */
 export function explainWithResult(frame: Frame, exampleCalls: number): Explanation {
   const explanation = explain(frame);
   const result = latestOrWatchResult(frame);
-  if (result === undefined || result.call <= exampleCalls) return explanation;
-  if (!STORE_REQUEST.test(result.request) && result.type !== 'watchCompacted' && result.type !== 'watchBehind') return explanation;
-  if (isMoreImportant(explanation, result)) return explanation;
-  if (hasNewer(frame, explanation, result)) return withLeaseExpiry(frame, explanation, result);
-  const { leaderStatus, activity, why } = explanation;
-  const isOtherWork = describedCall(frame, activity) !== undefined || why.type === 'revoked' || why.type === 'compacted';
+  const open = frame.calls.findLast((call) => call.id > (result?.call ?? 0) && isOpenCommand(frame, call));
+  if (open !== undefined) return withOpenCommand(frame, explanation, open);
+  if (result === undefined || result.call <= exampleCalls || isMoreImportant(explanation, result)) return explanation;
+  if (hasNewer(frame, explanation, result)) return withLastingEffect(frame, withLeaseExpiry(frame, explanation, result));
+  return STORE_REQUEST.test(result.request) || result.type.startsWith('watch')
+    ? withResult(frame, explanation, result)
+    : explanation;
+}
+
+function withResult(frame: Frame, { leaderStatus, activity: current, why }: Explanation, result: CommandResult): Explanation {
+  const isOtherWork = describedCall(frame, current) !== undefined || why.type === 'revoked' || why.type === 'compacted';
+  const activity = isOtherWork ? undefined : current;
   const member = frame.members[result.member - 1]?.name ?? '';
-  return { leaderStatus, activity: isOtherWork ? undefined : activity, why: { type: 'result', result, member } };
+  const leader = leaderStatus.type === 'leads' ? leaderWithQuorum(frame) : undefined;
+  const isHealthy = leader !== undefined && activity === undefined && explainFaults(frame, leader) === undefined;
+  return { leaderStatus, activity, why: { type: 'result', result, member, isHealthy } };
+}
+
+function typedWatches({ calls }: Frame): readonly CallFrame[] {
+  return calls.filter(({ kind, state, partOf, command }) => kind === 'watch' && state === 'open' && !partOf && !command);
 }
 
 /** A typed watch is a newer command, although it has not ended. Under a workload its lag changes too fast to read. */
 function latestOrWatchResult(frame: Frame): CommandResult | undefined {
   const result = latestResult(frame);
-  const watch = frame.calls.findLast(
-    ({ kind, state, partOf, command }) => kind === 'watch' && state === 'open' && !partOf && !command,
-  );
+  const watch = typedWatches(frame).at(-1);
   if (watch === undefined || watch.begunAt < (result?.at ?? 0)) return result;
-  return frame.calls.some(({ id }) => isWorkloadCall(id)) ? undefined : resultOf(frame, watch.id);
+  const lag = frame.calls.some(({ id }) => isWorkloadCall(id)) ? undefined : resultOf(frame, watch.id);
+  return lag ?? watchStateOf(frame, watch);
+}
+
+/** Whether a typed request waits for its response. `lock`, `elect` and `watch` have results while they run. */
+function isOpenCommand({ callIndex, calls }: Frame, call: CallFrame): boolean {
+  const { id, state, kind, client, partOf, command } = call;
+  if (state !== 'open' || kind === 'watch' || isWorkloadCall(id) || partOf || command) return false;
+  const request = callIndex.log.open.get(id)?.request;
+  const lease = request?.type === 'leaseKeepAlive' ? formatHex(request.id) : callIndex.byCall.get(id)?.lease;
+  if (lease === undefined) return true;
+  const isRepeated = calls.some((each) => each.client === client && each.state === 'open' && each.id < id);
+  return !isRepeated && !isAutomaticKeepAlive(callIndex, lease, call);
+}
+
+/** The headline follows requests about keys by itself. */
+function withOpenCommand({ callIndex }: Frame, explanation: Explanation, { id }: CallFrame): Explanation {
+  const request = callIndex.byCall.get(id)?.result.request ?? callIndex.log.open.get(id)?.request.type;
+  if (explanation.activity !== undefined || !request?.startsWith('lease')) return explanation;
+  return { ...explanation, activity: { type: 'waits', operation: 'lease request' } };
+}
+
+/** After a fault or an election, an idle headline gives its effect on leases or on a watch. */
+function withLastingEffect(frame: Frame, explanation: Explanation): Explanation {
+  const leader = IDLE_REASONS.includes(explanation.why.type) ? leaderWithQuorum(frame) : undefined;
+  if (leader === undefined || describedCall(frame, explanation.activity) !== undefined) return explanation;
+  const start = appliedTerm(frame, frame.newCluster?.generation ?? 0, leader.appliedIndex);
+  const isNew = start?.term === leader.term && start.at >= (frame.lastFaultOrElectionAt ?? 0);
+  if (isNew && [...frame.callIndex.leaseEntries.keys()].some((lease) => isInherited(frame, lease, start, leader.appliedIndex)))
+    return { ...explanation, why: { type: 'leasesRestarted', leader: leader.name } };
+  const stalled = typedWatches(frame)
+    .map((watch) => watchStateOf(frame, watch))
+    .findLast((state) => state?.type === 'watching' && state.clientFault !== undefined);
+  return stalled !== undefined && explanation.activity === undefined ? withResult(frame, explanation, stalled) : explanation;
 }
 
 /** A lease expiry that has replaced a result stays in its place. */

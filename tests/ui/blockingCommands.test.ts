@@ -102,7 +102,7 @@ test('an election passes to the next candidate that still waits', async () => {
   expect(headline()).toBe('Client 3 waits: client 1 has won election db. It is waiter 2.');
   await type(2, '^C');
   await type(1, '^C');
-  expect(headline()).toBe('Client 3 has won election db: client 1 resigned.');
+  expect(headline()).toBe('Client 3 has won election db: client 1 resigned at revision 6.');
   expect([label(1), label(2), label(3)]).toEqual(['elect db v1 → resigned', 'elect db v2 → gave up', 'elect db v3 → elected']);
 });
 
@@ -202,7 +202,7 @@ test('a new watch ends the previous result, and says if its member is behind', a
   run.act({ type: 'hold', message: 'MsgApp', links: [[3, 1]] });
   await type(2, 'put a 1');
   await type(2, 'watch a');
-  expect(headline()).not.toContain('a = 1');
+  expect(headline()).toBe('Client 2 watches for changes from revision 3 on.');
   await type(1, 'watch a');
   expect(headline()).toBe('This watch may be late: n1 is at revision 1, the cluster at 2.');
 });
@@ -218,4 +218,37 @@ test('a compaction may cost a watch events, at its start or when it reconnects',
   run.act({ type: 'rejoinClient', client: 3 });
   await wait(20);
   expect(label(3)).toBe('watch a → may miss events');
+});
+
+test('a watch counts the events that it has replayed, and names the fault of its client', async () => {
+  const { run, type, wait, headline } = openConsoles();
+  for (const key of 'aaba') await type(2, `put ${key} 1`);
+  await type(1, 'watch a --rev=3');
+  const time = run.live() - 1;
+  run.act({ type: 'pauseClient', client: 1 });
+  await wait(0.1);
+  expect(headline()).toBe('Client 1 is paused, and reads no watch events until it resumes.');
+  run.act({ type: 'resumeClient', client: 1 });
+  await type(2, 'put a 2');
+  run.act({ type: 'isolateClient', client: 1 });
+  await wait(0.1);
+  expect(headline()).toBe('Client 1 is isolated, so no new events reach its watch.');
+  await type(1, '^C');
+  run.seek(time);
+  expect(headline()).toBe('The watch replayed 2 past events from revision 3 on, and stays open.');
+});
+
+test('every typed keep-alive has a result, and its repetitions displace none', async () => {
+  const { run, type, wait, headline } = openConsoles();
+  await type(1, 'lease grant 4');
+  const [lease] = run.frame().callIndex.leaseEntries.keys();
+  for (const flag of ['--once', '--once', '']) {
+    await type(1, `lease keep-alive ${lease} ${flag}`);
+    expect(headline()).toContain('was renewed');
+    await type(2, 'put a 1');
+  }
+  for (let i = 0; i < 200; i++) {
+    await wait(0.02);
+    expect(headline()).toMatch(/^a = 1/);
+  }
 });

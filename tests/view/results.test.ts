@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type Id64, pack, prefixEnd, toId64, unpack, ZERO_ID } from '../../src/base/index.ts';
 import { diagnoseHint } from '../../src/console/index.ts';
 import { defaultDelete, defaultPut, rangeRequest } from '../../src/console/program/defaultRequests.ts';
-import type { ApiRequest, RangeRequest } from '../../src/engine/server/index.ts';
+import type { ApiRequest, RangeRequest, TxnOperation } from '../../src/engine/server/index.ts';
 import { ENGLISH, formatHint, formatResult, loadMessages } from '../../src/i18n/index.ts';
 import {
   type Action,
@@ -113,6 +113,11 @@ describe('a result', () => {
     expect(ask(put('', 'x'))).toBe('The put returned an error (key is not provided).');
   });
 
+  it('has a Kubernetes key and a short JSON value in full', () => {
+    const [key, value] = ['/registry/pods/kube-system/coredns-5d78c', '{"phase":"Running","node":"a"}'];
+    expect(start().ask(put(key, value))).toContain(`${key} = ${value}:`);
+  });
+
   it('tells the keys that were returned from those in the range', () => {
     const { ask, label } = start();
     for (const key of ['/a/1', '/a/2', '/a/3']) ask(put(key, 'v'));
@@ -218,6 +223,89 @@ describe('a read', () => {
   });
 });
 
+describe('a lease', () => {
+  const grant = (ttl: number, id = LEASE) => ({ type: 'leaseGrant', id, ttl }) as const;
+  const list = { type: 'leaseLeases' } as const;
+
+  it('makes the list of a member stale that has missed its grant or its end, but not both', () => {
+    const { ask, act, wait, label } = start();
+    ask(grant(9));
+    act(isolate(1));
+    ask(grant(2, toId64(0xdn)), 3);
+    expect(ask(list)).toBe('Stale: n1 listed 1 lease, but had not applied the grant of d (entry 17).');
+    wait(3_000);
+    expect(ask(list)).toBe('n1 listed 1 lease.');
+    wait(7_000);
+    expect(ask(list)).toBe('Stale: n1 listed 1 lease, but had not applied the expiry of abc (entry 19).');
+    expect([label(), label(true)]).toEqual(['1 lease (stale)', '1 lease']);
+    expect(ask(list, 2)).toBe('n2 listed 0 leases.');
+  });
+
+  it('loses a key that a put or a txn writes without it', () => {
+    const { ask } = start();
+    ask(grant(60));
+    for (const key of ['a', 'b', 'b']) expect(ask(put(key, '1', LEASE))).not.toContain('detached');
+    expect(ask({ ...put('a', '2'), ignoreLease: true })).not.toContain('detached');
+    expect(ask(put('a', '3'))).toBe('a = 3: revision 9, version 3 (entry 21). The key is detached from lease abc.');
+    expect(ask(txn(3))).toContain('Key b is detached from lease abc.');
+  });
+
+  it('has its TTL restarted by a new leader', () => {
+    const { ask, act } = start();
+    const timeToLive = { type: 'leaseTimeToLive', id: LEASE, keys: false } as const;
+    ask(grant(60), 1, 5_000);
+    expect(act({ type: 'crash', member: 3 }, 3_000)).toMatch(/^As the new leader, n\d restarted the TTL countdown/);
+    expect(ask(timeToLive)).toMatch(/had 59 s left. The new leader of term 3 restarted/);
+    ask({ type: 'leaseKeepAlive', id: LEASE });
+    expect(ask(timeToLive)).toBe('Lease abc had 59 s left.');
+    expect(act({ type: 'crash', member: 3 })).toMatch(/^A quorum is/);
+  });
+
+  it.each<ApiRequest>([
+    grant(5),
+    { type: 'leaseKeepAlive', id: LEASE },
+    { type: 'leaseTimeToLive', id: LEASE, keys: false },
+    { type: 'leaseRevoke', id: LEASE },
+  ])('has a $type that ends the previous result while it waits for a quorum', (request) => {
+    const { ask, act, frame } = start();
+    for (const member of [3, 4, 5]) act({ type: 'crash', member }, 1_000);
+    expect(ask(localGet('color'), 1, 5)).toMatch(/^Read color/);
+    expect(ask(request, 1, 5)).toContain('Nothing new can be committed');
+    expect(ENGLISH.headline.statement(explainWithResult(frame(), 0))).toContain('A lease request is waiting.');
+  });
+});
+
+describe('a member that differs from the others', () => {
+  it('reads a revision that they have compacted', () => {
+    const { ask, act } = start();
+    act(isolate(1));
+    ask(compact(4), 2);
+    expect(ask(localGet('color', { revision: 3 }))).toBe(
+      'Read color = red at revision 3 (version 1). n1 had not applied the compaction to 4.',
+    );
+    expect(ask(localGet('color', { revision: 4 }))).toBe('Read color = green at revision 4 (version 2).');
+  });
+
+  it.each([
+    [1, 99, 'future'],
+    [3, 2, 'compacted'],
+  ])('is n%i, after it alone has refused a txn that reads revision %i', (member, revision, kind) => {
+    const { ask, label } = start();
+    const txnWith = (write: TxnOperation) =>
+      ask({ type: 'txn', compare: [], success: [write, get('a', { revision })], failure: [] }, member);
+    ask(compact(4));
+    expect(txnWith(defaultDelete('nope'))).toMatch(/^The txn returned an error/);
+    expect(txnWith(put('a', '1'))).toContain(
+      `n${member} refused the txn, which reads a ${kind} revision. The others apply its writes`,
+    );
+    expect(label(true)).toBe('failed');
+    const note = `n${member}’s store diverged from the others at entry 18.`;
+    expect(ask(put('b', '1'), member)).toBe(`b = 1: revision 5. ${note}`);
+    expect(ask(get('b'), member)).toBe(`Read b = 1 at revision 5 (version 1). ${note}`);
+    expect(ask(get('a'), 2)).toBe('Read a = 1 at revision 6 (version 1).');
+  });
+});
+
 describe('a write whose leader fails', () => {
   it.each([
     [put('x', '1'), 'The put lost its connection, but took effect at revision 2.'],
@@ -247,8 +335,9 @@ describe('the latest result', () => {
     const { ask, act, wait, line } = start();
     expect(line()).toContain('heartbeat');
     act({ type: 'workload', rate: 50, reads: 0, keys: 10 });
-    ask({ type: 'leaseGrant', id: LEASE, ttl: 60 });
-    const sentence = ask(put('x', '1'));
+    ask({ type: 'leaseGrant', id: LEASE, ttl: 6 });
+    expect(ask({ type: 'leaseKeepAlive', id: LEASE })).toBe('Lease abc was renewed for 6 s.');
+    const sentence = ask(put('x', '1'), 1, 2_000);
     expect(sentence).toMatch(/^x = 1/);
     expect(ask({ type: 'leaseKeepAlive', id: LEASE })).toBe(sentence);
     for (let i = 0; i < 40; i++) expect(wait(23)).toBe(sentence);

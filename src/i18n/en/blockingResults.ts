@@ -1,7 +1,8 @@
 /** The results of `lock`, `elect` and `watch`. An election's winner is never called the leader, which is Raft's word on this page. */
 import type { CommandResult, LockDeparture, LockOwner, LockStatus } from '../../view/index.ts';
+import { plural } from './lists.ts';
 
-export type BlockingResult = Extract<CommandResult, { type: 'lock' | 'observer' | 'watchBehind' | 'watchCompacted' }>;
+export type BlockingResult = Extract<CommandResult, { type: 'lock' | 'observer' | 'watching' | 'watchBehind' | 'watchCompacted' }>;
 type Wording = readonly [short: string, full: string];
 
 const LOSSES = { expired: 'lease expired', revoked: 'lease was revoked', deleted: 'key was deleted' };
@@ -13,6 +14,16 @@ export function describeBlocking(result: BlockingResult, member: string): Wordin
     case 'observer': {
       const winner = result.winner === undefined ? '' : `, which ${ownerName(result.winner)} has won`;
       return ['observing', `Client ${result.client} observes election ${result.name}${winner}.`];
+    }
+    case 'watching': {
+      const { client, clientFault, replayed, revision } = result;
+      if (clientFault === 'paused') return ['paused', `Client ${client} is paused, and reads no watch events until it resumes.`];
+      if (clientFault === 'isolated') return ['isolated', `Client ${client} is isolated, so no new events reach its watch.`];
+      if (replayed === 0) return ['watching', `Client ${client} watches for changes from revision ${revision} on.`];
+      return [
+        `${replayed} replayed`,
+        `The watch replayed ${plural(replayed, 'past event')} from revision ${revision} on, and stays open.`,
+      ];
     }
     case 'watchBehind':
       return [
@@ -67,9 +78,10 @@ function describeLock(status: LockStatus): Wording {
 }
 
 function describeHandOver(previous: LockDeparture, isLock: boolean): string {
-  const { client, cause, index, isUnaware } = previous;
+  const { client, cause, index, revision, isUnaware } = previous;
   const name = ownerName(previous);
-  if (cause === 'released') return `${name} ${isLock ? 'released it' : 'resigned'}`;
+  if (cause === 'released')
+    return `${name} ${isLock ? 'released it' : 'resigned'}${revision === undefined ? '' : ` at revision ${revision}`}`;
   if (client === 0) return `${name} was deleted (entry ${index})`;
   return `${name}’s ${LOSSES[cause]} (entry ${index})${isUnaware ? `, and ${name} does not know` : ''}`;
 }

@@ -188,6 +188,8 @@ function why(reason: Rationale): string {
       return onMajority(reason);
     case 'result':
       return results.describe(reason.result, reason.member)[1];
+    case 'leasesRestarted':
+      return `As the new leader, ${reason.leader} restarted the TTL countdown of every lease.`;
     case 'revoked':
       return reason.changes === undefined
         ? `Entry ${reason.index} revokes lease ${reason.lease} if it is committed. Its keys stay until the entry is applied.`

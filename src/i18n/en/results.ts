@@ -19,10 +19,29 @@ export const RESULT_COMMANDS: Readonly<Partial<Record<CommandResult['request'], 
   leaseGrant: 'lease grant',
   leaseRevoke: 'lease revoke',
   leaseKeepAlive: 'keep-alive',
+  leaseTimeToLive: 'lease timetolive',
+  leaseLeases: 'lease list',
   watch: 'watch',
 };
 
 function describe(result: CommandResult, member: string): ResultWording {
+  const [short, full] = describeOutcome(result, member);
+  return [short, full + describeNote(result, member)];
+}
+
+/** A second sentence, about a cause or a side effect that the response does not show. */
+function describeNote(result: CommandResult, member: string): string {
+  if (result.divergedAt !== undefined) return ` ${member}’s store diverged from the others at entry ${result.divergedAt}.`;
+  if (result.type === 'get' && result.missedCompaction !== undefined && result.stale === undefined)
+    return ` ${member} had not applied the compaction to ${result.missedCompaction}.`;
+  if ('detached' in result && result.detached !== undefined)
+    return ` ${result.type === 'put' ? 'The key' : `Key ${result.detached.key}`} is detached from lease ${result.detached.lease}.`;
+  if (result.type === 'leaseRemaining' && result.restartedIn !== undefined)
+    return ` The new leader of term ${result.restartedIn} restarted its TTL countdown.`;
+  return '';
+}
+
+function describeOutcome(result: CommandResult, member: string): ResultWording {
   const { revision } = result;
   const entry = result.entry === undefined ? '' : ` (entry ${result.entry.index})`;
   switch (result.type) {
@@ -63,7 +82,7 @@ function describe(result: CommandResult, member: string): ResultWording {
     case 'leaseRevoked':
       return ['revoked', `The command revoked lease ${result.lease}${describeEffect(result.changes, revision, entry)}`];
     case 'leaseList':
-      return [plural(result.count, 'lease'), `${member} listed ${plural(result.count, 'lease')}.`];
+      return describeLeaseList(result, member);
     case 'leaseMissing': {
       const state = { expired: 'has expired', revoked: 'has been revoked', missing: 'was not found' }[result.cause ?? 'missing'];
       const consequence = result.request === 'put' ? ', so the put wrote nothing' : '';
@@ -80,9 +99,10 @@ function describe(result: CommandResult, member: string): ResultWording {
         `The store had not reached revision ${revision}, so nothing was ${result.request === 'range' ? 'read' : 'compacted'}.`,
       ];
     case 'failed':
-      return describeFailure(result);
+      return describeFailure(result, member);
     case 'lock':
     case 'observer':
+    case 'watching':
     case 'watchBehind':
     case 'watchCompacted':
       return describeBlocking(result, member);
@@ -111,7 +131,18 @@ function orStale(wording: ResultWording, stale: MissedChange | undefined, member
   ];
 }
 
-function describeFailure({ request, command, cause, error, effect, revision, entry }: ResultOfType<'failed'>): ResultWording {
+function describeLeaseList({ count, stale }: ResultOfType<'leaseList'>, member: string): ResultWording {
+  const leases = plural(count, 'lease');
+  if (stale === undefined) return [leases, `${member} listed ${leases}.`];
+  const change = { granted: 'grant', expired: 'expiry', revoked: 'revocation' }[stale.change];
+  return [
+    `${leases} (stale)`,
+    `Stale: ${member} listed ${leases}, but had not applied the ${change} of ${stale.lease} (entry ${stale.index}).`,
+  ];
+}
+
+function describeFailure(result: ResultOfType<'failed'>, member: string): ResultWording {
+  const { request, command, cause, error, effect, revision, entry, refusedRead } = result;
   const [short, verb] = FAILURES[cause];
   const within = command === undefined ? '' : ` of “${command}”`;
   const failure = `The ${RESULT_COMMANDS[request] ?? 'request'}${within} ${verb}${cause === 'error' ? ` (${error})` : ''}`;
@@ -124,10 +155,21 @@ function describeFailure({ request, command, cause, error, effect, revision, ent
       return [short, `${failure}, but took effect at revision ${revision}.`];
     case 'committed':
       return [short, `${failure}. Its entry ${entry?.index} was committed, and changed no key.`];
+    case 'diverged':
+      return [
+        `failed only on ${member}`,
+        `${member} refused the txn, which reads ${REFUSED_READS[refusedRead ?? 'futureRevision']}. The others apply its writes, so the stores diverge (an etcd 3.6 bug).`,
+      ];
     case 'lost':
       return [short, `${failure}, and its entry can no longer be committed.`];
   }
 }
+
+const REFUSED_READS = {
+  compacted: 'a compacted revision',
+  futureRevision: 'a future revision',
+  permissionDenied: 'without permission',
+};
 
 const FAILURES = {
   timeout: ['timed out', 'timed out'],

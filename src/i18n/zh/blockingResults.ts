@@ -13,6 +13,13 @@ export function describeBlocking(result: BlockingResult, member: string): Result
       const winner = result.winner === undefined ? '' : `：${ownerName(result.winner)} 已当选`;
       return ['监听中', `客户端 ${result.client} 正在监听选主 ${result.name}${winner}。`];
     }
+    case 'watching': {
+      const { client, clientFault, replayed, revision } = result;
+      if (clientFault === 'paused') return ['已暂停', `客户端 ${client} 已暂停，恢复之前不会读取 watch 事件。`];
+      if (clientFault === 'isolated') return ['已隔离', `客户端 ${client} 已被隔离，它的 watch 收不到新事件。`];
+      if (replayed === 0) return ['监听中', `客户端 ${client} 正在监听从 revision ${revision} 起的变更。`];
+      return [`已回放 ${replayed} 个`, `watch 从 revision ${revision} 起回放了 ${replayed} 个历史事件，并继续监听。`];
+    }
     case 'watchBehind':
       return [
         `落后：${result.revision}/${result.clusterRevision}`,
@@ -64,9 +71,10 @@ function describeLock(status: LockStatus): ResultWording {
 }
 
 function describeHandOver(previous: LockDeparture, isLock: boolean): string {
-  const { client, cause, index, isUnaware } = previous;
+  const { client, cause, index, revision, isUnaware } = previous;
   const name = ownerName(previous);
-  if (cause === 'released') return `${name} ${isLock ? '已释放' : '已退出'}`;
+  if (cause === 'released')
+    return `${name} 已${revision === undefined ? '' : `在 revision ${revision} `}${isLock ? '释放' : '退出'}`;
   if (client === 0) return `${name} 被删除（条目 ${index}）`;
   return `${name} ${LOSSES[cause]}（条目 ${index}）${isUnaware ? `，${name} 还不知道` : ''}`;
 }

@@ -21,6 +21,7 @@ type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>
 const OPERATIONS: Readonly<Record<ClientOperation, string>> = {
   'lock request': '加锁',
   'request to elect': '参选',
+  'lease request': '租约',
   release: '释放',
   put: '写入',
   delete: '删除',
@@ -195,6 +196,8 @@ function why(reason: Rationale): string {
       return onMajority(reason);
     case 'result':
       return results.describe(reason.result, reason.member)[1];
+    case 'leasesRestarted':
+      return `${reason.leader} 当选 Leader 后，所有租约的 TTL 都已重新计时。`;
     case 'revoked':
       return reason.changes === undefined
         ? `条目 ${reason.index} 提交后才会撤销租约 ${reason.lease}。这个条目应用之前，绑定的 key 仍然存在。`

@@ -7,6 +7,23 @@ import { describeBlocking } from './blockingResults.ts';
 export const results: typeof english = { describe };
 
 function describe(result: CommandResult, member: string): ResultWording {
+  const [short, full] = describeOutcome(result, member);
+  return [short, full + describeNote(result, member)];
+}
+
+/** A second sentence, about a cause or a side effect that the response does not show. */
+function describeNote(result: CommandResult, member: string): string {
+  if (result.divergedAt !== undefined) return `${member} 的存储从条目 ${result.divergedAt} 起与其他节点不一致。`;
+  if (result.type === 'get' && result.missedCompaction !== undefined && result.stale === undefined)
+    return `集群已压缩到 ${result.missedCompaction}，但 ${member} 当时还没应用。`;
+  if ('detached' in result && result.detached !== undefined)
+    return `${result.type === 'put' ? '该 key' : result.detached.key} 已与租约 ${result.detached.lease} 解绑。`;
+  if (result.type === 'leaseRemaining' && result.restartedIn !== undefined)
+    return `任期 ${result.restartedIn} 的 Leader 当选后，TTL 已重新计时。`;
+  return '';
+}
+
+function describeOutcome(result: CommandResult, member: string): ResultWording {
   const { revision } = result;
   const entry = result.entry === undefined ? '' : `（条目 ${result.entry.index}）`;
   switch (result.type) {
@@ -44,7 +61,7 @@ function describe(result: CommandResult, member: string): ResultWording {
     case 'leaseRevoked':
       return ['已撤销', `已撤销租约 ${result.lease}${describeEffect(result.changes, revision, entry)}`];
     case 'leaseList':
-      return [`${result.count} 个租约`, `${member} 返回了 ${result.count} 个租约。`];
+      return describeLeaseList(result, member);
     case 'leaseMissing': {
       const state = { expired: '已过期', revoked: '已被撤销', missing: '不存在' }[result.cause ?? 'missing'];
       return [`租约${state}`, `租约 ${result.lease} ${state}${result.request === 'put' ? '，这次 put 没有写入' : ''}。`];
@@ -57,9 +74,10 @@ function describe(result: CommandResult, member: string): ResultWording {
       if (result.isBehind) return [`还没有 rev ${revision}`, `集群已有 revision ${revision}，但 ${member} 当时还没同步到。`];
       return [`还没有 rev ${revision}`, `当时还没有 revision ${revision}，无法${result.request === 'range' ? '读取' : '压缩'}。`];
     case 'failed':
-      return describeFailure(result);
+      return describeFailure(result, member);
     case 'lock':
     case 'observer':
+    case 'watching':
     case 'watchBehind':
     case 'watchCompacted':
       return describeBlocking(result, member);
@@ -88,7 +106,18 @@ function orStale(wording: ResultWording, stale: MissedChange | undefined, member
   ];
 }
 
-function describeFailure({ request, command, cause, error, effect, revision, entry }: ResultOfType<'failed'>): ResultWording {
+function describeLeaseList({ count, stale }: ResultOfType<'leaseList'>, member: string): ResultWording {
+  const leases = `${count} 个租约`;
+  if (stale === undefined) return [leases, `${member} 返回了 ${leases}。`];
+  const change = { granted: '已创建', expired: '已过期', revoked: '已被撤销' }[stale.change];
+  return [
+    `${leases}（旧数据）`,
+    `读到旧数据：${member} 返回了 ${leases}，而租约 ${stale.lease} ${change}（条目 ${stale.index}）。`,
+  ];
+}
+
+function describeFailure(result: ResultOfType<'failed'>, member: string): ResultWording {
+  const { request, command, cause, error, effect, revision, entry, refusedRead } = result;
   const [short, verb] = FAILURES[cause];
   const within = command === undefined ? '' : `“${command}”的 `;
   const failure = `${within}${RESULT_COMMANDS[request] ?? ''} 请求${verb}${cause === 'error' ? `（${error}）` : ''}`.trimStart();
@@ -101,10 +130,21 @@ function describeFailure({ request, command, cause, error, effect, revision, ent
       return [short, `${failure}，但已在 revision ${revision} 生效。`];
     case 'committed':
       return [short, `${failure}。对应的条目 ${entry?.index} 已提交，没有修改任何 key。`];
+    case 'diverged':
+      return [
+        `仅在 ${member} 上失败`,
+        `txn ${REFUSED_READS[refusedRead ?? 'futureRevision']}，被 ${member} 拒绝；其他节点却照常写入，导致数据不一致（etcd 3.6 的 bug）。`,
+      ];
     case 'lost':
       return [short, `${failure}，对应的条目已不可能提交。`];
   }
 }
+
+const REFUSED_READS = {
+  compacted: '读取的 revision 已被压缩',
+  futureRevision: '读取的 revision 还不存在',
+  permissionDenied: '没有读权限',
+};
 
 const FAILURES = {
   timeout: ['已超时', '超时'],

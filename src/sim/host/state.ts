@@ -111,6 +111,8 @@ export interface ChangeNote {
   /** The key's bytes, which give its order. Omitted for a restored key, like `version`. */
   readonly bytes?: string;
   readonly version?: number;
+  /** The key's lease, in hex. */
+  readonly lease?: string;
   /** The start of the value; undefined = the key was deleted. */
   readonly value: string | undefined;
   /** See `KernelMember.generation`. Omitted: 0. */

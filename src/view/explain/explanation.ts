@@ -12,7 +12,16 @@ import type { VoteLosses } from '../selectors/election.ts';
 import type { RequestState } from '../selectors/requestState.ts';
 import type { SafetyBreach } from '../selectors/safetyBreach.ts';
 
-export type ClientOperation = 'put' | 'delete' | 'read' | 'txn' | 'compaction' | 'lock request' | 'request to elect' | 'release';
+export type ClientOperation =
+  | 'put'
+  | 'delete'
+  | 'read'
+  | 'txn'
+  | 'compaction'
+  | 'lock request'
+  | 'request to elect'
+  | 'release'
+  | 'lease request';
 
 /** Why a voter did not vote for a candidate. `ago`: virtual µs before the request arrived. */
 export type VoteRejection =
@@ -256,8 +265,10 @@ export type Rationale =
       readonly needed: number;
       readonly sinceQuorumContact: number;
     }
-  /** The result of the latest command; `member` is the one that it asked. */
-  | { readonly type: 'result'; readonly result: CommandResult; readonly member: string }
+  /** The result of the latest command; `member` is the one that it asked. `isHealthy`: there is no news of the cluster. */
+  | { readonly type: 'result'; readonly result: CommandResult; readonly member: string; readonly isHealthy: boolean }
+  /** A new leader has taken over leases. */
+  | { readonly type: 'leasesRestarted'; readonly leader: string }
   /** The leader has appended the revocation of an expired lease. `changes`: undefined until it has applied it. */
   | { readonly type: 'revoked'; readonly lease: string; readonly index: number; readonly changes: KeyChanges | undefined }
   /** The key-value store is compacted. */

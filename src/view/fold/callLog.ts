@@ -4,59 +4,89 @@
  */
 
 import { type Chunks, chunkPush, chunkSlice, cloneChunks, createChunks } from '../../base/index.ts';
+import type { WatchResponse } from '../../engine/server/index.ts';
 import { BootRow, type EntryRecord, enclosingCommand, type ReleasedOutput, ROW_KIND, type Row } from '../../sim/index.ts';
-import type { CallIndex, CallLog } from '../frame/callIndex.ts';
-import type { CommandResult } from '../frame/commandResult.ts';
+import type { BegunCall, CallIndex, CallLog } from '../frame/callIndex.ts';
+import { isAutomaticKeepAlive } from '../frame/keepAlives.ts';
 import { contenderOf } from '../frame/lockContenders.ts';
 import type { Generations } from '../frame/logTypes.ts';
 import { endCall } from './endedCall.ts';
+import { append } from './logTables.ts';
 
 export function createCallLog(): CallLog {
-  return { open: new Map(), ended: createChunks(), generations: [], committedAt: [], appliedAt: [] };
+  return { open: new Map(), ended: createChunks(), generations: [], applied: [], terms: [], committedAt: [], appliedAt: [] };
 }
 
-export function cloneCallLog({ open, ended, generations, committedAt, appliedAt }: CallLog): CallLog {
+export function cloneCallLog({ open, ended, generations, applied, terms, committedAt, appliedAt }: CallLog): CallLog {
   return {
     open: new Map(open),
     ended: cloneChunks(ended),
     generations: generations.slice(),
+    applied: applied.slice(),
+    terms: terms.slice(),
     committedAt: committedAt.map(cloneChunks),
     appliedAt: appliedAt.map(cloneChunks),
   };
 }
 
-/** Adds the output of an advance. Of the rows, only those of boots, calls, commits and applies are read. */
+/** The kinds of the rows that `logCalls` reads. */
+export const LOGGED_ROW_KINDS: readonly number[] = (['boot', 'call', 'answer', 'append', 'commit', 'apply'] as const).map(
+  (kind) => ROW_KIND[kind],
+);
+
+/** Adds the output of an advance. */
 export function logCalls(
   log: CallLog,
   { actions, notifications = [] }: Pick<ReleasedOutput, 'actions'> & Partial<Pick<ReleasedOutput, 'notifications'>>,
   rows: readonly Row[],
 ): void {
-  const { open, generations } = log;
+  const { open } = log;
   for (const { at: begunAt, action } of actions) {
     if (action.type !== 'call') continue;
     const { call, client, request } = action;
     const command = enclosingCommand(action) ?? contenderOf(action)?.command;
     open.set(call, { call, client, request, ...(command && { command }), begunAt, member: 0, generation: 0 });
   }
-  for (const row of rows) {
-    if (row.kind === ROW_KIND.commit) noteTime(log.committedAt, generations[row.a - 1] ?? 0, row);
-    else if (row.kind === ROW_KIND.apply) noteTime(log.appliedAt, generations[row.a - 1] ?? 0, row);
-    else if (row.kind === ROW_KIND.boot) {
-      while (generations.length < row.a) generations.push(0);
-      generations[row.a - 1] = BootRow.generation(row);
-    } else if (row.kind === ROW_KIND.call) {
-      const call = open.get(row.ref);
-      if (call !== undefined) open.set(row.ref, { ...call, member: row.b, generation: generations[row.b - 1] ?? 0 });
-    }
-  }
+  for (const row of rows) logRow(log, row);
   for (const each of notifications) {
     const call = open.get(each.call);
-    if (call !== undefined && each.type === 'message' && each.response.type === 'watch' && each.response.compactRevision > 0)
-      open.set(each.call, { ...call, compactedTo: each.response.compactRevision });
+    if (call !== undefined && each.type === 'message' && each.response.type === 'watch')
+      open.set(each.call, withWatchResponse(call, each.response, each.time));
     if (each.type !== 'end' || call === undefined) continue;
     open.delete(each.call);
     chunkPush(log.ended, endCall(call, each.outcome, each.time));
   }
+}
+
+function logRow({ open, generations, applied, terms, committedAt, appliedAt }: CallLog, row: Row): void {
+  const { kind, term, index, time: at } = row;
+  const generation = generations[row.a - 1] ?? 0;
+  const call = kind === ROW_KIND.call || kind === ROW_KIND.answer ? open.get(row.ref) : undefined;
+  if (call !== undefined) {
+    if (kind === ROW_KIND.answer) open.set(row.ref, { ...call, applied: applied[call.member - 1] });
+    else open.set(row.ref, { ...call, member: row.b, generation: generations[row.b - 1] ?? 0 });
+  } else if (kind === ROW_KIND.commit) noteTime(committedAt, generation, row);
+  else if (kind === ROW_KIND.apply) {
+    noteTime(appliedAt, generation, row);
+    setOfMember(applied, row.a, index);
+  } else if (kind === ROW_KIND.boot) setOfMember(generations, row.a, BootRow.generation(row));
+  else if (kind === ROW_KIND.append && term > (terms.findLast((each) => each.generation === generation)?.term ?? 0))
+    terms.push({ generation, term, index, at, committed: (committedAt[generation]?.end ?? 0) - 1 });
+}
+
+function setOfMember(values: number[], ordinal: number, value: number): void {
+  while (values.length < ordinal) values.push(0);
+  values[ordinal - 1] = value;
+}
+
+function withWatchResponse(call: BegunCall, response: WatchResponse, at: number): BegunCall {
+  const { request, watch } = call;
+  const { revision } = response.header;
+  if (response.compactRevision > 0) return { ...call, compactedTo: response.compactRevision };
+  if (request.type !== 'watch' || response.canceled) return call;
+  if (watch === undefined) return { ...call, watch: { at, revision, from: request.startRevision || revision + 1, replays: [] } };
+  const count = response.events.filter(({ kv }) => kv.modRevision <= watch.revision).length;
+  return count === 0 ? call : { ...call, watch: { ...watch, replays: [...watch.replays, { at, count }] } };
 }
 
 function noteTime(byGeneration: Chunks<number>[], generation: number, { index, time }: Row): void {
@@ -73,6 +103,8 @@ export function createCallIndex(tables: Generations): CallIndex {
     byCall: new Map(),
     commands: [],
     unknownWrites: [],
+    refusedTxns: [],
+    keepAlives: new Map(),
     renewals: new Map(),
     leaseEntries: new Map(),
     compactions: [],
@@ -84,23 +116,19 @@ export function createCallIndex(tables: Generations): CallIndex {
 export function indexCalls(index: CallIndex, entries: readonly EntryRecord[]): void {
   const { ended } = index.log;
   for (const call of chunkSlice(ended, index.count, ended.end)) {
-    const { result } = call;
+    const { result, lease } = call;
     index.byCall.set(result.call, call);
-    if (!isRoutine(result)) index.commands.push(call);
+    if (lease === undefined || result.type === 'leaseMissing' || !isAutomaticKeepAlive(index, lease, result))
+      index.commands.push(call);
+    if (lease !== undefined) append(index.keepAlives, lease, result);
+    if (result.type === 'leaseGranted' && result.command !== undefined) index.keepAlives.set(result.lease, [result]);
+    if (result.type === 'failed' && result.refusedRead !== undefined) index.refusedTxns.push(call);
     if (result.type === 'failed' && result.effect === 'unknown') index.unknownWrites.push(call);
-    if (result.type !== 'leaseRenewed') continue;
-    const renewals = index.renewals.get(result.lease) ?? [];
-    renewals.push(result);
-    index.renewals.set(result.lease, renewals);
+    if (result.type === 'leaseRenewed') append(index.renewals, result.lease, result);
   }
   index.count = ended.end;
   for (const entry of entries) {
     if (entry.kind === 'compact') index.compactions.push(entry);
-    else if (entry.kind === 'lease' && entry.value !== 'leaseCheckpoint')
-      index.leaseEntries.set(entry.key, [...(index.leaseEntries.get(entry.key) ?? []), entry]);
+    else if (entry.kind === 'lease' && entry.value !== 'leaseCheckpoint') append(index.leaseEntries, entry.key, entry);
   }
-}
-
-function isRoutine({ request, type }: CommandResult): boolean {
-  return request === 'watchProgress' || (request === 'leaseKeepAlive' && type !== 'leaseMissing');
 }

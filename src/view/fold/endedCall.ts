@@ -17,10 +17,13 @@ import { shortKey } from '../frame/keyChanges.ts';
 type Outcome = NonNullable<HistoryOperation['outcome']>;
 
 /** Characters. */
-const MAX_VALUE_LENGTH = 24;
+const MAX_VALUE_LENGTH = 32;
+
+/** The errors that a get within a txn can cause. */
+const READ_ERRORS = ['compacted', 'futureRevision', 'permissionDenied'] as const;
 
 export function endCall(
-  { call, client, member, begunAt, request, generation, compactedTo, command }: BegunCall,
+  { call, client, member, begunAt, request, generation, compactedTo, command, applied, watch }: BegunCall,
   outcome: Outcome,
   at: number,
 ): EndedCall {
@@ -39,6 +42,9 @@ export function endCall(
   return {
     result: { call, client, member, request: request.type, begunAt, at, range, revision, entry: undefined, ...facts, ...partOf },
     generation,
+    applied,
+    ...(watch && { watch }),
+    ...(request.type === 'leaseKeepAlive' && { lease: formatHex(request.id) }),
     reads: currentReads(request, response).map(({ key, rangeEnd }) => ({ key, rangeEnd })),
   };
 }
@@ -93,7 +99,14 @@ function failureFacts(request: ApiRequest, outcome: Exclude<Outcome, { type: 'ok
   const lease = request.type === 'put' ? request.lease : request.type === 'leaseRevoke' ? request.id : undefined;
   if (error.code === 'leaseNotFound' && lease !== undefined) return { type: 'leaseMissing', lease: formatHex(lease) };
   const text = stripStatusPrefix(describeApiError(error).text).replace('etcdserver: ', '');
-  return { type: 'failed', cause: causeOf(error), error: text, effect: isRefusal(error) ? 'none' : effect };
+  const refusedRead = request.type === 'txn' && isWrite(request) && READ_ERRORS.find((code) => code === error.code);
+  return {
+    type: 'failed',
+    cause: causeOf(error),
+    error: text,
+    effect: isRefusal(error) ? 'none' : effect,
+    ...(refusedRead && { refusedRead }),
+  };
 }
 
 function causeOf(error: ApiError): 'timeout' | 'connection' | 'error' {

@@ -52,10 +52,10 @@ function addChange({ changes, changesAt }: LogTables, change: ChangeNote): void 
   append(changesAt, change.index, change);
 }
 
-function append<Key>(changes: Map<Key, ChangeNote[]>, key: Key, change: ChangeNote): void {
-  const list = changes.get(key);
-  if (list === undefined) changes.set(key, [change]);
-  else list.push(change);
+export function append<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
+  const list = lists.get(key);
+  if (list === undefined) lists.set(key, [item]);
+  else list.push(item);
 }
 
 /** A copy with only the entries up to `last`. */

@@ -18,7 +18,7 @@ import type { CallIndex } from '../frame/callIndex.ts';
 import { isAlarm } from '../frame/entryTexts.ts';
 import type { Environment, RaftTiming } from '../frame/frame.ts';
 import type { EntryText, Generations } from '../frame/logTypes.ts';
-import { createCallIndex, indexCalls, logCalls } from './callLog.ts';
+import { createCallIndex, indexCalls, LOGGED_ROW_KINDS, logCalls } from './callLog.ts';
 import { addToTables, createLogTables } from './logTables.ts';
 import { addWatchResults, type WatchResult } from './readResults.ts';
 import { appendRows, createRowStore, type RowStore, recordedTime } from './rowStore.ts';
@@ -117,9 +117,7 @@ export function rowsUpTo(recording: Recording, time: number): number {
 function tableRows(rows: RowBatch): Row[] {
   const found: Row[] = [];
   for (let i = 0; i < rows.count; i++) {
-    const kind = rows.kind[i];
-    if (kind === ROW_KIND.apply || kind === ROW_KIND.boot || kind === ROW_KIND.commit || kind === ROW_KIND.call)
-      found.push(rowAt(rows, i));
+    if (LOGGED_ROW_KINDS.includes(rows.kind[i] ?? 0)) found.push(rowAt(rows, i));
   }
   return found;
 }

@@ -12,13 +12,37 @@ export interface BegunCall extends Pick<ResultContext, 'call' | 'client' | 'memb
   readonly generation: number;
   /** Set if its member has cancelled a watch because of a compaction. */
   readonly compactedTo?: number;
+  /** Its member's applied index when it responded. */
+  readonly applied?: number | undefined;
+  readonly watch?: WatchStart | undefined;
 }
 
-export interface EndedCall {
+/** The creation of a watch, and the events from before it that its client has received. */
+export interface WatchStart {
+  readonly at: number;
+  /** Its member's revision at that time, and the first one that it watches. */
+  readonly revision: number;
+  readonly from: number;
+  readonly replays: readonly { readonly at: number; readonly count: number }[];
+}
+
+/** The first entry of a term. */
+export interface TermStart {
+  readonly generation: number;
+  readonly term: number;
+  readonly index: number;
+  readonly at: number;
+  /** The highest index that had been committed. It is below `index`, unless a wipe or an unsafe switch has lost entries. */
+  readonly committed: number;
+}
+
+export interface EndedCall extends Pick<BegunCall, 'applied' | 'watch'> {
   readonly result: CommandResult;
   readonly generation: number;
   /** The ranges that a get or a read-only txn has read at its member's current revision. */
   readonly reads: readonly KeyRange[];
+  /** Of a keep-alive, in hex. */
+  readonly lease?: string;
 }
 
 export interface CallLog {
@@ -27,6 +51,8 @@ export interface CallLog {
   readonly ended: Chunks<EndedCall>;
   /** Of each member, by ordinal - 1. */
   readonly generations: number[];
+  readonly applied: number[];
+  readonly terms: TermStart[];
   /** By generation, then by log index. */
   readonly committedAt: Chunks<number>[];
   readonly appliedAt: Chunks<number>[];
@@ -37,9 +63,13 @@ export interface CallIndex {
   /** The number of the log's ended calls that are indexed. */
   count: number;
   readonly byCall: Map<number, EndedCall>;
-  /** The calls that are not routine, and the writes whose clients do not know their effect; in the order in which they ended. */
+  /** The calls other than automatic keep-alives, and the writes whose clients do not know their effect; in the order in which they ended. */
   readonly commands: EndedCall[];
   readonly unknownWrites: EndedCall[];
+  /** The txns that their member has refused because of a read, which the other members skip. */
+  readonly refusedTxns: EndedCall[];
+  /** The ended keep-alives of each lease, after its grant if that was part of a `lock` or `elect`. */
+  readonly keepAlives: Map<string, CommandResult[]>;
   /** The successful keep-alives of each lease, by the time of their response. */
   readonly renewals: Map<string, CommandResult[]>;
   /** The grants and revocations of each lease, committed or not. */

@@ -22,12 +22,20 @@ export interface ResultContext {
   readonly revision: number;
   /** Its log entry, once that is committed. */
   readonly entry: { readonly term: number; readonly index: number } | undefined;
+  /** The index of a txn that every member but its own has applied, so that their keys and revisions differ. */
+  readonly divergedAt?: number;
 }
 
 /** Keys and values are shortened display text, leases are ids in hex, and TTLs are seconds. */
 export type ResultFacts =
   /** `value` is undefined with `--ignore-value`. */
-  | { readonly type: 'put'; readonly key: string; readonly value: string | undefined; readonly version?: number | undefined }
+  | {
+      readonly type: 'put';
+      readonly key: string;
+      readonly value: string | undefined;
+      readonly version?: number | undefined;
+      readonly detached?: DetachedKey | undefined;
+    }
   | {
       readonly type: 'get';
       /** The keys in the range, and those in the response; undefined with `--count-only`. */
@@ -35,6 +43,8 @@ export type ResultFacts =
       readonly returned: number | undefined;
       /** The only key in the response, unless values were left out. */
       readonly pair: { readonly key: string; readonly value: string; readonly version: number } | undefined;
+      /** The cluster had compacted `revision` away, but its member had not applied that. */
+      readonly missedCompaction?: number | undefined;
       /** A read of a given revision is never stale. */
       readonly stale?: MissedChange | undefined;
     }
@@ -45,12 +55,15 @@ export type ResultFacts =
       /** It puts the key of a `lock` or `elect` command, which says nothing about who holds it. */
       readonly isEnqueue?: boolean;
       readonly changes?: KeyChanges | undefined;
+      readonly detached?: DetachedKey | undefined;
       readonly stale?: MissedChange | undefined;
     }
   | { readonly type: 'compaction' }
-  | { readonly type: 'leaseGranted' | 'leaseRenewed' | 'leaseRemaining'; readonly lease: string; readonly ttl: number }
+  | { readonly type: 'leaseGranted' | 'leaseRenewed'; readonly lease: string; readonly ttl: number }
+  /** `restartedIn`: the term whose leader has restarted its TTL since it was granted or renewed. */
+  | { readonly type: 'leaseRemaining'; readonly lease: string; readonly ttl: number; readonly restartedIn?: number | undefined }
   | { readonly type: 'leaseRevoked'; readonly lease: string; readonly changes?: KeyChanges | undefined }
-  | { readonly type: 'leaseList'; readonly count: number }
+  | { readonly type: 'leaseList'; readonly count: number; readonly stale?: MissedLeaseChange | undefined }
   | { readonly type: 'leaseMissing'; readonly lease: string; readonly cause?: 'expired' | 'revoked' | undefined }
   /** `revision` has been compacted. `compactedTo` is known only for a compaction. */
   | { readonly type: 'compacted'; readonly compactedTo?: number | undefined }
@@ -61,11 +74,13 @@ export type ResultFacts =
       readonly cause: 'timeout' | 'canceled' | 'connection' | 'error';
       /** etcd's message, if the call ended with one. */
       readonly error?: string;
+      /** A writing txn has failed with an error that one of its gets may have caused. */
+      readonly refusedRead?: 'compacted' | 'futureRevision' | 'permissionDenied';
       /**
        * 'none': a read, or a refused write. The client cannot tell the others apart. 'applied': it wrote `revision`; 'committed': its
-       * entry was applied and changed no key; 'lost': its entry can never be committed.
+       * entry was applied and changed no key; 'lost': its entry can never be committed; 'diverged': only the other members apply it.
        */
-      readonly effect: 'none' | 'unknown' | 'applied' | 'committed' | 'lost';
+      readonly effect: 'none' | 'unknown' | 'applied' | 'committed' | 'lost' | 'diverged';
     }
   /** Of any call of a `lock` or `elect` command. `revision` is the one that created its key. */
   | { readonly type: 'lock'; readonly status: LockStatus }
@@ -73,6 +88,8 @@ export type ResultFacts =
   | { readonly type: 'observer'; readonly name: string; readonly winner: LockOwner | undefined }
   /** An open watch, whose member is at `revision`. */
   | { readonly type: 'watchBehind'; readonly clusterRevision: number }
+  /** An open watch from `revision` on. `replayed` counts the events from before its creation that it has received. */
+  | { readonly type: 'watching'; readonly replayed: number; readonly clientFault: 'paused' | 'isolated' | undefined }
   | { readonly type: 'watchCompacted'; readonly compactedTo: number }
   /** Any other request has succeeded. */
   | { readonly type: 'ok' };
@@ -81,6 +98,19 @@ export type ResultFacts =
 export interface MissedChange {
   readonly key: string;
   readonly revision: number;
+}
+
+/** The first grant or end of a lease that was committed before a `lease list` began, and that its member had not applied. */
+export interface MissedLeaseChange {
+  readonly lease: string;
+  readonly change: 'granted' | 'expired' | 'revoked';
+  readonly index: number;
+}
+
+/** A key that was put without the lease that it had. */
+export interface DetachedKey {
+  readonly key: string;
+  readonly lease: string;
 }
 
 /** The keys that an entry changed. Of many keys the first is named, and the rest counted in `more`. */

@@ -4,7 +4,7 @@ import type { KeyChanges } from './commandResult.ts';
 import type { Frame } from './frame.ts';
 
 /** A longer key is cut to its last characters. */
-const MAX_KEY_LENGTH = 28;
+const MAX_KEY_LENGTH = 44;
 
 export function keyChanges({ changesAt }: Pick<Frame, 'changesAt'>, index: number): KeyChanges {
   const keysOf = (isDeleted: boolean) => {

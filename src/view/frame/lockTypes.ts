@@ -11,6 +11,7 @@ export interface LockOwner {
 export interface LockDeparture extends LockOwner {
   readonly cause: 'released' | 'expired' | 'revoked' | 'deleted';
   readonly index: number;
+  readonly revision: number | undefined;
   /** It is certain that its client has not noticed. */
   readonly isUnaware: boolean;
 }

@@ -1,7 +1,7 @@
 /** The results of commands that keep running, which change with the playhead: `lock`, `elect` and `watch`. */
 import { utf8Decode } from '../../base/index.ts';
-import type { CommandResult } from '../frame/commandResult.ts';
-import type { Frame } from '../frame/frame.ts';
+import type { CommandResult, ResultContext } from '../frame/commandResult.ts';
+import type { CallFrame, Frame } from '../frame/frame.ts';
 import { type LockSession, observedElection } from '../frame/lockContenders.ts';
 import { holderOf, lockStatusOf } from '../selectors/lockStatus.ts';
 import { storeLagOf } from '../selectors/storeLag.ts';
@@ -58,18 +58,19 @@ function observerResult(frame: Frame, call: number): CommandResult | undefined {
 function watchResult(frame: Frame, call: number): CommandResult | undefined {
   const watch = frame.calls.find(({ id, kind, state }) => id === call && kind === 'watch' && state === 'open');
   const lag = watch?.answer && storeLagOf(frame, watch.member);
-  if (watch === undefined || lag === undefined) return undefined;
-  const { client, member, begunAt } = watch;
-  return {
-    type: 'watchBehind',
-    ...lag,
-    call,
-    client,
-    member,
-    request: 'watch',
-    begunAt,
-    at: begunAt,
-    range: undefined,
-    entry: undefined,
-  };
+  return watch && lag && { type: 'watchBehind', ...lag, ...watchContext(watch) };
+}
+
+/** The state of an open watch, for the headline; a label shows its latest event instead. Undefined until it is created. */
+export function watchStateOf({ callIndex, faults, time }: Frame, watch: CallFrame): CommandResult | undefined {
+  const start = (callIndex.byCall.get(watch.id) ?? callIndex.log.open.get(watch.id))?.watch;
+  if (start === undefined || start.at > time) return undefined;
+  const replayed = start.replays.reduce((sum, { at, count }) => (at <= time ? sum + count : sum), 0);
+  const isPaused = faults.pausedClients.includes(watch.client);
+  const clientFault = faults.isolatedClients.includes(watch.client) ? 'isolated' : isPaused ? 'paused' : undefined;
+  return { type: 'watching', revision: start.from, replayed, clientFault, ...watchContext(watch) };
+}
+
+function watchContext({ id: call, client, member, begunAt }: CallFrame): Omit<ResultContext, 'revision'> {
+  return { call, client, member, request: 'watch', begunAt, at: begunAt, range: undefined, entry: undefined };
 }

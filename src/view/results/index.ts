@@ -1,4 +1,5 @@
 /** The result of each command, which every view renders. */
 
 export type { CommandResult, KeyChanges, MissedChange, ResultContext, ResultFacts } from '../frame/commandResult.ts';
-export { asSeenByClient, isStale, latestResult, operationResult, resultOf, settledFateOf } from './selectResult.ts';
+export { settledFateOf } from './entryEffects.ts';
+export { asSeenByClient, isStale, latestResult, operationResult, resultOf } from './selectResult.ts';

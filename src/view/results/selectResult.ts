@@ -5,12 +5,13 @@ import { endCall } from '../fold/endedCall.ts';
 import { tablesOf } from '../fold/logTables.ts';
 import type { EndedCall } from '../frame/callIndex.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
-import { entryText, isAlarm, isLeaseExpiry } from '../frame/entryTexts.ts';
+import { isAlarm, isLeaseExpiry } from '../frame/entryTexts.ts';
 import type { Frame } from '../frame/frame.ts';
 import { keyChanges } from '../frame/keyChanges.ts';
-import type { EntryText } from '../frame/logTypes.ts';
 import { finalFateOf } from '../selectors/entryFate.ts';
 import { blockingResultOf, expiryResults } from './blockingResults.ts';
+import { divergentTxns, isMissedBy, isOverwritten, settledFateOf, tookEffectBefore } from './entryEffects.ts';
+import { detachedKey, missedLeaseChange, restartingTerm } from './leaseFacts.ts';
 import { missedChange, timeOf } from './staleness.ts';
 
 /** Of the writes with an unknown effect, this many of the latest can still become the latest result. */
@@ -36,7 +37,7 @@ export function operationResult(frame: Frame, operation: HistoryOperation): Comm
   return log.appliedAt.length > 1 ? unlogged.result : withClusterFacts(frame, unlogged);
 }
 
-/** The result of the command that ended or took effect last. Keep-alives and the workload do not count. */
+/** The result of the command that ended or took effect last. Automatic keep-alives and the workload do not count. */
 export function latestResult(frame: Frame): CommandResult | undefined {
   const lastOf = (calls: readonly EndedCall[], count: number) => {
     const end = firstWhere(calls.length, (i) => (calls[i]?.result.at ?? 0) > frame.time);
@@ -60,26 +61,50 @@ export function isStale(result: CommandResult | undefined): boolean {
 }
 
 function withClusterFacts(frame: Frame, call: EndedCall): CommandResult {
+  const txns = divergentTxns(frame, call);
+  const result = withLogFacts(frame, call, txns.length > 0);
+  if (result.type === 'failed' && txns.includes(call)) return { ...result, effect: 'diverged' };
+  const own = txns.find((txn) => txn.result.member === result.member)?.result;
+  const member = frame.members[result.member - 1];
+  // A restart or a snapshot may have rebuilt its store.
+  if (own === undefined || member === undefined || member.since > own.at || member.snapshotsInstalled > 0) return result;
+  const divergedAt = frame.entryOfCall.get(own.call)?.index;
+  return divergedAt !== undefined && ['put', 'get', 'delete', 'txn'].includes(result.type) ? { ...result, divergedAt } : result;
+}
+
+/** @param hasDiverged the members' stores differ, so the tables' revisions and versions may not be those of the call's member */
+function withLogFacts(frame: Frame, call: EndedCall, hasDiverged: boolean): CommandResult {
   const { callIndex } = frame;
   const { result, generation } = call;
   const tables = tablesOf(callIndex.tables, generation);
   const appliedAt = (index: number | undefined) => timeOf(callIndex.log.appliedAt, generation, index);
-  const stale = () => missedChange(callIndex, call, Math.max(frame.time, result.at));
+  const isOneHistory = !hasDiverged && !isOverwritten(frame, call);
+  const stale = () => (isOneHistory ? missedChange(callIndex, call, Math.max(frame.time, result.at)) : undefined);
   const logged = frame.entryOfCall.get(result.call);
   const entry = logged && { term: logged.term, index: logged.index };
   const written = entry && tables.revisionAt.get(entry.index);
   // With an unsafe switch, members can apply different entries at one index, and the tables have only one of them.
-  const isKnown = entry !== undefined && (written ?? result.revision) === result.revision && !hasRival(frame, entry);
+  const isKnown =
+    entry !== undefined &&
+    (written ?? result.revision) === result.revision &&
+    !hasRival(frame, entry) &&
+    !hasDiverged &&
+    !isOverwritten(frame, call, entry.index);
+  const detached = () => (isKnown && isOneHistory ? detachedKey(tables, entry.index) : undefined);
   const changes = () => (isKnown ? keyChanges(tables, entry.index) : undefined);
   switch (result.type) {
     case 'put':
       // A put that was answered before its commit may report a revision that its entry did not create.
       if (!isKnown || written === undefined) return result;
-      return { ...result, entry, version: tables.changesAt.get(entry.index)?.[0]?.version };
+      return { ...result, entry, version: tables.changesAt.get(entry.index)?.[0]?.version, detached: detached() };
     case 'get':
-      return { ...result, stale: stale() };
+      return { ...result, stale: stale(), missedCompaction: isOneHistory ? missedCompaction(frame, call) : undefined };
     case 'txn':
-      return { ...result, entry, changes: changes(), stale: stale() };
+      return { ...result, entry, changes: changes(), detached: detached(), stale: stale() };
+    case 'leaseList':
+      return { ...result, stale: isOneHistory ? missedLeaseChange(frame, call) : undefined };
+    case 'leaseRemaining':
+      return { ...result, restartedIn: restartingTerm(frame, result.lease, call) };
     case 'leaseRevoked':
       return { ...result, entry, changes: changes() };
     case 'leaseMissing': {
@@ -90,11 +115,7 @@ function withClusterFacts(frame: Frame, call: EndedCall): CommandResult {
     }
     case 'compacted': {
       if (entry === undefined) return result;
-      const compactedTo = callIndex.compactions
-        .filter(
-          (each) => (tables.revisions.get(Number(each.key)) ?? each.index) < each.index && tookEffectBefore(frame, each, call),
-        )
-        .reduce((highest, { key }) => Math.max(highest, Number(key)), 0);
+      const compactedTo = highestCompaction(frame, call, callIndex.compactions);
       return { ...result, entry, compactedTo: compactedTo >= Math.max(1, result.revision) ? compactedTo : undefined };
     }
     case 'futureRevision':
@@ -118,22 +139,20 @@ function withClusterFacts(frame: Frame, call: EndedCall): CommandResult {
   }
 }
 
+/** The highest revision of those compactions that took effect before a call; 0 = none. */
+function highestCompaction(frame: Frame, call: EndedCall, compactions: readonly EntryRecord[]): number {
+  const { revisions } = tablesOf(frame.callIndex.tables, call.generation);
+  return compactions
+    .filter((each) => (revisions.get(Number(each.key)) ?? each.index) < each.index && tookEffectBefore(frame, each, call))
+    .reduce((highest, { key }) => Math.max(highest, Number(key)), 0);
+}
+
+function missedCompaction(frame: Frame, call: EndedCall): number | undefined {
+  const missed = frame.callIndex.compactions.filter((each) => isMissedBy(frame, each, call));
+  const revision = highestCompaction(frame, call, missed);
+  return revision > call.result.revision ? revision : undefined;
+}
+
 function hasRival(frame: Frame, { term, index }: NonNullable<CommandResult['entry']>): boolean {
   return frame.unsafe.length > 0 && finalFateOf(frame, term, index) !== 'committed';
-}
-
-/** Like `finalFateOf`. A forced new cluster reuses terms and indexes, so its log says nothing about a later entry of the old one. */
-export function settledFateOf(frame: Frame, { term, index, call }: EntryText): 'committed' | 'lost' | undefined {
-  const isReused = index > (frame.newCluster?.index ?? index);
-  return isReused && entryText(frame.texts, term, index)?.call !== call ? undefined : finalFateOf(frame, term, index);
-}
-
-/** Whether an entry was applied before a call was answered, and is not known to have been refused. */
-function tookEffectBefore(frame: Frame, entry: EntryRecord, { result, generation }: EndedCall): boolean {
-  const { byCall, log } = frame.callIndex;
-  const own = byCall.get(entry.call)?.result;
-  const isRefused = own?.type === 'leaseMissing' || (own?.type === 'failed' && own.effect === 'none');
-  const isEarlier = entry.index < (frame.entryOfCall.get(result.call)?.index ?? Number.POSITIVE_INFINITY);
-  const isApplied = timeOf(log.appliedAt, generation, entry.index) <= result.at;
-  return isEarlier && isApplied && !isRefused && settledFateOf(frame, entry) === 'committed';
 }

@@ -89,7 +89,7 @@ function departureOf(frame: Frame, lifetime: KeyLifetime): LockDeparture {
   const isReleased = session?.step === 'release' && session.calls.at(-1) === entry?.call;
   const cause = isRevoked ? (entry.call === 0 ? 'expired' : 'revoked') : isReleased ? 'released' : 'deleted';
   const isUnaware = session !== undefined && isRunning(frame, session);
-  return { ...ownerOf(frame, lifetime), cause, index, isUnaware };
+  return { ...ownerOf(frame, lifetime), cause, index, revision: frame.revisionAt.get(index), isUnaware };
 }
 
 /**

@@ -109,7 +109,7 @@ function latestCall(frame: Frame): number {
 function keepAliveAfter({ callIndex, lockSessions = [], time }: Frame, { client, at }: CommandResult): number | undefined {
   if (lockSessions.some((session) => session.client === client)) return undefined;
   const calls = [...callIndex.renewals.values()].flatMap((renewals) => {
-    const [first, last] = [renewals[countUntil(renewals, at)], renewals[countUntil(renewals, time) - 1]];
+    const [first, last] = [renewals[countUntil(renewals, at - 1)], renewals[countUntil(renewals, time) - 1]];
     if (first?.client !== client || first.at > time || last?.type !== 'leaseRenewed') return [];
     return time - last.at < (last.ttl * SECOND) / 2 ? first.call : 0;
   });

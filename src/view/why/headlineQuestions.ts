@@ -64,7 +64,7 @@ const request: Topic = ({ frame, activity, why }) => {
 };
 
 const result: Topic = ({ why }) => {
-  if (why.type !== 'result') return undefined;
+  if (why.type !== 'result' || why.result.type === 'watching') return undefined;
   const { type, call, entry } = why.result;
   const entries: WhySubject[] = entry === undefined ? [] : [{ type: 'entry', ...entry }];
   return [{ type: type === 'failed' ? 'call' : 'response', call }, ...entries];
@@ -107,6 +107,7 @@ const transferAction = action((each) => each.type === 'shutdown' || (each.type =
 const TOPICS: Readonly<Partial<Record<Rationale['type'], readonly Topic[]>>> = {
   idle: [leadership, quorum],
   operational: [faults],
+  leasesRestarted: [leadership],
   faultTolerance: [quorum],
   tooFew: [quorum],
   hearsNoQuorum: [quorum],

@@ -26,6 +26,8 @@ it.each([
   [212, 'the applied indexes fall below the deletion of a lock’s key'],
   [413, 'a keep-alive is answered after its client has given up'],
   [837, 'a put is answered before its entry is committed'],
+  [991065, 'wipes have lost a committed write that a get then misses'],
+  [991088, 'keep-alives are answered on a stream that has failed'],
 ])('no result is false in seed %i, where %s', (seed) => {
   expect(checkResults(drawPlan(seed)).falseResults).toEqual([]);
 });

@@ -58,7 +58,7 @@ function* departureFacts(checker: Checker, consoles: RandomConsoles, stated: Sta
   const requested = deleter?.request.type === 'leaseRevoke' ? 'revoked' : 'deleted';
   const cause = deleter === undefined ? 'expired' : deleter.client === owner?.action.client ? 'released' : requested;
   const index = chunkAt(store.revisions, revision)?.entry.index;
-  yield ['handOver', [stated.client, stated.cause, stated.index], [owner?.action.client, cause, index]];
+  yield ['handOver', [stated.client, stated.cause, stated.index, stated.revision], [owner?.action.client, cause, index, revision]];
   const stderr = commandAt(consoles, stated.client, owner?.called ?? 0)?.stderr;
   if (stated.isUnaware) yield ['unaware', undefined, stderr?.match(LOSS_ERROR)?.[0]];
 }

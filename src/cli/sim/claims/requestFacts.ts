@@ -1,5 +1,5 @@
 /** Pairs each fact in the result of a request with its value in the checkers' model. Nothing here reads a frame. */
-import { chunkAt, chunkSlice, formatHex } from '../../../base/index.ts';
+import { chunkAt, chunkSlice, formatHex, ZERO_ID } from '../../../base/index.ts';
 import type { KeyRange } from '../../../engine/kv/index.ts';
 import type { KeyValue, RangeRequest, TxnRequest } from '../../../engine/server/index.ts';
 import {
@@ -15,7 +15,7 @@ import {
 import type { CommandResult, KeyChanges } from '../../../view/index.ts';
 
 export type FactKind =
-  | ('revision' | 'version' | 'count' | 'entry' | 'branch' | 'stale' | 'notStale' | 'compacted' | 'leaseEnd')
+  | ('revision' | 'version' | 'count' | 'entry' | 'branch' | 'stale' | 'notStale' | 'compacted' | 'leaseEnd' | 'detached')
   | ('tookEffect' | 'noEffect' | 'holder' | 'handOver' | 'unaware' | 'watchBehind');
 
 export type ComparedFact = readonly [kind: FactKind, stated: unknown, actual: unknown];
@@ -43,13 +43,15 @@ export function* requestFacts(monitor: Monitor, { call, request }: CallAction, r
   yield ['revision', result.revision, request.type === 'compaction' ? request.revision : revision];
   if (result.entry !== undefined) yield ['entry', result.entry, entry && { term: entry.term, index: entry.index }];
   if (result.type === 'put' && result.version !== undefined) yield ['version', result.version, changes[0]?.version];
+  if ('detached' in result && result.detached !== undefined)
+    yield ['detached', result.detached.lease, detachedLease(model, changes)];
   if (result.type === 'delete') yield ['count', result.count, changes.length];
   if ('changes' in result && result.changes !== undefined) yield changeCounts(result.changes, changes);
   if (request.type === 'txn' && result.type === 'txn') {
     const succeeded = succeedsAt(model, request, changes.length > 0 ? revision - 1 : revision);
     yield ['branch', result.succeeded, succeeded];
     const reads = (succeeded ? request.success : request.failure).filter((each) => each.type === 'range');
-    yield staleFact(monitor, [...request.compare, ...reads], revision, called, result);
+    yield* staleFacts(monitor, [...request.compare, ...reads], revision, called, result);
   }
 }
 
@@ -67,23 +69,27 @@ function* getFacts(
   yield ['revision', result.revision, readAt];
   yield ['count', [result.count, result.returned], [pairsAt(store, request, readAt).length, kvs.length]];
   if (result.pair !== undefined) yield ['version', result.pair.version, kvs[0]?.version];
-  yield staleFact(monitor, request.revision > 0 ? [] : [request], revision, called, result);
+  if (result.missedCompaction !== undefined)
+    yield ['compacted', true, result.missedCompaction <= monitor.clients.model.compactRevision];
+  yield* staleFacts(monitor, request.revision > 0 ? [] : [request], revision, called, result);
 }
 
 /** The first later revision that changed one of the keys, if it was committed before the call. */
-function staleFact(
+function* staleFacts(
   { clients, cluster }: Monitor,
   ranges: readonly KeyRange[],
   revision: number,
   called: number,
   { stale }: ResultOfType<'get' | 'txn'>,
-): ComparedFact {
+): Generator<ComparedFact> {
+  // Once a wipe has lost committed entries, the page calls no read stale.
+  if (stale === undefined && cluster.baselines.some(({ cause, loss }) => cause === 'wipe' && loss !== undefined)) return;
   const { store } = clients.model;
   const missed = ranges
     .flatMap((range) => changesIn(store, range, revision + 1, revisionOf(store)))
     .map(({ modRevision }) => modRevision)
     .filter((each) => (chunkAt(cluster.committed, chunkAt(store.revisions, each)?.entry.index ?? 0)?.row.time ?? called) < called);
-  return [stale === undefined ? 'notStale' : 'stale', stale?.revision, missed.length > 0 ? Math.min(...missed) : undefined];
+  yield [stale === undefined ? 'notStale' : 'stale', stale?.revision, missed.length > 0 ? Math.min(...missed) : undefined];
 }
 
 function* failureFacts(
@@ -110,6 +116,13 @@ function* leaseEndFacts({ clients }: Monitor, { lease, cause }: ResultOfType<'le
   if (!isRevoked && revocations.some(({ outcome }) => outcome?.type !== 'error' || outcome.error.code !== 'leaseNotFound')) return;
   const exists = [...model.leases.keys()].some((id) => formatHex(id) === lease);
   yield ['leaseEnd', cause, exists ? undefined : isRevoked ? 'revoked' : 'expired'];
+}
+
+function detachedLease({ store }: ClientModel, changes: readonly KeyValue[]): string | undefined {
+  return changes.flatMap(({ key, version, lease, modRevision }) => {
+    const previous = pairsAt(store, { key, rangeEnd: '' }, modRevision - 1)[0]?.lease ?? ZERO_ID;
+    return version > 0 && previous !== ZERO_ID && previous !== lease ? formatHex(previous) : [];
+  })[0];
 }
 
 function changeCounts({ put, deleted }: KeyChanges, changes: readonly KeyValue[]): ComparedFact {

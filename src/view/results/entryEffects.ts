@@ -1,0 +1,53 @@
+/** Decides whether entries have taken effect, and on which members. */
+import type { EntryRecord } from '../../sim/index.ts';
+import { tablesOf } from '../fold/logTables.ts';
+import type { EndedCall } from '../frame/callIndex.ts';
+import { entryText } from '../frame/entryTexts.ts';
+import type { Frame } from '../frame/frame.ts';
+import type { EntryText } from '../frame/logTypes.ts';
+import { finalFateOf } from '../selectors/entryFate.ts';
+import { timeOf } from './staleness.ts';
+
+/** Like `finalFateOf`. A forced new cluster reuses terms and indexes, so its log says nothing about a later entry of the old one. */
+export function settledFateOf(frame: Frame, { term, index, call }: EntryText): 'committed' | 'lost' | undefined {
+  const isReused = index > (frame.newCluster?.index ?? index);
+  return isReused && entryText(frame.texts, term, index)?.call !== call ? undefined : finalFateOf(frame, term, index);
+}
+
+/** Whether an entry was applied before a call was answered, and is not known to have been refused. */
+export function tookEffectBefore(frame: Frame, entry: EntryRecord, { result, generation }: EndedCall): boolean {
+  const { byCall, log } = frame.callIndex;
+  const own = byCall.get(entry.call)?.result;
+  const isRefused = own?.type === 'leaseMissing' || (own?.type === 'failed' && own.effect === 'none');
+  const isEarlier = entry.index < (frame.entryOfCall.get(result.call)?.index ?? Number.POSITIVE_INFINITY);
+  const isApplied = timeOf(log.appliedAt, generation, entry.index) <= result.at;
+  return isEarlier && isApplied && !isRefused && settledFateOf(frame, entry) === 'committed';
+}
+
+/** Whether an entry was committed before a call began, and the member that responded had not applied it. */
+export function isMissedBy(frame: Frame, entry: EntryRecord, { result, generation, applied }: EndedCall): boolean {
+  if (applied === undefined || entry.index <= applied || (entry.generation ?? 0) !== generation) return false;
+  const committedAt = timeOf(frame.callIndex.log.committedAt, generation, entry.index);
+  return committedAt < result.begunAt && settledFateOf(frame, entry) === 'committed';
+}
+
+/** Whether a leader has reused committed indexes, up to `index` or beyond, by the end of a call. The tables then mix two histories. */
+export function isOverwritten({ callIndex }: Frame, { result, generation }: EndedCall, index = 0): boolean {
+  return callIndex.log.terms.some(
+    (term) => term.generation === generation && term.at <= result.at && term.committed >= Math.max(term.index, index),
+  );
+}
+
+/**
+ * The txns, up to a call, that only their own member has refused. The others skip a txn's gets, and so apply its writes.
+ *
+ * @see https://github.com/etcd-io/etcd/issues/18667
+ */
+export function divergentTxns(frame: Frame, { result, generation }: EndedCall): readonly EndedCall[] {
+  const { refusedTxns, tables } = frame.callIndex;
+  return refusedTxns.filter((txn) => {
+    const index = frame.entryOfCall.get(txn.result.call)?.index;
+    if (index === undefined || txn.generation !== generation || txn.result.at > result.at) return false;
+    return tablesOf(tables, generation).revisionAt.has(index) && !isOverwritten(frame, txn, index);
+  });
+}
