@@ -3,7 +3,7 @@
 import { act } from 'react';
 import { expect, onTestFinished, test } from 'vitest';
 import { ENGLISH } from '../../../src/i18n/index.ts';
-import { freshScenario, MILLISECOND } from '../../../src/sim/index.ts';
+import { type Fault, freshScenario, MILLISECOND } from '../../../src/sim/index.ts';
 import { DrawnParts } from '../../../src/ui/app/DrawnParts.tsx';
 import { AppProvider, type AppServices, createAppServices, MessagesProvider } from '../../../src/ui/core/appContext.tsx';
 import { HasInspector } from '../../../src/ui/core/inspectorContext.ts';
@@ -13,8 +13,11 @@ import { openInlineRun, put } from '../inlineRun.ts';
 import { createTestRoot } from '../testRoot.ts';
 
 /** A key is put at 3000 ms. */
-function visit(stored: object, ms = 2_900): AppServices {
-  const journal = [{ at: 3_000 * MILLISECOND, order: 0, action: put(1, 1, 'pet', 'cat') }];
+function visit(stored: object, ms = 2_900, faults: readonly Fault[] = []): AppServices {
+  const journal = [
+    ...faults.map((action, order) => ({ at: 1, order, action })),
+    { at: 3_000 * MILLISECOND, order: faults.length, action: put(1, 1, 'pet', 'cat') },
+  ];
   const run = openInlineRun(freshScenario(3, 1), journal, 3_500 * MILLISECOND);
   onTestFinished(run.dispose);
   run.seek(ms * MILLISECOND);
@@ -22,7 +25,7 @@ function visit(stored: object, ms = 2_900): AppServices {
   return createAppServices(document.documentElement, settings, run, () => run);
 }
 
-function headlineOf(app: AppServices): string {
+function renderHeadline(app: AppServices): HTMLElement {
   // happy-dom has no font loading.
   Object.defineProperty(document, 'fonts', { value: new EventTarget(), configurable: true });
   const page = document.createElement('div');
@@ -39,8 +42,22 @@ function headlineOf(app: AppServices): string {
       </AppProvider>,
     ),
   );
-  return page.textContent;
+  return page;
 }
+
+const headlineOf = (app: AppServices) => renderHeadline(app).textContent;
+
+test.each([
+  ['beside the Store', true, [], 'pet = cat'],
+  ['beside the log', false, [], undefined],
+  ['with a member down', true, [{ type: 'crash', member: 3 }], undefined],
+] as const)('the large result %s', (_, isShown, faults, expected) => {
+  const app = visit({}, 3_400, faults);
+  app.storeView.setState({ isShown });
+  const page = renderHeadline(app);
+  expect(page.textContent).toContain('pet = cat');
+  expect(page.querySelector('[data-large-result] p')?.textContent.split(':')[0]).toBe(expected);
+});
 
 test('the headline has the state and a result, but no mechanism, Why? or Faults', () => {
   expect(headlineOf(visit({}))).toMatch(/Why\?.*leads.*heartbeat.*Faults/);

@@ -52,7 +52,7 @@ const FADE_FROM = { opacity: 0.3, y: 4 };
 
 /** The reasons that give a command's result or say why it waits. The others describe the mechanism, and go with the quorum card. */
 const OUTCOMES: readonly Explanation['why']['type'][] = [
-  ...(['result', 'neverCommitted', 'revoked', 'breach', 'splitBrain'] as const),
+  ...(['result', 'neverCommitted', 'revoked', 'leasesRestarted', 'breach', 'splitBrain'] as const),
   ...(['request', 'tooFew', 'hearsNoQuorum', 'stepsDown', 'waitsForSync', 'alarm', 'faults'] as const),
 ];
 
@@ -88,13 +88,21 @@ export function Headline({ isColumn = false }: { readonly isColumn?: boolean }) 
   const lessonAt = useActivity((activity) => (activity.type === 'lesson' ? activity.where : undefined));
   const showsDefault =
     isDrawn && !isEditingAnnotation && (lessonAt === undefined ? currentAnnotations.length === 0 : lessonAt !== 'step');
-  const offersStore = useOffersStore() && showsDefault && mode === 'none' && stepCaption === undefined && !hasChallenge;
-  const storeCall = offersStore && explanation.why.type === 'result' ? explanation.why.result.call : undefined;
+  const showsRationale = showsDefault && mode === 'none' && stepCaption === undefined && !hasChallenge;
+  const outcome = showsRationale && explanation.why.type === 'result' ? explanation.why : undefined;
+  const isStoreShown = useIsStoreShown(phone);
+  const storeCall = useHasInspector() && (phone || !isStoreShown) ? outcome?.result.call : undefined;
+  const isResultLarge = isStoreShown && outcome?.isHealthy === true;
   const hasQuestion = lessonAt === undefined && currentAnnotations.some(({ type }) => type === 'question');
   const hasStatusBar = isColumn && drawn.quickActions && !isEditingAnnotation && !hasQuestion;
-  const place = `${hasStatusBar} ${drawn.headline}`;
+  const place = `${hasStatusBar} ${drawn.headline} ${isResultLarge}`;
   useFitText(headline, showsDefault ? sentence : '', phone ? 0.83 : 0.7, place);
-  useFitText(reason, showsDefault ? why + (storeCall === undefined ? '' : messages.workbench.showInStore) : '', 0.89, place);
+  useFitText(
+    reason,
+    showsDefault ? why + (storeCall === undefined ? '' : messages.workbench.showInStore) : '',
+    isResultLarge ? 0.6 : 0.89,
+    place,
+  );
   if (phase === 'starting' && !isDrawn) {
     return (
       <header className={styles.headline} data-region="statement" data-headline="starting" data-summary-first>
@@ -140,7 +148,7 @@ export function Headline({ isColumn = false }: { readonly isColumn?: boolean }) 
         )}
       </>
     ) : (
-      <div className={styles.summary} data-summary>
+      <div className={styles.summary} data-summary data-large-result={isResultLarge || undefined}>
         <div className={hasSentences ? styles.text : `${styles.text} ${styles.placeholder}`}>
           <div>
             {showsDefault && drawn.panels && <WhyButton explanation={explanation} />}
@@ -241,11 +249,11 @@ function WhyButton({ explanation }: { readonly explanation: Explanation }) {
   );
 }
 
-/** On a phone, the Store is on another tab than the headline. */
-function useOffersStore(): boolean {
+/** On a phone, the Store's tab has no headline. They are together only where the Store takes the place of the stage. */
+function useIsStoreShown(isPhone: boolean): boolean {
   const isShown = useStoreView((view) => view.isShown);
-  const phone = useMedia(PHONE);
-  return useHasInspector() && (phone || !isShown);
+  const isSubject = usePageState((page) => page.subject?.region === 'store');
+  return isPhone ? isSubject : isShown;
 }
 
 function ShowInStoreButton({ call }: { readonly call: number }) {

@@ -20,7 +20,7 @@ interface Measurement {
  * text is not measured.
  *
  * @param text '' while the element is not rendered
- * @param place changes when the element is mounted elsewhere
+ * @param place changes when the element is mounted elsewhere, or gets another font size
  */
 export function useFitText(ref: RefObject<HTMLElement | null>, text: string, minScale: number, place: string): void {
   const line = useRef<Measurement | undefined>(undefined);
