@@ -246,7 +246,7 @@ describe('a lease', () => {
     ask(grant(60));
     for (const key of ['a', 'b', 'b']) expect(ask(put(key, '1', LEASE))).not.toContain('detached');
     expect(ask({ ...put('a', '2'), ignoreLease: true })).not.toContain('detached');
-    expect(ask(put('a', '3'))).toBe('a = 3: revision 9, version 3 (entry 21). The key is detached from lease abc.');
+    expect(ask(put('a', '3'))).toBe('a = 3: revision 9, version 3 (entry 21). It is detached from lease abc.');
     expect(ask(txn(3))).toContain('Key b is detached from lease abc.');
   });
 

@@ -1,5 +1,5 @@
 /** The wording of each command result: a short label and a full sentence, side by side. */
-import { unreachable } from '../../base/index.ts';
+import { shortHex, unreachable } from '../../base/index.ts';
 import type { CommandResult, KeyChanges, MissedChange } from '../../view/index.ts';
 import { describeBlocking } from './blockingResults.ts';
 import { list, plural } from './lists.ts';
@@ -35,7 +35,7 @@ function describeNote(result: CommandResult, member: string): string {
   if (result.type === 'get' && result.missedCompaction !== undefined && result.stale === undefined)
     return ` ${member} had not applied the compaction to ${result.missedCompaction}.`;
   if ('detached' in result && result.detached !== undefined)
-    return ` ${result.type === 'put' ? 'The key' : `Key ${result.detached.key}`} is detached from lease ${result.detached.lease}.`;
+    return ` ${result.type === 'put' ? 'It' : `Key ${result.detached.key}`} is detached from lease ${shortHex(result.detached.lease)}.`;
   if (result.type === 'leaseRemaining' && result.restartedIn !== undefined)
     return ` The new leader of term ${result.restartedIn} restarted its TTL countdown.`;
   return '';
