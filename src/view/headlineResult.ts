@@ -1,6 +1,5 @@
 /** Puts the latest result into the line below the headline, until there is something newer to say. */
 
-import { formatHex } from '../base/index.ts';
 import { isWorkloadCall } from '../sim/index.ts';
 import { leaderWithQuorum, reachesQuorum } from './availability/index.ts';
 import { describedCall } from './explain/clientRequests.ts';
@@ -11,7 +10,7 @@ import { explain } from './explainHeadline.ts';
 import type { CommandResult } from './frame/commandResult.ts';
 import { isLeaseExpiry } from './frame/entryTexts.ts';
 import type { CallFrame, Frame } from './frame/frame.ts';
-import { isAutomaticKeepAlive } from './frame/keepAlives.ts';
+import { isAutomaticCall } from './frame/keepAlives.ts';
 import { watchStateOf } from './results/blockingResults.ts';
 import { appliedTerm, isInherited } from './results/leaseFacts.ts';
 import { latestResult, resultOf } from './results/selectResult.ts';
@@ -58,14 +57,8 @@ function latestOrWatchResult(frame: Frame): CommandResult | undefined {
 }
 
 /** Whether a typed request waits for its response. `lock`, `elect` and `watch` have results while they run. */
-function isOpenCommand({ callIndex, calls }: Frame, call: CallFrame): boolean {
-  const { id, state, kind, client, partOf, command } = call;
-  if (state !== 'open' || kind === 'watch' || isWorkloadCall(id) || partOf || command) return false;
-  const request = callIndex.log.open.get(id)?.request;
-  const lease = request?.type === 'leaseKeepAlive' ? formatHex(request.id) : callIndex.byCall.get(id)?.lease;
-  if (lease === undefined) return true;
-  const isRepeated = calls.some((each) => each.client === client && each.state === 'open' && each.id < id);
-  return !isRepeated && !isAutomaticKeepAlive(callIndex, lease, call);
+function isOpenCommand(frame: Frame, call: CallFrame): boolean {
+  return call.state === 'open' && call.kind !== 'watch' && !call.partOf && !call.command && !isAutomaticCall(frame, call);
 }
 
 /** The headline follows requests about keys by itself. */

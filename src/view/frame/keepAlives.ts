@@ -1,8 +1,9 @@
 /** Tells a typed keep-alive from those that a running command sends by itself. The journal does not mark them. */
-import { firstWhere } from '../../base/index.ts';
-import { SECOND } from '../../sim/index.ts';
+import { firstWhere, formatHex } from '../../base/index.ts';
+import { isWorkloadCall, SECOND } from '../../sim/index.ts';
 import type { CallIndex } from './callIndex.ts';
 import type { ResultContext } from './commandResult.ts';
+import type { CallFrame, Frame } from './frame.ts';
 
 /** The client library looks for due keep-alives twice a second. */
 const MAX_DELAY = SECOND;
@@ -25,4 +26,14 @@ export function isAutomaticKeepAlive(
     const due = earlier.at + (earlier.type === 'leaseRenewed' ? Math.floor((earlier.ttl * SECOND) / 3) : 0);
     return begunAt >= due && begunAt < due + MAX_DELAY;
   });
+}
+
+/** Whether an open call is the workload's, or an automatic keep-alive. */
+export function isAutomaticCall({ callIndex, calls }: Frame, call: CallFrame): boolean {
+  const { id, client } = call;
+  const request = callIndex.log.open.get(id)?.request;
+  const lease = request?.type === 'leaseKeepAlive' ? formatHex(request.id) : callIndex.byCall.get(id)?.lease;
+  if (lease === undefined) return isWorkloadCall(id);
+  const isRepeated = calls.some((each) => each.client === client && each.state === 'open' && each.id < id);
+  return isRepeated || isAutomaticKeepAlive(callIndex, lease, call);
 }

@@ -1,10 +1,11 @@
 /** The page's part of the chart: chooses the member, request and watches at a frame, and adds what only the trace knows. */
 
 import { type Bytes, firstWhere } from '../../base/index.ts';
-import { isWorkloadCall, SECOND } from '../../sim/index.ts';
+import { SECOND } from '../../sim/index.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
 import { entryText, isLeaseExpiry, isLeaseRevoke } from '../frame/entryTexts.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
+import { isAutomaticCall } from '../frame/keepAlives.ts';
 import { asSeenByClient, latestResult, resultOf } from '../results/selectResult.ts';
 import { timeOf } from '../results/staleness.ts';
 import { highestAppliedIndex, storeLagOf } from '../selectors/storeLag.ts';
@@ -90,7 +91,7 @@ export function withTraceFacts(frame: Frame, chart: StoreChartData, isQuestionOp
 /** The command that began or ended last; 0 = none, or a lease's expiry or the workload has changed the store since. */
 function latestCall(frame: Frame): number {
   const result = latestResult(frame);
-  const open = frame.calls.findLast((call) => call.state === 'open' && isCommand(frame, call));
+  const open = frame.calls.findLast((call) => call.state === 'open' && !isAutomaticCall(frame, call));
   const isOpenNewer =
     open !== undefined && (result === undefined || open.begunAt >= result.at || (open.kind !== 'watch' && open.id > result.call));
   if (isOpenNewer) return open.id;
@@ -118,11 +119,6 @@ function keepAliveAfter({ callIndex, lockSessions = [], time }: Frame, { client,
 
 function countUntil(results: readonly CommandResult[], time: number): number {
   return firstWhere(results.length, (i) => (results[i]?.at ?? 0) > time);
-}
-
-function isCommand({ callIndex }: Frame, { id }: CallFrame): boolean {
-  const type = callIndex.byCall.get(id)?.result.request ?? callIndex.log.open.get(id)?.request.type;
-  return !isWorkloadCall(id) && type !== 'leaseKeepAlive' && type !== 'watchProgress';
 }
 
 /** A cluster that replaces another uses its revisions again, so a call of one says nothing about the other's store. */

@@ -146,15 +146,18 @@ it('draws keep-alives while they continue, and lets them displace no command of 
   ask({ type: 'leaseGrant', id, ttl: 6 });
   ask(put('a', 'up', id));
   const time = run.kernel.now;
-  const renew = () => ask({ type: 'leaseKeepAlive', id });
+  const renew = () => ask({ type: 'leaseKeepAlive', id }, { ms: 2_100 });
   const [call] = [renew(), renew()];
   expect(chart()).toMatchObject({ request: { call }, leases: [{ renewals: 2 }] });
   expect(chart({ time })).toMatchObject({ request: { text: 'put a up --lease=277…001' }, leases: [{ renewals: 0 }] });
-  wait(3_000);
+  wait(1_000);
   expect(chart().request).toBeUndefined();
+  renew();
   ask({ type: 'txn', compare: [], success: [put('b', 'x'), get('a')], failure: [get('b')] }, { client: 2 });
   renew();
   expect(chart().request?.branches).toEqual({ success: 'put b x, get a', failure: 'get b' });
+  const waiting = ask({ type: 'leaseKeepAlive', id }, { client: 2, ms: 1 });
+  expect(chart().request).toMatchObject({ call: waiting, state: 'waiting' });
 });
 
 it('draws a call of the workload only if it is selected', () => {
