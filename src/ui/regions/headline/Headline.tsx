@@ -10,6 +10,7 @@ import type { Mark } from '../../../workers/index.ts';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
+import { estimateTextWidth } from '../../core/format/estimateTextWidth.ts';
 import {
   hasVisibleFrame,
   PHONE,
@@ -49,6 +50,9 @@ const LazyRecoveryNotice = lazyComponent(
 
 /** The start of the fade-in. It is already readable, in case the animation chunk fails to load. */
 const FADE_FROM = { opacity: 0.3, y: 4 };
+
+/** A result of more characters may not fit two lines of a phone. */
+const LONG_RESULT = 75;
 
 /** The reasons that give a command's result or say why it waits. The others describe the mechanism, and go with the quorum card. */
 const OUTCOMES: readonly Explanation['why']['type'][] = [
@@ -148,7 +152,12 @@ export function Headline({ isColumn = false }: { readonly isColumn?: boolean }) 
         )}
       </>
     ) : (
-      <div className={styles.summary} data-summary data-large-result={isResultLarge || undefined}>
+      <div
+        className={styles.summary}
+        data-summary
+        data-large-result={isResultLarge || undefined}
+        data-long-result={(outcome?.isHealthy && estimateTextWidth(why) > LONG_RESULT) || undefined}
+      >
         <div className={hasSentences ? styles.text : `${styles.text} ${styles.placeholder}`}>
           <div>
             {showsDefault && drawn.panels && <WhyButton explanation={explanation} />}
