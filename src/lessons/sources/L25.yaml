@@ -12,34 +12,34 @@ steps:
     until: leader() == n1 && all(n => applied(n) >= 1) && now() >= 1.3s
   - expect: all(n => keys(n, '') == 0)
   - say:
-      en: "A shop’s *load balancer* sends each visitor to a web server, web1 or web2. Which ones are running?"
-      zh: "网店的*负载均衡器*把访客分给 Web 服务器 web1 和 web2。它怎么知道哪台在运行？"
+      en: "A shop’s *load balancer* sends visitors to the web servers web1 and web2, so it must know which are running."
+      zh: "网店的*负载均衡器*把访客分给 Web 服务器 web1 和 web2，所以得知道哪台在运行。"
     of: stage
     draw: [links, roles, clients]
     button: {en: "Start web1", zh: "启动 web1"}
-  - do: [lease1 = web1@n1$ lease grant 10, wait 100ms]
+  - do: [lease1 = web1@n3$ lease grant 10, wait 100ms]
   - expect: ok(lease1) && all(n => leases(n) == 1)
   - say:
       en: "First, web1 asks etcd for a *lease*: a countdown with a time to live (*TTL*) of 10 seconds."
       zh: "web1 先向 etcd 申请一个*租约*（lease）：这是一个倒计时，有效期（*TTL*）为 10 秒。"
     show: store
     button: {en: "Put web1’s address", zh: "写入 web1 的地址"}
-  - do: ["first = web1@n1$ put /services/web/1 10.0.0.1:80 --lease=$lease1", wait 100ms]
+  - do: ["first = web1@n3$ put /services/web/1 10.0.0.1:80 --lease=$lease1", wait 100ms]
   - expect: ok(first) && kv(n1, '/services/web/1') == '10.0.0.1:80' && leaseOf(n1, '/services/web/1')
   - say:
       en: "web1 *registers*: it puts its address in a key that lasts only as long as the lease."
       zh: "web1 把自己的地址写入一个 key，这叫*注册*。这个 key 绑定了租约，到期就会被删除。"
     show: {view: store, command: first}
     button: {en: "Keep the lease alive", zh: "让 web1 定期续约"}
-  - do: [wait 2s, renew1 = web1@n1$ lease keep-alive $lease1, wait 100ms]
+  - do: [wait 2s, renew1 = web1@n3$ lease keep-alive $lease1, wait 100ms]
   - expect: waits(renew1) && prints(renew1) != '' && rev(n1) == 2
   - say:
       en: "Every few seconds, web1 *renews* the lease with a *keep-alive* message, which restarts the countdown."
       zh: "web1 每隔几秒就*续约*（keep-alive）一次，让倒计时重新开始。"
     show: store
     button: {en: "Look up the servers", zh: "查询有哪些服务器"}
-  - do: [list = balancer@n3$ get /services/web/ --prefix, wait 100ms]
-  - expect: prints(list) == '/services/web/1 10.0.0.1:80' && rev(n3) == 2
+  - do: [list = balancer@n1$ get /services/web/ --prefix, wait 100ms]
+  - expect: prints(list) == '/services/web/1 10.0.0.1:80' && rev(n1) == 2
   - say:
       en: "At revision 2, the balancer reads (*gets*) all keys that begin with the *prefix* `/services/web/`, and finds web1."
       zh: "在 revision 2，负载均衡器*读取*（get）以 `/services/web/` 这个*前缀*开头的所有 key，找到了 web1。"
@@ -53,9 +53,14 @@ steps:
       - wait 100ms
   - expect: all(n => create(n, '/services/web/2') == 3) && leaseOf(n1, '/services/web/2') != leaseOf(n1, '/services/web/1')
   - say:
-      en: "web2 registers at revision 3, with its own lease, so the balancer’s list is already out of date."
-      zh: "web2 用自己的租约在 revision 3 注册，负载均衡器手里的列表这就过时了。"
+      en: "web2 registers at revision 3, with a lease of its own."
+      zh: "web2 也申请了自己的租约，在 revision 3 完成注册。"
     show: {view: store, command: second}
+  - expect: prints(list) == '/services/web/1 10.0.0.1:80' && keys(n1, '/services/web/') == 2
+  - say:
+      en: "A get answers only once, so the balancer’s list is already out of date: it lacks web2."
+      zh: "get 只返回一次结果，所以负载均衡器手里的列表已经过时：少了 web2。"
+    of: stage
   - ask:
       en: "Only now will the balancer watch the prefix, starting from revision 3. Which servers will the watch report?"
       zh: "负载均衡器现在才去 watch 这个前缀，并指定从 revision 3 开始。watch 会通知它哪些服务器？"
@@ -66,18 +71,23 @@ steps:
       - text: {en: "Only web2", zh: "只有 web2"}
         isRight: true
         why:
-          en: "etcd keeps past changes, and sends revision 3. Get, then watch from the next revision, and you miss nothing."
-          zh: "etcd 保留着修改历史，补发了 revision 3。先 get，再从下一个 revision 开始 watch，就不会遗漏。"
+          en: "etcd keeps past changes, and sends that of revision 3 as an *event* (the dot)."
+          zh: "etcd 保留着修改历史，把 revision 3 的修改作为*事件*（圆点）补发给了它。"
       - text: {en: "web1 and web2", zh: "web1 和 web2"}
         why: {en: "web1 registered before revision 3.", zh: "web1 在 revision 3 之前就注册了。"}
   - do:
       - renew2 = web2@n2$ lease keep-alive $lease2
       - wait 100ms
-      - w = balancer@n3$ watch /services/web/ --prefix --rev=3
+      - w = balancer@n1$ watch /services/web/ --prefix --rev=3
       - wait 300ms
   - expect: prints(w) == 'PUT /services/web/2 10.0.0.2:80'
   - reveal:
     show: {view: store, command: w}
+  - expect: waits(w) && rev(n1) == 3
+  - say:
+      en: "The list is complete again: get, then watch from the next revision, and you miss nothing."
+      zh: "列表又完整了：先 get，再从下一个 revision 开始 watch，就不会有遗漏。"
+    of: stage
   - ask:
       en: "web1 is about to lose its network connection. When will the balancer be told?"
       zh: "web1 马上要断网了。负载均衡器什么时候会得到通知？"
@@ -104,30 +114,30 @@ steps:
   - expect: all(n => keys(n, '/services/web/') == 1 && leases(n) == 1)
   - reveal:
     show: {view: store, command: w}
-  - expect: kv(n3, '/services/web/2') == '10.0.0.2:80' && waits(renew2)
+  - expect: kv(n1, '/services/web/2') == '10.0.0.2:80' && waits(renew2)
   - say:
       en: "The balancer now lists only web2, and nobody edited its list by hand: this is *service discovery*."
       zh: "列表里只剩 web2，全程不用人工修改，这就是*服务发现*。"
     of: stage
 
-  - scene: {uneven: {1-3: 0.04}}
+  - scene: {uneven: {1-2: 0.04}}
   - *ready
-  - do: [ten = you@n1$ put /config/shop/discount 10%, wait 200ms]
-  - expect: ok(ten) && mod(n1, '/config/shop/discount') == 2 && !leaseOf(n1, '/config/shop/discount')
+  - do: [ten = you@n1$ put /config/discount 10%, wait 200ms]
+  - expect: ok(ten) && mod(n1, '/config/discount') == 2 && !leaseOf(n1, '/config/discount')
   - say:
-      en: "On a new cluster, you store a setting, the shop’s discount. It has no lease, so it stays."
-      zh: "换一个新集群，你写入一项配置：网店的优惠幅度。它没有绑定租约，会一直保留。"
+      en: "On a new cluster, you put a setting, the shop’s discount, without a lease so that it stays."
+      zh: "换一个新集群，你写入一项配置（网店的优惠幅度），不绑定租约，让它一直保留。"
     show: {view: store, command: ten}
     id: configuration
     button: {en: "Start both web servers", zh: "启动两台 Web 服务器"}
   - do:
-      - get1 = web1@n2$ get /config/shop/discount
-      - get2 = web2@n3$ get /config/shop/discount
+      - get1 = web1@n3$ get /config/discount
+      - get2 = web2@n2$ get /config/discount
       - wait 200ms
-      - watch1 = web1@n2$ watch /config/shop/discount --rev=3
-      - watch2 = web2@n3$ watch /config/shop/discount --rev=3
+      - watch1 = web1@n3$ watch /config/discount --rev=3
+      - watch2 = web2@n2$ watch /config/discount --rev=3
       - wait 200ms
-  - expect: prints(get1) == '/config/shop/discount 10%' && prints(get2) == prints(get1) && waits(watch1) && waits(watch2)
+  - expect: prints(get1) == '/config/discount 10%' && prints(get2) == prints(get1) && waits(watch1) && waits(watch2)
   - say:
       en: "Each web server does what the balancer did: it gets the key, then watches from the next revision."
       zh: "两台 Web 服务器的做法和负载均衡器一样：先 get，再从下一个 revision 开始 watch。"
@@ -146,10 +156,10 @@ steps:
         why: {en: "OK means that a majority of etcd’s members has saved the write.", zh: "OK 只表示 etcd 的多数派节点已保存这次写入。"}
       - text: {en: "No, they must be restarted first", zh: "不会，要重启后才知道"}
         why: {en: "Their watches tell them while they run.", zh: "有了 watch，运行中就能收到通知。"}
-  - do: change = you@n1$ put /config/shop/discount 25%
+  - do: change = you@n1$ put /config/discount 25%
   - until: ok(change) && prints(watch1) != ''
   - do: wait 2ms
-  - expect: prints(watch1) == 'PUT /config/shop/discount 25%' && prints(watch2) == ''
+  - expect: prints(watch1) == 'PUT /config/discount 25%' && prints(watch2) == ''
   - reveal:
     of: stage
   - do: wait 100ms

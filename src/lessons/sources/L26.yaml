@@ -4,6 +4,7 @@
 #
 # Simplified, besides what the captions say:
 # - Every API server has a watch cache, and may use any member. Status updates and compact_rev_key are left out.
+# - A real update also gets the key in its failure branch.
 # - An API server that already knows that a resourceVersion is stale answers 409 without a txn. A patch that names none is retried.
 title: {en: "How Kubernetes uses etcd", zh: "Kubernetes 如何使用 etcd"}
 chapter: 5
@@ -23,8 +24,8 @@ steps:
     of: stage
     draw: [links, roles]
   - say:
-      en: "Only its *API servers*, api1 and api2, talk to etcd. We simulate their requests, not Kubernetes itself."
-      zh: "只有它的 *API Server*（api1 和 api2）直接访问 etcd。这里只模拟它们的请求，不模拟 Kubernetes 本身。"
+      en: "Only its *API servers*, api1 and api2, talk to etcd; we simulate their requests, not Kubernetes itself."
+      zh: "只有它的 *API Server*（api1 和 api2）直接访问 etcd；这里只模拟它们的请求，不模拟 Kubernetes 本身。"
     of: stage
     draw: [+clients]
     button: {en: "Create the pod web-0", zh: "创建 Pod web-0"}
@@ -32,7 +33,7 @@ steps:
       created = api1@n1$ txn <<EOF
       mod("/registry/pods/default/web-0") = "0"
 
-      put /registry/pods/default/web-0 nginx:1.27
+      put /registry/pods/default/web-0 shop:v1
 
 
       EOF
@@ -42,10 +43,12 @@ steps:
       en: "Each *object*, such as this pod, is one key under `/registry/`, created by a txn: “if absent, put.”"
       zh: "每个*对象*（比如这个 Pod）都是 `/registry/` 下的一个 key，由事务创建：“不存在才写入。”"
     show: {view: store, command: created}
-  - expect: kv(n1, '/registry/pods/default/web-0') == 'nginx:1.27'
+    button: {en: "Read the pod", zh: "读取这个 Pod"}
+  - do: [read = api1@n1$ get /registry/pods/default/web-0, wait 100ms]
+  - expect: prints(read) == '/registry/pods/default/web-0 shop:v1'
   - say:
-      en: "A real value describes the whole pod, in binary; ours only names its program, `nginx:1.27`."
-      zh: "真实的值是整个 Pod 的二进制描述，这里简化为它要运行的程序 `nginx:1.27`。"
+      en: "A real value describes the whole pod, in binary; ours only names its program, `shop:v1`."
+      zh: "真实的值是整个 Pod 的二进制描述，这里简化为它要运行的程序 `shop:v1`。"
     show: store
   - expect: all(n => mod(n, '/registry/pods/default/web-0') == 2)
   - say:
@@ -58,7 +61,7 @@ steps:
       - wait 100ms
       - w = api2@n2$ watch /registry/pods/ --prefix --rev=3
       - wait 100ms
-  - expect: prints(list) == '/registry/pods/default/web-0 nginx:1.27' && rev(n2) == 2 && waits(w) && prints(w) == ''
+  - expect: prints(list) == '/registry/pods/default/web-0 shop:v1' && rev(n2) == 2 && waits(w) && prints(w) == ''
   - say:
       en: "api2 gets (*lists*) all pods, then watches from revision 3 to keep its copy, the *watch cache*, current."
       zh: "api2 先读取（*list*）所有 Pod，再从 revision 3 开始 watch，持续更新自己的缓存（*watch cache*）。"
@@ -69,9 +72,8 @@ steps:
       bound = api1@n1$ txn <<EOF
       mod("/registry/pods/default/web-0") = "2"
 
-      put /registry/pods/default/web-0 nginx:1.27,host1
+      put /registry/pods/default/web-0 shop:v1,host1
 
-      get /registry/pods/default/web-0
 
       EOF
       wait 100ms
@@ -80,15 +82,15 @@ steps:
       en: "Kubernetes’ *scheduler* picks the machine host1, and api1 records that: “if mod_revision is still 2, put.”"
       zh: "Kubernetes 的*调度器*选中了机器 host1，由 api1 写入：“如果 mod_revision 仍是 2，就写入。”"
     show: {view: store, command: bound}
-  - expect: prints(w) == 'PUT /registry/pods/default/web-0 nginx:1.27,host1'
+  - expect: prints(w) == 'PUT /registry/pods/default/web-0 shop:v1,host1'
   - say:
-      en: "api2 receives the event. In Kubernetes it would pass it on to host1, which would start the pod."
+      en: "api2 receives the event, and in real Kubernetes passes it on to host1, which starts the pod."
       zh: "api2 收到了事件。在真实的 Kubernetes 里，它会转发给 host1，由 host1 启动这个 Pod。"
     show: {view: store, command: w}
   - ask:
-      en: "You read the pod earlier, at resourceVersion 2, and now save it with `nginx:1.28`. What happens?"
-      zh: "你先前读到的 Pod 还是 resourceVersion 2，现在把它改成 `nginx:1.28` 并保存。结果会怎样？"
-    show: store
+      en: "You read the pod earlier, at resourceVersion 2, and now save it with `shop:v2`. What happens?"
+      zh: "你先前读到的 Pod 还是 resourceVersion 2，现在把它改成 `shop:v2` 并保存。结果会怎样？"
+    show: {view: store, command: w}
     answers:
       - text: {en: "It overwrites the scheduler’s change", zh: "覆盖调度器的修改"}
         why: {en: "A plain put would, and host1 would be lost.", zh: "普通的 put 才会这样，host1 就丢了。"}
@@ -103,13 +105,12 @@ steps:
       stale = api1@n1$ txn <<EOF
       mod("/registry/pods/default/web-0") = "2"
 
-      put /registry/pods/default/web-0 nginx:1.28
+      put /registry/pods/default/web-0 shop:v2
 
-      get /registry/pods/default/web-0
 
       EOF
       wait 100ms
-  - expect: prints(stale) == 'FAILURE /registry/pods/default/web-0 nginx:1.27,host1' && all(n => rev(n) == 3)
+  - expect: prints(stale) == 'FAILURE' && all(n => rev(n) == 3)
   - reveal:
     show: {view: store, command: stale}
     button: {en: "Read again, and retry", zh: "重新读取后再试"}
@@ -119,13 +120,12 @@ steps:
       redone = api1@n1$ txn <<EOF
       mod("/registry/pods/default/web-0") = "3"
 
-      put /registry/pods/default/web-0 nginx:1.28,host1
+      put /registry/pods/default/web-0 shop:v2,host1
 
-      get /registry/pods/default/web-0
 
       EOF
       wait 100ms
-  - expect: prints(redone) == 'SUCCESS OK' && all(n => kv(n, '/registry/pods/default/web-0') == 'nginx:1.28,host1')
+  - expect: prints(redone) == 'SUCCESS OK' && all(n => kv(n, '/registry/pods/default/web-0') == 'shop:v2,host1')
   - say:
       en: "You redo your edit on resourceVersion 3, so both changes survive, without any lock."
       zh: "你基于 resourceVersion 3 重新修改，不用加锁，两次修改就都保住了。"
@@ -146,13 +146,12 @@ steps:
 
       put /registry/pods/default/redis-0 redis:7,host2
 
-      get /registry/pods/default/redis-0
 
       EOF
       wait 100ms
   - expect:
       - all(n => create(n, '/registry/pods/default/redis-0') == 5 && rev(n) == 6)
-      - prints(w) == 'PUT /registry/pods/default/web-0 nginx:1.27,host1 PUT /registry/pods/default/web-0 nginx:1.28,host1'
+      - prints(w) == 'PUT /registry/pods/default/web-0 shop:v1,host1 PUT /registry/pods/default/web-0 shop:v2,host1'
   - say:
       en: "While api2 is cut off, it misses revisions 5 and 6, which create and schedule the pod redis-0."
       zh: "api2 断连期间错过了 revision 5 和 6：新 Pod redis-0 的创建和调度。"
@@ -174,8 +173,8 @@ steps:
   - do: [discard = api1@n1$ compaction 6, wait 100ms]
   - expect: ok(discard) && all(n => compacted(n) == 6 && keys(n, '/registry/pods/') == 2)
   - say:
-      en: "The hatched history is gone, but both pods stay. (Real API servers keep at least five minutes by default.)"
-      zh: "斜线部分的历史没有了，两个 Pod 都还在。（真实的 API Server 默认至少保留 5 分钟的历史。）"
+      en: "The hatched history is gone, but both pods stay (Kubernetes normally keeps the last five minutes)."
+      zh: "斜线部分的历史没有了，两个 Pod 都还在（真实的 Kubernetes 默认会保留最近 5 分钟）。"
     show: {view: store, command: discard}
     button: {en: "Reconnect api2", zh: "恢复 api2 的连接"}
   - do: rejoin client api2
@@ -191,7 +190,7 @@ steps:
       - again = api2@n2$ watch /registry/pods/ --prefix --rev=7
       - wait 100ms
   - expect:
-      - prints(relist) == '/registry/pods/default/redis-0 redis:7,host2 /registry/pods/default/web-0 nginx:1.28,host1'
+      - prints(relist) == '/registry/pods/default/redis-0 redis:7,host2 /registry/pods/default/web-0 shop:v2,host1'
       - rev(n2) == 6 && waits(again)
   - say:
       en: "So api2 *relists*: it gets both pods at revision 6, and watches from 7."
@@ -224,7 +223,7 @@ steps:
       stuck = api2@n2$ txn <<EOF
       mod("/registry/pods/default/web-1") = "0"
 
-      put /registry/pods/default/web-1 nginx:1.28
+      put /registry/pods/default/web-1 shop:v2
 
 
       EOF
@@ -233,6 +232,23 @@ steps:
   - say:
       en: "But writes time out: until etcd has a majority again, Kubernetes cannot add, change or replace a pod."
       zh: "但写入会超时：在 etcd 恢复多数派之前，Kubernetes 无法新建、修改或替换任何 Pod。"
+    of: stage
+    button: {en: "Restart n1, and retry", zh: "重启 n1 后再试"}
+  - do: start n1
+  - until: leader() && all(n => applied(n) == last(leader()))
+  - do: |
+      retry = api2@n2$ txn <<EOF
+      mod("/registry/pods/default/web-1") = "0"
+
+      put /registry/pods/default/web-1 shop:v2
+
+
+      EOF
+      wait 100ms
+  - expect: prints(retry) == 'SUCCESS OK' && all(n => keys(n, '/registry/pods/') == 3)
+  - say:
+      en: "With two of three members running, the txn succeeds, and Kubernetes can create pods again."
+      zh: "3 个节点有 2 个在运行，事务成功，Kubernetes 又能创建 Pod 了。"
     of: stage
 challenge:
   text:
@@ -251,6 +267,8 @@ challenge:
         - n1$ put /registry/deployments/default/web replicas=7
         - wait 100ms
         - n1$ put /registry/pods/default/redis-0 redis:7
+        - wait 100ms
+        - n1$ get /registry/deployments/default/web
         - wait 100ms
     # Neither its version nor the store's revision equals the key's mod_revision.
     - expect: mod(n1, '/registry/deployments/default/web') == 3 && rev(n1) == 4 && applied(n1) == 4
