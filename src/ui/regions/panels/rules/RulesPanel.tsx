@@ -8,7 +8,7 @@ import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import { useActivity, useFrame, usePanels, useRun, useWorkbench } from '../../../core/hooks.ts';
 import { useShownSwitches } from '../../../core/useShownSwitches.ts';
-import { useBox } from '../../stage/useLayout.ts';
+import { useBox } from '../../stage/geometry/useBox.ts';
 import { useMemberName } from '../inspector/parts/useInspectorTexts.ts';
 import { usePanelMember } from '../shared/MemberSelect.tsx';
 import { Panel } from '../shared/Panel.tsx';

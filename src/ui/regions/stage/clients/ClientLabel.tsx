@@ -2,6 +2,7 @@
 import { createContext, memo, type ReactNode, useCallback, useContext, useMemo } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
 import type { Frame } from '../../../../view/index.ts';
+import { AnimatedChange } from '../../../components/AnimatedChange.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useFrame, useRun } from '../../../core/hooks.ts';
@@ -9,7 +10,6 @@ import { useIsQuestionOpen } from '../../annotations/useHideExplanation.ts';
 import { maximizeButtonRect } from '../geometry/labelPlacer.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { type FaultLabelsProps, usePlacedFaultLabels } from '../links/FaultLabels.tsx';
-import { AnimatedChange } from '../members/AnimatedChange.tsx';
 import { Card, CardLines } from './Card.tsx';
 import { type ClientCard, placeClientCards } from './clientCards.ts';
 import { clientViews } from './clientViews.ts';

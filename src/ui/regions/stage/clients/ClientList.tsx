@@ -3,7 +3,7 @@ import { useRef } from 'react';
 import { useMessages } from '../../../core/appContext.tsx';
 import { EDGE } from '../geometry/labelPlacer.ts';
 import type { StageLayout } from '../geometry/layout.ts';
-import { useBox } from '../useLayout.ts';
+import { useBox } from '../geometry/useBox.ts';
 import styles from './Card.module.css';
 import { Card, CardLines } from './Card.tsx';
 import type { ClientCard } from './clientCards.ts';

@@ -1,13 +1,13 @@
 /** One interactive member on the stage, with its label. Shape shows the role and hue shows the term. */
 
 import { type KeyboardEvent, memo, type Ref } from 'react';
+import { AnimatedChange } from '../../../components/AnimatedChange.tsx';
 import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
 import { hasTermInside } from '../geometry/memberBounds.ts';
 import type { Rect } from '../geometry/primitives.ts';
 import { round } from '../geometry/svgPaths.ts';
-import { AnimatedChange } from './AnimatedChange.tsx';
 import { LeaderMark, Name } from './LeaderMarkAndName.tsx';
 import { MemberLabel } from './MemberLabel.tsx';
 import styles from './MemberNode.module.css';

@@ -1,10 +1,10 @@
 /** The term or the revision inside a member, below its name. The number is a text of its own, so that it can roll. */
 import { memo } from 'react';
+import { AnimatedChange } from '../../../components/AnimatedChange.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
 import type { StageLayout } from '../geometry/layout.ts';
 import { round } from '../geometry/svgPaths.ts';
 import { fits, tightWidth } from '../geometry/textWidth.ts';
-import { AnimatedChange } from './AnimatedChange.tsx';
 import { termLine } from './LeaderMarkAndName.tsx';
 import styles from './MemberNode.module.css';
 
