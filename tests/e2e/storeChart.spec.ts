@@ -90,6 +90,13 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
     await expect(chart.locator('[data-request]')).toContainText('get zone');
   });
 
+  await test.step('a new value of 30 characters is whole', async () => {
+    const value = 'registry.k8s.io/redis:7.4-slim';
+    await runLine(page, `put ${JOBS[1]} ${value}`);
+    await expect(grid.getByText(value)).toBeVisible();
+    await expect.poll(() => unreadableTexts(chart, 16)).toEqual([]);
+  });
+
   await test.step('the keys stay whole on a phone', async () => {
     await runLine(page, 'get /cron/jobs/ --prefix');
     await page.setViewportSize({ width: 390, height: 664 });

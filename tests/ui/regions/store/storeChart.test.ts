@@ -76,6 +76,11 @@ describe('real keys', () => {
     expect(printed.size).toBe(15);
   });
 
+  it('stay whole if they are few and short', () => {
+    const keys = ['/cron/jobs/job1', '/cron/jobs/job2'];
+    expect(layoutChart(startWith(keys).chart(), SPACE).rows.map(({ name }) => name)).toEqual(keys);
+  });
+
   it('leave a column narrow if none of them changed in it', () => {
     const { widths } = layoutChart(startRun().chart({ firstRow: 0, rows: 2 }), SPACE);
     expect(widths.map((width) => Number(width > 3)).join('')).toBe('110000001');

@@ -8,6 +8,8 @@ import styles from './ChartFooter.module.css';
 import { compareText, describeFound, describeOutcome, describeSource, joinParts } from './chartTexts.ts';
 
 const MAX_CHARS = 80;
+/** Up to this width in em, a result stands below its command. */
+const MAX_STACKED_WIDTH = 36;
 const MAX_COMPARES = 2;
 
 interface RequestLabelProps {
@@ -15,11 +17,13 @@ interface RequestLabelProps {
   readonly store: StoreChartData;
   /** The line's position, as a share of the chart's width. Dividing the free space in that ratio puts a label of any width under it. */
   readonly share: number;
+  /** The chart's width, em. */
+  readonly width: number;
   readonly sender: string | undefined;
   readonly nameOf: (member: number) => string;
 }
 
-export function RequestLabel({ request, store, share, sender, nameOf }: RequestLabelProps) {
+export function RequestLabel({ request, store, share, width, sender, nameOf }: RequestLabelProps) {
   const messages = useMessages();
   const { storeDetails } = useDrawn();
   const { state, compares } = request;
@@ -31,7 +35,12 @@ export function RequestLabel({ request, store, share, sender, nameOf }: RequestL
   return (
     <div className={styles.requestRow}>
       <i style={{ flexGrow: share }} />
-      <div className={styles.request} data-request={state} data-compares={shown.length > 0 || undefined}>
+      <div
+        className={styles.request}
+        data-request={state}
+        data-stacked={width <= MAX_STACKED_WIDTH || undefined}
+        data-compares={shown.length > 0 || undefined}
+      >
         {shown.map((compare, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a txn may repeat a compare
           <p key={at}>

@@ -125,6 +125,7 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
             request={request}
             store={layout.data}
             sender={props.sender}
+            width={space.width}
             share={(columnCentre(layout, marked) ?? 0) / space.width}
             nameOf={nameOf}
           />

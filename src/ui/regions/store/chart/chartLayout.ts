@@ -127,11 +127,12 @@ function emptyRanges(data: StoreChartData): readonly RowRange[] {
 /** Crops the rows until they fit with their prefixes, and then the columns until they fit with their labels. */
 export function layoutChart(queried: StoreChartData, space: ChartSpace): StoreChartLayout {
   const keyChars = charsIn(Math.max(MIN_KEY_WIDTH, space.width * KEY_SHARE.max));
-  const labels = new Map(queried.rows.map((row) => [row.bytes, keyLabel(row, keyChars)]));
+  const hasFewKeys = queried.rowCount <= MAX_TWO_LINE_KEYS;
+  const labels = new Map(queried.rows.map((row) => [row.bytes, keyLabel(row, keyChars, hasFewKeys)]));
   const stack = (data: StoreChartData, rowHeight: number) => stackBands(data, labels, rowHeight, space.width);
   const roomPerRow = (data: StoreChartData) =>
     (space.height - RULER_HEIGHT - STRIP_HEIGHT - stack(data, 0).height) / Math.max(1, data.rows.length);
-  const isOneLine = queried.rowCount > MAX_TWO_LINE_KEYS || roomPerRow(queried) < ROW_HEIGHT.min;
+  const isOneLine = !hasFewKeys || roomPerRow(queried) < ROW_HEIGHT.min;
   const { min, max } = isOneLine ? ONE_LINE_HEIGHT : ROW_HEIGHT;
   const minHeight = Math.max(min, space.minRowHeight ?? 0);
   let withRows = queried;

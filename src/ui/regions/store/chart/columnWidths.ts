@@ -7,7 +7,7 @@ export const BAR_PADDING = 1;
 /** Other revisions leave the window for a value of up to this many characters. */
 const MAX_REQUIRED_CHARS = 40;
 /** The shortest useful text and the whole text: of a lease's client and countdown, and of a place in a lock's queue. */
-const LEASE_WIDTH = { required: 9, whole: 17 };
+const LEASE_WIDTH = { required: 11.1, whole: 21 };
 const LOCK_WIDTH = { required: 8.5, whole: 15 };
 const LANE_LABEL_WIDTH = 6.5;
 const CHAR_WIDTHS: readonly (readonly [RegExp, number])[] = [
@@ -55,6 +55,7 @@ export function columnWidths(data: StoreChartData, available: number, isOneLine:
 
   if (compactRevision > first) widen(first, compactRevision, COLUMN_WIDTH.changed);
   for (const { bar, from } of labels) widen(from, bar.to, Math.max(COLUMN_WIDTH.changed, requiredWidth(bar, isOneLine)));
+  for (const { bar, from } of labels) widen(from, bar.to, labelWidth(bar.value) + BAR_PADDING, spare());
   for (const { bar, from } of labels) widen(from, bar.to, wholeWidth(bar, isOneLine), spare());
   // The lanes label their events, and the revision at which they met a compaction.
   const onLanes = data.watches.flatMap(({ events, unknownFrom, end: cause }) => [
@@ -75,8 +76,9 @@ function requiredWidth({ kind, value, isCurrent, emphasis, lease, lock }: StoreB
   if (kind !== 'value') return isOneLine && kind !== 'deleted' ? 8 : 0;
   if (!isCurrent && emphasis === undefined) return 0;
   if (lock !== undefined) return isOneLine ? LOCK_WIDTH.required : 0;
-  const countdown = isOneLine && isCurrent && lease !== '' ? LEASE_WIDTH.required : 0;
-  return labelWidth(value.slice(0, MAX_REQUIRED_CHARS)) + BAR_PADDING + countdown;
+  const title = labelWidth(value.slice(0, MAX_REQUIRED_CHARS)) + BAR_PADDING;
+  const detail = isCurrent && lease !== '' ? LEASE_WIDTH.required : 0;
+  return isOneLine ? title + detail : Math.max(title, detail);
 }
 
 function wholeWidth({ value, isCurrent, lease, lock }: StoreBar, isOneLine: boolean): number {

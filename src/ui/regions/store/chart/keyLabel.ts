@@ -5,6 +5,8 @@ import { keyEnds, textWidth } from '../../log/cellText.ts';
 
 /** A shorter prefix, such as `/app/`, saves too little to take a line. In characters. */
 const MIN_PREFIX_WIDTH = 7;
+/** Such keys fit the narrowest column, so a few of them are easier to read whole. */
+const SHORT_KEY_WIDTH = 15;
 
 export interface KeyLabel {
   readonly prefix: string;
@@ -12,7 +14,12 @@ export interface KeyLabel {
 }
 
 /** @param maxWidth of the name, in characters of a monospaced font */
-export function keyLabel({ key, sharedPrefix, longestSibling, neighbours }: StoreRow, maxWidth: number): KeyLabel {
+export function keyLabel(
+  { key, sharedPrefix, longestSibling, neighbours }: StoreRow,
+  maxWidth: number,
+  hasFewKeys = false,
+): KeyLabel {
+  if (hasFewKeys && monoWidth(longestSibling) <= SHORT_KEY_WIDTH) return { prefix: '', name: key };
   const shared = monoWidth(sharedPrefix) < MIN_PREFIX_WIDTH ? '' : sharedPrefix;
   const prefix = monoWidth(shortenLeaseId(longestSibling).slice(shared.length)) > maxWidth ? slashPrefix(key) : shared;
   const nameOf = (whole: string) => keyEnds(shortenLeaseId(whole).slice(prefix.length), maxWidth);
