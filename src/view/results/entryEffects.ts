@@ -6,7 +6,7 @@ import { entryText } from '../frame/entryTexts.ts';
 import type { Frame } from '../frame/frame.ts';
 import type { EntryText } from '../frame/logTypes.ts';
 import { finalFateOf } from '../selectors/entryFate.ts';
-import { timeOf } from './staleness.ts';
+import { commitTimeOf, timeOf } from './staleness.ts';
 
 /** Like `finalFateOf`. A forced new cluster reuses terms and indexes, so its log says nothing about a later entry of the old one. */
 export function settledFateOf(frame: Frame, { term, index, call }: EntryText): 'committed' | 'lost' | undefined {
@@ -27,7 +27,7 @@ export function tookEffectBefore(frame: Frame, entry: EntryRecord, { result, gen
 /** Whether an entry was committed before a call began, and the member that responded had not applied it. */
 export function isMissedBy(frame: Frame, entry: EntryRecord, { result, generation, applied }: EndedCall): boolean {
   if (applied === undefined || entry.index <= applied || (entry.generation ?? 0) !== generation) return false;
-  const committedAt = timeOf(frame.callIndex.log.committedAt, generation, entry.index);
+  const committedAt = commitTimeOf(frame.callIndex.log, generation, entry.index);
   return committedAt < result.begunAt && settledFateOf(frame, entry) === 'committed';
 }
 

@@ -2,7 +2,7 @@
 import { type Chunks, chunkAt } from '../../base/index.ts';
 import { rangeContains } from '../../engine/kv/index.ts';
 import { tablesOf } from '../fold/logTables.ts';
-import type { CallIndex, EndedCall } from '../frame/callIndex.ts';
+import type { CallIndex, CallLog, EndedCall } from '../frame/callIndex.ts';
 import type { MissedChange } from '../frame/commandResult.ts';
 import { shortKey } from '../frame/keyChanges.ts';
 
@@ -16,14 +16,18 @@ export function missedChange({ log, tables }: CallIndex, call: EndedCall, time: 
   const { revisions, changesAt } = tablesOf(tables, generation);
   for (let revision = searchedTo.get(call) ?? result.revision + 1; ; revision++) {
     const index = revisions.get(revision);
-    const isMissed =
-      timeOf(log.committedAt, generation, index) < result.begunAt && timeOf(log.appliedAt, generation, index) <= time;
+    const isMissed = commitTimeOf(log, generation, index) < result.begunAt && timeOf(log.appliedAt, generation, index) <= time;
     const changes = isMissed ? changesAt.get(index ?? 0) : undefined;
     const change = changes?.find(({ key, bytes = key }) => reads.some((range) => rangeContains(range, bytes)));
     if (isMissed && change === undefined) continue;
     searchedTo.set(call, revision);
     return change && { key: shortKey(change.key), revision };
   }
+}
+
+/** A forced new cluster applies the entries that it keeps at boot, but reports no commit until it has a leader. */
+export function commitTimeOf({ committedAt, appliedAt }: CallLog, generation: number, index: number | undefined): number {
+  return Math.min(timeOf(committedAt, generation, index), timeOf(appliedAt, generation, index));
 }
 
 /** Reads a table of the call log. Infinity: it has not happened. */

@@ -28,6 +28,7 @@ it.each([
   [837, 'a put is answered before its entry is committed'],
   [991065, 'wipes have lost a committed write that a get then misses'],
   [991088, 'keep-alives are answered on a stream that has failed'],
+  [992141, 'a get begins before a forced new cluster has a leader'],
 ])('no result is false in seed %i, where %s', (seed) => {
   expect(checkResults(drawPlan(seed)).falseResults).toEqual([]);
 });
