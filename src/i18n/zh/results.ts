@@ -17,7 +17,7 @@ function describeNote(result: CommandResult, member: string): string {
   if (result.type === 'get' && result.missedCompaction !== undefined && result.stale === undefined)
     return `集群已压缩到 ${result.missedCompaction}，但 ${member} 当时还没应用。`;
   if ('detached' in result && result.detached !== undefined)
-    return `${result.type === 'put' ? '该 key' : result.detached.key} 已与租约 ${shortHex(result.detached.lease)} 解绑。`;
+    return `${result.type === 'put' ? '' : `${result.detached.key} `}已与租约 ${shortHex(result.detached.lease)} 解绑。`;
   if (result.type === 'leaseRemaining' && result.restartedIn !== undefined)
     return `任期 ${result.restartedIn} 的 Leader 当选后，TTL 已重新计时。`;
   return '';
