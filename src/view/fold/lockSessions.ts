@@ -6,6 +6,8 @@ import type { Fold } from './state.ts';
 
 /** Beyond this number the oldest is dropped, a released one if possible. */
 const MAX_SESSIONS = 64;
+/** How often the client library checks a session's deadline. */
+const POLL_INTERVAL = SECOND / 2;
 
 /** Returns the command that the call is part of, if any. */
 export function beginLockCall(fold: Fold, action: CallAction, time: number): CallFrame['partOf'] {
@@ -46,9 +48,10 @@ export function endLockCall(fold: Fold, call: CallFrame | undefined): void {
     if (each.key !== key || call.begunAt < (each.streamFailedAt ?? 0)) return each;
     if (call.state !== 'ok') return { ...each, streamFailedAt: call.endedAt };
     if (fold.faults.pausedClients.includes(call.client)) return each;
-    // A late response does not revive a session that the client has given up. A later request shows that it has not.
+    // A late response does not revive a session that the client has given up. A later request shows that it has not, until its next poll.
     const deadline = keepAliveDeadline(each);
-    return call.begunAt <= deadline && call.endedAt >= deadline ? each : { ...each, renewalCall: call.id, renewedAt: call.endedAt };
+    const validUntil = call.begunAt <= deadline ? deadline : call.begunAt + POLL_INTERVAL;
+    return call.endedAt >= validUntil ? each : { ...each, renewalCall: call.id, renewedAt: call.endedAt };
   });
 }
 

@@ -14,6 +14,7 @@ export interface EntryText {
   readonly call: number;
   /** See `EntryRecord`. */
   readonly leader?: number;
+  readonly generation?: number;
 }
 
 export interface LogTables {

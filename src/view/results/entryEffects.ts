@@ -8,6 +8,13 @@ import type { EntryText } from '../frame/logTypes.ts';
 import { finalFateOf } from '../selectors/entryFate.ts';
 import { commitTimeOf, timeOf } from './staleness.ts';
 
+/** A retried call can have entries in both an old and a forced new cluster. A response is about that of its member's cluster. */
+export function entryOf({ entryOfCall, callIndex }: Frame, { result, generation }: EndedCall): EntryText | undefined {
+  const latest = entryOfCall.get(result.call);
+  if (latest === undefined || result.type === 'failed' || (latest.generation ?? 0) === generation) return latest;
+  return [...tablesOf(callIndex.tables, generation).texts.values()].findLast(({ call }) => call === result.call);
+}
+
 /** Like `finalFateOf`. A forced new cluster reuses terms and indexes, so its log says nothing about a later entry of the old one. */
 export function settledFateOf(frame: Frame, { term, index, call }: EntryText): 'committed' | 'lost' | undefined {
   const isReused = index > (frame.newCluster?.index ?? index);

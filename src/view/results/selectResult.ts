@@ -10,7 +10,7 @@ import type { Frame } from '../frame/frame.ts';
 import { keyChanges } from '../frame/keyChanges.ts';
 import { finalFateOf } from '../selectors/entryFate.ts';
 import { blockingResultOf, expiryResults } from './blockingResults.ts';
-import { divergentTxns, isMissedBy, isOverwritten, settledFateOf, tookEffectBefore } from './entryEffects.ts';
+import { divergentTxns, entryOf, isMissedBy, isOverwritten, settledFateOf, tookEffectBefore } from './entryEffects.ts';
 import { detachedKey, missedLeaseChange, restartingTerm } from './leaseFacts.ts';
 import { missedChange, timeOf } from './staleness.ts';
 
@@ -80,7 +80,7 @@ function withLogFacts(frame: Frame, call: EndedCall, hasDiverged: boolean): Comm
   const appliedAt = (index: number | undefined) => timeOf(callIndex.log.appliedAt, generation, index);
   const isOneHistory = !hasDiverged && !isOverwritten(frame, call);
   const stale = () => (isOneHistory ? missedChange(callIndex, call, Math.max(frame.time, result.at)) : undefined);
-  const logged = frame.entryOfCall.get(result.call);
+  const logged = entryOf(frame, call);
   const entry = logged && { term: logged.term, index: logged.index };
   const written = entry && tables.revisionAt.get(entry.index);
   // With an unsafe switch, members can apply different entries at one index, and the tables have only one of them.

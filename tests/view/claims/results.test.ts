@@ -29,6 +29,8 @@ it.each([
   [991065, 'wipes have lost a committed write that a get then misses'],
   [991088, 'keep-alives are answered on a stream that has failed'],
   [992141, 'a get begins before a forced new cluster has a leader'],
+  [992953, 'a retried call has entries in an old and a forced new cluster'],
+  [992978, 'a keep-alive leaves just after the deadline, and is answered much later'],
 ])('no result is false in seed %i, where %s', (seed) => {
   expect(checkResults(drawPlan(seed)).falseResults).toEqual([]);
 });
