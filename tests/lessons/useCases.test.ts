@@ -3,23 +3,23 @@ import { describe, expect, it } from 'vitest';
 import { attemptChallenge, txn } from './attemptChallenge.ts';
 
 describe('registering a server', () => {
-  const PUT = 'put /services/web/1 10.0.0.1:80';
+  const PUT = 'put /services/shop/web1 10.0.0.1';
   const leased = (put: string, ttl = 300) => `etcdctl ${put} --lease=$(etcdctl lease grant ${ttl} | cut -d' ' -f2)`;
 
   it.each<[string, ...string[]]>([
     ['solved', leased(PUT, 5)],
     ['solved', PUT, leased(PUT)],
-    ['solved', leased('put /services/web/1 typo'), `${PUT} --ignore-lease`],
+    ['solved', leased('put /services/shop/web1 typo'), `${PUT} --ignore-lease`],
     ['unfinished: You have a lease', 'lease grant 300'],
     ['unfinished: This key has no lease', 'lease grant 300', PUT],
-    ['unfinished: This key has no lease', leased('put /services/web/1 typo'), PUT],
+    ['unfinished: This key has no lease', leased('put /services/shop/web1 typo'), PUT],
     ['unfinished: This key has no lease', PUT, `${PUT} --lease=$lease1`],
-    ['unfinished: web1 has neither', PUT, 'del /services/web/1'],
+    ['unfinished: web1 has neither', PUT, 'del /services/shop/web1'],
     ['unfinished: web1 has neither', `${PUT} --lease=$lease1`],
     ['unfinished: That is web2’s lease', `${PUT} --lease=$lease2`],
-    ['unfinished: The lease is right', leased('put /services/web/1 10.0.0.2:80')],
-    ['unfinished: You put another key', leased('put /services/web1 10.0.0.1:80')],
-    ['violated: You changed web2', 'del /services/web/2', `${PUT} --lease=$lease2`],
+    ['unfinished: The lease is right', leased('put /services/shop/web1 10.0.0.2')],
+    ['unfinished: You put another key', leased('put /services/web1 10.0.0.1')],
+    ['violated: You changed web2', 'del /services/shop/web2', `${PUT} --lease=$lease2`],
   ])('%#: %s after %s', async (expected, ...commands) => expect(await attemptChallenge('L25', commands)).toContain(expected));
 });
 

@@ -13,7 +13,7 @@ steps:
   - expect: all(n => keys(n, '') == 0)
   - say:
       en: "A shop’s *load balancer* sends visitors to the web servers web1 and web2, so it must know which are running."
-      zh: "网店的*负载均衡器*把访客分给 Web 服务器 web1 和 web2，所以得知道哪台在运行。"
+      zh: "网店的*负载均衡器*把访客分给 Web 服务器 web1 和 web2，所以需要知道哪台在运行。"
     of: stage
     draw: [links, roles, clients]
     button: {en: "Start web1", zh: "启动 web1"}
@@ -24,8 +24,8 @@ steps:
       zh: "web1 先向 etcd 申请一个*租约*（lease）：这是一个倒计时，有效期（*TTL*）为 10 秒。"
     show: store
     button: {en: "Put web1’s address", zh: "写入 web1 的地址"}
-  - do: ["first = web1@n3$ put /services/web/1 10.0.0.1:80 --lease=$lease1", wait 100ms]
-  - expect: ok(first) && kv(n1, '/services/web/1') == '10.0.0.1:80' && leaseOf(n1, '/services/web/1')
+  - do: ["first = web1@n3$ put /services/shop/web1 10.0.0.1 --lease=$lease1", wait 100ms]
+  - expect: ok(first) && kv(n1, '/services/shop/web1') == '10.0.0.1' && leaseOf(n1, '/services/shop/web1')
   - say:
       en: "web1 *registers*: it puts its address in a key that lasts only as long as the lease."
       zh: "web1 把自己的地址写入一个 key，这叫*注册*。这个 key 绑定了租约，到期就会被删除。"
@@ -38,56 +38,56 @@ steps:
       zh: "web1 每隔几秒就*续约*（keep-alive）一次，让倒计时重新开始。"
     show: store
     button: {en: "Look up the servers", zh: "查询有哪些服务器"}
-  - do: [list = balancer@n1$ get /services/web/ --prefix, wait 100ms]
-  - expect: prints(list) == '/services/web/1 10.0.0.1:80' && rev(n1) == 2
+  - do: [list = balancer@n1$ get /services/shop/ --prefix, wait 100ms]
+  - expect: prints(list) == '/services/shop/web1 10.0.0.1' && rev(n1) == 2
   - say:
-      en: "At revision 2, the balancer reads (*gets*) all keys that begin with the *prefix* `/services/web/`, and finds web1."
-      zh: "在 revision 2，负载均衡器*读取*（get）以 `/services/web/` 这个*前缀*开头的所有 key，找到了 web1。"
+      en: "At revision 2, the balancer reads (*gets*) all keys that begin with the *prefix* `/services/shop/`, and finds web1."
+      zh: "在 revision 2，负载均衡器*读取*（get）以 `/services/shop/` 这个*前缀*开头的所有 key，找到了 web1。"
     show: {view: store, command: list}
     draw: [+knownKeys]
     button: {en: "Start web2", zh: "启动 web2"}
   - do:
       - lease2 = web2@n2$ lease grant 10
       - wait 100ms
-      - second = web2@n2$ put /services/web/2 10.0.0.2:80 --lease=$lease2
+      - second = web2@n2$ put /services/shop/web2 10.0.0.2 --lease=$lease2
       - wait 100ms
-  - expect: all(n => create(n, '/services/web/2') == 3) && leaseOf(n1, '/services/web/2') != leaseOf(n1, '/services/web/1')
+  - expect: all(n => create(n, '/services/shop/web2') == 3) && leaseOf(n1, '/services/shop/web2') != leaseOf(n1, '/services/shop/web1')
   - say:
       en: "web2 registers at revision 3, with a lease of its own."
       zh: "web2 也申请了自己的租约，在 revision 3 完成注册。"
     show: {view: store, command: second}
-  - expect: prints(list) == '/services/web/1 10.0.0.1:80' && keys(n1, '/services/web/') == 2
+  - expect: prints(list) == '/services/shop/web1 10.0.0.1' && keys(n1, '/services/shop/') == 2
   - say:
       en: "A get answers only once, so the balancer’s list is already out of date: it lacks web2."
       zh: "get 只返回一次结果，所以负载均衡器手里的列表已经过时：少了 web2。"
-    of: stage
+    show: store
   - ask:
       en: "Only now will the balancer watch the prefix, starting from revision 3. Which servers will the watch report?"
-      zh: "负载均衡器现在才去 watch 这个前缀，并指定从 revision 3 开始。watch 会通知它哪些服务器？"
+      zh: "负载均衡器现在才去 watch 这个前缀，并指定从 revision 3 开始。它会收到哪些服务器的注册通知？"
     show: store
     answers:
-      - text: {en: "None: it is too late", zh: "都不通知：已经晚了"}
+      - text: {en: "None: it is too late", zh: "都收不到：已经晚了"}
         why: {en: "That happens only if the watch names no revision.", zh: "不指定 revision 才会漏掉 web2。"}
       - text: {en: "Only web2", zh: "只有 web2"}
         isRight: true
         why:
-          en: "etcd keeps past changes, and sends that of revision 3 as an *event* (the dot)."
-          zh: "etcd 保留着修改历史，把 revision 3 的修改作为*事件*（圆点）补发给了它。"
+          en: "etcd keeps past changes, and sends that of revision 3 as an event (the dot)."
+          zh: "etcd 保留着修改历史，把 revision 3 的修改作为事件（圆点）补发给了它。"
       - text: {en: "web1 and web2", zh: "web1 和 web2"}
         why: {en: "web1 registered before revision 3.", zh: "web1 在 revision 3 之前就注册了。"}
   - do:
       - renew2 = web2@n2$ lease keep-alive $lease2
       - wait 100ms
-      - w = balancer@n1$ watch /services/web/ --prefix --rev=3
+      - w = balancer@n1$ watch /services/shop/ --prefix --rev=3
       - wait 300ms
-  - expect: prints(w) == 'PUT /services/web/2 10.0.0.2:80'
+  - expect: prints(w) == 'PUT /services/shop/web2 10.0.0.2'
   - reveal:
     show: {view: store, command: w}
   - expect: waits(w) && rev(n1) == 3
   - say:
       en: "The list is complete again: get, then watch from the next revision, and you miss nothing."
       zh: "列表又完整了：先 get，再从下一个 revision 开始 watch，就不会有遗漏。"
-    of: stage
+    show: {view: store, command: w}
   - ask:
       en: "web1 is about to lose its network connection. When will the balancer be told?"
       zh: "web1 马上要断网了。负载均衡器什么时候会得到通知？"
@@ -103,22 +103,22 @@ steps:
           en: "web1’s lease ran out (expired), so etcd deleted its key, and the watch told the balancer."
           zh: "web1 的租约过期，etcd 删除了它的 key，watch 随即通知了负载均衡器。"
   - do: [isolate client web1, wait 6s]
-  - expect: all(n => keys(n, '/services/web/') == 2) && prints(w) == 'PUT /services/web/2 10.0.0.2:80'
+  - expect: all(n => keys(n, '/services/shop/') == 2) && prints(w) == 'PUT /services/shop/web2 10.0.0.2'
   - say:
       en: "web1 cannot renew its lease, but it stays on the balancer’s list while the countdown runs."
       zh: "web1 无法续约了，但倒计时还没走完，它仍留在负载均衡器的列表里。"
     show: store
-  - until: prints(w) == 'PUT /services/web/2 10.0.0.2:80 DELETE /services/web/1'
+  - until: prints(w) == 'PUT /services/shop/web2 10.0.0.2 DELETE /services/shop/web1'
     within: 5s
   - do: wait 50ms
-  - expect: all(n => keys(n, '/services/web/') == 1 && leases(n) == 1)
+  - expect: all(n => keys(n, '/services/shop/') == 1 && leases(n) == 1)
   - reveal:
     show: {view: store, command: w}
-  - expect: kv(n1, '/services/web/2') == '10.0.0.2:80' && waits(renew2)
+  - expect: kv(n1, '/services/shop/web2') == '10.0.0.2' && waits(renew2)
   - say:
       en: "The balancer now lists only web2, and nobody edited its list by hand: this is *service discovery*."
       zh: "列表里只剩 web2，全程不用人工修改，这就是*服务发现*。"
-    of: stage
+    show: {view: store, command: w}
 
   - scene: {uneven: {1-2: 0.04}}
   - *ready
@@ -170,8 +170,8 @@ steps:
     of: stage
 challenge:
   text:
-    en: "web1 is back. Register `10.0.0.1:80` as `/services/web/1`, so that the key expires if web1 fails again. Begin with `lease grant 300`{prompt}."
-    zh: "web1 恢复了。把 `10.0.0.1:80` 注册到 `/services/web/1`，并且 web1 再出故障时 key 要能自动过期。先执行 `lease grant 300`{prompt}。"
+    en: "web1 is back. Register `10.0.0.1` as `/services/shop/web1`, so that the key expires if web1 fails again. Begin with `lease grant 300`{prompt}."
+    zh: "web1 恢复了。把 `10.0.0.1` 注册到 `/services/shop/web1`，并且 web1 再出故障时 key 要能自动过期。先执行 `lease grant 300`{prompt}。"
   why:
     en: "An expired lease cannot be renewed. A server that comes back gets a new lease, puts its key again, and keeps renewing."
     zh: "过期的租约无法续约。服务器恢复后，要申请新租约、重新写入 key，然后持续续约。"
@@ -184,15 +184,15 @@ challenge:
         - lease1 = web1@n1$ lease grant 2
         - lease2 = web2@n2$ lease grant 3600
         - wait 100ms
-        - web2@n2$ put /services/web/2 10.0.0.2:80 --lease=$lease2
+        - web2@n2$ put /services/shop/web2 10.0.0.2 --lease=$lease2
         - wait 100ms
-        - web1@n1$ put /services/web/1 10.0.0.1:80 --lease=$lease1
+        - web1@n1$ put /services/shop/web1 10.0.0.1 --lease=$lease1
         - wait 100ms
-    - until: all(n => keys(n, '/services/web/') == 1)
+    - until: all(n => keys(n, '/services/shop/') == 1)
     - do: wait 100ms
-    - expect: rev(n1) == 4 && mod(n1, '/services/web/2') == 2
-  goal: kv(n1, '/services/web/1') == '10.0.0.1:80' && leaseOf(n1, '/services/web/1') && leaseOf(n1, '/services/web/1') != leaseOf(n1, '/services/web/2')
-  always: mod(n1, '/services/web/2') == 2
+    - expect: rev(n1) == 4 && mod(n1, '/services/shop/web2') == 2
+  goal: kv(n1, '/services/shop/web1') == '10.0.0.1' && leaseOf(n1, '/services/shop/web1') && leaseOf(n1, '/services/shop/web1') != leaseOf(n1, '/services/shop/web2')
+  always: mod(n1, '/services/shop/web2') == 2
   allowed: [write, lease]
   # It would put a colour, without a lease.
   hiddenActions: [put]
@@ -200,33 +200,33 @@ challenge:
   hints:
     - en: "`lease grant 300`{prompt} creates a lease of 300 seconds, and prints its ID. The put must name that ID with `--lease`."
       zh: "`lease grant 300`{prompt} 会创建一个 300 秒的租约，并输出它的 ID。put 时要用 `--lease` 带上这个 ID。"
-    - en: "Run `put /services/web/1 10.0.0.1:80 --lease=ID`{prompt}, with your new lease in place of ID."
-      zh: "执行 `put /services/web/1 10.0.0.1:80 --lease=ID`{prompt}，把 ID 换成你刚申请的租约。"
+    - en: "Run `put /services/shop/web1 10.0.0.1 --lease=ID`{prompt}, with your new lease in place of ID."
+      zh: "执行 `put /services/shop/web1 10.0.0.1 --lease=ID`{prompt}，把 ID 换成你刚申请的租约。"
   solution:
-    - do: [new = n1$ lease grant 300, wait 100ms, "n1$ put /services/web/1 10.0.0.1:80 --lease=$new", wait 100ms]
+    - do: [new = n1$ lease grant 300, wait 100ms, "n1$ put /services/shop/web1 10.0.0.1 --lease=$new", wait 100ms]
   temptation:
-    - do: ["n1$ put /services/web/1 10.0.0.1:80", wait 100ms]
+    - do: ["n1$ put /services/shop/web1 10.0.0.1", wait 100ms]
   missed:
-    - when: mod(n1, '/services/web/2') != 2
+    - when: mod(n1, '/services/shop/web2') != 2
       text:
         en: "You changed web2’s registration. Try again, and leave its key and its lease alone."
         zh: "你改动了 web2 的注册信息。再试一次，不要动它的 key 和租约。"
-    - when: ver(n1, '/services/web/1') && !leaseOf(n1, '/services/web/1')
+    - when: ver(n1, '/services/shop/web1') && !leaseOf(n1, '/services/shop/web1')
       text:
         en: "This key has no lease, so it would stay forever. Put it again, with `--lease=` and the ID of a new lease."
         zh: "这个 key 没有绑定租约，永远不会过期。再 put 一次，加上 `--lease=` 和新租约的 ID。"
-    - when: leaseOf(n1, '/services/web/1') == leaseOf(n1, '/services/web/2')
+    - when: leaseOf(n1, '/services/shop/web1') == leaseOf(n1, '/services/shop/web2')
       text:
         en: "That is web2’s lease, so the key would stay as long as web2 runs. Put it again, with a lease of its own."
         zh: "这是 web2 的租约：只要 web2 还在，这个 key 就不会过期。换成 web1 自己的租约再 put 一次。"
-    - when: ver(n1, '/services/web/1')
+    - when: ver(n1, '/services/shop/web1')
       text:
-        en: "The lease is right, but the value must be web1’s address, `10.0.0.1:80`."
-        zh: "租约对了，但值应该是 web1 的地址 `10.0.0.1:80`。"
+        en: "The lease is right, but the value must be web1’s address, `10.0.0.1`."
+        zh: "租约对了，但值应该是 web1 的地址 `10.0.0.1`。"
     - when: keys(n1, '') > 1
       text:
-        en: "You put another key. web1’s is `/services/web/1`."
-        zh: "你写入的是别的 key，web1 的 key 是 `/services/web/1`。"
+        en: "You put another key. web1’s is `/services/shop/web1`."
+        zh: "你写入的是别的 key，web1 的 key 是 `/services/shop/web1`。"
     - when: leases(n1) > 1
       text:
         en: "You have a lease. Now put the key, with `--lease=` and that lease’s ID."

@@ -30,7 +30,7 @@ steps:
     draw: [+clients]
     button: {en: "Create the pod web-0", zh: "创建 Pod web-0"}
   - do: |
-      created = api1@n1$ txn <<EOF
+      created = api1@n3$ txn <<EOF
       mod("/registry/pods/default/web-0") = "0"
 
       put /registry/pods/default/web-0 shop:v1
@@ -44,7 +44,7 @@ steps:
       zh: "每个*对象*（比如这个 Pod）都是 `/registry/` 下的一个 key，由事务创建：“不存在才写入。”"
     show: {view: store, command: created}
     button: {en: "Read the pod", zh: "读取这个 Pod"}
-  - do: [read = api1@n1$ get /registry/pods/default/web-0, wait 100ms]
+  - do: [read = api1@n3$ get /registry/pods/default/web-0, wait 100ms]
   - expect: prints(read) == '/registry/pods/default/web-0 shop:v1'
   - say:
       en: "A real value describes the whole pod, in binary; ours only names its program, `shop:v1`."
@@ -69,7 +69,7 @@ steps:
     draw: [+knownKeys]
     button: {en: "Choose a machine for web-0", zh: "为 web-0 分配机器"}
   - do: |
-      bound = api1@n1$ txn <<EOF
+      bound = api1@n3$ txn <<EOF
       mod("/registry/pods/default/web-0") = "2"
 
       put /registry/pods/default/web-0 shop:v1,host1
@@ -102,7 +102,7 @@ steps:
       - text: {en: "etcd merges both changes", zh: "etcd 合并两次修改"}
         why: {en: "To etcd, a value is only bytes.", zh: "对 etcd 来说，值只是一串字节。"}
   - do: |
-      stale = api1@n1$ txn <<EOF
+      stale = api1@n3$ txn <<EOF
       mod("/registry/pods/default/web-0") = "2"
 
       put /registry/pods/default/web-0 shop:v2
@@ -115,9 +115,9 @@ steps:
     show: {view: store, command: stale}
     button: {en: "Read again, and retry", zh: "重新读取后再试"}
   - do: |
-      api1@n1$ get /registry/pods/default/web-0
+      api1@n3$ get /registry/pods/default/web-0
       wait 100ms
-      redone = api1@n1$ txn <<EOF
+      redone = api1@n3$ txn <<EOF
       mod("/registry/pods/default/web-0") = "3"
 
       put /registry/pods/default/web-0 shop:v2,host1
@@ -133,7 +133,7 @@ steps:
     button: {en: "Disconnect api2", zh: "断开 api2 的连接"}
   - do: |
       isolate client api2
-      api1@n1$ txn <<EOF
+      api1@n3$ txn <<EOF
       mod("/registry/pods/default/redis-0") = "0"
 
       put /registry/pods/default/redis-0 redis:7
@@ -141,7 +141,7 @@ steps:
 
       EOF
       wait 100ms
-      api1@n1$ txn <<EOF
+      api1@n3$ txn <<EOF
       mod("/registry/pods/default/redis-0") = "5"
 
       put /registry/pods/default/redis-0 redis:7,host2
@@ -155,7 +155,7 @@ steps:
   - say:
       en: "While api2 is cut off, it misses revisions 5 and 6, which create and schedule the pod redis-0."
       zh: "api2 断连期间错过了 revision 5 和 6：新 Pod redis-0 的创建和调度。"
-    show: {view: store, command: w}
+    show: store
   - ask:
       en: "To save space, api1 will *compact* etcd: discard the history before revision 6. What happens when api2 reconnects?"
       zh: "为了节省空间，api1 将*压缩*（compact）etcd，丢弃 revision 6 之前的历史。api2 重连后会怎样？"
@@ -170,11 +170,11 @@ steps:
         why:
           en: "The watch cannot resume at revision 5. Kubernetes reports a resourceVersion that is too old as `410 Gone`."
           zh: "watch 无法从 revision 5 续传。resourceVersion 太旧时，Kubernetes 返回的错误就是 `410 Gone`。"
-  - do: [discard = api1@n1$ compaction 6, wait 100ms]
+  - do: [discard = api1@n3$ compaction 6, wait 100ms]
   - expect: ok(discard) && all(n => compacted(n) == 6 && keys(n, '/registry/pods/') == 2)
   - say:
-      en: "The hatched history is gone, but both pods stay (Kubernetes normally keeps the last five minutes)."
-      zh: "斜线部分的历史没有了，两个 Pod 都还在（真实的 Kubernetes 默认会保留最近 5 分钟）。"
+      en: "Both pods stay, but the hatched history is gone (real Kubernetes keeps its last five minutes)."
+      zh: "两个 Pod 都还在，但斜线部分的历史没有了（真实的 Kubernetes 默认会保留最近 5 分钟）。"
     show: {view: store, command: discard}
     button: {en: "Reconnect api2", zh: "恢复 api2 的连接"}
   - do: rejoin client api2
@@ -203,7 +203,6 @@ steps:
       en: "etcd has lost its majority. What happens to the two running pods?"
       zh: "etcd 失去了多数派。正在运行的两个 Pod 会怎样？"
     of: stage
-    draw: [-knownKeys]
     answers:
       - text: {en: "They keep running", zh: "继续运行"}
         isRight: true
@@ -233,6 +232,7 @@ steps:
       en: "But writes time out: until etcd has a majority again, Kubernetes cannot add, change or replace a pod."
       zh: "但写入会超时：在 etcd 恢复多数派之前，Kubernetes 无法新建、修改或替换任何 Pod。"
     of: stage
+    draw: [-knownKeys]
     button: {en: "Restart n1, and retry", zh: "重启 n1 后再试"}
   - do: start n1
   - until: leader() && all(n => applied(n) == last(leader()))
@@ -249,7 +249,7 @@ steps:
   - say:
       en: "With two of three members running, the txn succeeds, and Kubernetes can create pods again."
       zh: "3 个节点有 2 个在运行，事务成功，Kubernetes 又能创建 Pod 了。"
-    of: stage
+    show: {view: store, command: retry}
 challenge:
   text:
     en: "Your request for one more pod got 409. With `txn…`{prompt}, add 1 to the current `replicas` (the number of pods), only if that object’s resourceVersion is unchanged."
