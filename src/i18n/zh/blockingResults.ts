@@ -18,7 +18,7 @@ export function describeBlocking(result: BlockingResult, member: string): Result
       if (clientFault === 'paused') return ['已暂停', `客户端 ${client} 已暂停，恢复之前不会读取 watch 事件。`];
       if (clientFault === 'isolated') return ['已隔离', `客户端 ${client} 已被隔离，它的 watch 收不到新事件。`];
       if (replayed === 0) return ['监听中', `客户端 ${client} 正在监听从 revision ${revision} 起的变更。`];
-      return [`已回放 ${replayed} 个`, `watch 从 revision ${revision} 起回放了 ${replayed} 个历史事件，并继续监听。`];
+      return [`已重放 ${replayed} 个`, `watch 从 revision ${revision} 起重放了 ${replayed} 个历史事件，并继续监听。`];
     }
     case 'watchBehind':
       return [
