@@ -213,11 +213,11 @@ test('a compaction may cost a watch events, at its start or when it reconnects',
   run.act({ type: 'isolateClient', client: 3 });
   for (const line of ['put a 1', 'put a 2', 'put a 3', 'compaction 4']) await type(2, line);
   await type(1, 'watch a --rev=2');
-  expect(label(1)).toBe('watch a --rev=2 → may miss events');
+  expect(label(1)).toBe('watch a --rev=2 → ended: compacted');
   expect(headline()).toMatch(/^Compacted to revision 4, so the watch may have lost events/);
   run.act({ type: 'rejoinClient', client: 3 });
   await wait(20);
-  expect(label(3)).toBe('watch a → may miss events');
+  expect(label(3)).toBe('watch a → ended: compacted');
 });
 
 test('a watch counts the events that it has replayed, and names the fault of its client', async () => {

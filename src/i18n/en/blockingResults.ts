@@ -32,7 +32,7 @@ export function describeBlocking(result: BlockingResult, member: string): Wordin
       ];
     case 'watchCompacted':
       return [
-        'may miss events',
+        'ended: compacted',
         `Compacted to revision ${result.compactedTo}, so the watch may have lost events. Read again, and watch from after that read.`,
       ];
   }

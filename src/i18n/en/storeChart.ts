@@ -45,7 +45,7 @@ export const storeChart = {
   lockState: ({ kind, state }: LockRole) => (kind === 'lock' ? LOCK_STATES : ELECTION_STATES)[state],
   waited: LOCK_STATES.waited,
   since: (revision: number) => `since rev ${revision}`,
-  position: (position: number) => `number ${position} in the queue`,
+  position: (position: number) => `${position} ahead in the queue`,
   lease: (id: string) => `lease ${id}`,
   secondsLeft: (seconds: string) => `lease: ${seconds} s left`,
   secondsLeftShort: (seconds: string) => `${seconds} s left`,

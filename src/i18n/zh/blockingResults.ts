@@ -27,7 +27,7 @@ export function describeBlocking(result: BlockingResult, member: string): Result
       ];
     case 'watchCompacted':
       return [
-        '可能漏掉事件',
+        '已终止：历史已压缩',
         `历史已压缩到 revision ${result.compactedTo}，watch 可能漏掉了事件。请重新读取，再从该次读取之后开始 watch。`,
       ];
   }

@@ -42,7 +42,7 @@ export const storeChart: typeof english = {
   lockState: ({ kind, state }) => (kind === 'lock' ? LOCK_STATES : ELECTION_STATES)[state],
   waited: LOCK_STATES.waited,
   since: (revision) => `自 rev ${revision} 起`,
-  position: (position) => `排第 ${position} 位`,
+  position: (position) => `前面还有 ${position} 个`,
   lease: (id) => `租约 ${id}`,
   secondsLeft: (seconds) => `租约剩 ${seconds} 秒`,
   secondsLeftShort: (seconds) => `剩 ${seconds} 秒`,

@@ -27,6 +27,7 @@ export const PICTURE_PARTS = [
   'preVote',
   ...CONTROL_PARTS,
   'createRevisions',
+  'modRevisions',
   'knownKeys',
 ] as const;
 export type PicturePart = (typeof PICTURE_PARTS)[number];
@@ -36,7 +37,7 @@ export function isControlPart(part: PicturePart): boolean {
 }
 
 export function needsRun4(part: PicturePart): boolean {
-  return isControlPart(part) || part === 'createRevisions' || part === 'knownKeys';
+  return isControlPart(part) || part === 'createRevisions' || part === 'modRevisions' || part === 'knownKeys';
 }
 
 export function expandControls(parts: readonly PicturePart[] = DEFAULT_PARTS): readonly Exclude<PicturePart, 'controls'>[] {

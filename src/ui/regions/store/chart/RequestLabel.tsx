@@ -1,4 +1,5 @@
 /** The label at the foot of the request's line: the command, what came back, and a txn's compares. */
+import type { ReactNode } from 'react';
 import { truncate } from '../../../../base/index.ts';
 import type { DrawnRequest, StoreChartData } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
@@ -83,12 +84,26 @@ export function RequestLabel({ request, store, share, width, sender, nameOf }: R
   );
 }
 
+/** Browsers would break a flag or a key after its hyphen. */
+function words(text: string): ReactNode {
+  return text.split(/(\S*-\S*)/).map((part, at) =>
+    at % 2 === 0 ? (
+      part
+    ) : (
+      // biome-ignore lint/suspicious/noArrayIndexKey: a command may repeat a word
+      <span key={at} className={styles.word}>
+        {part}
+      </span>
+    ),
+  );
+}
+
 /** Of a txn, the branches that may run or have run, and its success branch struck out if that was skipped. */
 function CommandText({ request: { text, compaction, compares, branches, succeeded } }: Pick<RequestLabelProps, 'request'>) {
   const success = branches?.success && truncate(`${compares.length === 0 ? 'txn' : 'then'} ${branches.success}`, MAX_CHARS);
   const failure = succeeded !== true && branches?.failure && truncate(`else ${branches.failure}`, MAX_CHARS);
-  if (!success && !failure) return keyEnds(compaction > 0 ? `compaction ${compaction}` : text, MAX_CHARS);
-  if (succeeded !== false || !success) return joinParts([success, failure], '; ');
+  if (!success && !failure) return words(keyEnds(compaction > 0 ? `compaction ${compaction}` : text, MAX_CHARS));
+  if (succeeded !== false || !success) return words(joinParts([success, failure], '; '));
   return (
     <>
       <del>{success}</del> {failure}

@@ -46,7 +46,8 @@ export function VersionBar({
 }: VersionBarProps) {
   const messages = useMessages().storeChart;
   const drawn = useDrawn();
-  const context = { ...rest, hidesVersion: !drawn.storeDetails, showsCreateRevision: drawn.createRevisions === true };
+  const revisionField = drawn.createRevisions ? 'create' : drawn.modRevisions ? 'mod' : undefined;
+  const context: BarContext = { ...rest, hidesVersion: !drawn.storeDetails, revisionField };
   const { left, width } = columnSpan(columns, bar.from, bar.to);
   const compacted = columnSpan(columns, bar.from, Math.min(bar.to, compactRevision)).width;
   const isCut = bar.from < columns.first;

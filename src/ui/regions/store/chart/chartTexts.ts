@@ -42,7 +42,8 @@ export function compareText({ text, range }: DrawnCompare): string {
 
 export interface BarContext {
   readonly hidesVersion?: boolean;
-  readonly showsCreateRevision?: boolean;
+  /** Replaces every other detail. */
+  readonly revisionField?: 'create' | 'mod' | undefined;
   readonly clock: LeaseClock | undefined;
   readonly renewals?: number | undefined;
   readonly leaseClient?: number | undefined;
@@ -65,12 +66,13 @@ export function barTitle(messages: ChartMessages, { kind, value, lock, from }: S
 export function barDetail(
   messages: ChartMessages,
   bar: StoreBar,
-  { clock, renewals = 0, leaseClient, readAt, compare, hidesVersion, showsCreateRevision }: BarContext,
+  { clock, renewals = 0, leaseClient, readAt, compare, hidesVersion, revisionField }: BarContext,
   width: number,
   isCut = false,
 ): string {
   if (bar.kind !== 'value') return '';
-  if (showsCreateRevision) return firstFitting(width, `create_revision ${bar.createRevision}`, `create ${bar.createRevision}`);
+  const revision = revisionField === 'create' ? bar.createRevision : bar.from;
+  if (revisionField) return firstFitting(width, `${revisionField}_revision ${revision}`, `${revisionField} ${revision}`);
   if (readAt) return firstFitting(width, messages.request.read(readAt), `--rev=${readAt}`);
   const version = hidesVersion ? '' : bar.lock ? `create_revision ${bar.createRevision}` : `version ${bar.version}`;
   const seconds = clock?.type === 'running' ? clock.seconds.toFixed(clock.seconds < 10 ? 1 : 0) : '';
