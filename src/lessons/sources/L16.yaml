@@ -3,8 +3,8 @@ chapter: 4
 minutes: 6
 clients: {alice: Alice, bob: Bob}
 summary:
-  en: "A txn compares and writes in one step, which settles races and makes retries safe. To send one, enter `txn -i`, then the compares, the success branch and the failure branch. An empty line ends each part."
-  zh: "事务把比较和写入合成一步，既能裁决竞争，也能保证重试幂等。发送方法：输入 `txn -i`，再依次输入条件、success 分支和 failure 分支，每部分以空行结束。"
+  en: "A txn compares and writes in one step, which decides between competing clients and makes retries safe. At the prompt, `txn…` opens a form for one."
+  zh: "事务把比较和写入合成一步，既能裁决竞争，也能保证重试幂等。在命令行点 `txn…`，可以用表单填写事务。"
 scenario: {boot: etcd, electionTimeouts: {1: [10], 2: [13], 3: [17]}}
 steps:
   - until: leader() == n1 && all(n => applied(n) >= 8)
@@ -58,8 +58,8 @@ steps:
       - text: {en: "Exactly one gets it", zh: "恰好一个拿到锁"}
         isRight: true
         why:
-          en: "Txns run one at a time. Alice's was first, so only her *success branch* (then) ran."
-          zh: "事务是逐个执行的。Alice 的在前，所以只有她执行了 *success 分支*（then）。"
+          en: "Txns run one at a time. Alice's was first, so only her *success branch* (then) ran. FAILURE is no error: it means “else”."
+          zh: "事务是逐个执行的。Alice 的在前，所以只有她执行了 *success 分支*（then）。FAILURE 不是报错，只表示走了 else。"
   - until: ok(la) && ok(lb)
   - do: wait 20ms
   - expect:

@@ -13,13 +13,13 @@ steps:
       en: "The store has one counter for all its changes, the *revision*. It starts at 1."
       zh: "整个存储共用一个修改计数，叫 *revision*，从 1 开始。"
     show: store
-    draw: [terms, storeDetails]
+    draw: [roles, terms, storeDetails]
     button: "`put pet cat`"
   - do: [n1$ put pet cat, wait 30ms]
   - expect: rev(n1) == 2
   - say:
-      en: "The put makes revision 2. Its value is drawn as a bar that begins there."
-      zh: "这次 put 产生了 revision 2。写入的值画成一个色条，从这一列开始。"
+      en: "The put makes revision 2, where its bar begins. The *Raft index* below that is the number of its log entry."
+      zh: "这次 put 产生了 revision 2，色条从这一列开始。下方的 *Raft index* 是这次写入在日志里的条目编号。"
     show: store
     button: "`put toy ball`"
   - do: [n1$ put toy ball, wait 30ms]
@@ -41,7 +41,7 @@ steps:
       zh: "`pet` 在 revision 2 创建，这是它的 *create_revision*；最近一次写入在 4，这是它的 *mod_revision*。"
     show: keys
   - ask:
-      en: "Next come `del pet` and `put pet fish`. What are the version and create_revision of `pet` then?"
+      en: "Next come a delete, `del pet`, and `put pet fish`. What are the version and create_revision of `pet` then?"
       zh: "接着执行 `del pet` 和 `put pet fish`。之后 `pet` 的 version 和 create_revision 各是多少？"
     show: store
     answers:
@@ -85,8 +85,8 @@ steps:
           zh: "`--rev` 指的是整个存储的 revision，不是 key 的 version。"
       - text: {en: "Nothing: the delete erased it", zh: "没有结果：旧值已被删除"}
         why:
-          en: "A delete only adds a marker, a tombstone. Earlier versions stay until they are compacted."
-          zh: "删除只是追加一个墓碑标记（tombstone），旧版本在压缩之前一直保留。"
+          en: "A delete only adds a marker, a tombstone. Earlier versions stay until old history is discarded."
+          zh: "删除只是追加一个墓碑标记（tombstone），旧版本在历史被清理之前一直保留。"
   - do: [at4 = n1$ get pet --rev=4, wait 30ms]
   - expect: prints(at4) == 'pet dog'
   - reveal:
@@ -102,7 +102,7 @@ steps:
   - do: [at3 = n1$ get pet --rev=3, wait 30ms]
   - expect: prints(at3) == 'pet cat'
   - say:
-      en: "At revision 3 it finds `cat`. Keeping old versions readable is *MVCC*, multi-version concurrency control."
+      en: "At revision 3 it finds `cat`. Keeping old versions readable beside new ones is called *MVCC*."
       zh: "在 revision 3 读到的是 `cat`。保留旧版本供读取，这就是 *MVCC*（多版本并发控制）。"
     show: store
     button: "`del hobby`"
@@ -113,13 +113,13 @@ steps:
       zh: "`hobby` 这个 key 不存在。删除它仍会追加日志条目 10，但存储还停在 revision 6。"
     show: store
     of: log
-    draw: [+log, +commit, +internalEntries, +notes]
+    draw: [+log, +commit]
     button: "`put toy bone`"
   - do: [n1$ put toy bone, wait 30ms]
   - expect: rev(n1) == 7 && last(n1) == 11
   - say:
-      en: "So revision 7 has *Raft index* 11: the index also counts entries that change no key."
-      zh: "所以 revision 7 对应的 *Raft index* 是 11：不修改 key 的日志条目也占用 index。"
+      en: "So revision 7 has Raft index 11: the index also counts entries that change no key, such as four from start-up."
+      zh: "所以 revision 7 对应的 Raft index 是 11：不修改 key 的条目（比如启动时的 4 条）也占用 index。"
     show: store
     of: log
 challenge:
@@ -130,7 +130,7 @@ challenge:
     en: "Every change to any key advances the revision. Only puts of k advance its version."
     zh: "任何 key 的修改都会推进 revision；只有对 k 的 put 才会增加它的 version。"
   show: store
-  draw: [terms, log, commit, storeDetails]
+  draw: [roles, terms, log, commit, storeDetails]
   steps:
     - until: leader() == n1 && applied(n1) >= 4
     - do: [n1$ put pet cat, wait 20ms, n1$ put toy ball, wait 20ms, n1$ put pet dog, wait 20ms]

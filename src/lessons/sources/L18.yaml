@@ -10,8 +10,8 @@ scenario: {boot: etcd, electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:
   - until: leader() == n1 && all(n => applied(n) >= 8)
   - say:
-      en: "A scheduler will keep its jobs in this empty store, one key for each job."
-      zh: "存储现在是空的。我们用它保存定时任务，每个 job 一个 key。"
+      en: "This empty store will hold jobs that run at set times (*cron* jobs), one key for each."
+      zh: "存储现在是空的。我们用它保存定时任务（*cron* job），每个 job 一个 key。"
     show: store
     draw: [links, roles, terms, storeDetails]
     button: {en: "Put two jobs", zh: "写入两个 job"}
@@ -72,7 +72,6 @@ steps:
       en: "This watch uses n2; the app also knows n3. If n2 crashes, what happens to a later event, for job3?"
       zh: "watch 连着 n2，应用也配置了 n3 的地址。如果 n2 宕机，随后写入 job3，这个事件会怎样？"
     show: {view: store, command: w}
-    id: watchFailover
     answers:
       - text: {en: "Delivered once, a little later", zh: "只收到一次，但稍有延迟"}
         isRight: true

@@ -20,7 +20,7 @@ steps:
   - do: [p = app@n1$ put /svc/a up --lease=$g, wait 100ms]
   - expect: all(n => kv(n, '/svc/a') == up && last(n) == 3)
   - say:
-      en: "The app attaches its key `/svc/a` to the lease. When the lease expires, the key is deleted."
+      en: "The app puts `/svc/a` (“service a is up”) with the lease. When that expires, the key is deleted."
       zh: "应用把自己的 key `/svc/a` 绑定到租约上。租约一到期，key 就会被删除。"
     show: {view: store, command: p}
     id: registered
@@ -38,8 +38,8 @@ steps:
       zh: "这次*续约*（keep-alive）让倒计时从 5 秒重新开始。"
     show: {view: store, command: k}
   - say:
-      en: "It changed only the leader's memory: the log still ends with the put."
-      zh: "续约只改动 Leader 的内存：日志的最后一条仍是那个 put。"
+      en: "It changed only the leader's memory: the log has just the blank entry (*no-op*), the lease and the put."
+      zh: "续约只改动 Leader 的内存：日志里仍然只有空白条目（*no-op*）、租约和那个 put。"
     show: {view: store, command: k}
     of: log
     draw: [+log]
@@ -51,14 +51,14 @@ steps:
       zh: "应用卡死了，租约还剩 1 秒。这个 key 由谁来删除？"
     show: store
     answers:
-      - text: {en: "The app's client library", zh: "应用的客户端库"}
+      - text: {en: "The app itself", zh: "应用自己"}
         why: {en: "The app has hung. That is a case that leases are for.", zh: "应用已经卡死了，租约正是为这种情况设计的。"}
       - text: {en: "Each member, by its own clock", zh: "各节点按自己的时钟删除"}
         why: {en: "Clocks differ, so the members' data would differ too.", zh: "各节点的时钟不一致，数据也会跟着不一致。"}
       - text: {en: "The leader, through the log", zh: "Leader 通过日志删除"}
         isRight: true
         why:
-          en: "Only the leader counts down. It has appended entry 4, which revokes the lease."
+          en: "Only the leader counts down. It has added entry 4, which ends (*revokes*) the lease."
           zh: "只有 Leader 在倒计时。到期后，它追加了撤销租约的条目 4。"
   - until: last(n1) == 4
     within: 2s
@@ -70,7 +70,7 @@ steps:
   - until: all(n => applied(n) == 4)
   - expect: all(n => kv(n, '/svc/a') == '' && rev(n) == 3)
   - say:
-      en: "Every member applies entry 4, and deletes the key at the same revision, 3."
+      en: "Every member carries out (*applies*) entry 4, and deletes the key at the same revision, 3."
       zh: "每个节点都执行条目 4，在同一个 revision（3）删除这个 key。"
     show: store
     of: log
@@ -98,8 +98,8 @@ steps:
       - text: {en: "Restarts the countdown", zh: "重新开始倒计时"}
         isRight: true
         why:
-          en: "It starts from 6 s: the full TTL of 5 s, plus the election timeout of 1 s."
-          zh: "它从 6 秒算起：完整的 TTL（5 秒）加上一个选举超时（1 秒）。"
+          en: "It starts from 6 s: the full TTL of 5 s, plus 1 s to allow for the election."
+          zh: "它从 6 秒算起：完整的 TTL（5 秒）加上留给选举的 1 秒。"
   - do: [stop n1, wait 1100ms]
   - expect: leaders() == 0 && kv(n2, '/svc/b') == up
   - say:

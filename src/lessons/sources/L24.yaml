@@ -3,8 +3,8 @@ chapter: 5
 minutes: 7
 clients: {alice: Alice, bob: Bob}
 summary:
-  en: "A client can lose its lock without noticing. So guard each write with the lock key's create_revision. Storage outside etcd must check this fencing token itself."
-  zh: "客户端可能丢了锁却不知情，所以每次写入都要用事务比较锁 key 的 create_revision。etcd 之外的存储得自己检查这个 fencing token。"
+  en: "A client can lose its lock without noticing. So guard each write with the lock key's create_revision. Storage outside etcd must itself check this number, the *fencing token*."
+  zh: "客户端可能丢了锁却不知情，所以每次写入都要用事务比较锁 key 的 create_revision。etcd 之外的存储得自己检查这个编号（*fencing token*）。"
 scenario: {electionTimeouts: {1: [10], 2: [13], 3: [17]}}
 steps:
   - &ready
@@ -20,8 +20,8 @@ steps:
       - wait 300ms
   - expect: keys(n1, 'job/') == 1 && leases(n1) == 1
   - say:
-      en: "Alice holds the lock. She created a key under `job/`, with a lease that she must keep renewing."
-      zh: "Alice 拿到了锁：她在 `job/` 下创建了一个 key，它绑定了租约，需要不断续约。"
+      en: "Alice holds the lock. Her key is `job/` plus the ID of a lease that she must keep renewing."
+      zh: "Alice 拿到了锁：她的 key 是 `job/` 加上租约 ID，这个租约需要不断续约。"
     show: store
     button: {en: "Bob: `lock job`", zh: "Bob：`lock job`"}
   - do:

@@ -12,23 +12,23 @@ steps:
     until: leader() == n1 && all(n => applied(n) >= 1) && now() >= 1.3s
   - expect: all(n => keys(n, '') == 0)
   - say:
-      en: "A shop’s *load balancer* sends visitors to the web servers web1 and web2, so it must know which are running."
-      zh: "网店的*负载均衡器*把访客分给 Web 服务器 web1 和 web2，所以需要知道哪台在运行。"
+      en: "A shop runs web1, web2 and a *load balancer*, which shares visitors between them. Each may talk to any etcd member."
+      zh: "网店有两台 Web 服务器 web1、web2，和一个给它们分配访客的*负载均衡器*。它们连接 etcd 的任何节点都可以。"
     of: stage
     draw: [links, roles, clients]
     button: {en: "Start web1", zh: "启动 web1"}
   - do: [lease1 = web1@n3$ lease grant 10, wait 100ms]
   - expect: ok(lease1) && all(n => leases(n) == 1)
   - say:
-      en: "First, web1 asks etcd for a *lease*: a countdown with a time to live (*TTL*) of 10 seconds."
-      zh: "web1 先向 etcd 申请一个*租约*（lease）：这是一个倒计时，有效期（*TTL*）为 10 秒。"
+      en: "To announce itself, web1 first gets a *lease*: a countdown with an ID, and a time to live (*TTL*) of 10 seconds."
+      zh: "为了让别人找到自己，web1 先申请一个*租约*（lease）：这是一个带 ID 的倒计时，有效期（*TTL*）为 10 秒。"
     show: store
     button: {en: "Put web1’s address", zh: "写入 web1 的地址"}
   - do: ["first = web1@n3$ put /services/shop/web1 10.0.0.1 --lease=$lease1", wait 100ms]
   - expect: ok(first) && kv(n1, '/services/shop/web1') == '10.0.0.1' && leaseOf(n1, '/services/shop/web1')
   - say:
-      en: "web1 *registers*: it puts its address in a key that lasts only as long as the lease."
-      zh: "web1 把自己的地址写入一个 key，这叫*注册*。这个 key 绑定了租约，到期就会被删除。"
+      en: "web1 *registers*: it puts its address with `--lease=ID`, so this key lasts only as long as the lease."
+      zh: "web1 把自己的地址写入一个 key，这叫*注册*。`--lease=ID` 把 key 绑定到租约上，到期就删除。"
     show: {view: store, command: first}
     button: {en: "Keep the lease alive", zh: "让 web1 定期续约"}
   - do: [wait 2s, renew1 = web1@n3$ lease keep-alive $lease1, wait 100ms]
@@ -41,8 +41,8 @@ steps:
   - do: [list = balancer@n1$ get /services/shop/ --prefix, wait 100ms]
   - expect: prints(list) == '/services/shop/web1 10.0.0.1' && rev(n1) == 2
   - say:
-      en: "At revision 2, the balancer reads (*gets*) all keys that begin with the *prefix* `/services/shop/`, and finds web1."
-      zh: "在 revision 2，负载均衡器*读取*（get）以 `/services/shop/` 这个*前缀*开头的所有 key，找到了 web1。"
+      en: "The balancer gets the *range* of keys with the *prefix* `/services/shop/` (the bracket), at revision 2 (the line)."
+      zh: "负载均衡器读取以 `/services/shop/` 为*前缀*的这一段*范围*（方括号），此时是 revision 2（竖线）。"
     show: {view: store, command: list}
     draw: [+knownKeys]
     button: {en: "Start web2", zh: "启动 web2"}
@@ -58,12 +58,12 @@ steps:
     show: {view: store, command: second}
   - expect: prints(list) == '/services/shop/web1 10.0.0.1' && keys(n1, '/services/shop/') == 2
   - say:
-      en: "A get answers only once, so the balancer’s list is already out of date: it lacks web2."
-      zh: "get 只返回一次结果，所以负载均衡器手里的列表已经过时：少了 web2。"
+      en: "Its card lists the keys that the balancer knows. A get answers only once, so that list now lacks web2."
+      zh: "负载均衡器的卡片列出了它已知的 key。get 只返回一次结果，所以这份列表少了 web2。"
     show: store
   - ask:
-      en: "Only now will the balancer watch the prefix, starting from revision 3. Which servers will the watch report?"
-      zh: "负载均衡器现在才去 watch 这个前缀，并指定从 revision 3 开始。它会收到哪些服务器的注册通知？"
+      en: "Only now will the balancer watch the prefix, from revision 3 (`--rev=3`). Which servers will the watch report?"
+      zh: "负载均衡器现在才去 watch 这个前缀，并指定从 revision 3 开始（`--rev=3`）。它会收到哪些服务器的注册通知？"
     show: store
     answers:
       - text: {en: "None: it is too late", zh: "都收不到：已经晚了"}
@@ -150,7 +150,7 @@ steps:
       - text: {en: "No, they may be told a little later", zh: "不一定，通知可能稍后才到"}
         isRight: true
         why:
-          en: "OK does not wait for watches. You have yours, and web1 knows `25%`, but web2 still has `10%`."
+          en: "OK does not wait for watches. You have OK, and web1 knows `25%`, but web2 still has `10%`."
           zh: "OK 不会等 watch。你已收到 OK，web1 也拿到了 `25%`，web2 却还是 `10%`。"
       - text: {en: "Yes, etcd tells them first", zh: "一定，etcd 会先通知它们"}
         why: {en: "OK means that a majority of etcd’s members has saved the write.", zh: "OK 只表示 etcd 的多数派节点已保存这次写入。"}
@@ -170,8 +170,8 @@ steps:
     of: stage
 challenge:
   text:
-    en: "web1 is back. Register `10.0.0.1` as `/services/shop/web1`, so that the key expires if web1 fails again. Begin with `lease grant 300`{prompt}."
-    zh: "web1 恢复了。把 `10.0.0.1` 注册到 `/services/shop/web1`，并且 web1 再出故障时 key 要能自动过期。先执行 `lease grant 300`{prompt}。"
+    en: "web1 is back. Register `10.0.0.1` as `/services/shop/web1`, so that the key expires if web1 fails again. Begin with a lease of 300 s: `lease grant 300`{prompt}."
+    zh: "web1 恢复了。把 `10.0.0.1` 注册到 `/services/shop/web1`，并且 web1 再出故障时 key 要能自动过期。先申请 300 秒的租约：`lease grant 300`{prompt}。"
   why:
     en: "An expired lease cannot be renewed. A server that comes back gets a new lease, puts its key again, and keeps renewing."
     zh: "过期的租约无法续约。服务器恢复后，要申请新租约、重新写入 key，然后持续续约。"

@@ -19,16 +19,16 @@ steps:
     until: leader() == n1 && all(n => applied(n) >= 1) && now() >= 1.3s
   - expect: all(n => keys(n, '') == 0)
   - say:
-      en: "*Kubernetes* runs programs, in *pods*, on many machines, and records them in an etcd cluster like this one."
-      zh: "*Kubernetes*（k8s）以 *Pod* 为单位在许多机器上运行程序，并把它们记录在这样一个 etcd 集群里。"
+      en: "*Kubernetes* runs programs on many machines. We draw only its database: an etcd cluster."
+      zh: "*Kubernetes*（k8s）在许多机器上运行程序。图中只画出它的数据库：一个 etcd 集群。"
     of: stage
     draw: [links, roles]
   - say:
-      en: "Only its *API servers*, api1 and api2, talk to etcd; we simulate their requests, not Kubernetes itself."
-      zh: "只有它的 *API Server*（api1 和 api2）直接访问 etcd；这里只模拟它们的请求，不模拟 Kubernetes 本身。"
+      en: "Users and machines reach etcd only through *API servers*, api1 and api2. We simulate their requests, not Kubernetes."
+      zh: "用户和机器都只能通过 *API Server*（api1 和 api2）访问 etcd。这里只模拟它们的请求，不模拟 Kubernetes 本身。"
     of: stage
     draw: [+clients]
-    button: {en: "Create the pod web-0", zh: "创建 Pod web-0"}
+    button: {en: "Run a program, web-0", zh: "运行程序 web-0"}
   - do: |
       created = api1@n3$ txn <<EOF
       mod("/registry/pods/default/web-0") = "0"
@@ -40,21 +40,22 @@ steps:
       wait 100ms
   - expect: prints(created) == 'SUCCESS OK' && all(n => keys(n, '/registry/') == 1)
   - say:
-      en: "Each *object*, such as this pod, is one key under `/registry/`, created by a txn: “if absent, put.”"
-      zh: "每个*对象*（比如这个 Pod）都是 `/registry/` 下的一个 key，由事务创建：“不存在才写入。”"
+      en: "A program to run is a *pod*. A txn creates its key under `/registry/` if that is absent (its mod_revision is 0)."
+      zh: "要运行的程序叫 *Pod*。它是 `/registry/` 下的一个 key，由事务创建：不存在（mod_revision 为 0）才写入。"
     show: {view: store, command: created}
     button: {en: "Read the pod", zh: "读取这个 Pod"}
   - do: [read = api1@n3$ get /registry/pods/default/web-0, wait 100ms]
   - expect: prints(read) == '/registry/pods/default/web-0 shop:v1'
   - say:
-      en: "A real value describes the whole pod, in binary; ours only names its program, `shop:v1`."
-      zh: "真实的值是整个 Pod 的二进制描述，这里简化为它要运行的程序 `shop:v1`。"
+      en: "Such a record is an *object*, here in the group `default`. A real value is long and binary; ours is just `shop:v1`."
+      zh: "这样一条记录叫*对象*，`default` 是它所在的分组。真实的值是很长的二进制数据，这里简化为 `shop:v1`。"
     show: store
   - expect: all(n => mod(n, '/registry/pods/default/web-0') == 2)
   - say:
       en: "The key was last written at revision 2: Kubernetes calls this mod_revision the pod’s *resourceVersion*."
       zh: "这个 key 最近一次写入在 revision 2。这个 mod_revision 就是 Pod 的 *resourceVersion*。"
     show: store
+    draw: [+modRevisions]
     button: {en: "List and watch the pods", zh: "list 并 watch 所有 Pod"}
   - do:
       - list = api2@n2$ get /registry/pods/ --prefix
@@ -87,10 +88,20 @@ steps:
       en: "api2 receives the event, and in real Kubernetes passes it on to host1, which starts the pod."
       zh: "api2 收到了事件。在真实的 Kubernetes 里，它会转发给 host1，由 host1 启动这个 Pod。"
     show: {view: store, command: w}
+  - do: |
+      stale = api1@n3$ txn <<EOF
+      mod("/registry/pods/default/web-0") = "2"
+
+      put /registry/pods/default/web-0 shop:v2
+
+
+      EOF
+      wait 3ms
+  - expect: waits(stale)
   - ask:
-      en: "You read the pod earlier, at resourceVersion 2, and now save it with `shop:v2`. What happens?"
-      zh: "你先前读到的 Pod 还是 resourceVersion 2，现在把它改成 `shop:v2` 并保存。结果会怎样？"
-    show: {view: store, command: w}
+      en: "A user still has the pod as of resourceVersion 2, and saves it with `shop:v2` through api1. What happens?"
+      zh: "某个用户手里的 Pod 还是 resourceVersion 2，他改成 `shop:v2` 后通过 api1 保存。结果会怎样？"
+    show: {view: store, command: stale}
     answers:
       - text: {en: "It overwrites the scheduler’s change", zh: "覆盖调度器的修改"}
         why: {en: "A plain put would, and host1 would be lost.", zh: "普通的 put 才会这样，host1 就丢了。"}
@@ -101,15 +112,7 @@ steps:
           zh: "mod_revision 已经是 3 而不是 2，条件不成立。Kubernetes 会返回错误 `409 Conflict`。"
       - text: {en: "etcd merges both changes", zh: "etcd 合并两次修改"}
         why: {en: "To etcd, a value is only bytes.", zh: "对 etcd 来说，值只是一串字节。"}
-  - do: |
-      stale = api1@n3$ txn <<EOF
-      mod("/registry/pods/default/web-0") = "2"
-
-      put /registry/pods/default/web-0 shop:v2
-
-
-      EOF
-      wait 100ms
+  - do: wait 100ms
   - expect: prints(stale) == 'FAILURE' && all(n => rev(n) == 3)
   - reveal:
     show: {view: store, command: stale}
@@ -127,8 +130,8 @@ steps:
       wait 100ms
   - expect: prints(redone) == 'SUCCESS OK' && all(n => kv(n, '/registry/pods/default/web-0') == 'shop:v2,host1')
   - say:
-      en: "You redo your edit on resourceVersion 3, so both changes survive, without any lock."
-      zh: "你基于 resourceVersion 3 重新修改，不用加锁，两次修改就都保住了。"
+      en: "The user redoes the edit on resourceVersion 3, so both changes survive, without any lock."
+      zh: "用户基于 resourceVersion 3 重新修改，不用加锁，两次修改就都保住了。"
     show: {view: store, command: redone}
     button: {en: "Disconnect api2", zh: "断开 api2 的连接"}
   - do: |
@@ -136,7 +139,7 @@ steps:
       api1@n3$ txn <<EOF
       mod("/registry/pods/default/redis-0") = "0"
 
-      put /registry/pods/default/redis-0 redis:7
+      put /registry/pods/default/redis-0 redis
 
 
       EOF
@@ -144,7 +147,7 @@ steps:
       api1@n3$ txn <<EOF
       mod("/registry/pods/default/redis-0") = "5"
 
-      put /registry/pods/default/redis-0 redis:7,host2
+      put /registry/pods/default/redis-0 redis,host2
 
 
       EOF
@@ -190,7 +193,7 @@ steps:
       - again = api2@n2$ watch /registry/pods/ --prefix --rev=7
       - wait 100ms
   - expect:
-      - prints(relist) == '/registry/pods/default/redis-0 redis:7,host2 /registry/pods/default/web-0 shop:v2,host1'
+      - prints(relist) == '/registry/pods/default/redis-0 redis,host2 /registry/pods/default/web-0 shop:v2,host1'
       - rev(n2) == 6 && waits(again)
   - say:
       en: "So api2 *relists*: it gets both pods at revision 6, and watches from 7."
@@ -207,8 +210,8 @@ steps:
       - text: {en: "They keep running", zh: "继续运行"}
         isRight: true
         why:
-          en: "etcd holds only their records, which have not changed. The pods themselves run on host1 and host2."
-          zh: "etcd 里只是它们的记录，记录并没有变。Pod 本身运行在 host1 和 host2 上。"
+          en: "Their records are unchanged, and still name host1 and host2. Those machines (not drawn) need no etcd to keep them running."
+          zh: "它们的记录没有变，仍然指向 host1 和 host2。那两台机器（图中未画）不靠 etcd 也能继续运行 Pod。"
       - text: {en: "They are stopped", zh: "被停止"}
         why: {en: "Nothing tells their machines to stop them.", zh: "没有谁通知那两台机器停止它们。"}
       - text: {en: "They move to other machines", zh: "迁移到别的机器"}
@@ -252,13 +255,13 @@ steps:
     show: {view: store, command: retry}
 challenge:
   text:
-    en: "Your request for one more pod got 409. With `txn…`{prompt}, add 1 to the current `replicas` (the number of pods), only if that object’s resourceVersion is unchanged."
-    zh: "你想增加一个 Pod，却收到了 409。点 `txn…`{prompt}，把当前的 `replicas`（Pod 数量）加 1，条件是该对象的 resourceVersion 没有变。"
+    en: "The object `…/web` asks for 7 pods (`replicas`). With `txn…`{prompt}, make it 8, only if its resourceVersion is unchanged."
+    zh: "对象 `…/web` 要求运行 7 个 Pod（`replicas`）。点 `txn…`{prompt} 把它改成 8，条件是它的 resourceVersion 没有变。"
   why:
     en: "Read, edit, and write only if the mod_revision is unchanged. This is optimistic concurrency: no change is lost, and nobody holds a lock."
     zh: "先读取，再修改，mod_revision 没变才写入。这就是乐观并发控制：不用加锁，也不会丢失别人的修改。"
   show: store
-  draw: [links, roles]
+  draw: [links, roles, modRevisions]
   steps:
     - *ready
     - do:
@@ -266,7 +269,7 @@ challenge:
         - wait 100ms
         - n1$ put /registry/deployments/default/web replicas=7
         - wait 100ms
-        - n1$ put /registry/pods/default/redis-0 redis:7
+        - n1$ put /registry/pods/default/redis-0 redis
         - wait 100ms
         - n1$ get /registry/deployments/default/web
         - wait 100ms

@@ -4,7 +4,7 @@ minutes: 8
 clients: {you: {en: "You", zh: "你"}, app: {en: "App", zh: "应用"}}
 summary: {en: "A write is committed once a majority has saved it, so three members survive one crash.", zh: "多数派保存后写入才算提交，所以 3 个节点里坏 1 个也不怕。"}
 try:
-  - text: {en: "Type `get pet`{prompt} at the prompt, and press Enter.", zh: "在命令行输入 `get pet`{prompt}，再按回车。"}
+  - text: {en: "Type `get pet`{prompt} at the prompt of etcdctl, etcd’s command line, and press Enter.", zh: "在 etcd 的命令行（etcdctl）里输入 `get pet`{prompt}，再按回车。"}
     done: outcome(get) == "ok"
   - text: {en: "Crash the leader. Who takes over?", zh: "让 Leader 宕机，看看谁来接任。"}
     done: did(stop) >= 2 && term(leader()) > 3
@@ -214,8 +214,8 @@ steps:
     of: stage
   - expect: create(n3, pet) == 2 && mod(n3, pet) == 3 && compacted(n3) == 0
   - say:
-      en: "Committed puts go into the *store*, each member’s table of keys and values. Each change gets a number, its *revision*."
-      zh: "已提交的写入会进入*存储*，也就是每个节点保存 key 和值的那张表。每次修改都有一个编号，叫 *revision*。"
+      en: "Committed puts go into each member’s *store*, where a bar is a value. Each change gets a number, its *revision*."
+      zh: "已提交的写入会进入每个节点的*存储*，图中每个色条是一个值。每次修改都有一个编号，叫 *revision*。"
     show: {view: store, command: fish}
     draw: [links, roles, terms]
   - expect: last(n3) == 5 && rev(n3) == 3
