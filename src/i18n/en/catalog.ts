@@ -7,7 +7,7 @@ export const catalog = {
   wholeCourse: 'All lessons',
   paths: {
     beginners: { name: 'Use etcd', about: 'Find servers, share settings, take turns' },
-    raftBasics: { name: 'Understand Raft', about: 'How its servers agree, even when some fail' },
+    raftBasics: { name: 'Understand Raft', about: 'How etcd’s servers agree, even when some fail' },
     raftCourse: { name: 'Implement Raft', about: 'For a course in which you implement Raft' },
     operators: { name: 'Operators', about: 'For those who run etcd' },
     class: { name: '45-minute class', about: 'For one class, with a vote on each question' },

@@ -47,7 +47,7 @@ export const storeChart: typeof english = {
   secondsLeft: (seconds) => `租约剩 ${seconds} 秒`,
   secondsLeftShort: (seconds) => `剩 ${seconds} 秒`,
   renewals: (count) => `已续约 ${count} 次`,
-  leaseStates: { paused: '无 Leader', ended: '已到期' },
+  leaseStates: { paused: '租约：无 Leader', ended: '已到期' },
   request: {
     waiting: '尚未收到响应',
     read: (revision) => `读取 revision ${revision}`,
@@ -69,7 +69,7 @@ export const storeChart: typeof english = {
     delivered: (count) => `已收到 ${count} 个事件`,
     pending: (count) => `${count} 个尚未收到`,
     pendingAtLeast: (count) => `至少 ${count} 个尚未收到`,
-    unknown: (revision) => `自 revision ${revision} 起未收到事件，该 revision 已压缩`,
+    unknown: (revision) => `需要 revision ${revision}，但它已被压缩`,
     canceled: '已取消',
     compacted: (revision) => `已结束：已压缩到 revision ${revision}`,
     failed: (message) => `已结束：${message}`,

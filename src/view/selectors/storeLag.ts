@@ -32,9 +32,17 @@ export function storeLagOf(frame: Frame, ordinal: number): StoreLag | undefined 
   return isReplicating ? undefined : { revision: missing - 1, clusterRevision };
 }
 
+/** Whether a txn that failed on one member has written on the others, as in etcd 3.6. */
+export function haveRevisionsDiverged({ callIndex, entryOfCall, revisionAt, newCluster, time }: Frame): boolean {
+  return callIndex.refusedTxns.some(
+    ({ result, generation }) =>
+      result.at <= time && generation === (newCluster?.generation ?? 0) && revisionAt.has(entryOfCall.get(result.call)?.index ?? 0),
+  );
+}
+
 /** Undefined if it is down, or the trace does not tell: in a restored store before its first write, and where stores can diverge. */
 export function memberRevision(frame: Frame, member: MemberFrame): number | undefined {
-  if (member.health !== 'up' || frame.ownChanges.size > 0) return undefined;
+  if (member.health !== 'up' || frame.ownChanges.size > 0 || haveRevisionsDiverged(frame)) return undefined;
   const { revisionAt } = member.former ?? frame;
   for (let index = member.appliedIndex; index > 0; index--) if (revisionAt.has(index)) return revisionAt.get(index);
   return frame.initialStore.index === 0 && frame.newCluster === undefined ? 1 : undefined;

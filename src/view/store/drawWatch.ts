@@ -31,7 +31,9 @@ export function drawWatch(kv: Kv, keys: readonly Bytes[], watch: WatchDescriptio
   const { call, client, member, text, from, request, received, unread = [], unsentFrom, end, watcherStart = 0 } = watch;
   const deliveredTo = received.at(-1)?.modRevision ?? 0;
   const next = Math.max(from, (unread.at(-1)?.modRevision ?? deliveredTo) + 1);
-  const needed = Math.max(next, unsentFrom ?? 0);
+  // Before its first event, etcd's client resumes a watch without --rev at the revision at which it was created.
+  const resumesAt = next === from && request.startRevision === 0 ? from - 1 : next;
+  const needed = unsentFrom === undefined ? resumesAt : Math.max(next, unsentFrom);
   const isOpen = from > 0 && end === undefined;
   const unknownFrom = isOpen && needed < compactRevision(kv) ? needed : 0;
   // A watch cannot resume at a compacted revision, but a lagging member still sends it what it applies.
@@ -46,7 +48,7 @@ export function drawWatch(kv: Kv, keys: readonly Bytes[], watch: WatchDescriptio
   const resumedFrom = from > 0 && watcherStart > from ? watcherStart : 0;
   const progress = { from, resumedFrom, delivered: received.length, deliveredTo, pending, pendingFrom, unknownFrom };
   return {
-    lane: { call, client, member, text, range: rowRangeOf(keys, request), ...progress, end: end && endOf(end, next) },
+    lane: { call, client, member, text, range: rowRangeOf(keys, request), ...progress, end: end && endOf(end, resumesAt) },
     eventsIn(first, last) {
       const changes = [...changesIn(received, first, last), ...changesIn(unread, first, last)];
       if (expectsMore) visitChanges(kv, Math.max(first, next), last, (change) => matches(change) && changes.push(change));

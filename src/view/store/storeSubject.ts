@@ -8,7 +8,7 @@ import type { CallFrame, Frame } from '../frame/frame.ts';
 import { isAutomaticCall } from '../frame/keepAlives.ts';
 import { asSeenByClient, latestResult, resultOf } from '../results/selectResult.ts';
 import { timeOf } from '../results/staleness.ts';
-import { highestAppliedIndex, storeLagOf } from '../selectors/storeLag.ts';
+import { haveRevisionsDiverged, highestAppliedIndex, storeLagOf } from '../selectors/storeLag.ts';
 import { defaultStoreMember, entryOfRevision, revisionOfEntry } from './keyData.ts';
 import { leaseClient } from './leaseData.ts';
 import type { ContenderDescription } from './lockRoles.ts';
@@ -43,7 +43,10 @@ export function storeSubject(frame: Frame, chosenMember: number, selectedCall: n
   const member = frame.members[chosenMember - 1] === undefined ? defaultStoreMember(frame) : chosenMember;
   const isDrawable = (call: number) => frame.members[member - 1]?.former === undefined && isOfCurrentCluster(frame, call);
   const call = selectedCall ?? latestCall(frame);
-  const request = call !== 0 && isDrawable(call) ? subjectRequest(frame, call, selectedCall !== undefined) : undefined;
+  const request =
+    call !== 0 && isDrawable(call) && sharesRevisions(frame, call, member)
+      ? subjectRequest(frame, call, selectedCall !== undefined)
+      : undefined;
   const watches = watchCalls(frame, request?.lock === undefined ? call : 0).filter(({ id }) => isDrawable(id));
   return {
     member,
@@ -127,6 +130,12 @@ function isOfCurrentCluster({ newCluster, callIndex: { byCall, log } }: Frame, c
   const [ended, open] = [byCall.get(call), log.open.get(call)];
   const begunAt = (ended?.result ?? open)?.begunAt ?? 0;
   return (ended ?? open)?.generation === newCluster.generation && begunAt >= timeOf(log.appliedAt, newCluster.generation, 0);
+}
+
+/** A response's revision may mean another state in the store of another member. */
+function sharesRevisions(frame: Frame, call: number, member: number): boolean {
+  const result = haveRevisionsDiverged(frame) ? resultOf(frame, call) : undefined;
+  return result === undefined || result.type === 'failed' || result.member === member;
 }
 
 function subjectRequest(frame: Frame, call: number, isSelected: boolean): SubjectRequest {

@@ -99,15 +99,15 @@ it('says why a watch has ended, and delivers nothing to a paused client', () => 
   expect(chart().watches).toMatchObject([{ end: { cause: 'compacted', from: 2, to: 5 } }]);
 });
 
-it('promises compacted events to a paused client, but not to an isolated one', () => {
+it.each([5, 6])('after compaction %i, promises events to a paused client, but not to an isolated one', (compacted) => {
   const { ask, act, chart } = start();
   for (const client of [2, 3]) ask(defaultWatch('a', '', 0), { client });
   act({ type: 'pauseClient', client: 2 });
   act({ type: 'isolateClient', client: 3 });
-  for (const request of [put('a', '3'), put('a', '4'), compaction(6)]) ask(request);
+  for (const request of [put('a', '3'), put('a', '4'), compaction(compacted)]) ask(request);
   expect(chart().watches).toMatchObject([
     { pending: 2, unknownFrom: 0, events: [5, 6].map((revision) => ({ revision, type: 'PUT', isDelivered: false })) },
-    { pending: 0, unknownFrom: 5, events: [] },
+    { pending: 0, unknownFrom: 4, events: [] },
   ]);
 });
 
@@ -179,4 +179,11 @@ it('draws no request of one cluster on the store of another', () => {
   ask(put('a', '3'), { member: 3 });
   expect([chart().member, emphasized(chart())]).toEqual([3, ['a@5 written']]);
   expect([chart({ call }).request, chart({ member: 1 }).request]).toEqual([undefined, undefined]);
+});
+
+it('draws no response of a member whose revisions have diverged from those of the store', () => {
+  const { ask, chart } = start();
+  ask({ type: 'txn', compare: [], success: [put('c', '1'), { ...get('c'), revision: 99 }], failure: [] }, { member: 2 });
+  ask(get('a'), { member: 2 });
+  expect([1, 2].map((member) => chart({ member }).request?.state)).toEqual([undefined, 'ok']);
 });

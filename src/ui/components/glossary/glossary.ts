@@ -41,6 +41,7 @@ const OTHER_SENSES = [
   /watch (?:how|what|who|whether|the others)/,
   /(?:etcd|storage|Go) version/,
   /409 Conflict/,
+  /[!-~]*[/"{][!-~]*/, // a key or JSON
   /锁定|死锁|压缩包/,
 ].map(({ source }) => source);
 

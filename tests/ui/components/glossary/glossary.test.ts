@@ -41,6 +41,7 @@ describe('terms in a sentence', () => {
     ['two entries', [['entries', 'entry']]],
     ['n1 logs a warning; watch what etcd version 3.6 does', []],
     ['too old resource version', [['resource version', 'resourceVersion, resource version']]],
+    ['/registry/pods/web = {"node":1}', []],
     ['It is compacted', [['compacted', 'compaction, compact, compacted']]],
     [
       'Locks need fencing, not clocks',

@@ -171,7 +171,7 @@ describe('the words', () => {
       return [markedRevision(data, 3), labels, describeSource(ENGLISH.storeChart, data, (each) => `n${each}`)];
     });
     expect(marks).toEqual([
-      [0, [5], 'answered by n3 · n1, shown here, has compacted revision 3'],
+      [0, [5], 'answered by n3 · revision 3 is compacted in this store, n1’s'],
       [3, [2], ''],
     ]);
   });

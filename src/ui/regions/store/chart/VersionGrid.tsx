@@ -6,7 +6,8 @@ import { useMessages } from '../../../core/appContext.tsx';
 import type { SelectedBar } from '../../../core/stores/storeView.ts';
 import { type ChartScroll, hasRow, inEm, type StoreChartLayout } from './chartLayout.ts';
 import { barNear, type ChartCursor, clampCursor, initialCursor, moveCursor, scrollBy, scrollToCursor } from './chartNavigation.ts';
-import { fitsText, keyCaption, markedRevision, pastReads } from './chartTexts.ts';
+import { keyCaption, markedRevision, pastReads } from './chartTexts.ts';
+import { labelWidth } from './columnWidths.ts';
 import { VersionBar } from './VersionBar.tsx';
 import styles from './VersionGrid.module.css';
 
@@ -65,7 +66,7 @@ export function VersionGrid(props: VersionGridProps) {
       <tbody>
         {layout.rows.map(({ row, index, prefix, name, top, height }) => {
           const caption = keyCaption(messages, data, row, index, layout.isOneLine);
-          const hidesCaption = layout.isOneLine && !fitsText(caption, layout.captionWidth);
+          const hidesCaption = layout.isOneLine && labelWidth(caption) > layout.captionWidth;
           const pastRead = pastReads(data.request).find(({ range }) => hasRow(range, index));
           return (
             <tr

@@ -28,7 +28,7 @@ const MIN_KEY_WIDTH = 11;
 /** The shares of the chart's width that keys may take, and up to which a caption beside them gets room. */
 const KEY_SHARE = { max: 0.5, withCaption: 0.3 };
 const CAPTION_WIDTH = 5;
-const KEY_PADDING = 2.3;
+const KEY_PADDING = 2.6;
 const MONO_CHAR_WIDTH = 0.605;
 
 /** The room that the chart keeps when its font grows, and the most that it grows. */
