@@ -19,6 +19,8 @@ const ENGINE = ['engine/server', 'engine/raft', 'engine/kv'];
 const INPUTS = 'assignments:inputs/index';
 /** The main script needs these. Through the index, it would get the whole run format, which is lazy-loaded. */
 const STOPS = 'runs:model/pictureParts,model/stops';
+/** Not in the index of workers, so that only the editor's tools bundle the compiler worker. */
+const COMPILE = 'workers:compiler/compileLesson';
 const WIRE =
   'engine/server:api/index,api/errors,codec/descriptor,codec/messages,codec/encode,codec/decode,codec/messageSize,codec/annotate';
 
@@ -26,16 +28,17 @@ const WIRE =
 export const LAYERS: readonly Layer[] = [
   layer(
     'ui',
-    10,
-    ['workers', 'channel', 'shell', 'i18n', INPUTS, 'practice', 'console', 'lessons', 'view', 'figures', 'base'],
+    11,
+    [COMPILE, 'compiler', 'channel', 'shell', 'i18n', INPUTS, 'practice', 'console', 'lessons', 'view', 'figures', 'base'],
     ['react', 'react-dom', '@base-ui', 'framer-motion', 'zustand', 'idb', 'uqr', '@fontsource-variable', 'GLOSSARY.md'],
   ),
   layer(
     'workers',
-    9,
-    ['channel', 'assignments', 'practice', 'console', 'view', STOPS, 'sim', 'engine/server', 'figures', 'base'],
+    10,
+    ['compiler', 'channel', 'assignments', 'practice', 'console', 'view', STOPS, 'sim', 'engine/server', 'figures', 'base'],
     ['comlink'],
   ),
+  layer('compiler', 9, ['shell', 'i18n', 'console', 'lessons', 'view', 'runs', 'sim', 'engine/server', 'base'], ['yaml']),
   layer('shell', 8, ['console', 'base'], ['just-bash']),
   layer(
     'i18n',
@@ -65,8 +68,23 @@ export const LAYERS: readonly Layer[] = [
   layer(
     'cli',
     undefined,
-    ['channel', 'shell', 'i18n', INPUTS, 'practice', 'console', 'lessons', 'view', 'runs', 'sim', ...ENGINE, 'figures', 'base'],
-    ['node:', 'ws', 'yaml'],
+    [
+      'compiler',
+      'channel',
+      'shell',
+      'i18n',
+      INPUTS,
+      'practice',
+      'console',
+      'lessons',
+      'view',
+      'runs',
+      'sim',
+      ...ENGINE,
+      'figures',
+      'base',
+    ],
+    ['node:', 'ws'],
   ),
 ];
 

@@ -27,13 +27,17 @@ export function readText(file: Bytes): Result<string, TextDecodeError> {
   return ok(withLineFeeds(text));
 }
 
+export function describeDecodeError({ encoding, byte }: TextDecodeError): string {
+  return `${encoding === 'UTF-32' ? 'it is in UTF-32' : `byte ${byte} is not ${encoding}`}: save it as text in UTF-8`;
+}
+
 /** Splits on any line ending. A trailing line ending yields a final empty line. */
 function linesOf(text: string): readonly string[] {
   return withLineFeeds(text).split('\n');
 }
 
 /** A lone CR counts as a line ending only in text that has no LF. */
-function withLineFeeds(text: string): string {
+export function withLineFeeds(text: string): string {
   return text.includes('\n') ? text.replaceAll('\r\n', '\n') : text.replaceAll('\r', '\n');
 }
 

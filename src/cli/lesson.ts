@@ -1,10 +1,10 @@
 /** `npm run lesson -- FILE`: compiles YAML lessons into run files that the page opens. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { compile, formatReport, LessonError, type ReportEntry, readSource } from '../compiler/index.ts';
 import { CATALOG, describeUnknown, runWithChallenge } from '../lessons/index.ts';
 import { writeRunFile } from '../runs/index.ts';
 import { UNSAFE_SWITCHES } from '../sim/index.ts';
-import { compile } from './lesson/compile.ts';
 import {
   type CompiledFile,
   catalogFile,
@@ -17,8 +17,6 @@ import {
   lessonFile,
   readCatalog,
 } from './lesson/compileBuiltIn.ts';
-import { readSource } from './lesson/readLessonFile.ts';
-import { formatReport, type ReportEntry } from './lesson/report.ts';
 import { invocationOf } from './shared/installation.ts';
 import { readTextFile, reportUsageError, runCommand, UsageError } from './shared/parseArguments.ts';
 
@@ -52,7 +50,7 @@ process.exitCode = runCommand({ name: 'lesson', help: HELP, known }, process.arg
       process.exitCode = hasFailure ? 1 : 0;
     },
     (error: unknown) => {
-      process.exitCode = reportUsageError('lesson', error);
+      process.exitCode = reportUsageError('lesson', error instanceof LessonError ? new UsageError(error.message) : error);
     },
   );
   return 0;

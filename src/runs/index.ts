@@ -3,6 +3,7 @@ export { checkAction } from './actionShape.ts';
 export { primedModelWith } from './compression/primingText.ts';
 export { runEndingAt, runOfCounterexample } from './counterexampleRun.ts';
 export { FAULT_NOTES, formatFaultHelp, nextFaultWords, readFaultCommand } from './faults/command.ts';
+export { configuredOrdinals, controlContextOf, isSlowedLink } from './faults/controlContext.ts';
 export { type FaultContext, parseDuration } from './faults/row/operands.ts';
 export { FAULTS } from './faults/table.ts';
 export { FAULT_HELP, FAULT_WORDS, type FaultLine, faultsOfLine, parseFaultLine } from './faults/text.ts';

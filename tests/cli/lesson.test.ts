@@ -1,9 +1,10 @@
 /** Reading a lesson file: texts survive YAML, and mistakes are rejected with their line before anything plays. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { COMMAND_FUNCTIONS } from '../../src/cli/lesson/commandRunner.ts';
-import { readSource } from '../../src/cli/lesson/readLessonFile.ts';
-import { decodeText, UsageError } from '../../src/cli/shared/parseArguments.ts';
+import { decodeText } from '../../src/cli/shared/parseArguments.ts';
+import { COMMAND_FUNCTIONS } from '../../src/compiler/commandRunner.ts';
+import { LessonError } from '../../src/compiler/index.ts';
+import { readSource } from '../../src/compiler/readLessonFile.ts';
 import { CLUSTER_FUNCTIONS, MESSAGE_FUNCTIONS } from '../../src/lessons/index.ts';
 
 /** The first step is on line 3. */
@@ -14,7 +15,7 @@ function errorOf(text: string): string {
   try {
     readSource(text, 'FILE');
   } catch (error) {
-    if (error instanceof UsageError) return error.message;
+    if (error instanceof LessonError) return error.message;
     throw error;
   }
   return 'accepted';

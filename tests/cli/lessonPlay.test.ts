@@ -5,9 +5,9 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { compile } from '../../src/cli/lesson/compile.ts';
-import { readSource } from '../../src/cli/lesson/readLessonFile.ts';
-import { formatReport, type ReportEntry } from '../../src/cli/lesson/report.ts';
+import { compile } from '../../src/compiler/compile.ts';
+import { readSource } from '../../src/compiler/readLessonFile.ts';
+import { formatReport, type ReportEntry } from '../../src/compiler/report.ts';
 import { readRunFile, writeRunFile } from '../../src/runs/index.ts';
 
 const failuresOf = (report: readonly ReportEntry[]) =>

@@ -1,7 +1,7 @@
 /** The `show` key of a step, from YAML to the run file. */
 import { expect, it } from 'vitest';
-import { compile } from '../../src/cli/lesson/compile.ts';
-import { readSource } from '../../src/cli/lesson/readLessonFile.ts';
+import { compile } from '../../src/compiler/compile.ts';
+import { readSource } from '../../src/compiler/readLessonFile.ts';
 import { readRun, writeRun } from '../../src/runs/index.ts';
 
 /** The first `show` is on line 7. */

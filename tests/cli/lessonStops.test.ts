@@ -8,8 +8,8 @@ import {
   readDocuments,
   writeDocumentFile,
 } from '../../src/assignments/index.ts';
-import { compile } from '../../src/cli/lesson/compile.ts';
-import { readSource } from '../../src/cli/lesson/readLessonFile.ts';
+import { compile } from '../../src/compiler/compile.ts';
+import { readSource } from '../../src/compiler/readLessonFile.ts';
 import {
   DEFAULT_PARTS,
   decodeRunLink,

@@ -1,8 +1,8 @@
 /** Judges typed commands as an attempt at a built-in lesson's challenge. */
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
-import { playScene, withBackup } from '../../src/cli/lesson/compile.ts';
-import { readSource } from '../../src/cli/lesson/readLessonFile.ts';
+import { playScene, withBackup } from '../../src/compiler/compile.ts';
+import { readSource } from '../../src/compiler/readLessonFile.ts';
 import { judgeChallenge, loadLesson } from '../../src/lessons/index.ts';
 import { withChallenge } from './withChallenge.ts';
 

@@ -6,7 +6,6 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { playScene, withBackup } from '../../src/cli/lesson/compile.ts';
 import {
   type CompiledFile,
   catalogFile,
@@ -16,8 +15,9 @@ import {
   lessonFile,
   readCatalog,
 } from '../../src/cli/lesson/compileBuiltIn.ts';
-import type { SceneSource } from '../../src/cli/lesson/readLessonFile.ts';
-import type { ReportEntry } from '../../src/cli/lesson/report.ts';
+import { playScene, withBackup } from '../../src/compiler/compile.ts';
+import type { SceneSource } from '../../src/compiler/readLessonFile.ts';
+import type { ReportEntry } from '../../src/compiler/report.ts';
 import { DRILLS, INTRO_ID, LESSONS, loadDrill, loadLesson, loadScene, SCENES } from '../../src/lessons/index.ts';
 import { hashResponses, type ResponseHashes, resultDigest, type SavedRun } from '../../src/runs/index.ts';
 import { advanceInline, cloneInlineRun, createInlineRun, type InlineRun, MILLISECOND, type SimTime } from '../../src/sim/index.ts';

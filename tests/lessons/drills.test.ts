@@ -1,9 +1,9 @@
 /** Shortcuts that must not pass a drill, runbooks that must, and the restore of a backup within a run. `builtIn.test.ts` plays the solutions. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { playScene, withBackup } from '../../src/cli/lesson/compile.ts';
-import { readDrill } from '../../src/cli/lesson/readLessonFile.ts';
-import type { ReportEntry } from '../../src/cli/lesson/report.ts';
+import { playScene, withBackup } from '../../src/compiler/compile.ts';
+import { readDrill } from '../../src/compiler/readLessonFile.ts';
+import type { ReportEntry } from '../../src/compiler/report.ts';
 import { type Challenge, judgeChallenge, loadDrill } from '../../src/lessons/index.ts';
 import type { Action } from '../../src/sim/index.ts';
 import { SECOND } from '../../src/sim/index.ts';

@@ -1,9 +1,9 @@
 /** The scenes on the Raft paper's cluster, and the endings of Figure 8. `builtIn.test.ts` checks the `expect` before each caption. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { playScene } from '../../src/cli/lesson/compile.ts';
-import { readMenuScene } from '../../src/cli/lesson/readLessonFile.ts';
-import type { ReportEntry } from '../../src/cli/lesson/report.ts';
+import { playScene } from '../../src/compiler/compile.ts';
+import { readMenuScene } from '../../src/compiler/readLessonFile.ts';
+import type { ReportEntry } from '../../src/compiler/report.ts';
 import { loadScene } from '../../src/lessons/index.ts';
 import { clusterKindOf } from '../../src/sim/index.ts';
 

@@ -1,6 +1,6 @@
 /** A scenario's unsafe switches in files, links and lessons. */
 import { expect, it } from 'vitest';
-import { readSource } from '../../src/cli/lesson/readLessonFile.ts';
+import { readSource } from '../../src/compiler/readLessonFile.ts';
 import { decodeRunLink, encodeRunLink, type Json, readRun, writeRun } from '../../src/runs/index.ts';
 import { conflictingSwitches, switchesOf, UNSAFE_SWITCHES, type UnsafeSwitch, withSwitches } from '../../src/sim/index.ts';
 import { ETCD_RULES, rulesOf } from '../../src/sim/unsafe/brokenRules.ts';

@@ -4,11 +4,10 @@
  * @module-tag long
  */
 import { expect, test } from 'vitest';
-import { describeViolation } from '../../src/cli/sim/describeViolation.ts';
 import { runExperiment } from '../../src/cli/sim/executePlan.ts';
 import { drawMix, FAULT_KINDS, planRun } from '../../src/cli/sim/randomPlan.ts';
 import { checkAction, FAULTS } from '../../src/runs/index.ts';
-import { advanceInline, CHAOS_KINDS, createInlineRun, SECOND, traceDigest } from '../../src/sim/index.ts';
+import { advanceInline, CHAOS_KINDS, createInlineRun, describeViolation, SECOND, traceDigest } from '../../src/sim/index.ts';
 import { scaled } from '../scale.ts';
 
 const WORK = { clients: 4, rate: 10 };

@@ -8,12 +8,12 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_ID } from '../../src/base/index.ts';
 import type { Counts } from '../../src/cli/sim/checkedRun.ts';
-import { describeViolation } from '../../src/cli/sim/describeViolation.ts';
 import { type ChurnCounts, initialSizeOf, PATCHED_RULES, runChurn } from '../../src/cli/sim/membershipChurn.ts';
 import {
   advanceInline,
   createHistory,
   createInlineRun,
+  describeViolation,
   digestsInline,
   ETCD_RULES,
   replayHistory,

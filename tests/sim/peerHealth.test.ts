@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { formatHex } from '../../src/base/index.ts';
-import { controlContextOf } from '../../src/cli/serve/controlContext.ts';
+import { controlContextOf } from '../../src/runs/faults/controlContext.ts';
 import { applySettings, faultsOfLine, parseFaultLine } from '../../src/runs/index.ts';
 import { hostLines } from '../../src/sim/host/index.ts';
 import { actInline, freshScenario, SECOND, traceDigest } from '../../src/sim/index.ts';

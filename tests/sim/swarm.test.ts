@@ -8,10 +8,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Counts, Report } from '../../src/cli/sim/checkedRun.ts';
-import { describeViolation } from '../../src/cli/sim/describeViolation.ts';
 import { runExperiment } from '../../src/cli/sim/executePlan.ts';
 import { type FaultKind, type PlanOptions, planRun } from '../../src/cli/sim/randomPlan.ts';
-import { SECOND } from '../../src/sim/index.ts';
+import { describeViolation, SECOND } from '../../src/sim/index.ts';
 import { scaled } from '../scale.ts';
 
 const SEEDS = scaled(70);

@@ -2,11 +2,11 @@
 
 import { expect, it } from 'vitest';
 import { createPrng } from '../../src/base/index.ts';
-import { controlContextOf } from '../../src/cli/serve/controlContext.ts';
 import { testClaim } from '../../src/cli/sim/claims/experiments.ts';
 import { settledIndexOf } from '../../src/console/index.ts';
 import { rangeRequest } from '../../src/console/program/defaultRequests.ts';
 import { loadLabRun } from '../../src/lessons/index.ts';
+import { controlContextOf } from '../../src/runs/faults/controlContext.ts';
 import { readFaultCommand } from '../../src/runs/index.ts';
 import { actInline, createInlineRun, freshScenario, type Scenario, SECOND } from '../../src/sim/index.ts';
 import { memberOf } from '../../src/sim/kernel/state.ts';

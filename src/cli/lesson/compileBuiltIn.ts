@@ -4,13 +4,23 @@
  */
 import { readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import {
+  assembleLesson,
+  type ChallengeSource,
+  type Compiled,
+  compile,
+  compileChallenge,
+  compileMenuScene,
+  type LessonSource,
+  type ReportEntry,
+  readDrill,
+  readMenuScene,
+  readSource,
+} from '../../compiler/index.ts';
 import { type Catalog, type Challenge, type CompiledDrill, type CompiledLesson, INTRO_ID } from '../../lessons/index.ts';
 import { writeRun } from '../../runs/index.ts';
 import type { UnsafeSwitch } from '../../sim/index.ts';
 import { readTextFile } from '../shared/parseArguments.ts';
-import { type Compiled, compile, compileChallenge, compileMenuScene } from './compile.ts';
-import { type ChallengeSource, type LessonSource, readDrill, readMenuScene, readSource } from './readLessonFile.ts';
-import type { ReportEntry } from './report.ts';
 
 const FOLDER = join(import.meta.dirname, '../../lessons');
 
@@ -43,7 +53,7 @@ export function readCatalog(): Catalog {
       .filter((path) => dirname(path) === folder)
       .map((path) => basename(path, '.yaml'))
       .sort()
-      .map((id) => ({ id, ...readBuiltIn(folder === '.' ? id : `${folder}/${id}`, read) }));
+      .map((id) => ({ ...readBuiltIn(folder === '.' ? id : `${folder}/${id}`, read), id }));
   return {
     lessons: readFolder('.', readSource)
       .map(({ id, node, chapter, minutes, title }) => ({
@@ -96,20 +106,9 @@ export function catalogFile(catalog: Catalog): CompiledFile {
   return jsonFile('heads', catalog);
 }
 
-export function lessonFile({ id, source, compiled: { scenes, challenge } }: BuiltInLesson): CompiledFile {
-  const { node, chapter, minutes, title, look, summary } = source;
-  if (challenge === undefined && id !== INTRO_ID) node.fail('challenge is missing');
-  const json: CompiledLesson = {
-    id,
-    chapter,
-    minutes,
-    title,
-    ...(look === undefined ? {} : { look }),
-    ...(summary && { summary }),
-    ...(source.try && { try: source.try }),
-    scenes: scenes.map((run) => writeRun(run)),
-    ...(challenge && { challenge: { ...challenge, run: writeRun(challenge.run) } }),
-  };
+export function lessonFile({ id, source, compiled }: BuiltInLesson): CompiledFile {
+  if (compiled.challenge === undefined && id !== INTRO_ID) source.node.fail('challenge is missing');
+  const json: CompiledLesson = assembleLesson(id, source, compiled, writeRun);
   return jsonFile(`lessons/${id}`, json);
 }
 

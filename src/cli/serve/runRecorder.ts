@@ -3,6 +3,7 @@
  * started from, and only the last two stay. A recording that lacks the first segment starts from a new cluster with that store.
  */
 import { captureState, type Member, type StateSnapshot } from '../../engine/server/index.ts';
+import { isSlowedLink } from '../../runs/index.ts';
 import {
   type Action,
   faultsOfMachine,
@@ -13,7 +14,6 @@ import {
   type SimTime,
   trimJournal,
 } from '../../sim/index.ts';
-import { isSlowedLink } from './controlContext.ts';
 import { newestMember } from './keepWriter.ts';
 
 /** A segment ends at this many actions, or when its requests carry this many bytes. */

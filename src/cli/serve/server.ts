@@ -1,9 +1,9 @@
 /** Assembles a served cluster: member ports, the control port, the keep file and the recording of the run. */
 import type { ServerOptions as MemberOptions, StateSnapshot } from '../../engine/server/index.ts';
+import { configuredOrdinals, controlContextOf } from '../../runs/index.ts';
 import { exitErrorOf, type InlineRun, leaderInline, MAX_MEMBERS, SECOND, toServerLine } from '../../sim/index.ts';
 import { UsageError } from '../shared/parseArguments.ts';
 import { readRun } from '../shared/readRunFile.ts';
-import { configuredOrdinals, controlContextOf } from './controlContext.ts';
 import { parseControlLine } from './controlLines.ts';
 import { type ControlResponse, openControl } from './controlPort.ts';
 import { encodeRun, exceedsRunFile } from './encodeRunFile.ts';

@@ -1,7 +1,7 @@
 /** Argument parsing, `--help`, input files and usage errors (exit code 2), shared by all commands. */
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { type Bytes, readText } from '../../base/index.ts';
+import { type Bytes, describeDecodeError, readText } from '../../base/index.ts';
 import { enterInvocationFolder, invocationOf } from './installation.ts';
 
 export const MAX_SEED = 2 ** 32 - 1;
@@ -111,9 +111,7 @@ export function readFileBytes(path: string): Bytes {
 export function decodeText(file: Bytes, name: string): string {
   const text = readText(file);
   if (text.ok) return text.value;
-  const { encoding, line, byte } = text.error;
-  const what = encoding === 'UTF-32' ? 'it is in UTF-32' : `byte ${byte} is not ${encoding}`;
-  throw new UsageError(`${name}:${line}: ${what}: save it as text in UTF-8`);
+  throw new UsageError(`${name}:${text.error.line}: ${describeDecodeError(text.error)}`);
 }
 
 /** Reads a JSON file. Throws {@link UsageError}, which names the file, the line and the column. */

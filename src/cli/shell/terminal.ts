@@ -15,7 +15,7 @@ import {
 } from '../../console/index.ts';
 import { snapshotStatus } from '../../engine/server/index.ts';
 import { describeHelp, ENGLISH, formatAction } from '../../i18n/index.ts';
-import { readFaultCommand } from '../../runs/index.ts';
+import { controlContextOf, readFaultCommand } from '../../runs/index.ts';
 import { createScripts } from '../../shell/index.ts';
 import {
   actInline,
@@ -29,7 +29,6 @@ import {
   SECOND,
 } from '../../sim/index.ts';
 import { describeFault, isPresent } from '../../view/index.ts';
-import { controlContextOf } from '../serve/controlContext.ts';
 import { createInlineDriver, type InlineDriver } from '../transcript/inlineDriver.ts';
 import { createLatestFrame, type LatestFrame } from './latestFrame.ts';
 

@@ -16,11 +16,11 @@ import {
   switchesOf,
   traceDigest,
   type Violation,
+  violationsOf,
 } from '../../sim/index.ts';
 import { type ParsedArgs, UsageError } from '../shared/parseArguments.ts';
 import { readRun } from '../shared/readRunFile.ts';
 import { rowBudgetError, rowBudgetFor } from '../shared/rowBudget.ts';
-import { violationsOf } from './checkedRun.ts';
 import { describeExceptions, exceptionsIn, excusedLines } from './describeExceptions.ts';
 import { violationLines } from './describeViolation.ts';
 

@@ -26,6 +26,7 @@ import {
   type SimTime,
   traceDigest,
   type Violation,
+  violationsOf,
 } from '../../sim/index.ts';
 import { type Exceptions, exceptionsIn } from './describeExceptions.ts';
 import { readOf } from './randomPlan.ts';
@@ -163,12 +164,6 @@ export function finishRun(checked: CheckedRun, nextCall: number, ordinals: reado
       undecidedKeys: countUndecidedKeys(monitor.clients),
     },
   };
-}
-
-/** The monitor's violations, and one for each member that threw because of a bug. */
-export function violationsOf({ findings, panics }: Monitor): Violation[] {
-  const bugs = panics.filter(({ isBug }) => isBug).map(({ time, member }) => makeViolation('threw', time, { members: [member] }));
-  return [...findings.violations, ...bugs].sort((a, b) => a.time - b.time);
 }
 
 type Outcome = NonNullable<ClientCall['outcome']>;

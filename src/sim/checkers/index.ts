@@ -7,11 +7,12 @@ export { execute as executeInModel } from './clients/modelRequests.ts';
 export { type AppliedEntry, changesIn, pairsAt, revisionOf } from './clients/modelStore.ts';
 export type { HistoryOperation, HistoryPage, HistoryWindow, LaterWrites } from './clients/operation.ts';
 export type { ClientModel } from './clients/state.ts';
+export { describeViolation, exactSeconds } from './describeViolation.ts';
 export type { Baseline, EntrySummary, Fact, FactOf, LostEntries, StoreSummary } from './facts.ts';
 export { checkAgreement } from './finalAgreement.ts';
 export type { ExcusedDamage, FirstExceptions } from './findings.ts';
 export { firstExceptions } from './findings.ts';
-export { checkReleased, createMonitor, type MemberPanic, type Monitor, watchRun } from './monitor.ts';
+export { checkReleased, createMonitor, type MemberPanic, type Monitor, violationsOf, watchRun } from './monitor.ts';
 export { type InvariantReport, type InvariantStatus, invariantReport } from './report.ts';
 export {
   type CheckedInvariant,

@@ -21,6 +21,7 @@ import { recordOutcome, recordProposal } from './durability.ts';
 import { checkPendingTruncations } from './elections.ts';
 import { createFindings, type Findings } from './findings.ts';
 import { checkRow } from './raftSafety.ts';
+import { makeViolation, type Violation } from './violation.ts';
 
 const MAX_PANICS = 64;
 
@@ -112,4 +113,10 @@ function recordPanic(monitor: Monitor, row: Row): void {
   const message = monitor.cluster.contents.exceptions.get(member)?.shift() ?? '';
   const panic = { member, time, event: memberRef('stop', member, time), message, isBug: reason === 'threw' };
   monitor.panics = [...monitor.panics.slice(1 - MAX_PANICS), panic];
+}
+
+/** The monitor's violations, and one for each member that threw because of a bug. */
+export function violationsOf({ findings, panics }: Monitor): Violation[] {
+  const bugs = panics.filter(({ isBug }) => isBug).map(({ time, member }) => makeViolation('threw', time, { members: [member] }));
+  return [...findings.violations, ...bugs].sort((a, b) => a.time - b.time);
 }

@@ -1,8 +1,8 @@
 /** Plays the steps of a case in `tests/recorded/lifecycle/cases.json` in the simulation. */
 import { readFileSync } from 'node:fs';
 import { formatHex, ZERO_ID } from '../../../src/base/index.ts';
-import { controlContextOf } from '../../../src/cli/serve/controlContext.ts';
 import type { ApiRequest } from '../../../src/engine/server/index.ts';
+import { controlContextOf } from '../../../src/runs/faults/controlContext.ts';
 import { faultsOfLine, parseFaultLine } from '../../../src/runs/index.ts';
 import {
   type Action,

@@ -1,8 +1,8 @@
 /** A real run that takes fault lines and requests, with the page's sentences about it. */
 import { expect } from 'vitest';
-import { controlContextOf } from '../../../src/cli/serve/controlContext.ts';
 import { diagnoseHint, type Hint } from '../../../src/console/index.ts';
 import { ENGLISH, formatHint } from '../../../src/i18n/index.ts';
+import { controlContextOf } from '../../../src/runs/faults/controlContext.ts';
 import { readFaultCommand } from '../../../src/runs/index.ts';
 import { type Action, actInline, createInlineRun, freshScenario, type Scenario, SECOND } from '../../../src/sim/index.ts';
 import { askAt, observe, putAt } from '../observedRun.ts';

@@ -7,9 +7,9 @@
 import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
-import { playScene } from '../../../../src/cli/lesson/compile.ts';
-import { readSource } from '../../../../src/cli/lesson/readLessonFile.ts';
 import { readTextFile } from '../../../../src/cli/shared/parseArguments.ts';
+import { playScene } from '../../../../src/compiler/compile.ts';
+import { readSource } from '../../../../src/compiler/readLessonFile.ts';
 import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
 import { stopsOf } from '../../../../src/runs/index.ts';
 import { digestsInline } from '../../../../src/sim/index.ts';
@@ -34,9 +34,9 @@ async function checkedStates(id: string): Promise<readonly (readonly object[])[]
   const scenes: object[][] = [];
   for (const scene of readSource(readTextFile(path), path).scenes) {
     const states: object[] = [];
-    await playScene(scene, [], (player) =>
-      states.push(structuredClone(stateOf(player.currentMoment().frame, digestsInline(player.run)))),
-    );
+    await playScene(scene, [], {
+      onStop: (player) => states.push(structuredClone(stateOf(player.currentMoment().frame, digestsInline(player.run)))),
+    });
     scenes.push(states);
   }
   return scenes;

@@ -3,17 +3,16 @@
  * a text (a leading `!` or `&`, a `#`, a full-width colon, `3.10`), the text is either preserved or rejected.
  */
 import { type Document, isAlias, isMap, isNode, isScalar, isSeq, LineCounter, type Node, parseDocument, Scalar, visit } from 'yaml';
-import { asciiOf, describeFullWidth } from '../../base/index.ts';
-import { describeUnknown } from '../../lessons/index.ts';
-import type { Json } from '../../runs/index.ts';
-import { UsageError } from '../shared/parseArguments.ts';
+import { asciiOf, describeFullWidth } from '../base/index.ts';
+import { describeUnknown } from '../lessons/index.ts';
+import type { Json } from '../runs/index.ts';
+import { LessonError } from './lessonError.ts';
+import { extractYaml, MAX_SOURCE_BYTES } from './sourceText.ts';
 
 /** Replaces `!` during parsing, so that `!ok(w)` is a text and not a tag. It is a Unicode noncharacter, which no text contains. */
 const EXCLAMATION = '\ufdd0';
 /** The standard tags (`!!str 5`) keep their YAML meaning. */
 const TAG_OR_EXCLAMATION = /(!!(?:str|int|float|bool|null|map|seq)\s)|!/g;
-/** Bounds the expansion of nested aliases. */
-const MAX_ALIAS_USES = 10_000;
 const QUOTE_HINT = 'put the whole text in quotes';
 
 interface YamlFile {
@@ -21,7 +20,6 @@ interface YamlFile {
   readonly text: string;
   readonly lines: LineCounter;
   readonly aliases: Map<Node, Node>;
-  aliasUses: number;
 }
 
 /** A scalar, list or mapping of a lesson file, with aliases resolved. */
@@ -38,11 +36,10 @@ export class YamlNode {
     this.#name = name;
     this.line = line;
     this.#node = (node && file.aliases.get(node)) ?? node;
-    if (isAlias(node) && ++file.aliasUses > MAX_ALIAS_USES) this.fail('too many aliases');
   }
 
   fail(why: string): never {
-    throw new UsageError(`${this.#file.name}:${this.line}: ${this.#name === '' ? '' : `${this.#name}: `}${why}`);
+    throw new LessonError(this.#file.name, this.line, this.#name === '' ? why : `${this.#name}: ${why}`);
   }
 
   /** Rejects a text that should have been syntax. If it contains full-width punctuation, that is named as the cause. */
@@ -161,15 +158,16 @@ export class YamlNode {
 }
 
 /**
- * Throws a {@link UsageError} if the text is not valid YAML or is likely to be misread.
+ * Throws a {@link LessonError} if the text is not valid YAML or is likely to be misread.
  *
  * @param keys all keys of the format, to recognize a line that was meant to start with one
  */
-export function readYaml(text: string, name: string, keys: readonly string[]): YamlNode {
+export function readYaml(source: string, name: string, keys: readonly string[]): YamlNode {
+  const text = extractYaml(source);
   const lines = new LineCounter();
   const escaped = text.replace(TAG_OR_EXCLAMATION, (_, tag: string | undefined) => tag ?? EXCLAMATION);
   const document = parseDocument(escaped, { lineCounter: lines });
-  const file: YamlFile = { name, text, lines, aliases: new Map(), aliasUses: 0 };
+  const file: YamlFile = { name, text, lines, aliases: new Map() };
   visit(document, {
     Scalar(_, node) {
       if (typeof node.value === 'string') node.value = node.value.replaceAll(EXCLAMATION, '!');
@@ -188,11 +186,12 @@ export function readYaml(text: string, name: string, keys: readonly string[]): Y
     failAtOffset(file, at, [message, cause && `if a text ${cause}, ${QUOTE_HINT}`, fullWidth].filter(Boolean).join('; '));
   }
   resolveAliases(file, document);
+  checkAliasExpansion(file, document);
   return new YamlNode(file, document.contents, '', 1);
 }
 
 function failAtOffset({ name, lines }: YamlFile, offset: number, why: string): never {
-  throw new UsageError(`${name}:${lines.linePos(offset).line}: ${why}`);
+  throw new LessonError(name, lines.linePos(offset).line, why);
 }
 
 /** Rejects a list dash or a key that YAML would read as text: `en：Hello`, `en:Hello`, or indentation with ideographic spaces. */
@@ -243,4 +242,20 @@ function resolveAliases(file: YamlFile, document: Document): void {
   });
   for (const { anchor, range } of unused)
     failAtOffset(file, range?.[0] ?? 0, `&${anchor} is an anchor that is never used; if it is text, ${QUOTE_HINT}`);
+}
+
+/** Bounds the text that aliases stand for, without expanding them. */
+function checkAliasExpansion(file: YamlFile, document: Document): void {
+  /** The characters that aliases add inside each node. */
+  const added = new Map<unknown, number>();
+  visit(document, {
+    Alias(_, alias, ancestors) {
+      const target = file.aliases.get(alias);
+      const [start, end] = target?.range ?? [0, 0];
+      const size = end - start + (added.get(target) ?? 0);
+      for (const ancestor of ancestors) added.set(ancestor, (added.get(ancestor) ?? 0) + size);
+      if ((added.get(document) ?? 0) > MAX_SOURCE_BYTES)
+        failAtOffset(file, alias.range?.[0] ?? 0, 'too many aliases: they expand to more than 1 MB');
+    },
+  });
 }

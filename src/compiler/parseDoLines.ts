@@ -1,11 +1,10 @@
 /** Parses the lines of a `do` step: commands (`n1$ put x 1`), faults (`stop n2`), `destroy`, `replace` and `wait`. */
 
-import { describeFullWidth } from '../../base/index.ts';
-import { lookalikeIn } from '../../console/index.ts';
-import { describeUnknown } from '../../lessons/index.ts';
-import { FAULT_WORDS, type FaultLine, faultsOfLine, parseDuration, parseFaultLine } from '../../runs/index.ts';
-import type { Action, InlineRun, SimTime } from '../../sim/index.ts';
-import { controlContextOf } from '../serve/controlContext.ts';
+import { describeFullWidth } from '../base/index.ts';
+import { lookalikeIn } from '../console/index.ts';
+import { describeUnknown } from '../lessons/index.ts';
+import { controlContextOf, FAULT_WORDS, type FaultLine, faultsOfLine, parseDuration, parseFaultLine } from '../runs/index.ts';
+import type { Action, InlineRun, SimTime } from '../sim/index.ts';
 import type { YamlNode } from './yaml.ts';
 
 export interface CommandLine {

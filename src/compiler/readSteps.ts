@@ -6,17 +6,9 @@ import {
   type Expression,
   MESSAGE_FUNCTIONS,
   type Scope,
-} from '../../lessons/index.ts';
-import {
-  type ButtonStop,
-  type Json,
-  type JsonObject,
-  MAX_TABS,
-  type Mark,
-  type MarkStop,
-  type MarkText,
-} from '../../runs/index.ts';
-import { MAX_MEMBERS, ordinalsUpTo, SECOND, type SimTime } from '../../sim/index.ts';
+} from '../lessons/index.ts';
+import { type ButtonStop, type Json, type JsonObject, MAX_TABS, type Mark, type MarkStop, type MarkText } from '../runs/index.ts';
+import { MAX_MEMBERS, ordinalsUpTo, SECOND, type SimTime } from '../sim/index.ts';
 import { COMMAND_FUNCTIONS } from './commandRunner.ts';
 import { readDraw } from './drawKey.ts';
 import { type ActionLine, membersIn, readActionLines, readDuration } from './parseDoLines.ts';

@@ -1,5 +1,5 @@
 /** Formats the report that `npm run lesson` prints for the author. */
-import { SECOND, type SimTime } from '../../sim/index.ts';
+import { SECOND, type SimTime } from '../sim/index.ts';
 
 export interface ReportEntry {
   /** Line of the lesson file. */

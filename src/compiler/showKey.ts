@@ -1,9 +1,9 @@
 /** The `show` key of a step: reads it, and finds the log line, entry, request or message that it names when the scene plays. */
-import { formatHex } from '../../base/index.ts';
-import { describeUnknown, MESSAGE_KINDS, type RunPoint } from '../../lessons/index.ts';
-import { type ShownView, VIEW_NAMES } from '../../runs/index.ts';
-import { hostLines, type InlineRun, type SimTime, toServerLine } from '../../sim/index.ts';
-import { highestTermLeader, logTerm, passesFilter } from '../../view/index.ts';
+import { formatHex } from '../base/index.ts';
+import { describeUnknown, MESSAGE_KINDS, type RunPoint } from '../lessons/index.ts';
+import { type ShownView, VIEW_NAMES } from '../runs/index.ts';
+import { hostLines, type InlineRun, type SimTime, toServerLine } from '../sim/index.ts';
+import { highestTermLeader, logTerm, passesFilter } from '../view/index.ts';
 import type { YamlNode } from './yaml.ts';
 
 const KEYS = ['view', 'member', 'line', 'entry', 'command', 'message'] as const;

@@ -1,10 +1,10 @@
 // The members that control lines can name.
 import { expect, test } from 'vitest';
-import { toId64 } from '../../../src/base/index.ts';
-import { configuredOrdinals, controlContextOf } from '../../../src/cli/serve/controlContext.ts';
-import { parseControlLine } from '../../../src/cli/serve/controlLines.ts';
-import { actInline, advanceInline, SECOND } from '../../../src/sim/index.ts';
-import { newRun, send } from './keepSupport.ts';
+import { toId64 } from '../../src/base/index.ts';
+import { parseControlLine } from '../../src/cli/serve/controlLines.ts';
+import { configuredOrdinals, controlContextOf } from '../../src/runs/faults/controlContext.ts';
+import { actInline, advanceInline, SECOND } from '../../src/sim/index.ts';
+import { newRun, send } from '../cli/serve/keepSupport.ts';
 
 test('control lines reach a removed member for as long as it runs', () => {
   const run = newRun(3);

@@ -2,16 +2,9 @@
  * Plays one scene on an inline cluster. The clock moves in whole milliseconds: the frame at `at` includes everything up to and including
  * that instant, and the next action comes a millisecond later, so a mark never shows the action that follows it.
  */
-import { formatHex, ZERO_ID } from '../../base/index.ts';
-import { describeApiError, memberAt } from '../../console/index.ts';
-import {
-  type ConditionEnvironment,
-  countInFlight,
-  describeActual,
-  environmentOf,
-  holds,
-  type RunPoint,
-} from '../../lessons/index.ts';
+import { formatHex, ZERO_ID } from '../base/index.ts';
+import { describeApiError, memberAt } from '../console/index.ts';
+import { type ConditionEnvironment, countInFlight, describeActual, environmentOf, holds, type RunPoint } from '../lessons/index.ts';
 import {
   type Action,
   actInline,
@@ -24,6 +17,7 @@ import {
   createMonitor,
   type InlineRun,
   initialStoreOf,
+  isAtRowBudget,
   leaderInline,
   MAX_MEMBERS,
   MILLISECOND,
@@ -33,7 +27,8 @@ import {
   SECOND,
   type SimTime,
   type Violation,
-} from '../../sim/index.ts';
+  violationsOf,
+} from '../sim/index.ts';
 import {
   BACKUP_FILE,
   createFrameBuilder,
@@ -43,11 +38,11 @@ import {
   project,
   record,
   restoreFaults,
-} from '../../view/index.ts';
-import { violationsOf } from '../sim/checkedRun.ts';
+} from '../view/index.ts';
 import { CommandRunner } from './commandRunner.ts';
 import { type ActionLine, actionsOf, type InstantLine, membersIn, type ReplaceLine } from './parseDoLines.ts';
 import type { Condition } from './readSteps.ts';
+import type { YamlNode } from './yaml.ts';
 
 const NAMES = Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`);
 /** The client of `replace` lines: the one that the page uses for its menus. */
@@ -58,6 +53,9 @@ const DRAIN_TIME = SECOND;
 const MAX_DRAIN_TIMERS = 100;
 const MAX_DRAIN_TIME = 3_600 * SECOND;
 
+/** Awaited before each advance of the simulation, with the line of the step. A rejection cancels the compilation. */
+export type AdvanceHook = (line: number) => Promise<void>;
+
 export class ScenePlayer {
   readonly run: InlineRun;
   readonly commands: CommandRunner;
@@ -66,16 +64,21 @@ export class ScenePlayer {
   readonly #monitor: Monitor;
   /** The clients up to this number send nothing more. */
   #abandoned = 0;
+  readonly #beforeAdvance: AdvanceHook | undefined;
+  /** The step that is playing, or the scene before its first step. */
+  node: YamlNode;
   at: SimTime = 0;
 
   /** Returns a player whose members have booted. */
-  static async start(scenario: Scenario): Promise<ScenePlayer> {
-    const player = new ScenePlayer(scenario);
+  static async start(node: YamlNode, scenario: Scenario, beforeAdvance: AdvanceHook | undefined): Promise<ScenePlayer> {
+    const player = new ScenePlayer(node, scenario, beforeAdvance);
     await player.advanceTo(MILLISECOND);
     return player;
   }
 
-  private constructor(scenario: Scenario) {
+  private constructor(node: YamlNode, scenario: Scenario, beforeAdvance: AdvanceHook | undefined) {
+    this.node = node;
+    this.#beforeAdvance = beforeAdvance;
     this.run = createInlineRun(scenario);
     this.#projector = createFrameBuilder(createRecording(scenario.members, scenario), NAMES);
     this.#projector.recording.initialStore = initialStoreOf(scenario);
@@ -223,6 +226,8 @@ export class ScenePlayer {
   /** Advances to `until` at most, and delivers responses to the commands. */
   async #step(until: SimTime, stop?: 'row'): Promise<void> {
     const { kernel } = this.run;
+    await this.#beforeAdvance?.(this.node.line);
+    if (isAtRowBudget(kernel)) this.node.fail('the scene has more events than a run can hold: shorten it, or send fewer requests');
     const next = Math.min(until, Math.max(kernel.now, this.#callers.nextWake(Number.NEGATIVE_INFINITY)));
     // Stopping at each trace row lets a waiting command continue in the microsecond after its response.
     const released = advanceInline(this.run, next, this.#callers.isWaiting() ? 'row' : stop);

@@ -1,6 +1,7 @@
 /** The cluster state that control lines refer to: members, leader, and cut or slowed links. */
-import type { FaultContext } from '../../runs/index.ts';
+
 import { type InlineRun, isStart, type Kernel, leaderInline } from '../../sim/index.ts';
+import type { FaultContext } from './row/operands.ts';
 
 type Link = Kernel['network']['links'][number];
 

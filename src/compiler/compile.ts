@@ -1,8 +1,8 @@
 /** Compiles a lesson into runs: plays each scene, places its marks in time, checks its expectations and reports each step. */
-import { assert, unreachable } from '../../base/index.ts';
-import { snapshotStatus } from '../../engine/server/index.ts';
-import { ENGLISH } from '../../i18n/index.ts';
-import { type BilingualText, type Challenge, type ChallengeVerdict, isPassed, judgeChallenge } from '../../lessons/index.ts';
+import { assert, unreachable } from '../base/index.ts';
+import { snapshotStatus } from '../engine/server/index.ts';
+import { ENGLISH } from '../i18n/index.ts';
+import { type BilingualText, type Challenge, type ChallengeVerdict, isPassed, judgeChallenge } from '../lessons/index.ts';
 import {
   formatVersionOf,
   hashResponses,
@@ -11,23 +11,23 @@ import {
   resultDigest,
   type SavedRun,
   stopsOf,
-} from '../../runs/index.ts';
+} from '../runs/index.ts';
 import {
   advanceInline,
   createInlineRun,
+  describeViolation,
   hasUnsafeSwitch,
   MILLISECOND,
   SECOND,
   type SimTime,
   traceDigest,
-} from '../../sim/index.ts';
-import { BACKUP_FILE, explain } from '../../view/index.ts';
-import { describeViolation } from '../sim/describeViolation.ts';
+} from '../sim/index.ts';
+import { BACKUP_FILE, explain } from '../view/index.ts';
 import { placeStops } from './placeStops.ts';
 import { type ChallengeSource, type LessonSource, runTitle, type SceneSource } from './readLessonFile.ts';
 import type { Condition, SourceStep } from './readSteps.ts';
 import type { ReportEntry } from './report.ts';
-import { ScenePlayer } from './scenePlayer.ts';
+import { type AdvanceHook, ScenePlayer } from './scenePlayer.ts';
 import { resolveShow } from './showKey.ts';
 
 export interface Compiled {
@@ -37,18 +37,30 @@ export interface Compiled {
   readonly report: readonly ReportEntry[];
 }
 
-/** Rejects with a `UsageError` if a command cannot run. */
-export async function compile({ title, clients, scenes, challenge }: LessonSource, isInCourse = false): Promise<Compiled> {
+interface PlayOptions {
+  /** Reports only the steps that fail. */
+  readonly isQuiet?: boolean;
+  readonly beforeAdvance?: AdvanceHook;
+  /** Called at each caption, question and reveal. */
+  readonly onStop?: (player: ScenePlayer) => void;
+}
+
+/** Rejects with a `LessonError` if a command cannot run. */
+export async function compile(
+  { title, clients, scenes, challenge }: LessonSource,
+  isInCourse = false,
+  options: PlayOptions = {},
+): Promise<Compiled> {
   const report: ReportEntry[] = [];
   const runs: SavedRun[] = [];
   for (const scene of scenes) {
-    const { player, opensAt, marks } = await playScene(scene, report);
+    const { player, opensAt, marks } = await playScene(scene, report, options);
     const run = toRun(player, title, opensAt, marks, clients);
     // Only the lesson player simulates from stop to stop. Other runs open fully simulated, and keep the times that earlier releases wrote.
     runs.push(withDigests(isInCourse || formatVersionOf(run) >= 3 ? placeStops(run) : run, player));
     await player.drainCommands();
   }
-  const compiled = challenge && (await compileChallenge(title, challenge, report, clients));
+  const compiled = challenge && (await compileChallenge(title, challenge, report, clients, options));
   return { scenes: runs, challenge: challenge?.goal && compiled, report };
 }
 
@@ -65,10 +77,11 @@ export async function compileChallenge(
   source: ChallengeSource,
   report: ReportEntry[],
   clients?: LessonSource['clients'],
+  options: PlayOptions = {},
 ): Promise<Challenge> {
-  const opening = await withBackup(source, report);
+  const opening = await withBackup(source, report, options);
   const { text, why, show, draw, goal, always, impossibleAfter, allowed, hiddenActions = [], limit, hints, missed } = source;
-  const { player } = await playScene(opening, report);
+  const { player } = await playScene(opening, report, options);
   const { at } = player;
   const challenge: Challenge = {
     text,
@@ -94,9 +107,9 @@ export async function compileChallenge(
   if (goal === undefined) return challenge;
 
   const attempt = async (steps: readonly SourceStep[]): Promise<ChallengeVerdict> => {
-    const attemptPlayer = (await playScene(opening, [])).player;
+    const attemptPlayer = (await playScene(opening, [], options)).player;
     attemptPlayer.abandonCommands();
-    await playSteps(attemptPlayer, steps, report);
+    await playSteps(attemptPlayer, steps, report, options);
     const verdict = judgeChallenge(challenge, [...attemptPlayer.run.kernel.journal], attemptPlayer.at + 1);
     await attemptPlayer.drainCommands();
     return verdict;
@@ -118,9 +131,13 @@ export async function compileChallenge(
 }
 
 /** The challenge's opening, on a cluster that starts from the file that its `backup` steps save. */
-export async function withBackup({ backup, opening }: ChallengeSource, report: ReportEntry[]): Promise<SceneSource> {
+export async function withBackup(
+  { backup, opening }: ChallengeSource,
+  report: ReportEntry[],
+  options: PlayOptions = {},
+): Promise<SceneSource> {
   if (backup === undefined) return opening;
-  const { player } = await playScene(backup, report);
+  const { player } = await playScene(backup, report, options);
   await player.drainCommands();
   const snapshot = (await player.commands.files.read(BACKUP_FILE)) ?? backup.node.fail(`must run snapshot save ${BACKUP_FILE}`);
   if (snapshotStatus(snapshot) === undefined) backup.node.fail(`${BACKUP_FILE} is not a snapshot`);
@@ -139,20 +156,17 @@ interface PlayedScene {
   readonly marks: readonly Mark[];
 }
 
-/** Called at each caption, question and reveal. */
-type StopListener = (player: ScenePlayer) => void;
-
 export async function playScene(
   { node, scenario, steps }: SceneSource,
   report: ReportEntry[],
-  onStop?: StopListener,
+  options: PlayOptions = {},
 ): Promise<PlayedScene> {
-  const player = await ScenePlayer.start(scenario);
+  const player = await ScenePlayer.start(node, scenario, options.beforeAdvance);
   const first = steps.findIndex(({ type }) => type !== 'until');
   const opening = first < 0 ? steps : steps.slice(0, first);
-  await playSteps(player, opening, report);
+  await playSteps(player, opening, report, options);
   const opensAt = player.at;
-  const marks = await playSteps(player, steps.slice(opening.length), report, onStop);
+  const marks = await playSteps(player, steps.slice(opening.length), report, options);
   // With an unsafe switch, a violation is what the lesson shows.
   const isFailure = !hasUnsafeSwitch(scenario.unsafe);
   for (const violation of player.violations())
@@ -187,11 +201,13 @@ async function playSteps(
   player: ScenePlayer,
   steps: readonly SourceStep[],
   report: ReportEntry[],
-  onStop?: StopListener,
+  { isQuiet, onStop }: PlayOptions,
 ): Promise<readonly Mark[]> {
   const marks: Mark[] = [];
   for (const step of steps) {
+    player.node = step.node;
     const log = (text: string, isFailure = false) => {
+      if (isQuiet && !isFailure) return;
       const headline = ENGLISH.headline.statement(explain(player.currentMoment().frame));
       report.push({ line: step.node.line, at: player.at, text, notes: [headline, ...player.commands.takeOutput()], isFailure });
     };

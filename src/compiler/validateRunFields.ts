@@ -1,7 +1,7 @@
 /** Validates the parts of a lesson that use the run file format (scenario, marks), and reports errors at their YAML line. */
-import { assert } from '../../base/index.ts';
-import { ENGLISH, formatRunReadError } from '../../i18n/index.ts';
-import { type JsonObject, keysOf, LATEST_FORMAT_VERSION, readRun, type SavedRun } from '../../runs/index.ts';
+import { assert } from '../base/index.ts';
+import { ENGLISH, formatRunReadError } from '../i18n/index.ts';
+import { type JsonObject, keysOf, LATEST_FORMAT_VERSION, readRun, type SavedRun } from '../runs/index.ts';
 import type { YamlNode } from './yaml.ts';
 
 /**

@@ -1,14 +1,7 @@
 /** Reads a lesson file (docs/lessons.md) and validates all of it before anything plays. */
 
-import { describeFullWidth } from '../../base/index.ts';
-import {
-  type BilingualText,
-  CHAPTERS,
-  CLUSTER_FUNCTIONS,
-  describeUnknown,
-  type LessonTask,
-  type Scope,
-} from '../../lessons/index.ts';
+import { describeFullWidth } from '../base/index.ts';
+import { type BilingualText, CHAPTERS, CLUSTER_FUNCTIONS, describeUnknown, type LessonTask, type Scope } from '../lessons/index.ts';
 import {
   ACTION_KINDS,
   type ActionKind,
@@ -20,8 +13,8 @@ import {
   type MarkText,
   QUICK_ACTIONS,
   type ShownView,
-} from '../../runs/index.ts';
-import { MILLISECOND, type Scenario, SECOND, type SimTime } from '../../sim/index.ts';
+} from '../runs/index.ts';
+import { MILLISECOND, type Scenario, SECOND, type SimTime } from '../sim/index.ts';
 import { readDraw } from './drawKey.ts';
 import { readDuration } from './parseDoLines.ts';
 import {
@@ -41,6 +34,8 @@ import { readYaml, type YamlNode } from './yaml.ts';
 
 export interface LessonSource {
   readonly node: YamlNode;
+  /** Identifies a teacher's lesson across edits. */
+  readonly id: string | undefined;
   readonly title: BilingualText;
   /** 0 if not given, as is `minutes`. */
   readonly chapter: number;
@@ -101,7 +96,19 @@ export interface DrillSource extends MenuSceneSource {
   readonly story: BilingualText;
 }
 
-const LESSON_KEYS = ['title', 'chapter', 'minutes', 'look', 'summary', 'try', 'clients', 'scenario', 'steps', 'challenge'] as const;
+const LESSON_KEYS = [
+  'title',
+  'chapter',
+  'minutes',
+  'look',
+  'summary',
+  'try',
+  'clients',
+  'scenario',
+  'steps',
+  'challenge',
+  'id',
+] as const;
 /** The keys that have an effect only with a goal. */
 const GOAL_KEYS = [
   'backup',
@@ -127,6 +134,7 @@ const DEFAULT_SCENARIO: JsonObject = { members: 3, jitter: 0, boot: 'lean' };
 export function readSource(text: string, file: string): LessonSource {
   const node = readYaml(text, file, ALL_KEYS);
   const {
+    id,
     title,
     chapter,
     minutes,
@@ -144,6 +152,7 @@ export function readSource(text: string, file: string): LessonSource {
   const lesson: LessonScope = { draw: undefined, stepIds: new Set() };
   const source: Omit<LessonSource, 'clients'> = {
     node,
+    id: id && readId(id),
     title: readTitle(title ?? node.fail('title is missing')),
     chapter: chapter === undefined ? 0 : readChapter(chapter),
     minutes: minutes === undefined ? 0 : readMinutes(minutes),
@@ -332,6 +341,10 @@ function checkScenarioMembers(scenario: YamlNode | undefined, members: ReadonlyS
     for (const [key, node] of scenario?.entries().get(setting)?.entries() ?? [])
       for (const member of key.match(/\d/g) ?? []) checkMember(node, Number(member), members);
   }
+}
+
+function readId(node: YamlNode): string {
+  return /^[\w-]{1,64}$/.test(node.text()) ? node.text() : node.failSyntax('expected up to 64 ASCII letters, digits, - and _');
 }
 
 function readTitle(node: YamlNode): BilingualText {

@@ -2,8 +2,7 @@
  * Runs a lesson's commands through the shell of the page's prompt. Each command has its own console, so that commands run
  * concurrently. The commands of a scene share files, functions and variables.
  */
-import { setImmediate } from 'node:timers/promises';
-import { type Bytes, describeFullWidth, utf8Decode } from '../../base/index.ts';
+import { type Bytes, describeFullWidth, utf8Decode } from '../base/index.ts';
 import {
   type ConsoleTarget,
   createSession,
@@ -13,12 +12,13 @@ import {
   type Scripts,
   type SessionAction,
   type Shell,
-} from '../../console/index.ts';
-import { snapshotStatus } from '../../engine/server/index.ts';
-import { describeHelp, ENGLISH, formatHint } from '../../i18n/index.ts';
-import type { Signature, Value } from '../../lessons/index.ts';
-import { createScripts } from '../../shell/index.ts';
-import { type Caller, type Callers, MILLISECOND, type SimTime } from '../../sim/index.ts';
+} from '../console/index.ts';
+import { snapshotStatus } from '../engine/server/index.ts';
+import { describeHelp, ENGLISH, formatHint } from '../i18n/index.ts';
+import type { Signature, Value } from '../lessons/index.ts';
+import { createScripts } from '../shell/index.ts';
+import { type Caller, type Callers, MILLISECOND, type SimTime } from '../sim/index.ts';
+import { nextTask } from './nextTask.ts';
 import type { CommandLine } from './parseDoLines.ts';
 
 /** The functions that conditions can call on a named command. */
@@ -161,10 +161,10 @@ export class CommandRunner {
 
   /**
    * Waits until every command has exited or is waiting for virtual time, so that the shell's asynchronous work takes no virtual time and
-   * the run stays deterministic. Throws a `UsageError` for a command that cannot run.
+   * the run stays deterministic. Throws a `LessonError` for a command that cannot run.
    */
   async settle(): Promise<void> {
-    while (this.#isBusy()) await setImmediate();
+    while (this.#isBusy()) await nextTask();
     for (const command of this.#changed) {
       if (!isRunning(command)) this.#running.delete(command);
       const why = this.#whyUnrunnable(command);

@@ -1,0 +1,9 @@
+/** The lesson compiler, which the command line and the editor's worker share. */
+export { assembleLesson } from './assembleLesson.ts';
+export { type Compiled, compile, compileChallenge, compileMenuScene } from './compile.ts';
+export { type CompileResult, compileOwnLesson, type LessonProblem } from './compileOwnLesson.ts';
+export { LessonError } from './lessonError.ts';
+export { nextTask } from './nextTask.ts';
+export { type ChallengeSource, type LessonSource, readDrill, readMenuScene, readSource } from './readLessonFile.ts';
+export { formatReport, type ReportEntry } from './report.ts';
+export { decodeLessonFile } from './sourceText.ts';

@@ -1,0 +1,12 @@
+/** A mistake in a lesson's source. Its message is `FILE:LINE: reason`. */
+export class LessonError extends Error {
+  /** From 1. */
+  readonly line: number;
+  readonly reason: string;
+
+  constructor(file: string, line: number, reason: string) {
+    super(`${file}:${line}: ${reason}`);
+    this.line = line;
+    this.reason = reason;
+  }
+}
