@@ -51,7 +51,14 @@ export const LAYERS: readonly Layer[] = [
   layer(
     'assignments',
     6,
-    ['lessons:challenges/challenge,challenges/judgeChallenge,challenges/verdict', 'practice', 'runs', 'sim', 'figures', 'base'],
+    [
+      'lessons:challenges/challenge,challenges/judgeChallenge,challenges/verdict,types',
+      'practice',
+      'runs',
+      'sim',
+      'figures',
+      'base',
+    ],
     ['postal-mime', '@zip.js/zip.js', 'htmlparser2'],
   ),
   layer('console', 5, ['view', WIRE, 'base'], []),

@@ -1,11 +1,14 @@
 /** Converts assignments and submissions to and from JSON. Runs and journals have the form that they have in a run file. */
+
 import { assert, fail, ok, type Result, sha256, utf8Encode } from '../base/index.ts';
 import { MAX_INDEX, MAX_MEMBERS, MAX_TERM } from '../figures/index.ts';
 import { type Challenge, challengeOf, runWithChallenge } from '../lessons/challenges/challenge.ts';
+import type { LessonTask } from '../lessons/types.ts';
 import { EXERCISE_KINDS, GENERATOR_VERSION, generatorOf } from '../practice/index.ts';
 import {
   ANSWERS,
   BILINGUAL_TEXT,
+  type BilingualText,
   type CheckContext,
   childContextOf,
   EMBEDDED_RUN,
@@ -20,6 +23,7 @@ import {
   LOCALIZED_TEXT,
   list,
   MAX_ANSWERS,
+  MAX_CONDITION_LENGTH,
   MAX_MARKS,
   MAX_TITLE_LENGTH,
   MOMENT,
@@ -35,6 +39,7 @@ import {
   withDefault,
   word,
 } from '../runs/index.ts';
+import { lessonOfDocument } from './lessonDocument.ts';
 import {
   type Assignment,
   type ChallengeItem,
@@ -54,7 +59,10 @@ import {
   type SubmittedAttempt,
 } from './model.ts';
 
-/** Version 2 added `chooseAll`, `figure`, `practice` items and lists of chosen answers. Versions 3 and 4 added runs of those versions. */
+/**
+ * Version 2 added `chooseAll`, `figure`, `practice` items and lists of chosen answers. Versions 3 and 4 added runs of those versions,
+ * and version 4 also `summary`, `try` and `isLesson`.
+ */
 export const LATEST_VERSION = 4;
 const LATEST_SUBMISSION_VERSION = 2;
 const FORMAT = /^etcdscope (assignment|submission|run) ([1-9][0-9]{0,8})$/;
@@ -77,6 +85,19 @@ const CHALLENGE: Shape<Challenge> = {
   },
   write: (challenge) => EMBEDDED_RUN.write(startOf(challenge)),
   schema: EMBEDDED_RUN.schema,
+};
+
+const TASK_FIELDS = record<{ readonly text: BilingualText; readonly done?: string | undefined }>({
+  text: required(BILINGUAL_TEXT),
+  done: optional(text(MAX_CONDITION_LENGTH)),
+});
+const TASK: Shape<LessonTask> = {
+  ...TASK_FIELDS,
+  read(json) {
+    const { text, done } = TASK_FIELDS.read(json);
+    return { ...text, ...(done !== undefined && { done }) };
+  },
+  write: ({ en, zh, done }) => TASK_FIELDS.write({ text: { en, zh }, done }),
 };
 
 const TERM = integer(1, MAX_TERM);
@@ -102,6 +123,8 @@ const ITEM = variants<'type', Item>('type', {
     id: optional(TITLE),
     title: required(BILINGUAL_TEXT),
     look: optional(BILINGUAL_TEXT),
+    summary: optional(BILINGUAL_TEXT),
+    try: optional(list(TASK, { most: MAX_MARKS })),
     scenes: required(list(EMBEDDED_RUN, { least: 1, most: MAX_SCENES })),
   }),
   challenge: record<Omit<ChallengeItem, 'type'>>({
@@ -126,6 +149,7 @@ const ASSIGNMENT = record<Assignment & { readonly format: string }>(
   {
     format: required(TITLE),
     title: withDefault(TITLE, ''),
+    isLesson: optional(flag),
     items: required(list(ITEM, { least: 1, most: MAX_ITEMS })),
   },
   'ignored',
@@ -175,6 +199,7 @@ function formatName(type: Document['type'], version: number): string {
 
 /** The oldest version that can hold the content. It is the one that is written, so digests stay and older releases read what they can. */
 export function versionOf(content: Assignment | Submission): number {
+  if (!('name' in content) && (content.isLesson === true || content.items.some(hasEnding))) return 4;
   const runVersion = 'name' in content ? 1 : Math.max(1, ...content.items.flatMap(runsOf).map(formatVersionOf));
   if (runVersion >= 3) return runVersion;
   const needsVersion2 =
@@ -185,6 +210,10 @@ export function versionOf(content: Assignment | Submission): number {
             item.type === 'practice' || (item.type === 'question' && (item.chooseAll === true || item.figure !== undefined)),
         );
   return needsVersion2 ? 2 : 1;
+}
+
+function hasEnding(item: Item): boolean {
+  return item.type === 'lesson' && (item.summary ?? item.try) !== undefined;
 }
 
 function runsOf(item: Item): readonly SavedRun[] {
@@ -206,7 +235,9 @@ export function writeDocument(content: Assignment | Submission): Json {
   return 'name' in content ? SUBMISSION.write({ ...content, format }) : ASSIGNMENT.write({ ...content, format });
 }
 
-type ReadError = FormatError | Extract<DocumentError, { readonly code: 'run' | 'newerGenerator' | 'manyExercises' }>;
+type ReadError =
+  | FormatError
+  | Extract<DocumentError, { readonly code: 'run' | 'invalidLesson' | 'newerGenerator' | 'manyExercises' }>;
 
 /** @returns the document, and the unknown fields that were ignored */
 export function readDocument(
@@ -235,6 +266,8 @@ export function readDocument(
     });
   if (document.type === 'assignment' && exerciseCountOf(document.assignment) > MAX_EXERCISES)
     return fail({ code: 'manyExercises', most: MAX_EXERCISES });
+  if (document.type === 'assignment' && document.assignment.isLesson && lessonOfDocument(document.assignment) === undefined)
+    return fail({ code: 'invalidLesson' });
   return ok({ document, ignored: context.ignored });
 }
 

@@ -34,6 +34,8 @@ export function inLanguage({ title, items }: Assignment, language: keyof Bilingu
         ...each,
         title: pickForBothLanguages(each.title),
         look: each.look && pickForBothLanguages(each.look),
+        ...(each.summary && { summary: pickForBothLanguages(each.summary) }),
+        ...(each.try && { try: each.try.map((task) => ({ ...task, ...pickForBothLanguages(task) })) }),
         scenes: each.scenes.map(run),
       };
     const { text, why, hints, missed } = each.challenge;

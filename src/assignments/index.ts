@@ -22,6 +22,7 @@ export {
   runOfAttempt,
 } from './items.ts';
 export * from './judgeSubmission.ts';
+export * from './lessonDocument.ts';
 export * from './model.ts';
 export { type Grader, judgeAll } from './pool.ts';
 export { printable } from './printable.ts';

@@ -1,4 +1,5 @@
 /** Makes the items of an assignment and the work on them, keeping only what playing and grading need. */
+import { isOwnLessonId } from '../base/index.ts';
 import { type Challenge, runWithChallenge } from '../lessons/challenges/challenge.ts';
 import type { ChallengeVerdict } from '../lessons/challenges/verdict.ts';
 import { assignedExercises, type ExerciseId } from '../practice/index.ts';
@@ -6,8 +7,10 @@ import { commonPrefixLength, type SavedRun } from '../runs/index.ts';
 import type { JournalEntry, SimTime } from '../sim/index.ts';
 import type { ChallengeItem, Choice, Item, ItemWork, LessonItem, PracticeItem, QuestionItem, SubmittedAttempt } from './model.ts';
 
-export function lessonItem({ id, title, look, scenes }: Omit<LessonItem, 'type'>): LessonItem {
-  return { type: 'lesson', id, title, look, scenes: scenes.map(withLastDigest) };
+/** A built-in lesson's ending is left out, so that its assignments keep their digest and their format version. */
+export function lessonItem({ id, title, look, scenes, summary, try: tasks }: Omit<LessonItem, 'type'>): LessonItem {
+  const ending = isOwnLessonId(id) && { summary, try: tasks };
+  return { type: 'lesson', id, title, look, ...ending, scenes: scenes.map(withLastDigest) };
 }
 
 export function challengeItem({ id, title, story, challenge }: Omit<ChallengeItem, 'type'>): ChallengeItem {

@@ -1,7 +1,9 @@
 /** Types of an assignment and a submission (docs/assignments.md). */
+
 import type { Result } from '../base/index.ts';
 import type { Figure } from '../figures/index.ts';
 import type { Challenge } from '../lessons/challenges/challenge.ts';
+import type { LessonTask } from '../lessons/types.ts';
 import type { Choice, ExerciseKind } from '../practice/index.ts';
 import type { BilingualText, MarkText, QuestionOption, RunReadError, SavedRun } from '../runs/index.ts';
 import type { JournalEntry, SimTime } from '../sim/index.ts';
@@ -15,6 +17,8 @@ export const MAX_EXERCISES = 50;
 export interface Assignment {
   readonly title: string;
   readonly items: readonly Item[];
+  /** It is no homework, but a teacher's lesson followed by its challenge, if any. It opens in the player. */
+  readonly isLesson?: boolean | undefined;
 }
 
 export type Item = LessonItem | ChallengeItem | QuestionItem | PracticeItem;
@@ -22,17 +26,19 @@ export type Item = LessonItem | ChallengeItem | QuestionItem | PracticeItem;
 /** Runs with captions and questions. */
 export interface LessonItem {
   readonly type: 'lesson';
-  /** The built-in lesson that it was copied from. */
+  /** The lesson that it was copied from. */
   readonly id?: string | undefined;
   readonly title: BilingualText;
   /** A hint about where to look. The name is stored. */
   readonly look?: BilingualText | undefined;
+  readonly summary?: BilingualText | undefined;
+  readonly try?: readonly LessonTask[] | undefined;
   readonly scenes: readonly SavedRun[];
 }
 
 export interface ChallengeItem {
   readonly type: 'challenge';
-  /** The built-in lesson or drill that it was copied from. */
+  /** The lesson or drill that it was copied from. */
   readonly id?: string | undefined;
   readonly title: BilingualText;
   /** A drill's story. */
@@ -99,6 +105,8 @@ export type DocumentError =
   | { readonly code: 'empty' }
   /** A run file or a link to a run. */
   | { readonly code: 'run' }
+  /** It has `isLesson`, but other items than a shared lesson has. */
+  | { readonly code: 'invalidLesson' }
   | { readonly code: 'newerGenerator'; readonly version: number; readonly known: number }
   | { readonly code: 'manyExercises'; readonly most: number }
   /** An archive other than ZIP. */

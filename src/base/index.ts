@@ -12,6 +12,7 @@ export * from './goFormat.ts';
 export * from './goQuote.ts';
 export * from './goStdlib.ts';
 export * from './id64.ts';
+export { isOwnLessonId } from './ownLessonId.ts';
 export * from './prng.ts';
 export * from './protobuf.ts';
 export * from './result.ts';

@@ -23,6 +23,7 @@ export function formatDocumentError(messages: Messages, cause: RejectionCause): 
     case 'empty':
     case 'foreign':
     case 'run':
+    case 'invalidLesson':
     case 'archive':
     case 'encrypted':
     case 'damagedArchive':

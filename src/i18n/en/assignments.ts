@@ -26,6 +26,8 @@ export const assignments = {
   lessons: 'Lessons and their challenges',
   challenge: 'Challenge',
   drills: 'Incident drills',
+  ownLessons: 'Your own lessons',
+  ownLessonsNotStored: 'This browser cannot store your lessons. Create the assignment before you close or reload the page.',
   ownChallenges: 'Your own challenges',
   ofCurrentRun: 'current run',
   noOwnChallenge: 'The current run has no challenge. Prepare a cluster, set a goal in the Runs menu, and come back to this draft.',
@@ -63,7 +65,7 @@ export const assignments = {
   keepFile:
     'This browser remembers the assignment. To grade anywhere else, you need its file or link. Any change makes a new assignment.',
   isNew:
-    'This is a new assignment: the draft or its built-in lessons have changed since you first made one with this title. The earlier one still works, and its submissions are graded separately.',
+    'This is a new assignment: the draft or its lessons have changed since you first made one with this title. The earlier one still works, and its submissions are graded separately.',
   mustKeepFile: 'This browser could not store the assignment. Save the file: you need it for grading.',
   answersInLink: 'A determined student can read the right answers out of the link or file. Challenges are verified by replay.',
   back: 'Back',

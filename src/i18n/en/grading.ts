@@ -81,6 +81,7 @@ export const grading = {
   errors: {
     empty: 'The file is empty.',
     foreign: 'This is neither an etcdscope submission nor an assignment.',
+    invalidLesson: 'A shared lesson needs an id that starts with own:, at least one step, and at most one challenge.',
     run: 'This is a saved run, not a submission or an assignment.',
     archive: 'This archive is not a ZIP archive. Unpack it first.',
     encrypted: 'This is protected by a password. Unpack the archive first.',

@@ -47,11 +47,24 @@ export const share = {
     open: 'Open',
     unknown: 'This is not a link to a run, lesson, scene, assignment or submission. Check that you copied all of it.',
   },
+  lesson: {
+    title: (title: string) => `Share “${title}”`,
+    intro: 'Students get the whole lesson as it is now, without its YAML. Nothing is uploaded. After an edit, share it again.',
+    addToHomework: 'Add to homework',
+    otherVersion: 'This browser has another version of this lesson for homework.',
+    addStored: 'Add that version',
+    replaceStored: 'Replace it and add this version',
+    shareRun: 'Share only this run',
+  },
   singleFile: {
     plain: { save: 'Download etcdscope.html', note: 'etcdscope in one file. It opens by double-click, and needs no network.' },
     homework: {
       save: 'Save with etcdscope (.html)',
       note: 'One file that opens on this assignment by double-click. Students need only a browser.',
+    },
+    lesson: {
+      save: 'Save with etcdscope (.html)',
+      note: 'One file that opens on this lesson by double-click. Students need only a browser.',
     },
     loading: 'Preparing the file…',
     failed: 'The file could not be made. If you are offline, connect and try again.',

@@ -27,6 +27,8 @@ export const assignments: typeof english = {
   lessons: '课程与课后挑战',
   challenge: '挑战',
   drills: '故障演练',
+  ownLessons: '自编课程',
+  ownLessonsNotStored: '此浏览器无法保存自编课程。请在关闭或刷新页面前生成作业。',
   ownChallenges: '自定义挑战',
   ofCurrentRun: '当前运行',
   noOwnChallenge: '当前运行没有挑战。先准备好集群，在“运行记录”菜单中设定目标，再回来继续编辑。',
@@ -58,7 +60,7 @@ export const assignments: typeof english = {
   sendToStudents: (hasLink) =>
     hasLink ? '把链接发给学生；也可以发文件，让学生拖到页面上。' : '如果学生已有 etcdscope，也可以只发作业文件，让他们拖到页面上。',
   keepFile: '作业已保存在此浏览器中。换设备批改时需要作业文件或链接。内容一旦改动，就是另一份作业。',
-  isNew: '这是一份新作业：与之前的同名作业相比，草稿或其中的内置课程已有变化。旧作业仍可使用，两份作业的提交需分别批改。',
+  isNew: '这是一份新作业：与之前的同名作业相比，草稿或其中的课程已有变化。旧作业仍可使用，两份作业的提交需分别批改。',
   mustKeepFile: '此浏览器无法保存这份作业。请保存文件，批改时要用。',
   answersInLink: '有心的学生可以从链接或文件中解出正确答案。挑战的结果则会通过重放验证。',
   back: '返回',

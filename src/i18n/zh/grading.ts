@@ -75,6 +75,7 @@ export const grading: typeof english = {
   errors: {
     empty: '文件是空的。',
     foreign: '这不是 etcdscope 的答卷或作业。',
+    invalidLesson: '分享的课程必须有以 own: 开头的 id，至少包含一个步骤，且最多只有一个挑战。',
     run: '这是一份运行记录，不是答卷或作业。',
     archive: '这个压缩包不是 ZIP 格式，请先解压。',
     encrypted: '压缩包设了密码，请先解压。',

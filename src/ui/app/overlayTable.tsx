@@ -9,7 +9,8 @@ import type { OverlayId, OverlayProps } from '../core/stores/overlay.ts';
 /** In document order. */
 const OVERLAYS: { readonly [Id in OverlayId]: () => Promise<ComponentType<OverlayProps[Id]>> } = {
   replayProgress: () => import('../features/openRun/ReplayProgress.tsx').then((m) => m.ReplayProgress),
-  share: () => import('../features/share/ShareDialog.tsx').then((m) => m.ShareDialog),
+  share: () => import('./ShareOverlay.tsx').then((m) => m.ShareOverlay),
+  shareLesson: () => import('../learn/assignments/ShareLessonDialog.tsx').then((m) => m.ShareLessonDialog),
   openLink: () => import('./OpenLinkDialog.tsx').then((m) => m.OpenLinkDialog),
   savedRuns: () => import('../features/savedRuns/SavedRunsDialog.tsx').then((m) => m.SavedRunsDialog),
   catalog: () => import('../learn/catalog/CatalogDialog.tsx').then((m) => m.CatalogDialog),

@@ -19,7 +19,7 @@ export function SingleFileOffer({ name, assignment }: SingleFileOfferProps) {
   const [status, setStatus] = useState<'idle' | 'loading' | 'failed'>('idle');
   const source = singleFileSource();
   if (source === undefined) return undefined;
-  const { save, note } = assignment === undefined ? texts.plain : texts.homework;
+  const { save, note } = assignment === undefined ? texts.plain : assignment.isLesson ? texts.lesson : texts.homework;
 
   const download = async (): Promise<void> => {
     if (status === 'loading') return;

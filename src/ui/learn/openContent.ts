@@ -1,5 +1,6 @@
 /** Opens built-in content by kind and id, from a menu, a list or a URL parameter (`?lesson=`, `?drill=`, `?scene=`, `?lab=`). */
 
+import { isOwnLessonId } from '../../base/index.ts';
 import { DRILLS, LESSONS, loadDrill, loadLabRun, loadScene, SCENES } from '../../lessons/index.ts';
 import { isUnsafeSwitch } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
@@ -42,7 +43,10 @@ const CONTENT: Readonly<Record<ContentLink['kind'], Open>> = {
 /** The id is matched without regard to case and character width. An unknown one opens a dialog with the list. */
 export async function openContent(app: AppServices, link: ContentLink, signal = beginOpenRequest(app)): Promise<void> {
   try {
-    const isKnown = await CONTENT[link.kind](app, link.id.normalize('NFKC').trim().toLowerCase(), signal);
+    const isKnown =
+      link.kind === 'lesson' && isOwnLessonId(link.id)
+        ? await (await import('./lessons/ownLessons.ts')).openStoredLesson(app, link.id, signal)
+        : await CONTENT[link.kind](app, link.id.normalize('NFKC').trim().toLowerCase(), signal);
     if (!isKnown) app.overlay.getState().open('unknownLink', link);
   } catch {
     app.actions.reportChunkError();

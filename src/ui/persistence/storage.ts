@@ -37,6 +37,8 @@ export const WEB_STORAGE = {
   assignments: jsonItem('localStorage', 'etcdscope.assignments.1'),
   assignmentProgress: jsonItem('localStorage', 'etcdscope.assignments.progress.1'),
   assignmentDraft: jsonItem('localStorage', 'etcdscope.assignments.draft.1'),
+  /** The teacher's compiled lessons, one version of each. */
+  ownLessons: jsonItem('localStorage', 'etcdscope.ownLessons.1'),
   /** The log editor's rows, and the earlier ones that its Undo restores. */
   logEditor: jsonItem('localStorage', 'etcdscope.logEditor.1'),
 
@@ -53,6 +55,8 @@ export const WEB_STORAGE = {
   pendingBranchesVersion1: jsonItem('sessionStorage', 'etcdscope.branches.tail'),
   /** The step and answers of the tab's lesson. They belong to the tab: a page that opens another run offers to return to them. */
   lessonPosition: jsonItem('sessionStorage', 'etcdscope.lesson'),
+  /** The lessons that this tab has opened from links and files. */
+  receivedLessons: jsonItem('sessionStorage', 'etcdscope.receivedLessons.1'),
   /** The digest of the assignment that is open in this tab. */
   openAssignment: textItem('sessionStorage', 'etcdscope.assignment'),
   /** Left by release 0.3.0 and earlier, and only read (storedActivity.ts). */

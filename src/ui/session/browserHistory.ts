@@ -2,7 +2,7 @@
  * The browser's Back and Forward. Each history entry holds the id of a run, and entering or leaving an activity adds one. The URL
  * stays the same, so this also works in a file on disk.
  */
-import { deepEqual } from '../../base/index.ts';
+import { deepEqual, isOwnLessonId } from '../../base/index.ts';
 import type { Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 import { originOf, tutorialRowOf } from '../core/stores/activity.ts';
@@ -145,7 +145,11 @@ function continuesActivity(app: AppServices, replaced: Run): boolean {
   const { run, activity } = app.runs.getState();
   const before = activityToRestore(app, replaced);
   if (tutorialRowOf(before) !== undefined && tutorialRowOf(activity) !== undefined) return true;
-  if (before.type === 'lesson' && activity.type === 'lesson') return before.position?.id === activity.position?.id;
+  if (before.type === 'lesson' && activity.type === 'lesson') {
+    const ids = [before.position?.id, activity.position?.id];
+    // An edit may change a lesson's id.
+    return ids[0] === ids[1] || ('lessonEditor' in app.overlay.getState().opened && ids.every(isOwnLessonId));
+  }
   const { challenge } = run.state().annotations;
   if (challenge !== undefined) return deepEqual(challenge, replaced.state().annotations.challenge);
   return before.type === 'free' && activity.type === 'free';

@@ -56,10 +56,12 @@ export interface LessonPlace {
 }
 
 export interface LessonVersion {
-  /** Of the lesson's scenes. */
+  /** Of a built-in lesson's scenes, and of the whole of a teacher's lesson. */
   readonly digest: string;
   /** The step index of each question. */
   readonly questions: readonly number[];
+  /** Identifies each question of a teacher's lesson, whose edits may add, drop and reorder them. */
+  readonly questionKeys?: readonly string[];
 }
 
 export const FREE: Activity = { type: 'free' };

@@ -1,6 +1,6 @@
 /** The overlay store: which dialogs and banners are open, and their props. src/ui/app/overlayTable.tsx has their components. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { DocumentError } from '../../../assignments/index.ts';
+import type { DocumentError, OwnLesson } from '../../../assignments/index.ts';
 import type { Result } from '../../../base/index.ts';
 import type { Violation } from '../../../view/index.ts';
 import type { RunReadError, SnapshotReadError, SnapshotSummary } from '../../../workers/index.ts';
@@ -12,6 +12,7 @@ import type { ComparedRun, SameActions } from './branches.ts';
  */
 const OVERLAY_KINDS = {
   share: 'exclusive',
+  shareLesson: 'exclusive',
   openLink: 'exclusive',
   savedRuns: 'exclusive',
   catalog: 'exclusive',
@@ -54,6 +55,7 @@ interface OverlaysWithProps {
   readonly exhibit: { readonly exhibit: ExhibitId };
   /** `query` is the text of its search field. */
   readonly palette: { readonly query: string };
+  readonly shareLesson: { readonly lesson: OwnLesson };
   readonly unknownLink: ContentLink;
   /** `sameActions`: the second run replays the actions of the first under other settings. `violation`: under all rules. */
   readonly compare: {

@@ -13,7 +13,7 @@ import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { type AssignmentDraft, EMPTY_DRAFT, isDraftStored, loadDraft, saveDraft } from '../../persistence/storedDraft.ts';
 import styles from './Assignments.module.css';
 import { buildAssignment, practiceFromDraft, questionFromDraft, sizeOf } from './assignmentDraft.ts';
-import { BuiltInTasks, Exercises, FigureQuestions, OwnChallenges, OwnQuestions } from './DraftSections.tsx';
+import { Exercises, FigureQuestions, LessonsAndDrills, OwnChallenges, OwnQuestions } from './DraftSections.tsx';
 
 export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: Assignment) => void }) {
   const texts = useMessages().assignments;
@@ -84,7 +84,7 @@ export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: A
           </select>
         </label>
       </div>
-      <BuiltInTasks draft={draft} onChange={change} />
+      <LessonsAndDrills draft={draft} onChange={change} />
       <OwnChallenges draft={draft} onChange={change} />
       <OwnQuestions draft={draft} onChange={change} />
       <FigureQuestions draft={draft} onChange={change} />

@@ -24,7 +24,13 @@ import styles from './Assignments.module.css';
 /** Chat programs refuse or cut longer messages. */
 const LONG_LINK = 2_000;
 
-export function DocumentExport({ content }: { readonly content: Assignment | Submission }) {
+interface DocumentExportProps {
+  readonly content: Assignment | Submission;
+  /** Names the file. */
+  readonly title?: string;
+}
+
+export function DocumentExport({ content, title = content.title }: DocumentExportProps) {
   const messages = useMessages();
   const texts = messages.assignments;
   const share = messages.share;
@@ -39,8 +45,8 @@ export function DocumentExport({ content }: { readonly content: Assignment | Sub
 
   function save(): void {
     const file = writeDocumentFile(content);
-    const name = safeFileName(isSubmission ? `${content.name} ${content.title}` : content.title) || 'etcdscope';
-    if (file.ok) download(`${name}.${isSubmission ? 'submission' : 'assignment'}.json`, file.value);
+    const name = safeFileName(isSubmission ? `${content.name} ${title}` : title) || 'etcdscope';
+    if (file.ok) download(`${name}.${isSubmission ? 'submission' : content.isLesson ? 'lesson' : 'assignment'}.json`, file.value);
     setHasSaved(true);
     setError(file.ok ? undefined : file.error);
   }

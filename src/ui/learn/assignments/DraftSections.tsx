@@ -1,7 +1,8 @@
-/** The sections of the assignment form: built-in lessons and drills, the teacher's own challenges and questions, questions about figures, and exercises. */
+/** The sections of the assignment form: lessons and drills, the teacher's own challenges and questions, questions about figures, and exercises. */
+
 import { type ReactNode, useMemo, useState } from 'react';
 import { formatItemTitle } from '../../../i18n/index.ts';
-import { challengeOf, DRILLS, INTRO_ID, LESSONS, numberedTitle } from '../../../lessons/index.ts';
+import { challengeOf, DRILLS, INTRO_ID, LESSONS, type LessonSummary, numberedTitle } from '../../../lessons/index.ts';
 import { EXERCISE_KINDS } from '../../../practice/index.ts';
 import { MAX_ANSWERS } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
@@ -11,11 +12,14 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { FigureTable } from '../../features/logEditor/FigureTable.tsx';
 import type { AssignmentDraft, DraftQuestion, PickType } from '../../persistence/storedDraft.ts';
+import { ownLessons } from '../../persistence/storedLessons.ts';
 import { AnswerFields } from '../../regions/annotations/AnnotationEditor.tsx';
 import { localize, plainText } from '../../regions/annotations/annotationHelpers.ts';
 import { BilingualField } from '../../regions/annotations/BilingualField.tsx';
 import styles from './Assignments.module.css';
-import { itemsIn, ownChallengeOf } from './assignmentDraft.ts';
+import { estimateMinutes, itemsIn, ownChallengeOf, sortedOwnLessons } from './assignmentDraft.ts';
+
+type LessonRow = Omit<LessonSummary, 'chapter'> & { readonly hasChallenge: boolean };
 
 interface SectionProps {
   readonly draft: AssignmentDraft;
@@ -36,7 +40,7 @@ function Section({ name, count, children }: { readonly name: string; readonly co
   );
 }
 
-export function BuiltInTasks({ draft: { picks }, onChange }: SectionProps) {
+export function LessonsAndDrills({ draft: { picks }, onChange }: SectionProps) {
   const messages = useMessages();
   const texts = messages.assignments;
   const duration = messages.catalog.minutes;
@@ -61,16 +65,32 @@ export function BuiltInTasks({ draft: { picks }, onChange }: SectionProps) {
       {title} <span className={styles.note}>{duration(minutes)}</span>
     </>
   );
+  const countPicks = (rows: readonly LessonRow[]) =>
+    rows.filter(({ id }) => picks.lesson.includes(id)).length +
+    rows.filter(({ id, hasChallenge }) => hasChallenge && picks.challenge.includes(id)).length;
+  const lessonRow = ({ id, title, minutes, hasChallenge }: LessonRow) => (
+    <div key={id} className={styles.pick}>
+      {checkbox('lesson', id, withMinutes(numberedTitle({ id, title }, language), minutes))}
+      {hasChallenge && checkbox('challenge', id, texts.challenge, texts.types.challenge + title[language])}
+    </div>
+  );
+  const builtIn = LESSONS.map((lesson) => ({ ...lesson, hasChallenge: lesson.id !== INTRO_ID }));
+  const own = sortedOwnLessons().map((lesson) => ({
+    ...lesson,
+    minutes: estimateMinutes(lesson),
+    hasChallenge: lesson.challenge !== undefined,
+  }));
   return (
     <>
-      <Section name={texts.lessons} count={picks.lesson.length + picks.challenge.length}>
-        {LESSONS.map(({ id, title, minutes }) => (
-          <div key={id} className={styles.pick}>
-            {checkbox('lesson', id, withMinutes(numberedTitle({ id, title }, language), minutes))}
-            {id !== INTRO_ID && checkbox('challenge', id, texts.challenge, texts.types.challenge + title[language])}
-          </div>
-        ))}
+      <Section name={texts.lessons} count={countPicks(builtIn)}>
+        {builtIn.map(lessonRow)}
       </Section>
+      {own.length > 0 && (
+        <Section name={texts.ownLessons} count={countPicks(own)}>
+          {own.map(lessonRow)}
+          {!ownLessons.isStored() && <p className={styles.warning}>{texts.ownLessonsNotStored}</p>}
+        </Section>
+      )}
       <Section name={texts.drills} count={picks.drill.length}>
         {DRILLS.map(({ id, title, minutes }) => (
           <div key={id}>{checkbox('drill', id, withMinutes(title[language], minutes))}</div>

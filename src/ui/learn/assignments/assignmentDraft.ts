@@ -1,4 +1,5 @@
 /** Builds an assignment from the teacher's draft. */
+
 import {
   type Assignment,
   challengeItem,
@@ -6,6 +7,7 @@ import {
   inLanguage,
   lessonItem,
   MAX_EXERCISES,
+  type OwnLesson,
   type PracticeItem,
   readDocuments,
   writeDocumentFile,
@@ -15,9 +17,11 @@ import { type Challenge, DRILLS, LESSONS, loadDrill, loadLesson } from '../../..
 import { EXERCISE_KINDS, generatorOf } from '../../../practice/index.ts';
 import { annotationFromDraft } from '../../core/annotationDraft.ts';
 import type { AssignmentDraft, DraftQuestion, OwnChallenge, PickType } from '../../persistence/storedDraft.ts';
+import { ownLessons } from '../../persistence/storedLessons.ts';
 
 /** Estimates for the tasks that state no duration. */
 const CHALLENGE_MINUTES = 5;
+const STEP_MINUTES = 0.5;
 const QUESTION_MINUTES = 1;
 const MAX_CHALLENGE_TITLE_LENGTH = 80;
 
@@ -34,14 +38,34 @@ export function ownChallengeOf(challenge: Challenge, runTitle: string): OwnChall
   return file.ok ? { text: challenge.text, file: file.value } : undefined;
 }
 
-/** The built-in tasks, in the order of the course. Ids that are no longer in it are skipped. */
-function pickedTasks({
-  picks,
-}: AssignmentDraft): readonly { readonly type: PickType; readonly id: string; readonly minutes: number }[] {
+interface PickedTask {
+  readonly type: PickType;
+  readonly id: string;
+  readonly minutes: number;
+  readonly own?: OwnLesson;
+}
+
+export function estimateMinutes({ scenes }: OwnLesson): number {
+  const marks = scenes.flatMap((scene) => scene.marks);
+  return Math.ceil(marks.reduce((sum, { type }) => sum + (type === 'question' ? QUESTION_MINUTES : STEP_MINUTES), 0));
+}
+
+/** By title, so that an edit does not reorder the tasks. */
+export function sortedOwnLessons(): readonly OwnLesson[] {
+  const sortKey = ({ title, id }: OwnLesson) => `${title.en} ${id}`;
+  return [...ownLessons.all()].sort((a, b) => sortKey(a).localeCompare(sortKey(b), 'en', { numeric: true }));
+}
+
+/** The course's lessons, the teacher's own, and the drills. Ids that no longer exist are skipped. */
+function pickedTasks({ picks }: AssignmentDraft): readonly PickedTask[] {
   return [
     ...LESSONS.flatMap(({ id, minutes }) => [
       { type: 'lesson', id, minutes } as const,
       { type: 'challenge', id, minutes: CHALLENGE_MINUTES } as const,
+    ]),
+    ...sortedOwnLessons().flatMap((own) => [
+      { type: 'lesson', id: own.id, minutes: estimateMinutes(own), own } as const,
+      ...(own.challenge ? [{ type: 'challenge', id: own.id, minutes: CHALLENGE_MINUTES, own } as const] : []),
     ]),
     ...DRILLS.map(({ id, minutes }) => ({ type: 'drill', id, minutes }) as const),
   ].filter(({ type, id }) => picks[type].includes(id));
@@ -79,12 +103,12 @@ export function itemsIn(file: string): readonly Item[] {
   return readDocuments(file).flatMap((read) => (read.ok && read.value.type === 'assignment' ? read.value.assignment.items : []));
 }
 
-/** Copies the built-in content into the assignment. Invalid questions are left out. Rejects if a chunk fails to load. */
+/** Copies the lessons and drills into the assignment. Invalid questions are left out. Rejects if a chunk fails to load. */
 export async function buildAssignment(draft: AssignmentDraft): Promise<Assignment> {
   const picked = await Promise.all(
-    pickedTasks(draft).map(async ({ type, id }) => {
+    pickedTasks(draft).map(async ({ type, id, own }) => {
       if (type === 'drill') return challengeItem(await loadDrill(id));
-      const lesson = await loadLesson(id);
+      const lesson = own ?? (await loadLesson(id));
       const { challenge } = lesson;
       if (type === 'challenge') return challenge ? challengeItem({ ...lesson, challenge }) : [];
       return lessonItem(lesson);

@@ -2,11 +2,12 @@
 
 import { useSyncExternalStore } from 'react';
 import { createStore } from 'zustand/vanilla';
-import { type Assignment, digestOf } from '../../../assignments/index.ts';
+import { type Assignment, digestOf, lessonOfDocument } from '../../../assignments/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { beginOpenRequest } from '../../session/openRequests.ts';
 import { leaveGuidedRuns } from '../../session/replaceRun.ts';
 import { loadLessonPlayer } from '../lessons/openLesson.ts';
+import { playReceivedLesson } from '../lessons/ownLessons.ts';
 import { type AssignmentSession, type AssignmentState, createAssignmentSession } from './assignmentSession.ts';
 
 const current = createStore<{ readonly session: AssignmentSession | undefined }>(() => ({ session: undefined }));
@@ -27,8 +28,11 @@ export async function enterAssignment(
   return session;
 }
 
+/** Shows the tasks of homework, or plays a shared lesson. */
 export async function openAssignment(app: AppServices, assignment: Assignment, signal = beginOpenRequest(app)): Promise<void> {
-  (await enterAssignment(app, assignment, signal))?.showTasks();
+  const lesson = lessonOfDocument(assignment);
+  if (lesson !== undefined) await playReceivedLesson(app, lesson, signal);
+  else (await enterAssignment(app, assignment, signal))?.showTasks();
 }
 
 /** Returns to the run that the first task replaced. */

@@ -1,9 +1,11 @@
 /** Opens assignments for the student and submissions for grading, from links and files, and resumes the tab's assignment after a reload. */
-import { digestOf, readDocuments } from '../../../assignments/index.ts';
+
+import { type Assignment, digestOf, documentOfLesson, readDocuments } from '../../../assignments/index.ts';
 import { utf8Encode } from '../../../base/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { loadAssignment } from '../../persistence/storedAssignments.ts';
+import { receivedLessons } from '../../persistence/storedLessons.ts';
 import { enterAssignment, openAssignment } from './currentAssignment.ts';
 
 /** A single assignment opens for the student, unless grading is waiting for it. Everything else goes to grading. */
@@ -33,11 +35,20 @@ export async function openDocumentLink(app: AppServices, hash: string, signal: A
   else await (await import('./grading/openGrading.ts')).openGrading(app, { link: hash });
 }
 
-/** After a reload, the tab has already resumed the assignment, and the task list would cover the student's task. */
+/** After a reload, the tab resumes by itself. Opening the file's content again would cover the student's task, or restart the lesson. */
+function isResumed(embedded: Assignment): boolean {
+  const digest = digestOf(embedded);
+  const openDigest = WEB_STORAGE.openAssignment.read();
+  if (!embedded.isLesson) return digest === openDigest;
+  const [last] = receivedLessons.all();
+  const isBusy = (WEB_STORAGE.lessonPosition.read() ?? openDigest) !== undefined;
+  return isBusy && last !== undefined && digestOf(documentOfLesson(last)) === digest;
+}
+
 async function openHomework(app: AppServices, json: string, signal: AbortSignal): Promise<void> {
   const [read] = readDocuments(utf8Encode(json));
   if (read?.ok === false) app.overlay.getState().open('assignmentError', { error: read.error });
-  else if (read?.value.type === 'assignment' && digestOf(read.value.assignment) !== WEB_STORAGE.openAssignment.read())
+  else if (read?.value.type === 'assignment' && !isResumed(read.value.assignment))
     await openAssignment(app, read.value.assignment, signal);
 }
 

@@ -4,7 +4,7 @@ import { lessonsOf } from '../../../lessons/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useRunState } from '../../core/hooks.ts';
+import { useActivity, useRunState } from '../../core/hooks.ts';
 import { openLesson } from '../lessons/openLesson.ts';
 import { chosenPath, readPathChoice, savePathChoice } from '../lessons/storedPath.ts';
 import { MAX_MINUTES, parseMinutes } from './classDuration.ts';
@@ -20,11 +20,12 @@ export function StartClassDialog() {
   const app = useApp();
   const [minutes, setMinutes] = useState(String(DEFAULT_MINUTES));
   const [blocked, setBlocked] = useState<string>();
-  const hasMarks = useRunState((state) => state.annotations.marks.length > 0);
+  const isInLesson = useActivity(({ type }) => type === 'lesson');
+  const hasContent = useRunState((state) => state.annotations.marks.length > 0) || isInLesson;
   const close = () => app.overlay.getState().close('startClass');
   const begin = () => {
     savePathChoice(readPathChoice() ?? 'class');
-    if (!hasMarks) void openLesson(app, lessonsOf(chosenPath())[0]?.id ?? '');
+    if (!hasContent) void openLesson(app, lessonsOf(chosenPath())[0]?.id ?? '');
     const name = beginClass(app, parseMinutes(minutes) ?? DEFAULT_MINUTES);
     if (openNotes(name)) close();
     else setBlocked(notesUrl(name));
@@ -33,7 +34,7 @@ export function StartClassDialog() {
     <Dialog title={messages.title} size="text" onClose={close}>
       <div className={styles.content}>
         <p>{messages.intro}</p>
-        <p className={styles.note}>{hasMarks ? messages.projectorNote : messages.annotationsNote}</p>
+        <p className={styles.note}>{hasContent ? messages.projectorNote : messages.annotationsNote}</p>
         <label className={styles.minutes}>
           {messages.minutes}
           <input type="number" min={1} max={MAX_MINUTES} value={minutes} onChange={({ target }) => setMinutes(target.value)} />

@@ -3,8 +3,9 @@
 import type { LessonSummary } from '../../../lessons/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { annotationsAt, isRevealed, type RunPosition } from '../../core/run/annotationNavigation.ts';
+import { FILE_LESSON_ID, fileLessonDigest } from '../lessons/player/fileLesson.ts';
 import type { LessonState } from '../lessons/player/lessonState.ts';
-import { LEGACY_QUESTIONS } from '../lessons/player/lessonVersion.ts';
+import { LEGACY_QUESTIONS, versionOf } from '../lessons/player/lessonVersion.ts';
 import { buttonOf } from '../lessons/player/steps.ts';
 import { nextOnPath } from '../lessons/storedPath.ts';
 import type { ProjectorState } from './channelProtocol.ts';
@@ -58,12 +59,14 @@ export function questionKey({ at, text }: Mark): string {
   return `${at} ${typeof text === 'string' ? text : text.en}`;
 }
 
-/** The same for a built-in lesson, whose times and texts may change. @param keys those in use, of which one from an earlier release is kept */
+/** The same for a lesson, whose times and texts may change. @param keys those in use, of which one from an earlier release is kept */
 export function lessonQuestionKey(
   { lesson, steps, at }: Pick<LessonState, 'lesson' | 'steps' | 'at'>,
   keys: readonly string[],
 ): string {
   const question = steps.slice(0, at + 1).filter(({ type }) => type === 'ask').length - 1;
+  const key = `${lesson.id} ${versionOf(lesson).questionKeys?.[question] ?? question}`;
+  if (lesson.id === FILE_LESSON_ID && !keys.includes(key)) return `${key} ${fileLessonDigest(lesson)}`;
   const legacy = LEGACY_QUESTIONS[lesson.id]?.voteKeys[question];
-  return keys.find((key) => legacy !== undefined && key.startsWith(legacy)) ?? `${lesson.id} ${question}`;
+  return keys.find((each) => legacy !== undefined && each.startsWith(legacy)) ?? key;
 }

@@ -1,4 +1,5 @@
 /** At a lesson's first step, offers to continue where the user left off. */
+import { isOwnLessonId } from '../../../base/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './LessonHeader.module.css';
@@ -15,7 +16,7 @@ export function ContinueOffer({ current: { lesson, assigned } }: { readonly curr
     <Button
       className={styles.continue}
       data-action="continueLesson"
-      onClick={() => void player.open(lesson.id, { step: 'stored' })}
+      onClick={() => void player.open(isOwnLessonId(lesson.id) ? lesson : lesson.id, { step: 'stored' })}
     >
       {messages.continueAt(step + 1)}
     </Button>

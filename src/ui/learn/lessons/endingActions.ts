@@ -1,13 +1,25 @@
 /** The actions at a lesson's ending. The first is the primary one. */
+import { isOwnLessonId } from '../../../base/index.ts';
 import type { Continuation } from '../challenge/challengeSession.ts';
-import type { LessonPlayer } from './lessonPlayer.ts';
 import { FILE_LESSON_ID } from './player/fileLesson.ts';
 import type { LessonState } from './player/lessonState.ts';
 import { nextLessonAfter } from './storedPath.ts';
 
-export function endingActions({ lesson, assigned }: LessonState, player: LessonPlayer): readonly Continuation[] {
+interface PlayerCommands {
+  open(id: string): Promise<void>;
+  startChallenge(): Promise<void>;
+  leave(): Promise<void>;
+}
+
+export function endingActions({ lesson, assigned }: LessonState, player: PlayerCommands): readonly Continuation[] {
   const tryIt: Continuation = { id: 'tryIt', label: ({ lessons }) => lessons.tryIt, run: () => void player.startChallenge() };
-  const explore: Continuation = { id: 'explore', label: ({ lessons }) => lessons.explore, run: () => void player.leave() };
-  const next = assigned?.backToTasks ?? (lesson.id === FILE_LESSON_ID ? explore : nextLessonAfter(lesson.id, player.open));
+  const next = assigned?.backToTasks ?? continuationAfter(lesson.id, player);
   return lesson.challenge === undefined ? [next] : [tryIt, next];
+}
+
+/** Only a built-in lesson has a next one. */
+export function continuationAfter(id: string, player: PlayerCommands): Continuation {
+  const run = () => void player.leave();
+  if (id === FILE_LESSON_ID) return { id: 'explore', label: ({ lessons }) => lessons.explore, run };
+  return isOwnLessonId(id) ? { id: 'explore', label: ({ lessons }) => lessons.leave, run } : nextLessonAfter(id, player.open);
 }

@@ -8,10 +8,11 @@ import { ORIGINAL_BRANCH } from '../../session/branches/branchTree.ts';
 import { beginOpenRequest } from '../../session/openRequests.ts';
 import { leaveGuidedRuns, suspendActivity } from '../../session/replaceRun.ts';
 import { challengeSessionOf } from '../challenge/challengeSession.ts';
+import { continuationAfter } from './endingActions.ts';
 import { followDrawnParts } from './followDrawnParts.ts';
 import { followStepViews } from './followStepViews.ts';
 import { followTasks } from './followTasks.ts';
-import { type AssignedLesson, committedAnswers } from './player/assignedLesson.ts';
+import { type AssignedLesson, committedAnswers, type PlayedLesson } from './player/assignedLesson.ts';
 import { drivePlayer, whenLoaded } from './player/driver.ts';
 import { FILE_LESSON_ID, lessonOfRun } from './player/fileLesson.ts';
 import { createLessonLibrary } from './player/lessonLibrary.ts';
@@ -21,12 +22,11 @@ import type { ResumeCause } from './player/resumeDecision.ts';
 import { resumePlayer } from './player/resumePlayer.ts';
 import { stepAfter } from './player/steps.ts';
 import { speedUpLongWaits } from './speedUp.ts';
-import { nextLessonAfter } from './storedPath.ts';
 
 export interface LessonPlayer {
   readonly store: LessonStore;
   /** Replaces the current run. */
-  open(id?: string, start?: LessonStart, signal?: AbortSignal): Promise<void>;
+  open(lesson?: string | PlayedLesson, start?: LessonStart, signal?: AbortSignal): Promise<void>;
   /** Continues the lesson of the tab or of the restored run, or closes it if that is not possible. */
   resume(cause: ResumeCause, signal: AbortSignal): Promise<void>;
   /** Plays the marks of the run on the page as a lesson. */
@@ -56,8 +56,8 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
 
   const player: LessonPlayer = {
     store,
-    async open(id, start = {}, signal = beginOpenRequest(app)) {
-      const target = await library.open(id, start.step);
+    async open(lesson, start = {}, signal = beginOpenRequest(app)) {
+      const target = await library.open(lesson, start.step);
       if (target === undefined || signal.aborted) return;
       dispatch({ type: 'open', target, start });
       await whenLoaded(store);
@@ -142,12 +142,12 @@ function activateUsableConsole({ pageState, runs }: AppServices): void {
 }
 
 /** Makes the lesson the owner of its challenge, so that a pass leads to the next lesson. */
-function followChallenge(app: AppServices, { store, open }: LessonPlayer): void {
+function followChallenge(app: AppServices, player: LessonPlayer): void {
   let detach = (): void => {};
-  store.subscribe(({ current }, before) => {
+  player.store.subscribe(({ current }, before) => {
     if (current === undefined) return detach();
     const { id, challenge } = current.lesson;
     if (challenge !== undefined && current.where === 'challenge' && before.current?.where !== 'challenge')
-      detach = challengeSessionOf(app).attach(challenge, { next: nextLessonAfter(id, open) });
+      detach = challengeSessionOf(app).attach(challenge, { next: continuationAfter(id, player) });
   });
 }

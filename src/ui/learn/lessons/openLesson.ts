@@ -5,6 +5,7 @@ import { lazyService } from '../../core/lazy/lazyService.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import { beginOpenRequest, currentOpenRequest } from '../../session/openRequests.ts';
 import { closeGuidedRun } from '../../session/replaceRun.ts';
+import type { PlayedLesson } from './player/assignedLesson.ts';
 import { isUnplayedLesson } from './player/fileLesson.ts';
 import type { LessonStart } from './player/lessonState.ts';
 import type { ResumeCause } from './player/resumeDecision.ts';
@@ -32,14 +33,14 @@ export async function resumeLesson(app: AppServices, cause: ResumeCause, assignm
   if (hasFailed && now.clusterKey === clusterKey) closeGuidedRun(app);
 }
 
-/** Resolves when the lesson is on screen, or has been superseded. @param id e.g. L05; omitted: the first lesson */
+/** Resolves when the lesson is on screen, or has been superseded. @param lesson a teacher's, or an id such as L05; omitted: the first lesson */
 export async function openLesson(
   app: AppServices,
-  id?: string,
+  lesson?: string | PlayedLesson,
   start?: LessonStart,
   signal = beginOpenRequest(app),
 ): Promise<void> {
-  await (await loadLessonPlayer(app))?.open(id, start, signal);
+  await (await loadLessonPlayer(app))?.open(lesson, start, signal);
 }
 
 /** Starts the player whenever the user opens a compiled lesson, including the run that is on the page now. */

@@ -6,7 +6,9 @@ import type { Continuation } from '../../challenge/challengeSession.ts';
 import { type PlayerStep, questionSteps } from './steps.ts';
 
 /** The fields of a lesson that the player needs. An assigned one has no challenge: that is a task of its own. */
-export interface PlayedLesson extends Pick<Lesson, 'id' | 'title' | 'scenes' | 'summary' | 'try'> {
+export interface PlayedLesson extends Pick<Lesson, 'id' | 'title' | 'scenes'> {
+  readonly summary?: Lesson['summary'] | undefined;
+  readonly try?: Lesson['try'] | undefined;
   readonly look?: Lesson['look'] | undefined;
   readonly challenge?: Challenge;
 }

@@ -1,4 +1,5 @@
-/** A teacher's compiled lesson, from a file or a link. Its run holds all of it, so the player needs no other copy. Pure. */
+/** A run file of `npm run lesson`, or its link, as a lesson. Its run holds all of it, so the player needs no other copy. Pure. */
+import { digestOf } from '../../../../base/index.ts';
 import { type Run, stopsOf } from '../../../../workers/index.ts';
 import type { PlayedLesson } from './assignedLesson.ts';
 
@@ -25,4 +26,11 @@ export function lessonOfRun(run: Run): PlayedLesson {
     digests: [],
   };
   return { id: FILE_LESSON_ID, title: { en: scene.title, zh: scene.title }, scenes: [scene] };
+}
+
+/** Tells such lessons apart. It omits each action's `order`, which depends on how far the run has been played. */
+export function fileLessonDigest({ scenes }: PlayedLesson): string {
+  return digestOf(
+    scenes.map(({ title, scenario, marks, journal }) => [title, scenario, marks, journal.map(({ at, action }) => [at, action])]),
+  );
 }

@@ -1,4 +1,5 @@
-/** The lessons that the player can load: the built-in ones, and those of the open assignment. */
+/** The lessons that the player can load: the built-in ones, teachers' stored ones, and those of the open assignment. */
+import { isOwnLessonId } from '../../../../base/index.ts';
 import { LESSONS, loadLesson } from '../../../../lessons/index.ts';
 import type { LessonPlace } from '../../../core/stores/activity.ts';
 import type { AssignedLesson, PlayedLesson } from './assignedLesson.ts';
@@ -10,35 +11,45 @@ export interface LessonLibrary {
   setAssigned(lessons: readonly AssignedLesson[]): void;
   /** An assignment's lesson is unknown once that is no longer open. */
   has(id: string): boolean;
-  /** Prefers the assignment's copy. Undefined: the lesson's chunk failed to load. @param id omitted: the first lesson */
-  open(id?: string, step?: LessonStart['step']): Promise<LessonState | undefined>;
-  /** The state at a stored place, which may be of an earlier version. Undefined: the lesson's chunk failed to load. */
+  /** An id prefers the assignment's copy. Undefined: the lesson's chunk failed to load. @param source omitted: the first lesson */
+  open(source?: string | PlayedLesson, step?: LessonStart['step']): Promise<LessonState | undefined>;
+  /** The state at a stored place, which may be of an earlier version. Undefined: the lesson failed to load, or has been removed. */
   load(place: LessonPlace): Promise<LessonState | undefined>;
 }
 
 export function createLessonLibrary(onLoadError: () => void): LessonLibrary {
   let assignedLessons: readonly AssignedLesson[] = [];
 
-  async function find(id: string): Promise<{ lesson: PlayedLesson | undefined; assigned: AssignedLesson | undefined }> {
+  async function find(
+    id: string,
+    digest?: string,
+  ): Promise<{ lesson: PlayedLesson | undefined; assigned: AssignedLesson | undefined }> {
     const assigned = assignedLessons.find(({ lesson }) => lesson.id === id);
-    return { assigned, lesson: assigned?.lesson ?? (await loadLesson(id).catch(() => void onLoadError())) };
+    return { assigned, lesson: assigned?.lesson ?? (await loadUnassigned(id, digest).catch(() => void onLoadError())) };
   }
 
   return {
     setAssigned(lessons) {
       assignedLessons = lessons;
     },
-    has: (id) => [...LESSONS, ...assignedLessons.map(({ lesson }) => lesson)].some((each) => each.id === id),
-    async open(id = LESSONS[0]?.id ?? '', step = 0) {
-      const { lesson, assigned } = await find(assignedLessons.find(({ copyOf }) => copyOf === id)?.lesson.id ?? id);
+    has: (id) => isOwnLessonId(id) || [...LESSONS, ...assignedLessons.map(({ lesson }) => lesson)].some((each) => each.id === id),
+    async open(source = LESSONS[0]?.id ?? '', step = 0) {
+      const { lesson, assigned } =
+        typeof source === 'string'
+          ? await find(assignedLessons.find(({ copyOf }) => copyOf === source)?.lesson.id ?? source)
+          : { lesson: source, assigned: undefined };
       return lesson && stateAt(lesson, assigned, step === 'stored' ? storedStep(lesson, assigned) : step, []);
     },
     async load(place) {
-      const { lesson, assigned } = await find(place.id);
+      const { lesson, assigned } = await find(place.id, place.version?.digest);
       if (lesson === undefined) return undefined;
       // An assignment's copy never changes.
       const { step, chosen } = assigned === undefined ? migratePlace(lesson, place) : place;
       return stateAt(lesson, assigned, step, chosen);
     },
   };
+}
+
+async function loadUnassigned(id: string, digest: string | undefined): Promise<PlayedLesson | undefined> {
+  return isOwnLessonId(id) ? (await import('../../../persistence/storedLessons.ts')).findLesson(id, digest) : loadLesson(id);
 }

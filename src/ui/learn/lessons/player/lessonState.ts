@@ -13,6 +13,8 @@ export interface LessonStart {
   readonly step?: number | 'stored' | undefined;
   /** The row of the tutorial that opens the lesson. Its bar describes the step, so the scene does not play up to it first. */
   readonly tutorialRow?: number | undefined;
+  /** For the editor: shows the step at once and paused, in the run on the page if that is its scene. It is no progress. */
+  readonly isPreview?: boolean | undefined;
 }
 
 export interface LessonState {

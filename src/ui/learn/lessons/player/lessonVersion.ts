@@ -1,8 +1,8 @@
 /**
- * Migrates what was stored about an earlier version of a built-in lesson. All versions have the same questions in the same order, so a
- * position is stored with the step indexes of its version's questions. Pure.
+ * Migrates what was stored about an earlier version of a lesson. A position is stored with the step indexes of its version's questions.
+ * All versions of a built-in lesson have the same questions in the same order; a teacher's are matched by their content. Pure.
  */
-import { digestOf } from '../../../../base/index.ts';
+import { digestOf, isOwnLessonId } from '../../../../base/index.ts';
 import type { LessonPlace, LessonVersion } from '../../../core/stores/activity.ts';
 import type { PlayedLesson } from './assignedLesson.ts';
 import { questionSteps, stepsOf } from './steps.ts';
@@ -40,9 +40,22 @@ export const LEGACY_QUESTIONS: Readonly<Record<string, LegacyQuestions>> = {
 const versions = new WeakMap<PlayedLesson, LessonVersion>();
 
 export function versionOf(lesson: PlayedLesson): LessonVersion {
-  const version = versions.get(lesson) ?? { digest: digestOf(lesson.scenes), questions: questionSteps(stepsOf(lesson)) };
+  const version = versions.get(lesson) ?? computeVersion(lesson);
   versions.set(lesson, version);
   return version;
+}
+
+function computeVersion(lesson: PlayedLesson): LessonVersion {
+  const steps = stepsOf(lesson);
+  const questions = questionSteps(steps);
+  if (!isOwnLessonId(lesson.id)) return { digest: digestOf(lesson.scenes), questions };
+  const digest = digestOf(lesson);
+  const keys = steps.flatMap((step) =>
+    step.type === 'ask' ? digestOf([step.mark.text, step.mark.answers.map(({ text, isRight }) => [text, isRight])]) : [],
+  );
+  // Identical questions cannot be told apart after an edit, so their keys hold for one version only.
+  const questionKeys = keys.map((key, i) => (keys.indexOf(key) === keys.lastIndexOf(key) ? key : `${digest}/${i}`));
+  return { digest, questions, questionKeys };
 }
 
 export function isCurrentVersion(lesson: PlayedLesson, version: LessonVersion | undefined): boolean {
@@ -55,9 +68,11 @@ export function migratePlace(lesson: PlayedLesson, place: LessonPlace): LessonPl
   const version = versionOf(lesson);
   const stored = place.version?.questions;
   const before: readonly number[] = Array.isArray(stored) ? stored : (LEGACY_QUESTIONS[lesson.id]?.steps ?? []);
+  const after = before.map((_, i) => version.questions[version.questionKeys?.indexOf(place.version?.questionKeys?.[i] ?? '') ?? i]);
+  const reached = after.slice(0, before.findLastIndex((step) => step <= place.step) + 1);
   const chosen = place.chosen.flatMap(([step, answer]) => {
-    const moved = version.questions[before.indexOf(step)];
+    const moved = after[before.indexOf(step)];
     return moved === undefined ? [] : [[moved, answer] as const];
   });
-  return { id: place.id, step: version.questions[before.findLastIndex((step) => step <= place.step)] ?? 0, chosen, version };
+  return { id: place.id, step: reached.findLast((step) => step !== undefined) ?? 0, chosen, version };
 }

@@ -60,7 +60,7 @@ export function performEffect(app: AppServices, effect: PlayerEffect, dispatch: 
 
 async function startRun(app: AppServices, load: Load, dispatch: Dispatch): Promise<void> {
   const signal = currentOpenRequest(app);
-  const source = runAt(load.target, load.start?.tutorialRow === undefined);
+  const source = runAt(load.target, load.start?.tutorialRow === undefined && !load.start?.isPreview);
   if (source === undefined) return dispatch({ type: 'loadAborted', load });
   const run = openSavedRun(source.run, source.examples);
   const abort = () => {

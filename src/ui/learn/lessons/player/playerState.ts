@@ -45,7 +45,7 @@ export interface Playback extends Pick<RunState, 'phase' | 'playing'> {
 }
 
 export type PlayerEvent =
-  /** Opens a lesson in a new run. */
+  /** Opens a lesson in a new run, unless a preview only needs to seek. */
   | { readonly type: 'open'; readonly target: LessonState; readonly start: LessonStart }
   /** Continues a lesson in the run that is on the page. */
   | { readonly type: 'enter'; readonly target: LessonState; readonly seeks: boolean }

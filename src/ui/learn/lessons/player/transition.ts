@@ -22,14 +22,16 @@ export function transition(before: PlayerState, event: PlayerEvent, playback: Pl
 function isProgress(before: PlayerState, current: LessonState, event: PlayerEvent): boolean {
   if (current.steps[current.at]?.type === 'end') return true;
   const start = event.type === 'loaded' ? event.load.start : undefined;
-  if (start !== undefined) return start.step !== undefined && start.tutorialRow === undefined;
-  return event.type !== 'enter' && current.at !== before.current?.at;
+  if (start !== undefined) return start.step !== undefined && start.tutorialRow === undefined && !start.isPreview;
+  return event.type !== 'enter' && event.type !== 'open' && current.at !== before.current?.at;
 }
 
 function handle(state: PlayerState, event: PlayerEvent, playback: Playback): Transition {
   switch (event.type) {
     case 'open':
-      return load(state, event.target, playback, event.start);
+      return event.start.isPreview && isOpen(state) && showsSceneOf(state.current, event.target)
+        ? goTo(change(state, { isAutoplay: false }), event.target.at, playback, false)
+        : load(state, event.target, playback, event.start);
     case 'enter': {
       const entered = { ...state, current: event.target, skip: undefined };
       return event.seeks ? show(entered, event.target.at, playback) : follow(entered, playback);
@@ -41,6 +43,10 @@ function handle(state: PlayerState, event: PlayerEvent, playback: Playback): Tra
     default:
       return isOpen(state) ? handleInLesson(state, event, playback) : to(state);
   }
+}
+
+function showsSceneOf(current: LessonState, { lesson, steps, at }: LessonState): boolean {
+  return current.lesson === lesson && isInScene(current) && steps[current.at]?.scene === steps[at]?.scene;
 }
 
 function handleInLesson(state: OpenState, event: LessonEvent, playback: Playback): Transition {

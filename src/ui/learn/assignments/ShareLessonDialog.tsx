@@ -1,0 +1,81 @@
+/** The dialog that offers a teacher's lesson as one HTML file, as a link, and for homework. */
+
+import { useMemo } from 'react';
+import { digestOf, documentOfLesson, type OwnLesson, writeDocumentFile } from '../../../assignments/index.ts';
+import { formatDocumentError } from '../../../i18n/index.ts';
+import { Button } from '../../components/Button.tsx';
+import { Dialog } from '../../components/Dialog.tsx';
+import content from '../../components/dialogContent.module.css';
+import { SingleFileOffer } from '../../components/SingleFileOffer.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useLanguage } from '../../core/hooks.ts';
+import { useIsOperatorView } from '../../core/operatorView.ts';
+import { safeFileName } from '../../persistence/importExport/runFile.ts';
+import { loadDraft, saveDraft } from '../../persistence/storedDraft.ts';
+import { ownLessons } from '../../persistence/storedLessons.ts';
+import styles from './Assignments.module.css';
+import { DocumentExport } from './DocumentExport.tsx';
+
+export interface ShareLessonProps {
+  readonly lesson: OwnLesson;
+  /** Given if it stands in for the dialog that shares the run. */
+  readonly onShareRun?: () => void;
+}
+
+export function ShareLessonDialog({ lesson, onShareRun }: ShareLessonProps) {
+  const messages = useMessages();
+  const texts = messages.share.lesson;
+  const { open, close } = useApp().overlay.getState();
+  const isOperatorView = useIsOperatorView();
+  const title = lesson.title[useLanguage()];
+  const shared = useMemo(() => documentOfLesson(lesson), [lesson]);
+  const file = useMemo(() => writeDocumentFile(shared), [shared]);
+  const otherVersion = useMemo(
+    () => ownLessons.all().find((each) => each.id === lesson.id && digestOf(documentOfLesson(each)) !== digestOf(shared)),
+    [lesson, shared],
+  );
+
+  function addToHomework(version: OwnLesson): void {
+    const { picks } = loadDraft();
+    const withId = (ids: readonly string[]) => [...new Set([...ids, version.id])];
+    ownLessons.put(version);
+    saveDraft({
+      picks: { ...picks, lesson: withId(picks.lesson), ...(version.challenge && { challenge: withId(picks.challenge) }) },
+    });
+    open('assignments');
+  }
+
+  return (
+    <Dialog title={texts.title(title)} size="page" onClose={() => close(onShareRun ? 'share' : 'shareLesson')}>
+      <div className={styles.content}>
+        {file.ok ? (
+          <>
+            <p className={content.intro}>{texts.intro}</p>
+            <SingleFileOffer name={safeFileName(title) || 'lesson'} assignment={shared} />
+            <DocumentExport content={shared} title={title} />
+          </>
+        ) : (
+          <p className={styles.warning}>{formatDocumentError(messages, file.error)}</p>
+        )}
+        {otherVersion && <p className={styles.warning}>{texts.otherVersion}</p>}
+        <footer className={styles.foot}>
+          {onShareRun && (
+            <Button kind="quiet" onClick={onShareRun}>
+              {texts.shareRun}
+            </Button>
+          )}
+          {onShareRun && !isOperatorView && (
+            <Button kind="quiet" onClick={() => open('imageExport')}>
+              {messages.share.exportImage}
+            </Button>
+          )}
+          <span />
+          {otherVersion && <Button onClick={() => addToHomework(otherVersion)}>{texts.addStored}</Button>}
+          {file.ok && (
+            <Button onClick={() => addToHomework(lesson)}>{otherVersion ? texts.replaceStored : texts.addToHomework}</Button>
+          )}
+        </footer>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,44 @@
+/** Stores and plays teachers' compiled lessons. */
+import type { OwnLesson } from '../../../assignments/index.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import { whenStarted } from '../../core/stores/runs.ts';
+import { findLesson, normalizeLesson, ownLessons, receivedLessons } from '../../persistence/storedLessons.ts';
+import { openLesson } from './openLesson.ts';
+import type { LessonStart } from './player/lessonState.ts';
+
+/** The editor passes the same object whenever its cursor moves. */
+let latest: { readonly compiled: OwnLesson; readonly played: OwnLesson } | undefined;
+
+/** Stores a lesson that was compiled in this browser in place of its earlier version, and opens it. The latest call wins. */
+export function playOwnLesson(
+  app: AppServices,
+  lesson: OwnLesson,
+  start: Pick<LessonStart, 'step' | 'isPreview'> = {},
+): Promise<void> {
+  if (latest?.compiled !== lesson || !start.isPreview) {
+    latest = { compiled: lesson, played: normalizeLesson(lesson) };
+    ownLessons.put(latest.played);
+  }
+  return openLesson(app, latest.played, start);
+}
+
+/** Assignments that were made of it have their own copy. */
+export function removeOwnLesson(id: string): void {
+  if (latest?.compiled.id === id) latest = undefined;
+  ownLessons.remove(id);
+}
+
+/** Opens the lesson of a link or a file. */
+export async function playReceivedLesson(app: AppServices, lesson: OwnLesson, signal: AbortSignal): Promise<void> {
+  const played = normalizeLesson(lesson);
+  receivedLessons.put(played);
+  await whenStarted(app.runs.getState().run);
+  await openLesson(app, played, {}, signal);
+}
+
+/** @returns whether the lesson is stored */
+export async function openStoredLesson(app: AppServices, id: string, signal: AbortSignal): Promise<boolean> {
+  const lesson = findLesson(id);
+  if (lesson !== undefined) await openLesson(app, lesson, {}, signal);
+  return lesson !== undefined;
+}
