@@ -7,3 +7,6 @@ export { nextTask } from './nextTask.ts';
 export { type ChallengeSource, type LessonSource, readDrill, readMenuScene, readSource } from './readLessonFile.ts';
 export { formatReport, type ReportEntry } from './report.ts';
 export { decodeLessonFile } from './sourceText.ts';
+export { copyLesson } from './starts/copyLesson.ts';
+export { exampleLesson } from './starts/exampleLesson.ts';
+export { type RunLesson, writeRunAsLesson } from './starts/lessonFromRun.ts';

@@ -46,7 +46,7 @@ import type { YamlNode } from './yaml.ts';
 
 const NAMES = Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`);
 /** The client of `replace` lines: the one that the page uses for its menus. */
-const REPLACE_CLIENT = 90;
+export const MENU_CLIENT = 90;
 /** Enough for several round trips. */
 const DRAIN_TIME = SECOND;
 /** Limits on following a script's sleeps and timeouts past the end of its scene, because it may loop forever. */
@@ -191,7 +191,7 @@ export class ScenePlayer {
       peerUrls: addressOf(scenario, added).peerUrls,
     } as const;
     const call = { endpoints: [`n${leader}:2379`], request, timeout: undefined, token: undefined };
-    this.#callers.of(REPLACE_CLIENT).request(call, (outcome) => {
+    this.#callers.of(MENU_CLIENT).request(call, (outcome) => {
       if (!outcome.ok) node.fail(`cannot replace n${removed}: ${describeApiError(outcome.error).text}`);
     });
   }

@@ -57,3 +57,11 @@ function hashMember(hash: Hash, { member: { raft, kv } }: Host): void {
 function hashableResponse(response: ApiResponse): ApiResponse | string {
   return response.type === 'inspect' || response.type === 'status' ? response.type : response;
 }
+
+/** The parts of a member's state that stay the same if a run's actions are moved in time, unlike its digest. */
+export function summarizeHost({
+  member: { raft, kv, leases },
+}: Host): { readonly role: string } & Readonly<Record<'term' | 'last' | 'commit' | 'revision' | 'leases', number>> {
+  const { role, term, log } = raft;
+  return { role, term, last: raftLastIndex(raft), commit: log.committed, revision: currentRevision(kv), leases: leases.byId.size };
+}

@@ -17,7 +17,7 @@ export const LINKS: Shape<Links> = {
     return isValid ? undefined : errorAt(context, { code: 'kind', expected: 'links' });
   },
   read: (json) => parse(json as string), // as checked
-  write: (links) => print(links),
+  write: printLinks,
   schema: { type: 'string', pattern: FORM.source, maxLength: MAX_LENGTH },
 };
 
@@ -45,7 +45,7 @@ interface Group {
 }
 
 /** Preserves the order of the links, so that parsing returns the same list. */
-function print(links: Links): string {
+export function printLinks(links: Links): string {
   const members = [...new Set(links.flat())].sort((a, b) => a - b);
   if (members.length > 2 && String(links) === String(linksAmong(members))) {
     return members.length === MAX_MEMBERS ? 'all' : String(members);

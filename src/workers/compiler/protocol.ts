@@ -8,3 +8,6 @@ export type CompilerReply =
   | { readonly type: 'progress'; readonly line: number }
   | { readonly type: 'result'; readonly result: CompileResult }
   | { readonly type: 'stopped'; readonly reason: string };
+
+/** A worker of this name does not compile, but exposes `writeRunAsLesson`. */
+export const CONVERTER_NAME = 'converter';

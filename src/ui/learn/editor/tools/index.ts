@@ -4,3 +4,4 @@
  */
 export { decodeLessonFile } from '../../../../compiler/index.ts';
 export { compileLesson } from '../../../../workers/compiler/compileLesson.ts';
+export { copyOfLesson, exampleLesson, lessonFromRun } from './starts.ts';
