@@ -118,8 +118,8 @@ steps:
   - do: [n1$ put toy bone, wait 30ms]
   - expect: rev(n1) == 7 && last(n1) == 11
   - say:
-      en: "So revision 7 has Raft index 11: the index also counts entries that change no key, such as four from start-up."
-      zh: "所以 revision 7 对应的 Raft index 是 11：不修改 key 的条目（比如启动时的 4 条）也占用 index。"
+      en: "So revision 7 has Raft index 11: the index also counts entries that change no key, such as the blank ones."
+      zh: "所以 revision 7 对应的 Raft index 是 11：不修改 key 的条目（比如空白条目）也占用 index。"
     show: store
     of: log
 challenge:

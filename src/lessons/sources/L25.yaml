@@ -58,7 +58,7 @@ steps:
     show: {view: store, command: second}
   - expect: prints(list) == '/services/shop/web1 10.0.0.1' && keys(n1, '/services/shop/') == 2
   - say:
-      en: "Its card lists the keys that the balancer knows. A get answers only once, so that list now lacks web2."
+      en: "The balancer’s card lists the keys that it knows. A get answers only once, so that list now lacks web2."
       zh: "负载均衡器的卡片列出了它已知的 key。get 只返回一次结果，所以这份列表少了 web2。"
     show: store
   - ask:

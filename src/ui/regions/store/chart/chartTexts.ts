@@ -72,7 +72,8 @@ export function barDetail(
 ): string {
   if (bar.kind !== 'value') return '';
   const revision = revisionField === 'create' ? bar.createRevision : bar.from;
-  if (revisionField) return firstFitting(width, `${revisionField}_revision ${revision}`, `${revisionField} ${revision}`);
+  // These words are wider than the estimate, and the number at their end must not be cut.
+  if (revisionField) return firstFitting(width - 0.8, `${revisionField}_revision ${revision}`, `${revisionField} ${revision}`);
   if (readAt) return firstFitting(width, messages.request.read(readAt), `--rev=${readAt}`);
   const version = hidesVersion ? '' : bar.lock ? `create_revision ${bar.createRevision}` : `version ${bar.version}`;
   const seconds = clock?.type === 'running' ? clock.seconds.toFixed(clock.seconds < 10 ? 1 : 0) : '';
