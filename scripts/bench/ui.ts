@@ -18,6 +18,7 @@ import { type DrawTimesScope, recordDrawTimes } from './drawTimes.ts';
 import { TRACE_OPTIONS, workPerFrame } from './frameWork.ts';
 import { measureInputLatency } from './inputLatency.ts';
 import { countCalls, loadedScripts, measureDiagram, measureInspector } from './inspection.ts';
+import { measureLessonEdit } from './lessonEdit.ts';
 import { measurePageLoad } from './pageLoad.ts';
 import { ETCDSCOPE, measureStartup } from './startupTime.ts';
 import { measureRegionFrameRates, measureStoreOpening, snapshotWithKeys } from './storeView.ts';
@@ -73,6 +74,7 @@ const PARTS: Readonly<Record<string, (browser: Browser, url: string) => BenchFig
   seek: tenMinutes,
   inspection,
   store,
+  edit: lessonEdit,
 };
 
 async function main(names: readonly string[]): Promise<void> {
@@ -325,6 +327,13 @@ async function store(browser: Browser, url: string): Promise<BenchFigure[]> {
     { id: 'ui/store/requests=10/frame-rate', value: median(rates.store), unit: 'fps' },
     { id: 'ui/log/requests=10/frame-rate', value: median(rates.log), unit: 'fps' },
   ];
+}
+
+async function lessonEdit(browser: Browser, url: string): Promise<BenchFigure[]> {
+  const page = await open(browser, url);
+  const value = await measureLessonEdit(page);
+  await page.context().close();
+  return [{ id: 'ui/editor/edit', value, unit: 'ms' }];
 }
 
 /** Opens a fresh page that counts its animation frames, and waits for a leader. */

@@ -6,8 +6,8 @@ import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { withAssignmentJson } from '../../src/assignments/homeworkFile.ts';
 import { expectMemberWorkers } from './fixtures.ts';
-import { advanceBy, inPage, openUnseeded, ready, runLine, SECOND } from './helpers.ts';
-import { leaveLessonButton, openFromCatalog } from './navigation.ts';
+import { advanceBy, drop, inPage, openUnseeded, ready, runLine, SECOND } from './helpers.ts';
+import { chooseMenuItem, leaveLessonButton, openFromCatalog } from './navigation.ts';
 import { replayInNode } from './replayInNode.ts';
 
 function copyOfFile(): URL {
@@ -52,6 +52,21 @@ test('the single file runs from disk with a worker per member, and requests noth
     await expect.poll(() => inPage(page, (run) => run.journal())).toEqual(journal);
     await page.goForward();
     await expect(leaveLessonButton(page)).toBeVisible();
+  });
+
+  await test.step('a dropped lesson plays, and the editor shows its edits, or an error beside the last good version', async () => {
+    const caption = page.locator('[data-marked="caption"]');
+    await drop(page, 'own.yaml', Buffer.from('\ufefftitle: Own\r\nsteps:\r\n  - until: leader()\r\n  - say: <b>One', 'utf16le'));
+    await expect(caption).toHaveText('<b>One');
+    await chooseMenuItem(page, 'teach', 'writeLesson');
+    await page.getByRole('button', { name: 'Insert' }).click();
+    await page.getByRole('menuitem', { name: 'Caption' }).click();
+    await page.keyboard.type('f / s?'); // shortcuts of the page
+    await expect(caption).toHaveText('f / s?');
+    await page.keyboard.type('"');
+    await expect(page.locator('[data-problem]')).toContainText('f / s?');
+    await expect(caption).toHaveText('f / s?');
+    await page.getByRole('button', { name: 'Close the editor' }).click();
   });
 
   await test.step('Help opens the licences and the guide, whose links open lessons', async () => {

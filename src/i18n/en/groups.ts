@@ -37,6 +37,7 @@ export { inspector } from './inspector.ts';
 export { invariants } from './invariants.ts';
 export { lab } from './lab.ts';
 export { legend } from './legend.ts';
+export { lessonEditor } from './lessonEditor.ts';
 export { lessons } from './lessons.ts';
 export { live } from './live.ts';
 export { log } from './log.ts';

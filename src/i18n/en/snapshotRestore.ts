@@ -1,7 +1,7 @@
 /** Messages of the dialog that restores a new cluster from a snapshot file. Byte positions count from 1. */
 export const snapshotRestore = {
   choose: 'Restore a snapshot',
-  drop: 'Drop a run file to open it, a snapshot to restore a new cluster, or submissions to grade them',
+  drop: 'Drop a run or a lesson to open it, a snapshot to restore a new cluster, or submissions to grade them',
   title: (file: string) => `Restore a cluster from ${file}`,
   lead: 'Every member starts with the snapshot’s keys, revisions and leases. IDs, the Raft log and the term are new.',
   leadWithinRun: (names: readonly string[]) =>

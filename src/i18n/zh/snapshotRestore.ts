@@ -3,7 +3,7 @@ import type { snapshotRestore as english } from '../en/snapshotRestore.ts';
 
 export const snapshotRestore: typeof english = {
   choose: '从快照恢复',
-  drop: '拖入运行记录可直接打开，拖入快照可恢复出新集群，拖入答卷可批改作业',
+  drop: '拖入运行记录或课程可直接打开，拖入快照可恢复出新集群，拖入答卷可批改作业',
   title: (file) => `从 ${file} 恢复集群`,
   lead: '每个节点都会载入快照中的 key、revision 和租约；ID、Raft 日志和任期则重新生成。',
   leadWithinRun: (names) => `先让所有节点宕机并删除其数据，再在 ${names.join('、')} 上用快照启动新集群。快照之后的写入会丢失。`,

@@ -19,6 +19,7 @@ const OVERLAYS: { readonly [Id in OverlayId]: () => Promise<ComponentType<Overla
   chaos: () => import('../regions/faults/chaos/ChaosDialog.tsx').then((m) => m.ChaosDialog),
   lab: () => import('../learn/lab/LabDialog.tsx').then((m) => m.LabDialog),
   logEditor: () => import('../features/logEditor/LogEditorDialog.tsx').then((m) => m.LogEditorDialog),
+  lessonEditor: () => import('../learn/editor/LessonEditor.tsx').then((m) => m.LessonEditor),
   practice: () => import('../learn/practice/PracticeDialog.tsx').then((m) => m.PracticeDialog),
   exhibit: () => import('../learn/exhibits/ExhibitDialog.tsx').then((m) => m.ExhibitDialog),
   grading: () => import('../learn/assignments/grading/GradingDialog.tsx').then((m) => m.GradingDialog),

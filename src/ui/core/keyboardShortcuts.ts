@@ -82,6 +82,8 @@ export function handleShortcut(app: AppServices | undefined, event: ShortcutEven
   if (event.altKey) return false;
   const key = shortcutKeyOf(event);
   const target = event.target instanceof Element ? event.target : undefined;
+  // A code editor has a use for every key, and its shadow root hides that it is a field.
+  if (target?.hasAttribute('data-code-editor')) return false;
   const press = { key, typed: event.key, shiftKey: event.shiftKey, target, isKeyboardFocus: isKeyboardFocus() };
   return SHORTCUTS.some(
     ({ key: pattern, ctrl = false, when = isOnPage, capture, run }) =>

@@ -14,6 +14,7 @@ type PageFlag =
   | 'lesson'
   | 'short-captions'
   | 'lesson-answers'
+  | 'lesson-editor'
   | 'long-step'
   | 'one-hue'
   | 'open-console'

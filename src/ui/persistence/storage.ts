@@ -41,6 +41,8 @@ export const WEB_STORAGE = {
   ownLessons: jsonItem('localStorage', 'etcdscope.ownLessons.1'),
   /** The log editor's rows, and the earlier ones that its Undo restores. */
   logEditor: jsonItem('localStorage', 'etcdscope.logEditor.1'),
+  /** The YAML of the teacher's lessons. */
+  lessonDrafts: jsonItem('localStorage', 'etcdscope.lessonDrafts.1'),
 
   /** The name under which this tab's run is autosaved. */
   tabName: autosaveItem(textItem, 'etcdscope.tab'),

@@ -22,6 +22,7 @@ test('every item keeps its released area, key and encoding, and docs/hosting.md 
     'etcdscope.assignments.progress.1': '"assignmentProgress"',
     'etcdscope.assignments.draft.1': '"assignmentDraft"',
     'etcdscope.logEditor.1': '"logEditor"',
+    'etcdscope.lessonDrafts.1': '"lessonDrafts"',
   });
   expect(Object.fromEntries(session)).toEqual({
     'etcdscope.tab': 'tabName',

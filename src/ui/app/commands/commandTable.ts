@@ -18,6 +18,7 @@ import { DOCK_TABS, isDockTabVisible, MAXIMIZABLE_REGIONS } from '../../core/sto
 import { isStoreVisible, toggleStore } from '../../core/storeVisibility.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { thisCopy } from '../../core/thisCopy.ts';
+import { hasEditorTools } from '../../learn/editor/loadEditorTools.ts';
 import { distinctNames } from '../../session/branches/branchNames.ts';
 import { describeSettings } from '../../session/comparison/describeSettings.ts';
 import { openRecentRun, resetCluster, swapRuns } from '../../session/replaceRun.ts';
@@ -84,7 +85,7 @@ const cluster: CommandGroup = (context) => {
 };
 
 const teach: CommandGroup = ({ app, messages }) => {
-  const { chrome } = messages;
+  const { chrome, lessonEditor } = messages;
   const text = messages.commands;
   const { open } = app.overlay.getState();
   const { isPresentationMode, setPresentationMode } = app.settings.getState();
@@ -99,6 +100,14 @@ const teach: CommandGroup = ({ app, messages }) => {
     !isPhone(app) && !isInAssignment(app) && { id: 'class', text: chrome.classMode, run: () => open('startClass') },
     { id: 'rules', text: text.rulesPanel, keys: PANEL_KEYS.rules, run: () => app.showPanel('rules') },
     !isInAssignment(app) && { id: 'logEditor', text: text.logEditor, note: text.logEditorNote, run: () => open('logEditor') },
+    !isPhone(app) &&
+      !isInAssignment(app) &&
+      hasEditorTools() && {
+        id: 'writeLesson',
+        text: lessonEditor.title,
+        note: lessonEditor.menuNote,
+        run: () => openLessonEditor(app),
+      },
     { id: 'assignments', text: text.assignments, note: text.assignmentsNote, run: () => open('assignments') },
     {
       id: 'grade',
@@ -280,6 +289,11 @@ function section(name: string, rows: ReturnType<CommandGroup>): ReturnType<Comma
 function submenu(id: string, text: string, rows: ReturnType<CommandGroup>): PageCommand | false {
   const commands = rows.filter((row) => row !== false);
   return commands.length > 0 && { id, text, submenu: commands };
+}
+
+function openLessonEditor({ overlay, runs }: AppServices): void {
+  const { activity } = runs.getState();
+  overlay.getState().open('lessonEditor', { lessonId: activity.type === 'lesson' ? activity.position?.id : undefined });
 }
 
 function isInAssignment({ runs }: AppServices): boolean {

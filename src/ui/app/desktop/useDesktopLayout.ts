@@ -2,9 +2,21 @@
 import { useLayoutEffect, useSyncExternalStore } from 'react';
 import { useApp } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
-import { useActivity, usePageState, usePanels, useRunState, useSettings, useStoreView, useWorkbench } from '../../core/hooks.ts';
+import {
+  useActivity,
+  useOverlay,
+  usePageState,
+  usePanels,
+  useRunState,
+  useSettings,
+  useStoreView,
+  useWorkbench,
+} from '../../core/hooks.ts';
 import { chooseLayout, type DesktopLayout } from '../../core/stores/desktopLayout.ts';
 import { useCurrentAnnotations } from '../../regions/annotations/useCurrentAnnotations.ts';
+
+/** The grid's share of the window beside the lesson editor, as `--vw` in tokens.css. */
+const SHARE_BESIDE_EDITOR = 0.65;
 
 function onResize(listener: () => void): () => void {
   window.addEventListener('resize', listener);
@@ -20,8 +32,9 @@ export function useDesktopLayout(memberCount: number, hasDockView: boolean): Des
     useCurrentAnnotations().some(({ type }) => type === 'question'),
     useWorkbench((state) => state.showsRecovery),
   ].includes(true);
+  const share = useOverlay(({ opened }) => ('lessonEditor' in opened ? SHARE_BESIDE_EDITOR : 1));
   const layout = chooseLayout({
-    width: useSyncExternalStore(onResize, () => window.innerWidth),
+    width: share * useSyncExternalStore(onResize, () => window.innerWidth),
     height: useSyncExternalStore(onResize, () => window.innerHeight),
     isPresentationMode: useSettings((settings) => settings.isPresentationMode),
     text: isEditing ? 'editor' : hasTask ? 'task' : undefined,

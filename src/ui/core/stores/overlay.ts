@@ -38,6 +38,7 @@ const OVERLAY_KINDS = {
   assignmentError: 'independent',
   externalClientsBar: 'independent',
   projector: 'independent',
+  lessonEditor: 'independent',
   compare: 'independent',
   openError: 'independent',
   unknownLink: 'independent',
@@ -56,6 +57,12 @@ interface OverlaysWithProps {
   /** `query` is the text of its search field. */
   readonly palette: { readonly query: string };
   readonly shareLesson: { readonly lesson: OwnLesson };
+  /** Opens this draft, or the draft of this lesson if it has one; otherwise it offers the ways to start. */
+  readonly lessonEditor: {
+    readonly draftId?: string;
+    readonly lessonId?: string | undefined;
+    readonly remarks?: readonly string[];
+  };
   readonly unknownLink: ContentLink;
   /** `sameActions`: the second run replays the actions of the first under other settings. `violation`: under all rules. */
   readonly compare: {

@@ -10,11 +10,10 @@ import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { ActionBarIcon, type ActionBarIconName, Icon } from '../../components/Icon.tsx';
 import { SingleFileOffer } from '../../components/SingleFileOffer.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { documentUrl } from '../../core/format/documentUrl.ts';
 import { formatSpeed } from '../../core/format/formatTime.ts';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
-import { withHostParams } from '../../core/hostQuery.ts';
 import { SHORTCUTS } from '../../core/shortcutTable.ts';
-import { thisCopy } from '../../core/thisCopy.ts';
 import styles from './HelpDialog.module.css';
 import { LegendSections } from './LegendSections.tsx';
 
@@ -98,10 +97,6 @@ function Reference() {
       </p>
     </>
   );
-}
-
-function documentUrl(path: string): string {
-  return thisCopy().isSite ? path : withHostParams(`?file=${path}`, window.location.search);
 }
 
 /** Suggests a first action to new users, with a button that stops the leader. */

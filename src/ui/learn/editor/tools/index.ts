@@ -4,4 +4,5 @@
  */
 export { decodeLessonFile } from '../../../../compiler/index.ts';
 export { compileLesson } from '../../../../workers/compiler/compileLesson.ts';
+export { createCodeEditor } from './codeEditor.ts';
 export { copyOfLesson, exampleLesson, lessonFromRun } from './starts.ts';

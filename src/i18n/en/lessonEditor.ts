@@ -1,0 +1,57 @@
+/** Messages of the lesson editor. The compiler's own are English. */
+
+export const lessonEditor = {
+  title: 'Write a lesson',
+  menuNote: 'From an example, a built-in lesson or this run',
+  close: 'Close the editor',
+  guide: 'Reference',
+  loading: 'Loading the editor…',
+  example: 'Start with an example',
+  exampleNote: 'A short lesson, with comments that explain it.',
+  copy: 'Edit a copy',
+  original: 'Lesson to copy',
+  fromRun: 'From this run',
+  fromRunNote: 'Your commands, faults and notes become steps.',
+  leaveLessonFirst: 'Leave the open lesson first, with its × button.',
+  openFile: 'Open a YAML file…',
+  drafts: 'Your drafts',
+  allDrafts: 'New or open…',
+  untitled: 'Untitled',
+  delete: 'Delete',
+  confirmDelete: (title: string) => `Delete the draft “${title}”? This cannot be undone.`,
+  source: 'The lesson’s YAML',
+  insert: 'Insert',
+  /** The text in «» is selected. */
+  snippets: {
+    caption: { name: 'Caption', yaml: '- say: "«Your caption»"' },
+    question: {
+      name: 'Question',
+      yaml: `- ask: "«Your question»"
+  answers:
+    - text: "The right answer"
+      isRight: true
+      why: "Why it is right"
+    - text: "A wrong answer"
+      why: "Why it is wrong"`,
+    },
+    command: { name: 'Command', yaml: '- do:\n    - n1$ «put color blue»\n    - wait 200ms' },
+    fault: { name: 'Fault', yaml: '# Also: start n3, isolate leader, cut 1-2, heal\n- do:\n    - «stop n3»\n    - wait 200ms' },
+    wait: { name: 'Wait', yaml: '- do: wait «1s»' },
+  },
+  saveYaml: 'Save as YAML',
+  share: 'Share lesson…',
+  play: 'Close and play',
+  compiling: 'Compiling…',
+  ready: (stops: number) => `${stops} ${stops === 1 ? 'stop' : 'stops'}, no errors. The player follows your cursor.`,
+  problem: (line: number, message: string) => `Line ${line}: ${message}`,
+  notUpdated: (count: number) => `The player will update once ${count === 1 ? 'this error is' : `all ${count} errors are`} fixed.`,
+  refusals: {
+    size: 'A lesson can have at most 1 MB of text.',
+    time: 'Compiling was stopped after 30 seconds. Shorten the waits, or remove a workload or a loop.',
+  },
+  unavailable: 'The compiler could not be loaded. Check your connection, and try again.',
+  notInThisFile: 'This copy of etcdscope has no lesson editor. Use the website or the full etcdscope.html.',
+  stored: 'Autosaved in this browser.',
+  mayEvict: 'Autosaved, but the browser may delete it. Keep a YAML copy.',
+  notStored: 'This browser could not store the draft. Save it as YAML before you leave.',
+};

@@ -1,0 +1,143 @@
+/** One draft: its toolbar, its YAML, and whether it compiles and is stored. Every change is stored at once. */
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import { Button } from '../../components/Button.tsx';
+import { Icon } from '../../components/Icon.tsx';
+import { Menu } from '../../components/popups/Menu.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { downloadBlob } from '../../core/stores/downloadFile.ts';
+import { safeFileName } from '../../persistence/importExport/runFile.ts';
+import { useMayEvict } from '../../persistence/useMayEvict.ts';
+import { playOwnLesson } from '../lessons/ownLessons.ts';
+import styles from './LessonEditor.module.css';
+import { changeDraft, isStored, type LessonDraft } from './lessonDrafts.ts';
+import type { EditorTools } from './loadEditorTools.ts';
+import { createPreview, type PreviewStatus } from './preview.ts';
+import { insertionAt } from './stepLines.ts';
+import type { CodeEditor } from './tools/codeEditor.ts';
+
+interface DraftEditorProps {
+  readonly tools: EditorTools;
+  readonly initial: LessonDraft;
+  /** How a lesson that was made from a run differs from it. */
+  readonly remarks: readonly string[];
+}
+
+export function DraftEditor({ tools, initial, remarks }: DraftEditorProps) {
+  const app = useApp();
+  const texts = useMessages().lessonEditor;
+  const host = useRef<HTMLDivElement>(null);
+  const [editor, setEditor] = useState<CodeEditor>();
+  const [draft, setDraft] = useState(initial);
+  const [status, setStatus] = useState<PreviewStatus>('compiling');
+  const mayEvict = useMayEvict(true);
+
+  const mount = useEffectEvent((element: HTMLElement) => {
+    let current = initial;
+    function save(change: Partial<LessonDraft>): void {
+      current = changeDraft(current, change);
+      setDraft(current);
+    }
+    const created = tools.createCodeEditor(element, {
+      text: initial.text,
+      label: texts.source,
+      onChange() {
+        save({ text: created.text() });
+        preview.textChanged();
+      },
+      onCursorMove: () => preview.cursorMoved(),
+    });
+    const preview = createPreview(created, {
+      compile: tools.compileLesson,
+      show: (lesson, step) => void playOwnLesson(app, lesson, { step, isPreview: true }),
+      onStatus(next) {
+        setStatus(next);
+        if (typeof next === 'string') return;
+        created.showProblems(next.problems);
+        if (next.lesson) save({ title: next.lesson.title[app.settings.getState().language], lessonId: next.lesson.id });
+      },
+    });
+    setEditor(created);
+    created.goToLine(1);
+    preview.textChanged();
+    return () => {
+      preview.cancel();
+      created.destroy();
+    };
+  });
+  useEffect(() => (host.current === null ? undefined : mount(host.current)), []);
+
+  const lesson = typeof status === 'string' ? undefined : status.lesson;
+  const snippets = Object.entries(texts.snippets).map(([id, { name, yaml }]) => ({
+    id,
+    text: name,
+    chosen: undefined,
+    choose: () => editor?.insert(insertionAt(editor.text(), editor.cursorLine(), yaml)),
+  }));
+
+  function saveYaml(): void {
+    downloadBlob(
+      `${safeFileName(draft.title).replace(/\.ya?ml$/i, '') || 'lesson'}.yaml`,
+      new Blob([draft.text], { type: 'application/yaml' }),
+    );
+  }
+
+  function play(): void {
+    app.overlay.getState().close('lessonEditor');
+    if (lesson) void playOwnLesson(app, lesson, { step: 0 });
+  }
+
+  return (
+    <>
+      <div className={styles.row}>
+        <Menu
+          name="insert"
+          kind="plain"
+          label={texts.insert}
+          button={
+            <>
+              {texts.insert} <Icon name="down" />
+            </>
+          }
+          choices={snippets}
+        />
+        <Button onClick={saveYaml}>{texts.saveYaml}</Button>
+        <Button disabled={!lesson} onClick={() => lesson && app.overlay.getState().open('shareLesson', { lesson })}>
+          {texts.share}
+        </Button>
+        <Button disabled={!lesson} onClick={play}>
+          {texts.play}
+        </Button>
+      </div>
+      <div ref={host} className={styles.code} data-code-editor />
+      <div className={styles.status}>
+        <div role="status" data-compiled={lesson !== undefined}>
+          <CompileStatus status={status} onGoToLine={(line) => editor?.goToLine(line)} />
+        </div>
+        {draft.text === initial.text && remarks.map((remark) => <p key={remark}>{remark}</p>)}
+        {isStored(draft) ? (
+          <p>{mayEvict ? texts.mayEvict : texts.stored}</p>
+        ) : (
+          <p className={styles.problem} role="alert">
+            {texts.notStored}
+          </p>
+        )}
+      </div>
+    </>
+  );
+}
+
+function CompileStatus({ status, onGoToLine }: { readonly status: PreviewStatus; readonly onGoToLine: (line: number) => void }) {
+  const texts = useMessages().lessonEditor;
+  if (typeof status === 'string') return texts[status];
+  const [problem] = status.problems;
+  if (status.refusal !== undefined) return <p className={styles.problem}>{texts.refusals[status.refusal]}</p>;
+  if (problem === undefined) return texts.ready(status.stepLines.length);
+  return (
+    <>
+      <button type="button" className={styles.problem} onClick={() => onGoToLine(problem.line)}>
+        {texts.problem(problem.line, problem.message)}
+      </button>
+      <p>{texts.notUpdated(status.problems.length)}</p>
+    </>
+  );
+}

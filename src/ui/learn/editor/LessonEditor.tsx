@@ -1,0 +1,78 @@
+/** The panel at the left of the player: the ways to start a lesson, or one draft. It is an overlay, because a new run remounts the page. */
+import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { Button, CloseButton } from '../../components/Button.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { documentUrl } from '../../core/format/documentUrl.ts';
+import { PHONE, useClusterKey, useMedia, useOverlay } from '../../core/hooks.ts';
+import { useIsOperatorView } from '../../core/operatorView.ts';
+import type { OverlayProps } from '../../core/stores/overlay.ts';
+import { usePageFlag } from '../../core/usePageFlag.ts';
+import { DraftEditor } from './DraftEditor.tsx';
+import styles from './LessonEditor.module.css';
+import { listDrafts } from './lessonDrafts.ts';
+import { type EditorTools, loadEditorTools } from './loadEditorTools.ts';
+import { StartChoices } from './StartChoices.tsx';
+
+export function LessonEditor({ draftId, lessonId, remarks = [] }: OverlayProps['lessonEditor']) {
+  const { actions, overlay } = useApp();
+  const { lessonEditor: texts } = useMessages();
+  const { open, close } = overlay.getState();
+  const [tools, setTools] = useState<EditorTools>();
+  const draft = useMemo(
+    () => listDrafts().find((each) => each.id === draftId || (lessonId && each.lessonId === lessonId)),
+    [draftId, lessonId],
+  );
+  const panel = useRef<HTMLElement>(null);
+  const isInTheWay = [useMedia(PHONE), useIsOperatorView(), useOverlay(({ opened }) => 'projector' in opened)].includes(true);
+  usePageFlag('lesson-editor');
+  useBesideMain(panel);
+  useEffect(() => {
+    if (isInTheWay) return close('lessonEditor');
+    loadEditorTools().then(setTools, () => {
+      close('lessonEditor');
+      actions.reportChunkError();
+    });
+  }, [isInTheWay, actions, close]);
+
+  return (
+    <aside ref={panel} className={styles.panel} aria-label={texts.title} data-region="lessonEditor">
+      <div className={styles.row}>
+        <h2>{texts.title}</h2>
+        {draft && (
+          <Button kind="quiet" onClick={() => open('lessonEditor', {})}>
+            {texts.allDrafts}
+          </Button>
+        )}
+        <a href={documentUrl('guide/lessons.html')} target="_blank" rel="noreferrer">
+          {texts.guide}
+        </a>
+        <CloseButton label={texts.close} title={texts.close} onClick={() => close('lessonEditor')} />
+      </div>
+      {tools === undefined ? (
+        <p className={styles.status} role="status">
+          {texts.loading}
+        </p>
+      ) : draft === undefined ? (
+        <StartChoices tools={tools} />
+      ) : (
+        <DraftEditor key={draft.id} tools={tools} initial={draft} remarks={remarks} />
+      )}
+    </aside>
+  );
+}
+
+/** Gives the panel the top and the height of the page's main region, which banners and the scrubber change. */
+function useBesideMain(panel: RefObject<HTMLElement | null>): void {
+  const clusterKey = useClusterKey();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each cluster has a new main element
+  useLayoutEffect(() => {
+    const main = document.querySelector('main');
+    if (main === null) return;
+    const observer = new ResizeObserver(() => {
+      const { top, height } = main.getBoundingClientRect();
+      Object.assign(panel.current?.style ?? {}, { top: `${top}px`, height: `${height}px` });
+    });
+    observer.observe(main);
+    return () => observer.disconnect();
+  }, [panel, clusterKey]);
+}

@@ -1,0 +1,113 @@
+/** The ways to start a lesson, each of which adds a draft, and the list of drafts. */
+import { useEffect, useRef, useState } from 'react';
+import { INTRO_ID, LESSONS, numberedTitle } from '../../../lessons/index.ts';
+import { Button } from '../../components/Button.tsx';
+import { chooseFile } from '../../components/chooseFile.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useActivity, useLanguage } from '../../core/hooks.ts';
+import { exportWholeRun } from '../../persistence/importExport/exportRun.ts';
+import { beginOpenRequest } from '../../session/openRequests.ts';
+import { removeOwnLesson } from '../lessons/ownLessons.ts';
+import styles from './LessonEditor.module.css';
+import { addDraft, deleteDraft, type LessonDraft, listDrafts, randomId } from './lessonDrafts.ts';
+import type { EditorTools } from './loadEditorTools.ts';
+import { openLessonFile } from './openLessonFile.ts';
+
+type Start = (signal: AbortSignal) => Promise<{ readonly text: string; readonly remarks?: readonly string[] }>;
+
+export function StartChoices({ tools }: { readonly tools: EditorTools }) {
+  const app = useApp();
+  const messages = useMessages();
+  const texts = messages.lessonEditor;
+  const language = useLanguage();
+  const openLessonId = useActivity((activity) => (activity.type === 'lesson' ? activity.position?.id : undefined));
+  const [original, setOriginal] = useState(LESSONS.find(({ id }) => id === openLessonId)?.id ?? INTRO_ID);
+  const [isBusy, setBusy] = useState(false);
+  const request = useRef<AbortController>(undefined);
+  useEffect(() => () => request.current?.abort(), []);
+
+  async function start(write: Start): Promise<void> {
+    request.current?.abort();
+    request.current = new AbortController();
+    const { signal } = request.current;
+    setBusy(true);
+    const written = await write(signal).catch(() => undefined);
+    if (signal.aborted) return;
+    setBusy(false);
+    if (written === undefined) app.actions.reportChunkError();
+    else app.overlay.getState().open('lessonEditor', { draftId: addDraft(written.text).id, remarks: written.remarks ?? [] });
+  }
+  const fromExample: Start = async () => ({ text: tools.exampleLesson(randomId(), language) });
+  const fromCopy: Start = async () => ({ text: await tools.copyOfLesson(original, randomId(), language) });
+  const fromRun: Start = (signal) => {
+    const { run } = app.runs.getState();
+    return tools.lessonFromRun(exportWholeRun(run, app.sessions(run), messages), randomId(), language, signal);
+  };
+  const openFile = (file: File) => void openLessonFile(app, file, beginOpenRequest(app)).catch(app.actions.reportChunkError);
+
+  return (
+    <div className={styles.choices}>
+      <div className={styles.starts}>
+        <Button kind="primary" autoFocus onClick={() => start(fromExample)}>
+          {texts.example}
+        </Button>
+        <p>{texts.exampleNote}</p>
+        <Button onClick={() => start(fromCopy)}>{texts.copy}</Button>
+        <select aria-label={texts.original} value={original} onChange={({ target }) => setOriginal(target.value)}>
+          {LESSONS.map((lesson) => (
+            <option key={lesson.id} value={lesson.id}>
+              {numberedTitle(lesson, language)}
+            </option>
+          ))}
+        </select>
+        <Button disabled={openLessonId !== undefined} onClick={() => start(fromRun)}>
+          {texts.fromRun}
+        </Button>
+        <p>{openLessonId === undefined ? texts.fromRunNote : texts.leaveLessonFirst}</p>
+        <Button onClick={() => chooseFile(openFile)}>{texts.openFile}</Button>
+        <p role="status">{isBusy && texts.compiling}</p>
+      </div>
+      <DraftList />
+    </div>
+  );
+}
+
+function DraftList() {
+  const { overlay } = useApp();
+  const texts = useMessages().lessonEditor;
+  const language = useLanguage();
+  const [drafts, setDrafts] = useState(listDrafts);
+  const titleOf = ({ title }: LessonDraft) => title || texts.untitled;
+
+  function remove(draft: LessonDraft): void {
+    if (!window.confirm(texts.confirmDelete(titleOf(draft)))) return;
+    deleteDraft(draft);
+    const rest = listDrafts();
+    if (draft.lessonId && !rest.some(({ lessonId }) => lessonId === draft.lessonId)) removeOwnLesson(draft.lessonId);
+    setDrafts(rest);
+  }
+
+  if (drafts.length === 0) return undefined;
+  return (
+    <>
+      <h3>{texts.drafts}</h3>
+      <ul>
+        {drafts.map((draft) => (
+          <li key={draft.id}>
+            <button
+              type="button"
+              className={styles.draft}
+              onClick={() => overlay.getState().open('lessonEditor', { draftId: draft.id })}
+            >
+              {titleOf(draft)}{' '}
+              <small>{new Date(draft.savedAt).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })}</small>
+            </button>
+            <Button kind="quiet" aria-label={`${texts.delete} ${titleOf(draft)}`} onClick={() => remove(draft)}>
+              {texts.delete}
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
