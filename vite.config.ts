@@ -7,6 +7,7 @@ import { bundleScript } from './scripts/build/bundleScript.ts';
 import { chunkGroups } from './scripts/build/chunkGroupsPlugin.ts';
 import { PAGE_CHUNKS, WORKER_CHUNKS, WORKER_ENTRY } from './scripts/build/chunkTable.ts';
 import { compress } from './scripts/build/compressPlugin.ts';
+import { unsplitCompilerWorker } from './scripts/build/editorTools.ts';
 import { engineIdOfSources } from './scripts/build/engineId.ts';
 import { guide } from './scripts/build/guidePlugin.ts';
 import { thirdPartyNotices } from './scripts/build/noticesPlugin.ts';
@@ -182,7 +183,7 @@ export default defineConfig({
   worker: {
     format: 'es',
     rolldownOptions: QUIET,
-    plugins: () => [precompute, chunkGroups(WORKER_ENTRY, WORKER_CHUNKS, sharedConfig), notices.collect()],
+    plugins: () => [precompute, chunkGroups(WORKER_ENTRY, WORKER_CHUNKS, sharedConfig), unsplitCompilerWorker(), notices.collect()],
   },
   build: {
     ...sharedConfig().build,

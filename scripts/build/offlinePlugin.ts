@@ -4,17 +4,22 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import type { Plugin } from 'vite';
 import { bundleScript } from './bundleScript.ts';
+import { editorFilesOf } from './editorTools.ts';
 import { GUIDE_FOLDER } from './guidePlugin.ts';
 import { SINGLE_FILE_NAME } from './singleFilePlugin.ts';
 
 /** @param source the service worker's entry file @param target the build's browser targets */
 export function offline(source: string, target: readonly string[]): Plugin {
   let folder = '';
+  let editorFiles: readonly string[] = [];
   return {
     name: 'offline',
     apply: 'build',
     configResolved({ root, build: { outDir } }) {
       folder = resolve(root, outDir);
+    },
+    writeBundle(_, bundle) {
+      editorFiles = editorFilesOf(Object.values(bundle));
     },
     async closeBundle() {
       const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
@@ -28,7 +33,11 @@ export function offline(source: string, target: readonly string[]): Plugin {
       for (const file of files) hash.update(`${file}\0`).update(readFileSync(join(folder, file)));
       const version = hash.digest('base64url').slice(0, 12);
       const { script } = await bundleScript(source, {
-        define: { VERSION: JSON.stringify(version), FILES: JSON.stringify(files) },
+        define: {
+          VERSION: JSON.stringify(version),
+          FILES: JSON.stringify(files.filter((file) => !editorFiles.includes(file))),
+          EDITOR_FILES: JSON.stringify(editorFiles),
+        },
         build: { target: [...target] },
       });
       writeFileSync(join(folder, 'sw.js'), script);

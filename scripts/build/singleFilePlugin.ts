@@ -7,14 +7,15 @@ import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { type InlineConfig, mergeConfig, type Plugin } from 'vite';
-import type { Payload } from '../../src/ui/app/singleFile/payload.ts';
+import { fileText, type Payload } from '../../src/ui/app/singleFile/payload.ts';
 import { bundleScript } from './bundleScript.ts';
+import { EDITOR_TOOLS_ENTRY } from './editorTools.ts';
 import { embeddedDocuments, GUIDE_STYLE } from './guidePlugin.ts';
 import { NOTICES_FILE } from './noticesPlugin.ts';
 
 export const SINGLE_FILE_NAME = 'etcdscope.html';
 /** Bytes. The build fails above it. */
-const MAX_SIZE = 4_000_000;
+const MAX_SIZE = 5_000_000;
 const WORKER_QUERY = /\?worker&url$/;
 const LOADING_STYLE = '#opening { margin: 40vh 24px 0; text-align: center; font: 18px/1.5 system-ui, sans-serif }';
 /** The head tags that are copied from the site's `index.html`. */
@@ -45,14 +46,20 @@ export function singleFile(config: () => InlineConfig): Plugin {
 }
 
 async function buildFile(config: () => InlineConfig, indexHtml: string, notices: string): Promise<string> {
-  const inlining: InlineConfig = { plugins: [blobWorkers(config)], build: { assetsInlineLimit: () => true } };
-  const page = await bundleScript('src/ui/app/main.tsx', mergeConfig(config(), inlining));
+  const bundleInlined = (entry: string, ...plugins: readonly Plugin[]) =>
+    bundleScript(
+      entry,
+      mergeConfig(config(), { plugins: [blobWorkers(config), plugins], build: { assetsInlineLimit: () => true } }),
+    );
+  const page = await bundleInlined('src/ui/app/main.tsx', withoutEditorTools());
+  const editor = await bundleInlined('src/ui/app/singleFile/editorEntry.ts');
+  if (editor.style !== '') throw new Error(`${EDITOR_TOOLS_ENTRY} must not import a style sheet`);
   const loader = await bundleScript('src/ui/app/singleFile/loader.ts', config());
   // The HTML parser turns CRLF into LF before the policy's hash is checked.
   const startup = `${readFileSync('public/begin.js', 'utf8').replaceAll('\r\n', '\n')}${loader.script}`;
   const policy = [
     "default-src 'none'",
-    `script-src ${hashesOf(startup, page.script)}`,
+    `script-src ${hashesOf(startup, page.script, editor.script)}`,
     `style-src ${hashesOf(LOADING_STYLE, page.style, GUIDE_STYLE)}`,
     ...['img', 'font', 'connect'].map((kind) => `${kind}-src data:`),
     'worker-src blob: data:',
@@ -62,7 +69,11 @@ async function buildFile(config: () => InlineConfig, indexHtml: string, notices:
   const shell = shellOf(indexHtml, policy, startup);
   const documents = embeddedDocuments({ [NOTICES_FILE]: `${readFileSync('LICENSE', 'utf8')}\n\n${notices}` });
   const payload: Payload = { shell, ...page, documents };
-  return shell.join(gzipSync(JSON.stringify(payload), { level: 9 }).toString('base64'));
+  return fileText(shell, pack(editor.script), pack(JSON.stringify(payload)));
+}
+
+function pack(text: string): string {
+  return gzipSync(text, { level: 9 }).toString('base64');
 }
 
 function hashesOf(...texts: readonly string[]): string {
@@ -86,8 +97,17 @@ ${indexHtml.match(SHARED_HEAD)?.join('\n')}
 <div id="root"></div>
 <script>${startup}</script>
 <script type="application/json" id="assignment"></script>
-<script type="application/gzip" id="payload">`;
-  return [before, '</script>\n</body>\n</html>\n'];
+<script type="application/gzip" id="editor-payload">`;
+  return [before, '</script>\n<script type="application/gzip" id="payload">', '</script>\n</body>\n</html>\n'];
+}
+
+/** Empties the module that `loadEditorTools` imports on a site. */
+function withoutEditorTools(): Plugin {
+  return {
+    name: 'without-editor-tools',
+    enforce: 'pre',
+    load: { filter: { id: new RegExp(`/${EDITOR_TOOLS_ENTRY}$`) }, handler: () => 'export {};' },
+  };
 }
 
 /** Makes an import with `?worker&url` yield the URL of a blob. The script is a named function, which `createNestedWorker` reads. */

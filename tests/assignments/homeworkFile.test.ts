@@ -26,3 +26,9 @@ test('another page takes no assignment, and the plain file has none', () => {
   expect(withAssignmentJson('<h1>Not found</h1>', '{}')).toBeUndefined();
   expect(assignmentJsonOf(PLAIN)).toBeUndefined();
 });
+
+test('only a file without an assignment keeps the editor', () => {
+  const html = `${PLAIN}<script type="application/gzip" id="editor-payload">H4sI</script>`;
+  expect(withAssignmentJson(html, '')).toBe(html);
+  expect(withAssignmentJson(html, '{}')).toContain('id="editor-payload"></script>');
+});

@@ -69,7 +69,7 @@ it('reports each failed expectation with its line and the actual value', async (
   );
   expect(failuresOf(report)).toEqual([
     '5: after 1 s it still does not hold that leader() == n2: found 1',
-    '9: expected commit(n1) == 1 && kv(n1, x) == 5, and found “”',
+    '9: expected commit(n1) == 1 && kv(n1, x) == 5, and found “” in the clause kv(n1, x) == 5',
     '10: expected ! leader(), and found false',
   ]);
   expect(formatReport('FILE', report)).toContain('not as expected: FILE:5, FILE:9, FILE:10');

@@ -41,6 +41,13 @@ it('draws the Simple view, with changes', async () => {
   ]);
 });
 
+it.each([
+  ["1 == 1 && (kv(n1, x) == '&&' && 2 == 2) && 3 == 4", "“” in the clause kv(n1, x) == '&&'"],
+  ['(1 == 2 || 1 == 3) && 1 == 1', 'false in the clause (1 == 2 || 1 == 3)'],
+])('names the clause that fails in %s', async (condition, found) => {
+  expect(await problemsOf(lessonOf(`expect: ${condition}`, 'say: s'))).toEqual([`3: expected ${condition}, and found ${found}`]);
+});
+
 it('needs a stop', async () => {
   expect(await problemsOf(lessonOf('do: wait 1s'))).toEqual(['2: steps: the lesson has no stop: add a say or an ask']);
 });

@@ -108,7 +108,7 @@ function actual(text: string): string | false {
 it.each([
   ['last(n1) == 4', '3'],
   ['4 == last(n1)', '3'],
-  ['last(n1) == 3 && kv(n1, x) == y', '“new”'],
+  ['last(n1) == 3 && kv(n1, x) == y', '“new” in the clause kv(n1, x) == y'],
   ['kv(n1, absent) < 5', '“”'],
   ['0 >= kv(n1, absent)', '“”'],
   ['since() + 3s < 100ms', '3s'],
@@ -120,7 +120,7 @@ it.each([
 it.each([
   ['kv(n3, x) != 1', 'n3 is stopped'],
   ['keys(n3, x) == 0', 'n3 is stopped'],
-  ['commit(n3) == 0 && true', 'n3 is stopped'],
+  ['commit(n3) == 0 && true', 'n3 is stopped in the clause commit(n3) == 0'],
   ['false || applied(n3) < applied(n1)', 'n3 is stopped'],
   ['all(n => commit(n) >= commit(n3))', 'n3 is stopped'],
   ['count(n => match(n3, n) > 0) == 0', 'n3 is stopped'],

@@ -1,6 +1,6 @@
 /** Evaluates a type-checked condition against a vocabulary of functions. */
 import { unreachable } from '../../base/index.ts';
-import type { Operator } from './parse.ts';
+import type { OperandTexts, Operator } from './parse.ts';
 
 /** A member is its ordinal (0 = none), and a time is in µs. */
 export type Value = number | string | boolean;
@@ -27,6 +27,8 @@ interface Binary {
   readonly operator: Operator;
   readonly left: Expression;
   readonly right: Expression;
+  /** Of `&&` and `||`. */
+  readonly texts?: OperandTexts;
   /** The operands are times. */
   readonly isTime?: boolean;
 }
@@ -43,10 +45,15 @@ export function holds(expression: Expression, environment: ConditionEnvironment)
   return toBoolean(evaluate(expression, environment, new Map())) === true;
 }
 
-/** The computed side of the first comparison that fails, for "expected …, and found …". */
+/** The computed side of the first comparison that fails, for "expected …, and found …". Of a conjunction, it names that clause. */
 export function describeActual(expression: Expression, environment: ConditionEnvironment): string {
   const binary = expression.type === 'binary' ? expression : undefined;
-  if (binary?.operator === '&&') return describeActual(holds(binary.left, environment) ? binary.right : binary.left, environment);
+  if (binary?.operator === '&&') {
+    const failed = holds(binary.left, environment) ? 'right' : 'left';
+    const clause = binary[failed];
+    const actual = describeActual(clause, environment);
+    return clause.type === 'binary' && clause.operator === '&&' ? actual : `${actual} in the clause ${binary.texts?.[failed]}`;
+  }
   const whole = evaluate(expression, environment, new Map());
   const side = binary?.left.type === 'constant' ? binary.right : binary?.left;
   const value = side === undefined || isNoValue(whole) ? whole : evaluate(side, environment, new Map());

@@ -12,8 +12,17 @@ export type Syntax = { readonly at: number } & (
   | { readonly type: 'call'; readonly name: string; readonly args: readonly Syntax[] }
   | { readonly type: 'lambda'; readonly parameter: string; readonly body: Syntax }
   | { readonly type: 'not'; readonly operand: Syntax }
-  | { readonly type: 'binary'; readonly operator: Operator; readonly left: Syntax; readonly right: Syntax }
+  | {
+      readonly type: 'binary';
+      readonly operator: Operator;
+      readonly left: Syntax;
+      readonly right: Syntax;
+      readonly texts: OperandTexts;
+    }
 );
+
+/** The operands as written. */
+export type OperandTexts = Readonly<Record<'left' | 'right', string>>;
 
 /** `text` is the literal as written, without quotes. A `time` has a unit: see {@link microsecondsOf}. */
 export interface Literal {
@@ -48,7 +57,7 @@ const MAX_TOKENS = 500;
 
 export function parseCondition(text: string): Result<Syntax, ConditionError> {
   const tokens = tokenize(text);
-  return tokens.ok ? new Parser(tokens.value).parse() : tokens;
+  return tokens.ok ? new Parser(text, tokens.value).parse() : tokens;
 }
 
 /** The value of a `time` literal, such as `2s`, `500 ms` or `2 seconds`. */
@@ -82,11 +91,13 @@ function describeBadToken(rest: string): BilingualText {
 }
 
 class Parser {
+  readonly #text: string;
   readonly #tokens: readonly Token[];
   #position = 0;
   #error: ConditionError | undefined;
 
-  constructor(tokens: readonly Token[]) {
+  constructor(text: string, tokens: readonly Token[]) {
+    this.#text = text;
     this.#tokens = tokens;
   }
 
@@ -99,12 +110,19 @@ class Parser {
   #parseBinary(level: number): Syntax {
     const operators: readonly Operator[] | undefined = OPERATORS[level];
     if (operators === undefined) return this.#parseOperand();
+    const start = this.#peek().at;
     let left = this.#parseBinary(level + 1);
     for (;;) {
       const operator = operators.find((candidate) => candidate === this.#peek().symbol);
       if (operator === undefined || this.#error !== undefined) return left;
+      const { at } = this.#peek();
       this.#position++;
-      left = { type: 'binary', at: left.at, operator, left, right: this.#parseBinary(level + 1) };
+      const right = this.#parseBinary(level + 1);
+      const texts = {
+        left: this.#text.slice(start, at).trim(),
+        right: this.#text.slice(at + operator.length, this.#peek().at).trim(),
+      };
+      left = { type: 'binary', at: left.at, operator, left, right, texts };
     }
   }
 

@@ -124,7 +124,7 @@ class Checker {
     const { operator } = node;
     if (operator === '&&' || operator === '||') {
       const [left, right] = [this.condition(node.left), this.condition(node.right)];
-      return { expression: { type: 'binary', operator, left, right }, result: 'boolean' };
+      return { expression: { type: 'binary', operator, left, right, texts: node.texts }, result: 'boolean' };
     }
     // The operand whose type is known decides how a literal on the other side is read.
     const isSwapped = this.#isLiteral(node.left) && (!this.#isLiteral(node.right) || node.left.type === 'number');

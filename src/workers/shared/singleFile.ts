@@ -2,6 +2,8 @@
 export interface SingleFile {
   /** The file's own source text, without an assignment. */
   readonly html: string;
+  /** Unpacks and runs the script of the lesson editor's tools, once. A saved homework or lesson file lacks it. */
+  readonly loadEditor?: () => Promise<void>;
 }
 
 declare global {

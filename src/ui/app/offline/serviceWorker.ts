@@ -6,6 +6,8 @@
 /** Set by the build. */
 declare const VERSION: string;
 declare const FILES: readonly string[];
+/** The lesson editor's tools. They are cached from their first use on. */
+declare const EDITOR_FILES: readonly string[];
 
 /** Minimal service worker types, which TypeScript's DOM library lacks. */
 interface ExtendableEvent {
@@ -36,9 +38,24 @@ const PARALLEL_DOWNLOADS = 3;
 
 const urlOf = (file: string) => new URL(file, worker.registration.scope).href;
 
+/** An empty cache entry, which tells the next version that the editor has been used. */
+const EDITOR_MARKER = urlOf('editor-used');
+
 async function precache(): Promise<void> {
+  await cacheFiles(FILES);
+  if ((await caches.match(EDITOR_MARKER)) !== undefined) await cacheEditor();
+}
+
+async function cacheEditor(): Promise<void> {
   const cache = await caches.open(CACHE_NAME);
-  const queue = FILES.values();
+  if ((await cache.match(EDITOR_MARKER)) !== undefined) return;
+  await cacheFiles(EDITOR_FILES);
+  await cache.put(EDITOR_MARKER, new Response());
+}
+
+async function cacheFiles(files: readonly string[]): Promise<void> {
+  const cache = await caches.open(CACHE_NAME);
+  const queue = files.values();
   const download = async () => {
     for (const file of queue) {
       const address = urlOf(file);
@@ -85,6 +102,7 @@ worker.addEventListener('fetch', (event) => {
   // The single file is a download, and always comes from the network.
   if (new URL(url).pathname.endsWith('/etcdscope.html')) return;
   event.respondWith(response(event.request));
+  if (EDITOR_FILES.some((file) => urlOf(file) === url)) event.waitUntil(cacheEditor());
   if (mode === 'navigate') event.waitUntil(deleteUnusedCaches(event.resultingClientId));
 });
 worker.addEventListener('message', ({ data }) => {

@@ -1,6 +1,6 @@
 /** The entry point of the single file: unpacks the payload, and starts the page or shows a document. */
 import { withHostParams } from '../../core/hostQuery.ts';
-import type { Payload } from './payload.ts';
+import { fileText, type Payload } from './payload.ts';
 
 showStatus('loading');
 
@@ -14,7 +14,7 @@ document.addEventListener('DOMContentLoaded', () => {
     ([payload, isAllowed]) => {
       if (!isAllowed) return showStatus('blocked');
       status.remove();
-      open(payload, packed);
+      open(JSON.parse(payload), packed);
     },
     () => {
       status.textContent = 'This file is incomplete or damaged. Download or copy it again. 文件不完整或已损坏，请重新下载或复制。';
@@ -39,11 +39,11 @@ async function canRun(): Promise<boolean> {
   }).catch(() => false);
 }
 
-async function unpack(base64: string): Promise<Payload> {
+async function unpack(base64: string): Promise<string> {
   const binary = atob(base64);
   const bytes = new Uint8Array(binary.length);
   for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i);
-  return await new Response(new Response(bytes).body?.pipeThrough(new DecompressionStream('gzip'))).json();
+  return await new Response(new Response(bytes).body?.pipeThrough(new DecompressionStream('gzip'))).text();
 }
 
 function open({ shell, script, style, documents }: Payload, packed: string): void {
@@ -56,9 +56,15 @@ function open({ shell, script, style, documents }: Payload, packed: string): voi
     document.getElementById(decodeURIComponent(location.hash.slice(1)))?.scrollIntoView();
     return;
   }
-  globalThis.etcdscopeFile = { html: shell.join(packed) };
-  document.head.append(
-    Object.assign(document.createElement('style'), { textContent: style }),
-    Object.assign(document.createElement('script'), { textContent: script }),
-  );
+  const packedEditor = document.getElementById('editor-payload')?.textContent ?? '';
+  let editorLoaded: Promise<void> | undefined;
+  const loadEditor = () => (editorLoaded ??= unpack(packedEditor).then((editor) => appendInline('script', editor)));
+  globalThis.etcdscopeFile = { html: fileText(shell, packedEditor, packed), ...(packedEditor !== '' && { loadEditor }) };
+  appendInline('style', style);
+  appendInline('script', script);
+}
+
+/** The file's Content Security Policy has the hash of each such text. */
+function appendInline(tag: 'script' | 'style', textContent: string): void {
+  document.head.append(Object.assign(document.createElement(tag), { textContent }));
 }
