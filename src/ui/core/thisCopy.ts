@@ -1,7 +1,7 @@
 /** The capabilities of this copy of etcdscope. It is the site or the single file, and is opened from a host, from localhost or from disk. */
 
 import { SINGLE_FILE } from '../../workers/index.ts';
-import { hostParamsOf } from './hostQuery.ts';
+import { hostParamsOf, withHostParams } from './hostQuery.ts';
 
 interface CopyFacts {
   readonly location: Pick<Location, 'origin' | 'protocol' | 'hostname' | 'pathname' | 'search'>;
@@ -63,4 +63,8 @@ export function embeddedAssignment(): string | undefined {
 
 function linkedUrl(rel: string): string | undefined {
   return document.querySelector<HTMLLinkElement>(`link[rel="${rel}"]`)?.href;
+}
+
+export function documentUrl(path: string): string {
+  return thisCopy().isSite ? path : withHostParams(`?file=${path}`, window.location.search);
 }

@@ -10,10 +10,10 @@ import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { ActionBarIcon, type ActionBarIconName, Icon } from '../../components/Icon.tsx';
 import { SingleFileOffer } from '../../components/SingleFileOffer.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { documentUrl } from '../../core/format/documentUrl.ts';
 import { formatSpeed } from '../../core/format/formatTime.ts';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
 import { SHORTCUTS } from '../../core/shortcutTable.ts';
+import { documentUrl } from '../../core/thisCopy.ts';
 import styles from './HelpDialog.module.css';
 import { LegendSections } from './LegendSections.tsx';
 

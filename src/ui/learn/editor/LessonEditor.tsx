@@ -2,10 +2,10 @@
 import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { documentUrl } from '../../core/format/documentUrl.ts';
 import { PHONE, useClusterKey, useMedia, useOverlay } from '../../core/hooks.ts';
 import { useIsOperatorView } from '../../core/operatorView.ts';
 import type { OverlayProps } from '../../core/stores/overlay.ts';
+import { documentUrl } from '../../core/thisCopy.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
 import { DraftEditor } from './DraftEditor.tsx';
 import styles from './LessonEditor.module.css';

@@ -1,10 +1,5 @@
 /** Finds the steps of a lesson's YAML by indentation, which also works while the text has errors. Lines are counted from 1. Pure. */
-
-export interface Insertion {
-  readonly afterLine: number;
-  /** The text before the selection, the selection, and the text after it. */
-  readonly parts: readonly string[];
-}
+import type { Insertion } from './tools/codeEditor.ts';
 
 interface StepList {
   readonly indent: string;

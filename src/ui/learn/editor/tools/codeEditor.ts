@@ -6,7 +6,12 @@ import { StateEffect, StateField, type Text } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, highlightActiveLineGutter, keymap, lineNumbers } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import type { LessonProblem } from '../../../../compiler/index.ts';
-import type { Insertion } from '../stepLines.ts';
+
+export interface Insertion {
+  readonly afterLine: number;
+  /** The text before the selection, the selection, and the text after it. */
+  readonly parts: readonly string[];
+}
 
 /** Lines are counted from 1. */
 export interface CodeEditor {
