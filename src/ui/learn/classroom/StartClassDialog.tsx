@@ -1,5 +1,6 @@
 /** The dialog that explains classroom mode, asks for the duration, and opens the presenter notes. */
 import { useState } from 'react';
+import { isOwnLessonId } from '../../../base/index.ts';
 import { lessonsOf } from '../../../lessons/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -20,12 +21,15 @@ export function StartClassDialog() {
   const app = useApp();
   const [minutes, setMinutes] = useState(String(DEFAULT_MINUTES));
   const [blocked, setBlocked] = useState<string>();
-  const isInLesson = useActivity(({ type }) => type === 'lesson');
-  const hasContent = useRunState((state) => state.annotations.marks.length > 0) || isInLesson;
+  const lessonId = useActivity((activity) => (activity.type === 'lesson' ? activity.position?.id : undefined));
+  const hasContent = useRunState((state) => state.annotations.marks.length > 0) || lessonId !== undefined;
   const close = () => app.overlay.getState().close('startClass');
   const begin = () => {
     savePathChoice(readPathChoice() ?? 'class');
     if (!hasContent) void openLesson(app, lessonsOf(chosenPath())[0]?.id ?? '');
+    // The editor's preview is at its cursor, and has the author's answers.
+    else if ('lessonEditor' in app.overlay.getState().opened && isOwnLessonId(lessonId))
+      void openLesson(app, lessonId, { step: 0 });
     const name = beginClass(app, parseMinutes(minutes) ?? DEFAULT_MINUTES);
     if (openNotes(name)) close();
     else setBlocked(notesUrl(name));

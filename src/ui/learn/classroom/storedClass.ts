@@ -15,11 +15,14 @@ export interface StoredClass {
   readonly votes: Readonly<Record<string, readonly VoteCounts[]>>;
 }
 
-/** Undefined: there is no class, or storage is unavailable. */
+/** Lasts as long as the page if storage refuses the class. */
+let unstored: StoredClass | undefined;
+
+/** Undefined: there is no class. */
 export function loadClass(): StoredClass | undefined {
-  return WEB_STORAGE.classroom.read() as StoredClass | undefined; // only `saveClass` writes this item
+  return unstored ?? (WEB_STORAGE.classroom.read() as StoredClass | undefined); // only `saveClass` writes this item
 }
 
 export function saveClass(stored: StoredClass | undefined): void {
-  WEB_STORAGE.classroom.write(stored);
+  unstored = WEB_STORAGE.classroom.write(stored) ? undefined : stored;
 }

@@ -1,11 +1,12 @@
-/** Starting a class reveals no earlier answers. */
+/** Starting a class reveals no earlier answers, and needs no storage. */
 
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { createOverlayStore } from '../../../../src/ui/core/stores/overlay.ts';
 import { createPageState } from '../../../../src/ui/core/stores/pageState.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { beginClass } from '../../../../src/ui/learn/classroom/classroomController.ts';
-import { saveClass } from '../../../../src/ui/learn/classroom/storedClass.ts';
+import { loadClass, saveClass } from '../../../../src/ui/learn/classroom/storedClass.ts';
+import { WEB_STORAGE } from '../../../../src/ui/persistence/storage.ts';
 import type { Mark } from '../../../../src/workers/index.ts';
 import { stubWebStorage } from '../../persistence/stubWebStorage.ts';
 
@@ -27,4 +28,11 @@ it('clears the answers of another class, and keeps those of the same class', () 
   saveClass(undefined);
   expect(beginClass(app, 45)).not.toBe(first);
   expect(answered()).toBeUndefined();
+});
+
+it('keeps a class that storage refuses', () => {
+  vi.spyOn(WEB_STORAGE.classroom, 'write').mockReturnValue(false);
+  onTestFinished(() => saveClass(undefined));
+  const name = beginClass({ overlay: createOverlayStore(), pageState: createPageState(), settings: createSettings(undefined) }, 45);
+  expect(loadClass()?.name).toBe(name);
 });
