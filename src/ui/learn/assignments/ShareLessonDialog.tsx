@@ -52,6 +52,7 @@ export function ShareLessonDialog({ lesson, onShareRun }: ShareLessonProps) {
           <>
             <p className={content.intro}>{texts.intro}</p>
             <SingleFileOffer name={safeFileName(title) || 'lesson'} assignment={shared} />
+            <p className={content.intro}>{texts.jsonFile}</p>
             <DocumentExport content={shared} title={title} />
           </>
         ) : (
