@@ -7,7 +7,6 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useActivity, useLanguage } from '../../core/hooks.ts';
 import { exportWholeRun } from '../../persistence/importExport/exportRun.ts';
 import { beginOpenRequest } from '../../session/openRequests.ts';
-import { removeOwnLesson } from '../lessons/ownLessons.ts';
 import styles from './LessonEditor.module.css';
 import { addDraft, deleteDraft, type LessonDraft, listDrafts, randomId } from './lessonDrafts.ts';
 import type { EditorTools } from './loadEditorTools.ts';
@@ -82,9 +81,7 @@ function DraftList() {
   function remove(draft: LessonDraft): void {
     if (!window.confirm(texts.confirmDelete(titleOf(draft)))) return;
     deleteDraft(draft);
-    const rest = listDrafts();
-    if (draft.lessonId && !rest.some(({ lessonId }) => lessonId === draft.lessonId)) removeOwnLesson(draft.lessonId);
-    setDrafts(rest);
+    setDrafts(listDrafts());
   }
 
   if (drafts.length === 0) return undefined;

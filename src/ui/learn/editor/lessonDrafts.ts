@@ -1,5 +1,6 @@
 /** Persists the YAML of the teacher's lessons in localStorage. Each change rereads the list, which other tabs share. */
 import { WEB_STORAGE } from '../../persistence/storage.ts';
+import { removeOwnLesson } from '../lessons/ownLessons.ts';
 
 export interface LessonDraft {
   readonly id: string;
@@ -53,10 +54,18 @@ export function addDraft(text: string, title = ''): LessonDraft {
 /** If another tab has edited the draft meanwhile, its version stays, and this one becomes a new draft. */
 export function changeDraft(draft: LessonDraft, change: Partial<LessonDraft>): LessonDraft {
   const hasConflict = listDrafts().some(({ id, text }) => id === draft.id && text !== draft.text);
-  return storeDraft({ ...draft, ...change, id: hasConflict ? randomId() : draft.id, savedAt: Date.now() });
+  const changed = storeDraft({ ...draft, ...change, id: hasConflict ? randomId() : draft.id, savedAt: Date.now() });
+  if (changed.lessonId !== draft.lessonId) removeUnusedLesson(draft.lessonId);
+  return changed;
 }
 
-export function deleteDraft({ id }: LessonDraft): void {
+export function deleteDraft({ id, lessonId }: LessonDraft): void {
   unstored.delete(id);
   WEB_STORAGE.lessonDrafts.write(storedDrafts().filter((draft) => draft.id !== id));
+  removeUnusedLesson(lessonId);
+}
+
+/** Homework offers the compiled lessons, so none should outlive its last draft. */
+function removeUnusedLesson(id: string | undefined): void {
+  if (id !== undefined && !listDrafts().some(({ lessonId }) => lessonId === id)) removeOwnLesson(id);
 }
