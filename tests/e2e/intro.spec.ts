@@ -17,6 +17,7 @@ test('the introduction works by keyboard, and explains each term before it shows
   const next = page.locator('[data-action="nextInLesson"]');
   const explained = new Set<string>();
   const shown = new Set<string>();
+  let reveals = 0;
   let crashes = 0;
   await openUnseeded(page, './?lesson=intro');
 
@@ -36,8 +37,8 @@ test('the introduction works by keyboard, and explains each term before it shows
       `stop ${at + 1}: ${texts}`,
     ).toEqual([]);
 
-    if (at === 4)
-      await test.step('an image has the caption without its markup, and only the parts of the stop', async () => {
+    if (at === 4 || (step.type === 'explain' && ++reveals === 1))
+      await test.step('an image has the caption or the answer without its markup, and only the parts of the stop', async () => {
         const caption = await page.locator('[data-marked] h2').innerText();
         await openShare(page);
         await page.getByRole('button', { name: 'Export image' }).click();
@@ -50,7 +51,10 @@ test('the introduction works by keyboard, and explains each term before it shows
           .match(/(?<=>)[^<>]+(?=<\/text>)/g)
           ?.join(' ');
         expect(words).toContain('n3');
-        expect(words).not.toMatch(/\*|no key|leader|term/i);
+        if (step.type === 'explain') {
+          const explanation = await page.locator('[data-marked] [data-verdict="right"] p > b').innerText();
+          expect(words?.replace(/\s/g, '')).toContain(explanation.replace(/\s/g, ''));
+        } else expect(words).not.toMatch(/\*|no key|leader|term/i);
         await page.keyboard.press('Escape');
         await expect(page.getByRole('dialog')).toBeHidden();
         await next.focus();

@@ -2,7 +2,7 @@
 
 export const imageExport = {
   part: 'Content',
-  parts: { whole: 'Whole view', stage: 'Cluster', log: 'Raft log', store: 'Store', timeline: 'Timeline' },
+  parts: { stop: 'This step', whole: 'Whole view', stage: 'Cluster', log: 'Raft log', store: 'Store', timeline: 'Timeline' },
   theme: 'Theme',
   size: 'Size',
   range: {

@@ -3,7 +3,7 @@ import type { imageExport as english } from '../en/imageExport.ts';
 
 export const imageExport: typeof english = {
   part: '内容',
-  parts: { whole: '整个视图', stage: '集群图', log: 'Raft 日志', store: '存储', timeline: '时间线' },
+  parts: { stop: '当前步骤', whole: '整个视图', stage: '集群图', log: 'Raft 日志', store: '存储', timeline: '时间线' },
   theme: '主题',
   size: '尺寸',
   range: {

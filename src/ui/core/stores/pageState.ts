@@ -42,12 +42,20 @@ export interface PortBridge extends ClientBridgeState {
   close(): void;
 }
 
+/** A caption, an open question, or the explanation of a question. */
+export interface LessonStop {
+  readonly type: 'caption' | 'ask' | 'explain';
+  readonly mark: Mark;
+}
+
 export interface PageState {
   readonly tab: PhoneTab;
   /** On a phone, the user has asked for the menus, tabs and playback that a lesson hides. */
   readonly showsControls: boolean;
   /** The subject of the current lesson step, tutorial row or caption. */
   readonly subject: Subject | undefined;
+  /** The stop that the lesson player shows, for exported images. */
+  readonly lessonStop: LessonStop | undefined;
   readonly picture: Picture;
   /** The parts that follow from `picture`. Regions read it with `useDrawn`. */
   readonly drawn: Drawn;
@@ -92,6 +100,7 @@ export function createPageState(): PageStateStore {
     tab: 'stage',
     showsControls: false,
     subject: undefined,
+    lessonStop: undefined,
     picture: { viewMode: 'detailed' },
     drawn: DEFAULT_DRAWN,
     stepAction: undefined,

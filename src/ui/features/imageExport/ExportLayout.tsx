@@ -20,9 +20,11 @@ import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
 import { AnnotationLabel } from './AnnotationLabel.tsx';
 import styles from './ExportLayout.module.css';
 import { LOG_WIDTHS, logWidth } from './logRange.ts';
+import { StopCaption } from './StopCaption.tsx';
+import { StopLayout } from './StopLayout.tsx';
 import { timelineExcerpt } from './timelineExcerpt.ts';
 
-export const IMAGE_LAYOUTS = ['whole', 'stage', 'log', 'store', 'timeline'] as const;
+export const IMAGE_LAYOUTS = ['stop', 'whole', 'stage', 'log', 'store', 'timeline'] as const;
 export type ImageLayout = (typeof IMAGE_LAYOUTS)[number];
 
 /**
@@ -30,6 +32,7 @@ export type ImageLayout = (typeof IMAGE_LAYOUTS)[number];
  * viewport gives larger text on the slide, but below 720×560 the phone layout applies. A long annotation makes the image taller.
  */
 const VIEWPORT_SIZES: Readonly<Record<ImageLayout, Box>> = {
+  stop: { width: 1152, height: 648 },
   whole: { width: 1152, height: 648 },
   stage: { width: 1024, height: 576 },
   log: { width: 720, height: 640 },
@@ -48,18 +51,28 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
   const run = useRun();
   const messages = useMessages();
   const excerpt = useMemo(() => timelineExcerpt(run.timeline()), [run]);
-  const hasAnnotation = useCurrentAnnotations().length > 0;
+  const stop = usePageState((page) => page.lessonStop);
+  const headline = stop === undefined ? <Headline /> : <StopCaption stop={stop} />;
+  const hasAnnotation = useCurrentAnnotations().length > 0 || stop !== undefined;
   const drawn = useDrawn();
-  const hasTimeline = usePageState(({ subject }) => subject?.region === 'timeline') || drawn.timeline;
+  const isAboutTimeline = usePageState(({ subject }) => subject?.region === 'timeline');
+  const hasTimeline = isAboutTimeline || drawn.timeline;
   usePageFlag('one-hue', !drawn.terms);
   const switches = run.scenario.unsafe ?? [];
   return (
     <div className={styles.scene} data-part={layout} data-has-label={switches.length > 0 || undefined}>
       <UnsafeLabel names={switches} isExplained />
+      {layout === 'stop' && (
+        <div className={styles.left}>
+          {headline}
+          <StopLayout size={VIEWPORT_SIZES.stop} />
+          {isAboutTimeline && <TimelineBar excerpt={excerpt} />}
+        </div>
+      )}
       {layout === 'whole' && (
         <>
           <div className={styles.left}>
-            <Headline />
+            {headline}
             <div className={styles.stage}>
               <Stage />
             </div>
@@ -75,7 +88,7 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
       )}
       {layout === 'stage' && (
         <div className={styles.left}>
-          {hasAnnotation && <Headline />}
+          {hasAnnotation && headline}
           <div className={styles.stage}>
             <Stage hasMiniLogs={drawn.log === true} />
           </div>
@@ -84,7 +97,7 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
       {layout === 'log' && <ReplicatedLog range={range} />}
       {layout === 'store' && (
         <div className={styles.left}>
-          <Headline />
+          {headline}
           <div className={styles.besideStore}>
             <Stage hasRevisions />
             <LazyStore />

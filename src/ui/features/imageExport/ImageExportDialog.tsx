@@ -31,9 +31,15 @@ export function ImageExportDialog() {
   const app = useApp();
   const run = useRun();
   const [frozenRun] = useState(() => freezeRun(run, app.runs.getState().activity.type === 'lesson'));
-  const [drawn] = useState(app.pageState.getState().drawn);
+  const [shown] = useState(app.pageState.getState());
+  const { drawn, lessonStop } = shown;
+  // An image has no console, so a stop's log gets its room.
+  const [stopDrawn] = useState(() => {
+    const { prompt: _prompt, ...parts } = drawn;
+    return parts;
+  });
   const language = useLanguage();
-  const [layout, setLayout] = useState<ImageLayout>(isStoreVisible(app) ? 'store' : 'whole');
+  const [layout, setLayout] = useState<ImageLayout>(lessonStop ? 'stop' : isStoreVisible(app) ? 'store' : 'whole');
   const [theme, setTheme] = useState<ImageTheme>(() => themeOf(document.documentElement));
   const [outputWidth, setOutputWidth] = useState<number>(WIDTHS[0]);
   const [captured, setCaptured] = useState<{ readonly options: string; readonly displayList: DisplayList | undefined }>();
@@ -63,10 +69,11 @@ export function ImageExportDialog() {
         <Preview displayList={displayList} />
       )}
       {isValid && (
-        <DrawnContext value={drawn}>
+        <DrawnContext value={layout === 'stop' ? stopDrawn : drawn}>
           <OffscreenFrame
             key={options}
             run={frozenRun}
+            shown={shown}
             layout={layout}
             range={range}
             theme={theme}
@@ -78,7 +85,7 @@ export function ImageExportDialog() {
       <div className={styles.choices}>
         <RadioGroup
           legend={messages.part}
-          options={IMAGE_LAYOUTS}
+          options={IMAGE_LAYOUTS.filter((each) => each !== 'stop' || lessonStop !== undefined)}
           chosen={layout}
           labelOf={(each) => messages.parts[each]}
           onChoose={setLayout}

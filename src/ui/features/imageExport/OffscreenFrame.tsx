@@ -11,9 +11,12 @@ import { type CanvasRecorder, createCanvasRecorder } from '../../components/imag
 import { type DisplayList, parseColour } from '../../components/image/displayList.ts';
 import { AppProvider, type AppServices, createAppServices, useApp, useMessages } from '../../core/appContext.tsx';
 import { isComponentLoading } from '../../core/lazy/lazyComponent.tsx';
+import type { PageState } from '../../core/stores/pageState.ts';
 import { createSettings } from '../../core/stores/settings.ts';
+import { isStoreVisible } from '../../core/storeVisibility.ts';
 import { applyFontWidth, applyLanguage, applyTheme } from '../../core/theme/applyTheme.ts';
 import { hasPendingQuery } from '../../core/useHistoryQuery.ts';
+import { showSubject } from '../../regions/annotations/showSubject.ts';
 import { type CaptureContext, captureDom } from './captureDom.ts';
 import styles from './ExportLayout.module.css';
 import { ExportLayout, type ImageLayout, viewportSize } from './ExportLayout.tsx';
@@ -24,6 +27,8 @@ export type ImageTheme = 'light' | 'dark' | 'black';
 interface OffscreenFrameProps {
   /** A frozen run (see `freezeRun`). */
   readonly run: Run;
+  /** The page's state when the run was frozen. */
+  readonly shown: Pick<PageState, 'followedKey' | 'subject' | 'lessonStop'>;
   readonly layout: ImageLayout;
   /** The log's indexes, in the layouts that have a log. */
   readonly range: IndexRange;
@@ -60,7 +65,7 @@ function copyStoreChoices(page: AppServices, image: AppServices): void {
 const SETTLE_FRAMES = 4;
 
 /** Captures one image per mount. Change its React `key` to capture another. */
-export function OffscreenFrame({ run, layout, range, theme, language, onCaptured }: OffscreenFrameProps) {
+export function OffscreenFrame({ run, shown, layout, range, theme, language, onCaptured }: OffscreenFrameProps) {
   const page = useApp();
   const messages = useMessages();
   const frame = useRef<HTMLIFrameElement>(null);
@@ -91,8 +96,10 @@ export function OffscreenFrame({ run, layout, range, theme, language, onCaptured
     const messageLabels = page.settings.getState().showsMessageLabels;
     const settings = createSettings(undefined, { theme, language, messageLabels, visits: 9, chipsDone: ['cut', 'split'] });
     const app = createAppServices(root, settings, run, () => run);
-    const { followedKey, subject } = page.pageState.getState();
-    app.pageState.setState({ followedKey, subject });
+    const { followedKey, subject, lessonStop } = shown;
+    app.pageState.setState({ followedKey, subject, lessonStop });
+    app.storeView.getState().setShown(layout === 'stop' && isStoreVisible(page));
+    if (layout === 'stop' && subject !== undefined) showSubject(app, subject);
     copyProgressMarkers(page, app, run);
     if (layout === 'store') copyStoreChoices(page, app);
     applyLanguage(root, language);

@@ -23,7 +23,8 @@ export function followStepViews(app: Stores, store: LessonStore): void {
       setOpenViews(app, current === undefined ? userViews : NO_VIEWS);
     }
     if (current?.steps !== before?.steps) app.pageState.setState({ showsControls: false });
-    app.pageState.setState({ stepAction: current && actionOf(current) });
+    const step = current?.where === 'step' ? current.steps[current.at] : undefined;
+    app.pageState.setState({ stepAction: current && actionOf(current), lessonStop: step?.type === 'end' ? undefined : step });
     if (current?.where === 'between' || (current?.where === 'branch' && !isHandedOver(current))) {
       // The Store or a panel stays open during playback and while the user experiments. A phone shows the cluster instead,
       // except between two stops on the Store.
