@@ -2,6 +2,7 @@
 import type { CSSProperties } from 'react';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { useFrame, usePageState, usePanels, useStoreView } from '../../core/hooks.ts';
+import { HasInspector } from '../../core/inspectorContext.ts';
 import { chooseLayout } from '../../core/stores/desktopLayout.ts';
 import { ReplicatedLog } from '../../regions/log/ReplicatedLog.tsx';
 import { Sidebar } from '../../regions/panels/sidebar/Sidebar.tsx';
@@ -11,6 +12,7 @@ import styles from './StopLayout.module.css';
 
 export function StopLayout({ size }: { readonly size: Box }) {
   const memberCount = useFrame(({ members }) => members.length);
+  const hasTable = useStoreView(({ details }) => details !== undefined);
   const layout = chooseLayout({
     ...size,
     isPresentationMode: false,
@@ -32,7 +34,8 @@ export function StopLayout({ size }: { readonly size: Box }) {
         <Stage hasRevisions={column === 'store' || column === 'largeStore'} />
         {isLogBelowStage && <ReplicatedLog />}
       </div>
-      {column !== undefined && <Sidebar layout={layout} />}
+      {/* The Store draws its tables only in the full page. */}
+      <HasInspector value={hasTable}>{column !== undefined && <Sidebar layout={layout} />}</HasInspector>
     </div>
   );
 }
