@@ -42,11 +42,10 @@ import {
 import { CommandRunner } from './commandRunner.ts';
 import { type ActionLine, actionsOf, type InstantLine, membersIn, type ReplaceLine } from './parseDoLines.ts';
 import type { Condition } from './readSteps.ts';
+import { MENU_CLIENT } from './starts/observeRun.ts';
 import type { YamlNode } from './yaml.ts';
 
 const NAMES = Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`);
-/** The client of `replace` lines: the one that the page uses for its menus. */
-export const MENU_CLIENT = 90;
 /** Enough for several round trips. */
 const DRAIN_TIME = SECOND;
 /** Limits on following a script's sleeps and timeouts past the end of its scene, because it may loop forever. */

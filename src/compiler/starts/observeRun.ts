@@ -11,7 +11,6 @@ import {
   MILLISECOND,
   type SimTime,
 } from '../../sim/index.ts';
-import { MENU_CLIENT } from '../scenePlayer.ts';
 
 export interface ObservedRun {
   /** For each moment: every member's role, term, indexes and revision, and the results of requests since the previous moment. */
@@ -30,6 +29,8 @@ export interface ObservedRun {
   readonly leaseIds: ReadonlyMap<number, string>;
 }
 
+/** The client that the page uses for its menus, and a lesson for its `replace` lines. */
+export const MENU_CLIENT = 90;
 /** The id of a lease or a member. */
 export const GENERATED_ID = /\b[0-9a-f]{14,16}\b/g;
 const SAMPLE_INTERVAL = 100 * MILLISECOND;

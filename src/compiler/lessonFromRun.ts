@@ -1,19 +1,19 @@
 /** Writes a run as a lesson. It plays the lesson with several timings, and takes the most readable one that has the run's outcome. */
-import { assert } from '../../base/index.ts';
-import type { Language } from '../../i18n/index.ts';
-import { environmentOf } from '../../lessons/index.ts';
-import { type SavedRun, stopsOf } from '../../runs/index.ts';
-import { SECOND, type SimTime } from '../../sim/index.ts';
-import { playScene } from '../compile.ts';
-import { LessonError } from '../lessonError.ts';
-import { readSource } from '../readLessonFile.ts';
-import { convertCommands } from './commandLines.ts';
-import { convertFaults } from './faultLines.ts';
-import { type ObservedRun, observeRun } from './observeRun.ts';
-import type { LineEvent, RecordedEvent, StopEvent } from './runEvent.ts';
-import { headerLines, START_TEXTS, type StartTexts } from './texts.ts';
-import { type LessonTiming, timingsOf } from './timings.ts';
-import { textsOf, type WrittenLine, writeScenario, writeSteps } from './writeSteps.ts';
+import { assert } from '../base/index.ts';
+import type { Language } from '../i18n/index.ts';
+import { environmentOf } from '../lessons/index.ts';
+import { type SavedRun, stopsOf } from '../runs/index.ts';
+import { SECOND, type SimTime } from '../sim/index.ts';
+import { playScene } from './compile.ts';
+import { LessonError } from './lessonError.ts';
+import { readSource } from './readLessonFile.ts';
+import { convertCommands } from './starts/commandLines.ts';
+import { convertFaults } from './starts/faultLines.ts';
+import { type ObservedRun, observeRun } from './starts/observeRun.ts';
+import type { LineEvent, RecordedEvent, StopEvent } from './starts/runEvent.ts';
+import { headerLines, START_TEXTS, type StartTexts } from './starts/texts.ts';
+import { type LessonTiming, timingsOf } from './starts/timings.ts';
+import { textsOf, type WrittenLine, writeScenario, writeSteps } from './starts/writeSteps.ts';
 
 export interface RunLesson {
   readonly text: string;
