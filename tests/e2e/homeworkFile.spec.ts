@@ -50,6 +50,7 @@ test('homework in one file', async ({ page }) => {
     await page.evaluate(() => localStorage.removeItem('etcdscope.assignments.1'));
     await page.goto(first.href);
     await expect(page.getByRole('heading', { name: TITLE })).toBeVisible();
+    expect(await page.locator('#editor-payload').textContent()).toBe('');
     await button(page, 'B No').click();
     await button(page, 'Submit answer').click();
     await page.reload();

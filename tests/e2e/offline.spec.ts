@@ -1,7 +1,7 @@
 // The service worker: after one visit the page opens offline, under any path, and an update is installed only when the user accepts it.
 
 import { once } from 'node:events';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -38,6 +38,18 @@ test(
     await page.keyboard.press('Escape');
     await context.setOffline(false);
 
+    const editorFiles = readdirSync('dist/assets').filter((file) => /^(tools|compilerWorker)-.*\.js$/.test(file));
+    const areEditorFilesCached = () =>
+      page.evaluate(async (files) => {
+        const newest = await caches.open((await caches.keys()).at(-1) ?? '');
+        return await Promise.all(files.map(async (file) => (await newest.match(`assets/${file}`)) !== undefined));
+      }, editorFiles);
+    await test.step("the lesson editor's tools are cached only after their first use", async () => {
+      expect(await areEditorFilesCached()).toEqual([false, false]);
+      await page.evaluate(async (file) => void (await (await fetch(`assets/${file}`)).blob()), editorFiles[0]);
+      await expect.poll(areEditorFilesCached).toEqual([true, true]);
+    });
+
     // Deploy a new version while the page is open.
     const index = join(root, 'index.html');
     writeFileSync(index, readFileSync(index, 'utf8').replace('<title>', '<meta name="newer"><title>'));
@@ -48,6 +60,7 @@ test(
     await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
     const updateButton = page.getByRole('button', { name: '更新' });
     await expect(updateButton).toBeVisible();
+    expect(await areEditorFilesCached()).toEqual([true, true]);
     await page.reload(); // a reload must not install it
     await pauseWhenReady(page);
     await expect(page.locator('meta[name=newer]')).toHaveCount(0);
