@@ -25,6 +25,7 @@ import {
   MAX_ANSWERS,
   MAX_CONDITION_LENGTH,
   MAX_MARKS,
+  MAX_SCENES,
   MAX_TITLE_LENGTH,
   MOMENT,
   optional,
@@ -66,7 +67,6 @@ import {
 export const LATEST_VERSION = 4;
 const LATEST_SUBMISSION_VERSION = 2;
 const FORMAT = /^etcdscope (assignment|submission|run) ([1-9][0-9]{0,8})$/;
-const MAX_SCENES = 50;
 const DIGEST_BYTES = 8;
 
 const TITLE = text(MAX_TITLE_LENGTH);

@@ -1,7 +1,7 @@
 /** Compiles a teacher's lesson for the page, as a built-in lesson is compiled, and returns its mistakes instead of throwing. */
 import { hexEncode, sha256, utf8Encode } from '../base/index.ts';
 import type { Lesson } from '../lessons/index.ts';
-import { type JsonObject, type SavedRun, writeRun } from '../runs/index.ts';
+import { type JsonObject, MAX_SCENES, type SavedRun, writeRun } from '../runs/index.ts';
 import { assembleLesson } from './assembleLesson.ts';
 import { compile } from './compile.ts';
 import { LessonError } from './lessonError.ts';
@@ -30,6 +30,7 @@ export async function compileOwnLesson(text: string, beforeAdvance?: AdvanceHook
   if (isTooLarge(text)) return { ...failure([{ line: 1, message: TOO_LARGE }]), refusal: 'size' };
   try {
     const source = readSource(text, '');
+    source.scenes[MAX_SCENES]?.node.fail(`a lesson can have at most ${MAX_SCENES} scenes`);
     const stepLines = source.scenes.flatMap(stepLinesOf);
     if (stepLines.length === 0) source.node.failAt(['steps'], 'the lesson has no stop: add a say or an ask');
     const compiled = await compile(source, true, { isQuiet: true, ...(beforeAdvance && { beforeAdvance }) });
@@ -49,7 +50,7 @@ function failure(problems: readonly LessonProblem[]): CompileResult {
 }
 
 function titleDigest({ title }: LessonSource): string {
-  return hexEncode(sha256(utf8Encode(runTitle(title))).slice(0, 6));
+  return hexEncode(sha256(utf8Encode(runTitle(title).normalize())).slice(0, 6));
 }
 
 /** A question without a reveal is explained in the step after it, which gets the same line. */

@@ -24,6 +24,7 @@ it('takes its id from the title, unless it has one', async () => {
   expect(await idOf(LESSON)).toMatch(/^own:[0-9a-f]{12}$/);
   expect(await idOf(lessonOf('say: edited'))).toBe(await idOf(LESSON));
   expect(await idOf(LESSON.replace('标题', 'other'))).not.toBe(await idOf(LESSON));
+  expect(await idOf(LESSON.replace('标题', 'e\u0301'))).toBe(await idOf(LESSON.replace('标题', '\u00e9')));
   expect(await problemsOf(`id: a/b\n${LESSON}`)).toEqual(['1: id: expected up to 64 ASCII letters, digits, - and _']);
 });
 
@@ -77,6 +78,11 @@ describe('is refused', () => {
       ok: false,
       error: expect.stringContaining('save it as text in UTF-8'),
     });
+  });
+
+  it('with more scenes than can be stored', async () => {
+    const text = lessonOf('say: s', ...Array<string>(50).fill('scene: {}'));
+    expect(await problemsOf(text)).toEqual(['53: scene: a lesson can have at most 50 scenes']);
   });
 
   it('above 1 MB', async () => {

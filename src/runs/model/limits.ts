@@ -12,6 +12,8 @@ export const MAX_LINK_JSON_BYTES = 100_000;
 
 export const MAX_JOURNAL_ENTRIES = 100_000;
 export const MAX_MARKS = 1_000;
+/** The runs of one stored lesson. */
+export const MAX_SCENES = 50;
 export const MAX_ANSWERS = 10;
 export const MAX_TABS = 50;
 /** Applies separately to a tab's history and its scrollback. */
