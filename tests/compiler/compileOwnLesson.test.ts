@@ -49,6 +49,11 @@ it.each([
   expect(await problemsOf(lessonOf(`expect: ${condition}`, 'say: s'))).toEqual([`3: expected ${condition}, and found ${found}`]);
 });
 
+it('places a stop after the events of its instant, also in a lesson without draw', async () => {
+  const { lesson } = await compileOwnLesson(lessonOf('do: stop n2', 'say: s'));
+  expect(lesson?.scenes[0]?.marks[0]?.at).toBe(2_001);
+});
+
 it('needs a stop', async () => {
   expect(await problemsOf(lessonOf('do: wait 1s'))).toEqual(['2: steps: the lesson has no stop: add a say or an ask']);
 });
