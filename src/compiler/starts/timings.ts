@@ -35,11 +35,6 @@ export function timingsOf(events: readonly RecordedEvent[], scenario: Scenario, 
         electionTimeouts,
       })),
     ),
-    // A later start changes the jitter of each message, and so the winner of a close election.
-    ...[100, 200, 250, 350].map((delay) => ({
-      waits: rounded(withCountdowns).map((wait, i) => (i === 0 ? wait + delay * MILLISECOND : wait)),
-      isExact: true,
-    })),
     ...[inPhase(0), inPhase(1), inPhase(2), exact].map((waits) => ({ waits, isExact: true })),
   ];
   return [...new Map(timings.map((timing) => [JSON.stringify(timing), timing])).values()];
