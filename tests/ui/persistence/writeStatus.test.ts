@@ -13,9 +13,13 @@ it('warns from the first edit until every kind of write succeeds again', { tags:
   const run = createSceneRun('single');
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   const toast = () => app.toasts.getState().current?.text(ENGLISH);
+  // The window is shared with other files, whose background writes may fail too.
+  const events = new EventTarget();
+  vi.spyOn(window, 'addEventListener').mockImplementation(events.addEventListener.bind(events));
+  vi.spyOn(window, 'removeEventListener').mockImplementation(events.removeEventListener.bind(events));
   const warnings = () => ({
     banner: 'unsavedWork' in app.overlay.getState().opened,
-    prompt: !window.dispatchEvent(new Event('beforeunload', { cancelable: true })),
+    prompt: !events.dispatchEvent(new Event('beforeunload', { cancelable: true })),
   });
   reportWrite(app, 'run', 1, false);
   expect(toast()).toBeUndefined();
