@@ -13,6 +13,7 @@ export const lessonEditor = {
   fromRun: 'From this run',
   fromRunNote: 'Your commands, faults and notes become steps.',
   leaveLessonFirst: 'Leave the open lesson first, with its × button.',
+  cannotStart: (reason: string) => `No lesson could be made: ${reason}`,
   openFile: 'Open a YAML file…',
   drafts: 'Your drafts',
   allDrafts: 'New or open…',

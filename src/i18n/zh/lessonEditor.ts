@@ -14,6 +14,7 @@ export const lessonEditor: typeof english = {
   fromRun: '从当前运行生成',
   fromRunNote: '把你的命令、故障和备注转成步骤。',
   leaveLessonFirst: '请先点 × 退出当前课程。',
+  cannotStart: (reason) => `无法生成课程：${reason}`,
   openFile: '打开 YAML 文件…',
   drafts: '我的草稿',
   allDrafts: '新建或打开…',

@@ -21,7 +21,7 @@ export function StartChoices({ tools }: { readonly tools: EditorTools }) {
   const language = useLanguage();
   const openLessonId = useActivity((activity) => (activity.type === 'lesson' ? activity.position?.id : undefined));
   const [original, setOriginal] = useState(LESSONS.find(({ id }) => id === openLessonId)?.id ?? INTRO_ID);
-  const [isBusy, setBusy] = useState(false);
+  const [status, setStatus] = useState('');
   const request = useRef<AbortController>(undefined);
   useEffect(() => () => request.current?.abort(), []);
 
@@ -29,12 +29,13 @@ export function StartChoices({ tools }: { readonly tools: EditorTools }) {
     request.current?.abort();
     request.current = new AbortController();
     const { signal } = request.current;
-    setBusy(true);
-    const written = await write(signal).catch(() => undefined);
-    if (signal.aborted) return;
-    setBusy(false);
-    if (written === undefined) app.actions.reportChunkError();
-    else app.overlay.getState().open('lessonEditor', { draftId: addDraft(written.text).id, remarks: written.remarks ?? [] });
+    setStatus(texts.compiling);
+    try {
+      const { text, remarks = [] } = await write(signal);
+      if (!signal.aborted) app.overlay.getState().open('lessonEditor', { draftId: addDraft(text).id, remarks });
+    } catch (error) {
+      if (!signal.aborted) setStatus(texts.cannotStart(error instanceof Error ? error.message : String(error)));
+    }
   }
   const fromExample: Start = async () => ({ text: tools.exampleLesson(randomId(), language) });
   const fromCopy: Start = async () => ({ text: await tools.copyOfLesson(original, randomId(), language) });
@@ -64,7 +65,7 @@ export function StartChoices({ tools }: { readonly tools: EditorTools }) {
         </Button>
         <p>{openLessonId === undefined ? texts.fromRunNote : texts.leaveLessonFirst}</p>
         <Button onClick={() => chooseFile(openFile)}>{texts.openFile}</Button>
-        <p role="status">{isBusy && texts.compiling}</p>
+        <p role="status">{status}</p>
       </div>
       <DraftList />
     </div>
