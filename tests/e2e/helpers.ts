@@ -209,7 +209,7 @@ export async function drop(
   page: Page,
   name: string,
   buffer: Buffer,
-  dropHint = 'Drop a run file to open it, a snapshot to restore a new cluster, or submissions to grade them',
+  dropHint = 'Drop a run or a lesson to open it, a snapshot to restore a new cluster, or submissions to grade them',
 ): Promise<void> {
   const transfer = await page.evaluateHandle(
     ({ name, bytes }) => {
