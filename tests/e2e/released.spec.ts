@@ -243,7 +243,7 @@ test('stored settings still apply, and a dropped snapshot becomes a cluster with
     page,
     'store.snapshot',
     fileOf('fed9a07/store.snapshot'),
-    '拖入运行记录可直接打开，拖入快照可恢复出新集群，拖入答卷可批改作业',
+    '拖入运行记录或课程可直接打开，拖入快照可恢复出新集群，拖入答卷可批改作业',
   );
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', { name: '启动集群' }).click();
