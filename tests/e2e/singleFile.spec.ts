@@ -55,7 +55,7 @@ test('the single file runs from disk with a worker per member, and requests noth
   });
 
   await test.step('a dropped lesson plays, and the editor shows its edits, or an error beside the last good version', async () => {
-    const caption = page.locator('[data-marked="caption"]');
+    const caption = page.locator('[data-marked="caption"] h2');
     await drop(page, 'own.yaml', Buffer.from('\ufefftitle: Own\r\nsteps:\r\n  - until: leader()\r\n  - say: <b>One', 'utf16le'));
     await expect(caption).toHaveText('<b>One');
     await chooseMenuItem(page, 'teach', 'writeLesson');
