@@ -180,6 +180,8 @@ export function readYaml(source: string, name: string, keys: readonly string[]):
     const [at] = error.pos;
     const line = text.split('\n')[lines.linePos(at).line - 1] ?? '';
     const message = (error.message.split(/ at line|\n/)[0] ?? '').replaceAll(EXCLAMATION, '!');
+    if (error.code === 'DUPLICATE_KEY')
+      failAtOffset(file, at, `${message}: merge this one with the earlier one, or start a new step with “- ”`);
     const [, special] = /(?:: |- ) *([>|*&@`%'"[{]|[-?](?= ))/.exec(line) ?? [];
     const cause = error.code === 'BLOCK_AS_IMPLICIT_KEY' ? 'has a colon' : special && `starts with ${special}`;
     const fullWidth = /[[\]{}［］｛｝【】]/.test(line) ? describeFullWidth(line) : undefined;

@@ -43,7 +43,7 @@ export const lessonEditor = {
   share: 'Share lesson…',
   play: 'Close and play',
   compiling: 'Compiling…',
-  ready: (stops: number) => `${stops} ${stops === 1 ? 'stop' : 'stops'}, no errors. The player follows your cursor.`,
+  ready: 'No errors. The player follows your cursor.',
   problem: (line: number, message: string) => `Line ${line}: ${message}`,
   notUpdated: (count: number) => `The player will update once ${count === 1 ? 'this error is' : `all ${count} errors are`} fixed.`,
   refusals: {

@@ -20,6 +20,7 @@ export const lessons = {
   takeOver: 'Try it yourself',
   backToLesson: 'Back to the lesson',
   ended: (title: string) => `You have finished “${title}”.`,
+  ungradedTasks: 'Try it, if you like. This is not graded.',
   tasks: (done: number, count: number) => `Your turn: ${done} of ${count} ${count === 1 ? 'task' : 'tasks'} done`,
   challenge: 'The challenge starts on a new cluster.',
   explore: 'Explore this cluster',

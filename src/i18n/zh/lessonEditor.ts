@@ -43,7 +43,7 @@ export const lessonEditor: typeof english = {
   share: '分享课程…',
   play: '关闭并播放',
   compiling: '正在编译…',
-  ready: (stops) => `共 ${stops} 个暂停点，没有错误。右侧画面跟随光标。`,
+  ready: '没有错误。右侧画面跟随光标。',
   problem: (line, message) => `第 ${line} 行：${message}`,
   notUpdated: (count) => `共 ${count} 处错误，改正后右侧画面才会更新。`,
   refusals: {

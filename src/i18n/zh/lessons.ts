@@ -21,6 +21,7 @@ export const lessons: typeof english = {
   takeOver: '自己试试',
   backToLesson: '回到课程',
   ended: (title) => `你已学完《${title}》。`,
+  ungradedTasks: '可以动手试试，这部分不计分。',
   tasks: (done, count) => `轮到你了：已完成 ${done}/${count} 个任务`,
   challenge: '挑战会在一个新集群上进行。',
   explore: '自由操作这个集群',

@@ -207,6 +207,7 @@ const Desktop = memo(function Desktop() {
           data-panels={layout.panels}
           data-console={isConsoleOpen || undefined}
           data-view={view}
+          data-wide-stage={(memberCount > 3 && drawn.headline && !drawn.card) || undefined}
         >
           <ErrorBoundary>
             <Headline isColumn={layout.text !== undefined} />

@@ -48,7 +48,9 @@ function Page({ projector: { state, hasEnded, press } }: { readonly projector: P
     <main className={styles.page} data-answered={state.isAnswered}>
       <header className={styles.head}>
         <h1>{messages.notes}</h1>
-        <span className={styles.position}>{state.total > 0 && messages.position(state.position, state.total)}</span>
+        <span className={styles.position}>
+          {state.total > 0 && !state.isAway && messages.position(state.position, state.total)}
+        </span>
         <TimeLeft projectorState={state} press={press} />
       </header>
       <section className={styles.current} aria-live="polite">

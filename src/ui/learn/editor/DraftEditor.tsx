@@ -53,6 +53,7 @@ export function DraftEditor({ tools, initial, remarks }: DraftEditorProps) {
         setStatus(next);
         if (typeof next === 'string') return;
         created.showProblems(next.problems);
+        if (current === initial && next.problems[0]) created.goToLine(next.problems[0].line);
         if (next.lesson) save({ title: next.lesson.title[app.settings.getState().language], lessonId: next.lesson.id });
       },
     });
@@ -82,8 +83,9 @@ export function DraftEditor({ tools, initial, remarks }: DraftEditorProps) {
   }
 
   function play(): void {
+    if (lesson === undefined) return;
     app.overlay.getState().close('lessonEditor');
-    if (lesson) void playOwnLesson(app, lesson, { step: 0 });
+    void playOwnLesson(app, lesson, { step: 0 });
   }
 
   return (
@@ -101,10 +103,10 @@ export function DraftEditor({ tools, initial, remarks }: DraftEditorProps) {
           choices={snippets}
         />
         <Button onClick={saveYaml}>{texts.saveYaml}</Button>
-        <Button disabled={!lesson} onClick={() => lesson && app.overlay.getState().open('shareLesson', { lesson })}>
+        <Button aria-disabled={!lesson} onClick={() => lesson && app.overlay.getState().open('shareLesson', { lesson })}>
           {texts.share}
         </Button>
-        <Button disabled={!lesson} onClick={play}>
+        <Button aria-disabled={!lesson} onClick={play}>
           {texts.play}
         </Button>
       </div>
@@ -131,7 +133,7 @@ function CompileStatus({ status, onGoToLine }: { readonly status: PreviewStatus;
   if (typeof status === 'string') return texts[status];
   const [problem] = status.problems;
   if (status.refusal !== undefined) return <p className={styles.problem}>{texts.refusals[status.refusal]}</p>;
-  if (problem === undefined) return texts.ready(status.stepLines.length);
+  if (problem === undefined) return texts.ready;
   return (
     <>
       <button type="button" className={styles.problem} onClick={() => onGoToLine(problem.line)}>

@@ -60,7 +60,7 @@ export function StartChoices({ tools }: { readonly tools: EditorTools }) {
             </option>
           ))}
         </select>
-        <Button disabled={openLessonId !== undefined} onClick={() => start(fromRun)}>
+        <Button aria-disabled={openLessonId !== undefined} onClick={() => openLessonId === undefined && start(fromRun)}>
           {texts.fromRun}
         </Button>
         <p>{openLessonId === undefined ? texts.fromRunNote : texts.leaveLessonFirst}</p>

@@ -61,14 +61,14 @@ export function LessonEnd({ current }: { readonly current: LessonState }) {
 }
 
 /** The tasks that are done, and the current one. If that has no condition, the rest are listed with it. */
-function Tasks({ current: { lesson, doneTaskCount } }: { readonly current: LessonState }) {
+function Tasks({ current: { lesson, assigned, doneTaskCount } }: { readonly current: LessonState }) {
   const messages = useMessages().lessons;
   const language = useLanguage();
   const tasks = lesson.try ?? [];
   const shown = tasks[doneTaskCount]?.done === undefined ? tasks : tasks.slice(0, doneTaskCount + 1);
   return (
     <div className={styles.tasks}>
-      <h2>{messages.tasks(doneTaskCount, tasks.length)}</h2>
+      <h2>{assigned ? messages.ungradedTasks : messages.tasks(doneTaskCount, tasks.length)}</h2>
       <ol>
         {shown.map((task, i) => (
           <li
