@@ -16,6 +16,8 @@ interface RingReport {
   readonly values: readonly string[];
   /** The request and result beside each member, by ordinal. */
   readonly clients: Readonly<Record<string, string>>;
+  /** The cards of clients that have made no request. */
+  readonly idleClients: readonly string[];
   /** The messages that have a label. */
   readonly messages: readonly string[];
   readonly problems: readonly string[];
@@ -147,8 +149,12 @@ export function inspectRing(page: Page): Promise<RingReport> {
       smallestFont,
       values: all('[data-member-value]').map((value) => value.textContent),
       clients: Object.fromEntries(
-        all('[data-client-at]').map((client) => [client.getAttribute('data-client-at'), client.textContent]),
+        all('[data-client-at]:not([data-state="idle"])').map((client) => [
+          client.getAttribute('data-client-at'),
+          client.textContent,
+        ]),
       ),
+      idleClients: all('[data-client-at][data-state="idle"]').map((client) => client.textContent),
       messages: all('[data-flight-label]').map((label) => label.textContent),
       problems,
     };

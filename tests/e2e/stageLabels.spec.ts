@@ -129,6 +129,8 @@ for (const [index, { presentation, sizes }] of WINDOWS.entries())
             .toEqual(Array(running).fill(expect.stringMatching(/^(abcdef=)?(uvw…→)?(uvwxyz|yellow|purple)/)));
           const expected = Object.entries(clients).map(([member, text]) => [member, expect.stringMatching(text)]);
           expect.soft(report.clients, state).toEqual(Object.fromEntries(expected));
+          for (const card of report.idleClients)
+            expect.soft(card, state).toMatch(/^(client 4paused|client 5cut off|客户端 4已暂停)$/);
         }
       }
       expect(withMessages.size, 'every window has shown labels of messages').toBe(sizes.length);

@@ -51,11 +51,12 @@ export function cardRows(view: ClientView, width: number, { wraps, rows }: CardF
     const room = width - rowWidth({ ...row, text: '' }, font);
     return wrap(whole, room, font).map((text, i) => ({ ...row, text, tag: i === 0 ? row.tag : undefined }));
   };
-  const title = rowsOf({ kind: 'request', name: '', tag: fault ?? view.endpoint }, [client]).map((row) => ({
-    ...row,
-    name: row.text,
-    text: '',
-  }));
+  const tag = fault ?? view.endpoint;
+  const isTagBelow = wraps && tag !== undefined && rowWidth({ kind: 'request', name: client, text: '', tag }, font) > width;
+  const title = rowsOf({ kind: 'request', name: '', tag: isTagBelow ? undefined : tag }, [client]).map(
+    (row): CardRow => ({ ...row, name: row.text, text: '' }),
+  );
+  if (isTagBelow) title.push({ kind: 'request', text: '', tag });
   if (view.state === 'idle') return title;
   const result =
     view.result === fault ? [] : rowsOf({ kind: 'result' }, [[responder, view.result].filter(Boolean).join(': '), view.result]);
