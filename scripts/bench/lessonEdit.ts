@@ -17,7 +17,9 @@ export async function measureLessonEdit(page: Page): Promise<number> {
     await page.evaluate('etcdscope.whenIdle()');
     const start = performance.now();
     await page.keyboard.type(digit);
-    await page.waitForFunction((text) => document.querySelector('[data-marked="caption"]')?.textContent.includes(text), digit);
+    await page.evaluate(`(async () => {
+      while (!document.querySelector('[data-marked="caption"]')?.textContent.includes('${digit}')) await new Promise(requestAnimationFrame);
+    })()`);
     times.push(performance.now() - start);
   }
   return median(times);

@@ -18,6 +18,7 @@ describe('the service worker of version 3', () => {
     runInNewContext(code.replace('export {};', ''), {
       URL,
       VERSION: '3',
+      EDITOR_FILES: [],
       registration: { scope: SCOPE, ...registration },
       clients: { claim() {}, matchAll: () => [SCOPE, ...openUrls].map((url, i) => ({ url, id: `${i}` })) },
       caches: { keys: () => [...names], delete: (name: string) => names.delete(name), open: () => ({ match: () => ({}) }) },

@@ -23,8 +23,10 @@ test('every item keeps its released area, key and encoding, and docs/hosting.md 
     'etcdscope.assignments.draft.1': '"assignmentDraft"',
     'etcdscope.logEditor.1': '"logEditor"',
     'etcdscope.lessonDrafts.1': '"lessonDrafts"',
+    'etcdscope.ownLessons.1': '"ownLessons"',
   });
   expect(Object.fromEntries(session)).toEqual({
+    'etcdscope.receivedLessons.1': '"receivedLessons"',
     'etcdscope.tab': 'tabName',
     'etcdscope.tab.inUse': 'tabNameInUse',
     'etcdscope.branches': 'branchTreeKey',
