@@ -1,5 +1,5 @@
 /** Reduces an assignment to one language, which nearly halves its link. */
-import type { BilingualText, ButtonStop, Mark, MarkText, QuestionOption, SavedRun } from '../runs/index.ts';
+import type { BilingualText, ButtonStop, Mark, MarkText, QuestionOption, Runbook, SavedRun } from '../runs/index.ts';
 import type { Assignment, Item } from './model.ts';
 
 export function inLanguage({ title, items }: Assignment, language: keyof BilingualText): Assignment {
@@ -25,6 +25,15 @@ export function inLanguage({ title, items }: Assignment, language: keyof Bilingu
     marks: each.marks.map(mark),
     ...(each.clients && { clients: each.clients.map(({ client, name }) => ({ client, name: pickText(name) })) }),
   });
+  const runbook = (each: Runbook): Runbook => ({
+    ...each,
+    clues: each.clues.map(pickForBothLanguages),
+    steps: each.steps.map((step) => ({
+      ...step,
+      text: pickForBothLanguages(step.text),
+      ...(step.warning && { warning: pickForBothLanguages(step.warning) }),
+    })),
+  });
 
   function item(each: Item): Item {
     if (each.type === 'practice') return each;
@@ -45,6 +54,7 @@ export function inLanguage({ title, items }: Assignment, language: keyof Bilingu
       why: why && pickForBothLanguages(why),
       hints: hints.map(pickForBothLanguages),
       missed: missed.map((miss) => ({ ...miss, text: pickForBothLanguages(miss.text) })),
+      ...(each.challenge.runbook && { runbook: runbook(each.challenge.runbook) }),
       run: run(each.challenge.run),
     };
     return { ...each, title: pickForBothLanguages(each.title), story: each.story && pickForBothLanguages(each.story), challenge };

@@ -97,6 +97,8 @@ export async function compileChallenge(
     limit,
     hints,
     missed: missed.map((miss) => ({ when: miss.when.text, text: miss.text })),
+    ...(source.manual && { manual: true }),
+    ...(source.runbook && { runbook: source.runbook }),
   };
   const fail = (condition: Condition, reason: string) =>
     report.push({ line: condition.node.line, at, text: `${reason}: ${condition.text}`, notes: [], isFailure: true });

@@ -21,6 +21,7 @@ import {
   type Condition,
   checkMember,
   type LessonScope,
+  readBilingualText,
   readCondition,
   readNarration,
   type SourceStep,
@@ -28,6 +29,7 @@ import {
   StepReader,
   stepFields,
 } from './readSteps.ts';
+import { readRunbook } from './runbookKey.ts';
 import { readView } from './showKey.ts';
 import { readRunPart } from './validateRunFields.ts';
 import { readYaml, type YamlNode } from './yaml.ts';
@@ -56,7 +58,7 @@ export interface SceneSource {
 }
 
 /** A prepared cluster with a task for the user: a lesson's challenge, or a scene of the menu. */
-export interface ChallengeSource extends Pick<ChallengeRules, 'draw' | 'hiddenActions'> {
+export interface ChallengeSource extends Pick<ChallengeRules, 'draw' | 'hiddenActions' | 'manual' | 'runbook'> {
   readonly text: BilingualText;
   /** Shown when the goal is reached. */
   readonly why: BilingualText | undefined;
@@ -124,6 +126,8 @@ const GOAL_KEYS = [
   'solution',
   'temptation',
   'missed',
+  'manual',
+  'runbook',
 ] as const;
 const CHALLENGE_KEYS = ['text', 'scenario', 'steps', 'goal', ...GOAL_KEYS] as const;
 const ALL_KEYS = [...LESSON_KEYS, ...CHALLENGE_KEYS, ...STEP_KEYS, 'when', 'isRight', 'en', 'zh'];
@@ -284,6 +288,8 @@ function readChallenge(
     solution,
     wrongSolution,
     missed: missed === undefined ? [] : readConditionalTexts(missed, scope),
+    manual: fields.manual && readFlag(fields.manual),
+    runbook: fields.runbook && readRunbook(fields.runbook),
   };
 }
 
@@ -369,7 +375,7 @@ function readMinutes(node: YamlNode): number {
   return Number.isInteger(minutes) && minutes > 0 ? minutes : node.failSyntax('expected a whole number of minutes');
 }
 
-function readBilingualText(node: YamlNode): BilingualText {
-  const localized = readNarration(node);
-  return typeof localized === 'string' ? { en: localized, zh: localized } : localized;
+function readFlag(node: YamlNode): boolean {
+  const json = node.json();
+  return typeof json === 'boolean' ? json : node.failSyntax('expected true or false');
 }

@@ -7,7 +7,16 @@ import {
   MESSAGE_FUNCTIONS,
   type Scope,
 } from '../lessons/index.ts';
-import { type ButtonStop, type Json, type JsonObject, MAX_TABS, type Mark, type MarkStop, type MarkText } from '../runs/index.ts';
+import {
+  type BilingualText,
+  type ButtonStop,
+  type Json,
+  type JsonObject,
+  MAX_TABS,
+  type Mark,
+  type MarkStop,
+  type MarkText,
+} from '../runs/index.ts';
 import { MAX_MEMBERS, ordinalsUpTo, SECOND, type SimTime } from '../sim/index.ts';
 import { COMMAND_FUNCTIONS } from './commandRunner.ts';
 import { readDraw } from './drawKey.ts';
@@ -224,6 +233,11 @@ export function readNarration(node: YamlNode): MarkText {
   const { en, zh } = node.fields('en', 'zh');
   if (en !== undefined && zh !== undefined) return { en: en.prose(), zh: zh.prose() };
   return (en ?? zh)?.prose() ?? node.fail('needs en or zh');
+}
+
+export function readBilingualText(node: YamlNode): BilingualText {
+  const localized = readNarration(node);
+  return typeof localized === 'string' ? { en: localized, zh: localized } : localized;
 }
 
 function readAnswer(node: YamlNode): Json {

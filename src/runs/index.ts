@@ -8,7 +8,7 @@ export { type FaultContext, parseDuration } from './faults/row/operands.ts';
 export { FAULTS } from './faults/table.ts';
 export { FAULT_HELP, FAULT_WORDS, type FaultLine, faultsOfLine, parseFaultLine } from './faults/text.ts';
 export { ANSWERS, LOCALIZED_TEXT } from './format/annotations.ts';
-export { BILINGUAL_TEXT } from './format/challenge.ts';
+export { BILINGUAL_TEXT, RUNBOOK } from './format/challenge.ts';
 export { EMBEDDED_RUN } from './format/embeddedRun.ts';
 export { commonPrefixLength, journalShape } from './format/journal.ts';
 export { type FormatError, formatVersionOf, readRun, writeRun } from './format/run.ts';

@@ -84,10 +84,16 @@ it('splits controls when one of them changes, and joins them when all are drawn'
 });
 
 it.each([
-  [1, 'draw: all, hiddenActions: []', {}],
+  [1, 'draw: all, hiddenActions: [], manual: false', {}],
   [4, 'draw: []', { draw: [] }],
   [4, 'draw: [+links]', { draw: ['links', 'log'] }],
   [4, 'hiddenActions: [put, stop]', { hiddenActions: ['stop', 'put'] }],
+  [4, 'manual: true', { manual: true }],
+  [
+    4,
+    'runbook: {clues: [{en: C, zh: 线索}], steps: [{text: S, warning: {en: W, zh: 警告}, commands: "a\\nb\\n"}], guide: "https://etcd.io/docs"}',
+    { runbook: { clues: [{ zh: 'C' }], steps: [{ warning: { zh: 'W' }, commands: 'a\nb' }], guide: 'https://etcd.io/docs' } },
+  ],
 ])('writes an assignment of version %d for a challenge with %s', async (version, keys, fields) => {
   const { challenge } = await compile(sourceOf(['say: A, draw: [log]'], `challenge: {text: T, goal: leader() == n2, ${keys}}`));
   assert(challenge);
@@ -96,6 +102,14 @@ it.each([
   expect(link.value).toContain(`#assignment=${version}`);
   expect(readDocuments(link.value)).toMatchObject([{ value: { assignment: { items: [{ challenge: fields }] } } }]);
 });
+
+it.each(['http://etcd.io', 'javascript:void(0)', '//etcd.io', 'https://etcd.io@example.org/'])(
+  'refuses the runbook link %s',
+  async (url) => {
+    const challenge = `challenge: {text: T, goal: leader() == n2, runbook: {steps: [{text: S}], guide: "${url}"}}`;
+    await expect(async () => compile(sourceOf(['say: A'], challenge))).rejects.toThrow(/guide: .*https:/);
+  },
+);
 
 it('gives a reveal its own moment and subject, which a file and a link keep', async () => {
   const scene = await stagedScene();

@@ -51,9 +51,11 @@ it('edits a challenge without losing its translations, and drops its feedback wi
     missed: [{ when: 'true', text: inBothLanguages('No') }],
     draw: ['log'],
     hiddenActions: ['put'],
+    manual: true,
+    runbook: { clues: [], steps: [{ text: inBothLanguages('Stop n1') }] },
   } as const;
   expect(rules).toMatchObject({ limit: 90_000_000, hints: [{ zh: '一' }, { en: 'Two', zh: '二' }] });
   expect(rulesOf(draftOf(rules))).toEqual(rules);
-  const { missed, hiddenActions, draw } = rulesOf(withGoal(draftOf(rules), 'leader() == n3'));
-  expect([missed, hiddenActions, draw]).toEqual([[], undefined, ['log']]);
+  const { missed, hiddenActions, runbook, draw, manual } = rulesOf(withGoal(draftOf(rules), 'leader() == n3'));
+  expect([missed, hiddenActions, runbook, draw, manual]).toEqual([[], undefined, undefined, ['log'], true]);
 });

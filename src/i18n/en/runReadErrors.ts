@@ -45,6 +45,7 @@ export const runReadErrors = {
     list: 'Expected an array: [ … ].',
     object: 'Expected an object: { … }.',
     bytes: 'Expected a string or {"base64": "…"}.',
+    httpsUrl: 'Expected an ASCII URL that starts with https://, without a user name.',
     id: 'Expected an ID of 16 hex digits.',
     links: 'Expected links, such as "1-3", "1>3" or "1,2-3,4,5".',
     cause: 'Expected a cause: hand, isolate:N or wall:N.',

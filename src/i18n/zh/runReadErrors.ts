@@ -44,6 +44,7 @@ export const runReadErrors: typeof english = {
     list: '应为数组：[ … ]。',
     object: '应为对象：{ … }。',
     bytes: '应为字符串或 {"base64": "…"}。',
+    httpsUrl: '应为以 https:// 开头的 URL，只含 ASCII 字符，且不带用户名。',
     id: '应为 16 位十六进制 ID。',
     links: '应为链路，例如 "1-3"、"1>3" 或 "1,2-3,4,5"。',
     cause: '应为切断原因：hand、isolate:N 或 wall:N。',

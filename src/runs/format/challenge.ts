@@ -1,12 +1,26 @@
 /** The shape of a run's challenge. Its conditions are checked by `src/lessons`. */
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
-import { ACTION_KINDS, type BilingualText, type Miss, QUICK_ACTIONS, type RunChallenge } from '../model/challenge.ts';
-import { DEFAULT_CHALLENGE_LIMIT, MAX_CHALLENGE_LIMIT, MAX_CONDITION_LENGTH, MAX_HINTS } from '../model/limits.ts';
+import {
+  ACTION_KINDS,
+  type BilingualText,
+  type Miss,
+  QUICK_ACTIONS,
+  type Runbook,
+  type RunbookStep,
+  type RunChallenge,
+} from '../model/challenge.ts';
+import {
+  DEFAULT_CHALLENGE_LIMIT,
+  MAX_CHALLENGE_LIMIT,
+  MAX_COMMANDS_LENGTH,
+  MAX_CONDITION_LENGTH,
+  MAX_HINTS,
+} from '../model/limits.ts';
 import type { FormatVersion } from '../model/savedRun.ts';
 import { VIEW_NAMES } from '../model/shownView.ts';
 import { MOMENT } from '../notation/sharedShapes.ts';
 import { fieldsIf, list, optional, record, required, withDefault } from '../validation/containers.ts';
-import { scaled, text, word } from '../validation/scalars.ts';
+import { flag, pattern, scaled, text, word } from '../validation/scalars.ts';
 import type { Shape } from '../validation/shape.ts';
 import { LOCALIZED_TEXT, partsShape, subjectName } from './annotations.ts';
 
@@ -24,6 +38,18 @@ export const BILINGUAL_TEXT: Shape<BilingualText> = {
 };
 const CONDITION = text(MAX_CONDITION_LENGTH);
 const MISS = record<Miss>({ when: required(CONDITION), text: required(BILINGUAL_TEXT) });
+const RUNBOOK_STEP = record<RunbookStep>({
+  text: required(BILINGUAL_TEXT),
+  warning: optional(BILINGUAL_TEXT, 'Shown before the commands'),
+  commands: optional(text(MAX_COMMANDS_LENGTH), 'Lines for a real shell'),
+});
+/** ASCII only and without user info, so that the host which the page shows is the one that opens. */
+const HTTPS_URL = /^https:\/\/[A-Za-z0-9.-]{1,253}(:[0-9]{1,5})?([/?#][!-~]{0,2000})?$/;
+export const RUNBOOK = record<Runbook>({
+  clues: withDefault(list(BILINGUAL_TEXT, { most: MAX_HINTS }), [], 'The observations that identify the cause'),
+  steps: required(list(RUNBOOK_STEP, { most: MAX_HINTS })),
+  guide: optional(pattern('httpsUrl', HTTPS_URL), 'A link to further documentation'),
+});
 
 /** Unknown fields are refused, because ignoring a misspelled rule would change the verdict. */
 export function challengeShape(version: FormatVersion): Shape<ChallengeFields> {
@@ -36,6 +62,8 @@ export function challengeShape(version: FormatVersion): Shape<ChallengeFields> {
     ...fieldsIf(version >= 4, {
       draw: optional(partsShape(version), 'The parts of the picture that the task is about'),
       hiddenActions: optional(list(word(...QUICK_ACTIONS), { most: QUICK_ACTIONS.length }), 'Quick actions that are not offered'),
+      manual: optional(flag, 'The page does not wipe, restore or start members for the user'),
+      runbook: optional(RUNBOOK, 'The procedure on a real cluster, shown at the end'),
     }),
     goal: required(CONDITION, 'The condition to make true'),
     always: optional(CONDITION, 'A condition that must hold throughout'),
@@ -52,7 +80,7 @@ export function challengeShape(version: FormatVersion): Shape<ChallengeFields> {
 }
 
 /** The oldest version that can express the challenge. */
-export function challengeVersionOf({ show, draw, hiddenActions }: ChallengeFields): FormatVersion {
-  if ((draw ?? hiddenActions) !== undefined) return 4;
+export function challengeVersionOf({ show, draw, hiddenActions, manual, runbook }: ChallengeFields): FormatVersion {
+  if ((draw ?? hiddenActions ?? manual ?? runbook) !== undefined) return 4;
   return show === 'store' ? 3 : 2;
 }

@@ -50,6 +50,27 @@ export interface ChallengeRules {
   readonly hints: readonly BilingualText[];
   /** Feedback during an attempt: the first entry whose condition holds is shown, and stays until another one holds. */
   readonly missed: readonly Miss[];
+  /** The page takes no step for the user: `member add` neither wipes nor starts a machine, and a restore is done per member. */
+  readonly manual?: boolean | undefined;
+  /** Shown as "On a real cluster" once the attempt is over. */
+  readonly runbook?: Runbook | undefined;
+}
+
+/** How to diagnose and repair the same incident on a real etcd. */
+export interface Runbook {
+  /** The observations that identify the cause. */
+  readonly clues: readonly BilingualText[];
+  readonly steps: readonly RunbookStep[];
+  /** An https URL of further documentation. */
+  readonly guide?: string | undefined;
+}
+
+export interface RunbookStep {
+  readonly text: BilingualText;
+  /** Shown before the commands. */
+  readonly warning?: BilingualText | undefined;
+  /** Lines for a real shell. The page never runs them. */
+  readonly commands?: string | undefined;
 }
 
 export interface Miss {

@@ -52,4 +52,16 @@ export type Problem =
   /** A question has no correct answer. */
   | { readonly code: 'answer' };
 
-export type ValueKind = 'number' | 'integer' | 'text' | 'flag' | 'list' | 'object' | 'bytes' | 'id' | 'links' | 'cause' | 'saying';
+export type ValueKind =
+  | 'number'
+  | 'integer'
+  | 'text'
+  | 'flag'
+  | 'list'
+  | 'object'
+  | 'bytes'
+  | 'id'
+  | 'links'
+  | 'cause'
+  | 'saying'
+  | 'httpsUrl';

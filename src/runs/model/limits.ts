@@ -27,9 +27,11 @@ export const MAX_BCRYPT_COST = 10;
 /** The longest duration of an attempt at a challenge. */
 export const DEFAULT_CHALLENGE_LIMIT: SimTime = 300 * SECOND;
 export const MAX_CHALLENGE_LIMIT: SimTime = 1_800 * SECOND;
-/** Applies separately to a challenge's hints and its feedback. */
+/** Applies separately to a challenge's hints, its feedback, and its runbook's clues and steps. */
 export const MAX_HINTS = 20;
 export const MAX_CONDITION_LENGTH = 5_000;
+/** Characters of the commands of one runbook step. */
+export const MAX_COMMANDS_LENGTH = 5_000;
 
 /** The highest term of a preset log. */
 export const MAX_PRESET_TERM = 1_000_000;

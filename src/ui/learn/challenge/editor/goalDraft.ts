@@ -21,8 +21,7 @@ const SECOND = 1_000_000;
 export const MAX_SECONDS = MAX_CHALLENGE_LIMIT / SECOND;
 
 /** A text that is typed replaces both languages. One from a template or a file keeps its translation until then. */
-export interface GoalDraft
-  extends Pick<ChallengeRules, 'text' | 'show' | 'draw' | 'goal' | 'allowed' | 'hiddenActions' | 'impossibleAfter' | 'missed'> {
+export interface GoalDraft extends Omit<ChallengeRules, 'story' | 'always' | 'why' | 'hints' | 'limit'> {
   /** Undefined: the goal was typed. */
   readonly template: { readonly id: TemplateId; readonly value: number } | undefined;
   /** The task was typed, so a template does not replace it. */
@@ -49,6 +48,8 @@ export function draftOf({
   show,
   draw,
   hiddenActions,
+  manual,
+  runbook,
   goal,
   always = '',
   impossibleAfter,
@@ -66,6 +67,8 @@ export function draftOf({
     show,
     draw,
     hiddenActions,
+    manual,
+    runbook,
     goal,
     always,
     impossibleAfter,
@@ -77,9 +80,17 @@ export function draftOf({
   };
 }
 
-/** The feedback, `hiddenActions` and `impossibleAfter` of a loaded challenge belong to its goal, and go with it. */
+/** The feedback, runbook, `hiddenActions` and `impossibleAfter` of a loaded challenge belong to its goal, and go with it. */
 export function withGoal(draft: GoalDraft, goal: string): GoalDraft {
-  return { ...draft, goal, template: undefined, hiddenActions: undefined, impossibleAfter: undefined, missed: [] };
+  return {
+    ...draft,
+    goal,
+    template: undefined,
+    hiddenActions: undefined,
+    impossibleAfter: undefined,
+    runbook: undefined,
+    missed: [],
+  };
 }
 
 /** @param chosen by default the template's first value */
@@ -118,6 +129,8 @@ export function rulesOf({
   show,
   draw,
   hiddenActions,
+  manual,
+  runbook,
   goal,
   always,
   impossibleAfter,
@@ -134,6 +147,8 @@ export function rulesOf({
     ...(show !== undefined && { show }),
     ...(draw !== undefined && { draw }),
     ...(hiddenActions !== undefined && { hiddenActions }),
+    ...(manual !== undefined && { manual }),
+    ...(runbook !== undefined && { runbook }),
     goal: goal.trim(),
     ...(always.trim() !== '' && { always: always.trim() }),
     ...(impossibleAfter !== undefined && { impossibleAfter }),
