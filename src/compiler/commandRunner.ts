@@ -11,6 +11,7 @@ import {
   type RestoreFlags,
   type Scripts,
   type SessionAction,
+  type SharedFiles,
   type Shell,
 } from '../console/index.ts';
 import { snapshotStatus } from '../engine/server/index.ts';
@@ -62,7 +63,7 @@ export class CommandRunner {
   readonly #callers: Callers;
   readonly #epochMs: number;
   readonly #isMember: (endpoint: string) => boolean;
-  readonly #scripts = createScripts({ reportsHiddenErrors: true });
+  readonly #scripts: Scripts;
   /** The latest command of each name. */
   readonly #byName = new Map<string, Command>();
   /** Commands that have done something since they were last checked. */
@@ -78,7 +79,8 @@ export class CommandRunner {
   onRestore: ((file: Bytes, flags: RestoreFlags) => void) | undefined;
 
   /** @param epochMs wall time at the start of the run */
-  constructor(callers: Callers, epochMs: number, isMember: (endpoint: string) => boolean) {
+  constructor(callers: Callers, epochMs: number, isMember: (endpoint: string) => boolean, sharedFiles?: SharedFiles) {
+    this.#scripts = createScripts({ reportsHiddenErrors: true, sharedFiles });
     this.#isMember = isMember;
     this.#callers = callers;
     this.#epochMs = epochMs;
@@ -130,7 +132,7 @@ export class CommandRunner {
         scripts: this.#scripts,
         helpTexts: (key) => describeHelp(ENGLISH, key),
         readSnapshot: async (file) => snapshotStatus(file),
-        offerRestore: (_name, file, flags) => this.onRestore?.(file, flags),
+        offerRestore: this.onRestore && ((_name, file, flags) => this.onRestore?.(file, flags)),
         timestampOf: (at) => this.#timestampOf(at),
         listen: (action) => this.#record(command, action),
       },

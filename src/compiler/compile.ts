@@ -134,16 +134,16 @@ export async function compileChallenge(
 
 /** The challenge's opening, on a cluster that starts from the file that its `backup` steps save. */
 export async function withBackup(
-  { backup, opening }: ChallengeSource,
+  { backup, opening, manual: isManual }: ChallengeSource,
   report: ReportEntry[],
   options: PlayOptions = {},
 ): Promise<SceneSource> {
-  if (backup === undefined) return opening;
+  if (backup === undefined) return { ...opening, isManual };
   const { player } = await playScene(backup, report, options);
   await player.drainCommands();
   const snapshot = (await player.commands.files.read(BACKUP_FILE)) ?? backup.node.fail(`must run snapshot save ${BACKUP_FILE}`);
   if (snapshotStatus(snapshot) === undefined) backup.node.fail(`${BACKUP_FILE} is not a snapshot`);
-  return { ...opening, scenario: { ...opening.scenario, snapshot } };
+  return { ...opening, isManual, scenario: { ...opening.scenario, snapshot } };
 }
 
 /** Empty for an attempt that has only run out of steps. */
@@ -159,11 +159,11 @@ interface PlayedScene {
 }
 
 export async function playScene(
-  { node, scenario, steps }: SceneSource,
+  { node, scenario, steps, isManual }: SceneSource,
   report: ReportEntry[],
   options: PlayOptions = {},
 ): Promise<PlayedScene> {
-  const player = await ScenePlayer.start(node, scenario, options.beforeAdvance);
+  const player = await ScenePlayer.start(node, scenario, options.beforeAdvance, isManual);
   const first = steps.findIndex(({ type }) => type !== 'until');
   const opening = first < 0 ? steps : steps.slice(0, first);
   await playSteps(player, opening, report, options);

@@ -4,7 +4,7 @@ import { describeFullWidth } from '../base/index.ts';
 import { lookalikeIn } from '../console/index.ts';
 import { describeUnknown } from '../lessons/index.ts';
 import { controlContextOf, FAULT_WORDS, type FaultLine, faultsOfLine, parseDuration, parseFaultLine } from '../runs/index.ts';
-import type { Action, InlineRun, SimTime } from '../sim/index.ts';
+import type { Fault, InlineRun, SimTime } from '../sim/index.ts';
 import type { YamlNode } from './yaml.ts';
 
 export interface CommandLine {
@@ -117,8 +117,9 @@ export function actionsOf(
   run: InlineRun,
   hasClient: (client: number) => boolean,
   namedClients: ReadonlyMap<string, number>,
-): readonly Action[] {
-  const members = run.kernel.members.map(({ ordinal }) => ordinal);
+  restored: readonly number[] = [],
+): readonly Fault[] {
+  const members = [...new Set([...run.kernel.members.map(({ ordinal }) => ordinal), ...restored])];
   const actions = faultsOfLine(fault, { ...controlContextOf(run), dialect: 'lesson', members, hasClient });
   if (!actions.ok) return node.fail(actions.error.en);
   const client = namedClients.get(clientName ?? '');

@@ -55,6 +55,8 @@ export interface SceneSource {
   readonly node: YamlNode;
   readonly scenario: Scenario;
   readonly steps: readonly SourceStep[];
+  /** It opens a challenge with `manual: true`. */
+  readonly isManual?: boolean | undefined;
 }
 
 /** A prepared cluster with a task for the user: a lesson's challenge, or a scene of the menu. */

@@ -203,9 +203,9 @@ export class StepReader {
   }
 }
 
-/** The members in the peer URLs of `member add`. If the shell computes the URL, it may be any member. */
+/** The members in the peer URLs of `member add` or of a restore. If the shell computes the URL, it may be any member. */
 function membersAddedBy(command: string): readonly number[] {
-  if (!/\bmem\w* +a/.test(command)) return [];
+  if (!/\bmem\w* +a|--initial-cluster\b/.test(command)) return [];
   const named = [...command.matchAll(/\bn(\d):\d/g)].map(([, ordinal]) => Number(ordinal));
   return named.length > 0 ? named : ordinalsUpTo(MAX_MEMBERS);
 }

@@ -4,6 +4,7 @@
  */
 import { formatHex, ZERO_ID } from '../base/index.ts';
 import { describeApiError, memberAt } from '../console/index.ts';
+import { ENGLISH, formatHint } from '../i18n/index.ts';
 import { type ConditionEnvironment, countInFlight, describeActual, environmentOf, holds, type RunPoint } from '../lessons/index.ts';
 import {
   type Action,
@@ -32,15 +33,18 @@ import {
 import {
   BACKUP_FILE,
   createFrameBuilder,
+  createManualOperation,
   createRecording,
   type FrameBuilder,
+  frameAfter,
+  type ManualOperation,
   membersToRestore,
   project,
   record,
   restoreFaults,
 } from '../view/index.ts';
 import { CommandRunner } from './commandRunner.ts';
-import { type ActionLine, actionsOf, type InstantLine, membersIn, type ReplaceLine } from './parseDoLines.ts';
+import { type ActionLine, actionsOf, type InstantLine, type LessonFault, membersIn, type ReplaceLine } from './parseDoLines.ts';
 import type { Condition } from './readSteps.ts';
 import { MENU_CLIENT } from './starts/observeRun.ts';
 import type { YamlNode } from './yaml.ts';
@@ -61,6 +65,7 @@ export class ScenePlayer {
   readonly #callers: Callers;
   readonly #projector: FrameBuilder;
   readonly #monitor: Monitor;
+  readonly #manual: ManualOperation | undefined;
   /** The clients up to this number send nothing more. */
   #abandoned = 0;
   readonly #beforeAdvance: AdvanceHook | undefined;
@@ -69,13 +74,18 @@ export class ScenePlayer {
   at: SimTime = 0;
 
   /** Returns a player whose members have booted. */
-  static async start(node: YamlNode, scenario: Scenario, beforeAdvance: AdvanceHook | undefined): Promise<ScenePlayer> {
-    const player = new ScenePlayer(node, scenario, beforeAdvance);
+  static async start(
+    node: YamlNode,
+    scenario: Scenario,
+    beforeAdvance: AdvanceHook | undefined,
+    isManual = false,
+  ): Promise<ScenePlayer> {
+    const player = new ScenePlayer(node, scenario, beforeAdvance, isManual);
     await player.advanceTo(MILLISECOND);
     return player;
   }
 
-  private constructor(node: YamlNode, scenario: Scenario, beforeAdvance: AdvanceHook | undefined) {
+  private constructor(node: YamlNode, scenario: Scenario, beforeAdvance: AdvanceHook | undefined, isManual: boolean) {
     this.node = node;
     this.#beforeAdvance = beforeAdvance;
     this.run = createInlineRun(scenario);
@@ -91,13 +101,30 @@ export class ScenePlayer {
       ordinalOf: (endpoint) => memberAt(endpoint, NAMES),
       firstCall: 1,
     });
-    this.commands = new CommandRunner(this.#callers, scenario.epoch, (endpoint) => this.#isMember(memberAt(endpoint, NAMES)));
+    const { kernel } = this.run;
+    const act = (faults: readonly Action[]): boolean => {
+      for (const fault of faults) actInline(this.run, fault);
+      return true;
+    };
+    const frame = () =>
+      frameAfter(
+        this.#momentAt(kernel.now - 1).frame,
+        kernel.journal.slice(kernel.done).map(({ action }) => action),
+      );
+    this.#manual = isManual ? createManualOperation({ scenario, frame, now: () => kernel.now, act }) : undefined;
+    this.commands = new CommandRunner(
+      this.#callers,
+      scenario.epoch,
+      (endpoint) => this.#isMember(memberAt(endpoint, NAMES)),
+      this.#manual,
+    );
+    if (isManual) return;
     if (scenario.snapshot !== undefined) this.commands.files.save(BACKUP_FILE, scenario.snapshot);
     // As if the user confirmed the page's dialog at once.
     this.commands.onRestore = (snapshot, { bump, initialCluster }) => {
       const { frame } = this.#momentAt(this.run.kernel.now - 1);
       const restore = { snapshot, members: membersToRestore(frame, scenario, initialCluster), bumpRevision: Number(bump) };
-      for (const fault of restoreFaults(frame, scenario, restore)) actInline(this.run, fault);
+      act(restoreFaults(frame, scenario, restore));
     };
   }
 
@@ -165,11 +192,9 @@ export class ScenePlayer {
   async #performLine(line: InstantLine): Promise<void> {
     const { members } = this.run.kernel;
     // The reader assumed that every earlier `member add` succeeds.
-    const missing = membersIn(line).find((member) => !this.#isMember(member));
+    const missing = membersIn(line).find((member) => !this.#isMember(member) && !this.#manual?.restored().includes(member));
     if (missing !== undefined) line.node.fail(`n${missing} is not a member: no member add for it has succeeded yet`);
-    if (line.type === 'fault')
-      for (const action of actionsOf(line, this.run, (client) => this.commands.hasClient(client), this.commands.namedClients))
-        actInline(this.run, action);
+    if (line.type === 'fault') this.#inject(line);
     else if (line.type === 'replace') this.#replace(line);
     else {
       const client = this.commands.namedClients.get(line.clientName ?? '');
@@ -178,6 +203,20 @@ export class ScenePlayer {
       this.commands.start(line, Object.fromEntries(members.map(({ ordinal, id }) => [`n${ordinal}`, formatHex(id)])));
       await this.commands.settle();
     }
+  }
+
+  #inject(line: LessonFault): void {
+    const { commands } = this;
+    const faults = actionsOf(
+      line,
+      this.run,
+      (client) => commands.hasClient(client),
+      commands.namedClients,
+      this.#manual?.restored(),
+    );
+    const injected = this.#manual?.inject(faults);
+    if (injected === undefined) for (const fault of faults) actInline(this.run, fault);
+    else if (!injected.ok && injected.error !== undefined) line.node.fail(formatHint(ENGLISH, injected.error));
   }
 
   /** Sends the request to the leader. If it is refused, the lesson fails. */

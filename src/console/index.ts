@@ -2,6 +2,7 @@
 export { type ApiError, describeApiError } from '../engine/server/api/errors.ts';
 export type { CallOutcome, KeyValue, MemberInfo, StatusResponse, UnaryRequest } from '../engine/server/api/index.ts';
 export { COMPARE_OPERATORS } from '../engine/server/api/index.ts';
+export type { SharedFiles } from '../view/index.ts';
 export { txnSketchOf } from './commands/txnHints.ts';
 export {
   type HttpEnd,

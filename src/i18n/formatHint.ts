@@ -132,6 +132,11 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
       return hints.noProgram(hint.name);
     case 'etcdctlPanics':
       return hints.etcdctlPanics;
+    case 'procedure': {
+      const names = hint.members.map((member) => `n${member}`);
+      const directories = names.map((name) => `${name}.etcd`).join(' ');
+      return messages.procedures[hint.type]({ ...hint, names: names.join(', '), numbers: hint.members.join(','), directories });
+    }
     case 'restoreHere':
       return hints.restoreHere(messages.snapshotRestore.choose);
     case 'noSuchKey':

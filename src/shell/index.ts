@@ -1,17 +1,17 @@
 /** The shell of one console session. just-bash is lazy-loaded when a line first needs it. */
 import type { ScriptShell, Scripts } from '../console/index.ts';
+import type { ScriptsOptions } from './lazyEntry.ts';
 import { execNeedsShell } from './rewrite/execCommand.ts';
 import type { MissingValues } from './rewrite/missingPrograms.ts';
 import { Clock } from './system/clock.ts';
 import { isShellName } from './system/commandNames.ts';
 import { absolutePath, FOLDERS, foldersOf, HOME } from './system/paths.ts';
 
-/**
- * Files, functions and the working directory last as long as the returned object.
- *
- * @param options.reportsHiddenErrors emits the hint about a missing program even if its stderr is redirected
- */
-export function createScripts({ reportsHiddenErrors = false } = {}): Scripts {
+/** The commands that read or write snapshots. Only the shell sees shared files. */
+const SNAPSHOT_COMMAND = /\bsnap\w* /;
+
+/** Files, functions and the working directory last as long as the returned object. */
+export function createScripts(options: ScriptsOptions = {}): Scripts {
   /** Files that commands saved before the shell was loaded. */
   const files: [path: string, data: string, written: Date][] = [];
   let source = (): number => 0;
@@ -25,6 +25,7 @@ export function createScripts({ reportsHiddenErrors = false } = {}): Scripts {
     },
     isShellCommand: (name) => isShellName(name) || functions.has(name),
     needsShell: (line, env) => {
+      if (options.sharedFiles !== undefined && SNAPSHOT_COMMAND.test(line)) return true;
       const isEmpty = (name: string) => name.startsWith('$') && (env[name.slice(1)] ?? '') === '';
       const uses = (name: string) => new RegExp(`\\$\\{?${name.slice(1)}\\b`).test(line);
       return (
@@ -35,7 +36,7 @@ export function createScripts({ reportsHiddenErrors = false } = {}): Scripts {
     load: async () => {
       if (shell !== undefined) return shell;
       const { createBash } = await import('./lazyEntry.ts');
-      shell ??= createBash(functions, missingValues, files, clock, reportsHiddenErrors);
+      shell ??= createBash(functions, missingValues, files, clock, options);
       return shell;
     },
     save: (path, data) => {

@@ -1,11 +1,19 @@
 /** Entry point of the lazy-loaded part of the shell. */
 import type { Bytes } from '../base/index.ts';
-import type { ScriptShell, Scripts } from '../console/index.ts';
+import type { ScriptShell, Scripts, SharedFiles } from '../console/index.ts';
 import type { MissingValues } from './rewrite/missingPrograms.ts';
 import { ScriptRun } from './scriptRun.ts';
 import { SessionState } from './session/sessionState.ts';
 import type { Clock } from './system/clock.ts';
+import { FileMirror } from './system/fileMirror.ts';
 import { readBytes } from './system/fileSystem.ts';
+
+export interface ScriptsOptions {
+  /** Emits the hint about a missing program even if its stderr is redirected. */
+  readonly reportsHiddenErrors?: boolean;
+  /** The files of a manual challenge, which replace the session's own. */
+  readonly sharedFiles?: SharedFiles | undefined;
+}
 
 /**
  * @param functions names of the functions defined so far; the shell adds to it
@@ -17,10 +25,11 @@ export function createBash(
   missingValues: MissingValues,
   files: readonly (readonly [path: string, data: Bytes, written: Date])[],
   clock: Clock,
-  reportsHiddenErrors: boolean,
+  { reportsHiddenErrors = false, sharedFiles }: ScriptsOptions,
 ): ScriptShell & Pick<Scripts, 'save' | 'read' | 'hasFolder' | 'hasUserData'> {
   const session = new SessionState(functions, missingValues, clock);
   session.reportsHiddenErrors = reportsHiddenErrors;
+  session.mirror = sharedFiles && new FileMirror(session.fs, sharedFiles);
   for (const [path, data, mtime] of files) session.save(path, data, mtime);
   return {
     createPasteChecker: (env) => session.createPasteChecker(env),
@@ -31,7 +40,7 @@ export function createBash(
     run: (script, target, io) => new ScriptRun(session, script, target, io),
     save: (path, data) => session.save(path, data),
     hasFolder: (path) => session.diskAt(session.folder).hasFolder(path),
-    hasUserData: () => functions.size > 0 || session.fs.hasUserFiles(),
+    hasUserData: () => functions.size > 0 || (sharedFiles === undefined && session.fs.userPaths().length > 0),
     read: (path) => readBytes(session.fs, session.folder, path),
   };
 }

@@ -73,6 +73,7 @@ export { callFlags, callLabel, callText, enclosingCommand } from './run/callText
 export * from './run/clusterKind.ts';
 export { exitErrorOf } from './run/exitError.ts';
 export * from './run/initialCluster.ts';
+export { restoredClusterOf } from './run/initialCluster.ts';
 export * from './run/messageFaults.ts';
 export { plainPut } from './run/plainPut.ts';
 export * from './run/rowFields.ts';

@@ -29,5 +29,14 @@ function memberUnder(member: MemberFrame, conditions: MemberConditions | undefin
   if (process === 'stopped') return { ...member, health: 'stopped', isWiped: member.isWiped === true || data === 'wiped' };
   if (process === 'exiting') return { ...member, ending: 'shuttingDown' };
   if (member.health === 'up') return member;
-  return { ...member, health: 'up', role: 'follower', hasStarted: true, isWiped: false, ending: undefined };
+  return {
+    ...member,
+    health: 'up',
+    role: 'follower',
+    hasStarted: true,
+    isWiped: false,
+    isAdded: false,
+    isReAdded: false,
+    ending: undefined,
+  };
 }

@@ -259,6 +259,7 @@ function memberFrame(member: FoldedMember, ordinal: number, name: string, fold: 
       recording.unsafe.includes('no-joint-consensus') && member.health === 'up' && member.config?.voters.includes(ordinal),
     configAt: member.configAt,
     isAdded: member.isAdded,
+    isReAdded: member.isReAdded,
     wasJoining: member.wasJoining,
     hasStarted: member.hasStarted,
     log: cloneChunks(member.log),

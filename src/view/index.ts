@@ -117,10 +117,14 @@ export {
   relevantRange,
 } from './logFocus.ts';
 export { claimsOf } from './pageClaims.ts';
+export { DB_FILE, DEFAULT_INITIAL_CLUSTER, encodeRestoreRecord, peersOf, WAL_NAME } from './procedures/dataDirectory.ts';
+export { type FileRecord, filesBefore } from './procedures/fileHistory.ts';
+export { createManualOperation, type ManualOperation, type SharedFiles } from './procedures/manualOperation.ts';
+export { memberAddHint, type ProcedureHint, type ProcedureHintType, procedureHint } from './procedures/procedureHint.ts';
+export { BACKUP_FILE, membersToRestore, restoreFaults } from './procedures/restoreFaults.ts';
 export * from './quorumStatus/index.ts';
 export { type Recovery, recoveryOf } from './recovery.ts';
 export * from './requests/index.ts';
-export { BACKUP_FILE, membersToRestore, restoreFaults } from './restoreFaults.ts';
 export { appendBackfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';
 export * from './results/index.ts';
 export * from './rules/index.ts';

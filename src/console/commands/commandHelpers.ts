@@ -34,7 +34,7 @@ import {
   type Steps,
 } from '../program/effects.ts';
 import { dialEndpoints } from '../program/endpointAddress.ts';
-import { type HintContext, hintFor } from '../program/hints.ts';
+import { type Hint, type HintContext, hintFor } from '../program/hints.ts';
 import type { RunEtcdctl } from './builtInPrograms.ts';
 
 /** Exit codes of etcdctl. etcd-io/etcd:pkg/cobrautl/error.go */
@@ -65,6 +65,10 @@ export interface CommandOptions {
   readonly offersGuidance?: boolean | undefined;
   /** Whether `etcd` is a command. */
   readonly canStartMember?: boolean | undefined;
+  /** The page completes a restore by itself, and supplies the flags that are missing. */
+  readonly completesRestore?: boolean | undefined;
+  /** Says what has happened to the machine of a member that was just added. */
+  readonly hintForAdded?: ((peerUrls: readonly string[]) => Hint) | undefined;
   /** Converts an argument to bytes; defaults to UTF-8. */
   readonly encode?: ((text: string) => Bytes) | undefined;
 }

@@ -1,19 +1,20 @@
 /** Emulates `etcdutl snapshot status|restore` 3.6.14 on files from `snapshot save` (etcd-io/etcd:etcdutl/etcdutl). */
 import { type Bytes, goSize, utf8Decode, utf8Encode } from '../../base/index.ts';
+import { DB_FILE, DEFAULT_INITIAL_CLUSTER, encodeRestoreRecord, procedureHint, WAL_NAME } from '../../view/index.ts';
 import { HELP_FLAG } from '../parse/commandTable.ts';
-import { bool, boolFlag, type ParsedFlags, parseFlags, text, textFlag, uint } from '../parse/flags.ts';
+import { bigFlag, bool, boolFlag, type ParsedFlags, parseFlags, text, textFlag, uint } from '../parse/flags.ts';
 import { goQuote } from '../parse/goText.ts';
 import { API_VERSION, ETCDCTL_VERSION } from '../parse/help.ts';
 import { renderTable } from '../print/printTable.ts';
 import { type ExitCode, emitHint, type OpenedSnapshot, type Program, print, printError, type Steps } from '../program/effects.ts';
 import { type CommandOptions, EXIT, exitWithError, timestamp } from './commandHelpers.ts';
+import { checkPeerUrls } from './restoreFlags.ts';
 
-const DEFAULT_CLUSTER = 'default=http://localhost:2380';
 const WRITE_OUT = text('write-out', 'simple', 'w');
 const FLAGS = {
   dataDir: text('data-dir'),
   walDir: text('wal-dir'),
-  cluster: text('initial-cluster', DEFAULT_CLUSTER),
+  cluster: text('initial-cluster', DEFAULT_INITIAL_CLUSTER),
   token: text('initial-cluster-token', 'etcd-cluster'),
   peerUrls: text('initial-advertise-peer-urls', 'http://localhost:2380'),
   name: text('name', 'default'),
@@ -23,8 +24,7 @@ const FLAGS = {
   markCompacted: bool('mark-compacted'),
 } as const;
 
-/** Names of a member's first WAL and snapshot files, which encode terms and indexes. */
-const WAL = '0000000000000000-0000000000000000.wal';
+/** The name of a member's first snapshot file, which encodes term and index. */
 const SNAP = (members: number) => `0000000000000001-${members.toString(16).padStart(16, '0')}.snap`;
 
 /** The etcdctl equivalents of the commands that work on a stopped member's data directory. */
@@ -108,13 +108,14 @@ function* status(files: readonly Bytes[], flags: ParsedFlags): Steps<ExitCode> {
   }
 }
 
-/** Creates the member's data directory. The page then offers to start the restored cluster. */
+/** Creates the member's data directory. Except in a manual challenge, the page then offers to start the restored cluster. */
 function* restore(files: readonly Bytes[], flags: ParsedFlags, options: CommandOptions): Steps<ExitCode> {
   const [file] = files;
   if (file === undefined || files.length !== 1)
     return yield* exitWithError(EXIT.badArgs, 'snapshot restore requires exactly one argument');
+  const bump = String(bigFlag(flags, FLAGS.bump));
   // etcdutl's message misnames its own `--bump-revision` flag.
-  if (/^0*$/.test(textFlag(flags, FLAGS.bump)) === boolFlag(flags, FLAGS.markCompacted))
+  if ((bump === '0') === boolFlag(flags, FLAGS.markCompacted))
     return yield* exitWithError(EXIT.badArgs, '--mark-compacted required if --revision-bump > 0');
   const name = textFlag(flags, FLAGS.name);
   const dataDir = (textFlag(flags, FLAGS.dataDir) || `${name}.etcd`).replace(/\/+$/, '');
@@ -122,9 +123,14 @@ function* restore(files: readonly Bytes[], flags: ParsedFlags, options: CommandO
   const cluster = textFlag(flags, FLAGS.cluster);
   if (!cluster.split(',').some((member) => member.startsWith(`${name}=`)))
     return yield* exitWithError(EXIT.error, `couldn't find local name ${goQuote(name)} in the initial cluster configuration`);
+  const urlError = options.completesRestore ? undefined : checkPeerUrls(name, cluster, textFlag(flags, FLAGS.peerUrls));
+  if (urlError !== undefined) return yield* exitWithError(EXIT.error, urlError);
   const before = yield { type: 'findFolder', path: utf8Decode(`${dataDir}/member`) };
-  if (before.type === 'folder' && before.exists === true)
-    return yield* exitWithError(EXIT.error, `data-dir ${goQuote(dataDir)} not empty or could not be read`);
+  if (before.type === 'folder' && before.exists === true) {
+    const exit = yield* exitWithError(EXIT.error, `data-dir ${goQuote(dataDir)} not empty or could not be read`);
+    yield* emitHint(procedureHint('notEmpty'));
+    return exit;
+  }
   const fields = { path: file, 'wal-dir': walDir, 'data-dir': dataDir, 'snap-dir': `${dataDir}/member/snap` };
   const logFields = `{${Object.entries(fields)
     .map(([key, value]) => `"${key}": ${JSON.stringify(utf8Decode(value))}`)
@@ -137,16 +143,15 @@ function* restore(files: readonly Bytes[], flags: ParsedFlags, options: CommandO
   const saved = yield* openSnapshot(file, (path) => `open ${path}: no such file or directory`);
   if (typeof saved === 'number') return saved;
   yield* log('schema/membership.go:138', 'Trimming membership information from the backend...');
-  // Only `db` has contents, taken from the snapshot. The WAL and snap files are empty placeholders.
   const outputFiles = {
-    [`${walDir}/${WAL}`]: '',
+    [`${walDir}/${WAL_NAME}`]: encodeRestoreRecord({ name, cluster, token: textFlag(flags, FLAGS.token), bump }),
     [`${dataDir}/member/snap/${SNAP(cluster.split(',').length)}`]: '',
-    [`${dataDir}/member/snap/db`]: saved.data,
+    [`${dataDir}/${DB_FILE}`]: saved.data,
   };
   for (const [path, data] of Object.entries(outputFiles)) yield { type: 'writeFile', path: utf8Decode(path), data };
   yield* log('snapshot/v3_snapshot.go:333', 'restored snapshot', logFields);
-  const initialCluster = cluster === DEFAULT_CLUSTER ? undefined : cluster;
-  yield { type: 'offerRestore', path: utf8Decode(file), bump: textFlag(flags, FLAGS.bump), initialCluster };
+  const initialCluster = cluster === DEFAULT_INITIAL_CLUSTER ? undefined : cluster;
+  yield { type: 'offerRestore', path: utf8Decode(file), bump, initialCluster };
   return EXIT.success;
 }
 
@@ -156,6 +161,6 @@ function* openSnapshot(file: Bytes, missing: (path: Bytes) => Bytes): Steps<Open
   const found = reply.type === 'snapshot' ? reply.found : undefined;
   if (found !== undefined && found !== 'invalid') return found;
   const exit = yield* exitWithError(EXIT.error, found === undefined ? missing(file) : 'invalid database');
-  yield* emitHint({ code: 'noSnapshot' });
+  yield* emitHint(found === 'invalid' && file.endsWith(DB_FILE) ? procedureHint('placeholder') : { code: 'noSnapshot' });
   return exit;
 }

@@ -4,7 +4,7 @@ import type { MemberInfo, UnaryRequest } from '../../engine/server/api/index.ts'
 import { GET, MEMBER_ADD, MEMBER_LIST, MEMBER_UPDATE } from '../parse/commandTable.ts';
 import { boolFlag, textFlag } from '../parse/flags.ts';
 import { goQuote, parseGoUint } from '../parse/goText.ts';
-import { type ExitCode, print, type ResponseTo, type Steps } from '../program/effects.ts';
+import { type ExitCode, emitHint, print, type ResponseTo, type Steps } from '../program/effects.ts';
 import {
   type CommandContext,
   callOrExit,
@@ -53,17 +53,18 @@ export function* memberAdd(context: CommandContext): Steps<ExitCode> {
     client.value,
     `Member ${padId(member.id)} ${addedText} cluster ${padId(header.clusterId)}\n`,
   );
-  if (client.value.writer !== 'simple') return exit;
   const cluster = members.flatMap(({ id, name: known, peerUrls: memberUrls }) =>
     memberUrls.map((url) => `${id === member.id ? name : utf8Encode(known)}=${utf8Encode(url)}`),
   );
   // The member stores its URLs sorted, but they are advertised here as typed.
-  yield* print(
-    `\nETCD_NAME=${goQuote(name)}\n` +
-      `ETCD_INITIAL_CLUSTER=${goQuote(cluster.join(','))}\n` +
-      `ETCD_INITIAL_ADVERTISE_PEER_URLS=${goQuote(urls)}\n` +
-      'ETCD_INITIAL_CLUSTER_STATE="existing"\n',
-  );
+  if (client.value.writer === 'simple')
+    yield* print(
+      `\nETCD_NAME=${goQuote(name)}\n` +
+        `ETCD_INITIAL_CLUSTER=${goQuote(cluster.join(','))}\n` +
+        `ETCD_INITIAL_ADVERTISE_PEER_URLS=${goQuote(urls)}\n` +
+        'ETCD_INITIAL_CLUSTER_STATE="existing"\n',
+    );
+  yield* emitHint(context.options.hintForAdded?.(member.peerUrls));
   return exit;
 }
 
@@ -140,7 +141,7 @@ function* readUrls(typed: Bytes): Steps<Result<MemberInfo['peerUrls'], ExitCode>
 }
 
 /** Returns the error of Go's net/url or etcd for an invalid URL. */
-function validateUrl(url: Bytes): Bytes | undefined {
+export function validateUrl(url: Bytes): Bytes | undefined {
   const parse = (why: Bytes) => `parse ${goQuote(url)}: ${why}`;
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the check is for control characters
   if (/[\x00-\x1f\x7f]/.test(url)) return parse('net/url: invalid control character in URL');

@@ -153,6 +153,7 @@ export interface FaultResult {
   readonly exit: ExitCode;
   /** Whether the command must wait for the cluster to execute actions. A refused line is then read again. */
   readonly isPending?: () => boolean;
+  readonly hint?: Hint | undefined;
 }
 
 /** Snapshot metadata together with the file's contents. */

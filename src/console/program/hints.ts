@@ -1,10 +1,11 @@
 /** Hints that explain a command's error or empty result to a student. They are plain data; src/i18n has their texts. */
 
 import type { ApiError, ApiErrorCode } from '../../engine/server/api/errors.ts';
-import type { CommandResult, Diagnosis, UnreachableVoters, WriteOutcome } from '../../view/index.ts';
+import type { CommandResult, Diagnosis, ProcedureHint, UnreachableVoters, WriteOutcome } from '../../view/index.ts';
 
 /** Discriminated by `code`. Run files store a hint's text, but autosave stores this data, so codes and fields keep their spelling. */
 export type Hint =
+  | ProcedureHint
   /** The response to a bare `help`: the basic commands, with an example each. */
   | { readonly code: 'basicHelp' }
   /** The next steps with a new lease. `id` is in hexadecimal. */

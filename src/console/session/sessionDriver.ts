@@ -50,7 +50,7 @@ export interface Shell {
   end(): void;
 }
 
-export interface ShellOptions extends Pick<CommandOptions, 'helpTexts' | 'timestampOf' | 'offersGuidance'> {
+export interface ShellOptions extends Pick<CommandOptions, 'helpTexts' | 'timestampOf' | 'offersGuidance' | 'hintForAdded'> {
   /** Adds the current state of the cluster to a hint. @param ownEndpoint the address that localhost resolves to */
   readonly enrichHint?: (hint: Hint, ownEndpoint: string | undefined) => Hint;
   /** The cluster is real rather than simulated, so localhost is not mapped to a member. */
@@ -78,6 +78,7 @@ export function createShell(
     helpTexts,
     timestampOf,
     offersGuidance = false,
+    hintForAdded,
     enrichHint = (hint) => hint,
     isReal = false,
     save = () => {},
@@ -202,6 +203,8 @@ export function createShell(
       endpoints: state.endpoints,
       helpTexts,
       timestampOf,
+      hintForAdded,
+      completesRestore: offerRestore !== undefined,
       canStartMember: startMember !== undefined,
     };
     const setEnv = (env: SessionState['env']): void => {

@@ -38,6 +38,7 @@ export const console = {
   },
   pauseClientWhy: 'Freezes its programs and their keep-alives (kill -STOP)',
   isolateClientWhy: 'Its programs go on, but reach no member',
+  faultNotStarted: 'nothing was started',
   faultInPast: 'the playhead is in the past',
   faultAtLimit: 'the run has reached its limit',
   faultForbidden: 'the challenge does not allow this',

@@ -6,6 +6,8 @@ export const snapshotRestore = {
   lead: 'Every member starts with the snapshot’s keys, revisions and leases. IDs, the Raft log and the term are new.',
   leadWithinRun: (names: readonly string[]) =>
     `All members are stopped and their data is deleted. A new cluster starts from the snapshot on ${names.join(', ')}. Later writes are lost.`,
+  doneWithinRun: (file: string) => `Stopped and wiped all members, and started a new cluster from ${file}`,
+  atPromptOnly: 'This file is not a run or a lesson. In this task, snapshots are saved and restored at the prompt.',
   destroyed: (name: string) => `The machine of ${name} is destroyed. Name another one in --initial-cluster.`,
   revision: 'Revision',
   compacted: (revision: number) => `compacted to ${revision}`,

@@ -37,6 +37,7 @@ export const console: typeof english = {
   },
   pauseClientWhy: '挂起它的程序，续约也随之停止（kill -STOP）',
   isolateClientWhy: '程序继续运行，但连不上任何节点',
+  faultNotStarted: '未启动任何节点',
   faultInPast: '播放位置不在最新时刻',
   faultAtLimit: '运行已达到上限',
   faultForbidden: '本挑战不允许此操作',

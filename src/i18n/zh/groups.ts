@@ -46,6 +46,7 @@ export { mystery } from './mystery.ts';
 export { panels } from './panels.ts';
 export { persistence } from './persistence.ts';
 export { practice } from './practice.ts';
+export { procedures } from './procedures.ts';
 export { progress } from './progress.ts';
 export { questions } from './questions.ts';
 export { quorum } from './quorum.ts';

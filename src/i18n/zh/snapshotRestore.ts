@@ -7,6 +7,8 @@ export const snapshotRestore: typeof english = {
   title: (file) => `从 ${file} 恢复集群`,
   lead: '每个节点都会载入快照中的 key、revision 和租约；ID、Raft 日志和任期则重新生成。',
   leadWithinRun: (names) => `先让所有节点宕机并删除其数据，再在 ${names.join('、')} 上用快照启动新集群。快照之后的写入会丢失。`,
+  doneWithinRun: (file) => `已停止并清空所有节点，从 ${file} 启动了新集群`,
+  atPromptOnly: '该文件不是运行记录或课程。在本任务中，快照要在终端里保存和恢复。',
   destroyed: (name) => `${name} 所在的机器已损毁，请在 --initial-cluster 中换一台。`,
   revision: 'revision',
   compacted: (revision) => `已压缩到 ${revision}`,

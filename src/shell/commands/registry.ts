@@ -46,6 +46,7 @@ import { runForEvents, runWithExecCommand } from './execCommand.ts';
 import { runLocked } from './flock.ts';
 import { killJobs, resumeInBackground, resumeInForeground, waitForJobs } from './jobControl.ts';
 import { OutputStream } from './outputStream.ts';
+import { withSharedFiles } from './sharedFiles.ts';
 import { runWithTimeout } from './timeout.ts';
 import { repeatCommand } from './watch.ts';
 
@@ -70,7 +71,9 @@ export function commandsOf(
       if (context.env.get(TRACED) === '1' && !displayName.startsWith('__'))
         host.io.stderr(toBytes(traceOf([displayName, ...args], context)));
       const refusal = checkOptions(name, args);
-      return refusal === undefined ? await run(args, context) : host.show(refusal, host.streamsOf(context));
+      return refusal === undefined
+        ? await withSharedFiles(host, () => run(args, context))
+        : host.show(refusal, host.streamsOf(context));
     });
   const { clock, fs: files } = host.session;
   const tool = async (name: string, run: Tool, args: string[], context: Context): Promise<ExecResult> => {

@@ -14,6 +14,7 @@ import { rewrite } from '../rewrite/rewrite.ts';
 import { literalOf, nameOf } from '../rewrite/syntaxTree.ts';
 import type { Clock } from '../system/clock.ts';
 import { SHELL_BUILTINS, SHELL_PROGRAMS } from '../system/commandNames.ts';
+import type { FileMirror } from '../system/fileMirror.ts';
 import { Files } from '../system/fileSystem.ts';
 import { largestHeadSize } from '../system/parseSize.ts';
 import { HOME } from '../system/paths.ts';
@@ -61,8 +62,9 @@ export class SessionState {
   readonly traps = this.allTraps.of('');
   /** `set -E`: functions and subshells inherit the ERR trap. */
   sharesErrorTrap = false;
-  /** See `createScripts`. */
+  /** See `ScriptsOptions`. */
   reportsHiddenErrors = false;
+  mirror: FileMirror | undefined;
   folder = HOME;
   readonly #parser: Bash;
 

@@ -41,8 +41,8 @@ export class Files extends InMemoryFs {
     return path === '/' || this.getAllPaths().some((one) => one === path || one.startsWith(`${path}/`));
   }
 
-  hasUserFiles(): boolean {
-    return this.getAllPaths().some((path) => !SYSTEM_PATH.test(path) && !FOLDERS.includes(path));
+  userPaths(): readonly string[] {
+    return this.getAllPaths().filter((path) => !SYSTEM_PATH.test(path) && !FOLDERS.includes(path));
   }
 
   /** Sizes the devices for a script. @param largest its largest `head -c`; a filter may drop most random bytes before that */

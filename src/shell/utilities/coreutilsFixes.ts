@@ -21,6 +21,8 @@ export function adaptArguments(name: string, args: string[]): string[] {
           code === undefined ? whole : toText(String.fromCharCode(Number.parseInt(code, 8) & 0xff)),
         ),
       );
+    case 'cp':
+      return args.map((arg) => arg.replace(/^--archive$|^-(\w*)a/, '-$1rp'));
     case 'paste':
       return adaptPaste(args);
     case 'head':

@@ -162,6 +162,7 @@ export async function openAutosaveDb(takeName: () => Promise<string>): Promise<A
         active: sessions.active,
         open: sessions.open,
         panes: sessions.panes,
+        ...(sessions.files && { files: sessions.files }),
       },
     };
     return {

@@ -57,6 +57,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, baseConte
       member.firstIndex = 1;
       member.hasStarted = true;
       member.isAdded = false;
+      member.isReAdded = false;
       member.wasJoining = BootRow.isJoining(row);
       clearLeader(fold, row.a);
       fold.count = Math.max(fold.count, row.a);
@@ -130,7 +131,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, baseConte
     case ROW_KIND.config:
       member.config = configOf(row);
       member.configAt = row.time;
-      if (isCurrent && member.config !== undefined) foldConfig(fold, member.config);
+      if (isCurrent && member.config !== undefined) foldConfig(fold, member.config, member);
       break;
     case ROW_KIND.tally:
       member.votes[row.b - 1] = TallyRow.isGranted(row) ? 'granted' : 'refused';
@@ -286,13 +287,16 @@ function configOf(row: Row): ConfigFrame | undefined {
 }
 
 /** Keeps the latest configuration that any member has applied. */
-function foldConfig(fold: Fold, config: ConfigFrame): void {
+function foldConfig(fold: Fold, config: ConfigFrame, reporter: FoldedMember): void {
   if (config.index < fold.config.index || JSON.stringify(config) === JSON.stringify(fold.config)) return;
   const slotsOf = ({ voters, votersOutgoing, learners }: ConfigFrame) => [...voters, ...votersOutgoing, ...learners];
   const [before, after] = [slotsOf(fold.config), slotsOf(config)];
   fold.members.forEach((member, i) => {
-    if (!after.includes(i + 1)) member.isAdded = false;
-    else if (!before.includes(i + 1) && member.startedAt === undefined) Object.assign(member, { isAdded: true, config: undefined });
+    if (!after.includes(i + 1)) Object.assign(member, { isAdded: false, isReAdded: false });
+    else if (before.includes(i + 1)) return;
+    else if (member.startedAt === undefined) Object.assign(member, { isAdded: true, config: undefined });
+    // Running members also enter the configuration in a bootstrap, in term 1, and when they replay their own log.
+    else member.isReAdded = member.term > 1 && member !== reporter;
   });
   fold.config = config;
   fold.count = Math.max(fold.count, ...config.voters, ...config.learners);

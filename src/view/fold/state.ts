@@ -34,6 +34,7 @@ export interface FoldedMember {
   hasStarted: boolean;
   config: ConfigFrame | undefined;
   isAdded: boolean;
+  isReAdded?: boolean;
   wasJoining: boolean;
   log: Chunks<number>;
   timerFrom: number;

@@ -76,7 +76,7 @@ export function openPageRun(
     memberAdded({ peerUrls }) {
       // Start the new member immediately if its peer URL belongs to a simulated machine.
       const ordinal = 1 + addresses.findIndex((address) => address.peerUrls.some((url) => peerUrls.includes(url)));
-      if (ordinal > 0) perform({ type: 'restart', member: ordinal });
+      if (ordinal > 0 && !state().annotations.challenge?.manual) perform({ type: 'restart', member: ordinal });
     },
   });
   const historian = createHistorianClient(setup, () => startWorker('historian'), {

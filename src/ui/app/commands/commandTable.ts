@@ -11,6 +11,7 @@ import type { AppServices } from '../../core/appContext.tsx';
 import { labelsMessages } from '../../core/drawn/drawnParts.ts';
 import { CLUSTER_SIZES } from '../../core/format/clusterSizes.ts';
 import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
+import { isManual } from '../../core/run/drill.ts';
 import { PANEL_KEYS } from '../../core/stores/panels.ts';
 import { canAnnotate } from '../../core/stores/runs.ts';
 import { RESIZABLE_REGIONS } from '../../core/stores/settings.ts';
@@ -69,7 +70,7 @@ const cluster: CommandGroup = (context) => {
         note: describeSettings(messages, run.scenario, { ...defaultScenario(run.scenario.seed), members }) || undefined,
         run: () => app.overlay.getState().open('clusterSettings'),
       },
-      { id: 'restore', text: messages.snapshotRestore.choose, run: () => openFile(app) },
+      ...(isManual(run) ? [] : [{ id: 'restore', text: messages.snapshotRestore.choose, run: () => openFile(app) }]),
     ]),
     ...section(text.thisCluster, [
       submenu('membership', text.membership, [

@@ -1,6 +1,7 @@
 /** Opens dropped or chosen files, as a run, a lesson, a snapshot, an assignment or submissions. */
 
 import type { AppServices } from '../../core/appContext.tsx';
+import { isManual } from '../../core/run/drill.ts';
 import { headOf, isDocument, isRunFile } from '../../persistence/importExport/fileHead.ts';
 import { offerRestore } from '../../persistence/importExport/snapshotFile.ts';
 import { beginOpenRequest } from '../../session/openRequests.ts';
@@ -31,6 +32,8 @@ export async function openUserFiles(app: AppServices, files: readonly (File | Fi
       ({ importRunFile }) => importRunFile(app, file, signal),
       () => app.actions.reportChunkError(),
     );
+  } else if (isManual(app.runs.getState().run)) {
+    app.toasts.getState().show({ text: ({ snapshotRestore }) => snapshotRestore.atPromptOnly, undo: undefined, tone: 'refused' });
   } else if (!signal.aborted) await offerRestore(app.overlay, file);
 }
 

@@ -50,7 +50,8 @@ interface AppActionsOptions {
 /** The actions always apply to the current run. */
 export function createAppActions({ runs, toasts, pageState, settings, scheduler, runInNewBranch }: AppActionsOptions): AppActions {
   const undoStack = createUndoStack(runs);
-  const dispatcher = createDispatcher({ runs, toasts, settings, scheduler, undoStack });
+  const submit = (lines: string) => pageState.getState().prompt?.submit(lines);
+  const dispatcher = createDispatcher({ runs, toasts, settings, scheduler, undoStack, submit });
   const isWritable = () => {
     const { run, activity } = runs.getState();
     return run.state().atLive && !isReadOnly(activity);

@@ -3,6 +3,7 @@
 import type { Messages } from '../../../i18n/index.ts';
 import type { Action, Run } from '../../../workers/index.ts';
 import type { Scheduler } from '../rendering/frameScheduler.ts';
+import { isManual } from '../run/drill.ts';
 import type { RunStore } from '../stores/runs.ts';
 import type { FirstRunHintId, SettingsStore } from '../stores/settings.ts';
 import type { LocalizedText, ToastStore } from '../stores/toasts.ts';
@@ -39,9 +40,11 @@ interface DispatcherDependencies {
   readonly settings: SettingsStore;
   readonly scheduler: Scheduler;
   readonly undoStack: UndoStack;
+  /** Runs lines at an idle prompt. */
+  readonly submit: (lines: string) => void;
 }
 
-export function createDispatcher({ runs, toasts, settings, scheduler, undoStack }: DispatcherDependencies): Dispatcher {
+export function createDispatcher({ runs, toasts, settings, scheduler, undoStack, submit }: DispatcherDependencies): Dispatcher {
   const run = (): Run => runs.getState().run;
   const show = (text: LocalizedText, undo: (() => void) | undefined) => toasts.getState().show({ text, undo, tone: 'done' });
   const showRefusal = (text: LocalizedText) => toasts.getState().show({ text, undo: undefined, tone: 'refused' });
@@ -93,6 +96,13 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack 
   }
 
   function perform(actions: readonly Action[]): boolean {
+    const lines = isManual(run()) ? actions.flatMap((action) => startLineOf(action) ?? []) : [];
+    if (lines.length > 0) {
+      // The prompt checks the data directory, and reports the outcome.
+      if (run().actAll(actions.filter((action) => startLineOf(action) === undefined))) submit(lines.join('\n'));
+      scheduler.wake();
+      return false;
+    }
     const done = run().actAll(actions);
     scheduler.wake();
     return done;
@@ -117,4 +127,10 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack 
     showToast: show,
     showError: showRefusal,
   };
+}
+
+function startLineOf(action: Action): string | undefined {
+  if (action.type === 'restart') return `fault start ${action.member}`;
+  if (action.type === 'startExisting') return `fault start ${action.member} --initial-cluster-state existing`;
+  return action.type === 'forceNewCluster' ? `fault start ${action.member} --force-new-cluster` : undefined;
 }

@@ -12,3 +12,8 @@ export function isDrill(run: Run): boolean {
 export function exampleKeyOf(run: Run, followedKey: string): string {
   return isDrill(run) ? '/status' : followedKey || DEFAULT_KEY;
 }
+
+/** Whether the user wipes, restores and starts members without the page's help. */
+export function isManual(run: Run): boolean {
+  return run.state().annotations.challenge?.manual === true;
+}

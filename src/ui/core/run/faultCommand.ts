@@ -1,4 +1,6 @@
 /** Carries out `fault LINE` in a run. The grammar is lazy-loaded. */
+
+import { fail, ok } from '../../../base/index.ts';
 import type { FaultResult } from '../../../console/index.ts';
 import { formatAction, type Language, type Messages } from '../../../i18n/index.ts';
 import {
@@ -8,9 +10,10 @@ import {
   highestTermLeader,
   isCut,
   isPresent,
+  type ManualOperation,
   presentOrdinals,
 } from '../../../view/index.ts';
-import { type FaultContext, loadRunFormat, type Run } from '../../../workers/index.ts';
+import { type Fault, type FaultContext, loadRunFormat, type Run } from '../../../workers/index.ts';
 import { isDrill } from './drill.ts';
 
 /** In a drill, `heal` has the same answer for every link, so that it cannot be used to find the faulty one. */
@@ -19,6 +22,7 @@ const ANY_LINK_FAULTY: Partial<FaultContext> = { isCut: () => true, isSlowed: ()
 interface FaultPrompt {
   readonly messages: Messages;
   readonly language: Language;
+  readonly manual?: ManualOperation | undefined;
   readonly hasClient: (client: number) => boolean;
 }
 
@@ -26,21 +30,30 @@ interface FaultPrompt {
 export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Promise<(line: string) => FaultResult> {
   const { readFaultCommand } = await loadRunFormat();
   return (line) => {
-    const { messages, language, hasClient } = prompt();
+    const { messages, language, hasClient, manual } = prompt();
     const frame = frameAfter(run.frame(), run.state().waiting);
     const nextWallId = Math.max(0, ...frame.walls.map(({ id }) => id)) + 1;
-    const { faults, output, exit } = readFaultCommand(
+    const {
+      faults: typed,
+      output,
+      exit,
+    } = readFaultCommand(
       line,
-      { ...faultContextOf(frame), ...(isDrill(run) && ANY_LINK_FAULTY), hasClient, freeWall: nextWallId },
+      { ...faultContextOf(frame, manual), ...(isDrill(run) && ANY_LINK_FAULTY), hasClient, freeWall: nextWallId },
       language,
     );
     // Only the cluster knows when a process exits after SIGTERM.
     if (exit !== 0) return { output, exit, isPending: () => run.pendingActions().some(({ type }) => type === 'shutdown') };
-    if (faults.length > 0 && !run.actAll(faults)) {
+    const injected =
+      manual?.inject(typed) ?? (typed.length === 0 || run.actAll(typed) ? ok({ faults: typed, hint: undefined }) : fail(undefined));
+    if (!injected.ok) {
+      if (injected.error !== undefined)
+        return { output: `fault: ${messages.console.faultNotStarted}\n`, exit: 1, hint: injected.error };
       const { faultInPast, faultForbidden, faultAtLimit } = messages.console;
       const { atLive, limit } = run.state();
       return { output: `fault: ${!atLive ? faultInPast : limit === undefined ? faultForbidden : faultAtLimit}\n`, exit: 1 };
     }
+    const { faults, hint } = injected.value;
     const nameOf = (member: number) => frame.members[member - 1]?.name ?? `n${member}`;
     // While paused, the command exits at once, so that the next line lands at the same instant.
     const isHeld = !run.state().playing;
@@ -53,20 +66,30 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
     return {
       output: output + confirmations.join(''),
       exit,
-      isPending: () => awaited.some((fault) => run.pendingActions().includes(fault)),
+      hint,
+      // As a service manager does, wait for a process to exit, so that the next line can remove its data.
+      isPending: () =>
+        awaited.some((fault) => run.pendingActions().includes(fault) || (manual !== undefined && isExiting(run.frame(), fault))),
     };
   };
 }
 
+function isExiting({ members, faults }: Frame, fault: Fault): boolean {
+  if (fault.type !== 'shutdown' || faults.paused.includes(fault.member)) return false;
+  const member = members[fault.member - 1];
+  return member?.health === 'up' && member.ending === 'shuttingDown';
+}
+
 /** The cluster state that fault lines and refusals refer to on the page. */
-function faultContextOf(frame: Frame): FaultContext {
+function faultContextOf(frame: Frame, manual: ManualOperation | undefined): FaultContext {
+  const removed = frame.members.filter((member) => member.hasStarted && !isPresent(member)).map(({ ordinal }) => ordinal);
   return {
     dialect: 'serve',
     members: presentOrdinals(frame),
-    removed: frame.members.filter((member) => member.hasStarted && !isPresent(member)).map(({ ordinal }) => ordinal),
+    removed: [...removed, ...(manual?.restored() ?? [])],
     destroyed: frame.members.filter(({ isDestroyed }) => isDestroyed).map(({ ordinal }) => ordinal),
     leader: highestTermLeader(frame)?.ordinal ?? 0,
-    isRunning: (member) => frame.members[member - 1]?.health === 'up',
+    isRunning: (member) => frame.members[member - 1]?.health === 'up' || manual?.isWaiting(member) === true,
     isCut: (from, to) => isCut(frame, from, to),
     rules: frame.faults.rules,
     isSlowed: (from, to) => `${from}>${to}` in frame.faults.latencies,

@@ -44,10 +44,11 @@ export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMe
         ...options,
         helpText: (key) => describeHelp(messages, key),
         shellResetText: () => messages.console.shellReset,
-        loadFaults: () =>
+        loadFaults: (manual) =>
           loadFaultCommand(run, () => ({
             messages,
             language,
+            manual,
             hasClient: (client) => storeFor(run).getState().shell(client) !== undefined,
           })),
         save: download,

@@ -1,6 +1,7 @@
 /** The state and actions of the console store. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { MultilineShell, SessionState } from '../../../console/index.ts';
+import type { FileRecord } from '../../../view/index.ts';
 import type { Pane } from './consolePanes.ts';
 
 /** One session. Persisted as it is. */
@@ -28,6 +29,8 @@ export interface Consoles {
   readonly panes: readonly Pane[];
   /** Whether the console is expanded. */
   readonly open: boolean;
+  /** The files that the sessions of a manual challenge share, once they have changed. */
+  readonly files?: readonly FileRecord[] | undefined;
   /** The clients that `openSides` has connected: to the side without a quorum, and to the other. Empty before that. */
   readonly sides: readonly number[];
   /** The session whose entered write waits for its side to elect a leader. */
@@ -62,7 +65,7 @@ export interface Consoles {
 }
 
 /** The serializable part of the console state. */
-export interface Sessions extends Pick<Consoles, 'tabs' | 'active' | 'open'> {
+export interface Sessions extends Pick<Consoles, 'tabs' | 'active' | 'open' | 'files'> {
   /** Missing in files, links, and records of release 7237d82 and earlier. */
   readonly panes?: readonly Pane[] | undefined;
 }

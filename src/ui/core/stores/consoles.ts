@@ -19,10 +19,11 @@ import {
   withMultilineInput,
 } from '../../../console/index.ts';
 import { createScripts } from '../../../shell/index.ts';
-import { BACKUP_FILE, canServe, modelOf } from '../../../view/index.ts';
+import { BACKUP_FILE, canServe, type ManualOperation, memberAddHint, modelOf, procedureHint } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { formatTimestamp } from '../format/formatTimestamp.ts';
 import { backupOf } from '../run/backup.ts';
+import { manualOperationOf } from '../run/manualOperation.ts';
 import { endpointOn, isOnSameSide, opposingSides } from '../run/partitionSides.ts';
 import {
   initialPanes,
@@ -59,7 +60,7 @@ export interface ConsoleOptions {
   /** For `etcd`. @param client the session that it was typed in */
   readonly startMember?: (urls: MemberUrls, consoles: Consoles, client: number) => void;
   /** For `fault`. */
-  readonly loadFaults?: NonNullable<ShellOptions['loadFaults']>;
+  readonly loadFaults?: (manual: ManualOperation | undefined) => ReturnType<NonNullable<ShellOptions['loadFaults']>>;
   /** Whether commands start a branch even at the live edge. Default: false. */
   readonly isReadOnly?: (run: Run) => boolean;
   /** Advances the lesson if this line is its next action. @returns whether it is */
@@ -86,6 +87,8 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
   const store: ConsoleStore = createStore<Consoles>()((set, get) => {
     const change = (client: number, part: Partial<ConsoleTab>) =>
       set({ tabs: get().tabs.map((tab) => (tab.client === client ? { ...tab, ...part } : tab)) });
+
+    const manual = manualOperationOf(run, stored?.files, (files) => set({ files }));
 
     const tabOf = (client: number) => get().tabs.find((tab) => tab.client === client);
 
@@ -139,9 +142,9 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
     /** Creates a session without adding its tab. */
     const startSession = (member: number, before?: ConsoleTab): ConsoleTab => {
       const client = before?.client ?? next++;
-      const scripts = createScripts();
+      const scripts = createScripts({ sharedFiles: manual });
       const backup = backupOf(run);
-      if (backup !== undefined) scripts.save(BACKUP_FILE, backup);
+      if (backup !== undefined && manual === undefined) scripts.save(BACKUP_FILE, backup);
       const baseShell = createShell(
         run.target(client),
         endpointsOf(run, member),
@@ -151,11 +154,13 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
           save: options.save,
           scripts,
           ...(options.readSnapshot === undefined ? {} : { readSnapshot: options.readSnapshot }),
-          ...(options.offerRestore === undefined ? {} : { offerRestore: options.offerRestore }),
+          offerRestore: manual === undefined ? options.offerRestore : undefined,
+          hintForAdded: (peerUrls) => memberAddHint(run.frame(), run.pendingActions(), peerUrls),
           startMember: options.startMember && ((urls) => options.startMember?.(urls, get(), client)),
-          loadFaults: options.loadFaults,
+          loadFaults: options.loadFaults?.bind(undefined, manual),
           timestampOf: (at) => formatTimestamp(run.scenario.epoch, at),
-          enrichHint: (hint, own) => diagnoseHint(run.frame(), hint, own, client),
+          enrichHint: (hint, own) =>
+            manual && hint.code === 'restoreHere' ? procedureHint('snapshotSaved') : diagnoseHint(run.frame(), hint, own, client),
           initialState: before && { ...restoredSession(before, options), endpoints: endpointsOf(run, member) },
         },
         (session) => {
@@ -197,6 +202,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       panes:
         stored === undefined || first === undefined ? singlePane(tabs, active) : initialPanes(stored.tabs, active, stored.panes),
       open: stored?.open ?? false,
+      files: stored?.files,
       sides: [],
       postponed: undefined,
       shell: (client) => shells.get(client),

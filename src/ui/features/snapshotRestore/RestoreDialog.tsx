@@ -90,7 +90,7 @@ function RestoreForm({
         if (isWithinRun)
           app.actions.scheduleFaults(
             (target) => target.actAll(restoreFaults(target.frame(), target.scenario, restore)),
-            ({ chrome }) => chrome.restored(snapshotFile.name),
+            ({ snapshotRestore }) => snapshotRestore.doneWithinRun(snapshotFile.name),
           );
         else
           replaceRun(app, {

@@ -1,5 +1,6 @@
 /** Serializes a run as a branch, either whole or truncated at the playhead. */
 import { commandAt } from '../../../console/index.ts';
+import { filesBefore } from '../../../view/index.ts';
 import type { JournalEntry, Mark, Run, SavedRun } from '../../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../../core/stores/consoles.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
@@ -15,7 +16,13 @@ export function serializeBranch(run: Run, sessions: Sessions | undefined): Seria
     undone: run.pendingActions(),
     examples: { exampleCalls: run.exampleCalls, planned: run.planned() },
     about: run.state().annotations,
-    sessions: sessions && { tabs: sessions.tabs, active: sessions.active, open: sessions.open, panes: sessions.panes },
+    sessions: sessions && {
+      tabs: sessions.tabs,
+      active: sessions.active,
+      open: sessions.open,
+      panes: sessions.panes,
+      ...(sessions.files && { files: sessions.files }),
+    },
   };
 }
 
@@ -51,7 +58,11 @@ export function serializeToPlayhead(run: Run, sessions: Sessions | undefined): S
     undone: [],
     examples: { exampleCalls: run.exampleCalls, planned: [] },
     about: { ...run.state().annotations, marks: marks.map((mark) => withoutLaterReveal(mark, end)) },
-    sessions: sessions && { ...sessions, tabs: sessions.tabs.map((tab) => tabAt(tab, end, calls)) },
+    sessions: sessions && {
+      ...sessions,
+      tabs: sessions.tabs.map((tab) => tabAt(tab, end, calls)),
+      files: sessions.files && filesBefore(sessions.files, end),
+    },
   };
 }
 

@@ -1,5 +1,6 @@
 /** The views of a graceful shutdown, a wipe, the starts with a flag, and a restore. Trace rows record their outcomes. */
 
+import { ordinalsUpTo } from '../../../sim/index.ts';
 import { isPresent } from '../../frame/membership.ts';
 import { changeMember } from './conditions.ts';
 import type { FaultViews } from './faultView.ts';
@@ -54,12 +55,11 @@ export const LIFECYCLE_VIEWS: FaultViews<'shutdown' | 'wipe' | 'startExisting' |
   },
   restore: {
     describe: () => ({ is: 'restore', members: [] }),
-    effect(conditions, { size }) {
-      for (let member = 1; member <= size; member++)
-        changeMember(conditions, member, { process: 'running', data: 'suspect' }, 'stopped');
+    effect(conditions, { size, members = ordinalsUpTo(size) }) {
+      for (const member of members) changeMember(conditions, member, { process: 'running', data: 'suspect' }, 'stopped');
     },
     isHarmful: () => false,
-    fold(fold, { size, members = Array.from({ length: size }, (_, i) => i + 1) }, time) {
+    fold(fold, { size, members = ordinalsUpTo(size) }, time) {
       if (fold.members.some(({ hasStarted, isWiped }) => hasStarted && isWiped !== true)) return;
       for (const member of members) foldStart(fold, { member }, time);
     },

@@ -1,7 +1,7 @@
 /** The faults that restore a snapshot within the same run, as a drill does. */
-import type { Bytes } from '../base/index.ts';
-import { type Fault, MAX_MEMBERS, type Scenario } from '../sim/index.ts';
-import type { Frame } from './frame/frame.ts';
+import type { Bytes } from '../../base/index.ts';
+import { type Fault, type FaultOf, MAX_MEMBERS, type Scenario } from '../../sim/index.ts';
+import type { Frame } from '../frame/frame.ts';
 
 /** The name at the prompt of a challenge's backup, which is its scenario's snapshot. */
 export const BACKUP_FILE = 'backup.db';
@@ -28,17 +28,21 @@ export function membersToRestore({ members }: Frame, scenario: Scenario, initial
 }
 
 /** Kills every process, deletes every data directory and starts the restored members. */
-export function restoreFaults(frame: Frame, scenario: Scenario, { snapshot, members, bumpRevision }: Restore): readonly Fault[] {
-  const isInitial = members.length === scenario.members && members.every((ordinal) => ordinal <= scenario.members);
+export function restoreFaults(frame: Frame, scenario: Scenario, restore: Restore): readonly Fault[] {
   return [
     ...frame.members.filter(({ health }) => health === 'up').map(({ ordinal }): Fault => ({ type: 'crash', member: ordinal })),
     ...frame.members.map(({ ordinal }): Fault => ({ type: 'wipe', member: ordinal })),
-    {
-      type: 'restore',
-      size: members.length,
-      bumpRevision,
-      ...(!isInitial && { members }),
-      ...(snapshot !== scenario.snapshot && { snapshot }),
-    },
+    restoreAction(scenario, restore),
   ];
+}
+
+export function restoreAction(scenario: Scenario, { snapshot, members, bumpRevision }: Restore): FaultOf<'restore'> {
+  const isInitial = members.length === scenario.members && members.every((ordinal) => ordinal <= scenario.members);
+  return {
+    type: 'restore',
+    size: members.length,
+    bumpRevision,
+    ...(!isInitial && { members }),
+    ...(snapshot !== scenario.snapshot && { snapshot }),
+  };
 }

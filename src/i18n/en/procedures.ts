@@ -1,0 +1,60 @@
+/** Console hints about data directories, starts and restores: what happened here, and what a real cluster would do. */
+import type { ProcedureHintType } from '../../view/index.ts';
+import { propose, type RichText, rich } from '../richText/proposals.ts';
+
+/** A hint's members as `n1, n2`, as `1,2` and as `n1.etcd n2.etcd`. */
+interface HintOperands {
+  readonly names: string;
+  readonly numbers: string;
+  readonly directories: string;
+  readonly detail: string;
+}
+
+const DIFFERENT_IDS = 'Real members would get different cluster IDs, and not form one cluster.';
+
+export const procedures: Readonly<Record<ProcedureHintType, (operands: HintOperands) => RichText>> = {
+  started: ({ names }) => `The page starts ${names} for you. On a real cluster, you start it yourself.`,
+  wipedAndStarted: ({ names }) => `The page deletes ${names}’s old data and starts it. On a real cluster, you do both yourself.`,
+  notStarted: ({ names }) => `This changes only the membership. It does not wipe or start ${names}.`,
+  noMachine: ({ detail }) => `No machine has the peer URL ${detail}, so this member cannot start. They look like http://n1:2380.`,
+  running: ({ names, numbers }) =>
+    rich`Nothing was changed: etcd is running on ${names}, and a real one would lose its data and fail later. Stop it first: ${propose(`fault stop ${numbers}`)}`,
+  partialChange: ({ directories }) =>
+    rich`Nothing was changed: a member’s data can be removed only as a whole here. ${propose(`rm -rf ${directories}`)}`,
+  cannotWipe: ({ names }) => `Nothing was changed: ${names} cannot be wiped now.`,
+  tooLarge: ({ detail }) => `Nothing was written: the files of this task are limited to ${detail} in total.`,
+  wiped: ({ names }) => `Wiped ${names}.`,
+  placeholder: () =>
+    'A member’s files are empty placeholders here, so a copy cannot be started or restored, as a real one could. A file from snapshot save can.',
+  snapshotSaved: () => 'All consoles of this task have the file. etcdutl snapshot restore makes a data directory from it.',
+  notEmpty: () =>
+    'A restore never overwrites data, here or on a real cluster. Stop the member that uses the directory, and move or remove it first.',
+  unusedDirectory: ({ detail }) =>
+    `No member uses ${detail}, so it restores nothing, here or on a real cluster. n1 starts from n1.etcd, n2 from n2.etcd, and so on.`,
+  missingFlags: () =>
+    'Without --name, --initial-cluster and --initial-advertise-peer-urls, each real member would become a separate one-member cluster, and look healthy. Remove the directory, and restore with these flags.',
+  unknownUrl: ({ detail }) =>
+    `No machine has the peer URL ${detail}, so real members could not reach that peer. Remove the directory, and restore with URLs like http://n1:2380.`,
+  destroyed: ({ names }) =>
+    `--initial-cluster lists ${names}, which cannot start again. A real cluster would count every listed member towards its quorum. Remove the directory, and list only working machines.`,
+  otherMember: ({ names, directories, detail }) =>
+    `${directories} was restored for ${detail}, so a real ${names} would run with that member’s ID. Remove it, and restore with ${names}’s own name and peer URL.`,
+  largeBump: () => 'The restored database is damaged, or --bump-revision takes it past 2^52, the simulation’s highest revision.',
+  ignoredName: ({ names, detail }) => `The name ${detail} is ignored: the member on this machine is always called ${names}.`,
+  differs: ({ names, detail }) =>
+    `The restores of ${names} differ in ${detail || 'their snapshot'}. ${detail.startsWith('--initial') ? DIFFERENT_IDS : 'Real members would form one cluster with inconsistent stores.'} Remove the wrong directory, and restore it again.`,
+  othersRunning: ({ names, numbers }) =>
+    rich`etcd is still running on ${names}. A restore starts a new cluster: real running members would keep their data, and reject the restored one or diverge from it. Stop them first: ${propose(`fault stop ${numbers}`)}`,
+  oldData: ({ names, numbers, directories }) =>
+    rich`The data of ${names} is from before member add. A real etcd would start with its old ID, which the cluster rejects. Wipe it first: ${propose(`rm -rf ${directories}`)} or ${propose(`fault wipe ${numbers}`)}`,
+  incomplete: ({ directories }) =>
+    `The simulation cannot start from ${directories}: it needs the unchanged output of etcdutl snapshot restore, without --wal-dir. A copy of a member’s files holds no data here.`,
+  notRestored: ({ names }) =>
+    `Nothing has been restored for ${names}. A real member would start on its old or empty data, and not get the snapshot’s. Restore once for each member.`,
+  leftoverData: ({ names, directories }) =>
+    rich`The old cluster’s data is still on ${names}. A real restore would start anyway, but the simulation holds only one cluster. Remove it first: ${propose(`rm -rf ${directories}`)}`,
+  forced: ({ numbers }) =>
+    rich`A restored directory already holds a new cluster, and --force-new-cluster would drop its other members. ${propose(`fault start ${numbers}`)}`,
+  waits: ({ names }) =>
+    `The simulation waits for ${names}, and then starts all restored members together. A real cluster serves once a majority is running.`,
+};
