@@ -6,6 +6,7 @@
 
 import { describe, expect, it, vi } from 'vitest';
 import { ENGLISH } from '../../../src/i18n/index.ts';
+import { loadDrill, playingChallenge } from '../../../src/lessons/index.ts';
 import { createAppActions } from '../../../src/ui/core/actions/appActions.ts';
 import { createAppServices } from '../../../src/ui/core/appContext.tsx';
 import { handleShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
@@ -515,4 +516,18 @@ describe('tokens', () => {
     expect(mixColours('#3355c4', '#ffffff', 0)).toBe('#ffffff');
     expect(mixColours('#f00', '#fff', 0.5)).toBe('#ff8080'); // the minifier shortens colours
   });
+});
+
+it('in a manual challenge, starts a member at the prompt, also for Undo', async () => {
+  const { app, run, acted } = appOf('open');
+  const { challenge } = playingChallenge({ ...(await loadDrill('wipedMember')).challenge, manual: true });
+  run.setAnnotations({ marks: [], challenge });
+  const submit = vi.fn();
+  const split = { isOn: () => false, toggle() {} };
+  app.pageState.getState().setPrompt({ submit, split, activateIdle: () => 1, focus() {}, fill() {}, follow() {} });
+  app.actions.stop(2);
+  app.toasts.getState().current?.undo?.();
+  app.actions.inject({ type: 'forceNewCluster', member: 2 });
+  expect(acted).toEqual([{ type: 'crash', member: 2 }]);
+  expect(submit.mock.calls).toEqual([['fault start 2'], ['fault start 2 --force-new-cluster']]);
 });
