@@ -31,7 +31,7 @@ export { formatMissingProgram, hintForFailedProgram, hintForProgram, isHostProgr
 export { keyOfLine } from './parse/keyOfLine.ts';
 export { lookalikeIn } from './parse/lookalikeCharacters.ts';
 export { decodeNewlines, encodeNewlines } from './parse/newlineSymbol.ts';
-export { canonicalProgramName, locateCommand } from './parse/normalizeInvocation.ts';
+export { canonicalProgramName, locateCommand, skippedContainerOf } from './parse/normalizeInvocation.ts';
 export { findPlaceholder } from './parse/placeholders.ts';
 export { quoteWord, tokenize, type Variables } from './parse/tokenize.ts';
 export { isTxnSketch } from './parse/txnSketch.ts';
@@ -50,7 +50,7 @@ export {
   type UnknownOutcomeHint,
   withSettledIndex,
 } from './program/diagnoseHint.ts';
-export type { FaultResult, MemberUrls, OutcomeOf, Program, Reply, RestoreFlags, StreamEvent } from './program/effects.ts';
+export type { FaultResult, MemberStart, OutcomeOf, Program, Reply, RestoreFlags, StreamEvent } from './program/effects.ts';
 export { memberAt, withLocalhostAs, withoutBrackets } from './program/endpointAddress.ts';
 export type { Failure, Hint } from './program/hints.ts';
 export { runProgram } from './program/interpretEffects.ts';

@@ -23,6 +23,10 @@ export function formatRichHint(messages: Messages, hint: Hint, corrections: read
 function sentencesOf(messages: Messages, hint: Hint): RichText {
   const hints: Hints = { ...messages.consoleHints, ...messages.diagnoses };
   switch (hint.code) {
+    case 'faultForbidden':
+    case 'timeoutVariable':
+    case 'peerPort':
+    case 'clusterSize':
     case 'noTls':
     case 'uncheckedTls':
     case 'noDns':
@@ -94,8 +98,22 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
     case 'interrupted':
       return hints.interrupted(hint.seconds, hint.count);
     case 'notHere':
+      if (hint.shownBy === undefined) return hints.notHere(hint.name);
+      return hints.shownBy[hint.shownBy](messages.panels.names.memberLog, `n${hint.member ?? 1}`);
     case 'noFile':
-      return hint.shownBy === undefined ? hints.notHere(hint.name) : hints.shownBy[hint.shownBy](messages.panels.names.memberLog);
+      return hints.shownBy[hint.shownBy](messages.panels.names.memberLog, 'n1');
+    case 'faultInstead':
+      return hints.faultInstead(
+        hint.lines.map((line) => propose(`fault ${line}`)),
+        hint.name === 'etcd',
+        hint.lines.some((line) => /\bN\b/.test(line)),
+      );
+    case 'ignoredContainer':
+      return hints.ignoredContainer(hint.member);
+    case 'ignoredFlags':
+      return hints.ignoredFlags(hint.names);
+    case 'clusterSetting':
+      return hints.clusterSetting(hint.flag);
     case 'builtIn':
       return hints.builtIn;
     case 'singleMember':

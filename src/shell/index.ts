@@ -1,6 +1,6 @@
 /** The shell of one console session. just-bash is lazy-loaded when a line first needs it. */
-import type { ScriptShell, Scripts } from '../console/index.ts';
-import type { ScriptsOptions } from './lazyEntry.ts';
+import type { Scripts } from '../console/index.ts';
+import type { LoadedShell, ScriptsOptions } from './lazyEntry.ts';
 import { execNeedsShell } from './rewrite/execCommand.ts';
 import type { MissingValues } from './rewrite/missingPrograms.ts';
 import { Clock } from './system/clock.ts';
@@ -12,16 +12,33 @@ const SNAPSHOT_COMMAND = /\bsnap\w* /;
 
 /** Files, functions and the working directory last as long as the returned object. */
 export function createScripts(options: ScriptsOptions = {}): Scripts {
+  return scriptsFrom(
+    { clock: new Clock(() => 0), files: [], functions: new Set(), missingValues: new Map(), shell: undefined },
+    options,
+  );
+}
+
+/** The state that a shell starts from. */
+interface Origin {
+  /** Shared, like the file system that it stamps. */
+  readonly clock: Clock;
   /** Files that commands saved before the shell was loaded. */
-  const files: [path: string, data: string, written: Date][] = [];
-  let source = (): number => 0;
-  const clock = new Clock(() => source());
-  const functions = new Set<string>();
-  const missingValues: MissingValues = new Map();
-  let shell: (ScriptShell & Pick<Scripts, 'save' | 'read' | 'hasFolder' | 'hasUserData'>) | undefined;
+  readonly files: readonly (readonly [path: string, data: string, written: Date])[];
+  readonly functions: ReadonlySet<string>;
+  readonly missingValues: MissingValues;
+  readonly shell: LoadedShell | undefined;
+}
+
+function scriptsFrom(origin: Origin, options: ScriptsOptions): Scripts {
+  const files = [...origin.files];
+  const { clock } = origin;
+  const functions = new Set(origin.functions);
+  const missingValues = new Map(origin.missingValues);
+  let shell = origin.shell?.fork(functions, missingValues);
   return {
+    fork: () => scriptsFrom({ clock, files, functions, missingValues, shell }, {}),
     startClock: (now) => {
-      source = now;
+      clock.source = now;
     },
     isShellCommand: (name) => isShellName(name) || functions.has(name),
     needsShell: (line, env) => {

@@ -15,6 +15,11 @@ export interface ScriptsOptions {
   readonly sharedFiles?: SharedFiles | undefined;
 }
 
+export interface LoadedShell extends ScriptShell, Pick<Scripts, 'save' | 'read' | 'hasFolder' | 'hasUserData'> {
+  /** See `Scripts.fork`. The arguments are those of {@link createBash}. */
+  fork(functions: Set<string>, missingValues: MissingValues): LoadedShell;
+}
+
 /**
  * @param functions names of the functions defined so far; the shell adds to it
  * @param missingValues variables and files left empty by missing programs; the shell adds to it
@@ -26,12 +31,17 @@ export function createBash(
   files: readonly (readonly [path: string, data: Bytes, written: Date])[],
   clock: Clock,
   { reportsHiddenErrors = false, sharedFiles }: ScriptsOptions,
-): ScriptShell & Pick<Scripts, 'save' | 'read' | 'hasFolder' | 'hasUserData'> {
+): LoadedShell {
   const session = new SessionState(functions, missingValues, clock);
   session.reportsHiddenErrors = reportsHiddenErrors;
   session.mirror = sharedFiles && new FileMirror(session.fs, sharedFiles);
   for (const [path, data, mtime] of files) session.save(path, data, mtime);
+  return shellOf(session);
+}
+
+function shellOf(session: SessionState): LoadedShell {
   return {
+    fork: (functions, missingValues) => shellOf(session.fork(functions, missingValues)),
     createPasteChecker: (env) => session.createPasteChecker(env),
     hasOptionsOrTraps: () => session.hasRules(),
     hasJobs: () => session.jobs.running().length > 0,
@@ -40,7 +50,7 @@ export function createBash(
     run: (script, target, io) => new ScriptRun(session, script, target, io),
     save: (path, data) => session.save(path, data),
     hasFolder: (path) => session.diskAt(session.folder).hasFolder(path),
-    hasUserData: () => functions.size > 0 || (sharedFiles === undefined && session.fs.userPaths().length > 0),
+    hasUserData: () => session.functions.size > 0 || (session.mirror === undefined && session.fs.userPaths().length > 0),
     read: (path) => readBytes(session.fs, session.folder, path),
   };
 }

@@ -117,7 +117,14 @@ export {
   relevantRange,
 } from './logFocus.ts';
 export { claimsOf } from './pageClaims.ts';
-export { DB_FILE, DEFAULT_INITIAL_CLUSTER, encodeRestoreRecord, peersOf, WAL_NAME } from './procedures/dataDirectory.ts';
+export {
+  DB_FILE,
+  DEFAULT_INITIAL_CLUSTER,
+  encodeRestoreRecord,
+  peersOf,
+  readRestoredDirectory,
+  WAL_NAME,
+} from './procedures/dataDirectory.ts';
 export { type FileRecord, filesBefore } from './procedures/fileHistory.ts';
 export { createManualOperation, type ManualOperation, type SharedFiles } from './procedures/manualOperation.ts';
 export { memberAddHint, type ProcedureHint, type ProcedureHintType, procedureHint } from './procedures/procedureHint.ts';

@@ -91,19 +91,19 @@ test('an empty result gets a hint about the query', async () => {
 test('programs and files of a real machine get a hint to their equivalent', async () => {
   const enter = openPrompt();
   for (const [line, err, hint] of [
-    ['./etcd --name infra0', 'bash: ./etcd: No such file or directory\n', /already running.*Running:.*Server log/],
-    ['nohup ./etcd > etcd.log 2>&1 &', '[1] 1001\n[1]+  Exit 127                nohup ./etcd > etcd.log 2>&1\n', /already running/],
+    ['./etcd --name infra0', 'bash: ./etcd: No such file or directory\n', /fault start N$/],
+    ['nohup ./etcd > etcd.log 2>&1 &', '[1] 1001\n[1]+  Exit 127                nohup ./etcd > etcd.log 2>&1\n', /fault start N$/],
     ['wget https://example.com/etcd.tar.gz', 'bash: wget: command not found\n', /nothing to install/],
     ['tar xzvf etcd.tar.gz', 'bash: tar: command not found\n', /nothing to install/],
-    ['cd /tmp && ./etcd', 'bash: ./etcd: No such file or directory\n', /already running/],
-    ['kill -9 4711', 'bash: kill: (4711) - No such process\n', /fault pause 2 \(kill -STOP\)/],
+    ['cd /tmp && ./etcd', 'bash: ./etcd: No such file or directory\n', /fault start N$/],
+    ['kill -9 4711', 'bash: kill: (4711) - No such process\n', /fault stop N$/],
     ['less nohup.out', 'bash: less: command not found\n', /“Server log”/],
     ['systemctl status etcd', 'bash: systemctl: command not found\n', /“Server log”/],
-    ['sudo systemctl stop etcd', 'bash: systemctl: command not found\n', /fault shutdown 2/],
+    ['sudo systemctl stop etcd', 'bash: systemctl: command not found\n', /fault shutdown N$/],
     ['journalctl -u etcd', 'bash: journalctl: command not found\n', /“Server log”/],
     ['cat nohup.out', 'cat: nohup.out: No such file or directory\n', /“Server log”/],
     ['ssh etcd-0 /usr/local/bin/etcdctl put a "b c"', 'bash: ssh: command not found\n', /: etcdctl put a 'b c'$/],
-    ['kubectl exec -it etcd-0 -- sh', 'bash: kubectl: command not found\n', /^kubectl is not needed here: etcdctl$/],
+    ['kubectl exec -it etcd-0 -- sh', 'bash: kubectl: command not found\n', /endpoint status --endpoints=n1:2379/],
     ['iptables -A INPUT -j DROP', 'bash: iptables: command not found\n', /Cut and heal links.*adds latency/],
     ['curl -L https://example.com', 'curl: (6) Could not resolve host: example.com\n', /Only the members/],
   ] as const)

@@ -64,6 +64,11 @@ const MAX_KEYS = 100;
 /** Limit for a script that sleeps forever. */
 const MAX_SLEEP = 3600 * SECOND;
 
+/** Whether a line has work left after a sleep, be it the release of a lock, and no loop that may be endless. */
+function continuesAfterSleep(line: string): boolean {
+  return /\block\b|\bsleep\b.*[;&\n]/.test(line) && !/\b(?:while|until|watch)\b|\bfor *\(\(/.test(line);
+}
+
 export class Terminal {
   readonly shell: Shell;
   readonly #run: InlineRun;
@@ -172,7 +177,9 @@ export class Terminal {
       await this.advanceBy(1, isDone);
       if (isDone()) continue;
       const count = countCommands(this.#state().queue);
-      if (count > 0) this.#giveHint({ code: 'interrupted', seconds: Math.round((this.now() - startedAt) / SECOND), count });
+      // A single `watch` or `lock` is expected to end this way.
+      if (count > 0 || waiting?.for === 'sleep' || /;|&&|\|\|/.test(running.line))
+        this.#giveHint({ code: 'interrupted', seconds: Math.round((this.now() - startedAt) / SECOND), count });
       this.shell.interrupt();
       await this.advanceBy(timeout, isDone);
       // A script may trap the first interrupt, but not the second.
@@ -183,14 +190,17 @@ export class Terminal {
     this.#flushJobOutput();
   }
 
-  /** Advances by up to `timeout`. If more commands are queued, long sleeps do not count toward it, up to {@link MAX_SLEEP}. */
+  /** Advances by up to `timeout`. If more commands follow, long sleeps do not count toward it, up to {@link MAX_SLEEP}. */
   async #passAwake(timeout: number, isDone: () => boolean): Promise<void> {
     const end = this.now() + MAX_SLEEP;
     for (let left = timeout; left > 0 && this.now() < end && !isDone() && !this.#wantsMore(); ) {
       const { running, queue } = this.#state();
       const waiting = running?.waiting;
       const startedAt = this.now();
-      const isAsleep = queue.length > 0 && waiting?.for === 'sleep' && waiting.until - waiting.since > MIN_SLEEP;
+      const isAsleep =
+        (queue.length > 0 || continuesAfterSleep(running?.line ?? '')) &&
+        waiting?.for === 'sleep' &&
+        waiting.until - waiting.since > MIN_SLEEP;
       const duration = isAsleep ? waiting.until - startedAt + 1 : left;
       await this.advanceBy(duration, () => isDone() || this.#state().running?.waiting !== waiting);
       if (!isAsleep) left -= this.now() - startedAt;

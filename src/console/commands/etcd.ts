@@ -1,16 +1,26 @@
 /** `etcd [flags]`: starts a single member with etcd 3.6's defaults (etcd-io/etcd:server/embed/config.go), on a page that can replace its cluster. */
 import { fail, ok, type Result, utf8Encode } from '../../base/index.ts';
+import { DB_FILE, readRestoredDirectory, WAL_NAME } from '../../view/index.ts';
 import { ETCDCTL_VERSION } from '../parse/help.ts';
-import { emitHint, type MemberUrls, type Program, print, printError } from '../program/effects.ts';
+import { hintForProgram } from '../parse/hostPrograms.ts';
+import { serverFlag, startedMembersOf, startFlagOf, unreadServerVariables, withServerVariables } from '../parse/serverFlags.ts';
+import { emitHint, type MemberStart, type MemberUrls, type Program, print, printError, type Steps } from '../program/effects.ts';
 import type { Hint } from '../program/hints.ts';
 import { EXIT } from './commandHelpers.ts';
+import { hintForIgnored } from './ignoredFlags.ts';
 
 /** The member id is a hash of this URL and the cluster token. */
 const DEFAULT_PEER_URL = 'http://localhost:2380';
 const DEFAULT_CLIENT_URL = 'http://localhost:2379';
 
-/** The name and the data directory have no effect: the page names its members, and simulates their disks. */
+/** The page names its members and simulates their disks, so the last two only locate a restored snapshot. */
 const FLAGS = ['listen-client-urls', 'advertise-client-urls', 'name', 'data-dir'];
+
+/** The flags of etcd that are also cluster settings. */
+export const SETTING_FLAGS: readonly string[] = [
+  ...['pre-vote', 'heartbeat-interval', 'election-timeout'],
+  ...['snapshot-count', 'snapshot-catchup-entries', 'quota-backend-bytes'],
+];
 
 /** Every member serves its clients at this port, without TLS. */
 const CLIENT_URL = /^http:\/\/(?:[\w.-]{1,100}|\[[\da-f:]{1,40}\]):2379$/;
@@ -21,20 +31,51 @@ interface FlagError {
   readonly hint?: Hint;
 }
 
-export function* etcd(args: readonly string[]): Program {
+export function* etcd(typed: readonly string[], env: Readonly<Record<string, string>>): Program {
+  const args = withServerVariables(typed, env);
   if (args.some((arg) => /^--?version$/.test(arg))) {
     yield* print(`etcd Version: ${ETCDCTL_VERSION}\n`);
     return EXIT.success;
   }
+  const name = serverFlag(args, 'name');
+  const dataDir = serverFlag(args, 'data-dir') || `${name || 'default'}.etcd`;
+  const restored = yield* openDataDirectory(dataDir);
+  if (restored === 'invalid') return yield* report({ message: 'failed to open database: invalid database' });
+  if (startsClusterMember(args, restored !== undefined))
+    return yield* report({
+      message: 'etcd: starting a member of a cluster is not supported here',
+      hint: hintForProgram(['etcd', ...args]),
+    });
   const flags = parseFlags(args);
   const urls = flags.ok ? urlsOf(flags.value) : flags;
-  if (!urls.ok) {
-    yield* printError(utf8Encode(`${urls.error.message}\n`));
-    yield* emitHint(urls.error.hint);
-    return EXIT.error;
-  }
-  yield { type: 'startMember', urls: urls.value };
+  if (!urls.ok) return yield* report(urls.error);
+  const unused = ['name', ...(restored === undefined ? ['data-dir'] : [])].filter((flag) => serverFlag(args, flag) !== '');
+  const hint = hintForIgnored([...unused.map((flag) => `--${flag}`), ...unreadServerVariables(env)]);
+  yield { type: 'startMember', urls: urls.value, restored, hint };
   return EXIT.success;
+}
+
+function* openDataDirectory(path: string): Steps<MemberStart['restored'] | 'invalid'> {
+  const [dbPath, walPath] = [`${path}/${DB_FILE}`, `${path}/member/wal/${WAL_NAME}`];
+  const db = yield { type: 'openSnapshot', path: dbPath };
+  const found = db.type === 'snapshot' ? db.found : undefined;
+  if (typeof found !== 'object') return found;
+  const wal = yield { type: 'readFile', path: walPath };
+  const files = new Map([[dbPath, found.data]]).set(walPath, (wal.type === 'file' && wal.data) || '');
+  return { ...found, bump: readRestoredDirectory(files, path)?.bump ?? '0' };
+}
+
+/** Whether the line is meant for a member of the cluster on the page, which it then must not replace. */
+function startsClusterMember(args: readonly string[], isRestored: boolean): boolean {
+  const hasPeers = serverFlag(args, 'initial-cluster').includes(',') && startedMembersOf(args).length > 0;
+  const isOurs = /^n[2-9]$/.test(serverFlag(args, 'name')) || /\bn\d\.etcd\b/.test(serverFlag(args, 'data-dir'));
+  return startFlagOf(args) !== '' || hasPeers || (isOurs && !isRestored);
+}
+
+function* report({ message, hint }: FlagError): Program {
+  yield* printError(utf8Encode(`${message}\n`));
+  yield* emitHint(hint);
+  return EXIT.error;
 }
 
 /** Go's syntax: one or two dashes, and the value after `=` or in the next word. */
@@ -64,6 +105,8 @@ function urlsOf(flags: ReadonlyMap<string, string>): Result<MemberUrls, FlagErro
 function unsupported(what: string): Result<never, FlagError> {
   return fail({
     message: `etcd: ${what} is not supported here`,
-    hint: { code: what === '--force-new-cluster' ? 'forceNewCluster' : 'singleMember' },
+    hint: SETTING_FLAGS.includes(what.slice(2))
+      ? { code: 'clusterSetting', flag: what }
+      : { code: what === '--initial-cluster' ? 'clusterSize' : 'singleMember' },
   });
 }

@@ -8,6 +8,7 @@ import { API_VERSION, ETCDCTL_VERSION } from '../parse/help.ts';
 import { renderTable } from '../print/printTable.ts';
 import { type ExitCode, emitHint, type OpenedSnapshot, type Program, print, printError, type Steps } from '../program/effects.ts';
 import { type CommandOptions, EXIT, exitWithError, timestamp } from './commandHelpers.ts';
+import { hintForSnapshotFlags } from './ignoredFlags.ts';
 import { checkPeerUrls } from './restoreFlags.ts';
 
 const WRITE_OUT = text('write-out', 'simple', 'w');
@@ -74,6 +75,7 @@ export function* etcdutl(args: readonly Bytes[], options: CommandOptions): Progr
     return yield* exitWithError(EXIT.error, text);
   }
   const shouldRun = !boolFlag(flags.value, HELP_FLAG);
+  if (shouldRun) yield* emitHint(hintForSnapshotFlags(flags.value));
   if (shouldRun && command === 'status') return yield* status(files, flags.value);
   if (shouldRun && command === 'restore') return yield* restore(files, flags.value, options);
   yield* print(USAGE);

@@ -8,6 +8,9 @@ export const METRICS_TYPE: HttpHeader = ['Content-Type', 'text/plain; version=0.
 
 type Labels = HistogramSample['labels'];
 
+/** These operations take no virtual time, so only their count is published. */
+const UNTIMED = /^etcd_(?:disk_backend_commit|mvcc_hash|mvcc_hash_rev|server_apply|server_range)_duration_seconds$/;
+
 /** Renders samples sorted by name and labels, with HELP and TYPE lines before each metric. */
 export function renderMetrics({
   metrics,
@@ -29,6 +32,7 @@ export function renderMetrics({
     if (name !== last) {
       const { type, help } = describeMetric(name);
       out += `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n`;
+      if (UNTIMED.test(name)) out += `# ${name} has only a count: its durations are not simulated.\n`;
     }
     last = name;
     out += text;
@@ -38,6 +42,7 @@ export function renderMetrics({
 
 function histogramLines({ name, labels, buckets, count, sum }: HistogramSample): string {
   const bucket = (bound: string, value: number) => line(`${name}_bucket`, [...labels, ['le', bound]], value);
+  if (UNTIMED.test(name)) return bucket('+Inf', count) + line(`${name}_count`, labels, count);
   const lines = buckets.map(([bound, value]) => bucket(formatFloat(bound), value));
   return [...lines, bucket('+Inf', count), line(`${name}_sum`, labels, sum), line(`${name}_count`, labels, count)].join('');
 }

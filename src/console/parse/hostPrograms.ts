@@ -1,23 +1,30 @@
 /** Recognizes programs and files that exist only on a real host, and builds hints that point to the page's equivalent. */
 
 import type { Hint, HostFeature } from '../program/hints.ts';
+import { faultLinesOf, MANAGERS } from './hostFaults.ts';
 import { replacementCommand } from './legacyCommands.ts';
-import { isEtcdctl } from './normalizeInvocation.ts';
+import { membersIn } from './memberNames.ts';
+import { canonicalProgramName, isEtcdctl, stripWrappers } from './normalizeInvocation.ts';
+import { type RemoteCommand, remoteCommandOf } from './remoteCommand.ts';
+import { withServerVariables } from './serverFlags.ts';
 import { hintForCommand } from './suggestCommands.ts';
 import { quoteWord } from './tokenize.ts';
 
 const PROGRAMS_BY_FEATURE: Readonly<Record<HostFeature, string>> = {
   start:
-    'etcd goreman docker docker-compose podman nerdctl kubectl helm systemctl service nohup supervisorctl minikube kind kubeadm',
+    'etcd goreman docker docker-compose podman podman-compose nerdctl crictl kubectl oc helm systemctl service nohup supervisorctl minikube kind kubeadm',
   install: 'wget tar unzip apt apt-get yum dnf brew apk pacman dpkg rpm pip git go npm useradd groupadd chown install',
   log: 'less more journalctl dmesg',
   options: 'vi vim nano emacs',
-  stop: 'kill pkill killall reboot poweroff',
+  stop: 'kill pkill killall reboot poweroff halt',
   shutdown: 'shutdown',
-  network:
-    'iptables nft tc ip ifconfig ping telnet nc ncat netcat ss netstat lsof nslookup dig traceroute tcpdump ssh scp ufw firewall-cmd',
-  processes: 'ps top htop pgrep pidof free',
-  size: 'df',
+  network: 'iptables nft tc ufw firewall-cmd',
+  reachability:
+    'ip ifconfig ping ping6 fping telnet nc ncat netcat socat nmap ss netstat lsof nslookup dig host traceroute tracepath mtr tcpdump tshark iperf iperf3 iftop nload nethogs ethtool arp route conntrack iptables-save',
+  host: 'ssh scp sftp rsync ansible uptime vmstat mpstat pidstat sar dstat nmon strace perf sysctl lscpu hostnamectl timedatectl chronyc ntpq ntpdate ntpstat',
+  disk: 'iostat iotop ioping fio smartctl hdparm nvme blktrace lsblk blkid mount findmnt fsck',
+  processes: 'ps pstree top htop atop btop glances pgrep pidof free',
+  size: 'df ncdu',
   load: 'benchmark ab hey wrk',
 };
 
@@ -27,10 +34,12 @@ const PROGRAMS: ReadonlyMap<string, HostFeature> = new Map(
   ), // Object.entries widens the keys
 );
 
-/** Process and container managers, whose subcommand decides the hint. */
-const MANAGERS = /^(?:systemctl|service|supervisorctl|docker|docker-compose|podman|nerdctl|kubectl)$/;
-const STOP_SUBCOMMANDS = /^(?:kill|rm|pause|down|delete|scale)$/;
-const STATUS_SUBCOMMANDS = /^(?:status|logs?|describe)$/;
+/** Subcommands of a process or container manager that only report. */
+const REPORTS: readonly (readonly [RegExp, HostFeature])[] = [
+  [/^(?:status|logs?|describe)$/, 'log'],
+  [/^(?:ps|ls|get|list|list-units|is-active|stats|top)$/, 'processes'],
+  [/^(?:cat|show|inspect|edit)$/, 'options'],
+];
 
 /** Paths of typical files on an etcd host. */
 const FILES: readonly (readonly [RegExp, HostFeature])[] = [
@@ -59,33 +68,55 @@ export function formatMissingProgram([name = '', ...args]: readonly string[]): s
   return `bash: ${name}: ${name.includes('/') ? 'No such file or directory' : 'command not found'}\n`;
 }
 
-/** Returns the hint for a host program, given all words of the command. */
-export function hintForProgram([name = '', ...args]: readonly string[]): Hint {
+/** Returns the hint for a host program, given all words of the command. @param host the member whose host it was to run on */
+export function hintForProgram(words: readonly string[], host?: number): Hint {
+  const [name = '', ...args] = withoutPrefixes(words);
   const base = baseName(name);
-  if (args.some((arg) => /^--?force-new-cluster(?:=true)?$/.test(arg))) return { code: 'forceNewCluster' };
-  // `ssh HOST etcdctl …` works here without the wrapper.
-  const at = args.findIndex(isEtcdctl);
-  if (at >= 0) return { code: 'without', name: base, command: ['etcdctl', ...args.slice(at + 1).map(quoteWord)].join(' ') };
-  // `kubectl exec -it etcd-0 -- sh`: the user's next step would be to run etcdctl.
-  if (MANAGERS.test(base) && args.includes('exec')) return { code: 'without', name: base, command: 'etcdctl' };
-  if (base === 'goreman' && args.includes('run')) return hintForGoreman(base, args.slice(args.indexOf('run') + 1));
-  if (MANAGERS.test(base)) {
-    if (args.some((arg) => STATUS_SUBCOMMANDS.test(arg))) return { code: 'notHere', name, shownBy: 'log' };
-    if (args.includes('stop') || args.includes('restart')) return { code: 'notHere', name, shownBy: 'shutdown' };
-    if (args.includes('unpause') || (args.includes('start') && args.some((arg) => /\d$/.test(arg))))
-      return { code: 'notHere', name, shownBy: 'stop' };
-    if (args.some((arg) => STOP_SUBCOMMANDS.test(arg))) return { code: 'notHere', name, shownBy: 'stop' };
-  }
-  return hintForCommand([name, ...args]) ?? { code: 'notHere', name, shownBy: PROGRAMS.get(base) };
+  const remote = remoteCommandOf(base, args);
+  if (remote !== undefined) return hintForRemote(base, remote);
+  const lines = faultLinesOf(base, args, host);
+  if (lines.length > 0) return { code: 'faultInstead', name: base, lines };
+  const at = words.findIndex(isEtcdctl);
+  if (at > 0) return { code: 'without', name: baseName(words[0] ?? ''), command: directCommand(words.slice(at), host) };
+  const member = host ?? membersIn(args, base)[0];
+  return hintForCommand([name, ...args]) ?? { code: 'notHere', name, shownBy: featureOf(base, args), member };
 }
 
-/** `goreman run ACTION PROCESS…`. etcd's Procfile names the members etcd1, etcd2, …. */
-function hintForGoreman(name: string, [action = '', ...processes]: readonly string[]): Hint {
-  if (action === 'status' || action === 'list') return { code: 'notHere', name, shownBy: 'processes' };
-  const [, member] = /^etcd([1-9])$/.exec(processes.join(' ')) ?? [];
-  if (member === undefined || !/^(?:stop|start|restart)$/.test(action)) return { code: 'notHere', name, shownBy: 'stop' };
-  // etcd's guide uses `restart` for the member that it has just stopped.
-  return { code: 'without', name, command: `fault ${action === 'stop' ? 'stop' : 'start'} ${member}` };
+/** Skips sudo, nohup, env and assignments. Those of etcd become its flags. */
+function withoutPrefixes(typed: readonly string[]): readonly string[] {
+  const start = typed.findIndex((word) => !/^(?:nohup$|env$|\w+=)/.test(word));
+  const { words } = stripWrappers({ assignments: [], words: typed.slice(Math.max(0, start)) });
+  const [name = '', ...args] = words;
+  if (name === 'nohup' && start >= 0) return withoutPrefixes(words);
+  const env = Object.fromEntries(typed.map((word) => word.split(/=(.*)/s, 2)));
+  return baseName(name) === 'etcd' ? [name, ...withServerVariables(args, env)] : words;
+}
+
+function featureOf(program: string, args: readonly string[]): HostFeature | undefined {
+  if (program === 'goreman' && args.includes('status')) return 'processes';
+  const table = MANAGERS.test(program) ? REPORTS : [];
+  return table.find(([pattern]) => args.some((arg) => pattern.test(arg)))?.[1] ?? PROGRAMS.get(program);
+}
+
+/** `ssh HOST …` and `docker exec NAME …` get the hint of their commands, for that member. */
+function hintForRemote(name: string, { member, commands }: RemoteCommand): Hint {
+  const hints = commands.map((words) => hintForProgram(words, member));
+  const lines = hints.flatMap((hint) => (hint.code === 'faultInstead' ? hint.lines : []));
+  if (lines.length > 0) return { code: 'faultInstead', name, lines };
+  const direct = commands.map(withoutPrefixes).find(([program = '']) => /^(?:etcd[cu]tl|curl)$/.test(program));
+  if (direct !== undefined) return { code: 'without', name, command: directCommand(direct, member) };
+  const [hint] = hints;
+  if (hint?.code === 'notHere' && hint.shownBy !== undefined) return hint;
+  const [, shownBy = 'host'] = FILES.find(([pattern]) => commands.flat().some((word) => pattern.test(word))) ?? [];
+  return { code: 'notHere', name, shownBy, member };
+}
+
+/** The line that asks the member from this console, as the command would on the member's host. */
+function directCommand([name = '', ...args]: readonly string[], member: number | undefined): string {
+  const quoted = args.map(quoteWord);
+  const needsEndpoint = member !== undefined && isEtcdctl(name) && !args.some((arg) => arg.startsWith('--endpoints'));
+  const line = [canonicalProgramName(name), ...(needsEndpoint ? [`--endpoints=n${member}:2379`] : []), ...quoted].join(' ');
+  return member === undefined ? line : line.replace(/(?:localhost|127\.0\.0\.1)(?=:2379)/g, `n${member}`);
 }
 
 /**
@@ -97,6 +128,9 @@ export function hintForFailedProgram(
   args: readonly string[],
   { stdout, stderr, exitCode }: { readonly stdout: string; readonly stderr: string; readonly exitCode: number },
 ): Hint | undefined {
+  // `rm -rf /var/lib/etcd` succeeds, although no member has its data there.
+  const lines = args.some((arg) => /^\/(?:var|etc)\//.test(arg)) ? faultLinesOf(name, args) : [];
+  if (lines.length > 0 && (name === 'rm' || exitCode !== 0)) return { code: 'faultInstead', name, lines };
   const isEmptyList = name === 'ls' && exitCode === 0 && stdout === '';
   // The shell's root exists, but `ls /` is how the v2 etcdctl listed keys.
   const isRootList = name === 'ls' && args.includes('/');

@@ -1,4 +1,6 @@
 /** Normalizes invocations of etcdctl and etcdutl: by path, through sudo, with variable assignments, or inside a container. */
+import { serverArgumentsOf } from './etcdRelease.ts';
+import { membersIn } from './memberNames.ts';
 import type { TokenizedLine } from './tokenize.ts';
 
 /** Options of sudo that take a value. */
@@ -43,6 +45,10 @@ export function locateCommand(words: readonly string[]): { readonly first: numbe
     while (words[first]?.startsWith('-')) first += SUDO_VALUES.test(words[first] ?? '') ? 2 : 1;
     while (ASSIGNMENT.test(words[first] ?? '')) first++;
   }
+  if (words[first] === 'env') {
+    const at = words.findIndex((word, place) => place > first && !ASSIGNMENT.test(word));
+    if (at > 0 && serverArgumentsOf(words.slice(at)) !== undefined) first = at;
+  }
   if (CONTAINER_TOOLS.test(words[first] ?? '')) {
     const subcommandIndex = words.findIndex((word, at) => at > first && RUN_SUBCOMMANDS.test(word));
     const commandIndex = words.findIndex((word, at) => at > subcommandIndex && isWrappedCommand(word, words[at + 1]));
@@ -51,6 +57,13 @@ export function locateCommand(words: readonly string[]): { readonly first: numbe
   let assignmentCount = 0;
   while (assignmentCount < first && ASSIGNMENT.test(words[first - assignmentCount - 1] ?? '')) assignmentCount++;
   return { first, assignmentCount };
+}
+
+/** The member whose container {@link locateCommand} skips; 0 if its name has no member's number, undefined without a container. */
+export function skippedContainerOf(words: readonly string[]): number | undefined {
+  const skipped = words.slice(0, locateCommand(words).first).filter((word) => !word.includes('='));
+  const tool = skipped.find((word) => CONTAINER_TOOLS.test(word));
+  return tool === undefined ? undefined : (membersIn(skipped, tool).at(-1) ?? 0);
 }
 
 function isWrappedCommand(word: string, next = ''): boolean {

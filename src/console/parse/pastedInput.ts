@@ -24,6 +24,8 @@ const NO_INPUT: PastedInput = { count: 0, lines: [], isSecret: false, isDistingu
 
 /** The prompt that `txn -i` prints before each block. */
 const HEADING = /^(?:compares|(?:success|failure) requests \([^)]*\)):\s*$/;
+const COMPARISON = /^\s*\w+\s*[(（]\s*[^\s)]/;
+const OPERATION = /^\s*(?:put|get|del|delete)\s/;
 
 /** @param line a complete command @param linesBelow returns the lines pasted after it */
 export function pastedInputOf(line: string, linesBelow: () => readonly string[]): PastedInput {
@@ -35,7 +37,7 @@ export function pastedInputOf(line: string, linesBelow: () => readonly string[])
   const login = user !== '' && !user.includes(':') && textFlag(flags, GLOBAL.password) === '' ? 1 : 0;
   switch (name) {
     case 'txn':
-      return args.length === 0 ? readBlocks(linesBelow()) : NO_INPUT;
+      return args.length === 0 ? readBlocks(linesBelow(), /\betcdctl\b/.test(line)) : NO_INPUT;
     case 'put':
       return args.length === 1 && !boolFlag(flags, PUT.ignoreValue) ? upToCommand(linesBelow()) : readPasswords(linesBelow, login);
     case 'watch':
@@ -55,7 +57,7 @@ export function pastedInputOf(line: string, linesBelow: () => readonly string[])
 }
 
 /** Reads up to the third empty line. Headings mean that the text was copied from a terminal; empty lines may precede the first. */
-function readBlocks(below: readonly string[]): PastedInput {
+function readBlocks(below: readonly string[], namesEtcdctl: boolean): PastedInput {
   const heading = below.findIndex((line) => HEADING.test(line));
   const hasHeadings = heading >= 0 && below.slice(0, heading).every((line) => line.trim() === '');
   const lines: string[] = [];
@@ -66,7 +68,23 @@ function readBlocks(below: readonly string[]): PastedInput {
     lines.push(line);
     if (line.trim() === '') blocks++;
   }
-  return { count, lines, isSecret: false, isDistinguishable: true };
+  const surplus = surplusLines(lines, below.slice(count), namesEtcdctl);
+  return { count: count + surplus.length, lines: [...lines, ...surplus], isSecret: false, isDistinguishable: true };
+}
+
+/**
+ * The lines that extra empty lines have pushed out of the three blocks. They must not run as commands, which they could here,
+ * where `etcdctl` is optional.
+ */
+function surplusLines(read: readonly string[], rest: readonly string[], namesEtcdctl: boolean): readonly string[] {
+  const isEmpty = (line: string) => line.trim() === '';
+  const end = rest.findIndex((line) => !isEmpty(line) && ![COMPARISON, OPERATION, HEADING].some((form) => form.test(line)));
+  const candidates = end < 0 ? rest : rest.slice(0, end);
+  const isShifted = [...read.slice(read.findIndex(isEmpty)), ...candidates].some((line) => COMPARISON.test(line));
+  if (isShifted) return candidates;
+  // A paste that spells out `etcdctl` would do so for a later command too.
+  const blocks = candidates.slice(0, candidates.findLastIndex(isEmpty) + 1);
+  return namesEtcdctl && blocks.some((line) => /^\s*(?:put|del)\s/.test(line)) ? blocks : [];
 }
 
 function readAll(lines: readonly string[]): PastedInput {

@@ -11,7 +11,7 @@ import {
   unreachableVoters,
   writeOutcomeOf,
 } from '../../view/index.ts';
-import { endpointOf, memberAt } from './endpointAddress.ts';
+import { endpointOf, isUnsimulatedPort, memberAt } from './endpointAddress.ts';
 import type { Failure, Hint } from './hints.ts';
 
 /** The model answers for reads and writes. These requests can fail for reasons of their own, so they get no advice. */
@@ -21,6 +21,7 @@ const UNMODELLED_REQUESTS = /^(?:member(?!List)|moveLeader)/;
 export function diagnoseHint(frame: Frame, hint: Hint, ownEndpoint: string | undefined, client = 0): Hint {
   const names = frame.members.map(({ name }) => name);
   const endpoints = ('endpoints' in hint && hint.endpoints) || [];
+  if (endpoints.length > 0 && endpoints.every(isUnsimulatedPort)) return { code: 'peerPort' };
   const tried = endpoints.flatMap((endpoint) => frame.members[memberAt(endpoint, names, ownEndpoint) - 1] ?? []);
   const call = frame.calls.findLast((each) => each.client === client && each.kind !== 'watch') ?? frame.failedCalls?.[client];
   const failure = (request: string, failedCall: CallFrame | undefined): Failure => {

@@ -142,7 +142,15 @@ export type Effect =
   /** Offers the user a new cluster restored from a snapshot file. `bump` is the value of `--bump-revision`. */
   | ({ readonly type: 'offerRestore'; readonly path: string } & RestoreFlags)
   /** Replaces the cluster with a single new member. */
-  | { readonly type: 'startMember'; readonly urls: MemberUrls };
+  | ({ readonly type: 'startMember' } & MemberStart);
+
+export interface MemberStart {
+  readonly urls: MemberUrls;
+  /** The snapshot that was restored to its data directory, and the `--bump-revision` of that restore. */
+  readonly restored: (OpenedSnapshot & Pick<RestoreFlags, 'bump'>) | undefined;
+  /** For the console of the new run. */
+  readonly hint: Hint | undefined;
+}
 
 export type MemberUrls = Pick<MemberInfo, 'peerUrls' | 'clientUrls'>;
 

@@ -40,7 +40,7 @@ export type Hint =
   | { readonly code: 'missingValue'; readonly instead: string }
   /** `txn` waits for its three blocks on standard input. */
   | { readonly code: 'txnInput' }
-  /** `etcd --force-new-cluster`, which is a fault here. */
+  /** `etcd --force-new-cluster`. Only stored sessions have it; see `faultInstead`. */
   | { readonly code: 'forceNewCluster' }
   /** A value that begins with a dash was parsed as flags; it needs `--` before it. */
   | { readonly code: 'dashValue'; readonly command: string; readonly typed: string }
@@ -73,7 +73,28 @@ export type Hint =
   /** The line was pasted as input for a command that exited before reading it. */
   | { readonly code: 'unread' }
   /** A program that exists only on a real host. `shownBy` names the equivalent feature of the page. */
-  | { readonly code: 'notHere'; readonly name: string; readonly shownBy: HostFeature | undefined }
+  | {
+      readonly code: 'notHere';
+      readonly name: string;
+      readonly shownBy: HostFeature | undefined;
+      readonly member?: number | undefined;
+    }
+  /** A command for a member's host. `lines` are the faults that do the same, with `N` if it names no member. */
+  | { readonly code: 'faultInstead'; readonly name: string; readonly lines: readonly string[] }
+  /** The same, in a challenge that does not allow those faults. */
+  | { readonly code: 'faultForbidden' }
+  /** `docker exec NAME` was skipped. `member` is 0 if the name has no member's number. */
+  | { readonly code: 'ignoredContainer'; readonly member: number }
+  /** Flags or variables that are accepted, but not simulated. */
+  | { readonly code: 'ignoredFlags'; readonly names: readonly string[] }
+  /** ETCDCTL_COMMAND_TIMEOUT, which the real etcdctl ignores too. */
+  | { readonly code: 'timeoutVariable' }
+  /** A request to a member's peer port or metrics port. */
+  | { readonly code: 'peerPort' }
+  /** `etcd --initial-cluster`, for a new cluster. */
+  | { readonly code: 'clusterSize' }
+  /** `etcd` got a flag that is a cluster setting here. */
+  | { readonly code: 'clusterSetting'; readonly flag: string }
   /** An etcd release was downloaded or unpacked, which creates only empty files. */
   | { readonly code: 'builtIn' }
   /** `etcd` got a flag or an address that its single simulated member does not support. */
@@ -194,7 +215,20 @@ export interface Failure {
 }
 
 /** The feature of the page that replaces a program or file of a real host. */
-export type HostFeature = 'start' | 'install' | 'log' | 'options' | 'stop' | 'shutdown' | 'network' | 'processes' | 'size' | 'load';
+export type HostFeature =
+  | 'start'
+  | 'install'
+  | 'log'
+  | 'options'
+  | 'stop'
+  | 'shutdown'
+  | 'network'
+  | 'processes'
+  | 'size'
+  | 'load'
+  | 'reachability'
+  | 'host'
+  | 'disk';
 
 /** The requested keys, in terms of the command line. */
 export type RequestedRange =
@@ -205,6 +239,13 @@ export type RequestedRange =
   | { readonly is: 'range'; readonly key: string; readonly end: string }
   /** A range that ends before it begins. */
   | { readonly is: 'backwards'; readonly key: string; readonly end: string };
+
+/** Where a hint is shown only once: a variable affects every command, and a loop repeats a flag. */
+export function repetitionScopeOf(hint: Hint): 'session' | 'command' | undefined {
+  if (hint.code === 'ignoredFlags') return hint.names.some((name) => name.startsWith('-')) ? 'command' : 'session';
+  if (hint.code === 'ignoredContainer' || hint.code === 'peerPort') return 'command';
+  return hint.code === 'uncheckedTls' || hint.code === 'timeoutVariable' ? 'session' : undefined;
+}
 
 /** Errors whose cause `diagnoseHint` can find. */
 const DIAGNOSABLE_ERRORS: ReadonlySet<ApiErrorCode> = new Set<ApiErrorCode>([

@@ -174,7 +174,7 @@ class Runner implements RunningProgram {
         this.advance({ type: 'done' });
         return;
       case 'startMember':
-        this.#io.startMember?.(effect.urls);
+        this.#io.startMember?.(effect);
         this.advance({ type: 'done' });
         return;
       case 'now':

@@ -1,7 +1,7 @@
 /** The interface between a running program and its caller: output callbacks, wait states, standard input and exit status. */
 import type { Bytes } from '../../base/index.ts';
 import type { SnapshotStatus, UnaryRequest } from '../../engine/server/api/index.ts';
-import type { ExitCode, FaultResult, MemberUrls, RestoreFlags } from './effects.ts';
+import type { ExitCode, FaultResult, MemberStart, RestoreFlags } from './effects.ts';
 import type { Hint } from './hints.ts';
 
 /** How a program ended. */
@@ -50,7 +50,7 @@ export interface ProgramIo {
   /** Offers the user a new cluster restored from a snapshot file. @param name the last segment of its path */
   offerRestore?(name: string, file: Bytes, flags: RestoreFlags): void;
   /** Replaces the cluster with a single new member. If omitted, there is no `etcd` command. */
-  startMember?(urls: MemberUrls): void;
+  startMember?(start: MemberStart): void;
   /** Loads the function that carries out `fault LINE`. If omitted, the cluster accepts no faults. */
   loadFaults?(): Promise<(line: string) => FaultResult>;
   /** Reports the client ID of each call and stream when it starts. */

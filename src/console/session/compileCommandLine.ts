@@ -31,6 +31,7 @@ import { etcdutl } from '../commands/etcdutl.ts';
 import { fault } from '../commands/fault.ts';
 import { get } from '../commands/get.ts';
 import { hintForIgnoredArguments } from '../commands/ignoredArguments.ts';
+import { hintForClientFlags } from '../commands/ignoredFlags.ts';
 import { leaseGrant, leaseKeepAlive, leaseList, leaseRevoke, leaseTimeToLive } from '../commands/lease.ts';
 import { elect, lock } from '../commands/lock.ts';
 import { alarmDisarm, alarmList, defrag, moveLeader, snapshotSave } from '../commands/maintenance.ts';
@@ -48,7 +49,8 @@ import { goBackquote, goQuote } from '../parse/goText.ts';
 import { API_VERSION, ETCDCTL_VERSION, fallbackHelpTexts, renderHelp } from '../parse/help.ts';
 import { formatMissingProgram, hintForProgram, isHostProgram } from '../parse/hostPrograms.ts';
 import { replacementCommand, replacementFlag, toEtcdutlCommand } from '../parse/legacyCommands.ts';
-import { stripWrappers } from '../parse/normalizeInvocation.ts';
+import { skippedContainerOf, stripWrappers } from '../parse/normalizeInvocation.ts';
+import { withServerVariables } from '../parse/serverFlags.ts';
 import { hintForCommand, hintForFlag, hintForSubcommand, suggestName, withFlags } from '../parse/suggestCommands.ts';
 import { tokenize } from '../parse/tokenize.ts';
 import { changeVariables } from '../parse/variables.ts';
@@ -132,15 +134,25 @@ export function compileLine(line: string, options: CommandOptions, status: ExitC
   if (words.length === 0) return { program: emptyProgram(), env };
   const changed = changeVariables(words, env);
   if (changed !== undefined) return { program: emptyProgram(), env: changed };
-  return { program: programOf(words, { ...options, env }), env: options.env };
+  const program = programOf(words, { ...options, env });
+  const member = skippedContainerOf(tokens.value.words);
+  return { program: member === undefined ? program : afterHint({ code: 'ignoredContainer', member }, program), env: options.env };
+}
+
+function* afterHint(hint: Hint, program: Program): Program {
+  yield* emitHint(hint);
+  return yield* program;
 }
 
 /** Returns the program for a list of words. The leading `etcdctl` is optional. */
 export function programOf(words: readonly string[], options: CommandOptions): Program {
   const [name = ''] = words;
   const { encode = utf8Encode } = options;
-  const serverArguments = options.canStartMember === true ? serverArgumentsOf(words) : undefined;
-  if (serverArguments !== undefined) return etcd(serverArguments);
+  const serverArguments = serverArgumentsOf(words);
+  if (serverArguments !== undefined)
+    return options.canStartMember === true
+      ? etcd(serverArguments, options.env)
+      : reportMissingProgram([name === 'nohup' ? 'etcd' : name, ...withServerVariables(serverArguments, options.env)]);
   if (isHostProgram(name)) return reportMissingProgram(words);
   if (name === 'help' && words.length === 1 && options.offersGuidance) return basicHelp();
   if (name === 'etcdutl') return etcdutl(words.slice(1).map(encode), options);
@@ -206,6 +218,8 @@ export function* etcdctl(args: readonly string[], options: CommandOptions): Prog
   };
   const command = COMMANDS.get(name);
   assert(command !== undefined, 'every command of the table is there', { name });
+  yield* emitHint(hintForClientFlags(flags.value, options.env));
+  if (options.env.ETCDCTL_COMMAND_TIMEOUT) yield* emitHint({ code: 'timeoutVariable' });
   const exit = yield* command(context);
   if (exit === EXIT.success) yield* emitHint(hintForIgnoredArguments(name, flags.value));
   return exit;

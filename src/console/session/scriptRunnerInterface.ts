@@ -10,7 +10,11 @@ import type { ProgramIo, RunningProgram, SessionFileSystem } from '../program/pr
 import type { SyntaxVerdict } from './splitInput.ts';
 
 export interface Scripts extends SessionFileSystem {
-  /** @param now returns the wall-clock time (µs since 1970) that corresponds to the virtual time */
+  /**
+   * Called before each command, because forks share their clock.
+   *
+   * @param now returns the wall-clock time (µs since 1970) that corresponds to the virtual time
+   */
   startClock(now: () => number): void;
   /** Whether a first word belongs to the shell: a keyword, a program, or a function defined earlier. */
   isShellCommand(name: string): boolean;
@@ -24,6 +28,8 @@ export interface Scripts extends SessionFileSystem {
   load(): Promise<ScriptShell>;
   /** Whether it holds files or functions, which are not part of the session's state and cannot be restored from it. */
   hasUserData(): boolean;
+  /** A shell for another run, with the same files, functions and working directory, and without jobs. */
+  fork(): Scripts;
   /** Reads a file; undefined if it does not exist. */
   read(path: string): Promise<Bytes | undefined>;
 }

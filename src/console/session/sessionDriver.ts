@@ -61,6 +61,8 @@ export interface ShellOptions extends Pick<CommandOptions, 'helpTexts' | 'timest
   readonly readSnapshot?: ProgramIo['readSnapshot'];
   readonly offerRestore?: ProgramIo['offerRestore'];
   readonly startMember?: ProgramIo['startMember'];
+  /** Asked for each command. Default: whenever `startMember` is given. */
+  readonly canStartMember?: () => boolean;
   readonly loadFaults?: ProgramIo['loadFaults'];
   /** Runs lines that need a shell. If omitted, such lines are rejected. */
   readonly scripts?: Scripts;
@@ -86,6 +88,7 @@ export function createShell(
     readSnapshot,
     offerRestore,
     startMember,
+    canStartMember = () => true,
     loadFaults,
     initialState,
     listen = () => {},
@@ -102,11 +105,11 @@ export function createShell(
   const target = pausable(client, (id) => dispatch({ type: 'started', id }));
   client.onPause?.((isPaused) => (isPaused ? target.pause() : target.resume()));
 
-  scripts?.startClock(() => {
+  const wallTime = (): number => {
     const now = target.now();
     const wallTimeMs = Date.parse(timestampOf?.(now) ?? '');
     return Number.isNaN(wallTimeMs) ? now : wallTimeMs * 1000 + (now % 1000);
-  });
+  };
 
   /** Commands to perform. They are drained in a loop, so a long paste does not grow the stack. */
   const pending: SessionCommand[] = [];
@@ -163,6 +166,7 @@ export function createShell(
   };
 
   const start = (command: number, entry: QueuedInput): void => {
+    scripts?.startClock(wallTime);
     // Ignore late output from a command that a `cut` removed; another command may be running by now.
     const isCurrent = () => state.running?.command === command;
     const report = (action: SessionAction): void => {
@@ -205,7 +209,7 @@ export function createShell(
       timestampOf,
       hintForAdded,
       completesRestore: offerRestore !== undefined,
-      canStartMember: startMember !== undefined,
+      canStartMember: startMember !== undefined && canStartMember(),
     };
     const setEnv = (env: SessionState['env']): void => {
       if (env !== state.env && isCurrent()) dispatch({ type: 'setEnv', env });

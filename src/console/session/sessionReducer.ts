@@ -4,7 +4,7 @@
  */
 import { type Bytes, unreachable, utf8Decode, utf8Encode } from '../../base/index.ts';
 import { isCommandLine } from '../parse/classifyLine.ts';
-import type { Hint } from '../program/hints.ts';
+import { type Hint, repetitionScopeOf } from '../program/hints.ts';
 import type { ProgramExit, Waiting } from '../program/programIo.ts';
 import { type QueuedInput, splitLines } from './splitInput.ts';
 
@@ -237,9 +237,11 @@ export function wantsSecret(state: SessionState): boolean {
   return waiting?.for === 'input' && waiting.secret;
 }
 
-/** Whether this hint is shown only once per session and is already in the scrollback. */
-export function isRepeatedHint({ lines }: SessionState, { code }: Hint): boolean {
-  return code === 'uncheckedTls' && lines.some((line) => line.kind === 'hint' && line.hint.code === code);
+/** Whether this hint is shown only once, per session or per command, and is already in the scrollback. */
+export function isRepeatedHint({ lines, nextCommand }: SessionState, hint: Hint): boolean {
+  const scope = repetitionScopeOf(hint);
+  const isSame = (line: SessionLine) => line.kind === 'hint' && JSON.stringify(line.hint) === JSON.stringify(hint);
+  return scope !== undefined && lines.some((line) => (scope === 'session' || line.command === nextCommand - 1) && isSame(line));
 }
 
 function withoutCommands(state: SessionState): SessionStep {

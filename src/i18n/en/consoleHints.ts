@@ -58,18 +58,30 @@ export const consoleHints = {
   leftOut: (count: number) =>
     `The shell exited here, so the remaining ${count === 1 ? 'command' : `${count} commands`} did not run. You can keep using this console.`,
   interrupted: (seconds: number, count: number) =>
-    `It was interrupted with Ctrl-C after ${seconds < 120 ? `${seconds} seconds` : `${Math.round(seconds / 60)} minutes`} of virtual time, and the remaining ${count === 1 ? 'command' : `${count} commands`} did not run. Append & to run it in the background.`,
+    `It was interrupted with Ctrl-C after ${seconds < 120 ? `${seconds} seconds` : `${Math.round(seconds / 60)} minutes`} of virtual time${count === 0 ? '. --wait SECONDS gives it longer.' : `, and the remaining ${count === 1 ? 'command' : `${count} commands`} did not run. Append & to run it in the background.`}`,
   nothingRan: 'None of the pasted commands ran.',
   unread: 'The previous command exited before reading this line. To run it, prefix it with etcdctl.',
   builtIn: 'etcd 3.6.14 is built into etcdscope, so nothing is downloaded: these files are empty placeholders.',
   singleMember:
-    'Here etcd starts one member, and takes only --listen-client-urls and --advertise-client-urls, with http and port 2379. For other flags or more members, use the cluster settings.',
+    'Here etcd starts one member. It takes only --name, --data-dir, --listen-client-urls and --advertise-client-urls, with http and port 2379.',
+  clusterSize: 'Here etcd starts one member. For more members, use the cluster settings.',
+  clusterSetting: (flag: string) => `Set ${flag} in the cluster settings.`,
+  faultInstead: (lines: readonly RichText[], isStartLine: boolean, isUnnamed: boolean) =>
+    rich`${isStartLine ? 'Here a stopped member starts with its configured flags.' : 'Hosts and containers are not simulated.'} ${isUnnamed ? 'With the member’s number for N, enter' : 'Enter'}: ${joinRich(lines, ', then ')}`,
+  faultForbidden: 'Hosts and containers are not simulated, and the rules of this task do not allow that action.',
+  ignoredContainer: (member: number) =>
+    `Containers are not simulated: the name is ignored, and the command runs in this console. ${member === 0 ? 'etcdctl chooses its member with --endpoints.' : `etcdctl asks n${member} with --endpoints=n${member}:2379`}`,
+  ignoredFlags: (names: readonly string[]) =>
+    `${names.join(', ')} ${names.length === 1 ? 'is accepted, but its effect is' : 'are accepted, but their effects are'} not simulated.`,
+  timeoutVariable: 'ETCDCTL_COMMAND_TIMEOUT has no effect here. Use --command-timeout.',
+  peerPort:
+    'Peer ports (2380) and metrics ports (2381) are not simulated, so this says nothing about the member or its links. Use port 2379.',
   notHere: (name: string) =>
     `${name} is not available here. You can use etcdctl, etcdutl, curl and common tools such as grep, jq, sed and awk.`,
   /** Where the page shows the information that a program or file would provide on a real machine. */
   shownBy: {
     start: (log: string) => `The members are already running. Their flags are on the “Running:” line of the “${log}” panel.`,
-    install: () => 'There is nothing to install: the members are already running, and etcdctl, etcdutl and curl are available.',
+    install: () => 'There is nothing to install: etcd is built in, and etcdctl, etcdutl and curl are available.',
     log: (log: string) => `Each member’s log output is in the “${log}” panel.`,
     options: (log: string) => `A member’s flags are on the “Running:” line of the “${log}” panel.`,
     stop: () =>
@@ -78,6 +90,12 @@ export const consoleHints = {
       rich`To send a member SIGTERM, enter ${propose('fault shutdown 2')}, or click it in the cluster diagram and choose “Shut down”.`,
     network: () =>
       rich`Cut and heal links in the cluster diagram; a link’s menu (right-click, long press or M) adds latency. ${propose('endpoint health --cluster')} shows which members respond.`,
+    reachability: (log: string) =>
+      rich`Hosts are not simulated. ${propose('endpoint health --cluster')} shows which members respond, and the “${log}” panel which peers a member cannot reach.`,
+    host: (log: string, name: string) =>
+      rich`Hosts are not simulated. Inspect a member with ${propose(`endpoint status --endpoints=${name}:2379 -w table`)}, ${propose(`curl ${name}:2379/metrics`)} and the “${log}” panel.`,
+    disk: (_log: string, name: string) =>
+      rich`Hosts are not simulated. Each member reports its disk’s latency: ${propose(`curl -s ${name}:2379/metrics | grep wal_fsync`)}`,
     processes: () => rich`${propose('endpoint status --cluster -w table')} shows every member.`,
     size: () => rich`${propose('endpoint status --cluster -w table')} shows each member’s database size.`,
     load: () => rich`${propose('check perf')} puts load on the cluster.`,
@@ -219,7 +237,8 @@ export const consoleHints = {
     tooManyRequests: 'Too many requests are pending.',
     requestTooLarge: 'A request is limited to 1.5 MiB.',
     connectionLost: 'The connection was lost before the member responded.',
-    corrupt: 'A member’s store differs from the others’ (CORRUPT alarm). Writes are rejected until alarm disarm.',
+    corrupt:
+      'A member’s store differs from the others’ (CORRUPT alarm). Repair or replace that member first, and only then run alarm disarm.',
     leaseTtlTooLarge: 'A lease’s TTL is limited to 9,000,000,000 s.',
     duplicateKey: 'Each branch of a transaction may write a key only once.',
     tooManyOperations: 'Each branch of a transaction is limited to 128 operations.',

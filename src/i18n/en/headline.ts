@@ -241,7 +241,7 @@ function why(reason: Rationale): string {
     case 'alarm':
       return reason.alarm === 'nospace'
         ? 'The store is over its quota; reads and deletes still work. Free space with del, compaction and defrag, then run alarm disarm.'
-        : 'The members’ stores differ; reads still work. Writes resume after alarm disarm.';
+        : 'The members’ stores differ; reads still work. Repair or replace the corrupt member first, then run alarm disarm.';
     case 'faults':
       return describeFaults(reason.faults, reason.isBlocking);
     case 'splitBrain':

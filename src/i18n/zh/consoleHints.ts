@@ -54,17 +54,27 @@ export const consoleHints: typeof english = {
     `${command} 不会自行退出，而读取其输出的命令会一直等它结束。请改用 timeout 5 ${command} …，或通过管道交给逐行处理的命令：grep、jq、head、while read。`,
   longArgument: '单个参数不能超过 128 KiB，请通过标准输入传值：… | etcdctl put KEY',
   interrupted: (seconds, count) =>
-    `该命令运行 ${seconds < 120 ? `${seconds} 秒` : `${Math.round(seconds / 60)} 分钟`}（虚拟时间）后被 Ctrl-C 中断，其后的 ${count} 条命令未执行。在末尾加 & 可让它在后台运行。`,
+    `该命令运行 ${seconds < 120 ? `${seconds} 秒` : `${Math.round(seconds / 60)} 分钟`}（虚拟时间）后被 Ctrl-C 中断${count === 0 ? '。可用 --wait SECONDS 延长等待时间。' : `，其后的 ${count} 条命令未执行。在末尾加 & 可让它在后台运行。`}`,
   leftOut: (count) => `shell 已在此处退出，其后的 ${count} 条命令未执行。终端仍可继续使用。`,
   nothingRan: '粘贴的命令均未执行。',
   unread: '上一条命令没读到这一行就退出了。要单独执行，请在前面加 etcdctl。',
   builtIn: 'etcdscope 已内置 etcd 3.6.14，不会真的下载，这些只是空的占位文件。',
   singleMember:
-    '这里的 etcd 命令只启动单个节点，仅支持 --listen-client-urls 和 --advertise-client-urls（http，端口 2379）。要修改其他参数或节点数，请用集群设置。',
+    '这里的 etcd 命令只启动单个节点，仅支持 --name、--data-dir、--listen-client-urls 和 --advertise-client-urls（http，端口 2379）。',
+  clusterSize: '这里的 etcd 命令只启动单个节点。要修改节点数，请用集群设置。',
+  clusterSetting: (flag) => `请在集群设置中修改 ${flag}。`,
+  faultInstead: (lines, isStartLine, isUnnamed) =>
+    rich`${isStartLine ? '这里已停止的节点会按配置好的参数启动。' : '这里不模拟主机和容器。'}请${isUnnamed ? '把 N 换成节点编号后' : ''}输入：${joinRich(lines, '，再输入 ')}`,
+  faultForbidden: '这里不模拟主机和容器，本题的规则也不允许这项操作。',
+  ignoredContainer: (member) =>
+    `这里不模拟容器：容器名已忽略，命令直接在当前终端执行。${member === 0 ? 'etcdctl 可用 --endpoints 指定节点。' : `要让 etcdctl 访问 n${member}，请用 --endpoints=n${member}:2379`}`,
+  ignoredFlags: (names) => `这里接受 ${names.join('、')}，但不模拟其效果。`,
+  timeoutVariable: 'ETCDCTL_COMMAND_TIMEOUT 在这里不生效，请用 --command-timeout。',
+  peerPort: '这里不模拟 peer 端口（2380）和监控端口（2381），连不上不代表节点或链路有故障。请用 2379 端口。',
   notHere: (name) => `这里没有 ${name}。可用的有 etcdctl、etcdutl、curl，以及脚本常用的 grep、jq、sed、awk 等。`,
   shownBy: {
     start: (log) => `节点已在运行，启动参数见“${log}”面板的“Running:”一行。`,
-    install: () => '无需安装：节点已在运行，etcdctl、etcdutl 和 curl 可直接使用。',
+    install: () => '无需安装：etcd 已内置，etcdctl、etcdutl 和 curl 可直接使用。',
     log: (log) => `节点的日志输出见“${log}”面板。`,
     options: (log) => `节点的启动参数见“${log}”面板的“Running:”一行。`,
     stop: () =>
@@ -72,6 +82,12 @@ export const consoleHints: typeof english = {
     shutdown: () => rich`要向节点发送 SIGTERM，请输入 ${propose('fault shutdown 2')}，或点击集群图中的节点并选择“关闭”。`,
     network: () =>
       rich`可在集群图中切断、修复链路，或在链路菜单（右键、长按或按 M）中增加延迟。用 ${propose('endpoint health --cluster')} 查看哪些节点有响应。`,
+    reachability: (log) =>
+      rich`这里不模拟主机。用 ${propose('endpoint health --cluster')} 查看哪些节点有响应；节点连不上哪些 peer，见“${log}”面板。`,
+    host: (log, name) =>
+      rich`这里不模拟主机。排查节点可用 ${propose(`endpoint status --endpoints=${name}:2379 -w table`)}、${propose(`curl ${name}:2379/metrics`)} 和“${log}”面板。`,
+    disk: (_log, name) =>
+      rich`这里不模拟主机。磁盘延迟见各节点的监控指标：${propose(`curl -s ${name}:2379/metrics | grep wal_fsync`)}`,
     processes: () => rich`用 ${propose('endpoint status --cluster -w table')} 查看各节点的状态。`,
     size: () => rich`用 ${propose('endpoint status --cluster -w table')} 查看各节点的数据库大小。`,
     load: () => rich`可用 ${propose('check perf')} 对集群做压测。`,
@@ -189,7 +205,7 @@ export const consoleHints: typeof english = {
     tooManyRequests: '积压的请求过多。',
     requestTooLarge: '单个请求不能超过 1.5 MiB。',
     connectionLost: '节点还没响应，连接就断开了。',
-    corrupt: '节点间数据不一致（CORRUPT 告警），执行 alarm disarm 之前拒绝写入。',
+    corrupt: '节点间数据不一致（CORRUPT 告警）。请先修复或替换数据损坏的节点，再执行 alarm disarm。',
     leaseTtlTooLarge: '租约的 TTL 不能超过 9,000,000,000 秒。',
     duplicateKey: '事务的一个分支里，每个 key 最多写一次。',
     tooManyOperations: '事务的一个分支最多有 128 个操作。',

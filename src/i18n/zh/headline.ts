@@ -245,7 +245,7 @@ function why(reason: Rationale): string {
     case 'alarm':
       return reason.alarm === 'nospace'
         ? '存储超出配额，仍可读取和删除。先用 del、compaction 和 defrag 释放空间，再执行 alarm disarm。'
-        : '节点间数据不一致，仍可读取。执行 alarm disarm 后才能恢复写入。';
+        : '节点间数据不一致，仍可读取。先修复或替换数据损坏的节点，再执行 alarm disarm。';
     case 'faults':
       return describeFaults(reason.faults, reason.isBlocking);
     case 'splitBrain':

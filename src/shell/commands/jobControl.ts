@@ -64,6 +64,11 @@ export function resumeInBackground(host: ShellHost, names: readonly string[]): E
   return exitWith(0);
 }
 
+/** Resolves once the job has ended or waits for the cluster, which takes no virtual time. */
+export async function whenBlocked(job: Job): Promise<void> {
+  while (job.status === undefined && job.program.waiting() === undefined) await new Promise((resolve) => setTimeout(resolve, 0));
+}
+
 function noSuchJob(builtin: string, name: string): ExecResult {
   return failed(`bash: ${builtin}: ${name === '%%' ? 'current' : name}: no such job`);
 }
@@ -81,7 +86,7 @@ export async function killJobs(host: ShellHost, args: readonly string[]): Promis
   for (const [at, job] of found.entries()) {
     if (job === undefined || signal === '0') continue;
     // Let the job write the output that it has already received.
-    while (job.status === undefined && job.program.waiting() === undefined) await new Promise((resolve) => setTimeout(resolve, 0));
+    await whenBlocked(job);
     jobs.signal(job, signal);
     // bash also resumes a job that is named by a job specification, so that it can handle these two.
     if (names[at]?.startsWith('%') && /^(?:TERM|HUP)$/.test(signal)) jobs.signal(job, 'CONT');

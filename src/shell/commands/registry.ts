@@ -18,6 +18,7 @@ import { readChildScript } from '../rewrite/childScript.ts';
 import { isWatchUtility } from '../rewrite/disambiguateWatch.ts';
 import { FAILED, TESTED } from '../rewrite/errorTrap.ts';
 import { findExecCommand } from '../rewrite/execCommand.ts';
+import { CONTAINER } from '../rewrite/normalizeInvocation.ts';
 import { INTERNAL_COMMANDS, LAST_JOB } from '../rewrite/rewrite.ts';
 import { sourcesIn } from '../rewrite/syntaxTree.ts';
 import { SHELL, STREAMS_VARIABLE, stdinBytes, TRACED } from '../rewrite/trackRedirections.ts';
@@ -44,7 +45,7 @@ import { runConsoleProgram } from './etcdCommands.ts';
 import { runReleaseStep } from './etcdRelease.ts';
 import { runForEvents, runWithExecCommand } from './execCommand.ts';
 import { runLocked } from './flock.ts';
-import { killJobs, resumeInBackground, resumeInForeground, waitForJobs } from './jobControl.ts';
+import { killJobs, resumeInBackground, resumeInForeground, waitForJobs, whenBlocked } from './jobControl.ts';
 import { OutputStream } from './outputStream.ts';
 import { withSharedFiles } from './sharedFiles.ts';
 import { runWithTimeout } from './timeout.ts';
@@ -70,6 +71,8 @@ export function commandsOf(
       const displayName = name === INTERNAL_COMMANDS.wait ? 'wait' : name;
       if (context.env.get(TRACED) === '1' && !displayName.startsWith('__'))
         host.io.stderr(toBytes(traceOf([displayName, ...args], context)));
+      const container = context.env.get(CONTAINER);
+      if (container) host.io.hint({ code: 'ignoredContainer', member: Number(container) });
       const refusal = checkOptions(name, args);
       return refusal === undefined
         ? await withSharedFiles(host, () => run(args, context))
@@ -95,8 +98,9 @@ export function commandsOf(
 
   const commandNotFound = (words: string[], context: Context): ExecResult => {
     const hint = hintForProgram(words);
-    // `nohup ./etcd > etcd.log 2>&1 &`: show the hint that etcd is already running even if stderr is redirected.
-    const isAlwaysShown = host.session.reportsHiddenErrors || (hint.code === 'notHere' && hint.shownBy === 'start');
+    // `docker stop etcd1 > /dev/null 2>&1`: say that the members are unchanged even if stderr is redirected.
+    const isAlwaysShown =
+      host.session.reportsHiddenErrors || hint.code === 'faultInstead' || (hint.code === 'notHere' && hint.shownBy === 'start');
     if (isAlwaysShown && host.streamsOf(context).includes('e')) host.io.hint(hint);
     return host.show({ stdout: '', stderr: formatMissingProgram(words), exitCode: 127 }, host.streamsOf(context), hint);
   };
@@ -238,8 +242,10 @@ export function commandsOf(
     define(INTERNAL_COMMANDS.job, async ([number = '', text = ''], context) => {
       const job = jobs[Number(number)];
       if (job === undefined) return failed('bash: no such job');
-      const { pid } = host.startJob(job, text, context);
-      await context.assignShellVariable?.(LAST_JOB, String(pid));
+      const started = host.startJob(job, text, context);
+      // `etcd &` replaces the cluster before the next line can reach the old one.
+      if (/\betcd(?:\s|$)/.test(text)) await whenBlocked(started);
+      await context.assignShellVariable?.(LAST_JOB, String(started.pid));
       return exitWith(0);
     }),
     // These two run in a subshell, whose variables must not be recorded as the script's.
@@ -260,7 +266,7 @@ export function commandsOf(
     define(INTERNAL_COMMANDS.missing, async (words, context) => {
       const step = releaseStepOf(words);
       if (step !== undefined) return await runReleaseStep(host, step, context);
-      const isServer = host.io.startMember !== undefined && serverArgumentsOf(words) !== undefined;
+      const isServer = serverArgumentsOf(words) !== undefined;
       return isServer ? await runConsoleProgram(host, words, context) : commandNotFound(words, context);
     }),
     define(INTERNAL_COMMANDS.unneeded, async (words, context) => ({ ...commandNotFound(words, context), exitCode: 0 })),

@@ -16,6 +16,7 @@ interface Cause {
   /** The variable or file that carried the value from an earlier command. */
   readonly via: string | undefined;
   readonly hint: Hint | undefined;
+  readonly args?: readonly string[];
   /** The program prints container names, which a variable may hold. */
   readonly printsContainerNames: boolean;
 }
@@ -155,13 +156,22 @@ export function findMissingValue(
       // `eval $(minikube docker-env)` only says where containers run.
       else if (name === 'eval') visit(arg, (cause) => !cause.printsContainerNames && asValue(cause));
       else if (name === 'etcdctl' && isAddress(node.args, at)) visit(arg, TERMINAL);
+      // `kill -9 $(pgrep -f n3)` names its member in the substitution.
+      else if (name === 'kill')
+        visit(arg, (cause) => asValue({ ...cause, hint: hintForProgram([...wordsOf(node), ...(cause.args ?? [])]) }));
       else visit(arg, asValue);
       const file = INPUT_CONSUMERS.has(name) || isProgramMissing ? undefined : fileOf(arg);
       if (file !== undefined) output(file);
     }
     if (body !== undefined && callsLeft-- > 0) visit(body, output);
     if (isProgramMissing)
-      output({ text: commandText(node), via: undefined, hint: hintFor(node), printsContainerNames: CONTAINER_TOOLS.test(name) });
+      output({
+        text: commandText(node),
+        via: undefined,
+        hint: hintFor(node),
+        args: wordsOf(node).slice(1),
+        printsContainerNames: CONTAINER_TOOLS.test(name),
+      });
     else if (isUnsupportedOpenssl(node))
       output({ text: OPENSSL_UNSUPPORTED, via: undefined, hint: undefined, printsContainerNames: false });
   };

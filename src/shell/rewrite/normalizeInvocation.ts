@@ -1,14 +1,20 @@
 /** Normalizes how a program is invoked: strips paths, `sudo`, container commands and wrappers such as `nohup`. */
 import type { SimpleCommandNode, WordNode } from 'just-bash';
-import { canonicalProgramName, locateCommand } from '../../console/index.ts';
+import { canonicalProgramName, locateCommand, skippedContainerOf } from '../../console/index.ts';
 import { literalOf, type VariableAssignment, word, wordsOf } from './syntaxTree.ts';
+
+/** Set for a command whose `docker exec NAME` was stripped, to the result of `skippedContainerOf`. */
+export const CONTAINER = '__container';
 
 /** Rewrites `sudo … /usr/local/bin/etcdctl`, `nohup etcdctl` and `--endpoints=… get` to a plain `etcdctl` call. */
 export function normalizeInvocation(command: SimpleCommandNode): void {
   if (command.name === null) return;
   skipWrappers(command);
   const words = [command.name, ...command.args];
-  const { first, assignmentCount } = locateCommand(words.map((each) => literalOf(each) ?? literalPrefixOf(each)));
+  const texts = words.map((each) => literalOf(each) ?? literalPrefixOf(each));
+  const { first, assignmentCount } = locateCommand(texts);
+  const container = skippedContainerOf(texts);
+  if (container !== undefined) command.assignments.push(toAssignment(word(`${CONTAINER}=${container}`)));
   for (const each of words.slice(first - assignmentCount, first)) command.assignments.push(toAssignment(each));
   command.name = words[first] ?? null;
   command.args = words.slice(first + 1);

@@ -68,12 +68,23 @@ export class SessionState {
   folder = HOME;
   readonly #parser: Bash;
 
-  constructor(functions: Set<string>, missingValues: MissingValues, clock: Clock) {
+  constructor(functions: Set<string>, missingValues: MissingValues, clock: Clock, fs = new Files(clock)) {
     this.functions = functions;
     this.missingValues = missingValues;
     this.clock = clock;
-    this.fs = new Files(clock);
+    this.fs = fs;
     this.#parser = new Bash({ fs: this.fs, cwd: HOME, defenseInDepth: false });
+  }
+
+  /** A session on the same file system, with copies of this one's definitions. */
+  fork(functions: Set<string>, missingValues: MissingValues): SessionState {
+    const forked = new SessionState(functions, missingValues, this.clock, this.fs);
+    for (const [name, source] of this.definitions) forked.definitions.set(name, source);
+    for (const name of this.exportedFunctions) forked.exportedFunctions.add(name);
+    for (const name of this.integers) forked.integers.add(name);
+    forked.arrays = this.arrays;
+    forked.folder = this.folder;
+    return forked;
   }
 
   /** The file system, with paths relative to `folder`. */

@@ -5,13 +5,13 @@ import { createPrng, type Prng } from '../../base/index.ts';
 const MAX_DRIFT = 1_000_000;
 
 export class Clock {
-  readonly #source: () => number;
+  source: () => number;
   #last = 0;
   #random: Prng | undefined;
 
   /** @param source µs since 1970 */
   constructor(source: () => number) {
-    this.#source = source;
+    this.source = source;
   }
 
   /**
@@ -19,7 +19,7 @@ export class Clock {
    * one must be newer.
    */
   now(): number {
-    const now = this.#source();
+    const now = this.source();
     this.#last = this.#last > now + MAX_DRIFT ? now : Math.max(now, this.#last + 1);
     return this.#last;
   }

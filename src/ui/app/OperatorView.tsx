@@ -1,6 +1,6 @@
 /** The layout of a drill until it is revealed: the task, the console and the server logs. No other region is mounted. */
 
-import { useEffect, useLayoutEffect } from 'react';
+import { Fragment, useEffect, useLayoutEffect } from 'react';
 import { ErrorBoundary } from '../components/ErrorBoundary.tsx';
 import { ProposedCommand } from '../components/proposal/ProposedCommand.tsx';
 import { Toasts } from '../components/Toasts.tsx';
@@ -104,12 +104,19 @@ function useConsoleHandover(): void {
 
 function Task({ isStarting }: { readonly isStarting: boolean }) {
   const messages = useMessages();
+  const allowed = useRunState(({ annotations }) => annotations.challenge?.allowed);
+  const faults = (['stop', 'start'] as const).filter((kind) => allowed?.includes(kind));
   return (
     <header className={`${headline.headline} ${styles.task}`}>
       {isStarting ? <h2 className={headline.statement}>{messages.chrome.starting}</h2> : <ActivityHeader />}
       <p className={styles.tools}>
-        {messages.challenge.operatorTools} <ProposedCommand line="curl n1:2379/metrics" /> · <ProposedCommand line="fault stop 2" />{' '}
-        · <ProposedCommand line="fault start 2" />
+        {messages.challenge.operatorTools} <ProposedCommand line="curl n1:2379/metrics" />
+        {faults.map((kind) => (
+          <Fragment key={kind}>
+            {' · '}
+            <ProposedCommand line={`fault ${kind} 2`} />
+          </Fragment>
+        ))}
       </p>
       <FailureAlerts />
     </header>

@@ -30,6 +30,11 @@ const LEFT_OUT = [
   /^etcd_snap_/,
 ];
 
+/** Histograms of operations that take no virtual time. */
+const UNTIMED = /_(backend_commit|hash|hash_rev|apply|range)_duration_seconds$/;
+
+const expectedFamily = (name: string) => ({ name, ...RECORDED[name], ...(UNTIMED.test(name) && { bounds: ['+Inf'] }) });
+
 interface Page {
   readonly families: ReadonlyMap<string, Family>;
   readonly values: ReadonlyMap<string, string>;
@@ -49,7 +54,7 @@ function parse(text: string): Page {
     } else if (kind === 'TYPE') {
       expect(name).toBe(current);
       families.set(name, { type: rest, help: families.get(name)?.help ?? '', labels: [] });
-    } else {
+    } else if (!line.startsWith(`# ${current} has only a count`)) {
       const [, sample = '', inner = '', value = ''] = /^([a-z_0-9]+)(?:\{(.*)\})? (\S+)$/.exec(line) ?? [];
       const family = families.get(current);
       if (family === undefined) throw new Error(line);
@@ -109,7 +114,11 @@ describe('after the recorded workload', () => {
   const { families, values } = pageOf(terminal, leader);
 
   test('every metric has the same type, help text, labels and buckets', () => {
-    for (const [name, family] of families) expect({ name, ...family }).toEqual({ name, ...RECORDED[name] });
+    for (const [name, family] of families) expect({ name, ...family }).toEqual(expectedFamily(name));
+  });
+
+  test('no duration is published as 0', () => {
+    expect([...values].filter(([name, value]) => name.includes('_seconds_sum') && value === '0')).toEqual([]);
   });
 
   test('only the documented metrics are missing', () => {
@@ -218,7 +227,7 @@ describe('after the recorded workload', () => {
     expect(promoted.exit).toBe(1);
     expect(id).toBeDefined();
     const pageAfterFaults = pageOf(terminal, leader);
-    for (const [name, family] of pageAfterFaults.families) expect({ name, ...family }).toEqual({ name, ...RECORDED[name] });
+    for (const [name, family] of pageAfterFaults.families) expect({ name, ...family }).toEqual(expectedFamily(name));
     const valuesWithPrefix = (start: string) =>
       [...pageAfterFaults.values].filter(([name]) => name.startsWith(start)).map(([, value]) => value);
     expect(valuesWithPrefix('etcd_network_active_peers{').sort()).toEqual(['0', '1']);

@@ -3,6 +3,7 @@ import { type Bytes, utf8Decode } from '../../../base/index.ts';
 import type { HttpEnd, HttpHead, HttpRequest } from '../../gateway/httpTypes.ts';
 import { serveHttp } from '../../gateway/routeRequest.ts';
 import { type Effect, emitHint, now, print, type Reply, type Steps } from '../../program/effects.ts';
+import { isUnsimulatedPort } from '../../program/endpointAddress.ts';
 import type { CurlOptions } from './options.ts';
 import { printHead } from './output.ts';
 import type { CurlError, Url } from './url.ts';
@@ -31,6 +32,7 @@ export function* exchange(
   if (!host.startsWith('[') && !isKnownHost(host))
     return { code: 6, text: `Could not resolve host: ${host}`, hint: { code: 'noInternet', host: utf8Decode(host) } };
   const endpoint = `${host}:${port}`;
+  if (isUnsimulatedPort(endpoint)) return { code: 7, text: `Port ${port} is not simulated`, hint: { code: 'peerPort' } };
   const refused = (at: number): CurlError => ({
     code: 7,
     text: `Failed to connect to ${host} port ${port} after ${Math.round((at - startedAt) / 1000)} ms: Couldn't connect to server`,

@@ -16,7 +16,7 @@ export interface ConsoleRegistry {
   setMessages(messages: Messages, language: Language): void;
 }
 
-interface ConsoleRegistryOptions extends Pick<ConsoleOptions, 'offerToLesson'> {
+interface ConsoleRegistryOptions extends Pick<ConsoleOptions, 'offerToLesson' | 'challengeActions'> {
   readonly followKey: (key: string) => void;
   readonly wake: () => void;
   /** Whether the screen is wide enough for two panes. */

@@ -10,21 +10,20 @@ import {
   type HelpKey,
   isLogOrProgressLine,
   keyOfLine,
-  type MemberUrls,
+  type MemberStart,
   type MultilineShell,
-  requeueRunningCommand,
-  type SessionState,
   type ShellOptions,
   wantsInput,
   withMultilineInput,
 } from '../../../console/index.ts';
-import { createScripts } from '../../../shell/index.ts';
 import { BACKUP_FILE, canServe, type ManualOperation, memberAddHint, modelOf, procedureHint } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { formatTimestamp } from '../format/formatTimestamp.ts';
 import { backupOf } from '../run/backup.ts';
 import { manualOperationOf } from '../run/manualOperation.ts';
 import { endpointOn, isOnSameSide, opposingSides } from '../run/partitionSides.ts';
+import { openScripts, restoredSession } from './carriedSessions.ts';
+import { restrictHint } from './challengeHints.ts';
 import {
   initialPanes,
   isBlocked,
@@ -38,6 +37,7 @@ import {
 } from './consolePanes.ts';
 import type { ConsoleStore, Consoles, ConsoleTab, Sessions } from './consoleState.ts';
 import { memberOfNamedClient } from './namedClients.ts';
+import type { ChallengeActions } from './pageState.ts';
 import { unreadError } from './sessionLines.ts';
 import { submitTyped } from './sideConsoles.ts';
 
@@ -58,9 +58,11 @@ export interface ConsoleOptions {
   readonly readSnapshot?: NonNullable<ShellOptions['readSnapshot']>;
   readonly offerRestore?: NonNullable<ShellOptions['offerRestore']>;
   /** For `etcd`. @param client the session that it was typed in */
-  readonly startMember?: (urls: MemberUrls, consoles: Consoles, client: number) => void;
+  readonly startMember?: (start: MemberStart, consoles: Consoles, client: number) => void;
   /** For `fault`. */
   readonly loadFaults?: (manual: ManualOperation | undefined) => ReturnType<NonNullable<ShellOptions['loadFaults']>>;
+  /** Undefined unless a challenge is undecided. */
+  readonly challengeActions?: () => ChallengeActions | undefined;
   /** Whether commands start a branch even at the live edge. Default: false. */
   readonly isReadOnly?: (run: Run) => boolean;
   /** Advances the lesson if this line is its next action. @returns whether it is */
@@ -142,7 +144,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
     /** Creates a session without adding its tab. */
     const startSession = (member: number, before?: ConsoleTab): ConsoleTab => {
       const client = before?.client ?? next++;
-      const scripts = createScripts({ sharedFiles: manual });
+      const scripts = openScripts(run, client, manual);
       const backup = backupOf(run);
       if (backup !== undefined && manual === undefined) scripts.save(BACKUP_FILE, backup);
       const baseShell = createShell(
@@ -156,12 +158,15 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
           ...(options.readSnapshot === undefined ? {} : { readSnapshot: options.readSnapshot }),
           offerRestore: manual === undefined ? options.offerRestore : undefined,
           hintForAdded: (peerUrls) => memberAddHint(run.frame(), run.pendingActions(), peerUrls),
-          startMember: options.startMember && ((urls) => options.startMember?.(urls, get(), client)),
+          startMember: options.startMember && ((start) => options.startMember?.(start, get(), client)),
+          canStartMember: () => run.state().annotations.challenge === undefined,
           loadFaults: options.loadFaults?.bind(undefined, manual),
           timestampOf: (at) => formatTimestamp(run.scenario.epoch, at),
           enrichHint: (hint, own) =>
-            manual && hint.code === 'restoreHere' ? procedureHint('snapshotSaved') : diagnoseHint(run.frame(), hint, own, client),
-          initialState: before && { ...restoredSession(before, options), endpoints: endpointsOf(run, member) },
+            manual && hint.code === 'restoreHere'
+              ? procedureHint('snapshotSaved')
+              : diagnoseHint(run.frame(), restrictHint(hint, options.challengeActions?.()), own, client),
+          initialState: before && { ...restoredSession(before, options.shellResetText), endpoints: endpointsOf(run, member) },
         },
         (session) => {
           change(client, { session, hasShellData: scripts.hasUserData() });
@@ -311,28 +316,13 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
   return store;
 }
 
-/** The state that a stored session continues from. It gets a new shell, and says so if the old one held files or functions. */
-function restoredSession({ session, hasShellData }: ConsoleTab, { shellResetText }: ConsoleOptions): SessionState {
-  const state = requeueRunningCommand(session);
-  if (hasShellData !== true) return state;
-  const { lines, nextLine, nextCommand } = state;
-  const notice = {
-    kind: 'said',
-    text: shellResetText(),
-    number: nextLine,
-    command: nextCommand - 1,
-    at: lines.at(-1)?.at ?? 0,
-  } as const;
-  return { ...state, lines: [...lines, notice], nextLine: nextLine + 1 };
-}
-
 /** Resumes the commands that were running. A script cannot be resumed and is interrupted. */
 function resume(run: Run, stored: readonly ConsoleTab[], { shell }: Consoles): void {
   for (const { client, session } of stored) {
     const begun = shell(client);
     if (begun === undefined || (session.running ?? session.queue[0]) === undefined) continue;
     const isFullyResumed = run.resume(client, session.running?.calls ?? [], begun.resume);
-    if (!isFullyResumed || begun.isBusy()) begun.interrupt();
+    if (!isFullyResumed || (session.running !== undefined && begun.isBusy())) begun.interrupt();
   }
 }
 

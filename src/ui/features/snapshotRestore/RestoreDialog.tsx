@@ -20,6 +20,7 @@ import { useIsOperatorView } from '../../core/operatorView.ts';
 import { backupOf } from '../../core/run/backup.ts';
 import { isDrill } from '../../core/run/drill.ts';
 import { useSlots } from '../../core/slots.ts';
+import { carrySessions } from '../../core/stores/carriedSessions.ts';
 import type { OverlayProps, SnapshotFile, SnapshotOpenError } from '../../core/stores/overlay.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
 import { replaceRun } from '../../session/replaceRun.ts';
@@ -92,11 +93,15 @@ function RestoreForm({
             (target) => target.actAll(restoreFaults(target.frame(), target.scenario, restore)),
             ({ snapshotRestore }) => snapshotRestore.doneWithinRun(snapshotFile.name),
           );
-        else
+        else {
+          const restored = app.runs.getState().start(members, { snapshot: store.file, options: options.value });
+          const sessions = app.sessions(run);
           replaceRun(app, {
-            run: app.runs.getState().start(members, { snapshot: store.file, options: options.value }),
+            run: restored,
+            sessions: sessions && carrySessions(run, restored, sessions),
             toast: ({ chrome }) => chrome.restored(snapshotFile.name),
           });
+        }
       }}
     >
       <p className={notice.intro}>

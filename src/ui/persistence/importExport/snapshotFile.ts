@@ -21,6 +21,12 @@ export async function offerRestore(
   if (opened.restore === shown) open('restore', { file: { name: file.name, size: file.size, bump, initialCluster, outcome } });
 }
 
+/** Closes the restore dialog, also for a file that is still being read. */
+export function withdrawRestore(overlay: OverlayStore): void {
+  lastOffered.delete(overlay);
+  overlay.getState().close('restore');
+}
+
 async function read(file: Blob): Promise<SnapshotFile['outcome']> {
   try {
     const { PRECHECK_BYTES, readSnapshot, precheckSnapshot } = await loadSnapshotReader();

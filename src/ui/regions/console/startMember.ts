@@ -1,30 +1,50 @@
 /** Carries out `./etcd` at the prompt: replaces the run with a single member, with Undo, and shows its server log. */
 
-import { createSession, type MemberUrls } from '../../../console/index.ts';
-import { defaultScenario, openPlannedRun } from '../../../workers/index.ts';
+import { type MemberStart, stepSession } from '../../../console/index.ts';
+import { defaultScenario, openPlannedRun, readRestoreOptions } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { tutorialOrFree } from '../../core/stores/activity.ts';
+import { carrySessions } from '../../core/stores/carriedSessions.ts';
 import type { Consoles, ConsoleTab } from '../../core/stores/consoles.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
+import { withdrawRestore } from '../../persistence/importExport/snapshotFile.ts';
 import { replaceRun } from '../../session/replaceRun.ts';
 
 /** After the election and the first entries, virtual µs. */
 const OPEN_AT = 1_500_000;
 
-/** The session keeps its history. The rest of a paste moves with it, because it was meant for the new member. */
-export function startMember(app: AppServices, urls: MemberUrls, consoles: Consoles, client: number): void {
-  const { panels, runs } = app;
+/** The rest of a paste moves with its session, because it was meant for the new member. */
+export function startMember(app: AppServices, { urls, restored, hint }: MemberStart, consoles: Consoles, client: number): void {
+  const { overlay, panels, runs } = app;
+  const { bump = '0', revision = 0 } = restored ?? {};
+  const options = readRestoreOptions(bump, bump !== '0', revision);
+  if (!options.ok) {
+    app.toasts.getState().show({ text: () => options.error, undo: undefined, tone: 'refused' });
+    return;
+  }
   const shell = consoles.shell(client);
-  const { history = [], queue = [] } = shell?.state() ?? {};
+  const { queue = [] } = shell?.state() ?? {};
   if (queue.length > 0) shell?.interrupt();
-  const scenario = { ...defaultScenario(1), members: 1, firstMemberUrls: urls };
+  const scenario = {
+    ...defaultScenario(1),
+    members: 1,
+    firstMemberUrls: urls,
+    ...(restored && { snapshot: restored.data, restoreOptions: options.value }),
+  };
   const run = openPlannedRun({ scenario, openAt: OPEN_AT });
-  const session = { ...createSession([]), history, queue };
-  const tab: ConsoleTab = { client: 1, member: 1, session, begun: '', asked: [{ fromLine: 0, member: 1 }], seen: session.nextLine };
+  const used = consoles.tabs.filter((tab) => tab.client === client || tab.session.history.length > 0);
+  const sessions = carrySessions(runs.getState().run, run, { tabs: used, active: client, open: consoles.open });
+  const resume = (tab: ConsoleTab): ConsoleTab => {
+    const session =
+      hint === undefined ? tab.session : stepSession(tab.session, { type: 'hint', hint, isBackground: true, at: 0 }).state;
+    return { ...tab, session: { ...session, queue } };
+  };
+  // A pasted restore has offered the store that now starts.
+  withdrawRestore(overlay);
   replaceRun(app, {
     run,
     activity: tutorialOrFree(runs.getState().activity),
-    sessions: { tabs: [tab], active: tab.client, open: consoles.open },
+    sessions: { ...sessions, tabs: sessions.tabs.map((tab) => (tab.client === client ? resume(tab) : tab)) },
     toast: (messages) => messages.console.startedMember,
   });
   if (!app.media(PHONE).matches) panels.setState({ open: ['memberLog'], focusTarget: undefined });

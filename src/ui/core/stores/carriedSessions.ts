@@ -1,0 +1,42 @@
+/** Continues console sessions in another run. Files stay if a restore or `etcd` has started that run; stored sessions lose them. */
+import { createSession, requeueRunningCommand, type Scripts, type SessionState, type SharedFiles } from '../../../console/index.ts';
+import { createScripts } from '../../../shell/index.ts';
+import type { Run } from '../../../workers/index.ts';
+import type { ConsoleTab, Sessions } from './consoleState.ts';
+
+/** By client number. */
+const scriptsByRun = new WeakMap<Run, Map<number, Scripts>>();
+const carriedByRun = new WeakMap<Run, ReadonlyMap<number, Scripts | undefined>>();
+
+/** The shell for a new session: the one that was carried over, or else an empty one. */
+export function openScripts(run: Run, client: number, sharedFiles: SharedFiles | undefined): Scripts {
+  const scripts = carriedByRun.get(run)?.get(client) ?? createScripts({ sharedFiles });
+  scriptsByRun.set(run, (scriptsByRun.get(run) ?? new Map()).set(client, scripts));
+  return scripts;
+}
+
+/** The sessions for `next`. Their output and their running commands stay with `previous`. */
+export function carrySessions(previous: Run, next: Run, { tabs, active, open }: Sessions): Sessions {
+  carriedByRun.set(next, new Map(tabs.map(({ client }) => [client, scriptsByRun.get(previous)?.get(client)?.fork()])));
+  const carry = (tab: ConsoleTab): ConsoleTab => {
+    const member = tab.member <= next.scenario.members ? tab.member : 1;
+    const session = { ...createSession([], tab.session.env), history: tab.session.history };
+    return { client: tab.client, member, session, begun: '', asked: [{ fromLine: 0, member }], seen: session.nextLine };
+  };
+  return { tabs: tabs.map(carry), active, open };
+}
+
+/** The state that a stored session continues from. It gets a new shell, and says so if the old one held files or functions. */
+export function restoredSession({ session, hasShellData }: ConsoleTab, shellResetText: () => string): SessionState {
+  const state = requeueRunningCommand(session);
+  if (hasShellData !== true) return state;
+  const { lines, nextLine, nextCommand } = state;
+  const notice = {
+    kind: 'said',
+    text: shellResetText(),
+    number: nextLine,
+    command: nextCommand - 1,
+    at: lines.at(-1)?.at ?? 0,
+  } as const;
+  return { ...state, lines: [...lines, notice], nextLine: nextLine + 1 };
+}

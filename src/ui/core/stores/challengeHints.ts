@@ -1,0 +1,21 @@
+/** Removes from a console hint the advice that the run's challenge would refuse, or that a drill hides. */
+import type { Hint } from '../../../console/index.ts';
+import type { ActionKind } from '../../../workers/index.ts';
+import { isOffered } from '../offeredActions.ts';
+import type { ChallengeActions } from './pageState.ts';
+
+export function restrictHint(hint: Hint, actions: ChallengeActions | undefined): Hint {
+  const allowed = actions?.allowed;
+  if (allowed === undefined) return hint;
+  if (hint.code === 'faultInstead') return hint.lines.every((line) => isAllowed(line, allowed)) ? hint : { code: 'faultForbidden' };
+  if (hint.code !== 'notHere') return hint;
+  if (hint.shownBy === 'network') return { ...hint, shownBy: 'reachability' };
+  const isUnfit = hint.shownBy === 'start' || (hint.shownBy === 'load' && !allowed.includes('write'));
+  return isUnfit ? { ...hint, shownBy: 'host' } : hint;
+}
+
+function isAllowed(line: string, allowed: readonly ActionKind[]): boolean {
+  const [word = ''] = line.split(' ');
+  if (line.endsWith('--force-new-cluster')) return allowed.includes('forceNewCluster');
+  return word === 'wipe' ? allowed.includes(word) : isOffered(word, { allowed });
+}

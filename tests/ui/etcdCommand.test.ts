@@ -1,0 +1,61 @@
+// @vitest-environment happy-dom
+/** `etcd` and other host commands on the page: after a restore, and in a challenge. */
+import { expect, test, vi } from 'vitest';
+import { ENGLISH, formatHint } from '../../src/i18n/index.ts';
+import type { RunChallenge } from '../../src/runs/index.ts';
+import { consolesOf, createInlineApp, pass, printed } from './learn/tutorial/inlineApp.ts';
+
+function openPage() {
+  const app = createInlineApp(false);
+  /** @returns the session's last hint */
+  const enter = async (text: string): Promise<string> => {
+    consolesOf(app).getState().submit(1, text);
+    await pass(app, 0.3);
+    const line = consolesOf(app)
+      .getState()
+      .tabs[0]?.session.lines.findLast(({ kind }) => kind === 'hint');
+    return line?.kind === 'hint' ? formatHint(ENGLISH, line.hint) : '';
+  };
+  return { app, enter, run: app.runs.getState().run };
+}
+
+test('etcd serves a restored directory, and the shell keeps its files, variables and functions', async () => {
+  const { app, enter } = openPage();
+  vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => {});
+  await enter('X=kept\nshow() { cat f; }\ncd /tmp; echo file > f\nput a old\nsnapshot save s.db\nput a new');
+  await enter('etcdutl snapshot restore s.db --data-dir r --bump-revision 1000 --mark-compacted');
+  expect(await enter('etcd --data-dir r --name solo &\nget a\necho $X\nshow')).toMatch(/^--name is accepted/);
+  expect(printed(app)).toBe('a\nold\nkept\nfile');
+  expect(app.runs.getState().run.scenario.restoreOptions).toEqual({ bumpRevision: 1000, markCompacted: true });
+  expect(app.overlay.getState().opened.restore).toBeUndefined();
+  expect(await enter('ETCD_LOG_LEVEL=debug etcd --data-dir other')).toMatch(/^--data-dir, ETCD_LOG_LEVEL are accepted/);
+});
+
+test('a start line for a member of the cluster, or with an unsupported flag, keeps the run', async () => {
+  const { app, enter, run } = openPage();
+  expect(await enter('ETCD_NAME=n3 etcd')).toMatch(/fault start 3$/);
+  expect(await enter('etcd --name n1 --initial-cluster n1=http://n1:2380,n2=http://n2:2380')).toMatch(/fault start 1$/);
+  expect(await enter('etcd --snapshot-count=5')).toBe('Set --snapshot-count in the cluster settings.');
+  expect(await enter('etcd --auto-compaction-retention=1')).toMatch(/It takes only .* port 2379\.$/);
+  expect(app.runs.getState().run).toBe(run);
+});
+
+test('in a challenge, etcd keeps the run, and hints propose only what is allowed', async () => {
+  const { app, enter, run } = openPage();
+  const text = { en: 'Task', zh: '任务' };
+  const challenge: RunChallenge = { text, goal: 'false', allowed: ['start'], limit: 1, hints: [], missed: [], at: 0, setup: [] };
+  const state = run.state.bind(run);
+  vi.spyOn(run, 'state').mockImplementation(() => ({ ...state(), annotations: { ...state().annotations, challenge } }));
+  app.pageState.setState({ challengeActions: challenge });
+  for (const [line, hint] of [
+    ['etcd', /fault start N$/],
+    ['docker stop n1', /do not allow/],
+    ['nohup ./etcd --name n1 &', /fault start 1$/],
+    ['etcd --force-new-cluster', /do not allow/],
+    ['iptables -L', /^Hosts are not simulated. endpoint health/],
+    ['ssh n1 rm -rf n1.etcd', /do not allow/],
+    ['docker compose up', /Inspect a member/],
+  ] as const)
+    expect(await enter(line), line).toMatch(hint);
+  expect(app.runs.getState().run).toBe(run);
+});
