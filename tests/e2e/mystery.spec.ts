@@ -25,6 +25,12 @@ test('a student picks wrongly, solves a mystery, and gives up on the next', asyn
   expect(page.url() + (await page.content())).not.toContain('match-from-log-length');
   await expect(rules.locator('s')).toHaveCount(0);
 
+  // The first decision after the reload scrolls the list. The click counts even if that happens between press and release.
+  await rules.evaluate((element) =>
+    element.addEventListener('mousedown', () => element.querySelector('[data-rule]')?.scrollIntoView({ block: 'nearest' }), {
+      once: true,
+    }),
+  );
   await rules.locator('[data-rule="appendSucceeded"]').getByRole('button').click();
   await expect(rules).toContainText('acknowledged index');
   await pick();

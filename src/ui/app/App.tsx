@@ -39,7 +39,7 @@ import { inlineViewOf } from '../core/stores/subject.ts';
 import { uncoveredDockView } from '../core/stores/workbench.ts';
 import { applyFontWidth, applyTheme } from '../core/theme/applyTheme.ts';
 import { DARK, FORCED_COLORS } from '../core/theme/mediaQueries.ts';
-import { useDoubleClickGuard } from '../core/useDoubleClickGuard.ts';
+import { useClickGuard } from '../core/useClickGuard.ts';
 import { usePageFlag } from '../core/usePageFlag.ts';
 import { UnsafeBanner } from '../learn/lab/UnsafeBanner.tsx';
 import { WelcomeBar } from '../learn/welcome/WelcomeBar.tsx';
@@ -125,7 +125,7 @@ function Layout({ initialMessages }: { readonly initialMessages: Messages }) {
   useAppliedTheme();
   useApplyRegionSizes();
   useKeyboardShortcuts();
-  useDoubleClickGuard();
+  useClickGuard();
   const phone = useMedia(PHONE);
   const [embed] = useState(() => readUrlParams(window.location.search).embed);
   // Used as a key, so that a new cluster remounts the layout and resets all component state.
