@@ -16,7 +16,7 @@ const SYNC_INTERVAL_MS = 500;
 
 /** `query` and `checkpointAt` sync first, so they also cover the latest events. */
 export interface HistorianClient extends Pick<Run, 'query' | 'checkpointAt'> {
-  /** Makes the historian start from a checkpoint. Call before any other method. */
+  /** Makes the historian start from a checkpoint. Call before the first sync. */
   startFrom(checkpoint: Checkpoint): void;
   /** Resolves when the part before the checkpoint has been replayed; immediately if there is no checkpoint. */
   whenBackfilled(): Promise<void>;
@@ -49,10 +49,14 @@ interface Listener {
   onFailure(failure: WorkerFailure): void;
 }
 
-/** @param startWorker starts the historian; called lazily, so that the members' workers load first */
+/**
+ * @param startWorker starts the historian; called lazily, so that the members' workers load first
+ * @param whenStarted requests wait for this, because an earlier one would start the historian without the run's checkpoint
+ */
 export function createHistorianClient(
   { scenario, maxRows = MAX_RUN_ROWS }: Pick<RunSetup, 'scenario' | 'maxRows'>,
   startWorker: () => Worker,
+  whenStarted: () => Promise<void>,
   { onCompared, onChecked, onFailure }: Listener,
 ): HistorianClient {
   /** The historian's starting checkpoint, if any. The run counts as verified only after the part before it has been replayed. */
@@ -133,6 +137,7 @@ export function createHistorianClient(
 
   /** Syncs, then sends a request for `time`, clamped to the time that the historian has reached. */
   async function requestAt<T>(time: number, send: (control: Remote<HistorianControl>, time: number) => Promise<T>): Promise<T> {
+    await whenStarted();
     await sync();
     return unlessFailed(send(historian().control, Math.min(time, replayedUntil)));
   }

@@ -91,7 +91,8 @@ export async function resumeFromCheckpoint(
       if (rows.count > ROWS_PER_REQUEST) stride = Math.max(INITIAL_STRIDE / 10, stride / 2);
       else if (rows.count < ROWS_PER_REQUEST / 2) stride = Math.min(MAX_STRIDE, stride * 2);
       const tookMs = performance.now() - startedAt;
-      await new Promise((resolve) => setTimeout(resolve, tookMs));
+      // The last slice releases the waiting queries, and their callers seek to the results, so the trace must be complete by then.
+      if (now < from.at) await new Promise((resolve) => setTimeout(resolve, tookMs));
     }
     finishBackfill(frameBuilder, backfilled);
     return true;

@@ -79,7 +79,8 @@ export function openPageRun(
       if (ordinal > 0 && !state().annotations.challenge?.manual) perform({ type: 'restart', member: ordinal });
     },
   });
-  const historian = createHistorianClient(setup, () => startWorker('historian'), {
+  const whenStarted = async (): Promise<void> => (state().phase === 'starting' ? settled(opened) : undefined);
+  const historian = createHistorianClient(setup, () => startWorker('historian'), whenStarted, {
     onCompared: (replayCheck) => update({ replayCheck }),
     onChecked: trace.applyFindings,
     onFailure: fail,

@@ -4,7 +4,7 @@ import type { QueryArgs, QueryName, QueryResult } from '../../historian/queries.
 export interface RunHistory {
   /**
    * Runs a query of `src/workers/historian/queries.ts` on the state just before `time`, or at live if `time` is later. Rejects if
-   * the historian has failed.
+   * the historian has failed. It waits until the run has started.
    *
    * @example await run.query('store', run.playhead() + 1, member, prefix)
    */

@@ -4,6 +4,7 @@ import { type AnyRule, type Decision, decidingRules } from '../../../../view/ind
 import { currentStep, previousStepTime, type RunHistory } from '../../../../workers/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
 import { useFrameValue, usePanels, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
+import { whenStarted } from '../../../core/stores/runs.ts';
 import type { Selectable } from '../../../core/stores/selection.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 
@@ -57,6 +58,9 @@ export function useDecision(): ShownDecision {
   async function find(rule: AnyRule, direction: Direction): Promise<void> {
     run.pause();
     const count = ++searchCount.current;
+    // A starting run has yet to move its playhead.
+    await whenStarted(run);
+    if (count !== searchCount.current) return;
     const from = run.playhead();
     const isShown = decision?.at === from && decidingRules(decision).includes(rule);
     const started = {
