@@ -21,6 +21,7 @@ import { openView, showSubject } from '../../regions/annotations/showSubject.ts'
 import { useHideExplanation } from '../../regions/annotations/useHideExplanation.ts';
 import { ContinueButton } from './ContinueButton.tsx';
 import { type ChallengeState, challengeSessionOf } from './challengeSession.ts';
+import { RunbookButton } from './RunbookButton.tsx';
 
 const STORE_ACTIONS = ['write', 'lease', 'maintenance'];
 
@@ -75,10 +76,12 @@ export function ChallengeBar() {
       >
         <InlineMarkup>{challenge.text[language]}</InlineMarkup>
       </p>
+      {challenge.manual && verdict === undefined && shownHint === undefined && <ManualNote allowed={challenge.allowed} />}
     </>
   );
   const buttons = (
     <>
+      {hasPassed && challenge.runbook && <RunbookButton runbook={challenge.runbook} isPrimary={owner?.next?.run === undefined} />}
       {hints.length > 0 && !hasPassed && (
         <Button data-action="hint" onClick={session.nextHint}>
           {hint < 0 ? texts.showHint : hint + 1 < hints.length ? texts.nextHint : texts.hideHint}
@@ -144,6 +147,17 @@ function leave({ runs, toasts }: AppServices): void {
   const set = (next: typeof challenge) => run.setAnnotations({ ...run.state().annotations, challenge: next });
   set(undefined);
   toasts.getState().show({ text: (messages) => messages.challenge.left, undo: () => set(challenge), tone: 'done' });
+}
+
+/** Says how to operate the machines, without naming a command that the challenge refuses. */
+function ManualNote({ allowed }: Pick<Challenge, 'allowed'>) {
+  const { dataDirectory, stopAndStart } = useMessages().challenge;
+  const canRestart = allowed.includes('stop') && allowed.includes('start');
+  return (
+    <p className={`${styles.story} ${styles.secondary}`}>
+      <InlineMarkup>{canRestart ? `${dataDirectory} ${stopAndStart}` : dataDirectory}</InlineMarkup>
+    </p>
+  );
 }
 
 /** The time left at the playhead. Unfolded, also the shorter of the lists of allowed and forbidden actions. */

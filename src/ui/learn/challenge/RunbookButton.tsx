@@ -1,0 +1,93 @@
+/** "On a real cluster": a button that opens a challenge's runbook in a dialog. */
+import { useState } from 'react';
+import { createPortal } from 'react-dom';
+import type { Challenge } from '../../../lessons/index.ts';
+import { Button } from '../../components/Button.tsx';
+import { copyTextToClipboard } from '../../components/copyToClipboard.ts';
+import { Dialog } from '../../components/Dialog.tsx';
+import content from '../../components/dialogContent.module.css';
+import { useMessages } from '../../core/appContext.tsx';
+import { useLanguage } from '../../core/hooks.ts';
+import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
+import styles from './RunbookButton.module.css';
+
+interface RunbookProps {
+  readonly runbook: NonNullable<Challenge['runbook']>;
+}
+
+export function RunbookButton({ runbook, isPrimary }: RunbookProps & { readonly isPrimary: boolean }) {
+  const { title } = useMessages().challenge.runbook;
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <Button kind={isPrimary ? 'primary' : undefined} data-action="runbook" aria-haspopup="dialog" onClick={() => setOpen(true)}>
+        {title}
+      </Button>
+      {/* The portal keeps the banner's styles out of the dialog. */}
+      {isOpen &&
+        createPortal(
+          <Dialog title={title} size="page" className={styles.runbook} onClose={() => setOpen(false)}>
+            <RunbookContent runbook={runbook} />
+          </Dialog>,
+          document.body,
+        )}
+    </>
+  );
+}
+
+function RunbookContent({ runbook: { clues, steps, guide } }: RunbookProps) {
+  const texts = useMessages().challenge.runbook;
+  const language = useLanguage();
+  const [copiedStep, setCopiedStep] = useState<number>();
+  return (
+    <>
+      {clues.length > 0 && (
+        <>
+          <h3>{texts.clues}</h3>
+          <ul>
+            {[...clues.entries()].map(([position, clue]) => (
+              <li key={position}>
+                <InlineMarkup>{clue[language]}</InlineMarkup>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      <h3>{texts.steps}</h3>
+      <p className={content.intro}>{texts.adapt}</p>
+      <ol>
+        {[...steps.entries()].map(([position, { text, warning, commands }]) => (
+          <li key={position}>
+            <InlineMarkup>{text[language]}</InlineMarkup>
+            {warning && (
+              <p className={styles.warning}>
+                <b>{texts.warning}</b> <InlineMarkup>{warning[language]}</InlineMarkup>
+              </p>
+            )}
+            {commands && (
+              <div className={styles.commands}>
+                <pre translate="no">
+                  {[...commands.split(/(\s+)/).entries()].map(([i, part]) => (i % 2 === 0 ? <span key={i}>{part}</span> : part))}
+                </pre>
+                <Button
+                  title={texts.copyStep(position + 1)}
+                  onClick={() => void copyTextToClipboard(commands).then((isDone) => setCopiedStep(isDone ? position : undefined))}
+                >
+                  <span aria-live="polite">{copiedStep === position ? texts.copied : texts.copy}</span>
+                </Button>
+              </div>
+            )}
+          </li>
+        ))}
+      </ol>
+      {guide && (
+        <p className={content.note}>
+          {texts.guide}{' '}
+          <a href={guide} target="_blank" rel="noreferrer">
+            {guide}
+          </a>
+        </p>
+      )}
+    </>
+  );
+}
