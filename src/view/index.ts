@@ -121,6 +121,7 @@ export {
   DB_FILE,
   DEFAULT_INITIAL_CLUSTER,
   encodeRestoreRecord,
+  machineAt,
   peersOf,
   readRestoredDirectory,
   WAL_NAME,

@@ -24,6 +24,7 @@ test('a drill hides its cause, also in the console, until Reveal', async ({ page
   await expect(page.locator('[data-region="statement"] [data-challenge="open"]')).toBeVisible();
   await prompt(page).focus();
   await expect(page.locator('[data-kind="hint"]')).toContainText('n3');
+  await expect(page.locator('[data-action="runbook"]')).toHaveCount(0);
 });
 
 test('Share offers no image of a hidden drill; its link, embedded, pauses off screen and keeps the task after Reveal', async ({
@@ -52,18 +53,33 @@ test('Share offers no image of a hidden drill; its link, embedded, pauses off sc
 test('a lost quorum is repaired by a restore on the named members, and the verdict reveals the cluster', async ({ page }) => {
   await openDrill(page, 'quorumLost');
   await runLine(page, 'snapshot save s.db --endpoints=n2:2379');
-  await typeLine(
+  await expect(page.locator('[data-challenge]')).toContainText('n1’s data directory is n1.etcd.');
+  await runLine(page, 'fault stop 1,2');
+  await runLine(page, 'rm -rf n1.etcd n2.etcd');
+  await runLine(
     page,
-    'etcdutl snapshot restore s.db --name=n2 --initial-cluster=n1=http://n1:2380,n2=http://n2:2380,n6=http://n6:2380',
+    'for m in n1 n2 n6; do etcdutl snapshot restore s.db --name=$m --initial-advertise-peer-urls=http://$m:2380 ' +
+      '--initial-cluster=n1=http://n1:2380,n2=http://n2:2380,n6=http://n6:2380; done',
   );
-  await expect(page.getByRole('dialog')).toContainText('on n1, n2, n6.');
-  await page.getByRole('button', { name: 'Start the cluster' }).click();
+  await runLine(page, 'fault start 1,2,6');
+  const runbook = page.getByRole('button', { name: 'On a real cluster' });
+  await expect(runbook).toHaveCount(0);
   await advanceBy(page, 3 * SECOND);
   await typeLine(page, 'put /status ok');
   await prompt(page).fill('get /ord');
   await advanceBy(page, SECOND);
   await expect(page.locator('[data-region="statement"] [data-challenge="solved"]')).toBeVisible();
   await expect(prompt(page)).toBeFocused();
+
+  await test.step('the runbook shows the commands that are tested on a real etcd', async () => {
+    await runbook.press('Enter');
+    const { steps, guide } = JSON.parse(readFileSync('src/lessons/compiled/drills/quorumLost.json', 'utf8')).challenge.runbook;
+    const dialog = page.getByRole('dialog', { name: 'On a real cluster' });
+    await expect(dialog.getByRole('link')).toHaveAttribute('href', guide);
+    expect(await dialog.locator('pre').allTextContents()).toEqual(steps.map(({ commands }: { commands: string }) => commands));
+    await page.keyboard.press('Escape');
+    await expect(runbook).toBeFocused();
+  });
 });
 
 test('the challenge of lesson 2 does not say how many members may fail, until asked', async ({ page }) => {

@@ -91,19 +91,62 @@ async function attempt(id: string, lines: readonly string[]) {
 
 const STATUS = ['wait 3s', 'n2$ put /status ok', 'wait 200ms'];
 const garbage = (key: string) => [`n2$ put ${key} GARBAGE`, 'wait 200ms'];
-const add = (name: string) => [`n2$ member add ${name} --peer-urls=http://${name}:2380`, 'wait 100ms', `start ${name}`];
+const add = (name: string, wait = '100ms') => [
+  `n2$ member add ${name} --peer-urls=http://${name}:2380`,
+  `wait ${wait}`,
+  `start ${name}`,
+];
+const restoreOn = (file: string, names: readonly string[]) => [
+  ...names.map(
+    (name) =>
+      `n2$ etcdutl snapshot restore ${file} --name=${name} --initial-advertise-peer-urls=http://${name}:2380 ` +
+      `--initial-cluster=${names.map((each) => `${each}=http://${each}:2380`).join(',')} --bump-revision=99 --mark-compacted`,
+  ),
+  `start ${names.join(',')}`,
+];
+const clear = (names: string) => [`shutdown ${names}`, 'wait 8s', `wipe ${names}`, 'wait 100ms'];
 const restoreFrom = (member: string, ...names: string[]) => [
   `${member}$ snapshot save s.db`,
   'wait 500ms',
-  `n2$ etcdutl snapshot restore s.db --name=n2 --initial-cluster=${names.map((name) => `${name}=http://${name}:2380`).join(',')}`,
+  ...clear('n1,n2'),
+  ...restoreOn('s.db', names),
 ];
+const FORCE_N2 = ['stop n1,n2', 'wait 100ms', 'n2$ cp -a n2.etcd n2.bak', 'wipe n1', 'start n2 --force-new-cluster', 'wait 3s'];
+
+describe.each([
+  ['wipedMember', 'n3', ['n1$ member remove $n3', 'wait 500ms', 'n1$ rm -rf n3.etcd']],
+  ['slowDisk', 'n4', ['n1$ move-leader $n2', 'wait 3s', 'n2$ member remove $n1', 'wait 500ms']],
+  ['quorumLost', 'n6', FORCE_N2],
+])('the feedback of %s on a new member', (id, name, before) => {
+  const addAt = (portAndFlags: string) => [
+    `added = n2$ member add ${name} --peer-urls=http://${name}:${portAndFlags}`,
+    'wait 300ms',
+  ];
+  it.each([
+    ['No machine listens', addAt('2379')],
+    ['Remove that member', addAt('2379 --learner')],
+    ['is not running', [...addAt('2379 --learner'), 'n2$ member remove $added', 'wait 300ms', ...addAt('2380')]],
+    ['starts nothing', addAt('2380 --learner')],
+    ['promote it', [...addAt('2380 --learner'), `start ${name}`, 'wait 1s']],
+  ])('says “%s”', async (text, lines) => {
+    expect((await attempt(id, [...before, ...lines])).feedback).toContain(text);
+  });
+});
+
+it.each([
+  ['restoreBackup', [...clear('n1,n2,n3'), ...restoreOn('backup.db', ['n2']), 'wait 3s', ...add('n1'), 'wait 6s', ...add('n3')]],
+  ['quorumLost', [...FORCE_N2, ...add('n1'), 'wait 6s', ...add('n6')]],
+  ['slowDisk', [...add('n4', '3s'), 'wait 7s', 'n2$ member remove $n1', 'wait 3s']],
+])('solves %s by a procedure other than its runbook', { tags: ['long'] }, async (id, lines) => {
+  expect((await attempt(id, [...lines, ...STATUS])).outcome).toBe('solved');
+});
 
 describe('a repair after which data is overwritten', () => {
   it.each([
     ['wipedMember', '/config/db', ['n1$ member remove $n3', 'wait 500ms', ...add('n3'), 'wait 3s']],
     ['slowDisk', '/config/db', ['n1$ move-leader $n2', 'wait 3s', 'n2$ member remove $n1', 'wait 500ms', ...add('n4'), 'wait 3s']],
     ['oneWayPartition', '/config/db', ['n1$ move-leader $n2', 'wait 2s']],
-    ['restoreBackup', '/config/db', ['n1$ etcdutl snapshot restore backup.db --bump-revision=99 --mark-compacted', 'wait 3s']],
+    ['restoreBackup', '/config/db', [...clear('n1,n2,n3'), ...restoreOn('backup.db', ['n1', 'n2', 'n3']), 'wait 3s']],
     ['quorumLost', '/orders/1', [...restoreFrom('n2', 'n1', 'n2', 'n6'), 'wait 3s']],
     [
       'noSpace',

@@ -17,7 +17,7 @@ import {
   type MemberFrame,
 } from '../../view/index.ts';
 import type { ConditionEnvironment, Value } from './evaluate.ts';
-import { leaseCount, removalCount, restoreBump, timeSinceAlarm } from './operations.ts';
+import { hasWrongPeerUrl, leaseCount, removalCount, restoreBump, timeSinceAlarm } from './operations.ts';
 import { compactedRevision, keyRevisions, revisionAfter } from './revisions.ts';
 import type { Signature } from './typeCheck.ts';
 
@@ -57,6 +57,8 @@ const FUNCTIONS = {
   snaps: (point: RunPoint, n: Value) => memberOf(point, n)?.snapshotsInstalled ?? 0,
   /** Number of voters, running or not, in the latest configuration that any member has applied. */
   voters: ({ frame: { config } }: RunPoint) => config.voters.length + config.unplacedVoters,
+  learners: ({ frame }: RunPoint) => frame.config.learners.length,
+  wrongPeerUrl: ({ frame, journal }: RunPoint) => hasWrongPeerUrl(frame, journal),
   removals: ({ frame, journal }: RunPoint) => removalCount(frame, journal),
   leases: (point: RunPoint, n: Value) => leaseCount(point.frame, memberOf(point, n)?.appliedIndex ?? 0),
   sinceAlarm: ({ frame }: RunPoint) => timeSinceAlarm(frame),
@@ -172,6 +174,8 @@ export const CLUSTER_FUNCTIONS: Readonly<Record<keyof typeof FUNCTIONS, Signatur
   match: { parameters: ['member', 'member'], result: 'number' },
   snaps: { parameters: ['member'], result: 'number', isOptional: true },
   voters: { parameters: [], result: 'number' },
+  learners: { parameters: [], result: 'number', isOptional: true },
+  wrongPeerUrl: { parameters: [], result: 'boolean' },
   removals: { parameters: [], result: 'number', isOptional: true },
   leases: { parameters: ['member'], result: 'number', isOptional: true },
   sinceAlarm: { parameters: [], result: 'time', isOptional: true },

@@ -1,6 +1,8 @@
 /** The state that an operator repairs: leases, membership, alarms and restores. */
-import type { JournalEntry, SimTime } from '../../sim/index.ts';
-import { alarmAt, committedTerm, type Frame, isPaused } from '../../view/index.ts';
+import type { CallAction, JournalEntry, SimTime } from '../../sim/index.ts';
+import { alarmAt, committedTerm, type Frame, isPaused, machineAt } from '../../view/index.ts';
+
+type Request = CallAction['request'];
 
 /** Number of leases that the entries up to `appliedIndex` have granted and not revoked. */
 export function leaseCount(frame: Frame, appliedIndex: number): number {
@@ -15,10 +17,25 @@ export function leaseCount(frame: Frame, appliedIndex: number): number {
 
 /** Number of `member remove` requests that have been committed. */
 export function removalCount(frame: Frame, journal: readonly JournalEntry[]): number {
-  return journal.filter(({ action }) => {
-    const entry = action.type === 'call' && action.request.type === 'memberRemove' ? frame.entryOfCall.get(action.call) : undefined;
-    return entry !== undefined && entry.index <= frame.highestCommitIndex && entry.term === committedTerm(frame, entry.index);
-  }).length;
+  return committedRequests(frame, journal, ['memberRemove']).length;
+}
+
+/** Whether a voter, or the learner that was added last, has no machine's peer URL. Frames omit such learners, so the journal is read. */
+export function hasWrongPeerUrl(frame: Frame, journal: readonly JournalEntry[]): boolean {
+  if (frame.config.unplacedVoters > 0) return true;
+  const newClusterAt = journal.findLastIndex(({ action }) => action.type === 'restore' || action.type === 'forceNewCluster');
+  const last = committedRequests(frame, journal.slice(newClusterAt + 1), ['memberAdd', 'memberRemove']).at(-1);
+  return last?.type === 'memberAdd' && last.peerUrls.every((url) => machineAt(url) === 0);
+}
+
+function committedRequests(frame: Frame, journal: readonly JournalEntry[], types: readonly Request['type'][]): readonly Request[] {
+  return journal.flatMap(({ action }) => {
+    if (action.type !== 'call' || !types.includes(action.request.type)) return [];
+    const entry = frame.entryOfCall.get(action.call);
+    const isCommitted =
+      entry !== undefined && entry.index <= frame.highestCommitIndex && entry.term === committedTerm(frame, entry.index);
+    return isCommitted ? [action.request] : [];
+  });
 }
 
 /** 0 while a running member has an alarm. A member's last store note is the one that ends its alarm. */

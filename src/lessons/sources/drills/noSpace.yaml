@@ -28,13 +28,14 @@ challenge:
     kv(n, '/config/db') == 'db1.internal' && mod(n, '/report') == 26) == 3
   allowed: [write, lease, maintenance, moveLeader, stop, start]
   limit: 15m
+  manual: true
   hints:
     - en: "Try a `put`, then run `alarm list`{prompt} and `endpoint status --cluster -w table`{prompt}. Compare DB SIZE with QUOTA."
       zh: "先试一次 `put`，再执行 `alarm list`{prompt} 和 `endpoint status --cluster -w table`{prompt}，对比 DB SIZE 和 QUOTA。"
     - en: "`get /report -w fields`{prompt} shows its version: etcd still stores every earlier value. Drop them, shrink the file of every member, and clear the alarm last."
       zh: "`get /report -w fields`{prompt} 显示了它的 version：etcd 还保存着此前的每一个值。先清理旧版本，再缩小每个节点的文件，最后解除告警。"
-    - en: "Read the Revision in `endpoint status -w fields`{prompt}. Run `compaction REVISION`{prompt}, `defrag --cluster`{prompt} and `alarm disarm`{prompt}."
-      zh: "从 `endpoint status -w fields`{prompt} 读出 Revision，依次执行 `compaction REVISION`{prompt}、`defrag --cluster`{prompt} 和 `alarm disarm`{prompt}。"
+    - en: "Read the Revision in `endpoint status -w fields`{prompt}. Run `compaction --physical REVISION`{prompt}, `defrag --cluster`{prompt} and `alarm disarm`{prompt}."
+      zh: "从 `endpoint status -w fields`{prompt} 读出 Revision，依次执行 `compaction --physical REVISION`{prompt}、`defrag --cluster`{prompt} 和 `alarm disarm`{prompt}。"
   solution:
     - do:
         - n1$ etcdctl compaction $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
@@ -64,3 +65,49 @@ challenge:
       text:
         en: "You cleared the alarm. It stays off only if the file of every member is below the quota."
         zh: "你解除了告警，但只有每个节点的文件都低于配额，它才不会复发。"
+  runbook:
+    guide: https://etcd.io/docs/v3.6/op-guide/maintenance/#space-quota
+    clues:
+      - en: "Writes fail with “database space exceeded”, and `alarm list` shows NOSPACE."
+        zh: "写入报错“database space exceeded”，`alarm list` 显示 NOSPACE。"
+      - en: "DB SIZE is at the quota with only a few keys. The version of `/report` shows that old values fill it."
+        zh: "key 只有几个，DB SIZE 却到了配额。从 `/report` 的 version 可以看出，空间被旧版本占满了。"
+    steps:
+      - text:
+          en: "Confirm the alarm, and save a snapshot."
+          zh: "确认告警，并保存快照。"
+        commands: |
+          etcdctl --endpoints=n1:2379 alarm list
+          etcdctl --endpoints=n1:2379 snapshot save before.db
+      - text:
+          en: "Compact at the current revision. `--physical` waits until the old versions are deleted."
+          zh: "压缩到当前 revision。`--physical` 会等到旧版本真正删除后才返回。"
+        warning:
+          en: "Earlier revisions can then be neither read nor watched."
+          zh: "此后，更早的 revision 既不能读取，也不能 watch。"
+        commands: |
+          etcdctl --endpoints=n1:2379 compaction --physical \
+            $(etcdctl --endpoints=n1:2379 endpoint status -w fields \
+            | awk '/"Revision"/ {print $3}')
+      - text:
+          en: "Defragment every member. `--cluster` takes them one after another; without it, only the endpoint’s file shrinks."
+          zh: "对每个节点做碎片整理。`--cluster` 会逐个处理；不加的话，只有所连节点的文件会缩小。"
+        warning:
+          en: "A member serves no reads or writes while it is defragmented."
+          zh: "节点在碎片整理期间无法读写。"
+        commands: |
+          etcdctl --endpoints=n1:2379 defrag --cluster --command-timeout=60s
+      - text:
+          en: "Clear the alarm. It returns if any member’s file is still at the quota."
+          zh: "解除告警。只要还有节点的文件没降到配额以下，告警就会复发。"
+        commands: |
+          etcdctl --endpoints=n1:2379 alarm disarm
+      - text:
+          en: "Check for three voters, one leader and no errors, and try a write."
+          zh: "确认有 3 个投票节点、1 个 Leader 且没有报错，再试一次写入。"
+        commands: |
+          etcdctl --endpoints=n1:2379 endpoint status --cluster -w table
+          etcdctl --endpoints=n1:2379 put /status ok
+      - text:
+          en: "Set `--auto-compaction-retention` on every member, and alert on `etcd_mvcc_db_total_size_in_bytes`."
+          zh: "给每个节点配置 `--auto-compaction-retention`，并为 `etcd_mvcc_db_total_size_in_bytes` 设置监控告警。"

@@ -27,13 +27,14 @@ challenge:
     count(n => applied(n) == last(leader()) && create(n, '/config/db') == 2 && kv(n, '/config/db') == 'db1.internal') == 3 && answered() > 0
   allowed: [write, lease, maintenance, moveLeader, stop, start]
   limit: 15m
+  manual: true
   hints:
     - en: "Run `endpoint status --cluster -w table`{prompt} twice, and compare the RAFT INDEX of the members. Then read the server log of the one that is stuck."
       zh: "执行两次 `endpoint status --cluster -w table`{prompt}，对比各节点的 RAFT INDEX，再看停住的那个节点的服务日志。"
     - en: "n3 keeps logging “is starting a new election”, so it does not hear the leader n1. Which member can talk to both others?"
       zh: "n3 不断打印“is starting a new election”，说明它收不到 Leader n1 的消息。哪个节点与另外两个都能正常通信？"
-    - en: "At n1’s prompt, run `move-leader ID`{prompt} with n2’s ID from `member list`{prompt}."
-      zh: "用 `member list`{prompt} 查到 n2 的 ID，在 n1 的终端执行 `move-leader ID`{prompt}。"
+    - en: "At n1’s prompt, run `move-leader ID`{prompt} with n2’s ID from `member list`{prompt}. Then run `put /status ok`{prompt}."
+      zh: "用 `member list`{prompt} 查到 n2 的 ID，在 n1 的终端执行 `move-leader ID`{prompt}，再执行 `put /status ok`{prompt}。"
   solution:
     - do: [n1$ move-leader $n2, wait 2s, n3$ put /status ok, wait 200ms]
   temptation:
@@ -51,3 +52,37 @@ challenge:
       text:
         en: "The cluster looks healthy. Does a `put` succeed?"
         zh: "集群看起来正常了。`put` 能成功吗？"
+  runbook:
+    guide: https://etcd.io/docs/v3.6/op-guide/failures/#network-partition
+    clues:
+      - en: "n3 answers `endpoint status`, but its RAFT INDEX stands still."
+        zh: "n3 能响应 `endpoint status`，但 RAFT INDEX 不再增长。"
+      - en: "n3 keeps logging “is starting a new election” while n2 follows n1, so only n3 misses the heartbeats."
+        zh: "n3 不断打印“is starting a new election”，n2 却正常跟随 n1，可见只有 n3 收不到心跳。"
+    steps:
+      - text:
+          en: "Find the leader, the IDs and the member that is behind."
+          zh: "查出 Leader、各节点的 ID 以及落后的节点。"
+        commands: |
+          etcdctl --endpoints=n1:2379 endpoint status --cluster -w table
+      - text:
+          en: "On each machine, test the peer ports, to find a member that reaches both others."
+          zh: "在每台机器上测试 peer 端口，找出与另外两个节点都连通的节点。"
+        commands: |
+          curl --max-time 2 http://n1:2380/version
+          curl --max-time 2 http://n2:2380/version
+          curl --max-time 2 http://n3:2380/version
+      - text:
+          en: "Transfer leadership to that member. The request must go to the current leader."
+          zh: "把 Leader 转移给该节点。这条请求必须发给当前的 Leader。"
+        warning:
+          en: "This lasts only until the next election. Have the firewall or the route between n1 and n3 repaired."
+          zh: "这只能维持到下一次选举，n1 与 n3 之间的防火墙或路由仍然要修。"
+        commands: |
+          etcdctl --endpoints=n1:2379 move-leader N2_ID
+      - text:
+          en: "Check for three voters, one leader and no errors, and try a write."
+          zh: "确认有 3 个投票节点、1 个 Leader 且没有报错，再试一次写入。"
+        commands: |
+          etcdctl --endpoints=n3:2379 endpoint status --cluster -w table
+          etcdctl --endpoints=n3:2379 put /status ok

@@ -46,6 +46,7 @@ challenge:
     kv(n, '/billing/next') == 'invoice-1043' && kv(n, '/config/db') == 'db1.internal')
   allowed: [write, lease, moveLeader]
   limit: 15m
+  manual: true
   hints:
     - en: "A lock is a queue of keys: `get /locks/billing/ --prefix --keys-only --sort-by=CREATE`{prompt}. The oldest one holds it."
       zh: "锁其实是一组排队的 key：`get /locks/billing/ --prefix --keys-only --sort-by=CREATE`{prompt}，最早创建的那个持有锁。"
@@ -72,3 +73,33 @@ challenge:
       text:
         en: "A new leader gives every lease its full TTL again, so the wait has become longer."
         zh: "新 Leader 会把所有租约的剩余时间重置为完整的 TTL，要等的时间反而更长了。"
+  runbook:
+    guide: https://etcd.io/docs/v3.6/learning/why/#notes-on-the-usage-of-lock-and-lease
+    clues:
+      - en: "etcd is healthy, and two keys queue under `/locks/billing/`. The older one holds the lock."
+        zh: "etcd 一切正常，`/locks/billing/` 下有两个 key 在排队，较早的那个持有锁。"
+      - en: "Its lease also holds `/workers/worker-2`, and was granted for an hour."
+        zh: "它的租约上还挂着 `/workers/worker-2`，TTL 长达一小时。"
+    steps:
+      - text:
+          en: "List the queue. The first key ends in the ID of the holder’s lease."
+          zh: "列出排队的 key。第一个 key 的末尾就是持锁者的租约 ID。"
+        commands: |
+          etcdctl --endpoints=n1:2379 get /locks/billing/ --prefix \
+            --keys-only --sort-by=CREATE
+      - text:
+          en: "Check whose lease it is. All of these keys will be deleted with it."
+          zh: "确认租约属于谁。列出的 key 都会随租约一起删除。"
+        commands: |
+          etcdctl --endpoints=n1:2379 lease timetolive LEASE_ID --keys
+      - text:
+          en: "Revoke the lease. The next worker gets the lock."
+          zh: "撤销租约，下一个 worker 随即拿到锁。"
+        warning:
+          en: "The old holder may wake up and act as if it still had the lock. Power it off first, unless its writes are checked with a fencing token."
+          zh: "旧持锁者醒来后可能以为自己仍持有锁。除非它的写入都有 fencing token 校验，否则应先把它关机。"
+        commands: |
+          etcdctl --endpoints=n1:2379 lease revoke LEASE_ID
+      - text:
+          en: "Give the lock a shorter TTL, and guard each write with a txn on the lock key’s create revision."
+          zh: "缩短锁的 TTL，并让每次写入都在 txn 中比较锁 key 的 create_revision。"

@@ -37,31 +37,46 @@ challenge:
     kv(n, '/orders/1') == paid && kv(n, '/orders/2') == paid && kv(n, '/orders/3') == paid) == voters()
   allowed: [write, lease, maintenance, member, moveLeader, stop, start, wipe, forceNewCluster]
   limit: 15m
+  manual: true
   hints:
     - en: "Run `endpoint status --endpoints=n1:2379,n2:2379 -w table`{prompt}. Is there a leader? Do the survivors have the same RAFT INDEX?"
       zh: "执行 `endpoint status --endpoints=n1:2379,n2:2379 -w table`{prompt}。有 Leader 吗？幸存节点的 RAFT INDEX 一样吗？"
     - en: "Two of five can never elect a leader. One survivor must start a new cluster with its data. Compare `get /orders/ --prefix --consistency=s`{prompt} on both."
       zh: "5 个节点只剩 2 个，永远选不出 Leader，只能由一个幸存节点带着数据建立新集群。在两个节点上分别执行 `get /orders/ --prefix --consistency=s`{prompt} 对比一下。"
-    - en: "n2 is ahead. Run `fault stop 1,2`{prompt}, then `fault start 2 --force-new-cluster`{prompt} and `export ETCDCTL_ENDPOINTS=n2:2379`{prompt}."
-      zh: "n2 的日志更新一些。先执行 `fault stop 1,2`{prompt}，再执行 `fault start 2 --force-new-cluster`{prompt} 和 `export ETCDCTL_ENDPOINTS=n2:2379`{prompt}。"
-    - en: "Once n2 runs alone as a new cluster, run `member add n1 --peer-urls=http://n1:2380`{prompt}. After `sleep 6`{prompt}, do the same for n6: etcd refuses until a quorum of the enlarged cluster, here n1 and n2, has been connected for 5 s."
-      zh: "n2 作为新集群单独运行后，执行 `member add n1 --peer-urls=http://n1:2380`{prompt}，`sleep 6`{prompt} 之后再同样添加 n6：扩容后的多数派（这里是 n1 和 n2）连通满 5 秒，etcd 才允许再加节点。"
-    - en: "Instead of forcing a new cluster, you can restore a snapshot: `snapshot save s.db --endpoints=n2:2379`{prompt}, then `etcdutl snapshot restore s.db --name=n2 --initial-advertise-peer-urls=http://n2:2380 --initial-cluster=n1=http://n1:2380,n2=http://n2:2380,n6=http://n6:2380`{prompt}. The page restores all three."
-      zh: "不强制新建集群的话，也可以从快照恢复：先执行 `snapshot save s.db --endpoints=n2:2379`{prompt}，再执行 `etcdutl snapshot restore s.db --name=n2 --initial-advertise-peer-urls=http://n2:2380 --initial-cluster=n1=http://n1:2380,n2=http://n2:2380,n6=http://n6:2380`{prompt}，页面会恢复全部 3 个节点。"
+    - en: "n2 is ahead. Copy its data first: `export ETCDCTL_ENDPOINTS=n2:2379`{prompt}, `snapshot save s.db`{prompt}. Then run `fault stop 1,2`{prompt}, and set the old data aside: `mv n1.etcd n1.bak; mv n2.etcd n2.bak`{prompt}."
+      zh: "n2 的数据最新，先备份：`export ETCDCTL_ENDPOINTS=n2:2379`{prompt}、`snapshot save s.db`{prompt}。然后执行 `fault stop 1,2`{prompt}，并移走旧数据：`mv n1.etcd n1.bak; mv n2.etcd n2.bak`{prompt}。"
+    - en: "Restore n2’s snapshot as a cluster of one: `etcdutl snapshot restore s.db --name n2 --data-dir n2.etcd --initial-cluster n2=http://n2:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://n2:2380 --bump-revision 1000000000 --mark-compacted`{prompt}, then `fault start 2`{prompt}. etcd’s guide strongly discourages the alternative, `--force-new-cluster`."
+      zh: "用 n2 的快照恢复出单节点集群：`etcdutl snapshot restore s.db --name n2 --data-dir n2.etcd --initial-cluster n2=http://n2:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://n2:2380 --bump-revision 1000000000 --mark-compacted`{prompt}，再执行 `fault start 2`{prompt}。另一种办法是 `--force-new-cluster`，但 etcd 官方文档强烈不建议使用。"
+    - en: "Once n2 leads the new cluster and n1’s old data is gone, run `member add n1 --peer-urls=http://n1:2380 --learner`{prompt}, `fault start 1`{prompt}, and `member promote ID`{prompt} with n1’s new ID."
+      zh: "n2 成为新集群的 Leader、n1 的旧数据也移走后，执行 `member add n1 --peer-urls=http://n1:2380 --learner`{prompt} 和 `fault start 1`{prompt}，再用 n1 的新 ID 执行 `member promote ID`{prompt}。"
+    - en: "For the third member, run `sleep 6`{prompt}, `member add n6 --peer-urls=http://n6:2380 --learner`{prompt} and `fault start 6`{prompt}. etcd refuses to add it until a quorum of the enlarged cluster, here n1 and n2, has been connected for 5 s."
+      zh: "添加第 3 个节点：执行 `sleep 6`{prompt}、`member add n6 --peer-urls=http://n6:2380 --learner`{prompt} 和 `fault start 6`{prompt}。扩容后的多数派（这里是 n1 和 n2）连通满 5 秒，etcd 才允许再加节点。"
+    - en: "Once n6 runs as a learner and has caught up, run `member promote ID`{prompt} with n6’s new ID, then `put /status ok`{prompt}."
+      zh: "n6 作为 Learner 启动并追上日志后，用它的新 ID 执行 `member promote ID`{prompt}，再执行 `put /status ok`{prompt}。"
   solution:
-    - do: stop n1,n2
-    - do: start n2 --force-new-cluster
-    - until: leader() == n2
     - do:
+        - n2$ snapshot save s.db
         - wait 500ms
-        - n2$ member add n1 --peer-urls=http://n1:2380
+        - stop n1,n2
+        - wait 100ms
+        - n2$ mv n1.etcd n1.bak; mv n2.etcd n2.bak
+        - wait 100ms
+        - n2$ etcdutl snapshot restore s.db --name n2 --data-dir n2.etcd --initial-cluster n2=http://n2:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://n2:2380 --bump-revision 1000000000 --mark-compacted
+        - start n2
+        - wait 3s
+        - n2$ member add n1 --peer-urls=http://n1:2380 --learner
         - wait 100ms
         - start n1
-        - wait 6s
-        - n2$ member add n6 --peer-urls=http://n6:2380
+        - wait 3s
+        - n2$ member promote $n1
+        - wait 500ms
+        - wait 3s
+        - n2$ member add n6 --peer-urls=http://n6:2380 --learner
         - wait 100ms
         - start n6
         - wait 3s
+        - n2$ member promote $n6
+        - wait 500ms
         - n2$ put /status ok
         - wait 200ms
   temptation:
@@ -78,11 +93,116 @@ challenge:
       text:
         en: "An order was written by hand, so it is not the recovered one. Try again, and test with `/status`."
         zh: "有订单是手工写入的，不是恢复出来的数据。请重试，并用 `/status` 测试。"
+    - when: wrongPeerUrl()
+      text:
+        en: "No machine listens at the peer URL that you added: n6’s is `http://n6:2380`. Remove that member and add it again; here, `member update` cannot mend it. If it has cost the quorum, try again with `--learner`."
+        zh: "添加的 peer URL 上没有机器在监听，n6 的是 `http://n6:2380`。请移除该节点后重新添加；模拟中无法用 `member update` 修正。如果因此失去了多数派，请重试并加上 `--learner`。"
+    - when: voters() < 5 && count(n => isVoter(n) || isLearner(n)) < voters() + learners()
+      text:
+        en: "A member is in the member list, but is not running. `member add` starts nothing: start a new member yourself, with an empty data directory."
+        zh: "成员列表中有节点没在运行。`member add` 不会启动进程，新节点要由你用空的数据目录启动。"
+    - when: learners() > 0
+      text:
+        en: "A learner does not vote. Once it has caught up, promote it with `member promote`."
+        zh: "Learner 不参与投票。等它追上日志后，用 `member promote` 提升。"
+    - when: leader() > 0 && voters() == 1 && did(restore) == 0
+      text:
+        en: "There is a leader again, but `--force-new-cluster` is a last resort: copy the data first, and keep the old members stopped. Wipe each one before you add it as a learner."
+        zh: "集群重新有了 Leader，但 `--force-new-cluster` 是最后的手段：应先备份数据，并确保旧节点都已停止。旧节点要先清空数据，再添加为 Learner。"
     - when: leader() > 0 && voters() < 3
       text:
-        en: "The cluster has a leader again, but tolerates no failure yet. Add members, one at a time."
-        zh: "集群重新有了 Leader，但还经不起任何故障。逐个添加节点。"
+        en: "The cluster has a leader again, but tolerates no failure yet. Add members one at a time, each as a learner first."
+        zh: "集群重新有了 Leader，但还经不起任何故障。请逐个添加节点，先作为 Learner 加入。"
     - when: leader() > 0 && count(n => isVoter(n)) == voters()
       text:
         en: "The cluster looks healthy. Does a `put` succeed?"
         zh: "集群看起来正常了。`put` 能成功吗？"
+  runbook:
+    guide: https://etcd.io/docs/v3.6/op-guide/recovery/
+    clues:
+      - en: "Only two of five members answer, and neither knows a leader."
+        zh: "5 个节点只有 2 个响应，而且都没有 Leader。"
+      - en: "n2 has the higher RAFT INDEX, and a serializable read finds `/orders/3` only there."
+        zh: "n2 的 RAFT INDEX 更大，用 serializable 读也只有它能读到 `/orders/3`。"
+    steps:
+      - text:
+          en: "Save a snapshot from the survivor with the highest RAFT APPLIED INDEX. Do not restart it first: without a quorum, it would no longer answer."
+          zh: "从 RAFT APPLIED INDEX 最大的幸存节点保存快照。不要先重启它：没有多数派时，重启后的节点不再响应请求。"
+        warning:
+          en: "Go on only if the majority is lost for good. Writes that this member has not applied are lost, even acknowledged ones."
+          zh: "确认多数节点再也无法恢复后才能继续。该节点尚未 apply 的写入都会丢失，包括已向客户端确认的。"
+        commands: |
+          etcdctl --endpoints=n1:2379,n2:2379 endpoint status -w table
+          etcdctl --endpoints=n2:2379 snapshot save s.db
+      - text:
+          en: "Stop etcd on both survivors, through its service manager if it has one. Wait until it has exited."
+          zh: "停止两个幸存节点上的 etcd（由 systemd 等托管的，要通过它来停），等待进程退出。"
+        commands: |
+          kill N1_PID  # n1
+          kill N2_PID  # n2
+      - text:
+          en: "Move the data directories aside, and keep them. n1 cannot join the new cluster with its old data."
+          zh: "移走数据目录并留作备份。n1 带着旧数据无法加入新集群。"
+        commands: |
+          mv n1.etcd n1.bak  # n1
+          mv n2.etcd n2.bak  # n2
+      - text:
+          en: "On n2, restore the snapshot as a cluster of one."
+          zh: "在 n2 上把快照恢复为单节点集群。"
+        warning:
+          en: "The bump must exceed the number of writes that the snapshot lacks, or watches can miss events silently. 1000000000 covers a week at 1,500 writes per second."
+          zh: "revision 的增量必须大于快照缺少的写入次数，否则 watch 可能漏掉事件且不报错。按每秒 1500 次写入计算，1000000000 足够覆盖一周。"
+        commands: |
+          etcdutl snapshot restore s.db --name n2 --data-dir n2.etcd \
+            --initial-cluster n2=http://n2:2380 \
+            --initial-cluster-token restore-1 \
+            --initial-advertise-peer-urls http://n2:2380 \
+            --bump-revision 1000000000 --mark-compacted
+      - text:
+          en: "Start n2, and wait until it is healthy."
+          zh: "启动 n2，等它通过健康检查。"
+        warning:
+          en: "Starting on the old data with `--force-new-cluster` also gives a cluster of one, but etcd’s guide strongly discourages it: etcd can panic if old members still run. If you must, copy the directory first, and use the flag only once."
+          zh: "用旧数据加 `--force-new-cluster` 启动也能得到单节点集群，但官方文档强烈不建议：旧节点还在运行时，etcd 可能 panic。非用不可时，先复制数据目录，且该参数只用一次。"
+        commands: |
+          etcd --name n2 --data-dir n2.etcd \
+            --listen-peer-urls http://N2_IP:2380 \
+            --listen-client-urls http://N2_IP:2379 \
+            --advertise-client-urls http://n2:2379 &
+          until etcdctl --endpoints=n2:2379 endpoint health; do sleep 1; done
+      - text:
+          en: "On n1, add it as a learner and start it. Then promote it with the ID that `member add` printed."
+          zh: "在 n1 上把它添加为 Learner 并启动，再用 `member add` 输出的 ID 提升。"
+        warning:
+          en: "Without `--learner`, the quorum is two at once. If n1 then fails to start, it is lost again."
+          zh: "不加 `--learner` 的话，多数派立刻变为 2；一旦 n1 起不来，集群会再次失去多数派。"
+        commands: |
+          etcdctl --endpoints=n2:2379 member add n1 --peer-urls=http://n1:2380 --learner
+          etcd --name n1 --data-dir n1.etcd \
+            --listen-peer-urls http://N1_IP:2380 \
+            --listen-client-urls http://N1_IP:2379 \
+            --advertise-client-urls http://n1:2379 \
+            --initial-advertise-peer-urls http://n1:2380 \
+            --initial-cluster n1=http://n1:2380,n2=http://n2:2380 \
+            --initial-cluster-state existing &
+          until etcdctl --endpoints=n2:2379 member promote N1_ID; do sleep 1; done
+      - text:
+          en: "Do the same on n6, once n1 has been connected for 5 s."
+          zh: "n1 连通 5 秒之后，在 n6 上重复同样的步骤。"
+        commands: |
+          sleep 6
+          etcdctl --endpoints=n2:2379 member add n6 --peer-urls=http://n6:2380 --learner
+          etcd --name n6 --data-dir n6.etcd \
+            --listen-peer-urls http://N6_IP:2380 \
+            --listen-client-urls http://N6_IP:2379 \
+            --advertise-client-urls http://n6:2379 \
+            --initial-advertise-peer-urls http://n6:2380 \
+            --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n6=http://n6:2380 \
+            --initial-cluster-state existing &
+          until etcdctl --endpoints=n2:2379 member promote N6_ID; do sleep 1; done
+      - text:
+          en: "Check for three voters, one leader and no errors, and try a write."
+          zh: "确认有 3 个投票节点、1 个 Leader 且没有报错，再试一次写入。"
+        commands: |
+          etcdctl --endpoints=n2:2379 endpoint status --cluster -w table
+          etcdctl --endpoints=n2:2379 put /status ok

@@ -29,6 +29,7 @@ challenge:
     answered() > 0 && answered() < 100ms
   allowed: [write, lease, maintenance, member, moveLeader, stop, start, wipe]
   limit: 15m
+  manual: true
   hints:
     - en: "Find the leader with `endpoint status --cluster -w table`{prompt}, and read the warnings in its server log."
       zh: "用 `endpoint status --cluster -w table`{prompt} 找到 Leader，查看它服务日志中的警告。"
@@ -36,27 +37,51 @@ challenge:
       zh: "n1 的日志里有“leader is overloaded likely from slow disk”。用 `curl -s n1:2379/metrics | grep wal_fsync`{prompt} 确认，并与 n2 对比。"
     - en: "First take the leadership away: at n1’s prompt, run `move-leader ID`{prompt} with n2’s ID from `member list`{prompt}."
       zh: "先把 Leader 转走：用 `member list`{prompt} 查到 n2 的 ID，在 n1 的终端执行 `move-leader ID`{prompt}。"
-    - en: "Once n2 leads, replace n1: run `export ETCDCTL_ENDPOINTS=n2:2379`{prompt}, `member remove ID`{prompt} with n1’s ID, and `member add n4 --peer-urls=http://n4:2380`{prompt}."
-      zh: "n2 成为 Leader 后再替换 n1：执行 `export ETCDCTL_ENDPOINTS=n2:2379`{prompt}，用 n1 的 ID 执行 `member remove ID`{prompt}，再执行 `member add n4 --peer-urls=http://n4:2380`{prompt}。"
+    - en: "Once n2 leads, replace n1: run `export ETCDCTL_ENDPOINTS=n2:2379`{prompt}, `member remove ID`{prompt} with n1’s ID, `member add n4 --peer-urls=http://n4:2380 --learner`{prompt} and `fault start 4`{prompt}."
+      zh: "n2 成为 Leader 后再替换 n1：执行 `export ETCDCTL_ENDPOINTS=n2:2379`{prompt}，用 n1 的 ID 执行 `member remove ID`{prompt}，再执行 `member add n4 --peer-urls=http://n4:2380 --learner`{prompt} 和 `fault start 4`{prompt}。"
+    - en: "Once n4 runs as a learner and has caught up, run `member promote ID`{prompt} with n4’s new ID, then `put /status ok`{prompt}."
+      zh: "n4 作为 Learner 启动并追上日志后，用它的新 ID 执行 `member promote ID`{prompt}，再执行 `put /status ok`{prompt}。"
   solution:
     - do: m = n1$ move-leader $n2
     - until: ok(m)
     - do:
         - n2$ member remove $n1
         - wait 500ms
-        - n2$ member add n4 --peer-urls=http://n4:2380
+        - n2$ member add n4 --peer-urls=http://n4:2380 --learner
         - wait 100ms
         - start n4
         - wait 3s
+        - n2$ member promote $n4
+        - wait 500ms
         - n2$ put /status ok
         - wait 200ms
   temptation:
     - do: [n1$ move-leader $n2, wait 3s, n2$ put /status ok, wait 200ms]
   missed:
+    - when: did(restore) > 0
+      text:
+        en: "A restore stops the whole cluster and loses every write since the snapshot. This cluster had a quorum: try again, and replace only one member."
+        zh: "快照恢复要停掉整个集群，还会丢失快照之后的写入。这个集群的多数派还在，请重试，只替换一个节点。"
     - when: any(n => ver(n, '/config/db') > 1 && kv(n, '/config/db') != 'db1.internal')
       text:
         en: "You have overwritten `/config/db`, which the application needs. Test with another key, such as `/status`."
         zh: "业务要用的 `/config/db` 被覆盖了。请用别的 key 测试，例如 `/status`。"
+    - when: wrongPeerUrl()
+      text:
+        en: "No machine listens at the peer URL that you added: n4’s is `http://n4:2380`. Remove that member and add it again; here, `member update` cannot mend it."
+        zh: "添加的 peer URL 上没有机器在监听，n4 的是 `http://n4:2380`。请移除该节点后重新添加；模拟中无法用 `member update` 修正。"
+    - when: (!isVoter(n1) || voters() + learners() > 3) && count(n => isVoter(n) || isLearner(n)) < voters() + learners()
+      text:
+        en: "A member is in the member list, but is not running. `member add` starts nothing: start a new member yourself, with an empty data directory."
+        zh: "成员列表中有节点没在运行。`member add` 不会启动进程，新节点要由你用空的数据目录启动。"
+    - when: learners() > 0
+      text:
+        en: "A learner does not vote. Once it has caught up, promote it with `member promote`."
+        zh: "Learner 不参与投票。等它追上日志后，用 `member promote` 提升。"
+    - when: voters() > 3
+      text:
+        en: "The task asks for three voters. Remove the member with the faulty hardware."
+        zh: "任务要求 3 个投票节点。请移除硬件有问题的那个。"
     - when: isVoter(n1) && leader() > 0 && leader() != n1
       text:
         en: "With another leader, writes can be fast. But n1 is still a voter: if another member fails or n1 is elected, they are slow again."
@@ -69,3 +94,54 @@ challenge:
       text:
         en: "The cluster looks healthy. Does a `put` succeed?"
         zh: "集群看起来正常了。`put` 能成功吗？"
+  runbook:
+    guide: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/#replace-a-failed-machine
+    clues:
+      - en: "Writes are slow through every member, which points to the leader."
+        zh: "连哪个节点写入都慢，问题多半在 Leader。"
+      - en: "n1 logs “leader is overloaded likely from slow disk”, and only its WAL fsyncs take hundreds of milliseconds."
+        zh: "n1 的日志里有“leader is overloaded likely from slow disk”，而且只有它的 WAL fsync 耗时几百毫秒。"
+    steps:
+      - text:
+          en: "Find the leader and the IDs, and check its disk. 99% of fsyncs should take less than 10 ms."
+          zh: "查出 Leader 和各节点的 ID，再检查它的磁盘。fsync 的 p99 应低于 10 ms。"
+        commands: |
+          etcdctl --endpoints=n2:2379 endpoint status --cluster -w table
+          curl -s http://n1:2379/metrics | grep wal_fsync_duration
+      - text:
+          en: "Transfer leadership to n2. The request must go to the current leader."
+          zh: "把 Leader 转移给 n2。这条请求必须发给当前的 Leader。"
+        commands: |
+          etcdctl --endpoints=n1:2379 move-leader N2_ID
+      - text:
+          en: "Save a snapshot. Remove n1, which then exits, and add n4 as a learner."
+          zh: "保存快照，移除 n1（它会自行退出），再把 n4 添加为 Learner。"
+        warning:
+          en: "Until n4 is promoted, the two voters tolerate no failure. Take n1 out of your clients’ endpoints first."
+          zh: "n4 提升之前只有 2 个投票节点，一个都不能坏。请先把 n1 从客户端的 endpoints 中去掉。"
+        commands: |
+          etcdctl --endpoints=n2:2379 snapshot save before.db
+          etcdctl --endpoints=n2:2379 member remove N1_ID
+          etcdctl --endpoints=n2:2379 member add n4 --peer-urls=http://n4:2380 --learner
+      - text:
+          en: "On n4, start etcd with an empty data directory and the settings that `member add` printed."
+          zh: "在 n4 上用空的数据目录，按 `member add` 输出的配置启动 etcd。"
+        commands: |
+          etcd --name n4 --data-dir n4.etcd \
+            --listen-peer-urls http://N4_IP:2380 \
+            --listen-client-urls http://N4_IP:2379 \
+            --advertise-client-urls http://n4:2379 \
+            --initial-advertise-peer-urls http://n4:2380 \
+            --initial-cluster n2=http://n2:2380,n3=http://n3:2380,n4=http://n4:2380 \
+            --initial-cluster-state existing &
+      - text:
+          en: "Promote it with the new ID that `member add` printed. etcd refuses until the learner has caught up."
+          zh: "用 `member add` 输出的新 ID 提升它。Learner 追上日志之前，etcd 会拒绝提升。"
+        commands: |
+          until etcdctl --endpoints=n2:2379 member promote N4_ID; do sleep 1; done
+      - text:
+          en: "Check for three voters, one leader and no errors, and try a write."
+          zh: "确认有 3 个投票节点、1 个 Leader 且没有报错，再试一次写入。"
+        commands: |
+          etcdctl --endpoints=n2:2379 endpoint status --cluster -w table
+          etcdctl --endpoints=n2:2379 put /status ok

@@ -29,27 +29,37 @@ challenge:
     removals() > 0 && voters() == 3 && count(n => isVoter(n) && create(n, '/config/db') == 2 && kv(n, '/config/db') == 'db1.internal') == 3 && answered() > 0
   allowed: [write, lease, maintenance, member, moveLeader, stop, start, wipe]
   limit: 15m
+  manual: true
   hints:
     - en: "Run `endpoint health --cluster`{prompt}, then read the end of n3’s server log."
       zh: "先执行 `endpoint health --cluster`{prompt}，再看 n3 服务日志的最后几行。"
     - en: "“has already been bootstrapped”: n3’s data directory is empty, but the others still know its ID. It has to join as a new member."
       zh: "“has already been bootstrapped”表示 n3 的数据目录是空的，而其他节点还记得它的 ID。它必须以新节点的身份加入。"
-    - en: "Find n3’s ID with `member list`{prompt}. Run `member remove ID`{prompt}, then `member add n3 --peer-urls=http://n3:2380`{prompt}. The page starts the new member."
-      zh: "用 `member list`{prompt} 查到 n3 的 ID，执行 `member remove ID`{prompt}，再执行 `member add n3 --peer-urls=http://n3:2380`{prompt}。页面会自动启动新节点。"
+    - en: "Find n3’s ID with `member list`{prompt}. Run `member remove ID`{prompt}, `rm -rf n3.etcd`{prompt}, `member add n3 --peer-urls=http://n3:2380 --learner`{prompt} and `fault start 3`{prompt}."
+      zh: "用 `member list`{prompt} 查到 n3 的 ID，依次执行 `member remove ID`{prompt}、`rm -rf n3.etcd`{prompt}、`member add n3 --peer-urls=http://n3:2380 --learner`{prompt} 和 `fault start 3`{prompt}。"
+    - en: "Once n3 runs as a learner and has caught up, run `member promote ID`{prompt} with n3’s new ID, then `put /status ok`{prompt}."
+      zh: "n3 作为 Learner 启动并追上日志后，用它的新 ID 执行 `member promote ID`{prompt}，再执行 `put /status ok`{prompt}。"
   solution:
     - do:
         - n1$ member remove $n3
         - wait 500ms
-        - n1$ member add n3 --peer-urls=http://n3:2380
+        - n1$ rm -rf n3.etcd
+        - n1$ member add n3 --peer-urls=http://n3:2380 --learner
         - wait 100ms
         - start n3
         - wait 3s
+        - n1$ member promote $n3
+        - wait 500ms
         - n1$ put /status ok
         - wait 200ms
   temptation:
     - do: [start n3 --initial-cluster-state existing, wait 3s, n1$ put /status ok, wait 200ms]
     - expect: role(n3) == stopped
   missed:
+    - when: did(restore) > 0
+      text:
+        en: "A restore stops the whole cluster and loses every write since the snapshot. This cluster had a quorum: try again, and replace only one member."
+        zh: "快照恢复要停掉整个集群，还会丢失快照之后的写入。这个集群的多数派还在，请重试，只替换一个节点。"
     - when: any(n => ver(n, '/config/db') > 1 && kv(n, '/config/db') != 'db1.internal')
       text:
         en: "You have overwritten `/config/db`, which the application needs. Test with another key, such as `/status`."
@@ -58,6 +68,22 @@ challenge:
       text:
         en: "n3 started with its old ID and an empty log. That usually ends in a panic, and if it does not, n3 may vote twice in one term."
         zh: "n3 带着旧 ID 和空日志启动了。这通常会 panic；即使没有，它也可能在同一任期内投两次票。"
+    - when: removals() == 0 && voters() + learners() > 3
+      text:
+        en: "The old n3 is still a voter, and counts towards the quorum. Remove a failed member before you add its replacement."
+        zh: "旧的 n3 仍是投票节点，计算多数派时还算着它。应先移除故障节点，再添加新节点。"
+    - when: wrongPeerUrl()
+      text:
+        en: "No machine listens at the peer URL that you added: n3’s is `http://n3:2380`. Remove that member and add it again; here, `member update` cannot mend it."
+        zh: "添加的 peer URL 上没有机器在监听，n3 的是 `http://n3:2380`。请移除该节点后重新添加；模拟中无法用 `member update` 修正。"
+    - when: removals() > 0 && count(n => isVoter(n) || isLearner(n)) < voters() + learners()
+      text:
+        en: "A member is in the member list, but is not running. `member add` starts nothing: start a new member yourself, with an empty data directory."
+        zh: "成员列表中有节点没在运行。`member add` 不会启动进程，新节点要由你用空的数据目录启动。"
+    - when: learners() > 0
+      text:
+        en: "A learner does not vote. Once it has caught up, promote it with `member promote`."
+        zh: "Learner 不参与投票。等它追上日志后，用 `member promote` 提升。"
     - when: voters() == 2
       text:
         en: "Two voters tolerate no failure. Add the third."
@@ -66,3 +92,52 @@ challenge:
       text:
         en: "The cluster looks healthy. Does a `put` succeed?"
         zh: "集群看起来正常了。`put` 能成功吗？"
+  runbook:
+    guide: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/#replace-a-failed-machine
+    clues:
+      - en: "`endpoint health --cluster` fails only for n3, so the quorum is intact."
+        zh: "`endpoint health --cluster` 只有 n3 失败，多数派还在。"
+      - en: "n3 exits with “has already been bootstrapped”: its data is gone, but the others still know its ID."
+        zh: "n3 退出时打印“has already been bootstrapped”：它的数据没了，其他节点却还记得它的 ID。"
+    steps:
+      - text:
+          en: "Save a snapshot from a healthy member, and look up n3’s ID."
+          zh: "先从健康节点保存快照，再查出 n3 的 ID。"
+        commands: |
+          etcdctl --endpoints=n1:2379 snapshot save before.db
+          etcdctl --endpoints=n1:2379 member list -w table
+      - text:
+          en: "Remove the old member, then add n3 as a learner, which does not count towards the quorum."
+          zh: "移除旧节点，再把 n3 添加为 Learner。Learner 不计入多数派。"
+        warning:
+          en: "Remove first. A fourth voter would raise the quorum to three while only two members run."
+          zh: "务必先移除。加入第 4 个投票节点后多数派变为 3，而正在运行的只有 2 个。"
+        commands: |
+          etcdctl --endpoints=n1:2379 member remove N3_ID
+          etcdctl --endpoints=n1:2379 member add n3 --peer-urls=http://n3:2380 --learner
+      - text:
+          en: "On n3, delete the rest of the data directory, and start etcd with the settings that `member add` printed."
+          zh: "在 n3 上删掉残留的数据目录，按 `member add` 输出的配置启动 etcd。"
+        warning:
+          en: "On the data of a removed member, etcd takes the old ID and exits."
+          zh: "如果沿用已移除节点的数据，etcd 会使用旧 ID，随即退出。"
+        commands: |
+          rm -rf n3.etcd
+          etcd --name n3 --data-dir n3.etcd \
+            --listen-peer-urls http://N3_IP:2380 \
+            --listen-client-urls http://N3_IP:2379 \
+            --advertise-client-urls http://n3:2379 \
+            --initial-advertise-peer-urls http://n3:2380 \
+            --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 \
+            --initial-cluster-state existing &
+      - text:
+          en: "Promote it with the new ID that `member add` printed. etcd refuses until the learner has caught up."
+          zh: "用 `member add` 输出的新 ID 提升它。Learner 追上日志之前，etcd 会拒绝提升。"
+        commands: |
+          until etcdctl --endpoints=n1:2379 member promote N3_ID; do sleep 1; done
+      - text:
+          en: "Check for three voters, one leader and no errors, and try a write."
+          zh: "确认有 3 个投票节点、1 个 Leader 且没有报错，再试一次写入。"
+        commands: |
+          etcdctl --endpoints=n1:2379 endpoint status --cluster -w table
+          etcdctl --endpoints=n1:2379 put /status ok

@@ -127,18 +127,23 @@ test('forbidden faults, requests and schedules are refused with the reason, and 
   expect(run.act({ type: 'pause', member: 1 })).toBe(true);
 });
 
-test('the pass of a drill is stored, however its run was opened and whatever its title', { tags: ['long'] }, async () => {
-  const { challenge } = await loadDrill('oneWayPartition');
-  const app = await open({ ...challenge, run: { ...challenge.run, title: 'Mine' } });
-  app.actions.stop(1);
-  await pass(app, 3);
-  app.actions.start(1);
-  await pass(app, 1);
-  consolesOf(app).getState().submit(2, 'put /status ok');
-  await pass(app, 0.2);
-  await until(() => expect(outcomeOf(app)).toBe('solved'));
-  await until(() => expect(readProgress()).toEqual({ oneWayPartition: { step: 0, isDone: true, isMet: true } }));
-});
+test.each(['title', 'rules'])(
+  'the pass of a drill is stored, even if its run differs in its %s',
+  { tags: ['long'] },
+  async (part) => {
+    const { challenge, story } = await loadDrill('oneWayPartition');
+    const difference = part === 'title' ? { run: { ...challenge.run, title: 'Mine' } } : { story, limit: challenge.limit / 2 };
+    const app = await open({ ...challenge, ...difference });
+    app.actions.stop(1);
+    await pass(app, 3);
+    runOf(app).act({ type: 'restart', member: 1 });
+    await pass(app, 1);
+    consolesOf(app).getState().submit(2, 'put /status ok');
+    await pass(app, 0.2);
+    await until(() => expect(outcomeOf(app)).toBe('solved'));
+    await until(() => expect(readProgress()).toEqual({ oneWayPartition: { step: 0, isDone: true, isMet: true } }));
+  },
+);
 
 test('a drill is in the operator view until it is revealed or decided, and again in the next attempt', {
   tags: ['long'],

@@ -1,0 +1,56 @@
+// @vitest-environment happy-dom
+/** Types the commands that a drill's hints propose at the page's prompt. `npm run test:clients -- drills` runs the runbooks. */
+import { describe, expect, it } from 'vitest';
+import { DRILLS, judgeChallenge, loadDrill } from '../../../../src/lessons/index.ts';
+import { SCENE } from '../../../../src/ui/core/stores/activity.ts';
+import { openChallenge } from '../../../../src/ui/learn/challenge/openChallenge.ts';
+import { consolesOf, createInlineApp, pass, printed } from '../tutorial/inlineApp.ts';
+
+const idOf = (name: string) => `$(etcdctl member list | grep ${name}:2380 | cut -d, -f1)`;
+const HOLDER = '$(etcdctl get /locks/billing/ --prefix --keys-only --sort-by=CREATE | head -1 | cut -d/ -f4)';
+/** The values of the placeholders, in the order in which the hints ask for them. */
+const PLACEHOLDERS: Readonly<Record<string, readonly string[]>> = {
+  wipedMember: ['n3', 'n3'].map(idOf),
+  noSpace: ["$(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')"],
+  slowDisk: ['n2', 'n1', 'n4'].map(idOf),
+  oneWayPartition: [idOf('n2')],
+  pausedLockHolder: [HOLDER, HOLDER],
+  quorumLost: ['n1', 'n6'].map(idOf),
+};
+
+describe.each(DRILLS)('the hints of $id', async ({ id }) => {
+  const { challenge, story } = await loadDrill(id);
+  const proposed = (language: 'en' | 'zh') =>
+    challenge.hints.flatMap((hint) => hint[language].match(/[^`]+(?=`\{prompt\})/g) ?? []);
+
+  it('propose the same commands in both languages, and repair with the flags of the runbook', () => {
+    expect(proposed('zh').sort()).toEqual(proposed('en').sort());
+    const repairs = proposed('en').filter((line) => /member add|restore|compaction|defrag/.test(line));
+    const runbook = challenge.runbook?.steps.flatMap(({ commands = '' }) => commands.split(/\s+/));
+    expect(runbook).toEqual(expect.arrayContaining(repairs.join(' ').match(/--[^\s;]+|\d{5,}/g) ?? []));
+    expect(challenge.manual).toBe(true);
+  });
+
+  it('solve it when typed in order', { tags: ['long'] }, async () => {
+    const app = createInlineApp(false);
+    openChallenge(app, { ...challenge, story }, { activity: SCENE });
+    await pass(app, 0.1);
+    const values = [...(PLACEHOLDERS[id] ?? [])];
+    for (const line of proposed('en')) {
+      consolesOf(app)
+        .getState()
+        .submit(
+          1,
+          line.replace(/\b(?:ID|REVISION)\b/, () => values.shift() ?? ''),
+        );
+      do await pass(app, /^fault start|^alarm disarm/.test(line) ? 4 : 0.6);
+      while (
+        consolesOf(app)
+          .getState()
+          .tabs.some(({ session }) => session.running !== undefined)
+      );
+    }
+    const { run } = app.runs.getState();
+    expect(judgeChallenge(challenge, run.journal(), run.live()).outcome, printed(app)).toBe('solved');
+  });
+});
