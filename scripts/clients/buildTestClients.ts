@@ -17,6 +17,11 @@ export function buildGo(folder: string): Client | undefined {
   return isBuilt ? { language: 'Go', command: [join(folder, 'programs')] } : undefined;
 }
 
+/** Builds the real etcd and etcdutl. @returns whether that succeeded; the reason has been printed otherwise */
+export function buildEtcd(folder: string): boolean {
+  return make('Go', [['go', 'build', '-o', `${folder}/`, './etcd', 'go.etcd.io/etcd/etcdutl/v3']], `${HERE}/go`);
+}
+
 /** Prepares the Python and Java clients, skipping a language that is not installed. */
 export function buildOthers(folder: string): readonly Client[] {
   const [python, jars] = [join(folder, 'python'), join(folder, 'jars')];

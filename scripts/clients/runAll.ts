@@ -4,6 +4,7 @@
  * `npm test`.
  *
  *     npm run test:clients [-- NAME…]             sessions with these name prefixes, or only `programs` or `tab`
+ *     npm run test:clients -- drills              only the drills' runbooks, on a real etcd that it builds
  *     npm run test:clients -- suite [NAME…]       etcd's own client and API tests: packages, or test name prefixes
  *     ETCD=PATH npm run test:clients -- live      the console's etcdctl against a real etcd, also with TLS and auth
  */
@@ -17,7 +18,8 @@ import { build } from 'vite';
 import { type Server, startServer } from '../../src/cli/serve/server.ts';
 import { exampleGoProgram } from '../../src/console/index.ts';
 import { ENGLISH } from '../../src/i18n/index.ts';
-import { buildGo, buildOthers, type Client } from './buildTestClients.ts';
+import { buildEtcd, buildGo, buildOthers, type Client } from './buildTestClients.ts';
+import { runDrills } from './drills/runDrills.ts';
 import { addressesFrom } from './loopbackEndpoints.ts';
 import { startTab } from './openClusterInTab.ts';
 import { runSuite } from './suite/suite.ts';
@@ -57,6 +59,10 @@ if (wanted[0] === 'suite') {
 const go = buildGo(folder);
 if (go === undefined) process.exit(1);
 const isWanted = (part: string) => wanted.length === 0 || wanted.includes(part);
+if (isWanted('drills')) {
+  if (buildEtcd(folder)) await runDrills(folder, (line) => count(line, /^ok /g, /^FAIL /g));
+  else tally.failed++;
+}
 const clients = isWanted('programs') || isWanted('tab') ? [go, ...buildOthers(folder)] : [];
 if (isWanted('programs')) await runPrograms(clients, await startServer({ members: 3, port: 0, seed: 1 }));
 if (isWanted('tab')) {
