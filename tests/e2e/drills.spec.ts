@@ -30,7 +30,9 @@ test('a drill hides its cause, also in the console, until Reveal', async ({ page
 test('Share offers no image of a hidden drill; its link, embedded, pauses off screen and keeps the task after Reveal', async ({
   page,
 }) => {
-  await openDrill(page, 'oneWayPartition');
+  await openDrill(page, 'pausedLockHolder');
+  // This drill allows no faults, so its banner proposes none.
+  await expect(page.getByText('You have the console')).toHaveText(/metrics$/);
   await page.getByRole('button', { name: 'Share' }).click();
   const url = new URL(await linkField(page).inputValue());
   await expect(page.getByRole('button', { name: 'Export image' })).toHaveCount(0);

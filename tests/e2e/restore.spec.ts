@@ -75,6 +75,7 @@ test('a restored cluster has the same hashes, and the previous cluster can be br
   await advanceBy(page, SECOND / 5); // the last example put starts
   await advanceUntilAnswered(page);
   const file = await saveSnapshot(page);
+  await runCommand(page, 'FILE=cluster.db');
   const before = { hashes: await hashes(page), id: await idOfCluster(page), lines: (await consoleLines(page)).length };
   expect(new Set(before.hashes).size).toBe(1);
   await prompt(page).press('Escape');
@@ -107,7 +108,8 @@ test('a restored cluster has the same hashes, and the previous cluster can be br
     expect(await hashes(page)).toEqual(before.hashes.slice(0, 3));
     expect(await idOfCluster(page)).not.toBe(before.id);
     expect(await runCommand(page, 'get color -w fields')).toContain('"ModRevision" : 5');
-    await runCommand(page, 'put color violet');
+    await runCommand(page, 'put color $FILE');
+    expect(await runCommand(page, 'get color')).toEqual(['color', 'cluster.db']);
     expect(await runCommand(page, 'get color -w fields')).toContain('"ModRevision" : 9');
   });
 

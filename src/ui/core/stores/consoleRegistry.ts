@@ -16,7 +16,7 @@ export interface ConsoleRegistry {
   setMessages(messages: Messages, language: Language): void;
 }
 
-interface ConsoleRegistryOptions extends Pick<ConsoleOptions, 'offerToLesson' | 'challengeActions'> {
+interface ConsoleRegistryOptions extends Pick<ConsoleOptions, 'offerToLesson' | 'restrictHint'> {
   readonly followKey: (key: string) => void;
   readonly wake: () => void;
   /** Whether the screen is wide enough for two panes. */

@@ -8,6 +8,7 @@ import {
   createShell,
   diagnoseHint,
   type HelpKey,
+  type Hint,
   isLogOrProgressLine,
   keyOfLine,
   type MemberStart,
@@ -23,7 +24,6 @@ import { backupOf } from '../run/backup.ts';
 import { manualOperationOf } from '../run/manualOperation.ts';
 import { endpointOn, isOnSameSide, opposingSides } from '../run/partitionSides.ts';
 import { openScripts, restoredSession } from './carriedSessions.ts';
-import { restrictHint } from './challengeHints.ts';
 import {
   initialPanes,
   isBlocked,
@@ -37,7 +37,6 @@ import {
 } from './consolePanes.ts';
 import type { ConsoleStore, Consoles, ConsoleTab, Sessions } from './consoleState.ts';
 import { memberOfNamedClient } from './namedClients.ts';
-import type { ChallengeActions } from './pageState.ts';
 import { unreadError } from './sessionLines.ts';
 import { submitTyped } from './sideConsoles.ts';
 
@@ -61,8 +60,8 @@ export interface ConsoleOptions {
   readonly startMember?: (start: MemberStart, consoles: Consoles, client: number) => void;
   /** For `fault`. */
   readonly loadFaults?: (manual: ManualOperation | undefined) => ReturnType<NonNullable<ShellOptions['loadFaults']>>;
-  /** Undefined unless a challenge is undecided. */
-  readonly challengeActions?: () => ChallengeActions | undefined;
+  /** Removes the advice that a challenge forbids. */
+  readonly restrictHint?: (hint: Hint) => Hint;
   /** Whether commands start a branch even at the live edge. Default: false. */
   readonly isReadOnly?: (run: Run) => boolean;
   /** Advances the lesson if this line is its next action. @returns whether it is */
@@ -165,7 +164,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
           enrichHint: (hint, own) =>
             manual && hint.code === 'restoreHere'
               ? procedureHint('snapshotSaved')
-              : diagnoseHint(run.frame(), restrictHint(hint, options.challengeActions?.()), own, client),
+              : diagnoseHint(run.frame(), options.restrictHint?.(hint) ?? hint, own, client),
           initialState: before && { ...restoredSession(before, options.shellResetText), endpoints: endpointsOf(run, member) },
         },
         (session) => {

@@ -7,6 +7,7 @@ import { isReadOnly } from '../../core/stores/activity.ts';
 import { type ConsoleRegistry, createConsoleRegistry } from '../../core/stores/consoleRegistry.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { offerRestore } from '../../persistence/importExport/snapshotFile.ts';
+import { restrictHint } from './challengeHints.ts';
 import { startMember } from './startMember.ts';
 
 /** Creates the registry on first use. */
@@ -19,7 +20,7 @@ export function consoleRegistryOf(app: AppServices, messages: Messages): Console
         wake: () => scheduler.wake(),
         canSplit: () => !media(PHONE).matches,
         isReadOnly: (target) => target === app.runs.getState().run && isReadOnly(app.runs.getState().activity),
-        challengeActions: () => pageState.getState().challengeActions,
+        restrictHint: (hint) => restrictHint(hint, pageState.getState().challengeActions),
         offerToLesson: (line) => isCommandOf(pageState.getState().stepAction, line) && pageState.getState().navigateLesson('next'),
         runInNewBranch: (act) => app.runInNewBranch(() => act(runs.getState().run)),
         offerRestore: (file, flags) => void offerRestore(overlay, file, flags),

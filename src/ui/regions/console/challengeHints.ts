@@ -1,9 +1,10 @@
 /** Removes from a console hint the advice that the run's challenge would refuse, or that a drill hides. */
 import type { Hint } from '../../../console/index.ts';
 import type { ActionKind } from '../../../workers/index.ts';
-import { isOffered } from '../offeredActions.ts';
-import type { ChallengeActions } from './pageState.ts';
+import { isOffered } from '../../core/offeredActions.ts';
+import type { ChallengeActions } from '../../core/stores/pageState.ts';
 
+/** @param actions undefined unless a challenge is undecided */
 export function restrictHint(hint: Hint, actions: ChallengeActions | undefined): Hint {
   const allowed = actions?.allowed;
   if (allowed === undefined) return hint;
