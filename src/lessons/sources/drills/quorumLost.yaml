@@ -45,8 +45,8 @@ challenge:
       zh: "5 个节点只剩 2 个，永远选不出 Leader，只能由一个幸存节点带着数据建立新集群。在两个节点上分别执行 `get /orders/ --prefix --consistency=s`{prompt} 对比一下。"
     - en: "n2 is ahead. Copy its data first: `export ETCDCTL_ENDPOINTS=n2:2379`{prompt}, `snapshot save s.db`{prompt}. Then run `fault stop 1,2`{prompt}, and set the old data aside: `mv n1.etcd n1.bak; mv n2.etcd n2.bak`{prompt}."
       zh: "n2 的数据最新，先备份：`export ETCDCTL_ENDPOINTS=n2:2379`{prompt}、`snapshot save s.db`{prompt}。然后执行 `fault stop 1,2`{prompt}，并移走旧数据：`mv n1.etcd n1.bak; mv n2.etcd n2.bak`{prompt}。"
-    - en: "Restore n2’s snapshot as a cluster of one: `etcdutl snapshot restore s.db --name n2 --data-dir n2.etcd --initial-cluster n2=http://n2:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://n2:2380 --bump-revision 1000000000 --mark-compacted`{prompt}, then `fault start 2`{prompt}. etcd’s guide strongly discourages the alternative, `--force-new-cluster`."
-      zh: "用 n2 的快照恢复出单节点集群：`etcdutl snapshot restore s.db --name n2 --data-dir n2.etcd --initial-cluster n2=http://n2:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://n2:2380 --bump-revision 1000000000 --mark-compacted`{prompt}，再执行 `fault start 2`{prompt}。另一种办法是 `--force-new-cluster`，但 etcd 官方文档强烈不建议使用。"
+    - en: "Restore n2’s snapshot as a cluster of one: `etcdutl snapshot restore s.db --name n2 --data-dir n2.etcd --initial-cluster n2=http://n2:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://n2:2380 --bump-revision 1000000000 --mark-compacted`{prompt} Then run `fault start 2`{prompt}. etcd’s guide strongly discourages the alternative, `--force-new-cluster`."
+      zh: "用 n2 的快照恢复出单节点集群：`etcdutl snapshot restore s.db --name n2 --data-dir n2.etcd --initial-cluster n2=http://n2:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://n2:2380 --bump-revision 1000000000 --mark-compacted`{prompt} 然后执行 `fault start 2`{prompt}。另一种办法是 `--force-new-cluster`，但 etcd 官方文档强烈不建议使用。"
     - en: "Once n2 leads the new cluster and n1’s old data is gone, run `member add n1 --peer-urls=http://n1:2380 --learner`{prompt}, `fault start 1`{prompt}, and `member promote ID`{prompt} with n1’s new ID."
       zh: "n2 成为新集群的 Leader、n1 的旧数据也移走后，执行 `member add n1 --peer-urls=http://n1:2380 --learner`{prompt} 和 `fault start 1`{prompt}，再用 n1 的新 ID 执行 `member promote ID`{prompt}。"
     - en: "For the third member, run `sleep 6`{prompt}, `member add n6 --peer-urls=http://n6:2380 --learner`{prompt} and `fault start 6`{prompt}. etcd refuses to add it until a quorum of the enlarged cluster, here n1 and n2, has been connected for 5 s."
@@ -138,14 +138,14 @@ challenge:
           en: "Stop etcd on both survivors, through its service manager if it has one. Wait until it has exited."
           zh: "停止两个幸存节点上的 etcd（由 systemd 等托管的，要通过它来停），等待进程退出。"
         commands: |
-          kill N1_PID  # n1
-          kill N2_PID  # n2
+          kill N1_PID  # on n1
+          kill N2_PID  # on n2
       - text:
           en: "Move the data directories aside, and keep them. n1 cannot join the new cluster with its old data."
           zh: "移走数据目录并留作备份。n1 带着旧数据无法加入新集群。"
         commands: |
-          mv n1.etcd n1.bak  # n1
-          mv n2.etcd n2.bak  # n2
+          mv n1.etcd n1.bak  # on n1
+          mv n2.etcd n2.bak  # on n2
       - text:
           en: "On n2, restore the snapshot as a cluster of one."
           zh: "在 n2 上把快照恢复为单节点集群。"

@@ -47,8 +47,8 @@ challenge:
       zh: "`--bump-revision` 必须大于备份之后的写入次数，而这个数通常无从得知。etcd 官方文档用的是 1000000000，按每秒 1500 次写入可覆盖一周。再加上 `--mark-compacted`，旧的 watch 就会报错。"
     - en: "A restore creates new data directories. Run `fault stop 1,2,3`{prompt}, and set the old ones aside: `for m in n1 n2 n3; do mv $m.etcd $m.bak; done`{prompt}."
       zh: "恢复会新建数据目录。先执行 `fault stop 1,2,3`{prompt}，再移走旧目录：`for m in n1 n2 n3; do mv $m.etcd $m.bak; done`{prompt}。"
-    - en: "Restore once for each stopped member, with its own name and URL: `for m in n1 n2 n3; do etcdutl snapshot restore backup.db --name $m --data-dir $m.etcd --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://$m:2380 --bump-revision 1000000000 --mark-compacted; done`{prompt}."
-      zh: "为每个已停止的节点各恢复一次，使用各自的名称和 URL：`for m in n1 n2 n3; do etcdutl snapshot restore backup.db --name $m --data-dir $m.etcd --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://$m:2380 --bump-revision 1000000000 --mark-compacted; done`{prompt}。"
+    - en: "Restore once for each stopped member, with its own name and URL: `for m in n1 n2 n3; do etcdutl snapshot restore backup.db --name $m --data-dir $m.etcd --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://$m:2380 --bump-revision 1000000000 --mark-compacted; done`{prompt}"
+      zh: "为每个已停止的节点各恢复一次，使用各自的名称和 URL：`for m in n1 n2 n3; do etcdutl snapshot restore backup.db --name $m --data-dir $m.etcd --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://$m:2380 --bump-revision 1000000000 --mark-compacted; done`{prompt}"
     - en: "Once all three directories are restored, run `fault start 1,2,3`{prompt}, then `put /status ok`{prompt}."
       zh: "3 个数据目录都恢复好后，执行 `fault start 1,2,3`{prompt}，再执行 `put /status ok`{prompt}。"
   solution:
@@ -116,16 +116,16 @@ challenge:
           en: "Stop etcd on every machine, through its service manager if it has one. Wait until it has exited."
           zh: "停止每台机器上的 etcd（由 systemd 等托管的，要通过它来停），等待进程退出。"
         commands: |
-          kill N1_PID  # n1
-          kill N2_PID  # n2
-          kill N3_PID  # n3
+          kill N1_PID  # on n1
+          kill N2_PID  # on n2
+          kill N3_PID  # on n3
       - text:
           en: "Move the data directories aside, and keep them until the restore is verified."
           zh: "移走数据目录，确认恢复成功之前不要删除。"
         commands: |
-          mv n1.etcd n1.bak  # n1
-          mv n2.etcd n2.bak  # n2
-          mv n3.etcd n3.bak  # n3
+          mv n1.etcd n1.bak  # on n1
+          mv n2.etcd n2.bak  # on n2
+          mv n3.etcd n3.bak  # on n3
       - text:
           en: "Restore on each machine, with the same member list, new token and bump. The bump must exceed the number of writes that the snapshot lacks, or watches can miss events silently. 1000000000 covers a week at 1,500 writes per second."
           zh: "在每台机器上各恢复一次，成员列表、新 token 和 revision 增量都要一致。revision 的增量必须大于快照缺少的写入次数，否则 watch 可能漏掉事件且不报错。按每秒 1500 次写入计算，1000000000 足够覆盖一周。"
@@ -133,19 +133,19 @@ challenge:
           en: "Without `--name`, `--initial-cluster` and `--initial-advertise-peer-urls`, you get three separate clusters, and each reports that it is healthy."
           zh: "不带 `--name`、`--initial-cluster` 和 `--initial-advertise-peer-urls`，会得到 3 个互不相干的集群，而且每个都显示健康。"
         commands: |
-          # n1
+          # on n1
           etcdutl snapshot restore backup.db --name n1 --data-dir n1.etcd \
             --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 \
             --initial-cluster-token restore-1 \
             --initial-advertise-peer-urls http://n1:2380 \
             --bump-revision 1000000000 --mark-compacted
-          # n2
+          # on n2
           etcdutl snapshot restore backup.db --name n2 --data-dir n2.etcd \
             --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 \
             --initial-cluster-token restore-1 \
             --initial-advertise-peer-urls http://n2:2380 \
             --bump-revision 1000000000 --mark-compacted
-          # n3
+          # on n3
           etcdutl snapshot restore backup.db --name n3 --data-dir n3.etcd \
             --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 \
             --initial-cluster-token restore-1 \
@@ -155,17 +155,17 @@ challenge:
           en: "Start each member on its restored directory, which must belong to the user that runs etcd."
           zh: "用恢复出的目录启动各节点。目录的属主必须是运行 etcd 的用户。"
         commands: |
-          # n1
+          # on n1
           etcd --name n1 --data-dir n1.etcd \
             --listen-peer-urls http://N1_IP:2380 \
             --listen-client-urls http://N1_IP:2379 \
             --advertise-client-urls http://n1:2379 &
-          # n2
+          # on n2
           etcd --name n2 --data-dir n2.etcd \
             --listen-peer-urls http://N2_IP:2380 \
             --listen-client-urls http://N2_IP:2379 \
             --advertise-client-urls http://n2:2379 &
-          # n3
+          # on n3
           etcd --name n3 --data-dir n3.etcd \
             --listen-peer-urls http://N3_IP:2380 \
             --listen-client-urls http://N3_IP:2379 \
