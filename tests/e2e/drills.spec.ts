@@ -2,7 +2,18 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, drop, inPage, openUnseeded, pauseWhenReady, prompt, runLine, SECOND, typeLine } from './helpers.ts';
+import {
+  advanceBy,
+  drop,
+  inPage,
+  openUnseeded,
+  pauseWhenReady,
+  prompt,
+  runLine,
+  SECOND,
+  typeLine,
+  waitForPrompt,
+} from './helpers.ts';
 import { linkField, pressShortcut } from './navigation.ts';
 
 const OTHER_REGIONS =
@@ -54,16 +65,18 @@ test('Share offers no image of a hidden drill; its link, embedded, pauses off sc
 
 test('a lost quorum is repaired by a restore on the named members, and the verdict reveals the cluster', async ({ page }) => {
   await openDrill(page, 'quorumLost');
-  await runLine(page, 'snapshot save s.db --endpoints=n2:2379');
   await expect(page.locator('[data-challenge]')).toContainText('n1’s data directory is n1.etcd.');
-  await runLine(page, 'fault stop 1,2');
-  await runLine(page, 'rm -rf n1.etcd n2.etcd');
-  await runLine(
-    page,
+  for (const line of [
+    'snapshot save s.db --endpoints=n2:2379',
+    'fault stop 1,2',
+    'rm -rf n1.etcd n2.etcd',
     'for m in n1 n2 n6; do etcdutl snapshot restore s.db --name=$m --initial-advertise-peer-urls=http://$m:2380 ' +
       '--initial-cluster=n1=http://n1:2380,n2=http://n2:2380,n6=http://n6:2380; done',
-  );
-  await runLine(page, 'fault start 1,2,6');
+    'fault start 1,2,6',
+  ]) {
+    await typeLine(page, line);
+    await waitForPrompt(page);
+  }
   const runbook = page.getByRole('button', { name: 'On a real cluster' });
   await expect(runbook).toHaveCount(0);
   await advanceBy(page, 3 * SECOND);
