@@ -2,7 +2,7 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openUnseeded, ready, runLine, SECOND, typeLine } from './helpers.ts';
-import { actionButton, chooseEndpoint, whenAutosaving } from './navigation.ts';
+import { actionButton, chooseEndpoint, openFromCatalog, whenAutosaving } from './navigation.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 
@@ -65,4 +65,16 @@ test('with two consoles, a failed command shows its whole hint', async ({ page }
   const hint = log.locator('[data-kind="hint"]');
   await expect(hint).toBeInViewport({ ratio: 1 });
   await expect(log.locator('[data-kind="stderr"]').last()).toBeInViewport({ ratio: 0.9 });
+
+  await test.step('below a cluster without a log, they fit the window', async () => {
+    await page.setViewportSize({ width: 820, height: 1180 });
+    await openFromCatalog(page, 'L01');
+    await page.getByRole('button', { name: 'Try it yourself' }).click();
+    await page.getByRole('button', { name: 'Back to the lesson' }).waitFor();
+    await ready(page);
+    await page.keyboard.press('/');
+    await page.getByRole('button', { name: 'Split console' }).click();
+    await expect(page.locator('[data-grid="wideConsole"]')).toHaveAttribute('data-column', 'console');
+    await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(820);
+  });
 });
