@@ -140,4 +140,23 @@ test('the main flows', async ({ tab, source }) => {
     const why = question?.answers[0]?.why;
     expect((await tab.texts('li[data-verdict]')).join()).toContain(typeof why === 'object' ? why.en.replace(/[`*]/g, '') : why);
   });
+
+  await test.step('a click counts if its button moves between press and release', async () => {
+    await chooseMenuItem(tab, 'teach', 'writeLesson');
+    await tab.evaluate(() => {
+      const move = ({ target }: Event) =>
+        target instanceof HTMLElement && target.closest('button')?.style.setProperty('translate', '0 100px');
+      window.addEventListener('mousedown', move, { once: true });
+    });
+    await tab.click('button', 'Start with an example');
+    await expect.poll(() => tab.texts('[data-code-editor]')).toHaveLength(1);
+  });
+
+  await test.step('the lesson editor compiles a typed caption, and the player shows it', async () => {
+    await expect.poll(() => tab.texts('[data-compiled="true"]')).toHaveLength(1);
+    await chooseMenuItem(tab, 'insert', 'caption');
+    await expect.poll(() => tab.texts('[data-code-editor]:focus-within')).toHaveLength(1);
+    await tab.type('typed here');
+    await expect.poll(async () => (await tab.texts('[data-marked]')).join()).toContain('typed here');
+  });
 });
