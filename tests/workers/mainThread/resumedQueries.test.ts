@@ -28,6 +28,7 @@ async function resume(): Promise<Run> {
 test('a query before the checkpoint has been read is answered, and does not fail the run', async () => {
   const run = await resume();
   const digests = await run.query('digests', openAt);
+  await run.whenIdle();
   await run.verifyReplay();
   expect(run.state()).toMatchObject({ phase: 'ready', failure: '', replayCheck: 'same' });
   expect(digests).toEqual(await run.digests());
