@@ -1,7 +1,7 @@
 /**
  * Compiles each layer with only the type libraries it may use, so that `setTimeout` in the engine is a type error.
  *
- *     npm run typecheck
+ *     npm run typecheck [-- OPTIONS OF TSC]
  */
 import { spawnSync } from 'node:child_process';
 import { createRequire } from 'node:module';
@@ -17,11 +17,15 @@ export const PROJECTS = [
 ] as const;
 
 /** Runs tsc on one project under `root`. Returns its exit code and printed errors. */
-export function typecheck(root: string, project: string): { readonly code: number; readonly output: string } {
+export function typecheck(
+  root: string,
+  project: string,
+  options: readonly string[] = [],
+): { readonly code: number; readonly output: string } {
   const compiler = join(dirname(createRequire(import.meta.url).resolve('typescript/package.json')), 'bin', 'tsc');
   // An incremental second run takes a fifth of the time.
   const incremental = ['--incremental', '--tsBuildInfoFile', join('test-results', 'types', `${project}.tsbuildinfo`)];
-  const args = [compiler, '--project', project, '--pretty', 'false', ...incremental];
+  const args = [compiler, '--project', project, '--pretty', 'false', ...incremental, ...options];
   const run = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
   if (run.error) throw run.error;
   return { code: run.status ?? 1, output: run.stdout + run.stderr };
@@ -30,7 +34,7 @@ export function typecheck(root: string, project: string): { readonly code: numbe
 function main(): void {
   let failed = 0;
   for (const { file, apis } of PROJECTS) {
-    const { code, output } = typecheck(process.cwd(), file);
+    const { code, output } = typecheck(process.cwd(), file, process.argv.slice(2));
     process.stdout.write(output);
     console.log(`${code === 0 ? 'ok    ' : 'failed'} ${file} (${apis})`);
     if (code !== 0) failed++;

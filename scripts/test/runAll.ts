@@ -32,7 +32,8 @@ const VITEST = ['node_modules/vitest/vitest.mjs', 'run'];
 
 function staticChecks(...lintOptions: readonly string[]): readonly Step[] {
   return [
-    { name: 'types', run: () => check([...TSX, 'scripts/checks/typecheck.ts']) },
+    // Parallel checkers repeat each other's work, and the unit tests keep the other cores busy anyway.
+    { name: 'types', run: () => check([...TSX, 'scripts/checks/typecheck.ts', '--checkers', '1']) },
     { name: 'lint', run: () => check(['node_modules/@biomejs/biome/bin/biome', 'check', ...lintOptions, '.']) },
     { name: 'imports', run: () => check([...TSX, 'scripts/checks/checkImports.ts']) },
   ];
