@@ -2,7 +2,7 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openUnseeded, ready, runLine, SECOND, typeLine } from './helpers.ts';
-import { actionButton, chooseEndpoint, openFromCatalog, whenAutosaving } from './navigation.ts';
+import { actionButton, chooseEndpoint, chooseMenuItem, openFromCatalog, whenAutosaving } from './navigation.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 
@@ -76,5 +76,12 @@ test('with two consoles, a failed command shows its whole hint', async ({ page }
     await page.getByRole('button', { name: 'Split console' }).click();
     await expect(page.locator('[data-grid="wideConsole"]')).toHaveAttribute('data-column', 'console');
     await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(820);
+  });
+
+  await test.step('beside the lesson editor, the column of a single console keeps its minimum width', async () => {
+    await page.getByRole('button', { name: 'Split console', pressed: true }).click();
+    await chooseMenuItem(page, 'teach', 'writeLesson');
+    await page.getByRole('button', { name: 'Start with an example' }).waitFor();
+    await expect(page.locator('[data-grid]')).toHaveCSS('grid-template-columns', '0px 213px 320px 0px');
   });
 });

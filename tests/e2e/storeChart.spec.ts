@@ -4,6 +4,7 @@ import { expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
 import { ACTIVE_PANE, advanceBy, boxOf, openPage, runLine, SECOND, typeLine } from './helpers.ts';
 import { newSessionButton, phoneTab } from './navigation.ts';
+import { findTextDefects } from './textDefects.ts';
 
 const NAMES = ['job1', 'job2', 'job3', 'job4'];
 const JOBS = NAMES.map((name) => `/cron/jobs/${name}`);
@@ -103,5 +104,15 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
     await phoneTab(page, 'Store').click();
     await expect(keys).toContainText(NAMES);
     await expect.poll(() => unreadableTexts(chart, 12)).toEqual([]);
+  });
+
+  await test.step('on a small phone, a selected version does not overlap the list of keys', async () => {
+    await grid.press('Enter');
+    const store = page.locator('[data-region="store"]');
+    await store.getByRole('button', { name: 'Keys', exact: true }).click();
+    await store.getByRole('button', { name: /Raft index/ }).waitFor();
+    await store.getByRole('heading', { name: /^Keys/ }).waitFor();
+    await page.setViewportSize({ width: 320, height: 568 });
+    await expect.poll(async () => (await page.evaluate(findTextDefects)).join('\n')).not.toMatch(/overlapping.* in store/);
   });
 });
