@@ -111,8 +111,10 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
     const store = page.locator('[data-region="store"]');
     await store.getByRole('button', { name: 'Keys', exact: true }).click();
     await store.getByRole('button', { name: /Raft index/ }).waitFor();
+    await store.getByRole('button', { name: /^del/ }).waitFor();
     await store.getByRole('heading', { name: /^Keys/ }).waitFor();
     await page.setViewportSize({ width: 320, height: 568 });
+    await store.evaluate(({ style }) => style.setProperty('max-height', '248px')); // as below a lesson's question
     await expect.poll(async () => (await page.evaluate(findTextDefects)).join('\n')).not.toMatch(/overlapping.* in store/);
   });
 });
