@@ -14,6 +14,7 @@ export const chrome = {
   healedAll: 'All links healed',
   newCluster: (members: number) => `New ${members}-member cluster`,
   restored: (file: string) => `Restored from ${file}`,
+  needsConsole: (line: string) => `In this task, use the console: ${line}`,
   returnedToPrevious: 'Returned to the previous cluster',
   onPlay: (done: string) => `On play: ${done}`,
   undo: 'Undo',

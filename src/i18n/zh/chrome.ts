@@ -11,6 +11,7 @@ export const chrome: typeof english = {
   healedAll: '所有链路已修复',
   newCluster: (members) => `已新建 ${members} 节点集群`,
   restored: (file) => `已从 ${file} 恢复`,
+  needsConsole: (line) => `本任务需要在终端执行：${line}`,
   returnedToPrevious: '已回到之前的集群',
   onPlay: (done) => `播放后：${done}`,
   undo: '撤销',

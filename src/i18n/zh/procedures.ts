@@ -5,7 +5,7 @@ import { propose, rich } from '../richText/proposals.ts';
 export const procedures: typeof english = {
   started: ({ names }) => `页面会替你启动 ${names}；在真实集群中需要自己启动。`,
   wipedAndStarted: ({ names }) => `页面会删除 ${names} 的旧数据并启动它；在真实集群中这两步都要自己做。`,
-  notStarted: ({ names }) => `这条命令只变更成员列表，不会清空或启动 ${names}。`,
+  notStarted: ({ names }) => `这条命令只做成员变更，不会清空或启动 ${names}。`,
   noMachine: ({ detail }) => `没有机器使用 peer URL ${detail}，该节点无法启动。peer URL 的格式是 http://n1:2380。`,
   running: ({ names, numbers }) =>
     rich`未做任何更改：${names} 还在运行，真实的 etcd 会因此丢失数据，随后出错。请先停止：${propose(`fault stop ${numbers}`)}`,
@@ -42,5 +42,5 @@ export const procedures: typeof english = {
     rich`${names} 上还有旧集群的数据。真实环境中新集群照样能启动，但模拟器只能容纳一个集群。请先删除：${propose(`rm -rf ${directories}`)}`,
   forced: ({ numbers }) =>
     rich`恢复出的目录已经属于新集群，--force-new-cluster 会移除其中的其他节点。${propose(`fault start ${numbers}`)}`,
-  waits: ({ names }) => `模拟器在等待 ${names} 启动，之后会同时运行所有恢复出的节点。真实集群在多数节点启动后即可提供服务。`,
+  waits: ({ names }) => `模拟器在等待 ${names} 启动，之后会同时运行所有恢复出的节点。真实集群在多数派启动后即可提供服务。`,
 };

@@ -521,7 +521,9 @@ describe('tokens', () => {
 it('in a manual challenge, starts a member at the prompt, also for Undo', async () => {
   const { app, run, acted } = appOf('open');
   const { challenge } = playingChallenge({ ...(await loadDrill('wipedMember')).challenge, manual: true });
-  run.setAnnotations({ marks: [], challenge });
+  run.setAnnotations({ ...run.state().annotations, challenge });
+  app.actions.start(2);
+  expect(app.toasts.getState().current?.text(ENGLISH)).toContain('use the console: fault start 2');
   const submit = vi.fn();
   const split = { isOn: () => false, toggle() {} };
   app.pageState.getState().setPrompt({ submit, split, activateIdle: () => 1, focus() {}, fill() {}, follow() {} });

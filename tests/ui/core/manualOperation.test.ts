@@ -14,7 +14,7 @@ const { challenge, scenario } = playingChallenge((await loadDrill('restoreBackup
 
 function open(manual = true) {
   const run = openInlineRun(scenario, [], 7_000_000);
-  run.setAnnotations({ marks: [], challenge: challenge && { ...challenge, manual } });
+  run.setAnnotations({ ...run.state().annotations, challenge: challenge && { ...challenge, manual } });
   return promptOf(run);
 }
 

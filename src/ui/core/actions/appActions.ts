@@ -50,7 +50,11 @@ interface AppActionsOptions {
 /** The actions always apply to the current run. */
 export function createAppActions({ runs, toasts, pageState, settings, scheduler, runInNewBranch }: AppActionsOptions): AppActions {
   const undoStack = createUndoStack(runs);
-  const submit = (lines: string) => pageState.getState().prompt?.submit(lines);
+  const submit = (lines: string): void => {
+    const { prompt } = pageState.getState();
+    if (prompt === undefined) dispatcher.showError((messages) => messages.chrome.needsConsole(lines));
+    else prompt.submit(lines);
+  };
   const dispatcher = createDispatcher({ runs, toasts, settings, scheduler, undoStack, submit });
   const isWritable = () => {
     const { run, activity } = runs.getState();
