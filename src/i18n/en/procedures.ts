@@ -40,7 +40,6 @@ export const procedures: Readonly<Record<ProcedureHintType, (operands: HintOpera
   otherMember: ({ names, directories, detail }) =>
     `${directories} was restored for ${detail}, so a real ${names} would run with that member’s ID. Remove it, and restore with ${names}’s own name and peer URL.`,
   largeBump: () => 'The restored database is damaged, or --bump-revision takes it past 2^52, the simulation’s highest revision.',
-  ignoredName: ({ names, detail }) => `The name ${detail} is ignored: the member on this machine is always called ${names}.`,
   differs: ({ names, detail }) =>
     `The restores of ${names} differ in ${detail || 'their snapshot'}. ${detail.startsWith('--initial') ? DIFFERENT_IDS : 'Real members would form one cluster with inconsistent stores.'} Remove the wrong directory, and restore it again.`,
   othersRunning: ({ names, numbers }) =>

@@ -27,7 +27,6 @@ export const procedures: typeof english = {
   otherMember: ({ names, directories, detail }) =>
     `${directories} 是为 ${detail} 恢复的，真实的 ${names} 会带着那个节点的 ID 运行。请删除它，用 ${names} 自己的名称和 peer URL 重新恢复。`,
   largeBump: () => '恢复出的数据库已损坏，或 --bump-revision 使 revision 超过了模拟器的上限 2^52。',
-  ignoredName: ({ names, detail }) => `名称 ${detail} 不生效：这台机器上的节点固定叫 ${names}。`,
   differs: ({ names, detail }) =>
     `恢复 ${names} 时所用的${detail === '' ? '快照' : ` ${detail} `}不一致。${detail.startsWith('--initial') ? '真实的节点会得到不同的集群 ID，无法组成一个集群。' : '真实的节点会组成一个集群，但数据不一致。'}请删除有误的目录，重新恢复。`,
   othersRunning: ({ names, numbers }) =>

@@ -2,7 +2,7 @@
 import { fail, ok, type Result } from '../../base/index.ts';
 import { MAX_MEMBERS, ordinalsUpTo } from '../../sim/index.ts';
 import type { Frame } from '../frame/frame.ts';
-import { problemsOf, restoredMembers } from './checkRestore.ts';
+import { problemsOf } from './checkRestore.ts';
 import {
   DB_FILE,
   dataDirectoriesIn,
@@ -33,9 +33,5 @@ export function wipedBy(frame: Frame, files: FileTree, changes: FileChanges): Re
 export function hintsOnNewDirectories(frame: Frame, files: FileTree, changes: FileChanges): readonly ProcedureHint[] {
   const paths = dataDirectoriesIn(changes.keys());
   if (paths.some((path) => files.get(`${path}/${DB_FILE}`) === '')) return [procedureHint('placeholder')];
-  const renamed = [...restoredMembers(files)].filter(([member, { name, path }]) => paths.includes(path) && name !== `n${member}`);
-  const problems = paths
-    .flatMap((path) => readRestoredDirectory(files, path) ?? [])
-    .flatMap((each) => problemsOf(frame, files, each));
-  return problems.length > 0 ? problems : renamed.map(([member, { name }]) => procedureHint('ignoredName', [member], name));
+  return paths.flatMap((path) => readRestoredDirectory(files, path) ?? []).flatMap((each) => problemsOf(frame, files, each));
 }

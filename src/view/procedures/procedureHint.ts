@@ -25,7 +25,6 @@ export type ProcedureHintType =
   | 'destroyed'
   | 'otherMember'
   | 'largeBump'
-  | 'ignoredName'
   | 'differs'
   | 'othersRunning'
   // Starts.

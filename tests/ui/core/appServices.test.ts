@@ -522,8 +522,6 @@ it('in a manual challenge, starts a member at the prompt, also for Undo', async 
   const { app, run, acted } = appOf('open');
   const { challenge } = playingChallenge({ ...(await loadDrill('wipedMember')).challenge, manual: true });
   run.setAnnotations({ ...run.state().annotations, challenge });
-  app.actions.start(2);
-  expect(app.toasts.getState().current?.text(ENGLISH)).toContain('use the console: fault start 2');
   const submit = vi.fn();
   const split = { isOn: () => false, toggle() {} };
   app.pageState.getState().setPrompt({ submit, split, activateIdle: () => 1, focus() {}, fill() {}, follow() {} });
@@ -532,4 +530,7 @@ it('in a manual challenge, starts a member at the prompt, also for Undo', async 
   app.actions.inject({ type: 'forceNewCluster', member: 2 });
   expect(acted).toEqual([{ type: 'crash', member: 2 }]);
   expect(submit.mock.calls).toEqual([['fault start 2'], ['fault start 2 --force-new-cluster']]);
+  app.pageState.getState().setPrompt(undefined);
+  app.actions.start(2);
+  expect(app.toasts.getState().current?.text(ENGLISH)).toContain('use the console: fault start 2');
 });

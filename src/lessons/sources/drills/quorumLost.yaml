@@ -100,7 +100,7 @@ challenge:
     - when: voters() < 5 && count(n => isVoter(n) || isLearner(n)) < voters() + learners()
       text:
         en: "A member is in the member list, but is not running. `member add` starts nothing: start a new member yourself, with an empty data directory."
-        zh: "成员列表中有节点没在运行。`member add` 不会启动进程，新节点要由你用空的数据目录启动。"
+        zh: "集群成员列表中有节点没在运行。`member add` 不会启动进程，新节点要由你用空的数据目录启动。"
     - when: learners() > 0
       text:
         en: "A learner does not vote. Once it has caught up, promote it with `member promote`."
@@ -130,7 +130,7 @@ challenge:
           zh: "从 RAFT APPLIED INDEX 最大的幸存节点保存快照。不要先重启它：没有多数派时，重启后的节点不再响应请求。"
         warning:
           en: "Go on only if the majority is lost for good. Writes that this member has not applied are lost, even acknowledged ones."
-          zh: "确认多数节点再也无法恢复后才能继续。该节点尚未 apply 的写入都会丢失，包括已向客户端确认的。"
+          zh: "确认多数派再也无法恢复后才能继续。该节点尚未 apply 的写入都会丢失，包括已向客户端确认的。"
         commands: |
           etcdctl --endpoints=n1:2379,n2:2379 endpoint status -w table
           etcdctl --endpoints=n2:2379 snapshot save s.db

@@ -128,7 +128,7 @@ challenge:
           mv n3.etcd n3.bak  # on n3
       - text:
           en: "Restore on each machine, with the same member list, new token and bump. The bump must exceed the number of writes that the snapshot lacks, or watches can miss events silently. 1000000000 covers a week at 1,500 writes per second."
-          zh: "在每台机器上各恢复一次，成员列表、新 token 和 revision 增量都要一致。revision 的增量必须大于快照缺少的写入次数，否则 watch 可能漏掉事件且不报错。按每秒 1500 次写入计算，1000000000 足够覆盖一周。"
+          zh: "在每台机器上各恢复一次，集群成员列表、新 token 和 revision 增量都要一致。revision 的增量必须大于快照缺少的写入次数，否则 watch 可能漏掉事件且不报错。按每秒 1500 次写入计算，1000000000 足够覆盖一周。"
         warning:
           en: "Without `--name`, `--initial-cluster` and `--initial-advertise-peer-urls`, you get three separate clusters, and each reports that it is healthy."
           zh: "不带 `--name`、`--initial-cluster` 和 `--initial-advertise-peer-urls`，会得到 3 个互不相干的集群，而且每个都显示健康。"

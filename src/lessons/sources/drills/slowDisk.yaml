@@ -73,7 +73,7 @@ challenge:
     - when: (!isVoter(n1) || voters() + learners() > 3) && count(n => isVoter(n) || isLearner(n)) < voters() + learners()
       text:
         en: "A member is in the member list, but is not running. `member add` starts nothing: start a new member yourself, with an empty data directory."
-        zh: "成员列表中有节点没在运行。`member add` 不会启动进程，新节点要由你用空的数据目录启动。"
+        zh: "集群成员列表中有节点没在运行。`member add` 不会启动进程，新节点要由你用空的数据目录启动。"
     - when: learners() > 0
       text:
         en: "A learner does not vote. Once it has caught up, promote it with `member promote`."
