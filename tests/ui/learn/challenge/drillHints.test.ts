@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 /** Types the commands that a drill's hints propose at the page's prompt. `npm run test:clients -- drills` runs the runbooks. */
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { DRILLS, judgeChallenge, loadDrill } from '../../../../src/lessons/index.ts';
 import { SCENE } from '../../../../src/ui/core/stores/activity.ts';
 import { openChallenge } from '../../../../src/ui/learn/challenge/openChallenge.ts';
@@ -32,6 +32,8 @@ describe.each(DRILLS)('the hints of $id', async ({ id }) => {
   });
 
   it('solve it when typed in order', { tags: ['long'] }, async () => {
+    // happy-dom would navigate to the download of `snapshot save`, and later files share the document.
+    vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => {});
     const app = createInlineApp(false);
     openChallenge(app, { ...challenge, story }, { activity: SCENE });
     await pass(app, 0.1);
