@@ -137,6 +137,22 @@ describe('the restore of etcd’s guide', () => {
     expect(running()).toEqual([]);
   });
 
+  it('lets a waiting member be stopped again, and refuses a forced start', async () => {
+    const { type, running } = open();
+    await type(`${STOP_AND_WIPE}\n${forAll(restore)}\nfault start 2\nfault stop 2`);
+    expect(await type('fault start 1 --force-new-cluster')).toMatchObject({ exit: 1, hints: ['forced'] });
+    expect((await type('fault start 1,3')).said).toContain('waits for n2');
+    expect(running()).toEqual([]);
+  });
+
+  it('names a destroyed machine in --initial-cluster', async () => {
+    const { run, type } = open();
+    await type('fault stop 1,2,3\nfault wipe 1');
+    run.act({ type: 'wipe', member: 3, isDestroyed: true });
+    await type('sleep 1');
+    expect((await type(restore(1))).said).toContain('lists n3, which cannot start again');
+  });
+
   it('changes nothing beside running members, or in an unused directory', async () => {
     const { type, faults, offers } = open();
     expect(await type(restore(1))).toMatchObject({ exit: 1, hints: ['notEmpty'] });
@@ -163,6 +179,7 @@ describe('a data directory', () => {
       'backup.db n1.etcd n2.etcd n3.etcd n1.etcd/member/snap n1.etcd/member/wal',
       ['crash'],
     ]);
+    expect((await type('cp -a n1.etcd copy')).hints).toEqual(['placeholder']);
   });
 });
 
