@@ -43,18 +43,20 @@ export function Field({ name, children }: { readonly name: ReactNode; readonly c
 /** @param children the rows: `tr` elements that start with a `th` */
 export function Table({ columns, children }: { readonly columns: readonly string[]; readonly children: ReactNode }) {
   return (
-    <table className={styles.table}>
-      <thead>
-        <tr>
-          {columns.map((column) => (
-            <th key={column} scope="col">
-              {column}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>{children}</tbody>
-    </table>
+    <div className={styles.tableScroller}>
+      <table className={styles.table}>
+        <thead>
+          <tr>
+            {columns.map((column) => (
+              <th key={column} scope="col">
+                {column}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>{children}</tbody>
+      </table>
+    </div>
   );
 }
 
