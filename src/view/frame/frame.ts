@@ -99,7 +99,7 @@ export interface MemberFrame {
   readonly config?: ConfigFrame | undefined;
   /** `member add` has assigned this slot, and the new member has not been started yet. */
   readonly isAdded?: boolean | undefined;
-  /** The same, for a slot that was assigned while its previous member was still running. */
+  /** The same, for a slot that was assigned while its previous member was still running, or after it had exited by itself. */
   readonly isReAdded?: boolean | undefined;
   /** Its process began as a new member, so it knows its peers from its flags. */
   readonly wasJoining?: boolean | undefined;
