@@ -140,6 +140,14 @@ describe("a member's log", () => {
     expect(linesOf(cluster, other, at)).not.toContain('applied a configuration change through raft');
   });
 
+  it('lists a member that joins again only once in --initial-cluster', () => {
+    const cluster = createLedCluster(3, { scenario: ETCD });
+    for (const type of ['crash', 'wipe', 'startExisting'] as const) act(cluster, { type, member: 3 });
+    pass(cluster, 1);
+    const lines = JSON.stringify(hostLines(cluster.run.hosts.get(3) ?? expect.fail(), 0, cluster.run.kernel.now));
+    expect(lines).toContain('n2=http://n2:2380,n3=http://n3:2380","--initial-cluster-state=existing');
+  });
+
   it('reports the remotes that a joining member first contacts, until its log contains them', () => {
     const cluster = createLedCluster(3, { scenario: ETCD });
     pass(cluster, 6 * SECOND);

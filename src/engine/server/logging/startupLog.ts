@@ -344,9 +344,8 @@ function ownPeerUrls({ attributes }: MemberConfig): readonly string[] {
 }
 
 function initialCluster({ cluster, isJoining, attributes }: MemberConfig): string {
-  const members = cluster.members.map(({ name, peerUrls }) => `${name}=${peerUrls.join(',')}`);
-  if (isJoining) members.push(`${attributes.name}=${attributes.peerUrls.join(',')}`);
-  return members.join(',');
+  const members = isJoining ? [...cluster.members.filter(({ name }) => name !== attributes.name), attributes] : cluster.members;
+  return members.map(({ name, peerUrls }) => `${name}=${peerUrls.join(',')}`).join(',');
 }
 
 /** Host and port. */
