@@ -214,4 +214,11 @@ test('a dropped snapshot', async ({ page }) => {
     await inPage(page, (run) => run.prove());
     expect(await inPage(page, (run) => run.state().proof)).toBe('same');
   });
+
+  await test.step('the prompt keeps the focus when etcd replaces the cluster', async () => {
+    await openConsole(page);
+    await typeLine(page, 'etcd');
+    await expect(page.getByText('Started a single etcd member').first()).toBeVisible();
+    await expect(prompt(page)).toBeFocused();
+  });
 });

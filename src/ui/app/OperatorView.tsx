@@ -4,6 +4,7 @@ import { Fragment, useEffect, useLayoutEffect } from 'react';
 import { ErrorBoundary } from '../components/ErrorBoundary.tsx';
 import { ProposedCommand } from '../components/proposal/ProposedCommand.tsx';
 import { Toasts } from '../components/Toasts.tsx';
+import { onNextPrompt } from '../core/actions/onNextPrompt.ts';
 import { useApp, useMessages } from '../core/appContext.tsx';
 import { hasVisibleFrame, PHONE, useMedia, useRun, useRunState } from '../core/hooks.ts';
 import { usePageFlag } from '../core/usePageFlag.ts';
@@ -93,11 +94,7 @@ function useConsoleHandover(): void {
       // In an embed, a click does not focus the button.
       if (document.querySelector('[data-challenge]:focus-within, [data-challenge] button:hover')) store.getState().setOpen(false);
       if (!(focused instanceof HTMLInputElement) || focused.value === '' || !focused.closest('[data-region="prompt"]')) return;
-      const unsubscribe = pageState.subscribe(({ prompt }) => {
-        if (prompt === undefined) return;
-        unsubscribe();
-        prompt.focus();
-      });
+      onNextPrompt(pageState, (prompt) => prompt.focus());
     };
   }, [pageState, store]);
 }

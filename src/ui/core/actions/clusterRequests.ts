@@ -12,6 +12,7 @@ import type { Scheduler } from '../rendering/frameScheduler.ts';
 import type { PageStateStore } from '../stores/pageState.ts';
 import type { LocalizedText } from '../stores/toasts.ts';
 import { nextPutLine } from './nextPutValue.ts';
+import { onNextPrompt } from './onNextPrompt.ts';
 
 export interface ClusterRequests {
   /** Puts the followed key with the next value of a short cycle, in the active console session. */
@@ -65,9 +66,7 @@ export function createClusterRequests({
 }: RequestDependencies): ClusterRequests {
   /** The console loads after the first paint; commands issued before that are queued here. */
   let queued: (() => void)[] | undefined = [];
-  const unsubscribe = pageState.subscribe(({ prompt }) => {
-    if (prompt === undefined) return;
-    unsubscribe();
+  onNextPrompt(pageState, () => {
     const lines = queued ?? [];
     queued = undefined;
     for (const line of lines) line();

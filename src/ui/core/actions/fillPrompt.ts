@@ -2,6 +2,7 @@
 
 import type { PageStateStore } from '../stores/pageState.ts';
 import { focusConsole } from './focusConsole.ts';
+import { onNextPrompt } from './onNextPrompt.ts';
 import { isTxnSketch, openTxnForm } from './openTxnForm.ts';
 
 /** Call it from an event handler. @param client the session to use unless it is blocked; by default, the active one */
@@ -22,9 +23,5 @@ export function fillPrompt(app: { readonly pageState: PageStateStore }, line: st
     return;
   }
   // The console is lazy-loaded. It registers during a render, in which it cannot render again.
-  const unsubscribe = pageState.subscribe(({ prompt }) => {
-    if (prompt === undefined) return;
-    unsubscribe();
-    queueMicrotask(fill);
-  });
+  onNextPrompt(pageState, () => queueMicrotask(fill));
 }
