@@ -36,6 +36,7 @@ async function checkOldWatchFails(machines: Machines): Promise<void> {
 export const INCIDENTS: Readonly<Record<string, Incident>> = {
   wipedMember: {
     async cause(machines) {
+      machines.ids.set('OLD_N3_ID', machines.ids.get('N3_ID') ?? '');
       await machines.crash([3]);
       await machines.run(`rm -r n3.etcd\n${bootstrapCommand(3, THREE_MEMBERS)}`);
       await machines.whenExited(3);

@@ -163,7 +163,7 @@ challenge:
           zh: "启动 n2，等它通过健康检查。"
         warning:
           en: "Starting on the old data with `--force-new-cluster` also gives a cluster of one, but etcd’s guide strongly discourages it: etcd can panic if old members still run. If you must, copy the directory first, and use the flag only once."
-          zh: "用旧数据加 `--force-new-cluster` 启动也能得到单节点集群，但官方文档强烈不建议：旧节点还在运行时，etcd 可能 panic。非用不可时，先复制数据目录，且该参数只用一次。"
+          zh: "用旧数据加 `--force-new-cluster` 启动也能得到单节点集群，但官方文档强烈不建议：旧节点还在运行时，etcd 可能 panic。非用不可时，先备份数据目录，且该参数只用一次。"
         commands: |
           etcd --name n2 --data-dir n2.etcd \
             --listen-peer-urls http://N2_IP:2380 \

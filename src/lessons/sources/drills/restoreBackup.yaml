@@ -106,7 +106,7 @@ challenge:
     steps:
       - text:
           en: "Check the backup, and copy this same file to all three machines."
-          zh: "检查备份，并把同一份文件复制到 3 台机器上。"
+          zh: "检查备份，并把同一份文件拷贝到 3 台机器上。"
         warning:
           en: "A restore loses every write since the backup."
           zh: "恢复会丢掉备份之后的所有写入。"

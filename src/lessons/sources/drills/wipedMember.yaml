@@ -113,7 +113,7 @@ challenge:
           en: "Remove first. A fourth voter would raise the quorum to three while only two members run."
           zh: "务必先移除。加入第 4 个投票节点后多数派变为 3，而正在运行的只有 2 个。"
         commands: |
-          etcdctl --endpoints=n1:2379 member remove N3_ID
+          etcdctl --endpoints=n1:2379 member remove OLD_N3_ID
           etcdctl --endpoints=n1:2379 member add n3 --peer-urls=http://n3:2380 --learner
       - text:
           en: "On n3, delete the rest of the data directory, and start etcd with the settings that `member add` printed."

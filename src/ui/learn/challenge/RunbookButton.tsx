@@ -11,6 +11,9 @@ import { useLanguage } from '../../core/hooks.ts';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import styles from './RunbookButton.module.css';
 
+/** A backslash that continues a line stays with the word before it. */
+const BETWEEN_WORDS = /(\s+)(?!\\)/;
+
 interface RunbookProps {
   readonly runbook: NonNullable<Challenge['runbook']>;
 }
@@ -67,7 +70,9 @@ function RunbookContent({ runbook: { clues, steps, guide } }: RunbookProps) {
             {commands && (
               <div className={styles.commands}>
                 <pre translate="no">
-                  {[...commands.split(/(\s+)/).entries()].map(([i, part]) => (i % 2 === 0 ? <span key={i}>{part}</span> : part))}
+                  {[...commands.split(BETWEEN_WORDS).entries()].map(([i, part]) =>
+                    i % 2 === 0 ? <span key={i}>{part}</span> : part,
+                  )}
                 </pre>
                 <Button
                   title={texts.copyStep(position + 1)}
