@@ -105,7 +105,7 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
     case 'faultInstead':
       return hints.faultInstead(
         hint.lines.map((line) => propose(`fault ${line}`)),
-        hint.name === 'etcd',
+        hints.faultReason[hint.name === 'etcd' ? 'startLine' : /^(?:kubectl|oc)$/.test(hint.name) ? 'pod' : 'host'],
         hint.lines.some((line) => /\bN\b/.test(line)),
       );
     case 'ignoredContainer':

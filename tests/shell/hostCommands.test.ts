@@ -79,7 +79,12 @@ test.each([
   ['ping n3', /^Hosts are not simulated. endpoint health/],
   ['docker ps', /^endpoint status/],
   ['curl -s n1:2380/version', /^Peer ports/],
+  ['ssh n1 curl http://n3:2380/version', /^Peer ports/],
   ['get k --endpoints=http://n1:2380 --command-timeout=100ms', /^Peer ports/],
+  ['endpoint health --endpoints=n1:2380 --command-timeout=100ms', /^Peer ports/],
+  ['kubectl delete pod etcd-1', /etcd-0 stands for n1.*shutdown 2/],
+  ['member add n2 --peer-urls=http://n2:2380 --learner', /^The simulation starts n2 for you/],
+  ['get k --max-request-bytes=1', /^The client did not send/],
   ['for i in 1 2; do put k v --keepalive-time=0 --keepalive-timeout 1s; done', /^--keepalive-time, --keepalive-timeout are/],
   ['export ETCDCTL_KEEPALIVE_TIME=1s\nput a 1\nput b 2', /^ETCDCTL_KEEPALIVE_TIME is/],
   ['ETCDCTL_COMMAND_TIMEOUT=1s put a 1', /Use --command-timeout/],
@@ -89,10 +94,15 @@ test.each([
 });
 
 test('a restore names the flags that it ignores', async () => {
-  const flags = `--name n1 ${CLUSTER} --initial-advertise-peer-urls http://n1:2380 --initial-cluster-token t`;
-  expect(await hintsOf(`snapshot save s.db\netcdutl snapshot restore s.db ${flags}`)).toContain(
-    '--initial-cluster-token is accepted, but its effect is not simulated.',
+  const flags = `--name n1 ${CLUSTER} --initial-advertise-peer-urls http://n1:2380 --initial-cluster-token t --skip-hash-check`;
+  const restore = `etcdutl snapshot restore s.db ${flags} --data-dir`;
+  expect((await hintsOf(`snapshot save s.db\nfor d in a b; do ${restore} $d; done`)).filter((hint) => hint.includes('--'))).toEqual(
+    [
+      expect.stringMatching(/--initial-cluster-token changes .* Here it does not/),
+      '--skip-hash-check is accepted, but its effect is not simulated.',
+    ],
   );
+  expect(await hintsOf('etcdutl snapshot restore s.db --name other')).toEqual([]);
 });
 
 test('etcd points only to cluster settings that exist', () => {

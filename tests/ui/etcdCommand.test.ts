@@ -29,6 +29,8 @@ test('etcd serves a restored directory, and the shell keeps its files, variables
   expect(app.runs.getState().run.scenario.restoreOptions).toEqual({ bumpRevision: 1000, markCompacted: true });
   expect(app.overlay.getState().opened.restore).toBeUndefined();
   expect(await enter('ETCD_LOG_LEVEL=debug etcd --data-dir other')).toMatch(/^--data-dir, ETCD_LOG_LEVEL are accepted/);
+  await enter('etcdutl snapshot restore s.db --data-dir apart --wal-dir wal');
+  expect(await enter('etcd --data-dir apart')).toMatch(/cannot start from apart.*--wal-dir/);
 });
 
 test('a start line for a member of the cluster, or with an unsupported flag, keeps the run', async () => {

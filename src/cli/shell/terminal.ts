@@ -28,7 +28,7 @@ import {
   namesOf,
   SECOND,
 } from '../../sim/index.ts';
-import { describeFault, isPresent } from '../../view/index.ts';
+import { describeFault, isPresent, memberAddHints } from '../../view/index.ts';
 import { createInlineDriver, type InlineDriver } from '../transcript/inlineDriver.ts';
 import { createLatestFrame, type LatestFrame } from './latestFrame.ts';
 
@@ -110,6 +110,15 @@ export class Terminal {
         helpTexts: (key) => describeHelp(ENGLISH, key),
         loadFaults: async () => (line) => this.#injectFault(line),
         readSnapshot: async (file) => snapshotStatus(file),
+        hintsForAdded: (name, peerUrls) => {
+          const { journal, done } = this.#run.kernel;
+          return memberAddHints(
+            this.#frame.get(),
+            [...journal].slice(done).map(({ action }) => action),
+            name,
+            peerUrls,
+          );
+        },
         enrichHint: (hint, own) => diagnoseHint(this.#frame.get(), hint, own, CLIENT),
         timestampOf: (at) =>
           `${new Date(epoch + Math.floor(at / MILLISECOND)).toISOString().slice(0, -1)}${String(at % MILLISECOND).padStart(3, '0')}Z`,

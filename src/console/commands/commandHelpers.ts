@@ -68,7 +68,7 @@ export interface CommandOptions {
   /** The page completes a restore by itself, and supplies the flags that are missing. */
   readonly completesRestore?: boolean | undefined;
   /** Says what has happened to the machine of a member that was just added. */
-  readonly hintForAdded?: ((peerUrls: readonly string[]) => Hint) | undefined;
+  readonly hintsForAdded?: ((name: string, peerUrls: readonly string[]) => readonly Hint[]) | undefined;
   /** Converts an argument to bytes; defaults to UTF-8. */
   readonly encode?: ((text: string) => Bytes) | undefined;
 }

@@ -7,7 +7,8 @@ import { boolFlag, type FlagSpec, intFlag } from '../parse/flags.ts';
 import { printEndpoints, printHealth } from '../print/print.ts';
 import type { EndpointHealth, EndpointResponse } from '../print/printable.ts';
 import { rangeRequest } from '../program/defaultRequests.ts';
-import { callWithin, type ExitCode, now, print, printError, runConcurrently, type Steps } from '../program/effects.ts';
+import { callWithin, type ExitCode, emitHint, now, print, printError, runConcurrently, type Steps } from '../program/effects.ts';
+import { isUnsimulatedPort } from '../program/endpointAddress.ts';
 import {
   type ClientConfig,
   type CommandContext,
@@ -44,6 +45,7 @@ export function* endpointHealth(context: CommandContext): Steps<ExitCode> {
   if (text === undefined) return yield* displayText(undefined, writer);
   yield* print(text.stdout);
   yield* printError(text.stderr);
+  if (listed.value.some(isUnsimulatedPort)) yield* emitHint({ code: 'peerPort' });
   if (healths.every(({ error }) => error === undefined)) return EXIT.success;
   return yield* exitWithError(EXIT.error, 'unhealthy cluster');
 }

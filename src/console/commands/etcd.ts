@@ -1,6 +1,6 @@
 /** `etcd [flags]`: starts a single member with etcd 3.6's defaults (etcd-io/etcd:server/embed/config.go), on a page that can replace its cluster. */
 import { fail, ok, type Result, utf8Encode } from '../../base/index.ts';
-import { DB_FILE, readRestoredDirectory, WAL_NAME } from '../../view/index.ts';
+import { DB_FILE, procedureHint, readRestoredDirectory, WAL_NAME } from '../../view/index.ts';
 import { ETCDCTL_VERSION } from '../parse/help.ts';
 import { hintForProgram } from '../parse/hostPrograms.ts';
 import { serverFlag, startedMembersOf, startFlagOf, unreadServerVariables, withServerVariables } from '../parse/serverFlags.ts';
@@ -41,6 +41,8 @@ export function* etcd(typed: readonly string[], env: Readonly<Record<string, str
   const dataDir = serverFlag(args, 'data-dir') || `${name || 'default'}.etcd`;
   const restored = yield* openDataDirectory(dataDir);
   if (restored === 'invalid') return yield* report({ message: 'failed to open database: invalid database' });
+  if (restored === 'withoutWal')
+    return yield* report({ message: `etcd: ${dataDir} has no WAL`, hint: procedureHint('incomplete', [], dataDir) });
   if (startsClusterMember(args, restored !== undefined))
     return yield* report({
       message: 'etcd: starting a member of a cluster is not supported here',
@@ -55,14 +57,15 @@ export function* etcd(typed: readonly string[], env: Readonly<Record<string, str
   return EXIT.success;
 }
 
-function* openDataDirectory(path: string): Steps<MemberStart['restored'] | 'invalid'> {
+function* openDataDirectory(path: string): Steps<MemberStart['restored'] | 'invalid' | 'withoutWal'> {
   const [dbPath, walPath] = [`${path}/${DB_FILE}`, `${path}/member/wal/${WAL_NAME}`];
   const db = yield { type: 'openSnapshot', path: dbPath };
   const found = db.type === 'snapshot' ? db.found : undefined;
   if (typeof found !== 'object') return found;
   const wal = yield { type: 'readFile', path: walPath };
   const files = new Map([[dbPath, found.data]]).set(walPath, (wal.type === 'file' && wal.data) || '');
-  return { ...found, bump: readRestoredDirectory(files, path)?.bump ?? '0' };
+  const directory = readRestoredDirectory(files, path);
+  return directory === undefined ? 'withoutWal' : { ...found, bump: directory.bump };
 }
 
 /** Whether the line is meant for a member of the cluster on the page, which it then must not replace. */

@@ -75,9 +75,11 @@ export function* etcdutl(args: readonly Bytes[], options: CommandOptions): Progr
     return yield* exitWithError(EXIT.error, text);
   }
   const shouldRun = !boolFlag(flags.value, HELP_FLAG);
-  if (shouldRun) yield* emitHint(hintForSnapshotFlags(flags.value));
-  if (shouldRun && command === 'status') return yield* status(files, flags.value);
-  if (shouldRun && command === 'restore') return yield* restore(files, flags.value, options);
+  if (shouldRun && (command === 'status' || command === 'restore')) {
+    const exit = yield* command === 'status' ? status(files, flags.value) : restore(files, flags.value, options);
+    if (exit === EXIT.success) yield* emitHint(hintForSnapshotFlags(flags.value));
+    return exit;
+  }
   yield* print(USAGE);
   return EXIT.success;
 }
@@ -152,6 +154,7 @@ function* restore(files: readonly Bytes[], flags: ParsedFlags, options: CommandO
   };
   for (const [path, data] of Object.entries(outputFiles)) yield { type: 'writeFile', path: utf8Decode(path), data };
   yield* log('snapshot/v3_snapshot.go:333', 'restored snapshot', logFields);
+  if (flags.values.has(FLAGS.token.name)) yield* emitHint(procedureHint('token'));
   const initialCluster = cluster === DEFAULT_INITIAL_CLUSTER ? undefined : cluster;
   yield { type: 'offerRestore', path: utf8Decode(file), bump, initialCluster };
   return EXIT.success;

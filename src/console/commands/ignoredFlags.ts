@@ -4,7 +4,7 @@ import { type ParsedFlags, variableOf } from '../parse/flags.ts';
 import type { Hint } from '../program/hints.ts';
 
 const CLIENT_FLAGS = [GLOBAL.keepaliveTime, GLOBAL.keepaliveTimeout, GLOBAL.insecureDiscovery, GLOBAL.discoverySrvName];
-const RESTORE_FLAGS = ['initial-cluster-token', 'skip-hash-check', 'initial-memory-map-size'];
+const RESTORE_FLAGS = ['skip-hash-check', 'initial-memory-map-size'];
 /** Restored members have the simulation's names and addresses, so other values are ignored. */
 const FIXED_VALUES: Readonly<Record<string, RegExp>> = {
   name: /^n\d$/,

@@ -64,7 +64,7 @@ export function* memberAdd(context: CommandContext): Steps<ExitCode> {
         `ETCD_INITIAL_ADVERTISE_PEER_URLS=${goQuote(urls)}\n` +
         'ETCD_INITIAL_CLUSTER_STATE="existing"\n',
     );
-  yield* emitHint(context.options.hintForAdded?.(member.peerUrls));
+  for (const hint of context.options.hintsForAdded?.(utf8Decode(name), member.peerUrls) ?? []) yield* emitHint(hint);
   return exit;
 }
 

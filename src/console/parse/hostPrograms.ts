@@ -1,5 +1,6 @@
 /** Recognizes programs and files that exist only on a real host, and builds hints that point to the page's equivalent. */
 
+import { isUnsimulatedPort } from '../program/endpointAddress.ts';
 import type { Hint, HostFeature } from '../program/hints.ts';
 import { faultLinesOf, MANAGERS } from './hostFaults.ts';
 import { replacementCommand } from './legacyCommands.ts';
@@ -104,6 +105,7 @@ function hintForRemote(name: string, { member, commands }: RemoteCommand): Hint 
   const lines = hints.flatMap((hint) => (hint.code === 'faultInstead' ? hint.lines : []));
   if (lines.length > 0) return { code: 'faultInstead', name, lines };
   const direct = commands.map(withoutPrefixes).find(([program = '']) => /^(?:etcd[cu]tl|curl)$/.test(program));
+  if (direct?.[0] === 'curl' && direct.some(isUnsimulatedPort)) return { code: 'peerPort' };
   if (direct !== undefined) return { code: 'without', name, command: directCommand(direct, member) };
   const [hint] = hints;
   if (hint?.code === 'notHere' && hint.shownBy !== undefined) return hint;

@@ -41,7 +41,7 @@ export function endpointOf(name: string): string {
 
 /** Whether a real member would listen at this port: 2380 for its peers, or 2381 for metrics. */
 export function isUnsimulatedPort(endpoint: string): boolean {
-  return /:238[01]\/?$/.test(endpoint);
+  return /:238[01](?:\/|$)/.test(endpoint);
 }
 
 /** Maps a loopback address on the client port to `ownEndpoint`; other addresses are unchanged. */

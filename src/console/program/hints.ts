@@ -243,7 +243,7 @@ export type RequestedRange =
 /** Where a hint is shown only once: a variable affects every command, and a loop repeats a flag. */
 export function repetitionScopeOf(hint: Hint): 'session' | 'command' | undefined {
   if (hint.code === 'ignoredFlags') return hint.names.some((name) => name.startsWith('-')) ? 'command' : 'session';
-  if (hint.code === 'ignoredContainer' || hint.code === 'peerPort') return 'command';
+  if (hint.code === 'ignoredContainer' || hint.code === 'peerPort' || hint.code === 'procedure') return 'command';
   return hint.code === 'uncheckedTls' || hint.code === 'timeoutVariable' ? 'session' : undefined;
 }
 

@@ -50,7 +50,7 @@ export interface Shell {
   end(): void;
 }
 
-export interface ShellOptions extends Pick<CommandOptions, 'helpTexts' | 'timestampOf' | 'offersGuidance' | 'hintForAdded'> {
+export interface ShellOptions extends Pick<CommandOptions, 'helpTexts' | 'timestampOf' | 'offersGuidance' | 'hintsForAdded'> {
   /** Adds the current state of the cluster to a hint. @param ownEndpoint the address that localhost resolves to */
   readonly enrichHint?: (hint: Hint, ownEndpoint: string | undefined) => Hint;
   /** The cluster is real rather than simulated, so localhost is not mapped to a member. */
@@ -80,7 +80,7 @@ export function createShell(
     helpTexts,
     timestampOf,
     offersGuidance = false,
-    hintForAdded,
+    hintsForAdded,
     enrichHint = (hint) => hint,
     isReal = false,
     save = () => {},
@@ -207,7 +207,7 @@ export function createShell(
       endpoints: state.endpoints,
       helpTexts,
       timestampOf,
-      hintForAdded,
+      hintsForAdded,
       completesRestore: offerRestore !== undefined,
       canStartMember: startMember !== undefined && canStartMember(),
     };

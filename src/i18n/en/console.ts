@@ -42,6 +42,8 @@ export const console = {
   faultInPast: 'the playhead is in the past',
   faultAtLimit: 'the run has reached its limit',
   faultForbidden: 'the challenge does not allow this',
+  alreadyStopped: (name: string) => `${name} is not running`,
+  alreadyRunning: (name: string) => `${name} is already running`,
   clientPaused: 'paused',
   clientIsolated: 'cut off',
   /** A button's label, followed by its longer name. */

@@ -66,8 +66,13 @@ export const consoleHints = {
     'Here etcd starts one member. It takes only --name, --data-dir, --listen-client-urls and --advertise-client-urls, with http and port 2379.',
   clusterSize: 'Here etcd starts one member. For more members, use the cluster settings.',
   clusterSetting: (flag: string) => `Set ${flag} in the cluster settings.`,
-  faultInstead: (lines: readonly RichText[], isStartLine: boolean, isUnnamed: boolean) =>
-    rich`${isStartLine ? 'Here a stopped member starts with its configured flags.' : 'Hosts and containers are not simulated.'} ${isUnnamed ? 'With the member’s number for N, enter' : 'Enter'}: ${joinRich(lines, ', then ')}`,
+  faultInstead: (lines: readonly RichText[], reason: string, isUnnamed: boolean) =>
+    rich`${reason} ${isUnnamed ? 'With the member’s number for N, enter' : 'Enter'}: ${joinRich(lines, ', then ')}`,
+  faultReason: {
+    startLine: 'Here a stopped member starts with its configured flags and data directory, not with these.',
+    host: 'Hosts and containers are not simulated.',
+    pod: 'Pods are not simulated, and etcd-0 stands for n1.',
+  },
   faultForbidden: 'Hosts and containers are not simulated, and the rules of this task do not allow that action.',
   ignoredContainer: (member: number) =>
     `Containers are not simulated: the name is ignored, and the command runs in this console. ${member === 0 ? 'etcdctl chooses its member with --endpoints.' : `etcdctl asks n${member} with --endpoints=n${member}:2379`}`,
@@ -256,6 +261,7 @@ export const consoleHints = {
     permissionDenied: 'None of the user’s roles permits this. user get and role get show the permissions.',
     canceled:
       'The request was canceled on the client’s side. The run has reached its limit, or a challenge does not allow the request.',
+    sentTooLarge: 'The client did not send the request, because it is larger than --max-request-bytes.',
     other: 'The member rejected the request.',
   },
 };

@@ -13,15 +13,18 @@ interface HintOperands {
 const DIFFERENT_IDS = 'Real members would get different cluster IDs, and not form one cluster.';
 
 export const procedures: Readonly<Record<ProcedureHintType, (operands: HintOperands) => RichText>> = {
-  started: ({ names }) => `The page starts ${names} for you. On a real cluster, you start it yourself.`,
-  wipedAndStarted: ({ names }) => `The page deletes ${names}’s old data and starts it. On a real cluster, you do both yourself.`,
+  started: ({ names }) => `The simulation starts ${names} for you. On a real cluster, you start it yourself.`,
+  wipedAndStarted: ({ names }) =>
+    `The simulation deletes ${names}’s old data and starts it. On a real cluster, you do both yourself.`,
   notStarted: ({ names }) => `This changes only the membership. It does not wipe or start ${names}.`,
   noMachine: ({ detail }) => `No machine has the peer URL ${detail}, so this member cannot start. They look like http://n1:2380.`,
+  otherName: ({ names, detail }) => `The name ${detail} is not used: here the member at that peer URL is always called ${names}.`,
   running: ({ names, numbers }) =>
     rich`Nothing was changed: etcd is running on ${names}, and a real one would lose its data and fail later. Stop it first: ${propose(`fault stop ${numbers}`)}`,
   partialChange: ({ directories }) =>
     rich`Nothing was changed: a member’s data can be removed only as a whole here. ${propose(`rm -rf ${directories}`)}`,
   cannotWipe: ({ names }) => `Nothing was changed: ${names} cannot be wiped now.`,
+  wipeForbidden: () => 'The rules of this task do not allow removing or replacing a member’s data.',
   tooLarge: ({ detail }) => `Nothing was written: the files of this task are limited to ${detail} in total.`,
   wiped: ({ names }) => `Wiped ${names}.`,
   placeholder: () =>
@@ -29,8 +32,9 @@ export const procedures: Readonly<Record<ProcedureHintType, (operands: HintOpera
   snapshotSaved: () => 'All consoles of this task have the file. etcdutl snapshot restore makes a data directory from it.',
   notEmpty: () =>
     'A restore never overwrites data, here or on a real cluster. Stop the member that uses the directory, and move or remove it first.',
+  token: () => 'On a real cluster, --initial-cluster-token changes the cluster and member IDs. Here it does not.',
   unusedDirectory: ({ detail }) =>
-    `No member uses ${detail}, so it restores nothing, here or on a real cluster. n1 starts from n1.etcd, n2 from n2.etcd, and so on.`,
+    `No member uses ${detail}, so nothing is restored yet. Move it to a stopped member’s data directory, such as n1.etcd. On a real cluster, you could also change that member’s --data-dir.`,
   missingFlags: () =>
     'Without --name, --initial-cluster and --initial-advertise-peer-urls, each real member would become a separate one-member cluster, and look healthy. Remove the directory, and restore with these flags.',
   unknownUrl: ({ detail }) =>
@@ -46,8 +50,10 @@ export const procedures: Readonly<Record<ProcedureHintType, (operands: HintOpera
     rich`etcd is still running on ${names}. A restore starts a new cluster: real running members would keep their data, and reject the restored one or diverge from it. Stop them first: ${propose(`fault stop ${numbers}`)}`,
   oldData: ({ names, numbers, directories }) =>
     rich`The data of ${names} is from before member add. A real etcd would start with its old ID, which the cluster rejects. Wipe it first: ${propose(`rm -rf ${directories}`)} or ${propose(`fault wipe ${numbers}`)}`,
-  incomplete: ({ directories }) =>
-    `The simulation cannot start from ${directories}: it needs the unchanged output of etcdutl snapshot restore, without --wal-dir. A copy of a member’s files holds no data here.`,
+  joins: ({ names }) =>
+    `Here ${names} gets the flags to join. On a real cluster, pass the settings that member add printed, including --initial-cluster-state existing.`,
+  incomplete: ({ detail }) =>
+    `The simulation cannot start from ${detail}: it needs the unchanged output of etcdutl snapshot restore, without --wal-dir. A copy of a member’s files holds no data here.`,
   notRestored: ({ names }) =>
     `Nothing has been restored for ${names}. A real member would start on its old or empty data, and not get the snapshot’s. Restore once for each member.`,
   leftoverData: ({ names, directories }) =>

@@ -41,6 +41,8 @@ export const console: typeof english = {
   faultInPast: '播放位置不在最新时刻',
   faultAtLimit: '运行已达到上限',
   faultForbidden: '本挑战不允许此操作',
+  alreadyStopped: (name) => `${name} 没有在运行`,
+  alreadyRunning: (name) => `${name} 已在运行`,
   clientPaused: '已暂停',
   clientIsolated: '已断网',
   go: 'Go 代码',

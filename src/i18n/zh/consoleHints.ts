@@ -63,8 +63,13 @@ export const consoleHints: typeof english = {
     '这里的 etcd 命令只启动单个节点，仅支持 --name、--data-dir、--listen-client-urls 和 --advertise-client-urls（http，端口 2379）。',
   clusterSize: '这里的 etcd 命令只启动单个节点。要修改节点数，请用集群设置。',
   clusterSetting: (flag) => `请在集群设置中修改 ${flag}。`,
-  faultInstead: (lines, isStartLine, isUnnamed) =>
-    rich`${isStartLine ? '这里已停止的节点会按配置好的参数启动。' : '这里不模拟主机和容器。'}请${isUnnamed ? '把 N 换成节点编号后' : ''}输入：${joinRich(lines, '，再输入 ')}`,
+  faultInstead: (lines, reason, isUnnamed) =>
+    rich`${reason}请${isUnnamed ? '把 N 换成节点编号后' : ''}输入：${joinRich(lines, '，再输入 ')}`,
+  faultReason: {
+    startLine: '这里已停止的节点会按配置好的参数和数据目录启动，不使用这条命令的参数。',
+    host: '这里不模拟主机和容器。',
+    pod: '这里不模拟 Pod，etcd-0 对应 n1。',
+  },
   faultForbidden: '这里不模拟主机和容器，本题的规则也不允许这项操作。',
   ignoredContainer: (member) =>
     `这里不模拟容器：容器名已忽略，命令直接在当前终端执行。${member === 0 ? 'etcdctl 可用 --endpoints 指定节点。' : `要让 etcdctl 访问 n${member}，请用 --endpoints=n${member}:2379`}`,
@@ -221,6 +226,7 @@ export const consoleHints: typeof english = {
     authFailed: '用户名或密码错误。',
     permissionDenied: '该用户的角色没有此权限，可用 user get 和 role get 查看。',
     canceled: '请求在客户端一侧被取消。可能是运行已达到上限，或挑战不允许此请求。',
+    sentTooLarge: '请求超过了 --max-request-bytes，客户端没有发送。',
     other: '节点拒绝了请求。',
   },
 };

@@ -3,21 +3,24 @@ import type { procedures as english } from '../en/procedures.ts';
 import { propose, rich } from '../richText/proposals.ts';
 
 export const procedures: typeof english = {
-  started: ({ names }) => `页面会替你启动 ${names}；在真实集群中需要自己启动。`,
-  wipedAndStarted: ({ names }) => `页面会删除 ${names} 的旧数据并启动它；在真实集群中这两步都要自己做。`,
+  started: ({ names }) => `模拟器会替你启动 ${names}；在真实集群中需要自己启动。`,
+  wipedAndStarted: ({ names }) => `模拟器会删除 ${names} 的旧数据并启动它；在真实集群中这两步都要自己做。`,
   notStarted: ({ names }) => `这条命令只做成员变更，不会清空或启动 ${names}。`,
   noMachine: ({ detail }) => `没有机器使用 peer URL ${detail}，该节点无法启动。peer URL 的格式是 http://n1:2380。`,
+  otherName: ({ names, detail }) => `名称 ${detail} 不会生效：这里使用该 peer URL 的节点始终叫 ${names}。`,
   running: ({ names, numbers }) =>
     rich`未做任何更改：${names} 还在运行，真实的 etcd 会因此丢失数据，随后出错。请先停止：${propose(`fault stop ${numbers}`)}`,
   partialChange: ({ directories }) => rich`未做任何更改：这里只能整体删除节点的数据。${propose(`rm -rf ${directories}`)}`,
   cannotWipe: ({ names }) => `未做任何更改：现在不能清空 ${names}。`,
+  wipeForbidden: () => '本题的规则不允许删除或替换节点的数据。',
   tooLarge: ({ detail }) => `未写入：本任务的文件总大小不能超过 ${detail}。`,
   wiped: ({ names }) => `已清空 ${names} 的数据。`,
   placeholder: () => '这里的节点数据文件只是空的占位文件，副本不能像真实环境那样用来启动或恢复；snapshot save 保存的文件可以恢复。',
   snapshotSaved: () => '本任务的所有终端都能使用该文件。etcdutl snapshot restore 可以用它生成数据目录。',
   notEmpty: () => '恢复不会覆盖已有数据，真实集群也是如此。请先停止使用该目录的节点，再移走或删除目录。',
+  token: () => '在真实集群中，--initial-cluster-token 会改变集群 ID 和节点 ID，这里不会。',
   unusedDirectory: ({ detail }) =>
-    `没有节点使用 ${detail}，所以它不会恢复任何数据，真实集群也是如此。n1 从 n1.etcd 启动，n2 从 n2.etcd 启动，依此类推。`,
+    `没有节点使用 ${detail}，所以数据还没有恢复。请用它替换已停止节点的数据目录，例如 n1.etcd。在真实集群中，也可以修改该节点的 --data-dir。`,
   missingFlags: () =>
     '不带 --name、--initial-cluster 和 --initial-advertise-peer-urls 时，真实的节点会各自成为单节点集群，而且看起来都是健康的。请删除该目录，带上这些参数重新恢复。',
   unknownUrl: ({ detail }) =>
@@ -33,8 +36,10 @@ export const procedures: typeof english = {
     rich`${names} 还在运行。恢复出的是一个新集群：在真实环境中，运行中的节点会保留原有数据，要么拒绝恢复出的节点，要么与它数据不一致。请先停止：${propose(`fault stop ${numbers}`)}`,
   oldData: ({ names, numbers, directories }) =>
     rich`${names} 还留着 member add 之前的数据。真实的 etcd 会带着旧 ID 启动，然后被集群拒绝。请先清空：${propose(`rm -rf ${directories}`)} 或 ${propose(`fault wipe ${numbers}`)}`,
-  incomplete: ({ directories }) =>
-    `模拟器无法从 ${directories} 启动：目录必须由 etcdutl snapshot restore 生成（不带 --wal-dir）且未被改动。节点数据文件的副本在这里不含数据。`,
+  joins: ({ names }) =>
+    `这里会自动给 ${names} 加上加入集群所需的参数。在真实集群中，要自己传入 member add 输出的配置，包括 --initial-cluster-state existing。`,
+  incomplete: ({ detail }) =>
+    `模拟器无法从 ${detail} 启动：目录必须由 etcdutl snapshot restore 生成（不带 --wal-dir）且未被改动。节点数据文件的副本在这里不含数据。`,
   notRestored: ({ names }) =>
     `还没有为 ${names} 执行恢复。真实的节点会用旧数据或空目录启动，得不到快照里的数据。每个节点都要恢复一次。`,
   leftoverData: ({ names, directories }) =>

@@ -42,11 +42,12 @@ export function planFaults(
   const restored = restoredMembers(files);
   const others = members.filter((member) => !restored.has(member));
   const incomplete = others.find((member) => files.has(`${dataDirectoryOf(member)}/${DB_FILE}`));
-  if (incomplete !== undefined) return fail(procedureHint('incomplete', [incomplete]));
+  if (incomplete !== undefined) return fail(procedureHint('incomplete', [], `n${incomplete}.etcd`));
 
   const started = [...restored].filter(([member]) => members.includes(member) || files.has(pidFileOf(member)));
   const [, directory] = started[0] ?? [];
-  if (directory === undefined) return ok({ faults, changes: new Map(), hint: unusedRestoreHint(frame, files) });
+  if (directory === undefined)
+    return ok({ faults, changes: new Map(), hint: joiningHint(frame, starts) ?? unusedRestoreHint(frame, files) });
 
   const [problem] = started.flatMap(([, each]) => problemsOf(frame, files, each));
   if (problem !== undefined) return fail(problem);
@@ -70,7 +71,19 @@ export function planFaults(
 
 /** The kernel would delete it without a word. */
 function hasOldData(member: MemberFrame | undefined): boolean {
-  return hasData(member) && (member?.isAdded === true || member?.isReAdded === true);
+  return hasData(member) && isNewlyAdded(member);
+}
+
+function isNewlyAdded(member: MemberFrame | undefined): boolean {
+  return member?.isAdded === true || member?.isReAdded === true;
+}
+
+/** A start without a flag gets those that `member add` printed. */
+function joiningHint(frame: Frame, starts: readonly Fault[]): ProcedureHint | undefined {
+  const members = starts.flatMap((start) =>
+    start.type === 'restart' && isNewlyAdded(frame.members[start.member - 1]) ? start.member : [],
+  );
+  return members.length === 0 ? undefined : procedureHint('joins', members);
 }
 
 /** For the first member of a stopped cluster that starts without the restored data. */

@@ -9,16 +9,19 @@ export type ProcedureHintType =
   | 'wipedAndStarted'
   | 'notStarted'
   | 'noMachine'
+  | 'otherName'
   // Files.
   | 'running'
   | 'partialChange'
   | 'cannotWipe'
+  | 'wipeForbidden'
   | 'tooLarge'
   | 'wiped'
   | 'placeholder'
   | 'snapshotSaved'
   // Restored directories.
   | 'notEmpty'
+  | 'token'
   | 'unusedDirectory'
   | 'missingFlags'
   | 'unknownUrl'
@@ -29,6 +32,7 @@ export type ProcedureHintType =
   | 'othersRunning'
   // Starts.
   | 'oldData'
+  | 'joins'
   | 'incomplete'
   | 'notRestored'
   | 'leftoverData'
@@ -48,10 +52,20 @@ export function procedureHint(type: ProcedureHintType, members: readonly number[
   return { code: 'procedure', type, members, detail };
 }
 
-/** Says whether the machine of an added member is being started. @param pending the actions that the frame does not include yet */
-export function memberAddHint(frame: Frame, pending: readonly Action[], peerUrls: readonly string[]): ProcedureHint {
+/** The hints after `member add`. @param pending the actions that the frame does not include yet */
+export function memberAddHints(
+  frame: Frame,
+  pending: readonly Action[],
+  name: string,
+  peerUrls: readonly string[],
+): readonly ProcedureHint[] {
   const ordinal = peerUrls.map(machineAt).find((each) => each > 0);
-  if (ordinal === undefined) return procedureHint('noMachine', [], peerUrls.join(','));
+  if (ordinal === undefined) return [procedureHint('noMachine', [], peerUrls.join(','))];
+  return [startHint(frame, pending, ordinal), ...(name === `n${ordinal}` ? [] : [procedureHint('otherName', [ordinal], name)])];
+}
+
+/** Says whether the machine of an added member is being started. */
+function startHint(frame: Frame, pending: readonly Action[], ordinal: number): ProcedureHint {
   const member = frame.members[ordinal - 1];
   const canStart = member?.health !== 'up' && !member?.isDestroyed;
   if (!canStart || !pending.some((action) => action.type === 'restart' && action.member === ordinal))

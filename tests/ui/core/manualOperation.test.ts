@@ -167,6 +167,12 @@ describe('the restore of etcd’s guide', () => {
   });
 });
 
+it('does not confirm a stop or start that changes nothing', async () => {
+  const { type } = open();
+  await type('fault stop 1');
+  expect((await type('fault stop 1\nfault start 2')).out).toBe('n1 is not running\nn2 is already running');
+});
+
 describe('a data directory', () => {
   it('stays whole while its member runs, and so does the rest of a refused command', async () => {
     const { type, faults } = open();
@@ -187,6 +193,10 @@ describe('member add', () => {
   it.each([
     ['removed', `${REMOVE_N3}\n${ADD_N3}`],
     ['re-added before it stopped', `fault isolate 3\n${REMOVE_N3}\n${ADD_N3}\nfault stop 3\nfault heal all`],
+    [
+      'stopped by a panic',
+      `fault stop 3\nfault wipe 3\nfault start 3 --initial-cluster-state existing\nsleep 6\n${REMOVE_N3}\n${ADD_N3}`,
+    ],
     ['left behind by --force-new-cluster', `fault stop 1,2,3\nfault start 1 --force-new-cluster\nsleep 2\n${ADD_N3}`],
   ])('neither wipes nor starts a member that was %s', async (_, lines) => {
     const { type, running } = open();
@@ -194,14 +204,15 @@ describe('member add', () => {
     for (const flags of ['', '--initial-cluster-state existing'])
       expect(await type(`fault start 3 ${flags}`)).toMatchObject({ exit: 1, said: expect.stringContaining('rm -rf n3.etcd') });
     expect(running()).not.toContain(3);
-    await type('rm -rf n3.etcd\nfault start 3\nsleep 3\nfault stop 1,3\nfault start 1,3');
+    expect((await type('rm -rf n3.etcd\nfault start 3')).hints).toEqual(['wiped', 'joins']);
+    await type('sleep 3\nfault stop 1,3\nfault start 1,3');
     expect((await type('get /config/db --endpoints n3:2379')).out).toContain('db1.internal');
   });
 
   it('does both without `manual`, and says so', async () => {
     const { type, running, offers } = open(false);
     expect((await type(`${REMOVE_N3}\n${ADD_N3}`)).hints).toEqual(['wipedAndStarted']);
-    expect((await type('sleep 6\nmember add n4 --peer-urls=http://n4:2380')).hints).toEqual(['started']);
+    expect((await type('sleep 6\nmember add spare --peer-urls=http://n4:2380')).hints).toEqual(['started', 'otherName']);
     expect((await type('sleep 6\nmember add n5 --peer-urls=http://n5:2379')).hints).toEqual(['noMachine']);
     await type('etcdutl snapshot restore backup.db');
     expect([running(), offers]).toEqual([[1, 2, 3, 4], ['backup.db']]);

@@ -32,16 +32,14 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
   return (line) => {
     const { messages, language, hasClient, manual } = prompt();
     const frame = frameAfter(run.frame(), run.state().waiting);
+    const context = faultContextOf(frame, manual);
+    const running = frame.members.map(({ ordinal }) => ordinal).filter(context.isRunning);
     const nextWallId = Math.max(0, ...frame.walls.map(({ id }) => id)) + 1;
     const {
       faults: typed,
       output,
       exit,
-    } = readFaultCommand(
-      line,
-      { ...faultContextOf(frame, manual), ...(isDrill(run) && ANY_LINK_FAULTY), hasClient, freeWall: nextWallId },
-      language,
-    );
+    } = readFaultCommand(line, { ...context, ...(isDrill(run) && ANY_LINK_FAULTY), hasClient, freeWall: nextWallId }, language);
     // Only the cluster knows when a process exits after SIGTERM.
     if (exit !== 0) return { output, exit, isPending: () => run.pendingActions().some(({ type }) => type === 'shutdown') };
     const injected =
@@ -58,6 +56,10 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
     // While paused, the command exits at once, so that the next line lands at the same instant.
     const isHeld = !run.state().playing;
     const confirmations = faults.map((fault) => {
+      if (fault.type === 'crash' && !running.includes(fault.member))
+        return `${messages.console.alreadyStopped(nameOf(fault.member))}\n`;
+      if (fault.type === 'restart' && running.includes(fault.member))
+        return `${messages.console.alreadyRunning(nameOf(fault.member))}\n`;
       const { done } = formatAction(messages, describeFault(fault), nameOf);
       return `${isHeld ? messages.chrome.onPlay(done) : done}\n`;
     });

@@ -17,7 +17,7 @@ import {
   wantsInput,
   withMultilineInput,
 } from '../../../console/index.ts';
-import { BACKUP_FILE, canServe, type ManualOperation, memberAddHint, modelOf, procedureHint } from '../../../view/index.ts';
+import { BACKUP_FILE, canServe, type ManualOperation, memberAddHints, modelOf, procedureHint } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { formatTimestamp } from '../format/formatTimestamp.ts';
 import { backupOf } from '../run/backup.ts';
@@ -156,7 +156,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
           scripts,
           ...(options.readSnapshot === undefined ? {} : { readSnapshot: options.readSnapshot }),
           offerRestore: manual === undefined ? options.offerRestore : undefined,
-          hintForAdded: (peerUrls) => memberAddHint(run.frame(), run.pendingActions(), peerUrls),
+          hintsForAdded: (name, peerUrls) => memberAddHints(run.frame(), run.pendingActions(), name, peerUrls),
           startMember: options.startMember && ((start) => options.startMember?.(start, get(), client)),
           canStartMember: () => run.state().annotations.challenge === undefined,
           loadFaults: options.loadFaults?.bind(undefined, manual),

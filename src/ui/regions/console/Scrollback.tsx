@@ -326,7 +326,9 @@ const DIAGNOSES: ReadonlySet<Hint['code']> = new Set([
 /** A file or a link has only the texts of its hints, so all of those count. @param notice the one other text of that kind */
 function mayDiagnose(line: SessionLine, notice: string): boolean {
   if (line.kind === 'said') return line.text !== notice;
-  return line.kind === 'hint' && DIAGNOSES.has(line.hint.code);
+  if (line.kind !== 'hint') return false;
+  // The page cancels a request that the drill forbids.
+  return DIAGNOSES.has(line.hint.code) && !(line.hint.code === 'refused' && line.hint.error === 'canceled');
 }
 
 type HintLine = Extract<SessionLine, { readonly kind: 'hint' }>;

@@ -56,3 +56,15 @@ describe.each(DRILLS)('the hints of $id', async ({ id }) => {
     expect(judgeChallenge(challenge, run.journal(), run.live()).outcome, printed(app)).toBe('solved');
   });
 });
+
+it('a drill without wipes does not advise one', async () => {
+  const app = createInlineApp(false);
+  const { challenge, story } = await loadDrill('pausedLockHolder');
+  openChallenge(app, { ...challenge, story }, { activity: SCENE });
+  await pass(app, 0.1);
+  consolesOf(app).getState().submit(1, 'rm -rf n2.etcd');
+  await pass(app, 0.3);
+  expect(consolesOf(app).getState().tabs[0]?.session.lines).toContainEqual(
+    expect.objectContaining({ hint: expect.objectContaining({ type: 'wipeForbidden' }) }),
+  );
+});

@@ -57,7 +57,7 @@ describe('the followed key', () => {
 });
 
 it('rejected requests and unclosed input have hint texts', () => {
-  expect(formatHint(ENGLISH, { code: 'refused', error: 'sentTooLarge' })).toBe('The member rejected the request.');
+  expect(formatHint(ENGLISH, { code: 'refused', error: 'foreign' })).toBe('The member rejected the request.');
   expect(formatHint(ENGLISH, { code: 'unclosedQuote', quote: '"', at: 0 })).toBe('Close it with another ", or escape it: \\"');
 });
 
