@@ -7,6 +7,7 @@ import type { ConsoleTab, Sessions } from './consoleState.ts';
 /** By client number. */
 const scriptsByRun = new WeakMap<Run, Map<number, Scripts>>();
 const carriedByRun = new WeakMap<Run, ReadonlyMap<number, Scripts | undefined>>();
+const focusRequests = new WeakSet<Run>();
 
 /** The shell for a new session: the one that was carried over, or else an empty one. */
 export function openScripts(run: Run, client: number, sharedFiles: SharedFiles | undefined): Scripts {
@@ -18,12 +19,18 @@ export function openScripts(run: Run, client: number, sharedFiles: SharedFiles |
 /** The sessions for `next`. Their output and their running commands stay with `previous`. */
 export function carrySessions(previous: Run, next: Run, { tabs, active, open }: Sessions): Sessions {
   carriedByRun.set(next, new Map(tabs.map(({ client }) => [client, scriptsByRun.get(previous)?.get(client)?.fork()])));
+  if (open) focusRequests.add(next);
   const carry = (tab: ConsoleTab): ConsoleTab => {
     const member = tab.member <= next.scenario.members ? tab.member : 1;
     const session = { ...createSession([], tab.session.env), history: tab.session.history };
     return { client: tab.client, member, session, begun: '', asked: [{ fromLine: 0, member }], seen: session.nextLine };
   };
   return { tabs: tabs.map(carry), active, open };
+}
+
+/** True once for a run that an open console was carried into. */
+export function takeFocusRequest(run: Run): boolean {
+  return focusRequests.delete(run);
 }
 
 /** The state that a stored session continues from. It gets a new shell, and says so if the old one held files or functions. */

@@ -22,6 +22,7 @@ import { ConsoleToolbar } from './ConsoleToolbar.tsx';
 import { ResultAnnouncement } from './ResultAnnouncement.tsx';
 import { SessionPane } from './SessionPane.tsx';
 import { useTxnForm } from './txnForm/useTxnForm.tsx';
+import { useCarriedFocus } from './useCarriedFocus.ts';
 import { useCollapseAtStop } from './useCollapseAtStop.ts';
 import { useConsoles } from './useConsoles.ts';
 import { usePromptHandle } from './usePromptHandle.ts';
@@ -51,6 +52,7 @@ export function ConsolePane({ isAlwaysOpen = false, isSheet = false, tools }: Co
   const focusInput = useCallback(() => activeInput()?.focus(), [activeInput]);
   useCollapseAtStop(store);
   usePromptHandle(store, focusInput);
+  useCarriedFocus(focusInput);
   const txnForm = useTxnForm(store, focusInput);
   useSheetHeight(root, phone && open);
   usePageFlag('open-console', open);

@@ -2,7 +2,6 @@
 
 import { type MemberStart, stepSession } from '../../../console/index.ts';
 import { defaultScenario, openPlannedRun, readRestoreOptions } from '../../../workers/index.ts';
-import { onNextPrompt } from '../../core/actions/onNextPrompt.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { tutorialOrFree } from '../../core/stores/activity.ts';
 import { carrySessions } from '../../core/stores/carriedSessions.ts';
@@ -42,7 +41,6 @@ export function startMember(app: AppServices, { urls, restored, hint }: MemberSt
   };
   // A pasted restore has offered the store that now starts.
   withdrawRestore(overlay);
-  if (document.activeElement?.closest('[data-region="prompt"]')) onNextPrompt(app.pageState, (prompt) => prompt.focus());
   replaceRun(app, {
     run,
     activity: tutorialOrFree(runs.getState().activity),

@@ -1,0 +1,14 @@
+/** Gives the focus back to an open console whose sessions were carried into a new cluster, or the next line would act as shortcuts. */
+import { useLayoutEffect } from 'react';
+import { isFocusFree } from '../../core/focusRecovery.ts';
+import { hasVisibleFrame, useRun, useRunState } from '../../core/hooks.ts';
+import { takeFocusRequest } from '../../core/stores/carriedSessions.ts';
+
+export function useCarriedFocus(focusInput: () => void): void {
+  const run = useRun();
+  // Until then the console is hidden, and cannot be focused.
+  const isVisible = useRunState(() => hasVisibleFrame(run));
+  useLayoutEffect(() => {
+    if (isVisible && takeFocusRequest(run) && isFocusFree()) focusInput();
+  }, [run, isVisible, focusInput]);
+}
