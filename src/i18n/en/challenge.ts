@@ -39,7 +39,7 @@ export const challenge = {
   revealDrill: 'Show the cluster diagram, the Raft log and the faults',
   operatorTools: 'You have the console, server logs and metrics. For example:',
   dataDirectory: 'n1’s data directory is `n1.etcd`.',
-  stopAndStart: 'Stop n1 with `fault stop 1`, and start it with `fault start 1`.',
+  stopAndStart: '`fault stop 1` stops n1, and `fault start 1` starts it.',
   runbook: {
     title: 'On a real cluster',
     clues: 'Clues',

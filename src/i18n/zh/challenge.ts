@@ -40,7 +40,7 @@ export const challenge: typeof english = {
   revealDrill: '显示集群图、Raft 日志和故障',
   operatorTools: '可用的工具有终端、服务日志和监控指标。例如：',
   dataDirectory: 'n1 的数据目录是 `n1.etcd`。',
-  stopAndStart: '用 `fault stop 1` 停止 n1，`fault start 1` 启动。',
+  stopAndStart: '`fault stop 1` 可以停止 n1，`fault start 1` 可以启动它。',
   runbook: {
     title: '在真实集群上',
     clues: '排查线索',

@@ -13,7 +13,7 @@ import { isFocusFree } from '../../core/focusRecovery.ts';
 import { isShortText } from '../../core/format/estimateTextWidth.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { PHONE, useFrameValue, useLanguage, useMedia, useRunState } from '../../core/hooks.ts';
-import { reveal, useIsUnrevealed } from '../../core/operatorView.ts';
+import { reveal, useIsOperatorView, useIsUnrevealed } from '../../core/operatorView.ts';
 import { subjectOf } from '../../core/stores/subject.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
 import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
@@ -152,10 +152,11 @@ function leave({ runs, toasts }: AppServices): void {
 /** Says how to operate the machines, without naming a command that the challenge refuses. */
 function ManualNote({ allowed }: Pick<Challenge, 'allowed'>) {
   const { dataDirectory, stopAndStart } = useMessages().challenge;
-  const canRestart = allowed.includes('stop') && allowed.includes('start');
+  // The operator view has buttons for these commands.
+  const namesFaults = !useIsOperatorView() && allowed.includes('stop') && allowed.includes('start');
   return (
     <p className={`${styles.story} ${styles.secondary}`}>
-      <InlineMarkup>{canRestart ? `${dataDirectory} ${stopAndStart}` : dataDirectory}</InlineMarkup>
+      <InlineMarkup>{namesFaults ? `${dataDirectory} ${stopAndStart}` : dataDirectory}</InlineMarkup>
     </p>
   );
 }
