@@ -31,10 +31,13 @@ test('a drill hides its cause, also in the console, until Reveal', async ({ page
   await pressShortcut(page, '1');
   await runLine(page, 'get a --endpoints=n3:2379 --command-timeout=1s');
   await expect(page.locator(`${OTHER_REGIONS}, [data-kind="hint"], [data-look]`)).toHaveCount(0);
+  await typeLine(page, 'role add reader');
+  await advanceBy(page, SECOND / 10);
+  await expect(page.locator('[data-kind="hint"]')).toContainText('a challenge does not allow the request');
   await page.getByRole('button', { name: 'Reveal' }).click();
   await expect(page.locator('[data-region="statement"] [data-challenge="open"]')).toBeVisible();
   await prompt(page).focus();
-  await expect(page.locator('[data-kind="hint"]')).toContainText('n3');
+  await expect(page.locator('[data-kind="hint"]').first()).toContainText('n3');
   await expect(page.locator('[data-action="runbook"]')).toHaveCount(0);
 });
 
