@@ -1,4 +1,4 @@
-/** A run without unsafe switches whose messages multiply without end (docs/simulation.md). */
+/** A run without unsafe switches whose messages multiply without end (docs/dev/simulation.md). */
 import {
   type Action,
   freshScenario,

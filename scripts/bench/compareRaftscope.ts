@@ -1,7 +1,7 @@
 /**
  * Compares the page with RaftScope: alternately in one browser, with the same load and playback speed. Prints `{"figures": […]}`.
  * Run by `npm run bench -- ui --raftscope FOLDER`, where FOLDER is a checkout of ongardie/raftscope with its two submodules.
- * Results are in docs/performance.md. A worker draws our messages, so the `main-thread` figures count the main thread's own
+ * Results are in docs/dev/performance.md. A worker draws our messages, so the `main-thread` figures count the main thread's own
  * animation frames, in a second period in which a script requests every one.
  *
  *     tsx scripts/bench/compareRaftscope.ts FOLDER

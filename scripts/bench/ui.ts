@@ -1,6 +1,6 @@
 /**
  * Benchmarks the built page in headless Chromium without a GPU, and prints `{"figures": […]}`. Run by `npm run bench -- ui`;
- * results are in docs/performance.md. Each function describes its method.
+ * results are in docs/dev/performance.md. Each function describes its method.
  *
  *     tsx scripts/bench/ui.ts [PART...]
  *

@@ -14,6 +14,7 @@ const REFERENCE_PAGES = [
   'assignments.md',
   'curriculum.md',
   'embed.md',
+  'formats.md',
   'hosting.md',
   'lessons.md',
   'logs.md',

@@ -1,6 +1,6 @@
 /**
  * Mutation testing of the Raft engine: applies one mutant at a time to a copy of the tree and runs the engine's tests there. The
- * mutants are typical Raft implementation bugs, plus random ones. Results are in docs/mutation.md.
+ * mutants are typical Raft implementation bugs, plus random ones. Results are in docs/dev/mutation.md.
  *
  *     npm run mutate                      # all mutants, about 20 minutes
  *     npm run mutate -- 9.1 drawn/17      # those with these id prefixes

@@ -1,4 +1,4 @@
-/** Types of an assignment and a submission (docs/assignments.md). */
+/** Types of an assignment and a submission (docs/formats.md). */
 
 import type { Result } from '../base/index.ts';
 import type { Figure } from '../figures/index.ts';

@@ -1,4 +1,4 @@
-/** Replays a run file and prints its events: `npm run trace -- FILE`. The formats are described in docs/trace.md. */
+/** Replays a run file and prints its events: `npm run trace -- FILE`. The formats are described in docs/formats.md. */
 import { MAX_RUN_ROWS } from '../sim/index.ts';
 import { invocationOf } from './shared/installation.ts';
 import { reportUsageError, runCommand } from './shared/parseArguments.ts';
@@ -7,7 +7,7 @@ import { TRACE_OPTIONS, traceLines } from './trace/traceLines.ts';
 
 const HELP = `usage: ${invocationOf('trace')} RUN.etcdscope.json [--from S] [--to S] [--format json|mermaid|shiviz] [--max-rows N]
 
-Replays a run file in virtual time and prints its events in time order (reference: docs/trace.md).
+Replays a run file in virtual time and prints its events in time order (reference: docs/formats.md).
 
   --from S     first moment to print, in seconds; also 500ms, or 01:05.250 as on the page (default 0)
   --to S       last moment to print (default: the end of the run)

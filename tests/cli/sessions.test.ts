@@ -39,7 +39,7 @@ const ALLOWED: ReadonlyMap<string, string> = new Map([
   ['endpoints.3.json: ["endpoints",55,""] stderr', 'a port with a trailing space is a service name, which does not resolve'],
 ]);
 
-/** The sessions in which etcd's members diverge, with the error of the transaction that causes it (docs/simulation.md). */
+/** The sessions in which etcd's members diverge, with the error of the transaction that causes it (docs/dev/simulation.md). */
 const DIVERGING: ReadonlyMap<string, string> = new Map([
   ['random_0203.3.json', 'compacted'],
   ['random_0204.3.json', 'compacted'],

@@ -1,10 +1,11 @@
-/** The examples in docs/run-format.md are valid. */
+/** The examples of run files in docs/formats.md are valid. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { utf8Encode } from '../../src/base/index.ts';
 import { readRunFile } from '../../src/runs/index.ts';
 
-const page = readFileSync(new URL('../../docs/run-format.md', import.meta.url), 'utf8');
+const formats = readFileSync(new URL('../../docs/formats.md', import.meta.url), 'utf8');
+const page = formats.split(/^## /m).find((section) => section.startsWith('Run files')) ?? '';
 const read = (text: string) => readRunFile(utf8Encode(text));
 
 it('reads the example', () => {

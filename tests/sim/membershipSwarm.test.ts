@@ -1,5 +1,5 @@
 /**
- * Randomized runs with membership changes (`npm run sim -- --lives`; `docs/simulation.md` has the result of 2,000). No member
+ * Randomized runs with membership changes (`npm run sim -- --lives`; `docs/dev/simulation.md` has the result of 2,000). No member
  * throws, Raft's invariants hold at every row, acknowledged writes survive, and the journal gives the same run with `oneByOne`
  * pacing and in the historian.
  *

@@ -1,5 +1,5 @@
 /**
- * Version 2 of the keep file: JSON lines with chained CRC-32 checksums (docs/durability.md). A header, a snapshot, the snapshot's key
+ * Version 2 of the keep file: JSON lines with chained CRC-32 checksums (docs/formats.md). A header, a snapshot, the snapshot's key
  * versions in batches, then one line for each entry applied since.
  */
 import { crc32 } from 'node:zlib';

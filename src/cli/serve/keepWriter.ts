@@ -1,6 +1,6 @@
 /**
  * Writes the keep file of `serve --keep`: every applied entry is appended before any client gets a response. When the log has outgrown the
- * store, the file is replaced atomically by a snapshot of the applied state. docs/durability.md has the format and the guarantees.
+ * store, the file is replaced atomically by a snapshot of the applied state. docs/durability.md has the guarantees.
  */
 import { closeSync, fstatSync, fsyncSync, ftruncateSync, openSync, renameSync, statSync, writeSync } from 'node:fs';
 import { assert } from '../../base/index.ts';

@@ -1,4 +1,4 @@
-/** The JSON format of `trace` (docs/trace.md). Each field is named here, so that a change inside the simulation cannot change it. */
+/** The JSON format of `trace` (docs/formats.md). Each field is named here, so that no change inside the simulation can alter it. */
 import { unreachable, utf8Decode } from '../../base/index.ts';
 import type { Entry } from '../../engine/raft/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/index.ts';

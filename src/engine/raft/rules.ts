@@ -115,7 +115,7 @@ function mayTakeReads(termAtCommitted: Term | undefined, term: Term): boolean {
  *
  * @param isSingleVoter the configuration has exactly one voter
  * @param _isVoter the leader is itself a voter. etcd's rule assumes this, so a removed leader with one voter remaining serves
- * reads from its own state (docs/simulation.md)
+ * reads from its own state (docs/dev/simulation.md)
  */
 function mustConfirmRead(option: ReadOnlyOption, isSingleVoter: boolean, _isVoter: boolean): boolean {
   return option === 'safe' && !isSingleVoter;

@@ -16,7 +16,7 @@ import type { ChallengeVerdict, Outcome } from './verdict.ts';
 const SAMPLE_INTERVAL = 100 * MILLISECOND;
 /** Bounds the cost of a verdict. Nine idle members stay below it for the longest limit. */
 const MAX_ATTEMPT_ROWS = 600_000;
-/** Duplication can multiply messages without end (docs/simulation.md), and each moment costs time for every message in flight. */
+/** Duplication can multiply messages without end (docs/dev/simulation.md), and each moment costs time for every message in flight. */
 const MAX_COPIES_IN_FLIGHT = 2_000;
 
 export class Judge {

@@ -6,7 +6,7 @@
 import { SECOND, type SimTime } from '../run/scenario.ts';
 import type { Kernel } from './state.ts';
 
-/** The budget of a run on the page, and the default of the commands that replay a run file (docs/run-format.md). */
+/** The budget of a run on the page, and the default of the commands that replay a run file (docs/formats.md). */
 export const MAX_RUN_ROWS = 10_000_000;
 
 /**

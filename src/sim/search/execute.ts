@@ -45,7 +45,7 @@ interface Roles {
   formerLeader: number;
 }
 
-/** The budget of one execution. Messages can multiply without end (docs/simulation.md), so virtual time alone bounds nothing. */
+/** The budget of one execution. Messages can multiply without end (docs/dev/simulation.md), so virtual time alone bounds nothing. */
 const MAX_EXECUTION_ROWS = 30_000;
 /** How long a step waits for its event: an election, or a few round trips. */
 const MAX_WAIT: Readonly<Record<Trigger, SimTime>> = {

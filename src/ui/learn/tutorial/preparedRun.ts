@@ -9,7 +9,7 @@ const STEP_INTERVAL_MS = 200;
 /** Makes n1 the leader, so that a row knows which members are followers. */
 const TIMEOUTS = { '1': [10], '2': [14], '3': [17], '4': [15], '5': [19] };
 
-/** Returns JSON in the run file format (docs/run-format.md). Its clients are the two console sessions. */
+/** Returns JSON in the run file format (docs/formats.md). Its clients are the two console sessions. */
 export function preparedRun({ scenario = {}, puts = [], fault, watches, pausedAfterMs }: PageTarget, title: string) {
   const { members = 3 } = scenario;
   const second = Math.min(2, members);

@@ -60,7 +60,7 @@ export interface SceneTarget extends RowActions {
 /** A prepared cluster, led by n1. */
 export interface PageTarget extends RowActions {
   readonly type: 'page';
-  /** Fields of a run file's scenario (docs/run-format.md). Default: three members. */
+  /** Fields of a run file's scenario (docs/formats.md). Default: three members. */
   readonly scenario?: { readonly members?: number } & Readonly<Record<string, unknown>>;
   /** Keys written beforehand, in this order. */
   readonly puts?: readonly (readonly [key: string, value: string])[];
