@@ -142,6 +142,18 @@ const SCENES: Readonly<Record<string, Scene>> = {
       await page.waitForSelector('section[data-panel="inspector"] >> text=prevLogIndex');
     },
   },
+  lesson: {
+    query: '?lesson=intro',
+    viewport: { width: 1280, height: 720 },
+    async play(page) {
+      const headline = page.locator('[data-region="statement"]');
+      await page.waitForSelector('[data-action="nextInLesson"]');
+      while (!/sends the entry to both|发给两个 Follower/.test(await headline.innerText())) {
+        await page.click('[data-action="nextInLesson"]');
+        await evaluate(page, '');
+      }
+    },
+  },
   exercise: {
     query: '?practice=history,1',
     async play(page) {
