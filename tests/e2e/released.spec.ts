@@ -228,6 +228,28 @@ test('e565cf13: the introduction continues at its step with its answer, also as 
   });
 });
 
+test('88d38432: a lesson from a link continues in its own version, and homework with drills is handed in again', async ({
+  page,
+}) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const stop = page.locator('[data-lesson="own:watching"][data-where="step"]');
+  await openWithStorage(page, '88d38432/storage-in-lesson.json', true);
+
+  await test.step('the lesson has its step and its answer, and not the edit that its author made later', async () => {
+    await expect(stop).toHaveAttribute('data-step', '2');
+    await button('Back').click();
+    await expect(page.locator('[data-answer="B"]')).toHaveAttribute('aria-pressed', 'true');
+    await button('Back').click();
+    await expect(stop).toContainText('n1 is the leader.');
+  });
+
+  await test.step("the assignment's link finds the stored work", async () => {
+    await page.evaluate((hash) => location.assign(hash), fileOf('88d38432/assignment.txt').toString().trim());
+    await button('Hand in…').click();
+    await expectSavedFile(page, '88d38432/submission.json');
+  });
+});
+
 test('stored settings still apply, and a dropped snapshot becomes a cluster with its keys', async ({ page }) => {
   await page.addInitScript(
     (settings) => localStorage.setItem('etcdscope.settings', settings),

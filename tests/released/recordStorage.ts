@@ -4,24 +4,44 @@
  *
  *     npx tsx tests/released/recordStorage.ts CHECKOUT
  */
-import { copyFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from '@playwright/test';
 import { CHROMIUM_ARGS, obtainChromium } from '../../scripts/test/findChromium.ts';
 import { serve } from '../../src/cli/page/staticServer.ts';
-import { practice } from '../../src/i18n/en/practice.ts';
-import { STORE_KINDS } from '../../src/practice/exercise.ts';
-import { advanceBy, inPage, openUnseeded, pause, runLine, SECOND, typeLine } from '../e2e/helpers.ts';
+import { advanceBy, drop, openUnseeded, pauseWhenReady, SECOND, typeLine, waitForPrompt } from '../e2e/helpers.ts';
 import * as ui from '../e2e/navigation.ts';
 
-const RELEASE = 'e565cf13';
-const KINDS = [...STORE_KINDS, 'history'] as const;
+const RELEASE = '88d38432';
+
+const RESTORE =
+  'etcdutl snapshot restore backup.db --name $m --data-dir $m.etcd --initial-advertise-peer-urls http://$m:2380 ' +
+  '--initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 --bump-revision 1000000000 --mark-compacted';
+const ID_OF_N3 = '$(etcdctl member list | grep n3:2380 | cut -d, -f1)';
+
+/** The lines that solve each drill of the assignment. */
+const DRILLS = {
+  wipedMember: [
+    `etcdctl member remove ${ID_OF_N3}`,
+    'rm -rf n3.etcd',
+    'member add n3 --peer-urls=http://n3:2380 --learner',
+    'fault start 3',
+    `etcdctl member promote ${ID_OF_N3}`,
+    'put /status ok',
+  ],
+  restoreBackup: [
+    'fault stop 1,2,3',
+    'for m in n1 n2 n3; do mv $m.etcd $m.bak; done',
+    `for m in n1 n2 n3; do ${RESTORE}; done`,
+    'fault start 1,2,3',
+    'put /status ok',
+  ],
+};
 
 const checkout = process.argv[2] ?? '';
 const files = fileURLToPath(new URL(`recorded/${RELEASE}/`, import.meta.url));
 const writeJson = (name: string, value: unknown) => writeFileSync(files + name, `${JSON.stringify(value)}\n`);
-const identify = (page: Page) => inPage(page, (run) => ({ live: run.live(), traceHash: run.traceHash() }));
 const click = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
 const fill = (page: Page, name: string, text: string) => page.getByRole('textbox', { name, exact: true }).fill(text);
 
@@ -33,9 +53,9 @@ async function saveFile(page: Page, name: string): Promise<string> {
   return hash;
 }
 
-async function saveRun(page: Page, name: string): Promise<string> {
-  await ui.openShare(page);
-  const hash = await saveFile(page, `${name}.etcdscope.json`);
+/** Saves the file that the open dialog offers, and closes it. @returns the fragment of its link */
+async function saveAndClose(page: Page, name: string): Promise<string> {
+  const hash = await saveFile(page, name);
   await page.keyboard.press('Escape');
   return hash;
 }
@@ -46,42 +66,32 @@ async function saveStorage(page: Page, name: string): Promise<void> {
   writeJson(name, { ...origins[0], origin: undefined, sessionStorage: await page.evaluate(() => ({ ...sessionStorage })) });
 }
 
-async function recordBranches(page: Page): Promise<void> {
-  await inPage(page, (run) => run.act({ type: 'shutdown', member: 2 })); // makes the run version 2
-  await runLine(page, 'put mine 123');
-  await advanceBy(page, 2 * SECOND);
-  const otherBranch = await identify(page);
-  await inPage(page, (run) => run.seek(run.live() - 1_000_000));
-  await ui.actionButton(page, 'stopLeader').click();
-  await ui.toastUndoButton(page).waitFor();
-  await pause(page);
-  await advanceBy(page, 3 * SECOND);
-  await runLine(page, 'get mine');
-  const current = await identify(page);
-  writeJson('run.json', { hash: await saveRun(page, 'run'), current, otherBranch });
+/** Shares `lesson.yaml`, and then edits its first caption, so that the author's version differs from the link's. */
+async function recordLesson(page: Page): Promise<{ readonly lessonLink: string; readonly runLink: string }> {
+  const yaml = readFileSync(`${files}lesson.yaml`, 'utf8');
+  await drop(page, 'lesson.yaml', Buffer.from(yaml));
+  await page.getByText('n1 is the leader.').first().waitFor();
+  await ui.openShare(page);
+  const lessonLink = await saveFile(page, 'lesson.json');
+  writeFileSync(`${files}lesson.txt`, `${lessonLink}\n`);
+  await click(page, 'Share only this run');
+  await page.getByRole('button', { name: 'Add to homework' }).waitFor({ state: 'detached' });
+  const runLink = await saveAndClose(page, 'lesson.etcdscope.json');
 
-  await ui.openMyRuns(page);
-  await ui.runNameField(page).fill('Saved 了');
-  await page.keyboard.press('Enter');
-  await ui.savedRunList(page).waitFor();
-  await page.keyboard.press('Escape');
-  await saveStorage(page, 'storage.json');
-
-  copyFileSync(join(checkout, 'src/lessons/compiled/lessons/intro.json'), `${files}compiled-intro.json`);
-  await ui.openFromCatalog(page, 'intro');
-  await playIntroductionTo(page, 25);
-  await saveStorage(page, 'storage-in-lesson.json');
-  await playIntroductionTo(page, 28);
-  await ui.showAllControls(page);
-  writeJson('links.json', { intro: await saveRun(page, 'intro') });
+  await ui.chooseMenuItem(page, 'teach', 'writeLesson');
+  await page.getByRole('textbox', { name: 'The lesson’s YAML' }).fill(yaml.replace('n1 is the leader.', 'Leader 是 n1。'));
+  await page.waitForFunction(() => localStorage.getItem('etcdscope.ownLessons.1')?.includes('Leader '));
+  await click(page, 'Close and play');
+  await ui.leaveLessonButton(page).click();
+  return { lessonLink, runLink };
 }
 
-/** Answers the question with A, and skips the playback between stops. @param step from 0 */
-async function playIntroductionTo(page: Page, step: number): Promise<void> {
+/** Answers the question with B, and skips the playback between stops. @param step from 0 */
+async function playLessonTo(page: Page, step: number): Promise<void> {
   await page.waitForFunction(
     (target) => {
       if (document.querySelector(`[data-lesson][data-step="${target}"][data-where="step"]`)) return true;
-      const answer = document.querySelector<HTMLElement>('[data-answer="A"]:enabled:not([aria-pressed="true"])');
+      const answer = document.querySelector<HTMLElement>('[data-answer="B"]:enabled:not([aria-pressed="true"])');
       (answer ?? document.querySelector<HTMLElement>('[data-action="nextInLesson"]'))?.click();
       return false;
     },
@@ -90,62 +100,64 @@ async function playIntroductionTo(page: Page, step: number): Promise<void> {
   );
 }
 
+async function solve(page: Page, lines: readonly string[]): Promise<void> {
+  await page.locator('[data-challenge="open"]').waitFor();
+  await pauseWhenReady(page);
+  for (const line of lines) {
+    await typeLine(page, line);
+    await waitForPrompt(page);
+    await advanceBy(page, line.startsWith('fault start') ? 4 * SECOND : SECOND / 2);
+  }
+  await page.locator('[data-challenge="solved"]').waitFor();
+}
+
 async function recordHomework(page: Page): Promise<void> {
   await ui.chooseMenuItem(page, 'teach', 'assignments');
-  await fill(page, 'Title', 'Week 7 作业');
-  await page.getByText('Lessons and their challenges').click();
-  for (const pick of ['lesson intro', 'challenge L24']) await page.locator(`[data-pick="${pick}"]`).check();
-  await page.getByText('Practice exercises').click();
-  for (const kind of KINDS) await page.getByRole('checkbox', { name: practice.kinds[kind], exact: true }).check();
-  await fill(page, 'Number of exercises', String(KINDS.length));
+  await fill(page, 'Title', 'Week 8 作业');
+  await page.getByText('Your own lessons').click();
+  for (const type of ['lesson', 'challenge']) await page.locator(`[data-pick="${type} own:watching"]`).check();
+  await page.getByText('Incident drills').click();
+  for (const id of Object.keys(DRILLS)) await page.locator(`[data-pick="drill ${id}"]`).check();
   await click(page, 'Create link');
-  await saveFile(page, 'assignment.json');
+  writeFileSync(`${files}assignment.txt`, `${await saveFile(page, 'assignment.json')}\n`);
   await click(page, 'Open as a student');
 
-  await click(page, /^Start · Practice/);
-  await fill(page, 'Your name', '张三');
-  await click(page, 'Start with this name');
-  for (let number = 1; number <= KINDS.length; number++) {
-    await page.getByText(`Exercise ${number} of`).waitFor();
-    await answerExercise(page, number % 2 === 0 ? 'B' : 'A');
-    await click(page, number < KINDS.length ? 'Next exercise' : 'Back to the tasks');
-  }
-
-  await click(page, /^Start · Challenge/);
-  await page.locator('[data-challenge="open"]').waitFor();
-  await guardedPut(page, 'create("job/bob") = "3"', 'fresh');
-  await guardedPut(page, 'create("job/alice") = "2"', 'stale');
-  await click(page, 'Back to the tasks');
-
   await click(page, /^Start · Lesson/);
-  await playIntroductionTo(page, 25);
-  await saveStorage(page, 'storage-in-assignment.json');
+  await playLessonTo(page, 2);
   await click(page, 'Tasks');
+  for (const lines of [['put color green'], ...Object.values(DRILLS)]) {
+    await page
+      .getByRole('button', { name: /^Start · / })
+      .first()
+      .click();
+    await solve(page, lines);
+    await click(page, 'Back to the tasks');
+  }
   await click(page, 'Hand in…');
-  await saveFile(page, 'submission.json');
+  await fill(page, 'Your name', '张三');
+  await saveAndClose(page, 'submission.json');
+  await click(page, 'Leave the assignment');
 }
 
-async function answerExercise(page: Page, letter: string): Promise<void> {
-  await page.locator(`[data-exercise] [data-answer="${letter}"]`).click();
-  const submit = page.locator('[data-exercise]').getByRole('button', { name: 'Submit answer' });
-  if (await submit.isVisible()) await submit.click();
-  await page.locator('[data-result]').waitFor();
-}
-
-async function guardedPut(page: Page, compare: string, value: string): Promise<void> {
-  for (const line of ['txn -i', compare, '', `put report ${value}`, '', '']) await typeLine(page, line);
-  await advanceBy(page, SECOND);
+/** Solves a drill outside homework, and shares it. @returns the fragment of its link, which has only the start */
+async function recordDrill(page: Page): Promise<string> {
+  await ui.openFromCatalog(page, 'restoreBackup');
+  await solve(page, DRILLS.restoreBackup);
+  await ui.openShare(page);
+  return await saveAndClose(page, 'drill.etcdscope.json');
 }
 
 const server = await serve({ root: join(checkout, 'dist') });
 const browser = await chromium.launch({ executablePath: obtainChromium().path, args: [...CHROMIUM_ARGS] });
 try {
-  for (const record of [recordBranches, recordHomework]) {
-    const page = await browser.newPage({ baseURL: server.url, serviceWorkers: 'block', viewport: { width: 1440, height: 900 } });
-    await openUnseeded(page);
-    await record(page);
-    await page.close();
-  }
+  const page = await browser.newPage({ baseURL: server.url, serviceWorkers: 'block', viewport: { width: 1440, height: 900 } });
+  await openUnseeded(page);
+  const { lessonLink, runLink } = await recordLesson(page);
+  await recordHomework(page);
+  writeJson('links.json', { lesson: runLink, drill: await recordDrill(page) });
+  await page.goto(`./${lessonLink}`);
+  await playLessonTo(page, 2);
+  await saveStorage(page, 'storage-in-lesson.json');
 } finally {
   await browser.close();
   await server.close();

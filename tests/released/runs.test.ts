@@ -1,10 +1,10 @@
-/** Run files and links of versions 2 and 3 open whole. `commands.txt` has their trace hashes. */
+/** Run files and links of versions 2 to 4 open whole. `commands.txt` has their trace hashes. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { decodeRunLink, readRunFile, writeRunFile } from '../../src/runs/index.ts';
 
 const fileOf = (name: string) => readFileSync(new URL(`recorded/${name}`, import.meta.url), 'latin1');
-const links = ['4eb0599c', '2a0f1a36', 'e565cf13'].flatMap((release) =>
+const links = ['4eb0599c', '2a0f1a36', 'e565cf13', '88d38432'].flatMap((release) =>
   Object.entries<string>(JSON.parse(fileOf(`${release}/links.json`))).map(([name, hash]) => [`${release}/${name}`, hash] as const),
 );
 
