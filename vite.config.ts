@@ -7,6 +7,7 @@ import { bundleScript } from './scripts/build/bundleScript.ts';
 import { chunkGroups } from './scripts/build/chunkGroupsPlugin.ts';
 import { PAGE_CHUNKS, WORKER_CHUNKS, WORKER_ENTRY } from './scripts/build/chunkTable.ts';
 import { compress } from './scripts/build/compressPlugin.ts';
+import { customMedia } from './scripts/build/customMedia.ts';
 import { unsplitCompilerWorker } from './scripts/build/editorTools.ts';
 import { engineIdOfSources } from './scripts/build/engineId.ts';
 import { guide } from './scripts/build/guidePlugin.ts';
@@ -143,8 +144,9 @@ function pathOf(file: string): string {
 /** Converts browserslist entries to build targets: "safari >= 16.4" to safari16.4, ios_saf to ios. */
 const TARGET = project.browserslist.map((browser) => browser.replace('ios_saf', 'ios').replace(' >= ', ''));
 
-/** Vite's class names without their line numbers, which compress badly. */
 const CSS: CSSOptions = {
+  postcss: { plugins: [customMedia] },
+  // Vite's class names without their line numbers, which compress badly.
   modules: { generateScopedName: (name, _file, css) => `_${name}_${createHash('sha256').update(css).digest('hex').slice(0, 6)}` },
 };
 

@@ -28,11 +28,13 @@ import {
 } from './layoutChecks.ts';
 import { serveReleasedLesson } from './lessonFixtures.ts';
 import {
+  actionBar,
   branchList,
   chooseClusterSize,
   closeConsole,
   dockTab,
   maximizeButton,
+  menuButton,
   openConsole,
   openFromCatalog,
   openPanel,
@@ -134,6 +136,40 @@ for (const language of ['en', 'zh'] as const) {
     await expectPhoneTabs(page);
   });
 }
+
+test(
+  'from 900×460 on, the cluster, the log, the console, the actions and the menus show together',
+  BUNDLED_FONTS,
+  async ({ page }) => {
+    await recordCanvasFonts(page);
+    await openPage(page);
+    await partitionAndElect(page);
+    await closeToast(page);
+    await runLine(page, 'get name');
+    for (const size of [
+      { width: 1280, height: 551 },
+      { width: 900, height: 460 },
+    ]) {
+      await resize(page, size);
+      await expectLayout(page, size);
+      await expectUnscrolled(page, ['statement', 'log']);
+      for (const part of [region(page, 'stage'), region(page, 'log'), actionBar(page), menuButton(page, 'teach'), prompt(page)])
+        await expect(part).toBeInViewport({ ratio: 0.99 });
+      expect(await outputLineCount(page)).toBeGreaterThanOrEqual(3);
+    }
+    await page.keyboard.press('Control+\\');
+    await expect(page.getByRole('main')).toHaveAttribute('data-grid', 'wideConsole');
+    await expect(prompt(page)).toBeInViewport({ ratio: 0.99 });
+    for (const size of [
+      { width: 899, height: 559 },
+      { width: 1280, height: 459 },
+    ]) {
+      await resize(page, size);
+      await expect(menuButton(page, 'teach'), 'the phone layout').toBeHidden();
+      await resize(page, SHORT);
+    }
+  },
+);
 
 test('in presentation mode', async ({ page }) => {
   await recordCanvasFonts(page);

@@ -1,10 +1,23 @@
-/** The media queries that scripts evaluate. */
+/** The media queries that scripts evaluate. The build also writes the layouts' queries into the style sheets, as in `@media (--phone)`. */
 
-/** The window is too small for all regions and gets the tabbed phone layout. The style sheets use the same query. */
-export const PHONE = '(max-width: 719px), (max-height: 559px)';
+/** The window has room for all regions together. */
+const DESKTOP = '(((min-width: 720px) and (min-height: 560px)) or ((min-width: 900px) and (min-height: 460px)))';
+
+/** Any other window gets the tabbed phone layout. */
+export const PHONE = `(not ${DESKTOP})`;
+
+/** The phone layout with the cluster beside the text. */
+const LANDSCAPE = `(${PHONE} and (min-width: 640px) and (max-height: 559px))`;
 
 /** The phone layout with everything in one column, in which the console's sheet has a slot of its own (App.module.css). */
-export const PORTRAIT = '(max-width: 639px), (max-width: 719px) and (min-height: 560px)';
+export const PORTRAIT = `(${PHONE} and (not ${LANDSCAPE}))`;
+
+export const CUSTOM_MEDIA: Readonly<Record<string, string>> = {
+  '--desktop': DESKTOP,
+  '--phone': PHONE,
+  '--landscape': LANDSCAPE,
+  '--portrait': PORTRAIT,
+};
 
 /** Followed by the theme `system`. */
 export const DARK = '(prefers-color-scheme: dark)';
