@@ -11,7 +11,7 @@ jobs:
   test:
     strategy:
       matrix:
-        node: [20, 22, 24]
+        node: [22, 24, 26]
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:

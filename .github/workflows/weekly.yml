@@ -15,9 +15,11 @@ jobs:
       matrix:
         include:
           # 360 minutes is the most that GitHub allows. TEST_SCALE multiplies the timeouts of single tests too.
-          - { os: ubuntu-latest, node: 20, scale: 10, minutes: 360 }
+          - { os: ubuntu-latest, node: 24, scale: 10, minutes: 360 }
+          # The oldest version in `engines`.
+          - { os: ubuntu-latest, node: '20.19', scale: 1, minutes: 60 }
           - { os: ubuntu-latest, node: 22, scale: 1, minutes: 60 }
-          - { os: ubuntu-latest, node: 24, scale: 1, minutes: 60 }
+          - { os: ubuntu-latest, node: 26, scale: 1, minutes: 60 }
           - { os: macos-latest, node: 24, scale: 1, minutes: 60 }
     runs-on: ${{ matrix.os }}
     timeout-minutes: ${{ matrix.minutes }}
