@@ -49,7 +49,7 @@ export default defineConfig({
     maxWorkers: '100%', // by default one core stays idle
     update: 'none', // a missing snapshot fails, as in CI; `-u` writes it
     sequence: { sequencer: ByEnvironment },
-    tags: [{ name: 'long', description: 'takes over 50 ms on an idle machine; excluded from `npm run test:quick`' }],
+    tags: [{ name: 'long', description: 'takes over 50 ms on an idle machine; part of `npm run test:slow`' }],
     projects: [
       {
         test: {

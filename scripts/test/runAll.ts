@@ -1,13 +1,9 @@
 /**
- * Runs all CI steps: types, lint, imports, build and bundle size, in parallel with the unit tests and simulations; then the browser
- * tests. The last line is the total, `N passed, N failed`; a skipped test counts as failed. Exits non-zero on any failure.
+ * Runs one suite. The last line is the total, `N passed, N failed`; a skipped test counts as failed. Exits non-zero on any failure.
  *
- *     npm test
- *     npm run test:quick
- *
- * The quick run does the three static checks and, in parallel, the unit tests and simulations that are not tagged `long`
- * (vitest.config.ts). It skips the lint rule noFloatingPromises, which infers types across the project. Its output and exit
- * code have the same form.
+ *     npm test               types, lint, imports, the build, the tests not tagged `long`, and the browser tests tagged `@main-flow`
+ *     npm run test:slow      every other test; it builds the page unless ETCDSCOPE_BUILT is 1
+ *     npm run test:quick     `npm test` without the build, the browser and the lint rule noFloatingPromises, which infers types
  */
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -23,7 +19,7 @@ export interface Tally {
 
 interface Step {
   readonly name: string;
-  readonly run: (done: ReadonlyMap<string, Tally>) => Promise<Tally>;
+  readonly run: () => Promise<Tally>;
 }
 
 const REPORTS = join('test-results', 'reports');
@@ -48,28 +44,38 @@ const BUILD: Step = {
       [...TSX, 'scripts/build/buildCli.ts'],
     ),
 };
-const UNIT: Step = { name: 'unit', run: () => report('unit', ['--reporter=default'], tallyVitest) };
-const BROWSER: Step = { name: 'browser', run: (done) => browser(done.get('build')?.failed === 0) };
+const QUICK_TESTS: Step = { name: 'unit', run: () => unitTests(false) };
+const LONG_TESTS: Step = { name: 'long', run: () => unitTests(true) };
+/** The tag of tests/e2e/fixtures.ts. */
+const MAIN_FLOW = '@main-flow';
+const MAIN_FLOWS: Step = {
+  name: 'main flows',
+  run: () => browserTests('main-flows', `--grep=${MAIN_FLOW}`, { ETCDSCOPE_BUILT: '1' }),
+};
+const OTHER_FLOWS: Step = { name: 'browser', run: () => browserTests('browser', `--grep-invert=${MAIN_FLOW}`) };
 
 /** The lists of a stage run in parallel; the steps of a list run in order. */
 type Stage = readonly (readonly Step[])[];
 /** The browser tests run alone, because the page's animations and timeouts depend on the CPU that it gets. */
-const FULL: readonly Stage[] = [[[...staticChecks(), BUILD], [UNIT]], [[BROWSER]]];
-const QUICK: readonly Stage[] = [[staticChecks('--skip=nursery/noFloatingPromises'), [{ name: 'unit', run: quickTests }]]];
+const DEFAULT: readonly Stage[] = [[[...staticChecks(), BUILD], [QUICK_TESTS]], [[MAIN_FLOWS]]];
+const SLOW: readonly Stage[] = [[[LONG_TESTS]], [[OTHER_FLOWS]]];
+const QUICK: readonly Stage[] = [[staticChecks('--skip=nursery/noFloatingPromises'), [QUICK_TESTS]]];
 
-/**
- * Tallies a Vitest JSON report. Skipped and todo tests count as failed, and so does a file that failed to load, which only the exit
- * code reveals.
- */
-export function tallyVitest(report: string, exitCode: number): Tally {
-  const { numPassedTests, numTotalTests } = JSON.parse(report) as { numPassedTests: number; numTotalTests: number }; // its documented form
-  return withExitCode({ passed: numPassedTests, failed: numTotalTests - numPassedTests }, exitCode);
+interface VitestReport {
+  readonly testResults: readonly {
+    readonly assertionResults: readonly { readonly status: string; readonly tags: readonly string[] }[];
+  }[];
 }
 
-/** Tallies a Vitest run that was filtered by tag, where the report lists the excluded tests as pending. */
-export function tallyTagged(report: string, exitCode: number): Tally {
-  const { numPassedTests, numFailedTests } = JSON.parse(report) as { numPassedTests: number; numFailedTests: number }; // its documented form
-  return withExitCode({ passed: numPassedTests, failed: numFailedTests }, exitCode);
+/**
+ * Tallies the long or the other tests of a Vitest JSON report, which also lists those that the filter excluded. Skipped and todo tests
+ * count as failed, and so does a file that failed to load, which only the exit code reveals.
+ */
+export function tallyVitest(report: string, exitCode: number, isLong: boolean): Tally {
+  const { testResults } = JSON.parse(report) as VitestReport; // its documented form
+  const tests = testResults.flatMap((file) => file.assertionResults).filter(({ tags }) => tags.includes('long') === isLong);
+  const passed = tests.filter(({ status }) => status === 'passed').length;
+  return withExitCode({ passed, failed: tests.length - passed }, exitCode);
 }
 
 /** Tallies a Playwright JSON report by the same rules. A flaky test counts as failed. */
@@ -90,24 +96,22 @@ async function check(...commands: readonly (readonly string[])[]): Promise<Tally
   return { passed: 1, failed: 0 };
 }
 
-function quickTests(): Promise<Tally> {
-  return report('quick', ['--tagsFilter', '!long', '--reporter=minimal', ...quickFiles('tests')], tallyTagged);
-}
-
-/** The test files in a folder that are not tagged `long` as a whole. Vitest would load the others only to skip them. */
-export function quickFiles(folder: string): readonly string[] {
+/** The files in a folder that may have long tests, or other tests. Vitest would load the rest only to skip their tests. */
+export function testFiles(folder: string, isLong: boolean): readonly string[] {
+  const mayHaveTests = (text: string) => (isLong ? /@module-tag long|\btags\b/.test(text) : !text.includes('@module-tag long'));
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map((path) => join(folder, path))
-    .filter((path) => /\.test\.tsx?$/.test(path) && !readFileSync(path, 'utf8').includes('@module-tag long'));
+    .filter((path) => /\.test\.tsx?$/.test(path) && mayHaveTests(readFileSync(path, 'utf8')));
 }
 
-async function report(name: string, options: readonly string[], tally: typeof tallyVitest): Promise<Tally> {
-  const path = join(REPORTS, `${name}.json`);
-  const code = await node([...VITEST, ...options, '--reporter=json', `--outputFile.json=${path}`]);
-  return read(path, code, tally);
+async function unitTests(isLong: boolean): Promise<Tally> {
+  const report = newReport(isLong ? 'long' : 'unit');
+  const options = isLong ? ['--tagsFilter=long', '--reporter=default'] : ['--tagsFilter=!long', '--reporter=minimal'];
+  const code = await node([...VITEST, ...options, '--reporter=json', `--outputFile.json=${report}`, ...testFiles('tests', isLong)]);
+  return read(report, (text) => tallyVitest(text, code, isLong));
 }
 
-async function browser(isBuilt: boolean): Promise<Tally> {
+async function browserTests(name: string, filter: string, env: Readonly<Record<string, string>> = {}): Promise<Tally> {
   let path: string;
   try {
     const chromium = obtainChromium();
@@ -117,18 +121,26 @@ async function browser(isBuilt: boolean): Promise<Tally> {
     console.log(error instanceof Error ? error.message : error);
     return { passed: 0, failed: 1 };
   }
-  const report = join(REPORTS, 'browser.json');
-  const code = await node(['node_modules/@playwright/test/cli.js', 'test', '--reporter=list,json'], {
+  const report = newReport(name);
+  const code = await node(['node_modules/@playwright/test/cli.js', 'test', filter, '--reporter=list,json'], {
+    ...env,
     CHROME: path,
-    ETCDSCOPE_BUILT: isBuilt ? '1' : '0',
     PLAYWRIGHT_JSON_OUTPUT_FILE: report,
   });
-  return read(report, code, tallyPlaywright);
+  return read(report, (text) => tallyPlaywright(text, code));
+}
+
+/** Returns the path for a step's report, after deleting that of an earlier run. */
+function newReport(name: string): string {
+  const path = join(REPORTS, `${name}.json`);
+  mkdirSync(REPORTS, { recursive: true });
+  rmSync(path, { force: true });
+  return path;
 }
 
 /** A runner that could not even start leaves no report. */
-function read(report: string, code: number, tally: (report: string, exitCode: number) => Tally): Tally {
-  return existsSync(report) ? tally(readFileSync(report, 'utf8'), code) : { passed: 0, failed: 1 };
+function read(report: string, tally: (text: string) => Tally): Tally {
+  return existsSync(report) ? tally(readFileSync(report, 'utf8')) : { passed: 0, failed: 1 };
 }
 
 /** Runs a Node script with inherited output, and returns its exit code; 1 if it was killed by a signal. */
@@ -141,9 +153,7 @@ function node(command: readonly string[], env: Readonly<Record<string, string>> 
 }
 
 async function main(stages: readonly Stage[]): Promise<void> {
-  rmSync(REPORTS, { recursive: true, force: true });
-  mkdirSync(REPORTS, { recursive: true });
-  const done = new Map<string, Tally>();
+  const tallies: Tally[] = [];
   const lines: string[] = [];
   const runAll = async (steps: readonly Step[]) => {
     for (const step of steps) await runOne(step);
@@ -153,17 +163,18 @@ async function main(stages: readonly Stage[]): Promise<void> {
   const runOne = async ({ name, run }: Step) => {
     console.log(`\n── ${++started}/${count} ${name}`);
     const start = performance.now();
-    const tally = await run(done);
-    done.set(name, tally);
+    const tally = await run();
+    tallies.push(tally);
     const seconds = ((performance.now() - start) / 1000).toFixed(1);
     const verdict = tally.failed === 0 ? 'ok    ' : 'FAILED';
     lines.push(`${verdict} ${name.padEnd(10)} ${tally.passed} passed, ${tally.failed} failed, ${seconds} s`);
   };
   for (const lists of stages) await Promise.all(lists.map(runAll));
-  const passed = [...done.values()].reduce((total, tally) => total + tally.passed, 0);
-  const failed = [...done.values()].reduce((total, tally) => total + tally.failed, 0);
+  const passed = tallies.reduce((total, tally) => total + tally.passed, 0);
+  const failed = tallies.reduce((total, tally) => total + tally.failed, 0);
   console.log(`\n${lines.join('\n')}\n\n${passed} passed, ${failed} failed`);
   if (failed > 0) process.exitCode = 1;
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) await main(process.argv.includes('--quick') ? QUICK : FULL);
+if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href)
+  await main(process.argv.includes('--quick') ? QUICK : process.argv.includes('--slow') ? SLOW : DEFAULT);

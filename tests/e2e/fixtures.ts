@@ -17,6 +17,9 @@ declare global {
 /** Tags a test of the page as users get it: visible, with a worker for each member. It must call {@link expectMemberWorkers}. */
 export const MEMBER_WORKERS = { tag: '@member-workers' };
 
+/** Like {@link MEMBER_WORKERS}, for the few tests that `npm test` runs. All others belong to `npm run test:slow`. */
+export const MAIN_FLOW = { tag: [MEMBER_WORKERS.tag, '@main-flow'] };
+
 const testsThatCountedWorkers = new WeakSet<TestInfo>();
 
 export const test = base.extend({

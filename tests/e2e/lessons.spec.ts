@@ -4,7 +4,7 @@
  */
 
 import { expect, type Locator, type Page } from '@playwright/test';
-import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
+import { expectMemberWorkers, MAIN_FLOW, test } from './fixtures.ts';
 import { advanceBy, inPage, openUnseeded, pauseWhenReady, ready, SECOND } from './helpers.ts';
 import { serveReleasedLesson } from './lessonFixtures.ts';
 import {
@@ -41,72 +41,68 @@ async function advanceUntilShown(page: Page, text: string): Promise<void> {
   await expect.poll(isShown, { intervals: [20] }).toBe(true);
 }
 
-test(
-  'a lesson by pointer: answer, playback, explanation, a detour on a branch, and the challenge',
-  MEMBER_WORKERS,
-  async ({ page }) => {
-    await slowDownPlayback(page);
-    await openUnseeded(page);
-    await serveReleasedLesson(page, 'L05');
-    await openFromCatalog(page, 'L05');
-    await skip(page);
-    await expect(heading(page, /How long is the cluster without a leader/)).toBeVisible();
-    // The explanation would give the answer away, and the question cannot be skipped.
-    await expect(page.locator('[data-region="needed"] > *').first()).toBeHidden();
-    await expect(next(page)).toBeDisabled();
-    await expectMemberWorkers(page, 3);
-    const before = await inPage(page, (run) => run.live());
-    await answers(page)
-      .getByRole('button', { name: /one missed heartbeat/ })
-      .click();
-    await expect(page.getByText('Your answer: About 100 ms: one missed heartbeat')).toBeVisible();
-    await skip(page);
-    await expect(page.getByRole('listitem').filter({ hasText: 'networks drop packets' })).toBeVisible();
-    await expect(page.getByRole('listitem').filter({ hasText: 'randomized election timeout of 1 to 2 s' })).toBeVisible();
-    expect(await inPage(page, (run) => run.frame().members.map(({ role }) => role))).toContain('leader');
+test('a lesson by pointer: answer, playback, explanation, a detour on a branch, and the challenge', MAIN_FLOW, async ({ page }) => {
+  await slowDownPlayback(page);
+  await openUnseeded(page);
+  await serveReleasedLesson(page, 'L05');
+  await openFromCatalog(page, 'L05');
+  await skip(page);
+  await expect(heading(page, /How long is the cluster without a leader/)).toBeVisible();
+  // The explanation would give the answer away, and the question cannot be skipped.
+  await expect(page.locator('[data-region="needed"] > *').first()).toBeHidden();
+  await expect(next(page)).toBeDisabled();
+  await expectMemberWorkers(page, 3);
+  const before = await inPage(page, (run) => run.live());
+  await answers(page)
+    .getByRole('button', { name: /one missed heartbeat/ })
+    .click();
+  await expect(page.getByText('Your answer: About 100 ms: one missed heartbeat')).toBeVisible();
+  await skip(page);
+  await expect(page.getByRole('listitem').filter({ hasText: 'networks drop packets' })).toBeVisible();
+  await expect(page.getByRole('listitem').filter({ hasText: 'randomized election timeout of 1 to 2 s' })).toBeVisible();
+  expect(await inPage(page, (run) => run.frame().members.map(({ role }) => role))).toContain('leader');
 
-    const at = await inPage(page, (run) => run.live());
-    await expect(actionButton(page, 'put'), 'it would look like the next step').toHaveCount(0);
-    await page.locator('[data-stage-member="3"]').click();
-    await page.getByRole('menuitem', { name: /^Crash/ }).click();
-    await backToLessonButton(page).click();
-    await expect(page.getByRole('listitem').filter({ hasText: 'networks drop packets' })).toBeVisible();
-    expect(await inPage(page, (run) => [run.live(), run.journal().length])).toEqual([at, 2]);
+  const at = await inPage(page, (run) => run.live());
+  await expect(actionButton(page, 'put'), 'it would look like the next step').toHaveCount(0);
+  await page.locator('[data-stage-member="3"]').click();
+  await page.getByRole('menuitem', { name: /^Crash/ }).click();
+  await backToLessonButton(page).click();
+  await expect(page.getByRole('listitem').filter({ hasText: 'networks drop packets' })).toBeVisible();
+  expect(await inPage(page, (run) => [run.live(), run.journal().length])).toEqual([at, 2]);
 
-    await next(page).click();
-    await expect(heading(page, /is in n2's log/)).toBeVisible();
-    await next(page).click();
-    await skip(page);
-    await expect(heading(page, /n1 does not become leader again/)).toBeVisible();
-    await page.getByRole('button', { name: 'Back', exact: true }).click();
-    await expect(heading(page, /is in n2's log/)).toBeVisible();
-    expect(await inPage(page, (run) => run.playhead())).toBe(at);
-    expect(at).toBeGreaterThan(before);
-    await next(page).click();
-    await skip(page);
-    await expect(heading(page, /n1 does not become leader again/)).toBeVisible();
-    await next(page).click();
-    await skip(page);
-    await expect(heading(page, /handed leadership to n1/)).toBeVisible();
-    await next(page).click();
+  await next(page).click();
+  await expect(heading(page, /is in n2's log/)).toBeVisible();
+  await next(page).click();
+  await skip(page);
+  await expect(heading(page, /n1 does not become leader again/)).toBeVisible();
+  await page.getByRole('button', { name: 'Back', exact: true }).click();
+  await expect(heading(page, /is in n2's log/)).toBeVisible();
+  expect(await inPage(page, (run) => run.playhead())).toBe(at);
+  expect(at).toBeGreaterThan(before);
+  await next(page).click();
+  await skip(page);
+  await expect(heading(page, /n1 does not become leader again/)).toBeVisible();
+  await next(page).click();
+  await skip(page);
+  await expect(heading(page, /handed leadership to n1/)).toBeVisible();
+  await next(page).click();
 
-    // The challenge, on a cluster of its own.
-    const tryIt = page.getByRole('button', { name: 'Try the challenge' });
-    await expect(tryIt, 'it takes the place of Next').toBeFocused();
-    await tryIt.click();
-    await expect(page.getByRole('region', { name: 'Lesson 4: The leader crashes' })).toHaveAttribute('data-where', 'challenge');
-    // An action that is not allowed is not offered.
-    await expect(page.locator('[data-challenge="open"]')).toBeVisible();
-    await expect(actionButton(page, 'put')).toBeVisible();
-    await expect(actionButton(page, 'stopLeader')).toHaveCount(0);
-    await page.locator('[data-stage-member="3"]').click();
-    await expect(page.getByRole('menuitem', { name: /Transfer leadership here/ })).toBeVisible();
-    await expect(page.getByRole('menuitem', { name: /^Crash/ })).toHaveCount(0);
-    await page.getByRole('menuitem', { name: /Transfer leadership here/ }).click();
-    await advanceUntilShown(page, 'Challenge solved.');
-    await expect(page.getByRole('button', { name: /^Next: / })).toBeVisible();
-  },
-);
+  // The challenge, on a cluster of its own.
+  const tryIt = page.getByRole('button', { name: 'Try the challenge' });
+  await expect(tryIt, 'it takes the place of Next').toBeFocused();
+  await tryIt.click();
+  await expect(page.getByRole('region', { name: 'Lesson 4: The leader crashes' })).toHaveAttribute('data-where', 'challenge');
+  // An action that is not allowed is not offered.
+  await expect(page.locator('[data-challenge="open"]')).toBeVisible();
+  await expect(actionButton(page, 'put')).toBeVisible();
+  await expect(actionButton(page, 'stopLeader')).toHaveCount(0);
+  await page.locator('[data-stage-member="3"]').click();
+  await expect(page.getByRole('menuitem', { name: /Transfer leadership here/ })).toBeVisible();
+  await expect(page.getByRole('menuitem', { name: /^Crash/ })).toHaveCount(0);
+  await page.getByRole('menuitem', { name: /Transfer leadership here/ }).click();
+  await advanceUntilShown(page, 'Challenge solved.');
+  await expect(page.getByRole('button', { name: /^Next: / })).toBeVisible();
+});
 
 test('a lesson by keyboard only, with a reload in the middle', async ({ page }) => {
   await slowDownPlayback(page);

@@ -1,7 +1,7 @@
 // The main scenario, by pointer and console: a partition, a stale leader, put, get and watch, healing, a crash, a restart and a look at the past. Finally
 // the same journal, replayed in Node, must give identical members.
 import { expect, type Page } from '@playwright/test';
-import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
+import { expectMemberWorkers, MAIN_FLOW, test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -37,7 +37,7 @@ test.use({ reducedMotion: 'no-preference' });
 
 const stdout = async (page: Page) => (await consoleLines(page)).filter(({ kind }) => kind === 'stdout').map(({ text }) => text);
 
-test('a partition, a stale leader, a crash, a restart, and the past', MEMBER_WORKERS, async ({ page }) => {
+test('a partition, a stale leader, a crash, a restart, and the past', MAIN_FLOW, async ({ page }) => {
   await openPage(page);
   await advanceBy(page, SECOND); // the example puts end
   await expectMemberWorkers(page, 5);

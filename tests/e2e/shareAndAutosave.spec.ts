@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
-import { expectMemberWorkers, MEMBER_WORKERS, resetBrowser, resetTab, test } from './fixtures.ts';
+import { expectMemberWorkers, MAIN_FLOW, resetBrowser, resetTab, test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -206,7 +206,7 @@ function keysByStore(page: Page): Promise<Readonly<Record<string, readonly unkno
   });
 }
 
-test('a reload continues from a checkpoint, and the history is rebuilt in the background', MEMBER_WORKERS, ({ page }) =>
+test('a reload continues from a checkpoint, and the history is rebuilt in the background', MAIN_FLOW, ({ page }) =>
   checkResume(page, 4),
 );
 

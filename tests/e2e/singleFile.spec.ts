@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { withAssignmentJson } from '../../src/assignments/homeworkFile.ts';
-import { expectMemberWorkers } from './fixtures.ts';
+import { expectMemberWorkers, MAIN_FLOW } from './fixtures.ts';
 import { advanceBy, drop, inPage, openUnseeded, ready, runLine, SECOND } from './helpers.ts';
 import { chooseMenuItem, leaveLessonButton, openFromCatalog } from './navigation.ts';
 import { replayInNode } from './replayInNode.ts';
@@ -18,7 +18,7 @@ function copyOfFile(): URL {
   return url;
 }
 
-test('the single file runs from disk with a worker per member, and requests nothing else', async ({ page, context }) => {
+test('the single file runs from disk with a worker per member, and requests nothing else', MAIN_FLOW, async ({ page, context }) => {
   const { href } = copyOfFile();
   const problems: string[] = [];
   context.on('request', (request) => {

@@ -1,4 +1,4 @@
-/** The repository's own configuration: line endings in a Windows checkout, and the deployment without GitHub Pages. */
+/** The repository's own configuration: line endings in a Windows checkout, the CI script, and the deployment without GitHub Pages. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -24,6 +24,18 @@ test('with core.autocrlf, sources are checked out with LF and test inputs unchan
   git('add', '.');
   git('checkout-index', '--all', '--prefix=copy/');
   for (const [file, text] of files) expect(readFileSync(join(cwd, 'copy', file), 'utf8')).toBe(text);
+});
+
+test.each([
+  ['echo 3 passed, 0 failed', 'echo 4 passed, 0 failed', '7 passed, 0 failed', 0],
+  ['echo 3 passed, 2 failed; exit 1', 'echo 4 passed, 0 failed', '7 passed, 2 failed', 1],
+  ['echo 3 passed, 0 failed', 'echo 9 passed, 0 failed; echo Killed; exit 137', '3 passed, 1 failed', 1],
+])('.ci/run sums `%s` and `%s`', (first, second, sum, status) => {
+  const folder = temporaryFolder();
+  const npm = `#!/bin/sh\ncase "$*" in test) ${first};; *test:slow) [ "$ETCDSCOPE_BUILT" = 1 ] && ${second};; esac`;
+  writeFileSync(join(folder, 'npm'), npm, { mode: 0o755 });
+  const run = spawnSync('.ci/run', { env: { PATH: `${folder}:${process.env.PATH}` }, encoding: 'utf8' });
+  expect([run.stdout.trimEnd().split('\n').at(-1), run.status]).toEqual([sum, status]);
 });
 
 /** Runs a step's script with `gh` replaced by a shell function. */

@@ -1,8 +1,8 @@
-/** `npm run test:quick` skips the tests tagged `long`, and must still cover every layer of `src`. */
+/** `npm test` skips the tests tagged `long`, and must still cover every layer of `src`. */
 import { expect, test } from 'vitest';
 import { LAYERS } from '../../../scripts/checks/layers.ts';
-import { quickFiles } from '../../../scripts/test/runAll.ts';
+import { testFiles } from '../../../scripts/test/runAll.ts';
 
 test('the quick tests come from every folder of src', () => {
-  expect(LAYERS.map(({ folder }) => folder).filter((folder) => quickFiles(`tests/${folder}`).length === 0)).toEqual([]);
+  expect(LAYERS.map(({ folder }) => folder).filter((folder) => testFiles(`tests/${folder}`, false).length === 0)).toEqual([]);
 });
