@@ -25,10 +25,12 @@ import {
   type ClientConfig,
   type CommandContext,
   callOrExit,
+  dialTimeoutOf,
   EXIT,
   exitForError,
   exitWithError,
   exitWithUsage,
+  logInOrExit,
   openClient,
 } from './commandHelpers.ts';
 
@@ -97,7 +99,7 @@ export function* checkPerf(context: CommandContext): Steps<ExitCode> {
   if (size === undefined) return yield* rejectUnknownLoad(context);
   const { limit, clients } = RATES[size];
   const prefix = textFlag(flags, CHECK_PERF.prefix);
-  const opened = yield* openWithEmptyPrefix(context, prefix, (text) => `'${text}'`);
+  const opened = yield* openWithEmptyPrefix(context, clients, prefix, (text) => `'${text}'`);
   if ('exit' in opened) return opened.exit;
   const { client } = opened;
   const report = yield* runLoad(client, {
@@ -129,7 +131,7 @@ export function* checkDatascale(context: CommandContext): Steps<ExitCode> {
   if (size === undefined) return yield* rejectUnknownLoad(context);
   const { limit, clients } = SCALES[size];
   const prefix = textFlag(context.flags, CHECK_DATASCALE.prefix);
-  const opened = yield* openWithEmptyPrefix(context, prefix, (text) => text);
+  const opened = yield* openWithEmptyPrefix(context, clients, prefix, (text) => text);
   if ('exit' in opened) return opened.exit;
   const { client } = opened;
   const before = yield* storeSize(client, 'before');
@@ -166,10 +168,14 @@ export function* checkDatascale(context: CommandContext): Steps<ExitCode> {
 /** Opens a client and checks that no keys exist under the prefix. @param quote quotes the delete command in the error message */
 function* openWithEmptyPrefix(
   context: CommandContext,
+  clientCount: number,
   prefix: Bytes,
   quote: (text: Bytes) => Bytes,
 ): Steps<{ readonly client: ClientConfig } | { readonly exit: ExitCode }> {
-  const opened = yield* openClient(context);
+  let opened = yield* openClient(context);
+  // Each of etcdctl's clients logs in. Here the last one sends all requests.
+  for (let count = 1; count < clientCount && opened.ok; count++)
+    opened = yield* logInOrExit(opened.value, opened.value.login, dialTimeoutOf(opened.value.flags));
   if (!opened.ok) return { exit: opened.error };
   const range = keyRange(prefix, true, false, '');
   const found = yield* callOrExit(opened.value, { ...rangeRequest(range.key, range.rangeEnd), limit: 1 }, undefined);

@@ -19,7 +19,7 @@ import {
   emitErrorHint,
   exitWithError,
   logIn,
-  openClient,
+  logInOrExit,
 } from './commandHelpers.ts';
 
 /** `endpoint health`: checks all endpoints concurrently, each with a linearizable read and an alarm query. */
@@ -50,7 +50,7 @@ export function* endpointHealth(context: CommandContext): Steps<ExitCode> {
   return yield* exitWithError(EXIT.error, 'unhealthy cluster');
 }
 
-/** `endpoint status`: queries the endpoints in turn, continuing after failures. */
+/** `endpoint status`: queries the endpoints in turn, each with a client of its own. Only a failed login ends it early. */
 export function* endpointStatus(context: CommandContext): Steps<ExitCode> {
   const result = yield* callEachEndpoint(context, { type: 'status' }, 'status');
   if (!result.ok) return result.error;
@@ -77,7 +77,9 @@ export function* endpointsOf(
 ): Steps<Result<readonly string[], ExitCode>> {
   // Unlike elsewhere, the endpoints are not trimmed, so one with surrounding spaces is unreachable.
   if (!boolFlag(client.flags, cluster)) return ok(client.flags.lists.get(GLOBAL.endpoints.name) ?? client.endpoints);
-  const opened = yield* openClient(context);
+  const configured = yield* configureClient(context);
+  if (!configured.ok) return configured;
+  const opened = yield* logInOrExit(client, configured.value.login, configured.value.dialTimeout, EXIT.error);
   if (!opened.ok) return opened;
   const timeout = commandTimeout(context);
   const outcome = yield* callWithin(opened.value, { type: 'memberList', linearizable: true }, timeout);
@@ -118,20 +120,22 @@ function* callEachEndpoint<R extends StatusRequest | HashKvRequest>(
   >
 > {
   const timeout = commandTimeout(context);
-  const opened = yield* openClient(context);
-  if (!opened.ok) return opened;
-  const client = opened.value;
+  const configured = yield* configureClient(context);
+  if (!configured.ok) return configured;
+  const { client, login, dialTimeout } = configured.value;
   const endpoints = yield* endpointsOf(context, ENDPOINT.cluster, client);
   if (!endpoints.ok) return endpoints;
   const answers: EndpointResponse<R extends StatusRequest ? StatusResponse : HashKvResponse>[] = [];
   let error: ApiError | undefined;
   for (const endpoint of endpoints.value) {
-    const outcome = yield* callWithin({ ...client, endpoints: [endpoint] }, request, timeout);
+    const opened = yield* logInOrExit({ ...client, endpoints: [endpoint] }, login, dialTimeout);
+    if (!opened.ok) return opened;
+    const outcome = yield* callWithin(opened.value, request, timeout);
     if (outcome.ok) answers.push({ endpoint: utf8Encode(endpoint), response: outcome.response as never });
     else {
       error = outcome.error;
       yield* printError(`Failed to get the ${what} of endpoint ${utf8Encode(endpoint)} (${describeApiError(error).text})\n`);
-      yield* emitErrorHint({ ...client, endpoints: [endpoint] }, request.type, error, timeout);
+      yield* emitErrorHint(opened.value, request.type, error, timeout);
     }
   }
   return ok({ client, answers, error });

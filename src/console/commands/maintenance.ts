@@ -14,6 +14,7 @@ import {
   callOrExit,
   commandTimeout,
   configureClient,
+  dialTimeoutOf,
   display,
   EXIT,
   emitErrorHint,
@@ -57,24 +58,27 @@ export function* alarmDisarm(context: CommandContext): Steps<ExitCode> {
 
 const NO_HEADER = { clusterId: ZERO_ID, memberId: ZERO_ID, revision: 0, raftTerm: 0 };
 
-/** `defrag [--cluster]`: defragments each endpoint, continuing after failures. The output is the same for every writer. */
+/** `defrag [--cluster]`: defragments each endpoint, and stops only if a login fails. The output is the same for every writer. */
 export function* defrag(context: CommandContext): Steps<ExitCode> {
   const timeout = commandTimeout(context);
-  const client = yield* openClient(context);
-  if (!client.ok) return client.error;
-  const endpoints = yield* endpointsOf(context, DEFRAG.cluster, client.value);
+  const configured = yield* configureClient(context);
+  if (!configured.ok) return configured.error;
+  const { client, login, dialTimeout } = configured.value;
+  const endpoints = yield* endpointsOf(context, DEFRAG.cluster, client);
   if (!endpoints.ok) return endpoints.error;
   let exit: ExitCode = EXIT.success;
   for (const endpoint of endpoints.value) {
+    const opened = yield* logInOrExit({ ...client, endpoints: [endpoint] }, login, dialTimeout);
+    if (!opened.ok) return opened.error;
     const startedAt = yield* now();
-    const outcome = yield* callWithin({ ...client.value, endpoints: [endpoint] }, { type: 'defragment' }, timeout);
+    const outcome = yield* callWithin(opened.value, { type: 'defragment' }, timeout);
     const took = formatGoDuration((yield* now()) - startedAt);
     const member = `etcd member[${utf8Encode(endpoint)}]. took ${took}`;
     if (outcome.ok) yield* print(`Finished defragmenting ${member}\n`);
     else {
       exit = EXIT.error;
       yield* printError(`Failed to defragment ${member}. (${describeApiError(outcome.error).text})\n`);
-      yield* emitErrorHint({ ...client.value, endpoints: [endpoint] }, 'defragment', outcome.error, timeout);
+      yield* emitErrorHint(opened.value, 'defragment', outcome.error, timeout);
     }
   }
   return exit;
@@ -93,7 +97,9 @@ export function* moveLeader(context: CommandContext): Steps<ExitCode> {
   const client = opened.value;
   const until = (yield* now()) + timeout;
   for (const endpoint of client.endpoints) {
-    const one = { ...client, endpoints: [endpoint] };
+    const reopened = yield* logInOrExit({ ...client, endpoints: [endpoint] }, client.login, dialTimeoutOf(client.flags));
+    if (!reopened.ok) return reopened.error;
+    const one = reopened.value;
     const status = yield* callOrExit(one, { type: 'status' }, until - (yield* now()));
     if (!status.ok) return status.error;
     const { leader, header } = status.value;
