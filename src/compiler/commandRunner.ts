@@ -34,7 +34,7 @@ export const COMMAND_FUNCTIONS = {
 
 /** Hints that mean that the command line is wrong, as opposed to an outcome that a lesson may want to show. */
 const USAGE_ERROR_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
-  ...(['meant', 'ttl', 'decimalId', 'noTimeLimit', 'endsByInterrupt', 'faultInstead'] as const),
+  ...(['meant', 'ttl', 'decimalId', 'noTimeLimit', 'endsByInterrupt', 'faultInstead', 'newerApi'] as const),
   ...(['unknownCommand', 'unknownFlag', 'dashValue', 'usage', 'memberId', 'dropped', 'oldApi', 'unset', 'noEndpoints'] as const),
   ...(['unclosedQuote', 'trailingBackslash', 'unsupportedShell', 'endless', 'nothingRan', 'placeholder', 'powerShell'] as const),
   ...(['notHere', 'without', 'noProgram', 'noFile', 'noInternet', 'noShell', 'noDns', 'noTls', 'notLoaded'] as const),

@@ -130,6 +130,8 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
       return hints.online(hint.command);
     case 'oldApi':
       return hints.oldApi(hint.typed, hint.today && proposeIfCommand(hint.today));
+    case 'newerApi':
+      return hints.newerApi(hint.name);
     case 'keysInstead':
       return hints.keysInstead(propose(hint.today));
     case 'lookalike':

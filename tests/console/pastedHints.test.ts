@@ -50,6 +50,28 @@ test('the suggested replacement for snapshot restore runs', async () => {
   expect(err).toMatch(/restored snapshot.*"data-dir": "my dir"/);
 });
 
+test.each([
+  ['get --stream --prefix a', 'unknown flag: --stream', 'get --stream'],
+  ['get a --stream=true | cat', 'unknown flag: --stream', 'get --stream'],
+  ['txn\n\nget a --stream\n\n\n', 'invalid txn request', 'get --stream'],
+  ['etcdctl options', 'unknown command "options"', 'etcdctl options'],
+  ['etcdctl help options', 'Unknown help topic', 'etcdctl options'],
+  ['etcdctl --auth-jwt-token=t put a 1', 'unknown flag: --auth-jwt-token', '--auth-jwt-token'],
+  ['member list --auth-jwt-token t', 'unknown flag: --auth-jwt-token', '--auth-jwt-token'],
+  ['ETCDCTL_AUTH_JWT_TOKEN=t put a 1', 'unrecognized environment variable', 'ETCDCTL_AUTH_JWT_TOKEN'],
+  ['etcdutl --timeout 5s snapshot status a.db', 'unknown flag: --timeout', 'etcdutl --timeout'],
+  ['etcdutl defrag --data-dir d --timeout=0', 'unknown flag: --timeout', 'etcdutl --timeout'],
+])('what etcd 3.7 added is refused as in 3.6: %s', async (line, error, name) => {
+  const { err, hints } = await enter(line);
+  expect(err).toContain(error);
+  expect(hints).toEqual([`${name} is from etcd 3.7 (July 2026), and this is 3.6.`]);
+});
+
+test.each(['put a 1 --stream', 'get a --timeout 1s', 'etcdutl --auth-jwt-token=t version', 'get options'])(
+  '%s is not attributed to etcd 3.7',
+  async (line) => expect((await enter(line)).hints.join()).not.toContain('3.7'),
+);
+
 const TXN = 'etcdctl txn --interactive\n\ncompares:\nvalue("user1") = "bad"\n\nsuccess requests (get, put, del):\ndel user1\n';
 const MISSING = 'Each of the three blocks ends with an empty line. One is missing before ';
 

@@ -5,6 +5,7 @@ import { HELP_FLAG } from '../parse/commandTable.ts';
 import { bigFlag, bool, boolFlag, type ParsedFlags, parseFlags, text, textFlag, uint } from '../parse/flags.ts';
 import { goQuote } from '../parse/goText.ts';
 import { API_VERSION, ETCDCTL_VERSION } from '../parse/help.ts';
+import { hintForNewer } from '../parse/suggestCommands.ts';
 import { renderTable } from '../print/printTable.ts';
 import { type ExitCode, emitHint, type OpenedSnapshot, type Program, print, printError, type Steps } from '../program/effects.ts';
 import { type CommandOptions, EXIT, exitWithError, timestamp } from './commandHelpers.ts';
@@ -53,7 +54,9 @@ export function* etcdutl(args: readonly Bytes[], options: CommandOptions): Progr
   if (!flags.ok) {
     // etcdutl prints the error both before and after the usage.
     yield* printError(`Error: ${flags.error.text}\n${USAGE}\n`);
-    return yield* exitWithError(EXIT.error, flags.error.text);
+    const exit = yield* exitWithError(EXIT.error, flags.error.text);
+    yield* emitHint(hintForNewer('etcdutl', flags.error.unknown));
+    return exit;
   }
   const [group, command, ...files] = flags.value.args;
   if (group === 'version') {

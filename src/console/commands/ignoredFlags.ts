@@ -1,6 +1,7 @@
 /** Hints for the flags and variables of etcdctl and etcdutl that are accepted without effect. docs/compatibility.md lists them. */
 import { GLOBAL } from '../parse/commandTable.ts';
 import { type ParsedFlags, variableOf } from '../parse/flags.ts';
+import { hintForNewer } from '../parse/suggestCommands.ts';
 import type { Hint } from '../program/hints.ts';
 
 const CLIENT_FLAGS = [GLOBAL.keepaliveTime, GLOBAL.keepaliveTimeout, GLOBAL.insecureDiscovery, GLOBAL.discoverySrvName];
@@ -16,8 +17,13 @@ export function hintForIgnored(names: readonly string[]): Hint | undefined {
 }
 
 export function hintForClientFlags({ values }: ParsedFlags, env: Readonly<Record<string, string>>): Hint | undefined {
-  return hintForIgnored(
-    CLIENT_FLAGS.flatMap(({ name }) => (values.has(name) ? `--${name}` : env[variableOf(name)] ? variableOf(name) : [])),
+  return (
+    Object.keys(env)
+      .map((name) => hintForNewer('etcdctl', name))
+      .find(Boolean) ??
+    hintForIgnored(
+      CLIENT_FLAGS.flatMap(({ name }) => (values.has(name) ? `--${name}` : env[variableOf(name)] ? variableOf(name) : [])),
+    )
   );
 }
 

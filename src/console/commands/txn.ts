@@ -7,6 +7,7 @@ import { boolFlag, parseFlags } from '../parse/flags.ts';
 import { goBackquote } from '../parse/goText.ts';
 import { fallbackHelpTexts, type HelpTexts, renderUsage, renderUsageHelp } from '../parse/help.ts';
 import { lookalikeIn } from '../parse/lookalikeCharacters.ts';
+import { hintForNewer } from '../parse/suggestCommands.ts';
 import { type ExitCode, emitHint, print, printError, type Steps } from '../program/effects.ts';
 import type { Hint } from '../program/hints.ts';
 import { type CommandContext, callOrExit, display, EXIT, exitWithError, exitWithUsage, openClient } from './commandHelpers.ts';
@@ -86,13 +87,13 @@ export function* panic(text: Bytes, hint: Hint = { code: 'etcdctlPanics' }): Ste
 /** @param isLast the line is in the last of the three blocks */
 function* readOperation(context: CommandContext, line: Bytes, isLast: boolean): Steps<Result<TxnOperation, ExitCode>> {
   const words = splitWords(line);
-  const rejectOperation = function* (text: Bytes): Steps<Result<TxnOperation, ExitCode>> {
+  const rejectOperation = function* (text: Bytes, hint = hintForOperation(utf8Decode(line), isLast)): Steps<Result<TxnOperation, ExitCode>> {
     const exit = yield* exitWithError(EXIT.invalidInput, text);
-    yield* emitHint(hintForOperation(utf8Decode(line), isLast));
+    yield* emitHint(hint);
     return fail(exit);
   };
   if (words === undefined) return yield* rejectOperation('invalid syntax');
-  const invalid = () => rejectOperation(`invalid txn request: ${line}`);
+  const invalid = (hint?: Hint) => rejectOperation(`invalid txn request: ${line}`, hint);
   if (words.length < 2) return yield* rejectOperation(`invalid txn compare request: ${line}`);
   const found = findCommandBelow(OPERATIONS, words);
   if (!found.ok) return yield* invalid();
@@ -101,7 +102,7 @@ function* readOperation(context: CommandContext, line: Bytes, isLast: boolean): 
   const flags = parseFlags([...visibleFlags(path), HELP_FLAG], rest);
   if (!flags.ok) {
     yield* printError(utf8Encode(`${renderUsage(path, help)}\n`));
-    return yield* invalid();
+    return yield* invalid(hintForNewer(commandName(path), flags.error.unknown));
   }
   // A line that names no operation prints help.
   if (path.length < 2 || boolFlag(flags.value, HELP_FLAG)) return yield* hang(print(utf8Encode(renderUsageHelp(path, help))));

@@ -51,6 +51,15 @@ const WITHOUT_TIME_LIMIT = /^(?:lock|elect|watch|make-mirror|lease keep-alive)$/
 /** A command, and a flag for what it takes as an argument. */
 const ARGUMENT_AS_FLAG = /^(?:lease grant --ttl|compaction --rev(?:ision)?|lease (?:revoke|timetolive|keep-alive) --(?:id|lease))$/;
 
+/** All that etcdctl and etcdutl 3.7.5 accept beyond 3.6.14. A word without a command applies to all of etcdctl's commands. */
+const ADDED_IN_3_7 = ['etcdctl options', 'get --stream', '--auth-jwt-token', 'ETCDCTL_AUTH_JWT_TOKEN', 'etcdutl --timeout'];
+
+/** @param typed the subcommand, flag or variable that `command` does not know */
+export function hintForNewer(command: string, typed = ''): Hint | undefined {
+  const name = ADDED_IN_3_7.find((each) => each === `${command} ${typed}` || (each === typed && command !== 'etcdutl'));
+  return name === undefined ? undefined : { code: 'newerApi', name };
+}
+
 /** A command in capitals, or by another name. @param words the command and its arguments */
 export function hintForCommand([typed = '', ...rest]: readonly string[]): Hint | undefined {
   const lower = typed.toLowerCase();

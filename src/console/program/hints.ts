@@ -107,6 +107,8 @@ export type Hint =
   | { readonly code: 'noInternet'; readonly host: string }
   /** A command or flag that etcdctl no longer has. `today` is its current equivalent, if any. */
   | { readonly code: 'oldApi'; readonly typed: string; readonly today: string | undefined }
+  /** A command, flag or variable that etcd 3.7 added. */
+  | { readonly code: 'newerApi'; readonly name: string }
   /** A file command such as `ls` found nothing. `today` is the equivalent command for keys. */
   | { readonly code: 'keysInstead'; readonly today: string }
   /** A character resembles a shell metacharacter but is a different one, e.g. a curly quote. */
@@ -243,7 +245,7 @@ export type RequestedRange =
 /** Where a hint is shown only once: a variable affects every command, and a loop repeats a flag. */
 export function repetitionScopeOf(hint: Hint): 'session' | 'command' | undefined {
   if (hint.code === 'ignoredFlags') return hint.names.some((name) => name.startsWith('-')) ? 'command' : 'session';
-  if (hint.code === 'ignoredContainer' || hint.code === 'peerPort' || hint.code === 'procedure') return 'command';
+  if (/^(?:ignoredContainer|newerApi|peerPort|procedure)$/.test(hint.code)) return 'command';
   return hint.code === 'uncheckedTls' || hint.code === 'timeoutVariable' ? 'session' : undefined;
 }
 

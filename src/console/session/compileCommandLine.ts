@@ -51,7 +51,7 @@ import { formatMissingProgram, hintForProgram, isHostProgram } from '../parse/ho
 import { replacementCommand, replacementFlag, toEtcdutlCommand } from '../parse/legacyCommands.ts';
 import { skippedContainerOf, stripWrappers } from '../parse/normalizeInvocation.ts';
 import { withServerVariables } from '../parse/serverFlags.ts';
-import { hintForCommand, hintForFlag, hintForSubcommand, suggestName, withFlags } from '../parse/suggestCommands.ts';
+import { hintForCommand, hintForFlag, hintForNewer, hintForSubcommand, suggestName, withFlags } from '../parse/suggestCommands.ts';
 import { tokenize } from '../parse/tokenize.ts';
 import { changeVariables } from '../parse/variables.ts';
 import { type ExitCode, emitHint, type Program, print, printError, type Steps } from '../program/effects.ts';
@@ -197,7 +197,7 @@ export function* etcdctl(args: readonly string[], options: CommandOptions): Prog
       path,
       flags.error,
       help,
-      subcommandHint ?? hintForFlag(name, args, flags.error.unknown ?? '', names),
+      hintForNewer(name, flags.error.unknown) ?? subcommandHint ?? hintForFlag(name, args, flags.error.unknown ?? '', names),
     );
   }
   if (boolFlag(flags.value, HELP_FLAG) || spec.children.length > 0) {
@@ -239,7 +239,7 @@ function hintForOtherName(args: readonly string[], typed: string): Hint | undefi
   const withLeading = (line: string): string => (leading.ok && line !== '' ? withFlags(line, leading.value) : line);
   const replacement = replacementCommand(args.slice(at));
   if (replacement !== undefined) return oldApi(typed, withLeading(replacement));
-  const hint = hintForCommand(args.slice(at));
+  const hint = hintForNewer('etcdctl', typed) ?? hintForCommand(args.slice(at));
   return hint?.code === 'meant' ? { ...hint, line: withLeading(hint.line) } : hint;
 }
 
@@ -285,6 +285,7 @@ function* helpCommand(topic: readonly Bytes[], words: NonNullable<CommandOptions
   if (!found.ok) {
     yield* printError(`Unknown help topic [${topic.map(goBackquote).join(' ')}]\n`);
     yield* print(utf8Encode(renderHelp([ROOT], words, false)));
+    yield* emitHint(hintForNewer('etcdctl', found.error.typed));
   } else yield* print(utf8Encode(renderHelp(found.value.path, words)));
   return EXIT.success;
 }

@@ -109,6 +109,7 @@ export const consoleHints = {
   noInternet: 'Only the members are reachable from here: n1:2379 and so on.',
   oldApi: (typed: string, replacement: RichText | undefined) =>
     rich`${typed} belongs to an older etcdctl. ${replacement === undefined ? 'It is no longer needed.' : rich`Use: ${replacement}`}`,
+  newerApi: (name: string) => `${name} is from etcd 3.7 (July 2026), and this is 3.6.`,
   keysInstead: (replacement: RichText) => rich`That command works on the shell’s files. For keys, use: ${replacement}`,
   lookalike: {
     blank: (found: string) => `The line contains a character that only looks like a space (${found}). Retype the space.`,

@@ -101,6 +101,7 @@ export const consoleHints: typeof english = {
   noInternet: '这里只能访问集群节点，如 n1:2379。',
   oldApi: (typed, today) =>
     rich`${typed} 是旧版 etcdctl 的用法。${today === undefined ? '现已不再需要。' : rich`请改用：${today}`}`,
+  newerApi: (name) => `${name} 是 etcd 3.7（2026 年 7 月）新增的，这里是 3.6。`,
   keysInstead: (today) => rich`这条命令操作的是 shell 中的文件。要操作 key，请用：${today}`,
   lookalike: {
     blank: (found) => `这一行含有${found === 'U+3000' ? '全角空格' : '特殊空格'}（${found}），请改用半角空格。`,

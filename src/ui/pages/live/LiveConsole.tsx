@@ -55,6 +55,7 @@ const SYNTAX_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
   'interrupted',
   'unread',
   'oldApi',
+  'newerApi',
   'lookalike',
   'powerShell',
   'dropped',
