@@ -25,7 +25,7 @@ import {
   typeLine,
   waitForPrompt,
 } from './helpers.ts';
-import { chooseMenuItem, menuButton, openFromCatalog, panel } from './navigation.ts';
+import { chooseMenuItem, menuButton, openFromCatalog, openShare, panel } from './navigation.ts';
 
 /** A site whose files can be removed while a page is open. */
 interface Site {
@@ -293,6 +293,11 @@ test('the page works where a site requires Trusted Types', MEMBER_WORKERS, async
   await advanceBy(page, SECOND);
   await waitForPrompt(page);
   expect(await inPage(page, async (run) => (await run.storeAt(1, run.live(), 'b')).keys.length)).toBe(1);
+  // The image is laid out in an iframe, whose `srcdoc` needs the policy's approval.
+  await openShare(page);
+  await page.getByRole('button', { name: 'Export image' }).click();
+  await expect(page.getByRole('dialog').getByRole('img')).toBeVisible();
+  await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save as SVG' }).click()]);
   expect(refused).toEqual([]);
   expect(
     await page.evaluate(() => {

@@ -19,7 +19,7 @@ export function installTrustedTypesPolicy(): void {
   if (trustedTypes === undefined || trustedTypes.defaultPolicy !== null) return;
   trustedTypes.createPolicy('default', {
     createScriptURL: (address) => (new URL(address, location.href).origin === location.origin ? address : undefined),
-    // A dependency of the shell parses an empty string on load, as a feature test.
-    createHTML: (text) => (text === '' ? text : undefined),
+    // A dependency of the shell parses an empty string on load, as a feature test. Image export starts from a blank iframe.
+    createHTML: (text) => (text === '' || text === '<!doctype html>' ? text : undefined),
   });
 }

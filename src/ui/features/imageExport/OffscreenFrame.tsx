@@ -116,7 +116,8 @@ export function OffscreenFrame({ run, shown, layout, range, theme, language, onC
         ref={frame}
         className={styles.viewport}
         {...viewportSize(run.frame(), messages, layout, range)}
-        srcDoc="<!doctype html><html><body></body></html>"
+        // The Trusted Types policy approves exactly this text.
+        srcDoc="<!doctype html>"
         title="picture"
         tabIndex={-1}
         aria-hidden="true"
