@@ -31,7 +31,13 @@ export { formatMissingProgram, hintForFailedProgram, hintForProgram, isHostProgr
 export { keyOfLine } from './parse/keyOfLine.ts';
 export { lookalikeIn } from './parse/lookalikeCharacters.ts';
 export { decodeNewlines, encodeNewlines } from './parse/newlineSymbol.ts';
-export { canonicalProgramName, locateCommand, skippedContainerOf } from './parse/normalizeInvocation.ts';
+export {
+  CLEAR_ENDPOINTS,
+  canonicalProgramName,
+  locateAssignments,
+  locateCommand,
+  locateContainer,
+} from './parse/normalizeInvocation.ts';
 export { findPlaceholder } from './parse/placeholders.ts';
 export { quoteWord, tokenize, type Variables } from './parse/tokenize.ts';
 export { isTxnSketch } from './parse/txnSketch.ts';
@@ -60,6 +66,7 @@ export type { ProgramExit, ProgramIo, RunningProgram, SessionFileSystem, Waiting
 export { isLogOrProgressLine } from './program/recognizeLogLines.ts';
 export { type GrpcMessage, requestForms, responseForms } from './requestForms.ts';
 export { type CommandOptions, compileLine, etcdctl, programOf } from './session/compileCommandLine.ts';
+export { hintForContainer, inContainer } from './session/container.ts';
 export { type MultilineShell, withMultilineInput } from './session/multilineInput.ts';
 export type { PasteChecker, Script, ScriptShell, Scripts } from './session/scriptRunnerInterface.ts';
 export { createShell, type Shell, type ShellOptions } from './session/sessionDriver.ts';

@@ -98,14 +98,18 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
     case 'interrupted':
       return hints.interrupted(hint.seconds, hint.count);
     case 'notHere':
-      if (hint.shownBy === undefined) return hints.notHere(hint.name);
-      return hints.shownBy[hint.shownBy](messages.panels.names.memberLog, `n${hint.member ?? 1}`);
-    case 'noFile':
-      return hints.shownBy[hint.shownBy](messages.panels.names.memberLog, 'n1');
+    case 'noFile': {
+      if (hint.code === 'notHere' && hint.shownBy === undefined) return hints.notHere(hint.name);
+      // `--cluster` needs a quorum, to list the members.
+      const all = hint.addresses === undefined ? '--cluster' : `--endpoints=${hint.addresses.join(',')}`;
+      const name = `n${(hint.code === 'notHere' && hint.member) || 1}`;
+      return hints.shownBy[hint.shownBy ?? 'host'](messages.panels.names.memberLog, name, all);
+    }
     case 'faultInstead':
       return hints.faultInstead(
         hint.lines.map((line) => propose(`fault ${line}`)),
-        hints.faultReason[hint.name === 'etcd' ? 'startLine' : /^(?:kubectl|oc)$/.test(hint.name) ? 'pod' : 'host'],
+        (hint.absent === undefined ? '' : hints.noSuchMember(hint.absent)) +
+          hints.faultReason[hint.name === 'etcd' ? 'startLine' : /^(?:kubectl|oc)$/.test(hint.name) ? 'pod' : 'host'],
         hint.lines.some((line) => /\bN\b/.test(line)),
       );
     case 'ignoredContainer':

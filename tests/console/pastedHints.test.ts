@@ -5,13 +5,13 @@ import { Terminal } from '../../src/cli/shell/terminal.ts';
 import { ENGLISH, formatHint } from '../../src/i18n/index.ts';
 import { SECOND } from '../../src/sim/index.ts';
 
-/** Returns the output and hints of the last paste, run against one member. */
+/** Returns the output and hints of the last paste, run against three members. */
 async function enter(
   ...texts: readonly string[]
 ): Promise<{ readonly out: string; readonly err: string; readonly hints: string[] }> {
   let output = { out: '', err: '', hints: [] as string[] };
   const terminal = new Terminal({
-    members: 1,
+    members: 3,
     onDone: ({ stdout, stderr, hints }) => {
       output = {
         out: output.out + utf8Decode(stdout),

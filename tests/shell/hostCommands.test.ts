@@ -1,7 +1,8 @@
 /** Commands, flags and ports of a real host: none is ignored silently, and each hint names the right member. */
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { Terminal } from '../../src/cli/shell/terminal.ts';
 import { SETTING_FLAGS } from '../../src/console/commands/etcd.ts';
+import { compileLine } from '../../src/console/index.ts';
 import { ENGLISH, formatHint, loadMessages } from '../../src/i18n/index.ts';
 import { parseFaultLine } from '../../src/runs/faults/text.ts';
 import { SETTINGS } from '../../src/runs/settings/table.ts';
@@ -11,10 +12,10 @@ import { openPrompt } from './support.ts';
 const CHINESE = await loadMessages('zh');
 const CLUSTER = '--initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380';
 
-async function hintsOf(text: string): Promise<string[]> {
+async function hintsOf(text: string, members = 3): Promise<string[]> {
   const hints: string[] = [];
   const terminal = new Terminal({
-    members: 1,
+    members,
     onHint: (hint) => {
       expect(formatHint(CHINESE, hint)).toMatch(/[\u4e00-\u9fff]/);
       hints.push(formatHint(ENGLISH, hint));
@@ -66,11 +67,15 @@ test.each([
 });
 
 test.each([
-  ['docker exec n3 etcdctl put k v', /name is ignored.*--endpoints=n3:2379$/],
-  ['kubectl exec etcd-1 -- sh -c "etcdctl put a 1; etcdctl put b 2"', /name is ignored.*=n2:2379$/],
+  ['docker exec n3 etcdctl put k v', /^Containers are not simulated.* n3 as localhost/],
+  ['kubectl exec etcd-1 -- sh -c "etcdctl put a 1; etcdctl put b 2"', /n2 as localhost/],
   ['docker compose exec etcd etcdctl put k v | cat\necho a | cat', /name is ignored/],
-  ['docker exec n3 etcdctl watch k | grep k', /name is ignored/],
-  ['alias e="docker exec n3 etcdctl"\ne put k v', /name is ignored.*n3/],
+  ['docker exec n3 etcdctl watch k | grep k', /n3 as localhost/],
+  ['alias e="docker exec n3 etcdctl"\ne put k v', /n3 as localhost/],
+  ['docker stop etcd7', /^There is no n7\. .*number for N, enter: fault shutdown N$/],
+  ['docker restart etcd1 etcd7', /^There is no n7\. .*shutdown N, then fault start N$/],
+  ['ssh n2 iptables -A INPUT -s n7 -j DROP', /^There is no n7\. .*cut N>2$/],
+  ['ssh n7', /--endpoints=n1:2379/],
   ['ssh n3 sudo etcdctl get k', /: etcdctl --endpoints=n3:2379 get k$/],
   ['ssh n3 "curl localhost:2379/health"', /: curl n3:2379\/health$/],
   ['ssh n3', /curl n3:2379\/metrics/],
@@ -83,7 +88,6 @@ test.each([
   ['get k --endpoints=http://n1:2380 --command-timeout=100ms', /^Peer ports/],
   ['endpoint health --endpoints=n1:2380 --command-timeout=100ms', /^Peer ports/],
   ['kubectl delete pod etcd-1', /etcd-0 stands for n1.*shutdown 2/],
-  ['member add n2 --peer-urls=http://n2:2380 --learner', /^The simulation starts n2 for you/],
   ['get k --max-request-bytes=1', /^The client did not send/],
   ['for i in 1 2; do put k v --keepalive-time=0 --keepalive-timeout 1s; done', /^--keepalive-time, --keepalive-timeout are/],
   ['export ETCDCTL_KEEPALIVE_TIME=1s\nput a 1\nput b 2', /^ETCDCTL_KEEPALIVE_TIME is/],
@@ -91,6 +95,75 @@ test.each([
   ['while true; do sleep 1; done; echo done', /interrupted .* --wait/],
 ])('%s gets one hint', async (text, hint) => {
   expect(await hintsOf(text)).toEqual([expect.stringMatching(hint)]);
+});
+
+test('a new member is started by the simulation', async () => {
+  expect(await hintsOf('member add n2 --peer-urls=http://n2:2380 --learner', 1)).toEqual([
+    expect.stringMatching(/^The simulation starts n2 for you/),
+  ]);
+});
+
+test.each(['docker ps', 'df -h', 'ping n2', 'iptables -L'])('the command proposed for %s needs no quorum', async (text) => {
+  const [hint = ''] = await hintsOf(text);
+  const prompt = openPrompt(3);
+  await prompt.paste('fault stop 2,3');
+  const [result] = await prompt.paste(`${/endpoint \w+ \S+/.exec(hint)?.[0]} --command-timeout=100ms`);
+  for (const name of ['n1', 'n2', 'n3'])
+    expect(`${result?.out}${result?.err}`).toMatch(new RegExp(`^(Failed.*)?${name}:2379`, 'm'));
+});
+
+describe('etcdctl in a container', () => {
+  const prompt = openPrompt(3);
+  /** The members that answered. A status has only the ID, which `member list` translates. */
+  const askedBy = async (text: string) => {
+    const [list] = await prompt.paste('unset ETCDCTL_ENDPOINTS; member list');
+    const out = (await prompt.paste(text.replace('CMD', 'endpoint status'))).map((result) => result.out).join('');
+    return [...out.matchAll(/^\S+, (\w+),/gm)]
+      .map(([, id]) => new RegExp(`${id}, started, (\\w+)`).exec(list?.out ?? '')?.[1])
+      .join();
+  };
+
+  test.each([
+    ['docker exec etcd-2 etcdctl CMD', 'n2'],
+    ['sudo docker exec -it -w /data/n3.etcd app_etcd2_1 /usr/local/bin/etcdctl CMD', 'n2'],
+    ['docker compose -f etcd3.yml exec -T etcd2 env A=1 etcdctl CMD', 'n2'],
+    ['kubectl exec -n n3 pod/my-etcd-1 -c etcd -- etcdctl CMD', 'n2'],
+    ['docker exec etcd-2 etcdctl --endpoints=http://127.0.0.1:2379,localhost:2379,n3:2379 CMD', 'n2,n2,n3'],
+    ['docker exec etcd-2 etcdctl --endpoints=http://etcd-3:2379 CMD', 'n3'],
+    ['kubectl exec etcd-1 -- etcdctl --endpoints=etcd-0.etcd:2379 CMD', 'n1'],
+    ['docker exec -e ETCDCTL_ENDPOINTS=n3:2379 etcd-2 etcdctl CMD', 'n3'],
+    ['export ETCDCTL_ENDPOINTS=n3:2379\ndocker exec etcd-2 etcdctl CMD', 'n2'],
+    ['docker exec etcd etcdctl CMD', 'n1'],
+    ['docker run --rm --name etcd-2 etcd3 etcdctl CMD', 'n1'],
+  ])('%s asks %s, with and without the shell', async (text, members) => {
+    expect(await askedBy(text)).toBe(members);
+    expect(await askedBy(`${text} | cat`)).toBe(members);
+  });
+
+  test.each([
+    ['docker exec etcd-3 sh -c "etcdctl CMD; etcdctl --endpoints=:2379 endpoint status"; etcdctl endpoint status', 'n3,n3,n1'],
+    ['for i in 3 2; do docker exec etcd-$i etcdctl CMD; done', 'n3,n2'],
+    ['for i in 0 1; do kubectl exec "etcd-$((i + 1))" -- etcdctl CMD; done', 'n2,n3'],
+    ['e() { docker exec "$1" etcdctl CMD; }; e etcd2', 'n2'],
+  ])('%s asks %s', async (text, members) => {
+    expect(await askedBy(text)).toBe(members);
+  });
+
+  test('fails if that member is down, and the hint is about that member', async () => {
+    const hints = await hintsOf(
+      'fault shutdown 2\ndocker exec etcd-2 etcdctl get k --endpoints=localhost:2379 --command-timeout=1s',
+    );
+    expect(hints.at(-1)).toMatch(/^n2 /);
+    const stopped = openPrompt(3);
+    const results = await stopped.paste('fault shutdown 2\ndocker exec etcd-2 etcdctl endpoint health', 8);
+    expect(results.at(-1)).toMatchObject({ exit: 1, err: expect.stringContaining('n2:2379 is unhealthy') });
+  });
+
+  test('keeps the endpoints of a real cluster', () => {
+    const { program } = compileLine('docker exec etcd-2 etcdctl get k', { env: {}, endpoints: ['a:1'], isReal: true });
+    expect(program.next().value).toEqual({ type: 'hint', hint: { code: 'ignoredContainer', member: 0 } });
+    expect(program.next().value).toMatchObject({ connection: { endpoints: ['a:1'] } });
+  });
 });
 
 test('a restore names the flags that it ignores', async () => {

@@ -35,7 +35,7 @@ test('etcd serves a restored directory, and the shell keeps its files, variables
 
 test('a start line for a member of the cluster, or with an unsupported flag, keeps the run', async () => {
   const { app, enter, run } = openPage();
-  expect(await enter('ETCD_NAME=n3 etcd')).toMatch(/fault start 3$/);
+  expect(await enter('ETCD_NAME=n3 etcd')).toMatch(/^There is no n3\..*fault start N$/);
   expect(await enter('etcd --name n1 --initial-cluster n1=http://n1:2380,n2=http://n2:2380')).toMatch(/fault start 1$/);
   expect(await enter('etcd --snapshot-count=5')).toBe('Set --snapshot-count in the cluster settings.');
   expect(await enter('etcd --auto-compaction-retention=1')).toMatch(/It takes only .* port 2379\.$/);

@@ -63,6 +63,8 @@ export interface CommandOptions {
   readonly hasExternalChild?: boolean | undefined;
   /** The command was entered by itself at the page's prompt, so `help` is short and `lease grant` offers the next steps. */
   readonly offersGuidance?: boolean | undefined;
+  /** The cluster is real, so its members are not at `n1:2379` and so on. */
+  readonly isReal?: boolean | undefined;
   /** Whether `etcd` is a command. */
   readonly canStartMember?: boolean | undefined;
   /** The page completes a restore by itself, and supplies the flags that are missing. */
@@ -244,8 +246,7 @@ export function* resolveTls(
 function* failDiscovery(domain: Bytes, name: Bytes): Steps<ExitCode> {
   const suffix = name === '' ? '' : `-${name}`;
   const lookup = (service: string) => `lookup _${service}${suffix}._tcp.${domain}: no such host`;
-  const text = `dns lookup errors: ${lookup('etcd-client-ssl')} and ${lookup('etcd-client')}`;
-  const exit = yield* exitWithError(EXIT.error, text);
+  const exit = yield* exitWithError(EXIT.error, `dns lookup errors: ${lookup('etcd-client-ssl')} and ${lookup('etcd-client')}`);
   yield* emitHint({ code: 'noDns' });
   return exit;
 }
@@ -302,7 +303,6 @@ export function* callOrExit<R extends UnaryRequest>(
   return fail(yield* exitForError(client, request.type, outcome.error, timeout, details));
 }
 
-/** Details of the request for its hint. */
 type RequestDetails = Pick<HintContext, 'revision' | 'isOwnStore'>;
 
 /** Prints a call's error and its hint, and returns the exit code. `wrap` adds etcdctl's context to the error text. */

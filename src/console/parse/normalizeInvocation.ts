@@ -1,6 +1,6 @@
 /** Normalizes invocations of etcdctl and etcdutl: by path, through sudo, with variable assignments, or inside a container. */
 import { serverArgumentsOf } from './etcdRelease.ts';
-import { membersIn } from './memberNames.ts';
+import { EXEC_VALUES } from './remoteCommand.ts';
 import type { TokenizedLine } from './tokenize.ts';
 
 /** Options of sudo that take a value. */
@@ -10,13 +10,16 @@ const ASSIGNMENT = /^[A-Za-z_]\w*=/;
 const CONTAINER_TOOLS = /^(?:(?:docker|podman)(?:-compose)?|nerdctl|kubectl|crictl|ctr|oc|k3s|microk8s(?:\.kubectl)?|minikube)$/;
 const RUN_SUBCOMMANDS = /^(?:exec|run|rsh)$/;
 const SHELL = /^(?:[^=\s]*\/)?(?:ba|da|a|k|z)?sh$/;
+/** A container does not inherit the console's endpoints. */
+export const CLEAR_ENDPOINTS = 'ETCDCTL_ENDPOINTS=';
 
 /** Removes sudo and container wrappers from a command, and the directory from `etcdctl`. */
 export function stripWrappers({ assignments, words }: TokenizedLine): TokenizedLine {
-  const { first, assignmentCount } = locateCommand(words);
+  const first = locateCommand(words);
   const [name = '', ...args] = words.slice(first);
+  const cleared = locateContainer(words).length === 0 ? [] : [CLEAR_ENDPOINTS];
   return {
-    assignments: first === 0 ? assignments : [...assignments, ...words.slice(first - assignmentCount, first).map(toAssignment)],
+    assignments: [...assignments, ...[...cleared, ...locateAssignments(words).map((at) => words[at] ?? '')].map(toAssignment)],
     words: words.length === first ? [] : [canonicalProgramName(name), ...args],
   };
 }
@@ -33,12 +36,10 @@ export function isEtcdctl(name: string): boolean {
 }
 
 /**
- * Finds the real command after `sudo -E`, or etcdctl or `sh -c` after `docker exec NAME` and the like. The console has one machine
- * and no permissions, so wrappers are skipped.
- *
- * @returns the index of the command, and the number of variable assignments directly before it
+ * Returns the index of the real command after `sudo -E`, or of etcdctl or `sh -c` after `docker exec NAME` and the like. The console
+ * has one machine and no permissions, so wrappers are skipped.
  */
-export function locateCommand(words: readonly string[]): { readonly first: number; readonly assignmentCount: number } {
+export function locateCommand(words: readonly string[]): number {
   let first = 0;
   if (words[0] === 'sudo') {
     first = 1;
@@ -54,16 +55,22 @@ export function locateCommand(words: readonly string[]): { readonly first: numbe
     const commandIndex = words.findIndex((word, at) => at > subcommandIndex && isWrappedCommand(word, words[at + 1]));
     if (subcommandIndex > 0 && commandIndex > 0) first = commandIndex;
   }
-  let assignmentCount = 0;
-  while (assignmentCount < first && ASSIGNMENT.test(words[first - assignmentCount - 1] ?? '')) assignmentCount++;
-  return { first, assignmentCount };
+  return first;
 }
 
-/** The member whose container {@link locateCommand} skips; 0 if its name has no member's number, undefined without a container. */
-export function skippedContainerOf(words: readonly string[]): number | undefined {
-  const skipped = words.slice(0, locateCommand(words).first).filter((word) => !word.includes('='));
-  const tool = skipped.find((word) => CONTAINER_TOOLS.test(word));
-  return tool === undefined ? undefined : (membersIn(skipped, tool).at(-1) ?? 0);
+/** The indexes of the assignments in the skipped wrappers, as in `docker exec -e A=1 NAME env B=2`. */
+export function locateAssignments(words: readonly string[]): readonly number[] {
+  return words.slice(0, locateCommand(words)).flatMap((word, at) => (ASSIGNMENT.test(word) ? at : []));
+}
+
+/** The indexes of a skipped container tool and of the words that may name its container. `run` starts a new one, so it has no name. */
+export function locateContainer(words: readonly string[]): readonly number[] {
+  const skipped = words.slice(0, locateCommand(words));
+  const tool = skipped.findIndex((word) => CONTAINER_TOOLS.test(word));
+  const exec = skipped.findIndex((word) => word === 'exec' || word === 'rsh');
+  const isName = (word: string, at: number) =>
+    exec > 0 && at > exec && !/^-|=/.test(word) && !EXEC_VALUES.test(words[at - 1] ?? '');
+  return tool < 0 ? [] : [tool, ...skipped.flatMap((word, at) => (isName(word, at) ? at : []))];
 }
 
 function isWrappedCommand(word: string, next = ''): boolean {

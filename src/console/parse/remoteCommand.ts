@@ -13,7 +13,7 @@ export interface RemoteCommand {
 
 /** Options that take a value. */
 const SSH_VALUES = /^-[bcDEeFIiJLlmOopRSWw]$/;
-const EXEC_VALUES = /^(?:-[ceunw]|--(?:container|env|user|namespace|workdir))$/;
+export const EXEC_VALUES = /^(?:-[ceunw]|--(?:container|env|user|namespace|workdir))$/;
 
 /** Undefined for any other command. */
 export function remoteCommandOf(program: string, args: readonly string[]): RemoteCommand | undefined {

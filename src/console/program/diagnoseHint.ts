@@ -24,14 +24,14 @@ export function diagnoseHint(frame: Frame, hint: Hint, ownEndpoint: string | und
   if (endpoints.length > 0 && endpoints.every(isUnsimulatedPort)) return { code: 'peerPort' };
   const tried = endpoints.flatMap((endpoint) => frame.members[memberAt(endpoint, names, ownEndpoint) - 1] ?? []);
   const call = frame.calls.findLast((each) => each.client === client && each.kind !== 'watch') ?? frame.failedCalls?.[client];
+  const addresses = frame.members.filter(isPresent).map(({ name }) => endpointOf(name));
   const failure = (request: string, failedCall: CallFrame | undefined): Failure => {
     // A request of an isolated client may never have been sent, so the latest one in the frame need not be the one that failed.
     if (frame.faults.isolatedClients.includes(client))
       return endpoints.length > 0 ? { unreached: { type: 'isolatedClient', client } } : {};
     if (endpoints.length === 0 || tried.length > 0)
       return { ...diagnosisOf(frame, request, tried, failedCall), ...outcomeOf(frame, failedCall) };
-    const members = frame.members.filter(isPresent).map(({ name }) => endpointOf(name));
-    return { unreached: { type: 'unknownAddress', address: endpoints.join(','), members } };
+    return { unreached: { type: 'unknownAddress', address: endpoints.join(','), members: addresses } };
   };
   switch (hint.code) {
     case 'deadline':
@@ -57,6 +57,21 @@ export function diagnoseHint(frame: Frame, hint: Hint, ownEndpoint: string | und
     case 'notLeader': {
       const leader = frame.members[(tried[0]?.leader ?? 0) - 1];
       return leader?.health === 'up' && leader.role === 'leader' ? { ...hint, leader: leader.name } : hint;
+    }
+    case 'notHere':
+      return { ...hint, addresses, member: addresses.includes(endpointOf(`n${hint.member}`)) ? hint.member : undefined };
+    case 'noFile':
+      return { ...hint, addresses };
+    case 'faultInstead': {
+      // A line's second word has its members.
+      const absent = hint.lines[0]
+        ?.split(' ')[1]
+        ?.match(/\d/g)
+        ?.find((ordinal) => !names.includes(`n${ordinal}`));
+      const members = new RegExp(`[\\d,]*${absent}[\\d,]*`);
+      return absent === undefined
+        ? hint
+        : { ...hint, absent: `n${absent}`, lines: hint.lines.map((line) => line.replace(members, 'N')) };
     }
     case 'nothingFound':
       return hint.range.is === 'key' && hint.revision > 0 ? { ...hint, isThereNow: keyExists(frame, hint.range.key) } : hint;

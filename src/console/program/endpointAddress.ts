@@ -45,7 +45,7 @@ export function isUnsimulatedPort(endpoint: string): boolean {
 }
 
 /** Maps a loopback address on the client port to `ownEndpoint`; other addresses are unchanged. */
-function resolveLoopback(endpoint: string, ownEndpoint: string): string {
+export function resolveLoopback(endpoint: string, ownEndpoint: string): string {
   const bare = bareEndpoint(endpoint);
   return bare?.endsWith(`:${PORT}`) && LOOPBACK_HOST.test(bare.slice(0, -`:${PORT}`.length)) ? ownEndpoint : endpoint;
 }

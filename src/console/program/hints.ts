@@ -72,18 +72,19 @@ export type Hint =
   | { readonly code: 'interrupted'; readonly seconds: number; readonly count: number }
   /** The line was pasted as input for a command that exited before reading it. */
   | { readonly code: 'unread' }
-  /** A program that exists only on a real host. `shownBy` names the equivalent feature of the page. */
+  /** A program that exists only on a real host. `shownBy` names the equivalent feature of the page, and `addresses` the members. */
   | {
       readonly code: 'notHere';
       readonly name: string;
       readonly shownBy: HostFeature | undefined;
       readonly member?: number | undefined;
+      readonly addresses?: readonly string[];
     }
-  /** A command for a member's host. `lines` are the faults that do the same, with `N` if it names no member. */
-  | { readonly code: 'faultInstead'; readonly name: string; readonly lines: readonly string[] }
+  /** A command for a member's host. `lines` are the faults that do the same, with `N` if it names no member, or the `absent` one. */
+  | { readonly code: 'faultInstead'; readonly name: string; readonly lines: readonly string[]; readonly absent?: string }
   /** The same, in a challenge that does not allow those faults. */
   | { readonly code: 'faultForbidden' }
-  /** `docker exec NAME` was skipped. `member` is 0 if the name has no member's number. */
+  /** `docker exec NAME` runs in the console, and asks `member`; 0 if the name has no member's number. */
   | { readonly code: 'ignoredContainer'; readonly member: number }
   /** Flags or variables that are accepted, but not simulated. */
   | { readonly code: 'ignoredFlags'; readonly names: readonly string[] }
@@ -102,7 +103,7 @@ export type Hint =
   /** A host program such as ssh wraps a command that can be run directly here. */
   | { readonly code: 'without'; readonly name: string; readonly command: string }
   /** A file that exists only on a real host. */
-  | { readonly code: 'noFile'; readonly shownBy: HostFeature }
+  | { readonly code: 'noFile'; readonly shownBy: HostFeature; readonly addresses?: readonly string[] }
   /** A host name that would need DNS to resolve. */
   | { readonly code: 'noInternet'; readonly host: string }
   /** A command or flag that etcdctl no longer has. `today` is its current equivalent, if any. */

@@ -49,13 +49,14 @@ import { goBackquote, goQuote } from '../parse/goText.ts';
 import { API_VERSION, ETCDCTL_VERSION, fallbackHelpTexts, renderHelp } from '../parse/help.ts';
 import { formatMissingProgram, hintForProgram, isHostProgram } from '../parse/hostPrograms.ts';
 import { replacementCommand, replacementFlag, toEtcdutlCommand } from '../parse/legacyCommands.ts';
-import { skippedContainerOf, stripWrappers } from '../parse/normalizeInvocation.ts';
+import { locateContainer, stripWrappers } from '../parse/normalizeInvocation.ts';
 import { withServerVariables } from '../parse/serverFlags.ts';
 import { hintForCommand, hintForFlag, hintForNewer, hintForSubcommand, suggestName, withFlags } from '../parse/suggestCommands.ts';
 import { tokenize } from '../parse/tokenize.ts';
 import { changeVariables } from '../parse/variables.ts';
 import { type ExitCode, emitHint, type Program, print, printError, type Steps } from '../program/effects.ts';
 import type { Hint } from '../program/hints.ts';
+import { hintForContainer, inContainer } from './container.ts';
 
 export type { CommandOptions } from '../commands/commandHelpers.ts';
 
@@ -134,9 +135,9 @@ export function compileLine(line: string, options: CommandOptions, status: ExitC
   if (words.length === 0) return { program: emptyProgram(), env };
   const changed = changeVariables(words, env);
   if (changed !== undefined) return { program: emptyProgram(), env: changed };
-  const program = programOf(words, { ...options, env });
-  const member = skippedContainerOf(tokens.value.words);
-  return { program: member === undefined ? program : afterHint({ code: 'ignoredContainer', member }, program), env: options.env };
+  const container = locateContainer(tokens.value.words).map((at) => tokens.value.words[at] ?? '');
+  const program = inContainer(container, { ...options, env }, (inner) => programOf(words, inner));
+  return { program: container.length === 0 ? program : afterHint(hintForContainer(container, options), program), env: options.env };
 }
 
 function* afterHint(hint: Hint, program: Program): Program {

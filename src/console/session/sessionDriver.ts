@@ -208,6 +208,7 @@ export function createShell(
       helpTexts,
       timestampOf,
       hintsForAdded,
+      isReal,
       completesRestore: offerRestore !== undefined,
       canStartMember: startMember !== undefined && canStartMember(),
     };

@@ -68,6 +68,7 @@ export const consoleHints = {
   clusterSetting: (flag: string) => `Set ${flag} in the cluster settings.`,
   faultInstead: (lines: readonly RichText[], reason: string, isUnnamed: boolean) =>
     rich`${reason} ${isUnnamed ? 'With the member’s number for N, enter' : 'Enter'}: ${joinRich(lines, ', then ')}`,
+  noSuchMember: (name: string) => `There is no ${name}. `,
   faultReason: {
     startLine: 'Here a stopped member starts with its configured flags and data directory, not with these.',
     host: 'Hosts and containers are not simulated.',
@@ -75,7 +76,9 @@ export const consoleHints = {
   },
   faultForbidden: 'Hosts and containers are not simulated, and the rules of this task do not allow that action.',
   ignoredContainer: (member: number) =>
-    `Containers are not simulated: the name is ignored, and the command runs in this console. ${member === 0 ? 'etcdctl chooses its member with --endpoints.' : `etcdctl asks n${member} with --endpoints=n${member}:2379`}`,
+    member === 0
+      ? 'Containers are not simulated: the name is ignored, and the command runs in this console. etcdctl chooses its member with --endpoints.'
+      : `Containers are not simulated: the command runs in this console, with n${member} as localhost and as the default endpoint.`,
   ignoredFlags: (names: readonly string[]) =>
     `${names.join(', ')} ${names.length === 1 ? 'is accepted, but its effect is' : 'are accepted, but their effects are'} not simulated.`,
   timeoutVariable: 'ETCDCTL_COMMAND_TIMEOUT has no effect here. Use --command-timeout.',
@@ -93,16 +96,18 @@ export const consoleHints = {
       rich`Enter ${propose('fault stop 2')}, ${propose('fault start 2')}, ${propose('fault pause 2')} (kill -STOP) or ${propose('fault resume 2')}, or click the member in the cluster diagram.`,
     shutdown: () =>
       rich`To send a member SIGTERM, enter ${propose('fault shutdown 2')}, or click it in the cluster diagram and choose “Shut down”.`,
-    network: () =>
-      rich`Cut and heal links in the cluster diagram; a link’s menu (right-click, long press or M) adds latency. ${propose('endpoint health --cluster')} shows which members respond.`,
-    reachability: (log: string) =>
-      rich`Hosts are not simulated. ${propose('endpoint health --cluster')} shows which members respond, and the “${log}” panel which peers a member cannot reach.`,
+    network: (_log: string, _name: string, all: string) =>
+      rich`Cut and heal links in the cluster diagram; a link’s menu (right-click, long press or M) adds latency. ${propose(`endpoint health ${all}`)} shows which members respond.`,
+    reachability: (log: string, _name: string, all: string) =>
+      rich`Hosts are not simulated. ${propose(`endpoint health ${all}`)} shows which members respond, and the “${log}” panel which peers a member cannot reach.`,
     host: (log: string, name: string) =>
       rich`Hosts are not simulated. Inspect a member with ${propose(`endpoint status --endpoints=${name}:2379 -w table`)}, ${propose(`curl ${name}:2379/metrics`)} and the “${log}” panel.`,
     disk: (_log: string, name: string) =>
       rich`Hosts are not simulated. Each member reports its disk’s latency: ${propose(`curl -s ${name}:2379/metrics | grep wal_fsync`)}`,
-    processes: () => rich`${propose('endpoint status --cluster -w table')} shows every member.`,
-    size: () => rich`${propose('endpoint status --cluster -w table')} shows each member’s database size.`,
+    processes: (_log: string, _name: string, all: string) =>
+      rich`${propose(`endpoint status ${all} -w table`)} shows every member.`,
+    size: (_log: string, _name: string, all: string) =>
+      rich`${propose(`endpoint status ${all} -w table`)} shows each member’s database size.`,
     load: () => rich`${propose('check perf')} puts load on the cluster.`,
   },
   without: (name: string, command: RichText) => rich`${name} is not needed here: ${command}`,

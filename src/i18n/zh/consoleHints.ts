@@ -65,6 +65,7 @@ export const consoleHints: typeof english = {
   clusterSetting: (flag) => `请在集群设置中修改 ${flag}。`,
   faultInstead: (lines, reason, isUnnamed) =>
     rich`${reason}请${isUnnamed ? '把 N 换成节点编号后' : ''}输入：${joinRich(lines, '，再输入 ')}`,
+  noSuchMember: (name) => `没有节点 ${name}。`,
   faultReason: {
     startLine: '这里已停止的节点会按配置好的参数和数据目录启动，不使用这条命令的参数。',
     host: '这里不模拟主机和容器。',
@@ -72,7 +73,9 @@ export const consoleHints: typeof english = {
   },
   faultForbidden: '这里不模拟主机和容器，本题的规则也不允许这项操作。',
   ignoredContainer: (member) =>
-    `这里不模拟容器：容器名已忽略，命令直接在当前终端执行。${member === 0 ? 'etcdctl 可用 --endpoints 指定节点。' : `要让 etcdctl 访问 n${member}，请用 --endpoints=n${member}:2379`}`,
+    member === 0
+      ? '这里不模拟容器：容器名已忽略，命令直接在当前终端执行。etcdctl 可用 --endpoints 指定节点。'
+      : `这里不模拟容器：命令直接在当前终端执行，localhost 和默认 endpoint 都指向 n${member}。`,
   ignoredFlags: (names) => `这里接受 ${names.join('、')}，但不模拟其效果。`,
   timeoutVariable: 'ETCDCTL_COMMAND_TIMEOUT 在这里不生效，请用 --command-timeout。',
   peerPort: '这里不模拟 peer 端口（2380）和监控端口（2381），连不上不代表节点或链路有故障。请用 2379 端口。',
@@ -85,16 +88,16 @@ export const consoleHints: typeof english = {
     stop: () =>
       rich`请输入 ${propose('fault stop 2')}、${propose('fault start 2')}、${propose('fault pause 2')}（kill -STOP）或 ${propose('fault resume 2')}，或点击集群图中的节点。`,
     shutdown: () => rich`要向节点发送 SIGTERM，请输入 ${propose('fault shutdown 2')}，或点击集群图中的节点并选择“关闭”。`,
-    network: () =>
-      rich`可在集群图中切断、修复链路，或在链路菜单（右键、长按或按 M）中增加延迟。用 ${propose('endpoint health --cluster')} 查看哪些节点有响应。`,
-    reachability: (log) =>
-      rich`这里不模拟主机。用 ${propose('endpoint health --cluster')} 查看哪些节点有响应；节点连不上哪些 peer，见“${log}”面板。`,
+    network: (_log, _name, all) =>
+      rich`可在集群图中切断、修复链路，或在链路菜单（右键、长按或按 M）中增加延迟。用 ${propose(`endpoint health ${all}`)} 查看哪些节点有响应。`,
+    reachability: (log, _name, all) =>
+      rich`这里不模拟主机。用 ${propose(`endpoint health ${all}`)} 查看哪些节点有响应；节点连不上哪些 peer，见“${log}”面板。`,
     host: (log, name) =>
       rich`这里不模拟主机。排查节点可用 ${propose(`endpoint status --endpoints=${name}:2379 -w table`)}、${propose(`curl ${name}:2379/metrics`)} 和“${log}”面板。`,
     disk: (_log, name) =>
       rich`这里不模拟主机。磁盘延迟见各节点的监控指标：${propose(`curl -s ${name}:2379/metrics | grep wal_fsync`)}`,
-    processes: () => rich`用 ${propose('endpoint status --cluster -w table')} 查看各节点的状态。`,
-    size: () => rich`用 ${propose('endpoint status --cluster -w table')} 查看各节点的数据库大小。`,
+    processes: (_log, _name, all) => rich`用 ${propose(`endpoint status ${all} -w table`)} 查看各节点的状态。`,
+    size: (_log, _name, all) => rich`用 ${propose(`endpoint status ${all} -w table`)} 查看各节点的数据库大小。`,
     load: () => rich`可用 ${propose('check perf')} 对集群做压测。`,
   },
   without: (name, command) => rich`这里不需要 ${name}：${command}`,

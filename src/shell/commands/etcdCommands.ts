@@ -3,12 +3,14 @@ import type { ExecResult } from 'just-bash/browser';
 import { type Bytes, utf8Decode } from '../../base/index.ts';
 import {
   type CommandOptions,
+  inContainer,
   type ProgramExit,
   type ProgramIo,
   programOf,
   type RunningProgram,
   runProgram,
 } from '../../console/index.ts';
+import { CONTAINER } from '../rewrite/normalizeInvocation.ts';
 import { hasPipedInput, stdinBytes } from '../rewrite/trackRedirections.ts';
 import { type Context, type ShellHost, variablesIn } from '../session/scriptHostInterface.ts';
 import { toBytes, toText } from '../system/binaryText.ts';
@@ -81,7 +83,12 @@ export function startConsoleProgram(
     },
     exited: (programExit) => end(programExit),
   };
-  const program = runProgram(programOf(plain, options), host.target, io);
+  const container = context.env.get(CONTAINER)?.split(' ') ?? [];
+  const program = runProgram(
+    inContainer(container, options, (inner) => programOf(plain, inner)),
+    host.target,
+    io,
+  );
   const initialInput = isPiped ? { data: stdin, isClosed: true } : host.takeTyped();
   program.write(initialInput.data);
   if (initialInput.isClosed) program.closeInput();

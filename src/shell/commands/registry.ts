@@ -7,6 +7,7 @@ import { below } from '../../base/index.ts';
 import {
   COMMAND_NAMES,
   formatMissingProgram,
+  hintForContainer,
   hintForFailedProgram,
   hintForProgram,
   quoteWord,
@@ -72,7 +73,7 @@ export function commandsOf(
       if (context.env.get(TRACED) === '1' && !displayName.startsWith('__'))
         host.io.stderr(toBytes(traceOf([displayName, ...args], context)));
       const container = context.env.get(CONTAINER);
-      if (container) host.io.hint({ code: 'ignoredContainer', member: Number(container) });
+      if (container) host.io.hint(hintForContainer(container.split(' '), host.script.options));
       const refusal = checkOptions(name, args);
       return refusal === undefined
         ? await withSharedFiles(host, () => run(args, context))

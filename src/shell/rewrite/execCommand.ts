@@ -40,7 +40,7 @@ export function execNeedsShell(line: string, isFunction: (name: string) => boole
   if (!/\b(?:lock|watch)\b/.test(line)) return false;
   const tokens = tokenize(line, () => 'x');
   if (!tokens.ok) return false;
-  const words = tokens.value.words.slice(locateCommand(tokens.value.words).first);
+  const words = tokens.value.words.slice(locateCommand(tokens.value.words));
   if (words[0] === 'watch' && isWatchUtility(words.slice(1))) return true;
   const args = canonicalProgramName(words[0] ?? '') === 'etcdctl' ? words.slice(1) : words;
   return findExecCommand(args, (name) => isShellName(name) || isFunction(name)) !== undefined;

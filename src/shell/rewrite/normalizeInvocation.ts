@@ -1,9 +1,10 @@
 /** Normalizes how a program is invoked: strips paths, `sudo`, container commands and wrappers such as `nohup`. */
 import type { SimpleCommandNode, WordNode } from 'just-bash';
-import { canonicalProgramName, locateCommand, skippedContainerOf } from '../../console/index.ts';
+import { CLEAR_ENDPOINTS, canonicalProgramName, locateAssignments, locateCommand, locateContainer } from '../../console/index.ts';
+import { ARITHMETIC } from './arithmetic.ts';
 import { literalOf, type VariableAssignment, word, wordsOf } from './syntaxTree.ts';
 
-/** Set for a command whose `docker exec NAME` was stripped, to the result of `skippedContainerOf`. */
+/** Set for a command whose `docker exec NAME` was stripped, to the expanded words of `locateContainer`. */
 export const CONTAINER = '__container';
 
 /** Rewrites `sudo … /usr/local/bin/etcdctl`, `nohup etcdctl` and `--endpoints=… get` to a plain `etcdctl` call. */
@@ -12,10 +13,12 @@ export function normalizeInvocation(command: SimpleCommandNode): void {
   skipWrappers(command);
   const words = [command.name, ...command.args];
   const texts = words.map((each) => literalOf(each) ?? literalPrefixOf(each));
-  const { first, assignmentCount } = locateCommand(texts);
-  const container = skippedContainerOf(texts);
-  if (container !== undefined) command.assignments.push(toAssignment(word(`${CONTAINER}=${container}`)));
-  for (const each of words.slice(first - assignmentCount, first)) command.assignments.push(toAssignment(each));
+  const first = locateCommand(texts);
+  const wordsAt = (indexes: readonly number[]) => indexes.flatMap((at) => words[at] ?? []);
+  const container = wordsAt(locateContainer(texts)).filter(isExpandable);
+  const parts = [word(`${CONTAINER}=`), ...container.flatMap((each) => [each, word(' ')])].flatMap((each) => each.parts);
+  if (container.length > 0) command.assignments.push(toAssignment({ type: 'Word', parts }), toAssignment(word(CLEAR_ENDPOINTS)));
+  command.assignments.push(...wordsAt(locateAssignments(texts)).map(toAssignment));
   command.name = words[first] ?? null;
   command.args = words.slice(first + 1);
   if (first > 0) skipWrappers(command);
@@ -28,6 +31,12 @@ export function normalizeInvocation(command: SimpleCommandNode): void {
   }
   const replaced = replacement(command);
   if (replaced !== undefined) Object.assign(command, replaced);
+}
+
+/** A substitution such as `$(docker ps -q)` cannot run, except the one that `$((…))` has been rewritten to. */
+function isExpandable(name: WordNode): boolean {
+  const tree = JSON.stringify(name);
+  return !tree.includes('"CommandSubstitution"') || tree.includes(ARITHMETIC.print);
 }
 
 /** Wrappers that have no effect in the simulation, with their own arguments. */
