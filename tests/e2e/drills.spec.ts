@@ -94,7 +94,10 @@ test('a lost quorum is repaired by a restore on the named members, and the verdi
     const { steps, guide } = JSON.parse(readFileSync('src/lessons/compiled/drills/quorumLost.json', 'utf8')).challenge.runbook;
     const dialog = page.getByRole('dialog', { name: 'On a real cluster' });
     await expect(dialog.getByRole('link')).toHaveAttribute('href', guide);
-    expect(await dialog.locator('pre').allTextContents()).toEqual(steps.map(({ commands }: { commands: string }) => commands));
+    const blocks = await dialog.locator('pre').allTextContents();
+    expect(blocks.join('\n')).toBe(steps.flatMap(({ commands }: { commands?: string }) => commands ?? []).join('\n'));
+    expect(blocks.filter((block) => block.includes('\n# on '))).toEqual([]);
+    await expect(dialog.getByRole('button', { name: 'Copy' })).toHaveCount(blocks.length);
     await page.keyboard.press('Escape');
     await expect(runbook).toBeFocused();
   });

@@ -1,88 +1,193 @@
-/** Causes each drill's incident on a real cluster that n1 leads. */
+/** Causes each drill's incident on a real cluster that n1 leads, also on one that has been used. */
 import assert from 'node:assert/strict';
-import type { Machines } from './machines.ts';
+import { copyFileSync, readdirSync } from 'node:fs';
+import { etcdctl, idOf, memberFlags, startCluster, startMember, statusField, THREE_MEMBERS } from './cluster.ts';
+import { type Machines, WORKSTATION } from './machines.ts';
+import { type Decisions, followRunbook } from './operator.ts';
 
-export interface Incident {
+/** Checks the result that is particular to an incident. */
+type Check = () => Promise<void>;
+
+export interface Incident extends Decisions {
   /** The founding members. The default is n1 to n3. */
   readonly before?: readonly number[];
   /** The voters after the repair. The default is n1 to n3. */
   readonly after?: readonly number[];
-  readonly flags?: string;
-  readonly cause?: (machines: Machines) => Promise<void>;
-  /** Checks the result that is particular to this drill. */
-  readonly check?: (machines: Machines) => Promise<void>;
+  readonly flags?: (member: number) => string;
+  readonly hasAuth?: boolean;
+  /** @param steps the runbook's commands */
+  readonly cause?: (machines: Machines, steps: readonly string[]) => Promise<Check | undefined>;
 }
 
-export const THREE_MEMBERS: readonly number[] = [1, 2, 3];
+const FIVE_MEMBERS: readonly number[] = [1, 2, 3, 4, 5];
+const QUOTA_BYTES = 2 * 1024 * 1024;
 
-export function etcdctl(member: number, command: string): string {
-  return `etcdctl --endpoints=n${member}:2379 ${command}`;
+/** Notes what a client has seen. After the restore, its watch must get an error, and the cluster must have a new ID. */
+async function expectRestore(machines: Machines): Promise<Check> {
+  const seen = Number(await statusField(machines, 2, 'Revision'));
+  const clusterId = await statusField(machines, 2, 'ClusterID');
+  return async () => {
+    const revision = Number(await statusField(machines, 1, 'Revision'));
+    assert(revision > seen, `the revision fell from ${seen} to ${revision}`);
+    await assert.rejects(machines.run(etcdctl(1, `watch /config/db --rev=${seen + 1}`)), /required revision has been compacted/);
+    assert.notEqual(await statusField(machines, 1, 'ClusterID'), clusterId);
+  };
 }
 
-export function bootstrapCommand(member: number, founders: readonly number[], flags = ''): string {
-  return [
-    `etcd --name n${member} --data-dir n${member}.etcd ${flags}`,
-    `--listen-peer-urls http://N${member}_IP:2380 --listen-client-urls http://N${member}_IP:2379`,
-    `--advertise-client-urls http://n${member}:2379 --initial-advertise-peer-urls http://n${member}:2380`,
-    `--initial-cluster ${founders.map((each) => `n${each}=http://n${each}:2380`).join(',')} &`,
-  ].join(' ');
+const wipedMember: Incident = {
+  async cause(machines) {
+    // The runbook's endpoint is a follower, which must forward the promotion.
+    await machines.run(etcdctl(1, `move-leader ${await idOf(machines, 2)}`));
+    await machines.crash([3]);
+    await machines.run('rm -r n3.etcd', 3);
+    await startMember(machines, 3, THREE_MEMBERS);
+    await machines.whenExited(3);
+    assert.match(machines.log(3), /has already been bootstrapped/);
+    return undefined;
+  },
+};
+
+async function fillStore(machines: Machines): Promise<Check> {
+  await machines.run(`while printf '%0100000d' 0 | ${etcdctl(1, 'put /report')}; do :; done`);
+  await assert.rejects(machines.run(etcdctl(1, 'put /status ok')), /database space exceeded/);
+  return async () => {
+    for (const member of THREE_MEMBERS) {
+      const size = Number(await statusField(machines, member, 'DBSize'));
+      assert(size < QUOTA_BYTES / 8, `n${member} was defragmented too early, and has ${size} bytes`);
+    }
+    await machines.run(`printf '%0200000d' 0 | ${etcdctl(3, 'put /report')}`);
+    assert.equal(await machines.run(etcdctl(1, 'alarm list')), '');
+  };
 }
 
-/** A client that has seen revision 5000 must get an error, and not wait for events. */
-async function checkOldWatchFails(machines: Machines): Promise<void> {
-  await assert.rejects(machines.run(etcdctl(1, 'watch /config/db --rev=5000')), /required revision has been compacted/);
+const noSpace: Incident = {
+  flags: () => `--quota-backend-bytes ${QUOTA_BYTES}`,
+  cause: fillStore,
+  expects: { block: /for ep .*compaction/s, error: /required revision has been compacted/ },
+};
+
+/** With about 20 versions, n1 and n2 compact for 10 s, and n3 for 20 s. etcdctl's default timeout is 5 s. */
+const slowCompaction: Incident = {
+  ...noSpace,
+  flags: (member) =>
+    `--quota-backend-bytes ${QUOTA_BYTES} --compaction-batch-limit 1 --compaction-sleep-interval ${member === 3 ? '1s' : '500ms'}`,
+};
+
+async function loseQuorum(machines: Machines): Promise<Check> {
+  await machines.run(etcdctl(1, `move-leader ${await idOf(machines, 3)}`));
+  await machines.run(etcdctl(2, 'put /orders/3 paid'));
+  const checkRestore = await expectRestore(machines);
+  await machines.crash([3, 4, 5]);
+  await assert.rejects(machines.run(etcdctl(2, 'put /status ok')));
+  return async () => {
+    assert.match(await machines.run(etcdctl(1, 'get /orders/3')), /paid/);
+    await checkRestore();
+  };
 }
 
+const quorumLost: Incident = { before: FIVE_MEMBERS, after: [1, 2, 6], cause: loseQuorum, skips: /member\/snap\/db/ };
+
+const survivorDoesNotAnswer: Incident = {
+  ...quorumLost,
+  expects: { block: /n1:2379,n2:2379 endpoint status/, error: /context deadline exceeded/ },
+  skips: /snapshot (?:status|restore) s\.db/,
+};
+
+async function saveBackup(machines: Machines, members: readonly number[], file: string): Promise<void> {
+  await machines.run(etcdctl(1, `snapshot save ${file}`));
+  for (const member of members) copyFileSync(machines.path(WORKSTATION, file), machines.path(member, file));
+}
+
+async function deleteKeys(machines: Machines): Promise<Check> {
+  await machines.run(etcdctl(1, 'del --prefix /'));
+  await machines.run(etcdctl(1, `compaction ${await statusField(machines, 1, 'Revision')}`));
+  return expectRestore(machines);
+}
+
+/** Every drill's incident. Each also runs with password auth. */
 export const INCIDENTS: Readonly<Record<string, Incident>> = {
-  wipedMember: {
-    async cause(machines) {
-      machines.ids.set('OLD_N3_ID', machines.ids.get('N3_ID') ?? '');
-      await machines.crash([3]);
-      await machines.run(`rm -r n3.etcd\n${bootstrapCommand(3, THREE_MEMBERS)}`);
-      await machines.whenExited(3);
-      assert.match(machines.log(3), /has already been bootstrapped/);
-    },
-  },
-  noSpace: {
-    flags: '--quota-backend-bytes 2097152',
-    async cause(machines) {
-      await machines.run(`while printf '%0100000d' 0 | ${etcdctl(1, 'put /report')}; do :; done`);
-      await assert.rejects(machines.run(etcdctl(1, 'put /status ok')), /database space exceeded/);
-    },
-    async check(machines) {
-      await machines.run(`printf '%0200000d' 0 | ${etcdctl(3, 'put /report')}`);
-      assert.equal(await machines.run(etcdctl(1, 'alarm list')), '');
-    },
-  },
+  wipedMember,
+  noSpace,
   // A slow disk and a cut link need privileges, so these two runbooks run on a healthy cluster.
   slowDisk: { after: [2, 3, 4] },
   oneWayPartition: {},
   pausedLockHolder: {
     async cause(machines) {
       const [, lease = ''] = (await machines.run(etcdctl(1, 'lease grant 3600'))).split(' ');
-      machines.ids.set('LEASE_ID', lease);
       await machines.run(etcdctl(1, `put /locks/billing/${lease} '' --lease=${lease}`));
+      return async () => assert.equal(await machines.run(etcdctl(2, 'lock /locks/billing echo locked')), 'locked\n');
     },
-    check: async (machines) => assert.equal(await machines.run(etcdctl(2, 'lock /locks/billing echo locked')), 'locked\n'),
+  },
+  quorumLost,
+  restoreBackup: {
+    async cause(machines) {
+      await saveBackup(machines, THREE_MEMBERS, 'backup.db');
+      return deleteKeys(machines);
+    },
+  },
+};
+
+/** Incidents on a cluster that has been used, by drill and circumstance. */
+export const VARIANTS: Readonly<Record<string, Readonly<Record<string, Incident>>>> = {
+  wipedMember: {
+    'without a data directory': {
+      async cause(machines) {
+        await machines.crash([3]);
+        await machines.run('rm -r n3.etcd', 3);
+        return undefined;
+      },
+    },
+  },
+  noSpace: {
+    'with a slow compaction': slowCompaction,
+    'after a compaction has timed out': {
+      ...slowCompaction,
+      async cause(machines) {
+        const check = await fillStore(machines);
+        const compaction = `compaction --physical ${await statusField(machines, 1, 'Revision')}`;
+        await assert.rejects(machines.run(etcdctl(1, compaction)), /context deadline exceeded/);
+        return check;
+      },
+    },
   },
   quorumLost: {
-    before: [1, 2, 3, 4, 5],
-    after: [1, 2, 6],
-    async cause(machines) {
-      await machines.run(etcdctl(1, 'move-leader N3_ID'));
-      await machines.run(etcdctl(2, 'put /orders/3 paid'));
-      await machines.crash([3, 4, 5]);
-      await assert.rejects(machines.run(etcdctl(2, 'put /status ok')));
+    // A login needs the quorum.
+    'with password auth': { ...survivorDoesNotAnswer, hasAuth: true },
+    'with a restarted survivor': {
+      ...survivorDoesNotAnswer,
+      async cause(machines) {
+        const check = await loseQuorum(machines);
+        await machines.crash([2]);
+        await startMember(machines, 2, FIVE_MEMBERS);
+        return check;
+      },
     },
-    async check(machines) {
-      assert.match(await machines.run(etcdctl(1, 'get /orders/3')), /paid/);
-      await checkOldWatchFails(machines);
+    'restored before': {
+      ...quorumLost,
+      async cause(machines) {
+        await saveBackup(machines, FIVE_MEMBERS, 's.db');
+        await machines.crash();
+        for (const member of FIVE_MEMBERS) {
+          const flags = `${memberFlags(member, FIVE_MEMBERS)} --bump-revision 1000000000 --mark-compacted`;
+          await machines.run(`mv n${member}.etcd n${member}.bak\netcdutl snapshot restore s.db ${flags}`, member);
+        }
+        await startCluster(machines, FIVE_MEMBERS);
+        const check = await loseQuorum(machines);
+        return async () => {
+          await check();
+          assert.deepEqual(readdirSync(machines.path(2, 'n2.bak')), ['member'], 'the data was moved into the earlier n2.bak');
+        };
+      },
     },
   },
   restoreBackup: {
-    async cause(machines) {
-      for (const command of ['snapshot save backup.db', 'del --prefix /', 'compaction 3']) await machines.run(etcdctl(1, command));
+    'restored before': {
+      async cause(machines, steps) {
+        await saveBackup(machines, THREE_MEMBERS, 'backup.db');
+        await followRunbook(machines, steps);
+        await machines.run(`for i in $(seq 25); do ${etcdctl(1, 'put /jobs/$i done')}; done`);
+        return deleteKeys(machines);
+      },
     },
-    check: checkOldWatchFails,
   },
 };

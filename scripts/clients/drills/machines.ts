@@ -1,39 +1,61 @@
-/** Runs command lines that are written for the machines n1 to n6 on real etcd processes, on loopback and in one folder. */
+/** Runs command lines that are written for the machines n1 to n6 on real etcd processes, on loopback and in one folder per machine. */
+import assert from 'node:assert/strict';
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, openSync, readFileSync } from 'node:fs';
+import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 
-/** A client port and a peer port for each machine. */
-export const PORT_COUNT = 12;
+const MACHINE_COUNT = 6;
+/**
+ * Each machine has a client port and a peer port, two apart. Linux gives ports of the other parity to outgoing connections, which could
+ * take one while its member is stopped.
+ */
+export const PORT_COUNT = 4 * MACHINE_COUNT;
+/** The operator's own machine, which runs no member. */
+export const WORKSTATION = 0;
 const COMMAND_TIMEOUT_MS = 90_000;
+/** `etcd … &`, over one or more lines. */
+const START = /^(etcd (?:.*\\\n)*.*)&$/m;
 
 export class Machines {
-  /** The values of placeholders such as `N3_ID`. */
-  readonly ids = new Map<string, string>();
+  /** The environment of every command. The user's ETCD_* and proxy variables are not inherited. */
+  readonly env: NodeJS.ProcessEnv;
   readonly #processes = new Map<number, ChildProcess>();
   readonly #firstPort: number;
-  readonly #options: { readonly cwd: string; readonly env: NodeJS.ProcessEnv };
+  readonly #folder: string;
 
   /** @param programs the folder of etcd, etcdctl and etcdutl */
   constructor(programs: string, folder: string, firstPort: number) {
     this.#firstPort = firstPort;
-    // The user's ETCD_* and proxy variables are not inherited.
-    this.#options = { cwd: folder, env: { PATH: `${programs}${delimiter}${process.env.PATH}` } };
+    this.#folder = folder;
+    this.env = { PATH: `${programs}${delimiter}${process.env.PATH}` };
+    for (let host = WORKSTATION; host <= MACHINE_COUNT; host++) mkdirSync(this.path(host));
   }
 
-  /** Runs each command in bash, and rejects if one fails. @returns the output of the last */
-  async run(commands: string): Promise<string> {
+  /** A path in the host's working directory. */
+  path(host: number, file = ''): string {
+    return join(this.#folder, `host${host}`, file);
+  }
+
+  /** Runs the lines in bash. As in a terminal, they go on after a failed command; the promise then rejects. @returns their output */
+  async run(commands: string, host = WORKSTATION): Promise<string> {
     let output = '';
-    for (const command of commands.split(/(?<!\\)\n/)) output = await this.#runCommand(command);
+    for (const [i, part] of commands.split(START).entries()) {
+      if (i % 2 === 1) await this.#start(part, host);
+      else if (part.trim() !== '') output += await this.#runScript(part, host);
+    }
     return output;
+  }
+
+  pid(member: number): number | undefined {
+    const etcd = this.#processes.get(member);
+    return etcd?.exitCode === null && etcd.signalCode === null ? etcd.pid : undefined;
   }
 
   async whenExited(member: number): Promise<void> {
     const etcd = this.#processes.get(member);
-    if (etcd?.exitCode === null && etcd.signalCode === null)
-      await once(etcd, 'exit', { signal: AbortSignal.timeout(COMMAND_TIMEOUT_MS) });
+    if (etcd && this.pid(member) !== undefined) await once(etcd, 'exit', { signal: AbortSignal.timeout(COMMAND_TIMEOUT_MS) });
   }
 
   async crash(members: readonly number[] = [...this.#processes.keys()]): Promise<void> {
@@ -43,54 +65,44 @@ export class Machines {
 
   /** The server log since the member's last start. */
   log(member: number): string {
-    return readFileSync(this.#logPath(member), 'utf8');
+    return readFileSync(this.path(member, 'etcd.log'), 'utf8');
   }
 
-  #logPath(member: number): string {
-    return join(this.#options.cwd, `n${member}.log`);
-  }
-
-  async #runCommand(command: string): Promise<string> {
-    const line = this.#substitute(command);
-    const [, started] = /^etcd --name n(\d) .*&$/s.exec(command) ?? [];
-    if (started !== undefined) {
-      await this.#start(Number(started), line.slice(0, -1));
-      return '';
-    }
-    const options = { ...this.#options, timeout: COMMAND_TIMEOUT_MS };
-    const { stdout } = await promisify(execFile)('bash', ['--norc', '-o', 'pipefail', '-c', line], options);
-    // As the steps' texts say, the operator waits for a stopped member to exit, and notes the ID of an added one.
-    const [, stopped] = /^kill N(\d)_PID/.exec(command) ?? [];
-    if (stopped !== undefined) await this.whenExited(Number(stopped));
-    const [, id, added] = /^Member +(\w+) added.*ETCD_NAME="n(\d)"/s.exec(stdout) ?? [];
-    if (id !== undefined) this.ids.set(`N${added}_ID`, id);
-    return stdout;
+  async #runScript(commands: string, host: number): Promise<string> {
+    assert.doesNotMatch(commands, /(?:^|\s)etcd /, 'etcd must be started by a command of its own that ends in &');
+    const script = `trap failed=1 ERR\n${this.#withOwnAddresses(commands)}\nexit $(($? || failed))`;
+    const options = { cwd: this.path(host), env: this.env, timeout: COMMAND_TIMEOUT_MS };
+    return (await promisify(execFile)('bash', ['--norc', '-o', 'pipefail', '-c', script], options)).stdout;
   }
 
   /** Takes the place of the shell's `&`, so that the process can be awaited and ended. */
-  async #start(member: number, line: string): Promise<void> {
-    await this.whenExited(member);
-    const log = openSync(this.#logPath(member), 'w');
-    const etcd = spawn('bash', ['-c', `exec ${line}`], { ...this.#options, stdio: ['ignore', log, log] });
+  async #start(command: string, host: number): Promise<void> {
+    // etcd refuses to listen on a host name or on another machine's address, which the replacement would hide.
+    const own = `http://N${host}_IP`;
+    assert.match(
+      command,
+      new RegExp(`^etcd --name n${host} .*--listen-peer-urls ${own}.*--listen-client-urls ${own}.*--advertise-client-urls`, 's'),
+    );
+    const line = this.#withOwnAddresses(command);
+    await this.whenExited(host);
+    const log = openSync(this.path(host, 'etcd.log'), 'w');
+    this.#processes.set(
+      host,
+      spawn('bash', ['-c', `exec ${line}`], { cwd: this.path(host), env: this.env, stdio: ['ignore', log, log] }),
+    );
     closeSync(log);
-    this.#processes.set(member, etcd);
-    this.ids.set(`N${member}_PID`, String(etcd.pid));
-    etcd.on('exit', () => this.ids.delete(`N${member}_PID`));
   }
 
-  /** Replaces addresses and ids. Throws for a command that would use a default port, where the user's own etcd may listen. */
-  #substitute(command: string): string {
-    // etcd refuses to listen on a host name, which the replacement would hide.
-    const listensOnIps = /--listen-peer-urls http:\/\/N\d_IP.*--listen-client-urls http:\/\/N\d_IP.*--advertise-client-urls/s.test(
-      command,
+  /** Throws for a command that would use a default port, where the user's own etcd may listen. */
+  #withOwnAddresses(commands: string): string {
+    const lines = commands.replace(
+      /\b(?:n([1-6])|N([1-6])_IP):(2379|2380)\b/g,
+      (_, name: string | undefined, ip: string | undefined, port: string) =>
+        `127.0.0.1:${this.#firstPort + 4 * (Number(name ?? ip) - 1) + 2 * (Number(port) - 2379)}`,
     );
-    const line = command
-      .replace(/\b(?:n([1-6])|N([1-6])_IP):(2379|2380)\b/g, (_, name: string | undefined, ip: string | undefined, port: string) => {
-        return `127.0.0.1:${this.#firstPort + 2 * (Number(name ?? ip) - 1) + Number(port) - 2379}`;
-      })
-      .replace(/\b\w+_P?ID\b/g, (name) => this.ids.get(name) ?? name);
-    if (/etcdctl (?!--endpoints=127\.0\.0\.1:)|:23(?:79|80)\b/.test(line) || (command.startsWith('etcd ') && !listensOnIps))
-      throw new Error(`not running a command without the test's own addresses: ${command}`);
-    return line;
+    const expanded = /^for ep in( 127\.0\.0\.1:\d+)+; do$/m.test(lines) ? lines.replaceAll('=$ep ', '=127.0.0.1: ') : lines;
+    if (/etcdctl (?!--endpoints=127\.0\.0\.1:)|:23(?:79|80)\b/.test(expanded))
+      throw new Error(`not running a command without the test's own addresses: ${commands}`);
+    return lines;
   }
 }

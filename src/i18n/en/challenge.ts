@@ -45,10 +45,10 @@ export const challenge = {
     clues: 'Clues',
     steps: 'Steps',
     adapt:
-      'These commands are for a real shell. Replace the host names, paths and uppercase placeholders, and add your usual flags, such as those for TLS.',
+      'Paste one block at a time into bash: on the machine that its first line names, or else wherever you run etcdctl. Replace the host names, paths and uppercase placeholders, and add your usual flags, such as those for TLS. Unset `ETCDCTL_ENDPOINTS` first. With password auth, export `ETCDCTL_USER=root` and `ETCDCTL_PASSWORD` on each machine. If a service manager runs etcd, start it there with the same flags.',
     warning: 'Warning:',
     copy: 'Copy',
-    copyStep: (step: number) => `Copy the commands of step ${step}`,
+    copyStep: (step: number) => `Copy these commands of step ${step}`,
     copied: 'Copied',
     guide: 'Guide:',
   },

@@ -34,8 +34,8 @@ challenge:
       zh: "先试一次 `put`，再执行 `alarm list`{prompt} 和 `endpoint status --cluster -w table`{prompt}，对比 DB SIZE 和 QUOTA。"
     - en: "`get /report -w fields`{prompt} shows its version: etcd still stores every earlier value. Drop them, shrink the file of every member, and clear the alarm last."
       zh: "`get /report -w fields`{prompt} 显示了它的 version：etcd 还保存着此前的每一个值。先清理旧版本，再缩小每个节点的文件，最后解除告警。"
-    - en: "Read the Revision in `endpoint status -w fields`{prompt}. Run `compaction --physical REVISION`{prompt}, `defrag --cluster`{prompt} and `alarm disarm`{prompt}."
-      zh: "从 `endpoint status -w fields`{prompt} 读出 Revision，依次执行 `compaction --physical REVISION`{prompt}、`defrag --cluster`{prompt} 和 `alarm disarm`{prompt}。"
+    - en: "Read the Revision in `endpoint status -w fields`{prompt}. Run `compaction --physical REVISION --command-timeout=10m`{prompt}, `defrag --cluster --command-timeout=10m`{prompt} and `alarm disarm`{prompt}. On a large store, the default timeout of 5 s is too short."
+      zh: "从 `endpoint status -w fields`{prompt} 读出 Revision，依次执行 `compaction --physical REVISION --command-timeout=10m`{prompt}、`defrag --cluster --command-timeout=10m`{prompt} 和 `alarm disarm`{prompt}。数据量大时，默认的 5 秒超时不够用。"
   solution:
     - do:
         - n1$ etcdctl compaction $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
@@ -74,32 +74,37 @@ challenge:
         zh: "key 只有几个，DB SIZE 却到了配额。从 `/report` 的 version 可以看出，空间被旧版本占满了。"
     steps:
       - text:
-          en: "Confirm the alarm, and save a snapshot."
-          zh: "确认告警，并保存快照。"
+          en: "Confirm the alarm, and save a snapshot. The last command prints `LAST_REVISION`."
+          zh: "确认告警，并保存快照。最后一条命令输出的就是 `LAST_REVISION`。"
         commands: |
           etcdctl --endpoints=n1:2379 alarm list
-          etcdctl --endpoints=n1:2379 snapshot save before.db
+          etcdctl --endpoints=n1:2379 snapshot save before-$(date +%s).db
+          etcdctl --endpoints=n1:2379 endpoint status -w fields | grep '"Revision"'
       - text:
-          en: "Compact at the current revision. `--physical` waits until the old versions are deleted."
-          zh: "压缩到当前 revision。`--physical` 会等到旧版本真正删除后才返回。"
+          en: "Compact. `--physical` waits only for the member that you ask, so ask each. “required revision has been compacted” then also means that it has finished. If the timeout expires, the compaction goes on: repeat this step before you defragment."
+          zh: "执行 compaction。`--physical` 只等所连的节点清理完，所以每个节点都要执行一次；此时报“required revision has been compacted”也表示该节点已完成。命令超时后 compaction 仍在后台进行，应重新执行本步，不要急着做碎片整理。"
         warning:
           en: "Earlier revisions can then be neither read nor watched."
           zh: "此后，更早的 revision 既不能读取，也不能 watch。"
         commands: |
-          etcdctl --endpoints=n1:2379 compaction --physical \
-            $(etcdctl --endpoints=n1:2379 endpoint status -w fields \
-            | awk '/"Revision"/ {print $3}')
+          for ep in n1:2379 n2:2379 n3:2379; do
+            etcdctl --endpoints=$ep compaction --physical LAST_REVISION \
+              --command-timeout=10m
+          done
       - text:
-          en: "Defragment every member. `--cluster` takes them one after another; without it, only the endpoint’s file shrinks."
-          zh: "对每个节点做碎片整理。`--cluster` 会逐个处理；不加的话，只有所连节点的文件会缩小。"
+          en: "Defragment one member after another. Unlike `defrag --cluster`, this loop stops at a failure. If the timeout expires, wait for “finished defragmenting directory” in that member’s log, then repeat this step."
+          zh: "逐个节点做碎片整理。与 `defrag --cluster` 不同，这个循环遇到失败就会停下。如果超时，等该节点的日志出现“finished defragmenting directory”，再重新执行本步。"
         warning:
-          en: "A member serves no reads or writes while it is defragmented."
-          zh: "节点在碎片整理期间无法读写。"
+          en: "A member serves no reads or writes while it is defragmented, and needs disk space for a copy of its data."
+          zh: "节点在碎片整理期间无法读写，磁盘上还要有再存一份数据的空间。"
         commands: |
-          etcdctl --endpoints=n1:2379 defrag --cluster --command-timeout=60s
+          for ep in n1:2379 n2:2379 n3:2379; do
+            etcdctl --endpoints=$ep defrag --command-timeout=10m || break
+          done
+          etcdctl --endpoints=n1:2379 endpoint status --cluster -w table
       - text:
-          en: "Clear the alarm. It returns if any member’s file is still at the quota."
-          zh: "解除告警。只要还有节点的文件没降到配额以下，告警就会复发。"
+          en: "Clear the alarm once every DB SIZE is well below the quota. If live keys fill it, delete some and start over, or raise `--quota-backend-bytes`."
+          zh: "各节点的 DB SIZE 都明显低于配额后，解除告警。如果是在用的 key 占满了空间，就删掉一部分再从头操作，或者调大 `--quota-backend-bytes`。"
         commands: |
           etcdctl --endpoints=n1:2379 alarm disarm
       - text:

@@ -61,14 +61,18 @@ challenge:
         zh: "n3 不断打印“is starting a new election”，n2 却正常跟随 n1，可见只有 n3 收不到心跳。"
     steps:
       - text:
-          en: "Find the leader, the IDs and the member that is behind."
-          zh: "查出 Leader、各节点的 ID 以及落后的节点。"
+          en: "Find the leader and the member that is behind. With password auth, that member fails the login instead, so ask each one separately. The member list shows `N2_ID`."
+          zh: "查出 Leader 和落后的节点。启用了密码认证时，落后的节点会直接登录超时，所以要逐个查询。`N2_ID` 见 `member list` 的输出。"
         commands: |
-          etcdctl --endpoints=n1:2379 endpoint status --cluster -w table
+          for ep in n1:2379 n2:2379 n3:2379; do
+            etcdctl --endpoints=$ep endpoint status -w table
+          done
+          etcdctl --endpoints=n1:2379 member list -w table
       - text:
-          en: "On each machine, test the peer ports, to find a member that reaches both others."
-          zh: "在每台机器上测试 peer 端口，找出与另外两个节点都连通的节点。"
+          en: "Test the peer ports, to find a member that reaches both others. Here it is n2."
+          zh: "测试 peer 端口，找出与另外两个节点都连通的节点，这里是 n2。"
         commands: |
+          # on each of n1, n2, n3
           curl --max-time 2 http://n1:2380/version
           curl --max-time 2 http://n2:2380/version
           curl --max-time 2 http://n3:2380/version

@@ -82,8 +82,8 @@ challenge:
         zh: "它的租约上还挂着 `/workers/worker-2`，TTL 长达一小时。"
     steps:
       - text:
-          en: "List the queue. The first key ends in the ID of the holder’s lease."
-          zh: "列出排队的 key。第一个 key 的末尾就是持锁者的租约 ID。"
+          en: "List the queue. The first key ends in `LEASE_ID`, the ID of the holder’s lease."
+          zh: "列出排队的 key。第一个 key 的末尾就是持锁者的租约 ID，即 `LEASE_ID`。"
         commands: |
           etcdctl --endpoints=n1:2379 get /locks/billing/ --prefix \
             --keys-only --sort-by=CREATE

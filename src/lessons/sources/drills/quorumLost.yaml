@@ -30,7 +30,7 @@ challenge:
         - heal 1-2
         - workload 2/s keys 3
         - wait 6s
-    - expect: ok(w) && leader() == 0 && keys(n1, '/orders/') == 2 && keys(n2, '/orders/') == 3
+    - expect: ok(w) && leader() == 0 && keys(n1, '/orders/') == 2 && keys(n2, '/orders/') == 3 && mod(n2, '/orders/3') == 4
   goal: >-
     voters() >= 3 && answered() > 0 &&
     count(n => isVoter(n) && inherited(n, '/orders/1') && inherited(n, '/orders/2') && inherited(n, '/orders/3') &&
@@ -39,14 +39,14 @@ challenge:
   limit: 15m
   manual: true
   hints:
-    - en: "Run `endpoint status --endpoints=n1:2379,n2:2379 -w table`{prompt}. Is there a leader? Do the survivors have the same RAFT INDEX?"
-      zh: "执行 `endpoint status --endpoints=n1:2379,n2:2379 -w table`{prompt}。有 Leader 吗？幸存节点的 RAFT INDEX 一样吗？"
+    - en: "Run `endpoint status --endpoints=n1:2379,n2:2379 -w table`{prompt}. Is there a leader? Do the survivors have the same RAFT APPLIED INDEX?"
+      zh: "执行 `endpoint status --endpoints=n1:2379,n2:2379 -w table`{prompt}。有 Leader 吗？幸存节点的 RAFT APPLIED INDEX 一样吗？"
     - en: "Two of five can never elect a leader. One survivor must start a new cluster with its data. Compare `get /orders/ --prefix --consistency=s`{prompt} on both."
       zh: "5 个节点只剩 2 个，永远选不出 Leader，只能由一个幸存节点带着数据建立新集群。在两个节点上分别执行 `get /orders/ --prefix --consistency=s`{prompt} 对比一下。"
     - en: "n2 is ahead. Copy its data first: `export ETCDCTL_ENDPOINTS=n2:2379`{prompt}, `snapshot save s.db`{prompt}. Then run `fault stop 1,2`{prompt}, and set the old data aside: `mv n1.etcd n1.bak; mv n2.etcd n2.bak`{prompt}."
       zh: "n2 的数据最新，先备份：`export ETCDCTL_ENDPOINTS=n2:2379`{prompt}、`snapshot save s.db`{prompt}。然后执行 `fault stop 1,2`{prompt}，并移走旧数据：`mv n1.etcd n1.bak; mv n2.etcd n2.bak`{prompt}。"
-    - en: "Restore n2’s snapshot as a cluster of one: `etcdutl snapshot restore s.db --name n2 --data-dir n2.etcd --initial-cluster n2=http://n2:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://n2:2380 --bump-revision 1000000000 --mark-compacted`{prompt} Then run `fault start 2`{prompt}. etcd’s guide strongly discourages the alternative, `--force-new-cluster`."
-      zh: "用 n2 的快照恢复出单节点集群：`etcdutl snapshot restore s.db --name n2 --data-dir n2.etcd --initial-cluster n2=http://n2:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://n2:2380 --bump-revision 1000000000 --mark-compacted`{prompt} 然后执行 `fault start 2`{prompt}。另一种办法是 `--force-new-cluster`，但 etcd 官方文档强烈不建议使用。"
+    - en: "Restore n2’s snapshot as a cluster of one, bumped by its revision, 4, plus a margin: `etcdutl snapshot restore s.db --name n2 --data-dir n2.etcd --initial-cluster n2=http://n2:2380 --initial-cluster-token restore-4 --initial-advertise-peer-urls http://n2:2380 --bump-revision 1000000004 --mark-compacted`{prompt} Then run `fault start 2`{prompt}. etcd’s guide strongly discourages the alternative, `--force-new-cluster`."
+      zh: "用 n2 的快照恢复出单节点集群，增量取它的 revision（4）加上余量：`etcdutl snapshot restore s.db --name n2 --data-dir n2.etcd --initial-cluster n2=http://n2:2380 --initial-cluster-token restore-4 --initial-advertise-peer-urls http://n2:2380 --bump-revision 1000000004 --mark-compacted`{prompt} 然后执行 `fault start 2`{prompt}。另一种办法是 `--force-new-cluster`，但 etcd 官方文档强烈不建议使用。"
     - en: "Once n2 leads the new cluster and n1’s old data is gone, run `member add n1 --peer-urls=http://n1:2380 --learner`{prompt}, `fault start 1`{prompt}, and `member promote ID`{prompt} with n1’s new ID."
       zh: "n2 成为新集群的 Leader、n1 的旧数据也移走后，执行 `member add n1 --peer-urls=http://n1:2380 --learner`{prompt} 和 `fault start 1`{prompt}，再用 n1 的新 ID 执行 `member promote ID`{prompt}。"
     - en: "For the third member, run `sleep 6`{prompt}, `member add n6 --peer-urls=http://n6:2380 --learner`{prompt} and `fault start 6`{prompt}. etcd refuses to add it until a quorum of the enlarged cluster, here n1 and n2, has been connected for 5 s."
@@ -61,7 +61,7 @@ challenge:
         - wait 100ms
         - n2$ mv n1.etcd n1.bak; mv n2.etcd n2.bak
         - wait 100ms
-        - n2$ etcdutl snapshot restore s.db --name n2 --data-dir n2.etcd --initial-cluster n2=http://n2:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://n2:2380 --bump-revision 1000000000 --mark-compacted
+        - n2$ etcdutl snapshot restore s.db --name n2 --data-dir n2.etcd --initial-cluster n2=http://n2:2380 --initial-cluster-token restore-4 --initial-advertise-peer-urls http://n2:2380 --bump-revision 1000000004 --mark-compacted
         - start n2
         - wait 3s
         - n2$ member add n1 --peer-urls=http://n1:2380 --learner
@@ -122,61 +122,94 @@ challenge:
     clues:
       - en: "Only two of five members answer, and neither knows a leader."
         zh: "5 个节点只有 2 个响应，而且都没有 Leader。"
-      - en: "n2 has the higher RAFT INDEX, and a serializable read finds `/orders/3` only there."
-        zh: "n2 的 RAFT INDEX 更大，用 serializable 读也只有它能读到 `/orders/3`。"
+      - en: "n2 has the higher RAFT APPLIED INDEX, and a serializable read finds `/orders/3` only there."
+        zh: "n2 的 RAFT APPLIED INDEX 更大，用 serializable 读也只有它能读到 `/orders/3`。"
     steps:
       - text:
-          en: "Save a snapshot from the survivor with the highest RAFT APPLIED INDEX. Do not restart it first: without a quorum, it would no longer answer."
-          zh: "从 RAFT APPLIED INDEX 最大的幸存节点保存快照。不要先重启它：没有多数派时，重启后的节点不再响应请求。"
+          en: "Stop all clients. With Kubernetes, stop every API server."
+          zh: "先停掉所有客户端。如果是 Kubernetes，要停掉所有 API server。"
         warning:
-          en: "Go on only if the majority is lost for good. Writes that this member has not applied are lost, even acknowledged ones."
-          zh: "确认多数派再也无法恢复后才能继续。该节点尚未 apply 的写入都会丢失，包括已向客户端确认的。"
+          en: "Go on only if the majority is lost for good. Writes that no survivor has applied are lost, even acknowledged ones."
+          zh: "确认多数派再也无法恢复后才能继续。幸存节点尚未 apply 的写入都会丢失，包括已向客户端确认的。"
+      - text:
+          en: "Find the survivor with the highest RAFT APPLIED INDEX. Here it is n2. Without a quorum, this times out if password auth is on, or if a survivor was restarted: then skip steps 3 and 5."
+          zh: "找出 RAFT APPLIED INDEX 最大的幸存节点，这里是 n2。没有多数派时，如果启用了密码认证，或者幸存节点重启过，这条命令会超时，此时跳过第 3、5 步。"
         commands: |
           etcdctl --endpoints=n1:2379,n2:2379 endpoint status -w table
-          etcdctl --endpoints=n2:2379 snapshot save s.db
       - text:
-          en: "Stop etcd on both survivors, through its service manager if it has one. Wait until it has exited."
-          zh: "停止两个幸存节点上的 etcd（由 systemd 等托管的，要通过它来停），等待进程退出。"
+          en: "Save its snapshot. The Revision that is printed is `LAST_REVISION`."
+          zh: "保存它的快照。输出中的 Revision 就是 `LAST_REVISION`。"
         commands: |
-          kill N1_PID  # on n1
-          kill N2_PID  # on n2
+          # on n2
+          etcdctl --endpoints=n2:2379 snapshot save s.db --command-timeout=10m &&
+          etcdutl snapshot status s.db -w fields
       - text:
-          en: "Move the data directories aside, and keep them. n1 cannot join the new cluster with its old data."
-          zh: "移走数据目录并留作备份。n1 带着旧数据无法加入新集群。"
+          en: "Stop etcd on both survivors, and wait until it has exited. Use its service manager if it has one. Otherwise, `ETCD_PID` is the process ID that `pgrep -a etcd` shows there."
+          zh: "停止两个幸存节点上的 etcd，等待进程退出。由 systemd 等托管的，要通过它来停；否则用 `pgrep -a etcd` 查出本机的进程号 `ETCD_PID`。"
         commands: |
-          mv n1.etcd n1.bak  # on n1
-          mv n2.etcd n2.bak  # on n2
+          # on each of n1, n2
+          kill ETCD_PID
       - text:
-          en: "On n2, restore the snapshot as a cluster of one."
-          zh: "在 n2 上把快照恢复为单节点集群。"
+          en: "Move n2’s data directory aside, and restore the snapshot as a cluster of one. Then go to step 8."
+          zh: "移走 n2 的数据目录，把快照恢复为单节点集群，然后跳到第 8 步。"
         warning:
-          en: "The bump must exceed the number of writes that the snapshot lacks, or watches can miss events silently. 1000000000 covers a week at 1,500 writes per second."
-          zh: "revision 的增量必须大于快照缺少的写入次数，否则 watch 可能漏掉事件且不报错。按每秒 1500 次写入计算，1000000000 足够覆盖一周。"
+          en: "The snapshot’s revision plus the bump must exceed every revision that clients have seen, or watches can miss events silently. The extra 1000000000 covers the writes that only the lost members had."
+          zh: "快照的 revision 加上增量，必须大于客户端见过的所有 revision，否则 watch 可能漏掉事件且不报错。额外的 1000000000 用来覆盖只存在于已损毁节点上的写入。"
         commands: |
+          # on n2
+          mv n2.etcd n2.bak-$(date +%s) &&
           etcdutl snapshot restore s.db --name n2 --data-dir n2.etcd \
             --initial-cluster n2=http://n2:2380 \
-            --initial-cluster-token restore-1 \
+            --initial-cluster-token restore-LAST_REVISION \
             --initial-advertise-peer-urls http://n2:2380 \
-            --bump-revision 1000000000 --mark-compacted
+            --bump-revision $(expr LAST_REVISION + 1000000000) \
+            --mark-compacted
       - text:
-          en: "Start n2, and wait until it is healthy."
-          zh: "启动 n2，等它通过健康检查。"
-        warning:
-          en: "Starting on the old data with `--force-new-cluster` also gives a cluster of one, but etcd’s guide strongly discourages it: etcd can panic if old members still run. If you must, copy the directory first, and use the flag only once."
-          zh: "用旧数据加 `--force-new-cluster` 启动也能得到单节点集群，但官方文档强烈不建议：旧节点还在运行时，etcd 可能 panic。非用不可时，先备份数据目录，且该参数只用一次。"
+          en: "Without a snapshot, compare the survivors’ database files. The highest Revision is `LAST_REVISION`. Here it is n2’s."
+          zh: "没有快照时，对比幸存节点的数据库文件。最大的 Revision 就是 `LAST_REVISION`，这里是 n2 的。"
         commands: |
+          # on n1
+          etcdutl snapshot status n1.etcd/member/snap/db -w fields
+          # on n2
+          etcdutl snapshot status n2.etcd/member/snap/db -w fields
+      - text:
+          en: "Copy that file, and restore it in place of a snapshot. It has no checksum, so it needs `--skip-hash-check`."
+          zh: "拷贝该文件，代替快照来恢复。它不带校验和，所以要加 `--skip-hash-check`。"
+        warning:
+          en: "The file can lack writes that are only in the WAL. Keep the old directory."
+          zh: "该文件可能缺少只写进了 WAL 的数据，请保留旧目录。"
+        commands: |
+          # on n2
+          cp n2.etcd/member/snap/db copy.db &&
+          mv n2.etcd n2.bak-$(date +%s) &&
+          etcdutl snapshot restore copy.db --name n2 --data-dir n2.etcd \
+            --initial-cluster n2=http://n2:2380 \
+            --initial-cluster-token restore-LAST_REVISION \
+            --initial-advertise-peer-urls http://n2:2380 \
+            --bump-revision $(expr LAST_REVISION + 1000000000) \
+            --mark-compacted --skip-hash-check
+      - text:
+          en: "Start n2, and wait until it is healthy. The restored directory must belong to the user that runs etcd. `N2_IP`, `N1_IP` and `N6_IP` are the machines’ IP addresses."
+          zh: "启动 n2，等它通过健康检查。恢复出的目录，属主必须是运行 etcd 的用户。`N2_IP`、`N1_IP` 和 `N6_IP` 是各机器的 IP 地址。"
+        warning:
+          en: "Starting on the old data with `--force-new-cluster` also gives a cluster of one, but etcd’s guide strongly discourages it: etcd can panic if old members still run."
+          zh: "用旧数据加 `--force-new-cluster` 启动也能得到单节点集群，但官方文档强烈不建议：旧节点还在运行时，etcd 可能 panic。"
+        commands: |
+          # on n2
           etcd --name n2 --data-dir n2.etcd \
             --listen-peer-urls http://N2_IP:2380 \
             --listen-client-urls http://N2_IP:2379 \
             --advertise-client-urls http://n2:2379 &
           until etcdctl --endpoints=n2:2379 endpoint health; do sleep 1; done
       - text:
-          en: "On n1, add it as a learner and start it. Then promote it with the ID that `member add` printed."
-          zh: "在 n1 上把它添加为 Learner 并启动，再用 `member add` 输出的 ID 提升。"
+          en: "n1 cannot join with its old data. Move that aside, add n1 as a learner, and start it."
+          zh: "n1 带着旧数据无法加入新集群。移走旧数据，把它添加为 Learner 并启动。"
         warning:
           en: "Without `--learner`, the quorum is two at once. If n1 then fails to start, it is lost again."
           zh: "不加 `--learner` 的话，多数派立刻变为 2；一旦 n1 起不来，集群会再次失去多数派。"
         commands: |
+          # on n1
+          mv n1.etcd n1.bak-$(date +%s)
           etcdctl --endpoints=n2:2379 member add n1 --peer-urls=http://n1:2380 --learner
           etcd --name n1 --data-dir n1.etcd \
             --listen-peer-urls http://N1_IP:2380 \
@@ -185,11 +218,17 @@ challenge:
             --initial-advertise-peer-urls http://n1:2380 \
             --initial-cluster n1=http://n1:2380,n2=http://n2:2380 \
             --initial-cluster-state existing &
-          until etcdctl --endpoints=n2:2379 member promote N1_ID; do sleep 1; done
       - text:
-          en: "Do the same on n6, once n1 has been connected for 5 s."
-          zh: "n1 连通 5 秒之后，在 n6 上重复同样的步骤。"
+          en: "Promote n1. `N1_ID` is the new member ID that `member add` printed. The loops repeat until it has caught up and serves clients; if another error persists, press Ctrl+C."
+          zh: "提升 n1。`N1_ID` 是 `member add` 输出的新节点 ID。循环会一直重试到它追上日志、开始对外服务；如果持续报别的错，按 Ctrl+C 退出。"
         commands: |
+          until etcdctl --endpoints=n2:2379 member promote N1_ID; do sleep 1; done
+          until etcdctl --endpoints=n1:2379 endpoint health; do sleep 1; done
+      - text:
+          en: "Add and start n6 with an empty data directory, once n1 has been connected for 5 s."
+          zh: "n1 连通 5 秒之后，添加 n6，并用空的数据目录启动它。"
+        commands: |
+          # on n6
           sleep 6
           etcdctl --endpoints=n2:2379 member add n6 --peer-urls=http://n6:2380 --learner
           etcd --name n6 --data-dir n6.etcd \
@@ -199,10 +238,15 @@ challenge:
             --initial-advertise-peer-urls http://n6:2380 \
             --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n6=http://n6:2380 \
             --initial-cluster-state existing &
-          until etcdctl --endpoints=n2:2379 member promote N6_ID; do sleep 1; done
       - text:
-          en: "Check for three voters, one leader and no errors, and try a write."
-          zh: "确认有 3 个投票节点、1 个 Leader 且没有报错，再试一次写入。"
+          en: "Promote n6 too, with the `N6_ID` that its `member add` printed."
+          zh: "同样提升 n6，`N6_ID` 是添加它时 `member add` 输出的 ID。"
+        commands: |
+          until etcdctl --endpoints=n2:2379 member promote N6_ID; do sleep 1; done
+          until etcdctl --endpoints=n6:2379 endpoint health; do sleep 1; done
+      - text:
+          en: "Check for three voters, one leader and no errors, and try a write. Then start the clients, with n1, n2 and n6 as their endpoints."
+          zh: "确认有 3 个投票节点、1 个 Leader 且没有报错，再试一次写入。然后把客户端的 endpoints 改为 n1、n2 和 n6，再启动它们。"
         commands: |
           etcdctl --endpoints=n2:2379 endpoint status --cluster -w table
           etcdctl --endpoints=n2:2379 put /status ok

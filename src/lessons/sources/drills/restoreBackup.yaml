@@ -43,12 +43,12 @@ challenge:
       zh: "执行 `get /config/ --prefix -w fields`{prompt}，记下 Revision。加上 `--rev` 还能读到更早的版本吗？再看看 `etcdutl snapshot status backup.db -w table`{prompt}。"
     - en: "The history is compacted, so only the backup has the keys. It is at revision 4, and clients have seen 30: after a plain restore, their watches would wait for revision 31."
       zh: "历史版本已被压缩，只有备份里还有这些 key。备份的 revision 是 4，客户端却已见过 30：如果直接恢复，它们的 watch 会一直等 revision 31。"
-    - en: "`--bump-revision` must exceed the number of writes since the backup, which you rarely know. etcd’s guide uses 1000000000: a week at 1,500 writes per second. `--mark-compacted` then makes old watches fail."
-      zh: "`--bump-revision` 必须大于备份之后的写入次数，而这个数通常无从得知。etcd 官方文档用的是 1000000000，按每秒 1500 次写入可覆盖一周。再加上 `--mark-compacted`，旧的 watch 就会报错。"
-    - en: "A restore creates new data directories. Run `fault stop 1,2,3`{prompt}, and set the old ones aside: `for m in n1 n2 n3; do mv $m.etcd $m.bak; done`{prompt}."
-      zh: "恢复会新建数据目录。先执行 `fault stop 1,2,3`{prompt}，再移走旧目录：`for m in n1 n2 n3; do mv $m.etcd $m.bak; done`{prompt}。"
-    - en: "Restore once for each stopped member, with its own name and URL: `for m in n1 n2 n3; do etcdutl snapshot restore backup.db --name $m --data-dir $m.etcd --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://$m:2380 --bump-revision 1000000000 --mark-compacted; done`{prompt}"
-      zh: "为每个已停止的节点各恢复一次，使用各自的名称和 URL：`for m in n1 n2 n3; do etcdutl snapshot restore backup.db --name $m --data-dir $m.etcd --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://$m:2380 --bump-revision 1000000000 --mark-compacted; done`{prompt}"
+    - en: "The backup’s revision plus `--bump-revision` must exceed every revision that clients have seen. So bump by the cluster’s revision, 30, plus a margin of 1000000000. `--mark-compacted` then makes old watches fail."
+      zh: "备份的 revision 加上 `--bump-revision`，必须大于客户端见过的所有 revision。所以增量取集群当前的 revision（30）加 1000000000 的余量。再加上 `--mark-compacted`，旧的 watch 就会报错。"
+    - en: "A restore creates new data directories. On a real cluster, you would stop the clients first. Run `fault stop 1,2,3`{prompt}, and set the old ones aside: `for m in n1 n2 n3; do mv $m.etcd $m.bak; done`{prompt}."
+      zh: "恢复会新建数据目录。真实环境中要先停掉客户端，这里直接执行 `fault stop 1,2,3`{prompt}，再移走旧目录：`for m in n1 n2 n3; do mv $m.etcd $m.bak; done`{prompt}。"
+    - en: "Restore once for each stopped member, with its own name and URL: `for m in n1 n2 n3; do etcdutl snapshot restore backup.db --name $m --data-dir $m.etcd --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 --initial-cluster-token restore-30 --initial-advertise-peer-urls http://$m:2380 --bump-revision 1000000030 --mark-compacted; done`{prompt}"
+      zh: "为每个已停止的节点各恢复一次，使用各自的名称和 URL：`for m in n1 n2 n3; do etcdutl snapshot restore backup.db --name $m --data-dir $m.etcd --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 --initial-cluster-token restore-30 --initial-advertise-peer-urls http://$m:2380 --bump-revision 1000000030 --mark-compacted; done`{prompt}"
     - en: "Once all three directories are restored, run `fault start 1,2,3`{prompt}, then `put /status ok`{prompt}."
       zh: "3 个数据目录都恢复好后，执行 `fault start 1,2,3`{prompt}，再执行 `put /status ok`{prompt}。"
   solution:
@@ -57,7 +57,7 @@ challenge:
         - wait 100ms
         - n1$ for m in n1 n2 n3; do mv $m.etcd $m.bak; done
         - wait 100ms
-        - n1$ for m in n1 n2 n3; do etcdutl snapshot restore backup.db --name $m --data-dir $m.etcd --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://$m:2380 --bump-revision 1000000000 --mark-compacted; done
+        - n1$ for m in n1 n2 n3; do etcdutl snapshot restore backup.db --name $m --data-dir $m.etcd --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 --initial-cluster-token restore-30 --initial-advertise-peer-urls http://$m:2380 --bump-revision 1000000030 --mark-compacted; done
         - start n1,n2,n3
         - wait 3s
         - n1$ put /status ok
@@ -68,7 +68,7 @@ challenge:
         - wait 100ms
         - n1$ for m in n1 n2 n3; do mv $m.etcd $m.bak; done
         - wait 100ms
-        - n1$ for m in n1 n2 n3; do etcdutl snapshot restore backup.db --name $m --data-dir $m.etcd --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://$m:2380; done
+        - n1$ for m in n1 n2 n3; do etcdutl snapshot restore backup.db --name $m --data-dir $m.etcd --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 --initial-cluster-token restore-30 --initial-advertise-peer-urls http://$m:2380; done
         - start n1,n2,n3
         - wait 3s
         - n1$ put /status ok
@@ -105,55 +105,65 @@ challenge:
         zh: "备份的 revision 是 4，集群已经到了 30，直接恢复会让 revision 倒退。"
     steps:
       - text:
-          en: "Check the backup, and copy this same file to all three machines."
-          zh: "检查备份，并把同一份文件拷贝到 3 台机器上。"
+          en: "Stop whatever deleted the keys, and all clients. With Kubernetes, stop every API server."
+          zh: "先停掉误删 key 的程序和所有客户端。如果是 Kubernetes，要停掉所有 API server。"
+      - text:
+          en: "Copy the backup to all three machines, and check that each shows the same hash."
+          zh: "把备份拷贝到 3 台机器上，确认各处显示的 hash 一致。"
         warning:
-          en: "A restore loses every write since the backup."
-          zh: "恢复会丢掉备份之后的所有写入。"
+          en: "A restore loses every write since the backup, including changes of users and passwords."
+          zh: "恢复会丢掉备份之后的所有写入，包括对用户和密码的修改。"
         commands: |
+          # on each of n1, n2, n3
           etcdutl snapshot status backup.db -w table
       - text:
-          en: "Stop etcd on every machine, through its service manager if it has one. Wait until it has exited."
-          zh: "停止每台机器上的 etcd（由 systemd 等托管的，要通过它来停），等待进程退出。"
+          en: "Read the cluster’s revision: this is `LAST_REVISION`. If no member answers, take the highest `etcd_debugging_mvcc_current_revision` from your monitoring."
+          zh: "读出集群当前的 revision，即 `LAST_REVISION`。如果节点都不响应，就取监控中 `etcd_debugging_mvcc_current_revision` 的最大值。"
+        warning:
+          en: "The snapshot’s revision plus the bump must exceed every revision that clients have seen, or watches can miss events silently. A fixed bump is too small if the cluster has been restored since the backup."
+          zh: "快照的 revision 加上增量，必须大于客户端见过的所有 revision，否则 watch 可能漏掉事件且不报错。如果备份之后集群已经恢复过一次，固定的增量就不够了。"
         commands: |
-          kill N1_PID  # on n1
-          kill N2_PID  # on n2
-          kill N3_PID  # on n3
+          etcdctl --endpoints=n1:2379 endpoint status -w fields | grep '"Revision"'
       - text:
-          en: "Move the data directories aside, and keep them until the restore is verified."
-          zh: "移走数据目录，确认恢复成功之前不要删除。"
+          en: "Stop etcd on every machine, and wait until it has exited. Use its service manager if it has one. Otherwise, `ETCD_PID` is the process ID that `pgrep -a etcd` shows there."
+          zh: "停止每台机器上的 etcd，等待进程退出。由 systemd 等托管的，要通过它来停；否则用 `pgrep -a etcd` 查出本机的进程号 `ETCD_PID`。"
         commands: |
-          mv n1.etcd n1.bak  # on n1
-          mv n2.etcd n2.bak  # on n2
-          mv n3.etcd n3.bak  # on n3
+          # on each of n1, n2, n3
+          kill ETCD_PID
       - text:
-          en: "Restore on each machine, with the same member list, new token and bump. The bump must exceed the number of writes that the snapshot lacks, or watches can miss events silently. 1000000000 covers a week at 1,500 writes per second."
-          zh: "在每台机器上各恢复一次，集群成员列表、新 token 和 revision 增量都要一致。revision 的增量必须大于快照缺少的写入次数，否则 watch 可能漏掉事件且不报错。按每秒 1500 次写入计算，1000000000 足够覆盖一周。"
+          en: "Move each data directory aside, and restore with the same `LAST_REVISION` everywhere. It also makes the token new. The extra 1000000000 is a margin: a week at 1,500 writes per second."
+          zh: "在每台机器上移走数据目录并恢复。各处的 `LAST_REVISION` 必须相同，它同时保证 token 不与以前的重复。额外的 1000000000 是余量，按每秒 1500 次写入可覆盖一周。"
         warning:
           en: "Without `--name`, `--initial-cluster` and `--initial-advertise-peer-urls`, you get three separate clusters, and each reports that it is healthy."
           zh: "不带 `--name`、`--initial-cluster` 和 `--initial-advertise-peer-urls`，会得到 3 个互不相干的集群，而且每个都显示健康。"
         commands: |
           # on n1
+          mv n1.etcd n1.bak-$(date +%s) &&
           etcdutl snapshot restore backup.db --name n1 --data-dir n1.etcd \
             --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 \
-            --initial-cluster-token restore-1 \
+            --initial-cluster-token restore-LAST_REVISION \
             --initial-advertise-peer-urls http://n1:2380 \
-            --bump-revision 1000000000 --mark-compacted
+            --bump-revision $(expr LAST_REVISION + 1000000000) \
+            --mark-compacted
           # on n2
+          mv n2.etcd n2.bak-$(date +%s) &&
           etcdutl snapshot restore backup.db --name n2 --data-dir n2.etcd \
             --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 \
-            --initial-cluster-token restore-1 \
+            --initial-cluster-token restore-LAST_REVISION \
             --initial-advertise-peer-urls http://n2:2380 \
-            --bump-revision 1000000000 --mark-compacted
+            --bump-revision $(expr LAST_REVISION + 1000000000) \
+            --mark-compacted
           # on n3
+          mv n3.etcd n3.bak-$(date +%s) &&
           etcdutl snapshot restore backup.db --name n3 --data-dir n3.etcd \
             --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 \
-            --initial-cluster-token restore-1 \
+            --initial-cluster-token restore-LAST_REVISION \
             --initial-advertise-peer-urls http://n3:2380 \
-            --bump-revision 1000000000 --mark-compacted
+            --bump-revision $(expr LAST_REVISION + 1000000000) \
+            --mark-compacted
       - text:
-          en: "Start each member on its restored directory, which must belong to the user that runs etcd."
-          zh: "用恢复出的目录启动各节点。目录的属主必须是运行 etcd 的用户。"
+          en: "Start each member on its restored directory, which must belong to the user that runs etcd. `N1_IP`, `N2_IP` and `N3_IP` are the machines’ IP addresses."
+          zh: "用恢复出的目录启动各节点，目录的属主必须是运行 etcd 的用户。`N1_IP`、`N2_IP` 和 `N3_IP` 是各机器的 IP 地址。"
         commands: |
           # on n1
           etcd --name n1 --data-dir n1.etcd \
@@ -174,11 +184,12 @@ challenge:
           en: "Wait until the members are healthy."
           zh: "等待各节点通过健康检查。"
         commands: |
-          until etcdctl --endpoints=n1:2379,n2:2379,n3:2379 endpoint health; \
-            do sleep 1; done
+          until etcdctl --endpoints=n1:2379,n2:2379,n3:2379 endpoint health; do
+            sleep 1
+          done
       - text:
-          en: "Check for three voters, one leader and no errors, and try a write."
-          zh: "确认有 3 个投票节点、1 个 Leader 且没有报错，再试一次写入。"
+          en: "Check for three voters, one leader and no errors, and try a write. Then start the clients. Keep the old directories until the data is verified."
+          zh: "确认有 3 个投票节点、1 个 Leader 且没有报错，再试一次写入。然后启动客户端。数据核对无误之前，不要删除旧目录。"
         commands: |
           etcdctl --endpoints=n1:2379 endpoint status --cluster -w table
           etcdctl --endpoints=n1:2379 put /status ok

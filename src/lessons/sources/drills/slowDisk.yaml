@@ -103,30 +103,32 @@ challenge:
         zh: "n1 的日志里有“leader is overloaded likely from slow disk”，而且只有它的 WAL fsync 耗时几百毫秒。"
     steps:
       - text:
-          en: "Find the leader and the IDs, and check its disk. 99% of fsyncs should take less than 10 ms."
-          zh: "查出 Leader 和各节点的 ID，再检查它的磁盘。fsync 的 p99 应低于 10 ms。"
+          en: "Find the leader, and check its disk: 99% of fsyncs should take less than 10 ms. The member list shows `N1_ID` and `N2_ID`."
+          zh: "查出 Leader 并检查它的磁盘，fsync 的 p99 应低于 10 ms。`N1_ID` 和 `N2_ID` 见 `member list` 的输出。"
         commands: |
           etcdctl --endpoints=n2:2379 endpoint status --cluster -w table
-          curl -s http://n1:2379/metrics | grep wal_fsync_duration
+          etcdctl --endpoints=n2:2379 member list -w table
+          curl -s --max-time 5 http://n1:2379/metrics | grep wal_fsync_duration
       - text:
           en: "Transfer leadership to n2. The request must go to the current leader."
           zh: "把 Leader 转移给 n2。这条请求必须发给当前的 Leader。"
         commands: |
           etcdctl --endpoints=n1:2379 move-leader N2_ID
       - text:
-          en: "Save a snapshot. Remove n1, which then exits, and add n4 as a learner."
-          zh: "保存快照，移除 n1（它会自行退出），再把 n4 添加为 Learner。"
+          en: "Save a snapshot, remove n1, and add n4 as a learner. n1 then exits: disable its service."
+          zh: "保存快照，移除 n1，再把 n4 添加为 Learner。n1 会自行退出，记得禁用它的服务。"
         warning:
           en: "Until n4 is promoted, the two voters tolerate no failure. Take n1 out of your clients’ endpoints first."
           zh: "n4 提升之前只有 2 个投票节点，一个都不能坏。请先把 n1 从客户端的 endpoints 中去掉。"
         commands: |
-          etcdctl --endpoints=n2:2379 snapshot save before.db
-          etcdctl --endpoints=n2:2379 member remove N1_ID
+          etcdctl --endpoints=n2:2379 snapshot save before-$(date +%s).db &&
+          etcdctl --endpoints=n2:2379 member remove N1_ID &&
           etcdctl --endpoints=n2:2379 member add n4 --peer-urls=http://n4:2380 --learner
       - text:
-          en: "On n4, start etcd with an empty data directory and the settings that `member add` printed."
-          zh: "在 n4 上用空的数据目录，按 `member add` 输出的配置启动 etcd。"
+          en: "Start n4 with an empty data directory and the settings that `member add` printed. `N4_IP` is its IP address."
+          zh: "用空的数据目录，按 `member add` 输出的配置启动 n4。`N4_IP` 是它的 IP 地址。"
         commands: |
+          # on n4
           etcd --name n4 --data-dir n4.etcd \
             --listen-peer-urls http://N4_IP:2380 \
             --listen-client-urls http://N4_IP:2379 \
@@ -135,13 +137,14 @@ challenge:
             --initial-cluster n2=http://n2:2380,n3=http://n3:2380,n4=http://n4:2380 \
             --initial-cluster-state existing &
       - text:
-          en: "Promote it with the new ID that `member add` printed. etcd refuses until the learner has caught up."
-          zh: "用 `member add` 输出的新 ID 提升它。Learner 追上日志之前，etcd 会拒绝提升。"
+          en: "Promote n4. `N4_ID` is the new member ID that `member add` printed. The loops repeat until it has caught up and serves clients; if another error persists, press Ctrl+C."
+          zh: "提升 n4。`N4_ID` 是 `member add` 输出的新节点 ID。循环会一直重试到它追上日志、开始对外服务；如果持续报别的错，按 Ctrl+C 退出。"
         commands: |
           until etcdctl --endpoints=n2:2379 member promote N4_ID; do sleep 1; done
+          until etcdctl --endpoints=n4:2379 endpoint health; do sleep 1; done
       - text:
-          en: "Check for three voters, one leader and no errors, and try a write."
-          zh: "确认有 3 个投票节点、1 个 Leader 且没有报错，再试一次写入。"
+          en: "Check for three voters, one leader and no errors, and try a write. Then add n4 to your clients’ endpoints."
+          zh: "确认有 3 个投票节点、1 个 Leader 且没有报错，再试一次写入。最后把 n4 加入客户端的 endpoints。"
         commands: |
           etcdctl --endpoints=n2:2379 endpoint status --cluster -w table
           etcdctl --endpoints=n2:2379 put /status ok

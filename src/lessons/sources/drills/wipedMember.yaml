@@ -35,15 +35,14 @@ challenge:
       zh: "先执行 `endpoint health --cluster`{prompt}，再看 n3 服务日志的最后几行。"
     - en: "“has already been bootstrapped”: n3’s data directory is empty, but the others still know its ID. It has to join as a new member."
       zh: "“has already been bootstrapped”表示 n3 的数据目录是空的，而其他节点还记得它的 ID。它必须以新节点的身份加入。"
-    - en: "Find n3’s ID with `member list`{prompt}. Run `member remove ID`{prompt}, `rm -rf n3.etcd`{prompt}, `member add n3 --peer-urls=http://n3:2380 --learner`{prompt} and `fault start 3`{prompt}."
-      zh: "用 `member list`{prompt} 查到 n3 的 ID，依次执行 `member remove ID`{prompt}、`rm -rf n3.etcd`{prompt}、`member add n3 --peer-urls=http://n3:2380 --learner`{prompt} 和 `fault start 3`{prompt}。"
+    - en: "Find n3’s ID with `member list`{prompt}. Run `member remove ID`{prompt}, `member add n3 --peer-urls=http://n3:2380 --learner`{prompt} and `fault start 3`{prompt}. If `ls` shows an `n3.etcd`, move it aside before the start."
+      zh: "用 `member list`{prompt} 查到 n3 的 ID，依次执行 `member remove ID`{prompt}、`member add n3 --peer-urls=http://n3:2380 --learner`{prompt} 和 `fault start 3`{prompt}。如果 `ls` 还能看到 `n3.etcd`，启动前先把它移走。"
     - en: "Once n3 runs as a learner and has caught up, run `member promote ID`{prompt} with n3’s new ID, then `put /status ok`{prompt}."
       zh: "n3 作为 Learner 启动并追上日志后，用它的新 ID 执行 `member promote ID`{prompt}，再执行 `put /status ok`{prompt}。"
   solution:
     - do:
         - n1$ member remove $n3
         - wait 500ms
-        - n1$ rm -rf n3.etcd
         - n1$ member add n3 --peer-urls=http://n3:2380 --learner
         - wait 100ms
         - start n3
@@ -101,10 +100,19 @@ challenge:
         zh: "n3 退出时打印“has already been bootstrapped”：它的数据没了，其他节点却还记得它的 ID。"
     steps:
       - text:
-          en: "Save a snapshot from a healthy member, and look up n3’s ID."
-          zh: "先从健康节点保存快照，再查出 n3 的 ID。"
+          en: "On n3, stop the etcd service, so that nothing restarts it. Move aside whatever is left of its data directory."
+          zh: "在 n3 上停掉 etcd 服务，避免它被自动拉起。数据目录如有残留，将其移走。"
+        warning:
+          en: "On the data of a removed member, etcd takes the old ID and exits."
+          zh: "如果沿用已移除节点的数据，etcd 会使用旧 ID，随即退出。"
         commands: |
-          etcdctl --endpoints=n1:2379 snapshot save before.db
+          # on n3
+          if [ -e n3.etcd ]; then mv n3.etcd n3.bak-$(date +%s); fi
+      - text:
+          en: "Save a snapshot from a healthy member. `OLD_N3_ID` is the ID in n3’s row of the member list."
+          zh: "从健康节点保存快照。`member list` 输出中 n3 那一行的 ID 就是 `OLD_N3_ID`。"
+        commands: |
+          etcdctl --endpoints=n1:2379 snapshot save before-$(date +%s).db
           etcdctl --endpoints=n1:2379 member list -w table
       - text:
           en: "Remove the old member, then add n3 as a learner, which does not count towards the quorum."
@@ -113,16 +121,13 @@ challenge:
           en: "Remove first. A fourth voter would raise the quorum to three while only two members run."
           zh: "务必先移除。加入第 4 个投票节点后多数派变为 3，而正在运行的只有 2 个。"
         commands: |
-          etcdctl --endpoints=n1:2379 member remove OLD_N3_ID
+          etcdctl --endpoints=n1:2379 member remove OLD_N3_ID &&
           etcdctl --endpoints=n1:2379 member add n3 --peer-urls=http://n3:2380 --learner
       - text:
-          en: "On n3, delete the rest of the data directory, and start etcd with the settings that `member add` printed."
-          zh: "在 n3 上删掉残留的数据目录，按 `member add` 输出的配置启动 etcd。"
-        warning:
-          en: "On the data of a removed member, etcd takes the old ID and exits."
-          zh: "如果沿用已移除节点的数据，etcd 会使用旧 ID，随即退出。"
+          en: "Start n3 with the settings that `member add` printed. `N3_IP` is its IP address."
+          zh: "按 `member add` 输出的配置启动 n3。`N3_IP` 是它的 IP 地址。"
         commands: |
-          rm -rf n3.etcd
+          # on n3
           etcd --name n3 --data-dir n3.etcd \
             --listen-peer-urls http://N3_IP:2380 \
             --listen-client-urls http://N3_IP:2379 \
@@ -131,10 +136,11 @@ challenge:
             --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 \
             --initial-cluster-state existing &
       - text:
-          en: "Promote it with the new ID that `member add` printed. etcd refuses until the learner has caught up."
-          zh: "用 `member add` 输出的新 ID 提升它。Learner 追上日志之前，etcd 会拒绝提升。"
+          en: "Promote n3. `N3_ID` is the new member ID that `member add` printed. The loops repeat until it has caught up and serves clients; if another error persists, press Ctrl+C."
+          zh: "提升 n3。`N3_ID` 是 `member add` 输出的新节点 ID。循环会一直重试到它追上日志、开始对外服务；如果持续报别的错，按 Ctrl+C 退出。"
         commands: |
           until etcdctl --endpoints=n1:2379 member promote N3_ID; do sleep 1; done
+          until etcdctl --endpoints=n3:2379 endpoint health; do sleep 1; done
       - text:
           en: "Check for three voters, one leader and no errors, and try a write."
           zh: "确认有 3 个投票节点、1 个 Leader 且没有报错，再试一次写入。"

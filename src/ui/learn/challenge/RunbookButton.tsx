@@ -13,6 +13,8 @@ import styles from './RunbookButton.module.css';
 
 /** A backslash that continues a line stays with the word before it. */
 const BETWEEN_WORDS = /(\s+)(?!\\)/;
+/** A line such as `# on n2` begins a block with its own copy button. */
+const BETWEEN_HOSTS = /\n(?=# on )/;
 
 interface RunbookProps {
   readonly runbook: NonNullable<Challenge['runbook']>;
@@ -41,7 +43,7 @@ export function RunbookButton({ runbook, isPrimary }: RunbookProps & { readonly 
 function RunbookContent({ runbook: { clues, steps, guide } }: RunbookProps) {
   const texts = useMessages().challenge.runbook;
   const language = useLanguage();
-  const [copiedStep, setCopiedStep] = useState<number>();
+  const [copied, setCopied] = useState<string>();
   return (
     <>
       {clues.length > 0 && (
@@ -57,7 +59,9 @@ function RunbookContent({ runbook: { clues, steps, guide } }: RunbookProps) {
         </>
       )}
       <h3>{texts.steps}</h3>
-      <p className={content.intro}>{texts.adapt}</p>
+      <p className={content.intro}>
+        <InlineMarkup>{texts.adapt}</InlineMarkup>
+      </p>
       <ol>
         {[...steps.entries()].map(([position, { text, warning, commands }]) => (
           <li key={position}>
@@ -67,21 +71,21 @@ function RunbookContent({ runbook: { clues, steps, guide } }: RunbookProps) {
                 <b>{texts.warning}</b> <InlineMarkup>{warning[language]}</InlineMarkup>
               </p>
             )}
-            {commands && (
-              <div className={styles.commands}>
+            {[...(commands ? commands.split(BETWEEN_HOSTS) : []).entries()].map(([i, block]) => (
+              <div key={i} className={styles.commands}>
                 <pre translate="no">
-                  {[...commands.split(BETWEEN_WORDS).entries()].map(([i, part]) =>
-                    i % 2 === 0 ? <span key={i}>{part}</span> : part,
-                  )}
+                  {[...block.split(BETWEEN_WORDS).entries()].map(([j, part]) => (j % 2 === 0 ? <span key={j}>{part}</span> : part))}
                 </pre>
                 <Button
                   title={texts.copyStep(position + 1)}
-                  onClick={() => void copyTextToClipboard(commands).then((isDone) => setCopiedStep(isDone ? position : undefined))}
+                  onClick={() =>
+                    void copyTextToClipboard(block).then((isDone) => setCopied(isDone ? `${position}.${i}` : undefined))
+                  }
                 >
-                  <span aria-live="polite">{copiedStep === position ? texts.copied : texts.copy}</span>
+                  <span aria-live="polite">{copied === `${position}.${i}` ? texts.copied : texts.copy}</span>
                 </Button>
               </div>
-            )}
+            ))}
           </li>
         ))}
       </ol>

@@ -17,6 +17,8 @@ const PLACEHOLDERS: Readonly<Record<string, readonly string[]>> = {
   pausedLockHolder: [HOLDER, HOLDER],
   quorumLost: ['n1', 'n6'].map(idOf),
 };
+/** The sources of these drills assert the revision at which they start. */
+const LAST_REVISIONS: Readonly<Record<string, number>> = { quorumLost: 4, restoreBackup: 30 };
 
 describe.each(DRILLS)('the hints of $id', async ({ id }) => {
   const { challenge, story } = await loadDrill(id);
@@ -27,8 +29,16 @@ describe.each(DRILLS)('the hints of $id', async ({ id }) => {
     expect(proposed('zh').sort()).toEqual(proposed('en').sort());
     const repairs = proposed('en').filter((line) => /member add|restore|compaction|defrag/.test(line));
     const runbook = challenge.runbook?.steps.flatMap(({ commands = '' }) => commands.split(/\s+/));
-    expect(runbook).toEqual(expect.arrayContaining(repairs.join(' ').match(/--[^\s;]+|\d{5,}/g) ?? []));
+    expect(runbook).toEqual(expect.arrayContaining(repairs.join(' ').match(/--[^\s;]+/g) ?? []));
     expect(challenge.manual).toBe(true);
+  });
+
+  it('bump the revision and choose the token as the runbook does', () => {
+    for (const line of proposed('en').filter((each) => each.includes('snapshot restore'))) {
+      const revision = LAST_REVISIONS[id] ?? 0;
+      expect(line).toContain(`--initial-cluster-token restore-${revision} `);
+      expect(line).toContain(`--bump-revision ${revision + 1_000_000_000} `);
+    }
   });
 
   it('solve it when typed in order', { tags: ['long'] }, async () => {
