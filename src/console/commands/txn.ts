@@ -87,7 +87,10 @@ export function* panic(text: Bytes, hint: Hint = { code: 'etcdctlPanics' }): Ste
 /** @param isLast the line is in the last of the three blocks */
 function* readOperation(context: CommandContext, line: Bytes, isLast: boolean): Steps<Result<TxnOperation, ExitCode>> {
   const words = splitWords(line);
-  const rejectOperation = function* (text: Bytes, hint = hintForOperation(utf8Decode(line), isLast)): Steps<Result<TxnOperation, ExitCode>> {
+  const rejectOperation = function* (
+    text: Bytes,
+    hint = hintForOperation(utf8Decode(line), isLast),
+  ): Steps<Result<TxnOperation, ExitCode>> {
     const exit = yield* exitWithError(EXIT.invalidInput, text);
     yield* emitHint(hint);
     return fail(exit);
