@@ -1,4 +1,8 @@
-/** `trace` and `sim --run` refuse a run that is far above the row budget, and stop one that reaches it. */
+/**
+ * `trace` and `sim --run` refuse a run that is far above the row budget, and stop one that reaches it.
+ *
+ * @module-tag long
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

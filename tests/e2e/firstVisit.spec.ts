@@ -1,9 +1,9 @@
 // The first visit's banner, and links that name a lesson or scene.
 import { expect } from '@playwright/test';
-import { expectMemberWorkers, MAIN_FLOW, test } from './fixtures.ts';
+import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
 import { advanceBy, inPage, openPage, pauseWhenReady, storedKeys } from './helpers.ts';
 
-test('a first visit offers a start, and links open a scene or lesson that a reload continues', MAIN_FLOW, async ({ page }) => {
+test('a first visit offers a start, and links open a scene or lesson that a reload continues', MEMBER_WORKERS, async ({ page }) => {
   const welcome = page.getByRole('region', { name: 'Welcome' });
   const task = page.getByRole('region', { name: 'Scene task' });
   const isCrashed = () => inPage(page, (run) => run.journal().some(({ action }) => action.type === 'crash' && action.member === 4));

@@ -1,4 +1,8 @@
-/** The challenge of "Locks and fencing" accepts any pair of guarded writes, and nothing else. */
+/**
+ * The challenge of "Locks and fencing" accepts any pair of guarded writes, and nothing else.
+ *
+ * @module-tag long
+ */
 import { expect, it } from 'vitest';
 import { attemptChallenge, txn } from './attemptChallenge.ts';
 

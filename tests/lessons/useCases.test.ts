@@ -1,4 +1,8 @@
-/** The challenges on service discovery and Kubernetes accept only real solutions, and explain each mistake. */
+/**
+ * The challenges on service discovery and Kubernetes accept only real solutions, and explain each mistake.
+ *
+ * @module-tag long
+ */
 import { describe, expect, it } from 'vitest';
 import { attemptChallenge, txn } from './attemptChallenge.ts';
 

@@ -1,4 +1,8 @@
-/** Commands, flags and ports of a real host: none is ignored silently, and each hint names the right member. */
+/**
+ * Commands, flags and ports of a real host: none is ignored silently, and each hint names the right member.
+ *
+ * @module-tag long
+ */
 import { describe, expect, test } from 'vitest';
 import { Terminal } from '../../src/cli/shell/terminal.ts';
 import { SETTING_FLAGS } from '../../src/console/commands/etcd.ts';

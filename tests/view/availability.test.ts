@@ -1,4 +1,8 @@
-/** What the headline, the quorum card and the group labels say in real runs where a count of cuts and crashes would mislead. */
+/**
+ * What the headline, the quorum card and the group labels say in real runs where a count of cuts and crashes would mislead.
+ *
+ * @module-tag long
+ */
 
 import { expect, it } from 'vitest';
 import { createPrng } from '../../src/base/index.ts';

@@ -1,4 +1,8 @@
-/** What each command did, on the page's first cluster: n3 leads, the revision is 4, and the log ends at entry 15. */
+/**
+ * What each command did, on the page's first cluster: n3 leads, the revision is 4, and the log ends at entry 15.
+ *
+ * @module-tag long
+ */
 import { describe, expect, it } from 'vitest';
 import { type Id64, pack, prefixEnd, toId64, unpack, ZERO_ID } from '../../src/base/index.ts';
 import { diagnoseHint } from '../../src/console/index.ts';

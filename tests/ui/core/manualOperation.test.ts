@@ -1,4 +1,8 @@
-/** A challenge with `manual: true` at the page's prompt: data directories, `member add`, and the restore of etcd's guide. */
+/**
+ * A challenge with `manual: true` at the page's prompt: data directories, `member add`, and the restore of etcd's guide.
+ *
+ * @module-tag long
+ */
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { snapshotStatus } from '../../../src/engine/server/index.ts';

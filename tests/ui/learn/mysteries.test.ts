@@ -1,4 +1,5 @@
 // Find the bug: each mystery can be solved by stepping, and no sentence marks the answer.
+/** @module-tag long */
 import { describe, expect, test } from 'vitest';
 import { en } from '../../../src/i18n/en/index.ts';
 import { explainPick, explainUse } from '../../../src/i18n/index.ts';

@@ -1,5 +1,9 @@
 // @vitest-environment happy-dom
-/** A stop draws only its parts, and named clients have labels of their own. */
+/**
+ * A stop draws only its parts, and named clients have labels of their own.
+ *
+ * @module-tag long
+ */
 import { act } from 'react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ENGLISH, loadMessages, withClientNames } from '../../../src/i18n/index.ts';

@@ -1,4 +1,8 @@
-/** The decisions at the playhead and of a selection, the search for a rule's use, and what a crash would lose. */
+/**
+ * The decisions at the playhead and of a selection, the search for a rule's use, and what a crash would lose.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { raftTermAt } from '../../../src/engine/raft/index.ts';
 import { loadScene } from '../../../src/lessons/index.ts';

@@ -1,6 +1,8 @@
 /**
  * Compares the Store chart with what the clients of random runs received. The expectations are taken while a run goes on, and the
  * charts after its end, so that nothing later may leak into them.
+ *
+ * @module-tag long
  */
 import { expect, it } from 'vitest';
 import { between, chance, createPrng, formatHex, type Prng, pick, toId64, utf8Encode } from '../../../src/base/index.ts';

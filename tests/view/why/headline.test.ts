@@ -1,4 +1,8 @@
-/** "Why?" beside the headline, and chains of causes that lead with the user's action. */
+/**
+ * "Why?" beside the headline, and chains of causes that lead with the user's action.
+ *
+ * @module-tag long
+ */
 import { expect, it } from 'vitest';
 import type { Compare, UnaryRequest } from '../../../src/engine/server/index.ts';
 import { ENGLISH } from '../../../src/i18n/index.ts';

@@ -1,4 +1,8 @@
-/** Why says where PreVote or CheckQuorum departs from Figure 2, and never speaks of them on the paper's cluster. */
+/**
+ * Why says where PreVote or CheckQuorum departs from Figure 2, and never speaks of them on the paper's cluster.
+ *
+ * @module-tag long
+ */
 import { expect, it } from 'vitest';
 import { type Action, type CausalEvent, eventLogOf, type Scenario, SECOND } from '../../../src/sim/index.ts';
 import { PRESET_FIELDS } from '../../../src/sim/run/clusterKind.ts';

@@ -1,5 +1,9 @@
 // @vitest-environment happy-dom
-/** The real time that commands take at automatic speed, with the page's consoles and simulated animation frames. */
+/**
+ * The real time that commands take at automatic speed, with the page's consoles and simulated animation frames.
+ *
+ * @module-tag long
+ */
 import { describe, expect, it, vi } from 'vitest';
 import { freshScenario, SECOND } from '../../../src/sim/index.ts';
 import { createAppServices } from '../../../src/ui/core/appContext.tsx';

@@ -1,4 +1,8 @@
-/** Long runs in the page's `Run`, with the real bus, members and historian behind message ports. */
+/**
+ * Long runs in the page's `Run`, with the real bus, members and historian behind message ports.
+ *
+ * @module-tag long
+ */
 import { afterEach, expect, test } from 'vitest';
 import { type Action, freshScenario, type JournalEntry, MAX_RUN_TIME, SECOND } from '../../../src/sim/index.ts';
 import type { Run } from '../../../src/workers/index.ts';

@@ -1,4 +1,8 @@
-/** The partition scene at the automatic speed, on the real engine, with injected real time. */
+/**
+ * The partition scene at the automatic speed, on the real engine, with injected real time.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { freshScenario, MILLISECOND, SECOND } from '../../../../src/sim/index.ts';
 import { bothWays } from '../../../../src/ui/core/run/linkLists.ts';

@@ -1,4 +1,8 @@
-/** Several tabs work on one assignment, in seeded orders, with storage that fills up and writes that overwrite each other. */
+/**
+ * Several tabs work on one assignment, in seeded orders, with storage that fills up and writes that overwrite each other.
+ *
+ * @module-tag long
+ */
 import { describe, expect, test, vi } from 'vitest';
 import { type Assignment, digestOf, type SubmittedAttempt } from '../../../../src/assignments/index.ts';
 import { below, createPrng } from '../../../../src/base/index.ts';

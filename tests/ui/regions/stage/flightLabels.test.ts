@@ -1,4 +1,8 @@
-/** The labels of messages in real runs: their words, when they show, and where they are while their messages move. */
+/**
+ * The labels of messages in real runs: their words, when they show, and where they are while their messages move.
+ *
+ * @module-tag long
+ */
 import { describe, expect, test } from 'vitest';
 import { ENGLISH, type Messages } from '../../../../src/i18n/index.ts';
 import { zh } from '../../../../src/i18n/zh/index.ts';
