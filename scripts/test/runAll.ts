@@ -57,7 +57,7 @@ const OTHER_FLOWS: Step = { name: 'browser', run: () => browserTests('browser', 
 /** The lists of a stage run in parallel; the steps of a list run in order. */
 type Stage = readonly (readonly Step[])[];
 /** The browser tests run alone, because the page's animations and timeouts depend on the CPU that it gets. */
-const DEFAULT: readonly Stage[] = [[[...staticChecks(), BUILD], [QUICK_TESTS]], [[MAIN_FLOWS]]];
+const DEFAULT: readonly Stage[] = [[staticChecks(), [BUILD], [QUICK_TESTS]], [[MAIN_FLOWS]]];
 const SLOW: readonly Stage[] = [[[LONG_TESTS]], [[OTHER_FLOWS]]];
 const QUICK: readonly Stage[] = [[staticChecks('--skip=nursery/noFloatingPromises'), [QUICK_TESTS]]];
 
