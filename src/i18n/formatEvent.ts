@@ -1,6 +1,6 @@
 /** Formats a `SequenceEvent` as a sentence (event list, tooltips, screen readers) and as the short label of an arrow or note. */
 import { replaceControlChars, unreachable } from '../base/index.ts';
-import { type FlightKind, type MermaidLabels, refusalUse, type SequenceEvent } from '../view/index.ts';
+import { MESSAGE_TYPE_OF, type MermaidLabels, refusalUse, type SequenceEvent } from '../view/index.ts';
 import type { events } from './en/events.ts';
 import type { Messages } from './en/messages.ts';
 import { formatAction } from './formatAction.ts';
@@ -11,28 +11,6 @@ type EventOf<Type extends SequenceEvent['type']> = Extract<SequenceEvent, { read
 
 /** Characters of a command line that an event shows. */
 const MAX_COMMAND_LENGTH = 120;
-
-/** etcd's names. `other` is a peer HTTP call or a rare Raft message; the trace does not say which. */
-const MESSAGE_TYPES: Readonly<Record<FlightKind, string>> = {
-  append: 'MsgApp',
-  commit: 'MsgApp',
-  ack: 'MsgAppResp',
-  reject: 'MsgAppResp',
-  heartbeat: 'MsgHeartbeat',
-  heartbeatAck: 'MsgHeartbeatResp',
-  preVote: 'MsgPreVote',
-  preVoteGranted: 'MsgPreVoteResp',
-  preVoteRefused: 'MsgPreVoteResp',
-  vote: 'MsgVote',
-  voteGranted: 'MsgVoteResp',
-  voteRefused: 'MsgVoteResp',
-  snapshot: 'MsgSnap',
-  timeoutNow: 'MsgTimeoutNow',
-  forward: 'MsgProp',
-  readIndex: 'MsgReadIndex',
-  readIndexAnswer: 'MsgReadIndexResp',
-  other: '',
-};
 
 /** 0 is a member that has no slot, and therefore no name. */
 const nameOf = (member: number) => `n${member || '?'}`;
@@ -59,7 +37,7 @@ function clauseOf(messages: Messages, event: Exclude<SequenceEvent, EventOf<'ref
       const { message, index, count, carriesRead, term } = event;
       const clause = texts.message[message]({ from: nameOf(event.from), to: nameOf(event.to), index, count, carriesRead });
       if (message === 'other') return clause;
-      return texts.withDetails(clause, term > 0 ? [MESSAGE_TYPES[message], texts.term(term)] : [MESSAGE_TYPES[message]]);
+      return texts.withDetails(clause, term > 0 ? [MESSAGE_TYPE_OF[message], texts.term(term)] : [MESSAGE_TYPE_OF[message]]);
     }
     case 'request':
       return texts.request(event.client, commandOf(event), nameOf(event.member));
@@ -133,7 +111,7 @@ function labelOf(messages: Messages, event: SequenceEvent): string {
   switch (event.type) {
     case 'message':
     case 'request': {
-      const name = event.type === 'request' ? commandOf(event) : MESSAGE_TYPES[event.message] || label.peer;
+      const name = event.type === 'request' ? commandOf(event) : MESSAGE_TYPE_OF[event.message] || label.peer;
       const details = [...(event.type === 'message' ? detailsOf(texts, event) : []), ...(event.loss ? [label.lost] : [])];
       return details.length === 0 ? name : texts.withDetails(name, details);
     }

@@ -28,6 +28,7 @@ interface CallOptions {
   readonly command?: string | undefined;
   /** A script or a paste makes the call after its first request. The action does not record this. */
   readonly isScripted?: boolean;
+  readonly isFollowUp?: boolean;
 }
 
 /** An attempt that failed, with the address that the client is, or was, connected to. */
@@ -82,8 +83,8 @@ export interface Caller {
 interface Dependencies {
   /** The latest simulated virtual time. */
   live(): SimTime;
-  /** Returns false if the run accepts no actions now. */
-  act(action: Action): boolean;
+  /** Returns false if the run accepts no actions now. @param isAutomatic a program continues by itself */
+  act(action: Action, isAutomatic?: boolean): boolean;
   /** The ordinal of the member that listens at an address; 0 = none. */
   ordinalOf(endpoint: string): number;
   /** The first unused call number. */
@@ -163,7 +164,7 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
    */
   function begin(
     client: number,
-    { endpoints, token, login, once, command, isScripted = false }: CallOptions,
+    { endpoints, token, login, once, command, isScripted = false, isFollowUp = false }: CallOptions,
     spec: { readonly request: ApiRequest; readonly timeout: SimTime | undefined; readonly requireLeader: boolean },
     onNotification: (notifications: ResponseNotification) => void,
     onFailed: ((failed: AttemptFailure) => void) | undefined,
@@ -175,7 +176,8 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
     const isPeriodic = isTimerFiring && spec.request.type === 'leaseKeepAlive';
     if (isScripted || isPeriodic) automaticCalls.add(call);
     const isStarted =
-      known !== undefined || act({ type: 'call', client, call, text, endpoints: ordinals, ...spec, token, login, once });
+      known !== undefined ||
+      act({ type: 'call', client, call, text, endpoints: ordinals, ...spec, token, login, once }, isFollowUp || isPeriodic);
     if (!isStarted) return undefined;
     if (isScripted && !isPeriodic && spec.request.type !== 'watch') openScriptRequests.add(call);
     open.set(call, (notifications) => {

@@ -2,7 +2,6 @@
  * Predicts the effect of triggering election timeouts by hand: whether one alone is ignored, and how many split the vote. Raft
  * §5.2.
  */
-import type { Action } from '../sim/index.ts';
 import { hears, reaches } from './availability/index.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
 import { hasNewerLog, highestTermLeader } from './frame/lookup.ts';
@@ -44,13 +43,4 @@ export function leaderHeardByOthers(frame: Frame, member: MemberFrame): MemberFr
   const followsLeader = (other: MemberFrame) =>
     other === leader || (other.leader === leader.ordinal && hears(frame, other, leader));
   return others.every(followsLeader) ? leader : undefined;
-}
-
-/** The frame with pending `electionTimeout` actions applied, so that predictions see those timers expire first. */
-export function withTimersDue(frame: Frame, waiting: readonly Action[]): Frame {
-  const due = waiting.flatMap((action) => (action.type === 'electionTimeout' ? action.members : []));
-  if (due.length === 0) return frame;
-  const expire = (member: MemberFrame) =>
-    member.timerAt > 0 && due.includes(member.ordinal) ? { ...member, timerAt: frame.time } : member;
-  return { ...frame, members: frame.members.map(expire) };
 }

@@ -1,32 +1,76 @@
-/** Previews the faults that wait for playback to resume, so that a menu or a `fault` line can build on them. */
-import { type Action, isFault, linkTable } from '../sim/index.ts';
+/** Previews the faults that wait for playback to resume, so that the page can draw them, and a menu or a `fault` line can build on them. */
+import { chunkTruncate, cloneChunks } from '../base/index.ts';
+import { type Action, type Fault, hasLink, isFault, isStart, linkTable } from '../sim/index.ts';
 import { modelAfter, modelOf } from './availability/model.ts';
+import { loseForwarded } from './fold/callPhases.ts';
 import { linkKey, type MemberConditions } from './fold/faults/conditions.ts';
 import { foldFault } from './fold/faults/table.ts';
+import { stoppedState } from './fold/members.ts';
 import { createFold } from './fold/state.ts';
-import type { Frame, MemberFrame } from './frame/frame.ts';
+import type { Flight, Frame, MemberFrame } from './frame/frame.ts';
+import { islandsOf } from './frame/islands.ts';
+import { MESSAGE_TYPE_OF } from './frame/messageTypes.ts';
 
-/** The frame with its processes, cuts, walls and faults as `actions` will leave them. Nothing that follows from them is predicted. */
+/** Only running these tells what they do. */
+const NOT_DRAWN: readonly Fault['type'][] = ['shutdown', 'wipe', 'restore', 'workload', 'delayMessage', 'duplicateMessage'];
+
+/** Whether the page draws the action while it is pending. Of any other it says that it waits for Play. */
+export function isDrawnAtOnce(action: Action): boolean {
+  return isFault(action) && !isStart(action) && !NOT_DRAWN.includes(action.type);
+}
+
+/** The frame with its processes, timers, links, messages and faults as `actions` will leave them. Nothing that follows from them is predicted. */
 export function frameAfter(frame: Frame, actions: readonly Action[]): Frame {
   const faults = actions.filter(isFault);
   if (faults.length === 0) return frame;
-  const fold = { ...createFold(frame.members.length), faults: frame.faults, walls: frame.walls };
-  let { members } = frame;
+  const { time } = frame;
+  const calls = new Map(frame.calls.map((call) => [call.id, call]));
+  const fold = { ...createFold(frame.members.length), faults: frame.faults, walls: frame.walls, calls };
+  let { members, flights } = frame;
   let model = modelOf(frame);
   for (const fault of faults) {
-    foldFault(fold, fault, frame.time);
+    foldFault(fold, fault, time);
     model = modelAfter(model, [fault]);
-    members = members.map((member, i) => memberUnder(member, model.members[i]));
+    members = members.map((member, i) => withTimer(memberUnder(member, model.members[i], time), fault, time));
+    flights = flights.map((flight) => {
+      if (flight.lostAt !== undefined || !isLostTo(fault, flight)) return flight;
+      loseForwarded(fold, flight.id);
+      return { ...flight, lostAt: time, ...(fault.type !== 'cut' && { fault: 'dropped' as const }) };
+    });
   }
   const paused = model.members.flatMap(({ process }, i) => (process === 'paused' ? i + 1 : []));
   const cut = linkTable((from, to) => model.cuts.has(linkKey([from, to])));
-  return { ...frame, members, cut, walls: fold.walls, faults: { ...fold.faults, paused } };
+  return {
+    ...frame,
+    members,
+    cut,
+    walls: fold.walls,
+    faults: { ...fold.faults, paused },
+    flights,
+    calls: [...calls.values()],
+    islands: islandsOf(members, cut, frame.config),
+    lastFaultOrElectionAt: time,
+  };
 }
 
-function memberUnder(member: MemberFrame, conditions: MemberConditions | undefined): MemberFrame {
+function isLostTo(fault: Fault, { id, kind, from, to }: Flight): boolean {
+  if (fault.type === 'dropMessage') return fault.id === id;
+  const isTaken = fault.type === 'cut' || (fault.type === 'drop' && fault.message === (MESSAGE_TYPE_OF[kind] || 'peer'));
+  return isTaken && hasLink(fault.links, from, to);
+}
+
+function withTimer(member: MemberFrame, fault: Fault, time: number): MemberFrame {
+  const isDue = fault.type === 'electionTimeout' && fault.members.includes(member.ordinal) && member.timerAt > 0;
+  return isDue ? { ...member, timerAt: time } : member;
+}
+
+function memberUnder(member: MemberFrame, conditions: MemberConditions | undefined, time: number): MemberFrame {
   if (conditions === undefined) return member;
   const { process, data } = conditions;
-  if (process === 'stopped') return { ...member, health: 'stopped', isWiped: member.isWiped === true || data === 'wiped' };
+  if (process === 'stopped') {
+    if (member.health === 'up') return crashed(member, time);
+    return data === 'wiped' ? { ...member, isWiped: true } : member;
+  }
   if (process === 'exiting') return { ...member, ending: 'shuttingDown' };
   if (member.health === 'up') return member;
   return {
@@ -39,4 +83,10 @@ function memberUnder(member: MemberFrame, conditions: MemberConditions | undefin
     isReAdded: false,
     ending: undefined,
   };
+}
+
+function crashed(member: MemberFrame, time: number): MemberFrame {
+  const log = cloneChunks(member.log);
+  chunkTruncate(log, Math.max(log.start, member.durableIndex + 1));
+  return { ...member, ...stoppedState(time), log, health: 'stopped', ending: 'crash', startedAt: undefined };
 }

@@ -96,11 +96,12 @@ export {
   votersOf,
 } from './frame/membership.ts';
 export { describeMessageFault, rulesBetween } from './frame/messageRules.ts';
+export { MESSAGE_TYPE_OF } from './frame/messageTypes.ts';
 export { initialConfig } from './frame/quorum.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
 export * from './frame/timeline.ts';
 export { meanLatency, workloadSamples } from './frame/workload.ts';
-export { frameAfter } from './frameAfter.ts';
+export { frameAfter, isDrawnAtOnce } from './frameAfter.ts';
 export { createFrameBuilder, type FrameBuilder, frameBuilderRevision, project } from './frameBuilder.ts';
 export { type IslandAbility, islandAbility } from './groupLabels.ts';
 export { explainWithResult } from './headlineResult.ts';

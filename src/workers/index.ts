@@ -67,6 +67,7 @@ export {
   clusterKindOf,
   conflictingSwitches,
   hasUnsafeSwitch,
+  isStart,
   isUnsafeSwitch,
   needsPaperCluster,
   PRESET_FIELDS,

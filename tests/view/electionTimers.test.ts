@@ -6,12 +6,12 @@ import { describe, expect, test } from 'vitest';
 import {
   explain,
   type Frame,
+  frameAfter,
   leaderHeardByOthers,
   type MemberFrame,
   memberWithNewestLog,
   quorumStatusOf,
   splitVoteCandidates,
-  withTimersDue,
 } from '../../src/view/index.ts';
 import { frameOf, memberOf, quietFrame } from './buildFrame.ts';
 
@@ -66,13 +66,10 @@ test('a timer with a pending timeout action expires first', () => {
     { type: 'firstTimer', member: 'n1' },
     { type: 'noLeader', first: 'n1' },
   ]);
-  const due = withTimersDue(frame, [
-    { type: 'crash', member: 1 },
-    { type: 'electionTimeout', members: [3] },
-  ]);
+  const due = frameAfter(frame, [{ type: 'electionTimeout', members: [3] }]);
   expect(summaryOf(due)).toMatchObject([
     { type: 'firstTimer', member: 'n3' },
     { type: 'noLeader', first: 'n3' },
   ]);
-  expect(withTimersDue(frame, [])).toBe(frame);
+  expect(frameAfter(frame, [])).toBe(frame);
 });

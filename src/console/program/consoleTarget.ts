@@ -26,6 +26,8 @@ export interface TargetCall {
   readonly command?: string | undefined;
   /** A script or a paste makes the call after its first request. This only affects the playback speed. */
   readonly isScripted?: boolean;
+  /** An earlier request came from the same Enter or paste. */
+  readonly isFollowUp?: boolean;
 }
 
 /** A stream to open. */
@@ -40,6 +42,7 @@ export interface TargetStream {
   /** As in {@link TargetCall}. The stream is not resumed either; it ends with `connectionLost`. */
   readonly once?: boolean | undefined;
   readonly command?: string | undefined;
+  readonly isFollowUp?: boolean;
   readonly isScripted?: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Marks the requests of a script or a paste after its first, so that the page can play them faster. */
+/** Marks the requests of an input after its first. The page plays those of a script or a paste faster, and Again goes back to the first. */
 import type { ConsoleTarget } from '../program/consoleTarget.ts';
 
 /** Shared by the commands of one Enter or paste, and by their background jobs. */
@@ -13,8 +13,10 @@ export interface SubmittedInput {
  */
 export function withScriptedRequests(target: ConsoleTarget, submission: SubmittedInput, isScript: boolean): ConsoleTarget {
   const followsRequest = submission.hasSentRequest;
-  const mark = <Call>(call: Call): Call =>
-    followsRequest || (isScript && submission.hasSentRequest) ? { ...call, isScripted: true } : call;
+  function mark<Call>(call: Call): Call {
+    if (!submission.hasSentRequest) return call;
+    return { ...call, isFollowUp: true, ...((followsRequest || isScript) && { isScripted: true }) };
+  }
   return {
     ...target,
     request(call, onReply, onFailed) {

@@ -16,7 +16,7 @@ export const chrome = {
   restored: (file: string) => `Restored from ${file}`,
   needsConsole: (line: string) => `In this task, use the console: ${line}`,
   returnedToPrevious: 'Returned to the previous cluster',
-  onPlay: (done: string) => `On play: ${done}`,
+  onPlay: (done: string) => `Waits for Play: ${done}`,
   undo: 'Undo',
   undone: (done: string) => `Undone: ${done}.`,
   /** Names the things that undo does not restore. */
@@ -59,6 +59,9 @@ export const chrome = {
   replay: 'Replay',
   pause: 'Pause',
   space: 'Space',
+  again: 'Again',
+  againTitle: 'Replay from your latest command or fault, more slowly',
+  nothingToReplay: 'No command or fault of yours has run before this moment.',
   stepBack: 'Previous step',
   step: 'Next step',
   stepTitle: 'Next step (→). With Shift: next event',
@@ -103,7 +106,7 @@ export const chrome = {
   modesByTouch: {
     cut: 'Tap a link to cut it, or tap Cut again to cancel.',
   },
-  waiting: 'Runs on play:',
+  waiting: 'Waits for Play:',
   waitFor: (first: string, more: number) => (more === 0 ? first : `${first} and ${more} more`),
   waitCall: 'a command',
   waitCancel: 'cancel a command',

@@ -32,6 +32,7 @@ export const help = {
     toggleStore: 'switch between the Raft log and the Store',
     toggleStoreDetails: 'open or close the Store’s keys, watches or leases',
     togglePanel: 'open or close a side panel',
+    again: 'replay your latest command or fault, more slowly',
     backToLive: 'back to live',
     undo: 'undo the last action',
     toggleInspector: 'open or close the inspector',

@@ -61,10 +61,8 @@ export const stage = {
   joiningLearner: 'learner, not started',
   removed: 'removed',
   catchingUp: 'catching up',
-  willStop: 'crashes on play',
+  willShutDown: 'stops on play',
   willStart: 'starts on play',
-  willPause: 'pauses on play',
-  willResume: 'resumes on play',
   votes: (have: number, need: number, isPreVote: boolean) => `${plural(have, isPreVote ? 'pre-vote' : 'vote')}, needs ${need}`,
   /** Beside a candidate. A joint configuration has two quorums, so only the granted votes are counted. */
   tally: {

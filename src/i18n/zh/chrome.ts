@@ -13,7 +13,7 @@ export const chrome: typeof english = {
   restored: (file) => `已从 ${file} 恢复`,
   needsConsole: (line) => `本任务需要在终端执行：${line}`,
   returnedToPrevious: '已回到之前的集群',
-  onPlay: (done) => `播放后：${done}`,
+  onPlay: (done) => `等待播放：${done}`,
   undo: '撤销',
   undone: (done) => `已撤销：${done}。`,
   undoCaveats: {
@@ -53,6 +53,9 @@ export const chrome: typeof english = {
   replay: '重放',
   pause: '暂停',
   space: '空格',
+  again: '再看一遍',
+  againTitle: '从你最近一次命令或故障开始，慢速重放',
+  nothingToReplay: '此刻之前，还没有执行过你的命令或故障。',
   stepBack: '单步后退',
   step: '单步前进',
   stepTitle: '单步前进（→），按住 Shift 则逐个事件前进',
@@ -95,7 +98,7 @@ export const chrome: typeof english = {
   modesByTouch: {
     cut: '点击要切断的链路，再点“切断”可取消。',
   },
-  waiting: '播放时执行：',
+  waiting: '等待播放：',
   waitFor: (first, more) => (more === 0 ? first : `${first}，还有 ${more} 项`),
   waitCall: '一条命令',
   waitCancel: '取消命令',

@@ -31,6 +31,7 @@ export const help: typeof english = {
     toggleStore: '在 Raft 日志和存储之间切换',
     toggleStoreDetails: '打开、关闭存储中的 key、watch 或租约列表',
     togglePanel: '打开、关闭侧边面板',
+    again: '慢速重放最近一次命令或故障',
     backToLive: '回到最新',
     undo: '撤销上一个操作',
     toggleInspector: '打开、关闭检查器',

@@ -66,7 +66,7 @@ export function useRunState<T>(select: (state: RunState) => T, equal?: Equal<T>)
 }
 
 /**
- * Selects from the frame at the playhead whenever the run publishes its state (`revision` counts discrete changes).
+ * Selects from the drawn frame whenever the run publishes its state (`revision` counts discrete changes).
  * For values that change every animation frame use {@link usePainter}. Pass `equal` (e.g. zustand's `shallow`) if `select` builds
  * objects.
  */
@@ -164,7 +164,7 @@ export function useScreenReaderFrame(): Frame {
   usePainter((shown, nowMs) => {
     if (shown.state().playing && nowMs - announcedAt.current < SCREEN_READER_INTERVAL_MS) return;
     announcedAt.current = nowMs;
-    setFrame(shown.frame());
+    setFrame(shown.drawnFrame());
   });
   return frame;
 }

@@ -53,6 +53,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
   },
   { key: /^(.|Enter|Escape)$/, when: (press) => !isIn(press, 'dialog'), capture: () => true, run: typeIntoLoadingPalette },
   { key: /^ $/, when: isSpaceFree, capture: hasPointerFocus, help: ['Space', 'play'], run: togglePlayback },
+  { key: /^ $/, when: (press) => isIn(press, '[data-space-plays]'), run: playIfPaused },
   { key: /^ArrowLeft$/, when: areArrowsFree, capture: hasPointerFocus, help: ['← →', 'step'], run: stepBack },
   { key: /^ArrowRight$/, when: areArrowsFree, capture: hasPointerFocus, help: ['Shift →', 'stepEvent'], run: stepForward },
   // In both windows of a class, the keys that a presentation clicker sends work wherever the focus is.
@@ -75,6 +76,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { key: /^s$/, help: ['S', 'toggleStore'], run: toggleStore },
   { key: /^[1-3]$/, help: ['1 – 3', 'toggleStoreDetails'], run: toggleStoreDetails },
   { key: /^\d$/, help: ['4 – 6', 'togglePanel'], run: (app, { key }) => app.panels.getState().toggleByKey(key) },
+  { key: /^r$/, help: ['R', 'again'], run: playAgain },
   { key: /^l$/, help: ['L', 'backToLive'], run: (app) => app.runs.getState().run.backToLive() },
   { key: /^z$/, ctrl: true, when: isUndoFree, help: ['Ctrl Z', 'undo'], run: (app) => app.actions.undo() },
   { key: /^i$/, help: ['I', 'toggleInspector'], run: (app, { key }) => app.panels.getState().toggleByKey(key) },
@@ -192,6 +194,17 @@ export function togglePlayback({ pageState, runs }: AppServices): void {
   const { run } = runs.getState();
   if (run.state().playing) run.pause();
   else if (!pageState.getState().navigateLesson('play')) run.play();
+}
+
+function playIfPaused(app: AppServices): boolean {
+  const { playing } = app.runs.getState().run.state();
+  if (!playing) togglePlayback(app);
+  return !playing;
+}
+
+/** Not in an open challenge, whose attempt a replay could turn into a branch. */
+export function playAgain({ pageState, runs }: AppServices): boolean {
+  return pageState.getState().challengeActions === undefined && runs.getState().run.replayLastAction();
 }
 
 export function stepBack({ pageState, runs }: AppServices): void {

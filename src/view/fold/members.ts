@@ -17,7 +17,7 @@ import {
   TallyRow,
   TimerRow,
 } from '../../sim/index.ts';
-import type { ConfigFrame, PeerProgress, PeerProgressState, Role, Vote } from '../frame/frame.ts';
+import type { ConfigFrame, MemberFrame, PeerProgress, PeerProgressState, Role, Vote } from '../frame/frame.ts';
 import { extendCommitted, logEnd } from '../frame/lookup.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
 import type { Refusal } from '../frame/missingVotes.ts';
@@ -173,22 +173,25 @@ function isReadBack(row: Row): boolean {
     : row.kind === ROW_KIND.snapshot && !SnapshotRow.isFromLeader(row);
 }
 
-/** Drops everything that a process holds only in memory. */
+/** The state of a process that has ended, without its log: everything that it held only in memory is gone. */
+export function stoppedState(time: number): Partial<FoldedMember & MemberFrame> {
+  const lists = { votes: [], refusals: [], progress: [], heardAt: [] };
+  return {
+    role: 'follower',
+    leader: 0,
+    commitIndex: 0,
+    appliedIndex: 0,
+    timerFrom: 0,
+    timerAt: 0,
+    ...lists,
+    since: time,
+    changedAt: time,
+  };
+}
+
 function stopMember(fold: Fold, member: FoldedMember, time: number, health: 'stopped' | 'threw'): void {
-  member.health = health;
-  member.role = 'follower';
-  member.leader = 0;
-  member.commitIndex = 0;
-  member.appliedIndex = 0;
+  Object.assign(member, stoppedState(time), { health });
   chunkTruncate(member.log, Math.max(member.log.start, member.durableIndex + 1));
-  member.timerFrom = 0;
-  member.timerAt = 0;
-  member.votes = [];
-  member.refusals = [];
-  member.progress = [];
-  member.heardAt = [];
-  member.since = time;
-  member.changedAt = time;
   fold.topology++;
 }
 

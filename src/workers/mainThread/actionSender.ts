@@ -19,8 +19,14 @@ interface Dependencies {
 }
 
 interface ActionSender {
-  /** Returns false, and does nothing, while the playhead is in the past, after the run has failed or reached a limit, or if the guard refuses. */
-  perform(actions: readonly Action[]): boolean;
+  /**
+   * Returns false, and does nothing, while the playhead is in the past, after the run has failed or reached a limit, or if the guard refuses.
+   *
+   * @param isAutomatic a program or the page acts, and not the user
+   */
+  perform(actions: readonly Action[], isAutomatic?: boolean): boolean;
+  /** When the user's latest command or fault up to `time` was executed. Those from before the run was opened are unknown. */
+  lastUserActionAt(time: SimTime): SimTime | undefined;
   setGuard(guard: ActionGuard): void;
   refusalCount(): number;
   /** Sends the actions that were held while paused, or behind an example put. */
@@ -44,7 +50,7 @@ interface ActionSender {
 }
 
 export function createActionSender({ clock, publisher, bus, afterOpening, isExampleOpen, keepsSpeed }: Dependencies): ActionSender {
-  const { state, update } = publisher;
+  const { state, update, publish } = publisher;
   const pending = createPendingActions();
   let hasActed = false;
   let hasSent = false;
@@ -53,6 +59,8 @@ export function createActionSender({ clock, publisher, bus, afterOpening, isExam
   let isScheduledNeeded: ((fault: Fault) => boolean) | undefined;
   let guard: ActionGuard | undefined;
   let refusalCount = 0;
+  const userActions = new WeakSet<Action>();
+  const userActionTimes: SimTime[] = [];
 
   function isRefused(actions: readonly Action[]): boolean {
     if (state().limit === undefined && guard?.(actions) !== false) return false;
@@ -69,7 +77,7 @@ export function createActionSender({ clock, publisher, bus, afterOpening, isExam
 
   function takeBack(actions: readonly Action[]): boolean {
     const isRemoved = pending.withdraw(actions);
-    if (isRemoved) update({ waiting: pending.waiting() });
+    if (isRemoved) publish({ waiting: pending.waiting() });
     return isRemoved;
   }
 
@@ -78,7 +86,7 @@ export function createActionSender({ clock, publisher, bus, afterOpening, isExam
       brake(clock);
       setTyping(clock, false);
     }
-    if (state().playing) {
+    if (state().playing && !state().isClockHeld) {
       pending.trackSent(action);
       if (behindExample.length > 0 || (!hasSent && isExampleOpen())) behindExample.push(action);
       else send(action);
@@ -90,16 +98,20 @@ export function createActionSender({ clock, publisher, bus, afterOpening, isExam
       .filter((other) => action.type === 'cancel' && other.type === 'call' && other.call === action.call);
     if (heldCalls.length > 0 && takeBack(heldCalls)) return;
     pending.hold(action);
-    update({ waiting: pending.waiting() });
+    publish({ waiting: pending.waiting() });
   }
 
   return {
-    perform(actions) {
+    perform(actions, isAutomatic = false) {
       const { atLive, phase } = state();
       if (!atLive || phase === 'failed' || isRefused(actions)) return false;
+      const own = actions.filter(({ type }) => !isAutomatic && type !== 'cancel' && type !== 'workload');
+      for (const action of own) userActions.add(action);
       for (const action of actions) sendOrHold(action);
+      if (own.length > 0) update({ hasUserAction: true });
       return true;
     },
+    lastUserActionAt: (time) => userActionTimes.findLast((at) => at <= time),
     setGuard(next) {
       guard = next;
     },
@@ -130,7 +142,9 @@ export function createActionSender({ clock, publisher, bus, afterOpening, isExam
         send(next.action);
       }
     },
-    markExecuted: pending.markExecuted,
+    markExecuted(entries) {
+      for (const [action, at] of pending.markExecuted(entries)) if (userActions.has(action)) userActionTimes.push(at);
+    },
     waiting: pending.waiting,
     unexecuted: pending.unexecuted,
     hasActed: () => hasActed,

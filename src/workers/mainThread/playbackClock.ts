@@ -23,6 +23,8 @@ const TYPING_WAIT_MS = 10_000;
 
 export interface Clock {
   speed: Speed;
+  /** Again is playing up to this virtual time (infinite: up to live), at half the automatic speed whatever `speed` is. */
+  replayUntil: number | undefined;
   /** The latest mode of the automatic speed; undefined at a fixed speed. */
   mode: SpeedMode | undefined;
   /** Current speed, in virtual seconds per real second. */
@@ -46,6 +48,7 @@ const INITIAL_SPEED = 1 / 50;
 export function createClock(): Clock {
   return {
     speed: 'auto',
+    replayUntil: undefined,
     mode: undefined,
     factor: INITIAL_SPEED,
     slowest: INITIAL_SPEED,
@@ -54,6 +57,10 @@ export function createClock(): Clock {
     typingWaitMs: 0,
     cutOffMs: 0,
   };
+}
+
+function isAutomatic({ speed, replayUntil }: Clock): boolean {
+  return speed === 'auto' || replayUntil !== undefined;
 }
 
 /**
@@ -67,10 +74,10 @@ export function frameBudget(clock: Clock, nowMs: number, frame: Frame, hasStopAh
   const elapsed = Math.max(0, Math.min(MAX_FRAME_MS, nowMs - last));
   clock.lastFrame = Math.max(last, nowMs);
   clock.typingWaitMs = Math.max(0, clock.typingWaitMs - (clock.lastFrame - last));
-  const cutOff = clock.speed === 'auto' && !hasStopAhead ? cutOffLeaderOf(frame) : undefined;
+  const cutOff = isAutomatic(clock) && !hasStopAhead ? cutOffLeaderOf(frame) : undefined;
   clock.cutOffMs = cutOff === undefined ? 0 : clock.cutOffMs + elapsed;
   if (clock.typingWaitMs > 0) return 0;
-  clock.mode = clock.speed === 'auto' ? speedModeOf(frame, waits) : undefined;
+  clock.mode = isAutomatic(clock) ? speedModeOf(frame, waits) : undefined;
   setFactor(clock, frame, elapsed, cutOff === undefined ? Number.POSITIVE_INFINITY : speedLimitOf(frame, cutOff, clock.cutOffMs));
   const exact = elapsed * 1_000 * clock.factor + clock.remainder;
   const whole = Math.floor(exact);
@@ -80,14 +87,21 @@ export function frameBudget(clock: Clock, nowMs: number, frame: Frame, hasStopAh
 
 /** Limits an advance at automatic speed, so that it never skips the instant at which an election timer expires. */
 export function clampToDeadline(clock: Clock, from: number, to: number, frame: Frame): number {
-  if (clock.speed !== 'auto') return to;
+  if (!isAutomatic(clock)) return to;
   const deadline = earliestDeadline(frame);
   return deadline >= from ? Math.min(to, deadline + 1) : to;
 }
 
 /** Drops the automatic speed to its slowest gear immediately, because something worth watching is about to happen. */
 export function brake(clock: Clock): void {
-  if (clock.speed === 'auto') clock.factor = Math.min(clock.factor, clock.slowest);
+  if (isAutomatic(clock)) clock.factor = Math.min(clock.factor, clock.slowest);
+}
+
+/** Starts or ends Again's replay. */
+export function setReplay(clock: Clock, until: number | undefined): void {
+  clock.replayUntil = until;
+  if (until !== undefined) brake(clock);
+  else if (clock.speed !== 'auto') clock.factor = clock.speed;
 }
 
 /** Starts the wait for the next keystroke, or ends it. A fixed speed never waits. */
@@ -108,9 +122,10 @@ export function resetFrameTiming(clock: Clock): void {
 
 function setFactor(clock: Clock, frame: Frame, elapsed: number, limit: number): void {
   clock.slowest = autoSpeedOf('decide', frame.timing);
-  if (clock.speed !== 'auto') clock.factor = clock.speed;
+  if (clock.speed !== 'auto' && clock.replayUntil === undefined) clock.factor = clock.speed;
   if (clock.mode === undefined) return;
-  const target = Math.min(autoSpeedOf(clock.mode, frame.timing), limit);
+  const share = clock.replayUntil !== undefined && clock.mode !== 'idle' ? 1 / 2 : 1;
+  const target = Math.min(share * autoSpeedOf(clock.mode, frame.timing), limit);
   if (target <= clock.factor) clock.factor = target;
   else {
     const eased = clock.factor * (target / clock.factor) ** Math.min(1, elapsed / EASE_MS);

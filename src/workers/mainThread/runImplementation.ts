@@ -71,12 +71,12 @@ export function openPageRun(
     firstCall: setup.nextCall,
     resumed: setup.resumed,
     live: () => recording.live,
-    act: (action) => perform(action),
+    act: (action, isAutomatic) => perform(action, isAutomatic),
     ordinalOf: (endpoint) => memberAt(endpoint, names),
     memberAdded({ peerUrls }) {
       // Start the new member immediately if its peer URL belongs to a simulated machine.
       const ordinal = 1 + addresses.findIndex((address) => address.peerUrls.some((url) => peerUrls.includes(url)));
-      if (ordinal > 0 && !state().annotations.challenge?.manual) perform({ type: 'restart', member: ordinal });
+      if (ordinal > 0 && !state().annotations.challenge?.manual) perform({ type: 'restart', member: ordinal }, true);
     },
   });
   const whenStarted = async (): Promise<void> => (state().phase === 'starting' ? settled(opened) : undefined);
@@ -92,8 +92,8 @@ export function openPageRun(
   const afterOpening = (act: () => void): void => void opened.then(act);
   const actions = createActionSender({ clock, bus, publisher: trace.publisher, afterOpening, isExampleOpen, keepsSpeed });
   const { release } = actions;
-  const actAll = (all: readonly Action[]) => !isDisposed && actions.perform(all);
-  const perform = (action: Action) => actAll([action]);
+  const actAll = (all: readonly Action[], isAutomatic?: boolean) => !isDisposed && actions.perform(all, isAutomatic);
+  const perform = (action: Action, isAutomatic?: boolean) => actAll([action], isAutomatic);
   const advance = (until: number, stop?: StopAt) => bus.advance(Math.min(until, MAX_RUN_TIME), stop);
   const canAdvance = () => state().phase !== 'failed' && state().limit === undefined;
   const steps = createStepQueue({ trace, query: historian.query, canAdvance, releaseAndAdvance, step, stepBack, settleIdle });
@@ -227,9 +227,9 @@ export function openPageRun(
 
   /** Advances by this frame's share of virtual time. If the bus is busy, the next call makes up the difference. */
   function passTime(nowMs: number): void {
-    const { atLive, playing, phase } = state();
+    const { atLive, playing, phase, isClockHeld } = state();
     hasSkippedFrame = playing && atLive && bus.isBusy();
-    if (!playing || phase !== 'ready' || hasSkippedFrame) return;
+    if (!playing || isClockHeld || phase !== 'ready' || hasSkippedFrame) return;
     if (atLive && !canAdvance()) {
       pause();
       return;
@@ -247,10 +247,7 @@ export function openPageRun(
     if (budget === 0) return;
     const goal = Math.min(stop, clampToDeadline(clock, before, before + budget, frameBuilder.frame));
     if (atLive) void advance(clampToNextWake(goal), waits.stopBefore(goal));
-    else {
-      seekTo(goal);
-      pauseAtMark(before);
-    }
+    else trace.playTo(goal);
   }
 
   async function releaseAndAdvance(goal: number, stop?: StopAt): Promise<void> {
@@ -299,6 +296,7 @@ export function openPageRun(
     rows: () => countRowsWithoutPhases(recording),
     recording: () => recording,
     frame: () => frameBuilder.frame,
+    drawnFrame: trace.drawnFrame,
     publishedFrame: trace.publisher.publishedFrame,
     publishTicks: trace.publisher.tickCount,
     timeline: () => history.timeline,
@@ -315,9 +313,14 @@ export function openPageRun(
       resetFrameTiming(clock);
       setTyping(clock, false);
       release();
-      update({ playing: true, isWaitingToStart: false });
+      update({ playing: true, isWaitingToStart: false, isClockHeld: false });
     },
     pause,
+    holdClock(isClockHeld) {
+      resetFrameTiming(clock);
+      if (!isClockHeld && state().playing) release();
+      update({ isClockHeld });
+    },
     goToStep: steps.enqueue,
     step,
     stepBack,
@@ -331,6 +334,7 @@ export function openPageRun(
       trace.publisher.markJump();
       seekTo(recording.live);
     },
+    replayLastAction: () => trace.replay(actions.lastUserActionAt),
     setSpeed(speed, isTemporary) {
       clock.speed = speed;
       setTyping(clock, false);
@@ -344,8 +348,8 @@ export function openPageRun(
       if (isTyping && playing && phase === 'ready' && hasExamples) actions.cancelExamples();
     },
     setHasTask: waits.setHasTask,
-    act: perform,
-    actAll,
+    act: (action) => perform(action),
+    actAll: (all) => actAll(all),
     setGuard: actions.setGuard,
     refusalCount: actions.refusalCount,
     takeBack: actions.takeBack,

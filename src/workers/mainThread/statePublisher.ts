@@ -28,7 +28,7 @@ export interface StatePublisher {
   subscribe(listener: () => void): () => void;
   /** Publishes state changes immediately, without the frame. */
   update(changes: Partial<RunState>): void;
-  /** Publishes state changes immediately, and the frame at the next tick (immediately while paused). */
+  /** Publishes state changes immediately, and the frame at the next tick (immediately while paused or held). */
   publish(changes?: Partial<RunState>): void;
   /** Withholds the frame until `work` has settled, so that a fast-forward does not render each of its steps. */
   withhold(work: () => Promise<void>): Promise<void>;
@@ -45,14 +45,14 @@ export interface StatePublisher {
   tickCount(): number;
 }
 
-/** @param current returns the frame at the playhead and its revision */
+/** @param current returns the frame to draw in a state, and its revision */
 export function createStatePublisher(
   initial: RunState,
-  current: () => { readonly frame: Frame; readonly revision: number },
+  current: (state: RunState) => { readonly frame: Frame; readonly revision: number },
 ): StatePublisher {
   const listeners = new Set<() => void>();
   let state = initial;
-  let published = current().frame;
+  let published = current(state).frame;
   /** Browser timestamp of the latest tick, the number of ticks, and the interval until the next one. */
   let lastTickMs = Number.NEGATIVE_INFINITY;
   let ticks = 0;
@@ -75,7 +75,7 @@ export function createStatePublisher(
   }
 
   function publishNow(changes: Partial<RunState>): void {
-    const { frame, revision } = current();
+    const { frame, revision } = current({ ...state, ...changes });
     const [before, hasMoved] = [state, frame.time !== published.time];
     const isJump = isJumpMarked || frame.time < published.time || state.phase !== 'ready';
     isJumpMarked = false;
@@ -95,7 +95,7 @@ export function createStatePublisher(
     update,
     // While the run is opening, the frame is published without throttling.
     publish: (changes = {}) =>
-      withholdCount > 0 || (state.playing && state.phase === 'ready') ? update(changes) : publishNow(changes),
+      withholdCount > 0 || (state.playing && !state.isClockHeld && state.phase === 'ready') ? update(changes) : publishNow(changes),
     async withhold(work) {
       withholdCount++;
       try {
@@ -124,7 +124,7 @@ export function createStatePublisher(
       lastTickMs = nowMs;
       ticks++;
       isFirstFrameAfterTick = true;
-      const hasChanged = current().revision !== state.revision;
+      const hasChanged = current(state).revision !== state.revision;
       changedTickCount = hasChanged ? changedTickCount + 1 : 0;
       if (hasChanged) publishNow({});
     },

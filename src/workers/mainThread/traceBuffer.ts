@@ -4,8 +4,11 @@ import {
   createFrameBuilder,
   createRecording,
   createTimelineBuilder,
+  type Frame,
   type FrameBuilder,
+  frameAfter,
   frameBuilderRevision,
+  isDrawnAtOnce,
   project,
   type Recording,
   record,
@@ -16,8 +19,8 @@ import {
 import type { Batch, MonitorUpdate } from '../shared/protocol.ts';
 import type { RunSetup } from '../shared/runSetup.ts';
 import { nextAnnotationTime } from './annotationStops.ts';
-import { type Clock, displayFactor, resetFrameTiming } from './playbackClock.ts';
-import type { RunLimit } from './run/playbackInterface.ts';
+import { type Clock, displayFactor, resetFrameTiming, setReplay, setTyping } from './playbackClock.ts';
+import type { RunLimit, RunState } from './run/playbackInterface.ts';
 import { createStatePublisher, type StatePublisher } from './statePublisher.ts';
 
 export interface TraceBuffer {
@@ -26,11 +29,16 @@ export interface TraceBuffer {
   readonly history: TimelineBuilder;
   readonly publisher: StatePublisher;
   playhead(): number;
+  drawnFrame(): Frame;
   /** Appends a batch; a playhead at live follows it, and playback pauses if the run has reached a limit. Returns the previous playhead. */
   append(batch: Batch): number;
   movePlayhead(time: number): void;
-  /** Moves the playhead, clamped to the recorded range, and publishes the change. */
+  /** Moves the playhead, clamped to the recorded range, and publishes the change. Ends a replay. */
   seekTo(time: number): void;
+  /** Plays forward in the past, and pauses at a mark or at the end of a replay. */
+  playTo(time: number): void;
+  /** Starts Again's replay, from the last action up to the playhead. Returns false if there is none. */
+  replay(lastActionAt: (time: number) => number | undefined): boolean;
   pause(): void;
   /** The first annotation, or violation that has not stopped playback yet, after `time`; Infinity if there is none. */
   nextStop(time: number): number;
@@ -52,6 +60,14 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
   const recording = createRecording(members, setup.scenario);
   const frameBuilder = createFrameBuilder(recording, names);
   const history = createTimelineBuilder(members);
+  let preview: { readonly base: Frame; readonly waiting: RunState['waiting']; readonly frame: Frame } | undefined;
+  function drawnFrameIn({ atLive, waiting }: RunState): Frame {
+    const base = frameBuilder.frame;
+    if (!atLive || waiting.length === 0) return base;
+    if (preview?.base !== base || preview.waiting !== waiting)
+      preview = { base, waiting, frame: frameAfter(base, waiting.filter(isDrawnAtOnce)) };
+    return preview.frame;
+  }
   const publisher = createStatePublisher(
     {
       phase: 'starting',
@@ -71,7 +87,7 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
       annotations: setup.annotations ?? { title: '', marks: [] },
       revision: 0,
     },
-    () => ({ frame: frameBuilder.frame, revision: frameBuilderRevision(frameBuilder) }),
+    (state) => ({ frame: drawnFrameIn(state), revision: frameBuilderRevision(frameBuilder) }),
   );
   const { state } = publisher;
   let playhead = 0;
@@ -91,9 +107,10 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
     publisher.pause();
   }
 
-  function seekTo(time: number): void {
+  function seekTo(time: number, replayUntil?: number): void {
+    if (replayUntil !== clock.replayUntil) setReplay(clock, replayUntil);
     movePlayhead(Math.max(state().missing?.until ?? 0, Math.min(recording.live, time)));
-    publisher.publish({ atLive: playhead >= recording.live });
+    publisher.publish({ atLive: playhead >= recording.live, factor: displayFactor(clock) });
   }
 
   function limitOf({ isAtRowBudget, now }: Batch): RunLimit | undefined {
@@ -114,12 +131,20 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
     publisher.update({ stoppedAt: time });
   }
 
+  function pauseAtMark(before: number): void {
+    const { phase, playing, annotations } = state();
+    if (phase === 'ready' && playing && playhead > before && nextAnnotationTime(annotations.marks, playhead - 1) === playhead)
+      pause();
+    if (phase === 'ready' && before >= 0) stopAtViolation(pendingViolations(before)[0]);
+  }
+
   return {
     recording,
     frameBuilder,
     history,
     publisher,
     playhead: () => playhead,
+    drawnFrame: () => drawnFrameIn(state()),
     append(batch) {
       record(recording, batch, batch.now);
       updateTimeline(history, recording);
@@ -135,6 +160,28 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
     },
     movePlayhead,
     seekTo,
+    playTo(time) {
+      const [before, until] = [playhead, clock.replayUntil];
+      if (until === undefined || time < Math.min(until, recording.live)) seekTo(time, until);
+      else {
+        seekTo(until);
+        pause();
+      }
+      pauseAtMark(before);
+    },
+    replay(lastActionAt) {
+      // An advance that is under way still moves live.
+      const until = clock.replayUntil ?? (state().atLive ? Number.POSITIVE_INFINITY : playhead);
+      const at = lastActionAt(until);
+      if (at === undefined) return false;
+      pause();
+      setTyping(clock, false);
+      publisher.markJump();
+      // The lead-in shows the cluster before the action.
+      seekTo(at - frameBuilder.frame.timing.slowestStep, until);
+      publisher.update({ playing: true, isClockHeld: false });
+      return true;
+    },
     pause,
     nextStop(time) {
       const annotation = nextAnnotationTime(state().annotations.marks, time);
@@ -148,12 +195,7 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
       isStale = true;
       stopAtViolation(pendingViolations(openedAt).find((time) => !known.includes(time)));
     },
-    pauseAtMark(before) {
-      const { phase, playing, annotations } = state();
-      if (phase === 'ready' && playing && playhead > before && nextAnnotationTime(annotations.marks, playhead - 1) === playhead)
-        pause();
-      if (phase === 'ready' && before >= 0) stopAtViolation(pendingViolations(before)[0]);
-    },
+    pauseAtMark,
     hasMoved() {
       const moved = isStale;
       isStale = false;

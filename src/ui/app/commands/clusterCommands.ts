@@ -9,7 +9,9 @@ import type { PageCommand, PageCommandContext } from './command.ts';
 
 export function quickActionCommands({ app, messages }: PageCommandContext): readonly PageCommand[] {
   const { challengeActions } = app.pageState.getState();
-  const items = actionBarItems(app.runs.getState().run.frame()).filter(({ type }) => isQuickActionOffered(type, challengeActions));
+  const items = actionBarItems(app.runs.getState().run.drawnFrame()).filter(({ type }) =>
+    isQuickActionOffered(type, challengeActions),
+  );
   // Starting a member is one of that member's commands.
   return items
     .filter((item) => item.type !== 'start' && (item.type !== 'stop' || item.member !== 0))

@@ -3,7 +3,7 @@ import type { Messages } from '../../../i18n/index.ts';
 import { DRILLS, LESSONS, numberedTitle, SCENES } from '../../../lessons/index.ts';
 import { glossarySections } from '../../components/glossary/glossary.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
+import { playAgain, stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
 import { EXHIBITS } from '../../core/stores/overlay.ts';
 import { PANEL_KEYS, PANELS } from '../../core/stores/panels.ts';
 import { STORE_DETAILS } from '../../core/stores/storeView.ts';
@@ -32,9 +32,10 @@ export interface PaletteEntry extends SearchTexts {
 const playback: CommandGroup = ({ app, messages }) => {
   const { chrome } = messages;
   const { run } = app.runs.getState();
-  const { playing, atLive } = run.state();
+  const { playing, atLive, hasUserAction } = run.state();
   return [
     { id: 'play', text: playing ? chrome.pause : chrome.play, keys: chrome.space, run: () => togglePlayback(app) },
+    hasUserAction === true && { id: 'again', text: chrome.again, keys: 'R', run: () => void playAgain(app) },
     { id: 'step', text: chrome.step, keys: '→', run: () => stepForward(app, { shiftKey: false }) },
     { id: 'stepBack', text: chrome.stepBack, keys: '←', run: () => stepBack(app) },
     { id: 'event', text: messages.commands.stepEvent, keys: 'Shift →', run: () => stepForward(app, { shiftKey: true }) },

@@ -1,6 +1,7 @@
 /** Dispatches actions to the current run, shows a toast for each, and records its inverse on the undo stack. */
 
 import type { Messages } from '../../../i18n/index.ts';
+import { isDrawnAtOnce } from '../../../view/index.ts';
 import type { Action, Run } from '../../../workers/index.ts';
 import type { Scheduler } from '../rendering/frameScheduler.ts';
 import { isManual } from '../run/drill.ts';
@@ -28,7 +29,7 @@ export interface Dispatcher {
   recordIrreversible(text: LocalizedText): void;
   /** Withdraws actions that are pending while the run is paused. @returns whether any were withdrawn */
   cancelPending(waiting: readonly Action[]): boolean;
-  /** Shows a toast. For pending actions it says so, and is updated once they have run. @param before the actions pending earlier */
+  /** Shows a toast. For pending actions that are not drawn it says so, and is updated once they have run. @param before the actions pending earlier */
   announce(before: readonly Action[], text: LocalizedText, undo: (() => void) | undefined): void;
   showToast(text: LocalizedText, undo: (() => void) | undefined): void;
   showError(text: LocalizedText): void;
@@ -81,7 +82,7 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack,
 
   function announce(before: readonly Action[], text: LocalizedText, undo: (() => void) | undefined): void {
     const currentRun = run();
-    const waiting = currentRun.state().waiting.filter((action) => !before.includes(action));
+    const waiting = currentRun.state().waiting.filter((action) => !before.includes(action) && !isDrawnAtOnce(action));
     if (waiting.length === 0) {
       show(text, undo);
       return;

@@ -76,7 +76,7 @@ export function createFaultActions(dispatcher: Dispatcher): FaultActions {
     ...dispatcher,
     toastOf: (fault) => (messages) => formatAction(messages, describeFault(fault), dispatcher.name).done,
     inject(faults, caveat, { text = injector.toastOf(faults[0]), hint } = {}) {
-      const frame = dispatcher.run().frame();
+      const frame = dispatcher.run().drawnFrame();
       const inverse = faults.toReversed().flatMap((fault) => undoFault(fault, frame));
       dispatcher.dispatch(text, faults, inverse, caveat, hint);
     },
@@ -95,7 +95,7 @@ export function createFaultActions(dispatcher: Dispatcher): FaultActions {
 function memberActions({ run, name, inject, toastOf, dispatch }: Injector): MemberActions {
   return {
     stop(member) {
-      const isLeader = run().frame().members[member - 1]?.role === 'leader';
+      const isLeader = run().drawnFrame().members[member - 1]?.role === 'leader';
       inject([{ type: 'crash', member }], isLeader ? 'lead' : 'memory');
     },
     start: (member) => inject([{ type: 'restart', member }], 'since'),
@@ -108,7 +108,7 @@ function memberActions({ run, name, inject, toastOf, dispatch }: Injector): Memb
       dispatch(
         stopped.length === 0 ? text : (messages) => messages.chrome.afterCrashing(stopped.map(name), text(messages)),
         [...crashes, timeout],
-        crashes.flatMap((crash) => undoFault(crash, run().frame())),
+        crashes.flatMap((crash) => undoFault(crash, run().drawnFrame())),
         'term',
       );
     },
@@ -118,7 +118,7 @@ function memberActions({ run, name, inject, toastOf, dispatch }: Injector): Memb
 function linkActions({ run, name, inject, toastOf, cancelPending, showToast }: Injector): LinkActions {
   const cut = (links: Links): Fault => ({ type: 'cut', cause: 'hand', links });
   const heal = (links: Links): Fault => ({ type: 'heal', cause: 'all', links });
-  const isCutNow = ([from, to]: Links[number]) => isCut(run().frame(), from, to);
+  const isCutNow = ([from, to]: Links[number]) => isCut(run().drawnFrame(), from, to);
   const cancelPendingOn = (a: number, b: number) => cancelPending(pendingOnLink(run().state().waiting, a, b));
   const showUndone = (fault: Fault) => showToast((messages) => messages.chrome.undone(toastOf(fault)(messages)), undefined);
   return {
@@ -137,12 +137,13 @@ function linkActions({ run, name, inject, toastOf, cancelPending, showToast }: I
     },
     slowLink: (a, b) => inject([{ type: 'slow', links: bothWays([[a, b]]), latency: SLOW_LATENCY }], 'meanwhile'),
     restoreLinkSpeed: (a, b) => inject([{ type: 'slow', links: bothWays([[a, b]]) }], 'meanwhile'),
-    isolate: (member) => inject([{ type: 'cut', cause: `isolate:${member}`, links: linksOf(run().frame(), member) }], 'messages'),
+    isolate: (member) =>
+      inject([{ type: 'cut', cause: `isolate:${member}`, links: linksOf(run().drawnFrame(), member) }], 'messages'),
     rejoin(member) {
-      inject([heal(linksOf(run().frame(), member))], 'since', { text: ({ chrome }) => chrome.rejoined(name(member)) });
+      inject([heal(linksOf(run().drawnFrame(), member))], 'since', { text: ({ chrome }) => chrome.rejoined(name(member)) });
     },
     healAll() {
-      const frame = run().frame();
+      const frame = run().drawnFrame();
       const links = allLinks(frame);
       const repairs: readonly (Fault & { readonly links: Links })[] = [
         { type: 'healMessages', links: linksWithRules(links, frame.faults.rules) },
@@ -159,21 +160,21 @@ function wallActions({ run, inject, showError }: Injector): WallActions {
   let lastId = 0;
 
   function newWall({ line, links }: WallPlan): Fault {
-    const { walls } = run().frame();
+    const { walls } = run().drawnFrame();
     lastId = Math.max(lastId, ...walls.map(({ id }) => id)) + 1;
     return { type: 'cut', cause: `wall:${lastId}`, links, wall: line };
   }
 
   /** Undefined if the wall no longer exists. */
   function removalOf(id: number): Fault | undefined {
-    const { walls } = run().frame();
+    const { walls } = run().drawnFrame();
     const wall = walls.find((each) => each.id === id);
     return wall && { type: 'heal', cause: `wall:${id}`, links: wall.links };
   }
 
   /** A line that does not partition the cluster cuts the links that it crosses as individual cuts. */
   function cutAcross(links: Links): void {
-    const frame = run().frame();
+    const frame = run().drawnFrame();
     const crossed = links.filter(([a, b]) => a < b && cutState(frame, a, b) !== 'both');
     if (crossed.length === 0) {
       showError(({ chrome }) => chrome.nothingCut);
@@ -187,14 +188,14 @@ function wallActions({ run, inject, showError }: Injector): WallActions {
 
   return {
     partition() {
-      const frame = run().frame();
+      const frame = run().drawnFrame();
       const minority = minorityOf(frame);
       const others = frame.members.filter((member) => isPresent(member) && !minority.includes(member.ordinal));
       const links = bothWays(minority.flatMap((a) => others.map(({ ordinal }) => [a, ordinal] as const)));
       inject([newWall({ line: MIDDLE, links })], 'messages');
     },
     buildWall(plan) {
-      if (causesPartition(run().frame(), plan.links)) inject([newWall(plan)], 'messages');
+      if (causesPartition(run().drawnFrame(), plan.links)) inject([newWall(plan)], 'messages');
       else cutAcross(plan.links);
     },
     removeWall(id) {

@@ -9,6 +9,7 @@ import {
   frameAfter,
   highestTermLeader,
   isCut,
+  isDrawnAtOnce,
   isPresent,
   type ManualOperation,
   presentOrdinals,
@@ -54,14 +55,14 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
     const { faults, hint } = injected.value;
     const nameOf = (member: number) => frame.members[member - 1]?.name ?? `n${member}`;
     // While paused, the command exits at once, so that the next line lands at the same instant.
-    const isHeld = !run.state().playing;
+    const isHeld = !run.state().playing || run.state().isClockHeld === true;
     const confirmations = faults.map((fault) => {
       if (fault.type === 'crash' && !running.includes(fault.member))
         return `${messages.console.alreadyStopped(nameOf(fault.member))}\n`;
       if (fault.type === 'restart' && running.includes(fault.member))
         return `${messages.console.alreadyRunning(nameOf(fault.member))}\n`;
       const { done } = formatAction(messages, describeFault(fault), nameOf);
-      return `${isHeld ? messages.chrome.onPlay(done) : done}\n`;
+      return `${isHeld && !isDrawnAtOnce(fault) ? messages.chrome.onPlay(done) : done}\n`;
     });
     // A command that waited for the pause of its own client would be paused too, and block the line that resumes it.
     const awaited = faults.filter(({ type }) => !isHeld && type !== 'pauseClient');

@@ -5,7 +5,7 @@ import { timelineUntil } from './timelineExcerpt.ts';
 
 /** @param hasMarkup the annotations are a lesson's, whose inline markup only the lesson player renders */
 export function freezeRun(run: Run, hasMarkup: boolean): Run {
-  const [frame, playhead, live] = [run.frame(), run.playhead(), run.live()];
+  const [frame, playhead, live] = [run.drawnFrame(), run.playhead(), run.live()];
   const { annotations } = run.state();
   const marks = hasMarkup ? annotations.marks.map(withoutMarkup) : annotations.marks;
   const state = { ...run.state(), playing: false, annotations: { ...annotations, marks } };
@@ -18,6 +18,7 @@ export function freezeRun(run: Run, hasMarkup: boolean): Run {
     playhead: () => playhead,
     live: () => live,
     frame: () => frame,
+    drawnFrame: () => frame,
     publishedFrame: () => frame,
     timeline: () => timeline,
     animate: () => false,

@@ -112,6 +112,7 @@ export function InputLine({ editor, label, above, placeholder, suggestsOnTab, on
         spellCheck={false}
         enterKeyHint="send"
         data-waiting={session.running !== undefined || undefined}
+        data-space-plays={(value === '' && editor.tab.begun === '' && !wantsInput(session)) || undefined}
         onChange={onChange}
         onFocus={() => !isTabbing() && onOpen()}
         onBlur={() => onTyping?.(false)}

@@ -3,7 +3,7 @@
 import { memo } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { formatAction, type Messages } from '../../../i18n/index.ts';
-import { describeAction } from '../../../view/index.ts';
+import { describeAction, isDrawnAtOnce } from '../../../view/index.ts';
 import { ActionBarIcon } from '../../components/Icon.tsx';
 import type { AppActions } from '../../core/actions/appActions.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -93,10 +93,10 @@ function BranchButton() {
   );
 }
 
-/** Names the actions queued while playback is paused. */
+/** Names the actions that wait for Play, and are not drawn until then. */
 function PendingActions() {
   const messages = useMessages();
-  const waiting = useRunState((state) => state.waiting);
+  const waiting = useRunState((state) => state.waiting.filter((action) => !isDrawnAtOnce(action)), shallow);
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
   const { chrome } = messages;
   const [first] = waiting;

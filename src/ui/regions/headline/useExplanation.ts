@@ -1,6 +1,6 @@
 /** The facts behind the headline at the playhead. */
 import { useCallback, useLayoutEffect, useRef, useState } from 'react';
-import { type Explanation, explainWithResult, withTimersDue } from '../../../view/index.ts';
+import { type Explanation, explainWithResult } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { hasVisibleFrame, usePainter, useRun, useRunState } from '../../core/hooks.ts';
 
@@ -24,13 +24,13 @@ export function useExplanation(): Explanation {
     if (isDrawn) update(run);
   }, [run, isDrawn, update]);
   usePainter((shown) => {
-    if (stampOf(shown) !== seen.current.stamp || !shown.state().playing) update(shown);
+    if (stampOf(shown) !== seen.current.stamp || !shown.state().playing || shown.state().isClockHeld) update(shown);
   });
   return explanation;
 }
 
 function explainRun(run: Run): Explanation {
-  return explainWithResult(withTimersDue(run.frame(), run.state().waiting), run.exampleCalls);
+  return explainWithResult(run.drawnFrame(), run.exampleCalls);
 }
 
 function stampOf(run: Run): string {

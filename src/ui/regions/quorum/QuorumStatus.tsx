@@ -2,9 +2,9 @@
 
 import { deepEqual } from '../../../base/index.ts';
 import { formatDiagnosis, formatRemedies } from '../../../i18n/index.ts';
-import { type QuorumStatusData, quorumStatusOf, type StuckCall, withTimersDue } from '../../../view/index.ts';
+import { type QuorumStatusData, quorumStatusOf, type StuckCall } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { useFrame, useRunState } from '../../core/hooks.ts';
+import { useFrame } from '../../core/hooks.ts';
 import { QuorumDots } from '../log/icons.tsx';
 import { CommitCard } from './CommitCard.tsx';
 import { ConflictCard } from './ConflictCard.tsx';
@@ -17,8 +17,7 @@ import { quorumMessagesFor } from './unsafeMessages.ts';
 import { OFFLINE_STYLES, VotersBar } from './VotersBar.tsx';
 
 export function QuorumStatus() {
-  const waiting = useRunState((state) => state.waiting);
-  const fact = useFrame((frame) => quorumStatusOf(withTimersDue(frame, waiting)), deepEqual);
+  const fact = useFrame(quorumStatusOf, deepEqual);
   const messages = quorumMessagesFor(
     useMessages(),
     useFrame((frame) => frame.unsafe),

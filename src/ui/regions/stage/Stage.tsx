@@ -26,9 +26,7 @@ import { hintOnLink } from './geometry/hintPositions.ts';
 import type { StageLayout } from './geometry/layout.ts';
 import type { Box, Segment } from './geometry/primitives.ts';
 import { useBox } from './geometry/useBox.ts';
-import { placeWall } from './geometry/wallPosition.ts';
 import { LinkLayer } from './links/LinkLayer.tsx';
-import { pendingLinkAction } from './links/linkView.ts';
 import { MemberBadges } from './members/Badges.tsx';
 import { FirstRunHint, useFirstRunHint } from './members/FirstRunHint.tsx';
 import { MemberLayer } from './members/MemberLayer.tsx';
@@ -159,8 +157,7 @@ function Cluster({
             walls={partitions.walls}
             captions={partitions.captions}
           >
-            {draft !== undefined && <DraftWall segment={draft} state="drawn" />}
-            <PendingWalls layout={layout} />
+            {draft !== undefined && <DraftWall segment={draft} />}
             <Walls walls={partitions.walls} onRemove={actions.removeWall} onKey={wall.press} onBlur={wall.leave} />
             <MemberLayer
               className={styles.members}
@@ -220,16 +217,6 @@ const A11yDescription = memo(function A11yDescription({ past }: { readonly past:
   );
 });
 
-/** Walls built while playback is paused, which take effect on play. */
-function PendingWalls({ layout }: { readonly layout: StageLayout }) {
-  const waiting = useRunState((state) => state.waiting);
-  return waiting.map((action) => {
-    if (action.type !== 'cut' || action.wall === undefined) return undefined;
-    const segment = placeWall({ line: action.wall, links: action.links }, layout);
-    return segment && <DraftWall key={`${segment.from.x} ${segment.from.y}`} segment={segment} state="pending" />;
-  });
-}
-
 interface StageHintProps {
   readonly layout: StageLayout;
   readonly menus: Menus;
@@ -244,12 +231,7 @@ function StageHint({ layout, menus, drawn, isHidden }: StageHintProps) {
   const hovered = useSelection((state) => (state.hovered?.type === 'link' ? state.hovered : undefined));
   const hoveredLink = drawn === undefined && menus.link === undefined ? hovered : undefined;
   const isOpen = useFrame((frame) => hoveredLink !== undefined && cutState(frame, hoveredLink.a, hoveredLink.b) === 'none');
-  // While playback is paused, a second click withdraws the pending cut.
-  const isCutPending = useRunState(
-    ({ waiting }) => hoveredLink !== undefined && pendingLinkAction(waiting, hoveredLink.a, hoveredLink.b) === 'cut',
-  );
-  const wouldCut = isOpen && !isCutPending;
-  const hintId = useFirstRunHint(atLive && !isHidden && wouldCut ? 'cut' : undefined);
+  const hintId = useFirstRunHint(atLive && !isHidden && isOpen ? 'cut' : undefined);
   const at = hoveredLink === undefined ? { x: 0, y: 0 } : hintOnLink(layout, hoveredLink.a, hoveredLink.b);
   return <FirstRunHint hintId={hintId} at={at} />;
 }

@@ -7,9 +7,9 @@ import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
-import { usePainter, useRun, useRunState } from '../../core/hooks.ts';
+import { usePageState, usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import { writeText } from '../../core/rendering/domWrites.ts';
-import { stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
+import { playAgain, stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
 import { CommandMenu } from './CommandMenu.tsx';
 import styles from './TopBar.module.css';
 
@@ -18,6 +18,8 @@ export function PlaybackButtons() {
   const app = useApp();
   const playing = useRunState((state) => state.playing);
   const atLive = useRunState((state) => state.atLive);
+  const hasUserAction = useRunState((state) => state.hasUserAction);
+  const isChallenge = usePageState((page) => page.challengeActions !== undefined);
   const { timeline } = useDrawn();
   const playLabel = playing ? messages.chrome.pause : atLive ? messages.chrome.play : messages.chrome.replay;
   const press = (act: (event: MouseEvent) => void) => (event: MouseEvent) => {
@@ -26,6 +28,18 @@ export function PlaybackButtons() {
   };
   return (
     <fieldset className={controls.group} aria-label={messages.chrome.playback}>
+      {hasUserAction && !isChallenge && (
+        <Button
+          className={styles.again}
+          data-action="again"
+          aria-label={messages.chrome.again}
+          title={`${messages.chrome.againTitle} (R)`}
+          onClick={press(() => playAgain(app) || app.actions.refuse(messages.chrome.nothingToReplay))}
+        >
+          <Icon name="again" />
+          <span>{messages.chrome.again}</span>
+        </Button>
+      )}
       {timeline && (
         <IconButton
           icon="back"

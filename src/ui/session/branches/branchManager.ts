@@ -6,6 +6,7 @@
 import type { Checkpoint, JournalEntry, Run, SavedRun } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { wouldRevealDrill } from '../../core/operatorView.ts';
+import { isReadOnly } from '../../core/stores/activity.ts';
 import type { BranchManager, BranchTree, ComparedRun, SerializedTree } from '../../core/stores/branches.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
@@ -130,7 +131,9 @@ export function createBranchManager(app: AppServices): BranchManager {
     if (pending !== undefined && queued.length === 0) return reportNotBranched();
     // Actions requested while a branch is replaying are queued for that branch.
     if (queued.push(act) > 1) return;
-    const { run: old } = runs.getState();
+    const { run: old, activity } = runs.getState();
+    // A lesson's stop was paused by the lesson, and not by the user.
+    const isPlaying = old.state().playing || isReadOnly(activity);
     old.pause();
     const from = serializeToPlayhead(old, app.sessions(old));
     const checkpoint = await checkpointOf(old, from);
@@ -149,11 +152,12 @@ export function createBranchManager(app: AppServices): BranchManager {
     await new Promise((resolve) => setTimeout(resolve, 0));
     if (runs.getState().run !== run) return reportNotBranched();
     const toastBefore = toasts.getState().current;
-    run.play();
+    if (isPlaying) run.play();
     for (const each of toRun) each();
     const actionToast = toasts.getState().current;
     // An action that a challenge forbids leaves no branch behind.
-    if (run.refusalCount() > 0 && !run.hasActed()) return makeCurrent(old, branchSet, previousRun);
+    if (run.refusalCount() > 0 && !run.hasActed() && run.pendingActions().length === 0)
+      return makeCurrent(old, branchSet, previousRun);
     branchSet.tree = withDifferences(branchSet.tree, previousRun.present, entriesOf(old), entriesOf(run), from.live);
     publish(run);
     announce(

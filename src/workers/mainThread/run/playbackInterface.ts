@@ -36,6 +36,10 @@ export interface RunState {
   readonly isWaitingForTyping?: boolean;
   /** The clock stands still at the start of a challenge that has opened playing, until the first action or `play`. */
   readonly isWaitingToStart?: boolean;
+  /** The clock stands still although the run is playing, and actions wait as while paused. See `holdClock`. */
+  readonly isClockHeld?: boolean;
+  /** The user has entered a command or fault since this run was opened. */
+  readonly hasUserAction?: boolean;
   /** Actions that were accepted while paused and run on play or step. */
   readonly waiting: readonly Action[];
   /** The time of the last fault that `schedule` has yet to perform. Undefined: there is none. */
@@ -76,7 +80,9 @@ export interface RunPlayback {
   live(): number;
   /** The frame at the playhead. Unchanged parts keep their object identity. */
   frame(): Frame;
-  /** The frame last published to subscribers. Text is rendered from it, so that it is stable between two publishes. */
+  /** The frame as the page draws it: at live, with the pending faults applied, but nothing that follows from them. */
+  drawnFrame(): Frame;
+  /** The drawn frame last published to subscribers. Text is rendered from it, so that it is stable between two publishes. */
   publishedFrame(): Frame;
   /** Counts publish ticks: several per second during playback, one per animation frame while paused. */
   publishTicks(): number;
@@ -90,6 +96,8 @@ export interface RunPlayback {
 
   play(): void;
   pause(): void;
+  /** Stops the clock at any speed while the user arranges something, or lets it continue. `play` also ends the hold. */
+  holdClock(isHeld: boolean): void;
   /**
    * Next step and Previous step: goes to the adjacent step of `view/steps`, or to an annotation before it, and sets `RunState.step`.
    * Calls are queued, and the promise resolves when this one is done.
@@ -105,6 +113,11 @@ export interface RunPlayback {
   /** Shows any moment between 0 and live; pauses. */
   seek(time: number): void;
   backToLive(): void;
+  /**
+   * Again: plays from just before the user's latest command or fault to the playhead, more slowly, and pauses. Until then, another call
+   * restarts the same span. Returns false if there is no such action before the playhead.
+   */
+  replayLastAction(): boolean;
   /** @param isTemporary the page sets it for a while, so a branch does not inherit it */
   setSpeed(speed: Speed, isTemporary?: boolean): void;
   /**

@@ -44,7 +44,7 @@ export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
     const { playing, factor } = run.state();
     const isInspecting = isInspectorShown(panels.getState());
     const lag = playing ? factor * 1000 * (isInspecting ? INSPECTING_LAG_MS : LAG_MS) : 0;
-    const frame = run.frame();
+    const frame = run.drawnFrame();
     // Heartbeats cross every link all the time, so they would catch clicks that are meant to cut it.
     const flights = playing && !isInspecting ? frame.flights.filter(({ kind }) => !kind.startsWith('heartbeat')) : frame.flights;
     return hitTestFlights(

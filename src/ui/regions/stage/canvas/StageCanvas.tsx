@@ -65,7 +65,7 @@ export function StageCanvas({ className, layout, shaded, highlighted, children }
     const { colours } = current.colours;
     const options: PaintOptions = { layout, colours, drawn, shaded, highlighted, paused, scale: devicePixelRatio };
     const isUnchanged = shallow(options, before);
-    const frame = run.frame();
+    const frame = run.drawnFrame();
     const delta = canvasDelta(last, frame);
     current.options = options;
     current.frame = frame;

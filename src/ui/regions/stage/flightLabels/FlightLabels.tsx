@@ -31,7 +31,7 @@ export function FlightLabels({ onChange, ...stage }: FlightLabelsProps) {
   const sent = useRef(groups);
   function update(shown: Run): void {
     const { playing, factor } = shown.state();
-    const next = labeller(shown.frame(), shown.playhead(), playing ? factor : 0, cards);
+    const next = labeller(shown.drawnFrame(), shown.playhead(), playing ? factor : 0, cards);
     if (next === sent.current) return;
     sent.current = next;
     onChange(next.flatMap(({ label }) => label ?? []));

@@ -4,12 +4,12 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { cutState, type WallFrame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useDrawn } from '../../../core/drawn/drawnContext.ts';
-import { useFrame, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
+import { useFrame, useRun, useSelection } from '../../../core/hooks.ts';
 import { memberPairs, type StageLayout } from '../geometry/layout.ts';
 import type { Rect, Segment } from '../geometry/primitives.ts';
 import type { Menus } from '../menus/useMenus.ts';
 import { FaultLabels } from './FaultLabels.tsx';
-import { describeLink, type LinkView, linkView, pendingLinkAction } from './linkView.ts';
+import { describeLink, type LinkView, linkView } from './linkView.ts';
 import { LinkControls, PeerLink } from './PeerLink.tsx';
 import { rulesOf } from './sharedLabels.ts';
 
@@ -35,7 +35,6 @@ export function LinkLayer({ className, layout, menus, draft, shaded, walls, capt
   const messages = all.stage;
   const run = useRun();
   const drawn = useDrawn();
-  const waiting = useRunState((state) => state.waiting);
   const hovered = useSelection((state) => (state.hovered?.type === 'link' ? state.hovered : undefined));
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
   const { link, links: roving, leaveLink } = menus;
@@ -44,17 +43,14 @@ export function LinkLayer({ className, layout, menus, draft, shaded, walls, capt
   const views = useFrame(
     (frame) =>
       memberPairs(drawn.links ? layout.members.map((place) => place.ordinal) : []).map(([a, b]) =>
-        linkView(frame, a, b, { layout, showsControls: showsControls(a, b), draft, waiting, shaded, walls, messages: all }),
+        linkView(frame, a, b, { layout, showsControls: showsControls(a, b), draft, shaded, walls, messages: all }),
       ),
     sameViews,
   );
   const onPress = useCallback(
     (a: number, b: number) => {
       leaveLink(a, b);
-      // While playback is paused, a click toggles the latest pending action.
-      const next = pendingLinkAction(run.state().waiting, a, b);
-      const isOpen = next === 'nothing' ? cutState(run.frame(), a, b) === 'none' : next === 'heal';
-      if (isOpen) actions.cutLink(a, b);
+      if (cutState(run.drawnFrame(), a, b) === 'none') actions.cutLink(a, b);
       else actions.healLink(a, b);
       if (stageTool.getState().mode === 'cut') stageTool.getState().leave();
     },

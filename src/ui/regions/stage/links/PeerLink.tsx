@@ -89,7 +89,6 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
       data-leads={view.isLeaderLink}
       data-offered={view.showsControls}
       data-would-cut={view.wouldCut}
-      data-waiting={view.waiting}
       data-shaded={view.shaded}
       onClick={(event) => {
         cancelLongPress();
@@ -125,9 +124,6 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
       <g transform={linkTransform(segment)}>
         {view.showsControls && <path className={styles.underlay} d={`M0 0H${round(length)}`} />}
         <LinkLine cut={cut} walled={view.walled} length={length} fraction={fraction} showsControls={view.showsControls} />
-        {view.waiting === 'cut' && cut === 'none' && (
-          <path className={styles.pendingCut} d={`M${round(length * fraction - 8)} -8V8m16 -16V8`} />
-        )}
         <path className={styles.focus} d={`M-4 -15H${round(length + 4)}V15H-4Z`} />
         <path className={styles.hit} d={`M0 0H${round(length)}`} />
       </g>

@@ -1,4 +1,4 @@
-/** The view model of a link, its accessible label and its pending action. */
+/** The view model of a link, and its accessible label. */
 import { formatAction, type Messages } from '../../../../i18n/index.ts';
 import {
   type CutState,
@@ -11,7 +11,6 @@ import {
   rulesBetween,
   type WallFrame,
 } from '../../../../view/index.ts';
-import type { Action } from '../../../../workers/index.ts';
 import { positionOf, type StageLayout } from '../geometry/layout.ts';
 import { crossing, type Segment } from '../geometry/primitives.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
@@ -33,8 +32,6 @@ export interface LinkView {
   readonly showsControls: boolean;
   /** The wall that is being drawn would cut it. */
   readonly wouldCut: boolean;
-  /** An action queued while playback is paused, which takes effect on play. */
-  readonly waiting: 'nothing' | 'cut' | 'heal';
   readonly shaded: boolean;
 }
 
@@ -47,7 +44,6 @@ interface LinkViewOptions {
   readonly draft: Segment | undefined;
   /** The walls that are drawn. */
   readonly walls: readonly Pick<WallFrame, 'links'>[];
-  readonly waiting: readonly Action[];
   /** Members in islands without a quorum, whose background is shaded. */
   readonly shaded: ReadonlySet<number>;
 }
@@ -72,7 +68,7 @@ export function linkFaults(frame: Frame, a: number, b: number, messages: Message
 }
 
 export function linkView(frame: Frame, a: number, b: number, options: LinkViewOptions): LinkView {
-  const { layout, showsControls, draft, waiting, shaded, walls, messages } = options;
+  const { layout, showsControls, draft, shaded, walls, messages } = options;
   const faults = linkFaults(frame, a, b, messages);
   const { cut } = faults;
   return {
@@ -87,7 +83,6 @@ export function linkView(frame: Frame, a: number, b: number, options: LinkViewOp
       draft !== undefined &&
       crossing({ from: positionOf(layout, a), to: positionOf(layout, b) }, draft) !== undefined &&
       cut !== 'both',
-    waiting: pendingLinkAction(waiting, a, b),
     shaded: shaded.has(a) && shaded.has(b),
   };
 }
@@ -109,14 +104,4 @@ export function describeLink(
     case 'backward':
       return messages.linkCutOneWay(name(b), name(a), ms);
   }
-}
-
-/** The last queued cut or heal of this link, which decides its state after play. */
-export function pendingLinkAction(waiting: readonly Action[], a: number, b: number): LinkView['waiting'] {
-  let result: LinkView['waiting'] = 'nothing';
-  for (const action of waiting) {
-    if (action.type !== 'cut' && action.type !== 'heal') continue;
-    if (action.links.some(([from, to]) => (from === a && to === b) || (from === b && to === a))) result = action.type;
-  }
-  return result;
 }

@@ -107,7 +107,7 @@ export function CatchUpBadge({
 }: LayoutProps & { readonly ordinal: number; readonly method: 'snapshot' | 'log' }) {
   const bar = useRef<SVGPathElement>(null);
   usePainter((run) => {
-    const flight = run.frame().flights.find((each) => each.kind === 'snapshot' && each.to === ordinal);
+    const flight = run.drawnFrame().flights.find((each) => each.kind === 'snapshot' && each.to === ordinal);
     writeAttribute(bar.current, 'd', flight === undefined ? '' : `M-5.5 0h${round(11 * shareSent(flight, run.playhead()))}`);
   });
   return (

@@ -25,7 +25,7 @@ import {
   voteMarks,
   wallClockErrorOf,
 } from '../../../../view/index.ts';
-import type { Action } from '../../../../workers/index.ts';
+import { type Action, isStart } from '../../../../workers/index.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
 
 /** Everything that React draws of a member. It re-renders only when one of these fields changes. */
@@ -154,17 +154,11 @@ export function describeVotes({ votes, needed, role }: MemberView, messages: Sta
   return [messages.votes(granted, needed, isPreVote), tally.short(granted, needed), tally.shortest(granted, needed)];
 }
 
-/** Describes the action queued for a member while playback is paused; undefined if there is none. */
+/** Describes a member's start or shutdown that waits for Play; undefined if there is none. */
 export function describePendingAction(waiting: readonly Action[], member: number, messages: StageMessages): string | undefined {
-  for (const action of waiting) {
-    if (action.type === 'crash' && action.member === member) return messages.willStop;
-    if (
-      (action.type === 'restart' || action.type === 'startExisting' || action.type === 'forceNewCluster') &&
-      action.member === member
-    )
-      return messages.willStart;
-    if (action.type === 'pause' && action.member === member) return messages.willPause;
-    if (action.type === 'resume' && action.member === member) return messages.willResume;
-  }
-  return undefined;
+  const last = waiting.findLast(
+    (action) => (isStart(action) || action.type === 'shutdown' || action.type === 'crash') && action.member === member,
+  );
+  if (last === undefined || last.type === 'crash') return undefined;
+  return last.type === 'shutdown' ? messages.willShutDown : messages.willStart;
 }

@@ -161,6 +161,6 @@ export function WallGrips({ walls }: { readonly walls: readonly WallView[] }) {
 }
 
 /** A wall that is not in effect yet: being drawn or queued until play. */
-export function DraftWall({ segment, state }: { readonly segment: Segment; readonly state: 'drawn' | 'pending' }) {
-  return <path className={styles.draft} data-state={state} d={polygonPath([segment.from, segment.to]).replace('Z', '')} />;
+export function DraftWall({ segment }: { readonly segment: Segment }) {
+  return <path className={styles.draft} d={polygonPath([segment.from, segment.to]).replace('Z', '')} />;
 }

@@ -67,6 +67,7 @@ async function injectInFlight(app: AppServices, message: MessageDetails, fault: 
   }
   const manager = await app.branches.getState().loadManager();
   manager?.startBranch(() => {
+    if (wasPlaying) app.runs.getState().run.play();
     app.actions.inject(fault);
     // A new run clears the selection, but the message has the same id in the branch.
     app.selection.getState().select({ type: 'flight', flight: message.flight, sentAt: message.sentAt });

@@ -1,0 +1,75 @@
+/** The preview of pending faults, compared with the frame after the kernel has executed them. */
+import { expect, test } from 'vitest';
+import { below, createPrng, type Prng, pick } from '../../src/base/index.ts';
+import { actInline, createInlineRun, type Fault, freshScenario, linksAmong, MILLISECOND, SECOND } from '../../src/sim/index.ts';
+import { explain, type Frame, frameAfter, MESSAGE_TYPE_OF } from '../../src/view/index.ts';
+import { scaled } from '../scale.ts';
+import { observe, putAt } from './observedRun.ts';
+
+function randomFault(prng: Prng, { members, flights, walls }: Frame, wall: number): Fault {
+  const ordinals = members.map(({ ordinal }) => ordinal);
+  const member = pick(prng, ordinals);
+  const all = linksAmong(ordinals);
+  const side = ordinals.filter(() => below(prng, 2) === 0);
+  const across = all.filter(([from, to]) => side.includes(from) !== side.includes(to));
+  const onFlights = flights.flatMap(({ id, kind, from, to }): Fault[] => {
+    const target = { links: [[from, to] as const], message: MESSAGE_TYPE_OF[kind] || ('peer' as const) };
+    return [
+      { type: 'dropMessage', id, ...target },
+      { type: 'drop', ...target },
+    ];
+  });
+  return pick(prng, [
+    { type: 'crash', member },
+    { type: 'pause', member },
+    { type: 'resume', member },
+    { type: 'cut', cause: 'hand', links: [pick(prng, all)] },
+    { type: 'cut', cause: `isolate:${member}`, links: all.filter((link) => link.includes(member)) },
+    { type: 'cut', cause: `wall:${wall}`, links: across, wall: { x1: 0, y1: 0, x2: 1, y2: 1 } },
+    { type: 'heal', cause: 'all', links: below(prng, 2) === 0 ? all : [pick(prng, all)] },
+    ...walls.map(({ id, links }): Fault => ({ type: 'heal', cause: `wall:${id}`, links })),
+    ...onFlights.slice(0, 4),
+  ]);
+}
+
+/** @param before only its messages count, because a resumed member sends new ones at once */
+function affectedIn({ members, cut, walls, faults, flights, islands }: Frame, before: Frame) {
+  return {
+    stopped: members.flatMap(({ ordinal, health, role, log }) => (health === 'up' ? [] : { ordinal, role, end: log.end })),
+    paused: faults.paused.toSorted(),
+    cut,
+    walls: walls.map(({ id }) => id),
+    sides: islands.map((island) => island.members),
+    lost: flights.flatMap(({ id, lostAt }) => (lostAt === before.time ? id : [])),
+  };
+}
+
+test('pending faults are drawn on the members, links and messages that they affect when they run', { tags: 'long' }, () => {
+  let lostCount = 0;
+  for (let seed = 1; seed <= scaled(60); seed++) {
+    const prng = createPrng(seed, 'faults');
+    const run = createInlineRun(freshScenario(3 + below(prng, 4), seed));
+    const advance = observe(run);
+    let now = 3 * SECOND;
+    advance(now);
+    for (let pause = 0; pause < 4; pause++) {
+      actInline(run, putAt(1 + below(prng, 3), pause + 1, 'k', 'v'));
+      now += below(prng, 40 * MILLISECOND) + 2;
+      const before = { ...advance(now).frame, time: now };
+      const faults: Fault[] = [];
+      for (let i = 0; i <= below(prng, 4); i++) faults.push(randomFault(prng, frameAfter(before, faults), 10 * pause + i + 1));
+      const shown = affectedIn(frameAfter(before, faults), before);
+      for (const fault of faults) actInline(run, fault);
+      expect(shown, `seed ${seed}: ${JSON.stringify(faults)}`).toEqual(affectedIn(advance(++now).frame, before));
+      lostCount += shown.lost.length;
+    }
+  }
+  expect(lostCount).toBeGreaterThan(50);
+});
+
+test('the headline names a leader that a pending crash stops', () => {
+  const { frame } = observe(createInlineRun(freshScenario(3, 1)))(3 * SECOND);
+  const after = frameAfter(frame, [{ type: 'crash', member: frame.lastLeader }]);
+  expect(explain(after).leaderStatus).toMatchObject({ type: 'noLeader', stopped: `n${frame.lastLeader}` });
+  expect(explain(frame).leaderStatus.type).toBe('leads');
+});
