@@ -59,12 +59,13 @@ test('a step’s action on the stage advances the lesson, whose cluster is the u
   await page.keyboard.type('/get pet\n');
   await expect(ending.locator('[data-task="done"]')).toHaveCount(1);
   await expect(page.locator('[data-client-at]')).toContainText(['You', 'App']);
-  await test.step('a member’s short menu leads to the whole one', async () => {
+  await test.step('More has the rest of a member’s menu', async () => {
     await n1.press('Enter');
     await expect(page.getByRole('menuitem')).toHaveText([/^Crash/, /^Pause/, 'Isolate', /^Put/, 'More']);
     await page.getByRole('menuitem', { name: 'More' }).press('Enter');
     await expect(page.getByRole('menuitem', { name: 'Links' })).toBeVisible();
-    await expect(page.getByRole('menuitem').first()).toBeFocused();
+    await expect(page.getByRole('menuitem', { name: /^Shut down/ })).toBeFocused();
+    await page.keyboard.press('Escape');
     await page.keyboard.press('Escape');
   });
   const actionCount = () => inPage(page, (run) => run.journal().length);

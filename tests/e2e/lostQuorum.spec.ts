@@ -1,12 +1,8 @@
 /** Recovery from a lost quorum: a new cluster is forced on the survivor, and the page's notice brings an old member back. */
-import { expect, type Page } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, advanceUntil, advanceUntilAnswered, inPage, memberState, openPage, SECOND, stageMember } from './helpers.ts';
-
-async function choose(page: Page, member: number, ...path: readonly string[]): Promise<void> {
-  await stageMember(page, member).click();
-  for (const name of path) await page.getByRole('menuitem', { name }).click();
-}
+import { advanceBy, advanceUntil, advanceUntilAnswered, inPage, memberState, openPage, SECOND } from './helpers.ts';
+import { chooseInMemberMenu } from './navigation.ts';
 
 test('a lost quorum is recovered with --force-new-cluster, and an old member joins again', async ({ page }) => {
   await openPage(page);
@@ -18,9 +14,9 @@ test('a lost quorum is recovered with --force-new-cluster, and an old member joi
   const headline = page.locator('[data-region="statement"]');
   await expect(headline).toContainText('No quorum');
 
-  await choose(page, 1, 'Shut down n1');
+  await chooseInMemberMenu(page, 1, 'Shut down n1');
   await advanceBy(page, SECOND / 5);
-  await choose(page, 1, 'Data and start flags', '--force-new-cluster');
+  await chooseInMemberMenu(page, 1, 'Data and start flags', 'Start as a new cluster');
   await advanceBy(page, 2 * SECOND);
   await expect(headline).toContainText('n1 leads term');
   const notice = page.getByRole('region', { name: 'Recovery' });

@@ -18,7 +18,7 @@ import {
   stageMember,
   typeLine,
 } from './helpers.ts';
-import { closeConsole, endpointButton, memberMenu, openConsole, putHereButton } from './navigation.ts';
+import { chooseInMemberMenu, closeConsole, endpointButton, memberMenuItem, openConsole, putHereButton } from './navigation.ts';
 
 /** etcd adds no member until the existing ones have been connected for five seconds (strict-reconfig-check). */
 const HEALTHY = 5 * SECOND;
@@ -26,12 +26,6 @@ const HEALTHY = 5 * SECOND;
 /** Clicks the member's name: the centre of its bounding box may lie on its mini log, where a click selects an entry. */
 function openMemberMenu(page: Page, member: number): Promise<void> {
   return stageMember(page, member).getByText(`n${member}`, { exact: true }).click();
-}
-
-/** Presses a button in a member's menu. */
-async function pressInMenu(page: Page, member: number, label: string): Promise<void> {
-  await openMemberMenu(page, member);
-  await memberMenu(page, member).getByRole('menuitem', { name: label }).click();
 }
 
 /** The last line that etcdctl printed. */
@@ -55,22 +49,29 @@ test(
     const { leader, term } = await leaderOf(page);
     // Too early, so etcd rejects it.
     await openMemberMenu(page, leader);
-    const add = page.getByRole('menuitem', { name: 'Add a learner' });
+    const add = await memberMenuItem(page, 'Add a learner');
     await expect(add).toContainText('Available from 00:05.');
     await add.click();
     await advanceBy(page, SECOND / 4);
     const refusal = page.getByText('Rejected: etcdserver: unhealthy cluster. Retry at 00:05.');
     await expect(refusal).toBeVisible();
     expect(await refusal.evaluate((text) => text.scrollHeight - text.clientHeight), 'it is not clipped').toBeLessThanOrEqual(1);
-    await advanceBy(page, HEALTHY);
-    await openMemberMenu(page, leader);
-    await expect(add).toHaveText('Add a learner');
-    await page.keyboard.press('Escape');
+    await test.step('no row moves when the note goes', async () => {
+      await openMemberMenu(page, leader);
+      await expect(await memberMenuItem(page, 'Add a learner')).toContainText('Available from');
+      const boxes = () => page.getByRole('menuitem').evaluateAll((rows) => rows.map((row) => row.getBoundingClientRect().toJSON()));
+      await add.hover();
+      const before = await boxes();
+      await advanceBy(page, HEALTHY);
+      await expect(add).toHaveText('Add a learner');
+      expect(await boxes()).toEqual(before);
+      await page.mouse.click(1, 1);
+    });
     await prompt(page).focus();
     await closeConsole(page);
     await expectMemberWorkers(page, 5);
 
-    await pressInMenu(page, leader, 'Add a learner');
+    await chooseInMemberMenu(page, leader, 'Add a learner');
     // Until its process starts, the timeline and the console's menu both show it as not started.
     await advanceUntil(page, (run) => run.frame().members[5]?.isLearner === true, { stride: 1_000 });
     await expect(page.locator('[data-twin="lanes"] [data-member="n6"]')).toHaveText('n6: not started, term 0');
@@ -92,8 +93,8 @@ test(
     await openMemberMenu(page, 6);
     await expect(putHereButton(page)).toContainText('A learner rejects writes');
     await page.keyboard.press('Escape');
-    await pressInMenu(page, 6, 'Connect the console');
-    await pressInMenu(page, 6, 'Promote to voter');
+    await chooseInMemberMenu(page, 6, 'Connect the console');
+    await chooseInMemberMenu(page, 6, 'Promote to voter');
     await advanceUntil(page, (run) => run.frame().members[5]?.isVoter === true);
     await expect(memberState(page, 6)).toHaveAttribute('data-membership', 'voter');
     await expect(row(page, 6)).toHaveAttribute('data-membership', 'voter');
@@ -102,7 +103,7 @@ test(
     await advanceUntilAnswered(page);
     expect(await lastPrinted(page)).toMatch(/^Member +[0-9a-f]+ promoted in cluster +[0-9a-f]+$/);
 
-    await pressInMenu(page, 6, 'Transfer leadership here');
+    await chooseInMemberMenu(page, 6, 'Transfer leadership here');
     await advanceUntil(page, (run) => run.frame().members[5]?.role === 'leader', { within: SECOND });
     await expect(memberState(page, 6)).toHaveAttribute('data-role', 'leader');
     await expect(memberState(page, 6)).toHaveAttribute('data-term', String(term + 1));
@@ -110,7 +111,7 @@ test(
     expect(await lastPrinted(page)).toMatch(/^Leadership transferred from [0-9a-f]+ to [0-9a-f]+$/);
 
     const removed = leader;
-    await pressInMenu(page, removed, 'Remove from cluster');
+    await chooseInMemberMenu(page, removed, 'Remove from cluster');
     await advanceUntil(page, (run, ordinal) => run.frame().members[ordinal - 1]?.health === 'stopped', { arg: removed });
     await expect(stageMember(page, removed)).toHaveCount(0);
     await expect(memberState(page, removed)).toHaveCount(0);
@@ -128,7 +129,7 @@ test('by menu: a voter is replaced through joint consensus', async ({ page }) =>
   const { leader } = await leaderOf(page);
   await advanceBy(page, HEALTHY);
   const leaving = leader === 1 ? 2 : 1;
-  await pressInMenu(page, leaving, 'Replace with n6 (joint consensus)');
+  await chooseInMemberMenu(page, leaving, 'Replace with n6 (joint consensus)');
   await advanceUntil(page, (run) => run.frame().config.votersOutgoing.length > 0);
   await expect(page.locator('[data-joint]')).toBeVisible();
   await advanceUntil(page, (run, ordinal) => run.frame().members[ordinal - 1]?.health === 'stopped', { arg: leaving });

@@ -3,7 +3,7 @@
  * click, tap or focus them; verbs act by pointer.
  */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { ACTIVE_PANE, prompt } from './helpers.ts';
+import { ACTIVE_PANE, prompt, stageMember } from './helpers.ts';
 
 type Language = 'en' | 'zh';
 
@@ -116,6 +116,22 @@ const ACTIONS = {
 export const actionBar = (page: Page) => page.getByRole('toolbar', { name: 'Quick actions', exact: true });
 export const actionButton = (page: Page, action: keyof typeof ACTIONS) => button(page, ACTIONS[action]);
 export const memberMenu = (page: Page, member: number) => page.getByRole('menu', { name: `Actions for n${member}` });
+
+/** An item of the open menu of a member. Opens More, unless the item is already shown. */
+export async function memberMenuItem(page: Page, name: string): Promise<Locator> {
+  const item = page.getByRole('menuitem', { name });
+  await page.getByRole('menuitem').first().waitFor();
+  if ((await item.count()) === 0) await menuItem(page, 'more').click();
+  return item;
+}
+
+/** Clicks a member, and then these items of its menu and submenus. */
+export async function chooseInMemberMenu(page: Page, member: number, name: string, ...path: readonly string[]): Promise<void> {
+  await stageMember(page, member).getByText(`n${member}`, { exact: true }).click();
+  await (await memberMenuItem(page, name)).click();
+  for (const next of path) await page.getByRole('menuitem', { name: next }).click();
+}
+
 export const putHereButton = (page: Page) => page.locator('[role="menuitem"][data-cluster-action="put"]');
 
 // Playback

@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, allAgree, inPage, leaderOf, logCell, openUnseeded, ready, SECOND } from './helpers.ts';
-import { actionButton, chooseMenuItem, playButton } from './navigation.ts';
+import { actionButton, chooseInMemberMenu, chooseMenuItem, playButton } from './navigation.ts';
 
 const MEMBERS = [1, 2, 3, 4, 5];
 /** Enough for an election or a heartbeat, and far less than an election timeout. */
@@ -11,15 +11,9 @@ const MOMENT = 0.15 * SECOND;
 test.use({ viewport: { width: 1366, height: 657 } });
 test.beforeEach(({ page }) => openUnseeded(page, './?preset=paper&seed=1'));
 
-/** Clicks a member, and then these items of its menu. */
-async function choose(page: Page, member: number, ...items: readonly string[]): Promise<void> {
-  await page.locator(`[data-stage-member="${member}"]`).click();
-  for (const item of items) await page.locator('[role="menuitem"]', { hasText: new RegExp(`^${item}`) }).click();
-}
-
-/** As {@link choose}, and lets the action take effect. */
-async function perform(page: Page, member: number, ...items: readonly string[]): Promise<void> {
-  await choose(page, member, ...items);
+/** As {@link chooseInMemberMenu}, and lets the action take effect. */
+async function perform(page: Page, member: number, ...items: readonly [string, ...string[]]): Promise<void> {
+  await chooseInMemberMenu(page, member, ...items);
   await advanceBy(page, MOMENT);
 }
 
@@ -59,9 +53,9 @@ test('the first election starts from empty logs, and is won in term 1', async ({
 test('an entry whose AppendEntries were dropped is overwritten after its leader restarts', async ({ page }) => {
   const ring = await electFirstLeader(page);
   const [leader] = ring;
-  await choose(page, leader, 'Links', 'Drop its AppendEntries');
+  await chooseInMemberMenu(page, leader, 'Links', 'Drop its AppendEntries');
   await perform(page, leader, 'Put a key here');
-  await choose(page, leader, 'Crash');
+  await chooseInMemberMenu(page, leader, 'Crash');
   await untilCommitted(page, 2);
   await expectLogs(page, ring, '1 1 / 1 2 / 1 2 / 1 2 / 1 2');
   await perform(page, leader, 'Start');
@@ -71,11 +65,11 @@ test('an entry whose AppendEntries were dropped is overwritten after its leader 
 
 test('terms rise without a leader while three of five are down, and one is elected when a third runs', async ({ page }) => {
   const [leader, second, third] = await electFirstLeader(page);
-  for (const member of [leader, second, third]) await choose(page, member, 'Crash');
+  for (const member of [leader, second, third]) await chooseInMemberMenu(page, member, 'Crash');
   await advanceBy(page, 7 * SECOND);
   expect(await highestTerm(page)).toBeGreaterThan(3);
   expect(await leaders(page)).toEqual([]);
-  await choose(page, third, 'Start');
+  await chooseInMemberMenu(page, third, 'Start');
   await untilCommitted(page, 2);
   expect(await leaders(page)).toHaveLength(1);
 });
@@ -86,7 +80,7 @@ test('a partition has two leaders while it stands, and each takes a put of its o
   await untilCommitted(page, 2);
   const { leader } = await leaderOf(page);
   // Both puts are made at the same paused moment.
-  await choose(page, stale, 'Put a key here');
+  await chooseInMemberMenu(page, stale, 'Put a key here');
   await perform(page, leader, 'Put a key here');
   await expect(logCell(page, follower, 2)).toContainText('green');
   await expect(logCell(page, leader, 3)).toContainText('blue');
@@ -100,12 +94,12 @@ test('a partition has two leaders while it stands, and each takes a put of its o
 
 test('a leader that sends but receives nothing prevents elections, and commits nothing', async ({ page }) => {
   const [leader] = await electFirstLeader(page);
-  await choose(page, leader, 'Links', 'Cut all incoming');
-  await choose(page, leader, 'Put a key here');
+  await chooseInMemberMenu(page, leader, 'Links', 'Cut all incoming');
+  await chooseInMemberMenu(page, leader, 'Put a key here');
   await advanceBy(page, 6 * SECOND);
   await expectLogs(page, MEMBERS, '1 1 / 1 1 / 1 1 / 1 1 / 1 1');
   expect([await leaders(page), await highestTerm(page), await commitIndex(page)]).toEqual([[leader], 1, 1]);
-  await choose(page, leader, 'Links', 'Heal all incoming');
+  await chooseInMemberMenu(page, leader, 'Links', 'Heal all incoming');
   await untilCommitted(page, 2);
 });
 
@@ -119,22 +113,22 @@ async function playFigure8(page: Page): ReturnType<typeof electFirstLeader> {
   const servers = [s1, s2, s3, s4, s5] as const;
 
   await test.step('(a) S1 leads term 2, and replicates its entry to S2', async () => {
-    await choose(page, s1, 'Links', 'Drop its AppendEntries');
+    await chooseInMemberMenu(page, s1, 'Links', 'Drop its AppendEntries');
     await perform(page, s1, 'Trigger election timeout');
     await actionButton(page, 'split').click();
     await perform(page, s1, 'Links', 'Stop dropping');
     await expectLogs(page, servers, '1 2 / 1 2 / 1 / 1 / 1');
   });
   await test.step('(b) S5 leads term 3, and replicates nothing', async () => {
-    await choose(page, s1, 'Crash');
+    await chooseInMemberMenu(page, s1, 'Crash');
     await actionButton(page, 'heal').click();
-    await choose(page, s5, 'Links', 'Drop its AppendEntries');
+    await chooseInMemberMenu(page, s5, 'Links', 'Drop its AppendEntries');
     await perform(page, s5, 'Trigger election timeout');
     await expectLogs(page, servers, '1 2 / 1 2 / 1 / 1 / 1 3');
   });
   await test.step('(c) S1 leads term 4, and its old entry reaches a majority without being committed', async () => {
-    await choose(page, s5, 'Crash');
-    await choose(page, s1, 'Links', `Cut n${s1}–n${s4}`);
+    await chooseInMemberMenu(page, s5, 'Crash');
+    await chooseInMemberMenu(page, s1, 'Links', `Cut n${s1}–n${s4}`);
     await restartAndCampaign(page, s1);
     const hasEntry = () => inPage(page, (run, member) => run.frame().members[member - 1]?.log.end !== 2, s3);
     while (!(await hasEntry())) await nextStep(page);
@@ -156,12 +150,12 @@ async function nextStep(page: Page): Promise<void> {
 async function restartAndCampaign(page: Page, member: number): Promise<void> {
   await perform(page, member, 'Start');
   await perform(page, member, 'Trigger election timeout');
-  await choose(page, member, 'Trigger election timeout');
+  await chooseInMemberMenu(page, member, 'Trigger election timeout');
 }
 
 async function crashS1AndRestartS5(page: Page, s1: number, s5: number): Promise<void> {
-  await choose(page, s1, 'Crash');
-  await choose(page, s5, 'Links', 'Stop dropping');
+  await chooseInMemberMenu(page, s1, 'Crash');
+  await chooseInMemberMenu(page, s5, 'Links', 'Stop dropping');
   await restartAndCampaign(page, s5);
   await advanceUntil(page, allAgree);
 }

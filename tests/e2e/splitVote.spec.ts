@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, leaderOf, openPage, stageMember } from './helpers.ts';
+import { chooseInMemberMenu, menuItem } from './navigation.ts';
 
 const confirmButton = (page: Page) => page.getByRole('button', { name: /^Crash n\d and trigger timeouts$/ });
 
@@ -39,8 +40,7 @@ async function begin(page: Page): Promise<{ readonly member: number; readonly te
 
 test('by pointer; a member that is left out keeps its timer', async ({ page }) => {
   const { member, term } = await begin(page);
-  await stageMember(page, member).click();
-  await page.getByRole('menuitem', { name: 'Force a split vote …' }).click();
+  await chooseInMemberMenu(page, member, 'Force a split vote');
   const timers = page.getByRole('group', { name: 'Members that time out together' }).getByRole('button');
   await expect(timers).toHaveCount(4);
   await timers.nth(0).click();
@@ -56,16 +56,21 @@ test('by pointer; a member that is left out keeps its timer', async ({ page }) =
 test('by keyboard; a single election timeout is ignored', async ({ page }) => {
   const { member, term } = await begin(page);
   await stageMember(page, member).focus();
-  await page.keyboard.press('Enter');
-  const singleTimeoutItem = page.getByRole('menuitem', { name: /^Trigger election timeout/ });
-  await expect(singleTimeoutItem).toContainText(/Members that get n\d’s heartbeats will ignore it/);
-  for (let i = 0; i < 6; i++) await page.keyboard.press('ArrowDown');
-  await expect(singleTimeoutItem).toBeFocused();
+  const focusUnderMore = async (id: string, position: number) => {
+    await page.keyboard.press('Enter');
+    await expect(menuItem(page, 'stop')).toBeFocused();
+    await page.keyboard.press('End');
+    await page.keyboard.press('ArrowRight');
+    await expect(menuItem(page, 'shutdown')).toBeFocused();
+    for (let i = 0; i < position; i++) await page.keyboard.press('ArrowDown');
+    await expect(menuItem(page, id)).toBeFocused();
+  };
+  await focusUnderMore('timeout', 3);
+  await expect(menuItem(page, 'timeout')).toContainText(/Members that get n\d’s heartbeats will ignore it/);
   await page.keyboard.press('Enter');
   await advanceBy(page, 500_000);
   expect((await leaderOf(page)).term).toBe(term - 1);
-  await page.keyboard.press('Enter');
-  for (let i = 0; i < 7; i++) await page.keyboard.press('ArrowDown');
+  await focusUnderMore('split-vote', 4);
   await page.keyboard.press('Enter');
   await expect(confirmButton(page)).toBeFocused();
   await page.keyboard.press('Enter');
@@ -78,7 +83,8 @@ test.describe('on a phone', () => {
   test('by touch', async ({ page }) => {
     const { member, term } = await begin(page);
     await stageMember(page, member).tap();
-    await page.getByRole('menuitem', { name: 'Force a split vote …' }).tap();
+    await menuItem(page, 'more').tap();
+    await menuItem(page, 'split-vote').tap();
     await confirmButton(page).tap();
     await expectSplitVote(page, term, 4);
   });

@@ -4,7 +4,7 @@ import { between, createPrng, type Prng, pick, utf8Encode, ZERO_ID } from '../..
 import type { Action } from '../../src/workers/index.ts';
 import { test } from './fixtures.ts';
 import { inPage, openPage, ready, SECOND } from './helpers.ts';
-import { chooseMenuItem } from './navigation.ts';
+import { chooseMenuItem, memberMenuItem } from './navigation.ts';
 import { inspectRing } from './ringChecks.ts';
 
 const WINDOWS = [
@@ -165,30 +165,18 @@ test('a link among nine members on a phone is cut and healed from the menu of a 
     ['Heal n7–n3', 'none'],
   ] as const) {
     await page.locator('[data-stage-member="7"]').click();
-    await page.getByRole('menuitem', { name: 'Links' }).click();
+    await (await memberMenuItem(page, 'Links')).click();
     const item = page.getByRole('menuitem', { name });
     await expect(item).toBeInViewport({ ratio: 1 });
     expect((await item.boundingBox())?.height).toBeGreaterThanOrEqual(24);
     await item.click();
     await expect(page.locator('[data-link="3-7"]')).toHaveAttribute('data-cut', cut);
   }
-});
-
-test('a submenu stays open when its menu changes and moves away from the pointer', async ({ page }) => {
-  // Tall enough for the menu to move.
-  await page.setViewportSize({ width: 390, height: 844 });
-  await openPage(page);
-  await page.evaluate(() => void window.etcdscope?.open({ scenario: { members: 9, seed: 7 } }).pause());
-  await ready(page);
-  await page.locator('[data-stage-member="7"]').click();
-  const links = page.getByRole('menuitem', { name: 'Links' });
-  const item = page.getByRole('menuitem', { name: 'Cut n7–n3' });
-  await links.click();
-  await expect(item).toBeVisible();
-  await inPage(page, (run, time) => run.advanceTo(time), 2 * SECOND);
-  await expect.poll(() => links.evaluate((element) => element.matches(':hover'))).toBe(false);
-  await ready(page);
-  await expect(item).toBeInViewport({ ratio: 1 });
-  await page.getByRole('menuitem', { name: 'Crash n7' }).hover({ position: { x: 4, y: 4 } });
-  await expect(item).toHaveCount(0);
+  await test.step('the menu and More stay inside a window that has no room beside the member', async () => {
+    await page.setViewportSize({ width: 820, height: 664 });
+    await page.locator('[data-stage-member="1"]').click();
+    await memberMenuItem(page, 'Links');
+    await expect(page.getByRole('menu')).toHaveCount(2);
+    for (const menu of await page.getByRole('menu').all()) await expect(menu).toBeInViewport({ ratio: 1 });
+  });
 });

@@ -95,7 +95,7 @@ export const consoleHints = {
     stop: () =>
       rich`Enter ${propose('fault stop 2')}, ${propose('fault start 2')}, ${propose('fault pause 2')} (kill -STOP) or ${propose('fault resume 2')}, or click the member in the cluster diagram.`,
     shutdown: () =>
-      rich`To send a member SIGTERM, enter ${propose('fault shutdown 2')}, or click it in the cluster diagram and choose “Shut down”.`,
+      rich`To send a member SIGTERM, enter ${propose('fault shutdown 2')}, or click it in the cluster diagram and choose “More”, then “Shut down”.`,
     network: (_log: string, _name: string, all: string) =>
       rich`Cut and heal links in the cluster diagram; a link’s menu (right-click, long press or M) adds latency. ${propose(`endpoint health ${all}`)} shows which members respond.`,
     reachability: (log: string, _name: string, all: string) =>

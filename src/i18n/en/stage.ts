@@ -164,6 +164,7 @@ export const stage = {
     behind: (name: string) => `${name} is still catching up`,
     lastVoter: 'It is the only voter',
     full: 'The limit is nine members',
+    gone: 'No longer applies',
   },
   clientIsolated: 'cut off',
   knownKeys: {
@@ -173,7 +174,7 @@ export const stage = {
     more: (count: number, marked: number) => `${count} more${marked > 0 ? `, ${marked} out of date or missing` : ''}`,
   },
   /** Shown below a membership change that etcd does not accept yet. */
-  notBefore: (clock: string) => `Available from ${clock}, 5 s after a quorum connected`,
+  notBefore: (clock: string) => `Available from ${clock}, after 5 s of quorum`,
   memberActions: (name: string) => `Actions for ${name}`,
 
   removeWall: (sides: string) => `Heal partition ${sides}`,

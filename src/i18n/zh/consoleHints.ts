@@ -87,7 +87,7 @@ export const consoleHints: typeof english = {
     options: (log) => `节点的启动参数见“${log}”面板的“Running:”一行。`,
     stop: () =>
       rich`请输入 ${propose('fault stop 2')}、${propose('fault start 2')}、${propose('fault pause 2')}（kill -STOP）或 ${propose('fault resume 2')}，或点击集群图中的节点。`,
-    shutdown: () => rich`要向节点发送 SIGTERM，请输入 ${propose('fault shutdown 2')}，或点击集群图中的节点并选择“关闭”。`,
+    shutdown: () => rich`要向节点发送 SIGTERM，请输入 ${propose('fault shutdown 2')}，或点击集群图中的节点并选择“更多”里的“关闭”。`,
     network: (_log, _name, all) =>
       rich`可在集群图中切断、修复链路，或在链路菜单（右键、长按或按 M）中增加延迟。用 ${propose(`endpoint health ${all}`)} 查看哪些节点有响应。`,
     reachability: (log, _name, all) =>

@@ -146,6 +146,7 @@ export const stage: typeof english = {
     behind: (name) => `${name} 还在追赶日志`,
     lastVoter: '它是唯一的投票节点',
     full: '最多支持 9 个节点',
+    gone: '已不再适用',
   },
   clientIsolated: '已断网',
   knownKeys: {

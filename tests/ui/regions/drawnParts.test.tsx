@@ -18,11 +18,10 @@ import { lessonPlayerOf } from '../../../src/ui/learn/lessons/lessonPlayer.ts';
 import { ReplicatedLog } from '../../../src/ui/regions/log/ReplicatedLog.tsx';
 import { createLabeller } from '../../../src/ui/regions/stage/flightLabels/labeller.ts';
 import { layoutStage } from '../../../src/ui/regions/stage/geometry/layout.ts';
-import { shortMemberMenu } from '../../../src/ui/regions/stage/menus/menuItems.ts';
 import { Stage } from '../../../src/ui/regions/stage/Stage.tsx';
 import { createBranchManager } from '../../../src/ui/session/branches/branchManager.ts';
 import { resetCluster } from '../../../src/ui/session/replaceRun.ts';
-import { type ActionKind, DEFAULT_PARTS, type PicturePart, type Run } from '../../../src/workers/index.ts';
+import { DEFAULT_PARTS, type PicturePart, type Run } from '../../../src/workers/index.ts';
 import { releasedLesson } from '../../released/course.ts';
 import { openInlineRun, put } from '../inlineRun.ts';
 import { createInlineApp } from '../learn/tutorial/inlineApp.ts';
@@ -128,27 +127,6 @@ test('without the names of messages, an entry is labelled with its text, and a r
 test('in the Simple view, only a lesson’s own picture labels messages', () => {
   const own = [{}, { stopParts: [] }, { branchParts: [] }, { challengeParts: [] }];
   expect(own.map((parts) => labelsMessages({ viewMode: 'simple', ...parts }))).toEqual([false, true, true, true]);
-});
-
-test('a short menu gains the other actions that a challenge allows', () => {
-  const run = open(2_500);
-  const { actions } = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
-  const frame = run.frame();
-  const context = {
-    frame,
-    messages: ENGLISH.stage,
-    actions,
-    run,
-    prompt: undefined,
-    followedKey: '',
-    inspect: undefined,
-    onDone() {},
-  };
-  const idsOf = (...allowed: ActionKind[]) =>
-    frame.members.slice(1, 2).flatMap((member) => shortMemberMenu(member, context, allowed).map(({ id }) => id));
-  expect(idsOf()).toEqual(['stop', 'pause', 'isolate']);
-  expect(idsOf('stop', 'cut', 'moveLeader')).toEqual([...idsOf(), 'transferLeadership']);
-  expect(idsOf('messages', 'disk')).toEqual([...idsOf(), 'machine', 'links']);
 });
 
 test('each named client has its own request and result, also on a phone and beside the Store', () => {

@@ -13,6 +13,8 @@ interface ItemsProps {
   readonly items: readonly MenuItem[];
   /** The menu stays open unless this closes it. */
   readonly onChoose: (item: MenuItem) => void;
+  /** Rows have one size whatever their notes, and the menu stays where it opened: in the window, if need be over its anchor. */
+  readonly isFixed?: boolean | undefined;
 }
 
 interface MenuPopupProps extends ItemsProps {
@@ -28,7 +30,17 @@ interface MenuPopupProps extends ItemsProps {
 /** Base UI's menu popup takes this prop of its popover, but does not declare it. */
 const WITHOUT_FOCUS = { initialFocus: false };
 
-export function MenuPopup({ anchor, side, align, label, className = '', items, onChoose, onClose }: MenuPopupProps) {
+export function MenuPopup({
+  anchor,
+  side,
+  align,
+  label,
+  className = '',
+  items,
+  onChoose,
+  isFixed = false,
+  onClose,
+}: MenuPopupProps) {
   // An embedded page must not take the focus from its host, whose arrow keys turn the slides.
   const [hasFocus] = useState(() => document.hasFocus());
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new ref moves the focus to items that load after the menu has opened
@@ -38,7 +50,14 @@ export function MenuPopup({ anchor, side, align, label, className = '', items, o
       {/* A landmark, since the portal is outside those of the page. */}
       <Menu.Portal container={containerOf(anchor)} role="region" aria-label={label}>
         <Backdrop onClose={onClose}>
-          <Menu.Positioner {...POSITIONER} anchor={anchor} side={side} align={align}>
+          <Menu.Positioner
+            {...POSITIONER}
+            anchor={anchor}
+            side={side}
+            align={align}
+            sticky={isFixed}
+            disableAnchorTracking={isFixed}
+          >
             <Menu.Popup
               {...(hasFocus ? { ref: focusRef } : WITHOUT_FOCUS)}
               className={`${popup.card} ${styles.menu} ${className}`}
@@ -47,7 +66,7 @@ export function MenuPopup({ anchor, side, align, label, className = '', items, o
               // The browser then moves on from the element that the owner has focused.
               onKeyDown={(event) => event.key === 'Tab' && onClose()}
             >
-              <Items items={items} onChoose={onChoose} />
+              <Items items={items} onChoose={onChoose} isFixed={isFixed} />
             </Menu.Popup>
           </Menu.Positioner>
         </Backdrop>
@@ -66,11 +85,11 @@ function takeFocus(menu: HTMLElement | null): void {
   });
 }
 
-function Items({ items, onChoose }: ItemsProps) {
+function Items({ items, onChoose, isFixed }: ItemsProps) {
   const hasMarks = items.some(({ chosen }) => chosen !== undefined);
   return groupsOf(items).map((group, index) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: a group's first item can change, and a new key would close its submenus
-    <Menu.Group key={index} className={styles.group} data-marks={hasMarks || undefined}>
+    <Menu.Group key={index} className={styles.group} data-marks={hasMarks || undefined} data-fixed={isFixed || undefined}>
       {group[0]?.heading && <Menu.GroupLabel className={styles.heading}>{group[0].heading}</Menu.GroupLabel>}
       {group.map((item) =>
         item.submenu === undefined ? (
@@ -92,7 +111,7 @@ function Items({ items, onChoose }: ItemsProps) {
             <ItemContent item={item} />
           </Menu.Item>
         ) : (
-          <Submenu key={item.id} item={item} items={item.submenu} onChoose={onChoose} />
+          <Submenu key={item.id} item={item} items={item.submenu} onChoose={onChoose} isFixed={isFixed} />
         ),
       )}
     </Menu.Group>
@@ -103,7 +122,7 @@ function Items({ items, onChoose }: ItemsProps) {
  * Opens beside its item, or below or above it in a narrow window. Pointing at another item closes it, but leaving its own does not:
  * a menu whose items change during playback can move away from a resting pointer.
  */
-function Submenu({ item, items, onChoose }: ItemsProps & { readonly item: MenuItem }) {
+function Submenu({ item, items, onChoose, isFixed }: ItemsProps & { readonly item: MenuItem }) {
   return (
     <Menu.SubmenuRoot onOpenChange={(isOpen, details) => !isOpen && details.reason === 'trigger-hover' && details.cancel()}>
       <Menu.SubmenuTrigger className={styles.item} data-choice={item.id}>
@@ -115,7 +134,7 @@ function Submenu({ item, items, onChoose }: ItemsProps & { readonly item: MenuIt
       <Menu.Portal>
         <Menu.Positioner {...POSITIONER} className={popup.positioner}>
           <Menu.Popup className={`${popup.card} ${styles.menu}`}>
-            <Items items={items} onChoose={onChoose} />
+            <Items items={items} onChoose={onChoose} isFixed={isFixed} />
           </Menu.Popup>
         </Menu.Positioner>
       </Menu.Portal>

@@ -2,9 +2,8 @@
 
 import { type ReactNode, useState } from 'react';
 import { MenuPopup, Popover } from '../../../components/popups/popups.ts';
-import { useMedia, usePageState } from '../../../core/hooks.ts';
+import { useMedia } from '../../../core/hooks.ts';
 import type { MenuItem } from '../../../core/menuItem.ts';
-import { isOffered } from '../../../core/offeredActions.ts';
 import type { Point } from '../geometry/primitives.ts';
 import { StageAnchor } from '../geometry/StageAnchor.tsx';
 import { CLOCK_PATH, DISK_PATH } from '../geometry/svgPaths.ts';
@@ -62,26 +61,18 @@ interface MenuPopoverProps {
   /** The menu opens beside this circle without covering it. */
   readonly center: Point;
   readonly radius: number;
+  /** See `MenuPopup`. */
+  readonly isFixed?: boolean;
   readonly onClose: () => void;
 }
 
-/** Without the items that a lesson or challenge does not offer, and the groups and submenus that are then empty. */
-function offeredItems(groups: MenuPopoverProps['groups'], allowed: Parameters<typeof isOffered>[1]): MenuPopoverProps['groups'] {
-  return groups
-    .map((items) =>
-      items
-        .map((item) => (item.submenu === undefined ? item : { ...item, submenu: offeredItems(item.submenu, allowed) }))
-        .filter(({ id, submenu }) => isOffered(id, allowed) && submenu?.length !== 0),
-    )
-    .filter(({ length }) => length > 0);
-}
-
-export function MenuPopover({ label, groups: allGroups, center, radius, onClose }: MenuPopoverProps) {
-  const allowed = usePageState((page) => page.challengeActions);
-  const groups = offeredItems(allGroups, allowed);
+export function MenuPopover({ label, groups, center, radius, isFixed = false, onClose }: MenuPopoverProps) {
   const side = useMedia('(max-width: 639px)') ? 'bottom' : 'right';
   const [pickerId, setPickerId] = useState('');
-  const picked = groups.flat().find(({ id }) => id === pickerId);
+  const picked = groups
+    .flat()
+    .flatMap((item) => item.submenu?.flat() ?? item)
+    .find(({ id }) => id === pickerId);
   const picker = picked?.choice === undefined ? picked?.picker : <MemberPicker choice={picked.choice} />;
   const itemsOf = (list: MenuPopoverProps['groups']): readonly MenuItem[] =>
     list.flatMap((group) =>
@@ -113,7 +104,8 @@ export function MenuPopover({ label, groups: allGroups, center, radius, onClose 
             side={side}
             align="center"
             label={label}
-            className={styles.menu}
+            className={isFixed ? undefined : styles.menu}
+            isFixed={isFixed}
             items={itemsOf(groups)}
             onChoose={(item) => item.choose()}
             onClose={onClose}

@@ -9,8 +9,9 @@ import { useFollowedKey } from '../../../core/followedKey.ts';
 import { useFrame, useFrameValue, usePageState, useRun, useRunState } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
 import type { StageLayout } from '../geometry/layout.ts';
-import { MenuPopover, type StageMenuItem } from './MenuPopover.tsx';
-import { fullMemberMenu, linkMenuItems, membershipGateKey, shortMemberMenu } from './menuItems.ts';
+import { MenuPopover } from './MenuPopover.tsx';
+import { linkMenuItems, membershipGateKey } from './menuItems.ts';
+import { heldRows, memberMenu, offeredItems } from './menuRows.ts';
 import type { LinkMenuTarget, Menus } from './useMenus.ts';
 
 interface MenuProps {
@@ -26,18 +27,11 @@ export function StageMenus({ layout, menus }: MenuProps) {
 }
 
 /** The frame after the actions that wait for playback. They do not apply to the past. */
-function useMenuFrame(isSame?: (a: Frame, b: Frame) => boolean): Frame {
+function useMenuFrame(): Frame {
   const run = useRun();
-  useFrame((frame) => frame, isSame);
+  useFrame((frame) => frame);
   const waiting = useRunState((state) => (state.atLive ? state.waiting : undefined));
   return frameAfter(run.frame(), waiting ?? []);
-}
-
-/** Compares all that the basic items of a short menu depend on. */
-function hasSameFaults(a: Frame, b: Frame): boolean {
-  const healthOf = ({ members }: Frame) =>
-    members.map(({ health, isDestroyed, isLearner }) => [health, isDestroyed, isLearner]).join();
-  return a.faults === b.faults && a.cut === b.cut && a.config === b.config && healthOf(a) === healthOf(b);
 }
 
 interface MemberMenuProps {
@@ -49,32 +43,32 @@ interface MemberMenuProps {
 function MemberMenu({ ordinal, layout, onClose }: MemberMenuProps) {
   const app = useApp();
   const { panels } = useDrawn();
-  const [isExpanded, setExpanded] = useState(false);
-  const isFull = panels || isExpanded;
-  const allowed = usePageState((page) => page.challengeActions?.allowed);
-  const isBasic = !isFull && allowed === undefined;
+  const challenge = usePageState((page) => page.challengeActions);
   const inspect = useHasInspector() && panels ? app.inspect : undefined;
   const messages = useMessages().stage;
   const run = useRun();
   const followedKey = useFollowedKey();
   const prompt = usePageState((state) => state.prompt);
-  const frame = useMenuFrame(isBasic ? hasSameFaults : undefined);
+  const frame = useMenuFrame();
   const member = frame.members[ordinal - 1];
   // Time alone can make etcd accept a membership change, so re-render when that happens.
-  useFrameValue((now) => (isBasic ? '' : membershipGateKey(now, ordinal)));
-  const center = layout.members.find((place) => place.ordinal === ordinal);
-  if (member === undefined || center === undefined) return undefined;
+  useFrameValue((now) => membershipGateKey(now, ordinal));
   const onDone = () => onClose(isKeyboardFocus());
   const context = { frame, messages, actions: app.actions, run, prompt, followedKey, inspect, onDone };
-  const more: StageMenuItem = { id: 'more', text: messages.moreActions, icon: 'more', fault: false, act: () => setExpanded(true) };
+  const groups = member === undefined ? [] : memberMenu(member, context, challenge);
+  const [opened] = useState({
+    groups,
+    center: layout.members.find((place) => place.ordinal === ordinal),
+    radius: layout.outer + 10,
+  });
+  if (member === undefined || opened.center === undefined) return undefined;
   return (
     <MenuPopover
-      // A new menu takes the focus, which was on "More".
-      key={String(isFull)}
       label={messages.memberActions(member.name)}
-      groups={isFull ? fullMemberMenu(member, context) : [shortMemberMenu(member, context, allowed), [more]]}
-      center={center}
-      radius={layout.outer + 10}
+      groups={heldRows(opened.groups, groups, context)}
+      center={opened.center}
+      radius={opened.radius}
+      isFixed
       onClose={() => onClose(true)}
     />
   );
@@ -84,12 +78,13 @@ function LinkMenu({ link: { a, b, at }, onClose }: { readonly link: LinkMenuTarg
   const { actions } = useApp();
   const messages = useMessages().stage;
   const frame = useMenuFrame();
+  const challenge = usePageState((page) => page.challengeActions);
   const name = (member: number) => frame.members[member - 1]?.name ?? '';
   const onDone = () => onClose(true);
   return (
     <MenuPopover
       label={messages.linkMenu(name(a), name(b))}
-      groups={linkMenuItems(a, b, { frame, messages, actions, onDone })}
+      groups={offeredItems(linkMenuItems(a, b, { frame, messages, actions, onDone }), challenge)}
       center={at}
       radius={18}
       onClose={onDone}

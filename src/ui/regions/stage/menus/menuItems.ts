@@ -17,18 +17,16 @@ import {
   splitVoteCandidates,
   type UnavailableReason,
 } from '../../../../view/index.ts';
-import type { ActionKind, Run } from '../../../../workers/index.ts';
+import type { Run } from '../../../../workers/index.ts';
 import { SLOW_LATENCY } from '../../../core/actions/faultActions.ts';
 import { nextPutLine } from '../../../core/actions/nextPutValue.ts';
 import type { AppServices, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
-import { isOffered } from '../../../core/offeredActions.ts';
 import type { PromptHandle } from '../../../core/stores/pageState.ts';
 import { lifecycleMenuItems } from './lifecycleMenuItems.ts';
 import type { MemberPickerSpec } from './MemberPicker.tsx';
 import type { StageMenuItem } from './MenuPopover.tsx';
 import { machineMenuItem } from './machineMenuItems.ts';
-import { memberLinkItems } from './memberLinkItems.ts';
 import type { MenuContext } from './menuContext.ts';
 import { messageFaultItems } from './messageFaultItems.tsx';
 
@@ -51,29 +49,6 @@ export function memberMenuItems(member: MemberFrame, context: MemberMenuContext)
     membershipItems(member, context),
     [...consoleItems(member, context), ...inspectorItems(member, context)],
   ].filter(({ length }) => length > 0);
-}
-
-/** The kinds of action that every short menu has items for. */
-const BASIC_KINDS: readonly ActionKind[] = ['stop', 'start', 'pause', 'cut', 'heal', 'write'];
-
-/** The whole menu on the stage, which also has the member's links. */
-export function fullMemberMenu(member: MemberFrame, context: MemberMenuContext): readonly (readonly StageMenuItem[])[] {
-  const [faults = [], ...others] = memberMenuItems(member, context);
-  return [[...faults, ...memberLinkItems(member, context)], ...others];
-}
-
-/** Crash, pause, isolate and put, and the items for any other kind of action that a challenge allows. */
-export function shortMemberMenu(
-  member: MemberFrame,
-  context: MemberMenuContext,
-  allowed: readonly ActionKind[] = [],
-): readonly StageMenuItem[] {
-  const basic = [...faultItems(member, context), ...consoleItems(member, context).filter(({ id }) => id === 'put')];
-  const kinds = allowed.filter((kind) => !BASIC_KINDS.includes(kind));
-  // An item without a kind is always offered.
-  const isNeeded = ({ id, submenu = [] }: StageMenuItem): boolean =>
-    isOffered(id, { allowed: [] }) ? submenu.flat().some(isNeeded) : isOffered(id, { allowed: kinds });
-  return kinds.length === 0 ? basic : [...basic, ...fullMemberMenu(member, context).flat().filter(isNeeded)];
 }
 
 /** Crash, pause and isolate, or their reversals. */
