@@ -25,7 +25,7 @@ test('a blocked upgrade is explained and resumes; a tab that is locked out keeps
   await older.close();
   await expect(banner).toBeHidden({ timeout: 20_000 });
   await expect.poll(() => storedKeys(page, 'etcdscope', 'places')).toHaveLength(1);
-  await expect.poll(() => versions(page)).toMatchObject({ etcdscope: 4, 'etcdscope.branches': 2 });
+  await expect.poll(() => versions(page)).toMatchObject({ etcdscope: 5, 'etcdscope.branches': 3 });
 
   // From here on, this page's version is too low, as after an upgrade by a later release.
   await page.evaluate(() => {

@@ -97,7 +97,7 @@ function connect(): Promise<IDBPDatabase<Schema>> {
     }
     if (oldVersion < 2) db.createObjectStore('checkpoints');
     if (oldVersion < 3) db.createObjectStore('plans');
-    // Version 4 has the same records; their journals may hold the actions of version 2 of the run format.
+    // Versions 4 and 5 have the same records; their journals may hold the actions of versions 2 and 5 of the run format.
   });
 }
 

@@ -25,7 +25,7 @@ export const savedKey = (id: number): string => `saved ${id}`;
 
 async function withDatabase<T>(work: (db: IDBPDatabase<Schema>) => Promise<T>): Promise<T> {
   const db = await openDatabase<Schema>('branches', (upgraded, oldVersion) => {
-    // Version 2 has the same records; their journals may hold the actions of version 2 of the run format.
+    // Versions 2 and 3 have the same records; their journals may hold the actions of versions 2 and 5 of the run format.
     if (oldVersion < 1) upgraded.createObjectStore('trees').createIndex('savedAt', 'savedAt');
   });
   return work(db).finally(() => db.close());
@@ -49,8 +49,9 @@ function writes(): WriteQueue<StoredRecord> {
   if (queue !== undefined) return queue;
   const created = createWriteQueue(commit, (failureCount) => onSettled(failureCount));
   const unloadBuffer = createUnloadBuffer<BufferedWrites>(WEB_STORAGE.pendingBranches);
-  // If both are present, an earlier release ran last in this tab, and its writes are the newer ones.
-  for (const buffer of [unloadBuffer, createUnloadBuffer<BufferedWrites>(WEB_STORAGE.pendingBranchesVersion1)]) {
+  // If several are present, an earlier release ran last in this tab, and its writes are the newer ones.
+  const earlier = [WEB_STORAGE.pendingBranchesVersion2, WEB_STORAGE.pendingBranchesVersion1];
+  for (const buffer of [unloadBuffer, ...earlier.map(createUnloadBuffer<BufferedWrites>)]) {
     for (const [key, value] of parseWrites(buffer.take())) created.write(key, value);
   }
   window.addEventListener('pagehide', () => unloadBuffer.stash(serializeWrites(created.pending)));

@@ -9,9 +9,9 @@
  */
 export const DATABASES = {
   /** The current run of each tab (autosaveDb.ts). */
-  autosave: { name: 'etcdscope', version: 4 },
+  autosave: { name: 'etcdscope', version: 5 },
   /** Branch trees and recent runs (branchDb.ts). */
-  branches: { name: 'etcdscope.branches', version: 2 },
+  branches: { name: 'etcdscope.branches', version: 3 },
   /** The runs that the user has saved (savedRunDb.ts). They are run files, which state their own version. */
   savedRuns: { name: 'etcdscope.saved', version: 1 },
 } as const;
@@ -52,8 +52,9 @@ export const WEB_STORAGE = {
   branchTreeKey: autosaveItem(textItem, 'etcdscope.branches'),
   /** The unload buffers of autosave and of the branch database (unloadBuffer.ts). */
   pendingAutosave: autosaveItem(jsonItem, 'etcdscope.tail'),
-  pendingBranches: jsonItem('sessionStorage', 'etcdscope.branches.tail.2'),
-  /** Left by a page with version 1 of the branch database. Such a page reads it even if it is locked out, so it is never written. */
+  pendingBranches: jsonItem('sessionStorage', 'etcdscope.branches.tail.3'),
+  /** Left by pages with earlier versions of the branch database. Such a page reads its own even if it is locked out, so they are never written. */
+  pendingBranchesVersion2: jsonItem('sessionStorage', 'etcdscope.branches.tail.2'),
   pendingBranchesVersion1: jsonItem('sessionStorage', 'etcdscope.branches.tail'),
   /** The step and answers of the tab's lesson. They belong to the tab: a page that opens another run offers to return to them. */
   lessonPosition: jsonItem('sessionStorage', 'etcdscope.lesson'),
