@@ -20,6 +20,8 @@ import {
   isObject,
   type Json,
   journalShape,
+  journalVersionOf,
+  LATEST_FORMAT_VERSION,
   LOCALIZED_TEXT,
   list,
   MAX_ANSWERS,
@@ -61,11 +63,12 @@ import {
 } from './model.ts';
 
 /**
- * Version 2 added `chooseAll`, `figure`, `practice` items and lists of chosen answers. Versions 3 and 4 added runs of those versions,
+ * Version 2 added `chooseAll`, `figure`, `practice` items and lists of chosen answers. Versions 3 to 5 added runs of those versions,
  * and version 4 also `summary`, `try` and `isLesson`.
  */
-export const LATEST_VERSION = 4;
-const LATEST_SUBMISSION_VERSION = 2;
+export const LATEST_VERSION = 5;
+/** Version 2 added lists of chosen answers, and version 3 the actions of version 5 of a run. */
+const LATEST_SUBMISSION_VERSION = 3;
 const FORMAT = /^etcdscope (assignment|submission|run) ([1-9][0-9]{0,8})$/;
 const DIGEST_BYTES = 8;
 
@@ -175,8 +178,10 @@ const NAME: Shape<string> = {
     NAME_TEXT.check(json, context) ?? (NAME_TEXT.read(json).trim() === '' ? errorAt(context, { code: 'missing' }) : undefined),
 };
 
-/** A submission has the actions of version 2 of a run. */
-const ATTEMPT = record<SubmittedAttempt>({ journal: withDefault(journalShape(2), []), end: required(MOMENT) }, 'ignored');
+const ATTEMPT = record<SubmittedAttempt>(
+  { journal: withDefault(journalShape(LATEST_FORMAT_VERSION), []), end: required(MOMENT) },
+  'ignored',
+);
 const WORK = record<ItemWork>(
   { answers: withDefault(list(FIRST_ANSWER, { most: MAX_SCENES * MAX_MARKS }), []), attempt: optional(ATTEMPT) },
   'ignored',
@@ -199,16 +204,17 @@ function formatName(type: Document['type'], version: number): string {
 
 /** The oldest version that can hold the content. It is the one that is written, so digests stay and older releases read what they can. */
 export function versionOf(content: Assignment | Submission): number {
-  if (!('name' in content) && (content.isLesson === true || content.items.some(hasEnding))) return 4;
-  const runVersion = 'name' in content ? 1 : Math.max(1, ...content.items.flatMap(runsOf).map(formatVersionOf));
+  if ('name' in content) {
+    if (content.items.some(({ attempt }) => journalVersionOf(attempt?.journal ?? []) >= 5)) return 3;
+    return content.items.some(({ answers }) => answers.some(Array.isArray)) ? 2 : 1;
+  }
+  const { isLesson, items } = content;
+  const runVersion = Math.max(1, ...items.flatMap(runsOf).map(formatVersionOf));
+  if (isLesson === true || items.some(hasEnding)) return Math.max(4, runVersion);
   if (runVersion >= 3) return runVersion;
-  const needsVersion2 =
-    'name' in content
-      ? content.items.some(({ answers }) => answers.some(Array.isArray))
-      : content.items.some(
-          (item) =>
-            item.type === 'practice' || (item.type === 'question' && (item.chooseAll === true || item.figure !== undefined)),
-        );
+  const needsVersion2 = items.some(
+    (item) => item.type === 'practice' || (item.type === 'question' && (item.chooseAll === true || item.figure !== undefined)),
+  );
   return needsVersion2 ? 2 : 1;
 }
 

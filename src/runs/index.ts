@@ -10,7 +10,7 @@ export { FAULT_HELP, FAULT_WORDS, type FaultLine, faultsOfLine, parseFaultLine }
 export { ANSWERS, LOCALIZED_TEXT } from './format/annotations.ts';
 export { BILINGUAL_TEXT, RUNBOOK } from './format/challenge.ts';
 export { EMBEDDED_RUN } from './format/embeddedRun.ts';
-export { commonPrefixLength, journalShape } from './format/journal.ts';
+export { commonPrefixLength, journalShape, journalVersionOf } from './format/journal.ts';
 export { type FormatError, formatVersionOf, readRun, writeRun } from './format/run.ts';
 export { runSchema } from './jsonSchema.ts';
 export { locateError, misspellingIn, parseJsonText, withoutLine } from './jsonText.ts';

@@ -4,7 +4,8 @@
  */
 import { hears, reaches } from './availability/index.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
-import { hasNewerLog, highestTermLeader } from './frame/lookup.ts';
+import { hasNewerLog } from './frame/lookup.ts';
+import { timingOf } from './frame/machineSelectors.ts';
 
 /** Running voters that reach each other. */
 export interface SplitVoteCandidates {
@@ -35,12 +36,23 @@ export function memberWithNewestLog(members: readonly MemberFrame[]): MemberFram
   );
 }
 
-/** The leader that all other voters hear. With CheckQuorum they ignore any candidate in the meantime. Thesis §4.2.3. */
+/**
+ * The leader that all other voters hear, or have heard within an election timeout, even if it has crashed since. With CheckQuorum they
+ * ignore any candidate in the meantime. Thesis §4.2.3.
+ */
 export function leaderHeardByOthers(frame: Frame, member: MemberFrame): MemberFrame | undefined {
   const others = frame.members.filter((other) => other.isVoter && other !== member && reaches(frame, member, other));
-  const leader = highestTermLeader(frame);
-  if (leader === undefined || leader === member || others.length === 0) return undefined;
+  const leader = frame.members.find(({ ordinal }) => ordinal === others[0]?.leader);
+  if (leader === undefined || leader === member) return undefined;
+  const hasJustHeard = ({ ordinal, timerFrom }: MemberFrame) => frame.time - timerFrom < timingOf(frame, ordinal).electionTimeout;
   const followsLeader = (other: MemberFrame) =>
-    other === leader || (other.leader === leader.ordinal && hears(frame, other, leader));
+    other === leader || (other.leader === leader.ordinal && (hears(frame, other, leader) || hasJustHeard(other)));
   return others.every(followsLeader) ? leader : undefined;
+}
+
+/** Whether the member, or one that it reaches, campaigns already. That election may end before any chosen timeout expires. */
+export function isElectionUnderWay(frame: Frame, member: MemberFrame): boolean {
+  return frame.members.some(
+    (other) => (other.role === 'preCandidate' || other.role === 'candidate') && reaches(frame, member, other),
+  );
 }

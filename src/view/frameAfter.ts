@@ -1,6 +1,6 @@
 /** Previews the faults that wait for playback to resume, so that the page can draw them, and a menu or a `fault` line can build on them. */
 import { chunkTruncate, cloneChunks } from '../base/index.ts';
-import { type Action, type Fault, hasLink, isFault, isStart, linkTable } from '../sim/index.ts';
+import { type Action, chosenTimeoutTicks, type Fault, hasLink, isFault, isStart, linkTable } from '../sim/index.ts';
 import { modelAfter, modelOf } from './availability/model.ts';
 import { loseForwarded } from './fold/callPhases.ts';
 import { linkKey, type MemberConditions } from './fold/faults/conditions.ts';
@@ -9,6 +9,7 @@ import { stoppedState } from './fold/members.ts';
 import { createFold } from './fold/state.ts';
 import type { Flight, Frame, MemberFrame } from './frame/frame.ts';
 import { islandsOf } from './frame/islands.ts';
+import { clockRateOf } from './frame/machineSelectors.ts';
 import { MESSAGE_TYPE_OF } from './frame/messageTypes.ts';
 
 /** Only running these tells what they do. */
@@ -31,7 +32,7 @@ export function frameAfter(frame: Frame, actions: readonly Action[]): Frame {
   for (const fault of faults) {
     foldFault(fold, fault, time);
     model = modelAfter(model, [fault]);
-    members = members.map((member, i) => withTimer(memberUnder(member, model.members[i], time), fault, time));
+    members = members.map((member, i) => withTimer(memberUnder(member, model.members[i], time), fault, frame));
     flights = flights.map((flight) => {
       if (flight.lostAt !== undefined || !isLostTo(fault, flight)) return flight;
       loseForwarded(fold, flight.id);
@@ -59,9 +60,16 @@ function isLostTo(fault: Fault, { id, kind, from, to }: Flight): boolean {
   return isTaken && hasLink(fault.links, from, to);
 }
 
-function withTimer(member: MemberFrame, fault: Fault, time: number): MemberFrame {
-  const isDue = fault.type === 'electionTimeout' && fault.members.includes(member.ordinal) && member.timerAt > 0;
-  return isDue ? { ...member, timerAt: time } : member;
+function withTimer(member: MemberFrame, fault: Fault, frame: Frame): MemberFrame {
+  const { time, timing } = frame;
+  const { ordinal, timerAt, timeoutTicks = 0 } = member;
+  if (fault.type === 'electionTimeout' && fault.members.includes(ordinal) && timerAt > 0) return { ...member, timerAt: time };
+  if (fault.type !== 'timeoutFirst' || timerAt <= time) return member;
+  const ticks = chosenTimeoutTicks(timing.electionTimeout / timing.heartbeat, ordinal === fault.member);
+  const tick = Math.round(timing.heartbeat / clockRateOf(frame, ordinal));
+  // A timeout that has already elapsed expires at the next tick.
+  const shift = Math.max(ticks - timeoutTicks, Math.ceil((time - timerAt) / tick));
+  return { ...member, timerAt: timerAt + shift * tick, timeoutTicks: ticks, isTimeoutChosen: true };
 }
 
 function memberUnder(member: MemberFrame, conditions: MemberConditions | undefined, time: number): MemberFrame {

@@ -265,6 +265,8 @@ function memberFrame(member: FoldedMember, ordinal: number, name: string, fold: 
     log: cloneChunks(member.log),
     timerFrom: member.timerFrom,
     timerAt: member.timerAt,
+    timeoutTicks: member.timeoutTicks,
+    isTimeoutChosen: member.isTimeoutChosen,
     votes: member.votes.slice(),
     refusals: member.refusals,
     lostVotes: member.lostVotes,

@@ -25,6 +25,7 @@ export {
   applySettings,
   CUSTOM_NETWORK,
   changedSettings,
+  DEFAULT_ACTION_KINDS,
   DEFAULT_CHALLENGE_LIMIT,
   MAX_ANSWERS,
   MAX_CHALLENGE_LIMIT,

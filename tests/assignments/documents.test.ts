@@ -8,6 +8,7 @@ import {
   lessonItem,
   MAX_DOCUMENT_LINK_CHARACTERS,
   readDocuments,
+  type Submission,
   writeDocumentFile,
 } from '../../src/assignments/index.ts';
 import { below, createPrng, ok, utf8Decode, utf8Encode } from '../../src/base/index.ts';
@@ -32,6 +33,44 @@ describe('version 1', () => {
     expect(read(link)).toEqual(content);
     expect(writeDocumentFile(content)).toEqual(ok(bytesOf(`${name}.json`)));
     expect(encodeDocumentLink(content)).toEqual(ok(link.slice(link.indexOf('#'))));
+  });
+});
+
+describe('timing out first', () => {
+  const fileOf = (json: object) => utf8Encode(JSON.stringify(json));
+  const formatOf = (content: Assignment | Submission) => {
+    const file = writeDocumentFile(content);
+    return file.ok && JSON.parse(utf8Decode(file.value)).format;
+  };
+
+  it('needs version 3 of a submission', () => {
+    const file = (version: number, action: object) =>
+      submissionFile({
+        format: `etcdscope submission ${version}`,
+        items: [{ attempt: { journal: [{ at: 3, ...action }], end: 4 } }],
+      });
+    const submission = submissionIn(file(3, { first: 2 }));
+    const link = encodeDocumentLink(submission);
+    expect(link.ok && submissionIn(link.value)).toEqual(submission);
+    expect([submission, submissionIn(file(3, { wipe: 2 }))].map(formatOf)).toEqual([
+      'etcdscope submission 3',
+      'etcdscope submission 1',
+    ]);
+    expect(readOne(file(2, { first: 2 })).ok).toBe(false);
+  });
+
+  it('needs version 5 of an assignment, also in a shared lesson', () => {
+    const file = (version: number, journal: readonly object[]) => {
+      const scene = { format: 'etcdscope run 5', journal, marks: [{ at: 3, say: 'a' }] };
+      const items = [{ type: 'lesson', id: 'own:a', title: 'a', scenes: [scene] }];
+      return fileOf({ format: `etcdscope assignment ${version}`, isLesson: true, items });
+    };
+    const journal = [{ at: 3, first: 2 }];
+    expect([file(5, journal), file(5, [])].map(assignmentIn).map(formatOf)).toEqual([
+      'etcdscope assignment 5',
+      'etcdscope assignment 4',
+    ]);
+    expect(readOne(file(4, journal)).ok).toBe(false);
   });
 });
 
@@ -101,7 +140,7 @@ describe('a submission', () => {
     ['foreign', 'Dear teacher'],
     ['run', '{"format": "etcdscope run 1"}'],
     ['run', 'https://example.org/#run=1abcdef'],
-    ['newer', submissionFile({ format: 'etcdscope submission 3' })],
+    ['newer', submissionFile({ format: 'etcdscope submission 4' })],
     ['content', submissionFile({ name: ' ' })],
     ['content', submissionFile({ items: [{ answer: [0] }, {}, {}] })],
   ])('is refused as %s', (code, file) => {

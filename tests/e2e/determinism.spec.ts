@@ -113,6 +113,7 @@ test('actions during playback replay identically from the journal', MEMBER_WORKE
         const member = 1 + (act % 5);
         if (act % 12 === 3) run.act({ type: 'crash', member });
         else if (act % 12 === 9) for (const stopped of [1, 2, 3, 4, 5]) run.act({ type: 'restart', member: stopped });
+        else if (act % 12 === 4) run.act({ type: 'timeoutFirst', member });
         else if (act % 7 === 2) run.act({ type: 'cut', cause: 'hand', links: [[member, 1 + (member % 5)]] });
         else if (act % 7 === 5)
           run.act({

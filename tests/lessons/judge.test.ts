@@ -20,6 +20,7 @@ import {
   ACTION_KINDS,
   decodeRunLink,
   encodeRunLink,
+  formatVersionOf,
   type JsonObject,
   readRun,
   type SavedRun,
@@ -91,6 +92,12 @@ const CASES: readonly (readonly [string, Partial<Challenge>, Script, Partial<Cha
     { outcome: 'solved' },
   ],
   ['a forbidden action that reaches the goal', { goal: 'did(stop)', allowed: [] }, [[2.1, crash(1)]], { outcome: 'forbidden' }],
+  [
+    'timing out first',
+    { allowed: ['timeout'] },
+    [[2.1, { type: 'timeoutFirst', member: 2 }]],
+    { outcome: 'forbidden', kind: 'first' },
+  ],
   ['a read', { allowed: [] }, [[2.1, call({ request: GET })]], { outcome: 'timeout' }],
   [
     'a put in a txn that is labelled as a get',
@@ -272,6 +279,15 @@ describe('a run file', () => {
       ['etcdscope run 2', true],
       ...Array(3).fill(['etcdscope run 1', false]),
     ]);
+  });
+
+  it('allows timing out first only by name, which needs version 5', () => {
+    const file = (version: number, fields: JsonObject) =>
+      readRun({ format: `etcdscope run ${version}`, end: 2, challenge: { at: 2, text: 't', goal: 'true', ...fields } });
+    const summaryOf = (read: ReturnType<typeof file>) =>
+      read.ok && [read.value.run.challenge?.allowed.includes('first'), formatVersionOf(read.value.run)];
+    const files = [file(5, {}), file(5, { allowed: ['first'] }), file(4, { allowed: ['first'] })];
+    expect(files.map(summaryOf)).toEqual([[false, 2], [true, 5], false]);
   });
 
   it('refuses a misspelled rule, and a start after the end', () => {

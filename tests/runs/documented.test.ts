@@ -18,7 +18,8 @@ it('reads every action, from the version that its row names', () => {
   expect(rows.length).toBeGreaterThan(8);
   for (const [, meaning = '', action] of rows) {
     const isRead = (version: number) => read(`{"format": "etcdscope run ${version}", "journal": [${action}]}`).ok;
-    expect([isRead(1), isRead(2)], action).toEqual([!meaning.includes('Version 2'), true]);
+    const since = Number(/Version (\d)/.exec(meaning)?.[1] ?? 1);
+    expect([isRead(since - 1), isRead(since)], action).toEqual([false, true]);
   }
 });
 

@@ -20,7 +20,7 @@ function entriesOf(text: string, dialect: FaultContext['dialect'], leader = CLUS
   const faults = line?.ok ? faultsOfLine(line.value, { ...CLUSTER, dialect, leader }) : line;
   if (!faults?.ok) return faults?.error.en;
   for (const fault of faults.value) expect(checkAction(fault)).toBeUndefined();
-  const written = journalShape(2).write(faults.value.map((action, order) => ({ at: 0, order, action })));
+  const written = journalShape(5).write(faults.value.map((action, order) => ({ at: 0, order, action })));
   return JSON.parse(JSON.stringify(written, (key, value) => (key === 'at' ? undefined : value)));
 }
 
@@ -38,6 +38,10 @@ test.each<[string, unknown]>([
   ['start 2 --force-new-cluster', 'n2 is running; stop it first'],
   ['pause leader', [{ pause: 4 }]],
   ['timeout 2,leader', [{ electionTimeout: [2, 4] }]],
+  ['first n2', [{ first: 2 }]],
+  ['first 4', 'n4 is the leader, which has no election timer'],
+  ['first 5', 'n5 is not running'],
+  ['first 8', 'there is no n8'],
   ['isolate 3', [{ cut: '3-1,2,4,5', cause: 'isolate:3' }]],
   ['cut 1>3 2>1', [{ cut: '1>3 2>1' }]],
   ['split 1|2|3', [{ cut: '1,2,3' }]],

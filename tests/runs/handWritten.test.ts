@@ -109,7 +109,7 @@ describe('a file is refused', () => {
     ['', { code: 'syntax', line: 1, column: 1, found: '' }],
     ['{"a": 1}', { code: 'foreign' }],
     ['[]', { code: 'foreign' }],
-    ['{"format": "etcdscope run 5", "what": "ever"}', { code: 'newer', version: 5, known: 4 }],
+    ['{"format": "etcdscope run 6", "what": "ever"}', { code: 'newer', version: 6, known: 5 }],
     [`{\n  ${HEAD}\n  "title": "x"}`, { code: 'syntax', line: 3, column: 3, found: '"' }],
     [`{${HEAD}, "title": "x`, { code: 'syntax', line: 1, column: 42, found: '' }],
     [`{${HEAD},\n"end": 1,\n"end": 2}`, { code: 'content', path: 'end', line: 3, problem: { code: 'twice', value: 'end' } }],

@@ -15,14 +15,14 @@ import { longDemo } from './lectures.ts';
 const BEYOND_SCHEMA: readonly Problem['code'][] = ['order', 'twice', 'latency', 'logs', 'flags', 'snapshot', 'answer'];
 const SCHEMA = runSchema(1);
 
-it.each([1, 2, 3] as const)('is as released for version %d', (version) => {
+it.each([1, 2, 3, 4] as const)('is as released for version %d', (version) => {
   expect(runSchema(version)).toEqual(
     JSON.parse(readFileSync(new URL(`../../public/run-${version}.schema.json`, import.meta.url), 'utf8')),
   );
 });
 
-it('is up to date in public/ for version 4', async () => {
-  await expect(`${JSON.stringify(runSchema(4), undefined, 1)}\n`).toMatchFileSnapshot('../../public/run-4.schema.json');
+it('is up to date in public/ for version 5', async () => {
+  await expect(`${JSON.stringify(runSchema(5), undefined, 1)}\n`).toMatchFileSnapshot('../../public/run-5.schema.json');
 });
 
 const written = fc.property(anyRun, (run) => {

@@ -60,6 +60,8 @@ function linesOf(fault: Exclude<Fault, { readonly id: number } | FaultOf<'restor
       return `${fault.isDestroyed ? 'destroy' : 'wipe'} ${member}`;
     case 'electionTimeout':
       return `timeout ${memberList(fault.members)}`;
+    case 'timeoutFirst':
+      return `first ${member}`;
     case 'disk':
       return `disk ${member} ${typeof fault.syncTime === 'number' ? `slow ${durationText(fault.syncTime)}` : (fault.syncTime ?? 'ok')}`;
     case 'clock':

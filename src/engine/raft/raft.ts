@@ -1,5 +1,5 @@
 /** The functions that a driver calls on a Raft node: create, tick, step, propose and clone (etcd-io/raft:rawnode.go, RawNode). */
-import { type Bytes, clonePrng, createPrng, formatHex, ZERO_ID } from '../../base/index.ts';
+import { assert, type Bytes, clonePrng, createPrng, formatHex, ZERO_ID } from '../../base/index.ts';
 import { applyConfChange, restoreConfiguration } from './applyConfChange.ts';
 import { encodeConfChange } from './confCodec.ts';
 import { configError, type RaftConfig, resolveConfig } from './config.ts';
@@ -155,6 +155,13 @@ export function fastForwardElectionTimer(raft: Raft): boolean {
   if (raft.role === 'StateLeader' || !isPromotable(raft)) return false;
   raft.electionElapsed = raft.randomizedElectionTimeout - 1;
   return true;
+}
+
+/** Replaces the randomized election timeout until the next one is drawn. The ticks that have elapsed still count. */
+export function setElectionTimeout(raft: Raft, ticks: number): void {
+  const { electionTicks } = raft.config;
+  assert(ticks >= electionTicks && ticks < 2 * electionTicks, 'the timeout could have been drawn', { ticks, electionTicks });
+  raft.randomizedElectionTimeout = ticks;
 }
 
 /** Proposes data for the log; a follower forwards it to the leader. Accepted does not mean committed. */

@@ -4,7 +4,7 @@
  * `storageWrites.ts` handles the disk.
  */
 import { assert, type Id64, unreachable } from '../../base/index.ts';
-import { fastForwardElectionTimer, hasReady, type Message, ready, step, tick } from '../raft/index.ts';
+import { fastForwardElectionTimer, hasReady, type Message, ready, setElectionTimeout, step, tick } from '../raft/index.ts';
 import { applyEntries } from './apply.ts';
 import { handleLeaderOutcome, handleLeaderRequest, onPeerLost, resumeLeaderCalls, tickLeaderCalls } from './calls/leaseRequests.ts';
 import { tickLessor } from './calls/lessor.ts';
@@ -73,6 +73,9 @@ export function handleInput(member: Member, input: MemberInput, now: number): re
       break;
     case 'electionTimeout':
       if (fastForwardElectionTimer(member.raft)) tickRaft(member);
+      break;
+    case 'setElectionTimeout':
+      setElectionTimeout(member.raft, input.ticks);
       break;
     case 'shutdown':
       beginShutdown(member);

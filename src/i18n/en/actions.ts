@@ -66,6 +66,12 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
     branch: ({ names }) => `${names.join(', ')} timed out`,
     branchWithout: ({ names }) => `${names.join(', ')} not timed out`,
   },
+  first: {
+    label: ({ name }) => [`${name} times out first`, `${name} first`, name],
+    done: ({ name }) => `${name} now has the shortest election timeout`,
+    branch: ({ name }) => `${name} times out first`,
+    branchWithout: () => 'random timeouts',
+  },
   diskSlow: {
     label: ({ name }) => [`slow disk ${name}`, 'slow disk', name],
     done: ({ name, text }) => `${name}’s disk is slow: ${text} per fsync`,

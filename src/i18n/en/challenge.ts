@@ -18,6 +18,7 @@ export const challenge = {
     start: 'restarts',
     pause: 'pausing members',
     timeout: 'election timeouts',
+    first: 'choosing who times out first',
     wipe: 'wiping members',
     forceNewCluster: '--force-new-cluster',
     cut: 'cutting links',

@@ -67,6 +67,13 @@ export const actions: typeof english = {
     branch: ({ names }) => `${names.join(', ')} 超时`,
     branchWithout: ({ names }) => `${names.join(', ')} 未超时`,
   },
+  first: {
+    label: ({ name }) => [`${name} 最先超时`, name],
+    pending: ({ name }) => `让 ${name} 最先超时`,
+    done: ({ name }) => `${name} 的选举超时已设为最短`,
+    branch: ({ name }) => `${name} 最先超时`,
+    branchWithout: () => '随机超时',
+  },
   diskSlow: {
     label: ({ name }) => [`${name} 磁盘变慢`, '磁盘变慢', name],
     done: ({ name, text }) => `${name} 磁盘变慢：每次 fsync ${text}`,

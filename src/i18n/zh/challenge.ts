@@ -19,6 +19,7 @@ export const challenge: typeof english = {
     start: '启动节点',
     pause: '暂停节点',
     timeout: '触发选举超时',
+    first: '指定最先超时的节点',
     wipe: '清空节点数据',
     forceNewCluster: '--force-new-cluster',
     cut: '切断链路',

@@ -13,6 +13,7 @@ const FAULT_KINDS: Readonly<Record<Fault['type'], ActionKind>> = {
   pause: 'pause',
   resume: 'pause',
   electionTimeout: 'timeout',
+  timeoutFirst: 'first',
   wipe: 'wipe',
   forceNewCluster: 'forceNewCluster',
   cut: 'cut',

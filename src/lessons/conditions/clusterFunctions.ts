@@ -157,7 +157,12 @@ function lastChangeAt(journal: RunPoint['journal']): number {
 }
 
 /** Journal action types, for the verbs that have another name there. */
-const ACTION_TYPES: Readonly<Record<string, string>> = { stop: 'crash', start: 'restart', timeout: 'electionTimeout' };
+const ACTION_TYPES: Readonly<Record<string, string>> = {
+  stop: 'crash',
+  start: 'restart',
+  timeout: 'electionTimeout',
+  first: 'timeoutFirst',
+};
 
 export const CLUSTER_FUNCTIONS: Readonly<Record<keyof typeof FUNCTIONS, Signature>> = {
   leader: { parameters: [], result: 'member', isOptional: true },

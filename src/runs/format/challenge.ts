@@ -3,6 +3,7 @@ import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import {
   ACTION_KINDS,
   type BilingualText,
+  DEFAULT_ACTION_KINDS,
   type Miss,
   QUICK_ACTIONS,
   type Runbook,
@@ -53,6 +54,7 @@ export const RUNBOOK = record<Runbook>({
 
 /** Unknown fields are refused, because ignoring a misspelled rule would change the verdict. */
 export function challengeShape(version: FormatVersion): Shape<ChallengeFields> {
+  const kinds = version >= 5 ? ACTION_KINDS : DEFAULT_ACTION_KINDS;
   return record<ChallengeFields>({
     at: required(MOMENT, 'When an attempt starts, in seconds'),
     text: required(BILINGUAL_TEXT, 'The task'),
@@ -68,7 +70,7 @@ export function challengeShape(version: FormatVersion): Shape<ChallengeFields> {
     goal: required(CONDITION, 'The condition to make true'),
     always: optional(CONDITION, 'A condition that must hold throughout'),
     impossibleAfter: optional(CONDITION, 'For a goal that cannot be reached: when the user has tried enough'),
-    allowed: withDefault(list(word(...ACTION_KINDS), { most: ACTION_KINDS.length }), ACTION_KINDS, 'The allowed kinds of actions'),
+    allowed: withDefault(list(word(...kinds), { most: kinds.length }), DEFAULT_ACTION_KINDS, 'The allowed kinds of actions'),
     limit: withDefault(
       scaled(SECOND, MILLISECOND, MAX_CHALLENGE_LIMIT),
       DEFAULT_CHALLENGE_LIMIT,
@@ -80,7 +82,8 @@ export function challengeShape(version: FormatVersion): Shape<ChallengeFields> {
 }
 
 /** The oldest version that can express the challenge. */
-export function challengeVersionOf({ show, draw, hiddenActions, manual, runbook }: ChallengeFields): FormatVersion {
+export function challengeVersionOf({ show, draw, hiddenActions, manual, runbook, allowed }: ChallengeFields): FormatVersion {
+  if (allowed.includes('first')) return 5;
   if ((draw ?? hiddenActions ?? manual ?? runbook) !== undefined) return 4;
   return show === 'store' ? 3 : 2;
 }

@@ -108,6 +108,7 @@ const RUN_SHAPES: Readonly<Record<FormatVersion, Shape<RunFile>>> = {
   2: runShape(2),
   3: runShape(3),
   4: runShape(4),
+  5: runShape(5),
 };
 
 export function runShapeSchema(version: FormatVersion): JsonObject {

@@ -5,8 +5,8 @@ import type { PicturePart } from './pictureParts.ts';
 import type { ShownView } from './shownView.ts';
 
 /** A version is added when a release writes files that earlier releases cannot read. A run is written in the oldest that can express it. */
-export type FormatVersion = 1 | 2 | 3 | 4;
-export const LATEST_FORMAT_VERSION = 4 satisfies FormatVersion;
+export type FormatVersion = 1 | 2 | 3 | 4 | 5;
+export const LATEST_FORMAT_VERSION = 5 satisfies FormatVersion;
 
 /** Scenario and journal determine the run. The other fields affect only its display. */
 export interface SavedRun {

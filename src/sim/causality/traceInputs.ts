@@ -89,6 +89,8 @@ export function traceInput(trace: MemberTrace, input: MemberInput, delivery: Del
       mark(trace, 'reset', action);
       return action;
     }
+    case 'setElectionTimeout':
+      return lastAction(kernel, (other) => other.type === 'timeoutFirst');
     case 'wallClock':
       return lastAction(kernel, (other) => other.type === 'clock' && other.member === member);
     case 'shutdown':

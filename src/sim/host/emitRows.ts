@@ -224,21 +224,29 @@ function emitFaultySync(host: Host, effects: Effects, time: SimTime): void {
   emitRow(host, effects, makeRow(time, ROW_KIND.faultySync, { a: ordinal, ...fields }));
 }
 
+/** Emits the timer after the user has set its timeout, which does not restart it. */
+export function emitChosenTimeout(host: Host, effects: Effects, time: SimTime): void {
+  host.emitted.chosenDraw = host.member.raft.timeoutDraws;
+  emitTimer(host, effects, time, true);
+}
+
 /** Emits the time of the tick at which the election timer will expire unless it is reset. Raft §5.2. */
-function emitTimer(host: Host, effects: Effects, time: SimTime): void {
+function emitTimer(host: Host, effects: Effects, time: SimTime, isChoice = false): void {
   const { emitted } = host;
   const { raft } = host.member;
   const ticksLeft = Math.max(1, raft.randomizedElectionTimeout - raft.electionElapsed);
   const expiresAt = timeAfterRaftTicks(host, ticksLeft);
   const timerAt = raft.role === 'StateLeader' || expiresAt === Number.POSITIVE_INFINITY ? 0 : expiresAt;
-  if (timerAt === emitted.timerAt) return;
-  const isRestart = timerAt > 0 && raft.electionElapsed === 0;
+  if (timerAt === emitted.timerAt && !isChoice) return;
+  const isRestart = timerAt > 0 && raft.electionElapsed === 0 && !isChoice;
   const wasStalled = emitted.timerAt === 0 && host.machines !== undefined;
   if (isRestart || wasStalled || emitted.timerFrom === 0) emitted.timerFrom = time;
   emitted.timerAt = timerAt;
   const p = timerAt === 0 ? 0 : timerAt - time;
   const q = timerAt === 0 ? 0 : timerAt - emitted.timerFrom;
-  emitRow(host, effects, { time, kind: ROW_KIND.timer, a: host.config.ordinal, b: 0, term: 0, index: 0, p, q, r: 0, ref: 0 });
+  const r = raft.randomizedElectionTimeout;
+  const ref = emitted.chosenDraw === raft.timeoutDraws ? 1 : 0;
+  emitRow(host, effects, { time, kind: ROW_KIND.timer, a: host.config.ordinal, b: 0, term: 0, index: 0, p, q, r, ref });
 }
 
 function emitProgress(host: Host, effects: Effects, time: SimTime): void {

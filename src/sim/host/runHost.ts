@@ -20,7 +20,7 @@ import { monotonicTime, wallClockError } from '../environment/machine.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND } from '../run/trace.ts';
 import { bootstrapEntries, noteChanges, noteOf, noteStatus, noteStore } from './displayNotes.ts';
-import { emitRestoredLog, emitRow, emitStateRows } from './emitRows.ts';
+import { emitChosenTimeout, emitRestoredLog, emitRow, emitStateRows } from './emitRows.ts';
 import { changeMachines, clockOf, createSync, tickInput, tickLengthOf } from './machineTiming.ts';
 import {
   createEffects,
@@ -84,6 +84,7 @@ export function bootHost(
         config: undefined,
         timerAt: 0,
         timerFrom: 0,
+        chosenDraw: 0,
         faultySync: undefined,
         progress: [],
         votes: [],
@@ -160,6 +161,7 @@ export function runHost(
           const offset = clockOf(host).wallOffset;
           if (offset !== before) handle({ type: 'wallClock', offset }, time, delivery);
         } else handle(input, time, delivery);
+        if (input.type === 'setElectionTimeout') emitChosenTimeout(host, effects, time);
         if (
           input.type === 'message' &&
           input.message.from === host.member.raft.lead &&

@@ -223,6 +223,8 @@ interface EmittedState {
   config: TrackerConfig | undefined;
   timerAt: SimTime;
   timerFrom: SimTime;
+  /** Raft's `timeoutDraws` when the user last set the timeout; 0 = never. */
+  chosenDraw: number;
   /** The position of the sync in progress on a slow or stalled disk. */
   faultySync: number | undefined;
   /** By ordinal - 1: match, next, state. */

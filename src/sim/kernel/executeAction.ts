@@ -1,9 +1,10 @@
 /** Executes user actions from the journal: crashes, restarts, pauses, election timeouts, link faults and client calls. */
 import { unreachable } from '../../base/index.ts';
+import { electionTicks } from '../../engine/server/index.ts';
 import { beginCall, cancelCall } from '../environment/client.ts';
 import { PEER_TIMEOUT } from '../environment/linkTable.ts';
 import { cutLink, healLink, linkOf, setLatency } from '../environment/network.ts';
-import type { JournalEntry } from '../run/action.ts';
+import { chosenTimeoutTicks, type JournalEntry } from '../run/action.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND, type Row } from '../run/trace.ts';
 import { loseUnsavedData } from '../unsafe/crashDamage.ts';
@@ -77,6 +78,13 @@ export function* executeAction(kernel: Kernel, entry: JournalEntry): WorkGenerat
       }
       return;
     }
+    case 'timeoutFirst':
+      for (const member of kernel.members.filter(({ isUp }) => isUp)) {
+        const ticks = chosenTimeoutTicks(electionTicks(kernel.scenario.options), member.ordinal === action.member);
+        const input = { type: 'setElectionTimeout', ticks } as const;
+        notifyMember(member, { time: at, source: 0, sequence: kernel.actionSequence++, input });
+      }
+      return;
     case 'disk':
     case 'clock':
       applyMachineFault(kernel, action, at);

@@ -69,6 +69,8 @@ export type Fault =
    * them, it waits for those, which would reset the timers. No effect on a leader, a learner or a member that is not running.
    */
   | { readonly type: 'electionTimeout'; readonly members: readonly number[] }
+  /** Sets the election timeout of every running member to `chosenTimeoutTicks`, until Raft draws its next one. No timer is restarted. */
+  | { readonly type: 'timeoutFirst'; readonly member: number }
   /**
    * Sets how long an fsync takes on a member's machine, in µs, including the one in progress. `stall`: it does not return. Omitted:
    * the scenario's duration.
@@ -138,6 +140,15 @@ export type Action =
 /** Whether the action starts a member's process, with or without a flag. */
 export function isStart(action: Action): action is FaultOf<'restart' | 'startExisting' | 'forceNewCluster'> {
   return action.type === 'restart' || action.type === 'startExisting' || action.type === 'forceNewCluster';
+}
+
+/**
+ * The election timeout that `timeoutFirst` gives its member, or the longest possible one for the others. With CheckQuorum, voters ignore
+ * a candidate for `electionTicks` after the last heartbeat; two more ticks allow for the phase of their ticks and for jitter.
+ */
+export function chosenTimeoutTicks(electionTicks: number, isFirst: boolean): number {
+  const longest = 2 * electionTicks - 1;
+  return isFirst ? Math.min(electionTicks + 2, longest) : longest;
 }
 
 export type CallAction = Extract<Action, { readonly type: 'call' }>;

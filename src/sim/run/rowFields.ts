@@ -45,7 +45,13 @@ export const RoleRow = {
 };
 
 /** In µs. `remaining` is 0 if no timer is set. */
-export const TimerRow = { remaining: (row: Row): number => row.p, duration: (row: Row): number => row.q };
+export const TimerRow = {
+  remaining: (row: Row): number => row.p,
+  duration: (row: Row): number => row.q,
+  timeoutTicks: (row: Row): number => row.r,
+  /** The user has set the timeout, and Raft has not drawn another since. */
+  isChosen: (row: Row): boolean => row.ref === 1,
+};
 
 /** Entries of `term`, from `index` on. */
 export const AppendRow = { count: (row: Row): number => row.p, isFromDisk: (row: Row): boolean => row.q === 1 };

@@ -281,7 +281,7 @@ export function hashRow(trace: TraceHash, row: Row): void {
   hashNumber(hash, row.index);
   hashNumber(hash, row.p);
   hashNumber(hash, row.kind === ROW_KIND.answer ? 0 : row.q); // an answer's `q` only repeats what the hashed response says
-  hashNumber(hash, row.r);
+  hashNumber(hash, row.kind === ROW_KIND.timer ? 0 : row.r); // released digests were computed without a timer's `r`
   hashNumber(hash, row.ref);
   trace.rows++;
 }

@@ -81,6 +81,8 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, baseConte
     case ROW_KIND.timer:
       member.timerAt = TimerRow.remaining(row) === 0 ? 0 : row.time + TimerRow.remaining(row);
       member.timerFrom = member.timerAt === 0 ? 0 : member.timerAt - TimerRow.duration(row);
+      member.timeoutTicks = TimerRow.timeoutTicks(row);
+      member.isTimeoutChosen = TimerRow.isChosen(row);
       break;
     case ROW_KIND.append:
       // Two boots in one instant have their rows interleaved, so each entry is reported twice.

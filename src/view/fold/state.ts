@@ -39,6 +39,8 @@ export interface FoldedMember {
   log: Chunks<number>;
   timerFrom: number;
   timerAt: number;
+  timeoutTicks: number;
+  isTimeoutChosen: boolean;
   votes: Vote[];
   refusals: readonly Refusal[];
   lostVotes?: MemberFrame['lostVotes'];
@@ -147,6 +149,8 @@ export function createFold(members: number): Fold {
       log: emptyLog(),
       timerFrom: 0,
       timerAt: 0,
+      timeoutTicks: 0,
+      isTimeoutChosen: false,
       votes: [],
       refusals: [],
       progress: [],

@@ -29,7 +29,7 @@ export interface FaultySync {
 
 export const NO_FAULTS: ActiveFaults = { pausedClients: [], isolatedClients: [], cuts: [], paused: [], latencies: {}, rules: [] };
 
-type ProcessActionName = 'stop' | 'start' | 'pause' | 'resume' | 'timeout';
+type ProcessActionName = 'stop' | 'start' | 'pause' | 'resume' | 'timeout' | 'first';
 type MachineActionName = 'diskSlow' | 'diskStall' | 'diskOk' | 'clockRate' | 'clockJump' | 'clockOk';
 export type MessageActionName = Exclude<MessageFault['type'], 'healMessages'>;
 type LifecycleActionName = 'shutdown' | 'wipe' | 'startExisting' | 'forceNewCluster' | 'restore';

@@ -110,6 +110,9 @@ export interface MemberFrame {
   /** Election timer: runs from `timerFrom` to `timerAt`; both 0 for a leader and for a stopped member. */
   readonly timerFrom: number;
   readonly timerAt: number;
+  /** While that timer runs: its randomized timeout, and whether `timeoutFirst` has set it. */
+  readonly timeoutTicks?: number;
+  readonly isTimeoutChosen?: boolean;
   /** Candidates and pre-candidates: one per voter, by ordinal - 1. Empty otherwise. */
   readonly votes: readonly Vote[];
   /** The refusals of its last campaign; kept until it campaigns again or has a leader. */

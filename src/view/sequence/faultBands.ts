@@ -105,6 +105,7 @@ export function addFault(state: FaultBands, fault: Fault, id: number, time: numb
     case 'duplicateMessage':
     case 'dropNext':
     case 'electionTimeout':
+    case 'timeoutFirst':
       return;
     default:
       unreachable(fault);

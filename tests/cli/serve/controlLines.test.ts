@@ -20,6 +20,7 @@ test.each([
   ['  start   n2 ', act({ type: 'restart', member: 2 })],
   ['pause 1', act({ type: 'pause', member: 1 })],
   ['timeout 3', act({ type: 'electionTimeout', members: [3] })],
+  ['first 2', act({ type: 'timeoutFirst', member: 2 })],
   ['cut 1>3', act({ type: 'cut', cause: 'hand', links: [[1, 3]] })],
   [
     'split 1,2|3',

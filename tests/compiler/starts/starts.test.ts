@@ -137,7 +137,7 @@ describe('a lesson from a run', () => {
   test('every control line is written back with the same meaning', () => {
     const yes = () => true;
     const faultsOf = (text: string): readonly Fault[] => {
-      const isRunning = () => text.startsWith('shutdown');
+      const isRunning = () => /^(shutdown|first)/.test(text);
       const context: FaultContext = {
         dialect: 'lesson',
         members: [1, 2, 3, 4, 5],

@@ -54,6 +54,13 @@ const OTHER_FAULTS = {
     ],
     () => [{ type: pick(prng, ['restart', 'startExisting'] as const), member }],
   ],
+  first: (prng, member) => {
+    const stages: Stages = [
+      () => [{ type: 'timeoutFirst', member }],
+      (run) => [{ type: 'crash', member: leaderInline(run) || member }],
+    ];
+    return shuffled(prng, stages);
+  },
   force: (_, member) => [() => [{ type: 'crash', member }], () => [{ type: 'forceNewCluster', member }]],
   restore: () => [
     ({ kernel }) => [
@@ -89,7 +96,10 @@ export const END: SimTime = 11 * SECOND;
 /** Crashes and partitions are what users try most, so a third of the seeds have one of them as well. */
 export function drawDisturbances(seed: number): readonly string[] {
   const prng = createPrng(seed, 'disturbances');
-  const drawn = shuffled(prng, DISTURBANCES).slice(0, pick(prng, [1, 2, 2, 2, 3, 6]));
+  const others = DISTURBANCES.filter((name) => name !== 'first');
+  const drawn = shuffled(prng, others).slice(0, pick(prng, [1, 2, 2, 2, 3, 6]));
+  // One more name in the shuffle would change every seed, including those that the regression tests name.
+  if (seed % 13 === 3) drawn[0] = 'first';
   return chance(prng, 1, 3) ? [...new Set([...drawn, pick(prng, ['crash', 'partition'])])] : drawn;
 }
 

@@ -33,6 +33,8 @@ export type MemberInput =
   | { readonly type: 'wallClock'; readonly offset: number }
   /** Fires the election timer now, as if no leader had been heard for a full timeout. */
   | { readonly type: 'electionTimeout' }
+  /** Replaces the randomized election timeout by another that Raft could have drawn. */
+  | { readonly type: 'setElectionTimeout'; readonly ticks: number }
   /** SIGTERM. */
   | { readonly type: 'shutdown' }
   /** A peer's message has arrived. */

@@ -1,9 +1,9 @@
-/** Faults of a member's process: crash, restart, pause, resume, and a triggered election timeout. */
+/** Faults of a member's process: crash, restart, pause, resume, and triggered and chosen election timeouts. */
 import { MEMBER_FIELD, MEMBERS_FIELD, requiredField } from '../row/fields.ts';
-import { lineForm, MEMBERS, MEMBERS_OR_REMOVED } from '../row/operands.ts';
+import { lineForm, MEMBER, MEMBERS, MEMBERS_OR_REMOVED } from '../row/operands.ts';
 import { type FaultDefinitions, forEachMember } from '../row/row.ts';
 
-export const PROCESS_FAULTS: FaultDefinitions<'crash' | 'restart' | 'pause' | 'resume' | 'electionTimeout'> = {
+export const PROCESS_FAULTS: FaultDefinitions<'crash' | 'restart' | 'pause' | 'resume' | 'electionTimeout' | 'timeoutFirst'> = {
   crash: {
     key: 'stop',
     version: 1,
@@ -49,5 +49,24 @@ export const PROCESS_FAULTS: FaultDefinitions<'crash' | 'restart' | 'pause' | 'r
         faults: ([members]) => [{ type: 'electionTimeout', members }],
       }),
     ],
+  },
+  timeoutFirst: {
+    key: 'first',
+    version: 5,
+    target: 'member',
+    fields: { member: requiredField(MEMBER_FIELD, 'Gives this member a short election timeout, and the others the longest') },
+    lines: [
+      lineForm({
+        example: 'first 2',
+        help: { en: 'make a member time out first', zh: '让一个节点最先选举超时' },
+        operands: [MEMBER],
+        faults: ([member]) => [{ type: 'timeoutFirst', member }],
+      }),
+    ],
+    refuse({ member }, { isRunning, leader }) {
+      if (!isRunning(member)) return { en: `n${member} is not running`, zh: `n${member} 没有在运行` };
+      if (member !== leader) return undefined;
+      return { en: `n${member} is the leader, which has no election timer`, zh: `n${member} 是 Leader，没有选举定时器` };
+    },
   },
 };

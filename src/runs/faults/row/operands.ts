@@ -74,6 +74,8 @@ export const MEMBERS: Operand<readonly number[]> = {
   read: (text) => text.split(',').map(Number),
 };
 
+export const MEMBER: Operand<number> = { pattern: '\\d+', namesMembers: true, read: Number };
+
 export const MEMBERS_OR_REMOVED: Operand<readonly number[]> = { ...MEMBERS, acceptsRemoved: true };
 
 /** Two or more disjoint groups of members. */

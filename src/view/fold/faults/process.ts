@@ -1,4 +1,4 @@
-/** The views of crash, restart, pause, resume and a triggered election timeout. */
+/** The views of crash, restart, pause, resume, and of triggered and chosen election timeouts. */
 
 import { isPaused } from '../../frame/faultSelectors.ts';
 import { isPresent } from '../../frame/membership.ts';
@@ -6,7 +6,7 @@ import type { Fold } from '../state.ts';
 import { changeMember, noEffect } from './conditions.ts';
 import type { FaultViews } from './faultView.ts';
 
-export const PROCESS_VIEWS: FaultViews<'crash' | 'restart' | 'pause' | 'resume' | 'electionTimeout'> = {
+export const PROCESS_VIEWS: FaultViews<'crash' | 'restart' | 'pause' | 'resume' | 'electionTimeout' | 'timeoutFirst'> = {
   crash: {
     describe: ({ member }) => ({ is: 'stop', members: [member] }),
     effect: (conditions, { member }) => changeMember(conditions, member, { process: 'stopped' }),
@@ -54,6 +54,12 @@ export const PROCESS_VIEWS: FaultViews<'crash' | 'restart' | 'pause' | 'resume' 
   },
   electionTimeout: {
     describe: ({ members }) => ({ is: 'timeout', members }),
+    effect: noEffect,
+    isHarmful: () => false,
+    undo: () => [],
+  },
+  timeoutFirst: {
+    describe: ({ member }) => ({ is: 'first', members: [member] }),
     effect: noEffect,
     isHarmful: () => false,
     undo: () => [],

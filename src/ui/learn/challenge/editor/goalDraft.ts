@@ -10,6 +10,7 @@ import {
 import {
   ACTION_KINDS,
   type ChallengeRules,
+  DEFAULT_ACTION_KINDS,
   DEFAULT_CHALLENGE_LIMIT,
   MAX_CHALLENGE_LIMIT,
   MAX_HINTS,
@@ -39,7 +40,7 @@ export function inBothLanguages(text: string): BilingualText {
 
 export function newDraft(start: RunPoint): GoalDraft {
   const empty = inBothLanguages('');
-  const blank = { text: empty, goal: '', allowed: ACTION_KINDS, limit: DEFAULT_CHALLENGE_LIMIT, hints: [], missed: [] };
+  const blank = { text: empty, goal: '', allowed: DEFAULT_ACTION_KINDS, limit: DEFAULT_CHALLENGE_LIMIT, hints: [], missed: [] };
   return withTemplate({ ...draftOf(blank), hasOwnText: false }, start, templatesFor(start.frame)[0] ?? 'repair');
 }
 

@@ -106,15 +106,10 @@ function ringsOf(frame: Frame): readonly Ring[] {
   const voters = votersOf(frame).map((voter) => voter.ordinal);
   return frame.members
     .filter((member) => member.health === 'up' && membershipStatusOf(member) === 'voter' && voteMarks(frame, member).length < 2)
-    .map(({ ordinal, term, health, timerFrom, timerAt, heardAt, role }) => ({
-      ordinal,
-      term,
-      health,
-      timerFrom,
-      timerAt,
-      heardAt,
-      isLeader: role === 'leader',
-      electionTimeout: timingOf(frame, ordinal).electionTimeout,
-      voters,
-    }));
+    .map(({ ordinal, term, health, timerFrom, timerAt, isTimeoutChosen, heardAt, role }) => {
+      const { electionTimeout, heartbeat } = timingOf(frame, ordinal);
+      // A full ring is the member's own timeout. Chosen timeouts share the longest as their scale, so that the first is visibly shorter.
+      const fullAt = isTimeoutChosen && timerAt > 0 ? timerAt - (2 * electionTimeout - heartbeat) : timerFrom;
+      return { ordinal, term, health, timerFrom: fullAt, timerAt, heardAt, isLeader: role === 'leader', electionTimeout, voters };
+    });
 }
