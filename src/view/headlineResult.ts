@@ -4,6 +4,7 @@ import { isWorkloadCall } from '../sim/index.ts';
 import { leaderWithQuorum, reachesQuorum } from './availability/index.ts';
 import { describedCall } from './explain/clientRequests.ts';
 import type { Explanation, Rationale } from './explain/explanation.ts';
+import { explainDropped } from './explain/faults.ts';
 import { explainFaults } from './explain/members.ts';
 import { explainLeaseExpiry } from './explain/storeChanges.ts';
 import { explain } from './explainHeadline.ts';
@@ -24,6 +25,8 @@ const IDLE_REASONS: readonly Rationale['type'][] = ['idle', 'heartbeats', 'fault
 /** @param exampleCalls the number of initial calls that the page made itself, whose results do not stay */
 export function explainWithResult(frame: Frame, exampleCalls: number): Explanation {
   const explanation = explain(frame);
+  const dropped = explainDropped(frame);
+  if (dropped !== undefined) return { ...explanation, why: dropped };
   const result = latestOrWatchResult(frame);
   const open = frame.calls.findLast((call) => call.id > (result?.call ?? 0) && isOpenCommand(frame, call));
   if (open !== undefined) return withOpenCommand(frame, explanation, open);

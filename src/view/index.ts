@@ -106,7 +106,7 @@ export { createFrameBuilder, type FrameBuilder, frameBuilderRevision, project } 
 export { type IslandAbility, islandAbility } from './groupLabels.ts';
 export { explainWithResult } from './headlineResult.ts';
 export * from './inspect/index.ts';
-export { singleMessageFault, timeOnLink } from './inspect/messageTarget.ts';
+export { singleMessageFault, timeOfBroadcast, timeOnLink } from './inspect/messageTarget.ts';
 export { type KnownKeys, knownKeysAt, type WatchAction } from './knownKeys.ts';
 export {
   entriesAt,

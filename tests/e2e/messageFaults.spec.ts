@@ -1,9 +1,9 @@
-/** Dropping a single message from the inspector. */
+/** Dropping messages from the inspector, and staging a question while paused. */
 import { expect } from '@playwright/test';
 import { MESSAGE_CODE, ROW_KIND } from '../../src/sim/index.ts';
 import { test } from './fixtures.ts';
-import { advanceBy, advanceUntil, allAgree, inPage, leaderOf, openPage, typeLine } from './helpers.ts';
-import { chooseMenuItem } from './navigation.ts';
+import { advanceBy, advanceUntil, allAgree, inPage, leaderOf, memberState, openPage, prompt, typeLine } from './helpers.ts';
+import { actionButton, chooseMenuItem } from './navigation.ts';
 
 test('one AppendEntries is dropped in the past, and the leader repairs the log', async ({ page }) => {
   await openPage(page);
@@ -21,10 +21,11 @@ test('one AppendEntries is dropped in the past, and the leader repairs the log',
   await page.getByRole('button', { name: new RegExp(`^n${leader} → n${to} · AppendEntries`) }).click();
   await page.getByRole('button', { name: 'Drop', exact: true }).click();
   await expect(page.locator('[data-fate="lost"]')).toBeVisible();
-  await inPage(page, (run) => run.pause());
-  expect(await inPage(page, (run) => run.journal().at(-1)?.action)).toMatchObject({ type: 'dropMessage', message: 'MsgApp', id });
+  expect(await inPage(page, (run) => run.state()), 'the branch is paused too').toMatchObject({
+    playing: false,
+    waiting: [{ type: 'dropMessage', message: 'MsgApp', id }],
+  });
 
-  // The branch has played for an unknown time, so the rejection is looked up in the trace.
   await advanceBy(page, 300_000);
   const rejecters = await inPage(
     page,
@@ -40,4 +41,34 @@ test('one AppendEntries is dropped in the past, and the leader repairs the log',
   expect([...new Set(rejecters)]).toEqual([to]);
   expect(await inPage(page, allAgree)).toBe(true);
   await expect(page.getByText(/The fault injected at .* dropped it/)).toBeVisible();
+
+  const headline = page.locator('[data-region="statement"]');
+  await test.step('only one follower gets the next entry, and the faults show at once', async () => {
+    await typeLine(page, 'put only 1');
+    await advanceUntil(page, (run) => run.frame().flights.some(({ kind }) => kind === 'append'), { stride: 4_000 });
+    await chooseMenuItem(page, 'panels', 'inspector');
+    await page.getByRole('button', { name: 'Overview' }).click();
+    await page.getByRole('button', { name: new RegExp(`^n${leader} → n${to} · AppendEntries`) }).click();
+    await page.getByRole('button', { name: 'Deliver only this one' }).click();
+    await expect(headline).toContainText(`Dropped: MsgApp from n${leader} to`);
+    await actionButton(page, 'stopLeader').click();
+    await expect(headline).toContainText(`Leader n${leader} is down`);
+    await expect(memberState(page, leader)).toHaveAttribute('data-health', 'stopped');
+    await advanceBy(page, 50_000);
+    const ends = await inPage(page, (run) => run.frame().members.map(({ health, log }) => (health === 'up' ? log.end : 0)));
+    expect(ends.flatMap((end, i) => (end === Math.max(...ends) ? i + 1 : []))).toEqual([to]);
+  });
+
+  await test.step('Again goes back before the faults and returns, and Space at the empty prompt plays', async () => {
+    const live = await inPage(page, (run) => run.live());
+    const earliest = await page.evaluate(() => {
+      document.querySelector<HTMLElement>('[data-action="again"]')?.click();
+      return window.etcdscope?.run().playhead();
+    });
+    expect(earliest).toBeLessThan(live - 50_000);
+    await expect.poll(() => inPage(page, (run) => [run.state().playing, run.playhead()])).toEqual([false, live]);
+    await prompt(page).press('Space');
+    await expect.poll(() => inPage(page, (run) => run.state().playing)).toBe(true);
+    await expect(prompt(page)).toHaveValue('');
+  });
 });

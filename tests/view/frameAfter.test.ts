@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { below, createPrng, type Prng, pick } from '../../src/base/index.ts';
 import { actInline, createInlineRun, type Fault, freshScenario, linksAmong, MILLISECOND, SECOND } from '../../src/sim/index.ts';
-import { explain, type Frame, frameAfter, MESSAGE_TYPE_OF } from '../../src/view/index.ts';
+import { explain, explainWithResult, type Frame, frameAfter, MESSAGE_TYPE_OF } from '../../src/view/index.ts';
 import { scaled } from '../scale.ts';
 import { observe, putAt } from './observedRun.ts';
 
@@ -72,4 +72,19 @@ test('the headline names a leader that a pending crash stops', () => {
   const after = frameAfter(frame, [{ type: 'crash', member: frame.lastLeader }]);
   expect(explain(after).leaderStatus).toMatchObject({ type: 'noLeader', stopped: `n${frame.lastLeader}` });
   expect(explain(frame).leaderStatus.type).toBe('leads');
+});
+
+test('the headline names dropped messages, unless a member crashes at the same instant', () => {
+  const run = createInlineRun(freshScenario(5, 1));
+  const advance = observe(run);
+  const from = advance(3 * SECOND).frame.lastLeader;
+  actInline(run, putAt(from, 1, 'k', 'v'));
+  const { frame } = advance(3 * SECOND + 3 * MILLISECOND);
+  const appends = frame.flights.filter(({ kind }) => kind === 'append').slice(1);
+  const drops = appends.map(({ id, to }): Fault => ({ type: 'dropMessage', id, message: 'MsgApp', links: [[from, to]] }));
+  const whyAfter = (faults: readonly Fault[]) => explainWithResult(frameAfter(frame, faults), 0).why;
+  const to = appends.map((flight) => `n${flight.to}`).sort();
+  expect(to).toHaveLength(3);
+  expect(whyAfter(drops)).toEqual({ type: 'dropped', message: 'MsgApp', from: `n${from}`, to, others: 0 });
+  expect(whyAfter([...drops, { type: 'crash', member: from }]).type).toBe('firstTimer');
 });

@@ -152,6 +152,10 @@ function why(reason: Rationale): string {
     case 'clockRate':
     case 'wallClock':
       return machineReason(reason);
+    case 'dropped': {
+      const others = reason.others === 0 ? '' : `, and ${plural(reason.others, 'other message')}`;
+      return `Dropped: ${reason.message || 'a message'} from ${reason.from} to ${list(reason.to)}${others}.`;
+    }
     case 'singleMember':
       return 'With a single voter, an entry is committed once it is on that voter’s disk.';
     case 'faultTolerance':

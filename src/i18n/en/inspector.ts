@@ -153,6 +153,7 @@ export const inspector = {
     faults: {
       label: 'Faults for this message',
       drop: 'Drop',
+      deliverOnly: 'Deliver only this one',
       delay: (ms: number) => `Delay ${ms} ms`,
       duplicate: 'Duplicate',
       release: (type: string) => `Release all ${type}`,

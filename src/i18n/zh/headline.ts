@@ -160,6 +160,8 @@ function why(reason: Rationale): string {
     case 'clockRate':
     case 'wallClock':
       return machineReason(reason);
+    case 'dropped':
+      return `已丢弃 ${reason.from} 发往 ${reason.to.join('、')} 的${reason.message ? ` ${reason.message}` : '消息'}${reason.others === 0 ? '' : `，以及另外 ${reason.others} 条消息`}。`;
     case 'singleMember':
       return '只有一个投票节点，日志在本机落盘即提交。';
     case 'faultTolerance':

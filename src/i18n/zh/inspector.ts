@@ -110,6 +110,7 @@ export const inspector: typeof english = {
     faults: {
       label: '对这条消息注入故障',
       drop: '丢弃',
+      deliverOnly: '只送达这一条',
       delay: (ms) => `延迟 ${ms} ms`,
       duplicate: '重复',
       release: (type) => `放行所有 ${type}`,

@@ -153,6 +153,14 @@ export type Rationale =
   /** The fault tolerance is uncertain, although no fault is active. */
   | { readonly type: 'heartbeats'; readonly heartbeat: number }
   | { readonly type: 'singleMember' }
+  /** The user has just dropped messages of one type from one sender, and `others` further ones. `message` is '' for a peer call. */
+  | {
+      readonly type: 'dropped';
+      readonly message: string;
+      readonly from: string;
+      readonly to: readonly string[];
+      readonly others: number;
+    }
   /** The leader is blocked in fsync. `first`: the follower whose election timer expires first. */
   | { readonly type: 'noHeartbeats'; readonly leader: string; readonly first: string | undefined }
   /** `syncTime`: Infinity for a stall; undefined if their disks differ. `others`: the faults with which they block a quorum. */

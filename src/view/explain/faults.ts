@@ -15,6 +15,7 @@ import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
 import { canDecide } from '../frame/membership.ts';
+import { MESSAGE_TYPE_OF } from '../frame/messageTypes.ts';
 import type { Rationale } from './explanation.ts';
 import { waitsForSync } from './machines.ts';
 
@@ -53,4 +54,17 @@ export function explainCommitDelay(frame: Frame, leader: MemberFrame, index?: nu
     frame,
     (model) => (index === undefined ? canCommit(model, leader) : commitsEntry(model, leader, index)) !== 'no',
   );
+}
+
+/** The messages that a fault of this instant has dropped. A crash at the same instant matters more. */
+export function explainDropped({ time, flights, members, lastFaultOrElectionAt }: Frame): Rationale | undefined {
+  if (lastFaultOrElectionAt !== time || members.some(({ since }) => since === time)) return undefined;
+  const dropped = flights.filter(({ fault, lostAt }) => fault === 'dropped' && lostAt === time);
+  const [first] = dropped;
+  if (first === undefined) return undefined;
+  const nameOf = (member: number) => members[member - 1]?.name ?? '';
+  const message = MESSAGE_TYPE_OF[first.kind];
+  const alike = dropped.filter(({ from, kind }) => from === first.from && MESSAGE_TYPE_OF[kind] === message);
+  const to = [...new Set(alike.map((flight) => nameOf(flight.to)))].sort();
+  return { type: 'dropped', message, from: nameOf(first.from), to, others: dropped.length - alike.length };
 }

@@ -1,6 +1,6 @@
 /** Reduces a message and its fate to what the inspector shows at a given time. Later events are not revealed. */
 import type { MemberId, MessageType } from '../../engine/raft/index.ts';
-import type { EventOf, MessageTransit, RaftState, SimTime } from '../../sim/index.ts';
+import type { EventLog, EventOf, MessageTransit, RaftState, SimTime } from '../../sim/index.ts';
 import type { RuleUse } from '../rules/decision.ts';
 import { decisionOf } from '../rules/decisionOf.ts';
 import { isTermNotice, type MessageField, messageFields, unusedFields } from './messageFields.ts';
@@ -50,10 +50,17 @@ export interface MessageDetails extends MessageName {
   readonly hasFault: boolean;
   /** When it was sent; if it was held, when it was released. */
   readonly departedAt: SimTime;
+  /** The same broadcast's messages to other members. */
+  readonly otherCopies: readonly MessageName[];
 }
 
 /** The message as it is known just before `time`. */
-export function messageDetails(flight: MessageTransit, time: SimTime, ordinalOf: (id: MemberId) => number): MessageDetails {
+export function messageDetails(
+  flight: MessageTransit,
+  time: SimTime,
+  ordinalOf: (id: MemberId) => number,
+  log: EventLog,
+): MessageDetails {
   const sent = flight.message;
   const fields = sent.kind === 'message' ? messageFields(sent.message, ordinalOf) : [];
   const hasFault = (sent.kind === 'message' && sent.isCopy === true) || flight.faults.some(({ at }) => at < time);
@@ -61,10 +68,19 @@ export function messageDetails(flight: MessageTransit, time: SimTime, ordinalOf:
     ...nameOf(sent),
     hasFault,
     departedAt: flight.faults.findLast(({ effect, at }) => effect === 'released' && at < time)?.at ?? sent.at,
+    otherCopies: otherCopiesOf(nameOf(sent), log),
     fields,
     unusedFields: sent.kind === 'message' ? unusedFields(fields) : [],
     fate: fateOf(flight, time),
   };
+}
+
+const BROADCASTS: readonly MessageName['type'][] = ['MsgApp', 'MsgHeartbeat', 'MsgPreVote', 'MsgVote'];
+
+function otherCopiesOf({ sentAt, from, to, type }: MessageName, log: EventLog): readonly MessageName[] {
+  if (!BROADCASTS.includes(type)) return [];
+  const sent = [...log.between(sentAt, sentAt + 1)].flatMap((event) => (event.kind === 'message' ? nameOf(event) : []));
+  return sent.filter((other) => other.from === from && other.type === type && other.to !== to);
 }
 
 function fateOf({ message, receive, loss, faults, replies }: MessageTransit, time: SimTime): MessageFate {

@@ -132,6 +132,7 @@ const TOPICS: Readonly<Partial<Record<Rationale['type'], readonly Topic[]>>> = {
   overwrites: [conflict],
   alarm: [alarm],
 
+  dropped: [],
   noHeartbeats: [timer, faults],
   waitsForSync: [faults],
   disk: [faults],

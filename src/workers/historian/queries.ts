@@ -277,7 +277,8 @@ async function queryMessage(
   id: number,
   sentAt: SimTime,
 ): Promise<MessageDetails | undefined> {
-  const flight = (await loadEventLog(context)).flightOf(id, sentAt);
+  const log = await loadEventLog(context);
+  const flight = log.flightOf(id, sentAt);
   const { places } = context.history.run.kernel;
-  return flight?.message.at === sentAt ? messageDetails(flight, time, (member) => places.get(member) ?? 0) : undefined;
+  return flight?.message.at === sentAt ? messageDetails(flight, time, (member) => places.get(member) ?? 0, log) : undefined;
 }

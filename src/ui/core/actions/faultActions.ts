@@ -1,7 +1,16 @@
 /** The user's faults and repairs. Toasts and inverses come from `view/fold/faults/table.ts`, unless an action combines several faults. */
 
 import { formatAction } from '../../../i18n/index.ts';
-import { cutState, describeFault, isCut, isPresent, linksWithRules, undoFault } from '../../../view/index.ts';
+import {
+  cutState,
+  describeFault,
+  isCut,
+  isPresent,
+  linksWithRules,
+  type MessageDetails,
+  singleMessageFault,
+  undoFault,
+} from '../../../view/index.ts';
 import type { Fault, Links, Run } from '../../../workers/index.ts';
 import { allLinks, bothWays, causesPartition, linksOf, pendingOnLink } from '../run/linkLists.ts';
 import { minorityOf } from '../run/partitionSides.ts';
@@ -59,6 +68,8 @@ export interface FaultActions extends MemberActions, LinkActions, WallActions {
   scheduleFaults(schedule: (run: Run) => boolean, text: LocalizedText): void;
   /** Applies any fault or repair, with its toast and Undo. Several are one step, and the toast describes the first. */
   inject(...faults: [Fault, ...Fault[]]): void;
+  /** Drops the other copies of the message's broadcast. */
+  deliverOnly(message: MessageDetails): void;
 }
 
 interface Injector extends Dispatcher {
@@ -83,6 +94,10 @@ export function createFaultActions(dispatcher: Dispatcher): FaultActions {
   };
   return {
     inject: (...faults) => injector.inject(faults, 'meanwhile'),
+    deliverOnly({ otherCopies, to, type }) {
+      const drops = otherCopies.map((copy): Fault => ({ type: 'dropMessage', ...singleMessageFault(copy) }));
+      dispatcher.dispatch(({ chrome }) => chrome.deliveredOnly(type, dispatcher.name(to)), drops, [], 'messages');
+    },
     scheduleFaults(schedule, text) {
       if (schedule(dispatcher.run())) dispatcher.showToast(text, undefined);
     },

@@ -1,10 +1,10 @@
-/** Drops, delays or duplicates the inspected message. For one that has already arrived, this starts a branch at a time when it was in flight. */
-import { canDuplicate, type MessageDetails, singleMessageFault, timeOnLink } from '../../../../../view/index.ts';
+/** Drops, delays or duplicates the inspected message, or drops its other copies. For one that has already arrived, this starts a branch at a time when it was in flight. */
+import { canDuplicate, type MessageDetails, singleMessageFault, timeOfBroadcast, timeOnLink } from '../../../../../view/index.ts';
 import type { Fault } from '../../../../../workers/index.ts';
 import { Button } from '../../../../components/Button.tsx';
 import { SLOW_LATENCY } from '../../../../core/actions/faultActions.ts';
 import { type AppServices, useApp } from '../../../../core/appContext.tsx';
-import { useRunState } from '../../../../core/hooks.ts';
+import { useFrame } from '../../../../core/hooks.ts';
 import { isReadOnly } from '../../../../core/stores/activity.ts';
 import { Note } from '../parts/parts.tsx';
 import { useInspectorTexts } from '../parts/useInspectorTexts.ts';
@@ -13,16 +13,20 @@ import styles from './MessageFaultButtons.module.css';
 export function MessageFaultButtons({ message }: { readonly message: MessageDetails }) {
   const texts = useInspectorTexts().message.faults;
   const app = useApp();
-  const { fate, flight } = message;
-  const isPending = useRunState(({ waiting }) => waiting.some((action) => action.type === 'dropMessage' && action.id === flight));
-  if (fate.type === 'lost' || isPending) return undefined;
+  const { fate, otherCopies } = message;
+  const isOnlyCopy = useFrame(({ flights }) =>
+    otherCopies.every(({ flight }) => flights.some(({ id, lostAt }) => id === flight && lostAt !== undefined)),
+  );
+  if (fate.type === 'lost') return undefined;
+  const inject = (fault: Fault) => actInFlight(app, message, timeOnLink, () => app.actions.inject(fault));
+  const deliverOnly = () => actInFlight(app, message, timeOfBroadcast, () => app.actions.deliverOnly(message));
   const target = singleMessageFault(message);
   const button = (text: string, fault: Fault, disabledReason?: string) => (
     <Button
       data-cluster-action={fault.type}
       aria-disabled={disabledReason !== undefined}
       title={disabledReason}
-      onClick={() => (disabledReason === undefined ? void injectInFlight(app, message, fault) : app.actions.refuse(disabledReason))}
+      onClick={() => (disabledReason === undefined ? void inject(fault) : app.actions.refuse(disabledReason))}
     >
       {text}
     </Button>
@@ -32,6 +36,11 @@ export function MessageFaultButtons({ message }: { readonly message: MessageDeta
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset brings a border and a legend of its own */}
       <div role="group" aria-label={texts.label} className={styles.buttons}>
         {button(texts.drop, { type: 'dropMessage', ...target })}
+        {otherCopies.length > 0 && (
+          <Button data-cluster-action="deliverOnly" aria-disabled={isOnlyCopy} onClick={() => isOnlyCopy || void deliverOnly()}>
+            {texts.deliverOnly}
+          </Button>
+        )}
         {fate.type === 'held' ? (
           button(texts.release(message.type), { type: 'release', links: target.links, message: target.message })
         ) : (
@@ -50,25 +59,25 @@ export function MessageFaultButtons({ message }: { readonly message: MessageDeta
   );
 }
 
-/** Injects a fault at a time when its message is in flight, even if the playhead has moved since the user saw it. */
-async function injectInFlight(app: AppServices, message: MessageDetails, fault: Fault): Promise<void> {
+/** Acts at a time when the message is in flight, even if the playhead has moved since the user saw it. */
+async function actInFlight(app: AppServices, message: MessageDetails, timeOf: typeof timeOnLink, act: () => void): Promise<void> {
   const { run } = app.runs.getState();
   const wasPlaying = run.state().playing;
   // An advance that is under way could carry the run past the message's arrival.
   run.pause();
   await run.whenIdle();
   if (app.runs.getState().run !== run) return;
-  const time = timeOnLink(run.frame(), message);
+  const time = timeOf(run.frame(), message);
   if (time !== run.playhead()) run.seek(time);
   if (run.state().atLive && !isReadOnly(app.runs.getState().activity)) {
     if (wasPlaying) run.play();
-    app.actions.inject(fault);
+    act();
     return;
   }
   const manager = await app.branches.getState().loadManager();
   manager?.startBranch(() => {
     if (wasPlaying) app.runs.getState().run.play();
-    app.actions.inject(fault);
+    act();
     // A new run clears the selection, but the message has the same id in the branch.
     app.selection.getState().select({ type: 'flight', flight: message.flight, sentAt: message.sentAt });
   });
