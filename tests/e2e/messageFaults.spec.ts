@@ -47,7 +47,6 @@ test('one AppendEntries is dropped in the past, and the leader repairs the log',
     await typeLine(page, 'put only 1');
     await advanceUntil(page, (run) => run.frame().flights.some(({ kind }) => kind === 'append'), { stride: 4_000 });
     await chooseMenuItem(page, 'panels', 'inspector');
-    await page.getByRole('button', { name: 'Overview' }).click();
     await page.getByRole('button', { name: new RegExp(`^n${leader} → n${to} · AppendEntries`) }).click();
     await page.getByRole('button', { name: 'Deliver only this one' }).click();
     await expect(headline).toContainText(`Dropped: MsgApp from n${leader} to`);
