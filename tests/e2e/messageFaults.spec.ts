@@ -46,7 +46,7 @@ test('one AppendEntries is dropped in the past, and the leader repairs the log',
   await test.step('only one follower gets the next entry, and the faults show at once', async () => {
     await typeLine(page, 'put only 1');
     await advanceUntil(page, (run) => run.frame().flights.some(({ kind }) => kind === 'append'), { stride: 4_000 });
-    await chooseMenuItem(page, 'panels', 'inspector');
+    await page.getByRole('button', { name: 'Overview' }).click();
     await page.getByRole('button', { name: new RegExp(`^n${leader} → n${to} · AppendEntries`) }).click();
     await page.getByRole('button', { name: 'Deliver only this one' }).click();
     await expect(headline).toContainText(`Dropped: MsgApp from n${leader} to`);
