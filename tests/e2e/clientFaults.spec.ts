@@ -25,7 +25,7 @@ test('a paused lock holder loses its lock, and a fencing txn rejects its late wr
   await typeLine(page, 'lock job etcdctl put data new');
   await advanceUntilPrinted(/^OK$/m);
   await typeLine(page, 'fault cut 1>3');
-  await advanceUntilPrinted(/On play: Cut n1 → n3/);
+  await advanceUntilPrinted(/Cut n1 → n3/);
   await advanceBy(page, 1_000);
 
   await sessionTab(page, 1).click();

@@ -112,7 +112,7 @@ test('a put, its response and the end of the help are visible above the keyboard
   const sheet = page.locator('[data-region="prompt"]');
   // The remaining space shows the cluster.
   expect((await sheet.boundingBox())?.height).toBeLessThanOrEqual(300);
-  await expect(prompt(page)).toHaveAttribute('placeholder', 'On play: put greeting hello');
+  await expect(prompt(page)).toHaveAttribute('placeholder', 'Waits for Play: put greeting hello');
   const log = page.getByRole('log');
   await advanceBy(page, 1_000_000);
   await expect(log.getByText('OK', { exact: true })).toBeInViewport({ ratio: 1 });

@@ -105,11 +105,11 @@ test('interleaved groups have letters and cut links, and a click heals or cuts e
   }
 });
 
-test('a hint gives way to a tooltip, and "On play" goes once a request has been sent', async ({ page }) => {
+test('a hint gives way to a tooltip, and "Waits for Play" goes once a request has been sent', async ({ page }) => {
   await openPage(page, { hints: true });
   await actionButton(page, 'put').click();
   const input = page.locator('[data-region="prompt"] input');
-  await expect(input).toHaveAttribute('placeholder', /^On play/);
+  await expect(input).toHaveAttribute('placeholder', /^Waits for Play/);
   await advanceBy(page, 500);
   await expect(input).toHaveAttribute('placeholder', /^running: put /);
 

@@ -62,7 +62,7 @@ export const console = {
   backToLive: 'Back to live',
   /** Shown while playback is paused: the pending command and those queued after it. */
   pendingCommands: ([line = '', next, ...more]: readonly string[]) =>
-    `Waits for Play (Space): ${line}${next === undefined ? '' : `, then ${next}`}${more.length === 0 ? '' : ` and ${more.length} more`}`,
+    `Waits for Play: ${line}${next === undefined ? '' : `, then ${next}`}${more.length === 0 ? '' : ` and ${more.length} more`}`,
   /** Shown beside the button that cancels the command. */
   pausedPlaceholder: 'This client is paused. Resume it in its menu.',
   running: (line: string) => `running: ${line}`,

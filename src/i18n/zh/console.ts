@@ -59,7 +59,7 @@ export const console: typeof english = {
   past: '在此处执行命令会新建分支。',
   backToLive: '回到最新',
   pendingCommands: ([line = '', next, ...more]) =>
-    `等待播放（空格键）：${line}${next === undefined ? '' : `，然后 ${next}`}${more.length === 0 ? '' : `，还有 ${more.length} 行`}`,
+    `等待播放：${line}${next === undefined ? '' : `，然后 ${next}`}${more.length === 0 ? '' : `，还有 ${more.length} 行`}`,
   pausedPlaceholder: '此客户端已暂停，可在它的菜单中恢复。',
   running: (line) => `运行中：${line}`,
   passwordInput: '请输入密码（不回显）。',

@@ -281,15 +281,16 @@ describe('actions', () => {
     expect(run.frame().islands).toHaveLength(2);
   });
 
-  it('announce a pending action as pending until it has run', { tags: 'long' }, () => {
+  it('announce a pending fault as done, and a pending start as waiting until it has run', { tags: 'long' }, () => {
     const { app, run } = appOf('open', false);
     const shownText = () => app.toasts.getState().current?.text(ENGLISH);
     app.actions.cutLink(2, 3);
-    expect(shownText()).toBe('On play: Cut n2 – n3');
+    expect(shownText()).toBe('Cut n2 – n3');
     app.actions.stop(1);
-    expect(shownText()).toBe('On play: n1 crashed');
+    app.actions.start(1);
+    expect(shownText()).toBe('Waits for Play: n1 started');
     run.play();
-    expect(shownText()).toBe('n1 crashed');
+    expect(shownText()).toBe('n1 started');
     expect(app.toasts.getState().current?.undo).toBeDefined();
     // A dismissed toast does not come back.
     run.pause();

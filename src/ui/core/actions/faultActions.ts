@@ -140,9 +140,10 @@ function linkActions({ run, name, inject, toastOf, cancelPending, showToast }: I
     cutLink(a, b, oneWay = false) {
       const both = bothWays([[a, b]]);
       const links: Links = oneWay ? [[a, b]] : both;
+      const wasPending = cancelPendingOn(a, b);
       // A one-way cut heals the opposite direction.
       const opposite = oneWay && isCutNow([b, a]) ? [heal([[b, a]])] : [];
-      if (cancelPendingOn(a, b) && links.every(isCutNow) && opposite.length === 0) showUndone(heal(both));
+      if (wasPending && links.every(isCutNow) && opposite.length === 0) showUndone(heal(both));
       else inject([cut(links), ...opposite], 'messages', { hint: 'cut' });
     },
     healLink(a, b) {

@@ -96,7 +96,7 @@ it('opens for text that arrives without a key press', { tags: 'long' }, async ()
   expect(page.querySelector('[role="log"]')).not.toBeNull();
 });
 
-it('lists the commands that will run on play while paused', { tags: 'long' }, async () => {
+it('lists the commands that wait for Play while paused', { tags: 'long' }, async () => {
   await act(async () => input().focus());
   const shown: string[] = [];
   for (const line of ['put color blue', 'etcdctl put size 3', 'get size', 'get color']) {
@@ -105,10 +105,10 @@ it('lists the commands that will run on play while paused', { tags: 'long' }, as
     shown.push(input().placeholder);
   }
   expect(shown).toEqual([
-    'On play: put color blue',
-    'On play: put color blue, then put size 3',
-    'On play: put color blue, then put size 3 and 1 more',
-    'On play: put color blue, then put size 3 and 2 more',
+    'Waits for Play: put color blue',
+    'Waits for Play: put color blue, then put size 3',
+    'Waits for Play: put color blue, then put size 3 and 1 more',
+    'Waits for Play: put color blue, then put size 3 and 2 more',
   ]);
 });
 
