@@ -22,6 +22,20 @@ describe.each(DRILLS)('the runbook of $id', async ({ id }) => {
     expect(blocks.filter((block) => LOCAL_COMMAND.test(block) && !block.startsWith('# on '))).toEqual([]);
   });
 
+  it('moves a directory only if it exists, and stops if that fails', () => {
+    for (const block of blocks.filter((each) => /\bmv /.test(each)))
+      expect(block).toMatch(/^# on .*\nif \[ -e (\S+) \]; then mv \1 .*; fi(?: &&\n|\n?$)/);
+  });
+
+  it('starts etcd first in its block, with nohup and a log file', () => {
+    for (const block of blocks.filter((each) => /(?:^|\s)etcd /.test(each)))
+      expect(block).toMatch(/^# on (n\d)\nnohup etcd (?:.*\\\n)*.* >> \1\.log 2>&1 &$/m);
+  });
+
+  it.each(['en', 'zh'] as const)('says how to leave each loop that waits, in %s', (language) => {
+    for (const { text, commands } of steps) if (commands?.includes('until ')) expect(text[language]).toContain('Ctrl+C');
+  });
+
   it('deletes no files, and gives slow commands a timeout', () => {
     const commands = blocks.flatMap((block) => block.split(/(?<!\\)\n/));
     expect(commands.filter((command) => /\brm /.test(command))).toEqual([]);

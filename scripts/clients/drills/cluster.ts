@@ -20,10 +20,8 @@ export async function startMember(machines: Machines, member: number, founders: 
   // At the default cost, a login on a busy machine can outlast etcdctl's dial timeout.
   const auth = '--bcrypt-cost 4';
   const listen = `--listen-peer-urls http://N${member}_IP:2380 --listen-client-urls http://N${member}_IP:2379`;
-  await machines.run(
-    `etcd ${memberFlags(member, founders)} ${listen} --advertise-client-urls http://n${member}:2379 ${auth} ${flags} &`,
-    member,
-  );
+  const etcd = `etcd ${memberFlags(member, founders)} ${listen} --advertise-client-urls http://n${member}:2379 ${auth} ${flags}`;
+  await machines.run(`nohup ${etcd} >> n${member}.log 2>&1 &`, member);
 }
 
 /** Leaves n1 as the leader. */

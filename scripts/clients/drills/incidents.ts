@@ -85,7 +85,7 @@ async function loseQuorum(machines: Machines): Promise<Check> {
   };
 }
 
-const quorumLost: Incident = { before: FIVE_MEMBERS, after: [1, 2, 6], cause: loseQuorum, skips: /member\/snap\/db/ };
+const quorumLost: Incident = { before: FIVE_MEMBERS, after: [1, 2, 6], cause: loseQuorum, skips: /copy\.db/ };
 
 const survivorDoesNotAnswer: Incident = {
   ...quorumLost,
@@ -104,6 +104,21 @@ async function deleteKeys(machines: Machines): Promise<Check> {
   return expectRestore(machines);
 }
 
+const restoreBackup: Incident = {
+  async cause(machines) {
+    await saveBackup(machines, THREE_MEMBERS, 'backup.db');
+    return deleteKeys(machines);
+  },
+};
+
+/** Pastes a restore with a mistake, which leaves no data directory. A database file is also tried with the hash check, which leaves half of one. */
+async function failRestore(machines: Machines, lines: string, host: number): Promise<void> {
+  if (!lines.includes('snapshot restore')) return;
+  await assert.rejects(machines.run(lines.replace('--name n', '--name typo'), host), /couldn't find local name/);
+  if (lines.includes('--skip-hash-check'))
+    await assert.rejects(machines.run(lines.replace('--skip-hash-check', ''), host), /snapshot missing hash/);
+}
+
 /** Every drill's incident. Each also runs with password auth. */
 export const INCIDENTS: Readonly<Record<string, Incident>> = {
   wipedMember,
@@ -119,12 +134,7 @@ export const INCIDENTS: Readonly<Record<string, Incident>> = {
     },
   },
   quorumLost,
-  restoreBackup: {
-    async cause(machines) {
-      await saveBackup(machines, THREE_MEMBERS, 'backup.db');
-      return deleteKeys(machines);
-    },
-  },
+  restoreBackup,
 };
 
 /** Incidents on a cluster that has been used, by drill and circumstance. */
@@ -153,6 +163,8 @@ export const VARIANTS: Readonly<Record<string, Readonly<Record<string, Incident>
   quorumLost: {
     // A login needs the quorum.
     'with password auth': { ...survivorDoesNotAnswer, hasAuth: true },
+    'after a failed restore': { ...quorumLost, beforePaste: failRestore },
+    'after failed restores of the database file': { ...survivorDoesNotAnswer, hasAuth: true, beforePaste: failRestore },
     'with a restarted survivor': {
       ...survivorDoesNotAnswer,
       async cause(machines) {
@@ -181,6 +193,19 @@ export const VARIANTS: Readonly<Record<string, Readonly<Record<string, Incident>
     },
   },
   restoreBackup: {
+    'after a failed restore': { ...restoreBackup, beforePaste: failRestore },
+    'with a password that changed after the backup': {
+      hasAuth: true,
+      async cause(machines) {
+        await saveBackup(machines, THREE_MEMBERS, 'backup.db');
+        await machines.run(`echo changed | ${etcdctl(1, 'user passwd root --interactive=false')}`);
+        machines.env.ETCDCTL_PASSWORD = 'changed';
+        return deleteKeys(machines);
+      },
+      async beforePaste(machines, lines) {
+        if (lines.includes('endpoint health')) machines.env.ETCDCTL_PASSWORD = 'secret';
+      },
+    },
     'restored before': {
       async cause(machines, steps) {
         await saveBackup(machines, THREE_MEMBERS, 'backup.db');

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 
@@ -15,8 +15,8 @@ export const PORT_COUNT = 4 * MACHINE_COUNT;
 /** The operator's own machine, which runs no member. */
 export const WORKSTATION = 0;
 const COMMAND_TIMEOUT_MS = 90_000;
-/** `etcd … &`, over one or more lines. */
-const START = /^(etcd (?:.*\\\n)*.*)&$/m;
+/** `nohup etcd … &`, over one or more lines. */
+const START = /^(nohup etcd (?:.*\\\n)*.*)&$/m;
 
 export class Machines {
   /** The environment of every command. The user's ETCD_* and proxy variables are not inherited. */
@@ -63,13 +63,18 @@ export class Machines {
     for (const member of members) await this.whenExited(member);
   }
 
-  /** The server log since the member's last start. */
+  /** Sends what a terminal sends when it closes. */
+  hangUp(): void {
+    for (const etcd of this.#processes.values()) etcd.kill('SIGHUP');
+  }
+
+  /** The server log of all of the member's starts. */
   log(member: number): string {
-    return readFileSync(this.path(member, 'etcd.log'), 'utf8');
+    return readFileSync(this.path(member, `n${member}.log`), 'utf8');
   }
 
   async #runScript(commands: string, host: number): Promise<string> {
-    assert.doesNotMatch(commands, /(?:^|\s)etcd /, 'etcd must be started by a command of its own that ends in &');
+    assert.doesNotMatch(commands, /(?:^|\s)etcd /, 'etcd must be started by a command of its own, `nohup etcd … &`');
     const script = `trap failed=1 ERR\n${this.#withOwnAddresses(commands)}\nexit $(($? || failed))`;
     const options = { cwd: this.path(host), env: this.env, timeout: COMMAND_TIMEOUT_MS };
     return (await promisify(execFile)('bash', ['--norc', '-o', 'pipefail', '-c', script], options)).stdout;
@@ -81,16 +86,14 @@ export class Machines {
     const own = `http://N${host}_IP`;
     assert.match(
       command,
-      new RegExp(`^etcd --name n${host} .*--listen-peer-urls ${own}.*--listen-client-urls ${own}.*--advertise-client-urls`, 's'),
+      new RegExp(
+        `^nohup etcd --name n${host} .*--listen-peer-urls ${own}.*--listen-client-urls ${own}.*--advertise-client-urls`,
+        's',
+      ),
     );
     const line = this.#withOwnAddresses(command);
     await this.whenExited(host);
-    const log = openSync(this.path(host, 'etcd.log'), 'w');
-    this.#processes.set(
-      host,
-      spawn('bash', ['-c', `exec ${line}`], { cwd: this.path(host), env: this.env, stdio: ['ignore', log, log] }),
-    );
-    closeSync(log);
+    this.#processes.set(host, spawn('bash', ['-c', `exec ${line}`], { cwd: this.path(host), env: this.env, stdio: 'ignore' }));
   }
 
   /** Throws for a command that would use a default port, where the user's own etcd may listen. */

@@ -8,6 +8,8 @@ export interface Decisions {
   readonly skips?: RegExp;
   /** A block that must fail, and only with this error. */
   readonly expects?: { readonly block: RegExp; readonly error: RegExp };
+  /** What happens before the reader pastes these lines, such as a failed attempt. */
+  readonly beforePaste?: (machines: Machines, lines: string, host: number) => Promise<void>;
 }
 
 /** The page gives each of these blocks its own copy button. */
@@ -18,7 +20,7 @@ const PLACEHOLDER = /\b[A-Z][A-Z\d_]*_(?:P?ID|REVISION)\b/g;
 export async function followRunbook(
   machines: Machines,
   steps: readonly string[],
-  { skips, expects }: Decisions = {},
+  { skips, expects, beforePaste }: Decisions = {},
 ): Promise<void> {
   const values = new Map<string, string>();
   for (const block of steps.flatMap((commands) => commands.split(BETWEEN_HOSTS))) {
@@ -29,6 +31,7 @@ export async function followRunbook(
           (name === 'ETCD_PID' ? machines.pid(host) : values.get(name)) ?? assert.fail(`no earlier block has printed ${name}`),
         ),
       );
+      await beforePaste?.(machines, lines, host);
       if (expects?.block.test(block)) await assertFailsOnlyWith(machines.run(lines, host), expects.error);
       else noteValues(await machines.run(lines, host), values);
       if (/^kill /m.test(block)) await machines.whenExited(host);

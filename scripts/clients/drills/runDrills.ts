@@ -54,6 +54,7 @@ async function repair(programs: string, incident: Incident, steps: readonly stri
     if (hasAuth) await enableAuth(machines);
     const check = await cause?.(machines, steps);
     await followRunbook(machines, steps, incident);
+    machines.hangUp();
     await checkOneCluster(machines, after);
     await check?.();
   } finally {

@@ -34,13 +34,13 @@ challenge:
       zh: "先试一次 `put`，再执行 `alarm list`{prompt} 和 `endpoint status --cluster -w table`{prompt}，对比 DB SIZE 和 QUOTA。"
     - en: "`get /report -w fields`{prompt} shows its version: etcd still stores every earlier value. Drop them, shrink the file of every member, and clear the alarm last."
       zh: "`get /report -w fields`{prompt} 显示了它的 version：etcd 还保存着此前的每一个值。先清理旧版本，再缩小每个节点的文件，最后解除告警。"
-    - en: "Read the Revision in `endpoint status -w fields`{prompt}. Run `compaction --physical REVISION --command-timeout=10m`{prompt}, `defrag --cluster --command-timeout=10m`{prompt} and `alarm disarm`{prompt}. On a large store, the default timeout of 5 s is too short."
-      zh: "从 `endpoint status -w fields`{prompt} 读出 Revision，依次执行 `compaction --physical REVISION --command-timeout=10m`{prompt}、`defrag --cluster --command-timeout=10m`{prompt} 和 `alarm disarm`{prompt}。数据量大时，默认的 5 秒超时不够用。"
+    - en: "Read the Revision in `endpoint status -w fields`{prompt}. Wait for the compaction on each member: `for ep in n1:2379 n2:2379 n3:2379; do etcdctl --endpoints=$ep compaction --physical REVISION --command-timeout=10m; done`{prompt}. “required revision has been compacted” also means that it has finished. Then run `for ep in n1:2379 n2:2379 n3:2379; do etcdctl --endpoints=$ep defrag --command-timeout=10m || break; done`{prompt} and `alarm disarm`{prompt}."
+      zh: "从 `endpoint status -w fields`{prompt} 读出 Revision，等每个节点完成 compaction：`for ep in n1:2379 n2:2379 n3:2379; do etcdctl --endpoints=$ep compaction --physical REVISION --command-timeout=10m; done`{prompt}。报“required revision has been compacted”也表示已完成。然后执行 `for ep in n1:2379 n2:2379 n3:2379; do etcdctl --endpoints=$ep defrag --command-timeout=10m || break; done`{prompt} 和 `alarm disarm`{prompt}。"
   solution:
     - do:
-        - n1$ etcdctl compaction $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
+        - n1$ for ep in n1:2379 n2:2379 n3:2379; do etcdctl --endpoints=$ep compaction --physical 26 --command-timeout=10m; done
         - wait 500ms
-        - n1$ defrag --cluster
+        - n1$ for ep in n1:2379 n2:2379 n3:2379; do etcdctl --endpoints=$ep defrag --command-timeout=10m || break; done
         - wait 500ms
         - n1$ alarm disarm
         - wait 6s
@@ -112,7 +112,7 @@ challenge:
           zh: "确认有 3 个投票节点、1 个 Leader 且没有报错，再试一次写入。"
         commands: |
           etcdctl --endpoints=n1:2379 endpoint status --cluster -w table
-          etcdctl --endpoints=n1:2379 put /status ok
+          etcdctl --endpoints=n1:2379 put /runbook-probe ok
       - text:
           en: "Set `--auto-compaction-retention` on every member, and alert on `etcd_mvcc_db_total_size_in_bytes`."
           zh: "给每个节点配置 `--auto-compaction-retention`，并为 `etcd_mvcc_db_total_size_in_bytes` 设置监控告警。"

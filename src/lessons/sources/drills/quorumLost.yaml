@@ -150,14 +150,14 @@ challenge:
           # on each of n1, n2
           kill ETCD_PID
       - text:
-          en: "Move n2’s data directory aside, and restore the snapshot as a cluster of one. Then go to step 8."
-          zh: "移走 n2 的数据目录，把快照恢复为单节点集群，然后跳到第 8 步。"
+          en: "Move n2’s data directory aside, and restore the snapshot as a cluster of one. Move a separate `--wal-dir` aside too, and give the restore that flag. Then go to step 8."
+          zh: "移走 n2 的数据目录，把快照恢复为单节点集群。如有单独的 `--wal-dir`，也要移走，并在恢复时带上该参数。然后跳到第 8 步。"
         warning:
           en: "The snapshot’s revision plus the bump must exceed every revision that clients have seen, or watches can miss events silently. The extra 1000000000 covers the writes that only the lost members had."
           zh: "快照的 revision 加上增量，必须大于客户端见过的所有 revision，否则 watch 可能漏掉事件且不报错。额外的 1000000000 用来覆盖只存在于已损毁节点上的写入。"
         commands: |
           # on n2
-          mv n2.etcd n2.bak-$(date +%s) &&
+          if [ -e n2.etcd ]; then mv n2.etcd n2.bak-$(date +%s); fi &&
           etcdutl snapshot restore s.db --name n2 --data-dir n2.etcd \
             --initial-cluster n2=http://n2:2380 \
             --initial-cluster-token restore-LAST_REVISION \
@@ -165,23 +165,24 @@ challenge:
             --bump-revision $(expr LAST_REVISION + 1000000000) \
             --mark-compacted
       - text:
-          en: "Without a snapshot, compare the survivors’ database files. The highest Revision is `LAST_REVISION`. Here it is n2’s."
-          zh: "没有快照时，对比幸存节点的数据库文件。最大的 Revision 就是 `LAST_REVISION`，这里是 n2 的。"
+          en: "Without a snapshot, copy and compare the survivors’ database files. The highest Revision is `LAST_REVISION`. Here it is n2’s."
+          zh: "没有快照时，拷贝并对比幸存节点的数据库文件。最大的 Revision 就是 `LAST_REVISION`，这里是 n2 的。"
         commands: |
           # on n1
-          etcdutl snapshot status n1.etcd/member/snap/db -w fields
+          cp n1.etcd/member/snap/db copy.db &&
+          etcdutl snapshot status copy.db -w fields
           # on n2
-          etcdutl snapshot status n2.etcd/member/snap/db -w fields
+          cp n2.etcd/member/snap/db copy.db &&
+          etcdutl snapshot status copy.db -w fields
       - text:
-          en: "Copy that file, and restore it in place of a snapshot. It has no checksum, so it needs `--skip-hash-check`."
-          zh: "拷贝该文件，代替快照来恢复。它不带校验和，所以要加 `--skip-hash-check`。"
+          en: "Restore that copy as in step 5. It has no checksum, so it needs `--skip-hash-check`. If this fails, repeat only this step: step 6 could now overwrite the copy."
+          zh: "按第 5 步的方法恢复这份拷贝。它不带校验和，所以要加 `--skip-hash-check`。失败时只重做本步，重做第 6 步可能覆盖这份拷贝。"
         warning:
           en: "The file can lack writes that are only in the WAL. Keep the old directory."
           zh: "该文件可能缺少只写进了 WAL 的数据，请保留旧目录。"
         commands: |
           # on n2
-          cp n2.etcd/member/snap/db copy.db &&
-          mv n2.etcd n2.bak-$(date +%s) &&
+          if [ -e n2.etcd ]; then mv n2.etcd n2.bak-$(date +%s); fi &&
           etcdutl snapshot restore copy.db --name n2 --data-dir n2.etcd \
             --initial-cluster n2=http://n2:2380 \
             --initial-cluster-token restore-LAST_REVISION \
@@ -189,58 +190,67 @@ challenge:
             --bump-revision $(expr LAST_REVISION + 1000000000) \
             --mark-compacted --skip-hash-check
       - text:
-          en: "Start n2, and wait until it is healthy. The restored directory must belong to the user that runs etcd. `N2_IP`, `N1_IP` and `N6_IP` are the machines’ IP addresses."
-          zh: "启动 n2，等它通过健康检查。恢复出的目录，属主必须是运行 etcd 的用户。`N2_IP`、`N1_IP` 和 `N6_IP` 是各机器的 IP 地址。"
+          en: "Start n2, and wait until it is healthy; if an error persists, press Ctrl+C and read `n2.log`. The restored directory must belong to the user that runs etcd. `N2_IP`, `N1_IP` and `N6_IP` are the machines’ IP addresses."
+          zh: "启动 n2，等它通过健康检查；如果持续报错，按 Ctrl+C 退出并查看 `n2.log`。恢复出的目录，属主必须是运行 etcd 的用户。`N2_IP`、`N1_IP` 和 `N6_IP` 是各机器的 IP 地址。"
         warning:
           en: "Starting on the old data with `--force-new-cluster` also gives a cluster of one, but etcd’s guide strongly discourages it: etcd can panic if old members still run."
           zh: "用旧数据加 `--force-new-cluster` 启动也能得到单节点集群，但官方文档强烈不建议：旧节点还在运行时，etcd 可能 panic。"
         commands: |
           # on n2
-          etcd --name n2 --data-dir n2.etcd \
+          nohup etcd --name n2 --data-dir n2.etcd \
             --listen-peer-urls http://N2_IP:2380 \
             --listen-client-urls http://N2_IP:2379 \
-            --advertise-client-urls http://n2:2379 &
+            --advertise-client-urls http://n2:2379 >> n2.log 2>&1 &
           until etcdctl --endpoints=n2:2379 endpoint health; do sleep 1; done
       - text:
-          en: "n1 cannot join with its old data. Move that aside, add n1 as a learner, and start it."
-          zh: "n1 带着旧数据无法加入新集群。移走旧数据，把它添加为 Learner 并启动。"
+          en: "n1 cannot join with its old data. Move that aside, with any separate `--wal-dir`, and add n1 as a learner."
+          zh: "n1 带着旧数据无法加入新集群。移走旧数据（包括单独的 `--wal-dir`），再把它添加为 Learner。"
         warning:
           en: "Without `--learner`, the quorum is two at once. If n1 then fails to start, it is lost again."
           zh: "不加 `--learner` 的话，多数派立刻变为 2；一旦 n1 起不来，集群会再次失去多数派。"
         commands: |
           # on n1
-          mv n1.etcd n1.bak-$(date +%s)
+          if [ -e n1.etcd ]; then mv n1.etcd n1.bak-$(date +%s); fi &&
           etcdctl --endpoints=n2:2379 member add n1 --peer-urls=http://n1:2380 --learner
-          etcd --name n1 --data-dir n1.etcd \
+      - text:
+          en: "Once `member add` has succeeded, start n1."
+          zh: "`member add` 成功后，启动 n1。"
+        commands: |
+          # on n1
+          nohup etcd --name n1 --data-dir n1.etcd \
             --listen-peer-urls http://N1_IP:2380 \
             --listen-client-urls http://N1_IP:2379 \
             --advertise-client-urls http://n1:2379 \
             --initial-advertise-peer-urls http://n1:2380 \
             --initial-cluster n1=http://n1:2380,n2=http://n2:2380 \
-            --initial-cluster-state existing &
+            --initial-cluster-state existing >> n1.log 2>&1 &
       - text:
-          en: "Promote n1. `N1_ID` is the new member ID that `member add` printed. The loops repeat until it has caught up and serves clients; if another error persists, press Ctrl+C."
-          zh: "提升 n1。`N1_ID` 是 `member add` 输出的新节点 ID。循环会一直重试到它追上日志、开始对外服务；如果持续报别的错，按 Ctrl+C 退出。"
+          en: "Promote n1. `N1_ID` is its new ID, from `member add` or `member list`. The loops repeat until it has caught up and serves clients; if an error persists, press Ctrl+C and read `n1.log`."
+          zh: "提升 n1。`N1_ID` 是它的新 ID，见 `member add` 或 `member list` 的输出。循环会一直重试到它追上日志、开始对外服务；如果持续报错，按 Ctrl+C 退出并查看 `n1.log`。"
         commands: |
           until etcdctl --endpoints=n2:2379 member promote N1_ID; do sleep 1; done
           until etcdctl --endpoints=n1:2379 endpoint health; do sleep 1; done
       - text:
-          en: "Add and start n6 with an empty data directory, once n1 has been connected for 5 s."
-          zh: "n1 连通 5 秒之后，添加 n6，并用空的数据目录启动它。"
+          en: "Add n6 as a learner, once n1 has been connected for 5 s."
+          zh: "n1 连通 5 秒之后，把 n6 添加为 Learner。"
         commands: |
-          # on n6
           sleep 6
           etcdctl --endpoints=n2:2379 member add n6 --peer-urls=http://n6:2380 --learner
-          etcd --name n6 --data-dir n6.etcd \
+      - text:
+          en: "Once `member add` has succeeded, start n6 with an empty data directory."
+          zh: "`member add` 成功后，用空的数据目录启动 n6。"
+        commands: |
+          # on n6
+          nohup etcd --name n6 --data-dir n6.etcd \
             --listen-peer-urls http://N6_IP:2380 \
             --listen-client-urls http://N6_IP:2379 \
             --advertise-client-urls http://n6:2379 \
             --initial-advertise-peer-urls http://n6:2380 \
             --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n6=http://n6:2380 \
-            --initial-cluster-state existing &
+            --initial-cluster-state existing >> n6.log 2>&1 &
       - text:
-          en: "Promote n6 too, with the `N6_ID` that its `member add` printed."
-          zh: "同样提升 n6，`N6_ID` 是添加它时 `member add` 输出的 ID。"
+          en: "Promote n6 in the same way, with `N6_ID` from `member add` or `member list`. If an error persists, press Ctrl+C and read `n6.log`."
+          zh: "同样提升 n6，`N6_ID` 见 `member add` 或 `member list` 的输出。如果持续报错，按 Ctrl+C 退出并查看 `n6.log`。"
         commands: |
           until etcdctl --endpoints=n2:2379 member promote N6_ID; do sleep 1; done
           until etcdctl --endpoints=n6:2379 endpoint health; do sleep 1; done
@@ -249,4 +259,4 @@ challenge:
           zh: "确认有 3 个投票节点、1 个 Leader 且没有报错，再试一次写入。然后把客户端的 endpoints 改为 n1、n2 和 n6，再启动它们。"
         commands: |
           etcdctl --endpoints=n2:2379 endpoint status --cluster -w table
-          etcdctl --endpoints=n2:2379 put /status ok
+          etcdctl --endpoints=n2:2379 put /runbook-probe ok

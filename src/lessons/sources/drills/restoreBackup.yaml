@@ -131,14 +131,14 @@ challenge:
           # on each of n1, n2, n3
           kill ETCD_PID
       - text:
-          en: "Move each data directory aside, and restore with the same `LAST_REVISION` everywhere. It also makes the token new. The extra 1000000000 is a margin: a week at 1,500 writes per second."
-          zh: "在每台机器上移走数据目录并恢复。各处的 `LAST_REVISION` 必须相同，它同时保证 token 不与以前的重复。额外的 1000000000 是余量，按每秒 1500 次写入可覆盖一周。"
+          en: "Move each data directory aside, and restore with the same `LAST_REVISION` everywhere. It also makes the token new. The extra 1000000000 is a margin: a week at 1,500 writes per second. Move a separate `--wal-dir` aside too, and give the restore that flag."
+          zh: "在每台机器上移走数据目录并恢复。各处的 `LAST_REVISION` 必须相同，它同时保证 token 不与以前的重复。额外的 1000000000 是余量，按每秒 1500 次写入可覆盖一周。如有单独的 `--wal-dir`，也要移走，并在恢复时带上该参数。"
         warning:
           en: "Without `--name`, `--initial-cluster` and `--initial-advertise-peer-urls`, you get three separate clusters, and each reports that it is healthy."
           zh: "不带 `--name`、`--initial-cluster` 和 `--initial-advertise-peer-urls`，会得到 3 个互不相干的集群，而且每个都显示健康。"
         commands: |
           # on n1
-          mv n1.etcd n1.bak-$(date +%s) &&
+          if [ -e n1.etcd ]; then mv n1.etcd n1.bak-$(date +%s); fi &&
           etcdutl snapshot restore backup.db --name n1 --data-dir n1.etcd \
             --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 \
             --initial-cluster-token restore-LAST_REVISION \
@@ -146,7 +146,7 @@ challenge:
             --bump-revision $(expr LAST_REVISION + 1000000000) \
             --mark-compacted
           # on n2
-          mv n2.etcd n2.bak-$(date +%s) &&
+          if [ -e n2.etcd ]; then mv n2.etcd n2.bak-$(date +%s); fi &&
           etcdutl snapshot restore backup.db --name n2 --data-dir n2.etcd \
             --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 \
             --initial-cluster-token restore-LAST_REVISION \
@@ -154,7 +154,7 @@ challenge:
             --bump-revision $(expr LAST_REVISION + 1000000000) \
             --mark-compacted
           # on n3
-          mv n3.etcd n3.bak-$(date +%s) &&
+          if [ -e n3.etcd ]; then mv n3.etcd n3.bak-$(date +%s); fi &&
           etcdutl snapshot restore backup.db --name n3 --data-dir n3.etcd \
             --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 \
             --initial-cluster-token restore-LAST_REVISION \
@@ -166,23 +166,23 @@ challenge:
           zh: "用恢复出的目录启动各节点，目录的属主必须是运行 etcd 的用户。`N1_IP`、`N2_IP` 和 `N3_IP` 是各机器的 IP 地址。"
         commands: |
           # on n1
-          etcd --name n1 --data-dir n1.etcd \
+          nohup etcd --name n1 --data-dir n1.etcd \
             --listen-peer-urls http://N1_IP:2380 \
             --listen-client-urls http://N1_IP:2379 \
-            --advertise-client-urls http://n1:2379 &
+            --advertise-client-urls http://n1:2379 >> n1.log 2>&1 &
           # on n2
-          etcd --name n2 --data-dir n2.etcd \
+          nohup etcd --name n2 --data-dir n2.etcd \
             --listen-peer-urls http://N2_IP:2380 \
             --listen-client-urls http://N2_IP:2379 \
-            --advertise-client-urls http://n2:2379 &
+            --advertise-client-urls http://n2:2379 >> n2.log 2>&1 &
           # on n3
-          etcd --name n3 --data-dir n3.etcd \
+          nohup etcd --name n3 --data-dir n3.etcd \
             --listen-peer-urls http://N3_IP:2380 \
             --listen-client-urls http://N3_IP:2379 \
-            --advertise-client-urls http://n3:2379 &
+            --advertise-client-urls http://n3:2379 >> n3.log 2>&1 &
       - text:
-          en: "Wait until the members are healthy."
-          zh: "等待各节点通过健康检查。"
+          en: "Wait until the members are healthy. With password auth, first export the password that root had at the time of the backup. If an error persists, press Ctrl+C and read the logs, such as `n1.log`."
+          zh: "等待各节点通过健康检查。启用了密码认证的，先 export 备份时 root 的密码。如果持续报错，按 Ctrl+C 退出并查看 `n1.log` 等日志。"
         commands: |
           until etcdctl --endpoints=n1:2379,n2:2379,n3:2379 endpoint health; do
             sleep 1
@@ -192,4 +192,4 @@ challenge:
           zh: "确认有 3 个投票节点、1 个 Leader 且没有报错，再试一次写入。然后启动客户端。数据核对无误之前，不要删除旧目录。"
         commands: |
           etcdctl --endpoints=n1:2379 endpoint status --cluster -w table
-          etcdctl --endpoints=n1:2379 put /status ok
+          etcdctl --endpoints=n1:2379 put /runbook-probe ok

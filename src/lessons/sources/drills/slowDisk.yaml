@@ -129,16 +129,16 @@ challenge:
           zh: "用空的数据目录，按 `member add` 输出的配置启动 n4。`N4_IP` 是它的 IP 地址。"
         commands: |
           # on n4
-          etcd --name n4 --data-dir n4.etcd \
+          nohup etcd --name n4 --data-dir n4.etcd \
             --listen-peer-urls http://N4_IP:2380 \
             --listen-client-urls http://N4_IP:2379 \
             --advertise-client-urls http://n4:2379 \
             --initial-advertise-peer-urls http://n4:2380 \
             --initial-cluster n2=http://n2:2380,n3=http://n3:2380,n4=http://n4:2380 \
-            --initial-cluster-state existing &
+            --initial-cluster-state existing >> n4.log 2>&1 &
       - text:
-          en: "Promote n4. `N4_ID` is the new member ID that `member add` printed. The loops repeat until it has caught up and serves clients; if another error persists, press Ctrl+C."
-          zh: "提升 n4。`N4_ID` 是 `member add` 输出的新节点 ID。循环会一直重试到它追上日志、开始对外服务；如果持续报别的错，按 Ctrl+C 退出。"
+          en: "Promote n4. `N4_ID` is its new ID, from `member add` or `member list`. The loops repeat until it has caught up and serves clients; if an error persists, press Ctrl+C and read `n4.log`."
+          zh: "提升 n4。`N4_ID` 是它的新 ID，见 `member add` 或 `member list` 的输出。循环会一直重试到它追上日志、开始对外服务；如果持续报错，按 Ctrl+C 退出并查看 `n4.log`。"
         commands: |
           until etcdctl --endpoints=n2:2379 member promote N4_ID; do sleep 1; done
           until etcdctl --endpoints=n4:2379 endpoint health; do sleep 1; done
@@ -147,4 +147,4 @@ challenge:
           zh: "确认有 3 个投票节点、1 个 Leader 且没有报错，再试一次写入。最后把 n4 加入客户端的 endpoints。"
         commands: |
           etcdctl --endpoints=n2:2379 endpoint status --cluster -w table
-          etcdctl --endpoints=n2:2379 put /status ok
+          etcdctl --endpoints=n2:2379 put /runbook-probe ok

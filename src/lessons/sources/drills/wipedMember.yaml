@@ -100,8 +100,8 @@ challenge:
         zh: "n3 退出时打印“has already been bootstrapped”：它的数据没了，其他节点却还记得它的 ID。"
     steps:
       - text:
-          en: "On n3, stop the etcd service, so that nothing restarts it. Move aside whatever is left of its data directory."
-          zh: "在 n3 上停掉 etcd 服务，避免它被自动拉起。数据目录如有残留，将其移走。"
+          en: "On n3, stop the etcd service, so that nothing restarts it. Move aside whatever is left of its data directory, and of a separate `--wal-dir`."
+          zh: "在 n3 上停掉 etcd 服务，避免它被自动拉起。数据目录和单独的 `--wal-dir` 如有残留，将其移走。"
         warning:
           en: "On the data of a removed member, etcd takes the old ID and exits."
           zh: "如果沿用已移除节点的数据，etcd 会使用旧 ID，随即退出。"
@@ -128,16 +128,16 @@ challenge:
           zh: "按 `member add` 输出的配置启动 n3。`N3_IP` 是它的 IP 地址。"
         commands: |
           # on n3
-          etcd --name n3 --data-dir n3.etcd \
+          nohup etcd --name n3 --data-dir n3.etcd \
             --listen-peer-urls http://N3_IP:2380 \
             --listen-client-urls http://N3_IP:2379 \
             --advertise-client-urls http://n3:2379 \
             --initial-advertise-peer-urls http://n3:2380 \
             --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 \
-            --initial-cluster-state existing &
+            --initial-cluster-state existing >> n3.log 2>&1 &
       - text:
-          en: "Promote n3. `N3_ID` is the new member ID that `member add` printed. The loops repeat until it has caught up and serves clients; if another error persists, press Ctrl+C."
-          zh: "提升 n3。`N3_ID` 是 `member add` 输出的新节点 ID。循环会一直重试到它追上日志、开始对外服务；如果持续报别的错，按 Ctrl+C 退出。"
+          en: "Promote n3. `N3_ID` is its new ID, from `member add` or `member list`. The loops repeat until it has caught up and serves clients; if an error persists, press Ctrl+C and read `n3.log`."
+          zh: "提升 n3。`N3_ID` 是它的新 ID，见 `member add` 或 `member list` 的输出。循环会一直重试到它追上日志、开始对外服务；如果持续报错，按 Ctrl+C 退出并查看 `n3.log`。"
         commands: |
           until etcdctl --endpoints=n1:2379 member promote N3_ID; do sleep 1; done
           until etcdctl --endpoints=n3:2379 endpoint health; do sleep 1; done
@@ -146,4 +146,4 @@ challenge:
           zh: "确认有 3 个投票节点、1 个 Leader 且没有报错，再试一次写入。"
         commands: |
           etcdctl --endpoints=n1:2379 endpoint status --cluster -w table
-          etcdctl --endpoints=n1:2379 put /status ok
+          etcdctl --endpoints=n1:2379 put /runbook-probe ok
