@@ -288,9 +288,9 @@ describe('actions', () => {
     expect(shownText()).toBe('Cut n2 – n3');
     app.actions.stop(1);
     app.actions.start(1);
-    expect(shownText()).toBe('Waits for Play: n1 started');
+    expect(shownText()).toBe('Waits for Play: Starting n1');
     run.play();
-    expect(shownText()).toBe('n1 started');
+    expect(shownText()).toBe('Starting n1');
     expect(app.toasts.getState().current?.undo).toBeDefined();
     // A dismissed toast does not come back.
     run.pause();
