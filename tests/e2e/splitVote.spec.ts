@@ -66,7 +66,7 @@ test('by keyboard; a single election timeout is ignored', async ({ page }) => {
     await expect(menuItem(page, id)).toBeFocused();
   };
   await focusUnderMore('timeout', 3);
-  await expect(menuItem(page, 'timeout')).toContainText(/Members that get n\d’s heartbeats will ignore it/);
+  await expect(menuItem(page, 'timeout')).toContainText(/Members that just heard from n\d will ignore it/);
   await page.keyboard.press('Enter');
   await advanceBy(page, 500_000);
   expect((await leaderOf(page)).term).toBe(term - 1);

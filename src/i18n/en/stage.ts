@@ -140,8 +140,10 @@ export const stage = {
   learnerRefuses: 'A learner rejects writes',
   follow: 'Connect the console',
   inspect: (name: string) => `Inspect ${name}`,
+  timesOutFirst: 'Times out first',
+  mayBeTooLate: 'May be too late: an election has begun',
   timeout: 'Trigger election timeout',
-  timeoutIgnored: (leader: string) => `Members that get ${leader}’s heartbeats will ignore it`,
+  timeoutIgnored: (leader: string) => `Members that just heard from ${leader} will ignore it`,
   splitVote: 'Force a split vote …',
   simultaneousTimeouts: 'Members that time out together',
   timeoutTogether: (leaders: readonly string[]) =>

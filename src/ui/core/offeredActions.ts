@@ -17,6 +17,7 @@ const KINDS: Readonly<Record<string, readonly ActionKind[]>> = {
   resetLatency: ['slow', 'heal'],
   put: ['write'],
   timeout: ['timeout'],
+  first: ['first'],
   'split-vote': ['timeout'],
   transferLeadership: ['moveLeader'],
   promote: ['member'],

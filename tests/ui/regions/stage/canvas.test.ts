@@ -5,6 +5,7 @@ import type { Pen } from '../../../../src/ui/regions/stage/canvas/glyphShapes.ts
 import { createPlayheadInterpolator, MAX_EXTRAPOLATION_MS } from '../../../../src/ui/regions/stage/canvas/playheadInterpolator.ts';
 import { paintRings } from '../../../../src/ui/regions/stage/canvas/timerRings.ts';
 import { layoutStage } from '../../../../src/ui/regions/stage/geometry/layout.ts';
+import { frameAfter, timerLeft } from '../../../../src/view/index.ts';
 import { flightOf, quietFrame } from '../../../view/buildFrame.ts';
 
 describe('playhead interpolation', () => {
@@ -99,6 +100,19 @@ describe('rings around members', () => {
     const { strokes, arcs } = drawn(750_000, { isLeader: false, heardAt: [] });
     expect(strokes).toEqual(['rule', 'hue4']);
     expect(arcs[1]).toBeCloseTo(90, 0);
+  });
+
+  test('the ring of the member that times out first gets shorter, and the others longer', () => {
+    const quiet = quietFrame(3, 0);
+    const timer = { timerFrom: quiet.time - 300_000, timerAt: quiet.time + 900_000, timeoutTicks: 12 };
+    const before = { ...quiet, members: quiet.members.map((member) => ({ ...member, ...timer })) };
+    const percents = [before, frameAfter(before, [{ type: 'timeoutFirst', member: 2 }])].map((frame) =>
+      canvasDelta(undefined, frame)?.rings?.map((ring) => Math.round(100 * (timerLeft(ring, frame.time) ?? 0))),
+    );
+    expect(percents).toEqual([
+      [75, 75, 75],
+      [84, 50, 84],
+    ]);
   });
 
   test('a leader has an arc for each other voter, coloured if it has recently heard from it', () => {

@@ -6,7 +6,7 @@
  */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
-import { ACTION_KINDS } from '../../../../src/runs/model/challenge.ts';
+import { ACTION_KINDS, DEFAULT_ACTION_KINDS } from '../../../../src/runs/model/challenge.ts';
 import { freshScenario, SECOND } from '../../../../src/sim/index.ts';
 import type { StageMenuItem } from '../../../../src/ui/regions/stage/menus/MenuPopover.tsx';
 import { type MemberMenuContext, memberMenuItems } from '../../../../src/ui/regions/stage/menus/menuItems.ts';
@@ -19,7 +19,7 @@ import { openInlineRun } from '../../inlineRun.ts';
 function open() {
   const run = openInlineRun({ ...freshScenario(3, 1), electionTimeouts: { 1: [10], 2: [19], 3: [19] } }, [], 2 * SECOND);
   onTestFinished(run.dispose);
-  const actions = { refuse: vi.fn(), stop: vi.fn(), start: vi.fn() };
+  const actions = { refuse: vi.fn(), stop: vi.fn(), start: vi.fn(), inject: vi.fn() };
   const services = { messages: ENGLISH.stage, run, actions, prompt: { follow() {} }, inspect() {}, onDone() {} };
   const running = { ...services, frame: run.frame() } as unknown as MemberMenuContext; // has all that these tests press
   return { actions, running, crashed: { ...running, frame: frameAfter(running.frame, [{ type: 'crash', member: 2 }]) } };
@@ -44,7 +44,7 @@ test('every item is in one of at most eight rows, or under More', () => {
 
 test('the main items come first, then the other actions that a challenge allows', () => {
   const { running } = open();
-  expect(idsOf(menuOfN2(running))).toEqual(['stop', 'pause', 'isolate', 'put', 'inspect', 'more']);
+  expect(idsOf(menuOfN2(running))).toEqual(['stop', 'pause', 'isolate', 'first', 'put', 'inspect', 'more']);
   expect(idsOf(menuOfN2(running, ['stop', 'cut', 'moveLeader']))).toEqual([
     'stop',
     'isolate',
@@ -53,6 +53,18 @@ test('the main items come first, then the other actions that a challenge allows'
     'more',
   ]);
   expect(idsOf(menuOfN2(running, ['messages', 'disk']))).toEqual(['machine', 'links', 'inspect', 'more']);
+});
+
+test('Times out first warns once a member campaigns, and a challenge offers it only by name', () => {
+  const { actions, running } = open();
+  const itemOf = (context: MemberMenuContext) => menuOfN2(context)[0]?.find(({ id }) => id === 'first');
+  itemOf(running)?.act();
+  expect(actions.inject.mock.calls).toEqual([[{ type: 'timeoutFirst', member: 2 }]]);
+  const members = running.frame.members.map((each) => (each.ordinal === 3 ? { ...each, role: 'preCandidate' as const } : each));
+  const late = { ...running, frame: { ...running.frame, members } };
+  expect([itemOf(running)?.note, itemOf(late)?.note]).toEqual([undefined, 'May be too late: an election has begun']);
+  const isOffered = (allowed: readonly ActionKind[]) => JSON.stringify(menuOfN2(running, allowed)).includes('Times out first');
+  expect([isOffered(DEFAULT_ACTION_KINDS), isOffered(['first'])]).toEqual([false, true]);
 });
 
 test('an open menu keeps its rows, and disables those whose action is gone', () => {

@@ -5,6 +5,7 @@ import {
   type Frame,
   freeSlot,
   highestTermLeader,
+  isElectionUnderWay,
   isPaused,
   isPresent,
   leaderHeardByOthers,
@@ -70,7 +71,7 @@ function faultItems({ ordinal, name, health }: MemberFrame, context: MemberMenuC
   return list;
 }
 
-/** Triggers an election timeout on this member, or on several at once to provoke a split vote. */
+/** Makes this member time out first, or triggers its election timeout, or those of several at once to provoke a split vote. */
 function electionItems(
   member: MemberFrame,
   { frame, messages, actions, run, onDone }: MemberMenuContext,
@@ -79,6 +80,14 @@ function electionItems(
   const list: StageMenuItem[] = [];
   const heardLeader = run.scenario.checkQuorum ? leaderHeardByOthers(frame, member) : undefined;
   if (member.role !== 'leader') {
+    list.push({
+      id: 'first',
+      text: messages.timesOutFirst,
+      note: isElectionUnderWay(frame, member) ? messages.mayBeTooLate : undefined,
+      icon: 'timer',
+      fault: false,
+      act: chain(() => actions.inject({ type: 'timeoutFirst', member: member.ordinal }), onDone),
+    });
     const note = heardLeader === undefined ? undefined : messages.timeoutIgnored(heardLeader.name);
     const act = chain(() => actions.triggerElectionTimeout([member.ordinal]), onDone);
     list.push({ id: 'timeout', text: messages.timeout, note, icon: 'timer', fault: false, act });

@@ -13,9 +13,9 @@ type Groups = readonly (readonly StageMenuItem[])[];
 /** Including More. */
 const MAX_ROWS = 8;
 /** The ids of the items that come first in a member's menu. */
-const MAIN_IDS = ['stop', 'start', 'pause', 'resume', 'isolate', 'rejoin', 'put'];
+const MAIN_IDS = ['stop', 'start', 'pause', 'resume', 'isolate', 'rejoin', 'first', 'put'];
 /** The kinds of action that those items cover. */
-const MAIN_KINDS: readonly ActionKind[] = ['stop', 'start', 'pause', 'cut', 'heal', 'write'];
+const MAIN_KINDS: readonly ActionKind[] = ['stop', 'start', 'pause', 'cut', 'heal', 'first', 'write'];
 
 /** Without the items that a lesson or challenge does not offer, and the groups and submenus that are then empty. */
 export function offeredItems(groups: Groups, challenge: ChallengeActions | undefined): Groups {
