@@ -12,7 +12,7 @@ it('reports the cause and location of an error', async () => {
     [file('"journal": [{ "at": 1, "stop": 12 }]'), 'Line 3, journal[0].stop', 'Must be between 1 and 9.', '应在 1 和 9 之间。'],
     [file('"end": ,'), 'Line 3, column 8', 'Invalid JSON: unexpected “,”.', 'JSON 格式错误：此处不应出现“,”。'],
     [decodeRunLink('1abc'), '', /Copy the whole link/, /复制完整的链接/],
-    [decodeRunLink('5abc'), '', /newer/, /格式 5/],
+    [decodeRunLink('6abc'), '', /newer/, /格式 6/],
   ] as const;
   for (const [read, where, english, translated] of cases) {
     if (read.ok) throw new Error('it was read');
