@@ -11,14 +11,13 @@ import { type Batch, FROM_PREBUILT, type WorkerFailure, type WorkerRole } from '
 import { plannedEntries, type RunSetup } from '../shared/runSetup.ts';
 import { failureOf } from '../shared/workerFailure.ts';
 import { createActionSender } from './actionSender.ts';
-import { previousAnnotationTime } from './annotationStops.ts';
 import { type BusClient, type BusListener, createBusClient } from './busClient.ts';
 import { createHistorianClient } from './historianClient.ts';
 import { clampToDeadline, createClock, displayFactor, frameBudget, resetFrameTiming, setTyping } from './playbackClock.ts';
 import type { ResumedRun } from './resumeFromCheckpoint.ts';
 import type { Run } from './runInterface.ts';
 import { createStepQueue } from './stepQueue.ts';
-import { MAX_STEP, nextStepTime, previousStepTime } from './stepTargets.ts';
+import { MAX_STEP, nextStepTime } from './stepTargets.ts';
 import { createTraceBuffer } from './traceBuffer.ts';
 import { createWaitTracker } from './waitTracker.ts';
 
@@ -44,7 +43,7 @@ export function openPageRun(
   const names = addresses.map(({ name }) => name);
   const clock = createClock();
   const trace = createTraceBuffer(setup, names, clock);
-  const { recording, frameBuilder, history, movePlayhead, seekTo, pause, pauseAtMark } = trace;
+  const { recording, frameBuilder, history, movePlayhead, seekTo, pause, pauseAtMark, stepBack } = trace;
   const journal: JournalEntry[] = [];
   const { state, publish, update } = trace.publisher;
   let traceHash = '';
@@ -275,13 +274,6 @@ export function openPageRun(
         .whenActionsRecorded()
         .then(() => advance(Math.min(mark, until + 1, recording.live + MAX_STEP, actions.nextScheduled()), stop));
     }
-  }
-
-  function stepBack(): void {
-    pause();
-    const { atLive, annotations } = state();
-    const before = trace.playhead() - (atLive ? 1 : 0);
-    seekTo(Math.max(previousAnnotationTime(annotations.marks, before), previousStepTime(history.timeline, recording, before)));
   }
 
   return {

@@ -18,10 +18,11 @@ import {
 } from '../../view/index.ts';
 import type { Batch, MonitorUpdate } from '../shared/protocol.ts';
 import type { RunSetup } from '../shared/runSetup.ts';
-import { nextAnnotationTime } from './annotationStops.ts';
+import { nextAnnotationTime, previousAnnotationTime } from './annotationStops.ts';
 import { type Clock, displayFactor, resetFrameTiming, setReplay, setTyping } from './playbackClock.ts';
 import type { RunLimit, RunState } from './run/playbackInterface.ts';
 import { createStatePublisher, type StatePublisher } from './statePublisher.ts';
+import { previousStepTime } from './stepTargets.ts';
 
 export interface TraceBuffer {
   readonly recording: Recording;
@@ -40,6 +41,8 @@ export interface TraceBuffer {
   /** Starts Again's replay, from the last action up to the playhead. Returns false if there is none. */
   replay(lastActionAt: (time: number) => number | undefined): boolean;
   pause(): void;
+  /** Pauses, and goes to the previous decision, action or annotation. */
+  stepBack(): void;
   /** The first annotation, or violation that has not stopped playback yet, after `time`; Infinity if there is none. */
   nextStop(time: number): number;
   /** Publishes the monitor's findings. They come late, so the playhead returns to a new violation that it has passed. */
@@ -183,6 +186,12 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
       return true;
     },
     pause,
+    stepBack() {
+      pause();
+      const { atLive, annotations } = state();
+      const before = playhead - (atLive ? 1 : 0);
+      seekTo(Math.max(previousAnnotationTime(annotations.marks, before), previousStepTime(history.timeline, recording, before)));
+    },
     nextStop(time) {
       const annotation = nextAnnotationTime(state().annotations.marks, time);
       // A caption about a violation is 1 µs after it, and they share one stop.
