@@ -18,6 +18,7 @@ import {
 import { MILLISECOND, type Scenario, SECOND, type SimTime } from '../sim/index.ts';
 import { readDraw } from './drawKey.ts';
 import { readDuration } from './parseDoLines.ts';
+import { mergeScenario, readScenario } from './readScenario.ts';
 import {
   type Condition,
   checkMember,
@@ -233,7 +234,7 @@ function readScenes(list: YamlNode, base: JsonObject, allMembers: Set<number>, l
   }
   return groups.map(({ overrides, steps }) => {
     const node = overrides ?? list;
-    const { scenario } = readRunPart(node, { scenario: mergeScenario(base, overrides) }, 1);
+    const scenario = readScenario(node, mergeScenario(base, overrides));
     const reader = new StepReader(scenario.members, lesson);
     const scene = { node, scenario, steps: reader.read(steps) };
     checkScenarioMembers(overrides, reader.members);
@@ -254,7 +255,7 @@ function readChallenge(
   if (goal === undefined) for (const key of GOAL_KEYS) fields[key]?.fail('has no effect without a goal');
   if (why === undefined) impossibleAfter?.fail('needs why, to explain that the goal cannot be reached');
   for (const list of [hints, missed]) list?.oneOrMore()[MAX_HINTS]?.fail(`at most ${MAX_HINTS} entries are possible`);
-  const { scenario } = readRunPart(node, { scenario: mergeScenario(base, fields.scenario) }, 1);
+  const scenario = readScenario(node, mergeScenario(base, fields.scenario));
   const openingReader = new StepReader(scenario.members);
   const members = new Set<number>();
   const readSteps = (list: YamlNode | undefined, reader: StepReader): readonly SourceStep[] => {
@@ -333,15 +334,6 @@ function readLimit(node: YamlNode): SimTime {
   return limit >= MILLISECOND && limit <= MAX_CHALLENGE_LIMIT
     ? limit
     : node.fail(`must be from 1ms to ${MAX_CHALLENGE_LIMIT / SECOND}s`);
-}
-
-function mergeScenario(base: JsonObject, overrides: YamlNode | undefined): JsonObject {
-  const json = overrides?.json() ?? null;
-  if (overrides === undefined || json === null) return base;
-  if (!overrides.isMapping()) overrides.failSyntax('expected a mapping, such as {members: 5}');
-  const scenario = { ...base, ...(json as JsonObject) }; // a mapping, as checked
-  readRunPart(overrides, { scenario }, 1);
-  return scenario;
 }
 
 /** Rejects per-member and per-link settings for a member that never exists. */

@@ -28,7 +28,16 @@ export { MOMENT } from './notation/sharedShapes.ts';
 export { hashResponses, isResult, type ResponseHashes, resultDigest, summarizeHost } from './resultDigest.ts';
 export { type ReadRun, readRunFile, toRunFile, writeRunFile } from './runFile.ts';
 export { decodeRunLink, encodeRunLink } from './runLink.ts';
-export { NETWORK_NAMES, NETWORK_PRESETS, type NetworkPreset, zoneOf } from './settings/networkPresets.ts';
+export {
+  NETWORK_NAMES,
+  NETWORK_PRESETS,
+  type NetworkPreset,
+  presetNetwork,
+  type Site,
+  sitesOf,
+  zonedPresetOf,
+  zoneOf,
+} from './settings/networkPresets.ts';
 export { resizeJournal } from './settings/resizeJournal.ts';
 export * from './settings/table.ts';
 export {

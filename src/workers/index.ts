@@ -40,7 +40,9 @@ export {
   type Setting,
   type SettingError,
   type SettingFlag,
+  type Site,
   settingsOf,
+  sitesOf,
   stopsOf,
   zoneOf,
 } from '../runs/index.ts';

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { compileOwnLesson, decodeLessonFile } from '../../src/compiler/index.ts';
 import { INTRO_ID, loadLesson } from '../../src/lessons/index.ts';
-import { SIMPLE_PARTS } from '../../src/runs/index.ts';
+import { SIMPLE_PARTS, sitesOf } from '../../src/runs/index.ts';
 
 /** The first step is on line 3. */
 const lessonOf = (...steps: string[]) => `title: 标题\nsteps:\n${steps.map((step) => `  - ${step}\n`).join('')}`;
@@ -17,6 +17,21 @@ const LESSON = lessonOf('say: 你好', `say: |\n      ${FENCE}\n      steps: 1\n
 it.each([INTRO_ID, 'L05'])('equals the built-in lesson %s', async (id) => {
   const text = readFileSync(`src/lessons/sources/${id}.yaml`, 'utf8');
   expect((await compileOwnLesson(`id: copy\n${text}`)).lesson).toEqual({ ...(await loadLesson(id)), id: 'own:copy' });
+});
+
+it('names its network, whose sites follow the members of each scene', { tags: 'long' }, async () => {
+  const scenes = ['{members: 5, jitter: 0}', '{network: three-zones}', '{network: uniform}'];
+  const text = lessonOf('say: a', ...scenes.flatMap((scene) => [`scene: ${scene}`, 'say: a']));
+  const { lesson } = await compileOwnLesson(`scenario: {network: two-sites}\n${text}`);
+  const sites = lesson?.scenes.map(({ scenario }) =>
+    sitesOf(scenario)
+      .map(({ number }) => number)
+      .join(''),
+  );
+  expect(sites).toEqual(['112212121', '111222121', '123123123', '']);
+  expect(await problemsOf(`scenario:\n  network: moon\n${text}`)).toEqual([
+    '2: scenario.network: expected one of uniform, one-rack, three-zones, two-sites',
+  ]);
 });
 
 it('takes its id from the title, unless it has one', async () => {

@@ -1,8 +1,8 @@
 // The cluster settings dialog: a refused value, the comparison with the current run, and a new cluster.
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { inPage, openPage, ready } from './helpers.ts';
-import { chooseMenuItem, helpButton } from './navigation.ts';
+import { inPage, openPage, ready, stageMember } from './helpers.ts';
+import { actionButton, chooseMenuItem, helpButton } from './navigation.ts';
 
 test('a changed setting is compared with the current run, and starts a new cluster', async ({ page }) => {
   await openPage(page);
@@ -29,9 +29,18 @@ test('a changed setting is compared with the current run, and starts a new clust
   await comparison.getByRole('button', { name: 'Close' }).press('Enter');
   await expect(dialog.getByRole('button', { name: 'Compare with current' })).toBeFocused();
 
+  await dialog.getByRole('radio', { name: 'Two sites' }).check();
   await dialog.getByRole('button', { name: 'Start new cluster' }).click();
   await ready(page);
   expect(await inPage(page, (run) => run.scenario.diskSync)).toBe(50_000);
+
+  await test.step('members show their sites, and Partition separates them', async () => {
+    await expect(page.locator('[data-badge="site"]')).toHaveText(['site 1', 'site 1', 'site 1', 'site 2', 'site 2']);
+    await expect(stageMember(page, 4)).toHaveAccessibleName(/, site 2$/);
+    await expect(actionButton(page, 'split')).toHaveAttribute('title', /leader’s site/);
+    await actionButton(page, 'split').click();
+    await expect(page.locator('[data-island][data-members="1 2 3"], [data-island][data-members="4 5"]')).toHaveCount(2);
+  });
 
   await test.step('Close and the backdrop return the focus to the opener', async () => {
     for (const dismiss of [() => page.keyboard.press('Enter'), () => page.mouse.click(2, 2)]) {

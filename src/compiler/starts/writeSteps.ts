@@ -2,7 +2,7 @@
 import { stringify } from 'yaml';
 import { deepEqual } from '../../base/index.ts';
 import { parseEtcdctlLine, quoteWord } from '../../console/index.ts';
-import { isObject, type MarkText, type SavedRun, stopsOf, writeRun } from '../../runs/index.ts';
+import { isObject, type MarkText, NETWORK_PRESETS, type SavedRun, stopsOf, writeRun, zonedPresetOf } from '../../runs/index.ts';
 import { MILLISECOND, SECOND, type SimTime } from '../../sim/index.ts';
 import { clientName, durationText } from './faultLines.ts';
 import type { CommandEvent, LineEvent, RecordedEvent, StopEvent } from './runEvent.ts';
@@ -29,13 +29,18 @@ export function writeScenario(
   const scenario = (isObject(file) && file.scenario) || {};
   // A run file omits its own defaults, and a lesson has others for these three.
   const fields = { members, jitter: jitter / SECOND, boot, ...(isObject(scenario) && scenario) };
+  // The links of a preset include members that have yet to join, which a lesson may not name.
+  const network = zonedPresetOf(run.scenario);
+  const implied =
+    network === undefined ? [] : ['latency', 'uneven', ...(jitter === NETWORK_PRESETS[network].jitter ? ['jitter'] : [])];
   const clients = (run.clients ?? []).filter(({ client }) =>
     events.some((event) => event.type === 'command' && event.prompt.includes(`${clientName(client)}@`)),
   );
   return [
     ...(clients.length > 0 ? ['clients:', ...clients.map(({ client, name }) => `  ${clientName(client)}: ${quote(name)}`)] : []),
     'scenario:',
-    ...Object.entries(fields).map(([key, value]) => `  ${key}: ${flow(value)}`),
+    ...Object.entries(fields).flatMap(([key, value]) => (implied.includes(key) ? [] : `  ${key}: ${flow(value)}`)),
+    ...(network === undefined ? [] : [`  network: ${network}`]),
     ...(electionTimeouts
       ? [`  # ${texts.timeoutsComment}`, '  electionTimeouts:', `    ${flow(electionTimeouts).replaceAll('"', '')}`]
       : []),

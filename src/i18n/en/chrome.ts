@@ -98,7 +98,8 @@ export const chrome = {
   startTitle: 'Start the process from the state on its disk',
   crashTitle: 'Kill the process (kill -9): memory is lost, the disk is kept',
   cutTitle: 'Then click the link to cut',
-  partitionTitle: 'Cut the leader off from the majority. To choose the sides, drag a line across the cluster.',
+  partitionTitle: (place: 'site' | 'zone' | undefined) =>
+    `Cut the ${place === undefined ? 'leader off from the majority' : `leader’s ${place} off from the rest`}. To choose the sides, drag a line across the cluster.`,
   putTitle: 'Run a put in the console for the key shown under the members',
   noLeader: 'There is no leader',
   modes: {

@@ -42,7 +42,6 @@ export const clusterSettings = {
   unlimited: 'unlimited',
   switched: (label: string, isOn: boolean) => `${label} ${isOn ? 'on' : 'off'}`,
   join: (parts: readonly string[]) => parts.join(', '),
-  zone: (isSite: boolean, letter: string) => `${isSite ? 'Site' : 'Zone'} ${letter}`,
   latencies({ zones, within, between, jitter }: NetworkPreset, isSite: boolean): string {
     const place = isSite ? 'site' : 'zone';
     return zones === 1

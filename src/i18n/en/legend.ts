@@ -34,6 +34,7 @@ export const legend = {
     slowDisk: row('Slow disk', 'Each fsync takes longer, and etcd sends no Raft messages meanwhile.'),
     stalledDisk: row('Stalled disk', 'Its next fsync does not return. The election timer stops until it does.'),
     wrongClock: row('Wrong clock', 'Its clock runs fast or slow, or its wall clock has jumped.'),
+    site: row('Site or zone', 'Where it runs, in a network of two sites or three zones. Partition cuts off the leader’s.'),
     catchingUp: row('Catching up', 'It is far behind, and receives entries from the leader.'),
     installing: row('Receiving a snapshot', 'The bar in the hexagon shows how much has been sent.'),
     timer: row('Election timer', 'The outer arc is the time left until the election timeout.'),

@@ -32,6 +32,8 @@ export const stage = {
   exited: 'exited',
   failedToStart: 'failed to start',
   paused: 'paused',
+  /** Numbered, because letters name the sides of a partition. */
+  site: ({ kind, number }: { readonly kind: 'site' | 'zone'; readonly number: number }) => `${kind} ${number}`,
   blocked: 'blocked in fsync',
   lifecycle: {
     shutdown: (name: string) => `Shut down ${name}`,

@@ -92,7 +92,8 @@ export const chrome: typeof english = {
   startTitle: '启动进程，从磁盘恢复状态',
   crashTitle: '杀掉进程（kill -9）：内存状态丢失，磁盘数据保留',
   cutTitle: '再点击要切断的链路',
-  partitionTitle: '把 Leader 分到少数派一侧。也可以在集群图上拖出分区线，自己划分。',
+  partitionTitle: (place) =>
+    `把 Leader ${place === undefined ? '分到少数派一侧' : `所在的${place === 'site' ? '机房' : '可用区'}与其余节点隔开`}。也可以在集群图上拖出分区线，自己划分。`,
   putTitle: '在终端执行 put，写入节点下方显示的 key',
   noLeader: '当前没有 Leader',
   modes: { cut: '点击要切断的链路，按 Esc 取消。' },

@@ -33,7 +33,6 @@ export const clusterSettings: typeof english = {
   unlimited: '不限',
   switched: (label, isOn) => `${isOn ? '开启' : '关闭'} ${label}`,
   join: (parts) => parts.join('，'),
-  zone: (isSite, letter) => `${isSite ? '机房' : '可用区'} ${letter}`,
   latencies({ zones, within, between, jitter }, isSite) {
     const place = isSite ? '机房' : '可用区';
     return zones === 1

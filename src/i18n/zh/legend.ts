@@ -29,6 +29,7 @@ export const legend: typeof english = {
     slowDisk: ['磁盘变慢', '每次 fsync 耗时更长，其间 etcd 不发送 Raft 消息。'],
     stalledDisk: ['磁盘卡住', '下一次 fsync 不会返回，其间选举计时器停走。'],
     wrongClock: ['时钟不准', '时钟走得快或慢，或者系统时间发生过跳变。'],
+    site: ['机房或可用区', '网络为两地机房或三个可用区时，节点所在的位置。点“网络分区”会隔开 Leader 所在的那一个。'],
     catchingUp: ['追赶中', '落后较多，正在从 Leader 同步日志。'],
     installing: ['接收快照中', '六边形里的横条表示发送进度。'],
     timer: ['选举计时器', '外圈弧线表示距选举超时还剩多久。'],

@@ -24,6 +24,7 @@ export const stage: typeof english = {
   exited: '已退出',
   failedToStart: '启动失败',
   paused: '已暂停',
+  site: ({ kind, number }) => `${kind === 'site' ? '机房' : '可用区'} ${number}`,
   blocked: '阻塞在 fsync 上',
   lifecycle: {
     shutdown: (name) => `关闭 ${name}`,

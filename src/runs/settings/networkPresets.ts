@@ -1,6 +1,6 @@
 /** Network presets: members in zones, with one latency within a zone and another between zones. A scenario stores only the latencies. */
 import { deepEqual } from '../../base/index.ts';
-import { MAX_MEMBERS, type Scenario, type SimTime } from '../../sim/index.ts';
+import { MAX_MEMBERS, ordinalsUpTo, type Scenario, type SimTime } from '../../sim/index.ts';
 
 /** Latencies are one way, µs. */
 export interface NetworkPreset {
@@ -45,4 +45,28 @@ export function presetNetwork(name: NetworkName, members: number): Network {
 /** The preset that has the scenario's latencies, if any. */
 export function presetOf({ latency, jitter, uneven, members }: Scenario): NetworkName | undefined {
   return NETWORK_NAMES.find((name) => deepEqual(presetNetwork(name, members), { latency, jitter, uneven }));
+}
+
+export interface Site {
+  readonly kind: 'site' | 'zone';
+  /** From 1. */
+  readonly number: number;
+}
+
+/** The preset of several zones that has the scenario's latencies, whatever its jitter. */
+export function zonedPresetOf(scenario: Scenario): NetworkName | undefined {
+  return (['two-sites', 'three-zones'] as const).find(
+    (name) => presetOf({ ...scenario, jitter: NETWORK_PRESETS[name].jitter }) === name,
+  );
+}
+
+/** The site of every member slot, by ordinal − 1. Empty unless the network is that of two sites or three zones. */
+export function sitesOf(scenario: Scenario): readonly Site[] {
+  const name = zonedPresetOf(scenario);
+  if (name === undefined) return [];
+  const kind = name === 'two-sites' ? 'site' : 'zone';
+  return ordinalsUpTo(MAX_MEMBERS).map((ordinal) => ({
+    kind,
+    number: zoneOf(NETWORK_PRESETS[name], scenario.members, ordinal) + 1,
+  }));
 }

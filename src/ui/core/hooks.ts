@@ -4,7 +4,7 @@ import { useCallback, useEffect, useMemo, useRef, useState, useSyncExternalStore
 import type { StoreApi } from 'zustand/vanilla';
 import type { Language } from '../../i18n/index.ts';
 import type { Frame } from '../../view/index.ts';
-import type { Run, RunState } from '../../workers/index.ts';
+import { type Run, type RunState, type Site, sitesOf } from '../../workers/index.ts';
 import { useApp } from './appContext.tsx';
 import type { Painter, PaintRate } from './rendering/frameScheduler.ts';
 import type { Activity } from './stores/activity.ts';
@@ -223,4 +223,10 @@ export function useSelected<S, T>(
     return value;
   };
   return useSyncExternalStore(subscribe, snapshot, snapshot); // the third argument is for server rendering
+}
+
+/** The members' sites, by ordinal − 1; empty for a network without sites. */
+export function useSites(): readonly Site[] {
+  const { scenario } = useRun();
+  return useMemo(() => sitesOf(scenario), [scenario]);
 }

@@ -11,8 +11,10 @@ import {
   type FaultContext,
   faultsOfLine,
   parseFaultLine,
+  presetNetwork,
   readRunFile,
   type SavedRun,
+  settingsOf,
 } from '../../../src/runs/index.ts';
 import { type Fault, SECOND } from '../../../src/sim/index.ts';
 
@@ -74,6 +76,15 @@ describe('a lesson from a run', () => {
     expect(text).toContain('--lease=$lease1');
     expect(text).toMatch(/timeout [\d.]+ etcdctl watch k/);
     expect(text).toContain('n1$ for i in 1 2; do');
+  });
+
+  test.each(['two-sites', 'three-zones'] as const)('the network %s is written by name', async (network) => {
+    const plain = runOf({});
+    const run = { ...plain, scenario: { ...plain.scenario, ...presetNetwork(network, plain.scenario.members) } };
+    const { text, scene } = await convert(run);
+    expect(text).toContain(`  network: ${network}\n`);
+    expect(text).not.toMatch(/latency|jitter|uneven/);
+    expect(settingsOf(scene.scenario).network).toBe(network);
   });
 
   test('an empty run plays', async () => {

@@ -11,9 +11,9 @@ import {
   singleMessageFault,
   undoFault,
 } from '../../../view/index.ts';
-import type { Fault, Links, Run } from '../../../workers/index.ts';
+import { type Fault, type Links, type Run, sitesOf } from '../../../workers/index.ts';
 import { allLinks, bothWays, causesPartition, linksOf, pendingOnLink } from '../run/linkLists.ts';
-import { minorityOf } from '../run/partitionSides.ts';
+import { leaderSideOf } from '../run/partitionSides.ts';
 import type { FirstRunHintId } from '../stores/settings.ts';
 import type { WallPlan } from '../stores/stageTool.ts';
 import type { LocalizedText } from '../stores/toasts.ts';
@@ -54,7 +54,7 @@ interface LinkActions {
 }
 
 interface WallActions {
-  /** Builds a wall that leaves the leader in a minority. */
+  /** Builds a wall that leaves the leader in a side. */
   partition(): void;
   /** Cuts the links that the line crosses. A wall is created only if that partitions the cluster. */
   buildWall(plan: WallPlan): void;
@@ -205,9 +205,9 @@ function wallActions({ run, inject, showError }: Injector): WallActions {
   return {
     partition() {
       const frame = run().drawnFrame();
-      const minority = minorityOf(frame);
-      const others = frame.members.filter((member) => isPresent(member) && !minority.includes(member.ordinal));
-      const links = bothWays(minority.flatMap((a) => others.map(({ ordinal }) => [a, ordinal] as const)));
+      const side = leaderSideOf(frame, sitesOf(run().scenario));
+      const others = frame.members.filter((member) => isPresent(member) && !side.includes(member.ordinal));
+      const links = bothWays(side.flatMap((a) => others.map(({ ordinal }) => [a, ordinal] as const)));
       inject([newWall({ line: MIDDLE, links })], 'messages');
     },
     buildWall(plan) {

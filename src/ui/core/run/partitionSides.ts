@@ -1,5 +1,15 @@
 /** The two sides of a partition: which members the Partition button cuts off, and which member a console connects to on each. */
-import { type Frame, highestTermLeader, type Island, isPresent } from '../../../view/index.ts';
+import { type Frame, highestTermLeader, type Island, isPresent, presentOrdinals } from '../../../view/index.ts';
+import type { Site } from '../../../workers/index.ts';
+
+/** Whom Partition cuts off: the leader's site, which may be the majority. Without a second site, the leader's minority. */
+export function leaderSideOf(frame: Frame, sites: readonly Site[]): readonly number[] {
+  const minority = minorityOf(frame);
+  const siteOf = (ordinal = 1) => sites[ordinal - 1]?.number;
+  const present = presentOrdinals(frame);
+  const site = present.filter((ordinal) => siteOf(ordinal) === siteOf(minority[0]));
+  return site.length < present.length ? site : minority;
+}
 
 /** The leader and its next neighbours on the ring: fewer than half of the members, and no more than the others can spare. */
 export function minorityOf(frame: Frame): readonly number[] {

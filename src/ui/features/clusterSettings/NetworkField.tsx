@@ -12,12 +12,12 @@ interface NetworkFieldProps {
 }
 
 export function NetworkField({ value, members, hasCustom, onChange }: NetworkFieldProps) {
-  const texts = useMessages().clusterSettings;
+  const { clusterSettings: texts, stage } = useMessages();
   const name = NETWORK_NAMES.find((each) => each === value);
   const preset = name && NETWORK_PRESETS[name];
   const ordinals = Array.from({ length: members }, (_, i) => i + 1);
   const zones = Array.from({ length: preset !== undefined && preset.zones > 1 ? preset.zones : 0 }, (_, zone) => ({
-    label: texts.zone(name === 'two-sites', 'ABC'.charAt(zone)),
+    label: stage.site({ kind: name === 'two-sites' ? 'site' : 'zone', number: zone + 1 }),
     names: ordinals.filter((ordinal) => preset !== undefined && zoneOf(preset, members, ordinal) === zone).map((n) => `n${n}`),
   }));
   return (

@@ -24,7 +24,7 @@ import { ClientMark } from '../../regions/stage/clients/Card.tsx';
 import { layoutStage, positionOf, type StageLayout } from '../../regions/stage/geometry/layout.ts';
 import { LinkLine } from '../../regions/stage/links/LinkLine.tsx';
 import linkStyles from '../../regions/stage/links/PeerLink.module.css';
-import { CatchUpBadge, MachineBadge, PausedBadge } from '../../regions/stage/members/Badges.tsx';
+import { CatchUpBadge, MachineBadge, PausedBadge, SiteBadge } from '../../regions/stage/members/Badges.tsx';
 import { LeaderMark, Name } from '../../regions/stage/members/LeaderMarkAndName.tsx';
 import labelStyles from '../../regions/stage/members/MemberLabel.module.css';
 import memberStyles from '../../regions/stage/members/MemberNode.module.css';
@@ -147,6 +147,11 @@ export const MEMBER_SAMPLES = {
   wrongClock: (
     <MemberSample>
       <MachineBadge fault="clock" layout={LAYOUT} />
+    </MemberSample>
+  ),
+  site: (
+    <MemberSample>
+      <SiteBadge site={{ kind: 'site', number: 1 }} layout={LAYOUT} />
     </MemberSample>
   ),
   catchingUp: (

@@ -4,11 +4,12 @@ import { memo } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { formatAction, type Messages } from '../../../i18n/index.ts';
 import { describeAction, isDrawnAtOnce } from '../../../view/index.ts';
+import type { Site } from '../../../workers/index.ts';
 import { ActionBarIcon } from '../../components/Icon.tsx';
 import type { AppActions } from '../../core/actions/appActions.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
-import { PHONE, useFrame, useMedia, usePageState, useRunState, useStageTool } from '../../core/hooks.ts';
+import { PHONE, useFrame, useMedia, usePageState, useRunState, useSites, useStageTool } from '../../core/hooks.ts';
 import { isQuickActionOffered } from '../../core/offeredActions.ts';
 import type { StageToolState } from '../../core/stores/stageTool.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
@@ -21,6 +22,7 @@ export const ActionBar = memo(function ActionBar() {
   const messages = useMessages();
   const app = useApp();
   const drawn = useDrawn();
+  const [site] = useSites();
   const brief = useMedia(PHONE);
   const atLive = useRunState((state) => state.atLive);
   const mode = useStageTool((tool) => tool.mode);
@@ -47,7 +49,7 @@ export const ActionBar = memo(function ActionBar() {
         data-tone={item.type === 'put' || undoesFault(item) ? 'neutral' : 'fault'}
         aria-pressed={item.type === 'cut' ? mode === 'cut' : undefined}
         aria-disabled={isDisabled}
-        title={isDisabled ? messages.chrome.noLeader : titleOf(messages, item)}
+        title={isDisabled ? messages.chrome.noLeader : titleOf(messages, item, site)}
         onClick={() => {
           if (!isDisabled) press(item, app.actions, app.stageTool.getState());
         }}
@@ -184,7 +186,7 @@ function shortLabelOf({ chrome }: Messages, item: ActionBarItem): string {
   }
 }
 
-function titleOf({ chrome }: Messages, item: ActionBarItem): string {
+function titleOf({ chrome }: Messages, item: ActionBarItem, site: Site | undefined): string {
   switch (item.type) {
     case 'heal':
       return chrome.healTitle;
@@ -195,7 +197,7 @@ function titleOf({ chrome }: Messages, item: ActionBarItem): string {
     case 'cut':
       return chrome.cutTitle;
     case 'split':
-      return chrome.partitionTitle;
+      return chrome.partitionTitle(site?.kind);
     case 'put':
       return chrome.putTitle;
   }

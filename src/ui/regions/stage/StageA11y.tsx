@@ -21,6 +21,7 @@ import { useMessages } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import type { Drawn } from '../../core/drawn/drawnParts.ts';
 import { describeCallState } from '../../core/format/describeCall.ts';
+import { useSites } from '../../core/hooks.ts';
 import { useIsQuestionOpen } from '../annotations/useHideExplanation.ts';
 import { drawnFlights } from './canvas/drawnFlights.ts';
 import { describeClientFault, describeRequest } from './clients/clientViews.ts';
@@ -45,6 +46,7 @@ export function StageA11y({ frame, past, followedKey, clients }: StageA11yProps)
   const messages = allMessages.stage;
   const isQuestionOpen = useIsQuestionOpen();
   const drawn = useDrawn();
+  const sites = useSites().map(messages.site);
   const calls = drawn.clients ? frame.calls : [];
   const flights = drawnFlights(frame.flights, drawn).length;
   const name = (ordinal: number) => frame.members[ordinal - 1]?.name ?? '';
@@ -69,7 +71,9 @@ export function StageA11y({ frame, past, followedKey, clients }: StageA11yProps)
             data-value={appliedValue(frame, member, followedKey).value ?? ''}
             data-key={followedKey}
           >
-            {describeMember(frame, member, followedKey, messages, drawn).join(messages.comma)}
+            {describeMember(frame, member, followedKey, messages, drawn)
+              .concat(sites[member.ordinal - 1] ?? [])
+              .join(messages.comma)}
           </li>
         ))}
         {memberPairs(presentOrdinals(frame))

@@ -4,9 +4,10 @@
  * @module-tag long
  */
 import { expect, test } from 'vitest';
+import { presetNetwork, sitesOf } from '../../../../src/runs/settings/networkPresets.ts';
 import { freshScenario, MILLISECOND, SECOND } from '../../../../src/sim/index.ts';
 import { bothWays } from '../../../../src/ui/core/run/linkLists.ts';
-import { minorityOf, sideOf } from '../../../../src/ui/core/run/partitionSides.ts';
+import { leaderSideOf, minorityOf, sideOf } from '../../../../src/ui/core/run/partitionSides.ts';
 import { createConsoles } from '../../../../src/ui/core/stores/consoles.ts';
 import { type Frame, highestTermLeader, logEnd, logTerm } from '../../../../src/view/index.ts';
 import { openInlineRun } from '../../inlineRun.ts';
@@ -140,4 +141,16 @@ test.each([false, true])('splitting the console puts the panes on different side
     expect(store.getState().panes).toHaveLength(2);
     expect(side).not.toContain(active()?.member);
   }
+});
+
+test.each([
+  ['two-sites', 2, [1, 2, 3]],
+  ['two-sites', 5, [4, 5]],
+  ['three-zones', 4, [3, 4]],
+  ['uniform', 2, [2, 3]],
+] as const)('with the network %s and the leader n%i, Partition cuts off %j', (network, leader, side) => {
+  const electionTimeouts = Object.fromEntries([1, 2, 3, 4, 5].map((member) => [member, [member === leader ? 10 : 19]]));
+  const run = openInlineRun({ ...freshScenario(5, 1), ...presetNetwork(network, 5), electionTimeouts }, [], 2 * SECOND);
+  expect(leaderSideOf(run.frame(), sitesOf(run.scenario))).toEqual(side);
+  run.dispose();
 });

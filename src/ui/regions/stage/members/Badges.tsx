@@ -1,14 +1,18 @@
-/** The badges on the rim of a member: its clock, its disk, its island's letter, and that it is paused or catching up. */
+/** The badges on the rim of a member: its site, its clock, its disk, its island's letter, and that it is paused or catching up. */
 import { memo, type ReactNode, useRef } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { catchUp, type Flight, isPaused, progressOf } from '../../../../view/index.ts';
+import type { Site } from '../../../../workers/index.ts';
+import { useMessages } from '../../../core/appContext.tsx';
 import { useDrawn } from '../../../core/drawn/drawnContext.ts';
-import { useFrame, usePainter } from '../../../core/hooks.ts';
+import { useFrame, usePainter, useSites } from '../../../core/hooks.ts';
 import { writeAttribute } from '../../../core/rendering/domWrites.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
 import { badgeOffset, badgeRadius } from '../geometry/memberBounds.ts';
 import { CLOCK_PATH, DISK_PATH, round } from '../geometry/svgPaths.ts';
+import { tightWidth } from '../geometry/textWidth.ts';
+import { termLine } from './LeaderMarkAndName.tsx';
 import styles from './MemberNode.module.css';
 import { clockTextOf, diskFaultOf } from './memberView.ts';
 
@@ -24,6 +28,7 @@ export const MemberBadges = memo(function MemberBadges({
 }: LayoutProps & { readonly position: MemberPosition; readonly letter: string | undefined }) {
   const drawn = useDrawn();
   const { ordinal, x, y } = position;
+  const site = useSites()[ordinal - 1];
   const { term, disk, isClockWrong, paused, catchingUp } = useFrame((frame) => {
     const member = frame.members[ordinal - 1];
     return {
@@ -37,6 +42,9 @@ export const MemberBadges = memo(function MemberBadges({
   const [offset, size] = [badgeOffset(layout), badgeRadius(layout)];
   return (
     <g transform={`translate(${x} ${y})`} data-hue={termHue(term)}>
+      {site !== undefined && (
+        <SiteBadge site={site} hasNeighbour={disk !== undefined || paused || catchingUp !== undefined} layout={layout} />
+      )}
       {disk !== undefined && <MachineBadge fault={disk} layout={layout} />}
       {isClockWrong && <MachineBadge fault="clock" layout={layout} />}
       {paused && <PausedBadge layout={layout} />}
@@ -52,6 +60,29 @@ export const MemberBadges = memo(function MemberBadges({
     </g>
   );
 });
+
+/** A tag on the lower rim, below the term. It goes below a neighbouring badge that leaves it no room. */
+export function SiteBadge({
+  site,
+  hasNeighbour = false,
+  layout,
+}: LayoutProps & { readonly site: Site; readonly hasNeighbour?: boolean }) {
+  const text = useMessages().stage.site(site);
+  const { fontSize, radius } = layout;
+  const width = round(tightWidth(text, { ...layout, charWidth: 1 }) + 6);
+  const height = fontSize + 3;
+  const [offset, size] = [badgeOffset(layout), badgeRadius(layout)];
+  const isCovered = hasNeighbour && width / 2 > offset - size;
+  const top = round(Math.max(termLine(layout).baseline + 4, isCovered ? offset + size : radius * 0.9 - height / 2));
+  return (
+    <g className={styles.site} data-badge="site">
+      <rect x={-width / 2} y={top} width={width} height={height} rx={3} />
+      <text y={round(top + height / 2 + fontSize * 0.35)} fontSize={fontSize}>
+        {text}
+      </text>
+    </g>
+  );
+}
 
 interface BadgeProps extends LayoutProps {
   readonly name: string;

@@ -4,7 +4,7 @@ import { isPaused, isPresent, newestWindow } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useShownKey } from '../../../core/followedKey.ts';
-import { useFrame, useRunState, useSelection } from '../../../core/hooks.ts';
+import { useFrame, useRunState, useSelection, useSites } from '../../../core/hooks.ts';
 import { isPlaced, positionOf, type StageLayout } from '../geometry/layout.ts';
 import { MINI_LOG } from '../geometry/memberBounds.ts';
 import type { Menus } from '../menus/useMenus.ts';
@@ -34,6 +34,7 @@ export function MemberLayer({ className, layout, menus, hasRevisions, shaded }: 
   const messages = useMessages().stage;
   const drawn = useDrawn();
   const followedKey = useShownKey();
+  const sites = useSites().map(messages.site);
   const waiting = useRunState((state) => state.waiting);
   const hovered = useSelection((state) => state.hovered);
   const views = useFrame((frame) => {
@@ -85,6 +86,7 @@ export function MemberLayer({ className, layout, menus, hasRevisions, shaded }: 
               ...(view.isClockWrong === true ? [messages.machine.wrongClock] : []),
               ...(drawn.terms ? [messages.term(view.term)] : []),
               ...(view.revision === undefined ? [] : [messages.revision(view.revision)]),
+              ...sites.slice(view.ordinal - 1, view.ordinal),
             ].join(messages.comma)}
             buttonRef={roving.refFor(String(view.ordinal))}
             onSelect={openMember}
