@@ -311,6 +311,12 @@ test.describe('by touch', () => {
     await expect(menu).toHaveCount(0);
     expect(await pendingActions(page)).toEqual([]);
 
+    // The lowest link is horizontal. A tap beside it only shows its scissors.
+    const lowest = await middleOf(page.locator('[data-link="3-4"]'));
+    await page.touchscreen.tap(lowest.x, lowest.y + 18);
+    await expect(page.locator('[data-offer="3-4"]')).toBeVisible();
+    expect(await pendingActions(page)).toEqual([]);
+
     await tap(link);
     expect(await pendingActions(page)).toEqual(['cut']);
     await page.locator('[data-more]').tap();

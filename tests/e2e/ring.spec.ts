@@ -84,16 +84,17 @@ test('the cluster of a lesson stays a ring, also with the console open', async (
   });
 });
 
-test('interleaved groups have letters and cut links, and a click heals or cuts exactly the link under it', async ({ page }) => {
+test('interleaved groups change seats, and a click heals or cuts exactly the link under it', async ({ page }) => {
   await openPage(page);
   await openCluster(page, 6);
+  const [first, second, third, ...rest] = (await inspectRing(page)).centres;
   await partition(page, [1, 3]);
-  await expectRing(page, 'interleaved', { walls: 0, shadings: 0, letters: 'ABABBB' });
+  await expectRing(page, 'interleaved', { centres: [first, third, second, ...rest], walls: 1, shadings: 1, letters: '' });
   // The three diameters cross in the centre, so their scissors are elsewhere.
   for (const [a, b, action] of [
     [1, 4, 'heal'],
-    [2, 5, 'cut'],
-    [3, 6, 'heal'],
+    [2, 6, 'cut'],
+    [3, 5, 'heal'],
   ] as const) {
     await page.locator(`[data-link="${a}-${b}"]`).focus();
     const controls = await page.locator(`[data-offer="${a}-${b}"] > path`).first().boundingBox();

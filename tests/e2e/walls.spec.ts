@@ -1,7 +1,7 @@
-// Moving a partition's wall by its label: it then separates other members, Undo moves it back, and dragging it away removes it.
+// Choosing the sides of a partition: by moving members to the other side, and by dragging the wall.
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, advanceUntilAnswered, inPage, openPage, ready } from './helpers.ts';
+import { advanceBy, advanceUntilAnswered, inPage, openPage, prompt, ready, stageMember } from './helpers.ts';
 import { actionButton } from './navigation.ts';
 import { inspectRing } from './ringChecks.ts';
 
@@ -40,32 +40,35 @@ async function openSplit(page: Page): Promise<void> {
 const islands = (page: Page) =>
   page.locator('li[data-island]').evaluateAll((all) => all.map((one) => one.getAttribute('data-members')));
 
-test('moving a wall', async ({ page }) => {
+test('choosing the sides', async ({ page }) => {
   await openSplit(page);
 
-  await test.step('a wall is moved with arrow keys; Esc cancels and Enter confirms', async () => {
-    const label = page.locator('[data-wall] [role="button"]');
-    await expect(label).toHaveCount(1);
-    const before = await inPage(page, (run) => run.frame().walls.map(({ line }) => line));
-
-    await label.focus();
-    await page.keyboard.press('ArrowRight');
-    const draft = page.locator('[data-drawing="true"]');
-    await expect(draft).toBeVisible();
-    await page.keyboard.press('Escape');
-    await expect(draft).toHaveCount(0);
-    expect(await inPage(page, (run) => run.frame().walls.map(({ line }) => line))).toEqual(before);
-
+  await test.step('members change sides by button, keyboard and drag, and one Undo moves them all back', async () => {
+    const move = (member: number) => page.getByRole('button', { name: `Move n${member} to the other side` });
+    await expect(page.getByText('Move a member with ⇄, or draw a line.')).toBeVisible();
+    await expect.poll(() => islands(page)).toEqual(['1 2', '3 4 5']);
+    await move(3).click();
     await page.keyboard.press('ArrowLeft');
-    await page.keyboard.press('ArrowDown');
+    await expect(move(2)).toBeFocused();
     await page.keyboard.press('Enter');
-    await advanceBy(page, 1_000);
-    await expect(page.getByText('Partition moved')).toBeVisible();
-    await expect(label).toHaveCount(1);
-    // The label keeps the focus, and another Enter removes the wall.
-    await expect(label).toBeFocused();
-    expect(await inPage(page, (run) => run.frame().walls.map(({ line }) => line))).not.toEqual(before);
-    await page.keyboard.press('Enter');
+    await expect.poll(() => islands(page)).toEqual(['1 3', '2 4 5']);
+    await page.getByRole('button', { name: 'Undo' }).click();
+    await expect.poll(() => islands(page)).toEqual(['1 2', '3 4 5']);
+
+    // Each waits until its member stands still.
+    await stageMember(page, 4).hover();
+    await page.mouse.down();
+    await stageMember(page, 2).hover();
+    await page.mouse.up();
+    await expect.poll(() => islands(page)).toEqual(['1 2 4', '3 5']);
+    await expect(page.getByRole('menu')).toHaveCount(0);
+    // Turning to the console ends the series.
+    await prompt(page).focus();
+    await expect.poll(() => inspectRing(page)).toMatchObject({ walls: 1, shadings: 1, letters: '', problems: [] });
+    await expect(move(1)).toHaveCSS('opacity', '0');
+    await stageMember(page, 1).hover();
+    await expect(move(1)).toHaveCSS('opacity', '1');
+    await page.locator('[data-wall] [role="button"]').press('Enter');
     await advanceBy(page, 1_000);
     await expect(page.locator('[data-wall]')).toHaveCount(0);
   });

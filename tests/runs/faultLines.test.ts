@@ -29,6 +29,7 @@ test.each<[string, unknown]>([
   ['stop2', [{ stop: 2 }]],
   ['crash 2', [{ stop: 2 }]],
   ['partition 1|2|3', [{ cut: '1,2,3' }]],
+  ['partition 1,2,3,4,5', []],
   ['shutdown leader', [{ shutdown: 4 }]],
   ['shutdown 5', 'n5 is not running'],
   ['wipe 2', 'n2 is running; stop it first'],
@@ -73,6 +74,7 @@ test.each<[string, unknown, unknown]>([
   ['heal', [{ heal: '1>3' }, { slow: '3>1' }], [{ heal: '1,2,3,4,5' }]],
   ['rejoin 3', [{ heal: '1>3' }], [{ heal: '3-1,2,4,5' }]],
   ['slow 500 us', [{ slow: '1,2,3,4,5', latency: 0.0005 }], [{ slow: 'all', latency: 0.0005 }]],
+  ['partition 1,3', [{ cut: '1,3>2,4,5 2,4,5>1,3' }], [{ cut: '1,3-2,4,5', cause: 'wall:1', wall: [0.5, 0, 0.5, 1] }]],
   ['split 1,2 | 3,4,5', [{ cut: '1,2>3,4,5 3,4,5>1,2' }], [{ cut: '1,2-3,4,5', cause: 'wall:1', wall: [0.5, 0, 0.5, 1] }]],
 ])('%s has its own meaning in each', (text, inServe, inLesson) => {
   expect([entriesOf(text, 'serve'), entriesOf(text, 'lesson')]).toEqual([inServe, inLesson]);

@@ -11,6 +11,7 @@ export const chrome = {
   cutLinks: (count: number) => `Cut ${NUMBERS[count] ?? count} links`,
   nothingCut: 'No link was cut: the line crosses no connected link',
   partitionMoved: 'Partition moved',
+  movedToOtherSide: (name: string) => `${name} moved to the other side`,
   healedAll: 'All links healed',
   newCluster: (members: number) => `New ${members}-member cluster`,
   restored: (file: string) => `Restored from ${file}`,
@@ -99,7 +100,7 @@ export const chrome = {
   crashTitle: 'Kill the process (kill -9): memory is lost, the disk is kept',
   cutTitle: 'Then click the link to cut',
   partitionTitle: (place: 'site' | 'zone' | undefined) =>
-    `Cut the ${place === undefined ? 'leader off from the majority' : `leader’s ${place} off from the rest`}. To choose the sides, drag a line across the cluster.`,
+    `Cut the ${place === undefined ? 'leader off from the majority' : `leader’s ${place} off from the rest`}. You can then move members to the other side.`,
   putTitle: 'Run a put in the console for the key shown under the members',
   noLeader: 'There is no leader',
   modes: {

@@ -26,7 +26,6 @@ export const help = {
     stepEvent: 'next event',
     goToAnnotation: 'previous or next note; in the timeline, one second back or forward',
     annotate: 'add a note or question',
-    moveWall: 'on a partition’s label: move it, and confirm with Enter',
     focusConsole: 'focus the console',
     otherConsole: 'in the console: open a second console, or switch between the two',
     toggleStore: 'switch between the Raft log and the Store',

@@ -166,6 +166,7 @@ export const stage = {
     notRunning: (name: string) => `${name} is not running`,
     unreachable: (leader: string, name: string) => `${leader} cannot reach ${name}`,
     behind: (name: string) => `${name} is still catching up`,
+    aloneOnSide: (name: string) => `${name} is alone on its side. Move another member there first`,
     lastVoter: 'It is the only voter',
     full: 'The limit is nine members',
     gone: 'No longer applies',
@@ -181,6 +182,9 @@ export const stage = {
   notBefore: (clock: string) => `Available from ${clock}, after 5 s of quorum`,
   memberActions: (name: string) => `Actions for ${name}`,
 
+  moveToOtherSide: (name: string) => `Move ${name} to the other side`,
+  howToChooseSides: 'Move a member with ⇄, or draw a line.',
+  clockWaits: 'The clock waits while you choose.',
   removeWall: (sides: string) => `Heal partition ${sides}`,
   /** Label of one side of a partition. `elect`: it has a quorum but no leader yet. */
   groupAbility: { commit: 'can commit', elect: 'can elect', none: 'cannot commit', uncertain: 'uncertain' },

@@ -8,6 +8,7 @@ export const chrome: typeof english = {
   cutLinks: (count) => `已切断 ${count} 条链路`,
   nothingCut: '这条线没有穿过连通的链路，未切断任何链路',
   partitionMoved: '已调整分区',
+  movedToOtherSide: (name) => `已将 ${name} 移到另一侧`,
   healedAll: '所有链路已修复',
   newCluster: (members) => `已新建 ${members} 节点集群`,
   restored: (file) => `已从 ${file} 恢复`,
@@ -93,7 +94,7 @@ export const chrome: typeof english = {
   crashTitle: '杀掉进程（kill -9）：内存状态丢失，磁盘数据保留',
   cutTitle: '再点击要切断的链路',
   partitionTitle: (place) =>
-    `把 Leader ${place === undefined ? '分到少数派一侧' : `所在的${place === 'site' ? '机房' : '可用区'}与其余节点隔开`}。也可以在集群图上拖出分区线，自己划分。`,
+    `把 Leader ${place === undefined ? '分到少数派一侧' : `所在的${place === 'site' ? '机房' : '可用区'}与其余节点隔开`}。之后可以把节点移到另一侧。`,
   putTitle: '在终端执行 put，写入节点下方显示的 key',
   noLeader: '当前没有 Leader',
   modes: { cut: '点击要切断的链路，按 Esc 取消。' },

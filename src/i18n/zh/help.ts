@@ -25,7 +25,6 @@ export const help: typeof english = {
     stepEvent: '下一个事件',
     goToAnnotation: '上一条、下一条备注；在时间线上则后退、前进一秒',
     annotate: '添加备注或提问',
-    moveWall: '选中分区标签时移动分区线，按 Enter 确认',
     focusConsole: '聚焦终端',
     otherConsole: '在终端中：打开第二个终端，或在两个终端之间切换',
     toggleStore: '在 Raft 日志和存储之间切换',

@@ -147,6 +147,7 @@ export const stage: typeof english = {
     notRunning: (name) => `${name} 未运行`,
     unreachable: (leader, name) => `${leader} 与 ${name} 失联`,
     behind: (name) => `${name} 还在追赶日志`,
+    aloneOnSide: (name) => `这一侧只有 ${name}，请先移入其他节点`,
     lastVoter: '它是唯一的投票节点',
     full: '最多支持 9 个节点',
     gone: '已不再适用',
@@ -161,6 +162,9 @@ export const stage: typeof english = {
   notBefore: (clock) => `${clock} 起可用（多数派需连接满 5 秒）`,
   memberActions: (name) => `${name} 的操作`,
 
+  moveToOtherSide: (name) => `将 ${name} 移到另一侧`,
+  howToChooseSides: '点 ⇄ 移动节点，或拖出分区线。',
+  clockWaits: '调整分区期间，时钟暂停。',
   removeWall: (sides) => `修复分区 ${sides}`,
   groupAbility: { commit: '可写入', elect: '可选主', none: '不可写入', uncertain: '不确定' },
   island: (label, names, reached, needed, power) =>

@@ -91,6 +91,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
   const sequence = createSequenceStore();
   runs.subscribe((now, before) => {
     if (now.run === before.run) return;
+    stageTool.getState().leaveSides();
     if (isContinuation(now, before)) now.run.setSpeed(before.run.state().chosenSpeed);
     else pageState.getState().followKey('');
   });
@@ -124,7 +125,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
   // While a run replays its journal, its consoles have not resumed yet.
   const sessions = (run: Run) => (run.state().phase === 'starting' ? undefined : registry?.sessionsOf(run)) ?? attached.get(run);
   const recent = createRecent(runs, sessions);
-  const actions = createAppActions({ runs, toasts, pageState, settings, scheduler, runInNewBranch });
+  const actions = createAppActions({ runs, toasts, pageState, settings, scheduler, stageTool, runInNewBranch });
   const media = (query: string) => (root.ownerDocument.defaultView ?? window).matchMedia(query);
   const showPanel = (panel: PanelId) => {
     if (!media(PHONE).matches) return panels.getState().show(panel);

@@ -39,6 +39,8 @@ const KINDS: Readonly<Record<string, readonly ActionKind[]>> = {
 
 /** @param id e.g. `stop`, or `cut-1-2` for a kind of `cut` @param actions undefined: all */
 export function isOffered(id: string, actions: ChallengeActions | undefined): boolean {
+  // A move to the other side cuts some links and heals others.
+  if (id === 'move') return isOffered('cut', actions) && isOffered('heal', actions);
   const needed = KINDS[id] ?? KINDS[id.split('-')[0] ?? ''];
   if (actions === undefined || needed === undefined) return true;
   // A member's menu sends the same put as the quick action. Its other items let the user choose the target.

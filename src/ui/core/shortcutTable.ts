@@ -70,7 +70,6 @@ export const SHORTCUTS: readonly Shortcut[] = [
   // A letter that is also a shortcut of the page chooses an answer only while the question has the focus.
   { key: LETTER, when: (press) => isIn(press, '[data-question]'), run: 'chooseAnswer' },
   { key: /^m$/, help: ['M', 'annotate'], run: (app) => app.actions.editAnnotation() },
-  { help: ['← ↑ ↓ →', 'moveWall'] },
   { key: /^\/$/, when: (press) => !isTyping(press), help: ['/', 'focusConsole'], run: focusConsole },
   { help: ['Ctrl \\', 'otherConsole'] },
   { key: /^s$/, help: ['S', 'toggleStore'], run: toggleStore },

@@ -34,7 +34,10 @@ export const LINK_FAULTS: FaultDefinitions<'cut' | 'heal' | 'slow'> = {
       lineForm({
         example: 'split 1,2 | 3,4,5',
         alias: 'partition',
-        help: { en: 'partition the network into these groups', zh: '按这些分组制造网络分区' },
+        help: {
+          en: 'partition the network into these groups; split 1,3: these and the rest',
+          zh: '按这些分组制造网络分区；split 1,3：其余节点为另一组',
+        },
         operands: [GROUPS],
         faults([groups], { dialect, freeWall = dialect === 'lesson' ? 1 : undefined }) {
           const [left = [], right = []] = groups;

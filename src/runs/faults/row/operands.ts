@@ -79,11 +79,13 @@ export const MEMBER: Operand<number> = { pattern: '\\d+', namesMembers: true, re
 export const MEMBERS_OR_REMOVED: Operand<readonly number[]> = { ...MEMBERS, acceptsRemoved: true };
 
 /** Two or more disjoint groups of members. */
+/** A single group is followed by the other members. */
 export const GROUPS: Operand<readonly (readonly number[])[]> = {
-  pattern: `${MEMBER_LIST}(?:\\|${MEMBER_LIST})+`,
+  pattern: `${MEMBER_LIST}(?:\\|${MEMBER_LIST})*`,
   namesMembers: true,
-  read(text) {
+  read(text, { members }) {
     const groups = text.split('|').map((group) => [...new Set(group.split(',').map(Number))]);
+    if (groups.length === 1) return [...groups, members.filter((member) => !groups.flat().includes(member))];
     return new Set(groups.flat()).size === groups.flat().length ? groups : undefined;
   },
 };

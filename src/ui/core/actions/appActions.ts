@@ -10,6 +10,7 @@ import { isReadOnly } from '../stores/activity.ts';
 import type { PageStateStore } from '../stores/pageState.ts';
 import { canAnnotate, type RunStore } from '../stores/runs.ts';
 import type { SettingsStore } from '../stores/settings.ts';
+import type { StageToolStore } from '../stores/stageTool.ts';
 import type { LocalizedText, ToastStore } from '../stores/toasts.ts';
 import { type ClusterRequests, createClusterRequests } from './clusterRequests.ts';
 import { createDispatcher, type Dispatcher } from './dispatcher.ts';
@@ -43,12 +44,14 @@ interface AppActionsOptions {
   readonly pageState: PageStateStore;
   readonly settings: SettingsStore;
   readonly scheduler: Scheduler;
+  readonly stageTool: StageToolStore;
   /** Starts a branch at the playhead and calls `act` in it. */
   readonly runInNewBranch: (act: () => void) => void;
 }
 
 /** The actions always apply to the current run. */
-export function createAppActions({ runs, toasts, pageState, settings, scheduler, runInNewBranch }: AppActionsOptions): AppActions {
+export function createAppActions(options: AppActionsOptions): AppActions {
+  const { runs, toasts, pageState, settings, scheduler, stageTool, runInNewBranch } = options;
   const undoStack = createUndoStack(runs);
   const submit = (lines: string): void => {
     const { prompt } = pageState.getState();
@@ -62,10 +65,11 @@ export function createAppActions({ runs, toasts, pageState, settings, scheduler,
   };
   const branching = {
     ...createClusterRequests({ ...dispatcher, pageState, scheduler }),
-    ...createFaultActions(dispatcher),
+    ...createFaultActions(dispatcher, stageTool),
   };
   return {
-    ...wrapActions(branching, (act, isSameAs) => {
+    ...wrapActions(branching, (name, act, isSameAs) => {
+      if (name !== 'moveToOtherSide') stageTool.getState().leaveSides();
       const { stepAction, drawn, navigateLesson } = pageState.getState();
       if (isWritable()) act();
       // A student who has taken over keeps the controls, whatever the lesson would have done next.
@@ -95,12 +99,13 @@ export function createAppActions({ runs, toasts, pageState, settings, scheduler,
 /** Wraps every action, so that `perform` decides when it runs. */
 function wrapActions(
   branching: BranchingActions,
-  perform: (act: () => void, isSameAs: (other: Action) => boolean) => void,
+  perform: (name: string, act: () => void, isSameAs: (other: Action) => boolean) => void,
 ): BranchingActions {
   const wrapped = Object.entries(branching).map(([name, action]: [string, (...args: unknown[]) => void]) => [
     name,
     (...args: unknown[]) =>
       perform(
+        name,
         () => action(...args),
         (other) => Reflect.get(matchersOf(other), name)?.(...args) === true,
       ),

@@ -121,8 +121,9 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack,
       undoStack.add({ run: run(), isReplacement: false, actions: [], undo });
     },
     cancelPending(waiting) {
-      undoStack.removeActions(waiting);
-      return waiting.length > 0 && run().takeBack(waiting);
+      const isWithdrawn = waiting.length > 0 && run().takeBack(waiting);
+      if (isWithdrawn) undoStack.removeActions(waiting);
+      return isWithdrawn;
     },
     announce,
     showToast: show,

@@ -5,17 +5,18 @@ import {
   cutState,
   describeFault,
   isCut,
-  isPresent,
   linksWithRules,
   type MessageDetails,
+  presentOrdinals,
   singleMessageFault,
   undoFault,
 } from '../../../view/index.ts';
 import { type Fault, type Links, type Run, sitesOf } from '../../../workers/index.ts';
 import { allLinks, bothWays, causesPartition, linksOf, pendingOnLink } from '../run/linkLists.ts';
 import { leaderSideOf } from '../run/partitionSides.ts';
+import { isAlone, movableSides } from '../run/seats.ts';
 import type { FirstRunHintId } from '../stores/settings.ts';
-import type { WallPlan } from '../stores/stageTool.ts';
+import type { StageToolStore, WallPlan } from '../stores/stageTool.ts';
 import type { LocalizedText } from '../stores/toasts.ts';
 import type { Dispatcher, UndoCaveat } from './dispatcher.ts';
 
@@ -54,8 +55,10 @@ interface LinkActions {
 }
 
 interface WallActions {
-  /** Builds a wall that leaves the leader in a side. */
+  /** Builds a wall that cuts off the leader, with its site or in a minority. */
   partition(): void;
+  /** Moves a member across the only wall, unless it is alone on its side. Moves that wait for the clock are merged into one step. */
+  moveToOtherSide(member: number): void;
   /** Cuts the links that the line crosses. A wall is created only if that partitions the cluster. */
   buildWall(plan: WallPlan): void;
   removeWall(wall: number): void;
@@ -82,7 +85,7 @@ interface Injector extends Dispatcher {
   ): void;
 }
 
-export function createFaultActions(dispatcher: Dispatcher): FaultActions {
+export function createFaultActions(dispatcher: Dispatcher, stageTool: StageToolStore): FaultActions {
   const injector: Injector = {
     ...dispatcher,
     toastOf: (fault) => (messages) => formatAction(messages, describeFault(fault), dispatcher.name).done,
@@ -103,7 +106,7 @@ export function createFaultActions(dispatcher: Dispatcher): FaultActions {
     },
     ...memberActions(injector),
     ...linkActions(injector),
-    ...wallActions(injector),
+    ...wallActions(injector, stageTool),
   };
 }
 
@@ -172,13 +175,35 @@ function linkActions({ run, name, inject, toastOf, cancelPending, showToast }: I
   };
 }
 
-function wallActions({ run, inject, showError }: Injector): WallActions {
+function wallActions(injector: Injector, stageTool: StageToolStore): WallActions {
+  const { run, name, inject, cancelPending, showToast, showError } = injector;
   let lastId = 0;
+  let lastMove: readonly Fault[] = [];
 
   function newWall({ line, links }: WallPlan): Fault {
     const { walls } = run().drawnFrame();
     lastId = Math.max(lastId, ...walls.map(({ id }) => id)) + 1;
     return { type: 'cut', cause: `wall:${lastId}`, links, wall: line };
+  }
+
+  function wallAround(side: readonly number[]): Fault {
+    const others = presentOrdinals(run().drawnFrame()).filter((member) => !side.includes(member));
+    return newWall({ line: MIDDLE, links: bothWays(side.flatMap((a) => others.map((b) => [a, b] as const))) });
+  }
+
+  /** Makes `side` one side of the only wall. */
+  function regroup(side: readonly number[], text: LocalizedText): void {
+    if (run().state().waiting.at(-1) === lastMove.at(-1)) cancelPending(lastMove);
+    const frame = run().drawnFrame();
+    const removal = removalOf(frame.walls[0]?.id ?? 0);
+    const isAsBefore = movableSides(frame)?.some((old) => old.length === side.length && old.every((each) => side.includes(each)));
+    if (removal === undefined || isAsBefore) {
+      showToast(text, undefined);
+      return;
+    }
+    const faults = [wallAround(side), removal] as const;
+    lastMove = faults;
+    inject(faults, 'messages', { text });
   }
 
   /** Undefined if the wall no longer exists. */
@@ -204,11 +229,15 @@ function wallActions({ run, inject, showError }: Injector): WallActions {
 
   return {
     partition() {
-      const frame = run().drawnFrame();
-      const side = leaderSideOf(frame, sitesOf(run().scenario));
-      const others = frame.members.filter((member) => isPresent(member) && !side.includes(member.ordinal));
-      const links = bothWays(side.flatMap((a) => others.map(({ ordinal }) => [a, ordinal] as const)));
-      inject([newWall({ line: MIDDLE, links })], 'messages');
+      inject([wallAround(leaderSideOf(run().drawnFrame(), sitesOf(run().scenario)))], 'messages');
+      stageTool.setState({ showsMoveButtons: true });
+    },
+    moveToOtherSide(member) {
+      const sides = movableSides(run().drawnFrame());
+      const own = sides?.find((side) => side.includes(member));
+      if (sides === undefined || own === undefined || isAlone(sides, member)) return;
+      const rest = own.filter((other) => other !== member);
+      stageTool.getState().continueMoves(run(), () => regroup(rest, ({ chrome }) => chrome.movedToOtherSide(name(member))));
     },
     buildWall(plan) {
       if (causesPartition(run().drawnFrame(), plan.links)) inject([newWall(plan)], 'messages');

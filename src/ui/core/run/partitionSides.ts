@@ -1,6 +1,7 @@
 /** The two sides of a partition: which members the Partition button cuts off, and which member a console connects to on each. */
 import { type Frame, highestTermLeader, type Island, isPresent, presentOrdinals } from '../../../view/index.ts';
 import type { Site } from '../../../workers/index.ts';
+import { seatingOf, sitsRightOf } from './seats.ts';
 
 /** Whom Partition cuts off: the leader's site, which may be the majority. Without a second site, the leader's minority. */
 export function leaderSideOf(frame: Frame, sites: readonly Site[]): readonly number[] {
@@ -43,6 +44,14 @@ export function opposingSides({ islands }: Frame): readonly [Island, Island] | u
   const others = islands.filter((island) => island !== first);
   const second = others.find(({ hasQuorum }) => hasQuorum) ?? others[0];
   return first && second && [first, second];
+}
+
+/** Whether the first of the opposing sides is the right one on the stage. */
+export function isFirstSideRight(frame: Frame): boolean {
+  const sides = opposingSides(frame);
+  return (
+    sides !== undefined && sitsRightOf(seatingOf(presentOrdinals(frame), frame.walls).seats, sides[0].members, sides[1].members)
+  );
 }
 
 /** The group's leader, or else its first member. */

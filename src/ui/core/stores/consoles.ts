@@ -22,7 +22,7 @@ import type { Run } from '../../../workers/index.ts';
 import { formatTimestamp } from '../format/formatTimestamp.ts';
 import { backupOf } from '../run/backup.ts';
 import { manualOperationOf } from '../run/manualOperation.ts';
-import { endpointOn, isOnSameSide, opposingSides } from '../run/partitionSides.ts';
+import { endpointOn, isFirstSideRight, isOnSameSide, opposingSides } from '../run/partitionSides.ts';
 import { openScripts, restoredSession } from './carriedSessions.ts';
 import {
   initialPanes,
@@ -275,9 +275,10 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       openSides: () => {
         const sides = opposingSides(run.frame());
         if (sides === undefined) return;
-        const left = sessionAt(endpointOn(sides[0]));
-        const right = sessionAt(endpointOn(sides[1]), left);
-        set({ sides: [left, right], panes: withSecondPane(singlePane(get().tabs, left), right), active: left });
+        const first = sessionAt(endpointOn(sides[0]));
+        const second = sessionAt(endpointOn(sides[1]), first);
+        const [left, right] = isFirstSideRight(run.frame()) ? [second, first] : [first, second];
+        set({ sides: [first, second], panes: withSecondPane(singlePane(get().tabs, left), right), active: first });
         get().setOpen(true);
       },
       unsplit: () => {

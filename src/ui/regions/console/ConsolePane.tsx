@@ -10,7 +10,7 @@ import {
   useState,
 } from 'react';
 import { flushSync } from 'react-dom';
-import { useMessages } from '../../core/appContext.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
 import { useIsOperatorView } from '../../core/operatorView.ts';
 import { opposingSides } from '../../core/run/partitionSides.ts';
@@ -39,6 +39,7 @@ interface ConsolePaneProps {
 /** @param isAlwaysOpen it has a place of its own, and cannot be collapsed */
 export function ConsolePane({ isAlwaysOpen = false, isSheet = false, tools }: ConsolePaneProps) {
   const messages = useMessages().console;
+  const { stageTool } = useApp();
   const { store, consoles } = useConsoles();
   const { tabs, active, open } = consoles;
   const phone = useMedia(PHONE);
@@ -130,7 +131,10 @@ export function ConsolePane({ isAlwaysOpen = false, isSheet = false, tools }: Co
       data-past={!atLive || undefined}
       data-typing={isTyping || undefined}
       data-has-sides={offersSides || (phone && open && atLive && hasSides) || undefined}
-      onFocus={({ target }) => setTyping(target instanceof HTMLInputElement)}
+      onFocus={({ target }) => {
+        setTyping(target instanceof HTMLInputElement);
+        stageTool.getState().leaveSides();
+      }}
       onBlur={() => setTyping(false)}
       onKeyDown={onKeyDown}
     >

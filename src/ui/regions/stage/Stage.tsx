@@ -35,9 +35,11 @@ import styles from './Stage.module.css';
 import { StageA11y } from './StageA11y.tsx';
 import { FOOTER_HEIGHT, StageFooter } from './StageFooter.tsx';
 import { useLayout } from './useLayout.ts';
+import { MoveButtons, useSideMoves } from './walls/MoveButtons.tsx';
+import { SidesNote, useSidesNoteRect } from './walls/SidesNote.tsx';
 import { usePartitionViews } from './walls/usePartitionViews.ts';
 import { useWallDrag } from './walls/useWallDrag.ts';
-import { DraftWall, IslandLabels, IslandShading, WallGrips, Walls } from './walls/Walls.tsx';
+import { DraftWall, DraggedMember, IslandLabels, IslandShading, WallGrips, Walls } from './walls/Walls.tsx';
 
 const Nothing = () => undefined;
 const StageMenus = lazyComponent(() => import('./menus/StageMenus.tsx').then((module) => module.StageMenus), Nothing);
@@ -97,7 +99,11 @@ function Cluster({
   const hasNamedClients = useRunState(({ annotations }) => Boolean(annotations.clients?.length));
   const partitions = usePartitionViews(layout);
   const menus = useMenus(layout);
-  const wall = useWallDrag(layout, partitions.walls);
+  const moves = useSideMoves();
+  const note = useSidesNoteRect(layout, partitions.walls, partitions.captions, moves !== undefined);
+  const captions = useMemo(() => [...partitions.captions, ...(note ? [note] : [])], [partitions.captions, note]);
+  const isChoosing = useStageTool((state) => state.wallsBeforeMoves !== undefined);
+  const wall = useWallDrag(layout, partitions.walls, moves);
   const tip = useFlightTooltip(layout);
   const pressTarget = useActionTarget();
   const { draft } = wall;
@@ -105,7 +111,7 @@ function Cluster({
   const highlighted = tip.flight ?? (selected?.type === 'flight' ? selected.flight : 0);
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: a click on the background closes menus, as Esc does
-    // biome-ignore lint/a11y/noStaticElementInteractions: a drag draws a wall; the Partition button and the arrow keys do the same
+    // biome-ignore lint/a11y/noStaticElementInteractions: a drag draws a wall; the Partition button and the members' buttons do the same
     <div
       className={styles.cluster}
       data-tool={mode}
@@ -136,8 +142,9 @@ function Cluster({
         }
       }}
     >
+      {moves !== undefined && <MoveButtons layout={layout} moves={moves} />}
       {listHeight > 0 && <ClientList layout={layout} height={listHeight} />}
-      <ClientCardsProvider layout={layout} walls={partitions.walls} occupied={partitions.captions}>
+      <ClientCardsProvider layout={layout} walls={partitions.walls} occupied={captions}>
         <svg
           className={styles.picture}
           width={box.width}
@@ -155,10 +162,10 @@ function Cluster({
             draft={draft}
             shaded={partitions.shadedMembers}
             walls={partitions.walls}
-            captions={partitions.captions}
+            captions={captions}
           >
             {draft !== undefined && <DraftWall segment={draft} />}
-            <Walls walls={partitions.walls} onRemove={actions.removeWall} onKey={wall.press} onBlur={wall.leave} />
+            <Walls walls={partitions.walls} onRemove={actions.removeWall} />
             <MemberLayer
               className={styles.members}
               layout={layout}
@@ -171,9 +178,7 @@ function Cluster({
         </svg>
         <StageCanvas className={styles.canvas} layout={layout} shaded={partitions.shaded} highlighted={highlighted}>
           {(onLabels) =>
-            showsLabels && (
-              <FlightLabels layout={layout} walls={partitions.walls} occupied={partitions.captions} onChange={onLabels} />
-            )
+            showsLabels && <FlightLabels layout={layout} walls={partitions.walls} occupied={captions} onChange={onLabels} />
           }
         </StageCanvas>
       </ClientCardsProvider>
@@ -182,12 +187,14 @@ function Cluster({
           <MemberBadges
             key={position.ordinal}
             position={position}
-            letter={drawn.quorum && partitions.letters.get(position.ordinal)}
+            letter={drawn.quorum || isChoosing ? partitions.letters.get(position.ordinal) : undefined}
             layout={layout}
           />
         ))}
+        {wall.member !== undefined && <DraggedMember {...wall.member} radius={layout.radius} />}
       </svg>
       {drawn.quorum && <IslandLabels islands={partitions.islands} layout={layout} />}
+      {note !== undefined && <SidesNote rect={note} fontSize={layout.fontSize} />}
       <ActionTarget layout={layout} />
       {showsTooltip && wall.draft === undefined && (
         <WithFrame>{(now) => <FlightTooltip tip={tip} frame={now} layout={layout} />}</WithFrame>

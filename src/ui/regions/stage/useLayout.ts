@@ -1,10 +1,12 @@
 /** Computes the stage's layout. */
 import { useMemo } from 'react';
+import { deepEqual } from '../../../base/index.ts';
 import { presentOrdinals } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { isSimplified } from '../../core/drawn/drawnParts.ts';
-import { useFrame, useRun } from '../../core/hooks.ts';
+import { useFrame, useRun, useStageTool } from '../../core/hooks.ts';
+import { seatingOf } from '../../core/run/seats.ts';
 import { mostNamedClients } from './clients/namedClients.ts';
 import { fitLabels } from './fitLabels.ts';
 import { chooseLayout } from './geometry/chooseLayout.ts';
@@ -16,7 +18,8 @@ import { islandsKey } from './walls/usePartitionViews.ts';
 
 export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean, hasClientList: boolean): StageLayout {
   const { tokens } = useApp();
-  const ordinalsKey = useFrame((frame) => presentOrdinals(frame).join(' '));
+  const wallsBeforeMoves = useStageTool((tool) => tool.wallsBeforeMoves);
+  const seating = useFrame((frame) => seatingOf(presentOrdinals(frame), wallsBeforeMoves ?? frame.walls), deepEqual);
   const drawn = useDrawn();
   // Larger members would leave the links too short for their labels.
   const isEnlarged = isSimplified(drawn) && !drawn.latencies;
@@ -27,7 +30,8 @@ export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean,
   const ring = useMemo(
     () =>
       chooseLayout({
-        ordinals: ordinalsKey.split(' ').map(Number),
+        ordinals: seating.seats,
+        side: seating.side,
         box,
         base: tokens.px('--member-radius') || 56,
         charWidth: tokens.fontWidthFactor(),
@@ -37,7 +41,7 @@ export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean,
         namedClients,
         hasClientList,
       }),
-    [ordinalsKey, box, hasMiniLogs, hasRevisions, isEnlarged, namedClients, hasClientList, tokens, tokenVersion],
+    [seating, box, hasMiniLogs, hasRevisions, isEnlarged, namedClients, hasClientList, tokens, tokenVersion],
   );
   const frame = useFrame(
     (current) => current,

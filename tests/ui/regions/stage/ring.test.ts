@@ -215,7 +215,7 @@ describe('a partition', { tags: 'long' }, () => {
 
   const layout = layoutOn(5, [860, 420, 56]);
 
-  test('of interleaved groups has letters instead of a wall and shading', () => {
+  test('of groups that have yet to change seats has letters instead of a wall and shading', () => {
     const groups = [
       [1, 3],
       [2, 4, 5],

@@ -2,10 +2,13 @@
 import { layoutStage, type StageLayout } from './layout.ts';
 import { CLIENT_LINES } from './memberBounds.ts';
 import type { Box } from './primitives.ts';
+import { hasRoomForWall } from './ring.ts';
 
 /** See `layoutStage`. */
 interface LayoutRequest {
   readonly ordinals: readonly number[];
+  /** The neighbours on one side of a wall. */
+  readonly side: readonly number[];
   readonly box: Box;
   readonly base: number;
   readonly charWidth: number;
@@ -23,9 +26,15 @@ interface LayoutRequest {
 const LARGE_BASES = [96, 84, 72, 65];
 const MIN_RADIUS_SHARE = 0.6;
 
+/** On a crowded ring, a small side lies too near its neighbours for a straight wall, and is set apart. */
 export function chooseLayout(request: LayoutRequest): StageLayout {
+  const regular = chooseSizes(request, []);
+  return hasRoomForWall(regular, request.side) ? regular : chooseSizes(request, request.side);
+}
+
+function chooseSizes(request: LayoutRequest, apart: readonly number[]): StageLayout {
   const { ordinals, box, base, charWidth, hasMiniLogs, hasRevisions, isEnlarged, namedClients } = request;
-  if (request.hasClientList) return layoutStage(ordinals, box, base, charWidth, hasMiniLogs, false, 0);
+  if (request.hasClientList) return layoutStage(ordinals, box, base, charWidth, hasMiniLogs, false, 0, apart);
   const attempt = (size: number, lines: number) =>
     layoutStage(
       ordinals,
@@ -35,6 +44,7 @@ export function chooseLayout(request: LayoutRequest): StageLayout {
       hasMiniLogs,
       hasRevisions && namedClients === 0,
       Math.max(CLIENT_LINES.plain, namedClients * lines),
+      apart,
     );
   // An enlarged picture has no mini logs.
   if (isEnlarged && ordinals.length <= 3 && !hasMiniLogs)

@@ -1,6 +1,6 @@
 /**
  * Lays out the stage: members, their labels, and the scissors on each link. Units are px, with the origin
- * at the top left. Positions depend only on the membership and the box, so members do not move on an election or a partition.
+ * at the top left. Positions depend only on the seats and the box, so members do not move on an election, a crash or a cut.
  */
 import type { MemberPosition, RingLayout } from './layoutTypes.ts';
 import { along, type Box, distanceToSegment, type Point, type Segment } from './primitives.ts';
@@ -16,11 +16,12 @@ export interface StageLayout extends RingLayout {
 }
 
 /**
- * @param membership 1 … 9 ordinals, ascending; a number n means 1 … n
+ * @param membership 1 … 9 ordinals, clockwise from the top; a number n means 1 … n
  * @param base member radius in a cluster of three to five: the token `--member-radius`, 56 px on a desktop, 42 on a phone, 84 in
  * presentation mode
  * @param hasMiniLogs whether labels get a mini log if there is room
  * @param hasRevisions whether every member needs room for its revision
+ * @param apart neighbours that get a wider gap to the others
  */
 export function layoutStage(
   membership: number | readonly number[],
@@ -30,8 +31,9 @@ export function layoutStage(
   hasMiniLogs = false,
   hasRevisions = false,
   clientLines?: number,
+  apart?: readonly number[],
 ): StageLayout {
-  const ring = fitRing(ordinalsOf(membership), box, base, hasMiniLogs, hasRevisions, clientLines);
+  const ring = fitRing(ordinalsOf(membership), box, base, hasMiniLogs, hasRevisions, clientLines, apart);
   return { ...ring, charWidth, scissors: placeScissors(ring) };
 }
 
@@ -67,7 +69,7 @@ export function scissorsPosition(layout: StageLayout, a: number, b: number): Poi
 }
 
 /**
- * Interpolates between the layouts before and after a membership change; `fraction` is 0 … 1. New members start at their final
+ * Interpolates between the layouts before and after a change of membership or seats; `fraction` is 0 … 1. New members start at their final
  * position.
  */
 export function interpolateLayout(from: StageLayout, to: StageLayout, fraction: number): StageLayout {
@@ -130,11 +132,11 @@ export function nearestLink(layout: RingLayout, point: Point): readonly [number,
 
 /** Every unordered pair of members, lower ordinal first. @param membership see {@link layoutStage} */
 export function memberPairs(membership: number | readonly number[]): readonly (readonly [number, number])[] {
-  const ordinals = ordinalsOf(membership);
+  const ordinals = ordinalsOf(membership).toSorted((a, b) => a - b);
   return ordinals.flatMap((a, i) => ordinals.slice(i + 1).map((b): readonly [number, number] => [a, b]));
 }
 
 /** Ordinals of the members in the layout, ascending. */
 export function placedOrdinals(layout: RingLayout): readonly number[] {
-  return layout.members.map((place) => place.ordinal);
+  return layout.members.map((place) => place.ordinal).sort((a, b) => a - b);
 }

@@ -47,6 +47,8 @@ export interface MemberSizes {
 
 export interface RingLayout extends MemberSizes {
   readonly box: Box;
-  /** Ascending by ordinal, clockwise from the top; excludes removed members. */
+  /** Clockwise from the top; excludes removed members. */
   readonly members: readonly MemberPosition[];
+  /** The members that have a wider gap to the others, to make room for a wall. */
+  readonly apart?: readonly number[];
 }

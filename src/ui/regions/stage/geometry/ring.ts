@@ -1,6 +1,6 @@
 /**
  * Fits the members into a box, on a regular polygon that may be stretched to a mild ellipse, with their labels outside it. If they
- * do not fit, members shrink, and their labels lose rows. The shape never changes.
+ * do not fit, members shrink, and their labels lose rows. Only a wall that has no room between them changes the shape.
  */
 import { EDGE } from './labelPlacer.ts';
 import type { LabelDetail, MemberPosition, MemberSizes, RingLayout } from './layoutTypes.ts';
@@ -46,6 +46,22 @@ export function ringPoints(count: number): readonly Point[] {
   });
 }
 
+/** The gap on either side of members that sit apart, relative to that between other neighbours. */
+const WALL_GAP = 1.5;
+
+/** The same with two wider gaps. Each side stays centred where it was. */
+function pointsAround(ordinals: readonly number[], apart: readonly number[]): readonly Point[] {
+  const count = ordinals.length;
+  const first = ordinals.findIndex((member, i) => apart.includes(member) && !apart.includes(ordinals.at(i - 1) ?? 0));
+  if (first < 0) return ringPoints(count);
+  const half = (apart.length - 1) / 2;
+  return ordinals.map((member, i) => {
+    const steps = ((i - first + count) % count) - half + (apart.includes(member) ? 0 : WALL_GAP - 1);
+    const [x, y] = polar(1, 360 * ((first + half) / count + steps / (count + 2 * (WALL_GAP - 1))));
+    return { x, y };
+  });
+}
+
 /** See `layoutStage`. Presentation mode has no mini logs, which cannot be read from a distance. */
 export function fitRing(
   ordinals: readonly number[],
@@ -54,6 +70,7 @@ export function fitRing(
   hasMiniLogs: boolean,
   hasRevisions = false,
   clientLines?: number,
+  apart: readonly number[] = [],
 ): RingLayout {
   const scale = base > 64 ? base / 56 : 1;
   const preferred = preferredRadius(ordinals.length, box, base);
@@ -61,15 +78,16 @@ export function fitRing(
   for (const [detail, largest, smallest] of radii) {
     const from = Math.min(preferred, largest * scale);
     for (const radius of descending(from, Math.min(from, smallest * scale), 3 * scale)) {
-      const ring = placeWithLabels({ ordinals, box, base, sizes: memberSizes(radius, scale, detail, clientLines) });
-      if (ring !== undefined) return ring;
+      const ring = placeWithLabels({ ordinals, apart, box, base, sizes: memberSizes(radius, scale, detail, clientLines) });
+      if (ring !== undefined) return { ...ring, apart };
     }
   }
   for (let radius = Math.min(preferred, 18); ; radius--) {
     const sizes = memberSizes(radius, scale, 'none');
     const margins = { top: EDGE.y - leaderMarkRect(sizes, ORIGIN).y, bottom: sizes.gap };
-    const members = placeOnEllipse({ ordinals, box, base, sizes }, box.width / 2 - sizes.gap, margins);
-    if (radius <= MIN_RADIUS || linksAreClear(members, sizes)) return { ...sizes, box, members };
+    const members = placeOnEllipse({ ordinals, apart, box, base, sizes }, box.width / 2 - sizes.gap, margins);
+    const isClear = linksAreClear(members, sizes) && (apart.length === 0 || wallsFit(members, sizes, apart));
+    if (radius <= MIN_RADIUS || isClear) return { ...sizes, box, members, apart };
   }
 }
 
@@ -88,6 +106,7 @@ function descending(from: number, to: number, step: number): readonly number[] {
 
 interface RingParams {
   readonly ordinals: readonly number[];
+  readonly apart: readonly number[];
   readonly box: Box;
   readonly base: number;
   readonly sizes: MemberSizes;
@@ -95,13 +114,15 @@ interface RingParams {
 
 /** The tallest ring of members of this size around which all labels fit, preferably beside it; undefined if there is none. */
 function placeWithLabels(params: RingParams): RingLayout | undefined {
-  const { box, sizes } = params;
+  const { box, sizes, apart } = params;
   const widest = box.width / 2 - reachOf(sizes) - EDGE.x - 2;
   for (const share of sizes.detail === 'none' ? [0] : [1, 0.75, 0.5, 0.25, 0]) {
     for (const margins of marginChoices(params).filter(({ top, bottom }) => top + bottom <= box.height)) {
       const members = placeOnEllipse(params, widest - share * labelSize(sizes).width, margins);
       const ring =
-        linksAreClear(members, sizes) && wallsFit(members, sizes) ? memberLabeller({ ...sizes, box, members })([]) : undefined;
+        linksAreClear(members, sizes) && wallsFit(members, sizes, apart)
+          ? memberLabeller({ ...sizes, box, members })([])
+          : undefined;
       if (ring !== undefined) return ring;
     }
   }
@@ -135,9 +156,13 @@ function marginChoices({ ordinals, sizes }: RingParams): readonly Margins[] {
 }
 
 /** The largest ellipse whose member centres lie within `halfWidth` of the middle and between the margins, centred there. */
-function placeOnEllipse({ ordinals, box, base }: RingParams, halfWidth: number, margins: Margins): readonly MemberPosition[] {
-  const points = ringPoints(ordinals.length);
-  const right = Math.max(...points.map(({ x }) => x));
+function placeOnEllipse(
+  { ordinals, apart, box, base }: RingParams,
+  halfWidth: number,
+  margins: Margins,
+): readonly MemberPosition[] {
+  const points = pointsAround(ordinals, apart);
+  const right = Math.max(...points.map(({ x }) => Math.abs(x)));
   const [high, low] = [Math.min(...points.map(({ y }) => y)), Math.max(...points.map(({ y }) => y))];
   const height = Math.max(1, box.height - margins.top - margins.bottom);
   const maxX = Math.max(1, halfWidth) / right;
@@ -161,15 +186,24 @@ function linksAreClear(members: readonly Point[], { gap, radius }: MemberSizes):
   });
 }
 
-/** Whether a straight wall can cut off any group of neighbours that is the largest minority, or any single one of up to five. */
-function wallsFit(members: readonly Point[], { outer }: MemberSizes): boolean {
+/** Whether a straight wall can cut off the members that sit apart; or else the largest minority, or any single one of up to five. */
+function wallsFit(members: readonly MemberPosition[], sizes: MemberSizes, apart: readonly number[]): boolean {
+  if (apart.length > 0) return hasRoomForWall({ ...sizes, members }, apart);
   const count = members.length;
   const size = count <= 5 ? 1 : Math.ceil(count / 2) - 1;
-  const at = (i: number) => members[(i + count) % count] ?? ORIGIN;
-  return (
-    count < 3 ||
-    members.every((_, i) =>
-      [i, i + size - 1].every((end) => distanceToSegment({ from: at(i - 1), to: at(i + size) }, at(end)) >= 2 * outer + 11),
-    )
-  );
+  return members.every((_, first) => canCutOff(members, sizes, first, size));
+}
+
+/** Whether a straight wall fits between these neighbours and the other members. */
+export function hasRoomForWall(ring: MemberSizes & Pick<RingLayout, 'members'>, side: readonly number[]): boolean {
+  const { members } = ring;
+  const isSmaller = ({ ordinal }: MemberPosition) => side.includes(ordinal) === 2 * side.length <= members.length;
+  const first = members.findIndex((place, i) => isSmaller(place) && !isSmaller(members.at(i - 1) ?? place));
+  return first < 0 || canCutOff(members, ring, first, members.filter(isSmaller).length);
+}
+
+function canCutOff(members: readonly Point[], { outer }: MemberSizes, first: number, size: number): boolean {
+  const at = (i: number) => members[(i + members.length) % members.length] ?? ORIGIN;
+  const chord = { from: at(first - 1), to: at(first + size) };
+  return members.length < 3 || [first, first + size - 1].every((end) => distanceToSegment(chord, at(end)) >= 2 * outer + 11);
 }

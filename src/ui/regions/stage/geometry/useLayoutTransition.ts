@@ -1,4 +1,4 @@
-/** Animates members to their new positions when one is added or removed. */
+/** Animates members to their new positions when one is added or removed, or when they change seats. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useApp } from '../../../core/appContext.tsx';
 import { interpolateLayout, type StageLayout } from './layout.ts';
@@ -15,8 +15,7 @@ export function useLayoutTransition(target: StageLayout): StageLayout {
   useLayoutEffect(() => {
     const from = shown.current;
     const duration = tokens.px('--dur-wall');
-    const same = from.members.map((place) => place.ordinal).join() === target.members.map((place) => place.ordinal).join();
-    if (from.box !== target.box || same || duration === 0) return;
+    if (from.box !== target.box || seatsKey(from) === seatsKey(target) || duration === 0) return;
     let since: number | undefined;
     setTransition({ from, to: target, fraction: 0 });
     const stop = scheduler.register((_, nowMs) => {
@@ -36,6 +35,10 @@ export function useLayoutTransition(target: StageLayout): StageLayout {
     shown.current = layout;
   }, [layout]);
   return layout;
+}
+
+function seatsKey({ members, apart = [] }: StageLayout): string {
+  return `${members.map(({ ordinal }) => ordinal)} ${apart}`;
 }
 
 interface Transition {

@@ -3,6 +3,7 @@
  */
 import type { WallFrame } from '../../../../view/index.ts';
 import type { WallLine } from '../../../../workers/index.ts';
+import { sidesOfWall } from '../../../core/run/seats.ts';
 import { isObstructed, WALL_CLEARANCE } from './labelPlacer.ts';
 import { isPlaced, memberPairs, placedOrdinals, positionOf, type StageLayout } from './layout.ts';
 import { lesserDetails } from './layoutTypes.ts';
@@ -31,7 +32,7 @@ export function wallSegment(line: WallLine, box: Box): Segment {
 /**
  * The position of a wall in this layout. Its line may come from a stage of another size (a phone, a shared link) or from a script.
  * If it does not cut the same links here, or touches a member, it is moved between the two groups. Undefined if no straight line
- * separates them without touching a member, as for interleaved groups; the links are then drawn as cut one by one.
+ * separates them without touching a member, as before they have changed seats; the links are then drawn as cut one by one.
  */
 export function placeWall(wall: Pick<WallFrame, 'line' | 'links'>, layout: StageLayout): Segment | undefined {
   const drawn = wallSegment(wall.line, layout.box);
@@ -44,11 +45,8 @@ export function placeWall(wall: Pick<WallFrame, 'line' | 'links'>, layout: Stage
     [...cut].every((link) => crossed.has(link)) &&
     layout.members.every((place) => distanceToSegment(drawn, place) > layout.outer + 3);
   if (isValid && isClearOfLabels(drawn, layout)) return drawn;
-  const ordinals = placedOrdinals(layout);
-  const other = ordinals.filter((member) => cut.has(`${ordinals[0]}-${member}`));
-  const one = ordinals.filter((member) => !other.includes(member));
-  const isTwoWay = memberPairs(ordinals).every(([a, b]) => cut.has(`${a}-${b}`) === (one.includes(a) !== one.includes(b)));
-  const separator = isTwoWay ? separate(one, other, layout) : undefined;
+  const sides = sidesOfWall(placedOrdinals(layout), wall);
+  const separator = sides && separate(...sides, layout);
   if (isValid && separator?.clear !== true) return drawn;
   if (separator === undefined) return undefined;
   const line = extendToBox(separator.line, layout.box, 8);

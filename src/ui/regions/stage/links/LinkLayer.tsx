@@ -48,8 +48,9 @@ export function LinkLayer({ className, layout, menus, draft, shaded, walls, capt
     sameViews,
   );
   const onPress = useCallback(
-    (a: number, b: number) => {
+    (a: number, b: number, isBeside = false) => {
       leaveLink(a, b);
+      if (isBeside && stageTool.getState().mode !== 'cut') return;
       if (cutState(run.drawnFrame(), a, b) === 'none') actions.cutLink(a, b);
       else actions.healLink(a, b);
       if (stageTool.getState().mode === 'cut') stageTool.getState().leave();

@@ -4,6 +4,7 @@ import { type KeyboardEvent, type MouseEvent, memo, type PointerEvent, type Ref,
 import { useMessages } from '../../../core/appContext.tsx';
 import { shortcutKeyOf } from '../../../core/keyEvents.ts';
 import { linkSegment, nearestLink, type StageLayout, scissorsFraction, scissorsPosition } from '../geometry/layout.ts';
+import { distanceToSegment } from '../geometry/primitives.ts';
 import { round } from '../geometry/svgPaths.ts';
 import { LinkLine, lengthOf, linkTransform } from './LinkLine.tsx';
 import type { LinkView } from './linkView.ts';
@@ -15,7 +16,8 @@ interface PeerLinkProps {
   readonly tabbable: boolean;
   readonly label: string;
   readonly buttonRef: Ref<SVGGElement>;
-  readonly onPress: (a: number, b: number) => void;
+  /** @param isBeside a finger touched down too far from the line to mean it for certain */
+  readonly onPress: (a: number, b: number, isBeside?: boolean) => void;
   readonly onMenu: (a: number, b: number, x: number, y: number) => void;
   readonly onHover: (link: { readonly a: number; readonly b: number } | undefined) => void;
   readonly onMove: (a: number, b: number, key: string) => void;
@@ -23,6 +25,8 @@ interface PeerLinkProps {
 
 /** A touch held this long opens the menu. */
 const LONG_PRESS_MS = 500;
+/** A tap further from a link only shows its controls, px. */
+const TAP_DISTANCE = 12;
 
 export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
   const { view, layout, tabbable, label, buttonRef, onPress, onMenu, onHover, onMove } = props;
@@ -34,11 +38,13 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
   const length = lengthOf(segment);
   const fraction = scissorsFraction(layout, a, b);
   const scissors = scissorsPosition(layout, a, b);
-  /** The hit areas of links overlap, so the target is the link nearest to the pointer. */
-  const targetLink = ({ currentTarget, clientX, clientY }: MouseEvent<SVGGElement>) => {
-    const box = currentTarget.ownerSVGElement?.getBoundingClientRect();
-    return (box === undefined ? undefined : nearestLink(layout, { x: clientX - box.x, y: clientY - box.y })) ?? ([a, b] as const);
+  const isTapBeside = useRef(false);
+  const pointOf = ({ currentTarget, clientX, clientY }: MouseEvent<SVGGElement>) => {
+    const { x = 0, y = 0 } = currentTarget.ownerSVGElement?.getBoundingClientRect() ?? {};
+    return { x: clientX - x, y: clientY - y };
   };
+  /** The hit areas of links overlap, so the target is the link nearest to the pointer. */
+  const targetLink = (event: MouseEvent<SVGGElement>) => nearestLink(layout, pointOf(event)) ?? ([a, b] as const);
   const cancelLongPress = () => {
     if (longPressTimer.current !== undefined) clearTimeout(longPressTimer.current);
     longPressTimer.current = undefined;
@@ -64,8 +70,11 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
   };
   const onPointerDown = (event: PointerEvent<SVGGElement>) => {
     opened.current = false;
+    isTapBeside.current = false;
     if (event.pointerType !== 'touch') return;
     const link = targetLink(event);
+    // The browser moves the click that follows onto its target.
+    isTapBeside.current = distanceToSegment(linkSegment(layout, ...link), pointOf(event)) > TAP_DISTANCE;
     touchStart.current = { x: event.clientX, y: event.clientY };
     longPressTimer.current = setTimeout(() => openMenu(link), LONG_PRESS_MS);
   };
@@ -96,7 +105,7 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
         if (opened.current) return;
         const [from, to] = event.detail === 0 ? [a, b] : targetLink(event);
         onHover({ a: from, b: to });
-        onPress(from, to);
+        onPress(from, to, event.detail > 0 && isTapBeside.current);
       }}
       onMouseDown={() => {
         isPressed.current = true;

@@ -4,7 +4,7 @@ import type { IslandAbility, WallFrame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { termHue } from '../../../core/theme/termHue.ts';
 import type { StageLayout } from '../geometry/layout.ts';
-import type { Rect, Segment } from '../geometry/primitives.ts';
+import type { Point, Rect, Segment } from '../geometry/primitives.ts';
 import { polygonPath, round, roundedPath } from '../geometry/svgPaths.ts';
 import type { IslandArea } from './islandLayout.ts';
 import type { IslandCaption } from './partitionLabels.ts';
@@ -90,18 +90,7 @@ export interface WallView {
   readonly label: Rect | undefined;
 }
 
-export function Walls({
-  walls,
-  onRemove,
-  onKey,
-  onBlur,
-}: {
-  readonly walls: readonly WallView[];
-  readonly onRemove: (id: number) => void;
-  /** Handles a key press on a wall's label. @returns whether the key was used to move the wall */
-  readonly onKey: (id: number, key: string) => boolean;
-  readonly onBlur: () => void;
-}) {
+export function Walls({ walls, onRemove }: { readonly walls: readonly WallView[]; readonly onRemove: (id: number) => void }) {
   const messages = useMessages().stage;
   const { tokens } = useApp();
   const duration = tokens.px('--dur-wall') / 1000;
@@ -125,19 +114,16 @@ export function Walls({
                 className={styles.label}
                 role="button"
                 tabIndex={0}
-                aria-keyshortcuts="ArrowLeft ArrowRight ArrowUp ArrowDown"
                 aria-label={messages.removeWall(wall.sides)}
                 initial={{ opacity: 0 }}
                 animate={{ opacity: 1 }}
                 exit={{ opacity: 0 }}
                 transition={{ duration }}
                 onClick={() => onRemove(wall.id)}
-                onBlur={onBlur}
                 onKeyDown={(event) => {
-                  const isMoved = onKey(wall.id, event.key);
-                  if (!isMoved && event.key !== 'Enter' && event.key !== ' ' && event.key !== 'Delete') return;
+                  if (event.key !== 'Enter' && event.key !== ' ' && event.key !== 'Delete') return;
                   event.preventDefault();
-                  if (!isMoved) onRemove(wall.id);
+                  onRemove(wall.id);
                 }}
               >
                 <g transform={`translate(${round(label.x)} ${round(label.y)}) scale(${round(label.width / 24)})`}>
@@ -160,7 +146,17 @@ export function WallGrips({ walls }: { readonly walls: readonly WallView[] }) {
   ));
 }
 
-/** A wall that is not in effect yet: being drawn or queued until play. */
+/** The outline that follows the pointer while a member is dragged. */
+export function DraggedMember({ ordinal, x, y, radius }: Point & { readonly ordinal: number; readonly radius: number }) {
+  return (
+    <g className={styles.dragged} transform={`translate(${x} ${y})`} data-dragged-member={ordinal}>
+      <circle r={radius} />
+      <text fontSize={Math.max(12, 0.7 * radius)}>n{ordinal}</text>
+    </g>
+  );
+}
+
+/** A wall that is being drawn or moved. */
 export function DraftWall({ segment }: { readonly segment: Segment }) {
   return <path className={styles.draft} d={polygonPath([segment.from, segment.to]).replace('Z', '')} />;
 }

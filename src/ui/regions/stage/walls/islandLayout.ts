@@ -1,7 +1,7 @@
 /** Computes the area of each island on the stage, as a pure function of the layout and the walls. */
 import type { Island } from '../../../../view/index.ts';
 import { positionOf, type StageLayout } from '../geometry/layout.ts';
-import { memberOutline } from '../geometry/memberBounds.ts';
+import { discOutline, memberOutline } from '../geometry/memberBounds.ts';
 import {
   clipPolygon,
   corners,
@@ -29,7 +29,7 @@ const HULL_PADDING = 5;
 
 /**
  * The stage clipped by every wall that has the whole island on one side, if that excludes all other islands. Otherwise the convex
- * hull of the island's members, if they are neighbours on the ring.
+ * hull of the island's members, if they are neighbours on the ring: with their labels, if that touches no other member.
  */
 export function islandArea(island: Group, islands: readonly Group[], walls: readonly Segment[], layout: StageLayout): IslandArea {
   const { box, members, outer } = layout;
@@ -52,8 +52,10 @@ export function islandArea(island: Group, islands: readonly Group[], walls: read
   if (arcs > 1) return { polygon: undefined, walled: false };
   const outline = hull(own.flatMap((place) => memberOutline(layout, place)));
   const size = 2 * HULL_PADDING;
-  const polygon = hull(outline.flatMap(({ x, y }) => corners({ x: x - size / 2, y: y - size / 2, width: size, height: size })));
-  return { polygon: others.every((place) => distanceToPolygon(polygon, place) > outer) ? polygon : undefined, walled: false };
+  const withLabels = hull(outline.flatMap(({ x, y }) => corners({ x: x - size / 2, y: y - size / 2, width: size, height: size })));
+  const discs = hull(own.flatMap((place) => discOutline(layout, place)));
+  const polygon = [withLabels, discs].find((area) => others.every((place) => distanceToPolygon(area, place) > outer));
+  return { polygon, walled: false };
 }
 
 /** The islands on either side of a wall as `A | B`, in screen order; '' if it separates none. */

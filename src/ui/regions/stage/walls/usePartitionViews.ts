@@ -5,9 +5,10 @@ import { type Frame, islandAbility } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useFrame } from '../../../core/hooks.ts';
+import { sidesOfWall } from '../../../core/run/seats.ts';
 import { placeWalls } from '../geometry/flightPosition.ts';
 import { createPlacer, maximizeButtonRect } from '../geometry/labelPlacer.ts';
-import { linkSegments, type StageLayout } from '../geometry/layout.ts';
+import { linkSegments, placedOrdinals, type StageLayout } from '../geometry/layout.ts';
 import type { Point, Rect, Segment } from '../geometry/primitives.ts';
 import { islandArea, separatedIslands } from './islandLayout.ts';
 import { islandLabel, wallButton } from './partitionLabels.ts';
@@ -94,12 +95,17 @@ export function placePartition(
     hasQuorum || polygon === undefined ? [] : [{ polygon, members }],
   );
   const lettered = islands.every((island) => island.walled) ? [] : islands;
+  // A stopped member is in no island. Where no wall shows its side, it has the letter of the others there.
+  const sides = walls.length > 0 ? [] : frame.walls.flatMap((wall) => sidesOfWall(placedOrdinals(layout), wall) ?? []);
+  const bySide = sides.flatMap((side) =>
+    lettered.flatMap(({ label, members }) => (members.some((member) => side.includes(member)) ? { label, members: side } : [])),
+  );
   return {
     islands,
     walls,
     captions,
     shaded: shaded.map(({ polygon }) => polygon),
     shadedMembers: new Set(shaded.flatMap(({ members }) => members)),
-    letters: new Map(lettered.flatMap(({ label, members }) => members.map((member) => [member, label] as const))),
+    letters: new Map([...bySide, ...lettered].flatMap(({ label, members }) => members.map((member) => [member, label] as const))),
   };
 }

@@ -1,65 +1,44 @@
-/** Pointer and keyboard gestures for walls: drag across the stage to draw one; drag its label or use the arrow keys to move it. */
-import { type PointerEvent, useEffect, useRef, useState } from 'react';
+/** Drags on the stage: across it to draw a wall, of a wall to move it, and of a member to move it to the other side. */
+import { type MouseEvent, type PointerEvent, useRef, useState } from 'react';
 import { useApp } from '../../../core/appContext.tsx';
-import { isFocusFree } from '../../../core/focusRecovery.ts';
-import type { StageLayout } from '../geometry/layout.ts';
-import { extendToBox, type Point, type Segment } from '../geometry/primitives.ts';
+import { isPlaced, positionOf, type StageLayout } from '../geometry/layout.ts';
+import { extendToBox, type Point, type Segment, sideOf } from '../geometry/primitives.ts';
 import { crossedLinks, wallLine } from '../geometry/wallPosition.ts';
+import type { SideMoves } from './MoveButtons.tsx';
 import type { WallView } from './Walls.tsx';
 
 /** A pointer that moves less than this is a click, px. */
 const DRAG_THRESHOLD = 7;
 /** A shorter wall is ignored as accidental, px. */
 const MIN_WALL_LENGTH = 40;
-/** Distance that an arrow key moves a wall, px. */
-const KEY_STEP = 24;
-const STEPS: Readonly<Record<string, Point>> = {
-  ArrowLeft: { x: -KEY_STEP, y: 0 },
-  ArrowRight: { x: KEY_STEP, y: 0 },
-  ArrowUp: { x: 0, y: -KEY_STEP },
-  ArrowDown: { x: 0, y: KEY_STEP },
-};
 
 interface WallDrag {
   readonly draft: Segment | undefined;
+  /** The member that is being dragged, and where the pointer is. */
+  readonly member: (Point & { readonly ordinal: number }) | undefined;
   start(event: PointerEvent): void;
   move(event: PointerEvent): void;
   end(event: PointerEvent): void;
   cancel(): void;
-  /**
-   * Handles a key on a wall's label: arrows move the wall, Enter or Space confirms, Esc cancels. @returns whether it was handled
-   */
-  press(wall: number, key: string): boolean;
-  /** Cancels a keyboard move when the label loses the focus. */
-  leave(): void;
   /** Suppresses the click that ends a drag. @returns whether it did */
-  swallowClick(event: { stopPropagation(): void; preventDefault(): void }): boolean;
+  swallowClick(event: MouseEvent): boolean;
 }
 
 interface Drag {
   readonly from: Point;
   /** The wall being moved; undefined while a new one is drawn. */
   readonly wall: WallView | undefined;
+  /** The member being moved instead; 0 if none. */
+  readonly member: number;
 }
 
-/** A drag may begin on a link, never on a member or a button. */
-export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): WallDrag {
+/** A new wall may begin on a link, never on a member or a button. */
+export function useWallDrag(layout: StageLayout, walls: readonly WallView[], moves: SideMoves | undefined): WallDrag {
   const { actions, stageTool } = useApp();
   const [draft, setDraft] = useState<Segment | undefined>(undefined);
+  const [member, setMember] = useState<WallDrag['member']>(undefined);
   const drag = useRef<Drag | undefined>(undefined);
   const dragged = useRef(false);
-  /** The offset by which the arrow keys have moved the focused wall. */
-  const keyboardOffset = useRef<Point | undefined>(undefined);
-  /** Wall ids before a keyboard move. The moved wall gets a new id and must receive the focus. */
-  const idsBeforeMove = useRef<readonly number[] | undefined>(undefined);
-  useEffect(() => {
-    const moved = walls.find(({ id }) => idsBeforeMove.current?.includes(id) === false);
-    if (moved === undefined) return;
-    idsBeforeMove.current = undefined;
-    // Does not steal the focus if the user has moved it since.
-    if (!isFocusFree() && document.activeElement?.closest('[data-wall]') == null) return;
-    document.querySelector<SVGGElement>(`[data-wall="${moved.id}"] [role="button"]`)?.focus();
-  }, [walls]);
   const at = (event: PointerEvent): Point => {
     const rect = event.currentTarget.getBoundingClientRect();
     return { x: event.clientX - rect.left, y: event.clientY - rect.top };
@@ -69,7 +48,7 @@ export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): Wa
     wall === undefined ? { from, to } : movedBy(wall.segment, to.x - from.x, to.y - from.y, layout);
   const cancel = () => {
     drag.current = undefined;
-    keyboardOffset.current = undefined;
+    setMember(undefined);
     setDraft(undefined);
   };
   const planOf = (line: Segment) => ({ line: wallLine(line, layout.box), links: crossedLinks(layout, line) });
@@ -79,34 +58,53 @@ export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): Wa
     if (plan.links.length === 0) actions.removeWall(id);
     else actions.moveWall(id, plan);
   };
+  /** While the sides are interleaved they have no wall, and the nearest member decides. */
+  const isOnOtherSide = (ordinal: number, to: Point): boolean => {
+    const [wall] = walls;
+    if (wall !== undefined) return sideOf(wall.segment, to) * sideOf(wall.segment, positionOf(layout, ordinal)) < 0;
+    const distanceOf = ({ x, y }: Point) => Math.hypot(x - to.x, y - to.y);
+    const [nearest] = layout.members.toSorted((a, b) => distanceOf(a) - distanceOf(b));
+    return moves?.sides.some((side) => side.includes(ordinal) && !side.includes(nearest?.ordinal ?? 0)) === true;
+  };
   return {
     draft,
+    member,
     start(event) {
       dragged.current = false;
       if (event.button !== 0 || !event.isPrimary || !(event.target instanceof Element)) return;
       const grabbedId =
         event.target.getAttribute('data-wall-grip') ?? event.target.closest('[data-wall]')?.getAttribute('data-wall');
       const wall = walls.find(({ id }) => String(id) === grabbedId);
-      if (wall === undefined && event.target.closest('[data-stage-member],[data-wall],button') !== null) return;
-      drag.current = { from: at(event), wall };
+      const { stageMember, moveMember } =
+        event.target.closest<HTMLElement>('[data-stage-member],[data-move-member]')?.dataset ?? {};
+      const grabbed = moves === undefined ? 0 : Number(stageMember ?? moveMember ?? 0);
+      if (wall === undefined && grabbed === 0 && event.target.closest('[data-stage-member],[data-wall],button') !== null) return;
+      drag.current = { from: at(event), wall, member: grabbed };
     },
     move(event) {
       if (drag.current === undefined) return;
       // The button was released outside the stage, before the pointer had been captured.
       if (event.buttons === 0) return cancel();
-      const { from } = drag.current;
+      const { from, member: ordinal } = drag.current;
       const to = at(event);
-      if (draft === undefined && Math.hypot(to.x - from.x, to.y - from.y) < DRAG_THRESHOLD) return;
+      // An unsteady press on a member or its button is still a click.
+      const threshold = ordinal === 0 ? DRAG_THRESHOLD : 2 * DRAG_THRESHOLD;
+      if (!dragged.current && Math.hypot(to.x - from.x, to.y - from.y) < threshold) return;
       if (!dragged.current) {
         dragged.current = true;
         event.currentTarget.setPointerCapture(event.pointerId);
       }
-      setDraft(lineTo(to, drag.current));
+      if (ordinal === 0) setDraft(lineTo(to, drag.current));
+      else setMember({ ...to, ordinal });
     },
     end(event) {
       const activeDrag = drag.current;
       cancel();
       if (activeDrag === undefined || !dragged.current) return;
+      if (activeDrag.member !== 0) {
+        if (isPlaced(layout, activeDrag.member) && isOnOtherSide(activeDrag.member, at(event))) moves?.move(activeDrag.member);
+        return;
+      }
       const line = lineTo(at(event), activeDrag);
       if (activeDrag.wall !== undefined) return moveTo(activeDrag.wall.id, line);
       const plan = planOf(line);
@@ -116,29 +114,9 @@ export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): Wa
       }
     },
     cancel,
-    press(id, key) {
-      const wall = walls.find((one) => one.id === id);
-      if (wall === undefined) return false;
-      const step = STEPS[key];
-      const { x, y } = keyboardOffset.current ?? { x: 0, y: 0 };
-      if (step !== undefined) {
-        const offset = { x: x + step.x, y: y + step.y };
-        keyboardOffset.current = offset;
-        setDraft(movedBy(wall.segment, offset.x, offset.y, layout));
-        return true;
-      }
-      if (keyboardOffset.current === undefined || (key !== 'Enter' && key !== ' ' && key !== 'Escape')) return false;
-      cancel();
-      if (key === 'Escape') return true;
-      idsBeforeMove.current = walls.map((one) => one.id);
-      moveTo(id, movedBy(wall.segment, x, y, layout));
-      return true;
-    },
-    leave() {
-      if (keyboardOffset.current !== undefined) cancel();
-    },
     swallowClick(event) {
-      if (!dragged.current) return false;
+      // A drag by touch ends without a click, so the next one may come from the keyboard.
+      if (!dragged.current || event.detail === 0) return false;
       // The click that ends a drag must not also cut a link.
       dragged.current = false;
       event.stopPropagation();
