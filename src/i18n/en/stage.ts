@@ -166,7 +166,7 @@ export const stage = {
     notRunning: (name: string) => `${name} is not running`,
     unreachable: (leader: string, name: string) => `${leader} cannot reach ${name}`,
     behind: (name: string) => `${name} is still catching up`,
-    aloneOnSide: (name: string) => `${name} is alone on its side. Move another member there first`,
+    aloneOnSide: (name: string) => `${name} is the only member on its side`,
     lastVoter: 'It is the only voter',
     full: 'The limit is nine members',
     gone: 'No longer applies',

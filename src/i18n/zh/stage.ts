@@ -147,7 +147,7 @@ export const stage: typeof english = {
     notRunning: (name) => `${name} 未运行`,
     unreachable: (leader, name) => `${leader} 与 ${name} 失联`,
     behind: (name) => `${name} 还在追赶日志`,
-    aloneOnSide: (name) => `这一侧只有 ${name}，请先移入其他节点`,
+    aloneOnSide: (name) => `这一侧只剩 ${name}`,
     lastVoter: '它是唯一的投票节点',
     full: '最多支持 9 个节点',
     gone: '已不再适用',

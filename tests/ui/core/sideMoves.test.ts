@@ -5,7 +5,9 @@
  * @module-tag long
  */
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { ENGLISH } from '../../../src/i18n/index.ts';
 import { readRunFile } from '../../../src/runs/index.ts';
+import { memberCommands } from '../../../src/ui/app/commands/clusterCommands.ts';
 import type { AppServices } from '../../../src/ui/core/appContext.tsx';
 import { isOffered } from '../../../src/ui/core/offeredActions.ts';
 import { movableSides } from '../../../src/ui/core/run/seats.ts';
@@ -59,7 +61,8 @@ it('moves stopped members but not the last of a side, and records nothing for mo
   await pass(app, 0.01);
   for (const member of [2, 1]) app.actions.moveToOtherSide(member);
   expect(sidesOf(app)).toBe('1 | 2,3,4,5');
-  app.actions.moveToOtherSide(2);
+  const menuItems = memberCommands({ app, messages: ENGLISH } as never, 'move'); // it reads no other field
+  menuItems.find(({ id }) => id === 'move-n2')?.run?.();
   expect([sidesOf(app), runOf(app).state().waiting]).toEqual(['1,2 | 3,4,5', []]);
 });
 

@@ -39,3 +39,6 @@ export function roundedPath(points: readonly Point[], radius: number): string {
 export function round(value: number): number {
   return Math.round(value * 10) / 10;
 }
+
+/** Two opposite arrows, in a box of 18. */
+export const SWAP_PATH = 'M3 5.8H15M12.2 3L15 5.8L12.2 8.6M15 12.2H3M5.8 9.4L3 12.2L5.8 15';

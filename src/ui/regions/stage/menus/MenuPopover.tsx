@@ -6,7 +6,7 @@ import { useMedia } from '../../../core/hooks.ts';
 import type { MenuItem } from '../../../core/menuItem.ts';
 import type { Point } from '../geometry/primitives.ts';
 import { StageAnchor } from '../geometry/StageAnchor.tsx';
-import { CLOCK_PATH, DISK_PATH } from '../geometry/svgPaths.ts';
+import { CLOCK_PATH, DISK_PATH, SWAP_PATH } from '../geometry/svgPaths.ts';
 import { MemberPicker, type MemberPickerSpec } from './MemberPicker.tsx';
 import styles from './MenuPopover.module.css';
 
@@ -20,6 +20,7 @@ export interface StageMenuItem {
     | 'resume'
     | 'cut'
     | 'heal'
+    | 'move'
     | 'slow'
     | 'disk'
     | 'clock'
@@ -139,6 +140,7 @@ const ICONS: Readonly<Record<StageMenuItem['icon'], ReactNode>> = {
       <circle cx="14.6" cy="9" r="2.1" />
     </>
   ),
+  move: <path d={SWAP_PATH} />,
   slow: <path d="M4.8 2.8H13.2M4.8 15.2H13.2M5.8 2.8C5.8 7 12.2 11 12.2 15.2M12.2 2.8C12.2 7 5.8 11 5.8 15.2" />,
   disk: <path d={DISK_PATH} />,
   clock: <path d={CLOCK_PATH} />,

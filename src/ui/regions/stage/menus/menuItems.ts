@@ -23,6 +23,7 @@ import { SLOW_LATENCY } from '../../../core/actions/faultActions.ts';
 import { nextPutLine } from '../../../core/actions/nextPutValue.ts';
 import type { AppServices, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
+import { isAlone, movableSides } from '../../../core/run/seats.ts';
 import type { PromptHandle } from '../../../core/stores/pageState.ts';
 import { lifecycleMenuItems } from './lifecycleMenuItems.ts';
 import type { MemberPickerSpec } from './MemberPicker.tsx';
@@ -45,7 +46,7 @@ export interface MemberMenuContext extends MenuContext {
 /** The groups of a member's menu: faults, elections, membership, and console and inspector. */
 export function memberMenuItems(member: MemberFrame, context: MemberMenuContext): readonly (readonly StageMenuItem[])[] {
   return [
-    [...faultItems(member, context), ...lifecycleMenuItems(member, context), machineMenuItem(member, context)],
+    [...faultItems(member, context), ...sideItems(member, context), ...lifecycleMenuItems(member, context), machineMenuItem(member, context)],
     electionItems(member, context),
     membershipItems(member, context),
     [...consoleItems(member, context), ...inspectorItems(member, context)],
@@ -65,10 +66,19 @@ function faultItems({ ordinal, name, health }: MemberFrame, context: MemberMenuC
   else if (health === 'up') add('pause', messages.pause(name), 'pause', true, () => actions.pause(ordinal), messages.pauseWhy);
   const others = frame.members.filter((other) => isPresent(other) && other.ordinal !== ordinal);
   if (others.length === 0) return list;
-  const isAlone = others.every((other) => cutState(frame, ordinal, other.ordinal) !== 'none');
-  if (isAlone) add('rejoin', messages.rejoin, 'heal', false, () => actions.rejoin(ordinal));
+  const isIsolated = others.every((other) => cutState(frame, ordinal, other.ordinal) !== 'none');
+  if (isIsolated) add('rejoin', messages.rejoin, 'heal', false, () => actions.rejoin(ordinal));
   else add('isolate', messages.isolate, 'cut', true, () => actions.isolate(ordinal));
   return list;
+}
+
+/** The same as the member's button during a partition in two. */
+function sideItems({ ordinal, name }: MemberFrame, { frame, messages, actions, onDone }: MenuContext): readonly StageMenuItem[] {
+  const sides = movableSides(frame);
+  if (sides === undefined) return [];
+  const disabledReason = isAlone(sides, ordinal) ? messages.reason.aloneOnSide(name) : undefined;
+  const act = disabledReason === undefined ? chain(() => actions.moveToOtherSide(ordinal), onDone) : () => actions.refuse(disabledReason);
+  return [{ id: 'move', text: messages.moveToOtherSide(name), icon: 'move', fault: true, disabledReason, act }];
 }
 
 /** Makes this member time out first, or triggers its election timeout, or those of several at once to provoke a split vote. */

@@ -13,7 +13,7 @@ type Groups = readonly (readonly StageMenuItem[])[];
 /** Including More. */
 const MAX_ROWS = 8;
 /** The ids of the items that come first in a member's menu. */
-const MAIN_IDS = ['stop', 'start', 'pause', 'resume', 'isolate', 'rejoin', 'first', 'put'];
+const MAIN_IDS = ['stop', 'start', 'pause', 'resume', 'isolate', 'rejoin', 'move', 'first', 'put'];
 /** The kinds of action that those items cover. */
 const MAIN_KINDS: readonly ActionKind[] = ['stop', 'start', 'pause', 'cut', 'heal', 'first', 'write'];
 

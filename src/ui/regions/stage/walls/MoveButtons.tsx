@@ -8,6 +8,7 @@ import { isAlone, movableSides, type Sides } from '../../../core/run/seats.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { badgeOffset, badgeRadius, leaderMarkRect } from '../geometry/memberBounds.ts';
 import { distanceTo, meanOf, type Point } from '../geometry/primitives.ts';
+import { SWAP_PATH } from '../geometry/svgPaths.ts';
 import { useRovingFocus } from '../menus/useRovingFocus.ts';
 import styles from './Walls.module.css';
 
@@ -64,8 +65,8 @@ export function MoveButtons({ layout, moves }: { readonly layout: StageLayout; r
             roving.move(id, event.key);
           }}
         >
-          <svg viewBox="0 0 16 16" aria-hidden="true">
-            <path d="M2.5 5H13M10.5 2.5L13 5L10.5 7.5M13.5 11H3M5.5 8.5L3 11L5.5 13.5" />
+          <svg viewBox="0 0 18 18" aria-hidden="true">
+            <path d={SWAP_PATH} />
           </svg>
         </button>
       );
