@@ -30,7 +30,7 @@ export function inspectRing(page: Page): Promise<RingReport> {
     const sizeOf = (element: Element | null | undefined) => `${element?.clientWidth} ${element?.clientHeight}`;
     for (let stable = 0; stable < 2; ) {
       await new Promise(requestAnimationFrame);
-      stable = find() !== null && sizeOf(find()) === sizeOf(find()?.querySelector('svg')) ? stable + 1 : 0;
+      stable = find() !== null && sizeOf(find()) === sizeOf(find()?.querySelector('svg[role="presentation"]')) ? stable + 1 : 0;
     }
     const stage = find();
     if (stage === null) throw new Error('there is no stage');

@@ -46,21 +46,21 @@ test('choosing the sides', async ({ page }) => {
   await test.step('members change sides by button, keyboard and drag, and one Undo moves them all back', async () => {
     const move = (member: number) => page.getByRole('button', { name: `Move n${member} to the other side` });
     await expect(page.getByText('Move a member with ⇄, or draw a line.')).toBeVisible();
-    await expect.poll(() => islands(page)).toEqual(['1 2', '3 4 5']);
+    await expect.poll(() => islands(page)).toEqual(['1 2 3', '4 5']);
     await move(3).click();
-    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('Shift+Tab');
+    await page.keyboard.press('ArrowRight');
     await expect(move(2)).toBeFocused();
     await page.keyboard.press('Enter');
-    await expect.poll(() => islands(page)).toEqual(['1 3', '2 4 5']);
+    await expect.poll(() => islands(page)).toEqual(['1', '2 3 4 5']);
     await page.getByRole('button', { name: 'Undo' }).click();
-    await expect.poll(() => islands(page)).toEqual(['1 2', '3 4 5']);
+    await expect.poll(() => islands(page)).toEqual(['1 2 3', '4 5']);
 
-    // Each waits until its member stands still.
-    await stageMember(page, 4).hover();
-    await page.mouse.down();
     await stageMember(page, 2).hover();
+    await page.mouse.down();
+    await stageMember(page, 4).hover();
     await page.mouse.up();
-    await expect.poll(() => islands(page)).toEqual(['1 2 4', '3 5']);
+    await expect.poll(() => islands(page)).toEqual(['1 3', '2 4 5']);
     await expect(page.getByRole('menu')).toHaveCount(0);
     // Turning to the console ends the series.
     await prompt(page).focus();

@@ -46,7 +46,12 @@ export interface MemberMenuContext extends MenuContext {
 /** The groups of a member's menu: faults, elections, membership, and console and inspector. */
 export function memberMenuItems(member: MemberFrame, context: MemberMenuContext): readonly (readonly StageMenuItem[])[] {
   return [
-    [...faultItems(member, context), ...sideItems(member, context), ...lifecycleMenuItems(member, context), machineMenuItem(member, context)],
+    [
+      ...faultItems(member, context),
+      ...sideItems(member, context),
+      ...lifecycleMenuItems(member, context),
+      machineMenuItem(member, context),
+    ],
     electionItems(member, context),
     membershipItems(member, context),
     [...consoleItems(member, context), ...inspectorItems(member, context)],
@@ -77,7 +82,8 @@ function sideItems({ ordinal, name }: MemberFrame, { frame, messages, actions, o
   const sides = movableSides(frame);
   if (sides === undefined) return [];
   const disabledReason = isAlone(sides, ordinal) ? messages.reason.aloneOnSide(name) : undefined;
-  const act = disabledReason === undefined ? chain(() => actions.moveToOtherSide(ordinal), onDone) : () => actions.refuse(disabledReason);
+  const act =
+    disabledReason === undefined ? chain(() => actions.moveToOtherSide(ordinal), onDone) : () => actions.refuse(disabledReason);
   return [{ id: 'move', text: messages.moveToOtherSide(name), icon: 'move', fault: true, disabledReason, act }];
 }
 
