@@ -72,6 +72,7 @@ export {
   hasUnsafeSwitch,
   isStart,
   isUnsafeSwitch,
+  MIDDLE_LINE,
   needsPaperCluster,
   PRESET_FIELDS,
   type SwitchVerdict,

@@ -31,7 +31,7 @@ test('chaos draws valid actions of every type that etcd is meant to survive', ()
   const destructive = ['wipe', 'startExisting', 'forceNewCluster', 'restore'];
   // These name a message by its id, which is not known in advance.
   const single = ['dropMessage', 'delayMessage', 'duplicateMessage'];
-  expect(undrawn.sort()).toEqual([...destructive, ...single, 'healMessages', 'workload'].sort());
+  expect(undrawn.sort()).toEqual([...destructive, ...single, 'healMessages', 'timeoutFirst', 'workload'].sort());
 });
 
 test.each([1, 2])('all faults give the same trace with horizons and one instant at a time: seed %i', (seed) => {

@@ -88,3 +88,11 @@ test('the headline names dropped messages, unless a member crashes at the same i
   expect(whyAfter(drops)).toEqual({ type: 'dropped', message: 'MsgApp', from: `n${from}`, to, others: 0 });
   expect(whyAfter([...drops, { type: 'crash', member: from }]).type).toBe('firstTimer');
 });
+
+test('a partition in two that was recorded without a line gets a wall, and other cuts do not', () => {
+  const { frame } = observe(createInlineRun(freshScenario(5, 1)))(SECOND);
+  const across = linksAmong([1, 2, 3, 4, 5]).filter(([from, to]) => from % 2 !== to % 2);
+  const wallsAfter = (links: typeof across) => frameAfter(frame, [{ type: 'cut', cause: 'wall:7', links }]).walls;
+  expect(wallsAfter(across)).toMatchObject([{ id: 7, links: across }]);
+  expect(wallsAfter(across.slice(1))).toEqual([]);
+});

@@ -15,6 +15,9 @@ export interface WallLine {
   readonly y2: number;
 }
 
+/** The line of a partition that nobody has drawn. The stage moves it to where it separates the two sides. */
+export const MIDDLE_LINE: WallLine = { x1: 0.5, y1: 0, x2: 0.5, y2: 1 };
+
 /** A fault of one client, or its repair. */
 export type ClientFault =
   /**

@@ -1,11 +1,8 @@
 /** Faults of whole links: cuts, partitions and latency. */
-import { type CutCause, type Fault, type Links, linksWithRules, type WallLine } from '../../../sim/index.ts';
+import { type CutCause, type Fault, type Links, linksWithRules, MIDDLE_LINE } from '../../../sim/index.ts';
 import { causeField, DURATION_FIELD, defaultField, LINKS_FIELD, optionalField, requiredField, WALL_FIELD } from '../row/fields.ts';
 import { DURATION, type FaultContext, GROUPS, LINKS, LINKS_OR_ALL, lineForm, MEMBERS } from '../row/operands.ts';
 import type { FaultDefinitions } from '../row/row.ts';
-
-/** A vertical line through the stage; the page moves it between the two sides. */
-const WALL: WallLine = { x1: 0.5, y1: 0, x2: 0.5, y2: 1 };
 
 export const LINK_FAULTS: FaultDefinitions<'cut' | 'heal' | 'slow'> = {
   cut: {
@@ -42,7 +39,7 @@ export const LINK_FAULTS: FaultDefinitions<'cut' | 'heal' | 'slow'> = {
         faults([groups], { dialect, freeWall = dialect === 'lesson' ? 1 : undefined }) {
           const [left = [], right = []] = groups;
           if (freeWall !== undefined && groups.length === 2)
-            return [{ type: 'cut', cause: `wall:${freeWall}`, links: linksBetween(left, right), wall: WALL }];
+            return [{ type: 'cut', cause: `wall:${freeWall}`, links: linksBetween(left, right), wall: MIDDLE_LINE }];
           const links = groups.flatMap((group) =>
             group.flatMap((from) => groups.flatMap((other) => (other === group ? [] : other.map((to) => [from, to] as const)))),
           );

@@ -11,7 +11,7 @@ import {
   singleMessageFault,
   undoFault,
 } from '../../../view/index.ts';
-import { type Fault, type Links, type Run, sitesOf } from '../../../workers/index.ts';
+import { type Fault, type Links, MIDDLE_LINE, type Run, sitesOf } from '../../../workers/index.ts';
 import { allLinks, bothWays, causesPartition, linksOf, pendingOnLink } from '../run/linkLists.ts';
 import { leaderSideOf } from '../run/partitionSides.ts';
 import { isAlone, movableSides } from '../run/seats.ts';
@@ -22,9 +22,6 @@ import type { Dispatcher, UndoCaveat } from './dispatcher.ts';
 
 /** Latency of a link that the user slows down, µs: far more than usual, but less than an election timeout. */
 export const SLOW_LATENCY = 200_000;
-
-/** The stage moves a wall's line to where it separates the two sides. */
-const MIDDLE: WallPlan['line'] = { x1: 0.5, y1: 0, x2: 0.5, y2: 1 };
 
 interface MemberActions {
   /** Crashes a member's process, like `kill -9`. */
@@ -188,7 +185,7 @@ function wallActions(injector: Injector, stageTool: StageToolStore): WallActions
 
   function wallAround(side: readonly number[]): Fault {
     const others = presentOrdinals(run().drawnFrame()).filter((member) => !side.includes(member));
-    return newWall({ line: MIDDLE, links: bothWays(side.flatMap((a) => others.map((b) => [a, b] as const))) });
+    return newWall({ line: MIDDLE_LINE, links: bothWays(side.flatMap((a) => others.map((b) => [a, b] as const))) });
   }
 
   /** Makes `side` one side of the only wall. */

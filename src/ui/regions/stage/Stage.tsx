@@ -13,6 +13,7 @@ import {
   useScreenReaderFrame,
   useSelection,
   useSettings,
+  useSites,
   useStageTool,
 } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
@@ -219,6 +220,7 @@ const A11yDescription = memo(function A11yDescription({ past }: { readonly past:
       frame={frame}
       past={past}
       followedKey={useShownKey()}
+      sites={useSites()}
       clients={useRunState(({ annotations }) => annotations.clients)}
     />
   );

@@ -16,12 +16,11 @@ import {
   stopLabelOf,
   voteMarks,
 } from '../../../view/index.ts';
-import type { RunAnnotations } from '../../../workers/index.ts';
+import type { RunAnnotations, Site } from '../../../workers/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import type { Drawn } from '../../core/drawn/drawnParts.ts';
 import { describeCallState } from '../../core/format/describeCall.ts';
-import { useSites } from '../../core/hooks.ts';
 import { useIsQuestionOpen } from '../annotations/useHideExplanation.ts';
 import { drawnFlights } from './canvas/drawnFlights.ts';
 import { describeClientFault, describeRequest } from './clients/clientViews.ts';
@@ -36,17 +35,19 @@ interface StageA11yProps {
   /** The key whose value is listed for each member. */
   readonly followedKey: string;
   readonly clients?: RunAnnotations['clients'];
+  /** By ordinal - 1. */
+  readonly sites?: readonly Site[];
 }
 
 /** Only the newest calls are listed individually. */
 const MAX_CALLS = 6;
 
-export function StageA11y({ frame, past, followedKey, clients }: StageA11yProps) {
+export function StageA11y({ frame, past, followedKey, clients, sites = [] }: StageA11yProps) {
   const allMessages = useMessages();
   const messages = allMessages.stage;
   const isQuestionOpen = useIsQuestionOpen();
   const drawn = useDrawn();
-  const sites = useSites().map(messages.site);
+  const siteNames = sites.map(messages.site);
   const calls = drawn.clients ? frame.calls : [];
   const flights = drawnFlights(frame.flights, drawn).length;
   const name = (ordinal: number) => frame.members[ordinal - 1]?.name ?? '';
@@ -72,7 +73,7 @@ export function StageA11y({ frame, past, followedKey, clients }: StageA11yProps)
             data-key={followedKey}
           >
             {describeMember(frame, member, followedKey, messages, drawn)
-              .concat(sites[member.ordinal - 1] ?? [])
+              .concat(siteNames[member.ordinal - 1] ?? [])
               .join(messages.comma)}
           </li>
         ))}
