@@ -120,7 +120,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
      */
     const secondSession = (first: ConsoleTab): ConsoleTab => {
       const others = get().tabs.filter((tab) => tab !== first);
-      const isApart = ({ member }: ConsoleTab) => !isOnSameSide(run.frame(), member, first.member);
+      const isApart = ({ member }: ConsoleTab) => !isOnSameSide(run.drawnFrame(), member, first.member);
       const blocked = isBlocked(first) ? undefined : others.filter(isApart).find(isBlocked);
       const idle = others.filter(isIdle);
       const chosen = blocked ?? idle.filter(isApart).find((tab) => isCustomized(tab) && tab.member !== first.member);
@@ -273,11 +273,11 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
         get().submit(idle, lines.join('\n'));
       },
       openSides: () => {
-        const sides = opposingSides(run.frame());
+        const sides = opposingSides(run.drawnFrame());
         if (sides === undefined) return;
         const first = sessionAt(endpointOn(sides[0]));
         const second = sessionAt(endpointOn(sides[1]), first);
-        const [left, right] = isFirstSideRight(run.frame()) ? [second, first] : [first, second];
+        const [left, right] = isFirstSideRight(run.drawnFrame()) ? [second, first] : [first, second];
         set({ sides: [first, second], panes: withSecondPane(singlePane(get().tabs, left), right), active: first });
         get().setOpen(true);
       },

@@ -28,12 +28,12 @@ export function submitTyped(run: Run, store: ConsoleStore, client: number, text:
   const isFirstWrite = tab !== undefined && tab.session.running === undefined && run.state().atLive && WRITE.test(text);
   // A second Enter sends a postponed write at once.
   if (postponed?.client === client) store.setState({ postponed: undefined });
-  else if (isFirstWrite && client === sides[1] && awaitsElection(run.frame(), tab.member)) {
+  else if (isFirstWrite && client === sides[1] && awaitsElection(run.drawnFrame(), tab.member)) {
     postpone(run, store, client, text);
     return;
   }
   submit(client, text);
-  if (!showsBothSides || !isFirstWrite || client !== sides[0] || sideOf(run.frame(), tab.member)?.hasQuorum !== false) return;
+  if (!showsBothSides || !isFirstWrite || client !== sides[0] || sideOf(run.drawnFrame(), tab.member)?.hasQuorum !== false) return;
   const [own, other] = sides.map(tabOf);
   const isBlocked = own?.session.running !== undefined && !wantsInput(own.session);
   if (isBlocked && other !== undefined && other.session.running === undefined) activate(other.client);
@@ -52,7 +52,7 @@ function postpone(run: Run, store: ConsoleStore, client: number, text: string): 
   const check = (): void => {
     const state = store.getState();
     if (state.postponed !== postponed) return;
-    if (awaitsElection(run.frame(), tabIn(state)?.member ?? 0)) run.target(client).sleep(POLL_INTERVAL, check);
+    if (awaitsElection(run.drawnFrame(), tabIn(state)?.member ?? 0)) run.target(client).sleep(POLL_INTERVAL, check);
     else submitTyped(run, store, client, text);
   };
   check();

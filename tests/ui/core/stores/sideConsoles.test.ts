@@ -154,3 +154,13 @@ test.each([
   expect(leaderSideOf(run.frame(), sitesOf(run.scenario))).toEqual(side);
   run.dispose();
 });
+
+test('Both sides follows a partition that waits for Play', () => {
+  const { run, links, store } = partitioned(5, 1);
+  run.act({ type: 'heal', cause: 'all', links });
+  run.pause();
+  run.act({ type: 'cut', cause: 'hand', links: bothWays([1, 2, 3, 4].map((member) => [member, 5])) });
+  store.getState().openSides();
+  const { sides, tabs } = store.getState();
+  expect(tabs.find(({ client }) => client === sides?.[0])?.member).toBe(5);
+});
