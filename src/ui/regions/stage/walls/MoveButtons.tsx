@@ -38,7 +38,7 @@ export function MoveButtons({ layout, moves }: { readonly layout: StageLayout; r
   const showsAll = useStageTool((tool) => tool.showsMoveButtons);
   const hovered = useSelection((state) => (state.hovered?.type === 'member' ? state.hovered.member : 0));
   const roving = useRovingFocus(layout.members.map(({ ordinal }) => ordinal).join(' '));
-  const size = MOVE_BUTTON_SIZE * layout.scale;
+  const size = Math.min(MOVE_BUTTON_SIZE * layout.scale, 2 * layout.outer);
   // In the order of ordinals, because an element that is moved in the document loses the focus.
   return layout.members
     .toSorted((a, b) => a.ordinal - b.ordinal)
@@ -73,7 +73,7 @@ export function MoveButtons({ layout, moves }: { readonly layout: StageLayout; r
     });
 }
 
-/** At scale 1, px. */
+/** At scale 1, px. A button is never larger than its member. */
 const MOVE_BUTTON_SIZE = 28;
 
 /** On the member's rim, clear of its crown and its letter. It faces the middle, because the labels are outside the ring and give way to walls. */
@@ -90,5 +90,5 @@ function buttonPosition(layout: StageLayout, place: Point, size: number): Point 
   const crown = leaderMarkRect(layout, place);
   const isClear = (point: Point) =>
     Math.min(distanceTo(crown, point), Math.hypot(point.x - letter.x, point.y - letter.y) - badgeRadius(layout)) >= 0.45 * size;
-  return [0.4, 0.7].flatMap((share) => turns.map((turn) => at(turn, share))).find(isClear) ?? at(0, 0.7);
+  return [0.55, 0.7].flatMap((share) => turns.map((turn) => at(turn, share))).find(isClear) ?? at(0, 0.7);
 }
