@@ -209,6 +209,7 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
       await test.step('its ending is explained although the task is hidden', async () => {
         await page.getByRole('button', { name: /Hide the task|隐藏任务/ }).click();
         await page.locator('[data-cluster-action="heal"]').click();
+        await page.locator('[data-action="play"]').click();
         await expect(page.locator('[data-marked="caption"]')).toContainText('(e) n1');
       });
     });

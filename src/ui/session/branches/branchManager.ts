@@ -133,12 +133,17 @@ export function createBranchManager(app: AppServices): BranchManager {
     if (queued.push(act) > 1) return;
     const { run: old, activity } = runs.getState();
     // A lesson's stop was paused by the lesson, and not by the user.
-    const isPlaying = old.state().playing || isReadOnly(activity);
+    let isPlaying = old.state().playing || isReadOnly(activity);
     old.pause();
+    // The user may press Play while the branch is replaying.
+    const unsubscribe = old.subscribe(() => {
+      isPlaying ||= old.state().playing;
+    });
     const from = serializeToPlayhead(old, app.sessions(old));
     const checkpoint = await checkpointOf(old, from);
     const opened = runs.getState().run === old ? reopenRun({ ...from, checkpoint }) : undefined;
     const isReady = opened !== undefined && (await replay(opened));
+    unsubscribe();
     const toRun = queued;
     queued = [];
     // `replay` has reported a failure.
