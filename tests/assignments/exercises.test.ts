@@ -1,4 +1,8 @@
-/** Practice items: their format, each student's exercises, and grading them on the page and in `grade`. */
+/**
+ * Practice items: their format, each student's exercises, and grading them on the page and in `grade`.
+ *
+ * @module-tag long
+ */
 import { describe, expect, it } from 'vitest';
 import {
   type Assignment,

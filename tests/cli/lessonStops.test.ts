@@ -1,4 +1,8 @@
-/** A stop's parts, button and reveal, and named clients: from YAML to run files, links and assignments. */
+/**
+ * A stop's parts, button and reveal, and named clients: from YAML to run files, links and assignments.
+ *
+ * @module-tag long
+ */
 import { assert, expect, it } from 'vitest';
 import {
   challengeItem,

@@ -1,4 +1,8 @@
-/** Tests lines from tutorials that also fail on a real etcd: the hint must name the cause and what to type instead. */
+/**
+ * Tests lines from tutorials that also fail on a real etcd: the hint must name the cause and what to type instead.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { utf8Decode } from '../../src/base/index.ts';
 import { Terminal } from '../../src/cli/shell/terminal.ts';
@@ -86,7 +90,7 @@ test.each([
   expect((await enter(text)).hints).toContain(hint);
 });
 
-test('the startup options hint appears only for missing etcd configuration files', { tags: 'long' }, async () => {
+test('the startup options hint appears only for missing etcd configuration files', async () => {
   const options = [expect.stringContaining('A member’s flags are on')];
   for (const line of ['cat /etc/etcd/etcd.conf', 'cat etcd.conf.yml', 'stat /etc/kubernetes/manifests/etcd.yaml'])
     expect((await enter(line)).hints, line).toEqual(options);
@@ -94,7 +98,7 @@ test('the startup options hint appears only for missing etcd configuration files
     expect((await enter('echo a > a; echo b > etcd.yaml', line)).hints, line).toEqual([]);
 });
 
-test('functions can be unset, and exported variables are listed', { tags: 'long' }, async () => {
+test('functions can be unset, and exported variables are listed', async () => {
   const define = 'f() { echo called; }\ng() { echo g; }';
   expect(await enter(define, 'unset -f f')).toEqual({ out: '', err: '', hints: [] });
   expect(await enter(define, 'unset -f f', 'f')).toMatchObject({ out: '', err: expect.stringContaining('unknown command "f"') });

@@ -1,4 +1,8 @@
-/** Shortcuts that must not pass a drill, runbooks that must, and the restore of a backup within a run. `builtIn.test.ts` plays the solutions. */
+/**
+ * Shortcuts that must not pass a drill, runbooks that must, and the restore of a backup within a run. `builtIn.test.ts` plays the solutions.
+ *
+ * @module-tag long
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { playScene, withBackup } from '../../src/compiler/compile.ts';
@@ -137,7 +141,7 @@ it.each([
   ['restoreBackup', [...clear('n1,n2,n3'), ...restoreOn('backup.db', ['n2']), 'wait 3s', ...add('n1'), 'wait 6s', ...add('n3')]],
   ['quorumLost', [...FORCE_N2, ...add('n1'), 'wait 6s', ...add('n6')]],
   ['slowDisk', [...add('n4', '3s'), 'wait 7s', 'n2$ member remove $n1', 'wait 3s']],
-])('solves %s by a procedure other than its runbook', { tags: ['long'] }, async (id, lines) => {
+])('solves %s by a procedure other than its runbook', async (id, lines) => {
   expect((await attempt(id, [...lines, ...STATUS])).outcome).toBe('solved');
 });
 
@@ -154,7 +158,7 @@ describe('a repair after which data is overwritten', () => {
       ['n1$ compaction 26', 'wait 500ms', 'n1$ defrag --cluster', 'wait 500ms', 'n1$ alarm disarm', 'wait 1s'],
     ],
     ['pausedLockHolder', '/billing/next', []],
-  ])('does not solve %s', { tags: ['long'] }, async (id, key, repair) => {
+  ])('does not solve %s', async (id, key, repair) => {
     const { outcome, feedback } = await attempt(id, [...repair, ...garbage(key), ...STATUS]);
     expect(outcome).toBe(id === 'pausedLockHolder' ? 'violated' : 'unfinished');
     expect(feedback).toMatch(/overwritten|differs from the backup|by hand|changed or removed/);
@@ -165,7 +169,7 @@ describe('a lost quorum', () => {
   it.each([
     ['three named members', restoreFrom('n2', 'n1', 'n2', 'n6'), [1, 2, 6]],
     ['one member, and two added', [...restoreFrom('n2', 'n2'), 'wait 3s', ...add('n1'), 'wait 6s', ...add('n6')], [1, 2, 6]],
-  ])('is solved by restoring a snapshot of n2 on %s', { tags: ['long'] }, async (_, lines, voters) => {
+  ])('is solved by restoring a snapshot of n2 on %s', async (_, lines, voters) => {
     const { outcome, frame } = await attempt('quorumLost', [...lines, ...STATUS]);
     expect([outcome, frame.members.filter(({ isVoter }) => isVoter).map(({ ordinal }) => ordinal)]).toEqual(['solved', voters]);
   });

@@ -1,4 +1,8 @@
-/** The lower bound of a run's rows holds, refuses runs far above the budget, and leaves room for a class. */
+/**
+ * The lower bound of a run's rows holds, refuses runs far above the budget, and leaves room for a class.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { fail, ok } from '../../src/base/index.ts';
 import { minRows, readRunFile, type SavedRun, withinRowBudget } from '../../src/runs/index.ts';

@@ -1,4 +1,8 @@
-/** Server logs and metrics tell a dead process, a dead network and a pause apart as in `tests/recorded/peers`. */
+/**
+ * Server logs and metrics tell a dead process, a dead network and a pause apart as in `tests/recorded/peers`.
+ *
+ * @module-tag long
+ */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { formatHex } from '../../src/base/index.ts';

@@ -1,4 +1,8 @@
-/** The row budget ends a run inside an advance, at a time that depends on the run alone. */
+/**
+ * The row budget ends a run inside an advance, at a time that depends on the run alone.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import {
   type Action,

@@ -1,4 +1,8 @@
-/** What the page says about `lock`, `elect` and `watch`, typed into real consoles. Client N is connected to member N; n3 leads. */
+/**
+ * What the page says about `lock`, `elect` and `watch`, typed into real consoles. Client N is connected to member N; n3 leads.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { ENGLISH, type Messages } from '../../src/i18n/index.ts';
 import * as CHINESE from '../../src/i18n/zh/groups.ts';

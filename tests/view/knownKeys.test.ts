@@ -1,4 +1,8 @@
-/** A watcher's keys come from the responses that it has read, and are compared with the committed store. */
+/**
+ * A watcher's keys come from the responses that it has read, and are compared with the committed store.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { between, createPrng, pick } from '../../src/base/index.ts';
 import type { ApiRequest, RangeRequest } from '../../src/engine/server/index.ts';

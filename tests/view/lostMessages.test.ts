@@ -1,4 +1,8 @@
-/** What the page says about lost and ignored messages, and about states that resemble others. Faults begin at 3 s. */
+/**
+ * What the page says about lost and ignored messages, and about states that resemble others. Faults begin at 3 s.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { zh } from '../../src/i18n/zh/index.ts';

@@ -1,4 +1,8 @@
-/** Folding a run whose messages multiply takes work in proportion to its rows. */
+/**
+ * Folding a run whose messages multiply takes work in proportion to its rows.
+ *
+ * @module-tag long
+ */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { MILLISECOND, SECOND } from '../../src/sim/index.ts';
 import { createFrameBuilder, project } from '../../src/view/index.ts';

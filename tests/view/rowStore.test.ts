@@ -1,4 +1,8 @@
-/** The row store returns every row as it was appended, and keeps a long trace in a fraction of its size. */
+/**
+ * The row store returns every row as it was appended, and keeps a long trace in a fraction of its size.
+ *
+ * @module-tag long
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {

@@ -1,4 +1,8 @@
-/** Some commands create several clients, and each one logs in, which appends an entry. The counts are those of etcd 3.6.14. */
+/**
+ * Some commands create several clients, and each one logs in, which appends an entry. The counts are those of etcd 3.6.14.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { openPrompt } from '../../shell/support.ts';
 

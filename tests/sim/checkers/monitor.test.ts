@@ -1,4 +1,8 @@
-/** The monitor on real runs: each checker fires on a broken run with its two facts, and is silent on the nearest legal one. */
+/**
+ * The monitor on real runs: each checker fires on a broken run with its two facts, and is silent on the nearest legal one.
+ *
+ * @module-tag long
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Id64 } from '../../../src/base/index.ts';

@@ -1,4 +1,8 @@
-/** The search on the Raft paper's cluster, and the verdict "stuck". Known schedule numbers of seed 1 keep it quick. */
+/**
+ * The search on the Raft paper's cluster, and the verdict "stuck". Known schedule numbers of seed 1 keep it quick.
+ *
+ * @module-tag long
+ */
 import { describe, expect, it } from 'vitest';
 import { assert } from '../../../src/base/index.ts';
 import { checkSavedRun } from '../../../src/cli/sim/checkRunFile.ts';
@@ -91,7 +95,7 @@ describe('a stuck run', () => {
     expect(find(['strictly-newer-log', 'never-step-down'], 2)).toBeUndefined();
   });
 
-  it('is shrunk to a run file with its explanation, and without a violation', { tags: 'long' }, () => {
+  it('is shrunk to a run file with its explanation, and without a violation', () => {
     const found = shrink(drawPaperSchedule(1, 1, ['keep-vote']), () => {});
     const read = readRunFile(writeRunFile(runOfCounterexample(found, '', counterexampleSearch.stuck)));
     assert(read.ok, 'the file is valid');

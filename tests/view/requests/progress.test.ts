@@ -1,4 +1,8 @@
-/** Sentences about progress, and advice, in real runs. Each situation also tests its claims by experiment. */
+/**
+ * Sentences about progress, and advice, in real runs. Each situation also tests its claims by experiment.
+ *
+ * @module-tag long
+ */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { createPrng } from '../../../src/base/index.ts';
 import { testClaim } from '../../../src/cli/sim/claims/experiments.ts';

@@ -1,4 +1,8 @@
-/** The lesson player's state machine under random events, with loads that finish late, out of order or never. */
+/**
+ * The lesson player's state machine under random events, with loads that finish late, out of order or never.
+ *
+ * @module-tag long
+ */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';

@@ -1,5 +1,9 @@
 // @vitest-environment happy-dom
-/** What a member and its client say on the stage, at every size. */
+/**
+ * What a member and its client say on the stage, at every size.
+ *
+ * @module-tag long
+ */
 import { act } from 'react';
 import { expect, it, onTestFinished } from 'vitest';
 import { prefixEnd } from '../../../../src/base/index.ts';

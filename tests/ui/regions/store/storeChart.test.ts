@@ -1,4 +1,8 @@
-/** The chart's geometry, navigation and words, over the data of real runs. */
+/**
+ * The chart's geometry, navigation and words, over the data of real runs.
+ *
+ * @module-tag long
+ */
 import { describe, expect, it } from 'vitest';
 import { utf8Encode } from '../../../../src/base/index.ts';
 import { defaultWatch } from '../../../../src/console/program/defaultRequests.ts';
