@@ -85,7 +85,8 @@ export const GROUPS: Operand<readonly (readonly number[])[]> = {
   namesMembers: true,
   read(text, { members }) {
     const groups = text.split('|').map((group) => [...new Set(group.split(',').map(Number))]);
-    if (groups.length === 1) return [...groups, members.filter((member) => !groups.flat().includes(member))];
+    const rest = members.filter((member) => !groups.flat().includes(member));
+    if (groups.length === 1) return rest.length > 0 ? [...groups, rest] : undefined;
     return new Set(groups.flat()).size === groups.flat().length ? groups : undefined;
   },
 };
