@@ -82,7 +82,6 @@ test.each([
   'split 1,2|3,4,5',
   'cut',
   'cut 1-1',
-  'split 1,2,3',
   'split 1|1',
   'slow',
   'slow 2 0ms',

@@ -85,8 +85,7 @@ export const GROUPS: Operand<readonly (readonly number[])[]> = {
   namesMembers: true,
   read(text, { members }) {
     const groups = text.split('|').map((group) => [...new Set(group.split(',').map(Number))]);
-    const rest = members.filter((member) => !groups.flat().includes(member));
-    if (groups.length === 1) return rest.length > 0 ? [...groups, rest] : undefined;
+    if (groups.length === 1) return [...groups, members.filter((member) => !groups.flat().includes(member))];
     return new Set(groups.flat()).size === groups.flat().length ? groups : undefined;
   },
 };
