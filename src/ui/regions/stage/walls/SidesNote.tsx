@@ -10,7 +10,7 @@ import { textWidth } from '../geometry/textWidth.ts';
 import styles from './Walls.module.css';
 import type { WallView } from './Walls.tsx';
 
-/** The free space for the note, near the top; or else the top right corner. Undefined while there is no note. */
+/** The free space for the note, near the top; or else on links, or in the top right corner. Undefined while there is no note. */
 export function useSidesNoteRect(
   layout: StageLayout,
   walls: readonly WallView[],
@@ -34,7 +34,8 @@ export function useSidesNoteRect(
       walls: walls.map(({ segment }) => segment),
       labels: [maximizeButtonRect(layout), ...captions],
     });
-    return place({ candidates: candidates() }) ?? { ...sizeOf(3), x: box.width - sizeOf(3).width - EDGE.y, y: EDGE.y };
+    const free = place({ candidates: candidates() }) ?? place({ candidates: candidates(), isOpaque: true });
+    return free ?? { ...sizeOf(3), x: box.width - sizeOf(3).width - EDGE.y, y: EDGE.y };
   }, [isShown, layout, walls, captions, howToChooseSides, clockWaits]);
 }
 
