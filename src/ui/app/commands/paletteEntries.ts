@@ -35,7 +35,13 @@ const playback: CommandGroup = ({ app, messages }) => {
   const { playing, atLive, hasUserAction } = run.state();
   return [
     { id: 'play', text: playing ? chrome.pause : chrome.play, keys: chrome.space, run: () => togglePlayback(app) },
-    hasUserAction === true && { id: 'again', text: chrome.again, keys: 'R', run: () => void playAgain(app) },
+    hasUserAction === true &&
+      app.pageState.getState().challengeActions === undefined && {
+        id: 'again',
+        text: chrome.again,
+        keys: 'R',
+        run: () => void playAgain(app),
+      },
     { id: 'step', text: chrome.step, keys: '→', run: () => stepForward(app, { shiftKey: false }) },
     { id: 'stepBack', text: chrome.stepBack, keys: '←', run: () => stepBack(app) },
     { id: 'event', text: messages.commands.stepEvent, keys: 'Shift →', run: () => stepForward(app, { shiftKey: true }) },

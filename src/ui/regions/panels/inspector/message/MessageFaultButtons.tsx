@@ -4,7 +4,8 @@ import type { Fault } from '../../../../../workers/index.ts';
 import { Button } from '../../../../components/Button.tsx';
 import { SLOW_LATENCY } from '../../../../core/actions/faultActions.ts';
 import { type AppServices, useApp } from '../../../../core/appContext.tsx';
-import { useFrame } from '../../../../core/hooks.ts';
+import { useFrame, usePageState } from '../../../../core/hooks.ts';
+import { isOffered } from '../../../../core/offeredActions.ts';
 import { isReadOnly } from '../../../../core/stores/activity.ts';
 import { Note } from '../parts/parts.tsx';
 import { useInspectorTexts } from '../parts/useInspectorTexts.ts';
@@ -17,6 +18,7 @@ export function MessageFaultButtons({ message }: { readonly message: MessageDeta
   const isOnlyCopy = useFrame(({ flights }) =>
     otherCopies.every(({ flight }) => flights.some(({ id, lostAt }) => id === flight && lostAt !== undefined)),
   );
+  const mayDrop = usePageState((page) => isOffered('drop', page.challengeActions));
   if (fate.type === 'lost') return undefined;
   const inject = (fault: Fault) => actInFlight(app, message, timeOnLink, () => app.actions.inject(fault));
   const deliverOnly = () => actInFlight(app, message, timeOfBroadcast, () => app.actions.deliverOnly(message));
@@ -36,7 +38,7 @@ export function MessageFaultButtons({ message }: { readonly message: MessageDeta
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset brings a border and a legend of its own */}
       <div role="group" aria-label={texts.label} className={styles.buttons}>
         {button(texts.drop, { type: 'dropMessage', ...target })}
-        {otherCopies.length > 0 && (
+        {mayDrop && otherCopies.length > 0 && (
           <Button data-cluster-action="deliverOnly" aria-disabled={isOnlyCopy} onClick={() => isOnlyCopy || void deliverOnly()}>
             {texts.deliverOnly}
           </Button>
