@@ -12,7 +12,7 @@ import { islandsOf } from './frame/islands.ts';
 import { clockRateOf } from './frame/machineSelectors.ts';
 import { MESSAGE_TYPE_OF } from './frame/messageTypes.ts';
 
-/** Only running these tells what they do. */
+/** The faults that are not previewed, because their effect depends on the kernel. */
 const NOT_DRAWN: readonly Fault['type'][] = ['shutdown', 'wipe', 'restore', 'workload', 'delayMessage', 'duplicateMessage'];
 
 /** Whether the page draws the action while it is pending. Of any other it says that it waits for Play. */

@@ -2,13 +2,13 @@
 import assert from 'node:assert/strict';
 import { type Machines, WORKSTATION } from './machines.ts';
 
-/** What the steps' texts tell the reader to do in a particular case. */
+/** The operator's decisions in one test case, where the runbook has alternatives or expects an error. */
 export interface Decisions {
-  /** The blocks of the way that is not taken. */
+  /** The command blocks to skip. */
   readonly skips?: RegExp;
   /** A block that must fail, and only with this error. */
   readonly expects?: { readonly block: RegExp; readonly error: RegExp };
-  /** What happens before the reader pastes these lines, such as a failed attempt. */
+  /** A hook that runs before each block is pasted, for example to simulate a failed attempt. */
   readonly beforePaste?: (machines: Machines, lines: string, host: number) => Promise<void>;
 }
 

@@ -11,7 +11,7 @@ export const FAULT_KINDS = [
   ...(['cut', 'heal', 'slow', 'messages', 'disk', 'clock', 'clients', 'workload'] as const),
 ] as const;
 
-/** What a challenge without `allowed` allows. Released files and their digests depend on it, so it must not grow. */
+/** The default of a challenge's `allowed`. Released files and their digests depend on it, so it must not grow. */
 export const DEFAULT_ACTION_KINDS = [...REQUEST_KINDS, ...FAULT_KINDS] as const;
 
 /** The kinds of actions that a challenge can allow or forbid. */

@@ -177,7 +177,6 @@ function isReadBack(row: Row): boolean {
 
 /** The state of a process that has ended, without its log: everything that it held only in memory is gone. */
 export function stoppedState(time: number): Partial<FoldedMember & MemberFrame> {
-  const lists = { votes: [], refusals: [], progress: [], heardAt: [] };
   return {
     role: 'follower',
     leader: 0,
@@ -185,7 +184,10 @@ export function stoppedState(time: number): Partial<FoldedMember & MemberFrame> 
     appliedIndex: 0,
     timerFrom: 0,
     timerAt: 0,
-    ...lists,
+    votes: [],
+    refusals: [],
+    progress: [],
+    heardAt: [],
     since: time,
     changedAt: time,
   };

@@ -78,8 +78,7 @@ export const MEMBER: Operand<number> = { pattern: '\\d+', namesMembers: true, re
 
 export const MEMBERS_OR_REMOVED: Operand<readonly number[]> = { ...MEMBERS, acceptsRemoved: true };
 
-/** Two or more disjoint groups of members. */
-/** A single group is followed by the other members. */
+/** Disjoint groups of members. If there is only one, the other members are the second. */
 export const GROUPS: Operand<readonly (readonly number[])[]> = {
   pattern: `${MEMBER_LIST}(?:\\|${MEMBER_LIST})*`,
   namesMembers: true,
