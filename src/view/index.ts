@@ -78,7 +78,7 @@ export type { MessageActionName } from './frame/faultTypes.ts';
 export { type ActionDescription, type ActiveFault, NO_FAULTS } from './frame/faultTypes.ts';
 export { progressOf } from './frame/flightProgress.ts';
 export type * from './frame/frame.ts';
-export { type CutState, cutPairs, cutState, isCut, isLinked, isWalled } from './frame/links.ts';
+export { type CutState, cutPairs, cutState, isCut, isLinked, isWalled, type Sides, sidesOfWall } from './frame/links.ts';
 export { contenderOf } from './frame/lockContenders.ts';
 export type { LockDeparture, LockOwner, LockStatus } from './frame/lockTypes.ts';
 export type { EntryKind, EntryText } from './frame/logTypes.ts';

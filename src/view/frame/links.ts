@@ -36,3 +36,14 @@ export function cutPairs(frame: Frame): number {
 export function isWalled(frame: { readonly walls: readonly Pick<WallFrame, 'links'>[] }, a: number, b: number): boolean {
   return frame.walls.some((wall) => wall.links.some(([from, to]) => (from === a && to === b) || (from === b && to === a)));
 }
+
+export type Sides = readonly [readonly number[], readonly number[]];
+
+/** The two groups between which a wall cuts every link, the first member's first. Undefined if it does not divide the members in two. */
+export function sidesOfWall(ordinals: readonly number[], { links }: Pick<WallFrame, 'links'>): Sides | undefined {
+  const isApart = (a: number, b: number) => links.some((link) => link.includes(a) && link.includes(b) && a !== b);
+  const far = ordinals.filter((member) => isApart(ordinals[0] ?? 0, member));
+  const near = ordinals.filter((member) => !far.includes(member));
+  const isInTwo = ordinals.every((a) => ordinals.every((b) => isApart(a, b) === (far.includes(a) !== far.includes(b))));
+  return isInTwo && far.length > 0 ? [near, far] : undefined;
+}

@@ -1,17 +1,7 @@
-/** The two sides of a wall, and the seats on the ring that let a straight line separate them. Pure. */
-import { type Frame, presentOrdinals, type WallFrame } from '../../../view/index.ts';
+/** The seats on the ring that let a straight line separate the two sides of a wall. Pure. */
+import { type Frame, presentOrdinals, type Sides, sidesOfWall, type WallFrame } from '../../../view/index.ts';
 
 type Walls = readonly Pick<WallFrame, 'links'>[];
-export type Sides = readonly [readonly number[], readonly number[]];
-
-/** The two groups between which a wall cuts every link, the first member's first. Undefined if it does not divide the members in two. */
-export function sidesOfWall(ordinals: readonly number[], { links }: Walls[number]): Sides | undefined {
-  const isCut = (a: number, b: number) => links.some((link) => link.includes(a) && link.includes(b) && a !== b);
-  const far = ordinals.filter((member) => isCut(ordinals[0] ?? 0, member));
-  const near = ordinals.filter((member) => !far.includes(member));
-  const isInTwo = ordinals.every((a) => ordinals.every((b) => isCut(a, b) === (far.includes(a) !== far.includes(b))));
-  return isInTwo && far.length > 0 ? [near, far] : undefined;
-}
 
 /** The sides between which a member can be moved. With several walls there is no single other side. */
 export function movableSides(frame: Frame): Sides | undefined {

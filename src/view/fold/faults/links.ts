@@ -3,7 +3,7 @@
 import { type FaultOf, hasLink, type Links, MIDDLE_LINE } from '../../../sim/index.ts';
 import type { ActionDescription } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
-import { isCut } from '../../frame/links.ts';
+import { isCut, sidesOfWall } from '../../frame/links.ts';
 import { activeCuts, activeLatencies } from './activeLinks.ts';
 import { linkKey } from './conditions.ts';
 import { endsOf, type FaultViews } from './faultView.ts';
@@ -21,7 +21,9 @@ export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
     isHarmful: () => true,
     fold(fold, { cause, links, wall }, since) {
       // Chaos and the search record a partition without a line.
-      const line = wall ?? (cause.startsWith('wall') && dividesInTwo(links, fold.config.voters) ? MIDDLE_LINE : undefined);
+      const isPartition = () =>
+        links.every(([from, to]) => hasLink(links, to, from)) && sidesOfWall(fold.config.voters, { links }) !== undefined;
+      const line = wall ?? (cause.startsWith('wall') && isPartition() ? MIDDLE_LINE : undefined);
       if (line !== undefined) fold.walls = [...fold.walls, { id: Number(cause.slice('wall:'.length)), line, links, since }];
       else {
         const earlier = fold.faults.cuts.find((cut) => cut.cause === cause)?.links ?? [];
@@ -88,13 +90,6 @@ export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
     active: activeLatencies,
   },
 };
-
-function dividesInTwo(links: Links, members: readonly number[]): boolean {
-  const far = members.filter((member) => hasLink(links, members[0] ?? 0, member));
-  return (
-    far.length > 0 && members.every((a) => members.every((b) => hasLink(links, a, b) === (far.includes(a) !== far.includes(b))))
-  );
-}
 
 function directedEndsOf(links: Links): Pick<ActionDescription, 'members' | 'variant'> {
   const [only, another] = links;

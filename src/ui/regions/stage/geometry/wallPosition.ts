@@ -1,9 +1,8 @@
 /**
  * Wall geometry: fits a wall between the members that it separates, and finds the links it crosses.
  */
-import type { WallFrame } from '../../../../view/index.ts';
+import { sidesOfWall, type WallFrame } from '../../../../view/index.ts';
 import type { WallLine } from '../../../../workers/index.ts';
-import { sidesOfWall } from '../../../core/run/seats.ts';
 import { isObstructed, WALL_CLEARANCE } from './labelPlacer.ts';
 import { isPlaced, memberPairs, placedOrdinals, positionOf, type StageLayout } from './layout.ts';
 import { lesserDetails } from './layoutTypes.ts';

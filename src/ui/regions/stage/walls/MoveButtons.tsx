@@ -1,10 +1,11 @@
 /** The button at each member that moves it to the other side of a partition. */
 import { deepEqual } from '../../../../base/index.ts';
+import type { Sides } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useFrame, usePageState, useSelection, useStageTool } from '../../../core/hooks.ts';
 import { isOffered } from '../../../core/offeredActions.ts';
-import { isAlone, movableSides, type Sides } from '../../../core/run/seats.ts';
+import { isAlone, movableSides } from '../../../core/run/seats.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { badgeOffset, badgeRadius, leaderMarkRect } from '../geometry/memberBounds.ts';
 import { distanceTo, meanOf, type Point } from '../geometry/primitives.ts';

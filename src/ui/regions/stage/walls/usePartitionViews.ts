@@ -1,11 +1,10 @@
 /** Derives the view models of islands and walls from the frame, memoized because placing their labels is expensive. */
 import { useMemo } from 'react';
 import type { Messages } from '../../../../i18n/index.ts';
-import { type Frame, islandAbility } from '../../../../view/index.ts';
+import { type Frame, islandAbility, sidesOfWall } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useFrame } from '../../../core/hooks.ts';
-import { sidesOfWall } from '../../../core/run/seats.ts';
 import { placeWalls } from '../geometry/flightPosition.ts';
 import { createPlacer, maximizeButtonRect } from '../geometry/labelPlacer.ts';
 import { linkSegments, placedOrdinals, type StageLayout } from '../geometry/layout.ts';
