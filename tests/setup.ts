@@ -5,6 +5,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import fc from 'fast-check';
 import { afterAll, beforeEach, vi } from 'vitest';
+import { UNSTORED_CHANGES } from '../src/ui/persistence/storedRecord.ts';
 import { settleBackgroundWork } from './cleanup/backgroundWork.ts';
 import { cancelCallbacks, cancelFramesAndListeners } from './cleanup/callbacks.ts';
 import { resetDocument } from './cleanup/document.ts';
@@ -19,6 +20,7 @@ beforeEach(({ onTestFinished }) => {
   onTestFinished(() => {
     vi.restoreAllMocks().useRealTimers().unstubAllGlobals().unstubAllEnvs();
     cancelFramesAndListeners();
+    for (const changes of UNSTORED_CHANGES) changes.clear();
   });
 });
 

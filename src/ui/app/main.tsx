@@ -26,7 +26,7 @@ import { afterFirstPaint, deferLazyChunks } from '../core/lazy/afterFirstPaint.t
 import { supportPageTranslation } from '../core/rendering/pageTranslation.ts';
 import { type StartRun, whenStarted } from '../core/stores/runs.ts';
 import { embeddedAssignment, thisCopy } from '../core/thisCopy.ts';
-import { loadClass } from '../learn/classroom/storedClass.ts';
+import { classRecord } from '../learn/classroom/storedClass.ts';
 import { runParamOf } from '../persistence/importExport/runLink.ts';
 import { removeUrlParams } from '../persistence/removeUrlParams.ts';
 import { selectSeededKeys, WEB_STORAGE } from '../persistence/storage.ts';
@@ -109,7 +109,7 @@ else if (canStart) {
       assignmentsOpened?.then(() => openLinkedContent(app, contentLink, pageLoad)).catch(app.actions.reportChunkError);
     // A stored or shared run may take long to replay, and its progress bar is a lazy chunk.
     if (loading === undefined) deferLazyChunks(contentOpened ?? whenStarted(first));
-    if (loadClass() !== undefined) app.overlay.getState().open('projector');
+    if (classRecord.read() !== undefined) app.overlay.getState().open('projector');
     if (embed === undefined && (contentLink ?? preset) !== undefined) WEB_STORAGE.lessonPosition.write(undefined);
     const hasLesson = embed === undefined && WEB_STORAGE.lessonPosition.read() !== undefined;
     const lessonResumed = hasLesson ? resumeLesson(app, hasLink ? 'link' : 'reload', assignmentsOpened) : undefined;

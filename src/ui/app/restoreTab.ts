@@ -2,7 +2,7 @@
 
 import type { AppServices } from '../core/appContext.tsx';
 import { thisCopy } from '../core/thisCopy.ts';
-import { loadPorts } from '../features/externalClients/persistedPorts.ts';
+import { storedPorts } from '../features/externalClients/persistedPorts.ts';
 import { autosave } from '../persistence/autosave.ts';
 import { type AutosaveDb, openAutosaveDb, type TabRun } from '../persistence/autosaveDb.ts';
 import { readTree } from '../persistence/branchDb.ts';
@@ -65,7 +65,7 @@ export async function restoreTab(previousName: string | undefined): Promise<Rest
         if (stored.meant !== undefined && isOtherEngine(stored.meant))
           void warnIfReplayDiffers(app, opened.run, stored.meant.digests);
         // Reopen the ports that were open before the reload: external clients will reconnect.
-        if (loadPorts() !== undefined && thisCopy().mayHaveLocalServer)
+        if (storedPorts.read() !== undefined && thisCopy().mayHaveLocalServer)
           import('../features/externalClients/portBridge.ts')
             .then(({ openPortBridge }) => openPortBridge(app))
             .catch(app.actions.reportChunkError);

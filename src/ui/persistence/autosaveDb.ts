@@ -7,12 +7,11 @@ import { type Checkpoint, type JournalEntry, plannedEntries, type Run, type Scen
 import type { ConsoleTab, Sessions } from '../core/stores/consoles.ts';
 import type { SerializedRun } from '../core/stores/serializedRun.ts';
 import { commitAll } from './atomicTransaction.ts';
-import type { AutosaveDelta, TabHistory, TabRecord } from './autosaveRecords.ts';
+import { type AutosaveDelta, parseDelta, type TabHistory, type TabRecord } from './autosaveRecords.ts';
 import type { StoredDigests } from './digestSampler.ts';
 import { openDatabase } from './openDatabase.ts';
 import { WEB_STORAGE } from './storage.ts';
 import { tabsInUse } from './tabName.ts';
-import { createUnloadBuffer } from './unloadBuffer.ts';
 
 interface Schema extends DBSchema {
   readonly places: { key: string; value: TabRecord; indexes: { savedAt: number } };
@@ -85,7 +84,7 @@ const MAX_CHECKPOINTS = 2;
 /** Larger checkpoints are not stored. */
 const MAX_CHECKPOINT_BYTES = 64_000_000;
 
-const unloadBuffer = createUnloadBuffer<AutosaveDelta>(WEB_STORAGE.pendingAutosave);
+const unloadBuffer = WEB_STORAGE.pendingAutosave.open(parseDelta);
 
 function connect(): Promise<IDBPDatabase<Schema>> {
   return openDatabase<Schema>('autosave', (db, oldVersion) => {
@@ -209,7 +208,8 @@ export async function openAutosaveDb(takeName: () => Promise<string>): Promise<A
 
   return {
     async read(tab) {
-      const unloadDelta = unloadBuffer.take();
+      const unloadDelta = unloadBuffer.read();
+      unloadBuffer.write(undefined);
       const stored = await readStored(tab);
       const isNewer = unloadDelta?.place.tab === tab && unloadDelta.place.savedAt >= (stored.place?.savedAt ?? 0);
       const serialized = runOf(isNewer ? withDelta(stored, unloadDelta) : stored);
@@ -252,7 +252,8 @@ export async function openAutosaveDb(takeName: () => Promise<string>): Promise<A
     },
     writeOnUnload(run, context) {
       const change = deltaOf(run, context, isMerging);
-      unloadBuffer.stash(change);
+      unloadBuffer.write(undefined); // an older change must not outlive one that does not fit
+      unloadBuffer.write(change);
       // sessionStorage is lost when the tab is closed, so also try the write: the browser may still complete it.
       put(change).catch(() => undefined);
     },

@@ -5,6 +5,7 @@ import type { ConsoleTab, Sessions } from '../core/stores/consoles.ts';
 import type { RunInfo } from '../core/stores/recentRuns.ts';
 import type { SerializedRun } from '../core/stores/serializedRun.ts';
 import type { StoredDigests } from './digestSampler.ts';
+import { arrayOf, integer, number, object, objectOf, optional, type Parser, string } from './parsers.ts';
 import type { ActivityFlags } from './storedActivity.ts';
 
 /** Links a tab's run to the recent runs. */
@@ -47,3 +48,12 @@ export interface AutosaveDelta {
   /** Scheduled journal entries, some of which may have run since. Omitted: unchanged. */
   readonly plan?: readonly JournalEntry[];
 }
+
+/** Checks the outline of a delta from the unload buffer. Its contents are trusted, like those of the database. */
+export const parseDelta = objectOf({
+  place: objectOf({ tab: string, savedAt: number, examples: object }),
+  scenario: optional(object),
+  first: integer,
+  news: arrayOf(object),
+  tabs: arrayOf(object),
+}) as Parser<unknown> as Parser<AutosaveDelta>;

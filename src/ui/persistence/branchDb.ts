@@ -6,10 +6,9 @@ import type { DBSchema, IDBPDatabase } from 'idb';
 import type { SerializedTree } from '../core/stores/branches.ts';
 import type { RecentRun } from '../core/stores/recentRuns.ts';
 import { commitAll } from './atomicTransaction.ts';
-import { type BufferedWrites, parseWrites, type StoredRecord, type StoredTree, serializeWrites } from './branchRecords.ts';
+import { parseWrites, type StoredRecord, type StoredTree, serializeWrites } from './branchRecords.ts';
 import { openDatabase } from './openDatabase.ts';
-import { WEB_STORAGE } from './storage.ts';
-import { createUnloadBuffer } from './unloadBuffer.ts';
+import { type JsonKey, WEB_STORAGE } from './storage.ts';
 import { createWriteQueue, type WriteBatch, type WriteQueue } from './writeQueue.ts';
 
 interface Schema extends DBSchema {
@@ -48,13 +47,17 @@ let onSettled = (_failureCount: number): void => {};
 function writes(): WriteQueue<StoredRecord> {
   if (queue !== undefined) return queue;
   const created = createWriteQueue(commit, (failureCount) => onSettled(failureCount));
-  const unloadBuffer = createUnloadBuffer<BufferedWrites>(WEB_STORAGE.pendingBranches);
+  const open = (key: JsonKey) => key.open(parseWrites, { serialize: serializeWrites });
+  const unloadBuffer = open(WEB_STORAGE.pendingBranches);
   // If several are present, an earlier release ran last in this tab, and its writes are the newer ones.
-  const earlier = [WEB_STORAGE.pendingBranchesVersion2, WEB_STORAGE.pendingBranchesVersion1];
-  for (const buffer of [unloadBuffer, ...earlier.map(createUnloadBuffer<BufferedWrites>)]) {
-    for (const [key, value] of parseWrites(buffer.take())) created.write(key, value);
+  for (const buffer of [unloadBuffer, open(WEB_STORAGE.pendingBranchesVersion2), open(WEB_STORAGE.pendingBranchesVersion1)]) {
+    for (const [key, value] of buffer.read() ?? []) created.write(key, value);
+    buffer.write(undefined);
   }
-  window.addEventListener('pagehide', () => unloadBuffer.stash(serializeWrites(created.pending)));
+  window.addEventListener('pagehide', () => {
+    unloadBuffer.write(undefined); // older writes must not outlive ones that do not fit
+    if (created.pending.size > 0) unloadBuffer.write(created.pending);
+  });
   queue = created;
   return created;
 }

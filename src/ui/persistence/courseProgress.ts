@@ -1,17 +1,21 @@
 /** Persists the progress in lessons and drills in localStorage. It never leaves the browser. */
 
-import type { LessonVersion } from '../core/stores/activity.ts';
-import { WEB_STORAGE } from './storage.ts';
+import { boolean, integer, objectOf, optional } from './parsers.ts';
+import { parseLessonVersion, WEB_STORAGE } from './storage.ts';
+import { MAP } from './storedRecord.ts';
 
-export interface LessonProgress {
+const parseProgress = objectOf({
   /** The step seen last, from 0. */
-  readonly step: number;
+  step: integer,
   /** The version of the lesson that `step` refers to. */
-  readonly version?: LessonVersion | undefined;
-  readonly isDone: boolean;
+  version: optional(parseLessonVersion),
+  isDone: boolean,
   /** Its challenge was met. */
-  readonly isMet: boolean;
-}
+  isMet: boolean,
+});
+const record = WEB_STORAGE.lessonProgress.open(parseProgress, { layout: MAP });
+
+export type LessonProgress = ReturnType<typeof parseProgress>;
 
 /** By the id of the lesson or drill. */
 export type ProgressByLesson = Readonly<Record<string, LessonProgress>>;
@@ -20,28 +24,20 @@ export function isInProgress(progress: LessonProgress | undefined): boolean {
   return progress !== undefined && !progress.isDone && progress.step > 0;
 }
 
-/** Invalid records are ignored. */
 export function readProgress(): ProgressByLesson {
-  const value = WEB_STORAGE.lessonProgress.read();
-  if (typeof value !== 'object' || value === null) return {};
-  return Object.fromEntries(Object.entries(value).filter((entry): entry is [string, LessonProgress] => isProgress(entry[1])));
+  return Object.fromEntries(record.entries());
 }
 
 /** `isDone` and `isMet` never go back to false. */
 export function saveProgress(id: string, now: Partial<LessonProgress>): void {
-  const all = readProgress();
-  const { step = 0, version, isDone = false, isMet = false } = all[id] ?? {};
+  const before = record.read(id);
+  const { step = 0, isDone = false, isMet = false } = before ?? {};
+  const version = now.step === undefined ? before?.version : now.version;
   const next: LessonProgress = {
     step: now.step ?? step,
-    version: now.step === undefined ? version : now.version,
+    ...(version && { version }),
     isDone: isDone || now.isDone === true,
     isMet: isMet || now.isMet === true,
   };
-  WEB_STORAGE.lessonProgress.write({ ...all, [id]: next });
-}
-
-function isProgress(value: unknown): value is LessonProgress {
-  if (typeof value !== 'object' || value === null) return false;
-  const { step, isDone, isMet } = value as Record<string, unknown>; // checked above to be an object
-  return Number.isSafeInteger(step) && (step as number) >= 0 && typeof isDone === 'boolean' && typeof isMet === 'boolean';
+  record.write(next, id);
 }

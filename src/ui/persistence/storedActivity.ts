@@ -1,8 +1,11 @@
 /** Reads the activity of a stored run. */
 import { type Activity, FREE, GUIDED_RUN } from '../core/stores/activity.ts';
+import { object } from './parsers.ts';
 import { WEB_STORAGE } from './storage.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
+
+const legacyTutorialRow = WEB_STORAGE.legacyTutorialRow.open(object);
 
 const fieldsOf = (value: unknown): Fields => ({ ...(typeof value === 'object' ? value : {}) });
 const isInteger = Number.isSafeInteger;
@@ -41,8 +44,8 @@ export interface ActivityFlags {
 export function migrateActivity({ isGuided, isScene, sceneTask }: ActivityFlags, tabRunId?: string): Activity {
   if (!isGuided) return isScene ? { type: 'scene', task: sceneTask } : FREE;
   if (tabRunId === undefined) return GUIDED_RUN;
-  const { run, row } = fieldsOf(WEB_STORAGE.legacyTutorialRow.read());
-  const { step, isAway } = fieldsOf(WEB_STORAGE.lessonPosition.read());
+  const { run, row } = legacyTutorialRow.read() ?? {};
+  const { step, isAway } = WEB_STORAGE.lessonPosition.read() ?? {};
   const tutorialRow = run === tabRunId ? row : undefined;
   const where = isAway ? 'branch' : step === 'challenge' ? 'challenge' : 'between';
   const activity = step === undefined ? { type: 'tutorial', row: tutorialRow } : { type: 'lesson', where, tutorialRow };

@@ -1,39 +1,38 @@
-/** Persists the teacher's draft of an assignment in localStorage. */
+/** Persists the teacher's draft of an assignment in localStorage. Each field is an entry, since another tab may change the others. */
 import { deepEqual } from '../../base/index.ts';
-import type { Language } from '../../i18n/index.ts';
-import type { Challenge } from '../../lessons/index.ts';
 import type { ExerciseKind } from '../../practice/index.ts';
-import type { AnnotationDraft } from '../core/annotationDraft.ts';
+import { arrayOf, boolean, integer, objectOf, oneOf, optional, type Parser, string } from './parsers.ts';
 import { WEB_STORAGE } from './storage.ts';
+import { MAP } from './storedRecord.ts';
 
-export type PickType = 'lesson' | 'challenge' | 'drill';
+const bilingual = objectOf({ en: string, zh: string });
 
-export interface AssignmentDraft {
-  readonly title: string;
+const FIELDS = {
+  title: string,
   /** The ids of the chosen lessons, lessons' challenges and drills. */
-  readonly picks: Readonly<Record<PickType, readonly string[]>>;
-  /** The teacher's own challenges. */
-  readonly challenges: readonly OwnChallenge[];
-  readonly questions: readonly DraftQuestion[];
+  picks: objectOf({ lesson: arrayOf(string), challenge: arrayOf(string), drill: arrayOf(string) }),
+  /** The teacher's own challenges: the task, for the list, and an assignment file with only this challenge. */
+  challenges: arrayOf(objectOf({ text: bilingual, file: string })),
+  questions: arrayOf(
+    objectOf({
+      text: bilingual,
+      answers: arrayOf(objectOf({ id: integer, text: bilingual, isRight: boolean, why: bilingual })),
+      chooseAll: optional(boolean),
+    }),
+  ),
   /** Questions from the log editor, each as an assignment file. */
-  readonly figureQuestions: readonly string[];
+  figureQuestions: arrayOf(string),
   /** Without a kind, the assignment has no exercises. */
-  readonly exerciseKinds: readonly ExerciseKind[];
+  exerciseKinds: arrayOf(string as Parser<ExerciseKind>), // readers skip the kinds of a later release
   /** As typed. */
-  readonly exerciseCount: string;
-  readonly language: Language | 'both';
-}
+  exerciseCount: string,
+  language: oneOf(['en', 'zh', 'both']),
+};
 
-export interface DraftQuestion extends AnnotationDraft {
-  readonly chooseAll?: boolean;
-}
-
-export interface OwnChallenge {
-  /** The task, for the list. */
-  readonly text: Challenge['text'];
-  /** An assignment file with only this challenge. */
-  readonly file: string;
-}
+export type AssignmentDraft = { readonly [K in keyof typeof FIELDS]: ReturnType<(typeof FIELDS)[K]> };
+export type PickType = keyof AssignmentDraft['picks'];
+export type OwnChallenge = AssignmentDraft['challenges'][number];
+export type DraftQuestion = AssignmentDraft['questions'][number];
 
 export const EMPTY_DRAFT: AssignmentDraft = {
   title: '',
@@ -46,36 +45,24 @@ export const EMPTY_DRAFT: AssignmentDraft = {
   language: 'both',
 };
 
-/** The changes that could not be stored. They last as long as the page, which asks before it unloads. */
-let unstored: Partial<AssignmentDraft> | undefined;
+const parsers = new Map<string, Parser<unknown>>(Object.entries(FIELDS));
 
-const confirmUnload = (event: Event) => event.preventDefault();
-
-export function isDraftStored(): boolean {
-  return unstored === undefined;
-}
+export const draftRecord = WEB_STORAGE.assignmentDraft.open((json, name) => parsers.get(name)?.(json), {
+  layout: {
+    // A field with its default is no entry, but is stored, since earlier releases need every field.
+    split: (json) => MAP.split(json).filter(([name, value]) => !deepEqual(value, Reflect.get(EMPTY_DRAFT, name))),
+    join(entries) {
+      const draft = { ...EMPTY_DRAFT, ...Object.fromEntries(entries) };
+      return deepEqual(draft, EMPTY_DRAFT) ? undefined : draft;
+    },
+  },
+  warnsOnUnload: true,
+});
 
 export function loadDraft(): AssignmentDraft {
-  return unstored === undefined ? storedDraft() : { ...storedDraft(), ...unstored };
+  return { ...EMPTY_DRAFT, ...Object.fromEntries(draftRecord.entries()) };
 }
 
-function storedDraft(): AssignmentDraft {
-  // Written by `saveDraft`. A record with another shape is ignored.
-  const draft = WEB_STORAGE.assignmentDraft.read() as Partial<AssignmentDraft> | null | undefined;
-  const { title, picks, challenges, questions, figureQuestions = [], exerciseKinds = [], exerciseCount = '' } = draft ?? {};
-  const isValid =
-    typeof title === 'string' &&
-    typeof exerciseCount === 'string' &&
-    [picks?.lesson, picks?.challenge, picks?.drill, challenges, questions, figureQuestions, exerciseKinds].every(Array.isArray);
-  return isValid ? { ...EMPTY_DRAFT, ...draft } : EMPTY_DRAFT;
-}
-
-/** Changes only the given fields, because another tab may have changed the others. */
 export function saveDraft(change: Partial<AssignmentDraft>): void {
-  const draft = { ...loadDraft(), ...change };
-  const isEmpty = deepEqual(draft, EMPTY_DRAFT);
-  const isStored = WEB_STORAGE.assignmentDraft.write(isEmpty ? undefined : draft) || isEmpty;
-  unstored = isStored ? undefined : { ...unstored, ...change };
-  if (isStored) window.removeEventListener('beforeunload', confirmUnload);
-  else window.addEventListener('beforeunload', confirmUnload);
+  for (const [name, value] of Object.entries(change)) draftRecord.write(value, name);
 }

@@ -1,15 +1,12 @@
 /**
  * Persists teachers' compiled lessons, each as its file. Those from links and files are kept apart and for one tab, so that they never
- * replace the author's version. If storage refuses a lesson, it lasts as long as the page.
+ * replace the author's version.
  */
 import { documentOfLesson, lessonOfDocument, type OwnLesson, readDocuments, writeDocumentFile } from '../../assignments/index.ts';
 import { digestOf } from '../../base/index.ts';
-import { type StorageItem, WEB_STORAGE } from './storage.ts';
-
-interface LessonRecord {
-  readonly key: string;
-  readonly file: string;
-}
+import { objectOf, string } from './parsers.ts';
+import { type JsonKey, WEB_STORAGE } from './storage.ts';
+import { listBy } from './storedRecord.ts';
 
 /** The latest version of each lesson that was compiled in this browser or added to homework, by id. */
 export const ownLessons = createLessonList(WEB_STORAGE.ownLessons, ({ id }) => id, Infinity);
@@ -33,40 +30,30 @@ function readLesson(file: string): OwnLesson | undefined {
   return read?.ok === true && read.value.type === 'assignment' ? lessonOfDocument(read.value.assignment) : undefined;
 }
 
-function createLessonList(item: StorageItem, keyOf: (lesson: OwnLesson) => string, maxCount: number) {
-  const unstored = new Map<string, OwnLesson>();
-  /** By file. The homework form lists the lessons at every keystroke. */
-  let parsed = new Map<string, OwnLesson | undefined>();
-
-  function recordsWithout(keys: readonly string[]): readonly LessonRecord[] {
-    const value = item.read();
-    return Array.isArray(value) ? value.filter(isRecord).filter(({ key }) => !keys.includes(key)) : [];
+function createLessonList(storageKey: JsonKey, keyOf: (lesson: OwnLesson) => string, maxCount: number) {
+  /** By key. The homework form lists the lessons at every keystroke. */
+  const cache = new Map<string, { readonly file: string; readonly lesson: OwnLesson | undefined }>();
+  function parse(json: unknown, key: string): OwnLesson | undefined {
+    const { file } = objectOf({ key: string, file: string })(json);
+    if (cache.get(key)?.file !== file) cache.set(key, { file, lesson: readLesson(file) });
+    return cache.get(key)?.lesson;
   }
-
-  return {
-    /** Newest first. Invalid records are ignored. */
-    all(): readonly OwnLesson[] {
-      parsed = new Map(recordsWithout([...unstored.keys()]).map(({ file }) => [file, parsed.get(file) ?? readLesson(file)]));
-      return [...[...unstored.values()].reverse(), ...parsed.values()].filter((lesson) => lesson !== undefined);
-    },
-    isStored: (): boolean => unstored.size === 0,
-    put(lesson: OwnLesson): void {
-      const key = keyOf(lesson);
+  const record = storageKey.open(parse, {
+    layout: listBy('key', maxCount),
+    serialize(lesson, key) {
       const file = writeDocumentFile(documentOfLesson(lesson));
-      const others = recordsWithout([key]);
-      unstored.delete(key);
-      if (file.ok && item.write([{ key, file: file.value }, ...others].slice(0, maxCount))) return;
-      unstored.set(key, lesson);
-      // After a reload, homework would silently use the outdated version.
-      item.write(others);
+      return file.ok ? { key, file: file.value } : undefined;
     },
-    remove(key: string): void {
-      unstored.delete(key);
-      item.write(recordsWithout([key]));
+  });
+  return {
+    /** Newest first. */
+    all: (): readonly OwnLesson[] => record.entries().map(([, lesson]) => lesson),
+    isStored: record.isStored,
+    put(lesson: OwnLesson): void {
+      // If the new version does not fit, homework would silently use the outdated one after a reload.
+      record.write(undefined, keyOf(lesson));
+      record.write(lesson, keyOf(lesson));
     },
+    remove: (key: string): void => void record.write(undefined, key),
   };
-}
-
-function isRecord(value: Partial<LessonRecord> | null): value is LessonRecord {
-  return typeof value?.key === 'string' && typeof value.file === 'string';
 }

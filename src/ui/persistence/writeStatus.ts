@@ -4,6 +4,7 @@
  */
 import type { Messages } from '../../i18n/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
+import { guardUnload } from './guardUnload.ts';
 import { versionConflict } from './openDatabase.ts';
 
 type Source = 'run' | 'branches';
@@ -41,11 +42,8 @@ function startWarning({ overlay, recent, runs, toasts }: AppServices, isStored: 
     isShown = true;
     overlay.getState().open('unsavedWork');
   };
-  const confirmUnload = (event: Event) => {
-    if (hasWork()) event.preventDefault();
-  };
   const timer = setInterval(showBanner, POLL_INTERVAL_MS);
-  window.addEventListener('beforeunload', confirmUnload);
+  const removeGuard = guardUnload(hasWork);
   showBanner();
   const { current, dismiss } = toasts.getState();
   if (current?.text === resumedText) dismiss(current.id);
@@ -53,7 +51,7 @@ function startWarning({ overlay, recent, runs, toasts }: AppServices, isStored: 
     toasts.getState().show({ text: (messages) => messages.savedRuns.nothingStored, undo: undefined, tone: 'refused' });
   return () => {
     clearInterval(timer);
-    window.removeEventListener('beforeunload', confirmUnload);
+    removeGuard();
     overlay.getState().close('unsavedWork');
     toasts.getState().show({ text: resumedText, undo: undefined, tone: 'done' });
   };

@@ -1,5 +1,5 @@
 /** The log editor's draft, its edits, and the runs that start from a figure. */
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { analyzeFigure, type Figure, formatFigure, parseFigure } from '../../../src/figures/index.ts';
 import { freshScenario, SECOND } from '../../../src/sim/index.ts';
 import { createDraft } from '../../../src/ui/features/logEditor/draft.ts';
@@ -14,56 +14,46 @@ import {
 import { figureOfFrame, scenarioOfFigure } from '../../../src/ui/features/logEditor/runs.ts';
 import type { Run } from '../../../src/workers/index.ts';
 import { createSceneRun, openInlineRun, put } from '../inlineRun.ts';
+import { fillWebStorage, stubWebStorage } from '../persistence/stubWebStorage.ts';
 
 describe('the draft', () => {
-  /** @returns a function that opens a tab on one shared storage */
-  function createBrowser() {
-    let stored: unknown;
-    const write = (value: unknown) => {
-      stored = value;
-      return true;
-    };
-    return () => createDraft({ read: () => stored, write });
-  }
+  beforeEach(() => void stubWebStorage('localStorage'));
 
   it('keeps what another tab has stored as undo steps, once', () => {
-    const openTab = createBrowser();
-    const [first, second] = [openTab(), openTab()];
+    const [first, second] = [createDraft(), createDraft()];
     first.getState().edit('1 1');
     first.getState().replace('1 2');
     for (const text of ['3', '3 3']) second.getState().edit(text);
-    expect(openTab().getState()).toMatchObject({ text: '3 3', earlier: ['1 1', '1 2'] });
+    expect(createDraft().getState()).toMatchObject({ text: '3 3', earlier: ['1 1', '1 2'] });
     first.getState().replace('4');
-    expect(openTab().getState()).toMatchObject({ text: '4', earlier: ['1 1', '3 3', '1 2'] });
+    expect(createDraft().getState()).toMatchObject({ text: '4', earlier: ['1 1', '3 3', '1 2'] });
   });
 
   it('loses no text to Undo', () => {
-    const openTab = createBrowser();
-    const draft = openTab().getState();
+    const draft = createDraft().getState();
     draft.replace('1');
     draft.edit('1 2');
     draft.undo();
     draft.redo();
-    expect(openTab().getState()).toMatchObject({ text: '1 2', later: [] });
+    expect(createDraft().getState()).toMatchObject({ text: '1 2', later: [] });
     draft.undo();
     draft.replace('3');
-    expect(openTab().getState().earlier).toContain('1 2');
+    expect(createDraft().getState().earlier).toContain('1 2');
   });
 
   it('keeps invalid text and the replaced texts across a reload', () => {
-    const openTab = createBrowser();
-    const first = openTab();
+    const first = createDraft();
     first.getState().edit('1 2 oops');
     first.getState().replace('1 / 1');
-    const reloaded = openTab();
+    const reloaded = createDraft();
     expect(reloaded.getState().text).toBe('1 / 1');
     reloaded.getState().undo();
     expect(reloaded.getState()).toMatchObject({ text: '1 2 oops', earlier: [] });
   });
 
-  it('works with a damaged record and without storage, and says so', () => {
-    const draft = createDraft({ read: () => ({ text: 7, earlier: 'x' }), write: () => false });
-    expect(parseFigure(draft.getState().text).ok).toBe(true);
+  it('says when a change is not stored', () => {
+    fillWebStorage('localStorage');
+    const draft = createDraft();
     draft.getState().edit('1');
     expect(draft.getState()).toMatchObject({ text: '1', earlier: [], isStored: false });
   });

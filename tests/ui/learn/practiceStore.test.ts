@@ -1,23 +1,15 @@
 /** The place in free practice: seeds of links, first answers, the choice of kinds, and storage. */
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { EXERCISE_KINDS, GENERATOR_1_KINDS } from '../../../src/practice/index.ts';
 import { readUrlParams } from '../../../src/ui/app/urlParams.ts';
 import { createPractice } from '../../../src/ui/learn/practice/practiceStore.ts';
+import { stubWebStorage } from '../persistence/stubWebStorage.ts';
 
-function memoryStorage(json = 'null') {
-  let stored = json;
-  return {
-    read: (): unknown => JSON.parse(stored),
-    write(value: unknown) {
-      stored = JSON.stringify(value);
-      return true;
-    },
-  };
-}
+beforeEach(() => void stubWebStorage('sessionStorage'));
 
 test('a seed gives the same first exercise whatever came before, and other text leaves the place alone', () => {
-  const first = createPractice(memoryStorage(), 7).getState().current;
-  const { getState } = createPractice(memoryStorage(), 1);
+  const first = createPractice(7).getState().current;
+  const { getState } = createPractice(1);
   getState().chooseKinds(EXERCISE_KINDS.filter((kind) => kind !== first.kind));
   getState().answer(0, true);
   getState().start(' ７');
@@ -34,7 +26,7 @@ test('a seed gives the same first exercise whatever came before, and other text 
 });
 
 test('a link chooses kinds, in any order and case, with or without a seed', () => {
-  const { getState } = createPractice(memoryStorage(), 1);
+  const { getState } = createPractice(1);
   getState().start('watch，7, KEYmetadata');
   expect(getState()).toMatchObject({ seed: 7, kinds: ['keyMetadata', 'watch'], badLink: undefined });
   getState().start('txn');
@@ -42,16 +34,15 @@ test('a link chooses kinds, in any order and case, with or without a seed', () =
 });
 
 test('only the first answer counts, also after a reload', () => {
-  const storage = memoryStorage();
-  const before = createPractice(storage, 1).getState();
+  const before = createPractice(1).getState();
   before.answer([0, 2], false);
-  const { getState } = createPractice(storage, 2);
+  const { getState } = createPractice(2);
   getState().answer([0], true);
   expect(getState()).toMatchObject({ current: before.current, choice: [0, 2], results: [{ isRight: false }] });
 });
 
 test('choosing kinds keeps the results, and only an unanswered exercise of those kinds', () => {
-  const { getState } = createPractice(memoryStorage(), 1);
+  const { getState } = createPractice(1);
   for (const kind of EXERCISE_KINDS) {
     getState().chooseKinds([kind]);
     const { current } = getState();
@@ -64,8 +55,10 @@ test('choosing kinds keeps the results, and only an unanswered exercise of those
   expect(getState()).toMatchObject({ choice: undefined, results: [{ isRight: true }] });
 });
 
-test('a damaged record starts afresh', () => {
-  const { seed, kinds, results, current } = createPractice(memoryStorage(), 1).getState();
-  for (const damage of [{ seed: '1' }, { kinds: [] }, { kinds: ['x'] }, { results: [null] }, { current: null }, { choice: 'A' }])
-    expect(createPractice(memoryStorage(JSON.stringify({ seed, kinds, results, current, ...damage })), 2).getState().seed).toBe(2);
+test('a record without kinds, or with a kind of a later release, starts afresh', () => {
+  const { seed, results, current } = createPractice(1).getState();
+  for (const kinds of [[], ['x']]) {
+    sessionStorage.setItem('etcdscope.practice.1', JSON.stringify({ seed, kinds, results, current }));
+    expect(createPractice(2).getState().seed).toBe(2);
+  }
 });

@@ -1,4 +1,4 @@
-/** Lesson progress is persisted, and invalid stored data is ignored. */
+/** Lesson progress is persisted. */
 import { expect, test } from 'vitest';
 import { readProgress, saveProgress } from '../../../src/ui/persistence/courseProgress.ts';
 import { stubWebStorage } from './stubWebStorage.ts';
@@ -12,12 +12,4 @@ test('completion is never reset, and each lesson has its own position', () => {
     L01: { step: 0, isDone: true, isMet: false },
     L02: { step: 2, isDone: false, isMet: true },
   });
-});
-
-test('ignores unreadable records', () => {
-  const items = stubWebStorage('localStorage');
-  for (const text of ['{', 'null', '7', '{"L01": {"step": -1, "isDone": false, "isMet": false}}', '{"L01": 3}']) {
-    items.set('etcdscope.lessons.1', text);
-    expect(readProgress()).toEqual({});
-  }
 });

@@ -1,13 +1,9 @@
 /** Persists the ports opened for external clients, and the speed chosen for them, in sessionStorage to survive a reload. */
-import type { ClientBridgeState } from '../../../workers/index.ts';
+import { arrayOf, integer } from '../../persistence/parsers.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 
-/** Indexed by member ordinal - 1. Undefined if no ports are open or storage is unavailable. */
-export const loadPorts = () => WEB_STORAGE.clientPorts.read() as readonly number[] | undefined; // written by `persistPorts`
-export const loadPortSpeed = () => WEB_STORAGE.clientSpeed.read() as ClientBridgeState['speed']; // written by `persistPorts`
-
-/** An undefined value removes its key. */
-export function persistPorts(ports: readonly number[] | undefined, speed: ClientBridgeState['speed']): void {
-  WEB_STORAGE.clientPorts.write(ports);
-  WEB_STORAGE.clientSpeed.write(speed);
-}
+/** Indexed by member ordinal - 1. Missing if no ports are open. */
+export const storedPorts = WEB_STORAGE.clientPorts.open(arrayOf(integer));
+export const storedSpeed = WEB_STORAGE.clientSpeed.open((json) =>
+  json === 'auto' || (typeof json === 'number' && json > 0) ? json : undefined,
+);

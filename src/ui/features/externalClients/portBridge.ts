@@ -3,7 +3,7 @@
 import { loadExternalClients, loadLocalServer } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { isReadOnly } from '../../core/stores/activity.ts';
-import { loadPortSpeed, loadPorts, persistPorts } from './persistedPorts.ts';
+import { storedPorts, storedSpeed } from './persistedPorts.ts';
 
 /** Rejects if a lazy-loaded chunk fails to load. */
 export async function openPortBridge({ runs, overlay, pageState, scheduler, toasts }: AppServices): Promise<void> {
@@ -15,7 +15,7 @@ export async function openPortBridge({ runs, overlay, pageState, scheduler, toas
     return;
   }
   const setSlowMotion = (isSlowMotion: boolean) => bridge.setSlowMotion(isSlowMotion);
-  const speed = loadPortSpeed();
+  const speed = storedSpeed.read();
   pageState.setState({
     portBridge: {
       ports: [],
@@ -30,13 +30,16 @@ export async function openPortBridge({ runs, overlay, pageState, scheduler, toas
   });
   overlay.getState().open('externalClientsBar');
   const bridge = openClientBridge(channel, runs.getState().run, {
-    ports: loadPorts() ?? [],
+    ports: storedPorts.read() ?? [],
     speed,
     isOpen: (run) => run.state().atLive && !isReadOnly(runs.getState().activity),
     wake: scheduler.wake,
     onChange(state) {
       if (state.isDisconnected) unsubscribe();
-      if (state.ports.length > 0) persistPorts(state.ports, state.speed);
+      if (state.ports.length > 0) {
+        storedPorts.write(state.ports);
+        storedSpeed.write(state.speed);
+      }
       pageState.setState({ portBridge: { ...state, setSlowMotion, close } });
     },
   });
@@ -48,7 +51,8 @@ export async function openPortBridge({ runs, overlay, pageState, scheduler, toas
   function close(): void {
     unsubscribe();
     bridge.close();
-    persistPorts(undefined, undefined);
+    storedPorts.write(undefined);
+    storedSpeed.write(undefined);
     overlay.getState().close('externalClientsBar');
     pageState.setState({ portBridge: undefined });
   }

@@ -10,7 +10,7 @@ import { createMeasure, drawFigure } from '../../components/figure/drawFigure.ts
 import { type ImageType, toImageFile } from '../../components/image/imageFile.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { downloadBlob } from '../../core/stores/downloadFile.ts';
-import { isDraftStored, loadDraft, saveDraft } from '../../persistence/storedDraft.ts';
+import { draftRecord, loadDraft, saveDraft } from '../../persistence/storedDraft.ts';
 import styles from './ExamTools.module.css';
 
 interface ExamToolsProps {
@@ -54,7 +54,7 @@ function AddToAssignment({ figure, verdict }: ExamToolsProps) {
     if (files.length < questions.length) return texts.notAdded;
     const all = [...new Set([...loadDraft().figureQuestions, ...files])];
     saveDraft({ figureQuestions: all });
-    return isDraftStored() ? texts.added(all.length) : `${texts.added(all.length)} ${messages.assignments.draftNotStored}`;
+    return draftRecord.isStored() ? texts.added(all.length) : `${texts.added(all.length)} ${messages.assignments.draftNotStored}`;
   }
 
   return (

@@ -3,19 +3,24 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { formatFigure, parseFigure } from '../../../figures/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { perApp } from '../../core/perApp.ts';
-import { type StorageItem, WEB_STORAGE } from '../../persistence/storage.ts';
+import { arrayOf, objectOf, string } from '../../persistence/parsers.ts';
+import { WEB_STORAGE } from '../../persistence/storage.ts';
 
 const EXAMPLE = 'S1: 1 1 2\nS2: 1 1\nS3: 1 3';
 const MAX_UNDO_STEPS = 50;
 
-interface Texts {
+const parseTexts = objectOf({
   /** As typed, so it need not be valid. */
-  readonly text: string;
+  text: string,
   /** The undo stack, oldest first. */
-  readonly earlier: readonly string[];
+  earlier: arrayOf(string),
   /** The redo stack, next first. `replace` moves it to the undo stack instead of clearing it. */
-  readonly later: readonly string[];
-}
+  later: arrayOf(string),
+});
+type Texts = ReturnType<typeof parseTexts>;
+
+const INITIAL: Texts = { text: EXAMPLE, earlier: [], later: [] };
+const record = WEB_STORAGE.logEditor.open(parseTexts);
 
 export interface LogEditorDraft extends Texts {
   /** False if the last change could not be stored. */
@@ -28,17 +33,17 @@ export interface LogEditorDraft extends Texts {
   redo(): void;
 }
 
-export function createDraft(storage: Pick<StorageItem, 'read' | 'write'>): StoreApi<LogEditorDraft> {
+export function createDraft(): StoreApi<LogEditorDraft> {
   /** The record as this tab last read or wrote it. */
-  let known = parseTexts(storage.read());
+  let known = record.read() ?? INITIAL;
   return createStore<LogEditorDraft>()((set, get) => {
     /** Texts that another tab has stored in the meantime become undo steps, since this write replaces its record. */
     function save(texts: Texts): void {
       const own = new Set([...allOf(known), ...allOf(texts), EXAMPLE]);
-      const foreign = allOf(parseTexts(storage.read())).filter((text) => !own.has(text));
+      const foreign = allOf(record.revert() ?? INITIAL).filter((text) => !own.has(text));
       const earlier = [...texts.earlier.slice(0, -1), ...foreign, ...texts.earlier.slice(-1)].slice(-MAX_UNDO_STEPS);
       const merged = { text: texts.text, earlier, later: texts.later };
-      const isStored = storage.write(merged);
+      const isStored = record.write(merged);
       if (isStored) known = merged;
       set({ ...merged, isStored });
     }
@@ -68,14 +73,7 @@ function allOf({ text, earlier, later }: Texts): readonly string[] {
   return [...earlier, ...later, text];
 }
 
-function parseTexts(stored: unknown): Texts {
-  const { text, earlier, later }: Partial<Record<keyof Texts, unknown>> =
-    typeof stored === 'object' && stored !== null ? stored : {};
-  const stringsOf = (list: unknown) => (Array.isArray(list) ? list.filter((each) => typeof each === 'string') : []);
-  return { text: typeof text === 'string' ? text : EXAMPLE, earlier: stringsOf(earlier), later: stringsOf(later) };
-}
-
-export const draftOf = perApp(() => createDraft(WEB_STORAGE.logEditor));
+export const draftOf = perApp(createDraft);
 
 /** Opens the editor with the rows of `?logs=`. */
 export function openLinkedLogs(app: AppServices, rows: string): void {

@@ -9,8 +9,7 @@ import { ChunkError } from '../../components/ChunkError.tsx';
 import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import { thisCopy } from '../../core/thisCopy.ts';
-import { WEB_STORAGE } from '../../persistence/storage.ts';
-import { type AssignmentDraft, EMPTY_DRAFT, isDraftStored, loadDraft, saveDraft } from '../../persistence/storedDraft.ts';
+import { type AssignmentDraft, draftRecord, EMPTY_DRAFT, loadDraft, saveDraft } from '../../persistence/storedDraft.ts';
 import styles from './Assignments.module.css';
 import { buildAssignment, practiceFromDraft, questionFromDraft, sizeOf } from './assignmentDraft.ts';
 import { Exercises, FigureQuestions, LessonsAndDrills, OwnChallenges, OwnQuestions } from './DraftSections.tsx';
@@ -24,7 +23,7 @@ export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: A
 
   useEffect(
     () =>
-      WEB_STORAGE.assignmentDraft.subscribe(() => {
+      draftRecord.subscribe(() => {
         setDraft(loadDraft());
         setCleared(undefined); // Undo would overwrite the other tab's change
       }),
@@ -51,7 +50,7 @@ export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: A
   return (
     <>
       <h3 className={styles.heading}>{texts.newAssignment}</h3>
-      {!isDraftStored() && (
+      {!draftRecord.isStored() && (
         <p className={styles.warning} role="alert">
           {texts.draftNotStored}
         </p>

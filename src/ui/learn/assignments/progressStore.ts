@@ -6,9 +6,8 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Assignment } from '../../../assignments/index.ts';
 import { deepEqual } from '../../../base/index.ts';
-import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { type AssignmentProgress, emptyProgress, includes, merge } from './progress.ts';
-import { loadProgress, saveProgress } from './storedProgress.ts';
+import { loadProgress, progressRecord } from './storedProgress.ts';
 
 export interface ProgressStoreState {
   readonly progress: AssignmentProgress;
@@ -38,7 +37,7 @@ export function createProgressStore(
     const stored = loadProgress(digest, assignment);
     const next = update(merge(stored ?? before, before));
     const progress = deepEqual(next, before) ? before : next;
-    store.setState({ progress, isStored: (stored !== undefined && includes(stored, next)) || saveProgress(digest, next) });
+    store.setState({ progress, isStored: (stored !== undefined && includes(stored, next)) || progressRecord.write(next, digest) });
     return progress;
   }
 
@@ -69,19 +68,13 @@ interface OpenProgress extends ProgressStore {
 
 const opened = new Map<string, OpenProgress>();
 
-/** The page asks before it unloads while the progress is not stored. */
 export function openProgress(digest: string, assignment: Assignment): OpenProgress {
   const known = opened.get(digest);
   if (known !== undefined) return known;
   const channel = openChannel(`etcdscope.assignments.progress.1/${digest}`);
   const created = createProgressStore(digest, assignment, (progress) => channel?.postMessage(progress));
   channel?.addEventListener('message', ({ data }: MessageEvent<AssignmentProgress>) => created.receive(data));
-  const unsubscribe = WEB_STORAGE.assignmentProgress.subscribe(created.sync);
-  const confirmUnload = (event: Event) => {
-    created.sync();
-    if (!created.store.getState().isStored) event.preventDefault();
-  };
-  window.addEventListener('beforeunload', confirmUnload);
+  const unsubscribe = progressRecord.subscribe(created.sync);
   const progress: OpenProgress = {
     ...created,
     close() {
@@ -89,7 +82,6 @@ export function openProgress(digest: string, assignment: Assignment): OpenProgre
       opened.delete(digest);
       channel?.close();
       unsubscribe();
-      window.removeEventListener('beforeunload', confirmUnload);
     },
   };
   opened.set(digest, progress);

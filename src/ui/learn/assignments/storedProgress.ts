@@ -1,47 +1,42 @@
 /** Persists the progress in each assignment in localStorage. Answers and attempts are stored as a submission file, which has a version. */
 import { type Assignment, readDocuments, writeDocumentFile } from '../../../assignments/index.ts';
+import { arrayOf, boolean, integer, number, objectOf, optional, string } from '../../persistence/parsers.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
-import { type AssignmentProgress, emptyProgress, type ItemProgress, submissionOf } from './progress.ts';
+import { MAP } from '../../persistence/storedRecord.ts';
+import { type AssignmentProgress, emptyProgress, submissionOf } from './progress.ts';
 
-interface StoredProgress {
-  readonly resetAt?: number | undefined;
+const parseStored = objectOf({
   /** May be empty, unlike the name in a submission. */
-  readonly name: string;
-  readonly namedAt?: number | undefined;
-  readonly isNameFixed?: boolean | undefined;
-  readonly file: string;
-  readonly items: readonly Omit<ItemProgress, 'answers' | 'attempt'>[];
+  name: string,
+  resetAt: optional(number),
+  namedAt: optional(number),
+  isNameFixed: optional(boolean),
+  file: string,
+  items: arrayOf(objectOf({ step: optional(integer), answeredAt: optional(arrayOf(number)) })),
+});
+
+function parse(json: unknown): AssignmentProgress | undefined {
+  const { file, items, ...rest } = parseStored(json);
+  const [read] = readDocuments(file);
+  if (read?.ok !== true || read.value.type !== 'submission') return undefined;
+  return { ...rest, items: read.value.submission.items.map((work, i) => ({ ...items[i], ...work })) };
 }
 
-function readAll(): Readonly<Record<string, Partial<StoredProgress> | null>> {
-  const value = WEB_STORAGE.assignmentProgress.read();
-  return typeof value === 'object' && value !== null ? { ...value } : {};
-}
-
-/** Undefined: there is no valid record. */
-export function loadProgress(digest: string, assignment: Assignment): AssignmentProgress | undefined {
-  const { resetAt, name, namedAt, isNameFixed, file, items } = readAll()[digest] ?? {};
-  const [read] = typeof file === 'string' ? readDocuments(file) : [];
-  if (read?.ok !== true || read.value.type !== 'submission' || typeof name !== 'string' || !Array.isArray(items)) return undefined;
-  const works = read.value.submission.items;
-  return {
-    resetAt,
-    name,
-    namedAt,
-    isNameFixed,
-    items: emptyProgress(assignment).items.map(({ answers }, i) => ({
-      ...items[i],
-      answers: answers.map((_, question) => works[i]?.answers[question]),
-      attempt: works[i]?.attempt,
-    })),
-  };
-}
-
-/** @returns false if storage is full or unavailable */
-export function saveProgress(digest: string, progress: AssignmentProgress): boolean {
+function serialize(progress: AssignmentProgress, digest: string): unknown {
   const file = writeDocumentFile(submissionOf(digest, '', { ...progress, name: '-' }));
-  if (!file.ok) return false;
   const items = progress.items.map(({ answers: _answers, attempt: _attempt, ...rest }) => rest);
-  const stored: StoredProgress = { ...progress, file: file.value, items };
-  return WEB_STORAGE.assignmentProgress.write({ ...readAll(), [digest]: stored });
+  return file.ok ? { ...progress, file: file.value, items } : undefined;
+}
+
+/** By the assignment's digest. */
+export const progressRecord = WEB_STORAGE.assignmentProgress.open(parse, { layout: MAP, serialize, warnsOnUnload: true });
+
+/** What is in storage, with a place for each answer. The caller writes back whatever it has that is newer. */
+export function loadProgress(digest: string, assignment: Assignment): AssignmentProgress | undefined {
+  const stored = progressRecord.revert(digest);
+  const items = emptyProgress(assignment).items.map(({ answers }, i) => ({
+    ...stored?.items[i],
+    answers: answers.map((_, question) => stored?.items[i]?.answers[question]),
+  }));
+  return stored && { ...stored, items };
 }

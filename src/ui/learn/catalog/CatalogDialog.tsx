@@ -15,7 +15,7 @@ import { storedAssignments } from '../../persistence/storedAssignments.ts';
 import { usePageUrl } from '../lessons/CopyLinkButton.tsx';
 import { EntryPaths } from '../lessons/EntryPaths.tsx';
 import { openLesson } from '../lessons/openLesson.ts';
-import { chosenPath, PATH_CHOICES, type PathChoice, savePathChoice } from '../lessons/storedPath.ts';
+import { chosenPath, PATH_CHOICES, type PathChoice, pathChoice } from '../lessons/storedPath.ts';
 import { openContent } from '../openContent.ts';
 import { openPractice } from '../practice/practiceStore.ts';
 import styles from './CatalogDialog.module.css';
@@ -67,7 +67,7 @@ export function CatalogDialog() {
   }
 
   function choosePath(choice: PathChoice): void {
-    savePathChoice(choice);
+    pathChoice.write(choice);
     setPath(chosenPath());
     showTab('path');
   }

@@ -13,7 +13,7 @@ import { plainText } from '../../regions/annotations/annotationHelpers.ts';
 import { type ClassroomController, createClassroomController } from './classroomController.ts';
 import { openNotes } from './notesWindow.ts';
 import styles from './ProjectorView.module.css';
-import { loadClass } from './storedClass.ts';
+import { classRecord } from './storedClass.ts';
 import { VoteBars } from './VoteBars.tsx';
 import { VoteCountField } from './VoteCountField.tsx';
 
@@ -23,7 +23,7 @@ export function ProjectorView() {
   const app = useApp();
   const [controller, setController] = useState<ClassroomController>();
   useEffect(() => {
-    const stored = loadClass();
+    const stored = classRecord.read();
     if (stored === undefined) return app.overlay.getState().close('projector');
     const opened = createClassroomController(app, stored);
     setController(opened);
@@ -72,7 +72,7 @@ function VotesAndControls({ controller }: { readonly controller: ClassroomContro
                   ? plainText(projectorState.language, projectorState.button)
                   : messages.advance[projectorState?.forwardAction ?? 'next']}
           </Button>
-          <Button onClick={() => openNotes(loadClass()?.name ?? '')}>{messages.reopen}</Button>
+          <Button onClick={() => openNotes(classRecord.read()?.name ?? '')}>{messages.reopen}</Button>
           <Button onClick={() => controller.execute({ type: 'end' })}>{messages.end}</Button>
           {isQuestionOpen && <VoteEntry controller={controller} question={question} />}
         </section>

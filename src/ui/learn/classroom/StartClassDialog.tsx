@@ -7,7 +7,7 @@ import { Dialog } from '../../components/Dialog.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useActivity, useRunState } from '../../core/hooks.ts';
 import { openLesson } from '../lessons/openLesson.ts';
-import { chosenPath, readPathChoice, savePathChoice } from '../lessons/storedPath.ts';
+import { chosenPath, pathChoice } from '../lessons/storedPath.ts';
 import { MAX_MINUTES, parseMinutes } from './classDuration.ts';
 import { beginClass } from './classroomController.ts';
 import { notesUrl, openNotes } from './notesWindow.ts';
@@ -25,7 +25,7 @@ export function StartClassDialog() {
   const hasContent = useRunState((state) => state.annotations.marks.length > 0) || lessonId !== undefined;
   const close = () => app.overlay.getState().close('startClass');
   const begin = () => {
-    savePathChoice(readPathChoice() ?? 'class');
+    pathChoice.write(pathChoice.read() ?? 'class');
     if (!hasContent) void openLesson(app, lessonsOf(chosenPath())[0]?.id ?? '');
     // The editor's preview is at its cursor, and has the author's answers.
     else if ('lessonEditor' in app.overlay.getState().opened && isOwnLessonId(lessonId))

@@ -10,7 +10,7 @@ import { isHandedOver } from '../lessons/player/lessonState.ts';
 import { nextOnPath } from '../lessons/storedPath.ts';
 import { openChannel, type PresenterCommand, type ProjectorMessage, type ProjectorState } from './channelProtocol.ts';
 import { lessonQuestionKey, positionInLesson, positionInRun, questionKey } from './presentationPosition.ts';
-import { loadClass, type StoredClass, saveClass } from './storedClass.ts';
+import { classRecord, type StoredClass } from './storedClass.ts';
 import { mostVotedAnswer, type VoteCounts } from './voteCounts.ts';
 
 export interface ClassroomController {
@@ -91,7 +91,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
 
   function update(part: Partial<StoredClass>): void {
     classState = { ...classState, ...part };
-    saveClass(classState);
+    classRecord.write(classState);
     publish();
   }
 
@@ -177,7 +177,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
         update({ minutes: command.minutes });
         break;
       case 'end':
-        saveClass(undefined);
+        classRecord.write(undefined);
         send({ type: 'ended' });
         settings.getState().setPresentationMode(classState.wasLarge);
         app.overlay.getState().close('projector');
@@ -213,7 +213,7 @@ export function beginClass(
   { overlay, pageState, settings }: Pick<AppServices, 'overlay' | 'pageState' | 'settings'>,
   minutes: number,
 ): string {
-  const before = loadClass();
+  const before = classRecord.read();
   const { isPresentationMode, setPresentationMode } = settings.getState();
   const stored: StoredClass = before ?? {
     name: crypto.getRandomValues(new Uint32Array(2)).join('-'),
@@ -222,7 +222,7 @@ export function beginClass(
     wasLarge: isPresentationMode,
     votes: {},
   };
-  saveClass({ ...stored, minutes });
+  classRecord.write({ ...stored, minutes });
   setPresentationMode(true);
   // Answers from a rehearsal or from another class must not be revealed to this one.
   if (before === undefined) pageState.setState({ answered: new Map() });

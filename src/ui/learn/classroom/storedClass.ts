@@ -1,28 +1,24 @@
 /** Persists the tab's class in sessionStorage, so that it survives a reload. Read at startup, so it must stay small. */
 
+import { arrayOf, boolean, integer, number, object, objectOf, string } from '../../persistence/parsers.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
-import type { VoteCounts } from './voteCounts.ts';
 
-export interface StoredClass {
+/** A round that was skipped is stored as null. */
+const parseRounds = arrayOf((counts) => arrayOf(integer)(counts ?? []));
+
+const parseClass = objectOf({
   /** Name of the channel to the presenter notes. */
-  readonly name: string;
+  name: string,
   /** ms since 1970. */
-  readonly begunAt: number;
-  readonly minutes: number;
+  begunAt: number,
+  minutes: integer,
   /** Whether presentation mode was on before the class. */
-  readonly wasLarge: boolean;
+  wasLarge: boolean,
   /** By `questionKey` or `lessonQuestionKey`. */
-  readonly votes: Readonly<Record<string, readonly VoteCounts[]>>;
-}
+  votes: (json) => Object.fromEntries(Object.entries(object(json)).map(([key, rounds]) => [key, parseRounds(rounds)])),
+});
 
-/** Lasts as long as the page if storage refuses the class. */
-let unstored: StoredClass | undefined;
+export type StoredClass = ReturnType<typeof parseClass>;
 
-/** Undefined: there is no class. */
-export function loadClass(): StoredClass | undefined {
-  return unstored ?? (WEB_STORAGE.classroom.read() as StoredClass | undefined); // only `saveClass` writes this item
-}
-
-export function saveClass(stored: StoredClass | undefined): void {
-  unstored = WEB_STORAGE.classroom.write(stored) ? undefined : stored;
-}
+/** Missing if there is no class. */
+export const classRecord = WEB_STORAGE.classroom.open(parseClass);

@@ -1,48 +1,40 @@
-/** Persists the YAML of the teacher's lessons in localStorage. Each change rereads the list, which other tabs share. */
+/** Persists the YAML of the teacher's lessons in localStorage. */
+import { number, objectOf, optional, string } from '../../persistence/parsers.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
+import { listBy } from '../../persistence/storedRecord.ts';
 import { removeOwnLesson } from '../lessons/ownLessons.ts';
 
-export interface LessonDraft {
-  readonly id: string;
-  readonly text: string;
+const parseDraft = objectOf({
+  id: string,
+  text: string,
   /** Of the last version that compiled; until then, the title is a file's name or empty. */
-  readonly title: string;
-  readonly lessonId?: string;
+  title: string,
+  lessonId: optional(string),
   /** Milliseconds since 1970. */
-  readonly savedAt: number;
-}
+  savedAt: number,
+});
+const record = WEB_STORAGE.lessonDrafts.open(parseDraft, { layout: listBy('id'), warnsOnUnload: true });
 
-/** The drafts that could not be stored. They last as long as the page, which asks before it unloads. */
-const unstored = new Map<string, LessonDraft>();
-
-const confirmUnload = (event: Event) => unstored.size > 0 && event.preventDefault();
+export type LessonDraft = ReturnType<typeof parseDraft>;
 
 export function randomId(): string {
   return [...crypto.getRandomValues(new Uint8Array(8))].map((byte) => String.fromCharCode(97 + (byte % 26))).join('');
 }
 
-function storedDrafts(): readonly LessonDraft[] {
-  const stored = WEB_STORAGE.lessonDrafts.read();
-  return Array.isArray(stored)
-    ? stored.filter((draft) => [draft?.id, draft?.text, draft?.title].every((field) => typeof field === 'string'))
-    : [];
-}
-
 /** The newest first. */
 export function listDrafts(): readonly LessonDraft[] {
-  return [...unstored.values(), ...storedDrafts().filter(({ id }) => !unstored.has(id))].sort((a, b) => b.savedAt - a.savedAt);
+  return record
+    .entries()
+    .map(([, draft]) => draft)
+    .sort((a, b) => b.savedAt - a.savedAt);
 }
 
 export function isStored({ id }: LessonDraft): boolean {
-  return !unstored.has(id);
+  return record.isStored(id);
 }
 
 export function storeDraft(draft: LessonDraft): LessonDraft {
-  if (WEB_STORAGE.lessonDrafts.write([draft, ...storedDrafts().filter(({ id }) => id !== draft.id)])) unstored.delete(draft.id);
-  else {
-    unstored.set(draft.id, draft);
-    window.addEventListener('beforeunload', confirmUnload);
-  }
+  record.write(draft, draft.id);
   return draft;
 }
 
@@ -60,8 +52,7 @@ export function changeDraft(draft: LessonDraft, change: Partial<LessonDraft>): L
 }
 
 export function deleteDraft({ id, lessonId }: LessonDraft): void {
-  unstored.delete(id);
-  WEB_STORAGE.lessonDrafts.write(storedDrafts().filter((draft) => draft.id !== id));
+  record.write(undefined, id);
   removeUnusedLesson(lessonId);
 }
 

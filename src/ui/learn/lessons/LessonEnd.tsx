@@ -12,7 +12,7 @@ import { EntryPaths } from './EntryPaths.tsx';
 import { endingActions } from './endingActions.ts';
 import { isHandedOver, type LessonState } from './player/lessonState.ts';
 import styles from './StepContent.module.css';
-import { nextLessonAfter, savePathChoice } from './storedPath.ts';
+import { nextLessonAfter, pathChoice } from './storedPath.ts';
 import { useLessonPlayer } from './useLessonPlayer.ts';
 
 export function LessonEnd({ current }: { readonly current: LessonState }) {
@@ -27,7 +27,7 @@ export function LessonEnd({ current }: { readonly current: LessonState }) {
   const isFinished = lesson.try?.[doneTaskCount]?.done === undefined;
 
   function startPath(path: PathId): void {
-    savePathChoice(path);
+    pathChoice.write(path);
     nextLessonAfter(lesson.id, player.open).run?.();
   }
 

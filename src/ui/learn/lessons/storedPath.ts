@@ -1,29 +1,19 @@
 /** Persists the chosen path through the course in localStorage. */
 
 import { type LessonSummary, lessonAfter, PATH_IDS, type PathId } from '../../../lessons/index.ts';
+import { oneOf } from '../../persistence/parsers.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import type { Continuation } from '../challenge/challengeSession.ts';
 
 export const PATH_CHOICES = ['all', ...PATH_IDS] as const;
 export type PathChoice = (typeof PATH_CHOICES)[number];
 
-/** Applies when the browser refuses storage. */
-let lastChoice: PathChoice | undefined;
-
-/** Undefined until the user or classroom mode has chosen. */
-export function readPathChoice(): PathChoice | undefined {
-  const stored = WEB_STORAGE.lessonPath.read();
-  return PATH_CHOICES.find((choice) => choice === stored) ?? lastChoice;
-}
-
-export function savePathChoice(choice: PathChoice): void {
-  lastChoice = choice;
-  WEB_STORAGE.lessonPath.write(choice);
-}
+/** Missing until the user or classroom mode has chosen. */
+export const pathChoice = WEB_STORAGE.lessonPath.open(oneOf(PATH_CHOICES));
 
 /** Undefined: the whole course. */
 export function chosenPath(): PathId | undefined {
-  const choice = readPathChoice();
+  const choice = pathChoice.read();
   return choice === 'all' ? undefined : choice;
 }
 

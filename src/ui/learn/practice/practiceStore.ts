@@ -3,7 +3,6 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import {
   type Choice,
   EXERCISE_KINDS,
-  type ExerciseId,
   type ExerciseKind,
   type ExerciseResult,
   GENERATOR_1_KINDS,
@@ -11,21 +10,26 @@ import {
 } from '../../../practice/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { perApp } from '../../core/perApp.ts';
-import { type StorageItem, WEB_STORAGE } from '../../persistence/storage.ts';
+import { array, arrayOf, boolean, integer, mismatch, objectOf, oneOf, optional } from '../../persistence/parsers.ts';
+import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { showPractice } from '../../session/openRequests.ts';
 
 /** Every such number is a safe integer. */
 export const MAX_SEED_DIGITS = 15;
 
-interface Position {
-  readonly seed: number;
+const parseKind = oneOf(EXERCISE_KINDS);
+const parsePosition = objectOf({
+  seed: integer,
   /** Not empty. */
-  readonly kinds: readonly ExerciseKind[];
+  kinds: (json) => (array(json).length > 0 ? arrayOf(parseKind)(json) : mismatch()),
   /** Includes that of the current exercise once it is answered. */
-  readonly results: readonly ExerciseResult[];
-  readonly current: ExerciseId;
-  readonly choice: Choice | undefined;
-}
+  results: arrayOf(objectOf({ kind: parseKind, isRight: boolean })),
+  current: objectOf({ kind: parseKind, seed: integer }),
+  choice: optional((json): Choice => (Array.isArray(json) ? json.map(integer) : integer(json))),
+});
+type Position = Omit<ReturnType<typeof parsePosition>, 'choice'> & { readonly choice?: Choice | undefined };
+
+const record = WEB_STORAGE.practice.open<Position>(parsePosition);
 
 interface Practice extends Position {
   /** The text of an invalid link. It lasts until the next change. */
@@ -44,16 +48,15 @@ export function scoreOf(results: readonly ExerciseResult[]): readonly [right: nu
 }
 
 /** @param freshSeed is used if nothing is stored, and for a link without a seed */
-export function createPractice(storage: Pick<StorageItem, 'read' | 'write'>, freshSeed: number): StoreApi<Practice> {
+export function createPractice(freshSeed: number): StoreApi<Practice> {
   return createStore<Practice>()((set, get) => {
     function save(changes: Partial<Position>): void {
       set({ ...changes, badLink: undefined });
       const { seed, kinds, results, current, choice } = get();
-      storage.write({ seed, kinds, results, current, choice });
+      record.write({ seed, kinds, results, current, choice });
     }
-    const stored = storage.read();
     return {
-      ...(isPosition(stored) ? stored : firstPosition(freshSeed)),
+      ...(record.read() ?? firstPosition(freshSeed)),
       badLink: undefined,
       start(text) {
         const words: readonly string[] =
@@ -87,22 +90,7 @@ function firstPosition(seed: number, kinds: readonly ExerciseKind[] = GENERATOR_
   return { seed, kinds, results: [], current: nextExercise(seed, kinds, []), choice: undefined };
 }
 
-function isPosition(stored: unknown): stored is Position {
-  // Each field is checked below.
-  const { seed, kinds, results, current, choice } = (stored ?? {}) as Partial<Position>;
-  const isKind = (kind: unknown) => EXERCISE_KINDS.some((known) => known === kind);
-  return (
-    [seed, current?.seed, ...[choice ?? []].flat()].every(Number.isSafeInteger) &&
-    isKind(current?.kind) &&
-    Array.isArray(kinds) &&
-    kinds.length > 0 &&
-    kinds.every(isKind) &&
-    Array.isArray(results) &&
-    results.every((result) => isKind(result?.kind))
-  );
-}
-
-export const practiceOf = perApp(() => createPractice(WEB_STORAGE.practice, Math.floor(Math.random() * 1e9)));
+export const practiceOf = perApp(() => createPractice(Math.floor(Math.random() * 1e9)));
 
 export function openPractice(app: AppServices, kinds: readonly ExerciseKind[]): void {
   practiceOf(app).getState().chooseKinds(kinds);

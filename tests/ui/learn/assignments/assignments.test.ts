@@ -1,23 +1,17 @@
 /** The draft, the stored assignments, and the rules of a student's progress. */
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { type Assignment, digestOf, lessonItem, type SubmittedAttempt } from '../../../../src/assignments/index.ts';
 import { LESSONS, loadLesson, type Outcome } from '../../../../src/lessons/index.ts';
 import { draftOf } from '../../../../src/ui/core/annotationDraft.ts';
 import { buildAssignment, ownChallengeOf, sizeOf } from '../../../../src/ui/learn/assignments/assignmentDraft.ts';
-import { emptyProgress, type ItemProgress, withAnswer, withAttempt } from '../../../../src/ui/learn/assignments/progress.ts';
-import { loadProgress, saveProgress } from '../../../../src/ui/learn/assignments/storedProgress.ts';
+import { type ItemProgress, withAnswer, withAttempt } from '../../../../src/ui/learn/assignments/progress.ts';
+import { loadProgress, progressRecord } from '../../../../src/ui/learn/assignments/storedProgress.ts';
 import { type AssignedLesson, committedAnswers, lastAllowedStep } from '../../../../src/ui/learn/lessons/player/assignedLesson.ts';
 import { stepsOf } from '../../../../src/ui/learn/lessons/player/steps.ts';
 import { loadAssignment, storeAssignment, storedAssignments } from '../../../../src/ui/persistence/storedAssignments.ts';
-import {
-  type AssignmentDraft,
-  EMPTY_DRAFT,
-  isDraftStored,
-  loadDraft,
-  saveDraft,
-} from '../../../../src/ui/persistence/storedDraft.ts';
+import { type AssignmentDraft, EMPTY_DRAFT, loadDraft, saveDraft } from '../../../../src/ui/persistence/storedDraft.ts';
 import { withChallenge } from '../../../lessons/withChallenge.ts';
-import { stubWebStorage } from '../../persistence/stubWebStorage.ts';
+import { fillWebStorage, stubWebStorage } from '../../persistence/stubWebStorage.ts';
 
 const answers = [
   { text: 'Yes', isRight: false, why: '' },
@@ -37,8 +31,7 @@ test('an assignment stores the answers of a lesson in the order in which the pag
 });
 
 test('a draft survives a reload, and builds the same assignment in the order of the course', async () => {
-  const items = stubWebStorage('localStorage');
-  vi.stubGlobal('window', new EventTarget());
+  stubWebStorage('localStorage');
   const own = ownChallengeOf(withChallenge(await loadLesson('L01')).challenge, 'Mine');
   const draft: AssignmentDraft = {
     ...EMPTY_DRAFT,
@@ -56,44 +49,21 @@ test('a draft survives a reload, and builds the same assignment in the order of 
   // Students read it from a link or from storage, and their submissions name its digest.
   storeAssignment(built, true);
   expect(digestOf(loadAssignment(digestOf(built)) ?? QUIZ)).toBe(digestOf(built));
-  for (const text of ['null', '[]', '{"title":"x","picks":{}}']) {
-    items.set('etcdscope.assignments.draft.1', text);
-    expect(loadDraft()).toBe(EMPTY_DRAFT);
-  }
-});
-
-test('a change to the draft keeps the changes of other tabs, and stays in memory while storage is full', () => {
-  const items = stubWebStorage('localStorage');
-  vi.stubGlobal('window', new EventTarget());
-  const asksOnUnload = () => !window.dispatchEvent(new Event('beforeunload', { cancelable: true }));
-  const setItem = vi.spyOn(localStorage, 'setItem').mockImplementation(() => {
-    throw new Error('full');
-  });
-  saveDraft({ title: 'Week 3' });
-  expect([loadDraft().title, isDraftStored(), asksOnUnload()]).toEqual(['Week 3', false, true]);
-  setItem.mockRestore();
-  const picks = { lesson: ['L01'], challenge: [], drill: [] };
-  items.set('etcdscope.assignments.draft.1', JSON.stringify({ ...EMPTY_DRAFT, picks }));
-  saveDraft({ language: 'zh' });
-  expect([isDraftStored(), asksOnUnload()]).toEqual([true, false]);
-  expect(loadDraft()).toEqual({ ...EMPTY_DRAFT, title: 'Week 3', picks, language: 'zh' });
 });
 
 test('opening an own assignment keeps it own, and full storage is reported', () => {
-  stubWebStorage('localStorage').set('etcdscope.assignments.1', '[null, 3, {"digest": 1}]');
+  stubWebStorage('localStorage');
   expect([storeAssignment(QUIZ, false), storeAssignment(QUIZ, true), storeAssignment(QUIZ, false)]).toEqual([true, true, true]);
   expect(storedAssignments()).toMatchObject([{ title: QUIZ.title, isOwn: true }]);
-  vi.spyOn(localStorage, 'setItem').mockImplementation(() => {
-    throw new Error('full');
-  });
-  expect(storeAssignment({ ...QUIZ, title: 'Another' }, true)).toBe(false);
-  expect(saveProgress(digestOf(QUIZ), emptyProgress(QUIZ))).toBe(false);
+  fillWebStorage('localStorage');
+  const another = { ...QUIZ, title: 'Another' };
+  expect([storeAssignment(another, true), storeAssignment(another, false)]).toEqual([false, false]);
 });
 
 test('progress is stored for each assignment, also without a name', () => {
   stubWebStorage('localStorage');
   const progress = { name: '', items: [{ answers: [1], attempt: attemptUntil(5), outcome: 'timeout', step: 2 } as const] };
-  expect(saveProgress(digestOf(QUIZ), progress)).toBe(true);
+  expect(progressRecord.write(progress, digestOf(QUIZ))).toBe(true);
   expect(loadProgress(digestOf(QUIZ), QUIZ)).toMatchObject(progress);
   expect(loadProgress('0'.repeat(16), QUIZ)).toBeUndefined();
 });

@@ -3,7 +3,7 @@
  *
  * @module-tag long
  */
-import { describe, expect, test, vi } from 'vitest';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { type Assignment, digestOf, type SubmittedAttempt } from '../../../../src/assignments/index.ts';
 import { below, createPrng } from '../../../../src/base/index.ts';
 import type { Outcome } from '../../../../src/lessons/index.ts';
@@ -42,6 +42,8 @@ const summaryOf = ({ name, items }: AssignmentProgress) => ({
   answers: items.map((item) => item.answers[0]),
   end: items[0]?.attempt?.end,
 });
+
+beforeEach(() => void vi.stubGlobal('window', new EventTarget()));
 
 test('every tab ends with the last name, the first answers and the best attempt', () => {
   for (let seed = 1; seed <= scaled(150); seed++) {

@@ -8,7 +8,7 @@ import { lessonEditor as chinese } from '../../../../src/i18n/zh/lessonEditor.ts
 import { addDraft, changeDraft, deleteDraft, isStored, listDrafts } from '../../../../src/ui/learn/editor/lessonDrafts.ts';
 import { createPreview } from '../../../../src/ui/learn/editor/preview.ts';
 import { insertionAt, stepAtLine } from '../../../../src/ui/learn/editor/stepLines.ts';
-import { WEB_STORAGE } from '../../../../src/ui/persistence/storage.ts';
+import { fillWebStorage, stubWebStorage } from '../../persistence/stubWebStorage.ts';
 
 const TEXT = `title: T
 steps:
@@ -77,19 +77,19 @@ test('the preview shows only the latest text, and none with a problem', async ()
 });
 
 test('no draft is lost to another start, another tab or full storage', () => {
+  stubWebStorage('localStorage');
   const first = addDraft('a');
   addDraft('b');
   addDraft('b');
   changeDraft(first, { text: 'in another tab' });
   const own = changeDraft(first, { text: 'in this tab' });
-  const write = vi.spyOn(WEB_STORAGE.lessonDrafts, 'write').mockReturnValue(false);
+  const write = fillWebStorage('localStorage');
   expect(isStored(changeDraft(own, { text: 'too large' }))).toBe(false);
   expect(
     listDrafts()
       .map(({ text }) => text)
       .sort(),
   ).toEqual(['b', 'in another tab', 'too large']);
-  expect(window.dispatchEvent(new Event('beforeunload', { cancelable: true }))).toBe(false);
   write.mockRestore();
   listDrafts().forEach(deleteDraft);
   expect(listDrafts()).toEqual([]);

@@ -24,12 +24,12 @@ import { placeOf, stateAt } from '../../../../src/ui/learn/lessons/player/lesson
 import { migratePlace } from '../../../../src/ui/learn/lessons/player/lessonVersion.ts';
 import { questionSteps, stepsOf } from '../../../../src/ui/learn/lessons/player/steps.ts';
 import { readProgress } from '../../../../src/ui/persistence/courseProgress.ts';
-import { WEB_STORAGE } from '../../../../src/ui/persistence/storage.ts';
 import { EMPTY_DRAFT } from '../../../../src/ui/persistence/storedDraft.ts';
 import { normalizeLesson, ownLessons } from '../../../../src/ui/persistence/storedLessons.ts';
 import { beginOpenRequest } from '../../../../src/ui/session/openRequests.ts';
 import { resetCluster, returnToPreviousRun } from '../../../../src/ui/session/replaceRun.ts';
 import { WAIT_TIMEOUT_MS } from '../../../scale.ts';
+import { fillWebStorage, stubWebStorage } from '../../persistence/stubWebStorage.ts';
 import { createInlineApp } from '../tutorial/inlineApp.ts';
 
 const ID = 'own:x';
@@ -134,7 +134,8 @@ test('an HTML file opens on its lesson, and a reload does not restart it', async
 
 test('without storage, Undo and homework still have the lesson', async () => {
   const { app, shown, resetAndUndo } = openPage();
-  vi.spyOn(WEB_STORAGE.ownLessons, 'write').mockReturnValue(false);
+  stubWebStorage('localStorage');
+  fillWebStorage('localStorage');
   await playOwnLesson(app, LESSON, { step: 1 });
   await resetAndUndo();
   expect([shown()?.at, ownLessons.isStored(), (await buildAssignment(DRAFT)).items.length]).toEqual([1, false, 2]);

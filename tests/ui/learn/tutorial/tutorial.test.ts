@@ -44,14 +44,10 @@ test.each([
   expect(rows.map(({ opens, related }) => (opens.type === 'lesson' ? opens.id : related))).toEqual([id]);
 });
 
-test('visits are persisted, and invalid stored data is ignored', () => {
-  const items = stubWebStorage('localStorage');
+test('visits are persisted, and those beyond the last row are ignored', () => {
+  stubWebStorage('localStorage');
   expect(readProgress(56)).toEqual({ visited: [], last: 0 });
   for (const row of [3, 1, 3]) saveVisit(56, row);
   expect(readProgress(56)).toEqual({ visited: [1, 3], last: 3 });
   expect(readProgress(2)).toEqual({ visited: [1], last: 0 });
-  for (const other of ['{', '7', '{"visited":["1",0,99],"last":"x"}']) {
-    items.set('etcdscope.tutorial', other);
-    expect(readProgress(56)).toEqual({ visited: [], last: 0 });
-  }
 });

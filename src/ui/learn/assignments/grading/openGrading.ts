@@ -6,6 +6,7 @@ import { loadMessages, type Messages } from '../../../../i18n/index.ts';
 import { loadGraders } from '../../../../workers/index.ts';
 import type { AppServices } from '../../../core/appContext.tsx';
 import { perApp } from '../../../core/perApp.ts';
+import { guardUnload } from '../../../persistence/guardUnload.ts';
 import { loadAssignment } from '../../../persistence/storedAssignments.ts';
 import { createGradingSession, type GradingSession } from './gradingSession.ts';
 
@@ -20,9 +21,7 @@ interface GradingInput {
 
 export const gradingSessionOf = perApp((): GradingSession => {
   const session = createGradingSession(async (tasks) => (await loadGraders()).startGraders(tasks));
-  window.addEventListener('beforeunload', (event) => {
-    if (session.hasUnsavedResults()) event.preventDefault();
-  });
+  guardUnload(() => session.hasUnsavedResults());
   return session;
 });
 

@@ -16,32 +16,26 @@ export interface LessonPosition extends Omit<LessonPlace, 'step'> {
   readonly isAway: boolean;
 }
 
-/** With the query string: a different one means that the page has a different run. */
-interface StoredPosition extends LessonPosition {
-  readonly search: string;
-}
-
 /** Undefined: the tab is not in a lesson. */
 export function loadLessonPosition(): LessonPosition | undefined {
-  // Written by `saveLessonPosition`. A record with another shape is ignored.
-  const position = WEB_STORAGE.lessonPosition.read() as Partial<StoredPosition> | undefined;
-  if (typeof position?.id !== 'string' || position.step === undefined || !Array.isArray(position.chosen)) return undefined;
+  const position = WEB_STORAGE.lessonPosition.read();
   const { search } = window.location;
-  const isAway = position.isAway === true || (position.search ?? search) !== search;
-  return { ...position, id: position.id, step: position.step, chosen: position.chosen, isAway };
+  return position && { ...position, isAway: position.isAway === true || (position.search ?? search) !== search };
 }
 
 /** Writes the run's activity and the tab's position. @param state undefined: the tab is no longer in a lesson */
 export function saveLessonPosition({ runs }: AppServices, state: LessonState | undefined): void {
   const { activity, setActivity } = runs.getState();
   if (state !== undefined) setActivity(lessonActivity(state, tutorialRowOf(activity)));
-  const position: StoredPosition | undefined = state && {
-    ...placeOf(state),
-    step: state.where === 'challenge' ? 'challenge' : state.at,
-    isAway: state.where === 'branch',
-    search: window.location.search,
-  };
-  WEB_STORAGE.lessonPosition.write(position);
+  WEB_STORAGE.lessonPosition.write(
+    state && {
+      ...placeOf(state),
+      step: state.where === 'challenge' ? 'challenge' : state.at,
+      version: versionOf(state.lesson),
+      isAway: state.where === 'branch',
+      search: window.location.search,
+    },
+  );
 }
 
 /** Writes the progress in the course or the assignment. */
