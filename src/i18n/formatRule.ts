@@ -28,14 +28,18 @@ export interface UseExplanation {
   readonly citation: CitationText;
 }
 
+/** Rewords the rules' uses so that none says whether a decision was right. */
+export function withNeutralRules(messages: Messages): Messages {
+  const { rules } = messages;
+  return { ...messages, rules: { ...rules, uses: { ...rules.uses, ...rules.neutralUses } } };
+}
+
 /** @param who the member that has used the rule, or the members of a step that have used it alike */
 export function explainUse(messages: Messages, who: number | readonly number[], use: RuleUse, nameOf: NameOf): UseExplanation {
   const members = [who].flat();
   const self = messages.rules.members(members.map(nameOf));
-  const { uses, neutralUses } = messages.rules;
-  const neutral: Partial<typeof uses> = messages.hidesSwitches ? neutralUses : {};
   // Each rule's function takes that rule's use, which the type checker cannot correlate.
-  const format = (neutral[use.rule] ?? uses[use.rule]) as (use: RuleUse, names: UseNames) => UseSentences;
+  const format = messages.rules.uses[use.rule] as (use: RuleUse, names: UseNames) => UseSentences;
   const [short, full] = format(use, { member: members[0] ?? 0, self, isPlural: members.length > 1, name: nameOf });
   return { short, full, citation: formatCitation(messages, CITATIONS[use.rule]) };
 }

@@ -17,7 +17,7 @@ export * from './formatGrades.ts';
 export { formatHint, formatRichHint } from './formatHint.ts';
 export { explainPick } from './formatPick.ts';
 export { formatResult, type ResultTexts } from './formatResult.ts';
-export { explainUse, ruleName } from './formatRule.ts';
+export { explainUse, ruleName, withNeutralRules } from './formatRule.ts';
 export { formatRunReadError } from './formatRunReadError.ts';
 export { formatStep } from './formatStep.ts';
 export { formatViolation, type ViolationTexts } from './formatViolation.ts';

@@ -107,7 +107,7 @@ export { type IslandAbility, islandAbility } from './groupLabels.ts';
 export { explainWithResult } from './headlineResult.ts';
 export * from './inspect/index.ts';
 export { singleMessageFault, timeOfBroadcast, timeOnLink } from './inspect/messageTarget.ts';
-export { type KnownKeys, knownKeysAt, type WatchAction } from './knownKeys.ts';
+export { type KnownKeys, knownKeysAt, type WatchAction, withoutMarks } from './knownKeys.ts';
 export {
   entriesAt,
   followedRange,

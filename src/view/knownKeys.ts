@@ -52,20 +52,20 @@ type Copy = Map<Bytes, { readonly value: Bytes | undefined; readonly modRevision
 /**
  * A range counts from the creation of its watch, or from an earlier get of it. Empty until a resumed run has been backfilled.
  *
- * @param isQuestionOpen leaves out the comparison, which a client cannot make
+ * @param hidesOutcomes leaves out the comparison, which a client cannot make
  */
 export function knownKeysAt(
   { history, monitor }: { readonly history: History; readonly monitor: Monitor },
   time: SimTime,
   actions: readonly WatchAction[],
-  isQuestionOpen: boolean,
+  hidesOutcomes: boolean,
 ): readonly KnownKeys[] {
   if (history.checkpoints[0]?.kernel.now !== 0) return [];
   // `lock` and `elect` watch only in order to wait.
   const watches = actions
     .filter((action) => enclosingCommand(action) === undefined)
     .map(({ client, call, request }) => ({ ...request, client, call }));
-  const store = isQuestionOpen ? undefined : newestStore(history, time);
+  const store = hidesOutcomes ? undefined : newestStore(history, time);
   return [...new Set(watches.map(({ client }) => client))].flatMap((client) => {
     const until = pausedSince(history, time, client);
     const gets = receivedGets(monitor, client, until);
@@ -83,6 +83,15 @@ export function knownKeysAt(
     // After a restart, every member can be behind the client for a moment.
     return { client, ...compare(copy, ranges, store && currentRevision(store) >= revision ? store : undefined) };
   });
+}
+
+/** Removes the comparison from a result that has one. */
+export function withoutMarks(known: KnownKeys): KnownKeys {
+  return {
+    ...known,
+    markedCount: 0,
+    keys: known.keys.flatMap((key) => (key.mark === 'missing' ? [] : { ...key, mark: undefined })),
+  };
 }
 
 function receivedGets({ clients }: Monitor, client: number, until: SimTime): readonly ReceivedGet[] {

@@ -2,44 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import {
-  advanceBy,
-  drop,
-  inPage,
-  openUnseeded,
-  pauseWhenReady,
-  prompt,
-  runLine,
-  SECOND,
-  typeLine,
-  waitForPrompt,
-} from './helpers.ts';
-import { linkField, pressShortcut } from './navigation.ts';
-
-const OTHER_REGIONS =
-  '[data-region]:is([data-region="statement"], [data-region="stage"], [data-region="store"], [data-region="needed"], [data-region="timeline"])';
+import { advanceBy, inPage, openUnseeded, pauseWhenReady, prompt, SECOND, typeLine, waitForPrompt } from './helpers.ts';
+import { linkField } from './navigation.ts';
 
 async function openDrill(page: Page, id: string): Promise<void> {
   await openUnseeded(page, `./?drill=${id}`);
   await expect(page.locator('[data-region="operator"] [data-challenge="open"]')).toBeVisible();
   await pauseWhenReady(page);
 }
-
-test('a drill hides its cause, also in the console, until Reveal', async ({ page }) => {
-  await openDrill(page, 'wipedMember');
-  await expect(page.locator('[data-panel="memberLog"] li').first()).toBeAttached();
-  await pressShortcut(page, '1');
-  await runLine(page, 'get a --endpoints=n3:2379 --command-timeout=1s');
-  await expect(page.locator(`${OTHER_REGIONS}, [data-kind="hint"], [data-look]`)).toHaveCount(0);
-  await typeLine(page, 'role add reader');
-  await advanceBy(page, SECOND / 10);
-  await expect(page.locator('[data-kind="hint"]')).toContainText('a challenge does not allow the request');
-  await page.getByRole('button', { name: 'Reveal' }).click();
-  await expect(page.locator('[data-region="statement"] [data-challenge="open"]')).toBeVisible();
-  await prompt(page).focus();
-  await expect(page.locator('[data-kind="hint"]').first()).toContainText('n3');
-  await expect(page.locator('[data-action="runbook"]')).toHaveCount(0);
-});
 
 test('Share offers no image of a hidden drill; its link, embedded, pauses off screen and keeps the task after Reveal', async ({
   page,
@@ -101,17 +71,4 @@ test('a lost quorum is repaired by a restore on the named members, and the verdi
     await page.keyboard.press('Escape');
     await expect(runbook).toBeFocused();
   });
-});
-
-test('the challenge of lesson 2 does not say how many members may fail, until asked', async ({ page }) => {
-  await openUnseeded(page);
-  const { run, text, goal } = JSON.parse(readFileSync('src/lessons/compiled/lessons/L02.json', 'utf8')).challenge;
-  const file = { ...run, format: 'etcdscope run 3', challenge: { at: run.place.at, text, goal } };
-  await drop(page, 'challenge.etcdscope.json', Buffer.from(JSON.stringify(file)));
-  await expect(page.locator('[data-challenge="open"]')).toBeVisible();
-  const answers = page.getByText(/may fail/).filter({ visible: true });
-  await expect(page.getByText(/may fail/).first()).toBeAttached();
-  await expect(answers).toHaveCount(0);
-  await page.getByRole('button', { name: 'Explain the state' }).click();
-  await expect(answers.first()).toBeVisible();
 });

@@ -44,8 +44,8 @@ function openConsoles() {
     isRunning: (client: number) => store.getState().tabs.find((tab) => tab.client === client)?.session.running !== undefined,
     firstKey: () => [...run.frame().changes.keys()][0] ?? '',
     headline: (messages: Messages = ENGLISH) => messages.headline.why(explainWithResult(run.frame(), 0).why),
-    label(member: number, isQuestionOpen = false) {
-      const view = clientViews(run.frame(), member, run, ENGLISH, isQuestionOpen)[0];
+    label(member: number, hidesOutcomes = false) {
+      const view = clientViews(run.frame(), member, run, ENGLISH, hidesOutcomes)[0];
       return `${view?.request} → ${view?.result}`;
     },
   };
@@ -75,8 +75,8 @@ test('a paused holder loses its lock without knowing, and a rewind shows the ear
   await wait(6);
   expect(headline()).toBe('Client 2 holds lock job: client 1’s lease expired (entry 6), and client 1 does not know.');
   expect(headline(CHINESE)).toBe('客户端 2 持有锁 job：客户端 1 的租约已过期（条目 6），客户端 1 还不知道。');
-  for (const isQuestionOpen of [false, true])
-    expect([1, 2].map((member) => label(member, isQuestionOpen))).toEqual([
+  for (const hidesOutcomes of [false, true])
+    expect([1, 2].map((member) => label(member, hidesOutcomes))).toEqual([
       'lock job → lost it, unaware',
       'lock job → holds the lock',
     ]);

@@ -27,7 +27,7 @@ function start() {
   const run = startChartedRun();
   const watches: WatchAction[] = [{ request: WATCH, text: '', client: 2, call: 999 }];
   for (const key of 'abc') run.ask(put(key, '1'));
-  const query = (time = run.run.kernel.now, isQuestionOpen = false) => knownKeysAt(run, time, watches, isQuestionOpen)[0];
+  const query = (time = run.run.kernel.now, hidesOutcomes = false) => knownKeysAt(run, time, watches, hidesOutcomes)[0];
   return {
     ...run,
     query,

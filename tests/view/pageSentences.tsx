@@ -54,7 +54,7 @@ const PLACES = {
     ),
   needed(frame: Frame, messages: Messages) {
     const fact = quorumStatusOf(frame);
-    const quorum = quorumMessagesFor(messages, frame.unsafe);
+    const quorum = quorumMessagesFor(messages, frame.unsafe, true);
     const key = JSON.stringify([messages === ENGLISH, fact, frame.unsafe]);
     const wording =
       QUORUM_CARD_TEXTS.get(key) ??

@@ -98,7 +98,7 @@ function start({ scenario, journal, exampleCalls, nextCall } = freshRunSetup(5, 
   return {
     ...{ frame, line, wait, act, restored },
     ask: (request: ApiRequest, member = 1, ms = 100) => act(askAt(member, ++call, request), ms),
-    label: (isQuestionOpen = false) => describeResult(frame(), call, ENGLISH, isQuestionOpen)?.short,
+    label: (hidesOutcomes = false) => describeResult(frame(), call, ENGLISH, hidesOutcomes)?.short,
     hint: (code: 'compacted' | 'futureRevision', revision: number) =>
       formatHint(ENGLISH, diagnoseHint(frame(), { code, revision }, undefined, 1)),
   };

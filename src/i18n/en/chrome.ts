@@ -76,6 +76,7 @@ export const chrome = {
   live: 'Live',
   pausedAtLatest: 'Paused at the latest state',
   backToLive: 'Back to live',
+  withheld: 'Hidden for now, because it could give the answer away.',
   starting: 'Starting the cluster …',
   startingDetail: 'Each member runs in its own web worker.',
   restoring: 'Restoring the run …',

@@ -70,6 +70,7 @@ export const chrome: typeof english = {
   live: '最新',
   pausedAtLatest: '已暂停在最新状态',
   backToLive: '回到最新',
+  withheld: '这部分可能透露答案，暂时隐藏。',
   starting: '正在启动集群…',
   startingDetail: '每个节点运行在独立的 Web Worker 中。',
   restoring: '正在恢复运行记录…',

@@ -2,7 +2,7 @@
 
 import { LazyMotion, MotionConfig } from 'framer-motion';
 import { type CSSProperties, memo, useEffect, useMemo, useState } from 'react';
-import { type Messages, withClientNames } from '../../i18n/index.ts';
+import { type Messages, withClientNames, withNeutralRules } from '../../i18n/index.ts';
 import { ChunkError } from '../components/ChunkError.tsx';
 import { ErrorBoundary, SaveRunContext } from '../components/ErrorBoundary.tsx';
 import { MaximizeButton } from '../components/MaximizeButton.tsx';
@@ -11,6 +11,7 @@ import { useApplyRegionSizes } from '../components/ResizeHandle.tsx';
 import { Toasts } from '../components/Toasts.tsx';
 import { fillPrompt } from '../core/actions/fillPrompt.ts';
 import { AppProvider, type AppServices, MessagesProvider, useApp } from '../core/appContext.tsx';
+import { PageDisclosure, useDisclosure, useIsOperatorView } from '../core/disclosure/pageDisclosure.tsx';
 import { useDrawn } from '../core/drawn/drawnContext.ts';
 import { isSimplified } from '../core/drawn/drawnParts.ts';
 import {
@@ -31,10 +32,8 @@ import { HasInspector } from '../core/inspectorContext.ts';
 import { useKeyboardShortcuts } from '../core/keyboardShortcuts.ts';
 import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
 import { useLoadedMessages } from '../core/lazy/useLoadedMessages.ts';
-import { useIsOperatorView } from '../core/operatorView.ts';
 import { useTitlePart } from '../core/rendering/useTitlePart.ts';
 import { type Slots, SlotsContext } from '../core/slots.ts';
-import { hidesSwitches } from '../core/stores/activity.ts';
 import { inlineViewOf } from '../core/stores/subject.ts';
 import { uncoveredDockView } from '../core/stores/workbench.ts';
 import { applyFontWidth, applyTheme } from '../core/theme/applyTheme.ts';
@@ -102,7 +101,9 @@ export function App({ app, messages }: { readonly app: AppServices; readonly mes
         <SaveRunContext value={saveRun}>
           <MessagesProvider messages={messages}>
             <ErrorBoundary>
-              <Layout initialMessages={messages} />
+              <PageDisclosure>
+                <Layout initialMessages={messages} />
+              </PageDisclosure>
             </ErrorBoundary>
           </MessagesProvider>
         </SaveRunContext>
@@ -115,12 +116,12 @@ export function App({ app, messages }: { readonly app: AppServices; readonly mes
 function Layout({ initialMessages }: { readonly initialMessages: Messages }) {
   const language = useLanguage();
   const loaded = useLoadedMessages(language, initialMessages);
-  const isMystery = useActivity(hidesSwitches);
+  const { switches } = useDisclosure();
   const clients = useRunState(({ annotations }) => annotations.clients);
   const messages = useMemo(() => {
     const names = new Map(clients?.map(({ client, name }) => [client, typeof name === 'string' ? name : name[language]]));
-    return withClientNames(isMystery ? { ...loaded, hidesSwitches: true } : loaded, names);
-  }, [loaded, isMystery, clients, language]);
+    return withClientNames(switches ? loaded : withNeutralRules(loaded), names);
+  }, [loaded, switches, clients, language]);
   useTitlePart('default', messages.chrome.pageTitle);
   useAppliedTheme();
   useApplyRegionSizes();
@@ -137,7 +138,7 @@ function Layout({ initialMessages }: { readonly initialMessages: Messages }) {
       <FillPromptContext value={fill}>
         <LazyMotion features={loadMotion} strict>
           <MotionConfig reducedMotion="user">
-            {!isMystery && (
+            {switches && (
               <ErrorBoundary isBanner>
                 <UnsafeBanner hasLab={embed === undefined} />
               </ErrorBoundary>

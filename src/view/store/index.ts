@@ -9,6 +9,6 @@ export { appliedLease } from './pastStore.ts';
 export type * from './storeChart.ts';
 export { storeChartAt } from './storeChartQuery.ts';
 export { rangeKind, slashPrefix } from './storeRows.ts';
-export { storeSubject, withTraceFacts } from './storeSubject.ts';
+export { storeSubject, withoutOutcomes, withoutPredictions, withTraceFacts } from './storeSubject.ts';
 export { cropColumns, cropRows } from './storeWindow.ts';
 export * from './watchData.ts';

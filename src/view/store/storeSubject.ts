@@ -64,9 +64,8 @@ export function storeSubject(frame: Frame, chosenMember: number, selectedCall: n
  * Adds the log entries, the causes of deletions, lag and the request's result.
  *
  * @param frame the one that gave the subject
- * @param isQuestionOpen describes the request and the watches as their clients see them
  */
-export function withTraceFacts(frame: Frame, chart: StoreChartData, isQuestionOpen = false): StoreChartData {
+export function withTraceFacts(frame: Frame, chart: StoreChartData): StoreChartData {
   if (frame.members[chart.member - 1]?.former !== undefined) return chart;
   const withCause = (bar: StoreBar): StoreBar => {
     const origin = bar.kind === 'deleted' ? entryOfRevision(frame, bar.from) : undefined;
@@ -77,7 +76,7 @@ export function withTraceFacts(frame: Frame, chart: StoreChartData, isQuestionOp
   return {
     ...chart,
     lag: storeLagOf(frame, chart.member),
-    watches: chart.watches.map((lane) => (lane.end || isQuestionOpen ? lane : { ...lane, lag: storeLagOf(frame, lane.member) })),
+    watches: chart.watches.map((lane) => (lane.end ? lane : { ...lane, lag: storeLagOf(frame, lane.member) })),
     columns: chart.columns.map(({ revision }) => ({ revision, entry: entryOfRevision(frame, revision) })),
     rows: chart.rows.map((row) => ({ ...row, bars: row.bars.map(withCause) })),
     leases: chart.leases.map((lease) => ({
@@ -87,7 +86,33 @@ export function withTraceFacts(frame: Frame, chart: StoreChartData, isQuestionOp
     })),
     pausedClients: frame.faults.pausedClients,
     isolatedClients: frame.faults.isolatedClients,
-    request: chart.request && { ...chart.request, result: isQuestionOpen ? asSeenByClient(frame, result) : result },
+    request: chart.request && { ...chart.request, result },
+  };
+}
+
+/** Describes the request and the watches as their clients see them. */
+export function withoutOutcomes(frame: Frame, chart: StoreChartData): StoreChartData {
+  const { request, watches } = chart;
+  return {
+    ...chart,
+    watches: watches.map(({ lag: _lag, ...lane }) => lane),
+    request: request && { ...request, result: asSeenByClient(frame, request.result) },
+  };
+}
+
+/** Leaves out what the watches have yet to receive, and whether they can. Each lane still ends where its client has got to. */
+export function withoutPredictions(chart: StoreChartData): StoreChartData {
+  const isReceived = ({ isDelivered }: { readonly isDelivered: boolean }) => isDelivered;
+  return {
+    ...chart,
+    watches: chart.watches.map((lane) => ({
+      ...lane,
+      pending: 0,
+      pendingFrom: lane.unknownFrom || lane.pendingFrom,
+      unknownFrom: 0,
+      events: lane.events.filter(isReceived),
+    })),
+    rows: chart.rows.map((row) => ({ ...row, bars: row.bars.map((bar) => ({ ...bar, dots: bar.dots.filter(isReceived) })) })),
   };
 }
 

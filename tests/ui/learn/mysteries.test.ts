@@ -2,7 +2,7 @@
 /** @module-tag long */
 import { describe, expect, test } from 'vitest';
 import { en } from '../../../src/i18n/en/index.ts';
-import { explainPick, explainUse } from '../../../src/i18n/index.ts';
+import { explainPick, explainUse, withNeutralRules } from '../../../src/i18n/index.ts';
 import { zh } from '../../../src/i18n/zh/index.ts';
 import { loadLabRun } from '../../../src/lessons/index.ts';
 import type { SavedRun } from '../../../src/runs/index.ts';
@@ -77,7 +77,7 @@ describe.each(MYSTERIES)('%s', async (name) => {
     for (const decision of replay(run).decisions) {
       expect(explainPick(en, decision)).toMatch(brokenUse(decision) ? /^This decision breaks/ : /^Not the bug/);
       const sentences = [en, zh].flatMap((messages) =>
-        decision.uses.map((use) => explainUse({ ...messages, hidesSwitches: true }, decision.member, use, nameOf)),
+        decision.uses.map((use) => explainUse(withNeutralRules(messages), decision.member, use, nameOf)),
       );
       expect(JSON.stringify(sentences)).not.toMatch(
         /anyway|although|despite|up to date|stepping down|votedFor stayed|尽管|够新|却/,

@@ -11,6 +11,7 @@ import { INTRO_ID, runWithChallenge } from '../../../src/lessons/index.ts';
 import { type Action, freshScenario, MILLISECOND } from '../../../src/sim/index.ts';
 import { DrawnParts } from '../../../src/ui/app/DrawnParts.tsx';
 import { AppProvider, createAppServices, MessagesProvider } from '../../../src/ui/core/appContext.tsx';
+import { PageDisclosure } from '../../../src/ui/core/disclosure/pageDisclosure.tsx';
 import { DEFAULT_DRAWN, drawnOf, labelsMessages } from '../../../src/ui/core/drawn/drawnParts.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
 import { hasPendingQuery } from '../../../src/ui/core/useHistoryQuery.ts';
@@ -64,10 +65,12 @@ function mount(run: Run, { width = 900, height = 560, hasRevisions = false } = {
     root.render(
       <AppProvider app={app}>
         <MessagesProvider messages={withClientNames(ENGLISH, NAMES)}>
-          <DrawnParts>
-            <Stage hasRevisions={hasRevisions} />
-            <ReplicatedLog />
-          </DrawnParts>
+          <PageDisclosure>
+            <DrawnParts>
+              <Stage hasRevisions={hasRevisions} />
+              <ReplicatedLog />
+            </DrawnParts>
+          </PageDisclosure>
         </MessagesProvider>
       </AppProvider>,
     ),
@@ -169,8 +172,8 @@ test('a watcher’s card and its text version have its known keys, which an open
     return texts;
   };
   expect(await shown()).toEqual(['(pet)', 'Alice, knows, (pet) missing']);
-  document.documentElement.dataset.questionOpen = 'lesson';
-  onTestFinished(() => document.documentElement.removeAttribute('data-question-open'));
+  const question = { type: 'question', at: run.playhead(), text: 'Which?', answers: [], draw: ['clients', 'knownKeys'] } as const;
+  run.setAnnotations({ ...run.state().annotations, marks: [question] });
   expect(await shown()).toEqual(['Alice, knows no keys']);
 });
 

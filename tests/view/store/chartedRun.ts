@@ -27,6 +27,7 @@ import {
   type StoreWindow,
   storeChartAt,
   storeSubject,
+  withoutOutcomes,
   withTraceFacts,
 } from '../../../src/view/index.ts';
 
@@ -57,7 +58,7 @@ export interface ChartOptions extends Partial<StoreWindow> {
   readonly time?: number;
   readonly member?: number;
   readonly call?: number;
-  readonly isQuestionOpen?: boolean;
+  readonly hidesOutcomes?: boolean;
 }
 
 /** n1 is the first leader. */
@@ -87,14 +88,11 @@ export function startChartedRun(seed = 1) {
     act({ type: 'call', client, call, endpoints: [member], request, timeout, requireLeader: blocks, text: '' }, ms);
     return call;
   }
-  function chart({ time = run.kernel.now, member = 0, call, isQuestionOpen, ...window }: ChartOptions = {}): StoreChartData {
+  function chart({ time = run.kernel.now, member = 0, call, hidesOutcomes, ...window }: ChartOptions = {}): StoreChartData {
     const frame = project(builder, time - 1);
     const subject = storeSubject(frame, member, call);
-    return withTraceFacts(
-      frame,
-      storeChartAt({ history, monitor }, time, subject, { rows: 99, columns: 999, ...window }),
-      isQuestionOpen,
-    );
+    const data = withTraceFacts(frame, storeChartAt({ history, monitor }, time, subject, { rows: 99, columns: 999, ...window }));
+    return hidesOutcomes ? withoutOutcomes(frame, data) : data;
   }
   wait(2_500);
   return { run, history, monitor, notifications, wait, act, ask, chart };

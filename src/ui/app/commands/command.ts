@@ -1,6 +1,8 @@
 /** The types of the command table. */
 import type { Language, Messages } from '../../../i18n/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { allows, type Reveals } from '../../core/disclosure/disclose.ts';
+import { disclosureOf } from '../../core/disclosure/pageDisclosure.tsx';
 
 /** A row of the table: one menu item and one result of the palette. */
 export interface PageCommand {
@@ -16,6 +18,8 @@ export interface PageCommand {
   /** The state of a radio item or, with `isToggle`, of a checkbox item. */
   readonly chosen?: boolean;
   readonly isToggle?: boolean;
+  /** The row and its submenu are left out while this is withheld. Omitted: the internals, so a drill hides a new row. */
+  readonly reveals?: Reveals;
   /** Opens in a menu. The palette lists these rows in place of their parent. */
   readonly submenu?: readonly PageCommand[];
   /** Omitted for a submenu's parent, and for a glossary term, whose note is its definition. */
@@ -32,8 +36,14 @@ export interface PageCommandContext {
 /** Returns a group's rows for the app's current state. `false` stands for a row that does not apply now. */
 export type CommandGroup = (context: PageCommandContext) => readonly (PageCommand | false)[];
 
+/** The rows that the page offers now. */
 export function commandsOf(group: CommandGroup, context: PageCommandContext): readonly PageCommand[] {
-  return group(context).filter((row) => row !== false);
+  const disclosure = disclosureOf(context.app);
+  return group(context).flatMap((row) => (row && allows(disclosure, row.reveals ?? 'internals') ? row : []));
+}
+
+export function revealingNothing(group: CommandGroup): CommandGroup {
+  return (context) => group(context).map((row) => row && { ...row, reveals: 'nothing' });
 }
 
 /** Also reports a command's lazy chunk that fails to load, and redraws a paused page. */

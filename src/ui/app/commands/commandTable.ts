@@ -8,6 +8,7 @@ import { reconfigAllowedAt } from '../../../view/index.ts';
 import { CLUSTER_PRESETS, clusterKindOf, defaultScenario, PRESET_FIELDS } from '../../../workers/index.ts';
 import { chooseFile } from '../../components/chooseFile.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import type { Reveals } from '../../core/disclosure/disclose.ts';
 import { labelsMessages } from '../../core/drawn/drawnParts.ts';
 import { CLUSTER_SIZES } from '../../core/format/clusterSizes.ts';
 import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
@@ -25,7 +26,7 @@ import { describeSettings } from '../../session/comparison/describeSettings.ts';
 import { openRecentRun, resetCluster, swapRuns } from '../../session/replaceRun.ts';
 import { openUserFiles } from '../files/openUserFiles.ts';
 import { memberCommands } from './clusterCommands.ts';
-import type { CommandGroup, PageCommand, PageCommandContext } from './command.ts';
+import { type CommandGroup, type PageCommand, type PageCommandContext, revealingNothing } from './command.ts';
 
 const THEMES = ['light', 'dark', 'black', 'system'] as const;
 const SPEEDS = ['auto', 1 / 1000, 1 / 200, 1 / 50, 1 / 10, 1, 10] as const;
@@ -62,15 +63,16 @@ const cluster: CommandGroup = (context) => {
           chosen: size === members,
           run: () => resetCluster(app, size),
         })),
+        'nothing',
       ),
-      { id: 'reset', text: chrome.reset, run: () => resetCluster(app, members) },
+      { id: 'reset', reveals: 'nothing', text: chrome.reset, run: () => resetCluster(app, members) },
       {
         id: 'clusterSettings',
         text: messages.clusterSettings.open,
         note: describeSettings(messages, run.scenario, { ...defaultScenario(run.scenario.seed), members }) || undefined,
         run: () => app.overlay.getState().open('clusterSettings'),
       },
-      ...(isManual(run) ? [] : [{ id: 'restore', text: messages.snapshotRestore.choose, run: () => openFile(app) }]),
+      !isManual(run) && { id: 'restore', reveals: 'nothing', text: messages.snapshotRestore.choose, run: () => openFile(app) },
     ]),
     ...section(text.thisCluster, [
       submenu('membership', text.membership, [
@@ -93,12 +95,14 @@ const teach: CommandGroup = ({ app, messages }) => {
   return [
     !isPhone(app) && {
       id: 'presentationMode',
+      reveals: 'nothing',
       text: chrome.presentationMode,
       chosen: isPresentationMode,
       isToggle: true,
       run: () => setPresentationMode(!isPresentationMode),
     },
-    !isPhone(app) && !isInAssignment(app) && { id: 'class', text: chrome.classMode, run: () => open('startClass') },
+    !isPhone(app) &&
+      !isInAssignment(app) && { id: 'class', reveals: 'nothing', text: chrome.classMode, run: () => open('startClass') },
     { id: 'rules', text: text.rulesPanel, keys: PANEL_KEYS.rules, run: () => app.showPanel('rules') },
     !isInAssignment(app) && { id: 'logEditor', text: text.logEditor, note: text.logEditorNote, run: () => open('logEditor') },
     !isPhone(app) &&
@@ -109,9 +113,10 @@ const teach: CommandGroup = ({ app, messages }) => {
         note: lessonEditor.menuNote,
         run: () => openLessonEditor(app),
       },
-    { id: 'assignments', text: text.assignments, note: text.assignmentsNote, run: () => open('assignments') },
+    { id: 'assignments', reveals: 'nothing', text: text.assignments, note: text.assignmentsNote, run: () => open('assignments') },
     {
       id: 'grade',
+      reveals: 'nothing',
       text: text.grade,
       run: async () => (await import('../../learn/assignments/grading/openGrading.ts')).openGrading(app),
     },
@@ -129,10 +134,10 @@ const runs: CommandGroup = ({ app, messages }) => {
   const names = distinctNames(messages, tree?.branches ?? []);
   const presentName = names.get(tree?.present ?? 0) ?? '';
   return [
-    { id: 'save', text: text.save, run: () => open('savedRuns') },
-    { id: 'library', text: persistence.savedRuns, run: () => open('savedRuns') },
-    { id: 'open', text: persistence.openRun, run: () => openFile(app) },
-    { id: 'openLink', text: text.openLink, run: () => open('openLink') },
+    { id: 'save', reveals: 'nothing', text: text.save, run: () => open('savedRuns') },
+    { id: 'library', reveals: 'nothing', text: persistence.savedRuns, run: () => open('savedRuns') },
+    { id: 'open', reveals: 'nothing', text: persistence.openRun, run: () => openFile(app) },
+    { id: 'openLink', reveals: 'nothing', text: text.openLink, run: () => open('openLink') },
     { id: 'image', text: persistence.exportImage, run: () => open('imageExport') },
     canAnnotate(app.runs.getState()) && { id: 'mark', text: persistence.addAnnotation, keys: 'M', run: app.actions.editAnnotation },
     !isInAssignment(app) && {
@@ -163,13 +168,14 @@ const runs: CommandGroup = ({ app, messages }) => {
     ...section(text.goBack, [
       previous !== undefined && {
         id: 'backToMyRun',
+        reveals: 'nothing',
         text: (app.runs.getState().activity.type === 'free' && recent.infoOf(run).isEdited
           ? persistence.toPreviousRun
           : persistence.backToMyRun
         ).long,
         run: () => openRecentRun(app, previous.key),
       },
-      previousRun !== undefined && { id: 'goBack', text: text.previousCluster, run: () => swapRuns(app) },
+      previousRun !== undefined && { id: 'goBack', reveals: 'nothing', text: text.previousCluster, run: () => swapRuns(app) },
     ]),
   ];
 };
@@ -208,11 +214,13 @@ const view: CommandGroup = (context) => {
       'theme',
       chrome.theme,
       THEMES.map((id) => ({ id, text: chrome.themes[id], chosen: id === theme, run: () => setTheme(id) })),
+      'nothing',
     ),
     submenu(
       'language',
       chrome.language,
       LANGUAGES.map(({ language: id, name }) => ({ id, text: name, chosen: id === language, run: () => setLanguage(id) })),
+      'nothing',
     ),
     ...section(messages.commands.layout, isPhone(app) ? [] : layout(context)),
   ];
@@ -269,27 +277,32 @@ const speed: CommandGroup = ({ app, messages: { chrome } }) => {
 
 /** Buttons of the top bar, which a phone has in its More menu. */
 const page: CommandGroup = ({ app, messages }) => [
-  { id: 'send', text: messages.persistence.share, run: () => app.overlay.getState().open('share') },
-  { id: 'help', text: messages.chrome.help, run: () => app.overlay.getState().open('help') },
+  { id: 'send', reveals: 'nothing', text: messages.persistence.share, run: () => app.overlay.getState().open('share') },
+  { id: 'help', reveals: 'nothing', text: messages.chrome.help, run: () => app.overlay.getState().open('help') },
 ];
 
 const more: CommandGroup = (context) => [
-  { id: 'search', text: context.messages.topbar.search, run: () => context.app.overlay.getState().open('palette', { query: '' }) },
+  {
+    id: 'search',
+    reveals: 'nothing',
+    text: context.messages.topbar.search,
+    run: () => context.app.overlay.getState().open('palette', { query: '' }),
+  },
   ...page(context),
   ...section(context.messages.topbar.teach, teach(context)),
   ...section(context.messages.topbar.view, view(context)),
 ];
 
-export const MENUS = { cluster, teach, runs, view, speed, page, more };
+export const MENUS = { cluster, teach, runs, view, speed: revealingNothing(speed), page, more };
 
 function section(name: string, rows: ReturnType<CommandGroup>): ReturnType<CommandGroup> {
   return rows.map((row) => row && { ...row, section: name });
 }
 
 /** An empty submenu is left out. */
-function submenu(id: string, text: string, rows: ReturnType<CommandGroup>): PageCommand | false {
+function submenu(id: string, text: string, rows: ReturnType<CommandGroup>, reveals: Reveals = 'internals'): PageCommand | false {
   const commands = rows.filter((row) => row !== false);
-  return commands.length > 0 && { id, text, submenu: commands };
+  return commands.length > 0 && { id, text, reveals, submenu: commands };
 }
 
 function openLessonEditor({ overlay, runs }: AppServices): void {

@@ -1,9 +1,8 @@
 /** Turns a group of the command table into the items of a menu. */
 
 import type { MenuItem } from '../../components/popups/Menu.tsx';
-import { type PageCommand, type PageCommandContext, runCommand } from './command.ts';
+import { commandsOf, type PageCommand, type PageCommandContext, runCommand } from './command.ts';
 import { MENUS } from './commandTable.ts';
-import { offeredCommands } from './operatorCommands.ts';
 
 export function menuItemsOf(menu: keyof typeof MENUS, context: PageCommandContext): readonly MenuItem[] {
   const itemsOf = (commands: readonly PageCommand[]): readonly MenuItem[] =>
@@ -21,5 +20,5 @@ export function menuItemsOf(menu: keyof typeof MENUS, context: PageCommandContex
         ...(submenu !== undefined && { submenu: itemsOf(submenu) }),
       };
     });
-  return itemsOf(offeredCommands(menu, MENUS[menu], context));
+  return itemsOf(commandsOf(MENUS[menu], context));
 }

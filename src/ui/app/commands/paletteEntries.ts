@@ -14,10 +14,9 @@ import { ROWS } from '../../learn/tutorial/rows/table.ts';
 import { localize, plainText } from '../../regions/annotations/annotationHelpers.ts';
 import { beginOpenRequest, showPractice } from '../../session/openRequests.ts';
 import { linkCommands, memberCommands, quickActionCommands } from './clusterCommands.ts';
-import type { CommandGroup, PageCommand, PageCommandContext } from './command.ts';
+import { type CommandGroup, commandsOf, type PageCommand, type PageCommandContext, revealingNothing } from './command.ts';
 import { MENUS } from './commandTable.ts';
 import { KEYWORDS } from './keywords.ts';
-import { offeredCommands } from './operatorCommands.ts';
 import type { SearchTexts } from './search.ts';
 
 export interface PaletteEntry extends SearchTexts {
@@ -141,7 +140,7 @@ function groupsOf(messages: Messages): Readonly<Record<string, readonly [name: s
   const { topbar, chrome } = messages;
   const { groups } = messages.commands;
   return {
-    learn: [topbar.learn, learn],
+    learn: [topbar.learn, revealingNothing(learn)],
     quickActions: [groups.quickActions, quickActionCommands],
     page: [groups.page, MENUS.page],
     teach: [topbar.teach, MENUS.teach],
@@ -149,15 +148,15 @@ function groupsOf(messages: Messages): Readonly<Record<string, readonly [name: s
     runs: [topbar.runs, MENUS.runs],
     cluster: [topbar.cluster, MENUS.cluster],
     panels: [groups.panels, panels],
-    playback: [groups.playback, playback],
+    playback: [groups.playback, revealingNothing(playback)],
     speed: [chrome.speedMenu, MENUS.speed],
-    lessons: [groups.lessons, lessons],
+    lessons: [groups.lessons, revealingNothing(lessons)],
     members: [groups.members, memberCommands],
-    drills: [groups.drills, drills],
-    exhibits: [groups.exhibits, exhibits],
-    glossary: [groups.glossary, glossary],
+    drills: [groups.drills, revealingNothing(drills)],
+    exhibits: [groups.exhibits, revealingNothing(exhibits)],
+    glossary: [groups.glossary, revealingNothing(glossary)],
     links: [groups.links, linkCommands],
-    tutorial: [groups.tutorial, tutorial],
+    tutorial: [groups.tutorial, revealingNothing(tutorial)],
   };
 }
 
@@ -186,7 +185,7 @@ function withoutSubmenus(command: PageCommand): readonly PageCommand[] {
 
 function rowsOf(context: PageCommandContext): ReadonlyMap<string, Pick<PaletteEntry, 'command' | 'group'>> {
   const rows = Object.entries(groupsOf(context.messages)).flatMap(([groupId, [group, definition]]) =>
-    offeredCommands(groupId, definition, context)
+    commandsOf(definition, context)
       .flatMap(withoutSubmenus)
       .map((command) => [`${groupId}/${command.id}`, { command, group }] as const),
   );

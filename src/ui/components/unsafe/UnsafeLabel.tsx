@@ -2,6 +2,7 @@
 
 import { hasUnsafeSwitch } from '../../../workers/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
 import styles from './UnsafeLabel.module.css';
 import { switchesLabel, unsafeNotice } from './unsafeNotice.ts';
 
@@ -14,12 +15,13 @@ interface UnsafeLabelProps {
 
 export function UnsafeLabel({ names: switches = [], isExplained = false }: UnsafeLabelProps) {
   const messages = useMessages();
+  const disclosure = useDisclosure();
   // The records of runs name this switch too, but the page shows it as a setting.
   const names = switches.filter((name) => name !== 'no-check-quorum');
   if (names.length === 0) return undefined;
   return (
     <span className={styles.label} data-unsafe={hasUnsafeSwitch(names)}>
-      {isExplained ? unsafeNotice(messages, names) : switchesLabel(messages, names)}
+      {isExplained ? unsafeNotice(messages, names, disclosure.switches) : switchesLabel(messages, names)}
     </span>
   );
 }

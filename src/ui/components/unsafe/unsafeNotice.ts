@@ -10,8 +10,8 @@ export function switchesLabel({ topbar }: Messages, names: readonly string[]): s
 }
 
 /** The sentence on an export; '' if there are no switches. */
-export function unsafeNotice(messages: Messages, names: readonly string[]): string {
+export function unsafeNotice(messages: Messages, names: readonly string[], mayName: boolean): string {
   const { notEtcd } = messages.topbar.unsafe;
-  if (messages.hidesSwitches) return notEtcd;
+  if (!mayName) return notEtcd;
   return names.length === 0 ? '' : `${switchesLabel(messages, names)} · ${notEtcd}`;
 }

@@ -3,10 +3,10 @@ import { formatResult, type Messages, type ResultTexts } from '../../../i18n/ind
 import { asSeenByClient, type CallFrame, type Frame, resultOf } from '../../../view/index.ts';
 import { DEFAULT_DRAWN, type Drawn } from '../drawn/drawnParts.ts';
 
-/** @param isQuestionOpen leaves out what the client cannot know, except who holds a lock, which the Store shows too */
-export function describeResult(frame: Frame, call: number, messages: Messages, isQuestionOpen = false): ResultTexts | undefined {
+/** @param hidesOutcomes leaves out what the client cannot know, except who holds a lock, which the Store shows too */
+export function describeResult(frame: Frame, call: number, messages: Messages, hidesOutcomes = false): ResultTexts | undefined {
   const result = resultOf(frame, call);
-  const shown = isQuestionOpen && result?.type !== 'lock' ? asSeenByClient(frame, result) : result;
+  const shown = hidesOutcomes && result?.type !== 'lock' ? asSeenByClient(frame, result) : result;
   return shown && formatResult(messages, shown, frame);
 }
 
@@ -14,13 +14,13 @@ export function describeCallState(
   frame: Frame,
   call: CallFrame,
   messages: Messages,
-  isQuestionOpen = false,
+  hidesOutcomes = false,
   drawn: Drawn = DEFAULT_DRAWN,
 ): string {
   const { stage } = messages;
   // Otherwise a put's result is its revision.
   if (!drawn.storeDetails && call.kind === 'put' && call.state === 'ok') return 'OK';
-  const result = describeResult(frame, call.id, messages, isQuestionOpen);
+  const result = describeResult(frame, call.id, messages, hidesOutcomes);
   const isWaiting = result === undefined && call.state === 'open';
   // "Renewed" would suggest that the keep-alives continue.
   if (frame.faults.pausedClients.includes(call.client) && (isWaiting || resultOf(frame, call.id)?.type === 'leaseRenewed'))

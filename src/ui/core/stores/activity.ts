@@ -105,12 +105,3 @@ export function isReadOnly(activity: Activity): boolean {
 export function hasTask(activity: Activity): boolean {
   return activity.type === 'lesson' || (activity.type === 'scene' && activity.task !== undefined && activity.isTaskHidden !== true);
 }
-
-export function hidesSwitches(activity: Activity): boolean {
-  return activity.type === 'mystery' && activity.status === 'open';
-}
-
-/** Those of a run's switches that the page may name: none while the user is looking for them. */
-export function shownSwitches<Name>(activity: Activity, names: readonly Name[] = []): readonly Name[] {
-  return hidesSwitches(activity) ? [] : names;
-}

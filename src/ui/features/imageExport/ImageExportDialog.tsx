@@ -8,6 +8,7 @@ import type { DisplayList } from '../../components/image/displayList.ts';
 import { type ImageType, toImageFile } from '../../components/image/imageFile.ts';
 import { rasterize } from '../../components/image/png.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { DisclosureContext, useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
 import { DrawnContext } from '../../core/drawn/drawnContext.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useLanguage, useRun, useWorkbench } from '../../core/hooks.ts';
@@ -32,6 +33,7 @@ export function ImageExportDialog() {
   const run = useRun();
   const [frozenRun] = useState(() => freezeRun(run, app.runs.getState().activity.type === 'lesson'));
   const [shown] = useState(app.pageState.getState());
+  const [disclosure] = useState(useDisclosure());
   const { drawn, lessonStop } = shown;
   // An image has no console, so a stop's log gets its room.
   const [stopDrawn] = useState(() => {
@@ -70,16 +72,18 @@ export function ImageExportDialog() {
       )}
       {isValid && (
         <DrawnContext value={layout === 'stop' ? stopDrawn : drawn}>
-          <OffscreenFrame
-            key={options}
-            run={frozenRun}
-            shown={shown}
-            layout={layout}
-            range={range}
-            theme={theme}
-            language={language}
-            onCaptured={(displayList) => setCaptured({ options, displayList })}
-          />
+          <DisclosureContext value={disclosure}>
+            <OffscreenFrame
+              key={options}
+              run={frozenRun}
+              shown={shown}
+              layout={layout}
+              range={range}
+              theme={theme}
+              language={language}
+              onCaptured={(displayList) => setCaptured({ options, displayList })}
+            />
+          </DisclosureContext>
         </DrawnContext>
       )}
       <div className={styles.choices}>

@@ -1,18 +1,14 @@
 /** The text of a lesson's stop in an image: a caption, a question with its options, or the right answers with their explanations. */
-import { useRef } from 'react';
 import { AnswerList } from '../../components/question/AnswerList.tsx';
 import { lettersOf } from '../../components/question/answerLetters.ts';
 import { useLanguage } from '../../core/hooks.ts';
 import type { LessonStop } from '../../core/stores/pageState.ts';
 import { localize, plainText } from '../../regions/annotations/annotationHelpers.ts';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
-import { useHideExplanation } from '../../regions/annotations/useHideExplanation.ts';
 import styles from './StopLayout.module.css';
 
 export function StopCaption({ stop: { type, mark } }: { readonly stop: LessonStop }) {
   const language = useLanguage();
-  const container = useRef<HTMLElement>(null);
-  useHideExplanation(container, type === 'ask' ? 'lesson' : undefined);
   // A proposed command is a button, which an image would hide.
   const markup = (text: typeof mark.text) => <InlineMarkup>{localize(language, text).replaceAll('`{prompt}', '`')}</InlineMarkup>;
   const answers = (mark.type === 'question' ? mark.answers : []).map((answer) => ({
@@ -25,7 +21,7 @@ export function StopCaption({ stop: { type, mark } }: { readonly stop: LessonSto
       ? answers.map(({ text }, i) => ({ text, letter: letters[i] }))
       : answers.filter(({ isRight }) => isRight).map((answer) => ({ ...answer, why: markup(answer.why) }));
   return (
-    <header ref={container} className={styles.caption} data-step={type}>
+    <header className={styles.caption} data-step={type}>
       <h2>{markup(mark.text)}</h2>
       {listed.length > 0 && <AnswerList answers={listed} />}
     </header>

@@ -17,8 +17,8 @@ import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
 import { useRuns } from '../../core/hooks.ts';
-import { useIsOperatorView } from '../../core/operatorView.ts';
 import { draftOf } from './draft.ts';
 import { EditableGrid, type FigureEditor, parseTerm } from './EditableGrid.tsx';
 import { ExamTools } from './ExamTools.tsx';
@@ -36,7 +36,7 @@ export function LogEditorDialog() {
   const texts = useMessages().logEditor;
   // The menus do not offer the editor in these cases, but a link can still open it.
   const isInAssignment = useRuns((runs) => runs.isInAssignment);
-  const isInDrill = useIsOperatorView();
+  const isInDrill = !useDisclosure().internals;
   const refusal = isInAssignment ? texts.notInAssignment : isInDrill ? texts.notInDrill : undefined;
   const close = () => overlay.getState().close('logEditor');
   return (

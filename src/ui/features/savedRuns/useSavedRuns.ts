@@ -4,9 +4,9 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Bytes } from '../../../base/index.ts';
 import { loadRunFormat, type RunReadError, switchesOf } from '../../../workers/index.ts';
 import { type AppServices, useMessages } from '../../core/appContext.tsx';
+import { disclosureOf } from '../../core/disclosure/pageDisclosure.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { useSlots } from '../../core/slots.ts';
-import { shownSwitches } from '../../core/stores/activity.ts';
 import { download } from '../../core/stores/downloadFile.ts';
 import type { RecentRun } from '../../core/stores/recentRuns.ts';
 import { thumbnailDataOf } from '../../core/stores/thumbnailData.ts';
@@ -205,7 +205,7 @@ export function useSavedRuns(app: AppServices): SavedRuns {
           savedAt: Date.now(),
           length,
           members: thumbnail?.members.length ?? 0,
-          unsafe: shownSwitches(runs.getState().activity, switchesOf(run.scenario)),
+          unsafe: disclosureOf(app).switches ? switchesOf(run.scenario) : [],
           sketch: thumbnail,
         },
         file,

@@ -10,10 +10,9 @@ import { Dialog } from '../../components/Dialog.tsx';
 import { FrameDownloadNote } from '../../components/FrameDownloadNote.tsx';
 import { PartialLessonNote } from '../../components/PartialLessonNote.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useBranches, useRun } from '../../core/hooks.ts';
-import { useIsOperatorView } from '../../core/operatorView.ts';
-import { shownSwitches } from '../../core/stores/activity.ts';
 import { download } from '../../core/stores/downloadFile.ts';
 import { thisCopy } from '../../core/thisCopy.ts';
 import { exportToPlayhead, exportWholeRun } from '../../persistence/importExport/exportRun.ts';
@@ -33,9 +32,9 @@ export function ShareDialog() {
   const allMessages = useMessages();
   const messages = useShareMessages();
   const title = allMessages.persistence.share;
-  const { actions, overlay, runs, sessions } = useApp();
+  const { actions, overlay, sessions } = useApp();
   const run = useRun();
-  const isOperatorView = useIsOperatorView();
+  const { internals, switches } = useDisclosure();
   // Captured when the dialog opens, because playback may continue.
   const [upToPlayhead] = useState(() => exportToPlayhead(run, sessions(run), allMessages));
   const [whole] = useState(() => exportWholeRun(run, sessions(run), allMessages));
@@ -63,8 +62,7 @@ export function ShareDialog() {
     if (networkUrls === undefined || pageUrl === undefined) return;
     Promise.all([loadRunFormat(), addResultDigests(run, sharedRun, DIGEST_TIMEOUT_MS.link)]).then(
       ([format, digested]) => {
-        const linkWith = (address: string) =>
-          runLinkUrl(pageUrl, address, shownSwitches(runs.getState().activity, switchesOf(run.scenario)));
+        const linkWith = (address: string) => runLinkUrl(pageUrl, address, switches ? switchesOf(run.scenario) : []);
         setLink(buildShareLink(format, digested, linkWith) ?? 'tooLong');
       },
       () => {
@@ -72,7 +70,7 @@ export function ShareDialog() {
         actions.reportChunkError();
       },
     );
-  }, [run, sharedRun, actions, overlay, runs, networkUrls, pageUrl]);
+  }, [run, sharedRun, actions, overlay, switches, networkUrls, pageUrl]);
   return (
     <Dialog title={title} size="content" onClose={close}>
       {(shownLink ?? noLinkReason) !== undefined && (
@@ -101,7 +99,7 @@ export function ShareDialog() {
             )}
             {shownLink !== undefined && <LinkField link={shownLink} />}
             <SaveFileButton sharedRun={start ?? (isWhole ? fromStart : whole)} />
-            {!isOperatorView && <Button onClick={() => overlay.getState().open('imageExport')}>{messages.exportImage}</Button>}
+            {internals && <Button onClick={() => overlay.getState().open('imageExport')}>{messages.exportImage}</Button>}
           </div>
         </div>
       )}

@@ -14,9 +14,9 @@ import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import notice from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
 import { CLUSTER_SIZES } from '../../core/format/clusterSizes.ts';
 import { useFrameValue, useRun } from '../../core/hooks.ts';
-import { useIsOperatorView } from '../../core/operatorView.ts';
 import { backupOf } from '../../core/run/backup.ts';
 import { isDrill } from '../../core/run/drill.ts';
 import { useSlots } from '../../core/slots.ts';
@@ -64,7 +64,7 @@ function RestoreForm({
   const app = useApp();
   const run = useRun();
   const isWithinRun = isDrill(run) || store.file === backupOf(run);
-  const isOperatorView = useIsOperatorView();
+  const { internals } = useDisclosure();
   const [listedMembers] = useState(() => membersToRestore(run.frame(), run.scenario, snapshotFile.initialCluster));
   const [members, setMembers] = useState(listedMembers.length);
   const ordinals = isWithinRun ? listedMembers : Array.from({ length: members }, (_, i) => i + 1);
@@ -116,7 +116,7 @@ function RestoreForm({
         <Fact name={labels.leases}>{store.leaseCount}</Fact>
         <Fact name={labels.size}>{labels.bytes(snapshotFile.size)}</Fact>
       </dl>
-      {!isOperatorView && <LostWrites fileId={store.fileId} />}
+      {internals && <LostWrites fileId={store.fileId} />}
       {store.hasAuth && <p className={notice.note}>{labels.auth}</p>}
       {!isWithinRun && (
         <fieldset className={styles.sizes}>

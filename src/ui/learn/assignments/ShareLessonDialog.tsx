@@ -8,8 +8,8 @@ import { Dialog } from '../../components/Dialog.tsx';
 import content from '../../components/dialogContent.module.css';
 import { SingleFileOffer } from '../../components/SingleFileOffer.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
 import { useLanguage } from '../../core/hooks.ts';
-import { useIsOperatorView } from '../../core/operatorView.ts';
 import { safeFileName } from '../../persistence/importExport/runFile.ts';
 import { loadDraft, saveDraft } from '../../persistence/storedDraft.ts';
 import { ownLessons } from '../../persistence/storedLessons.ts';
@@ -26,7 +26,7 @@ export function ShareLessonDialog({ lesson, onShareRun }: ShareLessonProps) {
   const messages = useMessages();
   const texts = messages.share.lesson;
   const { open, close } = useApp().overlay.getState();
-  const isOperatorView = useIsOperatorView();
+  const { internals } = useDisclosure();
   const title = lesson.title[useLanguage()];
   const shared = useMemo(() => documentOfLesson(lesson), [lesson]);
   const file = useMemo(() => writeDocumentFile(shared), [shared]);
@@ -65,7 +65,7 @@ export function ShareLessonDialog({ lesson, onShareRun }: ShareLessonProps) {
               {texts.shareRun}
             </Button>
           )}
-          {onShareRun && !isOperatorView && (
+          {onShareRun && internals && (
             <Button kind="quiet" onClick={() => open('imageExport')}>
               {messages.share.exportImage}
             </Button>

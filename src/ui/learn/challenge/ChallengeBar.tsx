@@ -8,17 +8,16 @@ import { Banner } from '../../components/Banner.tsx';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
+import { revealChallenge, useDisclosure, useIsOperatorView } from '../../core/disclosure/pageDisclosure.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { isShortText } from '../../core/format/estimateTextWidth.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { PHONE, useFrameValue, useLanguage, useMedia, useRunState } from '../../core/hooks.ts';
-import { reveal, useIsOperatorView, useIsUnrevealed } from '../../core/operatorView.ts';
 import { subjectOf } from '../../core/stores/subject.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
 import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { openView, showSubject } from '../../regions/annotations/showSubject.ts';
-import { useHideExplanation } from '../../regions/annotations/useHideExplanation.ts';
 import { ContinueButton } from './ContinueButton.tsx';
 import { type ChallengeState, challengeSessionOf } from './challengeSession.ts';
 import { RunbookButton } from './RunbookButton.tsx';
@@ -38,8 +37,7 @@ export function ChallengeBar() {
     const page = container.current?.ownerDocument;
     if (page !== undefined && isFocusFree(page)) takeFocus(container.current);
   }, []);
-  const isUnrevealed = useIsUnrevealed();
-  useHideExplanation(container, isUnrevealed && challenge !== undefined ? 'challenge' : undefined);
+  const { solution } = useDisclosure();
   const drawn = useDrawn();
   const hintElement = useRef<HTMLParagraphElement>(null);
   // In a short window a hint can begin below the visible part of the headline.
@@ -87,12 +85,12 @@ export function ChallengeBar() {
           {hint < 0 ? texts.showHint : hint + 1 < hints.length ? texts.nextHint : texts.hideHint}
         </Button>
       )}
-      {isUnrevealed && (challenge.story || drawn.headline || drawn.card) && (
+      {!solution && (challenge.story || drawn.headline || drawn.card) && (
         <Button
           data-action="revealChallenge"
           title={challenge.story ? texts.revealDrill : texts.revealChallenge}
           onClick={() => {
-            reveal(app);
+            revealChallenge(app);
             takeFocus(container.current);
           }}
         >

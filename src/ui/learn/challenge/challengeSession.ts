@@ -18,7 +18,7 @@ import {
 } from '../../../lessons/index.ts';
 import { type Action, type JournalEntry, openSavedRun, type Run, type RunChallenge } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { reveal } from '../../core/operatorView.ts';
+import { revealChallenge } from '../../core/disclosure/pageDisclosure.tsx';
 import { perApp } from '../../core/perApp.ts';
 import { originOf, SCENE } from '../../core/stores/activity.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
@@ -139,7 +139,7 @@ function createChallengeSession(app: AppServices): ChallengeSession {
     const { run } = runs.getState();
     const now = judgedOf(run);
     if (now !== undefined) advance(run, now);
-    if (now?.judge.verdict !== undefined) reveal(app);
+    if (now?.judge.verdict !== undefined) revealChallenge(app);
     const before = store.getState();
     const [challenge, verdict, miss] = [now?.challenge, now?.judge.verdict, now?.judge.miss];
     if (challenge === before.challenge && now?.owner === before.owner && verdict === before.verdict && miss === before.miss) return;

@@ -2,8 +2,8 @@
 import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useIsOperatorView } from '../../core/disclosure/pageDisclosure.tsx';
 import { PHONE, useClusterKey, useMedia, useOverlay } from '../../core/hooks.ts';
-import { useIsOperatorView } from '../../core/operatorView.ts';
 import type { OverlayProps } from '../../core/stores/overlay.ts';
 import { documentUrl } from '../../core/thisCopy.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';

@@ -12,7 +12,6 @@ import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
-import { useHideExplanation } from '../../regions/annotations/useHideExplanation.ts';
 import { ControlsButton } from '../../regions/phone/ControlsButton.tsx';
 import { PointerIcon } from '../../regions/stage/ActionTarget.tsx';
 import { ContinueOffer } from './ContinueOffer.tsx';
@@ -50,9 +49,6 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
   useAutoplay(current, stepText);
   const container = useRef<HTMLElement>(null);
   useFocus(container, hasEnding, isTakenOver || where === 'branch');
-  const hasOpenQuestion =
-    current.assigned !== undefined && current.steps[current.at]?.type === 'ask' && !current.chosen.has(current.at);
-  useHideExplanation(container, where === 'branch' && hasOpenQuestion ? 'lesson' : undefined);
   usePageFlag('lesson');
   usePageFlag('short-captions', where !== 'challenge' && !hasEnding && hasShortCaptions(current));
   usePageFlag('long-step', where === 'step' && current.steps[current.at]?.type !== 'caption');

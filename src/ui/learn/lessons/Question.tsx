@@ -1,6 +1,6 @@
 /** A lesson question: the user locks in an answer, playback shows the result, and only then is it explained. */
 
-import { type CSSProperties, useRef } from 'react';
+import type { CSSProperties } from 'react';
 import type { Mark } from '../../../workers/index.ts';
 import { AnswerList } from '../../components/question/AnswerList.tsx';
 import { lettersOf } from '../../components/question/answerLetters.ts';
@@ -12,7 +12,6 @@ import { usePageFlag } from '../../core/usePageFlag.ts';
 import styles from '../../regions/annotations/Annotations.module.css';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
-import { useHideExplanation } from '../../regions/annotations/useHideExplanation.ts';
 import { answerAt, answersToExplain, type LessonState } from './player/lessonState.ts';
 import { useLessonPlayer } from './useLessonPlayer.ts';
 
@@ -29,15 +28,13 @@ export function AnswerChoices({ current, question }: QuestionProps) {
   const messages = useMessages().lessons;
   const language = useLanguage();
   const player = useLessonPlayer();
-  const container = useRef<HTMLDivElement>(null);
-  useHideExplanation(container, 'lesson');
   usePageFlag('lesson-answers');
   const texts = question.answers.map(({ text }) => stripMarkup(localize(language, text)));
   const chosen = answerAt(current);
   const isFinal = current.assigned !== undefined && chosen !== undefined;
   const prompt = current.assigned ? messages.firstCounts : messages.choose;
   return (
-    <div ref={container} className={styles.answers}>
+    <div className={styles.answers}>
       <MultipleChoice
         options={texts.map((text) => ({ text }))}
         chosen={chosen === undefined ? [] : [chosen]}

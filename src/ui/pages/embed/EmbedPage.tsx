@@ -5,6 +5,7 @@ import { Button } from '../../components/Button.tsx';
 import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useShownSwitches } from '../../core/disclosure/pageDisclosure.tsx';
 import { hasVisibleFrame, useRun, useRunState } from '../../core/hooks.ts';
 import { isDrill } from '../../core/run/drill.ts';
 import { thisCopy } from '../../core/thisCopy.ts';
@@ -77,6 +78,7 @@ function OpenInAppButton() {
   const messages = useMessages();
   const { actions, sessions } = useApp();
   const run = useRun();
+  const switches = useShownSwitches(switchesOf(run.scenario));
   const [isLoading, setLoading] = useState(true);
   const [format, setFormat] = useState<Awaited<ReturnType<typeof loadRunFormat>>>();
   // Preloaded, because browsers allow `window.open` only during the click itself.
@@ -87,8 +89,7 @@ function OpenInAppButton() {
   }, []);
   const open = () => {
     if (format === undefined) return actions.reportChunkError();
-    const linkWith = (address: string) =>
-      runLinkUrl(thisCopy().linkUrl ?? window.location.pathname, address, switchesOf(run.scenario));
+    const linkWith = (address: string) => runLinkUrl(thisCopy().linkUrl ?? window.location.pathname, address, switches);
     const moment = exportToPlayhead(run, sessions(run), messages);
     window.open(buildShareLink(format, moment, linkWith) ?? window.location.pathname, '_blank', 'noopener');
   };

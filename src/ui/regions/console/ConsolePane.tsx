@@ -11,8 +11,8 @@ import {
 } from 'react';
 import { flushSync } from 'react-dom';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
 import { PHONE, useFrame, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
-import { useIsOperatorView } from '../../core/operatorView.ts';
 import { opposingSides } from '../../core/run/partitionSides.ts';
 import { isBlocked, singlePane } from '../../core/stores/consolePanes.ts';
 import { hasSideConsoles } from '../../core/stores/sideConsoles.ts';
@@ -112,10 +112,10 @@ export function ConsolePane({ isAlwaysOpen = false, isSheet = false, tools }: Co
   const isSplit = open && panes.length > 1;
   const shown = panes.map((pane) => tabs.find(({ client }) => client === pane.shown));
   const current = tabs.find(({ client }) => client === active);
-  const isOperatorView = useIsOperatorView();
+  const { roles } = useDisclosure();
   const isPartitioned = useFrame((frame) => opposingSides(frame) !== undefined);
   const hasSides = useFrame((frame) => hasSideConsoles(frame, consoles)) && (phone || isSplit);
-  const offersSides = atLive && isPartitioned && !hasSides && !isOperatorView;
+  const offersSides = atLive && isPartitioned && !hasSides && roles;
   const offersSecond =
     !phone && atLive && !isSplit && current !== undefined && isBlocked(current) && current.session.queue.length === 0;
 

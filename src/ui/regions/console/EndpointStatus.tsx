@@ -3,6 +3,7 @@
 import { deepEqual } from '../../../base/index.ts';
 import { canServe, modelOf, votersReached } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
 import { useFrame } from '../../core/hooks.ts';
 import { QuorumDots } from '../log/icons.tsx';
 import styles from './ConsolePane.module.css';
@@ -10,9 +11,10 @@ import { type MemberSummary, roleName } from './endpoint/RoleGlyph.tsx';
 
 export function EndpointStatus({ summary, member }: { readonly summary: MemberSummary | undefined; readonly member: number }) {
   const messages = useMessages();
+  const { explanations } = useDisclosure();
   const side = useFrame((frame) => {
     const endpoint = frame.members[member - 1];
-    if (endpoint?.health !== 'up') return undefined;
+    if (endpoint?.health !== 'up' || !explanations) return undefined;
     return { have: votersReached(frame, endpoint), needed: frame.quorum, canCommit: canServe(modelOf(frame), endpoint, 'write') };
   }, deepEqual);
   if (summary === undefined) return undefined;
@@ -32,7 +34,7 @@ export function EndpointStatus({ summary, member }: { readonly summary: MemberSu
       )}
       <span>
         {side === undefined
-          ? messages.console.notRunning
+          ? summary.health !== 'up' && messages.console.notRunning
           : { yes: messages.console.canCommit, no: messages.console.cannotCommit, uncertain: '' }[side.canCommit]}
       </span>
     </p>

@@ -5,6 +5,7 @@ import { useRef } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { cannotBeCommitted, countedDisks, type Frame, formatCallFrame, replacedBy } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
 import { useFrame, usePainter } from '../../core/hooks.ts';
 import { writeText } from '../../core/rendering/domWrites.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
@@ -41,7 +42,8 @@ interface PendingRequestProps {
 export function PendingRequest({ client, ownOnly = false }: PendingRequestProps) {
   const messages = useMessages().console;
   const { selection } = useApp();
-  const wait = useFrame((frame) => oldestWait(frame, client, ownOnly), deepEqual);
+  const { predictions } = useDisclosure();
+  const wait = useFrame((frame) => oldestWait(frame, client, ownOnly, predictions), deepEqual);
   const clock = useRef<HTMLSpanElement>(null);
   usePainter((run) => {
     if (wait !== undefined) writeText(clock.current, formatWait(messages, run.playhead(), wait));
@@ -87,13 +89,13 @@ export function formatWait(
     : messages.elapsedOfTimeout(seconds, String(Math.round((wait.deadline - wait.startedAt) / 100_000) / 10));
 }
 
-function oldestWait(frame: Frame, client: number, ownOnly: boolean): Wait | undefined {
+function oldestWait(frame: Frame, client: number, ownOnly: boolean, mayPredict: boolean): Wait | undefined {
   const open = frame.calls.filter((call) => call.state === 'open' && call.kind !== 'watch' && call.answer === undefined);
   const call = open.find((each) => each.client === client) ?? (ownOnly ? undefined : open[0]);
   if (call === undefined) return undefined;
-  const isLost = replacedBy(frame, call) !== 0;
-  const cannotCommit = cannotBeCommitted(frame, call);
-  const isEntry = call.index > 0 && !cannotCommit;
+  const isLost = mayPredict && replacedBy(frame, call) !== 0;
+  const cannotCommit = mayPredict && cannotBeCommitted(frame, call);
+  const isEntry = mayPredict && call.index > 0 && !cannotCommit;
   return {
     call: call.id,
     text: formatCallFrame(call, Number.POSITIVE_INFINITY),

@@ -4,9 +4,9 @@ import { type KeyboardEvent, useCallback, useEffectEvent, useLayoutEffect, useRe
 import { shallow } from 'zustand/vanilla/shallow';
 import { deepEqual } from '../../../base/index.ts';
 import {
-  type Hint,
   isLogOrProgressLine,
   isUnknownOutcomeHint,
+  revealedByHint,
   type SessionLine,
   type SessionState,
   settledIndexOf,
@@ -16,10 +16,11 @@ import {
 import { FillPromptContext } from '../../components/proposal/ProposedCommand.tsx';
 import { fillPrompt } from '../../core/actions/fillPrompt.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { allows, type Reveals } from '../../core/disclosure/disclose.ts';
+import { useDisclosure, useIsOperatorView } from '../../core/disclosure/pageDisclosure.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { PHONE, useFrame, useMedia, useSelection } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
-import { useIsOperatorView } from '../../core/operatorView.ts';
 import type { ConsoleTab } from '../../core/stores/consoles.ts';
 import { isSameSelectable, type Selectable } from '../../core/stores/selection.ts';
 import { linesReadByCommands, memberAtLine } from '../../core/stores/sessionLines.ts';
@@ -70,10 +71,11 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
   const toggle = (line: number) =>
     setOpened(new Set(opened.has(line) ? [...opened].filter((one) => one !== line) : [...opened, line]));
 
+  const disclosure = useDisclosure();
   const isOperatorView = useIsOperatorView();
   const isInDock = useHasInspector() && !phone && !isOperatorView;
-  const allLines = shownLines(tab.session, until).filter(
-    (line) => !(isOperatorView && mayDiagnose(line, messages.console.shellReset)),
+  const allLines = shownLines(tab.session, until).filter((line) =>
+    allows(disclosure, revealedBy(line, messages.console.shellReset)),
   );
   const shown = allLines.slice(-pages * PAGE);
   const newest = shown.at(-1);
@@ -313,22 +315,10 @@ function shownLines(session: SessionState, until: number): readonly SessionLine[
   return session.lines.filter((line) => line.at <= until && (line.kind !== 'exit' || line.exit.signal !== undefined));
 }
 
-/** The hints that say why the cluster failed a request, which etcdctl cannot know. The others are about the command line. */
-const DIAGNOSES: ReadonlySet<Hint['code']> = new Set([
-  'deadline',
-  'refused',
-  'unhealthy',
-  'notLeader',
-  'watchWithoutLeader',
-  'futureRevision',
-]);
-
-/** A file or a link has only the texts of its hints, so all of those count. @param notice the one other text of that kind */
-function mayDiagnose(line: SessionLine, notice: string): boolean {
-  if (line.kind === 'said') return line.text !== notice;
-  if (line.kind !== 'hint') return false;
-  // The page cancels a request that the drill forbids.
-  return DIAGNOSES.has(line.hint.code) && !(line.hint.code === 'refused' && line.hint.error === 'canceled');
+/** A file or a link has only the texts of its hints, so any of those may be a diagnosis. @param notice the one other text of that kind */
+function revealedBy(line: SessionLine, notice: string): Reveals {
+  if (line.kind === 'said') return line.text === notice ? 'nothing' : 'diagnoses';
+  return line.kind === 'hint' ? revealedByHint(line.hint) : 'nothing';
 }
 
 type HintLine = Extract<SessionLine, { readonly kind: 'hint' }>;

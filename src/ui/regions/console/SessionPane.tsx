@@ -2,9 +2,9 @@
 
 import { type KeyboardEvent, type ReactNode, useId, useRef } from 'react';
 import { useMessages } from '../../core/appContext.tsx';
+import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
 import { PHONE, useFrame, useMedia, useRun } from '../../core/hooks.ts';
 import { shortcutKeyOf } from '../../core/keyEvents.ts';
-import { useIsOperatorView } from '../../core/operatorView.ts';
 import type { ConsoleStore, ConsoleTab } from '../../core/stores/consoles.ts';
 import { CommandLine } from './CommandLine.tsx';
 import styles from './ConsolePane.module.css';
@@ -52,7 +52,7 @@ export function SessionPane({
   const phone = useMedia(PHONE);
   const until = useFrame((frame) => (run.state().atLive ? Number.POSITIVE_INFINITY : frame.time));
   const summaries = useMemberSummaries();
-  const isOperatorView = useIsOperatorView();
+  const { roles, diagnoses } = useDisclosure();
   const input = useRef<HTMLInputElement>(null);
   const id = useId();
 
@@ -102,7 +102,7 @@ export function SessionPane({
           onPick={onPick}
         />
         <div className={styles.right}>
-          {!isWaitInLine && !isOperatorView && <PendingRequest client={tab.client} />}
+          {!isWaitInLine && diagnoses && <PendingRequest client={tab.client} />}
           {toolbar}
         </div>
       </div>
@@ -114,7 +114,7 @@ export function SessionPane({
         onFocus={activate}
         onKeyDownCapture={activate}
       >
-        {phone && open && !isOperatorView && <EndpointStatus summary={summary} member={tab.member} />}
+        {phone && open && roles && <EndpointStatus summary={summary} member={tab.member} />}
         {open && (
           <Scrollback
             key={tab.client}
@@ -144,7 +144,7 @@ export function SessionPane({
           pendingLinesId={pendingLinesId}
           onSecondPane={onSecondPane}
         >
-          {isWaitInLine && !isOperatorView && <PendingRequest client={tab.client} ownOnly />}
+          {isWaitInLine && diagnoses && <PendingRequest client={tab.client} ownOnly />}
         </CommandLine>
       </div>
     </div>

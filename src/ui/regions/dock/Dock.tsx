@@ -6,6 +6,7 @@ import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
 import { MaximizeButton } from '../../components/MaximizeButton.tsx';
 import { ResizeHandle } from '../../components/ResizeHandle.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { Disclosed } from '../../core/disclosure/pageDisclosure.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { useBranches, useWorkbench } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
@@ -73,6 +74,7 @@ export function Dock({ view, isAlone }: { readonly view: DockView | undefined; r
 }
 
 export function LazyView({ view }: { readonly view: DockView }) {
-  views[view] ??= lazyComponent(DOCK_TABLE[view], ChunkError);
-  return <ErrorBoundary key={view}>{createElement(views[view])}</ErrorBoundary>;
+  views[view] ??= lazyComponent(DOCK_TABLE[view].load, ChunkError);
+  const content = <Disclosed reveals={DOCK_TABLE[view].reveals}>{createElement(views[view])}</Disclosed>;
+  return <ErrorBoundary key={view}>{content}</ErrorBoundary>;
 }

@@ -6,9 +6,9 @@
 import { m } from 'framer-motion';
 import { type ReactNode, useRef } from 'react';
 import { type Explanation, headlineQuestions } from '../../../view/index.ts';
-import type { Mark } from '../../../workers/index.ts';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { estimateTextWidth } from '../../core/format/estimateTextWidth.ts';
 import {
@@ -28,7 +28,6 @@ import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { useSlots } from '../../core/slots.ts';
 import { showCallInStore } from '../../core/storeVisibility.ts';
 import { useCurrentAnnotations } from '../annotations/useCurrentAnnotations.ts';
-import { useHideExplanation } from '../annotations/useHideExplanation.ts';
 import { ActionBar } from './ActionBar.tsx';
 import { FailureAlerts } from './FailureAlerts.tsx';
 import styles from './Headline.module.css';
@@ -71,15 +70,17 @@ export function Headline({ isColumn = false }: { readonly isColumn?: boolean }) 
   const drawn = useDrawn();
   const first = useRef<string>(undefined);
   const [headline, reason] = [useRef<HTMLHeadingElement>(null), useRef<HTMLParagraphElement>(null)];
-  const sentence = messages.headline.statement(explanation);
+  const { status: revealsStatus, explanations } = useDisclosure();
+  const sentence = revealsStatus ? messages.headline.statement(explanation) : messages.chrome.withheld;
   const stepCaption = useStepCaption();
   const isFree = useActivity(({ type }) => type === 'free');
   const isUnplayed = useRunState(({ playing }) => !playing && run.live() <= 1);
   const rationale = drawn.card || OUTCOMES.includes(explanation.why.type) ? messages.headline.why(explanation.why) : '';
-  const why =
-    mode === 'none'
-      ? (stepCaption ?? (isFree && isUnplayed ? messages.chrome.pressPlay(rationale) : rationale))
-      : (phone ? messages.chrome.modesByTouch : messages.chrome.modes)[mode];
+  // A withheld line keeps its height.
+  const reasonText = explanations
+    ? (stepCaption ?? (isFree && isUnplayed ? messages.chrome.pressPlay(rationale) : rationale))
+    : '\u00a0';
+  const why = mode === 'none' ? reasonText : (phone ? messages.chrome.modesByTouch : messages.chrome.modes)[mode];
   const isDrawn = useRunState(() => hasVisibleFrame(run));
   const hasAnnotations = useRunState(({ annotations }) => annotations.marks.length > 0);
   const hasChallenge = useRunState(({ annotations }) => annotations.challenge !== undefined);
@@ -92,7 +93,7 @@ export function Headline({ isColumn = false }: { readonly isColumn?: boolean }) 
   const lessonAt = useActivity((activity) => (activity.type === 'lesson' ? activity.where : undefined));
   const showsDefault =
     isDrawn && !isEditingAnnotation && (lessonAt === undefined ? currentAnnotations.length === 0 : lessonAt !== 'step');
-  const showsRationale = showsDefault && mode === 'none' && stepCaption === undefined && !hasChallenge;
+  const showsRationale = showsDefault && mode === 'none' && stepCaption === undefined && !hasChallenge && explanations;
   const outcome = showsRationale && explanation.why.type === 'result' ? explanation.why : undefined;
   const isStoreShown = useIsStoreShown(phone);
   const storeCall = useHasInspector() && (phone || !isStoreShown) ? outcome?.result.call : undefined;
@@ -160,7 +161,7 @@ export function Headline({ isColumn = false }: { readonly isColumn?: boolean }) 
       >
         <div className={hasSentences ? styles.text : `${styles.text} ${styles.placeholder}`}>
           <div>
-            {showsDefault && drawn.panels && <WhyButton explanation={explanation} />}
+            {showsDefault && drawn.panels && explanations && <WhyButton explanation={explanation} />}
             <m.h2
               ref={headline}
               key={key}
@@ -178,6 +179,7 @@ export function Headline({ isColumn = false }: { readonly isColumn?: boolean }) 
               ref={reason}
               className={styles.why}
               data-mode={mode}
+              data-withheld={!explanations || undefined}
               data-step-caption={(mode === 'none' && stepCaption !== undefined) || undefined}
             >
               {mode === 'none' ? hasSentences && <Sentence text={why} /> : why}
@@ -213,12 +215,12 @@ export function Headline({ isColumn = false }: { readonly isColumn?: boolean }) 
         {/* In a challenge, the steps to recover would give the solution away. */}
         {hasLostData && drawn.headline && !hasChallenge && phase !== 'failed' && <LazyRecoveryNotice />}
         <p className="visually-hidden" aria-live="polite">
-          {drawn.headline && messages.headline.leaderStatus(leaderStatus)}
+          {drawn.headline && revealsStatus && messages.headline.leaderStatus(leaderStatus)}
         </p>
-        {/* `data-mode` hides it in a challenge, like the line that it repeats. */}
-        <p className="visually-hidden" aria-live="polite" data-mode="none" data-step-announcement>
+        <p className="visually-hidden" aria-live="polite" data-step-announcement>
           {showsDefault &&
             drawn.headline &&
+            explanations &&
             (stepCaption ?? (['overwrites', 'result'].includes(explanation.why.type) && rationale))}
         </p>
       </header>
@@ -280,7 +282,6 @@ function ShowInStoreButton({ call }: { readonly call: number }) {
 }
 
 interface CaptionFallbackProps {
-  readonly marks: readonly Mark[];
   readonly fallback: ReactNode;
 }
 
@@ -288,13 +289,7 @@ function DefaultHeadline({ fallback }: CaptionFallbackProps) {
   return fallback;
 }
 
-/** Reserves the space while the chunk loads, but hides the headline, which may give away the answer to a question. */
-function CaptionPlaceholder({ marks, fallback }: CaptionFallbackProps) {
-  const container = useRef<HTMLDivElement>(null);
-  useHideExplanation(container, marks.some(({ type }) => type === 'question') ? 'marks' : undefined);
-  return (
-    <div ref={container} className={styles.placeholder}>
-      {fallback}
-    </div>
-  );
+/** Reserves the space while the chunk loads. */
+function CaptionPlaceholder({ fallback }: CaptionFallbackProps) {
+  return <div className={styles.placeholder}>{fallback}</div>;
 }

@@ -7,8 +7,8 @@ import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { TextWithProposals } from '../../components/proposal/ProposedCommand.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
 import { useFrame, useFrameValue, usePainter, useRun, useSelection, useSequenceView } from '../../core/hooks.ts';
-import { useIsQuestionOpen } from '../annotations/useHideExplanation.ts';
 import { QueryPending } from '../panels/shared/QueryPending.tsx';
 import diagram from '../sequence/SequenceDiagram.module.css';
 import { useDiagramSurface } from '../sequence/useDiagramSurface.ts';
@@ -26,10 +26,10 @@ export function ClientHistory() {
   const run = useRun();
   const messages = useMessages();
   const historyMessages = messages.clientHistory;
-  const isQuestionOpen = useIsQuestionOpen();
+  const hidesOutcomes = !useDisclosure().outcomes;
   const resultsKey = useFrame((frame) => `${frame.members.length} ${frame.lastLedTerm} ${JSON.stringify(latestResult(frame))}`);
   // biome-ignore lint/correctness/useExhaustiveDependencies: new texts lay out the chart again, so not every frame makes them
-  const texts = useMemo(() => historyTexts(messages, run.frame(), isQuestionOpen), [messages, run, resultsKey, isQuestionOpen]);
+  const texts = useMemo(() => historyTexts(messages, run.frame(), hidesOutcomes), [messages, run, resultsKey, hidesOutcomes]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run starts with a new viewport
   const controller = useMemo(() => createHistoryController(app), [app, run]);
   const [centre, setCentre] = useState<number>();

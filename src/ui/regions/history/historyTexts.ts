@@ -30,8 +30,8 @@ export interface HistoryTexts {
 /** Characters. */
 const MAX_COMMAND_LENGTH = 28;
 
-/** @param isQuestionOpen leaves out what the clients cannot know */
-export function historyTexts(messages: Messages, frame: Frame, isQuestionOpen = false): HistoryTexts {
+/** @param hidesOutcomes leaves out what the clients cannot know */
+export function historyTexts(messages: Messages, frame: Frame, hidesOutcomes = false): HistoryTexts {
   const texts = messages.clientHistory;
   const { lane } = diagramLabels(
     messages,
@@ -44,7 +44,7 @@ export function historyTexts(messages: Messages, frame: Frame, isQuestionOpen = 
   function resultOf(operation: HistoryOperation): CommandResult | undefined {
     if (!results.has(operation)) {
       const result = operationResult(frame, operation);
-      results.set(operation, isQuestionOpen ? asSeenByClient(frame, result) : result);
+      results.set(operation, hidesOutcomes ? asSeenByClient(frame, result) : result);
     }
     return results.get(operation);
   }

@@ -2,6 +2,7 @@
 import { type ComponentType, createElement } from 'react';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
+import { Disclosed } from '../../core/disclosure/pageDisclosure.tsx';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import type { PanelId } from '../../core/stores/panels.ts';
 import { PANEL_TABLE } from './panelTable.ts';
@@ -11,8 +12,9 @@ import { Panel } from './shared/Panel.tsx';
 const components: Partial<Record<PanelId, ComponentType>> = {};
 
 export function LazyPanel({ panel }: { readonly panel: PanelId }) {
-  components[panel] ??= lazyComponent(PANEL_TABLE[panel], () => <LoadFailed panel={panel} />);
-  return <ErrorBoundary key={panel}>{createElement(components[panel])}</ErrorBoundary>;
+  components[panel] ??= lazyComponent(PANEL_TABLE[panel].load, () => <LoadFailed panel={panel} />);
+  const content = <Disclosed reveals={PANEL_TABLE[panel].reveals}>{createElement(components[panel])}</Disclosed>;
+  return <ErrorBoundary key={panel}>{content}</ErrorBoundary>;
 }
 
 function LoadFailed({ panel }: { readonly panel: PanelId }) {

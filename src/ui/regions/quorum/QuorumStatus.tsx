@@ -4,6 +4,7 @@ import { deepEqual } from '../../../base/index.ts';
 import { formatDiagnosis, formatRemedies } from '../../../i18n/index.ts';
 import { type QuorumStatusData, quorumStatusOf, type StuckCall } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
 import { useFrame } from '../../core/hooks.ts';
 import { QuorumDots } from '../log/icons.tsx';
 import { CommitCard } from './CommitCard.tsx';
@@ -17,14 +18,16 @@ import { quorumMessagesFor } from './unsafeMessages.ts';
 import { OFFLINE_STYLES, VotersBar } from './VotersBar.tsx';
 
 export function QuorumStatus() {
-  const fact = useFrame(quorumStatusOf, deepEqual);
+  const { explanations, switches } = useDisclosure();
+  const fact = useFrame((frame) => (explanations ? quorumStatusOf(frame) : undefined), deepEqual);
   const messages = quorumMessagesFor(
     useMessages(),
     useFrame((frame) => frame.unsafe),
+    switches,
   );
   return (
-    <section className={styles.needed} aria-label={messages.region} data-region="needed" data-needed={fact.type}>
-      <FactCard fact={fact} messages={messages} />
+    <section className={styles.needed} aria-label={messages.region} data-region="needed" data-needed={fact?.type}>
+      {fact && <FactCard fact={fact} messages={messages} />}
     </section>
   );
 }

@@ -6,6 +6,7 @@ import { Icon } from '../../components/Icon.tsx';
 import { Menu } from '../../components/popups/Menu.tsx';
 import { unsafeNotice } from '../../components/unsafe/unsafeNotice.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useSequenceView } from '../../core/hooks.ts';
 import { isInFrame } from '../../core/sandboxedFrame.ts';
@@ -58,7 +59,8 @@ function ExportMenu({ controller }: { readonly controller: DiagramController }) 
   const messages = useMessages();
   const texts = messages.sequence.export;
   const { runs, toasts, tokens } = useApp();
-  const notice = () => unsafeNotice(messages, runs.getState().run.scenario.unsafe ?? []);
+  const { switches } = useDisclosure();
+  const notice = () => unsafeNotice(messages, runs.getState().run.scenario.unsafe ?? [], switches);
   const report = (tone: 'done' | 'refused', text: (messages: Messages) => string) =>
     toasts.getState().show({ text, tone, undo: undefined });
 

@@ -18,10 +18,10 @@ import {
 } from '../../../view/index.ts';
 import type { RunAnnotations, Site } from '../../../workers/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import type { Drawn } from '../../core/drawn/drawnParts.ts';
 import { describeCallState } from '../../core/format/describeCall.ts';
-import { useIsQuestionOpen } from '../annotations/useHideExplanation.ts';
 import { drawnFlights } from './canvas/drawnFlights.ts';
 import { describeClientFault, describeRequest } from './clients/clientViews.ts';
 import { memberPairs } from './geometry/layout.ts';
@@ -45,7 +45,7 @@ const MAX_CALLS = 6;
 export function StageA11y({ frame, past, followedKey, clients, sites = [] }: StageA11yProps) {
   const allMessages = useMessages();
   const messages = allMessages.stage;
-  const isQuestionOpen = useIsQuestionOpen();
+  const { explanations, outcomes } = useDisclosure();
   const drawn = useDrawn();
   const siteNames = sites.map(messages.site);
   const calls = drawn.clients ? frame.calls : [];
@@ -84,6 +84,7 @@ export function StageA11y({ frame, past, followedKey, clients, sites = [] }: Sta
             <li key={`${link.a}-${link.b}`}>{describeLink(link, name, messages).split(/[.。]/)[0]}</li>
           ))}
         {drawn.quorum &&
+          explanations &&
           frame.islands.length > 1 &&
           frame.islands.map((island) => (
             <li
@@ -106,11 +107,7 @@ export function StageA11y({ frame, past, followedKey, clients, sites = [] }: Sta
           // biome-ignore lint/suspicious/noArrayIndexKey: under load calls change constantly, so elements are reused by position
           <li key={at} data-call={call.id} data-state={call.state} data-at={call.member}>
             {clients?.some(({ client }) => client === call.client) && allMessages.console.clientName(call.client) + messages.comma}
-            {messages.call(
-              describeRequest(call),
-              name(call.member),
-              describeCallState(frame, call, allMessages, isQuestionOpen, drawn),
-            )}
+            {messages.call(describeRequest(call), name(call.member), describeCallState(frame, call, allMessages, !outcomes, drawn))}
           </li>
         ))}
         {drawn.clients &&

@@ -1,5 +1,5 @@
 /** Queries the chart's data at the playhead, for the chosen member and the selected or latest request. */
-import { useCallback, useRef } from 'react';
+import { useCallback, useMemo, useRef } from 'react';
 import {
   entryText,
   type Frame,
@@ -7,12 +7,14 @@ import {
   type StoreChartData,
   type StoreWindow,
   storeSubject,
+  withoutOutcomes,
+  withoutPredictions,
   withTraceFacts,
 } from '../../../view/index.ts';
+import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
 import { useRun, useRunState, useSelection, useStoreView } from '../../core/hooks.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
-import { useIsQuestionOpen } from '../annotations/useHideExplanation.ts';
 
 /** Real time between two queries while a workload plays. Each of its writes moves every bar. */
 const WORKLOAD_INTERVAL_MS = 500;
@@ -22,7 +24,7 @@ export function useStoreChart(window: StoreWindow): StoreChartData | undefined {
   const run = useRun();
   const member = useStoreView((view) => view.member);
   const selected = useSelection((selection) => selection.selected);
-  const isQuestionOpen = useIsQuestionOpen();
+  const { outcomes, predictions } = useDisclosure();
   // Changes when a resumed run has been backfilled.
   const replayCheck = useRunState((state) => state.replayCheck);
   const hasLeases = useRef(false);
@@ -55,9 +57,14 @@ export function useStoreChart(window: StoreWindow): StoreChartData | undefined {
     const firstRow = window.firstRow ?? (staysAtTop ? 0 : undefined);
     const chart = await run.query('storeChart', time, subject, { ...window, reveal, firstRow });
     hasLeases.current = chart.leases.length > 0;
-    return withTraceFacts(frame, chart, isQuestionOpen);
+    return withTraceFacts(frame, chart);
   }
-  return useHistoryQuery(JSON.stringify([member, window, selected, isQuestionOpen, replayCheck]), query, frameKey);
+  const data = useHistoryQuery(JSON.stringify([member, window, selected, replayCheck]), query, frameKey);
+  // Filtered here, because a query's result would arrive some frames after the question.
+  return useMemo(() => {
+    const known = data && !outcomes ? withoutOutcomes(run.frame(), data) : data;
+    return known && !predictions ? withoutPredictions(known) : known;
+  }, [run, data, outcomes, predictions]);
 }
 
 /** 0 for an entry that no client requested. */

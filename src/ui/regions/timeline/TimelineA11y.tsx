@@ -2,6 +2,7 @@
 import { shallow } from 'zustand/vanilla/shallow';
 import { memberState, type TimelineEvent } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
 import styles from './TimelineBar.module.css';
@@ -20,6 +21,7 @@ export function TimelineA11y({ seek }: { readonly seek: ((time: number) => void)
   const violations = violationMarkers(
     messages,
     useRunState((state) => state.violations),
+    useDisclosure().switches,
   );
   const labels = timelineLabels(messages, names);
   const recent = run.timeline().events.slice(Math.max(0, count - MAX_LISTED_EVENTS), count);

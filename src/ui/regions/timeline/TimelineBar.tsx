@@ -6,6 +6,7 @@ import { bandLeaderAt } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { IconButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useActivity, useBranches, useFrame, usePainter, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
@@ -93,7 +94,8 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt }
   const onScale = useRef<ScaleListener>(undefined);
   const labels = useMemo(() => timelineLabels(messages, names), [messages, names]);
   const found = useRunState((state) => state.violations);
-  const violations = useMemo(() => violationMarkers(messages, found), [messages, found]);
+  const { switches } = useDisclosure();
+  const violations = useMemo(() => violationMarkers(messages, found, switches), [messages, found, switches]);
 
   useEffect(() => {
     const element = canvas.current;

@@ -32,13 +32,17 @@ export function labelledLeader(bands: readonly TermBand[], index: number, from: 
 }
 
 /** One marker for each instant at which an invariant was first violated. */
-export function violationMarkers(messages: Messages, violations: readonly Violation[]): readonly ViolationMarker[] {
+export function violationMarkers(
+  messages: Messages,
+  violations: readonly Violation[],
+  mayName: boolean,
+): readonly ViolationMarker[] {
   const { names, marker, state } = messages.panels.invariants;
   return [...new Set(violationTimes(violations))].flatMap((time) => {
     const first = latestViolation(violations, time);
     if (first === undefined) return [];
     // Markers show ahead of the playhead, where the invariant's name would be a hint in Find the bug.
-    return { time, labels: [messages.hidesSwitches ? state(false) : marker(names[first.invariant]), state(false)] };
+    return { time, labels: [mayName ? marker(names[first.invariant]) : state(false), state(false)] };
   });
 }
 

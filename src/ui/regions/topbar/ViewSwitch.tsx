@@ -1,9 +1,9 @@
 /** The switch "Simple | Detailed". A stop chooses its own parts, and has none. */
 import styles from '../../components/RegionSwitch.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useIsOperatorView } from '../../core/disclosure/pageDisclosure.tsx';
 import { VIEW_MODES, type ViewMode } from '../../core/drawn/drawnParts.ts';
 import { usePageState } from '../../core/hooks.ts';
-import { useIsOperatorView } from '../../core/operatorView.ts';
 import { removeUrlParams } from '../../persistence/removeUrlParams.ts';
 
 export function ViewSwitch({ className }: { readonly className: string | undefined }) {

@@ -5,7 +5,7 @@
 
 import type { Checkpoint, JournalEntry, Run, SavedRun } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { wouldRevealDrill } from '../../core/operatorView.ts';
+import { disclosureOf } from '../../core/disclosure/pageDisclosure.tsx';
 import { isReadOnly } from '../../core/stores/activity.ts';
 import type { BranchManager, BranchTree, ComparedRun, SerializedTree } from '../../core/stores/branches.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
@@ -212,7 +212,9 @@ export function createBranchManager(app: AppServices): BranchManager {
   }
 
   function compareWith(run: SavedRun, name: string): void {
-    if (wouldRevealDrill(app, run)) {
+    // A saved drill counts as hidden unless the same drill is open and revealed.
+    const [story, openStory] = [run, runs.getState().run.state().annotations].map(({ challenge }) => challenge?.story?.en);
+    if (!disclosureOf(app).internals || (story !== undefined && story !== openStory)) {
       app.toasts.getState().show({ text: (messages) => messages.compare.hiddenDrill, undo: undefined, tone: 'refused' });
       return;
     }

@@ -1,7 +1,8 @@
 /** Reads and writes recent runs. Each is two records in the branch store: the run with its branches and consoles, and its summary. */
 
 import { switchesOf } from '../../../workers/index.ts';
-import { type Activity, FREE, SCENE, shownSwitches } from '../../core/stores/activity.ts';
+import { disclose } from '../../core/disclosure/disclose.ts';
+import { type Activity, FREE, SCENE } from '../../core/stores/activity.ts';
 import type { SerializedTree } from '../../core/stores/branches.ts';
 import type { RecentRun } from '../../core/stores/recentRuns.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
@@ -52,7 +53,7 @@ export function writeRecent(
     ...head,
     title: about.title,
     members: head.sketch?.members.length ?? scenario.members,
-    unsafe: shownSwitches(isActivity(head.activity) ? head.activity : FREE, switchesOf(scenario)),
+    unsafe: disclose({ activity: isActivity(head.activity) ? head.activity : FREE }).switches ? switchesOf(scenario) : [],
     length: live,
     lastCommand:
       sessions?.tabs

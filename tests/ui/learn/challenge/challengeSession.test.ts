@@ -6,7 +6,7 @@ import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { type Challenge, loadDrill, loadLesson, runWithChallenge } from '../../../../src/lessons/index.ts';
 import { paletteEntries } from '../../../../src/ui/app/commands/paletteEntries.ts';
 import type { AppServices } from '../../../../src/ui/core/appContext.tsx';
-import { isOperatorView, reveal } from '../../../../src/ui/core/operatorView.ts';
+import { disclosureOf, revealChallenge } from '../../../../src/ui/core/disclosure/pageDisclosure.tsx';
 import { SCENE } from '../../../../src/ui/core/stores/activity.ts';
 import { challengeSessionOf } from '../../../../src/ui/learn/challenge/challengeSession.ts';
 import { openChallenge } from '../../../../src/ui/learn/challenge/openChallenge.ts';
@@ -18,6 +18,7 @@ import { releasedLesson } from '../../../released/course.ts';
 import { consolesOf, createInlineApp, pass, printed } from '../tutorial/inlineApp.ts';
 
 const runOf = (app: AppServices) => app.runs.getState().run;
+const isOperatorView = (app: AppServices) => !disclosureOf(app).internals;
 const toastOf = (app: AppServices) => app.toasts.getState().current?.text(ENGLISH);
 /** Only the test's own timeout applies. */
 const until = (check: () => void) => vi.waitFor(check, { interval: 1, timeout: 2 ** 30 });
@@ -163,7 +164,7 @@ test('a drill is in the operator view until it is revealed or decided, and again
   consolesOf(app).getState().submit(1, 'fault heal 1-2');
   await until(() => expect(printed(app)).toContain('fault: the challenge does not allow this'));
 
-  reveal(app);
+  revealChallenge(app);
   expect(isOperatorView(app)).toBe(false);
   expect(ofCluster()).toContain('members/stop-n1');
   expect(ofCluster().filter((key) => /start.*n3/.test(key))).toEqual([]);
@@ -187,7 +188,7 @@ test('a saved run is not compared while that would show a hidden drill', { tags:
   expect(isRefused({ ...challenge.run, challenge: undefined })).toBe(true);
   expect(toastOf(app)).toContain('would show the cause of the drill');
 
-  reveal(app);
+  revealChallenge(app);
   const other = await loadDrill('noSpace');
   expect(isRefused(runWithChallenge({ ...other.challenge, story: other.story }))).toBe(true);
   await runOf(app).whenIdle();

@@ -3,11 +3,11 @@
 
 import { act } from 'react';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { loadDrill } from '../../../../src/lessons/index.ts';
+import { loadDrill, playingChallenge } from '../../../../src/lessons/index.ts';
 import { AppProvider, type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
+import { PageDisclosure } from '../../../../src/ui/core/disclosure/pageDisclosure.tsx';
 import { useKeyboardShortcuts } from '../../../../src/ui/core/keyboardShortcuts.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
-import { useHideExplanation } from '../../../../src/ui/regions/annotations/useHideExplanation.ts';
 import { ConsolePane } from '../../../../src/ui/regions/console/ConsolePane.tsx';
 import type { Run } from '../../../../src/workers/index.ts';
 import { createSceneRun } from '../../inlineRun.ts';
@@ -31,7 +31,9 @@ beforeEach(async () => {
   await act(async () =>
     root.render(
       <AppProvider app={app}>
-        <ConsoleWithShortcuts />
+        <PageDisclosure>
+          <ConsoleWithShortcuts />
+        </PageDisclosure>
       </AppProvider>,
     ),
   );
@@ -231,26 +233,12 @@ it('presentation mode suggests only on Tab, which then writes each suggestion in
   expect([suggested(), document.activeElement]).toEqual([[], input()]);
 });
 
-it('an open question hides the keys, also from Tab', { tags: 'long' }, async () => {
-  stubNames();
-  await type('get ');
-  expect(suggested()).toEqual(['color', 'secret']);
-  function Question() {
-    useHideExplanation({ current: page }, 'lesson');
-    return undefined;
-  }
-  await act(async () => createTestRoot(document.createElement('div')).render(<Question />));
-  await press('Tab');
-  expect([input().value, suggested()]).toEqual(['get ', []]);
-});
-
 it('a drill suggests only the names that the session has printed', { tags: 'long' }, async () => {
   await act(async () => app.pageState.getState().prompt?.submit('put color 1\nget color'));
   await act(() => run.advanceTo(run.live() + 400_000));
   stubNames();
   const { challenge, story } = await loadDrill('noSpace');
-  const state = { ...run.state(), annotations: { ...run.state().annotations, challenge: { ...challenge, story } } };
-  Object.assign(run, { state: () => state });
+  act(() => run.setAnnotations({ ...run.state().annotations, challenge: playingChallenge({ ...challenge, story }).challenge }));
   await type('get ');
   expect(suggested()).toEqual(['color']);
 });

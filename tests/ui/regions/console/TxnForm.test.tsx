@@ -1,8 +1,10 @@
 // @vitest-environment happy-dom
 /** The txn form in the console's place: picking a key, running, its draft, and the ways in and out. */
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { loadDrill, playingChallenge } from '../../../../src/lessons/index.ts';
 import { fillPrompt } from '../../../../src/ui/core/actions/fillPrompt.ts';
 import { AppProvider } from '../../../../src/ui/core/appContext.tsx';
+import { PageDisclosure } from '../../../../src/ui/core/disclosure/pageDisclosure.tsx';
 import { ConsolePane } from '../../../../src/ui/regions/console/ConsolePane.tsx';
 import { WAIT_TIMEOUT_MS } from '../../../scale.ts';
 import { consolesOf, createInlineApp, pass, printed } from '../../learn/tutorial/inlineApp.ts';
@@ -26,7 +28,9 @@ it('runs a txn as a command, and keeps its draft', { tags: 'long' }, async () =>
   const { run } = app.runs.getState();
   createTestRoot(document.body.appendChild(document.createElement('div')), { usesAct: false }).render(
     <AppProvider app={app}>
-      <ConsolePane />
+      <PageDisclosure>
+        <ConsolePane />
+      </PageDisclosure>
     </AppProvider>,
   );
   const submit = async () => (await find('[type="submit"]')).click();
@@ -73,8 +77,8 @@ it('runs a txn as a command, and keeps its draft', { tags: 'long' }, async () =>
   expect((await find('form')).textContent).toMatch(/ptu.*Sends a txn to n1:2379/);
   press('Escape');
 
-  document.documentElement.dataset.questionOpen = 'lesson';
-  onTestFinished(() => document.documentElement.removeAttribute('data-question-open'));
+  const { challenge, story } = await loadDrill('noSpace');
+  run.setAnnotations({ title: '', challenge: playingChallenge({ ...challenge, story }).challenge, marks: [] });
   fillPrompt(app, 'txn if create("a") = "3"');
   expect((await field('If 1', 'number')).value).toBe('3');
   await pass(app, 0.1);

@@ -204,7 +204,7 @@ describe('the words', () => {
     act(isolation('cut', 3));
     ask(put('a', 'w'));
     expect(chart({ call })).toMatchObject({ request: { result: { clusterRevision: 11 } }, watches: [{ lag: { revision: 10 } }] });
-    expect(JSON.stringify(chart({ call, isQuestionOpen: true }))).not.toContain('clusterRevision');
+    expect(JSON.stringify(chart({ call, hidesOutcomes: true }))).not.toContain('clusterRevision');
   });
 
   it('keep the countdown on a narrow bar', () => {

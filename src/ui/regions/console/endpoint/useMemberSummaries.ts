@@ -3,13 +3,13 @@
 import { deepEqual } from '../../../../base/index.ts';
 import { type CompletionData, EMPTY_COMPLETION_DATA } from '../../../../console/index.ts';
 import { leaderMarkOf, memberState } from '../../../../view/index.ts';
+import { useDisclosure } from '../../../core/disclosure/pageDisclosure.tsx';
 import { useFrame } from '../../../core/hooks.ts';
-import { useIsOperatorView } from '../../../core/operatorView.ts';
 import { sideOf } from '../../../core/run/partitionSides.ts';
 import type { MemberSummary } from './RoleGlyph.tsx';
 
 export function useMemberSummaries(): readonly MemberSummary[] {
-  const isOperatorView = useIsOperatorView();
+  const { roles } = useDisclosure();
   return useFrame(
     (frame) =>
       frame.members.map((member) => ({
@@ -18,8 +18,8 @@ export function useMemberSummaries(): readonly MemberSummary[] {
         role: member.role,
         term: member.term,
         leaderMark: leaderMarkOf(frame, member),
-        state: isOperatorView ? undefined : memberState(member),
-        side: isOperatorView ? undefined : sideOf(frame, member.ordinal)?.label,
+        state: roles ? memberState(member) : undefined,
+        side: roles ? sideOf(frame, member.ordinal)?.label : undefined,
       })),
     deepEqual,
   );

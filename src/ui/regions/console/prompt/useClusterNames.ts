@@ -2,35 +2,27 @@
 import type { CompletionQuery, SuggestionData } from '../../../../console/index.ts';
 import { leaseClock } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useFrame, usePageState, useRun } from '../../../core/hooks.ts';
-import { useIsOperatorView } from '../../../core/operatorView.ts';
+import { useDisclosure } from '../../../core/disclosure/pageDisclosure.tsx';
+import { useFrame, useRun } from '../../../core/hooks.ts';
 import type { ConsoleTab } from '../../../core/stores/consoles.ts';
-import { useIsQuestionOpen } from '../../annotations/useHideExplanation.ts';
 import type { NameSource } from './useLineEditor.ts';
 
 const SECOND = 1_000_000;
-
-/** A challenge hides explanations, but not the store. */
-export function useQuestionHidesNames(): boolean {
-  const isChallenge = usePageState((page) => page.challengeActions !== undefined);
-  return useIsQuestionOpen() && !isChallenge;
-}
 
 export function useClusterNames({ client, member, session }: ConsoleTab, known: SuggestionData): NameSource {
   const { pageState } = useApp();
   const run = useRun();
   const messages = useMessages().storeChart;
-  const isOperatorView = useIsOperatorView();
-  const isHidden = useQuestionHidesNames();
+  const { names: revealsNames, internals } = useDisclosure();
   const version = useFrame(({ members, time }) =>
     session.input === '' ? '' : `${members[member - 1]?.appliedIndex} ${Math.floor(time / SECOND)}`,
   );
 
   async function lookUp({ kind, prefix }: CompletionQuery): Promise<Partial<SuggestionData>> {
-    if (isHidden) return {};
+    if (!revealsNames) return {};
     const time = run.playhead() + 1;
     const names = await run.query('names', time, member, prefix, kind === 'keys');
-    if (isOperatorView) {
+    if (!internals) {
       const output = session.lines.flatMap((line) => (line.kind === 'stdout' ? [line.text] : [])).join('\n');
       const lists = (['keys', 'leases', 'members', 'users', 'roles'] as const).map((list) => [
         list,
@@ -55,5 +47,5 @@ export function useClusterNames({ client, member, session }: ConsoleTab, known: 
     return { ...names, leases: notes.map(([id]) => id), leaseNotes: new Map(notes) };
   }
 
-  return { known, scope: `${client} ${member} ${isHidden} ${isOperatorView}`, version, lookUp };
+  return { known, scope: `${client} ${member} ${revealsNames} ${internals}`, version, lookUp };
 }

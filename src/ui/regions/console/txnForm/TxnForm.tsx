@@ -13,9 +13,8 @@ import {
 import { Button, CloseButton } from '../../../components/Button.tsx';
 import controls from '../../../components/controls.module.css';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useDisclosure } from '../../../core/disclosure/pageDisclosure.tsx';
 import { PHONE, useFrame, usePageState, useRun } from '../../../core/hooks.ts';
-import { useIsOperatorView } from '../../../core/operatorView.ts';
-import { useQuestionHidesNames } from '../prompt/useClusterNames.ts';
 import { draftStoreOf, EMPTY_FORM, withBlankRows } from './draftStore.ts';
 import { CompareFields, OperationFields, type TxnRowProps } from './rows.tsx';
 import styles from './TxnForm.module.css';
@@ -41,8 +40,7 @@ export function TxnForm({ member, endpoints, onRun, onClose }: TxnFormProps) {
   const problemId = useId();
   const form = useRef<HTMLFormElement>(null);
   const name = useFrame(({ members }) => members[member - 1]?.name ?? `n${member}`);
-  const isQuestionOpen = useQuestionHidesNames();
-  const hidesNames = useIsOperatorView() || isQuestionOpen;
+  const { names, internals } = useDisclosure();
 
   const request = usePageState((state) => state.txnForm);
   useLayoutEffect(() => {
@@ -95,7 +93,7 @@ export function TxnForm({ member, endpoints, onRun, onClose }: TxnFormProps) {
             <div className={styles.fields}>
               <Fields
                 row={row}
-                member={hidesNames ? undefined : member}
+                member={names && internals ? member : undefined}
                 problemIdOf={(field) =>
                   problem?.part === part && problem.row === at && problem.field === field ? problemId : undefined
                 }

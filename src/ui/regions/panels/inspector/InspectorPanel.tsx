@@ -3,6 +3,7 @@ import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 're
 import { unreachable } from '../../../../base/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import { useApp } from '../../../core/appContext.tsx';
+import { useDisclosure } from '../../../core/disclosure/pageDisclosure.tsx';
 import { useSelection } from '../../../core/hooks.ts';
 import type { Selectable } from '../../../core/stores/selection.ts';
 import { Panel } from '../shared/Panel.tsx';
@@ -21,7 +22,8 @@ import { WhyBack } from './why/WhyBack.tsx';
 export function InspectorPanel() {
   const texts = useInspectorTexts();
   const { selection } = useApp();
-  const selected = useSelection((state) => state.selected);
+  const { explanations } = useDisclosure();
+  const selected = useSelection(({ selected }) => (selected?.type === 'headline' && !explanations ? undefined : selected));
   const [announcement, setAnnouncement] = useState('');
   const tools = (
     <>

@@ -5,6 +5,7 @@ import { hasUnsafeSwitch } from '../../../../workers/index.ts';
 import { Icon } from '../../../components/Icon.tsx';
 import { ChangedLine } from '../../../components/unsafe/ChangedLine.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
+import { useDisclosure } from '../../../core/disclosure/pageDisclosure.tsx';
 import { useRovingFocus } from '../../stage/menus/useRovingFocus.ts';
 import styles from './RuleList.module.css';
 import { isStruckOut, type RuleRow, ruleRows, type Switches } from './ruleRows.ts';
@@ -115,7 +116,7 @@ function Rule({ row: { rule, isDeparture, use, outcome, removedBy }, nameOf, mem
   const Text = isStruckOut(removedBy) ? 's' : 'span';
   const isUnsafe = hasUnsafeSwitch(removedBy);
   // In Find the bug, any check may be the wrong one, so none is ticked.
-  const mark = messages.hidesSwitches && outcome === 'passed' ? undefined : outcome;
+  const mark = !useDisclosure().switches && outcome === 'passed' ? undefined : outcome;
   const content = (
     <>
       <span className={styles.mark}>{mark && <Icon name={mark === 'decided' ? 'play' : 'check'} />}</span>

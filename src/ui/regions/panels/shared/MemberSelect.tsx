@@ -5,8 +5,8 @@ import { defaultStoreMember, highestTermLeader } from '../../../../view/index.ts
 import { Icon } from '../../../components/Icon.tsx';
 import { Menu, type MenuItem } from '../../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useDisclosure } from '../../../core/disclosure/pageDisclosure.tsx';
 import { useFrame, usePanels, useSelection } from '../../../core/hooks.ts';
-import { useIsOperatorView } from '../../../core/operatorView.ts';
 import { memberTitle, RoleGlyph, roleName } from '../../console/endpoint/RoleGlyph.tsx';
 import { useMemberSummaries } from '../../console/endpoint/useMemberSummaries.ts';
 import styles from './MemberSelect.module.css';
@@ -52,7 +52,7 @@ interface MemberMenuProps {
 
 export function MemberMenu({ name, member, chosen, defaultText, onChoose }: MemberMenuProps) {
   const messages = useMessages();
-  const isOperatorView = useIsOperatorView();
+  const { roles } = useDisclosure();
   const statuses = useMemberSummaries();
   const shown = statuses[member - 1];
   if (shown === undefined) return undefined;
@@ -84,7 +84,7 @@ export function MemberMenu({ name, member, chosen, defaultText, onChoose }: Memb
           <Icon name="down" />
         </span>
       }
-      choices={isOperatorView ? choices.slice(1) : choices}
+      choices={roles ? choices : choices.slice(1)}
     />
   );
 }

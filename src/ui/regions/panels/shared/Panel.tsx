@@ -4,8 +4,8 @@ import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
 import { CloseButton } from '../../../components/Button.tsx';
 import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useIsOperatorView } from '../../../core/disclosure/pageDisclosure.tsx';
 import { PHONE, useMedia } from '../../../core/hooks.ts';
-import { useIsOperatorView } from '../../../core/operatorView.ts';
 import type { PanelId } from '../../../core/stores/panels.ts';
 import styles from './Panel.module.css';
 

@@ -4,9 +4,9 @@ import { deepEqual } from '../../../../base/index.ts';
 import type { Frame } from '../../../../view/index.ts';
 import { AnimatedChange } from '../../../components/AnimatedChange.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
+import { useDisclosure } from '../../../core/disclosure/pageDisclosure.tsx';
 import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useFrame, useRun } from '../../../core/hooks.ts';
-import { useIsQuestionOpen } from '../../annotations/useHideExplanation.ts';
 import { maximizeButtonRect } from '../geometry/labelPlacer.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { type FaultLabelsProps, usePlacedFaultLabels } from '../links/FaultLabels.tsx';
@@ -20,16 +20,16 @@ const CardsContext = createContext<readonly ClientCard[]>([]);
 export function ClientCardsProvider({ children, ...stage }: FaultLabelsProps & { readonly children: ReactNode }) {
   const { layout, walls, occupied } = stage;
   const messages = useMessages();
-  const isQuestionOpen = useIsQuestionOpen();
+  const hidesOutcomes = !useDisclosure().outcomes;
   const run = useRun();
   const drawn = useDrawn();
   const faults = usePlacedFaultLabels(stage);
   const select = useCallback(
     (frame: Frame) =>
       drawn.clients && layout.clientLines > 0
-        ? layout.members.map(({ ordinal }) => clientViews(frame, ordinal, run, messages, isQuestionOpen, drawn))
+        ? layout.members.map(({ ordinal }) => clientViews(frame, ordinal, run, messages, hidesOutcomes, drawn))
         : [],
-    [layout, run, messages, isQuestionOpen, drawn],
+    [layout, run, messages, hidesOutcomes, drawn],
   );
   const views = useFrame(select, deepEqual);
   const cards = useMemo(

@@ -48,12 +48,12 @@ export function clientViews(
   ordinal: number,
   run: Run,
   messages: Messages,
-  isQuestionOpen = false,
+  hidesOutcomes = false,
   drawn: Drawn = DEFAULT_DRAWN,
   watchers: readonly number[] = [],
 ): readonly ClientView[] {
   const calls = clientCalls(frame, ordinal, run.exampleCalls);
-  const viewOf = (own: readonly CallFrame[]) => callView(frame, own, run, messages, isQuestionOpen, drawn);
+  const viewOf = (own: readonly CallFrame[]) => callView(frame, own, run, messages, hidesOutcomes, drawn);
   const named = namedClientsAt(run, frame.time);
   const { pausedClients, isolatedClients } = frame.faults;
   const own = new Set([...named.map(({ client }) => client), ...watchers, ...pausedClients, ...isolatedClients]);
@@ -110,7 +110,7 @@ function callView(
   calls: readonly CallFrame[],
   run: Run,
   messages: Messages,
-  isQuestionOpen: boolean,
+  hidesOutcomes: boolean,
   drawn: Drawn,
 ): ClientView | undefined {
   const [call] = calls;
@@ -121,7 +121,7 @@ function callView(
   const [latest] = calls
     .flatMap((watch) => {
       const isCurrent =
-        watch.state === 'open' && watch.partOf === undefined && (isQuestionOpen || resultOf(frame, watch.id) === undefined);
+        watch.state === 'open' && watch.partOf === undefined && (hidesOutcomes || resultOf(frame, watch.id) === undefined);
       const event = isCurrent ? watchResultAt(watches.get(watch.id) ?? [], frame.time) : undefined;
       return event === undefined || frame.faults.pausedClients.includes(watch.client) ? [] : [{ watch, event }];
     })
@@ -132,7 +132,7 @@ function callView(
     const result = describeWatchEvent(event, watch.key);
     return { id: watch.id, state: 'event', request: describeRequest(watch), result, eventAt: event.time };
   }
-  const result = describeCallState(frame, call, messages, isQuestionOpen, drawn);
+  const result = describeCallState(frame, call, messages, hidesOutcomes, drawn);
   const state = isUnsuccessful(resultOf(frame, call.id)) ? 'error' : call.state;
   if (call.id <= run.exampleCalls && call.state === 'open')
     return { id: call.id, state: 'open', request: describeRequest(call), result: messages.stage.example, isExample: true };

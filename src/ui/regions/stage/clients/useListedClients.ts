@@ -1,12 +1,13 @@
 /** Hooks for the list of clients: whether the stage has one, its font, and its clients with the keys that they know. */
+
 import { useCallback, useMemo } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
-import { type Frame, type KnownKeys, presentOrdinals } from '../../../../view/index.ts';
+import { type Frame, type KnownKeys, presentOrdinals, withoutMarks } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useDisclosure } from '../../../core/disclosure/pageDisclosure.tsx';
 import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useFrame, useRun, useRunState } from '../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
-import { useIsQuestionOpen } from '../../annotations/useHideExplanation.ts';
 import type { CardFont } from './cardRows.ts';
 import { clientViews } from './clientViews.ts';
 import { type ListedClient, listHeight } from './listCards.ts';
@@ -36,13 +37,13 @@ export function useListedClients(): readonly ListedClient[] {
   const run = useRun();
   const drawn = useDrawn();
   const messages = useMessages();
-  const isQuestionOpen = useIsQuestionOpen();
-  const known = useKnownKeys(drawn.knownKeys === true, isQuestionOpen);
+  const hidesOutcomes = !useDisclosure().outcomes;
+  const known = useKnownKeys(drawn.knownKeys === true, hidesOutcomes);
   const select = useCallback(
     (frame: Frame) => {
       const watchers = known?.map(({ client }) => client);
       const all = presentOrdinals(frame).flatMap((member) =>
-        clientViews(frame, member, run, messages, isQuestionOpen, drawn, watchers).map((view) => ({
+        clientViews(frame, member, run, messages, hidesOutcomes, drawn, watchers).map((view) => ({
           view: view.hasNoMember ? view : { ...view, endpoint: `→ ${frame.members[member - 1]?.name}` },
           member,
         })),
@@ -53,20 +54,22 @@ export function useListedClients(): readonly ListedClient[] {
         known: known?.find(({ client }) => each === all.find(({ view }) => view.ordinal === client)),
       }));
     },
-    [run, messages, isQuestionOpen, drawn, known],
+    [run, messages, hidesOutcomes, drawn, known],
   );
   return useFrame(select, deepEqual);
 }
 
-function useKnownKeys(isDrawn: boolean, isQuestionOpen: boolean): readonly KnownKeys[] | undefined {
+function useKnownKeys(isDrawn: boolean, hidesOutcomes: boolean): readonly KnownKeys[] | undefined {
   const run = useRun();
   // Changes when a resumed run has been backfilled.
   const replayCheck = useRunState((state) => state.replayCheck);
   const frameKey = useCallback(() => `${run.playhead()}`, [run]);
-  const known = useHistoryQuery(
-    JSON.stringify([isDrawn, isQuestionOpen, replayCheck]),
-    async (_, time) => (isDrawn ? run.query('knownKeys', time, watchActions(run), isQuestionOpen) : undefined),
+  const found = useHistoryQuery(
+    JSON.stringify([isDrawn, hidesOutcomes, replayCheck]),
+    async (_, time) => (isDrawn ? run.query('knownKeys', time, watchActions(run), hidesOutcomes) : undefined),
     isDrawn ? frameKey : undefined,
   );
+  // The previous result stays until the next one has arrived.
+  const known = useMemo(() => (hidesOutcomes ? found?.map(withoutMarks) : found), [found, hidesOutcomes]);
   return isDrawn ? known : undefined;
 }

@@ -2,6 +2,7 @@
 import { AnimatePresence, m } from 'framer-motion';
 import type { IslandAbility, WallFrame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useDisclosure } from '../../../core/disclosure/pageDisclosure.tsx';
 import { termHue } from '../../../core/theme/termHue.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import type { Point, Rect, Segment } from '../geometry/primitives.ts';
@@ -52,6 +53,7 @@ export function IslandShading({ islands }: { readonly islands: readonly IslandVi
 /** Labels each island with its letter, its quorum dots and whether it can commit. */
 export function IslandLabels({ islands, layout }: { readonly islands: readonly IslandView[]; readonly layout: StageLayout }) {
   const messages = useMessages().stage;
+  if (!useDisclosure().explanations) return undefined;
   return islands.map(
     ({ label, term, hasQuorum, needed, reached, ability, caption }) =>
       caption && (

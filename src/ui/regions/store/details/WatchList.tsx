@@ -15,9 +15,9 @@ import {
 } from '../../../../view/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useDisclosure } from '../../../core/disclosure/pageDisclosure.tsx';
 import { useFrame, usePageState, useRunState } from '../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
-import { useIsQuestionOpen } from '../../annotations/useHideExplanation.ts';
 import { useHighlight } from '../../log/highlight.ts';
 import shared from '../../panels/shared/List.module.css';
 import { EmptyState } from '../../panels/shared/Panel.tsx';
@@ -122,7 +122,7 @@ function OpenWatchItem({ watch, name, isReceiving, highlighted, events }: OpenWa
   const t = messages.storeDetails.watches;
   const { selection } = useApp();
   const lag = useFrame((frame) => storeLagOf(frame, watch.member), deepEqual);
-  const position = watchPosition(watch, useIsQuestionOpen() ? undefined : lag);
+  const position = watchPosition(watch, useDisclosure().outcomes ? lag : undefined);
   const [title, why] = describePosition(messages, position, name);
   /** All events up to this revision have been sent. */
   const at = 'at' in position ? position.at : position.revision;

@@ -5,10 +5,10 @@ import { truncate } from '../../../../../base/index.ts';
 import { describeApiError } from '../../../../../console/index.ts';
 import { callLabel } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
+import { useDisclosure } from '../../../../core/disclosure/pageDisclosure.tsx';
 import { describeResult } from '../../../../core/format/describeCall.ts';
 import { useFrame, useRun } from '../../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
-import { useIsQuestionOpen } from '../../../annotations/useHideExplanation.ts';
 import { QueryPending } from '../../shared/QueryPending.tsx';
 import { Code, Field, Fields, InspectLink, ViewHeader } from '../parts/parts.tsx';
 import { TxnSection } from '../txn/TxnSection.tsx';
@@ -22,8 +22,8 @@ const MAX_TITLE_LENGTH = 80;
 export function RequestView({ call }: { readonly call: number }) {
   const allMessages = useMessages();
   const { request: messages, entry: entryMessages } = allMessages.requestInspector;
-  const isQuestionOpen = useIsQuestionOpen();
-  const sentence = useFrame((frame) => describeResult(frame, call, allMessages, isQuestionOpen)?.full);
+  const hidesOutcomes = !useDisclosure().outcomes;
+  const sentence = useFrame((frame) => describeResult(frame, call, allMessages, hidesOutcomes)?.full);
   const run = useRun();
   /** When the call ended, once that is known. Later, only its entry's fate can change the report. */
   const endedAt = useRef(Number.POSITIVE_INFINITY);

@@ -4,6 +4,7 @@ import { type ReactNode, useId, useState } from 'react';
 import type { WhyAnswer, WhyStatement, WhyStep, WhySubject } from '../../../../../view/index.ts';
 import { Button } from '../../../../components/Button.tsx';
 import { ChunkError } from '../../../../components/ChunkError.tsx';
+import { Disclosed } from '../../../../core/disclosure/pageDisclosure.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useFrameValue, useRunState } from '../../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
@@ -21,7 +22,11 @@ interface WhyProps {
 /** Renders its own heading, which is the question, and nothing while there is no answer. */
 export function Why(props: WhyProps): ReactNode {
   // The key discards the previous subject's answer and its open questions.
-  return <Explanation key={JSON.stringify(props.subject)} {...props} />;
+  return (
+    <Disclosed reveals="explanations">
+      <Explanation key={JSON.stringify(props.subject)} {...props} />
+    </Disclosed>
+  );
 }
 
 function Explanation({ subject, hidesOptionEffects = false, isNested = false }: WhyProps & { readonly isNested?: boolean }) {

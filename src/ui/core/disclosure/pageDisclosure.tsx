@@ -1,0 +1,54 @@
+/** Applies `disclose` to the page's stores, and passes the result to the regions. An exported image and a comparison inherit it. */
+import { type ComponentType, createContext, type ReactNode, useContext } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
+import { type AppServices, useApp, useMessages } from '../appContext.tsx';
+import { useFrameValue, usePageState, useRunState, useRuns } from '../hooks.ts';
+import { shownAnnotations } from '../run/annotationNavigation.ts';
+import { allows, type Disclosure, disclose, FULL_DISCLOSURE, type Reveals } from './disclose.ts';
+
+export function disclosureOf({ runs, pageState }: Pick<AppServices, 'runs' | 'pageState'>): Disclosure {
+  const { run, activity, isInAssignment, clusterKey } = runs.getState();
+  const { answered, revealedClusterKey } = pageState.getState();
+  const challenge = revealedClusterKey === clusterKey ? undefined : run.state().annotations.challenge;
+  return disclose({ activity, isInAssignment, challenge, marks: shownAnnotations(run), answered });
+}
+
+/** Lasts until the cluster is replaced, so a new attempt is hidden again. */
+export function revealChallenge(app: AppServices): void {
+  if (!disclosureOf(app).solution) app.pageState.setState({ revealedClusterKey: app.runs.getState().clusterKey });
+}
+
+export const DisclosureContext = createContext<Disclosure>(FULL_DISCLOSURE);
+
+export function PageDisclosure({ children }: { readonly children: ReactNode }) {
+  const app = useApp();
+  const read = () => disclosureOf(app);
+  useRuns(read, shallow);
+  usePageState(read, shallow);
+  // A seek can move the playhead without a change of the run's state.
+  useFrameValue(() => JSON.stringify(read()));
+  const disclosure = useRunState(read, shallow);
+  return <DisclosureContext value={disclosure}>{children}</DisclosureContext>;
+}
+
+export function useDisclosure(): Disclosure {
+  return useContext(DisclosureContext);
+}
+
+/** For the layout only: without the internals, the page has just the console and the server logs. */
+export function useIsOperatorView(): boolean {
+  return !useDisclosure().internals;
+}
+
+export function useShownSwitches<Name>(names: readonly Name[] = []): readonly Name[] {
+  return useDisclosure().switches ? names : [];
+}
+
+/** Renders its children only while what they reveal is disclosed, and otherwise a note. */
+export function Disclosed({ reveals, children }: { readonly reveals: Reveals; readonly children: ReactNode }) {
+  const { withheld } = useMessages().chrome;
+  return allows(useDisclosure(), reveals) ? children : <p className="withheld">{withheld}</p>;
+}
+
+/** A row of a table of views. While the view is shown, its parts ask for any other facts themselves. */
+export type ViewRow = { readonly reveals: Reveals; readonly load: () => Promise<ComponentType> };

@@ -1,0 +1,242 @@
+// @vitest-environment happy-dom
+/**
+ * One cluster is shown in each activity. Each surface of the page has a secret, which must be in the DOM exactly if the activity does
+ * not withhold it.
+ *
+ * @module-tag long
+ */
+
+import type { ReactNode } from 'react';
+import { flushSync } from 'react-dom';
+import { expect, test, vi } from 'vitest';
+import { ENGLISH } from '../../../src/i18n/index.ts';
+import { loadDrill, playingChallenge } from '../../../src/lessons/index.ts';
+import { freshScenario } from '../../../src/sim/index.ts';
+import { App } from '../../../src/ui/app/App.tsx';
+import { menuItemsOf } from '../../../src/ui/app/commands/menuItems.ts';
+import { paletteEntries } from '../../../src/ui/app/commands/paletteEntries.ts';
+import { AppProvider, type AppServices, createAppServices } from '../../../src/ui/core/appContext.tsx';
+import type { Disclosure } from '../../../src/ui/core/disclosure/disclose.ts';
+import { PageDisclosure, revealChallenge } from '../../../src/ui/core/disclosure/pageDisclosure.tsx';
+import { isComponentLoading } from '../../../src/ui/core/lazy/lazyComponent.tsx';
+import type { Activity } from '../../../src/ui/core/stores/activity.ts';
+import { PANELS } from '../../../src/ui/core/stores/panels.ts';
+import { createSettings, DOCK_VIEWS } from '../../../src/ui/core/stores/settings.ts';
+import { hasPendingQuery } from '../../../src/ui/core/useHistoryQuery.ts';
+import { ExportLayout } from '../../../src/ui/features/imageExport/ExportLayout.tsx';
+import { freezeRun } from '../../../src/ui/features/imageExport/freezeRun.ts';
+import { challengeSessionOf } from '../../../src/ui/learn/challenge/challengeSession.ts';
+import { loadLessonPlayer } from '../../../src/ui/learn/lessons/openLesson.ts';
+import { LazyView } from '../../../src/ui/regions/dock/Dock.tsx';
+import { LazyPanel } from '../../../src/ui/regions/panels/LazyPanel.tsx';
+import { createBranchManager } from '../../../src/ui/session/branches/branchManager.ts';
+import { replaceRun } from '../../../src/ui/session/replaceRun.ts';
+import type { Mark } from '../../../src/workers/index.ts';
+import { openInlineRun } from '../inlineRun.ts';
+import { consolesOf, createInlineApp, pass } from '../learn/tutorial/inlineApp.ts';
+import { createTestRoot } from '../testRoot.ts';
+
+const SWITCH = 'keep-vote';
+const runOf = (app: AppServices) => app.runs.getState().run;
+
+/** n1 leads, and n3 is cut off. A request to n3 has failed, a read there was stale, and a client that is cut off has missed an event. */
+async function openCluster(): Promise<AppServices> {
+  const app = createInlineApp(false);
+  vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }));
+  const manager = createBranchManager(app);
+  app.branches.setState({ loadManager: async () => manager });
+  const scenario = {
+    ...freshScenario(3, 1),
+    jitter: 0,
+    electionTimeouts: { 1: [10], 2: [19], 3: [19] },
+    unsafe: [SWITCH],
+  } as const;
+  replaceRun(app, { run: openInlineRun(scenario, [], 2_000_000), activity: { type: 'free' } });
+  const consoles = consolesOf(app).getState();
+  for (const line of [
+    'put pet cat',
+    'fault isolate 3',
+    'put pet dog',
+    'get pet --endpoints=n3:2379 --command-timeout=100ms',
+    'watch pet',
+    'fault isolate client 1',
+    'put pet eel',
+    'put unprinted 1',
+    'get pet --endpoints=n3:2379 --consistency=s',
+  ]) {
+    consoles.submit(consoles.activateIdle(), line);
+    await pass(app, 0.2);
+  }
+  return app;
+}
+
+function annotate(app: AppServices, changes: object): void {
+  runOf(app).setAnnotations({ ...runOf(app).state().annotations, ...changes });
+}
+
+function ask(app: AppServices): Mark {
+  const answers = [false, true].map((isRight) => ({ text: `${isRight}`, why: '', isRight }));
+  const question: Mark = { type: 'question', at: runOf(app).live() - 1, text: 'What now?', answers };
+  annotate(app, { marks: [question] });
+  return question;
+}
+
+const answer = (choice: number) => (app: AppServices) => app.pageState.getState().answer(ask(app), choice);
+const enter = (activity: Activity) => (app: AppServices) => app.runs.getState().setActivity(activity);
+const assign = (app: AppServices) => app.runs.getState().setInAssignment(true);
+
+async function playLesson(app: AppServices): Promise<void> {
+  (await loadLessonPlayer(app))?.playCurrentRun();
+}
+
+async function branch(app: AppServices): Promise<void> {
+  await new Promise<void>((resolve) => app.runInNewBranch(resolve));
+  app.settings.getState().setViewMode('detailed');
+  expect(app.runs.getState().activity).toMatchObject({ where: 'branch' });
+}
+
+const setChallenge = (isDrill: boolean) => async (app: AppServices) => {
+  const { challenge, story } = await loadDrill('noSpace');
+  const rules = playingChallenge({ ...challenge, goal: 'false', story: isDrill ? story : undefined }).challenge;
+  annotate(app, { challenge: { ...rules, at: runOf(app).live(), setup: [...runOf(app).journal()] } });
+  challengeSessionOf(app);
+};
+const [challenge, drill] = [setChallenge(false), setChallenge(true)];
+
+type Fact = keyof Disclosure;
+const QUESTION: Fact[] = ['status', 'explanations', 'outcomes', 'predictions', 'names'];
+const CHALLENGE: Fact[] = ['explanations', 'outcomes'];
+
+const ACTIVITIES: [name: string, steps: ((app: AppServices) => unknown)[], withheld: Fact[]][] = [
+  ['the user’s own run', [], []],
+  ['a lesson’s question', [ask, playLesson], QUESTION],
+  ['a branch from a lesson’s question', [ask, playLesson, branch], []],
+  ['a branch from a question in an assignment', [ask, assign, playLesson, branch], QUESTION],
+  ['an annotation’s question, answered wrongly', [answer(0)], QUESTION],
+  ['a challenge', [challenge], CHALLENGE],
+  ['a challenge and an answered question', [challenge, answer(1)], CHALLENGE],
+  ['a revealed challenge and an open question', [challenge, revealChallenge, ask], QUESTION],
+  ['a drill', [drill], [...QUESTION, 'roles', 'diagnoses', 'internals']],
+  ['a revealed drill', [drill, revealChallenge], []],
+  ['a drill that is being graded', [drill, enter({ type: 'grading', submission: '', item: 0 })], []],
+  ['a mystery', [enter({ type: 'mystery', number: 1, status: 'open' })], ['switches']],
+  ['the run of an answered practice exercise', [enter({ type: 'practice', member: 1, event: { id: '', at: 0 } })], []],
+];
+
+/** By the name of the surface in `readSurfaces`. */
+const SECRETS: [surface: string, secret: string | RegExp, ...facts: Fact[]][] = [
+  ['page', 'n1 leads term 1', 'status'],
+  ['page', 'Stale: n3 answered', 'explanations'],
+  ['page', 'No fault tolerance', 'explanations'],
+  ['page', 'B cannot commit', 'explanations'],
+  ['page', 'quorum is 2, cannot commit', 'explanations'],
+  ['page', 'cat (stale)', 'outcomes'],
+  ['page', 'cell number = term', 'internals'],
+  ['page', /side A|n1, leader/, 'roles'],
+  ['page', SWITCH, 'switches'],
+  ['title', SWITCH, 'switches'],
+  ['Store', 'n3 was still at revision 2', 'outcomes'],
+  ['Store', /still to come|data-delivered="false"/, 'predictions'],
+  ['console', 'n3 could not reach the leader', 'diagnoses'],
+  ['suggestions', 'unprinted', 'names'],
+  ['inspector', 'Stale: n3 answered', 'explanations'],
+  ['inspector on a member', 'won the election', 'explanations'],
+  ['panels', 'Up-to-date check', 'internals'],
+  ['panels', SWITCH, 'switches', 'internals'],
+  ['dock', 'put pet dog', 'internals'],
+  ['dock', /stale/i, 'outcomes'],
+  ['menus', ENGLISH.persistence.exportImage, 'internals'],
+  ['search', 'members/stop-n1', 'internals'],
+  ['image', 'No fault tolerance', 'explanations'],
+  ['image', 'cat (stale)', 'outcomes'],
+  ['image', SWITCH, 'switches'],
+];
+
+/** Renders into a new element. The result waits for chunks and queries, and returns the element's text and markup. */
+function show(app: AppServices, content: ReactNode): () => Promise<string> {
+  const element = document.body.appendChild(document.createElement('div'));
+  createTestRoot(element, { usesAct: false }).render(content);
+  return async () => {
+    for (let i = 0; i < 4; i = isComponentLoading() || hasPendingQuery(runOf(app)) ? 0 : i + 1)
+      await new Promise((resolve) => setTimeout(resolve, 1));
+    return element.textContent + element.innerHTML;
+  };
+}
+
+function showPage(app: AppServices): () => Promise<string> {
+  vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(900);
+  vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(560);
+  vi.spyOn(app.tokens, 'fontWidthFactor').mockReturnValue(1);
+  Object.assign(document, { fonts: document.fonts ?? new EventTarget() });
+  return show(app, <App app={app} messages={ENGLISH} />);
+}
+
+async function readSurfaces(app: AppServices): Promise<Record<string, string>> {
+  const read = showPage(app);
+  const after = (open: () => void) => Promise.resolve(open()).then(read);
+  // Outside the layout, only their own declarations hide the views.
+  const alone = (content: ReactNode) =>
+    show(
+      app,
+      <AppProvider app={app}>
+        <PageDisclosure>{content}</PageDisclosure>
+      </AppProvider>,
+    )();
+  const frozen = freezeRun(runOf(app), false);
+  const imageApp = { ...createAppServices(app.root, createSettings(undefined), frozen, () => frozen), tokens: app.tokens };
+  const context = { app, language: 'en', messages: ENGLISH } as const;
+  const consoles = consolesOf(app).getState();
+  async function complete(line: string): Promise<string> {
+    await after(() => app.pageState.getState().prompt?.fill?.(line));
+    const input = document.querySelector<HTMLInputElement>('[data-pane][data-active] input');
+    input?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Tab', bubbles: true }));
+    // Queries are answered in order.
+    await runOf(app).query('digests', 0).then(read);
+    expect(input?.value).toContain(line);
+    return input?.value ?? '';
+  }
+  return {
+    page: await read(),
+    title: document.title,
+    Store: await after(() => app.showRegion('store')),
+    inspector: await after(() => app.inspect({ type: 'headline' })),
+    'inspector on a member': await after(() => app.inspect({ type: 'member', member: 1 })),
+    console: await after(() => {
+      consoles.activate(1);
+      consoles.setOpen(true);
+    }),
+    suggestions: await complete('get unp'),
+    panels: await alone(PANELS.map((panel) => <LazyPanel key={panel} panel={panel} />)),
+    dock: await alone(DOCK_VIEWS.map((view) => <LazyView key={view} view={view} />)),
+    menus: JSON.stringify(menuItemsOf('runs', context)),
+    search: JSON.stringify(paletteEntries(context, [])),
+    image: await alone(
+      <AppProvider app={imageApp}>
+        <ExportLayout layout="whole" range={{ first: 1, last: 5 }} />
+      </AppProvider>,
+    ),
+  };
+}
+
+test.each(ACTIVITIES)('%s', async (_, steps, withheld) => {
+  const app = await openCluster();
+  for (const step of steps) await step(app);
+  const surfaces = await readSurfaces(app);
+  const wrong = SECRETS.flatMap(([surface, secret, ...facts]) => {
+    const text = surfaces[surface] ?? '';
+    const isShown = typeof secret === 'string' ? text.includes(secret) : secret.test(text);
+    return isShown === facts.some((fact) => withheld.includes(fact)) ? `${surface} ${isShown ? 'reveals' : 'lacks'} ${secret}` : [];
+  });
+  expect(wrong).toEqual([]);
+});
+
+test('a question hides its answer in the render that shows it', async () => {
+  const app = await openCluster();
+  const read = showPage(app);
+  app.showRegion('store');
+  const secrets = () => document.body.textContent.match(/still to come|still at revision 2|B cannot commit/g)?.length ?? 0;
+  await read();
+  expect(secrets()).toBe(3);
+  flushSync(() => ask(app));
+  expect(secrets()).toBe(0);
+});
