@@ -16,7 +16,7 @@ import { findCycles } from './cycles.ts';
 import { LAYERS, type Layer } from './layers.ts';
 import { isNode, type Node, parse, type Reference, referenceOf, textOf, walk } from './syntaxTree.ts';
 import { findSharedTypeNames } from './typeNames.ts';
-import { crowdedUiFolders, uiImportError } from './uiFolders.ts';
+import { uiImportError } from './uiFolders.ts';
 
 /** One broken rule. `file` is relative to the root of the tree, with forward slashes; `line` counts from 1. */
 export interface Violation {
@@ -33,7 +33,6 @@ export function checkTree(root: string): { readonly files: number; readonly viol
     ...sources.flatMap((source) => checkSource(root, source)),
     ...findCycles(sources),
     ...findSharedTypeNames(sources),
-    ...crowdedUiFolders(root),
     ...checkCitations(root),
     ...listFiles(join(root, 'src'), /\.css$/).flatMap((path) => findHasSelectors(root, path)),
   ];

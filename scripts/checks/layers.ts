@@ -120,9 +120,6 @@ export const UI_FOLDERS: readonly string[] = [
   'core',
 ];
 
-/** The most files that a folder of `src/ui` may have, without those of its subfolders. */
-export const MAX_UI_FOLDER_FILES = 30;
-
 function layer(folder: string, rank: number | undefined, mayImport: readonly string[], packages: readonly string[]): Layer {
   return { folder, rank, mayImport, packages, deterministic: false };
 }

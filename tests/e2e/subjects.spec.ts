@@ -2,10 +2,12 @@
  * Lesson steps, challenges, drills and tutorial rows have their subject outlined, in view and unclipped, on a laptop and a phone.
  * Of those with the same layout, the one with the longest text is checked; with TEST_SCALE, all are. SUBJECT_SHOTS=DIR saves a picture of each.
  */
+
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import type { Catalog, Lesson } from '../../src/lessons/types.ts';
-import { type Subject, subjectOf } from '../../src/ui/core/stores/subject.ts';
+import type { Subject } from '../../src/ui/core/arrangement/subject.ts';
+import { subjectOf } from '../../src/ui/core/arrangement/subject.ts';
 import { type PlayerStep, stepsOf, stepWithId, subjectAt } from '../../src/ui/learn/lessons/player/steps.ts';
 import { rowActionsOf, subjectOfRow } from '../../src/ui/learn/tutorial/rows/row.ts';
 import { ROWS } from '../../src/ui/learn/tutorial/rows/table.ts';

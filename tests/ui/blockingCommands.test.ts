@@ -21,6 +21,8 @@ function openConsoles() {
   const options = {
     followKey: ignore,
     wake: ignore,
+    isOpen: () => true,
+    setOpen: ignore,
     runInNewBranch: ignore,
     save: ignore,
     helpText: ignore,

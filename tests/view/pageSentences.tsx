@@ -3,11 +3,11 @@
  * with its islands, member labels and menus, call labels, vote refusals, log cells, log repairs and console hints.
  */
 import { renderToStaticMarkup } from 'react-dom/server';
+import { createStore } from 'zustand/vanilla';
 import { diagnoseHint, settledIndexOf, type UnknownOutcomeHint, withSettledIndex } from '../../src/console/index.ts';
 import { ENGLISH, formatHint, type Messages } from '../../src/i18n/index.ts';
 import { AppProvider, type AppServices, MessagesProvider } from '../../src/ui/core/appContext.tsx';
 import { describeCallState } from '../../src/ui/core/format/describeCall.ts';
-import { createSelection } from '../../src/ui/core/stores/selection.ts';
 import { createSettings } from '../../src/ui/core/stores/settings.ts';
 import { describeRepair } from '../../src/ui/regions/log/describeRepair.ts';
 import { describeCell } from '../../src/ui/regions/log/LogCell.tsx';
@@ -32,7 +32,7 @@ import {
 } from '../../src/view/index.ts';
 
 /** The only members that these components read. */
-const app = { selection: createSelection(), settings: createSettings(undefined) } as unknown as AppServices;
+const app = { selection: createStore(() => ({})), settings: createSettings(undefined) } as unknown as AppServices;
 
 /** The regions that show sentences. */
 const PLACES = {

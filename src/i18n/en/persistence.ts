@@ -25,6 +25,8 @@ export const persistence = {
   branchHereTitle: 'Start a new branch at this point. The current branch is kept.',
   branched: (done: string) => (done === '' ? 'Started a new branch' : `${done}. Started a new branch`),
   notBranched: 'Your action did not run: its branch was cancelled, or another run was opening',
+  tookOver: 'You have taken over',
+  returnedToLesson: 'Returned to the lesson',
   returnedToBranch: 'Returned to the previous branch',
   addAnnotation: 'Add a note or question',
 };

@@ -27,6 +27,8 @@ export const persistence: typeof english = {
   branchHereTitle: '从当前时刻新建分支，原分支会保留。',
   branched: (done) => (done === '' ? '已从此处新建分支' : `${done}，已从此处新建分支`),
   notBranched: '操作未执行：新分支已取消，或正在切换运行记录',
+  tookOver: '现在由你操作',
+  returnedToLesson: '已回到课程',
   returnedToBranch: '已回到原分支',
   addAnnotation: '添加备注或提问',
 };

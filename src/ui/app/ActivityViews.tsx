@@ -1,8 +1,9 @@
 /** Renders each activity's parts of the page: a banner at the top, and a header and a step in the headline. */
+
 import { useLayoutEffect } from 'react';
 import { ChunkError } from '../components/ChunkError.tsx';
 import { ErrorBoundary } from '../components/ErrorBoundary.tsx';
-import { useActivity, useBranches, usePageState, useRunState, useRuns } from '../core/hooks.ts';
+import { useActivity, useArrangement, useBranches, usePageState, useRunState, useRuns } from '../core/hooks.ts';
 import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
 import type { StepProps } from '../core/slots.ts';
 import { tutorialRowOf } from '../core/stores/activity.ts';
@@ -87,11 +88,10 @@ export function ActivityBanners() {
 
 /** Names the outlined region for `subject.css`. A member's corners take the place of the stage's outline. */
 function useSubjectOutline(): void {
-  const isInLesson = useActivity(({ type }) => type === 'lesson');
-  const region = usePageState(({ subject, drawn }) => {
-    const isTakenOver = isInLesson && drawn.quickActions;
-    return subject?.region === 'stage' && (subject.member || isTakenOver) ? undefined : subject?.region;
-  });
+  const isTakenOver = usePageState(({ lessonView }) => lessonView?.phase === 'takenOver' || lessonView?.phase === 'branch');
+  const region = useArrangement(({ subject }) =>
+    isTakenOver || (subject?.region === 'stage' && subject.member) ? undefined : subject?.region,
+  );
   useLayoutEffect(() => {
     if (region === undefined) return;
     document.documentElement.dataset.subject = region;

@@ -1,7 +1,7 @@
 /** The root component: applies theme and language, and picks the layout (desktop with all regions, phone with tabs, embed, or a drill's operator view). */
 
 import { LazyMotion, MotionConfig } from 'framer-motion';
-import { type CSSProperties, memo, useEffect, useMemo, useState } from 'react';
+import { type CSSProperties, memo, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { type Messages, withClientNames, withNeutralRules } from '../../i18n/index.ts';
 import { ChunkError } from '../components/ChunkError.tsx';
 import { ErrorBoundary, SaveRunContext } from '../components/ErrorBoundary.tsx';
@@ -18,15 +18,14 @@ import {
   hasVisibleFrame,
   PHONE,
   useActivity,
+  useArrangement,
   useClusterKey,
   useFrame,
   useLanguage,
   useMedia,
-  usePageState,
   useRun,
   useRunState,
   useSettings,
-  useWorkbench,
 } from '../core/hooks.ts';
 import { HasInspector } from '../core/inspectorContext.ts';
 import { useKeyboardShortcuts } from '../core/keyboardShortcuts.ts';
@@ -34,8 +33,6 @@ import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
 import { useLoadedMessages } from '../core/lazy/useLoadedMessages.ts';
 import { useTitlePart } from '../core/rendering/useTitlePart.ts';
 import { type Slots, SlotsContext } from '../core/slots.ts';
-import { inlineViewOf } from '../core/stores/subject.ts';
-import { uncoveredDockView } from '../core/stores/workbench.ts';
 import { applyFontWidth, applyTheme } from '../core/theme/applyTheme.ts';
 import { DARK, FORCED_COLORS } from '../core/theme/mediaQueries.ts';
 import { useClickGuard } from '../core/useClickGuard.ts';
@@ -61,7 +58,6 @@ import { ActivityBanners, ActivityHeader, LessonStep } from './ActivityViews.tsx
 import styles from './App.module.css';
 import { DrawnParts } from './DrawnParts.tsx';
 import desktop from './desktop/Desktop.module.css';
-import { useDesktopLayout } from './desktop/useDesktopLayout.ts';
 import { FileDropTarget } from './files/FileDropTarget.tsx';
 import { openUserFiles } from './files/openUserFiles.ts';
 import { Overlays } from './Overlays.tsx';
@@ -124,10 +120,11 @@ function Layout({ initialMessages }: { readonly initialMessages: Messages }) {
   }, [loaded, switches, clients, language]);
   useTitlePart('default', messages.chrome.pageTitle);
   useAppliedTheme();
+  useWindowSize();
   useApplyRegionSizes();
   useKeyboardShortcuts();
   useClickGuard();
-  const phone = useMedia(PHONE);
+  const phone = useArrangement((shown) => shown.isPhone);
   const [embed] = useState(() => readUrlParams(window.location.search).embed);
   // Used as a key, so that a new cluster remounts the layout and resets all component state.
   const clusterKey = useClusterKey();
@@ -179,13 +176,12 @@ function usePromptFiller(hasConsole: boolean): ((line: string) => void) | undefi
 
 const Desktop = memo(function Desktop() {
   const starting = useStarting();
-  const maximized = useWorkbench((state) => state.maximized);
+  const maximized = useArrangement((shown) => shown.maximized);
   const drawn = useDrawn();
-  const isConsoleOpen = useWorkbench((state) => state.isConsoleOpen);
-  const view = useWorkbench(uncoveredDockView);
+  const isConsoleOpen = useArrangement((shown) => shown.isConsoleOpen);
   const memberCount = useFrame(({ members }) => members.length);
-  const layout = useDesktopLayout(memberCount, view !== undefined);
-  const { column, isLogBelowStage } = layout;
+  const layout = useArrangement((shown) => shown.desktop);
+  const { column, isLogBelowStage, dockView: view } = layout;
   const style = { '--rows': memberCount } as CSSProperties; // the type omits custom properties
   return (
     <SharedTimelineScale>
@@ -223,7 +219,7 @@ const Desktop = memo(function Desktop() {
           </div>
           <ErrorBoundary>{column !== undefined && <Sidebar layout={layout} />}</ErrorBoundary>
           <ErrorBoundary>
-            <Dock view={view} isAlone={column === 'console'} />
+            <Dock view={view} />
           </ErrorBoundary>
         </main>
         <Toasts />
@@ -254,7 +250,7 @@ function Scrubber({ hasLanes }: { readonly hasLanes: boolean }) {
 }
 
 const Phone = memo(function Phone() {
-  const tab = usePageState((page) => page.tab);
+  const tab = useArrangement((shown) => shown.phoneTab);
   const starting = useStarting();
   const drawn = useDrawn();
   const lessonClasses = usePhoneLesson();
@@ -303,7 +299,7 @@ const Phone = memo(function Phone() {
 
 function PhoneStageTab() {
   const starting = useStarting();
-  const view = usePageState((page) => inlineViewOf(page.subject));
+  const view = useArrangement(({ subject, inlineView }) => (subject?.region === inlineView ? inlineView : undefined));
   usePageFlag('inline-view', view !== undefined);
   return (
     <section className={styles.stage}>
@@ -347,13 +343,19 @@ function useAppliedTheme(): void {
     applyFontWidth(document.documentElement, tokens);
     scheduler.invalidate();
   }, [theme, isPresentationMode, phone, prefersDark, hasForcedColors, tokens, scheduler]);
-  useEffect(() => {
-    // Size tokens depend on the window's width and height.
-    const refresh = () => {
+}
+
+/** The arrangement and the size tokens depend on the window's width and height. */
+function useWindowSize(): void {
+  const { arrangement, tokens, scheduler } = useApp();
+  useLayoutEffect(() => {
+    const onResize = () => {
+      arrangement.refresh(true);
       tokens.refresh();
       scheduler.invalidate();
     };
-    window.addEventListener('resize', refresh);
-    return () => window.removeEventListener('resize', refresh);
-  }, [tokens, scheduler]);
+    arrangement.refresh(true);
+    window.addEventListener('resize', onResize);
+    return () => window.removeEventListener('resize', onResize);
+  }, [arrangement, tokens, scheduler]);
 }

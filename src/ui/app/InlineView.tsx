@@ -1,12 +1,12 @@
 /** On a phone, the subject of a step, a row or a caption, in place of the cluster diagram. Buttons switch between the two. */
-import { type ReactNode, useEffect, useState } from 'react';
-import { useMessages } from '../core/appContext.tsx';
+
+import type { ReactNode } from 'react';
+import { useApp, useMessages } from '../core/appContext.tsx';
+import type { SubjectRegion } from '../core/arrangement/subject.ts';
+import { isPanel } from '../core/arrangement/views.ts';
 import { useDrawn } from '../core/drawn/drawnContext.ts';
-import { usePageState, useStageTool } from '../core/hooks.ts';
-import { isPanel } from '../core/stores/panels.ts';
-import type { SubjectRegion } from '../core/stores/subject.ts';
+import { useArrangement, useStageTool } from '../core/hooks.ts';
 import { ConsolePane } from '../regions/console/ConsolePane.tsx';
-import { useConsoles } from '../regions/console/useConsoles.ts';
 import { LazyView } from '../regions/dock/Dock.tsx';
 import { ReplicatedLog } from '../regions/log/ReplicatedLog.tsx';
 import { LazyPanel } from '../regions/panels/LazyPanel.tsx';
@@ -22,12 +22,12 @@ type InlineViewId = Exclude<SubjectRegion, 'stage'>;
 interface InlineViewProps {
   readonly view: InlineViewId;
   readonly cluster: ReactNode;
-  readonly startsWithCluster: boolean;
 }
 
-export function InlineView({ view, cluster, startsWithCluster }: InlineViewProps) {
+export function InlineView({ view, cluster }: InlineViewProps) {
   const { chrome, log, panels, workbench } = useMessages();
-  const [isClusterChosen, setClusterChosen] = useState(startsWithCluster);
+  const { arrangement } = useApp();
+  const isClusterChosen = useArrangement((shown) => shown.showsCluster);
   // The Cut a link tool acts on the diagram.
   const showsCluster = useStageTool(({ mode }) => mode !== 'none') || isClusterChosen;
   const name = { ...panels.names, ...workbench.tabs, log: log.title, store: workbench.store, needed: workbench.quorumCard }[view];
@@ -40,7 +40,7 @@ export function InlineView({ view, cluster, startsWithCluster }: InlineViewProps
             type="button"
             className={tabs.chip}
             aria-pressed={isCluster === showsCluster}
-            onClick={() => setClusterChosen(isCluster)}
+            onClick={() => arrangement.dispatch({ type: 'set', showsCluster: isCluster })}
           >
             {isCluster ? chrome.tabs.stage : name}
           </button>
@@ -57,7 +57,7 @@ function contentOf(view: InlineViewId): ReactNode {
   if (view === 'log') return <ReplicatedLog />;
   if (view === 'store') return <InlineStore />;
   if (view === 'needed') return <QuorumStatus />;
-  if (view === 'console') return <InlineConsole />;
+  if (view === 'console') return <ConsolePane />;
   if (isPanel(view)) return <LazyPanel panel={view} />;
   return view === 'timeline' ? <TimelineBar form="tall" /> : <LazyView view={view} />;
 }
@@ -65,7 +65,7 @@ function contentOf(view: InlineViewId): ReactNode {
 /** The log is below the Store while a step speaks of both. */
 function InlineStore() {
   const drawn = useDrawn();
-  const needsLog = usePageState(({ subject }) => subject?.needsLog);
+  const needsLog = useArrangement(({ subject }) => subject?.needsLog);
   return (
     <>
       <LazyStore />
@@ -73,11 +73,4 @@ function InlineStore() {
       {needsLog && <ReplicatedLog />}
     </>
   );
-}
-
-/** Closes afterwards, or its sheet would cover the next step's text. */
-function InlineConsole() {
-  const { store } = useConsoles();
-  useEffect(() => () => store.getState().setOpen(false), [store]);
-  return <ConsolePane isAlwaysOpen />;
 }

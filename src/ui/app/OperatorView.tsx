@@ -1,6 +1,6 @@
 /** The layout of a drill until it is revealed: the task, the console and the server logs. No other region is mounted. */
 
-import { Fragment, useEffect, useLayoutEffect } from 'react';
+import { Fragment, useLayoutEffect } from 'react';
 import { ErrorBoundary } from '../components/ErrorBoundary.tsx';
 import { ProposedCommand } from '../components/proposal/ProposedCommand.tsx';
 import { Toasts } from '../components/Toasts.tsx';
@@ -23,13 +23,8 @@ import styles from './OperatorView.module.css';
 /** @param isEmbedded an embed has playback controls, but no top bar */
 export function OperatorView({ isEmbedded }: { readonly isEmbedded: boolean }) {
   const phone = useMedia(PHONE);
-  const { panels } = useApp();
   const run = useRun();
   const isStarting = useRunState(() => !hasVisibleFrame(run));
-  // By default a panel follows the leader, which would name it.
-  useEffect(() => {
-    if (panels.getState().member === 0) panels.getState().showMember(1);
-  }, [panels]);
   useConsoleHandover();
   usePageFlag('inline-view', phone);
   const embedProps = useEmbedBehaviour(isEmbedded);
@@ -68,7 +63,7 @@ export function OperatorView({ isEmbedded }: { readonly isEmbedded: boolean }) {
           <div className={styles.console}>
             {!isStarting && (
               <ErrorBoundary>
-                <ConsolePane isAlwaysOpen />
+                <ConsolePane />
               </ErrorBoundary>
             )}
           </div>

@@ -30,7 +30,7 @@ export function ViolationAlert() {
 }
 
 /** Leaves the focus in a text field, or the rest of what the user is typing would act as shortcuts. */
-function showInvariants({ showPanel, panels }: AppServices): void {
-  showPanel('invariants');
-  if (document.activeElement?.matches('input, textarea')) panels.getState().clearFocusTarget();
+function showInvariants({ arrangement }: AppServices): void {
+  arrangement.dispatch({ type: 'showPanel', panel: 'invariants' });
+  if (document.activeElement?.matches('input, textarea')) arrangement.dispatch({ type: 'set', focusTarget: undefined });
 }

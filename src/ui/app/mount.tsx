@@ -14,6 +14,7 @@ import { applyFontWidth, applyLanguage, applyRegionSizes, applyTheme } from '../
 import type { EmbedOptions } from '../pages/embed/embedParams.ts';
 import { WEB_STORAGE } from '../persistence/storage.ts';
 import { App } from './App.tsx';
+import { readUrlParams } from './urlParams.ts';
 
 const loadBranchManager = lazyService(async (app) =>
   (await import('../session/branches/branchManager.ts')).createBranchManager(app),
@@ -31,7 +32,7 @@ export function mount(
   readyToRender?: Promise<unknown>,
 ): { readonly app: AppServices; readonly root: Root; readonly rendered: Promise<void> } {
   const page = document.documentElement;
-  const app = createAppServices(page, settings, first, start);
+  const app = createAppServices(page, settings, first, start, readUrlParams(window.location.search).embed !== undefined);
   app.branches.setState({ loadManager: () => loadBranchManager(app) });
   // The build dispatches this for every dynamic import that rejects, so a chunk is reported even if its importer can do without it.
   window.addEventListener('vite:preloadError', app.actions.reportChunkError);

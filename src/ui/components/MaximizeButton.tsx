@@ -1,8 +1,9 @@
 /** Maximizes a region of the desktop layout, or restores the layout. The region's element has `data-maximizable`. */
+
 import { useApp, useMessages } from '../core/appContext.tsx';
+import type { MaximizableRegion } from '../core/arrangement/views.ts';
 import { useDrawn } from '../core/drawn/drawnContext.ts';
-import { useWorkbench } from '../core/hooks.ts';
-import type { MaximizableRegion } from '../core/stores/workbench.ts';
+import { useArrangement } from '../core/hooks.ts';
 import { useIsUsed } from '../core/useIsUsed.ts';
 import { Icon } from './Icon.tsx';
 import styles from './MaximizeButton.module.css';
@@ -15,8 +16,8 @@ interface MaximizeButtonProps {
 
 export function MaximizeButton({ region, className = styles.corner }: MaximizeButtonProps) {
   const messages = useMessages().workbench;
-  const { workbench } = useApp();
-  const isMaximized = useWorkbench((state) => state.maximized === region);
+  const { arrangement } = useApp();
+  const isMaximized = useArrangement((shown) => shown.maximized === region);
   // Until then, the View menu and the F key maximize a region.
   const hasUsedPanels = useIsUsed('panels');
   const drawn = useDrawn();
@@ -30,7 +31,7 @@ export function MaximizeButton({ region, className = styles.corner }: MaximizeBu
       data-active={isMaximized || undefined}
       aria-label={label}
       title={`${label} (${isMaximized ? 'Esc' : 'F'})`}
-      onClick={() => workbench.getState().toggleMaximized(region)}
+      onClick={() => arrangement.dispatch({ type: 'toggleMaximized', region })}
     >
       <Icon name={isMaximized ? 'restore' : 'maximize'} />
     </button>

@@ -10,7 +10,7 @@ let inheritsFocus = false;
 
 export function RegionSwitch({ current }: { readonly current: (typeof REGIONS)[number] }) {
   const { log, workbench } = useMessages();
-  const { showRegion } = useApp();
+  const { arrangement } = useApp();
   const pressed = useRef<HTMLButtonElement>(null);
   useLayoutEffect(() => {
     const region = pressed.current?.closest('[data-maximizable]');
@@ -31,7 +31,7 @@ export function RegionSwitch({ current }: { readonly current: (typeof REGIONS)[n
           type="button"
           data-switch-to={region}
           aria-pressed={region === current}
-          onClick={() => showRegion(region)}
+          onClick={() => arrangement.dispatch({ type: 'showRegion', region })}
         >
           {region === 'log' ? log.title : workbench.store}
         </button>

@@ -4,28 +4,22 @@ import { assert } from '../../base/index.ts';
 import type { Messages } from '../../i18n/index.ts';
 import type { Run } from '../../workers/index.ts';
 import { type AppActions, createAppActions } from './actions/appActions.ts';
+import { type ArrangementStore, createArrangement } from './arrangement/arrangementStore.ts';
 import { createScheduler, type Scheduler } from './rendering/frameScheduler.ts';
 import { hasTask } from './stores/activity.ts';
 import { type BranchStore, createBranches } from './stores/branches.ts';
 import type { ConsoleRegistry } from './stores/consoleRegistry.ts';
 import type { Sessions } from './stores/consoles.ts';
-import { followViewMode } from './stores/followViewMode.ts';
 import { createOverlayStore, type OverlayStore } from './stores/overlay.ts';
 import { createPageState, type PageStateStore } from './stores/pageState.ts';
-import { createPanels, hasOwnTab, type PanelId, type PanelStore, shownPanels } from './stores/panels.ts';
 import { createRecent, type RecentStore } from './stores/recentRuns.ts';
-import { revealOpenedContent } from './stores/revealOpenedContent.ts';
 import { createRuns, isContinuation, type RunStore, type StartRun } from './stores/runs.ts';
 import { createSelection, type Selectable, type SelectionStore } from './stores/selection.ts';
 import { createSequenceStore, type SequenceStore } from './stores/sequence.ts';
 import type { SettingsStore } from './stores/settings.ts';
 import { createStageToolStore, type StageToolStore } from './stores/stageTool.ts';
-import { createStoreView, type StoreViewStore } from './stores/storeView.ts';
-import { syncSelectedBar } from './stores/syncSelectedBar.ts';
 import { createToasts, type ToastStore } from './stores/toasts.ts';
-import { createWorkbench, type WorkbenchStore } from './stores/workbench.ts';
 import { createTokens, type Tokens } from './theme/cssTokens.ts';
-import { PHONE } from './theme/mediaQueries.ts';
 
 export interface AppServices {
   /** The root element of the document that the app is rendered in. */
@@ -53,16 +47,8 @@ export interface AppServices {
   readonly recent: RecentStore;
   /** Which dialogs and banners are open. */
   readonly overlay: OverlayStore;
-  /** Which panels are open, and which member they show. */
-  readonly panels: PanelStore;
-  /** Whether the Store replaces the log, and what is chosen in it. */
-  readonly storeView: StoreViewStore;
-  /** Shows the Store or the log, which share a place, or its tab on a phone. */
-  readonly showRegion: (region: 'log' | 'store') => void;
-  /** The workbench store: the active dock tab and the maximized region. */
-  readonly workbench: WorkbenchStore;
-  /** Opens a panel, or its tab on a phone. */
-  readonly showPanel: (panel: PanelId) => void;
+  /** Which regions, panels and views are shown, and the actions that open and close them. */
+  readonly arrangement: ArrangementStore;
   /** Selects an item and shows the inspector, which takes the focus if it was closed. Without an item, the selection stays. */
   readonly inspect: (item?: Selectable) => void;
   /** Like `inspect`, but leaves a message or event to the Rules panel if that is open. */
@@ -73,45 +59,62 @@ export interface AppServices {
   readonly media: (query: string) => MediaQueryList;
 }
 
-/** Creates and wires the stores of one page around its first run. */
-export function createAppServices(root: HTMLElement, settings: SettingsStore, first: Run, start: StartRun): AppServices {
+/** Creates and wires the stores of one page around its first run. @param isEmbedded it has no panels or dock */
+export function createAppServices(
+  root: HTMLElement,
+  settings: SettingsStore,
+  first: Run,
+  start: StartRun,
+  isEmbedded = false,
+): AppServices {
   const runs = createRuns(first, start);
   const toasts = createToasts();
   const stageTool = createStageToolStore();
   const pageState = createPageState();
-  followViewMode(runs, pageState, settings);
   const scheduler = createScheduler();
   scheduler.attach(first);
   runs.subscribe(({ run }, before) => run !== before.run && scheduler.attach(run));
   runs.subscribe(({ run, activity }) => run.setHasTask(hasTask(activity)));
-  const selection = createSelection();
-  const panels = createPanels();
-  const storeView = createStoreView();
-  syncSelectedBar(storeView, selection, runs);
+  const branches = createBranches();
+  const overlay = createOverlayStore();
+  const media = (query: string) => (root.ownerDocument.defaultView ?? window).matchMedia(query);
+  let registry: ConsoleRegistry | undefined;
+  const attached = new WeakMap<Run, Sessions>();
+  /** Whether the user has left the console open in each run that has been shown. */
+  const openConsoles = new WeakMap<Run, boolean>();
+  function sessions(run: Run): Sessions | undefined {
+    const stored = attached.get(run);
+    // While a run replays its journal, its consoles have not resumed yet.
+    const current = (run.state().phase === 'starting' ? undefined : registry?.sessionsOf(run)) ?? stored;
+    return current && { ...current, open: openConsoles.get(run) ?? stored?.open ?? false };
+  }
+  const recent = createRecent(runs, sessions);
+  const sources = { root, media, settings, runs, pageState, branches, overlay, recent, scheduler, sessions };
+  const arrangement = createArrangement(sources, openConsoles, isEmbedded);
+  const selection = createSelection({ arrangement, runs });
   const sequence = createSequenceStore();
+  // As a subject, the diagram starts at the latest activity.
+  arrangement.subscribe(({ subject }, before) => {
+    if (subject !== before.subject && subject?.region === 'sequence') sequence.getState().setRange(undefined, 'activity');
+  });
   runs.subscribe((now, before) => {
     if (now.run === before.run) return;
     stageTool.getState().leaveSides();
     if (isContinuation(now, before)) now.run.setSpeed(before.run.state().chosenSpeed);
     else pageState.getState().followKey('');
   });
-  // Selection, tool and editor refer to the cluster that was replaced.
+  // Hover, filter, tool and editor refer to the cluster that was replaced.
   runs.subscribe(({ clusterKey }, before) => {
     if (clusterKey === before.clusterKey) return;
-    selection.getState().clear();
+    selection.getState().hover(undefined);
     sequence.getState().setRange(undefined, 'activity');
     sequence.getState().setListFilter({ member: 0, text: '' });
     stageTool.getState().leave();
-    panels.getState().showMember(0);
-    storeView.getState().clearChoices();
     pageState.getState().setEditedAnnotation(undefined);
     // Its Undo would apply to the wrong run.
     const toast = toasts.getState().current;
     if (toast?.undo !== undefined && toast.button === undefined) toasts.getState().dismiss(toast.id);
   });
-  const workbench = createWorkbench(settings);
-  const branches = createBranches();
-  revealOpenedContent(workbench, { runs, panels, storeView, pageState, branches, settings, selection });
   const runInNewBranch = (act: () => void) => {
     // Later actions belong to the branch, even the one that would advance the lesson.
     pageState.setState({ stepAction: undefined });
@@ -120,31 +123,15 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
       .loadManager()
       .then((manager) => manager?.startBranch(act));
   };
-  let registry: ConsoleRegistry | undefined;
-  const attached = new WeakMap<Run, Sessions>();
-  // While a run replays its journal, its consoles have not resumed yet.
-  const sessions = (run: Run) => (run.state().phase === 'starting' ? undefined : registry?.sessionsOf(run)) ?? attached.get(run);
-  const recent = createRecent(runs, sessions);
-  const actions = createAppActions({ runs, toasts, pageState, settings, scheduler, stageTool, runInNewBranch });
-  const media = (query: string) => (root.ownerDocument.defaultView ?? window).matchMedia(query);
-  const showPanel = (panel: PanelId) => {
-    if (!media(PHONE).matches) return panels.getState().show(panel);
-    if (!hasOwnTab(panel)) panels.getState().inspect(panel);
-    pageState.getState().setTab(hasOwnTab(panel) ? panel : 'inspect');
-  };
-  const showRegion = (region: 'log' | 'store') => {
-    if (media(PHONE).matches) return pageState.getState().setTab(region);
-    storeView.getState().setShown(region === 'store');
-    if (workbench.getState().maximized !== region) workbench.getState().restore();
-  };
+  const actions = createAppActions({ runs, toasts, pageState, arrangement, settings, scheduler, stageTool, runInNewBranch });
   const inspect = (item?: Selectable) => {
     if (item !== undefined) selection.getState().select(item);
-    showPanel('inspector');
+    arrangement.dispatch({ type: 'showPanel', panel: 'inspector' });
   };
   const showDetails = (item?: Selectable) => {
     if (item !== undefined) selection.getState().select(item);
     const type = selection.getState().selected?.type;
-    const hasRules = !media(PHONE).matches && shownPanels(panels.getState()).includes('rules');
+    const hasRules = arrangement.getState().panels.includes('rules');
     if (!hasRules || (type !== 'flight' && type !== 'event')) inspect();
   };
   return {
@@ -165,17 +152,14 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
     sessions,
     attachSessions: ({ run, sessions }) => {
       if (sessions !== undefined) attached.set(run, sessions);
+      if (sessions?.open && run === runs.getState().run) arrangement.dispatch({ type: 'set', isConsoleOpen: true });
     },
     branches,
     runInNewBranch,
     recent,
-    overlay: createOverlayStore(),
-    panels,
-    storeView,
-    showRegion,
-    workbench,
+    overlay,
+    arrangement,
     sequence,
-    showPanel,
     inspect,
     showDetails,
     media,

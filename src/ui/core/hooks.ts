@@ -6,21 +6,19 @@ import type { Language } from '../../i18n/index.ts';
 import type { Frame } from '../../view/index.ts';
 import { type Run, type RunState, type Site, sitesOf } from '../../workers/index.ts';
 import { useApp } from './appContext.tsx';
+import type { Arrangement } from './arrangement/arrange.ts';
 import type { Painter, PaintRate } from './rendering/frameScheduler.ts';
 import type { Activity } from './stores/activity.ts';
 import type { Branches } from './stores/branches.ts';
 import type { OverlayState } from './stores/overlay.ts';
 import type { PageState } from './stores/pageState.ts';
-import type { Panels } from './stores/panels.ts';
 import type { Recent } from './stores/recentRuns.ts';
 import type { Runs } from './stores/runs.ts';
 import type { Selection } from './stores/selection.ts';
 import type { SequenceView } from './stores/sequence.ts';
 import type { Settings } from './stores/settings.ts';
 import type { StageToolState } from './stores/stageTool.ts';
-import type { StoreView } from './stores/storeView.ts';
 import type { Toasts } from './stores/toasts.ts';
-import type { Workbench } from './stores/workbench.ts';
 
 export { PHONE } from './theme/mediaQueries.ts';
 
@@ -112,20 +110,12 @@ export function useBranches<T>(select: (branches: Branches) => T, equal?: Equal<
   return useStore(useApp().branches, select, equal);
 }
 
-export function usePanels<T>(select: (panels: Panels) => T, equal?: Equal<T>): T {
-  return useStore(useApp().panels, select, equal);
-}
-
-export function useStoreView<T>(select: (storeView: StoreView) => T, equal?: Equal<T>): T {
-  return useStore(useApp().storeView, select, equal);
+export function useArrangement<T>(select: (arrangement: Arrangement) => T, equal?: Equal<T>): T {
+  return useStore(useApp().arrangement, select, equal);
 }
 
 export function useSequenceView<T>(select: (view: SequenceView) => T, equal?: Equal<T>): T {
   return useStore(useApp().sequence, select, equal);
-}
-
-export function useWorkbench<T>(select: (workbench: Workbench) => T, equal?: Equal<T>): T {
-  return useStore(useApp().workbench, select, equal);
 }
 
 /**

@@ -4,9 +4,7 @@ import type { Messages } from '../../i18n/index.ts';
 import { clickBack, clickForward } from './actions/annotationClicker.ts';
 import { focusConsole } from './actions/focusConsole.ts';
 import type { AppServices } from './appContext.tsx';
-import { STORE_DETAILS } from './stores/storeView.ts';
-import { MAXIMIZABLE_REGIONS } from './stores/workbench.ts';
-import { isStoreVisible, toggleStore } from './storeVisibility.ts';
+import { MAXIMIZABLE_REGIONS, PANEL_KEYS, PANELS, STORE_DETAILS } from './arrangement/views.ts';
 
 export interface KeyPress {
   /** See `shortcutKeyOf`. */
@@ -72,15 +70,15 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { key: /^m$/, help: ['M', 'annotate'], run: (app) => app.actions.editAnnotation() },
   { key: /^\/$/, when: (press) => !isTyping(press), help: ['/', 'focusConsole'], run: focusConsole },
   { help: ['Ctrl \\', 'otherConsole'] },
-  { key: /^s$/, help: ['S', 'toggleStore'], run: toggleStore },
+  { key: /^s$/, help: ['S', 'toggleStore'], run: (app) => app.arrangement.dispatch({ type: 'toggleStore' }) },
   { key: /^[1-3]$/, help: ['1 – 3', 'toggleStoreDetails'], run: toggleStoreDetails },
-  { key: /^\d$/, help: ['4 – 6', 'togglePanel'], run: (app, { key }) => app.panels.getState().toggleByKey(key) },
+  { key: /^\d$/, help: ['4 – 6', 'togglePanel'], run: togglePanel },
   { key: /^r$/, help: ['R', 'again'], run: playAgain },
   { key: /^l$/, help: ['L', 'backToLive'], run: (app) => app.runs.getState().run.backToLive() },
   { key: /^z$/, ctrl: true, when: isUndoFree, help: ['Ctrl Z', 'undo'], run: (app) => app.actions.undo() },
-  { key: /^i$/, help: ['I', 'toggleInspector'], run: (app, { key }) => app.panels.getState().toggleByKey(key) },
+  { key: /^i$/, help: ['I', 'toggleInspector'], run: togglePanel },
   { key: /^Backspace$/, help: ['Backspace', 'backFromCause'], run: 'backFromCause' },
-  { key: /^t$/, help: ['T', 'toggleTimeline'], run: (app) => app.workbench.getState().toggleDockTab('timeline') },
+  { key: /^t$/, help: ['T', 'toggleTimeline'], run: (app) => app.arrangement.dispatch({ type: 'toggleDockTab', tab: 'timeline' }) },
   { key: /^f$/, help: ['F', 'maximize'], run: toggleMaximized },
   { key: LETTER, when: (press) => !isIn(press, `${FIELDS}, [role="menu"]`), help: ['A B C', 'chooseAnswer'], run: 'chooseAnswer' },
 
@@ -90,7 +88,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { key: ESCAPE, run: ({ stageTool }) => stageTool.getState().mode !== 'none' && stageTool.getState().leave() },
   { key: ESCAPE, run: ({ selection }) => selection.getState().selected !== undefined && selection.getState().select(undefined) },
   // Before the console and a panel, which would close on Esc.
-  { key: ESCAPE, when: isEscapeFree, capture: isInDockOrPanel, run: (app) => app.workbench.getState().restore() },
+  { key: ESCAPE, when: isEscapeFree, capture: isInDockOrPanel, run: restoreLayout },
   { key: ESCAPE, help: ['Esc', 'leave'], run: returnToLive },
   { key: ESCAPE, run: closePanelOrDetails },
 
@@ -150,25 +148,36 @@ function isInDockOrPanel(press: KeyPress): boolean {
   return isIn(press, '[data-maximizable="dock"], [data-maximizable="panel"]');
 }
 
+/** @returns whether a region was maximized */
+function restoreLayout({ arrangement }: AppServices): boolean {
+  if (arrangement.getState().maximized === undefined) return false;
+  arrangement.dispatch({ type: 'set', maximized: undefined });
+  return true;
+}
+
 /** Restores the layout, or maximizes the region with the keyboard focus, else the one under the pointer, else the stage. */
-function toggleMaximized({ workbench }: AppServices, { target, isKeyboardFocus }: KeyPress): void {
-  if (workbench.getState().restore()) return;
+function toggleMaximized(app: AppServices, { target, isKeyboardFocus }: KeyPress): void {
+  if (restoreLayout(app)) return;
   const focused = isKeyboardFocus ? target?.closest('[data-maximizable]') : undefined;
   const name = (focused ?? document.querySelector('[data-maximizable]:hover'))?.getAttribute('data-maximizable');
-  workbench.getState().toggleMaximized(MAXIMIZABLE_REGIONS.find((region) => region === name) ?? 'stage');
+  app.arrangement.dispatch({ type: 'toggleMaximized', region: MAXIMIZABLE_REGIONS.find((region) => region === name) ?? 'stage' });
 }
 
-function toggleStoreDetails(app: AppServices, { key }: KeyPress): void {
-  const { details, setDetails, openDetails } = app.storeView.getState();
-  const chosen = STORE_DETAILS[Number(key) - 1];
-  if (chosen === undefined || (isStoreVisible(app) && details === chosen)) setDetails(undefined);
-  else openDetails(chosen);
-  app.showRegion('store');
+function toggleStoreDetails({ arrangement }: AppServices, { key }: KeyPress): void {
+  const details = STORE_DETAILS[Number(key) - 1];
+  if (details !== undefined) arrangement.dispatch({ type: 'toggleStoreDetails', details });
 }
 
-function closePanelOrDetails({ panels, storeView }: AppServices): void {
-  if (panels.getState().open.length > 0) panels.getState().closeNewest();
-  else storeView.getState().setDetails(undefined);
+/** @returns whether a panel has this shortcut */
+function togglePanel({ arrangement }: AppServices, { key }: KeyPress): boolean {
+  const panel = PANELS.find((each) => PANEL_KEYS[each] === key.toUpperCase());
+  if (panel !== undefined) arrangement.dispatch({ type: 'togglePanel', panel });
+  return panel !== undefined;
+}
+
+function closePanelOrDetails({ arrangement }: AppServices): void {
+  const panel = arrangement.getState().panels.at(-1);
+  arrangement.dispatch(panel === undefined ? { type: 'set', storeDetails: undefined } : { type: 'closePanel', panel });
 }
 
 /** In the console, Ctrl-K deletes such text as in a shell. */
@@ -224,9 +233,9 @@ function pressClicker(app: AppServices, { key }: KeyPress): boolean {
 }
 
 /** Returns to live, but lets an open panel close first unless the timeline has the focus. */
-function returnToLive({ runs, panels }: AppServices, press: KeyPress): boolean {
+function returnToLive({ arrangement, runs }: AppServices, press: KeyPress): boolean {
   const { run } = runs.getState();
-  if (run.state().atLive || (panels.getState().open.length > 0 && !isIn(press, '[data-region="timeline"]'))) return false;
+  if (run.state().atLive || (arrangement.getState().panels.length > 0 && !isIn(press, '[data-region="timeline"]'))) return false;
   run.backToLive();
   return true;
 }

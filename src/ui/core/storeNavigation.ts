@@ -1,15 +1,37 @@
-/** Moves the selection and the focus between a revision in the Store and its entry in the log. */
-import type { RevisionOrigin } from '../../view/index.ts';
+/** Moves the selection and the focus between the Store, the log and a request. */
+import { isWorkloadCall, type RevisionOrigin } from '../../view/index.ts';
 import type { AppServices } from './appContext.tsx';
+import { NO_STORE_CHOICES } from './arrangement/opened.ts';
 
-export function showEntryInLog(app: AppServices, { term, index }: RevisionOrigin): void {
-  app.selection.getState().select({ type: 'entry', term, index });
-  app.storeView.getState().setFocusTarget('entry');
-  app.showRegion('log');
+export function showEntryInLog({ arrangement, selection }: AppServices, { term, index }: RevisionOrigin): void {
+  selection.getState().select({ type: 'entry', term, index });
+  arrangement.dispatch({ type: 'set', focusTarget: 'entry' });
+  arrangement.dispatch({ type: 'showRegion', region: 'log' });
 }
 
-export function showRevisionInStore(app: AppServices, revision: number): void {
-  app.selection.getState().select({ type: 'revision', revision });
-  app.storeView.getState().setFocusTarget('bar');
-  app.showRegion('store');
+export function showRevisionInStore({ arrangement, selection }: AppServices, revision: number): void {
+  selection.getState().select({ type: 'revision', revision });
+  arrangement.dispatch({ type: 'set', focusTarget: 'bar' });
+  arrangement.dispatch({ type: 'showRegion', region: 'store' });
+}
+
+export function showCallInStore({ arrangement }: AppServices, call: number): void {
+  arrangement.dispatch({ type: 'set', ...NO_STORE_CHOICES, selected: { type: 'call', call } });
+  arrangement.dispatch({ type: 'showRegion', region: 'store' });
+}
+
+/** Keeps the current selection only until the next command is sent, in this branch or a new one, so that the chart goes on to draw that. */
+export function deselectAtNextCommand({ branches, runs, selection }: AppServices): void {
+  const { run } = runs.getState();
+  const { selected } = selection.getState();
+  const newestCall = () =>
+    run.publishedFrame().calls.findLast(({ id, isBackground }) => !isWorkloadCall(id) && !isBackground)?.id ?? 0;
+  const before = Math.max(selected?.type === 'call' ? selected.call : 0, newestCall());
+  const subscriptions = [run.subscribe(check), branches.subscribe(check)];
+  function check(): void {
+    const isSelected = selection.getState().selected === selected;
+    if (isSelected && newestCall() <= before && branches.getState().pending === undefined) return;
+    for (const unsubscribe of subscriptions) unsubscribe();
+    if (isSelected) selection.getState().select(undefined);
+  }
 }

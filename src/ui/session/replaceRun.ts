@@ -36,15 +36,13 @@ export function replaceRun(
   app: AppServices,
   { run, activity = FREE, sessions, info, toast, signal, ...options }: Replacement,
 ): void {
-  const { actions, pageState, recent, runs } = app;
+  const { actions, recent, runs } = app;
   if (signal === undefined) beginOpenRequest(app);
   const { activity: endedActivity, previousRun } = runs.getState();
   app.attachSessions({ run, sessions });
   if (run !== previousRun || info !== undefined) recent.getState().track(run, info);
   // As a scene, the row's run is one that "Back to my run" and leaving a lesson return to.
   if (endedActivity.type === 'tutorial' && tutorialRowOf(activity) === undefined) suspendActivity(app, SCENE);
-  // On a phone, only this tab shows the cluster and the activity's text.
-  pageState.getState().setTab('stage');
   makeCurrent(app, run, activity, { isSameCluster: false, ...options });
   if (toast !== undefined) actions.announceReplacement(toast, () => undoReplacement(app));
 }

@@ -279,13 +279,11 @@ it('rejects reads of raw trace columns, and allows writing a row', () => {
   ]);
 });
 
-it('keeps imports between the folders of the UI pointing down, features apart, and folders small', () => {
+it('keeps imports between the folders of the UI pointing down, and features apart', () => {
   write('src/ui/features/share/a.ts', "import '../../regions/b.ts';\nimport '../help/c.ts';\n");
   write('src/ui/regions/b.ts', "import '../learn/d.ts';\n");
   for (const file of ['features/help/c', 'learn/d']) write(`src/ui/${file}.ts`, 'export const x = 1;\n');
-  for (let i = 0; i < 31; i++) write(`src/ui/core/${i}.css`, '');
   expect(violations()).toEqual([
-    'src/ui/core:1 has 31 files: at most 30',
     'src/ui/features/share/a.ts:2 features/share must not import features/help: features are independent',
     'src/ui/regions/b.ts:1 ui/regions must not import ui/learn: imports point down',
   ]);

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** The headline, the panels and the dock in the Simple and the Detailed view. */
+/** The headline in the Simple and the Detailed view. */
 import { act } from 'react';
 import { expect, onTestFinished, test } from 'vitest';
 import { ENGLISH } from '../../../src/i18n/index.ts';
@@ -53,7 +53,7 @@ test.each([
   ['with a member down', true, [{ type: 'crash', member: 3 }], undefined],
 ] as const)('the large result %s', (_, isShown, faults, expected) => {
   const app = visit({}, 3_400, faults);
-  app.storeView.setState({ isShown });
+  app.arrangement.dispatch({ type: 'set', showsStore: isShown });
   const page = renderHeadline(app);
   expect(page.textContent).toContain('pet = cat');
   expect(page.querySelector('[data-large-result] p')?.textContent.split(':')[0]).toBe(expected);
@@ -63,39 +63,4 @@ test('the headline has the state and a result, but no mechanism, Why? or Faults'
   expect(headlineOf(visit({}))).toMatch(/Why\?.*leads.*heartbeat.*Faults/);
   expect(headlineOf(visit({ view: 'simple' }))).not.toMatch(/Why\?|heartbeat|Faults/);
   expect(headlineOf(visit({ view: 'simple' }, 3_400))).toMatch(/leads.*pet = cat/);
-});
-
-test('a stored view and an open panel are left out until the user asks for them', () => {
-  const { workbench, panels, pageState } = visit({ view: 'simple', dockView: 'events' });
-  const shown = () => [workbench.getState().dockView, ...panels.getState().open];
-  expect(shown()).toEqual([undefined]);
-  pageState.getState().setPicture({ viewMode: 'detailed' });
-  panels.getState().show('rules');
-  expect(shown()).toEqual(['events', 'rules']);
-  pageState.getState().setPicture({ viewMode: 'simple' });
-  expect(shown()).toEqual([undefined]);
-  workbench.getState().toggleDockTab('events');
-  panels.getState().toggleByKey('6');
-  expect(shown()).toEqual(['events', 'rules']);
-});
-
-test.each([
-  [{}, 'timeline'],
-  [{ view: 'simple' }, undefined],
-  [{ hall: true }, undefined],
-])('with the settings %o, a new branch opens the view %s', (stored, view) => {
-  const { branches, runs, workbench } = visit(stored);
-  branches.setState({ pending: { run: runs.getState().run, cancel: () => undefined } });
-  branches.setState({ pending: undefined });
-  expect(workbench.getState().dockView).toBe(view);
-});
-
-test('in a short window a panel takes the place of the output, unless it inspects a command', () => {
-  const { inspect, panels, workbench } = visit({});
-  panels.getState().setWide(false);
-  workbench.getState().setConsoleOpen(true);
-  inspect({ type: 'call', call: 1 });
-  expect(workbench.getState().isConsoleOpen).toBe(true);
-  panels.getState().show('rules');
-  expect(workbench.getState().isConsoleOpen).toBe(false);
 });

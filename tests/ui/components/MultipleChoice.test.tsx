@@ -78,14 +78,14 @@ it('gives a key to the question in the open dialog, and among several to the one
 it('leaves the page its own letters unless it has the focus', () => {
   render(<Ask texts="1 2 3 4 5 6 7 8 9" />);
   const toggled: string[] = [];
-  const panels = { getState: () => ({ toggleByKey: (key: string) => toggled.push(key) }) };
+  const arrangement = { dispatch: ({ panel }: { panel: string }) => toggled.push(panel) };
   const overlay = { getState: () => ({ opened: {} }) };
-  const app = { overlay, panels, scheduler: { wake: () => undefined } } as unknown as AppServices; // the key I needs only these
+  const app = { overlay, arrangement, scheduler: { wake: () => undefined } } as unknown as AppServices; // the key I needs only these
   const event = { key: 'i', shiftKey: false, ctrlKey: false, metaKey: false, altKey: false };
   act(() => void handleShortcut(app, { ...event, target: document.body }));
-  expect([toggled, pressed()]).toEqual([['i'], []]);
+  expect([toggled, pressed()]).toEqual([['inspector'], []]);
   act(() => void handleShortcut(app, { ...event, target: document.querySelector('button') }));
-  expect([toggled, pressed()]).toEqual([['i'], ['I 9']]);
+  expect([toggled, pressed()]).toEqual([['inspector'], ['I 9']]);
 });
 
 it.each<[string[], string[], (string | undefined)[]]>([

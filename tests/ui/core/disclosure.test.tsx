@@ -16,12 +16,12 @@ import { App } from '../../../src/ui/app/App.tsx';
 import { menuItemsOf } from '../../../src/ui/app/commands/menuItems.ts';
 import { paletteEntries } from '../../../src/ui/app/commands/paletteEntries.ts';
 import { AppProvider, type AppServices, createAppServices } from '../../../src/ui/core/appContext.tsx';
+import { DOCK_VIEWS, PANELS } from '../../../src/ui/core/arrangement/views.ts';
 import type { Disclosure } from '../../../src/ui/core/disclosure/disclose.ts';
 import { PageDisclosure, revealChallenge } from '../../../src/ui/core/disclosure/pageDisclosure.tsx';
 import { isComponentLoading } from '../../../src/ui/core/lazy/lazyComponent.tsx';
 import type { Activity } from '../../../src/ui/core/stores/activity.ts';
-import { PANELS } from '../../../src/ui/core/stores/panels.ts';
-import { createSettings, DOCK_VIEWS } from '../../../src/ui/core/stores/settings.ts';
+import { createSettings } from '../../../src/ui/core/stores/settings.ts';
 import { hasPendingQuery } from '../../../src/ui/core/useHistoryQuery.ts';
 import { ExportLayout } from '../../../src/ui/features/imageExport/ExportLayout.tsx';
 import { freezeRun } from '../../../src/ui/features/imageExport/freezeRun.ts';
@@ -198,7 +198,7 @@ async function readSurfaces(app: AppServices): Promise<Record<string, string>> {
   return {
     page: await read(),
     title: document.title,
-    Store: await after(() => app.showRegion('store')),
+    Store: await after(() => app.arrangement.dispatch({ type: 'showRegion', region: 'store' })),
     inspector: await after(() => app.inspect({ type: 'headline' })),
     'inspector on a member': await after(() => app.inspect({ type: 'member', member: 1 })),
     console: await after(() => {
@@ -233,7 +233,7 @@ test.each(ACTIVITIES)('%s', async (_, steps, withheld) => {
 test('a question hides its answer in the render that shows it', async () => {
   const app = await openCluster();
   const read = showPage(app);
-  app.showRegion('store');
+  app.arrangement.dispatch({ type: 'showRegion', region: 'store' });
   const secrets = () => document.body.textContent.match(/still to come|still at revision 2|B cannot commit/g)?.length ?? 0;
   await read();
   expect(secrets()).toBe(3);

@@ -29,6 +29,8 @@ function promptOf(run: Run, stored?: Sessions) {
     {
       followKey() {},
       wake() {},
+      isOpen: () => false,
+      setOpen() {},
       save() {},
       runInNewBranch() {},
       helpText: () => '',

@@ -17,13 +17,13 @@ import { openContent } from '../../../src/ui/learn/openContent.ts';
 import { resetCluster } from '../../../src/ui/session/replaceRun.ts';
 import { consolesOf, createInlineApp, pass } from '../learn/tutorial/inlineApp.ts';
 
-const viewOf = (app: AppServices) => app.pageState.getState().picture.viewMode;
+const viewOf = (app: AppServices) => app.arrangement.getState().viewMode;
 
 test('`controls` means all of them, and Detailed adds to a challenge’s own parts', () => {
   expect(Object.keys(drawnOf(['controls']))).toEqual(['prompt', 'quickActions', 'play', 'timeline', 'panels']);
-  const challengeParts = ['latencies'] as const;
-  expect(Object.keys(drawnIn({ viewMode: 'simple', challengeParts }))).toEqual(['latencies', 'prompt', 'quickActions', 'play']);
-  expect(drawnIn({ viewMode: 'detailed', challengeParts })).toEqual({ ...DEFAULT_DRAWN, latencies: true });
+  const simpleParts = ['latencies'] as const;
+  expect(Object.keys(drawnIn({ viewMode: 'simple', simpleParts }))).toEqual(['latencies', 'prompt', 'quickActions', 'play']);
+  expect(drawnIn({ viewMode: 'detailed', simpleParts })).toEqual({ ...DEFAULT_DRAWN, latencies: true });
   expect(drawnIn({ viewMode: 'detailed' })).toEqual(DEFAULT_DRAWN);
 });
 
@@ -44,7 +44,7 @@ test.each([
   ['scene', 'twoLeaders', 'simple'],
 ] as const)('for a user of Simple, the %s %s opens %s', async (kind, id, view) => {
   const app = createInlineApp(false);
-  app.settings.getState().setViewMode('simple');
+  app.arrangement.dispatch({ type: 'preferSimple' });
   await openContent(app, { kind, id });
   expect(viewOf(app)).toBe(view);
   resetCluster(app, 1);
@@ -54,7 +54,7 @@ test.each([
 test('another attempt at a challenge keeps the chosen view', async () => {
   const app = createInlineApp(false);
   await openContent(app, { kind: 'drill', id: DRILLS[0]?.id ?? '' });
-  app.pageState.getState().setPicture({ viewMode: 'simple' });
+  app.arrangement.dispatch({ type: 'chooseView', viewMode: 'simple', dockView: undefined });
   challengeSessionOf(app).tryAgain();
   expect(viewOf(app)).toBe('simple');
 });
@@ -63,14 +63,15 @@ test('taking over adds the prompt and the quick actions to the stop, until the l
   const app = createInlineApp(false);
   const player = lessonPlayerOf(app);
   await player.open('intro', { step: 6 });
-  const { drawn, navigateLesson } = app.pageState.getState();
+  const { drawn } = app.arrangement.getState();
+  const { navigateLesson } = app.pageState.getState();
   const activateIdle = vi.fn(() => 1);
   app.pageState.getState().setPrompt({ activateIdle, focus() {}, submit() {} });
   for (const goOn of [player.returnToLesson, player.back]) {
     navigateLesson('takeOver');
-    expect(app.pageState.getState().drawn).toEqual({ ...drawn, prompt: true, quickActions: true });
+    expect(app.arrangement.getState().drawn).toEqual({ ...drawn, prompt: true, quickActions: true });
     goOn();
-    expect(app.pageState.getState().drawn).not.toHaveProperty('prompt');
+    expect(app.arrangement.getState().drawn).not.toHaveProperty('prompt');
   }
   expect(activateIdle).toHaveBeenCalledTimes(2);
   await player.open('L05', { step: 3 });
@@ -81,6 +82,7 @@ test('taking over adds the prompt and the quick actions to the stop, until the l
 test('the introduction ends in Simple, where each task is done by doing it', async () => {
   const app = createInlineApp(false);
   const player = lessonPlayerOf(app);
+  app.settings.setState({ visits: 2 });
   await player.open('intro', { step: Infinity });
   const { run } = app.runs.getState();
   const { current } = player.store.getState();
@@ -99,4 +101,18 @@ test('the introduction ends in Simple, where each task is done by doing it', asy
   }
   await player.leave();
   expect([viewOf(app), app.settings.getState().viewMode]).toEqual(['simple', 'detailed']);
+  expect(run.state().annotations.marks, 'the notes were the lesson’s').toEqual([]);
+});
+
+test.each([
+  ['a first visit', {}, 'simple'],
+  ['a later visit', { visits: 2 }, 'detailed'],
+  ['a first visit with a chosen view', { hasChosenView: true }, 'detailed'],
+  ['a first visit from a link to Detailed', { linkedViewMode: 'detailed' }, 'detailed'],
+] as const)('the view after a lesson in %s', async (_, settings, view) => {
+  const app = createInlineApp(false);
+  app.settings.setState(settings);
+  await lessonPlayerOf(app).open('L05');
+  resetCluster(app, 1);
+  expect([viewOf(app), app.settings.getState().viewMode]).toEqual([view, view]);
 });

@@ -128,8 +128,8 @@ test('without the names of messages, an entry is labelled with its text, and a r
 });
 
 test('in the Simple view, only a lesson’s own picture labels messages', () => {
-  const own = [{}, { stopParts: [] }, { branchParts: [] }, { challengeParts: [] }];
-  expect(own.map((parts) => labelsMessages({ viewMode: 'simple', ...parts }))).toEqual([false, true, true, true]);
+  const own = [{}, { stopParts: [] }, { simpleParts: [] }];
+  expect(own.map((parts) => labelsMessages({ viewMode: 'simple', ...parts }))).toEqual([false, true, true]);
 });
 
 test('each named client has its own request and result, also on a phone and beside the Store', () => {
@@ -222,12 +222,13 @@ test('a client named "You" keeps its label, and is "your client" in sentences', 
 
 test('a branch of a lesson keeps the stop’s parts and gains controls', async () => {
   const app = createInlineApp(false);
+  app.settings.setState({ visits: 2 });
   const manager = createBranchManager(app);
   app.branches.setState({ loadManager: async () => manager });
   const player = lessonPlayerOf(app);
   const drawnIn = async (where: string) => {
     while (player.store.getState().current?.where !== where) await new Promise((resolve) => setImmediate(resolve));
-    return app.pageState.getState().drawn;
+    return app.arrangement.getState().drawn;
   };
   await player.open(INTRO_ID, { step: 1 });
   const simplified = await drawnIn('step');
@@ -239,5 +240,5 @@ test('a branch of a lesson keeps the stop’s parts and gains controls', async (
   expect(await drawnIn('step')).toEqual(simplified);
   expect(app.toasts.getState().current).toBeUndefined();
   resetCluster(app, 1);
-  expect(app.pageState.getState().drawn).toEqual(DEFAULT_DRAWN);
+  expect(app.arrangement.getState().drawn).toEqual(DEFAULT_DRAWN);
 });

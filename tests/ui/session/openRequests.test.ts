@@ -79,7 +79,9 @@ test.each(Object.entries(FROM_A_LESSON))('%s supersedes an earlier request at on
   const opening = open(app);
   expect(earlier.aborted).toBe(true);
   beginOpenRequest(app);
-  const stateOf = () => [app.runs.getState().clusterKey, app.overlay.getState().opened, app.toasts.getState().current];
+  // Without IndexedDB, the warning about unsaved work appears at some time.
+  const dialogs = () => Object.keys(app.overlay.getState().opened).filter((id) => id !== 'unsavedWork');
+  const stateOf = () => [app.runs.getState().clusterKey, dialogs(), app.toasts.getState().current];
   const before = stateOf();
   await opening;
   expect([...stateOf(), app.pageState.getState().openingRow]).toEqual([...before, undefined]);

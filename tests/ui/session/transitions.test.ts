@@ -89,16 +89,16 @@ async function openPage(isPhone: boolean, hasHistory = false): Promise<AppServic
   return app;
 }
 
-async function open(app: AppServices, name: string, isPhone = false): Promise<void> {
+async function open(app: AppServices, name: string): Promise<void> {
   const [start, activity] = ACTIVITIES[name] ?? [];
-  app.pageState.getState().setTab('store');
+  app.arrangement.dispatch({ type: 'set', phoneTab: 'store' });
   await start?.(app);
   const isLesson = activity?.type === 'lesson';
-  // On a phone, practice opens the Rules panel's tab.
-  const tab = name === 'practice' && isPhone ? 'inspect' : 'stage';
+  // The Rules panel's tab.
+  const tab = name === 'practice' || name === 'mystery' ? 'inspect' : 'stage';
   expect(app.runs.getState().activity, name).toMatchObject(activity ?? {});
   expect({
-    tab: app.pageState.getState().tab,
+    tab: app.arrangement.getState().phoneTab,
     hasLesson: lessonPlayerOf(app).store.getState().current !== undefined,
     resumesLesson: loadLessonPosition() !== undefined,
   }).toEqual({ tab, hasLesson: isLesson, resumesLesson: isLesson });
@@ -127,8 +127,8 @@ describe.each([
   it.each(Object.keys(ACTIVITIES))('from %s to every activity', async (from) => {
     const app = await openPage(isPhone);
     for (const to of Object.keys(ACTIVITIES)) {
-      await open(app, from, isPhone);
-      await open(app, to, isPhone);
+      await open(app, from);
+      await open(app, to);
     }
     await until(() => expect(app.recent.getState().previous?.title).toBe('mine'));
     await openRecentRun(app, app.recent.getState().previous?.key ?? '');
@@ -172,7 +172,7 @@ describe('a reload', () => {
   function shownIn(app: AppServices) {
     const lesson = lessonPlayerOf(app).store.getState().current;
     const { activity, run } = app.runs.getState();
-    const { open: panels, member } = app.panels.getState();
+    const { panels, panelMember: member } = app.arrangement.getState();
     const { selected } = app.selection.getState();
     return { activity, scenario: run.scenario, lesson: [lesson?.lesson.id, lesson?.at], panels, member, selected };
   }
@@ -289,14 +289,14 @@ it('the previous cluster returns with its own lesson, not under the header of th
 
 it('a lesson that Undo has brought back reopens the panels when it ends', async () => {
   const app = await openPage(false);
-  app.panels.setState({ open: ['memberLog'] });
-  app.storeView.getState().setShown(true);
+  app.settings.setState({ visits: 2 });
+  app.arrangement.dispatch({ type: 'set', panels: ['memberLog'], showsStore: true });
   await open(app, 'lesson');
   await open(app, 'file');
   await swap(app);
   await lessonPlayerOf(app).leave();
-  expect(app.panels.getState().open).toEqual(['memberLog']);
-  expect(app.storeView.getState().isShown).toBe(true);
+  expect(app.arrangement.getState().panels).toEqual(['memberLog']);
+  expect(app.arrangement.getState().showsStore).toBe(true);
 });
 
 const openedIn = ({ runs, recent }: AppServices) => ({

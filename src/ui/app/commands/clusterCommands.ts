@@ -20,9 +20,9 @@ export function quickActionCommands({ app, messages }: PageCommandContext): read
       text: labelOf(messages, item),
       run: () => {
         // Cutting continues on the stage.
-        app.pageState.getState().setTab('stage');
-        const { maximized, restore } = app.workbench.getState();
-        if (maximized !== 'stage' && item.type === 'cut') restore();
+        app.arrangement.dispatch(
+          item.type === 'cut' ? { type: 'showRegion', region: 'stage' } : { type: 'set', phoneTab: 'stage' },
+        );
         press(item, app.actions, app.stageTool.getState());
       },
     }));

@@ -8,16 +8,14 @@ import { reconfigAllowedAt } from '../../../view/index.ts';
 import { CLUSTER_PRESETS, clusterKindOf, defaultScenario, PRESET_FIELDS } from '../../../workers/index.ts';
 import { chooseFile } from '../../components/chooseFile.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { isDockTabShown, isStoreShown } from '../../core/arrangement/arrange.ts';
+import { DOCK_TABS, MAXIMIZABLE_REGIONS, PANEL_KEYS } from '../../core/arrangement/views.ts';
 import type { Reveals } from '../../core/disclosure/disclose.ts';
-import { labelsMessages } from '../../core/drawn/drawnParts.ts';
 import { CLUSTER_SIZES } from '../../core/format/clusterSizes.ts';
 import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
 import { isManual } from '../../core/run/drill.ts';
-import { PANEL_KEYS } from '../../core/stores/panels.ts';
 import { canAnnotate } from '../../core/stores/runs.ts';
 import { RESIZABLE_REGIONS } from '../../core/stores/settings.ts';
-import { DOCK_TABS, isDockTabVisible, MAXIMIZABLE_REGIONS } from '../../core/stores/workbench.ts';
-import { isStoreVisible, toggleStore } from '../../core/storeVisibility.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { thisCopy } from '../../core/thisCopy.ts';
 import { hasEditorTools } from '../../learn/editor/loadEditorTools.ts';
@@ -103,7 +101,12 @@ const teach: CommandGroup = ({ app, messages }) => {
     },
     !isPhone(app) &&
       !isInAssignment(app) && { id: 'class', reveals: 'nothing', text: chrome.classMode, run: () => open('startClass') },
-    { id: 'rules', text: text.rulesPanel, keys: PANEL_KEYS.rules, run: () => app.showPanel('rules') },
+    {
+      id: 'rules',
+      text: text.rulesPanel,
+      keys: PANEL_KEYS.rules,
+      run: () => app.arrangement.dispatch({ type: 'showPanel', panel: 'rules' }),
+    },
     !isInAssignment(app) && { id: 'logEditor', text: text.logEditor, note: text.logEditorNote, run: () => open('logEditor') },
     !isPhone(app) &&
       !isInAssignment(app) &&
@@ -185,20 +188,21 @@ const view: CommandGroup = (context) => {
   const { chrome } = messages;
   const { theme, language, setTheme, setLanguage } = app.settings.getState();
   const { showsMessageLabels, setShowsMessageLabels } = app.settings.getState();
-  const { showsProgress, setShowsProgress } = app.workbench.getState();
+  const { showsProgress } = app.pageState.getState();
+  const shown = app.arrangement.getState();
   return [
     {
       id: 'store',
       text: messages.workbench.store,
       keys: 'S',
-      chosen: isStoreVisible(app),
+      chosen: isStoreShown(shown),
       isToggle: true,
-      run: () => toggleStore(app),
+      run: () => app.arrangement.dispatch({ type: 'toggleStore' }),
     },
     {
       id: 'messageLabels',
       text: messages.commands.messageLabels,
-      note: labelsMessages(app.pageState.getState().picture) ? undefined : messages.commands.onlyDetailed,
+      note: shown.labelsMessages ? undefined : messages.commands.onlyDetailed,
       chosen: showsMessageLabels,
       isToggle: true,
       run: () => setShowsMessageLabels(!showsMessageLabels),
@@ -208,7 +212,7 @@ const view: CommandGroup = (context) => {
       text: messages.log.progress,
       chosen: showsProgress,
       isToggle: true,
-      run: () => setShowsProgress(!showsProgress),
+      run: () => app.pageState.setState({ showsProgress: !showsProgress }),
     },
     submenu(
       'theme',
@@ -228,18 +232,19 @@ const view: CommandGroup = (context) => {
 
 const layout: CommandGroup = ({ app, messages }) => {
   const text = messages.commands;
-  const workbench = app.workbench.getState();
+  const { dispatch, getState } = app.arrangement;
+  const shown = getState();
   const split = app.pageState.getState().prompt?.split;
-  const { log, card } = app.pageState.getState().drawn;
-  const isPresent = { stage: true, store: true, dock: true, log, quorum: card, panel: app.panels.getState().open.length > 0 };
+  const { log, card } = shown.drawn;
+  const isPresent = { stage: true, store: true, dock: true, log, quorum: card, panel: shown.panels.length > 0 };
   return [
     ...DOCK_TABS.map((id) => ({
       id,
       text: messages.workbench.tabs[id],
       keys: id === 'timeline' ? 'T' : undefined,
-      chosen: isDockTabVisible(workbench, id),
+      chosen: isDockTabShown(shown, id),
       isToggle: true,
-      run: () => workbench.toggleDockTab(id),
+      run: () => dispatch({ type: 'toggleDockTab', tab: id }),
     })),
     split !== undefined && { id: 'split', text: messages.console.split, chosen: split.isOn(), isToggle: true, run: split.toggle },
     split !== undefined && { id: 'goCode', text: messages.console.goTitle, run: () => app.overlay.getState().open('goCode') },
@@ -250,16 +255,16 @@ const layout: CommandGroup = ({ app, messages }) => {
       submenu: MAXIMIZABLE_REGIONS.filter((region) => isPresent[region]).map((region) => ({
         id: `maximize-${region}`,
         text: messages.workbench.maximize[region],
-        chosen: region === workbench.maximized,
+        chosen: region === shown.maximized,
         isToggle: true,
-        run: () => workbench.toggleMaximized(region),
+        run: () => dispatch({ type: 'toggleMaximized', region }),
       })),
     },
-    workbench.maximized !== undefined && {
+    shown.maximized !== undefined && {
       id: 'unmaximize',
       text: messages.workbench.restore,
       keys: 'Esc',
-      run: workbench.restore,
+      run: () => dispatch({ type: 'set', maximized: undefined }),
     },
     { id: 'resetLayout', text: text.resetLayout, run: () => resetLayout(app) },
   ];
@@ -344,10 +349,7 @@ function realClients({ app, messages }: PageCommandContext): PageCommand {
   return { ...item, note: openNote, run: portBridge?.close ?? connect };
 }
 
-function resetLayout({ panels, settings, storeView, workbench }: AppServices): void {
-  storeView.setState({ isShown: false, details: undefined });
+function resetLayout({ arrangement, settings }: AppServices): void {
   for (const region of RESIZABLE_REGIONS) settings.getState().resize(region, undefined);
-  for (const panel of panels.getState().open) panels.getState().close(panel);
-  workbench.getState().restore();
-  workbench.getState().closeDock();
+  arrangement.dispatch({ type: 'closeAll' });
 }

@@ -1,12 +1,12 @@
 /** Lists everything that the palette finds: the menus' commands and the groups that have no menu, with their texts in all languages. */
+
 import type { Messages } from '../../../i18n/index.ts';
 import { DRILLS, LESSONS, numberedTitle, SCENES } from '../../../lessons/index.ts';
 import { glossarySections } from '../../components/glossary/glossary.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { PANEL_KEYS, PANELS, STORE_DETAILS } from '../../core/arrangement/views.ts';
 import { playAgain, stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
 import { EXHIBITS } from '../../core/stores/overlay.ts';
-import { PANEL_KEYS, PANELS } from '../../core/stores/panels.ts';
-import { STORE_DETAILS } from '../../core/stores/storeView.ts';
 import { openLesson } from '../../learn/lessons/openLesson.ts';
 import { openRow } from '../../learn/tutorial/openRow.ts';
 import { rowActionsOf } from '../../learn/tutorial/rows/row.ts';
@@ -62,8 +62,8 @@ const panels: CommandGroup = ({ app, messages }) => [
     note: messages.workbench.store,
     keys: String(at + 1),
     run: () => {
-      app.storeView.getState().openDetails(id);
-      app.showRegion('store');
+      app.arrangement.dispatch({ type: 'set', storeDetails: id, focusTarget: 'details' });
+      app.arrangement.dispatch({ type: 'showRegion', region: 'store' });
     },
   })),
   ...PANELS.filter((id) => id !== 'rules').map((id) => ({
@@ -71,7 +71,7 @@ const panels: CommandGroup = ({ app, messages }) => [
     text: messages.panels.names[id],
     ...(id === 'inspector' && { note: messages.panels.why }),
     keys: PANEL_KEYS[id],
-    run: () => app.showPanel(id),
+    run: () => app.arrangement.dispatch({ type: 'showPanel', panel: id }),
   })),
 ];
 

@@ -5,7 +5,8 @@
 
 import { prestartBus } from '../../../workers/index.ts';
 import banner from '../../components/Banner.module.css';
-import { type DockView, parseSettings } from '../../core/stores/settings.ts';
+import type { DockView } from '../../core/arrangement/views.ts';
+import { parseSettings } from '../../core/stores/settings.ts';
 import { applyRegionSizes, applyTheme } from '../../core/theme/applyTheme.ts';
 import { createTokens } from '../../core/theme/cssTokens.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';

@@ -1,5 +1,7 @@
 /** A new branch keeps only the annotations before its fork. This finds the branch that has the later ones, and returns to it. */
+
 import type { Mark } from '../../../workers/index.ts';
+import type { ArrangementStore } from '../arrangement/arrangementStore.ts';
 import type { BranchStore } from '../stores/branches.ts';
 import type { PageStateStore } from '../stores/pageState.ts';
 import type { RunStore } from '../stores/runs.ts';
@@ -9,6 +11,7 @@ export interface AnnotationStores {
   readonly runs: RunStore;
   readonly branches: BranchStore;
   readonly pageState: PageStateStore;
+  readonly arrangement: ArrangementStore;
   readonly toasts: ToastStore;
 }
 
@@ -38,9 +41,9 @@ export function findAnnotatedBranch({ runs, branches }: AnnotationStores): Annot
   return fullest && mark && { id: fullest.id, at: mark.at };
 }
 
-export function returnToAnnotatedBranch({ branches, pageState, toasts }: AnnotationStores, { id, at }: AnnotatedBranch): void {
+export function returnToAnnotatedBranch({ arrangement, branches, toasts }: AnnotationStores, { id, at }: AnnotatedBranch): void {
   toasts.getState().dismissAction();
-  pageState.getState().setTab('stage');
+  arrangement.dispatch({ type: 'set', phoneTab: 'stage' });
   void branches
     .getState()
     .loadManager()

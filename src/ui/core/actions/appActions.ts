@@ -4,6 +4,7 @@
  */
 
 import type { Action, Mark } from '../../../workers/index.ts';
+import type { ArrangementStore } from '../arrangement/arrangementStore.ts';
 import type { Scheduler } from '../rendering/frameScheduler.ts';
 import { shownAnnotations } from '../run/annotationNavigation.ts';
 import { isReadOnly } from '../stores/activity.ts';
@@ -42,6 +43,7 @@ interface AppActionsOptions {
   readonly runs: RunStore;
   readonly toasts: ToastStore;
   readonly pageState: PageStateStore;
+  readonly arrangement: ArrangementStore;
   readonly settings: SettingsStore;
   readonly scheduler: Scheduler;
   readonly stageTool: StageToolStore;
@@ -51,7 +53,7 @@ interface AppActionsOptions {
 
 /** The actions always apply to the current run. */
 export function createAppActions(options: AppActionsOptions): AppActions {
-  const { runs, toasts, pageState, settings, scheduler, stageTool, runInNewBranch } = options;
+  const { runs, toasts, pageState, arrangement, settings, scheduler, stageTool, runInNewBranch } = options;
   const undoStack = createUndoStack(runs);
   const submit = (lines: string): void => {
     const { prompt } = pageState.getState();
@@ -70,13 +72,14 @@ export function createAppActions(options: AppActionsOptions): AppActions {
   return {
     ...wrapActions(branching, (name, act, isSameAs) => {
       if (name !== 'moveToOtherSide') stageTool.getState().leaveSides();
-      const { stepAction, drawn, navigateLesson } = pageState.getState();
+      const { stepAction, navigateLesson } = pageState.getState();
+      const { drawn } = arrangement.getState();
       if (isWritable()) act();
       // A student who has taken over keeps the controls, whatever the lesson would have done next.
       else if (stepAction !== undefined && !drawn.quickActions && isSameAs(stepAction)) navigateLesson('next');
       else runInNewBranch(act);
     }),
-    ...annotationActions(dispatcher, runs, pageState, undoStack),
+    ...annotationActions(dispatcher, options, undoStack),
     announceReplacement(text, undo) {
       const { previousRun } = runs.getState();
       dispatcher.showToast(text, previousRun && undoStack.add({ run: previousRun, isReplacement: true, actions: [], undo }));
@@ -115,15 +118,14 @@ function wrapActions(
 
 function annotationActions(
   { run, showToast }: Dispatcher,
-  runs: RunStore,
-  pageState: PageStateStore,
+  { runs, pageState, arrangement }: AppActionsOptions,
   undoStack: UndoStack,
 ): AnnotationActions {
   return {
     editAnnotation() {
       if (!canAnnotate(runs.getState())) return;
       run().pause();
-      pageState.getState().setTab('stage');
+      arrangement.dispatch({ type: 'showRegion', region: 'stage' });
       const atPlayhead = () => shownAnnotations(run()).at(-1) ?? 'new';
       const opened = atPlayhead();
       const { setEditedAnnotation } = pageState.getState();

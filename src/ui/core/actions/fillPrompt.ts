@@ -1,16 +1,13 @@
 /** Writes a proposed command into the prompt, and brings up the console wherever the user is. It never runs the command. */
 
-import type { PageStateStore } from '../stores/pageState.ts';
+import type { AppServices } from '../appContext.tsx';
 import { focusConsole } from './focusConsole.ts';
 import { onNextPrompt } from './onNextPrompt.ts';
 import { isTxnSketch, openTxnForm } from './openTxnForm.ts';
 
 /** Call it from an event handler. @param client the session to use unless it is blocked; by default, the active one */
-export function fillPrompt(app: { readonly pageState: PageStateStore }, line: string, client?: number): void {
+export function fillPrompt(app: AppServices, line: string, client?: number): void {
   const { pageState } = app;
-  // On a phone, a console that is the subject may be hidden behind the cluster diagram.
-  if (pageState.getState().prompt === undefined && pageState.getState().subject?.region === 'console')
-    pageState.setState({ subject: undefined });
   focusConsole(app);
   if (isTxnSketch(line)) {
     openTxnForm(app, line);

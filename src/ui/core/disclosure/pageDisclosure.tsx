@@ -1,16 +1,12 @@
-/** Applies `disclose` to the page's stores, and passes the result to the regions. An exported image and a comparison inherit it. */
-import { type ComponentType, createContext, type ReactNode, useContext } from 'react';
-import { shallow } from 'zustand/vanilla/shallow';
-import { type AppServices, useApp, useMessages } from '../appContext.tsx';
-import { useFrameValue, usePageState, useRunState, useRuns } from '../hooks.ts';
-import { shownAnnotations } from '../run/annotationNavigation.ts';
-import { allows, type Disclosure, disclose, FULL_DISCLOSURE, type Reveals } from './disclose.ts';
+/** Passes the arrangement's disclosure to the regions. An exported image and a comparison inherit it. */
 
-export function disclosureOf({ runs, pageState }: Pick<AppServices, 'runs' | 'pageState'>): Disclosure {
-  const { run, activity, isInAssignment, clusterKey } = runs.getState();
-  const { answered, revealedClusterKey } = pageState.getState();
-  const challenge = revealedClusterKey === clusterKey ? undefined : run.state().annotations.challenge;
-  return disclose({ activity, isInAssignment, challenge, marks: shownAnnotations(run), answered });
+import { type ComponentType, createContext, type ReactNode, useContext } from 'react';
+import { type AppServices, useMessages } from '../appContext.tsx';
+import { useArrangement } from '../hooks.ts';
+import { allows, type Disclosure, FULL_DISCLOSURE, type Reveals } from './disclose.ts';
+
+export function disclosureOf({ arrangement }: Pick<AppServices, 'arrangement'>): Disclosure {
+  return arrangement.getState().disclosure;
 }
 
 /** Lasts until the cluster is replaced, so a new attempt is hidden again. */
@@ -21,13 +17,7 @@ export function revealChallenge(app: AppServices): void {
 export const DisclosureContext = createContext<Disclosure>(FULL_DISCLOSURE);
 
 export function PageDisclosure({ children }: { readonly children: ReactNode }) {
-  const app = useApp();
-  const read = () => disclosureOf(app);
-  useRuns(read, shallow);
-  usePageState(read, shallow);
-  // A seek can move the playhead without a change of the run's state.
-  useFrameValue(() => JSON.stringify(read()));
-  const disclosure = useRunState(read, shallow);
+  const disclosure = useArrangement((shown) => shown.disclosure);
   return <DisclosureContext value={disclosure}>{children}</DisclosureContext>;
 }
 

@@ -13,24 +13,21 @@ export interface Picture {
   readonly viewMode: ViewMode;
   /** The parts of the stop that is being shown or approached. They override the view. */
   readonly stopParts?: Parts | undefined;
-  /** In a lesson's branch, the parts of the stop at which the student took over. They replace those of Simple. */
-  readonly branchParts?: Parts | undefined;
-  /** The same for a challenge. */
-  readonly challengeParts?: Parts | undefined;
+  /** The parts of a challenge, or of the stop at which the student took over. They replace those of Simple. */
+  readonly simpleParts?: Parts | undefined;
 }
 
 export function drawnOf(parts?: Parts): Drawn {
   return Object.fromEntries(expandControls(parts).map((part) => [part, true]));
 }
 
-export function drawnIn({ viewMode, stopParts, branchParts, challengeParts }: Picture): Drawn {
-  const own = challengeParts ?? branchParts ?? SIMPLE_PARTS;
-  return drawnOf(stopParts ?? [...own, ...(viewMode === 'simple' ? HANDS_ON_PARTS : DEFAULT_PARTS)]);
+export function drawnIn({ viewMode, stopParts, simpleParts = SIMPLE_PARTS }: Picture): Drawn {
+  return drawnOf(stopParts ?? [...simpleParts, ...(viewMode === 'simple' ? HANDS_ON_PARTS : DEFAULT_PARTS)]);
 }
 
 /** Without `messageLabels`, a lesson's own picture labels messages in plain words, but the Simple view has no labels. */
-export function labelsMessages({ viewMode, stopParts, branchParts, challengeParts }: Picture): boolean {
-  return viewMode === 'detailed' || (stopParts ?? challengeParts ?? branchParts) !== undefined;
+export function labelsMessages({ viewMode, stopParts, simpleParts }: Picture): boolean {
+  return viewMode === 'detailed' || (stopParts ?? simpleParts) !== undefined;
 }
 
 export const DEFAULT_DRAWN = drawnOf();

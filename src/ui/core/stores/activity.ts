@@ -64,6 +64,9 @@ export interface LessonVersion {
   readonly questionKeys?: readonly string[];
 }
 
+/** The `LessonPlace.id` of a lesson that is played from a run's own notes. */
+export const FILE_LESSON_ID = 'file';
+
 export const FREE: Activity = { type: 'free' };
 export const SCENE: Activity = { type: 'scene' };
 export const GUIDED_RUN: Activity = { type: 'guided' };

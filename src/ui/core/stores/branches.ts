@@ -5,6 +5,9 @@ import type { ActionDescription } from '../../../view/index.ts';
 import type { ExampleCalls, Mark, Run, SavedRun } from '../../../workers/index.ts';
 import type { SerializedRun } from './serializedRun.ts';
 
+/** The id of the branch that a run began as. In a lesson it is the lesson's own, and no branch of the student's ever has it. */
+export const ORIGINAL_BRANCH = 1;
+
 export interface ActionSummary extends ActionDescription {
   /** Virtual µs. */
   readonly at: number;
@@ -58,7 +61,7 @@ export interface BranchManager {
   /** Deletes a branch other than the current one, with Undo. @param name its display name */
   remove(id: number, name: string): void;
   /** Serializes a run with all its branches and consoles. Undefined: it has not finished starting and was not reopened from storage. */
-  snapshot(run: Run): SerializedTree | undefined;
+  snapshot(run: Run, isPlaying?: boolean): SerializedTree | undefined;
   /** Gives a reopened run the branches that were stored with it. */
   attach(run: Run, stored: SerializedTree): void;
 }

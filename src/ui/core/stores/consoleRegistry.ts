@@ -11,12 +11,12 @@ export interface ConsoleRegistry {
   /** Always returns the same store for a run. */
   storeFor(run: Run): ConsoleStore;
   /** Undefined: the run has no store yet. */
-  sessionsOf(run: Run): Sessions | undefined;
+  sessionsOf(run: Run): Omit<Sessions, 'open'> | undefined;
   /** Sets the language of `--help` and of notices. */
   setMessages(messages: Messages, language: Language): void;
 }
 
-interface ConsoleRegistryOptions extends Pick<ConsoleOptions, 'offerToLesson' | 'restrictHint'> {
+interface ConsoleRegistryOptions extends Pick<ConsoleOptions, 'isOpen' | 'setOpen' | 'offerToLesson' | 'restrictHint'> {
   readonly followKey: (key: string) => void;
   readonly wake: () => void;
   /** Whether the screen is wide enough for two panes. */

@@ -27,8 +27,6 @@ export interface Consoles {
   readonly active: number;
   /** One pane, or two from left to right. */
   readonly panes: readonly Pane[];
-  /** Whether the console is expanded. */
-  readonly open: boolean;
   /** The files that the sessions of a manual challenge share, once they have changed. */
   readonly files?: readonly FileRecord[] | undefined;
   /** The clients that `openSides` has connected: to the side without a quorum, and to the other. Empty before that. */
@@ -59,13 +57,18 @@ export interface Consoles {
   openSides(): void;
   /** Closes the right pane. Its sessions keep running, as tabs of the left one. */
   unsplit(): void;
+  /** Expands or collapses the console. */
   setOpen(open: boolean): void;
+  /** Marks the output of the visible sessions as read. */
+  markSeen(): void;
   /** Runs lines as if typed, one after the other. */
   submit(client: number, text: string): void;
 }
 
 /** The serializable part of the console state. */
-export interface Sessions extends Pick<Consoles, 'tabs' | 'active' | 'open' | 'files'> {
+export interface Sessions extends Pick<Consoles, 'tabs' | 'active' | 'files'> {
+  /** The user has expanded the console. */
+  readonly open: boolean;
   /** Missing in files, links, and records of release 7237d82 and earlier. */
   readonly panes?: readonly Pane[] | undefined;
 }

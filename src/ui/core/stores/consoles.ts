@@ -43,6 +43,9 @@ import { submitTyped } from './sideConsoles.ts';
 export type { ConsoleStore, Consoles, ConsoleTab, Sessions };
 
 export interface ConsoleOptions {
+  /** Whether the console is expanded. */
+  readonly isOpen: () => boolean;
+  readonly setOpen: (open: boolean) => void;
   /** Called when a typed command puts, gets or deletes a key. */
   readonly followKey: (key: string) => void;
   /** Wakes the frame scheduler. */
@@ -93,7 +96,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
 
     const tabOf = (client: number) => get().tabs.find((tab) => tab.client === client);
 
-    const visibleClients = () => (get().open && options.canSplit() ? get().panes.map(({ shown }) => shown) : [get().active]);
+    const visibleClients = () => (options.isOpen() && options.canSplit() ? get().panes.map(({ shown }) => shown) : [get().active]);
 
     const markSeen = (client: number) => {
       const tab = tabOf(client);
@@ -171,7 +174,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
           change(client, { session, hasShellData: scripts.hasUserData() });
           const tab = tabOf(client);
           // An error does not expand a collapsed console: its tab becomes active and keeps its unread marker.
-          if (!get().open && tab !== undefined && unreadError(tab) !== undefined) reveal(client);
+          if (!options.isOpen() && tab !== undefined && unreadError(tab) !== undefined) reveal(client);
           else if (visibleClients().includes(client)) markSeen(client);
         },
       );
@@ -205,7 +208,6 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       // The stored sessions are inspected, because the new ones have not resumed their commands yet.
       panes:
         stored === undefined || first === undefined ? singlePane(tabs, active) : initialPanes(stored.tabs, active, stored.panes),
-      open: stored?.open ?? false,
       files: stored?.files,
       sides: [],
       postponed: undefined,
@@ -286,9 +288,10 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
         set({ panes: singlePane(get().tabs, active), active });
       },
       setOpen: (open) => {
-        if (open !== get().open) set({ open });
-        if (open) visibleClients().forEach(markSeen);
+        options.setOpen(open);
+        if (open) get().markSeen();
       },
+      markSeen: () => visibleClients().forEach(markSeen),
       submit: (client, text) => {
         const key = followedKeyOf(text);
         if (key !== undefined) options.followKey(key);

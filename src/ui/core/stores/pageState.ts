@@ -1,19 +1,14 @@
 /**
- * Transient page state (phone tab, followed key, answers), and the handles through which console, port bridge and
+ * Transient page state (followed key, answers, what a lesson publishes), and the handles through which console, port bridge and
  * lesson are controlled.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { shallow } from 'zustand/vanilla/shallow';
-import { deepEqual } from '../../../base/index.ts';
 import type { Action, ChallengeRules, ClientBridgeState, Mark } from '../../../workers/index.ts';
-import { DEFAULT_DRAWN, type Drawn, drawnIn, type Picture } from '../drawn/drawnParts.ts';
+import type { LessonView } from '../arrangement/requests.ts';
+import type { Subject } from '../arrangement/subject.ts';
 import { DEFAULT_KEY } from '../run/drill.ts';
-import type { Subject } from './subject.ts';
 
 export type ChallengeActions = Pick<ChallengeRules, 'allowed' | 'hiddenActions'>;
-
-/** The region that a phone shows. */
-export type PhoneTab = 'stage' | 'log' | 'store' | 'time' | 'inspect' | 'invariants';
 
 /** 'forward' is a clicker's Next, which also passes a question, because a clicker cannot answer. */
 export type PlaybackControl = 'back' | 'next' | 'forward' | 'play' | 'takeOver';
@@ -49,16 +44,20 @@ export interface LessonStop {
 }
 
 export interface PageState {
-  readonly tab: PhoneTab;
   /** On a phone, the user has asked for the menus, tabs and playback that a lesson hides. */
   readonly showsControls: boolean;
-  /** The subject of the current lesson step, tutorial row or caption. */
-  readonly subject: Subject | undefined;
+  /** Undefined: no lesson is open. */
+  readonly lessonView: LessonView | undefined;
+  /** The subject of the tutorial's row that was opened last. */
+  readonly tutorialSubject: { readonly row: number; readonly subject: Subject | undefined } | undefined;
+  /** The steps to recover a cluster are shown. */
+  readonly showsRecovery: boolean;
+  /** The log marks the leader's nextIndex and matchIndex for each follower. */
+  readonly showsProgress: boolean;
+  /** The Rules panel lists all of etcd's departures from Figure 2. */
+  readonly showsDepartures: boolean;
   /** The stop that the lesson player shows, for exported images. */
   readonly lessonStop: LessonStop | undefined;
-  readonly picture: Picture;
-  /** The parts that follow from `picture`. Regions read it with `useDrawn`. */
-  readonly drawn: Drawn;
   /** The action that the lesson's primary button performs. Doing it in another way advances the lesson too. */
   readonly stepAction: Action | undefined;
   /** The kinds of action that a challenge allows, until its verdict. Undefined: all. */
@@ -85,8 +84,6 @@ export interface PageState {
   readonly revealedClusterKey: number;
   /** Offers a playback control to the open lesson. @returns whether it has handled it */
   navigateLesson(control: PlaybackControl): boolean;
-  setPicture(changes: Partial<Picture>): void;
-  setTab(tab: PhoneTab): void;
   setPrompt(prompt: PromptHandle | undefined): void;
   followKey(key: string): void;
   setEditedAnnotation(annotation: Mark | 'new' | undefined): void;
@@ -97,12 +94,13 @@ export type PageStateStore = StoreApi<PageState>;
 
 export function createPageState(): PageStateStore {
   return createStore<PageState>()((set) => ({
-    tab: 'stage',
     showsControls: false,
-    subject: undefined,
+    lessonView: undefined,
+    tutorialSubject: undefined,
+    showsRecovery: false,
+    showsProgress: false,
+    showsDepartures: false,
     lessonStop: undefined,
-    picture: { viewMode: 'detailed' },
-    drawn: DEFAULT_DRAWN,
     stepAction: undefined,
     challengeActions: undefined,
     prompt: undefined,
@@ -116,14 +114,6 @@ export function createPageState(): PageStateStore {
     isWelcomeOpen: false,
     revealedClusterKey: 0,
     navigateLesson: () => false,
-    setPicture: (changes) =>
-      set((page) => {
-        const picture = { ...page.picture, ...changes };
-        if (deepEqual(picture, page.picture)) return page;
-        const drawn = drawnIn(picture);
-        return { picture, drawn: shallow(drawn, page.drawn) ? page.drawn : drawn };
-      }),
-    setTab: (tab) => set({ tab }),
     setPrompt: (prompt) => set({ prompt }),
     followKey: (followedKey) => set({ followedKey }),
     setEditedAnnotation: (editedAnnotation) => set({ editedAnnotation }),

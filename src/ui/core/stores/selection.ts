@@ -1,6 +1,7 @@
-/** The selected and the hovered item, which every region highlights. */
+/** The selected and the hovered item, which every region highlights. The arrangement holds the selected one, which a subject may name. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { EventRef } from '../../../view/index.ts';
+import { type EventRef, revisionOfEntry } from '../../../view/index.ts';
+import type { AppServices } from '../appContext.tsx';
 
 export type Selectable =
   | { readonly type: 'member'; readonly member: number }
@@ -24,24 +25,27 @@ export interface Selection {
   readonly hovered: Selectable | undefined;
   select(item: Selectable | undefined): void;
   hover(item: Selectable | undefined): void;
-  /** Clears both selection and hover. */
-  clear(): void;
 }
 
 export type SelectionStore = StoreApi<Selection>;
 
-export function createSelection(): SelectionStore {
-  return createStore<Selection>()((set, get) => ({
-    selected: undefined,
+export function createSelection({ arrangement, runs }: Pick<AppServices, 'arrangement' | 'runs'>): SelectionStore {
+  const revisionOf = (item: Selectable | undefined) => {
+    if (item?.type === 'entry') return revisionOfEntry(runs.getState().run.frame(), item.term, item.index);
+    return item?.type === 'revision' ? item.revision : undefined;
+  };
+  const store = createStore<Selection>()((set, get) => ({
+    selected: arrangement.getState().selected,
     hovered: undefined,
-    select: (selected) => {
-      if (!isSameSelectable(get().selected, selected)) set({ selected });
+    select: (item) => {
+      if (!isSameSelectable(get().selected, item)) arrangement.dispatch({ type: 'select', item, revision: revisionOf(item) });
     },
     hover: (hovered) => {
       if (!isSameSelectable(get().hovered, hovered)) set({ hovered });
     },
-    clear: () => set({ selected: undefined, hovered: undefined }),
   }));
+  arrangement.subscribe(({ selected }) => selected !== store.getState().selected && store.setState({ selected }));
+  return store;
 }
 
 /** Whether both identify the same item, or both are undefined. */

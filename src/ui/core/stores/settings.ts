@@ -1,16 +1,13 @@
 /** The user's settings, persisted in localStorage where the browser allows it. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Language } from '../../../i18n/index.ts';
+import { type DockView, isDockView } from '../arrangement/views.ts';
 import type { ViewMode } from '../drawn/drawnParts.ts';
 
 /** 'black': the dark theme with a black stage, for projectors in dark rooms. */
 export type ThemeChoice = 'light' | 'dark' | 'black' | 'system';
 /** The hints shown on first use. Only 'cut' is still shown, but stored settings may contain the others. */
 export type FirstRunHintId = 'cut' | 'split' | 'type';
-
-/** The dock's tabs other than the console. Each needs a row in `regions/dock/dockTable.ts` and a label in the translations. */
-export const DOCK_VIEWS = ['timeline', 'sequence', 'events', 'history'] as const;
-export type DockView = (typeof DOCK_VIEWS)[number];
 
 /** The right column, the column of an open panel, and the open dock (stored as `console`). */
 export const RESIZABLE_REGIONS = ['column', 'panels', 'console'] as const;
@@ -29,7 +26,9 @@ export interface Settings {
   readonly showsMessageLabels: boolean;
   /** The view that the user last chose with the switch. */
   readonly viewMode: ViewMode;
-  /** From `?view=`. It overrides `viewMode` until the user chooses, and is not stored. */
+  /** `viewMode` has been set during this visit. */
+  readonly hasChosenView: boolean;
+  /** From `?view=`. The page starts in it, and it is not stored. */
   readonly linkedViewMode?: ViewMode | undefined;
   readonly language: Language;
   /** This visit's number, counting from 1. */
@@ -96,6 +95,7 @@ export function createSettings(
     isPresentationMode: stored.hall ?? false,
     showsMessageLabels: stored.messageLabels ?? true,
     viewMode: stored.view ?? 'detailed',
+    hasChosenView: false,
     language: stored.language,
     visits: (stored.visits ?? 0) + 1,
     completedHints: stored.chipsDone ?? [],
@@ -107,7 +107,7 @@ export function createSettings(
       if (unusedControls.includes(group)) set({ unusedControls: unusedControls.filter((other) => other !== group) });
     },
     setDockView: (dockView) => set({ dockView }),
-    setViewMode: (viewMode) => set({ viewMode, linkedViewMode: undefined }),
+    setViewMode: (viewMode) => set({ viewMode, linkedViewMode: undefined, hasChosenView: true }),
     setTheme: (theme) => set({ theme }),
     setPresentationMode: (isPresentationMode) => set({ isPresentationMode }),
     setShowsMessageLabels: (showsMessageLabels) => set({ showsMessageLabels }),
@@ -174,10 +174,6 @@ function readSizes(stored: object): RegionSizes {
   const isSize = ([region, size]: readonly [string, unknown]) =>
     RESIZABLE_REGIONS.some((known) => known === region) && Number.isSafeInteger(size) && (size as number) > 0;
   return Object.fromEntries(Object.entries(stored).filter(isSize));
-}
-
-function isDockView(value: unknown): value is DockView {
-  return DOCK_VIEWS.some((view) => view === value);
 }
 
 function isHintId(value: unknown): value is FirstRunHintId {

@@ -14,10 +14,10 @@ const POLL_INTERVAL = 20_000;
 const WRITE = /^\s*(etcdctl\s+)?(put|del)\s/;
 
 /** Whether the two sessions are open, still on the two sides, and in the same order as those on the stage. */
-export function hasSideConsoles(frame: Frame, { open, sides, tabs, panes }: Consoles): boolean {
+export function hasSideConsoles(frame: Frame, { sides, tabs, panes }: Consoles): boolean {
   const members = sides.map((client) => tabs.find((tab) => tab.client === client)?.member ?? 0);
   const isInOrder = panes.at(isFirstSideRight(frame) ? -1 : 0)?.clients.includes(sides[0] ?? 0) === true;
-  return open && isInOrder && opposingSides(frame)?.every((side, at) => side.members.includes(members[at] ?? 0)) === true;
+  return isInOrder && opposingSides(frame)?.every((side, at) => side.members.includes(members[at] ?? 0)) === true;
 }
 
 /** Submits a line that the user has entered. @param showsBothSides if not, the write's own session stays in view */

@@ -22,7 +22,10 @@ export function ComparePane({ name, run, playback }: ComparePaneProps) {
   const pageServices = useApp();
   // Each pane has its own stores but shares the page's settings and design tokens.
   const services = useMemo(
-    () => ({ ...createAppServices(document.documentElement, pageServices.settings, run, () => run), tokens: pageServices.tokens }),
+    () => ({
+      ...createAppServices(document.documentElement, pageServices.settings, run, () => run, true),
+      tokens: pageServices.tokens,
+    }),
     [pageServices, run],
   );
   useEffect(() => {

@@ -1,4 +1,5 @@
 /** Lays out the page's regions for an exported image, without their interactive controls. */
+
 import { useMemo } from 'react';
 import type { Messages } from '../../../i18n/index.ts';
 import type { Frame, IndexRange } from '../../../view/index.ts';
@@ -6,7 +7,7 @@ import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { isSimplified } from '../../core/drawn/drawnParts.ts';
-import { usePageState, useRun } from '../../core/hooks.ts';
+import { useArrangement, usePageState, useRun } from '../../core/hooks.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
 import { useCurrentAnnotations } from '../../regions/annotations/useCurrentAnnotations.ts';
 import { Headline } from '../../regions/headline/Headline.tsx';
@@ -55,7 +56,7 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
   const headline = stop === undefined ? <Headline /> : <StopCaption stop={stop} />;
   const hasAnnotation = useCurrentAnnotations().length > 0 || stop !== undefined;
   const drawn = useDrawn();
-  const isAboutTimeline = usePageState(({ subject }) => subject?.region === 'timeline');
+  const isAboutTimeline = useArrangement(({ subject }) => subject?.region === 'timeline');
   const hasTimeline = isAboutTimeline || drawn.timeline;
   usePageFlag('one-hue', !drawn.terms);
   const switches = run.scenario.unsafe ?? [];

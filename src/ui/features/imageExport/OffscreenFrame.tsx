@@ -2,6 +2,7 @@
  * Renders a frozen run with the page's own components in a hidden iframe, which has the image's size and theme, and captures the
  * result as a display list. Canvases in the iframe record their drawing calls instead of painting.
  */
+
 import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Language } from '../../../i18n/index.ts';
@@ -10,13 +11,12 @@ import type { Run } from '../../../workers/index.ts';
 import { type CanvasRecorder, createCanvasRecorder } from '../../components/image/canvasRecorder.ts';
 import { type DisplayList, parseColour } from '../../components/image/displayList.ts';
 import { AppProvider, type AppServices, createAppServices, useApp, useMessages } from '../../core/appContext.tsx';
+import { isStoreShown } from '../../core/arrangement/arrange.ts';
 import { isComponentLoading } from '../../core/lazy/lazyComponent.tsx';
 import type { PageState } from '../../core/stores/pageState.ts';
 import { createSettings } from '../../core/stores/settings.ts';
-import { isStoreVisible } from '../../core/storeVisibility.ts';
 import { applyFontWidth, applyLanguage, applyTheme } from '../../core/theme/applyTheme.ts';
 import { hasPendingQuery } from '../../core/useHistoryQuery.ts';
-import { showSubject } from '../../regions/annotations/showSubject.ts';
 import { type CaptureContext, captureDom } from './captureDom.ts';
 import styles from './ExportLayout.module.css';
 import { ExportLayout, type ImageLayout, viewportSize } from './ExportLayout.tsx';
@@ -28,7 +28,7 @@ interface OffscreenFrameProps {
   /** A frozen run (see `freezeRun`). */
   readonly run: Run;
   /** The page's state when the run was frozen. */
-  readonly shown: Pick<PageState, 'followedKey' | 'subject' | 'lessonStop'>;
+  readonly shown: Pick<PageState, 'followedKey' | 'lessonView' | 'lessonStop' | 'showsProgress'>;
   readonly layout: ImageLayout;
   /** The log's indexes, in the layouts that have a log. */
   readonly range: IndexRange;
@@ -45,8 +45,6 @@ interface PreparedFrame extends CaptureContext {
 
 /** The image shows the same leader's markers as the page. An old leader's are shown only while it is selected. */
 function copyProgressMarkers(page: AppServices, image: AppServices, run: Run): void {
-  if (!page.workbench.getState().showsProgress) return;
-  image.workbench.getState().setShowsProgress(true);
   const { selected } = page.selection.getState();
   const frame = run.frame();
   if (selected?.type === 'member' && markedLeader(frame, selected.member) !== highestTermLeader(frame))
@@ -55,9 +53,8 @@ function copyProgressMarkers(page: AppServices, image: AppServices, run: Run): v
 
 /** The image shows the same member's store and the same request as the page. */
 function copyStoreChoices(page: AppServices, image: AppServices): void {
-  const { member, revision } = page.storeView.getState();
-  image.storeView.setState({ member, revision });
-  const { selected } = page.selection.getState();
+  const { storeMember, revision, selected } = page.arrangement.getState();
+  image.arrangement.dispatch({ type: 'set', storeMember, revision });
   if (selected?.type !== 'member') image.selection.getState().select(selected);
 }
 
@@ -96,11 +93,10 @@ export function OffscreenFrame({ run, shown, layout, range, theme, language, onC
     const messageLabels = page.settings.getState().showsMessageLabels;
     const settings = createSettings(undefined, { theme, language, messageLabels, visits: 9, chipsDone: ['cut', 'split'] });
     const app = createAppServices(root, settings, run, () => run);
-    const { followedKey, subject, lessonStop } = shown;
-    app.pageState.setState({ followedKey, subject, lessonStop });
-    app.storeView.getState().setShown(layout === 'stop' && isStoreVisible(page));
-    if (layout === 'stop' && subject !== undefined) showSubject(app, subject);
-    copyProgressMarkers(page, app, run);
+    const { followedKey, lessonView, lessonStop, showsProgress } = shown;
+    app.pageState.setState({ followedKey, lessonView, lessonStop, showsProgress });
+    if (layout === 'stop' && isStoreShown(page.arrangement.getState())) app.arrangement.dispatch({ type: 'set', showsStore: true });
+    if (showsProgress) copyProgressMarkers(page, app, run);
     if (layout === 'store') copyStoreChoices(page, app);
     applyLanguage(root, language);
     applyTheme(root, settings.getState(), app.tokens);

@@ -1,9 +1,10 @@
 /** The picture of a lesson's stop, with the regions that the page would choose for it in a window of the image's size. */
+
 import type { CSSProperties } from 'react';
+import { chooseLayout } from '../../core/arrangement/desktopLayout.ts';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
-import { useFrame, usePageState, usePanels, useStoreView } from '../../core/hooks.ts';
+import { useArrangement, useFrame } from '../../core/hooks.ts';
 import { HasInspector } from '../../core/inspectorContext.ts';
-import { chooseLayout } from '../../core/stores/desktopLayout.ts';
 import { ReplicatedLog } from '../../regions/log/ReplicatedLog.tsx';
 import { Sidebar } from '../../regions/panels/sidebar/Sidebar.tsx';
 import type { Box } from '../../regions/stage/geometry/primitives.ts';
@@ -12,18 +13,18 @@ import styles from './StopLayout.module.css';
 
 export function StopLayout({ size }: { readonly size: Box }) {
   const memberCount = useFrame(({ members }) => members.length);
-  const hasTable = useStoreView(({ details }) => details !== undefined);
+  const shown = useArrangement((arrangement) => arrangement);
   const layout = chooseLayout({
     ...size,
     isPresentationMode: false,
     text: 'task',
     drawn: useDrawn(),
-    subject: usePageState((page) => page.subject),
+    subject: shown.subject,
     memberCount,
-    showsStore: useStoreView((view) => view.isShown),
-    panel: usePanels(({ open }) => open.at(-1)),
+    showsStore: shown.showsStore,
+    panel: shown.panels.at(-1),
     console: 'closed',
-    hasDockView: false,
+    dockView: shown.desktop.column === 'view' ? shown.dockView : undefined,
     maximized: undefined,
   });
   const { column, panels, isLogBelowStage } = layout;
@@ -35,7 +36,7 @@ export function StopLayout({ size }: { readonly size: Box }) {
         {isLogBelowStage && <ReplicatedLog />}
       </div>
       {/* The Store draws its tables only in the full page. */}
-      <HasInspector value={hasTable}>{column !== undefined && <Sidebar layout={layout} />}</HasInspector>
+      <HasInspector value={shown.storeDetails !== undefined}>{column !== undefined && <Sidebar layout={layout} />}</HasInspector>
     </div>
   );
 }

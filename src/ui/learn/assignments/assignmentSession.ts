@@ -203,7 +203,7 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
   async function openItem(index: number): Promise<void> {
     const signal = beginOpenRequest(app);
     overlay.getState().close('assignmentTasks');
-    pageState.getState().setTab('stage');
+    app.arrangement.dispatch({ type: 'set', phoneTab: 'stage' });
     const [lesson, challenge] = [lessons[index]?.lesson, challengeAt(index)];
     if (store.getState().challengeAt === index) {
       const { run } = runs.getState();

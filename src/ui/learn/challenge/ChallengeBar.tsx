@@ -13,16 +13,12 @@ import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { isShortText } from '../../core/format/estimateTextWidth.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
-import { PHONE, useFrameValue, useLanguage, useMedia, useRunState } from '../../core/hooks.ts';
-import { subjectOf } from '../../core/stores/subject.ts';
+import { useFrameValue, useLanguage, useRunState } from '../../core/hooks.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
 import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
-import { openView, showSubject } from '../../regions/annotations/showSubject.ts';
 import { ContinueButton } from './ContinueButton.tsx';
 import { type ChallengeState, challengeSessionOf } from './challengeSession.ts';
 import { RunbookButton } from './RunbookButton.tsx';
-
-const STORE_ACTIONS = ['write', 'lease', 'maintenance'];
 
 export function ChallengeBar() {
   const app = useApp();
@@ -44,16 +40,6 @@ export function ChallengeBar() {
   useEffect(() => {
     if (hint >= 0) hintElement.current?.scrollIntoView({ block: 'nearest' });
   }, [hint]);
-  const isPhone = useMedia(PHONE);
-  const view = challenge?.show;
-  const needsCluster = challenge?.allowed?.some((kind) => !STORE_ACTIONS.includes(kind)) ?? true;
-  useEffect(() => {
-    if (view === undefined) return undefined;
-    if (!isPhone) return openView(app, view);
-    // On a phone the view replaces the cluster diagram, on which the user may have to act.
-    const subject = subjectOf({ show: { view } });
-    return subject?.region === 'store' && !needsCluster ? showSubject(app, subject) : undefined;
-  }, [app, view, isPhone, needsCluster]);
   const isWaiting = useRunState((run) => run.playing && run.isWaitingToStart === true);
   usePageFlag('challenge', challenge !== undefined);
   if (challenge === undefined) return undefined;

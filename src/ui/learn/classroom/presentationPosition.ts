@@ -3,7 +3,8 @@
 import type { LessonSummary } from '../../../lessons/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { annotationsAt, isRevealed, type RunPosition } from '../../core/run/annotationNavigation.ts';
-import { FILE_LESSON_ID, fileLessonDigest } from '../lessons/player/fileLesson.ts';
+import { FILE_LESSON_ID } from '../../core/stores/activity.ts';
+import { fileLessonDigest } from '../lessons/player/fileLesson.ts';
 import type { LessonState } from '../lessons/player/lessonState.ts';
 import { LEGACY_QUESTIONS, versionOf } from '../lessons/player/lessonVersion.ts';
 import { buttonOf } from '../lessons/player/steps.ts';

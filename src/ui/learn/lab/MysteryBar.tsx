@@ -27,6 +27,8 @@ export function MysteryBar({ mystery }: { readonly mystery: MysteryActivity }) {
     .join(', ');
   const open = (id: string) => void openContent(app, { kind: 'lab', id });
 
+  const showRules = () => app.arrangement.dispatch({ type: 'showPanel', panel: 'rules' });
+
   async function giveUp(): Promise<void> {
     await whenStarted(run);
     const decision = await run.query('firstBrokenDecision', run.live());
@@ -35,9 +37,8 @@ export function MysteryBar({ mystery }: { readonly mystery: MysteryActivity }) {
     // The user's own branch may not reach the mistake.
     if (decision === undefined) return;
     run.seek(decision.at);
-    app.panels.getState().showMember(decision.member);
-    app.selection.getState().select({ type: 'event', ref: decision.ref });
-    app.showPanel('rules');
+    app.arrangement.dispatch({ type: 'set', panelMember: decision.member, selected: { type: 'event', ref: decision.ref } });
+    showRules();
   }
 
   return (
@@ -46,7 +47,7 @@ export function MysteryBar({ mystery }: { readonly mystery: MysteryActivity }) {
       data-region="mystery"
       buttons={
         <>
-          {status === 'open' && <Button onClick={() => app.showPanel('rules')}>{texts.showRules}</Button>}
+          {status === 'open' && <Button onClick={showRules}>{texts.showRules}</Button>}
           {status === 'open' ? (
             <Button onClick={() => void giveUp().catch(app.actions.reportChunkError)}>{texts.giveUp}</Button>
           ) : (

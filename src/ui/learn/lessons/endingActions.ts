@@ -1,7 +1,8 @@
 /** The actions at a lesson's ending. The first is the primary one. */
+
 import { isOwnLessonId } from '../../../base/index.ts';
+import { FILE_LESSON_ID } from '../../core/stores/activity.ts';
 import type { Continuation } from '../challenge/challengeSession.ts';
-import { FILE_LESSON_ID } from './player/fileLesson.ts';
 import type { LessonState } from './player/lessonState.ts';
 import { nextLessonAfter } from './storedPath.ts';
 

@@ -2,25 +2,24 @@
 
 import type { AppServices } from '../../core/appContext.tsx';
 import { perApp } from '../../core/perApp.ts';
-import { FREE } from '../../core/stores/activity.ts';
+import { FILE_LESSON_ID, FREE } from '../../core/stores/activity.ts';
+import { ORIGINAL_BRANCH } from '../../core/stores/branches.ts';
 import type { PlaybackControl } from '../../core/stores/pageState.ts';
-import { ORIGINAL_BRANCH } from '../../session/branches/branchTree.ts';
 import { beginOpenRequest } from '../../session/openRequests.ts';
 import { leaveGuidedRuns, suspendActivity } from '../../session/replaceRun.ts';
 import { challengeSessionOf } from '../challenge/challengeSession.ts';
 import { continuationAfter } from './endingActions.ts';
-import { followDrawnParts } from './followDrawnParts.ts';
-import { followStepViews } from './followStepViews.ts';
 import { followTasks } from './followTasks.ts';
 import { type AssignedLesson, committedAnswers, type PlayedLesson } from './player/assignedLesson.ts';
 import { drivePlayer, whenLoaded } from './player/driver.ts';
-import { FILE_LESSON_ID, lessonOfRun } from './player/fileLesson.ts';
+import { lessonOfRun } from './player/fileLesson.ts';
 import { createLessonLibrary } from './player/lessonLibrary.ts';
 import { isHandedOver, isInScene, type LessonStart, stateAt } from './player/lessonState.ts';
 import { createLessonStore, type LessonStore } from './player/playerState.ts';
 import type { ResumeCause } from './player/resumeDecision.ts';
 import { resumePlayer } from './player/resumePlayer.ts';
 import { stepAfter } from './player/steps.ts';
+import { publishLessonView } from './publishLessonView.ts';
 import { speedUpLongWaits } from './speedUp.ts';
 
 export interface LessonPlayer {
@@ -59,6 +58,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     async open(lesson, start = {}, signal = beginOpenRequest(app)) {
       const target = await library.open(lesson, start.step);
       if (target === undefined || signal.aborted) return;
+      if (!start.isPreview) preferSimpleOnFirstVisit(app);
       dispatch({ type: 'open', target, start });
       await whenLoaded(store);
     },
@@ -93,7 +93,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     async leave() {
       const signal = beginOpenRequest(app);
       const { current } = store.getState();
-      if (current && (isHandedOver(current) || current.lesson.id === FILE_LESSON_ID)) return runs.getState().setActivity(FREE);
+      if (current && (isHandedOver(current) || current.lesson.id === FILE_LESSON_ID)) return handOver(app, current.lesson);
       suspendActivity(app);
       return leaveGuidedRuns(app, signal);
     },
@@ -119,8 +119,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   }
 
   pageState.setState({ navigateLesson });
-  followStepViews(app, store);
-  followDrawnParts(app, store);
+  publishLessonView(app, store);
   followChallenge(app, player);
   followTasks(scheduler, store, dispatch);
   speedUpLongWaits(scheduler, (run) => {
@@ -128,6 +127,23 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     return current?.where === 'between' ? current.steps[stepAfter(current.steps, current.at, run.playhead())] : undefined;
   });
   return player;
+}
+
+/** A user who begins with a lesson is a beginner, unless they have chosen a view. */
+function preferSimpleOnFirstVisit({ arrangement, settings }: AppServices): void {
+  const { visits, hasChosenView, linkedViewMode, setViewMode } = settings.getState();
+  if (visits > 1 || hasChosenView || linkedViewMode !== undefined) return;
+  setViewMode('simple');
+  arrangement.dispatch({ type: 'preferSimple' });
+}
+
+/** The run becomes the user's, and stays in Simple until they choose a view or reload. Only a file keeps its notes. */
+function handOver({ arrangement, runs }: AppServices, { id }: PlayedLesson): void {
+  const { run, setActivity } = runs.getState();
+  const { viewMode } = arrangement.getState();
+  if (id !== FILE_LESSON_ID) run.setAnnotations({ ...run.state().annotations, marks: [] });
+  setActivity(FREE);
+  if (viewMode === 'simple') arrangement.dispatch({ type: 'preferSimple' });
 }
 
 /** The lesson may have paused the active console's client, or crashed its member. */

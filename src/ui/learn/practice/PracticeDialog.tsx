@@ -12,7 +12,6 @@ import { ExerciseCard } from './ExerciseCard.tsx';
 import styles from './Practice.module.css';
 import { PrerequisiteLink } from './PrerequisiteLink.tsx';
 import { MAX_SEED_DIGITS, practiceOf, scoreOf } from './practiceStore.ts';
-import { showDecision } from './showDecision.ts';
 import { useExercise } from './useExercise.tsx';
 
 const MAX_QUOTED_LENGTH = 30;
@@ -82,5 +81,4 @@ export function showInRun(app: AppServices, { run: { scenario, journal, at }, de
   const saved = { ...unstartedRun(scenario, title), journal, end, place: { at: end, isPlaying: false } };
   const activity = { type: 'practice', member: decision.member, event: decision.ref } as const;
   openSaved(app, saved, { activity });
-  showDecision(app, activity);
 }

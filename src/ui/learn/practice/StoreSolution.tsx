@@ -1,9 +1,10 @@
 /** Explains an exercise on the store with the Store chart: one chart for each request that was asked about. */
+
 import { useMemo, useState } from 'react';
 import type { StoreExercise } from '../../../practice/index.ts';
 import { buildStoreChart, type StoreOverlays } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import type { SelectedBar } from '../../core/stores/storeView.ts';
+import type { SelectedBar } from '../../core/arrangement/opened.ts';
 import type { ChartCapacity, ChartScroll } from '../../regions/store/chart/chartLayout.ts';
 import { StoreChart } from '../../regions/store/chart/StoreChart.tsx';
 import styles from './StoreExercise.module.css';

@@ -3,11 +3,9 @@
 import { loadLesson, loadScene } from '../../../lessons/index.ts';
 import { loadRunFormat, openSavedRun, type SavedRun } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { perApp } from '../../core/perApp.ts';
-import { FREE, originOf, tutorialRowOf } from '../../core/stores/activity.ts';
+import { FREE } from '../../core/stores/activity.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
-import { showSubject } from '../../regions/annotations/showSubject.ts';
 import { beginOpenRequest } from '../../session/openRequests.ts';
 import { replaceRun, suspendActivity } from '../../session/replaceRun.ts';
 import { openLesson } from '../lessons/openLesson.ts';
@@ -16,10 +14,6 @@ import { preparedRun } from './preparedRun.ts';
 import { type PageTarget, type RowTarget, rowActionsOf, type SceneTarget, subjectOfRow } from './rows/row.ts';
 import { ROWS } from './rows/table.ts';
 import { saveVisit } from './storedProgress.ts';
-
-interface TutorialState {
-  hideView: (() => void) | undefined;
-}
 
 /**
  * Resolves when the row is on screen, or another one has been asked for.
@@ -42,8 +36,8 @@ export async function openRow(app: AppServices, number: number, title: string, t
     return app.actions.reportChunkError();
   }
   if (signal.aborted) return;
-  const { exhibit } = rowActionsOf(target);
-  showRow(app, target);
+  const { exhibit, isRealTime } = rowActionsOf(target);
+  if (isRealTime === true) app.runs.getState().run.setSpeed(1);
   endOpening();
   if (exhibit !== undefined) open('exhibit', { exhibit });
 }
@@ -51,8 +45,9 @@ export async function openRow(app: AppServices, number: number, title: string, t
 /** Brings the row's view back with its run. */
 export function resumeRow(app: AppServices, number: number): void {
   const target = ROWS[number - 1]?.opens;
-  hideView(stateOf(app));
-  if (target !== undefined) showRow(app, target);
+  if (target === undefined) return;
+  app.pageState.setState({ tutorialSubject: { row: number, subject: subjectOfRow(target) } });
+  if (rowActionsOf(target).isRealTime === true) app.runs.getState().run.setSpeed(1);
 }
 
 /** Closes the tutorial's bar. A lesson stays open; any other run of a row becomes the user's own. */
@@ -63,38 +58,18 @@ export function endTutorial(app: AppServices): void {
   else if (activity.type === 'tutorial') setActivity(FREE);
 }
 
-/** Creates the state on first use. From then on the row's view closes with the tutorial. */
-const stateOf = perApp(({ runs }): TutorialState => {
-  const state: TutorialState = { hideView: undefined };
-  runs.subscribe(({ activity }) => tutorialRowOf(activity) === undefined && hideView(state));
-  return state;
-});
-
-function hideView(state: TutorialState): void {
-  state.hideView?.();
-  state.hideView = undefined;
-}
-
-function showRow(app: AppServices, target: RowTarget): void {
-  const subject = subjectOfRow(target);
-  stateOf(app).hideView = subject && showSubject(app, subject);
-  if (rowActionsOf(target).isRealTime === true) app.runs.getState().run.setSpeed(1);
-}
-
 async function openTarget(app: AppServices, row: number, target: RowTarget, title: string, signal: AbortSignal): Promise<void> {
   if (target.type === 'lesson') {
     const step = target.step === undefined ? 0 : stepWithId(stepsOf(await loadLesson(target.id)), target.step);
     if (signal.aborted) return;
-    const { activity } = app.runs.getState();
     clearPage(app);
-    // A step's dock tab would otherwise remember an earlier row's console, and reopen it when the step ends.
-    if (originOf(activity) === 'guided') app.workbench.setState({ isConsoleOpen: false });
     return openLesson(app, target.id, { step, tutorialRow: row }, signal);
   }
   const saved = await loadRun(target, title);
   if (signal.aborted) return;
   const run = openSavedRun(saved);
   clearPage(app);
+  app.pageState.setState({ tutorialSubject: { row, subject: subjectOfRow(target) } });
   replaceRun(app, {
     run,
     activity: { type: 'tutorial', row },
@@ -112,14 +87,9 @@ async function loadRun(target: SceneTarget | PageTarget, title: string): Promise
   return read.value.run;
 }
 
-/** Removes whatever the previous row, or the user in it, has left on the page. */
+/** Closes the previous row, with its exhibit and its toast. */
 function clearPage(app: AppServices): void {
-  const { overlay, panels, storeView, toasts, workbench } = app;
-  hideView(stateOf(app));
   suspendActivity(app);
-  overlay.getState().close('exhibit');
-  panels.setState({ open: [], focusTarget: undefined });
-  storeView.setState({ isShown: false, details: undefined });
-  workbench.setState({ dockView: undefined, maximized: undefined });
-  toasts.setState({ current: undefined });
+  app.overlay.getState().close('exhibit');
+  app.toasts.setState({ current: undefined });
 }

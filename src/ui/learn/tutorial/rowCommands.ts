@@ -42,7 +42,7 @@ export function runCommand(
   // A paused cluster would only queue the request.
   app.runs.getState().run.play();
   if (readsOutput === true) {
-    app.pageState.getState().setTab('stage');
+    app.arrangement.dispatch({ type: 'set', phoneTab: 'stage' });
     setOpen(true);
   }
   submit(client, line);

@@ -1,4 +1,5 @@
 /** Editor for a caption or question. It appears inline, where the annotation will be shown, so that the stage stays visible. */
+
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { MAX_ANSWERS, type Mark } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
@@ -13,10 +14,10 @@ import {
   withAnswer,
 } from '../../core/annotationDraft.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { subjectOf } from '../../core/arrangement/subject.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrameValue, useLanguage, useRun, useRunState } from '../../core/hooks.ts';
 import { shownTime } from '../../core/run/annotationNavigation.ts';
-import { subjectOf } from '../../core/stores/subject.ts';
 import styles from './AnnotationEditor.module.css';
 import { withAnnotation } from './annotationHelpers.ts';
 import { BilingualField } from './BilingualField.tsx';
@@ -24,14 +25,14 @@ import { BilingualField } from './BilingualField.tsx';
 export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
   const messages = useMessages().annotations;
   const language = useLanguage();
-  const { actions, pageState, storeView } = useApp();
+  const { actions, arrangement, pageState } = useApp();
   const run = useRun();
   const marks = useRunState((state) => state.annotations.marks);
   const [draft, setDraft] = useState(() => draftOf(mark, language));
   const [showsBothLanguages, setShowsBothLanguages] = useState(() => isBilingual(draft));
   const view = mark === 'new' ? undefined : mark.show;
   const openedStore = subjectOf({ show: view })?.region === 'store';
-  const [opensStore, setOpensStore] = useState(mark === 'new' ? storeView.getState().isShown : openedStore);
+  const [opensStore, setOpensStore] = useState(mark === 'new' ? arrangement.getState().showsStore : openedStore);
   const [error, setError] = useState<DraftError>();
   const now = useFrameValue(() => shownTime(run));
   const [chosen, setChosen] = useState(mark === 'new' ? undefined : mark.at);

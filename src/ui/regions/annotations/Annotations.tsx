@@ -1,6 +1,6 @@
 /** Shows the annotations at the playhead, or their editor, in place of the headline, which continues below in smaller type. */
 
-import { type ReactNode, useEffect } from 'react';
+import type { ReactNode } from 'react';
 import { type Mark, switchesOf } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -8,12 +8,10 @@ import { estimateTextWidth } from '../../core/format/estimateTextWidth.ts';
 import { useActivity, useLanguage, usePageState, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { canAnnotate } from '../../core/stores/runs.ts';
-import { subjectOf } from '../../core/stores/subject.ts';
 import { AnnotationEditor } from './AnnotationEditor.tsx';
 import { AnnotationQuestion } from './AnnotationQuestion.tsx';
 import styles from './Annotations.module.css';
 import { localize } from './annotationHelpers.ts';
-import { showSubject } from './showSubject.ts';
 
 /** Longer texts are truncated, because a run file may contain any length. */
 const MAX_TEXT_LENGTH = 4_000;
@@ -31,13 +29,7 @@ interface AnnotationsProps {
 
 export function Annotations({ marks, defaultHeadline, actionBar }: AnnotationsProps) {
   const edited = usePageState((state) => state.editedAnnotation);
-  const app = useApp();
   const hasPanels = useHasInspector();
-  const view = marks.findLast(({ show }) => show !== undefined)?.show;
-  useEffect(() => {
-    const subject = hasPanels ? subjectOf({ show: view }) : undefined;
-    return subject && showSubject(app, subject);
-  }, [app, hasPanels, view]);
   const question = marks.find((mark) => mark.type === 'question');
   const canContinue = useCanContinue(marks[0]?.at ?? 0) && hasPanels && question === undefined;
   if (edited !== undefined) return <AnnotationEditor key={edited === 'new' ? edited : edited.at} mark={edited} />;

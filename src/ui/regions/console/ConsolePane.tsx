@@ -1,4 +1,5 @@
 /** The etcdctl console: one pane of sessions, or two side by side. Collapsed or on a phone, it shows only the active pane. */
+
 import {
   type KeyboardEvent,
   type ReactNode,
@@ -12,7 +13,7 @@ import {
 import { flushSync } from 'react-dom';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
-import { PHONE, useFrame, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
+import { PHONE, useArrangement, useFrame, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
 import { opposingSides } from '../../core/run/partitionSides.ts';
 import { isBlocked, singlePane } from '../../core/stores/consolePanes.ts';
 import { hasSideConsoles } from '../../core/stores/sideConsoles.ts';
@@ -23,25 +24,24 @@ import { ResultAnnouncement } from './ResultAnnouncement.tsx';
 import { SessionPane } from './SessionPane.tsx';
 import { useTxnForm } from './txnForm/useTxnForm.tsx';
 import { useCarriedFocus } from './useCarriedFocus.ts';
-import { useCollapseAtStop } from './useCollapseAtStop.ts';
 import { useConsoles } from './useConsoles.ts';
 import { usePromptHandle } from './usePromptHandle.ts';
 import { useSheetHeight } from './useSheetHeight.ts';
 
 interface ConsolePaneProps {
-  readonly isAlwaysOpen?: boolean;
   /** It is in the phone layout's slot, and opens as a sheet. */
   readonly isSheet?: boolean;
   /** The layout's buttons in the row of tabs. */
   readonly tools?: ReactNode;
 }
 
-/** @param isAlwaysOpen it has a place of its own, and cannot be collapsed */
-export function ConsolePane({ isAlwaysOpen = false, isSheet = false, tools }: ConsolePaneProps) {
+export function ConsolePane({ isSheet = false, tools }: ConsolePaneProps) {
   const messages = useMessages().console;
-  const { stageTool } = useApp();
+  const { arrangement, stageTool } = useApp();
   const { store, consoles } = useConsoles();
-  const { tabs, active, open } = consoles;
+  const { tabs, active } = consoles;
+  const open = useArrangement((shown) => shown.isConsoleOpen);
+  const isFixed = useArrangement((shown) => shown.isConsoleFixed);
   const phone = useMedia(PHONE);
   const atLive = useRunState((state) => state.atLive);
   const root = useRef<HTMLElement>(null);
@@ -51,7 +51,6 @@ export function ConsolePane({ isAlwaysOpen = false, isSheet = false, tools }: Co
     [],
   );
   const focusInput = useCallback(() => activeInput()?.focus(), [activeInput]);
-  useCollapseAtStop(store);
   usePromptHandle(store, focusInput);
   useCarriedFocus(focusInput);
   const txnForm = useTxnForm(store, focusInput);
@@ -81,8 +80,10 @@ export function ConsolePane({ isAlwaysOpen = false, isSheet = false, tools }: Co
   };
 
   useLayoutEffect(() => {
-    if (isAlwaysOpen && !open) store.getState().setOpen(true);
-  }, [isAlwaysOpen, open, store]);
+    if (open) store.getState().markSeen();
+  }, [open, store]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the arrangement reads the number of panes
+  useLayoutEffect(() => arrangement.refresh(), [arrangement, consoles.panes.length]);
 
   // On a phone the open console covers the stage, which the Cut a link tool needs.
   const needsStage = useStageTool((tool) => phone && tool.mode !== 'none');
@@ -114,7 +115,7 @@ export function ConsolePane({ isAlwaysOpen = false, isSheet = false, tools }: Co
   const current = tabs.find(({ client }) => client === active);
   const { roles } = useDisclosure();
   const isPartitioned = useFrame((frame) => opposingSides(frame) !== undefined);
-  const hasSides = useFrame((frame) => hasSideConsoles(frame, consoles)) && (phone || isSplit);
+  const hasSides = useFrame((frame) => hasSideConsoles(frame, consoles)) && (phone ? open : isSplit);
   const offersSides = atLive && isPartitioned && !hasSides && roles;
   const offersSecond =
     !phone && atLive && !isSplit && current !== undefined && isBlocked(current) && current.session.queue.length === 0;
@@ -130,7 +131,7 @@ export function ConsolePane({ isAlwaysOpen = false, isSheet = false, tools }: Co
       data-busy={(atLive && current?.session.running !== undefined) || undefined}
       data-past={!atLive || undefined}
       data-typing={isTyping || undefined}
-      data-has-sides={offersSides || (phone && open && atLive && hasSides) || undefined}
+      data-has-sides={offersSides || (phone && atLive && hasSides) || undefined}
       onFocus={({ target }) => {
         setTyping(target instanceof HTMLInputElement);
         stageTool.getState().leaveSides();
@@ -161,7 +162,7 @@ export function ConsolePane({ isAlwaysOpen = false, isSheet = false, tools }: Co
                   onOpenSides={offersSides ? () => changePanes(consoles.openSides) : undefined}
                   hasSides={atLive && hasSides}
                   onToggleSplit={isSplit ? () => changePanes(consoles.unsplit) : switchPane}
-                  onToggleOpen={isAlwaysOpen ? undefined : open ? collapse : () => consoles.setOpen(true)}
+                  onToggleOpen={isFixed ? undefined : open ? collapse : () => consoles.setOpen(true)}
                 />
               )
             }

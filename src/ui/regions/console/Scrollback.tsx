@@ -52,7 +52,7 @@ interface ScrollbackProps {
 export function Scrollback({ tab, names, until, label, pendingLinesId }: ScrollbackProps) {
   const messages = useMessages();
   const app = useApp();
-  const { selection, inspect, workbench } = app;
+  const { selection, inspect, arrangement } = app;
   const fill = useCallback((line: string) => fillPrompt(app, line, tab.client), [app, tab.client]);
   const drawn = useDrawn();
   const phone = useMedia(PHONE);
@@ -132,7 +132,8 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
       else choose(target);
     } else if (event.key === 'Escape' && selected !== undefined) {
       // The first Esc clears the selection; only the next one closes the console.
-      selection.getState().clear();
+      selection.getState().select(undefined);
+      selection.getState().hover(undefined);
       event.stopPropagation();
     } else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {
       const selectable = shown.filter((line) => targetOf(tab.session, line) !== undefined);
@@ -211,7 +212,8 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
   const showMore = (direction: number): void => {
     const element = log.current;
     if (element === null) return;
-    if (isInDock && workbench.getState().maximized === undefined) workbench.getState().toggleMaximized('dock');
+    if (isInDock && arrangement.getState().maximized === undefined)
+      arrangement.dispatch({ type: 'toggleMaximized', region: 'dock' });
     else element.scrollBy({ top: direction * Math.max(edgeHeight(element), element.clientHeight - 3 * edgeHeight(element)) });
     element.focus({ preventScroll: true });
   };

@@ -1,8 +1,9 @@
 /** The session tabs of one pane, each with its member or watch command and an indicator of unread output. */
+
 import { type KeyboardEvent, useEffect, useRef } from 'react';
 import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
-import { PHONE, useFrame, useMedia, useRunState, useSettings } from '../../core/hooks.ts';
+import { PHONE, useArrangement, useFrame, useMedia, useRunState, useSettings } from '../../core/hooks.ts';
 import { isBlocked, isUsed } from '../../core/stores/consolePanes.ts';
 import type { ConsoleStore, ConsoleTab } from '../../core/stores/consoles.ts';
 import styles from './ConsolePane.module.css';
@@ -15,7 +16,8 @@ export function SessionTabs({ store, tabs, active, summaries, panel, canClose, o
   const phone = useMedia(PHONE);
   const isPresenting = useSettings((settings) => settings.isPresentationMode);
   const isFirstVisit = useSettings((settings) => settings.visits <= 1);
-  const hasMenu = store.getState().open || !isFirstVisit || tabs.some(isUsed);
+  const isOpen = useArrangement((shown) => shown.isConsoleOpen);
+  const hasMenu = isOpen || !isFirstVisit || tabs.some(isUsed);
   const strip = useRef<HTMLDivElement>(null);
   // Keeps the active tab in view as the tabs' names change. `scrollIntoView` would also scroll an embedding page.
   // biome-ignore lint/correctness/useExhaustiveDependencies: they determine the elements to observe

@@ -5,20 +5,21 @@ import { isCommandOf } from '../../core/actions/stepAction.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { isReadOnly } from '../../core/stores/activity.ts';
 import { type ConsoleRegistry, createConsoleRegistry } from '../../core/stores/consoleRegistry.ts';
-import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { offerRestore } from '../../persistence/importExport/snapshotFile.ts';
 import { restrictHint } from './challengeHints.ts';
 import { startMember } from './startMember.ts';
 
 /** Creates the registry on first use. */
 export function consoleRegistryOf(app: AppServices, messages: Messages): ConsoleRegistry {
-  const { media, overlay, pageState, runs, scheduler, sessions } = app;
+  const { arrangement, overlay, pageState, runs, scheduler, sessions } = app;
   return app.consoles(() =>
     createConsoleRegistry(
       {
         followKey: (key) => pageState.getState().followKey(key),
         wake: () => scheduler.wake(),
-        canSplit: () => !media(PHONE).matches,
+        canSplit: () => !arrangement.getState().isPhone,
+        isOpen: () => arrangement.getState().isConsoleOpen,
+        setOpen: (isOpen) => arrangement.dispatch({ type: 'setConsoleOpen', isOpen }),
         isReadOnly: (target) => target === app.runs.getState().run && isReadOnly(app.runs.getState().activity),
         restrictHint: (hint) => restrictHint(hint, pageState.getState().challengeActions),
         offerToLesson: (line) => isCommandOf(pageState.getState().stepAction, line) && pageState.getState().navigateLesson('next'),

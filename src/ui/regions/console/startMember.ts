@@ -6,7 +6,6 @@ import type { AppServices } from '../../core/appContext.tsx';
 import { tutorialOrFree } from '../../core/stores/activity.ts';
 import { carrySessions } from '../../core/stores/carriedSessions.ts';
 import type { Consoles, ConsoleTab } from '../../core/stores/consoles.ts';
-import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { withdrawRestore } from '../../persistence/importExport/snapshotFile.ts';
 import { replaceRun } from '../../session/replaceRun.ts';
 
@@ -15,7 +14,7 @@ const OPEN_AT = 1_500_000;
 
 /** The rest of a paste moves with its session, because it was meant for the new member. */
 export function startMember(app: AppServices, { urls, restored, hint }: MemberStart, consoles: Consoles, client: number): void {
-  const { overlay, panels, runs } = app;
+  const { overlay, arrangement, runs } = app;
   const { bump = '0', revision = 0 } = restored ?? {};
   const options = readRestoreOptions(bump, bump !== '0', revision);
   if (!options.ok) {
@@ -33,7 +32,11 @@ export function startMember(app: AppServices, { urls, restored, hint }: MemberSt
   };
   const run = openPlannedRun({ scenario, openAt: OPEN_AT });
   const used = consoles.tabs.filter((tab) => tab.client === client || tab.session.history.length > 0);
-  const sessions = carrySessions(runs.getState().run, run, { tabs: used, active: client, open: consoles.open });
+  const sessions = carrySessions(runs.getState().run, run, {
+    tabs: used,
+    active: client,
+    open: arrangement.getState().isConsoleOpen,
+  });
   const resume = (tab: ConsoleTab): ConsoleTab => {
     const session =
       hint === undefined ? tab.session : stepSession(tab.session, { type: 'hint', hint, isBackground: true, at: 0 }).state;
@@ -47,6 +50,6 @@ export function startMember(app: AppServices, { urls, restored, hint }: MemberSt
     sessions: { ...sessions, tabs: sessions.tabs.map((tab) => (tab.client === client ? resume(tab) : tab)) },
     toast: (messages) => messages.console.startedMember,
   });
-  if (!app.media(PHONE).matches) panels.setState({ open: ['memberLog'], focusTarget: undefined });
+  arrangement.dispatch({ type: 'set', panels: ['memberLog'] });
   run.play();
 }

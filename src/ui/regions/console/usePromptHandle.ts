@@ -8,11 +8,11 @@ import { selectFirstPlaceholder } from './selectPlaceholder.ts';
 
 /** @param focusInput focuses the input of the active pane */
 export function usePromptHandle(store: ConsoleStore, focusInput: () => void): void {
-  const { pageState, runs } = useApp();
+  const { arrangement, pageState, runs } = useApp();
   // A layout effect, so that the `/` shortcut works from the first paint.
   useLayoutEffect(() => {
     let focusRequest = 0;
-    const isSplit = () => store.getState().open && store.getState().panes.length > 1;
+    const isSplit = () => arrangement.getState().isConsoleOpen && store.getState().panes.length > 1;
     const handle = {
       focus: focusInput,
       activateIdle: (member?: number) => {
@@ -53,7 +53,7 @@ export function usePromptHandle(store: ConsoleStore, focusInput: () => void): vo
       cancelAnimationFrame(focusRequest);
       if (pageState.getState().prompt === handle) pageState.getState().setPrompt(undefined);
     };
-  }, [pageState, runs, store, focusInput]);
+  }, [arrangement, pageState, runs, store, focusInput]);
 }
 
 function writeLine(store: ConsoleStore, line: string, preferred: number, isLive: boolean): void {

@@ -1,4 +1,5 @@
 /** The dock: the console under the right column, and one view across the window. Both are items of the desktop's grid. */
+
 import { type ComponentType, createElement } from 'react';
 import { CloseButton } from '../../components/Button.tsx';
 import { ChunkError } from '../../components/ChunkError.tsx';
@@ -6,11 +7,12 @@ import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
 import { MaximizeButton } from '../../components/MaximizeButton.tsx';
 import { ResizeHandle } from '../../components/ResizeHandle.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import type { DockView } from '../../core/arrangement/views.ts';
+import { DOCK_VIEWS } from '../../core/arrangement/views.ts';
 import { Disclosed } from '../../core/disclosure/pageDisclosure.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
-import { useBranches, useWorkbench } from '../../core/hooks.ts';
+import { useArrangement, useBranches } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
-import { DOCK_VIEWS, type DockView } from '../../core/stores/settings.ts';
 import { useIsUsed } from '../../core/useIsUsed.ts';
 import styles from './Dock.module.css';
 import { DOCK_TABLE } from './dockTable.ts';
@@ -21,12 +23,12 @@ const DockConsole = lazyComponent(() => import('./DockConsole.tsx').then((module
 /** Cached, because React remounts a component whose identity changes. */
 const views: Partial<Record<DockView, ComponentType>> = {};
 
-/** @param isAlone the console has the right column to itself */
-export function Dock({ view, isAlone }: { readonly view: DockView | undefined; readonly isAlone: boolean }) {
+export function Dock({ view }: { readonly view: DockView | undefined }) {
   const { panels, workbench: messages } = useMessages();
-  const { workbench } = useApp();
-  const { toggleDockTab, restore } = workbench.getState();
-  const isConsoleOpen = useWorkbench((state) => state.isConsoleOpen);
+  const { arrangement } = useApp();
+  const toggleDockTab = (tab: DockView) => arrangement.dispatch({ type: 'toggleDockTab', tab });
+  const isConsoleOpen = useArrangement((shown) => shown.isConsoleOpen);
+  const isCovered = useArrangement(({ maximized = 'dock' }) => maximized !== 'dock');
   const branchCount = useBranches(({ tree }) => tree?.branches.length);
   const drawn = useDrawn();
   useIsUsed('views', view !== undefined || branchCount !== undefined);
@@ -37,11 +39,11 @@ export function Dock({ view, isAlone }: { readonly view: DockView | undefined; r
         data-maximizable="dock"
         hidden={!drawn.prompt && !isConsoleOpen}
         // A maximized region hides the console, but the prompt can still be given the focus.
-        onFocusCapture={() => workbench.getState().maximized !== 'dock' && restore()}
+        onFocusCapture={() => isCovered && arrangement.dispatch({ type: 'set', maximized: undefined })}
       >
         {isConsoleOpen && view === undefined && <ResizeHandle region="console" side="top" />}
         <ErrorBoundary>
-          <DockConsole hasView={view !== undefined} isAlone={isAlone} />
+          <DockConsole canMaximize={isConsoleOpen && view === undefined} />
         </ErrorBoundary>
       </div>
       {view !== undefined && (

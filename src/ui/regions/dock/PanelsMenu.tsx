@@ -1,19 +1,18 @@
 /** The menu of the panels and the dock's views, and beside it the invariants' indicator while they have something to report. */
+
 import { Icon } from '../../components/Icon.tsx';
 import { Menu } from '../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useBranches, usePanels, useWorkbench } from '../../core/hooks.ts';
-import { PANEL_KEYS, PANELS, shownPanels } from '../../core/stores/panels.ts';
-import { DOCK_VIEWS } from '../../core/stores/settings.ts';
-import { visibleDockView } from '../../core/stores/workbench.ts';
+import { DOCK_VIEWS, PANEL_KEYS, PANELS } from '../../core/arrangement/views.ts';
+import { useArrangement, useBranches } from '../../core/hooks.ts';
 import { InvariantIndicator, useHasInvariantReport } from '../panels/InvariantIndicator.tsx';
 import styles from './Dock.module.css';
 
 export function PanelsMenu() {
   const messages = useMessages();
-  const { workbench } = useApp();
-  const panels = usePanels((state) => state);
-  const view = useWorkbench(visibleDockView);
+  const { dispatch } = useApp().arrangement;
+  const panels = useArrangement((shown) => shown.panels);
+  const view = useArrangement((shown) => shown.dockView);
   const branchCount = useBranches(({ tree }) => tree?.branches.length);
   const hasReport = useHasInvariantReport();
   const choices = [
@@ -21,8 +20,8 @@ export function PanelsMenu() {
       id,
       text: messages.panels.names[id],
       keys: PANEL_KEYS[id],
-      chosen: shownPanels(panels).includes(id),
-      choose: () => panels.toggle(id),
+      chosen: panels.includes(id),
+      choose: () => dispatch({ type: 'togglePanel', panel: id }),
     })),
     ...DOCK_VIEWS.map((id) => ({
       id,
@@ -33,14 +32,14 @@ export function PanelsMenu() {
         note: branchCount ? messages.workbench.branches(branchCount) : undefined,
       }),
       chosen: id === view,
-      choose: () => workbench.getState().toggleDockTab(id),
+      choose: () => dispatch({ type: 'toggleDockTab', tab: id }),
     })),
   ].map((item) => ({ ...item, isToggle: true }));
   const label = messages.panels.menu;
   return (
     <>
       {hasReport && (
-        <button type="button" className={styles.tab} onClick={() => panels.toggle('invariants')}>
+        <button type="button" className={styles.tab} onClick={() => dispatch({ type: 'togglePanel', panel: 'invariants' })}>
           <InvariantIndicator />
         </button>
       )}

@@ -1,15 +1,16 @@
 /** The dock's views on a phone, which share its Timeline tab. */
+
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useWorkbench } from '../../core/hooks.ts';
-import { DOCK_VIEWS } from '../../core/stores/settings.ts';
+import { DOCK_VIEWS } from '../../core/arrangement/views.ts';
+import { useArrangement } from '../../core/hooks.ts';
 import styles from '../panels/PhoneTabs.module.css';
 import { TimelineBar } from '../timeline/TimelineBar.tsx';
 import { LazyView } from './Dock.tsx';
 
 export function PhoneTimeTab() {
   const messages = useMessages().workbench;
-  const { workbench } = useApp();
-  const shown = useWorkbench((state) => state.dockView ?? 'timeline');
+  const { arrangement } = useApp();
+  const shown = useArrangement(({ dockView }) => dockView ?? 'timeline');
   return (
     <div className={styles.inspect}>
       <fieldset className={styles.choice} aria-label={messages.dock}>
@@ -19,7 +20,7 @@ export function PhoneTimeTab() {
             type="button"
             className={styles.chip}
             aria-pressed={view === shown}
-            onClick={() => workbench.getState().revealDockView(view)}
+            onClick={() => arrangement.dispatch({ type: 'showDockTab', tab: view })}
           >
             {messages.tabs[view]}
           </button>

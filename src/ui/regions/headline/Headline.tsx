@@ -15,18 +15,18 @@ import {
   hasVisibleFrame,
   PHONE,
   useActivity,
+  useArrangement,
   useFrame,
   useMedia,
   usePageState,
   useRun,
   useRunState,
   useStageTool,
-  useStoreView,
 } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { useSlots } from '../../core/slots.ts';
-import { showCallInStore } from '../../core/storeVisibility.ts';
+import { showCallInStore } from '../../core/storeNavigation.ts';
 import { useCurrentAnnotations } from '../annotations/useCurrentAnnotations.ts';
 import { ActionBar } from './ActionBar.tsx';
 import { FailureAlerts } from './FailureAlerts.tsx';
@@ -95,7 +95,8 @@ export function Headline({ isColumn = false }: { readonly isColumn?: boolean }) 
     isDrawn && !isEditingAnnotation && (lessonAt === undefined ? currentAnnotations.length === 0 : lessonAt !== 'step');
   const showsRationale = showsDefault && mode === 'none' && stepCaption === undefined && !hasChallenge && explanations;
   const outcome = showsRationale && explanation.why.type === 'result' ? explanation.why : undefined;
-  const isStoreShown = useIsStoreShown(phone);
+  // On a phone, the Store's tab has no headline. They are together only where the Store takes the place of the stage.
+  const isStoreShown = useArrangement((shown) => (shown.isPhone ? shown.inlineView === 'store' : shown.showsStore));
   const storeCall = useHasInspector() && (phone || !isStoreShown) ? outcome?.result.call : undefined;
   const isResultLarge = isStoreShown && outcome?.isHealthy === true;
   const hasQuestion = lessonAt === undefined && currentAnnotations.some(({ type }) => type === 'question');
@@ -258,13 +259,6 @@ function WhyButton({ explanation }: { readonly explanation: Explanation }) {
       {messages.why}
     </button>
   );
-}
-
-/** On a phone, the Store's tab has no headline. They are together only where the Store takes the place of the stage. */
-function useIsStoreShown(isPhone: boolean): boolean {
-  const isShown = useStoreView((view) => view.isShown);
-  const isSubject = usePageState((page) => page.subject?.region === 'store');
-  return isPhone ? isSubject : isShown;
 }
 
 function ShowInStoreButton({ call }: { readonly call: number }) {

@@ -16,11 +16,11 @@ export function RecoveryNotice() {
   const [dismissed, dismiss] = useState('');
   const key = `${recovery?.member} ${recovery?.problem} ${recovery?.since}`;
   const isShown = recovery !== undefined && key !== dismissed;
-  const { workbench } = useApp();
+  const { pageState } = useApp();
   useLayoutEffect(() => {
-    workbench.setState({ showsRecovery: isShown });
-    return () => workbench.setState({ showsRecovery: false });
-  }, [workbench, isShown]);
+    pageState.setState({ showsRecovery: isShown });
+    return () => pageState.setState({ showsRecovery: false });
+  }, [pageState, isShown]);
   if (!isShown) return undefined;
   const { problem, step } = recovery;
   return (

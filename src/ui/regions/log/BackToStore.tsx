@@ -1,7 +1,8 @@
 /** The way back from an entry to the bar in the Store from which it was selected. */
+
 import { revisionOfEntry } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useFrame, useStoreView } from '../../core/hooks.ts';
+import { useArrangement, useFrame } from '../../core/hooks.ts';
 import { showRevisionInStore } from '../../core/storeNavigation.ts';
 import styles from './ReplicatedLog.module.css';
 
@@ -9,7 +10,7 @@ export function BackToStore({ term, index }: { readonly term: number; readonly i
   const app = useApp();
   const { back } = useMessages().storeDetails.version;
   const revision = useFrame((frame) => revisionOfEntry(frame, term, index));
-  const hasBar = useStoreView((view) => view.selectedBar?.modRevision === revision);
+  const hasBar = useArrangement((shown) => shown.selectedBar?.modRevision === revision);
   if (!hasBar) return undefined;
   return (
     <button type="button" className={styles.back} onClick={() => showRevisionInStore(app, revision)}>

@@ -1,4 +1,5 @@
 /** The replicated log as a grid of members by indexes. The columns that fit the box are shown; the rest is scrolled to. */
+
 import {
   type CSSProperties,
   type FocusEvent,
@@ -25,9 +26,8 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { isSimplified } from '../../core/drawn/drawnParts.ts';
 import { isFocusFree } from '../../core/focusRecovery.ts';
-import { PHONE, useFrame, useMedia, useRun, useSelection, useStoreView, useWorkbench } from '../../core/hooks.ts';
+import { PHONE, useArrangement, useFrame, useMedia, usePageState, useRun, useSelection } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
-import { shownPanels } from '../../core/stores/panels.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
 import { useIsUsed } from '../../core/useIsUsed.ts';
@@ -56,7 +56,7 @@ interface ReplicatedLogProps {
 
 export function ReplicatedLog({ range, regionSwitch, isEnlarged = false }: ReplicatedLogProps) {
   const messages = useMessages();
-  const { selection, panels, inspect, storeView, workbench } = useApp();
+  const { arrangement, selection, inspect, pageState } = useApp();
   const hasInspector = useHasInspector();
   const run = useRun();
   const drawn = useDrawn();
@@ -66,7 +66,7 @@ export function ReplicatedLog({ range, regionSwitch, isEnlarged = false }: Repli
   const hasUsedPanels = useIsUsed('panels');
   const [isZoomed, setZoomed] = useState(false);
   const selected = useSelection((state) => (state.selected?.type === 'entry' ? state.selected : undefined));
-  const showsProgress = useWorkbench((state) => state.showsProgress);
+  const showsProgress = usePageState((page) => page.showsProgress);
   const selectedMember = useSelection((state) => (showsProgress && state.selected?.type === 'member' ? state.selected.member : 0));
   const markedLeaderOf = useCallback(
     (frame: Frame) => (showsProgress ? markedLeader(frame, selectedMember) : undefined),
@@ -122,17 +122,17 @@ export function ReplicatedLog({ range, regionSwitch, isEnlarged = false }: Repli
   });
 
   // Scrolls to an entry that was selected from the Store, shows its text, and focuses it in a row that has it.
-  const revealsEntry = useStoreView((view) => view.focusTarget === 'entry');
+  const revealsEntry = useArrangement((shown) => shown.focusTarget === 'entry');
   useEffect(() => {
     if (!revealsEntry || selected === undefined) return;
-    storeView.getState().setFocusTarget(undefined);
+    arrangement.dispatch({ type: 'set', focusTarget: undefined });
     const { index } = selected;
     const holder = run.frame().members.find((member) => member.appliedIndex >= index);
     wantsFocus.current = true;
     setActive({ member: holder?.ordinal ?? 1, index });
     setScroll({ edge: 'first', index });
     setZoomed(true);
-  }, [revealsEntry, selected, storeView, run]);
+  }, [revealsEntry, selected, arrangement, run]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: a tooltip's position is stale once the cells have been resized
   useEffect(() => setTip(undefined), [boundaryAfter(columns, layout)]);
@@ -183,7 +183,7 @@ export function ReplicatedLog({ range, regionSwitch, isEnlarged = false }: Repli
     const found = cellOf(target);
     if (found?.selectable === undefined) return;
     const { selected: now, select } = selection.getState();
-    const isShown = !hasInspector || (!phone && shownPanels(panels.getState()).includes('inspector'));
+    const isShown = !hasInspector || arrangement.getState().panels.includes('inspector');
     if (isShown) select(deepEqual(now, found.selectable) ? undefined : found.selectable);
     else inspect(found.selectable);
     setTip({ ...found.position, box: tooltipBoxOf(found.element) });
@@ -242,7 +242,7 @@ export function ReplicatedLog({ range, regionSwitch, isEnlarged = false }: Repli
             aria-label={messages.log.progress}
             title={messages.log.progress}
             aria-pressed={showsProgress}
-            onClick={() => workbench.getState().setShowsProgress(!showsProgress)}
+            onClick={() => pageState.setState({ showsProgress: !showsProgress })}
           >
             nextIndex
           </button>

@@ -1,10 +1,11 @@
 /** Renders a panel by its id. It lazy-loads the panel's chunk, and shows an error if that fails. */
+
 import { type ComponentType, createElement } from 'react';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
+import type { PanelId } from '../../core/arrangement/views.ts';
 import { Disclosed } from '../../core/disclosure/pageDisclosure.tsx';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
-import type { PanelId } from '../../core/stores/panels.ts';
 import { PANEL_TABLE } from './panelTable.ts';
 import { Panel } from './shared/Panel.tsx';
 

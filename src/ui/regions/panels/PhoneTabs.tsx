@@ -1,7 +1,8 @@
 /** The panels on a phone: the Inspect tab, which those without a tab of their own share. */
+
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { usePanels } from '../../core/hooks.ts';
-import { hasOwnTab, PANELS } from '../../core/stores/panels.ts';
+import { hasOwnTab, PANELS } from '../../core/arrangement/views.ts';
+import { useArrangement } from '../../core/hooks.ts';
 import { LazyPanel } from './LazyPanel.tsx';
 import styles from './PhoneTabs.module.css';
 
@@ -9,8 +10,8 @@ const INSPECTED = PANELS.filter((panel) => !hasOwnTab(panel));
 
 export function InspectTab() {
   const messages = useMessages().panels;
-  const { panels } = useApp();
-  const inspected = usePanels((state) => state.inspected);
+  const { arrangement } = useApp();
+  const inspected = useArrangement((shown) => shown.phonePanel);
   return (
     <div className={styles.inspect}>
       {INSPECTED.length > 1 && (
@@ -21,7 +22,7 @@ export function InspectTab() {
               type="button"
               className={styles.chip}
               aria-pressed={panel === inspected}
-              onClick={() => panels.getState().inspect(panel)}
+              onClick={() => arrangement.dispatch({ type: 'showPanel', panel })}
             >
               {messages.names[panel]}
             </button>

@@ -1,10 +1,11 @@
 /** The bars at the bottom of the phone layout: playback controls and the tab bar. */
+
 import { type KeyboardEvent, type ReactNode, useRef } from 'react';
 import type { Messages } from '../../../i18n/index.ts';
-import { useMessages } from '../../core/appContext.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import type { PhoneTab } from '../../core/arrangement/views.ts';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
-import { usePageState } from '../../core/hooks.ts';
-import type { PhoneTab } from '../../core/stores/pageState.ts';
+import { useArrangement } from '../../core/hooks.ts';
 import { InvariantIndicator } from '../panels/InvariantIndicator.tsx';
 import { OutlineIcon } from '../panels/shared/OutlineIcon.tsx';
 import { LiveIndicator, PlaybackButtons, SpeedMenu } from '../topbar/PlaybackControls.tsx';
@@ -41,9 +42,10 @@ export function PhoneTransport({ children }: { readonly children?: ReactNode }) 
 
 export function PhoneTabBar() {
   const messages = useMessages();
-  const current = usePageState((state) => state.tab);
-  const setTab = usePageState((state) => state.setTab);
-  const isSimple = usePageState(({ picture, drawn }) => picture.stopParts === undefined && !drawn.panels);
+  const current = useArrangement((shown) => shown.phoneTab);
+  const { arrangement } = useApp();
+  const setTab = (phoneTab: PhoneTab) => arrangement.dispatch({ type: 'set', phoneTab });
+  const isSimple = useArrangement(({ isStop, drawn }) => !isStop && !drawn.panels);
   const tabs = TABS.filter(({ tab }) => !isSimple || [current, 'stage', 'log', 'store'].includes(tab));
   const list = useRef<HTMLDivElement>(null);
 

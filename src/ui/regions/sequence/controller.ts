@@ -43,7 +43,7 @@ const MIN_SPAN_IN_LATENCIES = 5;
 /** In a narrower diagram, a burst within a range of seconds is a single stroke, px. */
 const NARROW = 600;
 
-export function createController({ pageState, runs, selection, sequence, scheduler, tokens }: AppServices): DiagramController {
+export function createController({ arrangement, runs, selection, sequence, scheduler, tokens }: AppServices): DiagramController {
   let painted: ReturnType<DiagramController['painted']>;
   const painter = createDiagramCanvas(tokens);
   let resolved: Resolved | undefined;
@@ -96,7 +96,7 @@ export function createController({ pageState, runs, selection, sequence, schedul
     const playhead = run().playhead();
     if (range !== undefined && (follow === 'off' || pinnedAt === run().journal().length)) return range;
     if (range !== undefined && follow === 'playhead') return followPlayhead(range, playhead);
-    const isFocused = width < NARROW || pageState.getState().subject?.region === 'sequence';
+    const isFocused = width < NARROW || arrangement.getState().subject?.region === 'sequence';
     const lastAction = isFocused
       ? run()
           .journal()

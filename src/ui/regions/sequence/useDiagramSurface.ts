@@ -1,7 +1,8 @@
 /** Connects a diagram's element to its controller: the size, the pointer, the keys, and repainting when the selection changes. */
+
 import { type KeyboardEvent, useEffect, useRef } from 'react';
 import { useApp } from '../../core/appContext.tsx';
-import { PHONE, useMedia, useWorkbench } from '../../core/hooks.ts';
+import { PHONE, useArrangement, useMedia } from '../../core/hooks.ts';
 import type { Size } from './diagramCanvas.ts';
 import { attachGestures, type GestureTarget, handleKey } from './gestures.ts';
 
@@ -11,7 +12,7 @@ export function useDiagramSurface<Item>(controller: GestureTarget<Item>, describ
   const surface = useRef<HTMLDivElement>(null);
   const size = useRef<Size>({ width: 0, height: 0 });
   // The inspector would replace a diagram that fills the window, so there a click only selects.
-  const isMaximized = useWorkbench((state) => state.maximized === 'dock');
+  const isMaximized = useArrangement((shown) => shown.maximized === 'dock');
   const fillsWindow = useMedia(PHONE) || isMaximized;
 
   useEffect(() => {

@@ -4,11 +4,10 @@ import { memo, type ReactNode, useMemo, useRef } from 'react';
 import { cutState, type Frame } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
-import { labelsMessages } from '../../core/drawn/drawnParts.ts';
 import { FollowNewestPut, useShownKey } from '../../core/followedKey.ts';
 import {
+  useArrangement,
   useFrame,
-  usePageState,
   useRunState,
   useScreenReaderFrame,
   useSelection,
@@ -93,7 +92,7 @@ function Cluster({
   const isReady = useRunState((state) => state.phase !== 'starting');
   const mode = useStageTool((state) => state.mode);
   const selected = useSelection((state) => state.selected);
-  const hasLabels = usePageState(({ picture }) => labelsMessages(picture));
+  const hasLabels = useArrangement((shown) => shown.labelsMessages);
   const showsLabels = useSettings((settings) => settings.showsMessageLabels) && hasLabels;
   const drawn = useDrawn();
   const layout = useLayout(box, hasMiniLogs, hasRevisions, listHeight > 0);

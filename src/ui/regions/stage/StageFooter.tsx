@@ -1,7 +1,8 @@
 /** The row below the members: the settings that a lesson’s stop names, and the virtual time since the last action. */
+
 import { useMessages } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
-import { useFrame, useFrameValue, usePageState, useRun } from '../../core/hooks.ts';
+import { useArrangement, useFrame, useFrameValue, useRun } from '../../core/hooks.ts';
 import styles from './Stage.module.css';
 
 /** px */
@@ -26,7 +27,7 @@ function ElapsedTime() {
   const run = useRun();
   const names: Partial<Record<string, string>> = messages.elapsedSince;
   // A stop holds the clock at the moment that its text speaks of. Elsewhere it runs on, and a request's latency would be lost.
-  const endsAtResponse = usePageState(({ picture }) => picture.stopParts === undefined);
+  const endsAtResponse = useArrangement((shown) => !shown.isStop);
   const text = useFrameValue(({ time, callIndex }) => {
     const last = run.journal().findLast(({ at }) => at < time);
     if (last === undefined) return undefined;

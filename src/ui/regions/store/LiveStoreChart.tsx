@@ -1,11 +1,12 @@
 /** Connects the chart to the run: queries the window that fits, and follows the request and the selection. */
+
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { entryOfRevision, leaseClock, type StoreWindow } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useActivity, useFrameValue, useRun, useRunState, useSelection, useStoreView } from '../../core/hooks.ts';
+import type { SelectedBar } from '../../core/arrangement/opened.ts';
+import { useActivity, useArrangement, useFrameValue, useRun, useRunState, useSelection } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
-import type { SelectedBar } from '../../core/stores/storeView.ts';
-import { deselectAtNextCommand } from '../../core/storeVisibility.ts';
+import { deselectAtNextCommand } from '../../core/storeNavigation.ts';
 import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
 import { useHighlight } from '../log/highlight.ts';
 import type { ChartCapacity } from './chart/chartLayout.ts';
@@ -20,7 +21,10 @@ export function LiveStoreChart() {
   const isFullPage = useHasInspector();
   const isLesson = useActivity(({ type }) => type === 'lesson');
   const { hover } = app.selection.getState();
-  const { selectedBar, revision, focusTarget, setFocusTarget, selectBar, setRevision } = useStoreView((view) => view);
+  const { dispatch } = app.arrangement;
+  const selectedBar = useArrangement((shown) => shown.selectedBar);
+  const revision = useArrangement((shown) => shown.revision);
+  const takesFocus = useArrangement((shown) => shown.focusTarget === 'bar');
   const [capacity, setCapacity] = useState<ChartCapacity>({ rows: 6, columns: 7 });
   const [position, setPosition] = useState<Omit<StoreWindow, keyof ChartCapacity>>(FOLLOW_REQUEST);
   const data = useStoreChart({ ...capacity, ...position });
@@ -58,7 +62,7 @@ export function LiveStoreChart() {
   const takeFocus = (grid: HTMLElement | null) => {
     if (grid === null) return;
     grid.focus({ preventScroll: true });
-    setFocusTarget(undefined);
+    dispatch({ type: 'set', focusTarget: undefined });
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: the time matters only when a countdown shows another second
   const now = useMemo(() => run.playhead(), [run, data, countdowns]);
@@ -84,11 +88,11 @@ export function LiveStoreChart() {
       nameOf={nameOf}
       onCapacity={setCapacity}
       onScroll={setPosition}
-      gridRef={focusTarget === 'bar' ? takeFocus : undefined}
+      gridRef={takesFocus ? takeFocus : undefined}
       onHoverRevision={(hovered) => hover(hovered === undefined ? undefined : { type: 'revision', revision: hovered })}
       onSelectionOutOfView={revealBar}
-      onSelectBar={selectBar}
-      onChooseRevision={setRevision}
+      onSelectBar={(bar) => dispatch({ type: 'selectBar', bar })}
+      onChooseRevision={(chosen) => dispatch({ type: 'set', revision: chosen })}
     />
   );
 }

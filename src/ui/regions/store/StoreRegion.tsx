@@ -1,9 +1,10 @@
 /** The Store: a heading, the chart of keys by revisions, and the details. */
+
 import type { ReactNode } from 'react';
 import { defaultStoreMember } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/drawn/drawnContext.ts';
-import { useFrame, useStoreView } from '../../core/hooks.ts';
+import { useArrangement, useFrame } from '../../core/hooks.ts';
 import { SelectedVersion } from './details/SelectedVersion.tsx';
 import { StoreControls, StoreDetails } from './details/StoreDetails.tsx';
 import { LiveStoreChart } from './LiveStoreChart.tsx';
@@ -13,7 +14,7 @@ import styles from './StoreRegion.module.css';
 export function StoreRegion({ regionSwitch }: { readonly regionSwitch?: ReactNode }) {
   const { store } = useMessages().workbench;
   const drawn = useDrawn();
-  const chosen = useStoreView((view) => view.member);
+  const chosen = useArrangement((shown) => shown.storeMember);
   const member = useFrame((frame) => frame.members[chosen - 1]?.ordinal ?? defaultStoreMember(frame));
   return (
     <section className={styles.store} aria-label={store} data-region="store">

@@ -12,7 +12,7 @@ import {
   withTraceFacts,
 } from '../../../view/index.ts';
 import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
-import { useRun, useRunState, useSelection, useStoreView } from '../../core/hooks.ts';
+import { useArrangement, useRun, useRunState, useSelection } from '../../core/hooks.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
 
@@ -22,7 +22,7 @@ const WORKLOAD_INTERVAL_MS = 500;
 /** Undefined until the first result. Each result is of one instant, and stays until the next has arrived. */
 export function useStoreChart(window: StoreWindow): StoreChartData | undefined {
   const run = useRun();
-  const member = useStoreView((view) => view.member);
+  const member = useArrangement((shown) => shown.storeMember);
   const selected = useSelection((selection) => selection.selected);
   const { outcomes, predictions } = useDisclosure();
   // Changes when a resumed run has been backfilled.

@@ -34,7 +34,7 @@ interface Drag {
 export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
   const labels = useMessages().annotations;
   const language = useLanguage();
-  const { actions, pageState, scheduler } = useApp();
+  const { actions, arrangement, scheduler } = useApp();
   const run = useRun();
   const marks = useRunState((state) => state.annotations.marks);
   const currentAnnotations = useCurrentAnnotations();
@@ -54,7 +54,7 @@ export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
   }, [onPlot, scheduler, marks]);
 
   const seek = (time: number) => {
-    pageState.getState().setTab('stage');
+    arrangement.dispatch({ type: 'set', phoneTab: 'stage' });
     seekOrPlayTo(run, time);
     scheduler.wake();
   };

@@ -1,22 +1,24 @@
 /** The switch "Simple | Detailed". A stop chooses its own parts, and has none. */
+
 import styles from '../../components/RegionSwitch.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useIsOperatorView } from '../../core/disclosure/pageDisclosure.tsx';
 import { VIEW_MODES, type ViewMode } from '../../core/drawn/drawnParts.ts';
-import { usePageState } from '../../core/hooks.ts';
+import { useArrangement } from '../../core/hooks.ts';
 import { removeUrlParams } from '../../persistence/removeUrlParams.ts';
 
 export function ViewSwitch({ className }: { readonly className: string | undefined }) {
   const { topbar } = useMessages();
-  const { pageState, settings } = useApp();
-  const current = usePageState(({ picture }) => (picture.stopParts === undefined ? picture.viewMode : undefined));
+  const { arrangement, settings } = useApp();
+  const current = useArrangement(({ isStop, viewMode }) => (isStop ? undefined : viewMode));
   if (useIsOperatorView() || current === undefined) return undefined;
 
   function choose(viewMode: ViewMode): void {
+    arrangement.dispatch({ type: 'chooseView', viewMode, dockView: settings.getState().dockView });
+    if (arrangement.getState().isIsolated) return;
     // A reload would bring the link's view back.
     if (settings.getState().linkedViewMode !== undefined) removeUrlParams(['view']);
     settings.getState().setViewMode(viewMode);
-    pageState.getState().setPicture({ viewMode });
   }
 
   return (

@@ -3,11 +3,13 @@
  * serializes the old one. The old run stays on screen until the new one has replayed to the same moment.
  */
 
+import type { Messages } from '../../../i18n/index.ts';
 import type { Checkpoint, JournalEntry, Run, SavedRun } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { disclosureOf } from '../../core/disclosure/pageDisclosure.tsx';
 import { isReadOnly } from '../../core/stores/activity.ts';
 import type { BranchManager, BranchTree, ComparedRun, SerializedTree } from '../../core/stores/branches.ts';
+import { ORIGINAL_BRANCH } from '../../core/stores/branches.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
 import type { LocalizedText } from '../../core/stores/toasts.ts';
@@ -17,7 +19,7 @@ import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { ownTabName } from '../../persistence/tabName.ts';
 import { showBranch } from '../replaceRun.ts';
 import { differenceOf } from './branchDifference.ts';
-import { branchOf, forkBranch, ORIGINAL_BRANCH, removeBranch, singleBranchTree, switchBranch, updateBranch } from './branchTree.ts';
+import { branchOf, forkBranch, removeBranch, singleBranchTree, switchBranch, updateBranch } from './branchTree.ts';
 import { serializeBranch, serializeToPlayhead, toSavedRun, withPendingInput } from './serializeBranch.ts';
 
 /** Up to this time, replaying is as fast as resuming from a checkpoint. Virtual µs. */
@@ -99,7 +101,13 @@ export function createBranchManager(app: AppServices): BranchManager {
       if (runs.getState().previousRun !== previousRun) return false;
       const now = { run: runs.getState().run, tree: branchSet.tree };
       makeCurrent(previousRun, branchSet, tree);
-      announce((messages) => messages.persistence.returnedToBranch, branchSet, now.run, now.tree);
+      const isInLesson = isReadOnly(runs.getState().activity);
+      announce(
+        ({ persistence }) => (isInLesson ? persistence.returnedToLesson : persistence.returnedToBranch),
+        branchSet,
+        now.run,
+        now.tree,
+      );
       return true;
     });
   }
@@ -153,6 +161,7 @@ export function createBranchManager(app: AppServices): BranchManager {
     const branchSet = branchSetOf(old);
     const previousRun = branchSet.tree;
     makeCurrent(run, branchSet, forkBranch(previousRun, from.live));
+    app.arrangement.dispatch({ type: 'set', showsBranches: true });
     // Let React render the new run, so that its console accepts commands.
     await new Promise((resolve) => setTimeout(resolve, 0));
     if (runs.getState().run !== run) return reportNotBranched();
@@ -165,13 +174,12 @@ export function createBranchManager(app: AppServices): BranchManager {
       return makeCurrent(old, branchSet, previousRun);
     branchSet.tree = withDifferences(branchSet.tree, previousRun.present, entriesOf(old), entriesOf(run), from.live);
     publish(run);
-    announce(
-      (messages) =>
-        messages.persistence.branched(actionToast === undefined || actionToast === toastBefore ? '' : actionToast.text(messages)),
-      branchSet,
-      old,
-      previousRun,
-    );
+    const done = (messages: Messages) =>
+      actionToast === undefined || actionToast === toastBefore ? '' : actionToast.text(messages);
+    // A student who acts at a stop has not asked for a branch.
+    const text: LocalizedText = (messages) =>
+      isReadOnly(activity) ? done(messages) || messages.persistence.tookOver : messages.persistence.branched(done(messages));
+    announce(text, branchSet, old, previousRun);
   }
 
   async function switchTo(id: number, at?: number): Promise<void> {
@@ -231,8 +239,8 @@ export function createBranchManager(app: AppServices): BranchManager {
     publish(runs.getState().run);
   }
 
-  function snapshot(run: Run): SerializedTree | undefined {
-    const present = hasReplayed(run) ? serializeBranch(run, app.sessions(run)) : sourceOf(run);
+  function snapshot(run: Run, isPlaying = run.state().playing): SerializedTree | undefined {
+    const present = hasReplayed(run) ? { ...serializeBranch(run, app.sessions(run)), isPlaying } : sourceOf(run);
     if (present === undefined) return undefined;
     const { tree, left } = serializeBranchSet(branchSetOf(run));
     return { tree: updateBranch(tree, tree.present, { end: present.live }), left: new Map(left).set(tree.present, present) };

@@ -1,8 +1,7 @@
 /** Immutable operations on the branch tree. Pure. */
-import type { Branch, BranchTree } from '../../core/stores/branches.ts';
 
-/** The id of the branch that a run began as. In a lesson it is the lesson's own, and no branch of the student's ever has it. */
-export const ORIGINAL_BRANCH = 1;
+import type { Branch, BranchTree } from '../../core/stores/branches.ts';
+import { ORIGINAL_BRANCH } from '../../core/stores/branches.ts';
 
 export function singleBranchTree(id = ORIGINAL_BRANCH): BranchTree {
   const first: Branch = { id, from: undefined, forkAt: 0, end: 0, difference: undefined, name: '' };

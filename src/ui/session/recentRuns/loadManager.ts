@@ -13,9 +13,9 @@ export const loadRecentManager = lazyService(async (app) => {
 export function recordReplacedRuns(app: AppServices, history?: BrowserHistory): void {
   const queue: Parameters<RecentManager['record']>[] = [];
   app.recent.setState({ loadManager: () => loadRecentManager(app) });
-  app.runs.subscribe(({ activity, clusterKey }, old) => {
+  app.runs.subscribe(({ activity, clusterKey, wasPlaying }, old) => {
     if (clusterKey === old.clusterKey) return;
-    queue.push([old.run, old.activity, activity, history?.onReplaced(old.run) ?? false]);
+    queue.push([old.run, old.activity, activity, wasPlaying, history?.onReplaced(old.run) ?? false]);
     void loadRecentManager(app).then((manager) => {
       if (manager !== undefined) for (const each of queue.splice(0)) manager.record(...each);
     });

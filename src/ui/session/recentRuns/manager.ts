@@ -3,7 +3,7 @@
 import type { Messages } from '../../../i18n/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { type Activity, originOf } from '../../core/stores/activity.ts';
+import { type Activity, FILE_LESSON_ID, originOf } from '../../core/stores/activity.ts';
 import type { BranchManager, SerializedTree } from '../../core/stores/branches.ts';
 import { type RecentActions, type RecentRun, randomId } from '../../core/stores/recentRuns.ts';
 import { thumbnailDataOf } from '../../core/stores/thumbnailData.ts';
@@ -20,13 +20,25 @@ import { holdsWork, kindOf, othersOf, overLimit, previousRun, RECENT_LIMIT, runB
 
 export interface RecentManager extends RecentActions {
   /** Persists `replaced` if it holds work, or if a history entry may lead back to it. */
-  record(replaced: Run, activity: Activity, next: Activity, isInHistory: boolean): void;
+  record(replaced: Run, activity: Activity, next: Activity, wasPlaying: boolean, isInHistory: boolean): void;
   /** The same for the last run of a closed tab, or of this tab's previous page. */
   recordClosed(closed: ClosedTab, isInHistory?: boolean): Promise<void>;
   /** Applies the limit, and tells the user if that deletes a run. */
   refresh(): void;
   /** The edited runs of all tabs, newest first, except the one on the page. */
   list(): Promise<readonly RecentRun[]>;
+}
+
+/** The notes of a file's lesson exist only in its run. */
+function isLessonRun({ activity }: RecentRun): boolean {
+  return (
+    isActivity(activity) && activity.type === 'lesson' && activity.position !== undefined && activity.position.id !== FILE_LESSON_ID
+  );
+}
+
+/** A lesson's run that opens without its lesson is the user's, who did not write its stops. */
+function withoutNotes({ tree, left }: SerializedTree): SerializedTree {
+  return { tree, left: new Map([...left].map(([id, run]) => [id, { ...run, about: { ...run.about, marks: [] } }])) };
 }
 
 export function createRecentManager(app: AppServices, branchManager: BranchManager): RecentManager {
@@ -70,10 +82,10 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     extendedToastId = toasts.getState().current?.id ?? 0;
   }
 
-  function record(replaced: Run, activity: Activity, next: Activity, isInHistory: boolean): void {
+  function record(replaced: Run, activity: Activity, next: Activity, wasPlaying: boolean, isInHistory: boolean): void {
     const info = infoOf(replaced);
     const kind = kindOf({ ...info, origin: originOf(activity) }, originOf(next)) ?? (isInHistory ? 'visited' : undefined);
-    const serialized = kind && branchManager.snapshot(replaced);
+    const serialized = kind && branchManager.snapshot(replaced, wasPlaying);
     if (kind !== undefined && serialized !== undefined) {
       const key = recentKey(tab, info.id);
       newestAt = Math.max(newestAt + 1, Date.now());
@@ -106,7 +118,8 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     isRevisit = false,
   ): Promise<boolean> {
     const summary = choose(await listRecent());
-    const serialized = summary && (await readTree(summary.key));
+    const tree = summary && (await readTree(summary.key));
+    const serialized = tree && !isRevisit && isLessonRun(summary) ? withoutNotes(tree) : tree;
     const stored = serialized?.left.get(serialized.tree.present);
     const isOwn = summary?.key === recentKey(tab, summary?.id ?? '');
     const openTabs = summary === undefined || isOwn ? [] : [...(await tabsInUse())];
@@ -123,7 +136,7 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
         deleteRecent(key);
       }
     }
-    if (isOwn && isInMemory(id)) {
+    if (isOwn && isInMemory(id) && serialized === tree) {
       returnToPreviousRun(app, { activity, info });
     } else {
       const opened = reopenRun(stored);

@@ -30,13 +30,10 @@ export function overLimit(all: readonly RecentRun[], current: RunInfo): readonly
   return othersOf(all, current).filter(({ kind }) => ++counts[kind] > RECENT_LIMIT);
 }
 
-/** The target of "Back to my run". */
-export function previousRun(ofTab: readonly RecentRun[], current: RunStatus): RecentRun | undefined {
+/** The target of "Back to my run". A lesson's run is not the user's, and is only listed. */
+export function previousRun(ofTab: readonly RecentRun[], current: RunInfo): RecentRun | undefined {
   const others = othersOf(ofTab, current);
-  return (
-    others.find(({ kind }) => kind === 'own') ??
-    others.find(({ kind }) => kind === 'scene' || (kind === 'guided' && current.origin !== 'guided'))
-  );
+  return others.find(({ kind }) => kind === 'own') ?? others.find(({ kind }) => kind === 'scene');
 }
 
 /** The run to return to from a lesson or the tutorial. Undefined: the run on the page stays. */

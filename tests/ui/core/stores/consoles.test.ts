@@ -68,10 +68,15 @@ beforeEach(() => {
     sleep: () => ({ id: undefined, cancel() {} }),
   });
   const run = { ...createSceneRun('open'), target };
+  let isOpen = false;
   options = {
     followKey: (key: string) => followed.push(key),
     wake: () => {},
     canSplit: () => canSplit,
+    isOpen: () => isOpen,
+    setOpen: (open) => {
+      isOpen = open;
+    },
     runInNewBranch: () => {},
     save: () => {},
     helpText: () => '',
@@ -80,7 +85,7 @@ beforeEach(() => {
   };
   store = createConsoles(run, options);
   restore = (part) => {
-    store = createConsoles(run, options, { ...store.getState(), ...part });
+    store = createConsoles(run, options, { ...store.getState(), open: isOpen, ...part });
   };
 });
 
@@ -218,11 +223,11 @@ describe('sessions', () => {
     const hasUnseenOutput = () => store.getState().tabs.map((tab) => tab.session.nextLine > tab.seen);
     store.getState().submit(1, 'put a 1');
     pendingCalls.splice(0)[0]?.answer(true);
-    expect([store.getState().open, hasUnseenOutput()]).toEqual([false, [false, false]]);
+    expect([options.isOpen(), hasUnseenOutput()]).toEqual([false, [false, false]]);
     store.getState().submit(2, 'put a 1');
     pendingCalls[0]?.answer(false);
     expect(texts(2)).toContain('Error: context deadline exceeded');
-    expect([store.getState().open, store.getState().active, hasUnseenOutput()]).toEqual([false, 2, [false, true]]);
+    expect([options.isOpen(), store.getState().active, hasUnseenOutput()]).toEqual([false, 2, [false, true]]);
     store.getState().setOpen(true);
     expect(hasUnseenOutput()).toEqual([false, false]);
   });
@@ -256,7 +261,7 @@ describe('panes', () => {
     store.getState().setMember(1, 2);
     store.getState().submit(1, 'watch a');
     store.getState().activateOtherPane();
-    expect([layout(), members(), store.getState().open]).toEqual(['1 | [2]', [2, 1], true]);
+    expect([layout(), members(), options.isOpen()]).toEqual(['1 | [2]', [2, 1], true]);
     store.getState().activateOtherPane();
     expect(layout()).toBe('[1] | 2');
     store.getState().activateOtherPane();

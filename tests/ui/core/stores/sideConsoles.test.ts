@@ -31,6 +31,8 @@ function partitioned(members: number, seed: number, at = 4 * SECOND) {
   const options = {
     followKey: ignore,
     wake: ignore,
+    isOpen: () => true,
+    setOpen: ignore,
     runInNewBranch: ignore,
     save: ignore,
     helpText: ignore,

@@ -65,7 +65,7 @@ test('a retry draws the same parts, and hides the same quick actions', async () 
   const app = await open({ ...releasedLesson('L02').challenge, draw: ['log'], hiddenActions: ['put'] });
   challengeSessionOf(app).tryAgain();
   await pass(app, 0.1);
-  expect(Object.keys(app.pageState.getState().drawn)).toEqual(['log', 'prompt', 'quickActions', 'play']);
+  expect(Object.keys(app.arrangement.getState().drawn)).toEqual(['log', 'prompt', 'quickActions', 'play']);
   const keys = paletteEntries({ app, language: 'en', messages: ENGLISH }, []).map(({ key }) => key);
   expect(keys.filter((key) => key.startsWith('quickActions/'))).toEqual(['quickActions/stop']);
 });

@@ -12,7 +12,6 @@ import { compileGoal, environmentOf, holds } from '../../../../src/lessons/index
 import { readRun, writeRun } from '../../../../src/runs/index.ts';
 import type { AppServices } from '../../../../src/ui/core/appContext.tsx';
 import { tutorialRowOf } from '../../../../src/ui/core/stores/activity.ts';
-import { inlineViewOf, isTallView } from '../../../../src/ui/core/stores/subject.ts';
 import { endTutorial, openRow } from '../../../../src/ui/learn/tutorial/openRow.ts';
 import { enteredCount, offerCommand, runCommand } from '../../../../src/ui/learn/tutorial/rowCommands.ts';
 import { rowActionsOf } from '../../../../src/ui/learn/tutorial/rows/row.ts';
@@ -31,12 +30,12 @@ function isTrue(app: AppServices, condition: string): boolean {
 }
 
 /** Everything that is in view besides the cluster. A laptop always shows the Raft log, so the phone's state stands for it. */
-function viewsOf({ overlay, pageState, panels, storeView, workbench }: AppServices, isPhone: boolean): readonly string[] {
-  const { tab, subject } = pageState.getState();
-  const inlineView = subject?.region === 'console' ? undefined : inlineViewOf(subject);
-  const { dockView, maximized } = workbench.getState();
-  const inColumn = storeView.getState().isShown ? 'store' : inlineView === 'log' || isTallView(inlineView) ? inlineView : undefined;
-  const shown = isPhone ? [inlineView] : [...panels.getState().open, dockView, maximized, inColumn];
+function viewsOf({ arrangement, overlay }: AppServices, isPhone: boolean): readonly string[] {
+  const { phoneTab: tab, subject, dockView, maximized, showsStore, panels } = arrangement.getState();
+  const inlineView = subject?.region === 'console' || subject?.region === 'stage' ? undefined : subject?.region;
+  const shown = isPhone
+    ? [inlineView]
+    : [...panels, dockView, maximized, showsStore ? 'store' : inlineView === 'log' ? 'log' : undefined];
   return [...shown, tab === 'stage' ? undefined : tab, overlay.getState().opened.exhibit?.exhibit].filter(
     (view) => view !== undefined,
   );
@@ -56,9 +55,9 @@ async function expectOpened(app: AppServices, number: number, isPhone: boolean):
     bar: { number: tutorialRowOf(activity), opening: app.pageState.getState().openingRow },
     isStorable: isActivity(JSON.parse(JSON.stringify(activity))),
     toast: app.toasts.getState().current?.text(ENGLISH),
-    hasSubject: (app.pageState.getState().subject ?? app.overlay.getState().opened.exhibit) !== undefined,
+    hasSubject: (app.arrangement.getState().subject ?? app.overlay.getState().opened.exhibit) !== undefined,
     isRealTime: run.state().speed === 1,
-    hasMarkedLine: app.panels.getState().highlightedLine !== undefined,
+    hasMarkedLine: app.arrangement.getState().subject?.show?.line !== undefined,
     hasOldKey: app.pageState.getState().followedKey === 'old',
   };
   expect.soft(opened, `row ${number}`).toEqual({
@@ -78,11 +77,9 @@ async function expectOpened(app: AppServices, number: number, isPhone: boolean):
 }
 
 /** What a user may leave behind in a row. */
-function changePageState({ actions, pageState, panels, workbench }: AppServices): void {
-  pageState.setState({ followedKey: 'old', tab: 'time' });
-  panels.getState().show('invariants');
-  workbench.getState().showDockTab('events');
-  workbench.getState().toggleMaximized('log');
+function changePageState({ actions, arrangement, pageState }: AppServices): void {
+  pageState.setState({ followedKey: 'old' });
+  arrangement.dispatch({ type: 'set', phoneTab: 'time', panels: ['invariants'], dockView: 'events', maximized: 'log' });
   actions.refuse('an old toast');
 }
 
@@ -93,7 +90,8 @@ test('on a laptop, every row opens what it says, and its commands do what it say
     const { line, ends, prints, seconds = 0.3 } = await expectOpened(app, at + 1, false);
     if (line !== undefined) {
       const { run } = app.runs.getState();
-      const { member, highlightedLine: text = '' } = app.panels.getState();
+      const { panelMember: member, subject } = app.arrangement.getState();
+      const text = subject?.show?.line ?? '';
       const { lines } = await run.query('logLines', run.playhead() + 1, member || 1, { level: 'info', text });
       expect.soft(lines.map((each) => jsonLine(each, '')).at(-1), row).toMatch(line);
     }
@@ -139,9 +137,9 @@ test('of several rows asked for at once, the last one stays', async () => {
 test('a lesson does not bring back the console of an earlier row', async () => {
   const app = createInlineApp(false);
   await openRow(app, 22, 'topic 22');
-  app.workbench.setState({ isConsoleOpen: true });
+  app.arrangement.dispatch({ type: 'set', isConsoleOpen: true });
   for (const number of [24, 30]) await openRow(app, number, `topic ${number}`);
-  expect(app.workbench.getState().isConsoleOpen).toBe(false);
+  expect(app.arrangement.getState().isConsoleOpen).toBe(false);
 });
 
 const INSTALLATION = `wget https://github.com/etcd-io/etcd/releases/download/v3.5.15/etcd-v3.5.15-linux-amd64.tar.gz

@@ -1,11 +1,12 @@
 // @vitest-environment happy-dom
 /** Pressing a proposed command fills the prompt of an idle session, and runs nothing. */
+
 import { act } from 'react';
 import { beforeEach, expect, it } from 'vitest';
 import { FillPromptContext } from '../../../../src/ui/components/proposal/ProposedCommand.tsx';
 import { fillPrompt } from '../../../../src/ui/core/actions/fillPrompt.ts';
 import { AppProvider, type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
-import { usePageState } from '../../../../src/ui/core/hooks.ts';
+import { useArrangement } from '../../../../src/ui/core/hooks.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { InlineMarkup, stripMarkup } from '../../../../src/ui/regions/annotations/InlineMarkup.tsx';
 import { ConsolePane } from '../../../../src/ui/regions/console/ConsolePane.tsx';
@@ -20,7 +21,7 @@ function Page() {
   return (
     <FillPromptContext value={(line) => fillPrompt(app, line)}>
       <InlineMarkup>{TASK}</InlineMarkup>
-      {usePageState(({ tab }) => tab === 'stage') && <ConsolePane />}
+      {useArrangement(({ phoneTab }) => phoneTab === 'stage') && <ConsolePane />}
     </FillPromptContext>
   );
 }
@@ -58,7 +59,7 @@ const enter = (line: string) =>
 it('fills the prompt from another tab, and selects one placeholder after the other', { tags: 'long' }, async () => {
   expect(stripMarkup(TASK)).toBe('Not del a, but put KEY VALUE.');
   expect(proposals()).toHaveLength(1);
-  await act(async () => app.pageState.getState().setTab('store'));
+  await act(async () => app.arrangement.dispatch({ type: 'set', phoneTab: 'store' }));
   await press('put');
   expect([input().value, selected(), printed(app, ['echo'])]).toEqual(['put KEY VALUE', 'KEY', '']);
   // A predictive keyboard inserts a word with its space. React notices only a value that is set through the native setter.

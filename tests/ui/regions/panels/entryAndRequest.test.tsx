@@ -40,7 +40,7 @@ it('leads from a cell to the entry that it replaced, its request and the event o
     </>,
   );
   await click('td[data-member="1"][data-term="3"][data-kind="noop"]');
-  expect(app.panels.getState().open).toEqual(['inspector']);
+  expect(app.arrangement.getState().panels).toEqual(['inspector']);
   await click('dd button', 'Term 2: put color red');
   await click('[data-entry-state="overwritten"]');
   expect(page.querySelectorAll('[data-holding="other"]')).toHaveLength(5);

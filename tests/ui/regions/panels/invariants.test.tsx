@@ -86,7 +86,7 @@ it('returns to a violation that is reported late, shows its facts, and links the
   });
   const [violation] = run.state().violations;
   expect(run.playhead()).toBe(violation?.time);
-  expect(app.panels.getState().open).toEqual(['invariants']);
+  expect(app.arrangement.getState().panels).toEqual(['invariants']);
   expect((await shown('[data-violation-alert]')).textContent).toBe('Paused at a violation of Election Safety.');
   const view = await shown('[data-violation="electionSafety"]');
   expect(view.textContent).toMatch(/n\d became leader of term (\d).*but.*n\d became leader of term \1.*votes of a majority/);

@@ -3,7 +3,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { handleShortcut } from '../../../../src/ui/core/keyboardShortcuts.ts';
-import { createPanels } from '../../../../src/ui/core/stores/panels.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { createQueryThrottle } from '../../../../src/ui/core/useHistoryQuery.ts';
 import { createSceneRun } from '../../inlineRun.ts';
@@ -53,35 +52,23 @@ describe('query throttle', () => {
 
 describe('panels', () => {
   it('open by number key and close by Esc, newest first, after any selection is cleared', { tags: 'long' }, () => {
+    vi.stubGlobal('innerWidth', 1920);
     const run = createSceneRun('open');
     const app = createAppServices(document.documentElement, createSettings(undefined), run, () => createSceneRun('open'));
     const press = (key: string) =>
       handleShortcut(app, { key, shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, target: document.body });
-    expect(app.panels.getState().open).toEqual([]);
+    expect(app.arrangement.getState().panels).toEqual([]);
     expect(press('4')).toBe(true);
     expect(press('5')).toBe(true);
     expect(press('9')).toBe(false);
-    expect(app.panels.getState().open).toEqual(['memberLog', 'invariants']);
+    expect(app.arrangement.getState().panels).toEqual(['memberLog', 'invariants']);
     app.selection.getState().select({ type: 'member', member: 1 });
     press('Escape');
-    expect(app.panels.getState().open).toHaveLength(2);
+    expect(app.arrangement.getState().panels).toHaveLength(2);
     press('Escape');
-    expect(app.panels.getState().open).toEqual(['memberLog']);
+    expect(app.arrangement.getState().panels).toEqual(['memberLog']);
     press('4');
-    expect(app.panels.getState().open).toEqual([]);
+    expect(app.arrangement.getState().panels).toEqual([]);
     run.dispose();
-  });
-
-  it('are limited to two, or one in a narrow window', () => {
-    const panels = createPanels();
-    for (const panel of ['memberLog', 'invariants', 'rules'] as const) panels.getState().toggle(panel);
-    expect(panels.getState().open).toEqual(['invariants', 'rules']);
-    expect(panels.getState().focusTarget).toBe('rules');
-    // A narrow window shows one. Toggling the hidden panel brings it to the front instead of closing it.
-    panels.getState().setWide(false);
-    panels.getState().toggle('invariants');
-    expect(panels.getState().open).toEqual(['invariants']);
-    panels.getState().toggle('invariants');
-    expect(panels.getState().open).toEqual([]);
   });
 });

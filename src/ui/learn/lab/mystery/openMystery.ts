@@ -14,6 +14,5 @@ export async function openMystery(app: AppServices, number: number, signal: Abor
   const untitled = { ...run, title: `mystery-${number}`, marks: [], place: { at: run.place.at, isPlaying: false } };
   openSaved(app, untitled, { activity: { type: 'mystery', number, status: 'open' } });
   followFirstKey(app, run);
-  app.showPanel('rules');
   return true;
 }

@@ -1,10 +1,9 @@
 /** A run file of `npm run lesson`, or its link, as a lesson. Its run holds all of it, so the player needs no other copy. Pure. */
+
 import { digestOf } from '../../../../base/index.ts';
 import { type Run, stopsOf } from '../../../../workers/index.ts';
+import { FILE_LESSON_ID } from '../../../core/stores/activity.ts';
 import type { PlayedLesson } from './assignedLesson.ts';
-
-/** Stored with the position. */
-export const FILE_LESSON_ID = 'file';
 
 /** Whether a run needs the player, is complete, and is at its beginning. Plain captions and questions are shown as annotations. */
 export function isUnplayedLesson(run: Run): boolean {

@@ -1,6 +1,5 @@
 /** Decides where a lesson continues after a reload, or after Undo, Back or Forward has restored one of its runs. Pure. */
-import { type Activity, isReadOnly } from '../../../core/stores/activity.ts';
-import { FILE_LESSON_ID } from './fileLesson.ts';
+import { type Activity, FILE_LESSON_ID, isReadOnly } from '../../../core/stores/activity.ts';
 import { type LessonState, lastStepOf } from './lessonState.ts';
 import { isCurrentVersion } from './lessonVersion.ts';
 import type { LessonPosition } from './storedPosition.ts';

@@ -1,11 +1,12 @@
 /** Gathers the facts for `decideResume`, and carries out its decision. */
+
 import { runWithChallenge } from '../../../../lessons/index.ts';
 import type { Run } from '../../../../workers/index.ts';
 import type { AppServices } from '../../../core/appContext.tsx';
-import { FREE, tutorialRowOf } from '../../../core/stores/activity.ts';
+import { FILE_LESSON_ID, FREE, tutorialRowOf } from '../../../core/stores/activity.ts';
 import { beginOpenRequest } from '../../../session/openRequests.ts';
 import { closeGuidedRun } from '../../../session/replaceRun.ts';
-import { FILE_LESSON_ID, lessonOfRun } from './fileLesson.ts';
+import { lessonOfRun } from './fileLesson.ts';
 import type { LessonLibrary } from './lessonLibrary.ts';
 import { type LessonState, sceneOf, stateAt, withEarlierAnswers } from './lessonState.ts';
 import type { Dispatch } from './performEffect.ts';

@@ -1,7 +1,9 @@
 /** Flattens a lesson's scenes into steps, and navigates between them. Pure. */
+
 import type { Lesson } from '../../../../lessons/index.ts';
 import type { Mark } from '../../../../workers/index.ts';
-import { type Subject, subjectOf } from '../../../core/stores/subject.ts';
+import type { Subject } from '../../../core/arrangement/subject.ts';
+import { subjectOf } from '../../../core/arrangement/subject.ts';
 
 type Question = Extract<Mark, { readonly type: 'question' }>;
 

@@ -1,11 +1,10 @@
 /** Writes and reads the stored copies of the player's position. `../README.md` lists them. */
 
 import type { AppServices } from '../../../core/appContext.tsx';
-import { type LessonPlace, tutorialRowOf } from '../../../core/stores/activity.ts';
+import { FILE_LESSON_ID, type LessonPlace, tutorialRowOf } from '../../../core/stores/activity.ts';
 import { isInProgress, readProgress, saveProgress } from '../../../persistence/courseProgress.ts';
 import { WEB_STORAGE } from '../../../persistence/storage.ts';
 import type { AssignedLesson, PlayedLesson } from './assignedLesson.ts';
-import { FILE_LESSON_ID } from './fileLesson.ts';
 import { type LessonState, lessonActivity, placeOf } from './lessonState.ts';
 import { migratePlace, versionOf } from './lessonVersion.ts';
 

@@ -191,7 +191,9 @@ function loadScene(state: OpenState, at: number, playback: Playback): Transition
 
 function load(state: PlayerState, target: LessonState, { nowMs }: Playback, start?: LessonStart): Transition {
   const started = { target, start, sinceMs: nowMs };
-  return to({ ...state, load: started }, { type: 'pause' }, { type: 'load', load: started });
+  // The user's own run plays until it is replaced, so that it plays again afterwards.
+  const pause = isOpen(state) ? [{ type: 'pause' } as const] : [];
+  return to({ ...state, load: started }, ...pause, { type: 'load', load: started });
 }
 
 function showLoaded(state: PlayerState, { load, opened }: EventOf<'loaded'>): Transition {

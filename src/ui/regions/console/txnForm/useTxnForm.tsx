@@ -27,7 +27,7 @@ function activeTabOf({ tabs, active }: Consoles): ConsoleTab | undefined {
 
 /** @returns undefined while the form is closed */
 export function useTxnForm(store: ConsoleStore, focusInput: () => void): ReactNode {
-  const { pageState, runs } = useApp();
+  const { arrangement, pageState, runs } = useApp();
   const isOpen = usePageState(({ txnForm }) => txnForm !== undefined);
 
   useLayoutEffect(() => {
@@ -44,14 +44,15 @@ export function useTxnForm(store: ConsoleStore, focusInput: () => void): ReactNo
     const subscriptions = [
       store.subscribe((now, before) => {
         const [next, last] = [now, before].map((consoles) => activeTabOf(consoles)?.session);
-        if (!now.open || next?.input !== last?.input || next?.nextCommand !== last?.nextCommand) hide();
+        if (next?.input !== last?.input || next?.nextCommand !== last?.nextCommand) hide();
       }),
+      arrangement.subscribe(({ isConsoleOpen }) => !isConsoleOpen && hide()),
       runs.subscribe((now, before) => now.run !== before.run && hide()),
     ];
     return () => {
       for (const unsubscribe of subscriptions) unsubscribe();
     };
-  }, [isOpen, pageState, runs, store]);
+  }, [isOpen, arrangement, pageState, runs, store]);
 
   if (!isOpen) return undefined;
   const close = (): void => {

@@ -30,7 +30,7 @@ export function ViolationView({ first: { invariant, isRisk, violation } }: { rea
 
   function resume(): void {
     const isPhone = app.media(PHONE).matches;
-    if (isPhone) app.pageState.getState().setTab('stage');
+    if (isPhone) app.arrangement.dispatch({ type: 'set', phoneTab: 'stage' });
     // On a phone the panel has hidden any caption at this time, which is to be read first.
     if (!isPhone || annotationsAt(run.state().annotations.marks, run).length === 0) run.play();
     app.scheduler.wake();

@@ -7,7 +7,7 @@ import { IconButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useShownSwitches } from '../../../core/disclosure/pageDisclosure.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
-import { useActivity, useFrame, usePanels, useRun, useWorkbench } from '../../../core/hooks.ts';
+import { useActivity, useArrangement, useFrame, usePageState, useRun } from '../../../core/hooks.ts';
 import { useBox } from '../../stage/geometry/useBox.ts';
 import { useMemberName } from '../inspector/parts/useInspectorTexts.ts';
 import { usePanelMember } from '../shared/MemberSelect.tsx';
@@ -21,11 +21,11 @@ import { useDecision } from './useDecision.ts';
 export function RulesPanel() {
   const messages = useMessages();
   const texts = messages.rules;
-  const { panels } = useApp();
+  const { pageState } = useApp();
   const unsafe = useShownSwitches(useRun().scenario.unsafe);
   const nameOf = useMemberName();
-  const showsDepartures = usePanels((state) => state.showsDepartures);
-  const maximized = useWorkbench((state) => state.maximized);
+  const showsDepartures = usePageState((page) => page.showsDepartures);
+  const maximized = useArrangement((shown) => shown.maximized);
   const { decision, members, chooseMember, search, goToUse } = useDecision();
   const member = usePanelMember(decision?.member);
   const hasStopped = useFrame((frame) => decision !== undefined && frame.members[decision.member - 1]?.health !== 'up');
@@ -64,7 +64,7 @@ export function RulesPanel() {
       <input
         type="checkbox"
         checked={showsDepartures}
-        onChange={({ target }) => panels.setState({ showsDepartures: target.checked })}
+        onChange={({ target }) => pageState.setState({ showsDepartures: target.checked })}
       />
       {texts.departures}
     </label>

@@ -1,9 +1,10 @@
 /** The decision that the Rules panel shows, and navigation to the uses of a rule. */
+
 import { useEffect, useRef, useState } from 'react';
 import { type AnyRule, type Decision, decidingRules } from '../../../../view/index.ts';
 import { currentStep, previousStepTime, type RunHistory } from '../../../../workers/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
-import { useFrameValue, usePanels, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
+import { useArrangement, useFrameValue, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
 import { whenStarted } from '../../../core/stores/runs.ts';
 import type { Selectable } from '../../../core/stores/selection.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
@@ -33,14 +34,14 @@ interface ShownDecision {
 }
 
 export function useDecision(): ShownDecision {
-  const { panels } = useApp();
+  const { arrangement } = useApp();
   const run = useRun();
   const isPlaying = useRunState((state) => state.playing);
   // Undefined during playback, so that the list stays still.
   const playhead = useFrameValue((frame) => (isPlaying ? undefined : frame.time));
   const selected = useSelection((state) => state.selected);
   const queried = useQueriedDecisions(playhead, selected) ?? [];
-  const chosen = usePanels((state) => state.member);
+  const chosen = useArrangement((shown) => shown.panelMember);
   const [latest, setLatest] = useState<Search>();
   const search = latest?.playhead === playhead && latest?.selected === selected ? latest : undefined;
   const decision = search?.decision ?? queried.find(({ member }) => member === chosen) ?? queried[0];
@@ -85,7 +86,7 @@ export function useDecision(): ShownDecision {
 
   function chooseMember(member: number): void {
     setLatest(undefined);
-    panels.getState().showMember(member === chosen && member === decision?.member ? 0 : member);
+    arrangement.dispatch({ type: 'set', panelMember: member === chosen && member === decision?.member ? 0 : member });
   }
 
   const members = queried.map(({ member }) => member).sort((a, b) => a - b);

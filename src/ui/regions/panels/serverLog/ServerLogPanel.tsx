@@ -20,7 +20,7 @@ import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useIsOperatorView } from '../../../core/disclosure/pageDisclosure.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import { formatTimestamp } from '../../../core/format/formatTimestamp.ts';
-import { useFrame, usePanels, useRun, useRunState } from '../../../core/hooks.ts';
+import { useArrangement, useFrame, useRun, useRunState } from '../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import shared from '../shared/List.module.css';
 import { MemberSelect, usePanelMember } from '../shared/MemberSelect.tsx';
@@ -114,7 +114,7 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
   const list = useRef<HTMLOListElement>(null);
   const atEnd = useRef(true);
   const newest = answer.lines.at(-1)?.number;
-  const text = usePanels((state) => state.highlightedLine);
+  const text = useArrangement(({ subject }) => subject?.show?.line);
   const highlighted = answer.lines.findLast((line) => text && passesFilter(line, { level: 'info', text }, answer.names))?.number;
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever the content changes

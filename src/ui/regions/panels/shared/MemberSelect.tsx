@@ -6,14 +6,14 @@ import { Icon } from '../../../components/Icon.tsx';
 import { Menu, type MenuItem } from '../../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosure/pageDisclosure.tsx';
-import { useFrame, usePanels, useSelection } from '../../../core/hooks.ts';
+import { useArrangement, useFrame, useSelection } from '../../../core/hooks.ts';
 import { memberTitle, RoleGlyph, roleName } from '../../console/endpoint/RoleGlyph.tsx';
 import { useMemberSummaries } from '../../console/endpoint/useMemberSummaries.ts';
 import styles from './MemberSelect.module.css';
 
 /** Ordinal of the member that panels show. @param preferred replaces the leader as the default */
 export function usePanelMember(preferred?: number): number {
-  const chosen = usePanels((state) => state.member);
+  const chosen = useArrangement((shown) => shown.panelMember);
   return useFrame((frame) =>
     frame.members[chosen - 1] === undefined
       ? (preferred ?? highestTermLeader(frame)?.ordinal ?? defaultStoreMember(frame))
@@ -24,19 +24,19 @@ export function usePanelMember(preferred?: number): number {
 /** @param defaultText the label of the default, if that is not the leader */
 export function MemberSelect({ member, defaultText }: { readonly member: number; readonly defaultText?: string }) {
   const { followLeader } = useMessages().panels;
-  const { showMember } = useApp().panels.getState();
-  const chosen = usePanels((state) => state.member);
+  const { dispatch } = useApp().arrangement;
+  const chosen = useArrangement((shown) => shown.panelMember);
   const selected = useSelection(({ selected: target }) => (target?.type === 'member' ? target.member : 0));
   useEffect(() => {
-    if (selected > 0) showMember(selected);
-  }, [selected, showMember]);
+    if (selected > 0) dispatch({ type: 'set', panelMember: selected });
+  }, [selected, dispatch]);
   return (
     <MemberMenu
       name="panelMember"
       member={member}
       chosen={chosen}
       defaultText={defaultText ?? followLeader}
-      onChoose={showMember}
+      onChoose={(panelMember) => dispatch({ type: 'set', panelMember })}
     />
   );
 }

@@ -4,9 +4,9 @@ import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
 import { CloseButton } from '../../../components/Button.tsx';
 import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import type { PanelId } from '../../../core/arrangement/views.ts';
 import { useIsOperatorView } from '../../../core/disclosure/pageDisclosure.tsx';
 import { PHONE, useMedia } from '../../../core/hooks.ts';
-import type { PanelId } from '../../../core/stores/panels.ts';
 import styles from './Panel.module.css';
 
 interface PanelProps {
@@ -20,7 +20,8 @@ interface PanelProps {
 
 export function Panel({ panel, tools, note, children }: PanelProps) {
   const messages = useMessages().panels;
-  const { panels } = useApp();
+  const { arrangement } = useApp();
+  const close = () => arrangement.dispatch({ type: 'closePanel', panel });
   const phone = useMedia(PHONE);
   const isClosable = !useIsOperatorView() && !phone;
   const titleId = useId();
@@ -29,15 +30,15 @@ export function Panel({ panel, tools, note, children }: PanelProps) {
   useLayoutEffect(() => {
     const element = root.current;
     const opener = document.activeElement;
-    if (panels.getState().focusTarget === panel) {
-      panels.getState().clearFocusTarget();
+    if (arrangement.getState().focusTarget === panel) {
+      arrangement.dispatch({ type: 'set', focusTarget: undefined });
       element?.focus({ preventScroll: true });
     }
     return () => {
       const isInside = element?.contains(document.activeElement) === true;
       if (isInside && opener instanceof HTMLElement && opener.isConnected) opener.focus({ preventScroll: true });
     };
-  }, [panel, panels]);
+  }, [panel, arrangement]);
 
   return (
     <section
@@ -51,7 +52,7 @@ export function Panel({ panel, tools, note, children }: PanelProps) {
       onKeyDown={(event) => {
         if (event.key !== 'Escape' || !isClosable || event.defaultPrevented) return;
         event.preventDefault(); // suppresses the global Esc shortcut
-        panels.getState().close(panel);
+        close();
       }}
     >
       <header className={styles.header}>
@@ -61,13 +62,7 @@ export function Panel({ panel, tools, note, children }: PanelProps) {
         {tools}
         <span className={styles.note}>{note}</span>
         {isClosable && <MaximizeButton region="panel" className={styles.maximize} />}
-        {isClosable && (
-          <CloseButton
-            className={styles.close}
-            label={messages.close(messages.names[panel])}
-            onClick={() => panels.getState().close(panel)}
-          />
-        )}
+        {isClosable && <CloseButton className={styles.close} label={messages.close(messages.names[panel])} onClick={close} />}
       </header>
       {children}
     </section>

@@ -1,16 +1,15 @@
 /** The right column above the console: the log with the quorum card, or the Store, and the open panels below or beside them. */
-import { shallow } from 'zustand/vanilla/shallow';
+
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
 import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
 import { RegionSwitch } from '../../../components/RegionSwitch.tsx';
 import { ResizeHandle } from '../../../components/ResizeHandle.tsx';
+import type { DesktopLayout } from '../../../core/arrangement/desktopLayout.ts';
+import { isTallView } from '../../../core/arrangement/subject.ts';
 import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { isSimplified } from '../../../core/drawn/drawnParts.ts';
-import { usePageState, usePanels, useWorkbench } from '../../../core/hooks.ts';
+import { useArrangement, usePageState } from '../../../core/hooks.ts';
 import { useAfterFirstPaint } from '../../../core/lazy/afterFirstPaint.ts';
-import type { DesktopLayout } from '../../../core/stores/desktopLayout.ts';
-import { shownPanels } from '../../../core/stores/panels.ts';
-import { isTallView } from '../../../core/stores/subject.ts';
 import { useIsUsed } from '../../../core/useIsUsed.ts';
 import { Legend } from '../../log/Legend.tsx';
 import { ReplicatedLog } from '../../log/ReplicatedLog.tsx';
@@ -22,9 +21,9 @@ import { SubjectView } from './SubjectView.tsx';
 
 export function Sidebar({ layout }: { readonly layout: DesktopLayout }) {
   const { column, panels: place } = layout;
-  const shown = usePanels(shownPanels, shallow);
-  const showsProgress = useWorkbench((state) => state.showsProgress);
-  const subject = usePageState((page) => page.subject);
+  const shown = useArrangement(({ panels }) => panels);
+  const showsProgress = usePageState((page) => page.showsProgress);
+  const subject = useArrangement((arrangement) => arrangement.subject);
   const drawn = useDrawn();
   const hasLog = useAfterFirstPaint() && (column === 'log' || column === 'largeLog');
   const hasStore = column === 'store' || column === 'largeStore';

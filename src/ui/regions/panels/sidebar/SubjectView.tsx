@@ -1,18 +1,22 @@
 /** A view of the dock in the right column, while a step speaks of it. */
+
 import { CloseButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import type { DockView } from '../../../core/stores/settings.ts';
+import type { DockView } from '../../../core/arrangement/views.ts';
 import { LazyView } from '../../dock/Dock.tsx';
 import styles from './SubjectView.module.css';
 
 export function SubjectView({ view }: { readonly view: DockView }) {
   const { panels, workbench } = useMessages();
-  const { pageState } = useApp();
+  const { arrangement } = useApp();
   return (
     <div className={styles.view} data-subject-view>
       <header>
         <h2>{workbench.tabs[view]}</h2>
-        <CloseButton label={panels.close(workbench.tabs[view])} onClick={() => pageState.setState({ subject: undefined })} />
+        <CloseButton
+          label={panels.close(workbench.tabs[view])}
+          onClick={() => arrangement.dispatch({ type: 'set', dockView: undefined })}
+        />
       </header>
       <LazyView view={view} />
     </div>

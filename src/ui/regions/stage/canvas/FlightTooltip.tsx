@@ -6,7 +6,6 @@ import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useRun, useSelection } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
-import { isInspectorShown } from '../../../core/stores/panels.ts';
 import { type FlightHit, hitTestFlights } from '../geometry/flightHitTest.ts';
 import { flightPosition, placeWalls } from '../geometry/flightPosition.ts';
 import { type StageLayout, scissorsPosition } from '../geometry/layout.ts';
@@ -30,7 +29,7 @@ interface FlightTooltipState {
 export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
   const run = useRun();
   const drawn = useDrawn();
-  const { selection, panels, showDetails } = useApp();
+  const { selection, arrangement, showDetails } = useApp();
   const hasInspector = useHasInspector();
   const [flight, setFlight] = useState<number | undefined>(undefined);
   const [clicked, setClicked] = useState<FlightHit | undefined>(undefined);
@@ -42,7 +41,7 @@ export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
     const hitRadius = event.pointerType === 'touch' ? Math.max(TOUCH_RADIUS, layout.glyph) : layout.glyph * 0.6;
     const point = { x: event.clientX - rect.left, y: event.clientY - rect.top };
     const { playing, factor } = run.state();
-    const isInspecting = isInspectorShown(panels.getState());
+    const isInspecting = arrangement.getState().panels.includes('inspector');
     const lag = playing ? factor * 1000 * (isInspecting ? INSPECTING_LAG_MS : LAG_MS) : 0;
     const frame = run.drawnFrame();
     // Heartbeats cross every link all the time, so they would catch clicks that are meant to cut it.

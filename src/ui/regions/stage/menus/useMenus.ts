@@ -2,7 +2,6 @@
 import { useCallback, useMemo, useState } from 'react';
 import { useApp } from '../../../core/appContext.tsx';
 import { useSelection } from '../../../core/hooks.ts';
-import { isInspectorShown } from '../../../core/stores/panels.ts';
 import { isPlaced, memberPairs, type StageLayout } from '../geometry/layout.ts';
 import type { Point } from '../geometry/primitives.ts';
 import { type RovingFocus, useRovingFocus } from './useRovingFocus.ts';
@@ -30,7 +29,7 @@ export interface Menus {
 }
 
 export function useMenus(layout: StageLayout): Menus {
-  const { selection, panels } = useApp();
+  const { selection, arrangement } = useApp();
   const selected = useSelection((state) => state.selected);
   const [link, setLink] = useState<LinkMenuTarget | undefined>(undefined);
   const [isMemberMenuOpen, setMemberMenuOpen] = useState(false);
@@ -52,10 +51,10 @@ export function useMenus(layout: StageLayout): Menus {
   );
   const openLink = useCallback(
     (a: number, b: number, x: number, y: number) => {
-      selection.getState().select(isInspectorShown(panels.getState()) ? { type: 'link', a, b } : undefined);
+      selection.getState().select(arrangement.getState().panels.includes('inspector') ? { type: 'link', a, b } : undefined);
       setLink({ a, b, at: { x, y } });
     },
-    [selection, panels],
+    [selection, arrangement],
   );
   const leaveLink = useCallback(
     (a: number, b: number) => {
@@ -69,12 +68,12 @@ export function useMenus(layout: StageLayout): Menus {
       setLink(undefined);
       setMemberMenuOpen(false);
       // The inspector keeps its subject when a menu closes, or when a click misses a moving message.
-      if (link === undefined && !isInspectorShown(panels.getState())) selection.getState().select(undefined);
+      if (link === undefined && !arrangement.getState().panels.includes('inspector')) selection.getState().select(undefined);
       if (!restoreFocus) return;
       if (link === undefined) members.focus(members.tabbable);
       else links.focus(`${link.a}-${link.b}`);
     },
-    [link, selection, panels, members.focus, members.tabbable, links.focus],
+    [link, selection, arrangement, members.focus, members.tabbable, links.focus],
   );
   const selectedMember = selected?.type === 'member' && isPlaced(layout, selected.member) ? selected.member : undefined;
   return useMemo(

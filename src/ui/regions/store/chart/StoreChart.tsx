@@ -4,8 +4,8 @@ import { memo, useEffect, useMemo, useRef } from 'react';
 import type { StoreChartData } from '../../../../view/index.ts';
 import { ProposedCommand } from '../../../components/proposal/ProposedCommand.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
+import type { SelectedBar } from '../../../core/arrangement/opened.ts';
 import { useDrawn } from '../../../core/drawn/drawnContext.ts';
-import type { SelectedBar } from '../../../core/stores/storeView.ts';
 import { ChartMarks } from './ChartMarks.tsx';
 import { ChartRuler } from './ChartRuler.tsx';
 import {

@@ -1,9 +1,10 @@
 /** The keys and their bars. It is a table for screen readers, and one tab stop whose arrow keys select bars. */
+
 import { type KeyboardEvent, type Ref, useEffect, useId, useState } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
 import { leaseClock, type StoreChartData, type StoreColumn } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import type { SelectedBar } from '../../../core/stores/storeView.ts';
+import type { SelectedBar } from '../../../core/arrangement/opened.ts';
 import { type ChartScroll, hasRow, inEm, type StoreChartLayout } from './chartLayout.ts';
 import { barNear, type ChartCursor, clampCursor, initialCursor, moveCursor, scrollBy, scrollToCursor } from './chartNavigation.ts';
 import { keyCaption, markedRevision, pastReads } from './chartTexts.ts';

@@ -1,6 +1,7 @@
 /** Where keys and scrolling move the chart's cursor and window. */
+
 import type { StoreBar, StoreChartData, StoreRow } from '../../../../view/index.ts';
-import type { SelectedBar } from '../../../core/stores/storeView.ts';
+import type { SelectedBar } from '../../../core/arrangement/opened.ts';
 import { type ChartScroll, clamp } from './chartLayout.ts';
 
 /** A position rather than a bar, because it may move to rows and revisions that have not been queried yet. */

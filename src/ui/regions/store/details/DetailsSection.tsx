@@ -1,9 +1,10 @@
 /** The frame of the open details: title, close button and scrolling content. Restores the focus on closing. */
+
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { CloseButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useStoreView } from '../../../core/hooks.ts';
-import type { StoreDetailsId } from '../../../core/stores/storeView.ts';
+import type { StoreDetailsId } from '../../../core/arrangement/views.ts';
+import { useArrangement } from '../../../core/hooks.ts';
 import styles from './Details.module.css';
 
 interface DetailsSectionProps {
@@ -15,17 +16,17 @@ interface DetailsSectionProps {
 
 export function DetailsSection({ id, note, children }: DetailsSectionProps) {
   const messages = useMessages();
-  const { storeView } = useApp();
+  const { arrangement } = useApp();
   const name = messages.storeDetails.names[id];
   const root = useRef<HTMLElement>(null);
-  const takesFocus = useStoreView((view) => view.focusTarget === 'details');
-  const close = () => storeView.getState().setDetails(undefined);
+  const takesFocus = useArrangement((shown) => shown.focusTarget === 'details');
+  const close = () => arrangement.dispatch({ type: 'set', storeDetails: undefined });
 
   useLayoutEffect(() => {
     if (!takesFocus) return;
-    storeView.getState().setFocusTarget(undefined);
+    arrangement.dispatch({ type: 'set', focusTarget: undefined });
     root.current?.focus({ preventScroll: true });
-  }, [takesFocus, storeView]);
+  }, [takesFocus, arrangement]);
 
   useLayoutEffect(() => {
     const element = root.current;

@@ -1,9 +1,10 @@
 /** The Store's keys: the queues of locks, a prefix filter, and the table of one member's keys at the chosen revision. */
+
 import { useState } from 'react';
 import type { KeyListing } from '../../../../view/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useFrame, useStoreView } from '../../../core/hooks.ts';
+import { useArrangement, useFrame } from '../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import shared from '../../panels/shared/List.module.css';
 import { EmptyState } from '../../panels/shared/Panel.tsx';
@@ -22,10 +23,10 @@ const MAX_ROWS = 400;
 
 export function KeyList({ member }: { readonly member: number }) {
   const text = useMessages().storeDetails.keys;
-  const { storeView } = useApp();
+  const { arrangement } = useApp();
   const [typed, setTyped] = useState<string>();
   const [limit, setLimit] = useState(INITIAL_ROWS);
-  const revision = useStoreView((view) => view.revision);
+  const revision = useArrangement((shown) => shown.revision);
   const prefix = typed ?? '';
   const listing = useHistoryQuery(`${useStoreQueryKey(member)} ${revision} ${limit} ${prefix}`, (run, time) =>
     run.query('keyListing', time, member, { prefix, revision, limit }),
@@ -37,7 +38,7 @@ export function KeyList({ member }: { readonly member: number }) {
     <>
       {text.at(listing.revision)}{' '}
       {!listing.isNewest && (
-        <button type="button" className={shared.link} onClick={() => storeView.getState().setRevision(undefined)}>
+        <button type="button" className={shared.link} onClick={() => arrangement.dispatch({ type: 'set', revision: undefined })}>
           {text.newest}
         </button>
       )}
@@ -83,7 +84,7 @@ function NoKeys({ listing: { prefix, revision, isNewest } }: { readonly listing:
 
 function MemberDown({ member }: { readonly member: number }) {
   const text = useMessages().storeDetails;
-  const { storeView } = useApp();
+  const { arrangement } = useApp();
   const name = useFrame((frame) => frame.members[member - 1]?.name ?? `n${member}`);
   const hasStarted = useFrame((frame) => frame.members[member - 1]?.hasStarted ?? true);
   const other = useFrame((frame) => frame.members.find((each) => each.health === 'up' && each.ordinal !== member));
@@ -91,7 +92,13 @@ function MemberDown({ member }: { readonly member: number }) {
     <EmptyState
       title={hasStarted ? text.stopped(name) : text.joining(name)}
       why={hasStarted ? text.stoppedWhy(name) : text.joiningWhy}
-      act={other && <Button onClick={() => storeView.getState().setMember(other.ordinal)}>{text.showOther(other.name)}</Button>}
+      act={
+        other && (
+          <Button onClick={() => arrangement.dispatch({ type: 'set', storeMember: other.ordinal })}>
+            {text.showOther(other.name)}
+          </Button>
+        )
+      }
     />
   );
 }

@@ -15,7 +15,7 @@ interface RevisionButtonProps {
 
 export function RevisionButton({ revision, term, selected, storeKey }: RevisionButtonProps) {
   const messages = useMessages().storeDetails.keys;
-  const { selection, storeView } = useApp();
+  const { arrangement, selection } = useApp();
   const target = { type: 'revision' as const, revision };
   return (
     <button
@@ -27,7 +27,8 @@ export function RevisionButton({ revision, term, selected, storeKey }: RevisionB
       aria-pressed={selected}
       onClick={() => {
         selection.getState().select(selected ? undefined : target);
-        if (!selected && storeKey !== undefined) storeView.getState().selectBar({ key: storeKey, modRevision: revision });
+        if (!selected && storeKey !== undefined)
+          arrangement.dispatch({ type: 'selectBar', bar: { key: storeKey, modRevision: revision } });
       }}
       onPointerOver={(event) => {
         event.stopPropagation(); // hovers the revision instead of the enclosing row

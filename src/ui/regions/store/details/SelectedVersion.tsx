@@ -8,7 +8,7 @@ import { Button, CloseButton } from '../../../components/Button.tsx';
 import { FillPromptContext, ProposedCommand } from '../../../components/proposal/ProposedCommand.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatSize } from '../../../core/format/formatSize.ts';
-import { useFrame, usePageState, useSelection, useStoreView } from '../../../core/hooks.ts';
+import { useArrangement, useFrame, usePageState, useSelection } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
 import { showEntryInLog } from '../../../core/storeNavigation.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
@@ -17,7 +17,7 @@ import { useStoreQueryKey } from './revisionHooks.ts';
 import styles from './SelectedVersion.module.css';
 
 export function SelectedVersion({ member }: { readonly member: number }) {
-  const bar = useStoreView((view) => view.selectedBar);
+  const bar = useArrangement((shown) => shown.selectedBar);
   const selected = useSelection(({ selected }) => (selected?.type === 'revision' ? selected.revision : undefined));
   const revision = bar?.modRevision ?? selected;
   return revision !== undefined && <VersionFields member={member} revision={revision} storeKey={bar?.key} />;
@@ -34,13 +34,14 @@ interface VersionFieldsProps {
 function VersionFields({ member, revision, storeKey }: VersionFieldsProps) {
   const messages = useMessages();
   const { version: text, keys } = messages.storeDetails;
-  const { selectBar, setFocusTarget } = useApp().storeView.getState();
+  const { dispatch } = useApp().arrangement;
   const found = useHistoryQuery(JSON.stringify([useStoreQueryKey(member), revision, storeKey]), (run, time) =>
     run.query('keyVersion', time, member, revision, storeKey),
   );
   useEffect(() => {
-    if (storeKey === undefined && found?.modRevision === revision) selectBar({ key: found.bytes, modRevision: revision });
-  }, [found, revision, storeKey, selectBar]);
+    if (storeKey === undefined && found?.modRevision === revision)
+      dispatch({ type: 'selectBar', bar: { key: found.bytes, modRevision: revision } });
+  }, [found, revision, storeKey, dispatch]);
   if (found === undefined) return undefined;
   const isDeleted = found.version === 0;
   const fields = [
@@ -75,8 +76,8 @@ function VersionFields({ member, revision, storeKey }: VersionFieldsProps) {
       <CloseButton
         label={messages.panels.close(text.title)}
         onClick={() => {
-          selectBar(undefined);
-          setFocusTarget('bar');
+          dispatch({ type: 'selectBar', bar: undefined });
+          dispatch({ type: 'set', focusTarget: 'bar' });
         }}
       />
     </section>

@@ -1,8 +1,9 @@
 /** The open details of the Store, and the controls in its heading that choose them and the member. */
+
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useStoreView } from '../../../core/hooks.ts';
+import { STORE_DETAILS } from '../../../core/arrangement/views.ts';
+import { useArrangement } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
-import { STORE_DETAILS } from '../../../core/stores/storeView.ts';
 import { MemberMenu } from '../../panels/shared/MemberSelect.tsx';
 import styles from './Details.module.css';
 import { KeyList } from './KeyList.tsx';
@@ -12,7 +13,7 @@ import { WatchList } from './WatchList.tsx';
 const LISTS = { keys: KeyList, watches: WatchList, leases: LeaseList };
 
 export function StoreDetails({ member }: { readonly member: number }) {
-  const details = useStoreView((view) => view.details);
+  const details = useArrangement((shown) => shown.storeDetails);
   // The lists link to the inspector.
   if (!useHasInspector() || details === undefined) return undefined;
   const List = LISTS[details];
@@ -21,13 +22,19 @@ export function StoreDetails({ member }: { readonly member: number }) {
 
 export function StoreControls({ member }: { readonly member: number }) {
   const text = useMessages().storeDetails;
-  const { setMember, setDetails, openDetails } = useApp().storeView.getState();
-  const chosen = useStoreView((view) => view.member);
-  const details = useStoreView((view) => view.details);
+  const { dispatch } = useApp().arrangement;
+  const chosen = useArrangement((shown) => shown.storeMember);
+  const details = useArrangement((shown) => shown.storeDetails);
   const hasDetails = useHasInspector();
   return (
     <>
-      <MemberMenu name="storeMember" member={member} chosen={chosen} defaultText={text.defaultMember} onChoose={setMember} />
+      <MemberMenu
+        name="storeMember"
+        member={member}
+        chosen={chosen}
+        defaultText={text.defaultMember}
+        onChoose={(storeMember) => dispatch({ type: 'set', storeMember })}
+      />
       {hasDetails && (
         <div className={styles.buttons}>
           <span>{text.label}</span>
@@ -38,7 +45,7 @@ export function StoreControls({ member }: { readonly member: number }) {
               data-opens={id}
               aria-expanded={id === details}
               aria-keyshortcuts={String(at + 1)}
-              onClick={() => (id === details ? setDetails(undefined) : openDetails(id))}
+              onClick={() => dispatch({ type: 'toggleStoreDetails', details: id })}
             >
               {text.names[id]}
             </button>

@@ -17,7 +17,7 @@ const idOf = ({ revision, key }: PastWatchEvent) => `${revision} ${key}`;
 
 export function WatchEvents({ received: { call, events, count } }: { readonly received: PastWatchEvents }) {
   const text = useMessages().storeDetails.events;
-  const { selection, storeView } = useApp();
+  const { arrangement, selection } = useApp();
   const highlightOf = useRevisionHighlight();
   const [isExpanded, setExpanded] = useState(false);
   const [explained, setExplained] = useState<string>();
@@ -45,7 +45,8 @@ export function WatchEvents({ received: { call, events, count } }: { readonly re
                 onClick={() => {
                   setExplained(isExplained ? undefined : idOf(event));
                   selection.getState().select(isExplained ? undefined : { type: 'revision', revision });
-                  if (!isExplained) storeView.getState().selectBar({ key: utf8Encode(key), modRevision: revision });
+                  if (!isExplained)
+                    arrangement.dispatch({ type: 'selectBar', bar: { key: utf8Encode(key), modRevision: revision } });
                 }}
                 onPointerOver={(pointerEvent) => {
                   pointerEvent.stopPropagation(); // hovers the revision instead of the watch

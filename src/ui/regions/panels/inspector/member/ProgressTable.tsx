@@ -1,7 +1,8 @@
 /** A leader's nextIndex, matchIndex, progress state and in-flight count for each follower, and the toggle of the log's markers. */
+
 import type { ReplicationProgress } from '../../../../../view/index.ts';
 import { useApp } from '../../../../core/appContext.tsx';
-import { useWorkbench } from '../../../../core/hooks.ts';
+import { usePageState } from '../../../../core/hooks.ts';
 import { Code, Note, Section, Table } from '../parts/parts.tsx';
 import { useInspectorTexts } from '../parts/useInspectorTexts.ts';
 import { MemberLink } from '../parts/Value.tsx';
@@ -11,8 +12,8 @@ const STATE_NAMES = { StateProbe: 'probe', StateReplicate: 'replicate', StateSna
 
 export function ProgressTable({ progress }: { readonly progress: readonly ReplicationProgress[] }) {
   const texts = useInspectorTexts().member;
-  const { workbench } = useApp();
-  const showsMarkers = useWorkbench((state) => state.showsProgress);
+  const { pageState } = useApp();
+  const showsMarkers = usePageState((page) => page.showsProgress);
   if (progress.length === 0) return undefined;
   return (
     <Section title={texts.progress}>
@@ -39,7 +40,7 @@ export function ProgressTable({ progress }: { readonly progress: readonly Replic
         <input
           type="checkbox"
           checked={showsMarkers}
-          onChange={({ target }) => workbench.getState().setShowsProgress(target.checked)}
+          onChange={({ target }) => pageState.setState({ showsProgress: target.checked })}
         />
         {texts.showMarkers}
       </label>

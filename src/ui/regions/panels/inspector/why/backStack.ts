@@ -1,19 +1,17 @@
 /** Follows links to causes, and keeps the stack of places to which Back returns. */
+
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Run } from '../../../../../workers/index.ts';
 import type { AppServices } from '../../../../core/appContext.tsx';
-import type { PhoneTab } from '../../../../core/stores/pageState.ts';
-import type { Panels } from '../../../../core/stores/panels.ts';
+import type { Opened } from '../../../../core/arrangement/opened.ts';
 import type { Selectable } from '../../../../core/stores/selection.ts';
 
 /** The playhead, the selection and the panels before a link was followed. */
-interface BackEntry extends Pick<Panels, 'open' | 'inspected'> {
+interface BackEntry extends Pick<Opened, 'selected' | 'panels' | 'phoneTab' | 'phonePanel'> {
   readonly time: number;
-  readonly tab: PhoneTab;
-  readonly selected: Selectable | undefined;
 }
 
-type Navigator = Pick<AppServices, 'runs' | 'selection' | 'panels' | 'pageState' | 'inspect'>;
+type Navigator = Pick<AppServices, 'runs' | 'arrangement' | 'inspect'>;
 
 /** Each run has its own stack, because times and events mean nothing in another run. */
 const stacks = new WeakMap<Run, StoreApi<readonly BackEntry[]>>();
@@ -27,9 +25,8 @@ export function backStackOf(run: Run): StoreApi<readonly BackEntry[]> {
 /** Pauses at `time`, if one is given, and inspects `item`. */
 export function followCause(app: Navigator, item: Selectable, time?: number): void {
   const { run } = app.runs.getState();
-  const { open, inspected } = app.panels.getState();
-  const { tab } = app.pageState.getState();
-  const place: BackEntry = { time: run.playhead(), tab, selected: app.selection.getState().selected, open, inspected };
+  const { selected, panels, phoneTab, phonePanel } = app.arrangement.getState();
+  const place: BackEntry = { time: run.playhead(), selected, panels, phoneTab, phonePanel };
   backStackOf(run).setState((places) => [...places, place], true);
   if (time !== undefined) run.seek(time);
   app.inspect(item);
@@ -42,14 +39,11 @@ export function goBack(app: Navigator): void {
   const place = stack.getState().at(-1);
   if (place === undefined) return;
   stack.setState((places) => places.slice(0, -1), true);
-  run.seek(place.time);
-  app.selection.getState().select(place.selected);
-  const panels = app.panels.getState();
+  const { time, ...opened } = place;
+  run.seek(time);
   // The inspector may have replaced the panel that the link was in.
-  if (!place.open.includes('inspector')) panels.close('inspector');
-  for (const panel of place.open) panels.show(panel);
-  panels.inspect(place.inspected);
-  app.pageState.getState().setTab(place.tab);
+  const focusTarget = opened.panels.findLast((panel) => !app.arrangement.getState().panels.includes(panel));
+  app.arrangement.dispatch({ type: 'set', ...opened, focusTarget });
 }
 
 /** Moves the focus from a button that is about to be unmounted to its panel, so that keyboard users keep their place. */

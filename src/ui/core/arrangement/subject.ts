@@ -1,6 +1,6 @@
 /** The subject of a lesson step, a tutorial row or a caption: the part of the page that its text speaks of. Pure. */
 import type { Mark, ShownView } from '../../../workers/index.ts';
-import { isStoreDetails, type StoreDetailsId } from './storeView.ts';
+import { isStoreDetails, type StoreDetailsId } from './views.ts';
 
 /** `needed` is the quorum card. */
 export type SubjectRegion = Exclude<ShownView['view'], StoreDetailsId> | 'stage' | 'log' | 'needed';
@@ -32,9 +32,4 @@ function isMember(topic: Mark['of']): topic is Extract<Mark['of'], `n${number}`>
 /** These views need more height than the dock has, so as a subject they take the right column. */
 export function isTallView(region: SubjectRegion | undefined): region is 'sequence' | 'events' | 'history' {
   return region === 'sequence' || region === 'events' || region === 'history';
-}
-
-/** The view that a phone shows in place of the cluster diagram. */
-export function inlineViewOf(subject: Subject | undefined): Exclude<SubjectRegion, 'stage'> | undefined {
-  return subject?.region === 'stage' ? undefined : subject?.region;
 }

@@ -1,8 +1,10 @@
 // @vitest-environment happy-dom
 /** The ways into the Store, and the revisions that the members show beside it. */
+
 import { expect, it } from 'vitest';
+import { isStoreShown } from '../../../src/ui/core/arrangement/arrange.ts';
 import { handleShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
-import { deselectAtNextCommand, isStoreVisible, showCallInStore } from '../../../src/ui/core/storeVisibility.ts';
+import { deselectAtNextCommand, showCallInStore } from '../../../src/ui/core/storeNavigation.ts';
 import { openRow } from '../../../src/ui/learn/tutorial/openRow.ts';
 import { runCommand } from '../../../src/ui/learn/tutorial/rowCommands.ts';
 import { memberRevision } from '../../../src/view/index.ts';
@@ -12,20 +14,9 @@ it.each([false, true])('keys 1 to 3 toggle its details, and S switches to the lo
   const app = createInlineApp(isPhone);
   const press = (key: string) => {
     handleShortcut(app, { key, shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, target: document.body });
-    return isStoreVisible(app) ? (app.storeView.getState().details ?? 'chart') : 'hidden';
+    return isStoreShown(app.arrangement.getState()) ? (app.arrangement.getState().storeDetails ?? 'chart') : 'hidden';
   };
   expect([...'912s233'].map(press)).toEqual(['hidden', 'keys', 'watches', 'hidden', 'watches', 'leases', 'chart']);
-});
-
-it('shares a maximized place with the log, and is never hidden behind another region', () => {
-  const { workbench, showRegion, storeView } = createInlineApp(false);
-  workbench.getState().toggleMaximized('log');
-  showRegion('store');
-  expect(workbench.getState().maximized).toBe('store');
-  workbench.getState().toggleMaximized('quorum');
-  expect(storeView.getState().isShown).toBe(false);
-  showRegion('store');
-  expect([workbench.getState().maximized, storeView.getState().isShown]).toEqual([undefined, true]);
 });
 
 /** An empty cluster of the tutorial, and a function that runs a line at its prompt. */

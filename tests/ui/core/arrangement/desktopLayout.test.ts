@@ -1,8 +1,10 @@
 /** The choice of the desktop's grid, starting from a laptop's window with five members. */
+
 import { expect, test } from 'vitest';
+import type { DesktopLayout, LayoutInput } from '../../../../src/ui/core/arrangement/desktopLayout.ts';
+import { chooseLayout } from '../../../../src/ui/core/arrangement/desktopLayout.ts';
+import { subjectOf } from '../../../../src/ui/core/arrangement/subject.ts';
 import { DEFAULT_DRAWN } from '../../../../src/ui/core/drawn/drawnParts.ts';
-import { chooseLayout, type DesktopLayout, type LayoutInput } from '../../../../src/ui/core/stores/desktopLayout.ts';
-import { subjectOf } from '../../../../src/ui/core/stores/subject.ts';
 
 const LAPTOP: LayoutInput = {
   width: 1366,
@@ -15,7 +17,7 @@ const LAPTOP: LayoutInput = {
   showsStore: false,
   panel: undefined,
   console: 'closed',
-  hasDockView: false,
+  dockView: undefined,
   maximized: undefined,
 };
 const show = { view: 'inspector' } as const;
@@ -30,14 +32,18 @@ test.each<[string, Partial<LayoutInput>, Partial<DesktopLayout>]>([
   ['a task in a narrow window', { text: 'task', width: 999 }, { text: undefined }],
   ['a panel', { panel: 'rules' }, { column: 'log', panels: 'below' }],
   ['a panel and the console', { panel: 'rules', console: 'open' }, { column: 'panel' }],
-  ['the same in a tall window', { panel: 'rules', console: 'open', height: 850 }, { column: 'log', canStack: true }],
-  ['a panel and a dock view', { panel: 'rules', hasDockView: true }, { column: 'panel' }],
+  ['the same in a tall window', { panel: 'rules', console: 'open', height: 850 }, { column: 'log' }],
+  ['a panel and a dock view', { panel: 'rules', dockView: 'events' }, { column: 'panel' }],
   ['a panel in a wide window', { panel: 'rules', console: 'open', width: 1600 }, { column: 'log', panels: 'beside' }],
   ['a panel and the Store', { panel: 'rules', showsStore: true }, { column: 'store', panels: 'beside' }],
   ['the same beside a task', { panel: 'rules', showsStore: true, text: 'task' }, { column: 'store', panels: 'below' }],
   ['a stop about a panel', { panel: 'inspector', subject: subjectOf({ show }) }, { column: 'panel' }],
   ['a stop about a panel and the log', { panel: 'inspector', subject: subjectOf({ show, of: 'log' }) }, { column: 'log' }],
-  ['a stop about a dock view', { subject: subjectOf({ show: { view: 'sequence' } }) }, { column: 'view' }],
+  [
+    'a stop about a dock view',
+    { subject: subjectOf({ show: { view: 'sequence' } }), dockView: 'sequence' },
+    { column: 'view', dockView: undefined },
+  ],
   ['a stop without a log', { drawn: {} }, { grid: 'stage', column: undefined }],
   ['the same, taken over', { drawn: { prompt: true } }, { grid: 'columns', column: 'console' }],
   ['a stop with a log', { drawn: { log: true } }, { column: 'largeLog', isLogBelowStage: false }],
@@ -45,7 +51,7 @@ test.each<[string, Partial<LayoutInput>, Partial<DesktopLayout>]>([
   ['a stop with the Store of one member', { drawn: {}, memberCount: 1, showsStore: true }, { column: 'largeStore' }],
   ['the maximized cluster', { maximized: 'stage', text: 'task' }, { grid: 'stage', text: 'task' }],
   ['the maximized log', { maximized: 'log', panel: 'rules', console: 'open' }, { grid: 'maximized', column: 'log' }],
-  ['the maximized dock at a stop', { maximized: 'dock', drawn: {}, hasDockView: true }, { grid: 'maximized' }],
+  ['the maximized dock at a stop', { maximized: 'dock', drawn: {}, dockView: 'events' }, { grid: 'maximized' }],
 ])('%s', (_, input, expected) => {
   expect(chooseLayout({ ...LAPTOP, ...input })).toMatchObject(expected);
 });

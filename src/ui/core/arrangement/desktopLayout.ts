@@ -1,8 +1,7 @@
 /** Chooses the desktop's grid and the place of each region, from the window, the activity and what is open. Pure. */
 import type { Drawn } from '../drawn/drawnParts.ts';
-import type { PanelId } from './panels.ts';
 import { isTallView, type Subject } from './subject.ts';
-import type { MaximizableRegion } from './workbench.ts';
+import type { DockView, MaximizableRegion, PanelId } from './views.ts';
 
 export interface LayoutInput {
   readonly width: number;
@@ -17,7 +16,7 @@ export interface LayoutInput {
   /** The panel that was opened last. */
   readonly panel: PanelId | undefined;
   readonly console: 'closed' | 'open' | 'split';
-  readonly hasDockView: boolean;
+  readonly dockView: DockView | undefined;
   readonly maximized: MaximizableRegion | undefined;
 }
 
@@ -32,31 +31,39 @@ export interface DesktopLayout {
   readonly panels: 'below' | 'beside' | undefined;
   readonly isLogBelowStage: boolean;
   readonly isCardFolded: boolean;
-  /** The window has room for two panels. */
-  readonly isWide: boolean;
-  /** The window has room for the open console together with a panel or a dock view. */
+  /** The view across the window. */
+  readonly dockView: DockView | undefined;
+}
+
+/** How many panels the window has room for, and whether it has room for the open console together with a panel or a dock view. */
+export function capacityOf({ width, height, isPresentationMode }: Pick<LayoutInput, 'width' | 'height' | 'isPresentationMode'>): {
+  readonly maxPanels: number;
   readonly canStack: boolean;
+} {
+  return { maxPanels: width >= (isPresentationMode ? 2400 : 1600) ? 2 : 1, canStack: height >= 850 };
 }
 
 export function chooseLayout(input: LayoutInput): DesktopLayout {
   const { width, isPresentationMode, drawn, subject, showsStore, panel, maximized } = input;
   const text = width >= 1000 ? input.text : undefined;
-  const isWide = width >= (isPresentationMode ? 2400 : 1600);
-  const canStack = input.height >= 850;
+  const { maxPanels, canStack } = capacityOf(input);
+  const isViewSubject = isTallView(input.dockView) && input.dockView === subject?.region;
   const isConsoleOpen = input.console !== 'closed';
   const isLogAlone = drawn.log === true && !drawn.card && !drawn.prompt && !showsStore;
   const isLogBelowStage = isLogAlone && input.memberCount <= 3;
   const hasLogOrCard = (drawn.log && !isLogBelowStage) || drawn.card;
-  const fitsBeside = showsStore ? width >= (text ? 1700 : 1200) : isWide && hasLogOrCard && !text;
+  const fitsBeside = showsStore ? width >= (text ? 1700 : 1200) : maxPanels > 1 && hasLogOrCard && !text;
   const panels = panel && (fitsBeside ? 'beside' : 'below');
 
   function chooseColumn(): DesktopLayout['column'] {
     // The panel takes the place of the log if the two would share too little height.
-    const demands = [isConsoleOpen, input.hasDockView, panel === subject?.region].filter(Boolean).length;
+    const demands = [isConsoleOpen, input.dockView !== undefined && !isViewSubject, panel === subject?.region].filter(
+      Boolean,
+    ).length;
     if (panels === 'below' && demands > (canStack ? 1 : 0) && !subject?.needsLog && !maximized) return 'panel';
     if (showsStore) return input.memberCount === 1 && !drawn.clients && !drawn.prompt ? 'largeStore' : 'store';
     if (panel !== undefined) return hasLogOrCard ? 'log' : 'panel';
-    if (isTallView(subject?.region)) return 'view';
+    if (isViewSubject) return 'view';
     if (hasLogOrCard) return isLogAlone && !isConsoleOpen ? 'largeLog' : 'log';
     return drawn.prompt || isConsoleOpen ? 'console' : undefined;
   }
@@ -70,5 +77,6 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
   }
   const grid = chooseGrid();
   const isCardFolded = isConsoleOpen && !canStack && grid === 'columns';
-  return { grid, text, column, panels, isLogBelowStage, isCardFolded, isWide, canStack };
+  const dockView = column === 'view' || (maximized ?? 'dock') !== 'dock' ? undefined : input.dockView;
+  return { grid, text, column, panels, isLogBelowStage, isCardFolded, dockView };
 }

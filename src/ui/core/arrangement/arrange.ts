@@ -1,0 +1,175 @@
+/** Derives what the page shows from what the user has opened, what the activity requests, and the window. Pure. */
+import type { ShownView } from '../../../workers/index.ts';
+import type { Disclosure } from '../disclosure/disclose.ts';
+import { type Drawn, drawnIn, isSimplified, labelsMessages } from '../drawn/drawnParts.ts';
+import type { Selectable } from '../stores/selection.ts';
+import { capacityOf, chooseLayout, type DesktopLayout, type LayoutInput } from './desktopLayout.ts';
+import { NO_STORE_CHOICES, type Opened } from './opened.ts';
+import type { OpenedState } from './reducer.ts';
+import type { ViewRequest } from './requests.ts';
+import { isTallView, type Subject, type SubjectRegion } from './subject.ts';
+import { type DockTab, isDockView, isPanel } from './views.ts';
+
+/** The window, and the facts about the run that take room in it. */
+export interface Surroundings extends Pick<LayoutInput, 'width' | 'height' | 'isPresentationMode' | 'text' | 'memberCount'> {
+  readonly isPhone: boolean;
+  /** An embed has no panels or dock. */
+  readonly isEmbedded: boolean;
+  readonly disclosure: Disclosure;
+  readonly isInLesson: boolean;
+  readonly hasBranches: boolean;
+  readonly isConsoleSplit: boolean;
+}
+
+/** The fields of `Opened` hold what is shown: `panels` are those that fit, and `dockView` is undefined behind the console. */
+export interface Arrangement extends Opened {
+  readonly isPhone: boolean;
+  readonly maxPanels: number;
+  /** The window has room for the open console together with a panel or a dock view. */
+  readonly canStack: boolean;
+  /** What the user opens now ends with the activity or its stop. */
+  readonly isIsolated: boolean;
+  readonly subject: Subject | undefined;
+  readonly drawn: Drawn;
+  readonly disclosure: Disclosure;
+  /** A stop chooses the parts, and not the view. */
+  readonly isStop: boolean;
+  readonly labelsMessages: boolean;
+  /** The console has a place of its own, and cannot be collapsed. */
+  readonly isConsoleFixed: boolean;
+  readonly desktop: DesktopLayout;
+  /** On a phone's first tab, the view that shares the cluster's place. */
+  readonly inlineView: Exclude<SubjectRegion, 'stage'> | undefined;
+  /** There, the log is below a small cluster instead. */
+  readonly hasInlineLog: boolean;
+}
+
+/** On a phone, the log of more members leaves the cluster too little height. */
+const MAX_MEMBERS_WITH_LOG = 3;
+
+/** The lowest phone that has room for the table of keys, px. */
+const MIN_HEIGHT_FOR_KEYS = 600;
+
+export function arrange(state: OpenedState, requests: readonly ViewRequest[], surroundings: Surroundings): Arrangement {
+  const { isPhone, isEmbedded, disclosure, isInLesson, isPresentationMode } = surroundings;
+  const { maxPanels, canStack } = capacityOf(surroundings);
+  const stopParts = requests.findLast((request) => request.stopParts)?.stopParts;
+  const simpleParts = requests.findLast((request) => request.simpleParts)?.simpleParts;
+  const subject = isEmbedded ? undefined : requests.findLast(({ view, isSubject }) => view && isSubject)?.view;
+  function apply(hasRoomForTable: boolean): Opened {
+    let opened = state.own;
+    for (const request of requests) {
+      opened = { ...opened, ...request.opens };
+      const view = isEmbedded ? undefined : openView(request, opened, { isPhone, canStack, hasRoomForTable });
+      opened = { ...opened, ...view, ...state.overrides[request.key] };
+    }
+    return opened;
+  }
+
+  const plain = apply(false);
+  const picture = { viewMode: plain.viewMode, stopParts, simpleParts };
+  const drawn = drawnIn(picture);
+  // A table must leave the chart its height. A phone's chart shows watches and leases, but only the table has create_revision.
+  const hasRoomForTable = isPhone
+    ? subject?.details === 'keys' && surroundings.height >= MIN_HEIGHT_FOR_KEYS
+    : !subject?.needsLog && (canStack || !(drawn.prompt && (plain.isConsoleOpen || isPresentationMode)));
+  const opened = hasRoomForTable ? apply(true) : plain;
+
+  // In a lesson every action starts a branch, and on a projector the cluster needs the height.
+  const showsBranches = opened.showsBranches && surroundings.hasBranches && drawn.timeline && !isInLesson && !isPresentationMode;
+  const chosenView = showsBranches ? 'timeline' : opened.dockView;
+  const isViewInColumn = !isPhone && isTallView(chosenView) && chosenView === subject?.region;
+  const dockView = !isPhone && opened.isConsoleOpen && !canStack && !isViewInColumn ? undefined : chosenView;
+  const panels = isPhone ? [] : opened.panels.slice(-maxPanels);
+  const isEmpty = { dock: !opened.isConsoleOpen && dockView === undefined, panel: panels.length === 0 };
+  const isStale = (opened.maximized === 'dock' || opened.maximized === 'panel') && isEmpty[opened.maximized];
+  const maximized = isPhone || isStale ? undefined : opened.maximized;
+  const desktop = chooseLayout({
+    ...surroundings,
+    drawn,
+    subject,
+    showsStore: opened.showsStore,
+    panel: panels.at(-1),
+    console: !opened.isConsoleOpen ? 'closed' : surroundings.isConsoleSplit ? 'split' : 'open',
+    dockView,
+    maximized,
+  });
+
+  const isSmall = surroundings.memberCount <= MAX_MEMBERS_WITH_LOG;
+  const subjectView = subject?.region === 'stage' ? undefined : subject?.region;
+  const namesLog = drawn.log === true && isSimplified(drawn) && (stopParts ?? simpleParts) !== undefined;
+  const hasInlineLog = isPhone && isInLesson && isSmall && (subjectView === 'log' || (subjectView === undefined && namesLog));
+  const isTaskAboutLog = requests.some((request) => request.offersLog) && !isSmall;
+  const inlineView = isPhone && !hasInlineLog ? (subjectView ?? (isTaskAboutLog ? 'log' : undefined)) : undefined;
+
+  // Collapsed, the console would leave an empty column. The operator view has little else.
+  const fillsColumn = desktop.column === 'console' && drawn.prompt === true && dockView === undefined;
+  const isConsoleFixed = !disclosure.internals || (!isEmbedded && (isPhone ? inlineView === 'console' : fillsColumn));
+  return {
+    ...opened,
+    showsStore: isPhone ? opened.phoneTab === 'store' : opened.showsStore,
+    panels,
+    isConsoleOpen: opened.isConsoleOpen || isConsoleFixed,
+    dockView,
+    maximized,
+    isPhone,
+    maxPanels,
+    canStack,
+    isIsolated: requests.some(({ isolates }) => isolates),
+    subject,
+    drawn,
+    disclosure,
+    isStop: stopParts !== undefined,
+    labelsMessages: labelsMessages(picture),
+    isConsoleFixed,
+    desktop,
+    inlineView,
+    hasInlineLog,
+  };
+}
+
+export function isDockTabShown({ isPhone, phoneTab, isConsoleOpen, dockView, maximized }: Arrangement, tab: DockTab): boolean {
+  if (tab === 'console') return isConsoleOpen && (isPhone ? phoneTab === 'stage' : (maximized ?? 'dock') === 'dock');
+  return isPhone ? phoneTab === 'time' && (dockView ?? 'timeline') === tab : dockView === tab && (maximized ?? 'dock') === 'dock';
+}
+
+export function isStoreShown({ showsStore, maximized }: Arrangement): boolean {
+  return showsStore && (maximized ?? 'store') === 'store';
+}
+
+/** Opens a request's view, and closes whatever would take its place. */
+function openView(
+  { view, isSubject }: ViewRequest,
+  { panels, maximized }: Opened,
+  { isPhone, canStack, hasRoomForTable }: Readonly<Record<'isPhone' | 'canStack' | 'hasRoomForTable', boolean>>,
+): Partial<Opened> | undefined {
+  if (view === undefined) return undefined;
+  const { region, show, details } = view;
+  const member = show?.member ?? 0;
+  const chosen: Partial<Opened> = {
+    selected: show && selectableOf(show),
+    panelMember: member,
+    phoneTab: 'stage',
+    maximized: maximized === region ? maximized : undefined,
+    ...(isSubject && { showsCluster: false }),
+  };
+  if (region === 'stage') return chosen;
+  if (region === 'log') return { ...chosen, showsStore: false };
+  if (region === 'store') {
+    const storeDetails = hasRoomForTable ? details : undefined;
+    return { ...chosen, ...NO_STORE_CHOICES, showsStore: true, storeMember: member, storeDetails, panels: [] };
+  }
+  if (isPhone) return chosen;
+  if (isPanel(region)) return { ...chosen, panels: [...panels.filter((other) => other !== region), region] };
+  if (region === 'console') return { ...chosen, isConsoleOpen: true };
+  if (region === 'timeline') return { ...chosen, dockView: region, ...(!canStack && { isConsoleOpen: false }) };
+  // The quorum card, or a tall view, in the right column.
+  return { ...chosen, showsStore: false, panels: [], ...(isSubject && isDockView(region) && { dockView: region }) };
+}
+
+function selectableOf({ view, member, entry, call, message }: ShownView): Selectable | undefined {
+  if (entry !== undefined) return { type: 'entry', ...entry };
+  if (call !== undefined) return { type: 'call', call };
+  if (message !== undefined) return { type: 'flight', flight: message.id, sentAt: message.sentAt };
+  return view === 'inspector' && member !== undefined ? { type: 'member', member } : undefined;
+}

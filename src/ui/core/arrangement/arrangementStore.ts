@@ -1,0 +1,143 @@
+/** Holds the reducer's state, and publishes the arrangement whenever that state or another input changes. */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { deepEqual } from '../../../base/index.ts';
+import type { Run } from '../../../workers/index.ts';
+import type { AppServices } from '../appContext.tsx';
+import { disclose } from '../disclosure/disclose.ts';
+import { annotationsAt, shownAnnotations } from '../run/annotationNavigation.ts';
+import { originOf } from '../stores/activity.ts';
+import { ORIGINAL_BRANCH } from '../stores/branches.ts';
+import { PHONE } from '../theme/mediaQueries.ts';
+import { type Arrangement, arrange, type Surroundings } from './arrange.ts';
+import { NOTHING_OPENED } from './opened.ts';
+import { followRequests, type OpenedAction, type OpenedState, reduce, replaceCluster } from './reducer.ts';
+import { type RequestInput, requestsOf, type ViewRequest } from './requests.ts';
+
+export interface ArrangementStore extends Pick<StoreApi<Arrangement>, 'getState' | 'subscribe'> {
+  dispatch(action: OpenedAction): void;
+  /** Reads the inputs again. Call it after a change that is in no store: the console's panes, or with `isResize`, the window. */
+  refresh(isResize?: boolean): void;
+}
+
+type Sources = Pick<
+  AppServices,
+  'root' | 'media' | 'settings' | 'runs' | 'pageState' | 'branches' | 'overlay' | 'recent' | 'scheduler' | 'sessions'
+>;
+
+/** The grid's share of the window beside the lesson editor, as `--vw` in tokens.css. */
+const SHARE_BESIDE_EDITOR = 0.65;
+
+/** @param openConsoles receives whether the user has opened the console, which is stored with each run */
+export function createArrangement(sources: Sources, openConsoles: WeakMap<Run, boolean>, isEmbedded: boolean): ArrangementStore {
+  const { settings, runs, pageState, branches, overlay, recent, scheduler, sessions } = sources;
+  const runId = () => recent.getState().infoOf(runs.getState().run).id;
+  const { viewMode: storedView, linkedViewMode: viewMode = storedView, dockView } = settings.getState();
+  let state: OpenedState = {
+    own: { ...NOTHING_OPENED, viewMode, dockView: viewMode === 'simple' ? undefined : dockView },
+    overrides: {},
+    runId: runId(),
+  };
+  let { run, clusterKey } = runs.getState();
+  let size = measureWindow(sources);
+  let inputs = readInputs(sources, size, isEmbedded);
+  let requests: readonly ViewRequest[] = requestsOf(inputs);
+  const store = createStore<Arrangement>()(() => arrange(state, requests, inputs));
+
+  function publish(next: OpenedState): void {
+    state = followRequests(next, requests, runId());
+    openConsoles.set(run, state.own.isConsoleOpen);
+    const shown = store.getState();
+    // Fields that are equal keep their identity, so that their subscribers do not render.
+    const changed = Object.entries(arrange(state, requests, inputs)).filter(
+      ([field, value]) => !deepEqual(value, Reflect.get(shown, field)),
+    );
+    if (changed.length > 0) store.setState(Object.fromEntries(changed));
+  }
+
+  function refresh(isResize = false): void {
+    if (isResize) size = measureWindow(sources);
+    const [current, now] = [runs.getState(), readInputs(sources, size, isEmbedded)];
+    if (current.run === run && deepEqual(now, inputs)) return;
+    const next = current.clusterKey === clusterKey ? state : replaceCluster(state, sessions(current.run)?.open ?? false);
+    if (current.run !== run) {
+      unsubscribe();
+      unsubscribe = current.run.subscribe(update);
+    }
+    ({ run, clusterKey } = current);
+    inputs = now;
+    requests = requestsOf(inputs);
+    publish(next);
+  }
+
+  const update = () => refresh();
+  let unsubscribe = run.subscribe(update);
+  for (const source of [runs, settings, pageState, branches, overlay]) source.subscribe(update);
+  // A run notifies in the middle of a seek, before the playhead has moved.
+  scheduler.register(update, 'publish');
+
+  return {
+    getState: store.getState,
+    subscribe: store.subscribe,
+    refresh,
+    dispatch(action) {
+      const before = state.own;
+      publish(reduce(state, action, store.getState(), requests));
+      // Simple only hides the stored view, and a phone always shows one.
+      const { viewMode, dockView } = state.own;
+      const isChosen = action.type !== 'chooseView' && viewMode === before.viewMode && !size.isPhone;
+      if (isChosen && dockView !== before.dockView) settings.getState().setDockView(dockView);
+    },
+  };
+}
+
+type WindowSize = Pick<Surroundings, 'width' | 'height' | 'isPhone'>;
+
+/** Forces a layout, so the result is kept until a resize. */
+function measureWindow({ root, media }: Sources): WindowSize {
+  const { innerWidth, innerHeight } = root.ownerDocument.defaultView ?? window;
+  return { width: innerWidth, height: innerHeight, isPhone: media(PHONE).matches };
+}
+
+function readInputs(sources: Sources, size: WindowSize, isEmbedded: boolean): RequestInput & Surroundings {
+  const { run, activity, isInAssignment, clusterKey } = sources.runs.getState();
+  const { lessonView, tutorialSubject, editedAnnotation, showsRecovery, answered, revealedClusterKey } =
+    sources.pageState.getState();
+  const { tree } = sources.branches.getState();
+  const { challenge } = run.state().annotations;
+  const isInLesson = activity.type === 'lesson';
+  // A lesson's player shows its notes.
+  const hasNotes = lessonView === undefined && (originOf(activity) !== 'guided' || activity.type === 'tutorial');
+  const notes = hasNotes ? shownAnnotations(run) : [];
+  const drawsNotes = hasNotes && (tree?.present ?? ORIGINAL_BRANCH) === ORIGINAL_BRANCH && editedAnnotation === undefined;
+  const hasTask = isInLesson || challenge !== undefined || showsRecovery || notes.some(({ type }) => type === 'question');
+  const unrevealed = revealedClusterKey === clusterKey ? undefined : challenge;
+  const disclosure = disclose({ activity, isInAssignment, challenge: unrevealed, marks: shownAnnotations(run), answered });
+  return {
+    ...size,
+    width: size.width * ('lessonEditor' in sources.overlay.getState().opened ? SHARE_BESIDE_EDITOR : 1),
+    isEmbedded,
+    disclosure,
+    isPresentationMode: sources.settings.getState().isPresentationMode,
+    text: editedAnnotation !== undefined ? 'editor' : hasTask ? 'task' : undefined,
+    memberCount: run.publishedFrame().members.length,
+    isInLesson,
+    hasBranches: tree !== undefined,
+    isConsoleSplit: (sources.sessions(run)?.panes?.length ?? 1) > 1,
+    activity,
+    lesson: lessonView,
+    rowSubject: activity.type === 'tutorial' && activity.row === tutorialSubject?.row ? tutorialSubject.subject : undefined,
+    challenge,
+    hasUnsafeSwitch: run.scenario.unsafe !== undefined,
+    noteParts: drawsNotes ? partsOfNotes(run) : undefined,
+    noteView: notes.findLast(({ show }) => show !== undefined)?.show,
+  };
+}
+
+/** The parts of the last note at the playhead, or else of the next one, until the run's challenge begins. */
+function partsOfNotes(run: Run): RequestInput['noteParts'] {
+  const { marks, challenge } = run.state().annotations;
+  const time = run.playhead();
+  if (challenge !== undefined && time >= challenge.at) return undefined;
+  const stopTime = (annotationsAt(marks, run)[0] ?? marks.find(({ at }) => at > time))?.at;
+  return marks.findLast(({ at }) => at === stopTime)?.draw;
+}

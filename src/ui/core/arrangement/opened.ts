@@ -1,0 +1,59 @@
+/** What the user has opened and chosen on the page, regardless of the window. */
+import type { ViewMode } from '../drawn/drawnParts.ts';
+import type { Selectable } from '../stores/selection.ts';
+import type { DockView, MaximizableRegion, PanelId, PhoneTab, StoreDetailsId } from './views.ts';
+
+/** One version of a key, which the Store's chart draws as a bar. */
+export interface SelectedBar {
+  readonly key: string;
+  readonly modRevision: number;
+}
+
+export interface Opened {
+  readonly viewMode: ViewMode;
+  /** The Store takes the place of the log and the quorum card. A phone has a tab instead. */
+  readonly showsStore: boolean;
+  readonly storeDetails: StoreDetailsId | undefined;
+  /** The newest last. */
+  readonly panels: readonly PanelId[];
+  readonly isConsoleOpen: boolean;
+  readonly dockView: DockView | undefined;
+  /** The user has started a branch and not chosen a dock view since, so the timeline shows the branches. */
+  readonly showsBranches: boolean;
+  readonly maximized: MaximizableRegion | undefined;
+  readonly phoneTab: PhoneTab;
+  /** The panel in a phone's `inspect` tab. */
+  readonly phonePanel: PanelId;
+  /** On a phone, the cluster is chosen instead of the view that shares its place. */
+  readonly showsCluster: boolean;
+  readonly selected: Selectable | undefined;
+  readonly selectedBar: SelectedBar | undefined;
+  /** Ordinal of the member that the panels show; 0 follows the leader. */
+  readonly panelMember: number;
+  /** The same for the Store; 0 follows the running member that has applied most. */
+  readonly storeMember: number;
+  /** The revision at which the keys are listed. Undefined follows the latest. */
+  readonly revision: number | undefined;
+  /** Takes the focus once it is rendered: a panel, the Store's details or selected bar, or the log's selected entry. */
+  readonly focusTarget: PanelId | 'details' | 'bar' | 'entry' | undefined;
+}
+
+export const NO_STORE_CHOICES = { storeMember: 0, revision: undefined, selectedBar: undefined } as const;
+
+/** The fields that a new cluster resets. */
+export const NEW_CLUSTER = { ...NO_STORE_CHOICES, selected: undefined, panelMember: 0, phoneTab: 'stage' } as const;
+
+/** The views that only Detailed has buttons for. */
+export const NO_DETAILS = { storeDetails: undefined, panels: [], dockView: undefined, maximized: undefined } as const;
+
+export const NO_VIEWS = { ...NO_DETAILS, showsStore: false, showsBranches: false } as const;
+
+export const NOTHING_OPENED: Opened = {
+  ...NEW_CLUSTER,
+  ...NO_VIEWS,
+  viewMode: 'detailed',
+  isConsoleOpen: false,
+  phonePanel: 'inspector',
+  showsCluster: false,
+  focusTarget: undefined,
+};

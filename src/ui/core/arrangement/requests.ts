@@ -1,0 +1,149 @@
+/** What the activity, the run's challenge and its notes ask the page to show. Pure. */
+import type { Mark, PicturePart, RunChallenge, ShownView } from '../../../workers/index.ts';
+import type { Disclosure } from '../disclosure/disclose.ts';
+import type { ViewMode } from '../drawn/drawnParts.ts';
+import { type Activity, originOf } from '../stores/activity.ts';
+import { NEW_CLUSTER, NO_DETAILS, NO_STORE_CHOICES, NO_VIEWS, type Opened } from './opened.ts';
+import { type Subject, subjectOf } from './subject.ts';
+import { isDockView, isPanel, isStoreDetails } from './views.ts';
+
+export interface ViewRequest {
+  /** The user's changes override a request for as long as there is one with this key. */
+  readonly key: string;
+  /** The user's changes end with this request. Otherwise they are also their own. */
+  readonly isolates?: boolean;
+  readonly opens?: Partial<Opened> | undefined;
+  /** Its view is opened. */
+  readonly view?: Subject | undefined;
+  /** The view is also outlined, and gets the room. On a phone it takes the cluster's place. */
+  readonly isSubject?: boolean;
+  /** Exactly these parts are drawn. */
+  readonly stopParts?: readonly PicturePart[] | undefined;
+  /** These parts replace those of Simple. */
+  readonly simpleParts?: readonly PicturePart[] | undefined;
+  /** On a phone, the log can be chosen in place of the cluster. */
+  readonly offersLog?: boolean | undefined;
+}
+
+/** The position of the lesson player, which is lazy-loaded and publishes it. */
+export interface LessonView {
+  /** Identifies the lesson and its current or last stop. */
+  readonly key: string;
+  /** `takenOver`: at the stop, with the controls. The first action there starts the `branch`. */
+  readonly phase: 'stop' | 'playing' | 'takenOver' | 'branch' | 'challenge' | 'handedOver';
+  readonly subject: Subject | undefined;
+  /** The next stop's subject is the Store. */
+  readonly isStoreNext: boolean;
+  readonly parts: readonly PicturePart[];
+}
+
+export interface RequestInput {
+  readonly activity: Activity;
+  readonly lesson: LessonView | undefined;
+  /** Of the tutorial's open row. */
+  readonly rowSubject: Subject | undefined;
+  readonly challenge: RunChallenge | undefined;
+  readonly hasUnsafeSwitch: boolean;
+  readonly disclosure: Disclosure;
+  /** The parts of the last note before the playhead, or else of the next one. */
+  readonly noteParts: Mark['draw'];
+  /** The view of the note at the playhead. */
+  readonly noteView: ShownView | undefined;
+  readonly isPhone: boolean;
+}
+
+const PAPER_SCENES = ['firstElection', 'figure7', 'figure8'];
+
+const RULES: Partial<Opened> = {
+  viewMode: 'detailed',
+  panels: ['rules'],
+  focusTarget: 'rules',
+  maximized: undefined,
+  phoneTab: 'inspect',
+  phonePanel: 'rules',
+};
+
+/** A challenge that allows only these needs no cluster diagram. */
+const STORE_ACTIONS = ['write', 'lease', 'maintenance'];
+
+/** From the outermost to the innermost, which takes precedence. */
+export function requestsOf(input: RequestInput): readonly ViewRequest[] {
+  const { lesson, challenge, noteParts, noteView } = input;
+  const requests = [
+    ...(lesson === undefined ? [activityRequest(input)] : lessonRequests(lesson, input.isPhone)),
+    challenge && challengeRequest(challenge, input),
+    noteParts && { key: 'notes', stopParts: noteParts, opens: hasPanels(noteParts) ? undefined : NO_DETAILS },
+    noteView && { key: `note ${JSON.stringify(noteView)}`, view: subjectOf({ show: noteView }), isSubject: true },
+  ];
+  return requests.filter((request) => request !== undefined);
+}
+
+function hasPanels(parts: readonly PicturePart[]): boolean {
+  return parts.includes('controls') || parts.includes('panels');
+}
+
+/** Undefined: the cluster is shown like the user's own. */
+function activityRequest({ activity, rowSubject, hasUnsafeSwitch }: RequestInput): ViewRequest | undefined {
+  const { type } = activity;
+  const request = (opens: Partial<Opened>, id?: number | string): ViewRequest => ({
+    key: `${type} ${id}`,
+    isolates: true,
+    opens: { ...NEW_CLUSTER, ...opens },
+  });
+  if (type === 'tutorial')
+    return { ...request({ ...NO_VIEWS, viewMode: 'detailed' }, activity.row), view: rowSubject, isSubject: true };
+  if (type === 'mystery') return request(RULES, activity.number);
+  if (type === 'practice')
+    return request({ ...RULES, panelMember: activity.member, selected: { type: 'event', ref: activity.event } }, activity.event.id);
+  if (type === 'grading' || hasUnsafeSwitch || (type === 'scene' && PAPER_SCENES.includes(activity.task ?? '')))
+    return request({ viewMode: 'detailed' });
+  return originOf(activity) === 'guided' ? request({}) : undefined;
+}
+
+function lessonRequests({ key, phase, subject, isStoreNext, parts }: LessonView, isPhone: boolean): readonly ViewRequest[] {
+  if (phase === 'handedOver') return [{ key: phase, opens: { ...NO_VIEWS, viewMode: 'simple' } }];
+  const opens = { ...NEW_CLUSTER, ...NO_VIEWS };
+  const isStore = subject?.region === 'store';
+  if (phase === 'challenge') return [{ key: `${key} challenge`, isolates: true, opens: { ...opens, showsStore: isStore } }];
+  const isAtStop = phase === 'stop' || phase === 'takenOver';
+  // Playback leaves the Store or a panel its room. A phone shows the cluster instead, except between two stops on the Store.
+  const keepsRoom = isPhone ? isStore && (isStoreNext || phase === 'branch') : isStore || isPanel(subject?.region);
+  const hasPrompt = parts.includes('prompt');
+  const stop = {
+    key,
+    isolates: true,
+    opens: { ...opens, ...(!hasPrompt && { isConsoleOpen: false }) },
+    view: subject,
+    isSubject: isAtStop || keepsRoom,
+  };
+  // Until the student takes over, a quick action would look like the next step.
+  if (phase === 'stop' || phase === 'playing') return [{ ...stop, stopParts: parts.filter((part) => part !== 'quickActions') }];
+  const student = { key: 'takenOver', isolates: true };
+  if (phase === 'takenOver') return [stop, { ...student, stopParts: [...parts, 'prompt', 'quickActions'] }];
+  // The views follow the student's commands, whose results the clients show.
+  const released = { ...NO_STORE_CHOICES, selected: undefined, panelMember: 0, viewMode: 'simple' } as const;
+  return [stop, { ...student, opens: released, simpleParts: [...parts, 'clients'] }];
+}
+
+function challengeRequest({ text, draw, show, allowed }: RunChallenge, input: RequestInput): ViewRequest {
+  const viewMode: ViewMode = draw === undefined || input.activity.type === 'grading' ? 'detailed' : 'simple';
+  const view = subjectOf({ show: show && { view: isStoreDetails(show) ? 'store' : show } });
+  const needsCluster = allowed.some((kind) => !STORE_ACTIONS.includes(kind));
+  return {
+    key: `challenge ${text.en}`,
+    isolates: true,
+    opens: {
+      ...NEW_CLUSTER,
+      ...(viewMode === 'simple' && NO_DETAILS),
+      viewMode,
+      showsCluster: view?.region !== 'store' || needsCluster,
+      // By default the server log follows the leader, which would name it.
+      ...(!input.disclosure.roles && { panelMember: 1 }),
+      ...(isDockView(show) && { dockView: show }),
+    },
+    view,
+    isSubject: input.isPhone && view?.region === 'store' && !needsCluster,
+    simpleParts: draw,
+    offersLog: draw?.includes('log'),
+  };
+}

@@ -1,0 +1,76 @@
+/** Publishes the player's position to the page, which derives its arrangement from it. */
+import { deepEqual } from '../../../base/index.ts';
+import { type Action, expandControls, type PicturePart, type Run } from '../../../workers/index.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import type { LessonView } from '../../core/arrangement/requests.ts';
+import { type Subject, subjectOf } from '../../core/arrangement/subject.ts';
+import { isHandedOver, isInScene, type LessonState } from './player/lessonState.ts';
+import type { LessonStore } from './player/playerState.ts';
+import { buttonOf, stepAfter, stepAt, subjectAt, usesStore } from './player/steps.ts';
+
+export function publishLessonView({ pageState, runs, scheduler }: AppServices, store: LessonStore): void {
+  function update(): void {
+    const { current } = store.getState();
+    const lessonView = current && lessonViewOf(current, drawnStepOf(current, runs.getState().run));
+    if (!deepEqual(lessonView, pageState.getState().lessonView)) pageState.setState({ lessonView });
+  }
+  store.subscribe(({ current }, { current: before }) => {
+    update();
+    if (current?.where === before?.where && current?.at === before?.at && current?.lesson === before?.lesson) return;
+    if (current?.steps !== before?.steps) pageState.setState({ showsControls: false });
+    const step = current?.where === 'step' ? current.steps[current.at] : undefined;
+    pageState.setState({ stepAction: current && actionOf(current), lessonStop: step?.type === 'end' ? undefined : step });
+  });
+  runs.subscribe(update);
+  // Seeking can pass a step without changing the lesson's state.
+  scheduler.register(() => store.getState().current?.where === 'between' && update(), 'publish');
+}
+
+/** @param drawnStep the index of the step whose parts are drawn */
+export function lessonViewOf(current: LessonState, drawnStep: number): LessonView {
+  const { lesson, steps, at } = current;
+  return {
+    key: `${lesson.id} ${at}`,
+    phase: phaseOf(current),
+    subject: subjectIn(current),
+    isStoreNext: subjectAt(steps, at + 1)?.region === 'store',
+    parts: partsAt(current, drawnStep),
+  };
+}
+
+function phaseOf(current: LessonState): LessonView['phase'] {
+  if (isHandedOver(current)) return 'handedOver';
+  if (current.where === 'branch' || current.where === 'challenge') return current.where;
+  return current.isTakenOver ? 'takenOver' : current.where === 'step' ? 'stop' : 'playing';
+}
+
+function subjectIn({ where, lesson, steps, at }: LessonState): Subject | undefined {
+  // The challenge keeps the Store if the lesson has used it, unless it names its own view.
+  if (where === 'challenge')
+    return lesson.challenge?.show === undefined && usesStore(steps) ? subjectOf({ show: { view: 'store' } }) : undefined;
+  if (steps[at]?.type !== 'end') return subjectAt(steps, at);
+  const last = subjectAt(steps, at - 1);
+  return last?.region === 'store' || last?.region === 'log' ? last : undefined;
+}
+
+/** The current step, or the one that playback is approaching. */
+function drawnStepOf(current: LessonState, run: Run): number {
+  const { where, steps, at } = current;
+  const { phase, playing } = run.state();
+  if (where === 'step' || !isInScene(current) || phase === 'starting') return at;
+  return (playing ? undefined : stepAt(steps, at, run.playhead())) ?? stepAfter(steps, at, run.playhead());
+}
+
+/** The ending keeps the parts of the last stop. */
+function partsAt({ steps }: LessonState, at: number): readonly PicturePart[] {
+  const step = steps[Math.min(at, steps.length - 2)];
+  const stop = step?.type === 'end' ? undefined : step?.type === 'explain' ? (step.mark.reveal ?? step.mark) : step?.mark;
+  return expandControls(stop?.draw);
+}
+
+/** The action that the step's button names: the first one after it. */
+function actionOf({ where, lesson, steps, at }: LessonState): Action | undefined {
+  const step = steps[at];
+  if (where !== 'step' || step === undefined || buttonOf(step) === undefined) return undefined;
+  return lesson.scenes[step.scene]?.journal.find((entry) => entry.at >= step.at)?.action;
+}
