@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { ENGLISH, type Messages } from '../../src/i18n/index.ts';
 import * as CHINESE from '../../src/i18n/zh/groups.ts';
 import { freshScenario, SECOND } from '../../src/sim/index.ts';
-import { createConsoles } from '../../src/ui/core/stores/consoles.ts';
+import { createConsoles } from '../../src/ui/core/consoles/consoles.ts';
 import { historyTexts } from '../../src/ui/regions/history/historyTexts.ts';
 import { cellText } from '../../src/ui/regions/log/cellText.ts';
 import { clientViews } from '../../src/ui/regions/stage/clients/clientViews.ts';

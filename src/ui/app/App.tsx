@@ -299,7 +299,7 @@ const Phone = memo(function Phone() {
 
 function PhoneStageTab() {
   const starting = useStarting();
-  const view = useArrangement(({ subject, inlineView }) => (subject?.region === inlineView ? inlineView : undefined));
+  const view = useArrangement(({ subject }) => (subject?.region === 'stage' ? undefined : subject?.region));
   usePageFlag('inline-view', view !== undefined);
   return (
     <section className={styles.stage}>

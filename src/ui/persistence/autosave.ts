@@ -2,7 +2,7 @@
 
 import type { Checkpoint, Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
-import type { Sessions } from '../core/stores/consoles.ts';
+import type { Sessions } from '../core/consoles/consoles.ts';
 import { whenStarted } from '../core/stores/runs.ts';
 import type { AutosaveDb, RunContext } from './autosaveDb.ts';
 import { createDigestSampler } from './digestSampler.ts';

@@ -1,5 +1,5 @@
 /** The summary of a saved run that the list shows. Another release may have written it, so every field is validated. */
-import type { ThumbnailData, ThumbnailMember } from '../core/stores/thumbnailData.ts';
+import type { ThumbnailData, ThumbnailMember } from '../core/run/thumbnailData.ts';
 
 export interface SavedRunSummary {
   readonly id: number;

@@ -4,8 +4,8 @@
  */
 import { DEFAULT_RUN, type KindFields, type Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
+import type { Sessions } from '../core/consoles/consoles.ts';
 import { type Activity, FREE, GUIDED_RUN, isReadOnly, originOf, SCENE, tutorialRowOf } from '../core/stores/activity.ts';
-import type { Sessions } from '../core/stores/consoles.ts';
 import type { RunInfo } from '../core/stores/recentRuns.ts';
 import type { LocalizedText } from '../core/stores/toasts.ts';
 import { inheritedKind } from './inheritedKind.ts';

@@ -104,7 +104,7 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
 
   // Collapsed, the console would leave an empty column. The operator view has little else.
   const fillsColumn = desktop.column === 'console' && drawn.prompt === true && dockView === undefined;
-  const isConsoleFixed = !disclosure.internals || (!isEmbedded && (isPhone ? inlineView === 'console' : fillsColumn));
+  const isConsoleFixed = isPhone ? inlineView === 'console' : !disclosure.internals || (fillsColumn && !isEmbedded);
   return {
     ...opened,
     showsStore: isPhone ? opened.phoneTab === 'store' : opened.showsStore,

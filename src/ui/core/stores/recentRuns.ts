@@ -2,10 +2,10 @@
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Mark, Run, RunChallenge } from '../../../workers/index.ts';
+import type { Sessions } from '../consoles/consoles.ts';
+import type { ThumbnailData } from '../run/thumbnailData.ts';
 import type { RunOrigin } from './activity.ts';
-import type { Sessions } from './consoles.ts';
 import type { RunStore } from './runs.ts';
-import type { ThumbnailData } from './thumbnailData.ts';
 
 /** Shared by all branches of a run, and persisted with it. */
 export interface RunInfo {

@@ -1,6 +1,6 @@
 /** An SVG thumbnail of a cluster that shows the leader, crashed members and cut links, in the theme's colours. */
 
-import type { ThumbnailData } from '../../core/stores/thumbnailData.ts';
+import type { ThumbnailData } from '../../core/run/thumbnailData.ts';
 import { termHue } from '../../core/theme/termHue.ts';
 import { ringPoints } from '../../regions/stage/geometry/ring.ts';
 import { leaderMarkPath } from '../../regions/stage/geometry/svgPaths.ts';

@@ -1,7 +1,7 @@
 /** Offers a row's commands at the prompt, and runs them. Progress is read from the sessions' histories, so it survives a reload. */
 import type { AppServices } from '../../core/appContext.tsx';
-import { isBlocked } from '../../core/stores/consolePanes.ts';
-import type { ConsoleStore, Consoles } from '../../core/stores/consoles.ts';
+import { isBlocked } from '../../core/consoles/consolePanes.ts';
+import type { ConsoleStore, Consoles } from '../../core/consoles/consoles.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
 import type { RowActions, RowCommand } from './rows/row.ts';
 

@@ -2,8 +2,8 @@
 import { utf8Encode } from '../../../base/index.ts';
 import { correctedLines, type FinishedCommand, type Hint, type SessionLine, type SessionState } from '../../../console/index.ts';
 import type { KeptLine, SavedConsoleTab } from '../../../workers/index.ts';
-import type { ConsoleTab } from '../../core/stores/consoles.ts';
-import { linesReadByCommands, memberAtLine, typedLineOf } from '../../core/stores/sessionLines.ts';
+import type { ConsoleTab } from '../../core/consoles/consoles.ts';
+import { linesReadByCommands, memberAtLine, typedLineOf } from '../../core/consoles/sessionLines.ts';
 
 /** Limits for the lines of all consoles together. */
 interface LineBudget {

@@ -1,7 +1,7 @@
 /** Rebuilds console sessions from a run file or link. */
 import { createSession } from '../../../console/index.ts';
 import type { SavedConsoleTab, SavedRun } from '../../../workers/index.ts';
-import type { ConsoleTab, Sessions } from '../../core/stores/consoles.ts';
+import type { ConsoleTab, Sessions } from '../../core/consoles/consoles.ts';
 import { importLines } from './consoleLines.ts';
 
 /** Undefined: the run has no consoles. */

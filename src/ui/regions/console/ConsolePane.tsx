@@ -12,11 +12,11 @@ import {
 } from 'react';
 import { flushSync } from 'react-dom';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { isBlocked, singlePane } from '../../core/consoles/consolePanes.ts';
+import { hasSideConsoles } from '../../core/consoles/sideConsoles.ts';
 import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
 import { PHONE, useArrangement, useFrame, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
 import { opposingSides } from '../../core/run/partitionSides.ts';
-import { isBlocked, singlePane } from '../../core/stores/consolePanes.ts';
-import { hasSideConsoles } from '../../core/stores/sideConsoles.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
 import styles from './ConsolePane.module.css';
 import { ConsoleToolbar } from './ConsoleToolbar.tsx';

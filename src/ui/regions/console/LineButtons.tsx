@@ -1,7 +1,7 @@
 /** Buttons beside the console's input: on-screen Ctrl-C and Ctrl-D, back to live, and a switch away from a removed member. */
 import { wantsInput } from '../../../console/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import type { ConsoleStore, ConsoleTab } from '../../core/stores/consoles.ts';
+import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
 import styles from './ConsolePane.module.css';
 
 interface LineButtonsProps {

@@ -2,10 +2,10 @@
 
 import { type KeyboardEvent, type ReactNode, useId, useRef } from 'react';
 import { useMessages } from '../../core/appContext.tsx';
+import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
 import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
 import { PHONE, useFrame, useMedia, useRun } from '../../core/hooks.ts';
 import { shortcutKeyOf } from '../../core/keyEvents.ts';
-import type { ConsoleStore, ConsoleTab } from '../../core/stores/consoles.ts';
 import { CommandLine } from './CommandLine.tsx';
 import styles from './ConsolePane.module.css';
 import { EndpointStatus } from './EndpointStatus.tsx';

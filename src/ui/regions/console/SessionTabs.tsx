@@ -3,9 +3,9 @@
 import { type KeyboardEvent, useEffect, useRef } from 'react';
 import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
+import { isBlocked, isUsed } from '../../core/consoles/consolePanes.ts';
+import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
 import { PHONE, useArrangement, useFrame, useMedia, useRunState, useSettings } from '../../core/hooks.ts';
-import { isBlocked, isUsed } from '../../core/stores/consolePanes.ts';
-import type { ConsoleStore, ConsoleTab } from '../../core/stores/consoles.ts';
 import styles from './ConsolePane.module.css';
 import { EndpointMenu } from './endpoint/EndpointMenu.tsx';
 import { type MemberSummary, RoleGlyph } from './endpoint/RoleGlyph.tsx';

@@ -3,8 +3,8 @@
 import type { Messages } from '../../../i18n/index.ts';
 import { isCommandOf } from '../../core/actions/stepAction.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { type ConsoleRegistry, createConsoleRegistry } from '../../core/consoles/consoleRegistry.ts';
 import { isReadOnly } from '../../core/stores/activity.ts';
-import { type ConsoleRegistry, createConsoleRegistry } from '../../core/stores/consoleRegistry.ts';
 import { offerRestore } from '../../persistence/importExport/snapshotFile.ts';
 import { restrictHint } from './challengeHints.ts';
 import { startMember } from './startMember.ts';

@@ -1,7 +1,7 @@
 /** Chooses the placeholder of the console's input: an example command, or the status of the running one. */
 import { unclosedQuoteIn, wantsInput, wantsSecret } from '../../../console/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
-import type { ConsoleTab } from '../../core/stores/consoles.ts';
+import type { ConsoleTab } from '../../core/consoles/consoles.ts';
 import { plainLine } from './SessionTabs.tsx';
 
 /** @param isOpen a closed console may have no room for the prompt sign */

@@ -3,9 +3,9 @@
 import { type MemberStart, stepSession } from '../../../console/index.ts';
 import { defaultScenario, openPlannedRun, readRestoreOptions } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { carrySessions } from '../../core/consoles/carriedSessions.ts';
+import type { Consoles, ConsoleTab } from '../../core/consoles/consoles.ts';
 import { tutorialOrFree } from '../../core/stores/activity.ts';
-import { carrySessions } from '../../core/stores/carriedSessions.ts';
-import type { Consoles, ConsoleTab } from '../../core/stores/consoles.ts';
 import { withdrawRestore } from '../../persistence/importExport/snapshotFile.ts';
 import { replaceRun } from '../../session/replaceRun.ts';
 

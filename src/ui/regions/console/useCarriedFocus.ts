@@ -1,8 +1,8 @@
 /** Gives the focus back to an open console whose sessions were carried into a new cluster, or the next line would act as shortcuts. */
 import { useLayoutEffect } from 'react';
+import { takeFocusRequest } from '../../core/consoles/carriedSessions.ts';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { hasVisibleFrame, useRun, useRunState } from '../../core/hooks.ts';
-import { takeFocusRequest } from '../../core/stores/carriedSessions.ts';
 
 export function useCarriedFocus(focusInput: () => void): void {
   const run = useRun();

@@ -2,8 +2,8 @@
 import { useEffect } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import type { ConsoleStore, Consoles } from '../../core/consoles/consoles.ts';
 import { useLanguage, useRun, useSelected } from '../../core/hooks.ts';
-import type { ConsoleStore, Consoles } from '../../core/stores/consoles.ts';
 import { consoleRegistryOf } from './appConsoles.ts';
 
 /** A keystroke renders only the prompt, so the sessions' `input` may be out of date here. */

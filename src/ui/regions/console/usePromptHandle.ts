@@ -3,7 +3,7 @@
 import { useLayoutEffect } from 'react';
 import { flushSync } from 'react-dom';
 import { useApp } from '../../core/appContext.tsx';
-import { type ConsoleStore, onCommandFailure } from '../../core/stores/consoles.ts';
+import { type ConsoleStore, onCommandFailure } from '../../core/consoles/consoles.ts';
 import { selectFirstPlaceholder } from './selectPlaceholder.ts';
 
 /** @param focusInput focuses the input of the active pane */

@@ -3,10 +3,10 @@
 import type { Messages } from '../../../i18n/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { thumbnailDataOf } from '../../core/run/thumbnailData.ts';
 import { type Activity, FILE_LESSON_ID, originOf } from '../../core/stores/activity.ts';
 import type { BranchManager, SerializedTree } from '../../core/stores/branches.ts';
 import { type RecentActions, type RecentRun, randomId } from '../../core/stores/recentRuns.ts';
-import { thumbnailDataOf } from '../../core/stores/thumbnailData.ts';
 import type { ClosedTab } from '../../persistence/autosaveDb.ts';
 import { onTreeWrite, readTree } from '../../persistence/branchDb.ts';
 import { hasReplayed, reopenRun } from '../../persistence/reopenRun.ts';

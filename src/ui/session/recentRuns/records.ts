@@ -2,10 +2,10 @@
 
 import { switchesOf } from '../../../workers/index.ts';
 import { disclose } from '../../core/disclosure/disclose.ts';
+import type { SerializedRun } from '../../core/run/serializedRun.ts';
 import { type Activity, FREE, SCENE } from '../../core/stores/activity.ts';
 import type { SerializedTree } from '../../core/stores/branches.ts';
 import type { RecentRun } from '../../core/stores/recentRuns.ts';
-import type { SerializedRun } from '../../core/stores/serializedRun.ts';
 import type { TabRun } from '../../persistence/autosaveDb.ts';
 import type { TabHistory } from '../../persistence/autosaveRecords.ts';
 import { listKeys, readSummaries, readTree, writeSummary, writeTree } from '../../persistence/branchDb.ts';

@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { utf8Encode } from '../../../../src/base/index.ts';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { readRunFile, toRunFile, writeRunFile } from '../../../../src/runs/index.ts';
-import { thumbnailDataOf } from '../../../../src/ui/core/stores/thumbnailData.ts';
+import { thumbnailDataOf } from '../../../../src/ui/core/run/thumbnailData.ts';
 import { exportWholeRun } from '../../../../src/ui/persistence/importExport/exportRun.ts';
 import { fileNameOf } from '../../../../src/ui/persistence/importExport/runFile.ts';
 import { MAX_NAME_LENGTH, normalizeName, parseSavedRunSummary } from '../../../../src/ui/persistence/savedRunSummary.ts';

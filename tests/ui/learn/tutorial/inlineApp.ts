@@ -2,7 +2,7 @@
 import { onTestFinished, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
-import type { ConsoleStore } from '../../../../src/ui/core/stores/consoles.ts';
+import type { ConsoleStore } from '../../../../src/ui/core/consoles/consoles.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { PHONE } from '../../../../src/ui/core/theme/mediaQueries.ts';
 import { consoleRegistryOf } from '../../../../src/ui/regions/console/appConsoles.ts';

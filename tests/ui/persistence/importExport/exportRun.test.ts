@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { createSession, type SessionState } from '../../../../src/console/index.ts';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
-import type { Sessions } from '../../../../src/ui/core/stores/consoles.ts';
+import type { Sessions } from '../../../../src/ui/core/consoles/consoles.ts';
 import { exportToPlayhead } from '../../../../src/ui/persistence/importExport/exportRun.ts';
 import { importSessions } from '../../../../src/ui/persistence/importExport/importSessions.ts';
 import { runLinkUrl, runParamOf } from '../../../../src/ui/persistence/importExport/runLink.ts';

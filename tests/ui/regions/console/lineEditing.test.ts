@@ -1,7 +1,7 @@
 /** Shell-style line editing, the followed key of a command, and the texts of hints, waits and help. */
 import { describe, expect, it } from 'vitest';
 import { describeHelp, ENGLISH, formatHint, loadMessages } from '../../../../src/i18n/index.ts';
-import { followedKeyOf } from '../../../../src/ui/core/stores/consoles.ts';
+import { followedKeyOf } from '../../../../src/ui/core/consoles/consoles.ts';
 import { formatWait } from '../../../../src/ui/regions/console/PendingRequest.tsx';
 import { editByControl, type HistoryMatch, insert, searchHistory } from '../../../../src/ui/regions/console/prompt/lineEditing.ts';
 import { helpKeys } from '../../../console/helpKeys.ts';

@@ -1,7 +1,7 @@
 /** Renders the text of one scrollback line, and classifies lines by how they wrap. */
 import type { CSSProperties } from 'react';
 import type { SessionLine } from '../../../../console/index.ts';
-import { typedLineOf } from '../../../core/stores/sessionLines.ts';
+import { typedLineOf } from '../../../core/consoles/sessionLines.ts';
 import { HintText } from './HintText.tsx';
 import styles from './Scrollback.module.css';
 

@@ -2,9 +2,9 @@
 import type { CompletionQuery, SuggestionData } from '../../../../console/index.ts';
 import { leaseClock } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import type { ConsoleTab } from '../../../core/consoles/consoles.ts';
 import { useDisclosure } from '../../../core/disclosure/pageDisclosure.tsx';
 import { useFrame, useRun } from '../../../core/hooks.ts';
-import type { ConsoleTab } from '../../../core/stores/consoles.ts';
 import type { NameSource } from './useLineEditor.ts';
 
 const SECOND = 1_000_000;

@@ -11,7 +11,7 @@ import {
   wantsInput,
 } from '../../../../console/index.ts';
 import { loadRunFormat } from '../../../../workers/index.ts';
-import type { ConsoleTab } from '../../../core/stores/consoles.ts';
+import type { ConsoleTab } from '../../../core/consoles/consoles.ts';
 import { createQueryThrottle } from '../../../core/useHistoryQuery.ts';
 import { applyCompletion, type EditableLine, insert, lineOf } from './lineEditing.ts';
 

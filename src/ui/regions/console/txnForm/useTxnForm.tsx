@@ -5,9 +5,9 @@ import { parseEtcdctlLine, wantsInput } from '../../../../console/index.ts';
 import { CloseButton } from '../../../components/Button.tsx';
 import { ChunkError } from '../../../components/ChunkError.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import type { ConsoleStore, Consoles, ConsoleTab } from '../../../core/consoles/consoles.ts';
 import { usePageState } from '../../../core/hooks.ts';
 import { lazyComponent } from '../../../core/lazy/lazyComponent.tsx';
-import type { ConsoleStore, Consoles, ConsoleTab } from '../../../core/stores/consoles.ts';
 import type { TxnFormProps } from './TxnForm.tsx';
 
 const TxnForm = lazyComponent<TxnFormProps>(async () => (await import('./TxnForm.tsx')).TxnForm, LoadError);

@@ -6,9 +6,9 @@
 import { expect, test } from 'vitest';
 import { presetNetwork, sitesOf } from '../../../../src/runs/settings/networkPresets.ts';
 import { freshScenario, MILLISECOND, SECOND } from '../../../../src/sim/index.ts';
+import { createConsoles } from '../../../../src/ui/core/consoles/consoles.ts';
 import { bothWays } from '../../../../src/ui/core/run/linkLists.ts';
 import { leaderSideOf, minorityOf, sideOf } from '../../../../src/ui/core/run/partitionSides.ts';
-import { createConsoles } from '../../../../src/ui/core/stores/consoles.ts';
 import { type Frame, highestTermLeader, logEnd, logTerm } from '../../../../src/view/index.ts';
 import { openInlineRun } from '../../inlineRun.ts';
 

@@ -1,6 +1,6 @@
 /** The serialized form of a run, shared by autosave, branches and recent runs. */
 import type { Action, Checkpoint, ExampleCalls, JournalEntry, RunAnnotations, Scenario } from '../../../workers/index.ts';
-import type { Sessions } from './consoles.ts';
+import type { Sessions } from '../consoles/consoles.ts';
 
 /** Stored in IndexedDB as it is. Times are virtual µs. */
 export interface SerializedRun {

@@ -1,7 +1,7 @@
 /** The data for a thumbnail of a cluster. */
 import { type Frame, isCut, isPresent } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
-import { isDrill } from '../run/drill.ts';
+import { isDrill } from './drill.ts';
 
 export interface ThumbnailData {
   /** In the order of the stage. */

@@ -12,8 +12,8 @@ import {
   createConsoles,
   onCommandFailure,
   type Sessions,
-} from '../../../../src/ui/core/stores/consoles.ts';
-import { memberAtLine } from '../../../../src/ui/core/stores/sessionLines.ts';
+} from '../../../../src/ui/core/consoles/consoles.ts';
+import { memberAtLine } from '../../../../src/ui/core/consoles/sessionLines.ts';
 import { createSceneRun, openInlineRun, put } from '../../inlineRun.ts';
 
 interface PendingCall {
