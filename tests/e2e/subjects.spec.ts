@@ -6,8 +6,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import type { Catalog, Lesson } from '../../src/lessons/types.ts';
-import type { Subject } from '../../src/ui/core/arrangement/subject.ts';
-import { subjectOf } from '../../src/ui/core/arrangement/subject.ts';
+import type { Subject } from '../../src/ui/core/views/subject.ts';
+import { subjectOf } from '../../src/ui/core/views/subject.ts';
 import { type PlayerStep, stepsOf, stepWithId, subjectAt } from '../../src/ui/learn/lessons/player/steps.ts';
 import { rowActionsOf, subjectOfRow } from '../../src/ui/learn/tutorial/rows/row.ts';
 import { ROWS } from '../../src/ui/learn/tutorial/rows/table.ts';

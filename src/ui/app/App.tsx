@@ -11,9 +11,7 @@ import { useApplyRegionSizes } from '../components/ResizeHandle.tsx';
 import { Toasts } from '../components/Toasts.tsx';
 import { fillPrompt } from '../core/actions/fillPrompt.ts';
 import { AppProvider, type AppServices, MessagesProvider, useApp } from '../core/appContext.tsx';
-import { PageDisclosure, useDisclosure, useIsOperatorView } from '../core/disclosure/pageDisclosure.tsx';
-import { useDrawn } from '../core/drawn/drawnContext.ts';
-import { isSimplified } from '../core/drawn/drawnParts.ts';
+import { PageDisclosure, useDisclosure, useIsOperatorView } from '../core/disclosureContext.tsx';
 import {
   hasVisibleFrame,
   PHONE,
@@ -37,6 +35,8 @@ import { applyFontWidth, applyTheme } from '../core/theme/applyTheme.ts';
 import { DARK, FORCED_COLORS } from '../core/theme/mediaQueries.ts';
 import { useClickGuard } from '../core/useClickGuard.ts';
 import { usePageFlag } from '../core/usePageFlag.ts';
+import { useDrawn } from '../core/views/drawnContext.ts';
+import { isSimplified } from '../core/views/drawnParts.ts';
 import { UnsafeBanner } from '../learn/lab/UnsafeBanner.tsx';
 import { WelcomeBar } from '../learn/welcome/WelcomeBar.tsx';
 import { Dock } from '../regions/dock/Dock.tsx';

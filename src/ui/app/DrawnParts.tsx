@@ -1,8 +1,8 @@
 /** Provides the drawn parts to the regions. */
 import type { ReactNode } from 'react';
-import { DrawnContext } from '../core/drawn/drawnContext.ts';
 import { useArrangement } from '../core/hooks.ts';
 import { usePageFlag } from '../core/usePageFlag.ts';
+import { DrawnContext } from '../core/views/drawnContext.ts';
 
 export function DrawnParts({ children }: { readonly children: ReactNode }) {
   const drawn = useArrangement((shown) => shown.drawn);

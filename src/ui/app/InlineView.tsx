@@ -2,10 +2,10 @@
 
 import type { ReactNode } from 'react';
 import { useApp, useMessages } from '../core/appContext.tsx';
-import type { SubjectRegion } from '../core/arrangement/subject.ts';
-import { isPanel } from '../core/arrangement/views.ts';
-import { useDrawn } from '../core/drawn/drawnContext.ts';
 import { useArrangement, useStageTool } from '../core/hooks.ts';
+import { useDrawn } from '../core/views/drawnContext.ts';
+import type { SubjectRegion } from '../core/views/subject.ts';
+import { isPanel } from '../core/views/viewIds.ts';
 import { ConsolePane } from '../regions/console/ConsolePane.tsx';
 import { LazyView } from '../regions/dock/Dock.tsx';
 import { ReplicatedLog } from '../regions/log/ReplicatedLog.tsx';

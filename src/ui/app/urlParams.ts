@@ -1,7 +1,7 @@
 /** Parses the page's URL parameters. */
 import { CLUSTER_PRESETS, type ClusterPreset } from '../../workers/index.ts';
-import { VIEW_MODES, type ViewMode } from '../core/drawn/drawnParts.ts';
 import type { ContentLink } from '../core/stores/overlay.ts';
+import { VIEW_MODES, type ViewMode } from '../core/views/drawnParts.ts';
 import { type EmbedOptions, parseEmbedParams } from '../pages/embed/embedParams.ts';
 
 interface UrlParams {

@@ -1,10 +1,10 @@
 /** Maximizes a region of the desktop layout, or restores the layout. The region's element has `data-maximizable`. */
 
 import { useApp, useMessages } from '../core/appContext.tsx';
-import type { MaximizableRegion } from '../core/arrangement/views.ts';
-import { useDrawn } from '../core/drawn/drawnContext.ts';
 import { useArrangement } from '../core/hooks.ts';
 import { useIsUsed } from '../core/useIsUsed.ts';
+import { useDrawn } from '../core/views/drawnContext.ts';
+import type { MaximizableRegion } from '../core/views/viewIds.ts';
 import { Icon } from './Icon.tsx';
 import styles from './MaximizeButton.module.css';
 

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { Assignment } from '../../assignments/index.ts';
 import { utf8Decode } from '../../base/index.ts';
 import { useMessages } from '../core/appContext.tsx';
-import { downloadBlob } from '../core/downloadFile.ts';
+import { downloadBlob } from '../core/files/downloadFile.ts';
 import { singleFileSource } from '../core/thisCopy.ts';
 import { Button } from './Button.tsx';
 import styles from './SingleFileOffer.module.css';

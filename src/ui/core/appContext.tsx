@@ -2,6 +2,7 @@
 import { createContext, type ReactNode, useContext } from 'react';
 import { assert } from '../../base/index.ts';
 import type { Messages } from '../../i18n/index.ts';
+import { revisionOfEntry } from '../../view/index.ts';
 import type { Run } from '../../workers/index.ts';
 import { type AppActions, createAppActions } from './actions/appActions.ts';
 import { type ArrangementStore, createArrangement } from './arrangement/arrangementStore.ts';
@@ -91,10 +92,14 @@ export function createAppServices(
   const recent = createRecent(runs, sessions);
   const sources = { root, media, settings, runs, pageState, branches, overlay, recent, scheduler, sessions };
   const arrangement = createArrangement(sources, openConsoles, isEmbedded);
-  const selection = createSelection({ arrangement, runs });
+  const selection = createSelection(arrangement.getState().selected, (item) => {
+    const revision = item?.type === 'entry' ? revisionOfEntry(runs.getState().run.frame(), item.term, item.index) : undefined;
+    arrangement.dispatch({ type: 'select', item, revision: item?.type === 'revision' ? item.revision : revision });
+  });
   const sequence = createSequenceStore();
-  // As a subject, the diagram starts at the latest activity.
-  arrangement.subscribe(({ subject }, before) => {
+  arrangement.subscribe(({ selected, subject }, before) => {
+    if (selected !== before.selected) selection.setState({ selected });
+    // As a subject, the diagram starts at the latest activity.
     if (subject !== before.subject && subject?.region === 'sequence') sequence.getState().setRange(undefined, 'activity');
   });
   runs.subscribe((now, before) => {

@@ -4,7 +4,7 @@ import type { Messages } from '../../i18n/index.ts';
 import { clickBack, clickForward } from './actions/annotationClicker.ts';
 import { focusConsole } from './actions/focusConsole.ts';
 import type { AppServices } from './appContext.tsx';
-import { MAXIMIZABLE_REGIONS, PANEL_KEYS, PANELS, STORE_DETAILS } from './arrangement/views.ts';
+import { MAXIMIZABLE_REGIONS, PANEL_KEYS, PANELS, STORE_DETAILS } from './views/viewIds.ts';
 
 export interface KeyPress {
   /** See `shortcutKeyOf`. */

@@ -5,7 +5,7 @@
 import type { DBSchema, IDBPDatabase, IDBPTransaction } from 'idb';
 import { type Checkpoint, type JournalEntry, plannedEntries, type Run, type Scenario } from '../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../core/consoles/consoles.ts';
-import type { SerializedRun } from '../core/run/serializedRun.ts';
+import type { SerializedRun } from '../core/stores/serializedRun.ts';
 import { commitAll } from './atomicTransaction.ts';
 import { type AutosaveDelta, parseDelta, type TabHistory, type TabRecord } from './autosaveRecords.ts';
 import type { StoredDigests } from './digestSampler.ts';

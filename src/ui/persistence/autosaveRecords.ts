@@ -2,8 +2,8 @@
 
 import type { Checkpoint, JournalEntry, Scenario } from '../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../core/consoles/consoles.ts';
-import type { SerializedRun } from '../core/run/serializedRun.ts';
 import type { RunInfo } from '../core/stores/recentRuns.ts';
+import type { SerializedRun } from '../core/stores/serializedRun.ts';
 import type { StoredDigests } from './digestSampler.ts';
 import { arrayOf, integer, number, object, objectOf, optional, type Parser, string } from './parsers.ts';
 import type { ActivityFlags } from './storedActivity.ts';

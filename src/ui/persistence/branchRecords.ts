@@ -1,8 +1,8 @@
 /** The records of the branch database, and the JSON form of its pending writes in the unload buffer. */
 
-import type { SerializedRun } from '../core/run/serializedRun.ts';
 import type { SerializedTree } from '../core/stores/branches.ts';
 import type { RecentRun } from '../core/stores/recentRuns.ts';
+import type { SerializedRun } from '../core/stores/serializedRun.ts';
 import { array, arrayOf, object, objectOf, string } from './parsers.ts';
 import type { WriteBatch } from './writeQueue.ts';
 

@@ -1,7 +1,7 @@
 /** Turns a serialized run back into a running one. */
 import { openSavedRun, type Run, type SavedConsoleTab } from '../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../core/consoles/consoles.ts';
-import type { SerializedRun } from '../core/run/serializedRun.ts';
+import type { SerializedRun } from '../core/stores/serializedRun.ts';
 
 /** A run that is replaying to its opening time, with its console sessions. */
 export interface OpenedRun {

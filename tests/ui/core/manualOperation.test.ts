@@ -22,7 +22,7 @@ function open(manual = true) {
   return promptOf(run);
 }
 
-function promptOf(run: Run, stored?: Sessions) {
+function promptOf(run: Run, stored?: Omit<Sessions, 'open'>) {
   const offers: string[] = [];
   const store = createConsoles(
     run,
@@ -41,7 +41,7 @@ function promptOf(run: Run, stored?: Sessions) {
       offerRestore: (name) => offers.push(name),
       loadFaults: (manual) => loadFaultCommand(run, () => ({ messages: ENGLISH, language: 'en', hasClient: () => true, manual })),
     },
-    stored,
+    stored && { ...stored, open: false },
   );
   /** The run is paused, so actions are held until a command waits. */
   async function type(text: string, client = 1) {
@@ -89,7 +89,7 @@ describe('the restore of etcd’s guide', () => {
 
     const { run, type, faults } = promptOf(
       before.run,
-      JSON.parse(JSON.stringify(serializeBranch(before.run, before.store.getState()).sessions)),
+      JSON.parse(JSON.stringify(serializeBranch(before.run, { ...before.store.getState(), open: false }).sessions)),
     );
     await run.whenIdle();
     expect((await type('fault start 1,3\nget /config/db -w fields')).out).toMatch(/"Revision" : 1004.*db1\.internal/s);
@@ -115,7 +115,7 @@ describe('the restore of etcd’s guide', () => {
     const at = run.live() - 100_000;
     await type('touch later\nfault start 1,2,3');
     run.seek(at);
-    const { journal, live, about, sessions } = serializeToPlayhead(run, store.getState());
+    const { journal, live, about, sessions } = serializeToPlayhead(run, { ...store.getState(), open: false });
     const next = openInlineRun(scenario, journal, live);
     next.setAnnotations(about);
     const branch = promptOf(next, sessions);

@@ -1,8 +1,8 @@
 /** The types of the command table. */
 import type { Language, Messages } from '../../../i18n/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { allows, type Reveals } from '../../core/disclosure/disclose.ts';
-import { disclosureOf } from '../../core/disclosure/pageDisclosure.tsx';
+import { allows, type Reveals } from '../../core/arrangement/disclose.ts';
+import { disclosureOf } from '../../core/disclosureContext.tsx';
 
 /** A row of the table: one menu item and one result of the palette. */
 export interface PageCommand {

@@ -9,8 +9,7 @@ import { CLUSTER_PRESETS, clusterKindOf, defaultScenario, PRESET_FIELDS } from '
 import { chooseFile } from '../../components/chooseFile.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { isDockTabShown, isStoreShown } from '../../core/arrangement/arrange.ts';
-import { DOCK_TABS, MAXIMIZABLE_REGIONS, PANEL_KEYS } from '../../core/arrangement/views.ts';
-import type { Reveals } from '../../core/disclosure/disclose.ts';
+import type { Reveals } from '../../core/arrangement/disclose.ts';
 import { CLUSTER_SIZES } from '../../core/format/clusterSizes.ts';
 import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
 import { isManual } from '../../core/run/drill.ts';
@@ -18,6 +17,7 @@ import { canAnnotate } from '../../core/stores/runs.ts';
 import { RESIZABLE_REGIONS } from '../../core/stores/settings.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { thisCopy } from '../../core/thisCopy.ts';
+import { DOCK_TABS, MAXIMIZABLE_REGIONS, PANEL_KEYS } from '../../core/views/viewIds.ts';
 import { hasEditorTools } from '../../learn/editor/loadEditorTools.ts';
 import { distinctNames } from '../../session/branches/branchNames.ts';
 import { describeSettings } from '../../session/comparison/describeSettings.ts';

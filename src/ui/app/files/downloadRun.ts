@@ -1,7 +1,7 @@
 /** Downloads the current run without a dialog or a query to the workers, either of which may be what has failed. */
 import type { Messages } from '../../../i18n/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { download } from '../../core/downloadFile.ts';
+import { download } from '../../core/files/downloadFile.ts';
 import { exportWholeRun } from '../../persistence/importExport/exportRun.ts';
 import { encodeRunFile, fileNameOf } from '../../persistence/importExport/runFile.ts';
 

@@ -5,12 +5,12 @@
 
 import { prestartBus } from '../../../workers/index.ts';
 import banner from '../../components/Banner.module.css';
-import type { DockView } from '../../core/arrangement/views.ts';
 import { parseSettings } from '../../core/stores/settings.ts';
 import { applyRegionSizes, applyTheme } from '../../core/theme/applyTheme.ts';
 import { createTokens } from '../../core/theme/cssTokens.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { termHue } from '../../core/theme/termHue.ts';
+import type { DockView } from '../../core/views/viewIds.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import dock from '../../regions/dock/Dock.module.css';
 import headline from '../../regions/headline/Headline.module.css';

@@ -2,7 +2,7 @@
 
 import { hasUnsafeSwitch } from '../../../workers/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
 import styles from './UnsafeLabel.module.css';
 import { switchesLabel, unsafeNotice } from './unsafeNotice.ts';
 

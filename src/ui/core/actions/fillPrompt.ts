@@ -1,12 +1,11 @@
 /** Writes a proposed command into the prompt, and brings up the console wherever the user is. It never runs the command. */
 
-import type { AppServices } from '../appContext.tsx';
-import { focusConsole } from './focusConsole.ts';
+import { focusConsole, type PromptStores } from './focusConsole.ts';
 import { onNextPrompt } from './onNextPrompt.ts';
 import { isTxnSketch, openTxnForm } from './openTxnForm.ts';
 
 /** Call it from an event handler. @param client the session to use unless it is blocked; by default, the active one */
-export function fillPrompt(app: AppServices, line: string, client?: number): void {
+export function fillPrompt(app: PromptStores, line: string, client?: number): void {
   const { pageState } = app;
   focusConsole(app);
   if (isTxnSketch(line)) {

@@ -1,9 +1,15 @@
 /** Shows the console, also at a lesson's stop or from another tab of a phone, and focuses its prompt. */
 
 import { flushSync } from 'react-dom';
-import type { AppServices } from '../appContext.tsx';
+import type { ArrangementStore } from '../arrangement/arrangementStore.ts';
+import type { PageStateStore } from '../stores/pageState.ts';
 
-export function focusConsole({ arrangement, pageState }: AppServices): void {
+export interface PromptStores {
+  readonly arrangement: ArrangementStore;
+  readonly pageState: PageStateStore;
+}
+
+export function focusConsole({ arrangement, pageState }: PromptStores): void {
   // The prompt must be rendered before the next key arrives.
   flushSync(() => {
     pageState.getState().navigateLesson('takeOver');

@@ -1,14 +1,14 @@
 /** Derives what the page shows from what the user has opened, what the activity requests, and the window. Pure. */
 import type { ShownView } from '../../../workers/index.ts';
-import type { Disclosure } from '../disclosure/disclose.ts';
-import { type Drawn, drawnIn, isSimplified, labelsMessages } from '../drawn/drawnParts.ts';
 import type { Selectable } from '../stores/selection.ts';
+import { type Drawn, drawnIn, isSimplified, labelsMessages } from '../views/drawnParts.ts';
+import { isTallView, type Subject, type SubjectRegion } from '../views/subject.ts';
+import { type DockTab, isDockView, isPanel } from '../views/viewIds.ts';
 import { capacityOf, chooseLayout, type DesktopLayout, type LayoutInput } from './desktopLayout.ts';
+import type { Disclosure } from './disclose.ts';
+import type { OpenedState } from './opened.ts';
 import { NO_STORE_CHOICES, type Opened } from './opened.ts';
-import type { OpenedState } from './reducer.ts';
 import type { ViewRequest } from './requests.ts';
-import { isTallView, type Subject, type SubjectRegion } from './subject.ts';
-import { type DockTab, isDockView, isPanel } from './views.ts';
 
 /** The window, and the facts about the run that take room in it. */
 export interface Surroundings extends Pick<LayoutInput, 'width' | 'height' | 'isPresentationMode' | 'text' | 'memberCount'> {

@@ -1,16 +1,24 @@
 /** Holds the reducer's state, and publishes the arrangement whenever that state or another input changes. */
+
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { deepEqual } from '../../../base/index.ts';
 import type { Run } from '../../../workers/index.ts';
-import type { AppServices } from '../appContext.tsx';
-import { disclose } from '../disclosure/disclose.ts';
+import type { Sessions } from '../consoles/consoleState.ts';
+import type { Scheduler } from '../rendering/frameScheduler.ts';
 import { annotationsAt, shownAnnotations } from '../run/annotationNavigation.ts';
 import { originOf } from '../stores/activity.ts';
+import type { BranchStore } from '../stores/branches.ts';
 import { ORIGINAL_BRANCH } from '../stores/branches.ts';
+import type { OverlayStore } from '../stores/overlay.ts';
+import type { PageStateStore } from '../stores/pageState.ts';
+import type { RecentStore } from '../stores/recentRuns.ts';
+import type { RunStore } from '../stores/runs.ts';
+import type { SettingsStore } from '../stores/settings.ts';
 import { PHONE } from '../theme/mediaQueries.ts';
 import { type Arrangement, arrange, type Surroundings } from './arrange.ts';
-import { NOTHING_OPENED } from './opened.ts';
-import { followRequests, type OpenedAction, type OpenedState, reduce, replaceCluster } from './reducer.ts';
+import { disclose } from './disclose.ts';
+import { NOTHING_OPENED, type OpenedState } from './opened.ts';
+import { followRequests, type OpenedAction, reduce, replaceCluster } from './reducer.ts';
 import { type RequestInput, requestsOf, type ViewRequest } from './requests.ts';
 
 export interface ArrangementStore extends Pick<StoreApi<Arrangement>, 'getState' | 'subscribe'> {
@@ -19,10 +27,19 @@ export interface ArrangementStore extends Pick<StoreApi<Arrangement>, 'getState'
   refresh(isResize?: boolean): void;
 }
 
-type Sources = Pick<
-  AppServices,
-  'root' | 'media' | 'settings' | 'runs' | 'pageState' | 'branches' | 'overlay' | 'recent' | 'scheduler' | 'sessions'
->;
+interface Sources {
+  /** Its document's window is the one to arrange. */
+  readonly root: HTMLElement;
+  readonly media: (query: string) => { readonly matches: boolean };
+  readonly settings: SettingsStore;
+  readonly runs: RunStore;
+  readonly pageState: PageStateStore;
+  readonly branches: BranchStore;
+  readonly overlay: OverlayStore;
+  readonly recent: RecentStore;
+  readonly scheduler: Scheduler;
+  readonly sessions: (run: Run) => Sessions | undefined;
+}
 
 /** The grid's share of the window beside the lesson editor, as `--vw` in tokens.css. */
 const SHARE_BESIDE_EDITOR = 0.65;

@@ -1,7 +1,7 @@
 /** Chooses the desktop's grid and the place of each region, from the window, the activity and what is open. Pure. */
-import type { Drawn } from '../drawn/drawnParts.ts';
-import { isTallView, type Subject } from './subject.ts';
-import type { DockView, MaximizableRegion, PanelId } from './views.ts';
+import type { Drawn } from '../views/drawnParts.ts';
+import { isTallView, type Subject } from '../views/subject.ts';
+import type { DockView, MaximizableRegion, PanelId } from '../views/viewIds.ts';
 
 export interface LayoutInput {
   readonly width: number;

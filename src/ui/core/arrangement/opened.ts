@@ -1,7 +1,8 @@
 /** What the user has opened and chosen on the page, regardless of the window. */
-import type { ViewMode } from '../drawn/drawnParts.ts';
+
 import type { Selectable } from '../stores/selection.ts';
-import type { DockView, MaximizableRegion, PanelId, PhoneTab, StoreDetailsId } from './views.ts';
+import type { ViewMode } from '../views/drawnParts.ts';
+import type { DockView, MaximizableRegion, PanelId, PhoneTab, StoreDetailsId } from '../views/viewIds.ts';
 
 /** One version of a key, which the Store's chart draws as a bar. */
 export interface SelectedBar {
@@ -36,6 +37,14 @@ export interface Opened {
   readonly revision: number | undefined;
   /** Takes the focus once it is rendered: a panel, the Store's details or selected bar, or the log's selected entry. */
   readonly focusTarget: PanelId | 'details' | 'bar' | 'entry' | undefined;
+}
+
+export interface OpenedState {
+  readonly own: Opened;
+  /** The user's changes during each current request, by its key. */
+  readonly overrides: Readonly<Record<string, Partial<Opened>>>;
+  /** The `RunInfo.id` of the run that the selection and the members in `own` refer to. */
+  readonly runId: string;
 }
 
 export const NO_STORE_CHOICES = { storeMember: 0, revision: undefined, selectedBar: undefined } as const;

@@ -1,19 +1,20 @@
 /** The reducer of what the user has opened. An action is interpreted against the arrangement that the user sees. Pure. */
+
 import { unreachable } from '../../../base/index.ts';
-import type { ViewMode } from '../drawn/drawnParts.ts';
 import type { Selectable } from '../stores/selection.ts';
+import type { ViewMode } from '../views/drawnParts.ts';
+import {
+  type DockTab,
+  type DockView,
+  hasOwnTab,
+  type MaximizableRegion,
+  type PanelId,
+  type StoreDetailsId,
+} from '../views/viewIds.ts';
 import { type Arrangement, isDockTabShown, isStoreShown } from './arrange.ts';
+import type { OpenedState } from './opened.ts';
 import { NEW_CLUSTER, NO_DETAILS, NO_STORE_CHOICES, NO_VIEWS, type Opened, type SelectedBar } from './opened.ts';
 import type { ViewRequest } from './requests.ts';
-import { type DockTab, type DockView, hasOwnTab, type MaximizableRegion, type PanelId, type StoreDetailsId } from './views.ts';
-
-export interface OpenedState {
-  readonly own: Opened;
-  /** The user's changes during each current request, by its key. */
-  readonly overrides: Readonly<Record<string, Partial<Opened>>>;
-  /** The `RunInfo.id` of the run that the selection and the members in `own` refer to. */
-  readonly runId: string;
-}
 
 export type OpenedAction =
   | ({ readonly type: 'set' } & Partial<Opened>)

@@ -1,11 +1,13 @@
 /** What the activity, the run's challenge and its notes ask the page to show. Pure. */
+
 import type { Mark, PicturePart, RunChallenge, ShownView } from '../../../workers/index.ts';
-import type { Disclosure } from '../disclosure/disclose.ts';
-import type { ViewMode } from '../drawn/drawnParts.ts';
 import { type Activity, originOf } from '../stores/activity.ts';
+import type { ViewMode } from '../views/drawnParts.ts';
+import type { LessonView } from '../views/subject.ts';
+import { type Subject, subjectOf } from '../views/subject.ts';
+import { isDockView, isPanel, isStoreDetails } from '../views/viewIds.ts';
+import type { Disclosure } from './disclose.ts';
 import { NEW_CLUSTER, NO_DETAILS, NO_STORE_CHOICES, NO_VIEWS, type Opened } from './opened.ts';
-import { type Subject, subjectOf } from './subject.ts';
-import { isDockView, isPanel, isStoreDetails } from './views.ts';
 
 export interface ViewRequest {
   /** The user's changes override a request for as long as there is one with this key. */
@@ -23,18 +25,6 @@ export interface ViewRequest {
   readonly simpleParts?: readonly PicturePart[] | undefined;
   /** On a phone, the log can be chosen in place of the cluster. */
   readonly offersLog?: boolean | undefined;
-}
-
-/** The position of the lesson player, which is lazy-loaded and publishes it. */
-export interface LessonView {
-  /** Identifies the lesson and its current or last stop. */
-  readonly key: string;
-  /** `takenOver`: at the stop, with the controls. The first action there starts the `branch`. */
-  readonly phase: 'stop' | 'playing' | 'takenOver' | 'branch' | 'challenge' | 'handedOver';
-  readonly subject: Subject | undefined;
-  /** The next stop's subject is the Store. */
-  readonly isStoreNext: boolean;
-  readonly parts: readonly PicturePart[];
 }
 
 export interface RequestInput {

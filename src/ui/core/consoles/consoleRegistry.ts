@@ -3,7 +3,7 @@ import { octetsOf } from '../../../base/index.ts';
 import type { RestoreFlags } from '../../../console/index.ts';
 import { describeHelp, type Language, type Messages } from '../../../i18n/index.ts';
 import { loadSnapshotReader, type Run } from '../../../workers/index.ts';
-import { download } from '../downloadFile.ts';
+import { download } from '../files/downloadFile.ts';
 import { loadFaultCommand } from '../run/faultCommand.ts';
 import { type ConsoleOptions, type ConsoleStore, createConsoles, type Sessions } from './consoles.ts';
 

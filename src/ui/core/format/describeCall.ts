@@ -1,7 +1,7 @@
 /** The words for a call at a frame: its result, or that it is still open. */
 import { formatResult, type Messages, type ResultTexts } from '../../../i18n/index.ts';
 import { asSeenByClient, type CallFrame, type Frame, resultOf } from '../../../view/index.ts';
-import { DEFAULT_DRAWN, type Drawn } from '../drawn/drawnParts.ts';
+import { DEFAULT_DRAWN, type Drawn } from '../views/drawnParts.ts';
 
 /** @param hidesOutcomes leaves out what the client cannot know, except who holds a lock, which the Store shows too */
 export function describeResult(frame: Frame, call: number, messages: Messages, hidesOutcomes = false): ResultTexts | undefined {

@@ -3,7 +3,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Messages } from '../../../i18n/index.ts';
 import type { ActionDescription } from '../../../view/index.ts';
 import type { ExampleCalls, Mark, Run, SavedRun } from '../../../workers/index.ts';
-import type { SerializedRun } from '../run/serializedRun.ts';
+import type { SerializedRun } from './serializedRun.ts';
 
 /** The id of the branch that a run began as. In a lesson it is the lesson's own, and no branch of the student's ever has it. */
 export const ORIGINAL_BRANCH = 1;

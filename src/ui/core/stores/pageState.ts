@@ -2,11 +2,11 @@
  * Transient page state (followed key, answers, what a lesson publishes), and the handles through which console, port bridge and
  * lesson are controlled.
  */
+
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Action, ChallengeRules, ClientBridgeState, Mark } from '../../../workers/index.ts';
-import type { LessonView } from '../arrangement/requests.ts';
-import type { Subject } from '../arrangement/subject.ts';
 import { DEFAULT_KEY } from '../run/drill.ts';
+import type { LessonView, Subject } from '../views/subject.ts';
 
 export type ChallengeActions = Pick<ChallengeRules, 'allowed' | 'hiddenActions'>;
 

@@ -1,7 +1,6 @@
 /** The selected and the hovered item, which every region highlights. The arrangement holds the selected one, which a subject may name. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { type EventRef, revisionOfEntry } from '../../../view/index.ts';
-import type { AppServices } from '../appContext.tsx';
+import type { EventRef } from '../../../view/index.ts';
 
 export type Selectable =
   | { readonly type: 'member'; readonly member: number }
@@ -29,23 +28,18 @@ export interface Selection {
 
 export type SelectionStore = StoreApi<Selection>;
 
-export function createSelection({ arrangement, runs }: Pick<AppServices, 'arrangement' | 'runs'>): SelectionStore {
-  const revisionOf = (item: Selectable | undefined) => {
-    if (item?.type === 'entry') return revisionOfEntry(runs.getState().run.frame(), item.term, item.index);
-    return item?.type === 'revision' ? item.revision : undefined;
-  };
-  const store = createStore<Selection>()((set, get) => ({
-    selected: arrangement.getState().selected,
+/** @param onSelect passes the user's choice to the arrangement, whose result is copied into `selected` */
+export function createSelection(selected: Selectable | undefined, onSelect: Selection['select']): SelectionStore {
+  return createStore<Selection>()((set, get) => ({
+    selected,
     hovered: undefined,
     select: (item) => {
-      if (!isSameSelectable(get().selected, item)) arrangement.dispatch({ type: 'select', item, revision: revisionOf(item) });
+      if (!isSameSelectable(get().selected, item)) onSelect(item);
     },
     hover: (hovered) => {
       if (!isSameSelectable(get().hovered, hovered)) set({ hovered });
     },
   }));
-  arrangement.subscribe(({ selected }) => selected !== store.getState().selected && store.setState({ selected }));
-  return store;
 }
 
 /** Whether both identify the same item, or both are undefined. */

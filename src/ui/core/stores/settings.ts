@@ -1,8 +1,8 @@
 /** The user's settings, persisted in localStorage where the browser allows it. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Language } from '../../../i18n/index.ts';
-import { type DockView, isDockView } from '../arrangement/views.ts';
-import type { ViewMode } from '../drawn/drawnParts.ts';
+import type { ViewMode } from '../views/drawnParts.ts';
+import { type DockView, isDockView } from '../views/viewIds.ts';
 
 /** 'black': the dark theme with a black stage, for projectors in dark rooms. */
 export type ThemeChoice = 'light' | 'dark' | 'black' | 'system';

@@ -5,7 +5,7 @@ import { explain } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { AppProvider, createAppServices, useApp, useMessages } from '../../core/appContext.tsx';
-import { useShownSwitches } from '../../core/disclosure/pageDisclosure.tsx';
+import { useShownSwitches } from '../../core/disclosureContext.tsx';
 import { PHONE, useFrame, useMedia, useRun } from '../../core/hooks.ts';
 import { Stage } from '../../regions/stage/Stage.tsx';
 import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';

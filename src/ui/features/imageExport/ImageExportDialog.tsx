@@ -9,11 +9,11 @@ import { type ImageType, toImageFile } from '../../components/image/imageFile.ts
 import { rasterize } from '../../components/image/png.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isStoreShown } from '../../core/arrangement/arrange.ts';
-import { DisclosureContext, useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
-import { downloadBlob } from '../../core/downloadFile.ts';
-import { DrawnContext } from '../../core/drawn/drawnContext.ts';
+import { DisclosureContext, useDisclosure } from '../../core/disclosureContext.tsx';
+import { downloadBlob } from '../../core/files/downloadFile.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useLanguage, useRun } from '../../core/hooks.ts';
+import { DrawnContext } from '../../core/views/drawnContext.ts';
 import { IMAGE_LAYOUTS, type ImageLayout } from './ExportLayout.tsx';
 import { freezeRun } from './freezeRun.ts';
 import styles from './ImageExportDialog.module.css';

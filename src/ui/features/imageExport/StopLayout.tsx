@@ -2,9 +2,9 @@
 
 import type { CSSProperties } from 'react';
 import { chooseLayout } from '../../core/arrangement/desktopLayout.ts';
-import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { useArrangement, useFrame } from '../../core/hooks.ts';
 import { HasInspector } from '../../core/inspectorContext.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
 import { ReplicatedLog } from '../../regions/log/ReplicatedLog.tsx';
 import { Sidebar } from '../../regions/panels/sidebar/Sidebar.tsx';
 import type { Box } from '../../regions/stage/geometry/primitives.ts';

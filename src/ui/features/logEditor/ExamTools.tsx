@@ -9,7 +9,7 @@ import { FrameDownloadNote } from '../../components/FrameDownloadNote.tsx';
 import { createMeasure, drawFigure } from '../../components/figure/drawFigure.ts';
 import { type ImageType, toImageFile } from '../../components/image/imageFile.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { downloadBlob } from '../../core/downloadFile.ts';
+import { downloadBlob } from '../../core/files/downloadFile.ts';
 import { draftRecord, loadDraft, saveDraft } from '../../persistence/storedDraft.ts';
 import styles from './ExamTools.module.css';
 

@@ -17,7 +17,7 @@ import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useRuns } from '../../core/hooks.ts';
 import { draftOf } from './draft.ts';
 import { EditableGrid, type FigureEditor, parseTerm } from './EditableGrid.tsx';

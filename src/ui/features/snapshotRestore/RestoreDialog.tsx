@@ -15,7 +15,7 @@ import { Dialog } from '../../components/Dialog.tsx';
 import notice from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { carrySessions } from '../../core/consoles/carriedSessions.ts';
-import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { CLUSTER_SIZES } from '../../core/format/clusterSizes.ts';
 import { useFrameValue, useRun } from '../../core/hooks.ts';
 import { backupOf } from '../../core/run/backup.ts';

@@ -14,7 +14,7 @@ import { Button } from '../../components/Button.tsx';
 import { CopyButton } from '../../components/CopyButton.tsx';
 import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
-import { download } from '../../core/downloadFile.ts';
+import { download } from '../../core/files/downloadFile.ts';
 import { isInFrame } from '../../core/sandboxedFrame.ts';
 import { thisCopy } from '../../core/thisCopy.ts';
 import { safeFileName } from '../../persistence/importExport/runFile.ts';

@@ -8,7 +8,7 @@ import { Dialog } from '../../components/Dialog.tsx';
 import content from '../../components/dialogContent.module.css';
 import { SingleFileOffer } from '../../components/SingleFileOffer.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import { safeFileName } from '../../persistence/importExport/runFile.ts';
 import { loadDraft, saveDraft } from '../../persistence/storedDraft.ts';

@@ -18,7 +18,7 @@ import {
 } from '../../../lessons/index.ts';
 import { type Action, type JournalEntry, openSavedRun, type Run, type RunChallenge } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { revealChallenge } from '../../core/disclosure/pageDisclosure.tsx';
+import { revealChallenge } from '../../core/disclosureContext.tsx';
 import { perApp } from '../../core/perApp.ts';
 import { originOf, SCENE } from '../../core/stores/activity.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';

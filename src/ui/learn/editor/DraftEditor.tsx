@@ -4,7 +4,7 @@ import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { Menu } from '../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { downloadBlob } from '../../core/downloadFile.ts';
+import { downloadBlob } from '../../core/files/downloadFile.ts';
 import { safeFileName } from '../../persistence/importExport/runFile.ts';
 import { useMayEvict } from '../../persistence/useMayEvict.ts';
 import { playOwnLesson } from '../lessons/ownLessons.ts';

@@ -2,7 +2,7 @@
 import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useIsOperatorView } from '../../core/disclosure/pageDisclosure.tsx';
+import { useIsOperatorView } from '../../core/disclosureContext.tsx';
 import { PHONE, useClusterKey, useMedia, useOverlay } from '../../core/hooks.ts';
 import type { OverlayProps } from '../../core/stores/overlay.ts';
 import { documentUrl } from '../../core/thisCopy.ts';

@@ -17,7 +17,7 @@ import { Dialog } from '../../components/Dialog.tsx';
 import content from '../../components/dialogContent.module.css';
 import { listSwitches, SWITCH_GROUPS } from '../../components/unsafe/switchTable.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useShownSwitches } from '../../core/disclosure/pageDisclosure.tsx';
+import { useShownSwitches } from '../../core/disclosureContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { inheritedKind } from '../../session/inheritedKind.ts';
 import { replaceRun } from '../../session/replaceRun.ts';

@@ -1,9 +1,10 @@
 /** Publishes the player's position to the page, which derives its arrangement from it. */
+
 import { deepEqual } from '../../../base/index.ts';
 import { type Action, expandControls, type PicturePart, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import type { LessonView } from '../../core/arrangement/requests.ts';
-import { type Subject, subjectOf } from '../../core/arrangement/subject.ts';
+import type { LessonView } from '../../core/views/subject.ts';
+import { type Subject, subjectOf } from '../../core/views/subject.ts';
 import { isHandedOver, isInScene, type LessonState } from './player/lessonState.ts';
 import type { LessonStore } from './player/playerState.ts';
 import { buttonOf, stepAfter, stepAt, subjectAt, usesStore } from './player/steps.ts';

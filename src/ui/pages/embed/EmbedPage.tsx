@@ -5,7 +5,7 @@ import { Button } from '../../components/Button.tsx';
 import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useShownSwitches } from '../../core/disclosure/pageDisclosure.tsx';
+import { useShownSwitches } from '../../core/disclosureContext.tsx';
 import { hasVisibleFrame, useRun, useRunState } from '../../core/hooks.ts';
 import { isDrill } from '../../core/run/drill.ts';
 import { thisCopy } from '../../core/thisCopy.ts';

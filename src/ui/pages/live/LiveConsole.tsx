@@ -21,7 +21,7 @@ import { describeHelp, type Messages } from '../../../i18n/index.ts';
 import { createScripts } from '../../../shell/index.ts';
 import { FillPromptContext } from '../../components/proposal/ProposedCommand.tsx';
 import { useMessages } from '../../core/appContext.tsx';
-import { download } from '../../core/downloadFile.ts';
+import { download } from '../../core/files/downloadFile.ts';
 import { InputLine, isInterrupt } from '../../regions/console/InputLine.tsx';
 import lines from '../../regions/console/output/Scrollback.module.css';
 import { hangingIndent, lineFormat, lineTranslation, ScrollbackLine } from '../../regions/console/output/ScrollbackLine.tsx';

@@ -3,7 +3,7 @@ import { commandAt, isLogOrProgressLine, isUnknownOutcomeHint, settledIndexOf, w
 import { formatHint, type Messages } from '../../../i18n/index.ts';
 import type { Run, SavedConsoleTab, SavedRun } from '../../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../../core/consoles/consoles.ts';
-import type { SerializedRun } from '../../core/run/serializedRun.ts';
+import type { SerializedRun } from '../../core/stores/serializedRun.ts';
 import { exportLines, type HintFormatter, MAX_COMMAND_CALLS, newestLines } from './consoleLines.ts';
 
 /** Limits of the run format (`src/runs/`). */

@@ -14,10 +14,10 @@ import {
   withAnswer,
 } from '../../core/annotationDraft.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { subjectOf } from '../../core/arrangement/subject.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrameValue, useLanguage, useRun, useRunState } from '../../core/hooks.ts';
 import { shownTime } from '../../core/run/annotationNavigation.ts';
+import { subjectOf } from '../../core/views/subject.ts';
 import styles from './AnnotationEditor.module.css';
 import { withAnnotation } from './annotationHelpers.ts';
 import { BilingualField } from './BilingualField.tsx';

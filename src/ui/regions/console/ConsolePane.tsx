@@ -14,7 +14,7 @@ import { flushSync } from 'react-dom';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isBlocked, singlePane } from '../../core/consoles/consolePanes.ts';
 import { hasSideConsoles } from '../../core/consoles/sideConsoles.ts';
-import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { PHONE, useArrangement, useFrame, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
 import { opposingSides } from '../../core/run/partitionSides.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';

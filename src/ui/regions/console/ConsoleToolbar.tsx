@@ -3,8 +3,8 @@
 import type { ReactNode } from 'react';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { PHONE, useMedia, useSettings } from '../../core/hooks.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './ConsolePane.module.css';
 
 interface ConsoleToolbarProps {

@@ -3,7 +3,7 @@
 import { deepEqual } from '../../../base/index.ts';
 import { canServe, modelOf, votersReached } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame } from '../../core/hooks.ts';
 import { QuorumDots } from '../log/icons.tsx';
 import styles from './ConsolePane.module.css';

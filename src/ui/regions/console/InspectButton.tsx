@@ -1,8 +1,8 @@
 /** Opens a request in the inspector. Its label is drawn by CSS, so that it is not part of copied console text. */
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { useSettings } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './InspectButton.module.css';
 
 interface InspectButtonProps {

@@ -5,7 +5,7 @@ import { useRef } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { cannotBeCommitted, countedDisks, type Frame, formatCallFrame, replacedBy } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame, usePainter } from '../../core/hooks.ts';
 import { writeText } from '../../core/rendering/domWrites.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';

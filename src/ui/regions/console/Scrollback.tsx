@@ -16,14 +16,14 @@ import {
 import { FillPromptContext } from '../../components/proposal/ProposedCommand.tsx';
 import { fillPrompt } from '../../core/actions/fillPrompt.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { allows, type Reveals } from '../../core/arrangement/disclose.ts';
 import type { ConsoleTab } from '../../core/consoles/consoles.ts';
 import { linesReadByCommands, memberAtLine } from '../../core/consoles/sessionLines.ts';
-import { allows, type Reveals } from '../../core/disclosure/disclose.ts';
-import { useDisclosure, useIsOperatorView } from '../../core/disclosure/pageDisclosure.tsx';
-import { useDrawn } from '../../core/drawn/drawnContext.ts';
+import { useDisclosure, useIsOperatorView } from '../../core/disclosureContext.tsx';
 import { PHONE, useFrame, useMedia, useSelection } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { isSameSelectable, type Selectable } from '../../core/stores/selection.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
 import { type Highlight, useHighlight } from '../log/highlight.ts';
 import { ContinuationLines } from './ContinuationLines.tsx';
 import { InspectButton } from './InspectButton.tsx';

@@ -3,7 +3,7 @@
 import { type KeyboardEvent, type ReactNode, useId, useRef } from 'react';
 import { useMessages } from '../../core/appContext.tsx';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
-import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { PHONE, useFrame, useMedia, useRun } from '../../core/hooks.ts';
 import { shortcutKeyOf } from '../../core/keyEvents.ts';
 import { CommandLine } from './CommandLine.tsx';

@@ -7,13 +7,13 @@ import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
 import { MaximizeButton } from '../../components/MaximizeButton.tsx';
 import { ResizeHandle } from '../../components/ResizeHandle.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import type { DockView } from '../../core/arrangement/views.ts';
-import { DOCK_VIEWS } from '../../core/arrangement/views.ts';
-import { Disclosed } from '../../core/disclosure/pageDisclosure.tsx';
-import { useDrawn } from '../../core/drawn/drawnContext.ts';
+import { Disclosed } from '../../core/disclosureContext.tsx';
 import { useArrangement, useBranches } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { useIsUsed } from '../../core/useIsUsed.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
+import type { DockView } from '../../core/views/viewIds.ts';
+import { DOCK_VIEWS } from '../../core/views/viewIds.ts';
 import styles from './Dock.module.css';
 import { DOCK_TABLE } from './dockTable.ts';
 

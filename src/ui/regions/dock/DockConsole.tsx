@@ -1,6 +1,6 @@
 /** The desktop's console, with the dock's buttons. */
 import { MaximizeButton } from '../../components/MaximizeButton.tsx';
-import { useDrawn } from '../../core/drawn/drawnContext.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
 import { ConsolePane } from '../console/ConsolePane.tsx';
 import { PanelsMenu } from './PanelsMenu.tsx';
 

@@ -3,8 +3,8 @@
 import { Icon } from '../../components/Icon.tsx';
 import { Menu } from '../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { DOCK_VIEWS, PANEL_KEYS, PANELS } from '../../core/arrangement/views.ts';
 import { useArrangement, useBranches } from '../../core/hooks.ts';
+import { DOCK_VIEWS, PANEL_KEYS, PANELS } from '../../core/views/viewIds.ts';
 import { InvariantIndicator, useHasInvariantReport } from '../panels/InvariantIndicator.tsx';
 import styles from './Dock.module.css';
 

@@ -1,8 +1,8 @@
 /** The dock's views on a phone, which share its Timeline tab. */
 
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { DOCK_VIEWS } from '../../core/arrangement/views.ts';
 import { useArrangement } from '../../core/hooks.ts';
+import { DOCK_VIEWS } from '../../core/views/viewIds.ts';
 import styles from '../panels/PhoneTabs.module.css';
 import { TimelineBar } from '../timeline/TimelineBar.tsx';
 import { LazyView } from './Dock.tsx';

@@ -1,7 +1,7 @@
 /** The table of the dock's views: its tabs other than the console, whose prompt is always visible. */
 
-import type { DockView } from '../../core/arrangement/views.ts';
-import type { ViewRow } from '../../core/disclosure/pageDisclosure.tsx';
+import type { ViewRow } from '../../core/disclosureContext.tsx';
+import type { DockView } from '../../core/views/viewIds.ts';
 
 /** A view fills the dock. Its label is `workbench.tabs` in the translations, under the same id. */
 export const DOCK_TABLE: Readonly<Record<DockView, ViewRow>> = {

@@ -8,8 +8,7 @@ import { type ReactNode, useRef } from 'react';
 import { type Explanation, headlineQuestions } from '../../../view/index.ts';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
-import { useDrawn } from '../../core/drawn/drawnContext.ts';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { estimateTextWidth } from '../../core/format/estimateTextWidth.ts';
 import {
   hasVisibleFrame,
@@ -27,6 +26,7 @@ import { useHasInspector } from '../../core/inspectorContext.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { useSlots } from '../../core/slots.ts';
 import { showCallInStore } from '../../core/storeNavigation.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
 import { useCurrentAnnotations } from '../annotations/useCurrentAnnotations.ts';
 import { ActionBar } from './ActionBar.tsx';
 import { FailureAlerts } from './FailureAlerts.tsx';

@@ -7,7 +7,7 @@ import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { TextWithProposals } from '../../components/proposal/ProposedCommand.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame, useFrameValue, usePainter, useRun, useSelection, useSequenceView } from '../../core/hooks.ts';
 import { QueryPending } from '../panels/shared/QueryPending.tsx';
 import diagram from '../sequence/SequenceDiagram.module.css';

@@ -2,9 +2,9 @@
 import type { ReactNode } from 'react';
 import type { LogRow } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { useSelection } from '../../core/hooks.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
 import { CommitMarker } from './CommitMarker.tsx';
 import type { CellPosition } from './gridNavigation.ts';
 import { type Highlight, isHighlighted } from './highlight.ts';

@@ -23,14 +23,14 @@ import {
   needsRepair,
 } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useDrawn } from '../../core/drawn/drawnContext.ts';
-import { isSimplified } from '../../core/drawn/drawnParts.ts';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { PHONE, useArrangement, useFrame, useMedia, usePageState, useRun, useSelection } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
 import { useIsUsed } from '../../core/useIsUsed.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
+import { isSimplified } from '../../core/views/drawnParts.ts';
 import { BackToStore } from './BackToStore.tsx';
 import { EntryTooltip, type TooltipAnchor, tooltipBoxOf } from './EntryTooltip.tsx';
 import { activeCell, type CellPosition, moveCell } from './gridNavigation.ts';

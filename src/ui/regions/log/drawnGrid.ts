@@ -1,6 +1,6 @@
 /** Leaves out of the log's rows what the current stop does not draw. */
 import type { LogGrid, LogRow } from '../../../view/index.ts';
-import { type Drawn, isSimplified } from '../../core/drawn/drawnParts.ts';
+import { type Drawn, isSimplified } from '../../core/views/drawnParts.ts';
 
 export function drawnGrid(grid: LogGrid, drawn: Drawn): LogGrid {
   if (!isSimplified(drawn)) return grid;

@@ -14,10 +14,10 @@ import {
   termRuns,
 } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { useFrame, usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import type { Painter } from '../../core/rendering/frameScheduler.ts';
 import { hasBusyClients } from '../../core/useAnimatesChanges.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
 import { drawnGrid } from './drawnGrid.ts';
 import { covers, type LogLayout, layoutEnlargedLog, layoutLog, ROW_LABEL, ROW_LABEL_WITH_ROLE, scaleOf } from './layout.ts';
 

@@ -3,9 +3,9 @@
 import { type ComponentType, createElement } from 'react';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
-import type { PanelId } from '../../core/arrangement/views.ts';
-import { Disclosed } from '../../core/disclosure/pageDisclosure.tsx';
+import { Disclosed } from '../../core/disclosureContext.tsx';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
+import type { PanelId } from '../../core/views/viewIds.ts';
 import { PANEL_TABLE } from './panelTable.ts';
 import { Panel } from './shared/Panel.tsx';
 

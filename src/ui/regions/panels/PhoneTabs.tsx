@@ -1,8 +1,8 @@
 /** The panels on a phone: the Inspect tab, which those without a tab of their own share. */
 
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { hasOwnTab, PANELS } from '../../core/arrangement/views.ts';
 import { useArrangement } from '../../core/hooks.ts';
+import { hasOwnTab, PANELS } from '../../core/views/viewIds.ts';
 import { LazyPanel } from './LazyPanel.tsx';
 import styles from './PhoneTabs.module.css';
 

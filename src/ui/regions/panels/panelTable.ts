@@ -1,7 +1,7 @@
 /** The table of panels, from which the sidebar and the phone's tabs are built. */
 
-import type { PanelId } from '../../core/arrangement/views.ts';
-import type { ViewRow } from '../../core/disclosure/pageDisclosure.tsx';
+import type { ViewRow } from '../../core/disclosureContext.tsx';
+import type { PanelId } from '../../core/views/viewIds.ts';
 
 /** A panel's label is `panels.names` in the translations, under the same id. */
 export const PANEL_TABLE: Readonly<Record<PanelId, ViewRow>> = {

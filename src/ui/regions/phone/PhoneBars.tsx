@@ -3,9 +3,9 @@
 import { type KeyboardEvent, type ReactNode, useRef } from 'react';
 import type { Messages } from '../../../i18n/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import type { PhoneTab } from '../../core/arrangement/views.ts';
-import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { useArrangement } from '../../core/hooks.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
+import type { PhoneTab } from '../../core/views/viewIds.ts';
 import { InvariantIndicator } from '../panels/InvariantIndicator.tsx';
 import { OutlineIcon } from '../panels/shared/OutlineIcon.tsx';
 import { LiveIndicator, PlaybackButtons, SpeedMenu } from '../topbar/PlaybackControls.tsx';

@@ -4,7 +4,7 @@ import { deepEqual } from '../../../base/index.ts';
 import { formatDiagnosis, formatRemedies } from '../../../i18n/index.ts';
 import { type QuorumStatusData, quorumStatusOf, type StuckCall } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame } from '../../core/hooks.ts';
 import { QuorumDots } from '../log/icons.tsx';
 import { CommitCard } from './CommitCard.tsx';

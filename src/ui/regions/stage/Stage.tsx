@@ -3,7 +3,6 @@
 import { memo, type ReactNode, useMemo, useRef } from 'react';
 import { cutState, type Frame } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { FollowNewestPut, useShownKey } from '../../core/followedKey.ts';
 import {
   useArrangement,
@@ -16,6 +15,7 @@ import {
   useStageTool,
 } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
+import { useDrawn } from '../../core/views/drawnContext.ts';
 import { ActionTarget, useActionTarget } from './ActionTarget.tsx';
 import { FlightTooltip, useFlightTooltip } from './canvas/FlightTooltip.tsx';
 import { StageCanvas } from './canvas/StageCanvas.tsx';

@@ -18,10 +18,10 @@ import {
 } from '../../../view/index.ts';
 import type { RunAnnotations, Site } from '../../../workers/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
-import { useDrawn } from '../../core/drawn/drawnContext.ts';
-import type { Drawn } from '../../core/drawn/drawnParts.ts';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { describeCallState } from '../../core/format/describeCall.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
+import type { Drawn } from '../../core/views/drawnParts.ts';
 import { drawnFlights } from './canvas/drawnFlights.ts';
 import { describeClientFault, describeRequest } from './clients/clientViews.ts';
 import { memberPairs } from './geometry/layout.ts';

@@ -3,8 +3,8 @@
 import type { ReactNode } from 'react';
 import { defaultStoreMember } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { useArrangement, useFrame } from '../../core/hooks.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
 import { SelectedVersion } from './details/SelectedVersion.tsx';
 import { StoreControls, StoreDetails } from './details/StoreDetails.tsx';
 import { LiveStoreChart } from './LiveStoreChart.tsx';

@@ -11,7 +11,7 @@ import {
   withoutPredictions,
   withTraceFacts,
 } from '../../../view/index.ts';
-import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useArrangement, useRun, useRunState, useSelection } from '../../core/hooks.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';

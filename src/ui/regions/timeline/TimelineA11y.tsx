@@ -2,7 +2,7 @@
 import { shallow } from 'zustand/vanilla/shallow';
 import { memberState, type TimelineEvent } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
 import styles from './TimelineBar.module.css';

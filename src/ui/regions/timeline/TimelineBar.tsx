@@ -6,7 +6,7 @@ import { bandLeaderAt } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { IconButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useDisclosure } from '../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useActivity, useBranches, useFrame, usePainter, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';

@@ -5,11 +5,11 @@ import { Button, IconButton } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
 import { usePageState, usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import { writeText } from '../../core/rendering/domWrites.ts';
 import { playAgain, stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
 import { CommandMenu } from './CommandMenu.tsx';
 import styles from './TopBar.module.css';
 

@@ -5,7 +5,6 @@ import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import {
   PHONE,
   useActivity,
@@ -19,6 +18,7 @@ import {
   useSettings,
 } from '../../core/hooks.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
 import { openRecentRun } from '../../session/replaceRun.ts';
 import { CommandMenu } from './CommandMenu.tsx';
 import { Clock, LiveIndicator, PlaybackButtons, SpeedMenu } from './PlaybackControls.tsx';

@@ -2,9 +2,9 @@
 
 import styles from '../../components/RegionSwitch.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useIsOperatorView } from '../../core/disclosure/pageDisclosure.tsx';
-import { VIEW_MODES, type ViewMode } from '../../core/drawn/drawnParts.ts';
+import { useIsOperatorView } from '../../core/disclosureContext.tsx';
 import { useArrangement } from '../../core/hooks.ts';
+import { VIEW_MODES, type ViewMode } from '../../core/views/drawnParts.ts';
 import { removeUrlParams } from '../../persistence/removeUrlParams.ts';
 
 export function ViewSwitch({ className }: { readonly className: string | undefined }) {

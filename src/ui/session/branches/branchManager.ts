@@ -6,12 +6,12 @@
 import type { Messages } from '../../../i18n/index.ts';
 import type { Checkpoint, JournalEntry, Run, SavedRun } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { disclosureOf } from '../../core/disclosure/pageDisclosure.tsx';
-import type { SerializedRun } from '../../core/run/serializedRun.ts';
+import { disclosureOf } from '../../core/disclosureContext.tsx';
 import { isReadOnly } from '../../core/stores/activity.ts';
 import type { BranchManager, BranchTree, ComparedRun, SerializedTree } from '../../core/stores/branches.ts';
 import { ORIGINAL_BRANCH } from '../../core/stores/branches.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
+import type { SerializedRun } from '../../core/stores/serializedRun.ts';
 import type { LocalizedText } from '../../core/stores/toasts.ts';
 import { writeTree } from '../../persistence/branchDb.ts';
 import { hasReplayed, type OpenedRun, reopenRun, sourceOf } from '../../persistence/reopenRun.ts';

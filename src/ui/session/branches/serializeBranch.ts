@@ -3,7 +3,7 @@ import { commandAt } from '../../../console/index.ts';
 import { filesBefore } from '../../../view/index.ts';
 import type { JournalEntry, Mark, Run, SavedRun } from '../../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../../core/consoles/consoles.ts';
-import type { SerializedRun } from '../../core/run/serializedRun.ts';
+import type { SerializedRun } from '../../core/stores/serializedRun.ts';
 import { exportActionsToPlayhead } from '../../persistence/importExport/exportRun.ts';
 
 export function serializeBranch(run: Run, sessions: Sessions | undefined): SerializedRun {

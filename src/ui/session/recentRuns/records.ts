@@ -1,11 +1,11 @@
 /** Reads and writes recent runs. Each is two records in the branch store: the run with its branches and consoles, and its summary. */
 
 import { switchesOf } from '../../../workers/index.ts';
-import { disclose } from '../../core/disclosure/disclose.ts';
-import type { SerializedRun } from '../../core/run/serializedRun.ts';
+import { disclose } from '../../core/arrangement/disclose.ts';
 import { type Activity, FREE, SCENE } from '../../core/stores/activity.ts';
 import type { SerializedTree } from '../../core/stores/branches.ts';
 import type { RecentRun } from '../../core/stores/recentRuns.ts';
+import type { SerializedRun } from '../../core/stores/serializedRun.ts';
 import type { TabRun } from '../../persistence/autosaveDb.ts';
 import type { TabHistory } from '../../persistence/autosaveRecords.ts';
 import { listKeys, readSummaries, readTree, writeSummary, writeTree } from '../../persistence/branchDb.ts';

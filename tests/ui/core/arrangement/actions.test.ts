@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { isDockTabShown, isStoreShown } from '../../../../src/ui/core/arrangement/arrange.ts';
-import { DOCK_TABS, type DockTab } from '../../../../src/ui/core/arrangement/views.ts';
+import { DOCK_TABS, type DockTab } from '../../../../src/ui/core/views/viewIds.ts';
 import { singleBranchTree } from '../../../../src/ui/session/branches/branchTree.ts';
 import { LAPTOP, TALL, visit, WIDE } from './page.ts';
 

@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import type { DesktopLayout, LayoutInput } from '../../../../src/ui/core/arrangement/desktopLayout.ts';
 import { chooseLayout } from '../../../../src/ui/core/arrangement/desktopLayout.ts';
-import { subjectOf } from '../../../../src/ui/core/arrangement/subject.ts';
-import { DEFAULT_DRAWN } from '../../../../src/ui/core/drawn/drawnParts.ts';
+import { DEFAULT_DRAWN } from '../../../../src/ui/core/views/drawnParts.ts';
+import { subjectOf } from '../../../../src/ui/core/views/subject.ts';
 
 const LAPTOP: LayoutInput = {
   width: 1366,

@@ -10,9 +10,9 @@ import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
 import { VIEW_NAMES } from '../../../../src/runs/model/shownView.ts';
 import { type Arrangement, isDockTabShown } from '../../../../src/ui/core/arrangement/arrange.ts';
 import type { OpenedAction } from '../../../../src/ui/core/arrangement/reducer.ts';
-import { isTallView, type Subject, subjectOf } from '../../../../src/ui/core/arrangement/subject.ts';
-import { DOCK_TABS, isPanel, MAXIMIZABLE_REGIONS, PANELS, STORE_DETAILS } from '../../../../src/ui/core/arrangement/views.ts';
 import type { Activity } from '../../../../src/ui/core/stores/activity.ts';
+import { isTallView, type Subject, subjectOf } from '../../../../src/ui/core/views/subject.ts';
+import { DOCK_TABS, isPanel, MAXIMIZABLE_REGIONS, PANELS, STORE_DETAILS } from '../../../../src/ui/core/views/viewIds.ts';
 import { stepsOf, subjectAt } from '../../../../src/ui/learn/lessons/player/steps.ts';
 import { subjectOfRow } from '../../../../src/ui/learn/tutorial/rows/row.ts';
 import { ROWS } from '../../../../src/ui/learn/tutorial/rows/table.ts';
@@ -65,7 +65,12 @@ function revisit(run: ReturnType<typeof openRun>, window: Parameters<typeof visi
 
 const named = (name: string, entry: Visit) => ({ ...entry, [fc.toStringMethod]: () => name });
 const stops = STOPS.map(({ lesson, at, subject }) =>
-  named(`${lesson.id} stop ${at}`, { enter: (page) => void page.goTo(lesson, at) ?? subject }),
+  named(`${lesson.id} stop ${at}`, {
+    enter(page) {
+      page.goTo(lesson, at);
+      return subject;
+    },
+  }),
 );
 const rows = ROWS.map(({ opens }, at) =>
   named(`row ${at + 1}`, {

@@ -11,7 +11,7 @@ import {
   parseColour,
 } from '../../../../src/ui/components/image/displayList.ts';
 import { toSvg } from '../../../../src/ui/components/image/svg.ts';
-import { DEFAULT_DRAWN } from '../../../../src/ui/core/drawn/drawnParts.ts';
+import { DEFAULT_DRAWN } from '../../../../src/ui/core/views/drawnParts.ts';
 import { timelineExcerpt, timelineUntil } from '../../../../src/ui/features/imageExport/timelineExcerpt.ts';
 import { createPainter, type Paintable } from '../../../../src/ui/regions/stage/canvas/painter.ts';
 import { layoutStage, linkSegment } from '../../../../src/ui/regions/stage/geometry/layout.ts';

@@ -6,7 +6,7 @@ import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { type Challenge, loadDrill, loadLesson, runWithChallenge } from '../../../../src/lessons/index.ts';
 import { paletteEntries } from '../../../../src/ui/app/commands/paletteEntries.ts';
 import type { AppServices } from '../../../../src/ui/core/appContext.tsx';
-import { disclosureOf, revealChallenge } from '../../../../src/ui/core/disclosure/pageDisclosure.tsx';
+import { disclosureOf, revealChallenge } from '../../../../src/ui/core/disclosureContext.tsx';
 import { SCENE } from '../../../../src/ui/core/stores/activity.ts';
 import { challengeSessionOf } from '../../../../src/ui/learn/challenge/challengeSession.ts';
 import { openChallenge } from '../../../../src/ui/learn/challenge/openChallenge.ts';

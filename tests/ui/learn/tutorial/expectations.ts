@@ -1,6 +1,7 @@
 /** What each row of the tutorial says that it shows. Conditions are those of lessons (docs/lessons.md). */
-import type { PanelId } from '../../../../src/ui/core/arrangement/views.ts';
+
 import type { ExhibitId } from '../../../../src/ui/core/stores/overlay.ts';
+import type { PanelId } from '../../../../src/ui/core/views/viewIds.ts';
 
 export interface Expectation {
   readonly members: number;

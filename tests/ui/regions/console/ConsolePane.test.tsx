@@ -5,7 +5,7 @@ import { act } from 'react';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { loadDrill, playingChallenge } from '../../../../src/lessons/index.ts';
 import { AppProvider, type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
-import { PageDisclosure } from '../../../../src/ui/core/disclosure/pageDisclosure.tsx';
+import { PageDisclosure } from '../../../../src/ui/core/disclosureContext.tsx';
 import { useKeyboardShortcuts } from '../../../../src/ui/core/keyboardShortcuts.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { ConsolePane } from '../../../../src/ui/regions/console/ConsolePane.tsx';

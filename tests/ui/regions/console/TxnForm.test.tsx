@@ -4,7 +4,7 @@ import { expect, it, vi } from 'vitest';
 import { loadDrill, playingChallenge } from '../../../../src/lessons/index.ts';
 import { fillPrompt } from '../../../../src/ui/core/actions/fillPrompt.ts';
 import { AppProvider } from '../../../../src/ui/core/appContext.tsx';
-import { PageDisclosure } from '../../../../src/ui/core/disclosure/pageDisclosure.tsx';
+import { PageDisclosure } from '../../../../src/ui/core/disclosureContext.tsx';
 import { ConsolePane } from '../../../../src/ui/regions/console/ConsolePane.tsx';
 import { WAIT_TIMEOUT_MS } from '../../../scale.ts';
 import { consolesOf, createInlineApp, pass, printed } from '../../learn/tutorial/inlineApp.ts';

@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { utf8Encode } from '../../../../src/base/index.ts';
 import { defaultWatch } from '../../../../src/console/program/defaultRequests.ts';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
-import { DEFAULT_DRAWN } from '../../../../src/ui/core/drawn/drawnParts.ts';
+import { DEFAULT_DRAWN } from '../../../../src/ui/core/views/drawnParts.ts';
 import { textWidth } from '../../../../src/ui/regions/log/cellText.ts';
 import {
   bracketOf,

@@ -14,7 +14,7 @@ import content from '../../../components/dialogContent.module.css';
 import { FrameDownloadNote } from '../../../components/FrameDownloadNote.tsx';
 import { UpdatePrompt } from '../../../components/UpdatePrompt.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { download } from '../../../core/downloadFile.ts';
+import { download } from '../../../core/files/downloadFile.ts';
 import { useLanguage } from '../../../core/hooks.ts';
 import { safeFileName } from '../../../persistence/importExport/runFile.ts';
 import styles from './Grading.module.css';

@@ -2,8 +2,8 @@
 
 import type { Lesson } from '../../../../lessons/index.ts';
 import type { Mark } from '../../../../workers/index.ts';
-import type { Subject } from '../../../core/arrangement/subject.ts';
-import { subjectOf } from '../../../core/arrangement/subject.ts';
+import type { Subject } from '../../../core/views/subject.ts';
+import { subjectOf } from '../../../core/views/subject.ts';
 
 type Question = Extract<Mark, { readonly type: 'question' }>;
 

@@ -3,7 +3,7 @@
 import { deepEqual } from '../../../../base/index.ts';
 import { type CompletionData, EMPTY_COMPLETION_DATA } from '../../../../console/index.ts';
 import { leaderMarkOf, memberState } from '../../../../view/index.ts';
-import { useDisclosure } from '../../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import { useFrame } from '../../../core/hooks.ts';
 import { sideOf } from '../../../core/run/partitionSides.ts';
 import type { MemberSummary } from './RoleGlyph.tsx';

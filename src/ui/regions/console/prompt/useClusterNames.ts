@@ -3,7 +3,7 @@ import type { CompletionQuery, SuggestionData } from '../../../../console/index.
 import { leaseClock } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import type { ConsoleTab } from '../../../core/consoles/consoles.ts';
-import { useDisclosure } from '../../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import { useFrame, useRun } from '../../../core/hooks.ts';
 import type { NameSource } from './useLineEditor.ts';
 

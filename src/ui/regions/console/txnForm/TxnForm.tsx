@@ -13,7 +13,7 @@ import {
 import { Button, CloseButton } from '../../../components/Button.tsx';
 import controls from '../../../components/controls.module.css';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useDisclosure } from '../../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import { PHONE, useFrame, usePageState, useRun } from '../../../core/hooks.ts';
 import { draftStoreOf, EMPTY_FORM, withBlankRows } from './draftStore.ts';
 import { CompareFields, OperationFields, type TxnRowProps } from './rows.tsx';

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 're
 import { unreachable } from '../../../../base/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import { useApp } from '../../../core/appContext.tsx';
-import { useDisclosure } from '../../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import { useSelection } from '../../../core/hooks.ts';
 import type { Selectable } from '../../../core/stores/selection.ts';
 import { Panel } from '../shared/Panel.tsx';

@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react';
 import type { Fact, FirstViolation } from '../../../../view/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useShownSwitches } from '../../../core/disclosure/pageDisclosure.tsx';
+import { useShownSwitches } from '../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import { PHONE, useRun, useRunState } from '../../../core/hooks.ts';
 import { annotationsAt } from '../../../core/run/annotationNavigation.ts';

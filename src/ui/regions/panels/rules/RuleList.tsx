@@ -5,7 +5,7 @@ import { hasUnsafeSwitch } from '../../../../workers/index.ts';
 import { Icon } from '../../../components/Icon.tsx';
 import { ChangedLine } from '../../../components/unsafe/ChangedLine.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
-import { useDisclosure } from '../../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import { useRovingFocus } from '../../stage/menus/useRovingFocus.ts';
 import styles from './RuleList.module.css';
 import { isStruckOut, type RuleRow, ruleRows, type Switches } from './ruleRows.ts';

@@ -5,7 +5,7 @@ import { explainUse, ruleName } from '../../../../i18n/index.ts';
 import { brokenUse, decidingRules } from '../../../../view/index.ts';
 import { IconButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useShownSwitches } from '../../../core/disclosure/pageDisclosure.tsx';
+import { useShownSwitches } from '../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import { useActivity, useArrangement, useFrame, usePageState, useRun } from '../../../core/hooks.ts';
 import { useBox } from '../../stage/geometry/useBox.ts';

@@ -17,7 +17,7 @@ import controls from '../../../components/controls.module.css';
 import { Icon } from '../../../components/Icon.tsx';
 import { Menu } from '../../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useIsOperatorView } from '../../../core/disclosure/pageDisclosure.tsx';
+import { useIsOperatorView } from '../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import { formatTimestamp } from '../../../core/format/formatTimestamp.ts';
 import { useArrangement, useFrame, useRun, useRunState } from '../../../core/hooks.ts';

@@ -5,7 +5,7 @@ import { defaultStoreMember, highestTermLeader } from '../../../../view/index.ts
 import { Icon } from '../../../components/Icon.tsx';
 import { Menu, type MenuItem } from '../../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useDisclosure } from '../../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import { useArrangement, useFrame, useSelection } from '../../../core/hooks.ts';
 import { memberTitle, RoleGlyph, roleName } from '../../console/endpoint/RoleGlyph.tsx';
 import { useMemberSummaries } from '../../console/endpoint/useMemberSummaries.ts';

@@ -4,9 +4,9 @@ import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
 import { CloseButton } from '../../../components/Button.tsx';
 import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import type { PanelId } from '../../../core/arrangement/views.ts';
-import { useIsOperatorView } from '../../../core/disclosure/pageDisclosure.tsx';
+import { useIsOperatorView } from '../../../core/disclosureContext.tsx';
 import { PHONE, useMedia } from '../../../core/hooks.ts';
+import type { PanelId } from '../../../core/views/viewIds.ts';
 import styles from './Panel.module.css';
 
 interface PanelProps {

@@ -2,7 +2,7 @@
 
 import { CloseButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import type { DockView } from '../../../core/arrangement/views.ts';
+import type { DockView } from '../../../core/views/viewIds.ts';
 import { LazyView } from '../../dock/Dock.tsx';
 import styles from './SubjectView.module.css';
 

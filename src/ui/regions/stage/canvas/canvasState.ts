@@ -10,7 +10,7 @@ import {
   voteMarks,
   votersOf,
 } from '../../../../view/index.ts';
-import type { Drawn } from '../../../core/drawn/drawnParts.ts';
+import type { Drawn } from '../../../core/views/drawnParts.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import type { Point } from '../geometry/primitives.ts';
 

@@ -1,6 +1,6 @@
 /** Which parts of the picture a message belongs to. */
 import type { Flight, FlightKind } from '../../../../view/index.ts';
-import type { Drawn } from '../../../core/drawn/drawnParts.ts';
+import type { Drawn } from '../../../core/views/drawnParts.ts';
 
 /** A message is drawn if all of its parts are. */
 const PARTS: Readonly<Record<FlightKind, readonly (keyof Drawn)[]>> = {

@@ -4,8 +4,8 @@
  */
 import type { CallFrame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
+import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
 import styles from './Card.module.css';

@@ -13,8 +13,8 @@ import {
   watchResultAt,
 } from '../../../../view/index.ts';
 import type { Run } from '../../../../workers/index.ts';
-import { DEFAULT_DRAWN, type Drawn } from '../../../core/drawn/drawnParts.ts';
 import { describeCallState } from '../../../core/format/describeCall.ts';
+import { DEFAULT_DRAWN, type Drawn } from '../../../core/views/drawnParts.ts';
 import { latestEndpoint, namedClientsAt } from './namedClients.ts';
 
 export interface ClientView {

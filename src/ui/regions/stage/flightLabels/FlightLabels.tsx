@@ -2,8 +2,8 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Run } from '../../../../workers/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { usePainter, useRun } from '../../../core/hooks.ts';
+import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { FlightLabel } from '../canvas/paintLabels.ts';
 import { useClientCards } from '../clients/ClientLabel.tsx';
 import { type FaultLabelsProps, usePlacedFaultLabels } from '../links/FaultLabels.tsx';

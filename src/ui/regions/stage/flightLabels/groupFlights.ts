@@ -1,7 +1,7 @@
 /** Chooses the messages that get a label, and groups those that share one. */
 import type { Messages } from '../../../../i18n/index.ts';
 import { type Flight, type Frame, summarizeFlights, topicOf } from '../../../../view/index.ts';
-import { DEFAULT_DRAWN, type Drawn } from '../../../core/drawn/drawnParts.ts';
+import { DEFAULT_DRAWN, type Drawn } from '../../../core/views/drawnParts.ts';
 import { isReply } from '../canvas/messageMarks.ts';
 import type { FlightPosition } from '../geometry/flightPosition.ts';
 import { type FlightText, flightText } from './labelText.ts';

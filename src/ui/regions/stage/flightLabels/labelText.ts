@@ -1,7 +1,7 @@
 /** Words the label of a message, in the names of the Raft paper or in everyday words. */
 import { explainUse, formatRange, type Messages } from '../../../../i18n/index.ts';
 import { type FlightSummary, formatCallFrame } from '../../../../view/index.ts';
-import { DEFAULT_DRAWN, type Drawn } from '../../../core/drawn/drawnParts.ts';
+import { DEFAULT_DRAWN, type Drawn } from '../../../core/views/drawnParts.ts';
 import { cellText, isWrite } from '../../log/cellText.ts';
 import { shorterPaths } from '../geometry/textWidth.ts';
 

@@ -1,7 +1,7 @@
 /** Keeps the labels of messages up to date. While playing, a label stays as it was placed until its message has arrived. */
 import type { Messages } from '../../../../i18n/index.ts';
 import type { Flight, Frame } from '../../../../view/index.ts';
-import { DEFAULT_DRAWN, type Drawn } from '../../../core/drawn/drawnParts.ts';
+import { DEFAULT_DRAWN, type Drawn } from '../../../core/views/drawnParts.ts';
 import { drawnFlights } from '../canvas/drawnFlights.ts';
 import { flightPosition, placeWalls } from '../geometry/flightPosition.ts';
 import type { StageLayout } from '../geometry/layout.ts';

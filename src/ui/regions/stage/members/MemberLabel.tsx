@@ -1,8 +1,8 @@
 /** A member's label: its role, a candidate's votes, its mini log and its value of the followed key. */
 
 import { useMessages } from '../../../core/appContext.tsx';
-import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useFrame, useRun } from '../../../core/hooks.ts';
+import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { clientViews } from '../clients/clientViews.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { hasTermInside, labelRows, MINI_LOG } from '../geometry/memberBounds.ts';

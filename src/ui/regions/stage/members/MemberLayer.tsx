@@ -2,9 +2,9 @@
 import { useCallback } from 'react';
 import { isPaused, isPresent, newestWindow } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useShownKey } from '../../../core/followedKey.ts';
 import { useFrame, useRunState, useSelection, useSites } from '../../../core/hooks.ts';
+import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { isPlaced, positionOf, type StageLayout } from '../geometry/layout.ts';
 import { MINI_LOG } from '../geometry/memberBounds.ts';
 import type { Menus } from '../menus/useMenus.ts';

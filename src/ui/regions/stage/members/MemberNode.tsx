@@ -2,8 +2,8 @@
 
 import { type KeyboardEvent, memo, type Ref } from 'react';
 import { AnimatedChange } from '../../../components/AnimatedChange.tsx';
-import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
+import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
 import { hasTermInside } from '../geometry/memberBounds.ts';
 import type { Rect } from '../geometry/primitives.ts';

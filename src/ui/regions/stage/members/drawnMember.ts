@@ -1,6 +1,6 @@
 /** Leaves out of a member's view what the current stop does not draw. */
 import type { RoleLabel } from '../../../../view/index.ts';
-import { type Drawn, isSimplified } from '../../../core/drawn/drawnParts.ts';
+import { type Drawn, isSimplified } from '../../../core/views/drawnParts.ts';
 import { drawnFill } from '../../log/drawnGrid.ts';
 import type { MemberView } from './memberView.ts';
 

@@ -3,11 +3,11 @@
 import { useState } from 'react';
 import { type Frame, frameAfter } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { isKeyboardFocus } from '../../../core/focusOrigin.ts';
 import { useFollowedKey } from '../../../core/followedKey.ts';
 import { useFrame, useFrameValue, usePageState, useRun, useRunState } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
+import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { MenuPopover } from './MenuPopover.tsx';
 import { linkMenuItems, membershipGateKey } from './menuItems.ts';

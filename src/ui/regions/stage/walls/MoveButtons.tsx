@@ -2,10 +2,10 @@
 import { deepEqual } from '../../../../base/index.ts';
 import type { Sides } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useFrame, usePageState, useSelection, useStageTool } from '../../../core/hooks.ts';
 import { isOffered } from '../../../core/offeredActions.ts';
 import { isAlone, movableSides } from '../../../core/run/seats.ts';
+import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { badgeOffset, badgeRadius, leaderMarkRect } from '../geometry/memberBounds.ts';
 import { distanceTo, meanOf, type Point } from '../geometry/primitives.ts';

@@ -2,7 +2,7 @@
 import { AnimatePresence, m } from 'framer-motion';
 import type { IslandAbility, WallFrame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useDisclosure } from '../../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import { termHue } from '../../../core/theme/termHue.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import type { Point, Rect, Segment } from '../geometry/primitives.ts';

@@ -2,7 +2,7 @@
 import type { KeyboardEvent, PointerEvent } from 'react';
 import type { StoreChartData } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import { useDrawn } from '../../../core/drawn/drawnContext.ts';
+import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { type ChartColumns, clamp, inEm, RULER_HEIGHT, revisionAtX } from './chartLayout.ts';
 import styles from './StoreChart.module.css';
 

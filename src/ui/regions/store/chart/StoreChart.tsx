@@ -5,7 +5,7 @@ import type { StoreChartData } from '../../../../view/index.ts';
 import { ProposedCommand } from '../../../components/proposal/ProposedCommand.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
 import type { SelectedBar } from '../../../core/arrangement/opened.ts';
-import { useDrawn } from '../../../core/drawn/drawnContext.ts';
+import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { ChartMarks } from './ChartMarks.tsx';
 import { ChartRuler } from './ChartRuler.tsx';
 import {

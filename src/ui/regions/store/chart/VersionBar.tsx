@@ -1,8 +1,8 @@
 /** One version of a key, or the gap after its deletion, as a cell of the chart's table. */
 import type { StoreBar } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
+import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { type ChartColumns, columnCentre, columnSpan, inEm } from './chartLayout.ts';
 import { type BarContext, barDetail, barTitle, fitsText, joinParts } from './chartTexts.ts';
 import { BAR_PADDING, labelStart, labelWidth } from './columnWidths.ts';

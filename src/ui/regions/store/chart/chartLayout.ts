@@ -7,7 +7,7 @@ import {
   type StoreRow,
   type StoreWindow,
 } from '../../../../view/index.ts';
-import type { Drawn } from '../../../core/drawn/drawnParts.ts';
+import type { Drawn } from '../../../core/views/drawnParts.ts';
 import { keyEnds } from '../../log/cellText.ts';
 import { COLUMN_WIDTH, columnWidths, sum } from './columnWidths.ts';
 import { type KeyLabel, keyLabel, monoWidth } from './keyLabel.ts';

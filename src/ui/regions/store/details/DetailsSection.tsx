@@ -3,8 +3,8 @@
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { CloseButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import type { StoreDetailsId } from '../../../core/arrangement/views.ts';
 import { useArrangement } from '../../../core/hooks.ts';
+import type { StoreDetailsId } from '../../../core/views/viewIds.ts';
 import styles from './Details.module.css';
 
 interface DetailsSectionProps {

@@ -1,9 +1,9 @@
 /** The open details of the Store, and the controls in its heading that choose them and the member. */
 
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { STORE_DETAILS } from '../../../core/arrangement/views.ts';
 import { useArrangement } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
+import { STORE_DETAILS } from '../../../core/views/viewIds.ts';
 import { MemberMenu } from '../../panels/shared/MemberSelect.tsx';
 import styles from './Details.module.css';
 import { KeyList } from './KeyList.tsx';

@@ -15,7 +15,7 @@ import {
 } from '../../../../view/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useDisclosure } from '../../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import { useFrame, usePageState, useRunState } from '../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import { useHighlight } from '../../log/highlight.ts';

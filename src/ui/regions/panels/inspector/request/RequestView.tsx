@@ -5,7 +5,7 @@ import { truncate } from '../../../../../base/index.ts';
 import { describeApiError } from '../../../../../console/index.ts';
 import { callLabel } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
-import { useDisclosure } from '../../../../core/disclosure/pageDisclosure.tsx';
+import { useDisclosure } from '../../../../core/disclosureContext.tsx';
 import { describeResult } from '../../../../core/format/describeCall.ts';
 import { useFrame, useRun } from '../../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';

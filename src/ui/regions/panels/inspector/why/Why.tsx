@@ -4,7 +4,7 @@ import { type ReactNode, useId, useState } from 'react';
 import type { WhyAnswer, WhyStatement, WhyStep, WhySubject } from '../../../../../view/index.ts';
 import { Button } from '../../../../components/Button.tsx';
 import { ChunkError } from '../../../../components/ChunkError.tsx';
-import { Disclosed } from '../../../../core/disclosure/pageDisclosure.tsx';
+import { Disclosed } from '../../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useFrameValue, useRunState } from '../../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';

@@ -1,9 +1,9 @@
 /** Passes the arrangement's disclosure to the regions. An exported image and a comparison inherit it. */
 
 import { type ComponentType, createContext, type ReactNode, useContext } from 'react';
-import { type AppServices, useMessages } from '../appContext.tsx';
-import { useArrangement } from '../hooks.ts';
-import { allows, type Disclosure, FULL_DISCLOSURE, type Reveals } from './disclose.ts';
+import { type AppServices, useMessages } from './appContext.tsx';
+import { allows, type Disclosure, FULL_DISCLOSURE, type Reveals } from './arrangement/disclose.ts';
+import { useArrangement } from './hooks.ts';
 
 export function disclosureOf({ arrangement }: Pick<AppServices, 'arrangement'>): Disclosure {
   return arrangement.getState().disclosure;

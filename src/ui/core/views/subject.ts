@@ -1,6 +1,6 @@
 /** The subject of a lesson step, a tutorial row or a caption: the part of the page that its text speaks of. Pure. */
-import type { Mark, ShownView } from '../../../workers/index.ts';
-import { isStoreDetails, type StoreDetailsId } from './views.ts';
+import type { Mark, PicturePart, ShownView } from '../../../workers/index.ts';
+import { isStoreDetails, type StoreDetailsId } from './viewIds.ts';
 
 /** `needed` is the quorum card. */
 export type SubjectRegion = Exclude<ShownView['view'], StoreDetailsId> | 'stage' | 'log' | 'needed';
@@ -32,4 +32,16 @@ function isMember(topic: Mark['of']): topic is Extract<Mark['of'], `n${number}`>
 /** These views need more height than the dock has, so as a subject they take the right column. */
 export function isTallView(region: SubjectRegion | undefined): region is 'sequence' | 'events' | 'history' {
   return region === 'sequence' || region === 'events' || region === 'history';
+}
+
+/** The position of the lesson player, which is lazy-loaded and publishes it. */
+export interface LessonView {
+  /** Identifies the lesson and its current or last stop. */
+  readonly key: string;
+  /** `takenOver`: at the stop, with the controls. The first action there starts the `branch`. */
+  readonly phase: 'stop' | 'playing' | 'takenOver' | 'branch' | 'challenge' | 'handedOver';
+  readonly subject: Subject | undefined;
+  /** The next stop's subject is the Store. */
+  readonly isStoreNext: boolean;
+  readonly parts: readonly PicturePart[];
 }

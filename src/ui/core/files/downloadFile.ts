@@ -1,5 +1,5 @@
 /** Saves data as a file through the browser's downloads. */
-import { octetsOf } from '../../base/index.ts';
+import { octetsOf } from '../../../base/index.ts';
 
 /** @param data one byte per character */
 export function download(name: string, data: string): void {
