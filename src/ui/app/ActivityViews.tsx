@@ -1,5 +1,4 @@
 /** Renders each activity's parts of the page: a banner at the top, and a header and a step in the headline. */
-
 import { useLayoutEffect } from 'react';
 import { ChunkError } from '../components/ChunkError.tsx';
 import { ErrorBoundary } from '../components/ErrorBoundary.tsx';

@@ -1,5 +1,4 @@
 /** On a phone, the subject of a step, a row or a caption, in place of the cluster diagram. Buttons switch between the two. */
-
 import type { ReactNode } from 'react';
 import { useApp, useMessages } from '../core/appContext.tsx';
 import { useArrangement, useStageTool } from '../core/hooks.ts';
@@ -10,7 +9,7 @@ import { ConsolePane } from '../regions/console/ConsolePane.tsx';
 import { LazyView } from '../regions/dock/Dock.tsx';
 import { ReplicatedLog } from '../regions/log/ReplicatedLog.tsx';
 import { LazyPanel } from '../regions/panels/LazyPanel.tsx';
-import tabs from '../regions/panels/PhoneTabs.module.css';
+import { ViewChoice } from '../regions/panels/PhoneTabs.tsx';
 import { QuorumStatus } from '../regions/quorum/QuorumStatus.tsx';
 import { WatcherCards } from '../regions/stage/clients/ClientList.tsx';
 import { LazyStore } from '../regions/store/LazyStore.tsx';
@@ -30,26 +29,27 @@ export function InlineView({ view, cluster }: InlineViewProps) {
   const isClusterChosen = useArrangement((shown) => shown.showsCluster);
   // The Cut a link tool acts on the diagram.
   const showsCluster = useStageTool(({ mode }) => mode !== 'none') || isClusterChosen;
-  const name = { ...panels.names, ...workbench.tabs, log: log.title, store: workbench.store, needed: workbench.quorumCard }[view];
+  const names = {
+    stage: chrome.tabs.stage,
+    ...panels.names,
+    ...workbench.tabs,
+    log: log.title,
+    store: workbench.store,
+    needed: workbench.quorumCard,
+  };
   return (
-    <div className={`${tabs.inspect} ${styles.inline}`}>
-      <fieldset className={tabs.choice} data-view-choice aria-label={panels.inspect}>
-        {[false, true].map((isCluster) => (
-          <button
-            key={String(isCluster)}
-            type="button"
-            className={tabs.chip}
-            aria-pressed={isCluster === showsCluster}
-            onClick={() => arrangement.dispatch({ type: 'set', showsCluster: isCluster })}
-          >
-            {isCluster ? chrome.tabs.stage : name}
-          </button>
-        ))}
-      </fieldset>
+    <ViewChoice
+      className={styles.inline}
+      label={panels.inspect}
+      ids={[view, 'stage']}
+      names={names}
+      chosen={showsCluster ? 'stage' : view}
+      onChoose={(id) => arrangement.dispatch({ type: 'set', showsCluster: id === 'stage' })}
+    >
       <div className={styles.content} data-subject-view={showsCluster ? undefined : view}>
         {showsCluster ? cluster : contentOf(view)}
       </div>
-    </div>
+    </ViewChoice>
   );
 }
 

@@ -1,5 +1,4 @@
 /** The picture on a phone's first tab: the cluster, the view that a text speaks of, or a small cluster with its log. */
-
 import { ChunkError } from '../components/ChunkError.tsx';
 import { ErrorBoundary } from '../components/ErrorBoundary.tsx';
 import { useArrangement } from '../core/hooks.ts';

@@ -1,5 +1,4 @@
 /** Maximizes a region of the desktop layout, or restores the layout. The region's element has `data-maximizable`. */
-
 import { useApp, useMessages } from '../core/appContext.tsx';
 import { useArrangement } from '../core/hooks.ts';
 import { useIsUsed } from '../core/useIsUsed.ts';

@@ -1,5 +1,4 @@
 /** The records of the branch database, and the JSON form of its pending writes in the unload buffer. */
-
 import type { SerializedTree } from '../core/stores/branches.ts';
 import type { RecentRun } from '../core/stores/recentRuns.ts';
 import type { SerializedRun } from '../core/stores/serializedRun.ts';

@@ -15,7 +15,6 @@ import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
 import { isManual } from '../../core/run/drill.ts';
 import { canAnnotate } from '../../core/stores/runs.ts';
 import { RESIZABLE_REGIONS } from '../../core/stores/settings.ts';
-import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { thisCopy } from '../../core/thisCopy.ts';
 import { DOCK_TABS, MAXIMIZABLE_REGIONS, PANEL_KEYS } from '../../core/views/viewIds.ts';
 import { hasEditorTools } from '../../learn/editor/loadEditorTools.ts';
@@ -319,8 +318,8 @@ function isInAssignment({ runs }: AppServices): boolean {
   return runs.getState().isInAssignment;
 }
 
-function isPhone({ media }: AppServices): boolean {
-  return media(PHONE).matches;
+function isPhone({ arrangement }: AppServices): boolean {
+  return arrangement.getState().isPhone;
 }
 
 /** The file's content decides whether it opens as a run or as a snapshot. */

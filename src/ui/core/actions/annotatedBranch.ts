@@ -1,5 +1,4 @@
 /** A new branch keeps only the annotations before its fork. This finds the branch that has the later ones, and returns to it. */
-
 import type { Mark } from '../../../workers/index.ts';
 import type { ArrangementStore } from '../arrangement/arrangementStore.ts';
 import type { BranchStore } from '../stores/branches.ts';

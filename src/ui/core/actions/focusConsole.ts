@@ -1,5 +1,4 @@
 /** Shows the console, also at a lesson's stop or from another tab of a phone, and focuses its prompt. */
-
 import { flushSync } from 'react-dom';
 import type { ArrangementStore } from '../arrangement/arrangementStore.ts';
 import type { PageStateStore } from '../stores/pageState.ts';

@@ -1,5 +1,5 @@
 /** Derives what the page shows from what the user has opened, what the activity requests, and the window. Pure. */
-import type { ShownView } from '../../../workers/index.ts';
+import type { Mark, ShownView } from '../../../workers/index.ts';
 import type { Selectable } from '../stores/selection.ts';
 import { type Drawn, drawnIn, isSimplified, labelsMessages } from '../views/drawnParts.ts';
 import { isTallView, type Subject, type SubjectRegion } from '../views/subject.ts';
@@ -16,14 +16,15 @@ export interface Surroundings extends Pick<LayoutInput, 'width' | 'height' | 'is
   /** An embed has no panels or dock. */
   readonly isEmbedded: boolean;
   readonly disclosure: Disclosure;
+  /** The notes at the paused playhead. */
+  readonly notes: readonly Mark[];
   readonly isInLesson: boolean;
   readonly hasBranches: boolean;
   readonly isConsoleSplit: boolean;
 }
 
 /** The fields of `Opened` hold what is shown: `panels` are those that fit, and `dockView` is undefined behind the console. */
-export interface Arrangement extends Opened {
-  readonly isPhone: boolean;
+export interface Arrangement extends Opened, Pick<Surroundings, 'isPhone' | 'disclosure' | 'notes'> {
   readonly maxPanels: number;
   /** The window has room for the open console together with a panel or a dock view. */
   readonly canStack: boolean;
@@ -31,7 +32,6 @@ export interface Arrangement extends Opened {
   readonly isIsolated: boolean;
   readonly subject: Subject | undefined;
   readonly drawn: Drawn;
-  readonly disclosure: Disclosure;
   /** A stop chooses the parts, and not the view. */
   readonly isStop: boolean;
   readonly labelsMessages: boolean;
@@ -119,6 +119,7 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
     subject,
     drawn,
     disclosure,
+    notes: surroundings.notes,
     isStop: stopParts !== undefined,
     labelsMessages: labelsMessages(picture),
     isConsoleFixed,

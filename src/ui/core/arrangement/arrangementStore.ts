@@ -1,6 +1,7 @@
 /** Holds the reducer's state, and publishes the arrangement whenever that state or another input changes. */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { shallow } from 'zustand/vanilla/shallow';
 import { deepEqual } from '../../../base/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import type { Sessions } from '../consoles/consoleState.ts';
@@ -63,18 +64,14 @@ export function createArrangement(sources: Sources, openConsoles: WeakMap<Run, b
   function publish(next: OpenedState): void {
     state = followRequests(next, requests, runId());
     openConsoles.set(run, state.own.isConsoleOpen);
-    const shown = store.getState();
-    // Fields that are equal keep their identity, so that their subscribers do not render.
-    const changed = Object.entries(arrange(state, requests, inputs)).filter(
-      ([field, value]) => !deepEqual(value, Reflect.get(shown, field)),
-    );
-    if (changed.length > 0) store.setState(Object.fromEntries(changed));
+    const changed = changedFields(store.getState(), arrange(state, requests, inputs));
+    if (Object.keys(changed).length > 0) store.setState(changed);
   }
 
   function refresh(isResize = false): void {
     if (isResize) size = measureWindow(sources);
     const [current, now] = [runs.getState(), readInputs(sources, size, isEmbedded)];
-    if (current.run === run && deepEqual(now, inputs)) return;
+    if (current.run === run && Object.keys(changedFields(inputs, now)).length === 0) return;
     const next = current.clusterKey === clusterKey ? state : replaceCluster(state, sessions(current.run)?.open ?? false);
     if (current.run !== run) {
       unsubscribe();
@@ -107,6 +104,12 @@ export function createArrangement(sources: Sources, openConsoles: WeakMap<Run, b
   };
 }
 
+/** The others keep their identity, so that their subscribers do not render. Answers refer to a note by its identity. */
+function changedFields(before: object, after: object): object {
+  const isSame = (field: string, value: unknown) => (field === 'notes' ? shallow : deepEqual)(value, Reflect.get(before, field));
+  return Object.fromEntries(Object.entries(after).filter(([field, value]) => !isSame(field, value)));
+}
+
 type WindowSize = Pick<Surroundings, 'width' | 'height' | 'isPhone'>;
 
 /** Forces a layout, so the result is kept until a resize. */
@@ -124,16 +127,17 @@ function readInputs(sources: Sources, size: WindowSize, isEmbedded: boolean): Re
   const isInLesson = activity.type === 'lesson';
   // A lesson's player shows its notes.
   const hasNotes = lessonView === undefined && (originOf(activity) !== 'guided' || activity.type === 'tutorial');
-  const notes = hasNotes ? shownAnnotations(run) : [];
+  const notes = shownAnnotations(run);
   const drawsNotes = hasNotes && (tree?.present ?? ORIGINAL_BRANCH) === ORIGINAL_BRANCH && editedAnnotation === undefined;
   const hasTask = isInLesson || challenge !== undefined || showsRecovery || notes.some(({ type }) => type === 'question');
   const unrevealed = revealedClusterKey === clusterKey ? undefined : challenge;
-  const disclosure = disclose({ activity, isInAssignment, challenge: unrevealed, marks: shownAnnotations(run), answered });
+  const disclosure = disclose({ activity, isInAssignment, challenge: unrevealed, marks: notes, answered });
   return {
     ...size,
     width: size.width * ('lessonEditor' in sources.overlay.getState().opened ? SHARE_BESIDE_EDITOR : 1),
     isEmbedded,
     disclosure,
+    notes,
     isPresentationMode: sources.settings.getState().isPresentationMode,
     text: editedAnnotation !== undefined ? 'editor' : hasTask ? 'task' : undefined,
     memberCount: run.publishedFrame().members.length,
@@ -146,7 +150,7 @@ function readInputs(sources: Sources, size: WindowSize, isEmbedded: boolean): Re
     challenge,
     hasUnsafeSwitch: run.scenario.unsafe !== undefined,
     noteParts: drawsNotes ? partsOfNotes(run) : undefined,
-    noteView: notes.findLast(({ show }) => show !== undefined)?.show,
+    noteView: hasNotes ? notes.findLast(({ show }) => show !== undefined)?.show : undefined,
   };
 }
 

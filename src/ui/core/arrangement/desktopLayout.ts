@@ -35,11 +35,10 @@ export interface DesktopLayout {
   readonly dockView: DockView | undefined;
 }
 
-/** How many panels the window has room for, and whether it has room for the open console together with a panel or a dock view. */
-export function capacityOf({ width, height, isPresentationMode }: Pick<LayoutInput, 'width' | 'height' | 'isPresentationMode'>): {
-  readonly maxPanels: number;
-  readonly canStack: boolean;
-} {
+type Screen = Pick<LayoutInput, 'width' | 'height' | 'isPresentationMode'>;
+
+/** `canStack`: the window has room for the open console together with a panel or a dock view. */
+export function capacityOf({ width, height, isPresentationMode }: Screen): { maxPanels: number; canStack: boolean } {
   return { maxPanels: width >= (isPresentationMode ? 2400 : 1600) ? 2 : 1, canStack: height >= 850 };
 }
 

@@ -2,7 +2,6 @@
  * Transient page state (followed key, answers, what a lesson publishes), and the handles through which console, port bridge and
  * lesson are controlled.
  */
-
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Action, ChallengeRules, ClientBridgeState, Mark } from '../../../workers/index.ts';
 import { DEFAULT_KEY } from '../run/drill.ts';

@@ -1,5 +1,6 @@
 /** The selected and the hovered item, which every region highlights. The arrangement holds the selected one, which a subject may name. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { deepEqual } from '../../../base/index.ts';
 import type { EventRef } from '../../../view/index.ts';
 
 export type Selectable =
@@ -34,36 +35,10 @@ export function createSelection(selected: Selectable | undefined, onSelect: Sele
     selected,
     hovered: undefined,
     select: (item) => {
-      if (!isSameSelectable(get().selected, item)) onSelect(item);
+      if (!deepEqual(get().selected, item)) onSelect(item);
     },
     hover: (hovered) => {
-      if (!isSameSelectable(get().hovered, hovered)) set({ hovered });
+      if (!deepEqual(get().hovered, hovered)) set({ hovered });
     },
   }));
-}
-
-/** Whether both identify the same item, or both are undefined. */
-export function isSameSelectable(a: Selectable | undefined, b: Selectable | undefined): boolean {
-  if (a === b) return true;
-  if (a === undefined || b === undefined) return false;
-  switch (a.type) {
-    case 'member':
-      return b.type === 'member' && a.member === b.member;
-    case 'entry':
-      return b.type === 'entry' && a.term === b.term && a.index === b.index;
-    case 'call':
-      return b.type === 'call' && a.call === b.call;
-    case 'revision':
-      return b.type === 'revision' && a.revision === b.revision;
-    case 'flight':
-      return b.type === 'flight' && a.flight === b.flight;
-    case 'event':
-      return b.type === 'event' && a.ref.id === b.ref.id;
-    case 'link':
-      return b.type === 'link' && a.a === b.a && a.b === b.b;
-    case 'headline':
-      return b.type === 'headline';
-    case 'wall':
-      return b.type === 'wall' && a.wall === b.wall;
-  }
 }

@@ -120,29 +120,18 @@ export function createSettings(
       set({ sizes: size === undefined ? others : { ...others, [region]: size } });
     },
   }));
-  const save = ({
-    theme,
-    isPresentationMode,
-    language,
-    visits,
-    completedHints,
-    sizes,
-    dockView,
-    unusedControls,
-    showsMessageLabels,
-    viewMode,
-  }: Settings) =>
+  const save = (settings: Settings) =>
     storage?.write({
-      theme,
-      hall: isPresentationMode,
-      language,
-      visits,
-      chipsDone: completedHints,
-      sizes,
-      ...(viewMode === 'simple' && { view: viewMode }),
-      ...(dockView && { dockView }),
-      ...(!showsMessageLabels && { messageLabels: false }),
-      ...(unusedControls.length > 0 && { unusedControls }),
+      theme: settings.theme,
+      hall: settings.isPresentationMode,
+      language: settings.language,
+      visits: settings.visits,
+      chipsDone: settings.completedHints,
+      sizes: settings.sizes,
+      ...(settings.viewMode === 'simple' && { view: settings.viewMode }),
+      ...(settings.dockView && { dockView: settings.dockView }),
+      ...(!settings.showsMessageLabels && { messageLabels: false }),
+      ...(settings.unusedControls.length > 0 && { unusedControls: settings.unusedControls }),
     });
   save(store.getState());
   store.subscribe(save);

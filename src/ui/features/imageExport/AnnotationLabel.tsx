@@ -1,8 +1,7 @@
 /** Shows the annotations at the playhead in an exported image, as a label above the timeline that ends at the playhead. */
 
-import { useLanguage } from '../../core/hooks.ts';
+import { useArrangement, useLanguage } from '../../core/hooks.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
-import { useCurrentAnnotations } from '../../regions/annotations/useCurrentAnnotations.ts';
 import styles from './ExportLayout.module.css';
 import { TRAILING_MARGIN } from './timelineExcerpt.ts';
 
@@ -11,7 +10,7 @@ const MAX_BRIEF_LENGTH = 48;
 
 export function AnnotationLabel({ brief }: { readonly brief: boolean }) {
   const language = useLanguage();
-  const texts = useCurrentAnnotations().map(({ text }) => localize(language, text));
+  const texts = useArrangement(({ notes }) => notes).map(({ text }) => localize(language, text));
   if (texts.length === 0) return undefined;
   const text = texts.join('\n');
   return (

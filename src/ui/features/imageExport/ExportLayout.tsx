@@ -1,5 +1,4 @@
 /** Lays out the page's regions for an exported image, without their interactive controls. */
-
 import { useMemo } from 'react';
 import type { Messages } from '../../../i18n/index.ts';
 import type { Frame, IndexRange } from '../../../view/index.ts';
@@ -9,7 +8,6 @@ import { useArrangement, usePageState, useRun } from '../../core/hooks.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { isSimplified } from '../../core/views/drawnParts.ts';
-import { useCurrentAnnotations } from '../../regions/annotations/useCurrentAnnotations.ts';
 import { Headline } from '../../regions/headline/Headline.tsx';
 import { Legend } from '../../regions/log/Legend.tsx';
 import { ReplicatedLog } from '../../regions/log/ReplicatedLog.tsx';
@@ -54,7 +52,7 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
   const excerpt = useMemo(() => timelineExcerpt(run.timeline()), [run]);
   const stop = usePageState((page) => page.lessonStop);
   const headline = stop === undefined ? <Headline /> : <StopCaption stop={stop} />;
-  const hasAnnotation = useCurrentAnnotations().length > 0 || stop !== undefined;
+  const hasAnnotation = useArrangement(({ notes }) => notes).length > 0 || stop !== undefined;
   const drawn = useDrawn();
   const isAboutTimeline = useArrangement(({ subject }) => subject?.region === 'timeline');
   const hasTimeline = isAboutTimeline || drawn.timeline;

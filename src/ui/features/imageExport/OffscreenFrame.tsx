@@ -2,7 +2,6 @@
  * Renders a frozen run with the page's own components in a hidden iframe, which has the image's size and theme, and captures the
  * result as a display list. Canvases in the iframe record their drawing calls instead of painting.
  */
-
 import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Language } from '../../../i18n/index.ts';

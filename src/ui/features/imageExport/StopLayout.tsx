@@ -1,5 +1,4 @@
 /** The picture of a lesson's stop, with the regions that the page would choose for it in a window of the image's size. */
-
 import type { CSSProperties } from 'react';
 import { chooseLayout } from '../../core/arrangement/desktopLayout.ts';
 import { useArrangement, useFrame } from '../../core/hooks.ts';

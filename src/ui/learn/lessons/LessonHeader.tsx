@@ -7,7 +7,7 @@ import { focusConsole } from '../../core/actions/focusConsole.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { isShortText } from '../../core/format/estimateTextWidth.ts';
-import { PHONE, useLanguage } from '../../core/hooks.ts';
+import { useLanguage } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
@@ -156,7 +156,8 @@ function NavigationButtons({ current }: { readonly current: LessonState }) {
   const language = useLanguage();
   const app = useApp();
   // A phone's keyboard would cover the picture.
-  const takeOver = () => (app.media(PHONE).matches ? app.pageState.getState().navigateLesson('takeOver') : focusConsole(app));
+  const takeOver = () =>
+    app.arrangement.getState().isPhone ? app.pageState.getState().navigateLesson('takeOver') : focusConsole(app);
   const button = where === 'step' ? buttonOf(step) : undefined;
   const label =
     ending?.label(allMessages, language) ?? (button === undefined ? messages.next : stripMarkup(localize(language, button)));

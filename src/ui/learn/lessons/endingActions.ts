@@ -1,5 +1,4 @@
 /** The actions at a lesson's ending. The first is the primary one. */
-
 import { isOwnLessonId } from '../../../base/index.ts';
 import { FILE_LESSON_ID } from '../../core/stores/activity.ts';
 import type { Continuation } from '../challenge/challengeSession.ts';

@@ -1,5 +1,4 @@
 /** Explains an exercise on the store with the Store chart: one chart for each request that was asked about. */
-
 import { useMemo, useState } from 'react';
 import type { StoreExercise } from '../../../practice/index.ts';
 import { buildStoreChart, type StoreOverlays } from '../../../view/index.ts';

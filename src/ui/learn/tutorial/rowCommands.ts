@@ -2,7 +2,6 @@
 import type { AppServices } from '../../core/appContext.tsx';
 import { isBlocked } from '../../core/consoles/consolePanes.ts';
 import type { ConsoleStore, Consoles } from '../../core/consoles/consoles.ts';
-import { PHONE } from '../../core/theme/mediaQueries.ts';
 import type { RowActions, RowCommand } from './rows/row.ts';
 
 /** How many of the commands have been entered, in their order. Other commands may come between them. */
@@ -18,9 +17,14 @@ export function enteredCount({ tabs }: Pick<Consoles, 'tabs'>, commands: readonl
 }
 
 /** Types a command into its session's empty prompt. On a phone it stays in the bar, because the console would cover the cluster. */
-export function offerCommand({ media }: AppServices, store: ConsoleStore, { commands = [] }: RowActions, next: RowCommand): void {
+export function offerCommand(
+  { arrangement }: AppServices,
+  store: ConsoleStore,
+  { commands = [] }: RowActions,
+  next: RowCommand,
+): void {
   const shell = store.getState().shell(next.client);
-  if (media(PHONE).matches || shell === undefined) return;
+  if (arrangement.getState().isPhone || shell === undefined) return;
   const { tabs, panes } = store.getState();
   const usesBoth = tabs.some(isBlocked) || commands.some(({ client }) => client !== next.client);
   if (usesBoth && panes.length === 1) store.getState().activateOtherPane();

@@ -1,5 +1,4 @@
 /** Editor for a caption or question. It appears inline, where the annotation will be shown, so that the stage stays visible. */
-
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { MAX_ANSWERS, type Mark } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';

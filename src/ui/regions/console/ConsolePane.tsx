@@ -1,5 +1,4 @@
 /** The etcdctl console: one pane of sessions, or two side by side. Collapsed or on a phone, it shows only the active pane. */
-
 import {
   type KeyboardEvent,
   type ReactNode,

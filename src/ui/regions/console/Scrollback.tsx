@@ -22,7 +22,7 @@ import { linesReadByCommands, memberAtLine } from '../../core/consoles/sessionLi
 import { useDisclosure, useIsOperatorView } from '../../core/disclosureContext.tsx';
 import { PHONE, useFrame, useMedia, useSelection } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
-import { isSameSelectable, type Selectable } from '../../core/stores/selection.ts';
+import type { Selectable } from '../../core/stores/selection.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { type Highlight, useHighlight } from '../log/highlight.ts';
 import { ContinuationLines } from './ContinuationLines.tsx';
@@ -120,7 +120,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
 
   const choose = (target: Selectable | undefined) => {
     const { select } = selection.getState();
-    if (target !== undefined) select(isSameSelectable(selected, target) ? undefined : target);
+    if (target !== undefined) select(deepEqual(selected, target) ? undefined : target);
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter' && event.target === event.currentTarget) {
@@ -174,7 +174,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
         style={hangingIndent(line)}
         data-revision={target?.type === 'revision' ? target.revision : undefined}
         data-related={isLineHighlighted(highlighted, tab.session, line) || undefined}
-        data-selected={(target !== undefined && isSameSelectable(target, selected)) || undefined}
+        data-selected={(target !== undefined && deepEqual(target, selected)) || undefined}
         data-cursor={line.number === cursor || undefined}
         onPointerEnter={() => selection.getState().hover(target)}
         onClick={() => {

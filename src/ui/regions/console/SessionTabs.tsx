@@ -1,5 +1,4 @@
 /** The session tabs of one pane, each with its member or watch command and an indicator of unread output. */
-
 import { type KeyboardEvent, useEffect, useRef } from 'react';
 import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';

@@ -1,5 +1,4 @@
 /** The dock: the console under the right column, and one view across the window. Both are items of the desktop's grid. */
-
 import { type ComponentType, createElement } from 'react';
 import { CloseButton } from '../../components/Button.tsx';
 import { ChunkError } from '../../components/ChunkError.tsx';

@@ -1,5 +1,4 @@
 /** The menu of the panels and the dock's views, and beside it the invariants' indicator while they have something to report. */
-
 import { Icon } from '../../components/Icon.tsx';
 import { Menu } from '../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';

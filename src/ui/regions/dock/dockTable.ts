@@ -1,5 +1,4 @@
 /** The table of the dock's views: its tabs other than the console, whose prompt is always visible. */
-
 import type { ViewRow } from '../../core/disclosureContext.tsx';
 import type { DockView } from '../../core/views/viewIds.ts';
 

@@ -27,7 +27,6 @@ import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { useSlots } from '../../core/slots.ts';
 import { showCallInStore } from '../../core/storeNavigation.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
-import { useCurrentAnnotations } from '../annotations/useCurrentAnnotations.ts';
 import { ActionBar } from './ActionBar.tsx';
 import { FailureAlerts } from './FailureAlerts.tsx';
 import styles from './Headline.module.css';
@@ -87,7 +86,7 @@ export function Headline({ isColumn = false }: { readonly isColumn?: boolean }) 
   const hasLostData = useFrame(
     ({ newCluster, members }) => newCluster !== undefined || members.some(({ isWiped, ending }) => isWiped || ending === 'panic'),
   );
-  const currentAnnotations = useCurrentAnnotations();
+  const currentAnnotations = useArrangement(({ notes }) => notes);
   const isEditingAnnotation = usePageState((state) => state.editedAnnotation !== undefined);
   const { ActivityHeader, LessonStep } = useSlots();
   const lessonAt = useActivity((activity) => (activity.type === 'lesson' ? activity.where : undefined));

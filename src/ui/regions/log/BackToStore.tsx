@@ -1,5 +1,4 @@
 /** The way back from an entry to the bar in the Store from which it was selected. */
-
 import { revisionOfEntry } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useArrangement, useFrame } from '../../core/hooks.ts';

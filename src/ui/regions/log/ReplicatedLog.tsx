@@ -1,5 +1,4 @@
 /** The replicated log as a grid of members by indexes. The columns that fit the box are shown; the rest is scrolled to. */
-
 import {
   type CSSProperties,
   type FocusEvent,

@@ -1,5 +1,4 @@
 /** Renders a panel by its id. It lazy-loads the panel's chunk, and shows an error if that fails. */
-
 import { type ComponentType, createElement } from 'react';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';

@@ -1,35 +1,60 @@
-/** The panels on a phone: the Inspect tab, which those without a tab of their own share. */
-
+/** On a phone, views that share a place, with a button each: the panels without a tab of their own, and the frame for any others. */
+import type { ReactNode } from 'react';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useArrangement } from '../../core/hooks.ts';
 import { hasOwnTab, PANELS } from '../../core/views/viewIds.ts';
 import { LazyPanel } from './LazyPanel.tsx';
 import styles from './PhoneTabs.module.css';
 
+interface ViewChoiceProps<Id extends string> {
+  readonly label: string;
+  readonly ids: readonly Id[];
+  readonly names: Readonly<Record<Id, string>>;
+  readonly chosen: Id;
+  readonly onChoose: (id: Id) => void;
+  readonly className?: string | undefined;
+  /** The chosen view. */
+  readonly children: ReactNode;
+}
+
+export function ViewChoice<Id extends string>({
+  label,
+  ids,
+  names,
+  chosen,
+  onChoose,
+  className = '',
+  children,
+}: ViewChoiceProps<Id>) {
+  return (
+    <div className={`${styles.inspect} ${className}`}>
+      <fieldset className={styles.choice} data-view-choice aria-label={label}>
+        {ids.map((id) => (
+          <button key={id} type="button" className={styles.chip} aria-pressed={id === chosen} onClick={() => onChoose(id)}>
+            {names[id]}
+          </button>
+        ))}
+      </fieldset>
+      {children}
+    </div>
+  );
+}
+
 const INSPECTED = PANELS.filter((panel) => !hasOwnTab(panel));
 
 export function InspectTab() {
-  const messages = useMessages().panels;
-  const { arrangement } = useApp();
-  const inspected = useArrangement((shown) => shown.phonePanel);
+  const { inspect, names } = useMessages().panels;
+  const { dispatch } = useApp().arrangement;
+  const chosen = useArrangement((shown) => shown.phonePanel);
   return (
-    <div className={styles.inspect}>
-      {INSPECTED.length > 1 && (
-        <fieldset className={styles.choice} aria-label={messages.inspect}>
-          {INSPECTED.map((panel) => (
-            <button
-              key={panel}
-              type="button"
-              className={styles.chip}
-              aria-pressed={panel === inspected}
-              onClick={() => arrangement.dispatch({ type: 'showPanel', panel })}
-            >
-              {messages.names[panel]}
-            </button>
-          ))}
-        </fieldset>
-      )}
-      <LazyPanel key={inspected} panel={inspected} />
-    </div>
+    <ViewChoice
+      label={inspect}
+      ids={INSPECTED}
+      names={names}
+      chosen={chosen}
+      onChoose={(panel) => dispatch({ type: 'showPanel', panel })}
+    >
+      <LazyPanel key={chosen} panel={chosen} />
+    </ViewChoice>
   );
 }

@@ -1,5 +1,4 @@
 /** The table of panels, from which the sidebar and the phone's tabs are built. */
-
 import type { ViewRow } from '../../core/disclosureContext.tsx';
 import type { PanelId } from '../../core/views/viewIds.ts';
 

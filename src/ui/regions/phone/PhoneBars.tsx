@@ -1,5 +1,4 @@
 /** The bars at the bottom of the phone layout: playback controls and the tab bar. */
-
 import { type KeyboardEvent, type ReactNode, useRef } from 'react';
 import type { Messages } from '../../../i18n/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';

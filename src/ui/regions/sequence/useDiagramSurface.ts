@@ -1,5 +1,4 @@
 /** Connects a diagram's element to its controller: the size, the pointer, the keys, and repainting when the selection changes. */
-
 import { type KeyboardEvent, useEffect, useRef } from 'react';
 import { useApp } from '../../core/appContext.tsx';
 import { PHONE, useArrangement, useMedia } from '../../core/hooks.ts';

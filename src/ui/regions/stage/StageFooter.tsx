@@ -1,5 +1,4 @@
 /** The row below the members: the settings that a lesson’s stop names, and the virtual time since the last action. */
-
 import { useMessages } from '../../core/appContext.tsx';
 import { useArrangement, useFrame, useFrameValue, useRun } from '../../core/hooks.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';

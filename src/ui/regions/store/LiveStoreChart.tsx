@@ -1,5 +1,4 @@
 /** Connects the chart to the run: queries the window that fits, and follows the request and the selection. */
-
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { entryOfRevision, leaseClock, type StoreWindow } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';

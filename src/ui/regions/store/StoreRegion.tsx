@@ -1,5 +1,4 @@
 /** The Store: a heading, the chart of keys by revisions, and the details. */
-
 import type { ReactNode } from 'react';
 import { defaultStoreMember } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';

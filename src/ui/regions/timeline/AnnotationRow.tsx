@@ -1,13 +1,13 @@
 /** The row of annotations above the timeline's lanes. A click seeks to an annotation, and a drag moves it in time. */
+
 import { type PointerEvent, type RefObject, useEffect, useRef } from 'react';
 import type { Mark } from '../../../workers/index.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
-import { useLanguage, useRun, useRunState } from '../../core/hooks.ts';
+import { useArrangement, useLanguage, useRun, useRunState } from '../../core/hooks.ts';
 import { seekOrPlayTo, shownTime } from '../../core/run/annotationNavigation.ts';
 import { localize, withAnnotation } from '../annotations/annotationHelpers.ts';
-import { useCurrentAnnotations } from '../annotations/useCurrentAnnotations.ts';
 import styles from './AnnotationRow.module.css';
 import { PIN_WIDTH, type Plot, timeOf, xOf } from './geometry.ts';
 
@@ -37,7 +37,7 @@ export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
   const { actions, arrangement, scheduler } = useApp();
   const run = useRun();
   const marks = useRunState((state) => state.annotations.marks);
-  const currentAnnotations = useCurrentAnnotations();
+  const currentAnnotations = useArrangement(({ notes }) => notes);
   const row = useRef<HTMLElement>(null);
   const plot = useRef<Plot>(undefined);
   const drag = useRef<Drag>(undefined);

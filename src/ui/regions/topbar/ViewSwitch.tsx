@@ -1,5 +1,4 @@
 /** The switch "Simple | Detailed". A stop chooses its own parts, and has none. */
-
 import styles from '../../components/RegionSwitch.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useIsOperatorView } from '../../core/disclosureContext.tsx';

@@ -1,5 +1,4 @@
 /** Immutable operations on the branch tree. Pure. */
-
 import type { Branch, BranchTree } from '../../core/stores/branches.ts';
 import { ORIGINAL_BRANCH } from '../../core/stores/branches.ts';
 

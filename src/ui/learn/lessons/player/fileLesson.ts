@@ -1,5 +1,4 @@
 /** A run file of `npm run lesson`, or its link, as a lesson. Its run holds all of it, so the player needs no other copy. Pure. */
-
 import { digestOf } from '../../../../base/index.ts';
 import { type Run, stopsOf } from '../../../../workers/index.ts';
 import { FILE_LESSON_ID } from '../../../core/stores/activity.ts';

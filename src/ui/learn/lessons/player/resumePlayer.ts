@@ -1,5 +1,4 @@
 /** Gathers the facts for `decideResume`, and carries out its decision. */
-
 import { runWithChallenge } from '../../../../lessons/index.ts';
 import type { Run } from '../../../../workers/index.ts';
 import type { AppServices } from '../../../core/appContext.tsx';

@@ -1,5 +1,4 @@
 /** Flattens a lesson's scenes into steps, and navigates between them. Pure. */
-
 import type { Lesson } from '../../../../lessons/index.ts';
 import type { Mark } from '../../../../workers/index.ts';
 import type { Subject } from '../../../core/views/subject.ts';

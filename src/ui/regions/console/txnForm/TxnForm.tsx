@@ -14,7 +14,7 @@ import { Button, CloseButton } from '../../../components/Button.tsx';
 import controls from '../../../components/controls.module.css';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
-import { PHONE, useFrame, usePageState, useRun } from '../../../core/hooks.ts';
+import { useFrame, usePageState, useRun } from '../../../core/hooks.ts';
 import { draftStoreOf, EMPTY_FORM, withBlankRows } from './draftStore.ts';
 import { CompareFields, OperationFields, type TxnRowProps } from './rows.tsx';
 import styles from './TxnForm.module.css';
@@ -45,7 +45,7 @@ export function TxnForm({ member, endpoints, onRun, onClose }: TxnFormProps) {
   const request = usePageState((state) => state.txnForm);
   useLayoutEffect(() => {
     // A text field would raise a phone's keyboard although the key can be picked.
-    (app.media(PHONE).matches ? form.current : form.current?.querySelector('input'))?.focus();
+    (app.arrangement.getState().isPhone ? form.current : form.current?.querySelector('input'))?.focus();
     const content = readSketch(request?.sketch ?? '');
     if (content === undefined) return;
     store.setState(content);

@@ -15,7 +15,6 @@ import { Panel } from '../shared/Panel.tsx';
 import { QueryPending } from '../shared/QueryPending.tsx';
 import styles from './Invariants.module.css';
 import { Availability, Baselines, Exceptions, Panics } from './ReportSections.tsx';
-import { useShowHistory } from './useShowHistory.ts';
 import { ViolationView } from './ViolationView.tsx';
 
 /** The first invariants of the list are those of the paper's Figure 3. */
@@ -25,9 +24,9 @@ const MARKS = { holds: '✓', excused: '!', undecided: '?' };
 
 export function InvariantsPanel() {
   const texts = useMessages().invariants;
-  const { overlay } = useApp();
+  const { arrangement, overlay } = useApp();
   const run = useRun();
-  const showHistory = useShowHistory();
+  const showHistory = () => arrangement.dispatch({ type: 'showDockTab', tab: 'history' });
   const playhead = useFrameValue((frame) => frame.time);
   const atLive = useRunState((state) => state.atLive && state.revision);
   const queried = useHistoryQuery(`${playhead} ${atLive}`, async (history, time) => ({

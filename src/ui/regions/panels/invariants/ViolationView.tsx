@@ -6,13 +6,12 @@ import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useShownSwitches } from '../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
-import { PHONE, useRun, useRunState } from '../../../core/hooks.ts';
+import { useRun, useRunState } from '../../../core/hooks.ts';
 import { annotationsAt } from '../../../core/run/annotationNavigation.ts';
 import type { Selectable } from '../../../core/stores/selection.ts';
 import { compareRestored } from '../../../session/comparison/compareRestored.ts';
 import { useFollowCause } from '../inspector/why/useFollowCause.ts';
 import styles from './Invariants.module.css';
-import { useShowHistory } from './useShowHistory.ts';
 import { useViolationTexts } from './useViolationTexts.ts';
 
 export function ViolationView({ first: { invariant, isRisk, violation } }: { readonly first: FirstViolation }) {
@@ -23,13 +22,13 @@ export function ViolationView({ first: { invariant, isRisk, violation } }: { rea
   const app = useApp();
   const run = useRun();
   const playing = useRunState((state) => state.playing);
-  const showHistory = useShowHistory();
+  const showHistory = () => app.arrangement.dispatch({ type: 'showDockTab', tab: 'history' });
   const unsafe = useShownSwitches(run.scenario.unsafe);
   const root = useRef<HTMLElement>(null);
   useEffect(() => void root.current?.parentElement?.scrollTo(0, 0), []);
 
   function resume(): void {
-    const isPhone = app.media(PHONE).matches;
+    const { isPhone } = app.arrangement.getState();
     if (isPhone) app.arrangement.dispatch({ type: 'set', phoneTab: 'stage' });
     // On a phone the panel has hidden any caption at this time, which is to be read first.
     if (!isPhone || annotationsAt(run.state().annotations.marks, run).length === 0) run.play();

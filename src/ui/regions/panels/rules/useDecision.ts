@@ -1,5 +1,4 @@
 /** The decision that the Rules panel shows, and navigation to the uses of a rule. */
-
 import { useEffect, useRef, useState } from 'react';
 import { type AnyRule, type Decision, decidingRules } from '../../../../view/index.ts';
 import { currentStep, previousStepTime, type RunHistory } from '../../../../workers/index.ts';

@@ -1,5 +1,4 @@
 /** The right column above the console: the log with the quorum card, or the Store, and the open panels below or beside them. */
-
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
 import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
 import { RegionSwitch } from '../../../components/RegionSwitch.tsx';

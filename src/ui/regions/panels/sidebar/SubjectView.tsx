@@ -1,5 +1,4 @@
 /** A view of the dock in the right column, while a step speaks of it. */
-
 import { CloseButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import type { DockView } from '../../../core/views/viewIds.ts';

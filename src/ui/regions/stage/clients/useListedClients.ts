@@ -1,5 +1,4 @@
 /** Hooks for the list of clients: whether the stage has one, its font, and its clients with the keys that they know. */
-
 import { useCallback, useMemo } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
 import { type Frame, type KnownKeys, presentOrdinals, withoutMarks } from '../../../../view/index.ts';

@@ -1,7 +1,7 @@
 /** The mini log in a member's label: six entries, each shown as missing, in memory, on disk, committed or compacted. */
+import { deepEqual } from '../../../../base/index.ts';
 import type { MiniCell } from '../../../../view/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
-import { isSameSelectable } from '../../../core/stores/selection.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
 import { useHighlight } from '../../log/highlight.ts';
 import { MINI_LOG } from '../geometry/memberBounds.ts';
@@ -55,7 +55,7 @@ function Cell({ cell, x, highlighted }: CellProps) {
         if (entry === undefined || (event.nativeEvent instanceof PointerEvent && event.nativeEvent.pointerType === 'touch')) return;
         event.stopPropagation();
         const { selected, select } = selection.getState();
-        select(isSameSelectable(selected, entry) ? undefined : entry);
+        select(deepEqual(selected, entry) ? undefined : entry);
       }}
     >
       {highlighted && <rect className={styles.lit} x={-1.4} y={-1.4} width={18.8} height={14.8} rx={4.5} />}

@@ -1,5 +1,4 @@
 /** The keys and their bars. It is a table for screen readers, and one tab stop whose arrow keys select bars. */
-
 import { type KeyboardEvent, type Ref, useEffect, useId, useState } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
 import { leaseClock, type StoreChartData, type StoreColumn } from '../../../../view/index.ts';

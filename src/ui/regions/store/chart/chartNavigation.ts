@@ -1,5 +1,4 @@
 /** Where keys and scrolling move the chart's cursor and window. */
-
 import type { StoreBar, StoreChartData, StoreRow } from '../../../../view/index.ts';
 import type { SelectedBar } from '../../../core/arrangement/opened.ts';
 import { type ChartScroll, clamp } from './chartLayout.ts';

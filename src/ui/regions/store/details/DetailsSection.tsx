@@ -1,5 +1,4 @@
 /** The frame of the open details: title, close button and scrolling content. Restores the focus on closing. */
-
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { CloseButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';

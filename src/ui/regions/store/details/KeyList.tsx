@@ -1,5 +1,4 @@
 /** The Store's keys: the queues of locks, a prefix filter, and the table of one member's keys at the chosen revision. */
-
 import { useState } from 'react';
 import type { KeyListing } from '../../../../view/index.ts';
 import { Button } from '../../../components/Button.tsx';

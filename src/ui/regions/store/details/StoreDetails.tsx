@@ -1,5 +1,4 @@
 /** The open details of the Store, and the controls in its heading that choose them and the member. */
-
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useArrangement } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';

@@ -1,5 +1,4 @@
 /** A leader's nextIndex, matchIndex, progress state and in-flight count for each follower, and the toggle of the log's markers. */
-
 import type { ReplicationProgress } from '../../../../../view/index.ts';
 import { useApp } from '../../../../core/appContext.tsx';
 import { usePageState } from '../../../../core/hooks.ts';

@@ -1,5 +1,4 @@
 /** Follows links to causes, and keeps the stack of places to which Back returns. */
-
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Run } from '../../../../../workers/index.ts';
 import type { AppServices } from '../../../../core/appContext.tsx';

@@ -1,16 +1,17 @@
 // @vitest-environment happy-dom
 /** While a run opens, no annotation shows during the replay, and a question appears before the page could reveal its answer. */
+
 import { act } from 'react';
 import { expect, it } from 'vitest';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
+import { useArrangement } from '../../../../src/ui/core/hooks.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
-import { useCurrentAnnotations } from '../../../../src/ui/regions/annotations/useCurrentAnnotations.ts';
 import type { Run, RunState } from '../../../../src/workers/index.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 import { createTestRoot } from '../../testRoot.ts';
 
 function AnnotationTexts() {
-  return useCurrentAnnotations().map(({ text }) => String(text));
+  return useArrangement(({ notes }) => notes).map(({ text }) => String(text));
 }
 
 it('shows no annotation until the run reaches its opening time, then shows it synchronously', { tags: 'long' }, () => {
