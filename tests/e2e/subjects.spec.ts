@@ -1,13 +1,13 @@
 /**
- * Lesson steps, challenges, drills and tutorial rows have their subject outlined, in view and unclipped, on a laptop and a phone.
- * Of those with the same layout, the one with the longest text is checked; with TEST_SCALE, all are. SUBJECT_SHOTS=DIR saves a picture of each.
+ * The subjects and texts of lesson steps, challenges, drills and tutorial rows are outlined and unclipped, on a laptop and a phone.
+ * That each subject is shown is a property of the arrangement (tests/ui/core/arrangement). Here the longest text of each kind and of
+ * each region is measured; with TEST_SCALE, all are. SUBJECT_SHOTS=DIR saves a picture of each.
  */
 
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import type { Catalog, Lesson } from '../../src/lessons/types.ts';
-import type { Subject } from '../../src/ui/core/views/subject.ts';
-import { subjectOf } from '../../src/ui/core/views/subject.ts';
+import { type Subject, subjectOf } from '../../src/ui/core/views/subject.ts';
 import { type PlayerStep, stepsOf, stepWithId, subjectAt } from '../../src/ui/learn/lessons/player/steps.ts';
 import { rowActionsOf, subjectOfRow } from '../../src/ui/learn/tutorial/rows/row.ts';
 import { ROWS } from '../../src/ui/learn/tutorial/rows/table.ts';
@@ -42,7 +42,7 @@ function chosen<T extends Case>(cases: readonly T[]): readonly T[] {
   if (scaled(1) > 1) return cases;
   const byLength = cases.toSorted((a, b) => JSON.stringify(a.text).length - JSON.stringify(b.text).length);
   const longest = new Map(
-    byLength.map((each) => [`${each.kind} ${each.subject?.region} ${each.subject?.member !== undefined}`, each]),
+    byLength.flatMap((each) => [each.kind, each.subject?.member ? 'member' : each.subject?.region].map((group) => [group, each])),
   );
   return cases.filter((each) => [...longest.values()].includes(each));
 }

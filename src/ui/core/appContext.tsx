@@ -87,7 +87,9 @@ export function createAppServices(
     const stored = attached.get(run);
     // While a run replays its journal, its consoles have not resumed yet.
     const current = (run.state().phase === 'starting' ? undefined : registry?.sessionsOf(run)) ?? stored;
-    return current && { ...current, open: openConsoles.get(run) ?? stored?.open ?? false };
+    if (current === undefined) return undefined;
+    const { tabs, active, panes, files } = current;
+    return { tabs, active, open: openConsoles.get(run) ?? stored?.open ?? false, panes, ...(files && { files }) };
   }
   const recent = createRecent(runs, sessions);
   const sources = { root, media, settings, runs, pageState, branches, overlay, recent, scheduler, sessions };

@@ -6,8 +6,7 @@ import { isTallView, type Subject, type SubjectRegion } from '../views/subject.t
 import { type DockTab, isDockView, isPanel } from '../views/viewIds.ts';
 import { capacityOf, chooseLayout, type DesktopLayout, type LayoutInput } from './desktopLayout.ts';
 import type { Disclosure } from './disclose.ts';
-import type { OpenedState } from './opened.ts';
-import { NO_STORE_CHOICES, type Opened } from './opened.ts';
+import { NO_STORE_CHOICES, type Opened, type OpenedState } from './opened.ts';
 import type { ViewRequest } from './requests.ts';
 
 /** The window, and the facts about the run that take room in it. */

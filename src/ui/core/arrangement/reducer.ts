@@ -12,8 +12,7 @@ import {
   type StoreDetailsId,
 } from '../views/viewIds.ts';
 import { type Arrangement, isDockTabShown, isStoreShown } from './arrange.ts';
-import type { OpenedState } from './opened.ts';
-import { NEW_CLUSTER, NO_DETAILS, NO_STORE_CHOICES, NO_VIEWS, type Opened, type SelectedBar } from './opened.ts';
+import { NEW_CLUSTER, NO_DETAILS, NO_STORE_CHOICES, NO_VIEWS, type Opened, type OpenedState, type SelectedBar } from './opened.ts';
 import type { ViewRequest } from './requests.ts';
 
 export type OpenedAction =

@@ -3,8 +3,7 @@
 import type { Mark, PicturePart, RunChallenge, ShownView } from '../../../workers/index.ts';
 import { type Activity, originOf } from '../stores/activity.ts';
 import type { ViewMode } from '../views/drawnParts.ts';
-import type { LessonView } from '../views/subject.ts';
-import { type Subject, subjectOf } from '../views/subject.ts';
+import { type LessonView, type Subject, subjectOf } from '../views/subject.ts';
 import { isDockView, isPanel, isStoreDetails } from '../views/viewIds.ts';
 import type { Disclosure } from './disclose.ts';
 import { NEW_CLUSTER, NO_DETAILS, NO_STORE_CHOICES, NO_VIEWS, type Opened } from './opened.ts';

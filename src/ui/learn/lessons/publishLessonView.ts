@@ -3,8 +3,7 @@
 import { deepEqual } from '../../../base/index.ts';
 import { type Action, expandControls, type PicturePart, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import type { LessonView } from '../../core/views/subject.ts';
-import { type Subject, subjectOf } from '../../core/views/subject.ts';
+import { type LessonView, type Subject, subjectOf } from '../../core/views/subject.ts';
 import { isHandedOver, isInScene, type LessonState } from './player/lessonState.ts';
 import type { LessonStore } from './player/playerState.ts';
 import { buttonOf, stepAfter, stepAt, subjectAt, usesStore } from './player/steps.ts';

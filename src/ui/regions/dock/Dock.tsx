@@ -11,8 +11,7 @@ import { useArrangement, useBranches } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { useIsUsed } from '../../core/useIsUsed.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
-import type { DockView } from '../../core/views/viewIds.ts';
-import { DOCK_VIEWS } from '../../core/views/viewIds.ts';
+import { DOCK_VIEWS, type DockView } from '../../core/views/viewIds.ts';
 import styles from './Dock.module.css';
 import { DOCK_TABLE } from './dockTable.ts';
 

@@ -8,8 +8,13 @@ import type { Checkpoint, JournalEntry, Run, SavedRun } from '../../../workers/i
 import type { AppServices } from '../../core/appContext.tsx';
 import { disclosureOf } from '../../core/disclosureContext.tsx';
 import { isReadOnly } from '../../core/stores/activity.ts';
-import type { BranchManager, BranchTree, ComparedRun, SerializedTree } from '../../core/stores/branches.ts';
-import { ORIGINAL_BRANCH } from '../../core/stores/branches.ts';
+import {
+  type BranchManager,
+  type BranchTree,
+  type ComparedRun,
+  ORIGINAL_BRANCH,
+  type SerializedTree,
+} from '../../core/stores/branches.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
 import type { LocalizedText } from '../../core/stores/toasts.ts';

@@ -1,6 +1,5 @@
 /** Immutable operations on the branch tree. Pure. */
-import type { Branch, BranchTree } from '../../core/stores/branches.ts';
-import { ORIGINAL_BRANCH } from '../../core/stores/branches.ts';
+import { type Branch, type BranchTree, ORIGINAL_BRANCH } from '../../core/stores/branches.ts';
 
 export function singleBranchTree(id = ORIGINAL_BRANCH): BranchTree {
   const first: Branch = { id, from: undefined, forkAt: 0, end: 0, difference: undefined, name: '' };

@@ -16,13 +16,7 @@ export function serializeBranch(run: Run, sessions: Sessions | undefined): Seria
     undone: run.pendingActions(),
     examples: { exampleCalls: run.exampleCalls, planned: run.planned() },
     about: run.state().annotations,
-    sessions: sessions && {
-      tabs: sessions.tabs,
-      active: sessions.active,
-      open: sessions.open,
-      panes: sessions.panes,
-      ...(sessions.files && { files: sessions.files }),
-    },
+    sessions,
   };
 }
 

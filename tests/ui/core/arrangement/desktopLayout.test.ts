@@ -1,8 +1,7 @@
 /** The choice of the desktop's grid, starting from a laptop's window with five members. */
 
 import { expect, test } from 'vitest';
-import type { DesktopLayout, LayoutInput } from '../../../../src/ui/core/arrangement/desktopLayout.ts';
-import { chooseLayout } from '../../../../src/ui/core/arrangement/desktopLayout.ts';
+import { chooseLayout, type DesktopLayout, type LayoutInput } from '../../../../src/ui/core/arrangement/desktopLayout.ts';
 import { DEFAULT_DRAWN } from '../../../../src/ui/core/views/drawnParts.ts';
 import { subjectOf } from '../../../../src/ui/core/views/subject.ts';
 

@@ -1,8 +1,7 @@
 // @vitest-environment happy-dom
 /** The lesson editor without its components: the stop under the cursor, insertions, the preview and the drafts. */
 import { expect, test, vi } from 'vitest';
-import type { CompileResult } from '../../../../src/compiler/index.ts';
-import { compileOwnLesson } from '../../../../src/compiler/index.ts';
+import { type CompileResult, compileOwnLesson } from '../../../../src/compiler/index.ts';
 import { lessonEditor as english } from '../../../../src/i18n/en/lessonEditor.ts';
 import { lessonEditor as chinese } from '../../../../src/i18n/zh/lessonEditor.ts';
 import { addDraft, changeDraft, deleteDraft, isStored, listDrafts } from '../../../../src/ui/learn/editor/lessonDrafts.ts';

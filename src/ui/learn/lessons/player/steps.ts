@@ -1,8 +1,7 @@
 /** Flattens a lesson's scenes into steps, and navigates between them. Pure. */
 import type { Lesson } from '../../../../lessons/index.ts';
 import type { Mark } from '../../../../workers/index.ts';
-import type { Subject } from '../../../core/views/subject.ts';
-import { subjectOf } from '../../../core/views/subject.ts';
+import { type Subject, subjectOf } from '../../../core/views/subject.ts';
 
 type Question = Extract<Mark, { readonly type: 'question' }>;
 

@@ -1,8 +1,7 @@
 /** The types of a tutorial row and of what it opens, and the functions that the table is written with. */
 import type { MarkText, ShownView } from '../../../../workers/index.ts';
 import type { ExhibitId } from '../../../core/stores/overlay.ts';
-import type { Subject } from '../../../core/views/subject.ts';
-import { subjectOf } from '../../../core/views/subject.ts';
+import { type Subject, subjectOf } from '../../../core/views/subject.ts';
 
 export interface Section {
   /** The original heading, and its translation. */
