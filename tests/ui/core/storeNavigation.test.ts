@@ -43,6 +43,15 @@ it('keeps the request of "Show in Store" selected until the next one', { tags: '
   expect(app.selection.getState().selected).toBeUndefined();
 });
 
+it('drops a selected request when a command in the past starts a branch', { tags: 'long' }, async () => {
+  const { app, enter, run } = await openCluster();
+  await enter('put a 1');
+  showCallInStore(app, run.frame().calls.at(-1)?.id ?? 0);
+  deselectAtNextCommand(app);
+  app.branches.setState({ pending: { run, cancel: () => undefined } });
+  expect(app.selection.getState().selected).toBeUndefined();
+});
+
 it('gives each running member the revision of its own store', { tags: 'long' }, async () => {
   const { enter, run } = await openCluster();
   const revisions = () => run.frame().members.map((member) => memberRevision(run.frame(), member));

@@ -7,11 +7,13 @@
  */
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { gradedOf, judgeSubmission } from '../../../src/assignments/index.ts';
+import { ENGLISH } from '../../../src/i18n/index.ts';
 import { DRILLS, loadLesson, SCENES } from '../../../src/lessons/index.ts';
 import { generateExercise } from '../../../src/practice/index.ts';
 import { readRunFile } from '../../../src/runs/index.ts';
 import { resumeActivity, resumeRestoredActivities } from '../../../src/ui/app/resumeActivity.ts';
 import { returnToAssignment } from '../../../src/ui/app/startup.ts';
+import { findAnnotatedBranch } from '../../../src/ui/core/actions/annotatedBranch.ts';
 import type { AppServices } from '../../../src/ui/core/appContext.tsx';
 import { whenStarted } from '../../../src/ui/core/stores/runs.ts';
 import { enterAssignment, leaveAssignment } from '../../../src/ui/learn/assignments/currentAssignment.ts';
@@ -298,6 +300,36 @@ it('a lesson that Undo has brought back reopens the panels when it ends', async 
   expect(app.arrangement.getState().panels).toEqual(['memberLog']);
   expect(app.arrangement.getState().showsStore).toBe(true);
 });
+
+it.each([true, false])(
+  'after the student has acted in a lesson, leaving it returns to their cluster (playing: %s)',
+  async (isPlaying) => {
+    const app = await openPage(false);
+    const [player, current] = [lessonPlayerOf(app), () => app.runs.getState().run];
+    app.settings.setState({ visits: 2 });
+    app.arrangement.dispatch({ type: 'set', showsStore: true, storeMember: 1, isConsoleOpen: true });
+    consolesOf(app);
+    const before = app.arrangement.getState();
+    if (isPlaying) current().play();
+    else current().pause();
+    await player.open('L01', { step: 1 });
+    await until(() => expect(player.store.getState().current?.where).toBe('step'));
+    app.actions.inject({ type: 'crash', member: 1 });
+    await until(() => expect(app.toasts.getState().current).toBeDefined());
+    expect(app.toasts.getState().current?.text(ENGLISH)).not.toMatch(/branch/);
+    await player.leave();
+    await whenStarted(current());
+    expect([current().state().annotations.title, current().state().playing]).toEqual(['mine', isPlaying]);
+    expect(app.arrangement.getState()).toEqual(before);
+
+    // The lesson's run is listed, but is not the student's run, and opens without the lesson's notes.
+    const manager = await loadRecentManager(app);
+    await until(() => expect(app.recent.getState().previous).toBeUndefined());
+    const [listed] = (await manager?.list()) ?? [];
+    await openRecentRun(app, listed?.key ?? '');
+    expect([listed?.kind, current().state().annotations.marks, findAnnotatedBranch(app)]).toEqual(['guided', [], undefined]);
+  },
+);
 
 const openedIn = ({ runs, recent }: AppServices) => ({
   id: recent.getState().infoOf(runs.getState().run).id,
