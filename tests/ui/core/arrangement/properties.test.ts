@@ -132,7 +132,7 @@ function act(page: Page, list: readonly OpenedAction[]): void {
 
 test('every stop, row and note has its subject in view, whatever was open before', () => {
   const run = openRun();
-  for (const { enter } of [...stops, ...rows, ...notes])
+  for (const { enter, isOwn } of [...stops, ...rows, ...notes])
     fc.assert(
       fc.property(size, stored, actions, activity, actions, (window, value, own, earlier, changes) => {
         const page = revisit(run, window, { value });
@@ -143,7 +143,8 @@ test('every stop, row and note has its subject in view, whatever was open before
         const subject = enter(page);
         if (subject !== undefined) expect(isVisible(subject, page.shown()), JSON.stringify([subject, page.shown()])).toBe(true);
       }),
-      { numRuns: scaled(8) },
+      // Only a note is laid over what the user has opened.
+      { numRuns: scaled(isOwn ? 100 : 4) },
     );
 });
 
