@@ -9,7 +9,7 @@ import { useApp } from './appContext.tsx';
 import type { Arrangement } from './arrangement/arrange.ts';
 import type { Painter, PaintRate } from './rendering/frameScheduler.ts';
 import type { Activity } from './stores/activity.ts';
-import type { Branches } from './stores/branches.ts';
+import { type Branches, ORIGINAL_BRANCH } from './stores/branches.ts';
 import type { OverlayState } from './stores/overlay.ts';
 import type { PageState } from './stores/pageState.ts';
 import type { Recent } from './stores/recentRuns.ts';
@@ -108,6 +108,13 @@ export function useOverlay<T>(select: (overlay: OverlayState) => T, equal?: Equa
 
 export function useBranches<T>(select: (branches: Branches) => T, equal?: Equal<T>): T {
   return useStore(useApp().branches, select, equal);
+}
+
+/** Undefined: the user has made no branch. Acting at a lesson's stop does not count, although it starts one. */
+export function useBranchCount(): number | undefined {
+  const isInLesson = useActivity(({ type }) => type === 'lesson');
+  const branches = useBranches(({ tree }) => tree?.branches);
+  return isInLesson && branches?.every(({ from = ORIGINAL_BRANCH }) => from === ORIGINAL_BRANCH) ? undefined : branches?.length;
 }
 
 export function useArrangement<T>(select: (arrangement: Arrangement) => T, equal?: Equal<T>): T {

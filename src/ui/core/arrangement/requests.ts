@@ -44,10 +44,10 @@ export interface RequestInput {
 const PAPER_SCENES = ['firstElection', 'figure7', 'figure8'];
 
 const RULES: Partial<Opened> = {
+  ...NO_VIEWS,
   viewMode: 'detailed',
   panels: ['rules'],
   focusTarget: 'rules',
-  maximized: undefined,
   phoneTab: 'inspect',
   phonePanel: 'rules',
 };

@@ -26,6 +26,8 @@ function visit(element: Element, parentOpacity: number, into: DisplayItem[], con
   const opacity = parentOpacity * Number(style.opacity);
   // `inset(50%)` marks content that is for screen readers only.
   if (style.display === 'none' || opacity < 0.01 || style.clipPath.startsWith('inset(50%')) return;
+  // A closed `details` still lays its content out.
+  if (element.matches('details:not([open]) > :not(summary)')) return;
   const isVisible = style.visibility === 'visible';
   if (element.namespaceURI === 'http://www.w3.org/2000/svg' && element.localName !== 'svg') {
     if (element.localName === 'text') into.push(...(isVisible ? captureSvgText(element as SVGTextElement, opacity) : []));

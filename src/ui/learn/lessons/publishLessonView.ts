@@ -1,6 +1,7 @@
 /** Publishes the player's position to the page, which derives its arrangement from it. */
 
 import { deepEqual } from '../../../base/index.ts';
+import { INTRO_ID } from '../../../lessons/index.ts';
 import { type Action, expandControls, type PicturePart, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { type LessonView, type Subject, subjectOf } from '../../core/views/subject.ts';
@@ -29,12 +30,14 @@ export function publishLessonView({ pageState, runs, scheduler }: AppServices, s
 /** @param drawnStep the index of the step whose parts are drawn */
 export function lessonViewOf(current: LessonState, drawnStep: number): LessonView {
   const { lesson, steps, at } = current;
+  // The headline reports the student's actions, but the introduction has yet to teach its words.
+  const hasHeadline = (current.isTakenOver || current.where === 'branch') && lesson.id !== INTRO_ID;
   return {
     key: `${lesson.id} ${at}`,
     phase: phaseOf(current),
     subject: subjectIn(current),
     isStoreNext: subjectAt(steps, at + 1)?.region === 'store',
-    parts: partsAt(current, drawnStep),
+    parts: [...partsAt(current, drawnStep), ...(hasHeadline ? (['headline'] as const) : [])],
   };
 }
 

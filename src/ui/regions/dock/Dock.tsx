@@ -1,4 +1,5 @@
 /** The dock: the console under the right column, and one view across the window. Both are items of the desktop's grid. */
+
 import { type ComponentType, createElement } from 'react';
 import { CloseButton } from '../../components/Button.tsx';
 import { ChunkError } from '../../components/ChunkError.tsx';
@@ -7,7 +8,7 @@ import { MaximizeButton } from '../../components/MaximizeButton.tsx';
 import { ResizeHandle } from '../../components/ResizeHandle.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { Disclosed } from '../../core/disclosureContext.tsx';
-import { useArrangement, useBranches } from '../../core/hooks.ts';
+import { useArrangement, useBranchCount } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { useIsUsed } from '../../core/useIsUsed.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
@@ -27,7 +28,7 @@ export function Dock({ view }: { readonly view: DockView | undefined }) {
   const toggleDockTab = (tab: DockView) => arrangement.dispatch({ type: 'toggleDockTab', tab });
   const isConsoleOpen = useArrangement((shown) => shown.isConsoleOpen);
   const isCovered = useArrangement(({ maximized = 'dock' }) => maximized !== 'dock');
-  const branchCount = useBranches(({ tree }) => tree?.branches.length);
+  const branchCount = useBranchCount();
   const drawn = useDrawn();
   useIsUsed('views', view !== undefined || branchCount !== undefined);
   return (

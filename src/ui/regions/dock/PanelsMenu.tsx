@@ -1,8 +1,9 @@
 /** The menu of the panels and the dock's views, and beside it the invariants' indicator while they have something to report. */
+
 import { Icon } from '../../components/Icon.tsx';
 import { Menu } from '../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useArrangement, useBranches } from '../../core/hooks.ts';
+import { useArrangement, useBranchCount } from '../../core/hooks.ts';
 import { DOCK_VIEWS, PANEL_KEYS, PANELS } from '../../core/views/viewIds.ts';
 import { InvariantIndicator, useHasInvariantReport } from '../panels/InvariantIndicator.tsx';
 import styles from './Dock.module.css';
@@ -12,7 +13,7 @@ export function PanelsMenu() {
   const { dispatch } = useApp().arrangement;
   const panels = useArrangement((shown) => shown.panels);
   const view = useArrangement((shown) => shown.dockView);
-  const branchCount = useBranches(({ tree }) => tree?.branches.length);
+  const branchCount = useBranchCount();
   const hasReport = useHasInvariantReport();
   const choices = [
     ...PANELS.map((id) => ({

@@ -8,7 +8,7 @@ import { IconButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
-import { useActivity, useBranches, useFrame, usePainter, useRun, useRunState, useRuns } from '../../core/hooks.ts';
+import { useActivity, useBranchCount, useFrame, usePainter, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { canAnnotate } from '../../core/stores/runs.ts';
 import { useIsUsed } from '../../core/useIsUsed.ts';
@@ -88,7 +88,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt }
   const targets = useRef<readonly MarkerTarget[]>([]);
   /** The x of a press on a marker, while the gesture is still a click. */
   const pressedAt = useRef<number | undefined>(undefined);
-  const hasBranches = useBranches((branches) => branches.tree !== undefined) && form !== 'scrubber';
+  const hasBranches = useBranchCount() !== undefined && form !== 'scrubber';
   const hasChart = useRunState(() => run.timeline().workload !== undefined) && form !== 'lanes' && excerpt === undefined;
   const paintChart = useRef<(plot: Plot) => void>(undefined);
   const onScale = useRef<ScaleListener>(undefined);

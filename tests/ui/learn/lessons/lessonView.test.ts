@@ -62,7 +62,7 @@ it('shows the member’s store and the request that a stop names, until the stud
   store.go(store.firstStopOn('store'), { isTakenOver: true });
   expect(store.shown()).toMatchObject({ showsStore: true, storeMember: 3 });
   store.go(store.firstStopOn('store'), { where: 'branch' });
-  expect(store.shown()).toMatchObject({ showsStore: true, storeMember: 0 });
+  expect(store.shown()).toMatchObject({ showsStore: true, storeMember: 0, drawn: { clients: true, headline: true } });
   const request = playerOf('L16');
   request.go(3, { where: 'branch' });
   expect(request.selection.getState().selected).toBeUndefined();
