@@ -91,7 +91,7 @@ async function playLesson(app: AppServices): Promise<void> {
 
 async function branch(app: AppServices): Promise<void> {
   await new Promise<void>((resolve) => app.runInNewBranch(resolve));
-  app.settings.getState().setViewMode('detailed');
+  app.arrangement.dispatch({ type: 'chooseView', viewMode: 'detailed', dockView: undefined });
   expect(app.runs.getState().activity).toMatchObject({ where: 'branch' });
 }
 
@@ -221,6 +221,8 @@ async function readSurfaces(app: AppServices): Promise<Record<string, string>> {
 test.each(ACTIVITIES)('%s', async (_, steps, withheld) => {
   const app = await openCluster();
   for (const step of steps) await step(app);
+  // An activity's panel would take the place of the quorum card.
+  app.arrangement.dispatch({ type: 'closeAll' });
   const surfaces = await readSurfaces(app);
   const wrong = SECRETS.flatMap(([surface, secret, ...facts]) => {
     const text = surfaces[surface] ?? '';
