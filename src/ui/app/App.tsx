@@ -37,6 +37,7 @@ import { useClickGuard } from '../core/useClickGuard.ts';
 import { usePageFlag } from '../core/usePageFlag.ts';
 import { useDrawn } from '../core/views/drawnContext.ts';
 import { isSimplified } from '../core/views/drawnParts.ts';
+import { viewOfSubject } from '../core/views/subject.ts';
 import { UnsafeBanner } from '../learn/lab/UnsafeBanner.tsx';
 import { WelcomeBar } from '../learn/welcome/WelcomeBar.tsx';
 import { Dock } from '../regions/dock/Dock.tsx';
@@ -299,7 +300,7 @@ const Phone = memo(function Phone() {
 
 function PhoneStageTab() {
   const starting = useStarting();
-  const view = useArrangement(({ subject }) => (subject?.region === 'stage' ? undefined : subject?.region));
+  const view = useArrangement(({ subject }) => viewOfSubject(subject));
   usePageFlag('inline-view', view !== undefined);
   return (
     <section className={styles.stage}>

@@ -2,7 +2,7 @@
 import type { Mark, ShownView } from '../../../workers/index.ts';
 import type { Selectable } from '../stores/selection.ts';
 import { type Drawn, drawnIn, isSimplified, labelsMessages } from '../views/drawnParts.ts';
-import { isTallView, type Subject, type SubjectRegion } from '../views/subject.ts';
+import { isViewInColumn, type Subject, type SubjectRegion, viewOfSubject } from '../views/subject.ts';
 import { type DockTab, isDockView, isPanel } from '../views/viewIds.ts';
 import { capacityOf, chooseLayout, type DesktopLayout, type LayoutInput } from './desktopLayout.ts';
 import type { Disclosure } from './disclose.ts';
@@ -77,8 +77,7 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
   // In a lesson every action starts a branch, and on a projector the cluster needs the height.
   const showsBranches = opened.showsBranches && surroundings.hasBranches && drawn.timeline && !isInLesson && !isPresentationMode;
   const chosenView = showsBranches ? 'timeline' : opened.dockView;
-  const isViewInColumn = !isPhone && isTallView(chosenView) && chosenView === subject?.region;
-  const dockView = !isPhone && opened.isConsoleOpen && !canStack && !isViewInColumn ? undefined : chosenView;
+  const dockView = !isPhone && opened.isConsoleOpen && !canStack && !isViewInColumn(chosenView, subject) ? undefined : chosenView;
   const panels = isPhone ? [] : opened.panels.slice(-maxPanels);
   const isEmpty = { dock: !opened.isConsoleOpen && dockView === undefined, panel: panels.length === 0 };
   const isStale = (opened.maximized === 'dock' || opened.maximized === 'panel') && isEmpty[opened.maximized];
@@ -95,7 +94,7 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
   });
 
   const isSmall = surroundings.memberCount <= MAX_MEMBERS_WITH_LOG;
-  const subjectView = subject?.region === 'stage' ? undefined : subject?.region;
+  const subjectView = viewOfSubject(subject);
   const namesLog = drawn.log === true && isSimplified(drawn) && (stopParts ?? simpleParts) !== undefined;
   const hasInlineLog = isPhone && isInLesson && isSmall && (subjectView === 'log' || (subjectView === undefined && namesLog));
   const isTaskAboutLog = requests.some((request) => request.offersLog) && !isSmall;

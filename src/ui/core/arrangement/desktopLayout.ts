@@ -1,6 +1,6 @@
 /** Chooses the desktop's grid and the place of each region, from the window, the activity and what is open. Pure. */
 import type { Drawn } from '../views/drawnParts.ts';
-import { isTallView, type Subject } from '../views/subject.ts';
+import { isViewInColumn, type Subject } from '../views/subject.ts';
 import type { DockView, MaximizableRegion, PanelId } from '../views/viewIds.ts';
 
 export interface LayoutInput {
@@ -46,7 +46,7 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
   const { width, isPresentationMode, drawn, subject, showsStore, panel, maximized } = input;
   const text = width >= 1000 ? input.text : undefined;
   const { maxPanels, canStack } = capacityOf(input);
-  const isViewSubject = isTallView(input.dockView) && input.dockView === subject?.region;
+  const isViewSubject = isViewInColumn(input.dockView, subject);
   const isConsoleOpen = input.console !== 'closed';
   const isLogAlone = drawn.log === true && !drawn.card && !drawn.prompt && !showsStore;
   const isLogBelowStage = isLogAlone && input.memberCount <= 3;

@@ -2,7 +2,7 @@
 
 import type { Mark, PicturePart, RunChallenge, ShownView } from '../../../workers/index.ts';
 import { type Activity, originOf } from '../stores/activity.ts';
-import type { ViewMode } from '../views/drawnParts.ts';
+import { drawnOf, type ViewMode } from '../views/drawnParts.ts';
 import { type LessonView, type Subject, subjectOf } from '../views/subject.ts';
 import { isDockView, isPanel, isStoreDetails } from '../views/viewIds.ts';
 import type { Disclosure } from './disclose.ts';
@@ -61,14 +61,10 @@ export function requestsOf(input: RequestInput): readonly ViewRequest[] {
   const requests = [
     ...(lesson === undefined ? [activityRequest(input)] : lessonRequests(lesson, input.isPhone)),
     challenge && challengeRequest(challenge, input),
-    noteParts && { key: 'notes', stopParts: noteParts, opens: hasPanels(noteParts) ? undefined : NO_DETAILS },
+    noteParts && { key: 'notes', stopParts: noteParts, opens: drawnOf(noteParts).panels ? undefined : NO_DETAILS },
     noteView && { key: `note ${JSON.stringify(noteView)}`, view: subjectOf({ show: noteView }), isSubject: true },
   ];
   return requests.filter((request) => request !== undefined);
-}
-
-function hasPanels(parts: readonly PicturePart[]): boolean {
-  return parts.includes('controls') || parts.includes('panels');
 }
 
 /** Undefined: the cluster is shown like the user's own. */

@@ -1,6 +1,6 @@
 /** The subject of a lesson step, a tutorial row or a caption: the part of the page that its text speaks of. Pure. */
 import type { Mark, PicturePart, ShownView } from '../../../workers/index.ts';
-import { isStoreDetails, type StoreDetailsId } from './viewIds.ts';
+import { type DockView, isStoreDetails, type StoreDetailsId } from './viewIds.ts';
 
 /** `needed` is the quorum card. */
 export type SubjectRegion = Exclude<ShownView['view'], StoreDetailsId> | 'stage' | 'log' | 'needed';
@@ -32,6 +32,16 @@ function isMember(topic: Mark['of']): topic is Extract<Mark['of'], `n${number}`>
 /** These views need more height than the dock has, so as a subject they take the right column. */
 export function isTallView(region: SubjectRegion | undefined): region is 'sequence' | 'events' | 'history' {
   return region === 'sequence' || region === 'events' || region === 'history';
+}
+
+/** Whether the open dock view is a tall subject, and so in the right column. */
+export function isViewInColumn(dockView: DockView | undefined, subject: Subject | undefined): boolean {
+  return isTallView(dockView) && dockView === subject?.region;
+}
+
+/** The subject's region, unless that is the stage. */
+export function viewOfSubject(subject: Subject | undefined): Exclude<SubjectRegion, 'stage'> | undefined {
+  return subject?.region === 'stage' ? undefined : subject?.region;
 }
 
 /** The position of the lesson player, which is lazy-loaded and publishes it. */

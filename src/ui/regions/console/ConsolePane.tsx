@@ -81,8 +81,11 @@ export function ConsolePane({ isSheet = false, tools }: ConsolePaneProps) {
   useLayoutEffect(() => {
     if (open) store.getState().markSeen();
   }, [open, store]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the arrangement reads the number of panes
-  useLayoutEffect(() => arrangement.refresh(), [arrangement, consoles.panes.length]);
+  // The arrangement depends on the number of panes, and cannot subscribe to this lazy-loaded store itself.
+  useLayoutEffect(() => {
+    arrangement.refresh();
+    return store.subscribe(({ panes }, before) => panes.length !== before.panes.length && arrangement.refresh());
+  }, [arrangement, store]);
 
   // On a phone the open console covers the stage, which the Cut a link tool needs.
   const needsStage = useStageTool((tool) => phone && tool.mode !== 'none');
