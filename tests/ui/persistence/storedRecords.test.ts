@@ -241,7 +241,7 @@ describe.each(Object.entries(CONTRACTS))('%s', (name, { at: [area, key], write, 
   const copies = (): readonly string[] =>
     (areas[area].get(COPIES) ?? '').split('\n').flatMap((line) => (line ? JSON.parse(line).text : []));
 
-  /** What is read and stored after these writes to empty storage, which is then emptied again. */
+  /** Returns the read value and the stored text after these writes to empty storage, and then empties it again. */
   function resultOf(...samples: readonly Sample[]): { readonly value: unknown; readonly text: string } {
     clearStorage();
     for (const sample of samples) write(sample);

@@ -27,7 +27,7 @@ export interface Arrangement extends Opened, Pick<Surroundings, 'isPhone' | 'dis
   readonly maxPanels: number;
   /** The window has room for the open console together with a panel or a dock view. */
   readonly canStack: boolean;
-  /** What the user opens now ends with the activity or its stop. */
+  /** A request isolates the user's changes: they are discarded when the activity or its stop ends. */
   readonly isIsolated: boolean;
   readonly subject: Subject | undefined;
   readonly drawn: Drawn;

@@ -9,9 +9,9 @@ export const FULL_DISCLOSURE = {
   status: true,
   /** Why the cluster is in its state, and who has a quorum. */
   explanations: true,
-  /** What a client cannot know about its request, such as that a read was stale. */
+  /** A request's true outcome, which its client cannot know, such as a stale read. */
   outcomes: true,
-  /** What has yet to happen, such as the events that a watch will receive. */
+  /** Future events, such as a watch's pending events. */
   predictions: true,
   /** The names in the store, as suggestions. */
   names: true,
@@ -19,17 +19,17 @@ export const FULL_DISCLOSURE = {
   roles: true,
   /** Why a request waits or has failed. */
   diagnoses: true,
-  /** Whatever else an operator cannot see: Raft logs, stores, messages and faults. */
+  /** The simulator's state that an operator cannot see: Raft logs, stores, messages and faults. */
   internals: true,
   /** The run's unsafe switches, and whether a member's decision was right. */
   switches: true,
-  /** What the challenge withholds. */
+  /** False until the challenge has a verdict or is revealed. */
   solution: true,
 };
 
 export type Disclosure = Readonly<typeof FULL_DISCLOSURE>;
 
-/** What a hint, a view or a command declares. */
+/** The fact that a hint, a view or a command reveals. */
 export type Reveals = keyof Disclosure | 'nothing';
 
 const WITHHELD = {

@@ -1,4 +1,4 @@
-/** What the user has opened and chosen on the page, regardless of the window. */
+/** The reducer's state: open panels, dock views and tabs, and the selection. It does not depend on the window. */
 
 import type { Selectable } from '../stores/selection.ts';
 import type { ViewMode } from '../views/drawnParts.ts';

@@ -1,4 +1,4 @@
-/** What the activity, the run's challenge and its notes ask the page to show. Pure. */
+/** Derives the view requests of the activity, the run's challenge and its notes. Pure. */
 
 import type { Mark, PicturePart, RunChallenge, ShownView } from '../../../workers/index.ts';
 import { type Activity, originOf } from '../stores/activity.ts';

@@ -31,7 +31,7 @@ function serialize(progress: AssignmentProgress, digest: string): unknown {
 /** By the assignment's digest. */
 export const progressRecord = WEB_STORAGE.assignmentProgress.open(parse, { layout: MAP, serialize, warnsOnUnload: true });
 
-/** What is in storage, with a place for each answer. The caller writes back whatever it has that is newer. */
+/** Reads the stored progress, with a slot for each answer. The caller merges it with its own copy, and writes the result back. */
 export function loadProgress(digest: string, assignment: Assignment): AssignmentProgress | undefined {
   const stored = progressRecord.revert(digest);
   const items = emptyProgress(assignment).items.map(({ answers }, i) => ({

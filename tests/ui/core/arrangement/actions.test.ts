@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** What the user's actions open and close, and which of that is stored. */
+/** The reducer's actions on the dock, the panels and maximized regions, and the persisted dock view. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { isDockTabShown, isStoreShown } from '../../../../src/ui/core/arrangement/arrange.ts';
