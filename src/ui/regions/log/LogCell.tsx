@@ -5,11 +5,12 @@ import { deepEqual } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import { type LogCell as Cell, isLeaseRevoke } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { columnCount } from '../../core/format/textWidth.ts';
 import { termHue } from '../../core/theme/termHue.ts';
 import { CHANGE_TRANSITION } from '../../core/useAnimatesChanges.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { DEFAULT_DRAWN, type Drawn } from '../../core/views/drawnParts.ts';
-import { BADGE_CHARS, cellText, isInternal, isPlaceholder, isWrite, textWidth } from './cellText.ts';
+import { BADGE_CHARS, cellText, isInternal, isPlaceholder, isWrite } from './cellText.ts';
 import { SnapshotIcon } from './icons.tsx';
 import styles from './LogCell.module.css';
 import { GAP, type LogColumn, NOTE_CHARS } from './layout.ts';
@@ -150,7 +151,7 @@ function CellContent({ cell, chars, slidesIn = false }: CellProps & { readonly s
         <span className={styles.head}>
           <span className={styles.label}>{termLabel}</span>
           {term}
-          {drawn.notes && note !== undefined && chars >= Math.max(NOTE_CHARS, textWidth([...note]) + 2) && (
+          {drawn.notes && note !== undefined && chars >= Math.max(NOTE_CHARS, columnCount(note) + 2) && (
             <span className={styles.note}>{note}</span>
           )}
         </span>

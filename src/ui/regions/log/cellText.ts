@@ -2,6 +2,7 @@
 import { replaceControlChars } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import { isLeaseRevoke, isRequestOrInternalWrite, type LogCell } from '../../../view/index.ts';
+import { columnCount } from '../../core/format/textWidth.ts';
 
 /** Characters in a cell outside the grid. */
 export const BADGE_CHARS = 6;
@@ -15,7 +16,7 @@ export function cellText({ log }: Messages, entry: Pick<LogCell, 'kind' | 'key' 
   if (isLeaseRevoke(entry)) return log.short.revoke;
   if (kind === 'put' && value !== '') return keyAndValue(key, value, maxWidth);
   if (kind === 'delete') {
-    const fits = maxWidth > BADGE_CHARS || textWidth([...(DELETE + key)]) <= maxWidth;
+    const fits = maxWidth > BADGE_CHARS || columnCount(DELETE + key) <= maxWidth;
     return fits ? DELETE + keyTail(key, maxWidth - DELETE.length) : 'delete';
   }
   return kind === 'put' ? keyTail(key, maxWidth) : log.short[kind];
@@ -38,11 +39,11 @@ export function isInternal(key: string): key is keyof Messages['log']['internalE
 /** Truncates a key to its last characters, with a leading ellipsis. A wide character counts as two. */
 export function keyTail(key: string, maxWidth = BADGE_CHARS): string {
   const characters = [...replaceControlChars(key)];
-  if (textWidth(characters) <= maxWidth) return characters.join('');
+  if (columnCount(characters.join('')) <= maxWidth) return characters.join('');
   let width = 1; // the ellipsis
   let from = characters.length;
   while (from > 0) {
-    const next = charWidth(characters[from - 1] ?? '');
+    const next = columnCount(characters[from - 1] ?? '');
     if (width + next > maxWidth) break;
     width += next;
     from--;
@@ -56,34 +57,16 @@ export function keyEnds(key: string, maxWidth: number): string {
   if (whole === replaceControlChars(key)) return whole;
   const tail = keyTail(key, Math.ceil(maxWidth / 3) + 1);
   const head = [...replaceControlChars(key.slice(0, 2 * maxWidth))];
-  while (head.length > 0 && textWidth([...head, ...tail]) > maxWidth) head.pop();
+  while (head.length > 0 && columnCount(head.join('') + tail) > maxWidth) head.pop();
   return head.join('') + tail;
 }
 
 /** `key=value` in `maxWidth` characters. The key keeps its end and the value its start; the value gets up to half at the key's expense. */
 export function keyAndValue(key: string, value: string, maxWidth: number): string {
   const characters = [...replaceControlChars(value.slice(0, 2 * maxWidth))];
-  const shownKey = keyTail(key, maxWidth - 1 - Math.min(textWidth(characters), Math.floor(maxWidth / 2)));
-  const available = maxWidth - 1 - textWidth([...shownKey]);
-  if (textWidth(characters) <= available) return `${shownKey}=${characters.join('')}`;
-  while (characters.length > 0 && textWidth(characters) >= available) characters.pop();
+  const shownKey = keyTail(key, maxWidth - 1 - Math.min(columnCount(characters.join('')), Math.floor(maxWidth / 2)));
+  const available = maxWidth - 1 - columnCount(shownKey);
+  if (columnCount(characters.join('')) <= available) return `${shownKey}=${characters.join('')}`;
+  while (characters.length > 0 && columnCount(characters.join('')) >= available) characters.pop();
   return `${shownKey}=${characters.join('')}…`;
-}
-
-/** The width in characters of a monospaced font. */
-export function textWidth(characters: readonly string[]): number {
-  return characters.reduce((sum, character) => sum + charWidth(character), 0);
-}
-
-/** 2 for characters that a monospaced font draws double width: CJK, Hangul, full-width forms and emoji. */
-function charWidth(character: string): number {
-  const code = character.codePointAt(0) ?? 0;
-  return (code >= 0x1100 && code <= 0x115f) ||
-    (code >= 0x2e80 && code <= 0xa4cf) ||
-    (code >= 0xac00 && code <= 0xd7a3) ||
-    (code >= 0xf900 && code <= 0xfaff) ||
-    (code >= 0xff00 && code <= 0xff60) ||
-    code >= 0x1f300
-    ? 2
-    : 1;
 }

@@ -1,7 +1,8 @@
 /** Sizes the log's columns by importance: the writes that matter show key and value, and all other entries their term. */
 import type { Messages } from '../../../i18n/index.ts';
 import { type EntryText, entriesAt, type Frame, highestTerm, type IndexRange, importantIndexes } from '../../../view/index.ts';
-import { cellText, isPlaceholder, isWrite, textWidth } from './cellText.ts';
+import { columnCount } from '../../core/format/textWidth.ts';
+import { cellText, isPlaceholder, isWrite } from './cellText.ts';
 
 /** Width of a row's header in em: name and crown, or on a phone with the role below. */
 export const ROW_LABEL = 3.5;
@@ -167,7 +168,7 @@ export function rowWidth(frame: Frame, messages: Messages, font: number, range: 
 
 /** The characters that the longest text at `index` needs, or the note on a conflict between its entries. */
 function textChars(frame: Frame, messages: Messages, index: number, hasNotes = true): number {
-  const widths = entriesAt(frame, index).map((entry) => textWidth([...cellText(messages, entry, MAX_CHARS)]));
+  const widths = entriesAt(frame, index).map((entry) => columnCount(cellText(messages, entry, MAX_CHARS)));
   return Math.max(hasNotes && widths.length > 1 ? NOTE_CHARS : MIN_CHARS, ...widths);
 }
 

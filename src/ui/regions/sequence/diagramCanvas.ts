@@ -1,7 +1,7 @@
 /** Paints laid-out diagrams on a canvas in the page's theme, at the screen's pixel ratio, and measures their texts. */
 import type { Tokens } from '../../core/theme/cssTokens.ts';
 import type { DiagramInput, DiagramScene } from './layout/primitives.ts';
-import { createMeasure, fontsOf, paintDiagram, paletteOf } from './paint.ts';
+import { fontsOf, measureOf, paintDiagram, paletteOf } from './paint.ts';
 
 export type Size = Pick<DiagramInput, 'width' | 'height'>;
 type Style = Pick<DiagramInput, 'fontSize' | 'palette' | 'measure'>;
@@ -9,7 +9,7 @@ type Style = Pick<DiagramInput, 'fontSize' | 'palette' | 'measure'>;
 interface DiagramCanvas {
   /** Whether the inputs, the theme, the fonts or the pixel ratio differ from those of the previous call. */
   hasChanged(inputs: readonly unknown[]): boolean;
-  /** The same object until the size, the theme or the fonts change. */
+  /** The same object until the size or the theme changes. */
   styleOf(fontSize: number): Style;
   paint(canvas: HTMLCanvasElement, size: Size, scene: DiagramScene, style: Style): void;
 }
@@ -24,9 +24,9 @@ export function createDiagramCanvas(tokens: Tokens): DiagramCanvas {
       return previous.some((value, i) => value !== before[i]);
     },
     styleOf(fontSize) {
-      const key = `${tokens.version()} ${fontSize} ${document.fonts.status}`;
+      const key = `${tokens.version()} ${fontSize}`;
       if (cached?.key !== key)
-        cached = { key, style: { fontSize, palette: paletteOf(tokens), measure: createMeasure(fontsOf(tokens, fontSize)) } };
+        cached = { key, style: { fontSize, palette: paletteOf(tokens), measure: measureOf(tokens, fontSize) } };
       return cached.style;
     },
     paint(canvas, { width, height }, scene, { fontSize, palette }) {

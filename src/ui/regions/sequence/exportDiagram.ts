@@ -3,7 +3,7 @@
 import { type ImageType, toImageFile } from '../../components/image/imageFile.ts';
 import type { Tokens } from '../../core/theme/cssTokens.ts';
 import type { DiagramInput } from './layout/primitives.ts';
-import { createMeasure, fontsOf, PRINT_PALETTE } from './paint.ts';
+import { fontsOf, measureOf, PRINT_PALETTE } from './paint.ts';
 import { FONT_SIZE, toDisplayList, WIDTH } from './toDisplayList.ts';
 
 export interface ImageFormat {
@@ -21,7 +21,7 @@ export function exportImage(
 ): Promise<Blob> {
   const fonts = fontsOf(tokens, FONT_SIZE);
   const image = toDisplayList(
-    { ...shown, measure: createMeasure(fonts), palette: isPrint ? PRINT_PALETTE : shown.palette },
+    { ...shown, measure: measureOf(tokens, FONT_SIZE), palette: isPrint ? PRINT_PALETTE : shown.palette },
     fonts,
     title,
     notice,

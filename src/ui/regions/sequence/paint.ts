@@ -1,4 +1,5 @@
 /** Paints a diagram's primitives on a canvas, or on the recorder that the exports use. */
+import { textWidth } from '../../core/format/textWidth.ts';
 import { mixColours, type Tokens } from '../../core/theme/cssTokens.ts';
 import { circle, hexagon, line, type Pen } from '../stage/canvas/glyphShapes.ts';
 import { drawSlash } from '../stage/canvas/messageMarks.ts';
@@ -10,6 +11,12 @@ export type Fonts = Readonly<Record<FontStyle, string>>;
 export function fontsOf(tokens: Tokens, size: number): Fonts {
   const ui = tokens.text('--font-ui');
   return { plain: `500 ${size}px ${ui}`, bold: `600 ${size}px ${ui}`, mono: `400 ${size}px ${tokens.text('--font-mono')}` };
+}
+
+/** Measures texts in the fonts of `fontsOf`. */
+export function measureOf(tokens: Tokens, fontSize: number): (text: string, style: FontStyle) => number {
+  const font = { fontSize, charWidth: tokens.fontWidthFactor() };
+  return (text, style) => textWidth(text, font, style === 'plain' ? 500 : style === 'bold' ? 600 : style);
 }
 
 export function paletteOf(tokens: Tokens): Palette {
@@ -171,24 +178,4 @@ function rectangle(pen: Pen, x: number, y: number, width: number, height: number
   pen.lineTo(x + width, y + height);
   pen.lineTo(x, y + height);
   pen.closePath();
-}
-
-/** Entries in the cache of text widths before it is cleared. */
-const MAX_MEASURED = 5_000;
-
-/** Measures texts with a canvas of its own, and caches the widths. */
-export function createMeasure(fonts: Fonts): (text: string, font: FontStyle) => number {
-  const context = document.createElement('canvas').getContext('2d');
-  const widths = new Map<string, number>();
-  return (text, font) => {
-    const key = `${font} ${text}`;
-    let width = widths.get(key);
-    if (width === undefined && context !== null) {
-      if (widths.size === MAX_MEASURED) widths.clear();
-      context.font = fonts[font];
-      width = context.measureText(text).width;
-      widths.set(key, width);
-    }
-    return width ?? 0;
-  };
 }

@@ -1,11 +1,11 @@
 /** Clients' cards are present, whole and clear of everything else. */
 import { expect, test } from 'vitest';
+import { textWidth } from '../../../../src/ui/core/format/textWidth.ts';
 import { placeClientCards } from '../../../../src/ui/regions/stage/clients/clientCards.ts';
 import type { ClientView } from '../../../../src/ui/regions/stage/clients/clientViews.ts';
 import { layoutStage } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { coversMember } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
 import { rectsOverlap } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
-import { textWidth } from '../../../../src/ui/regions/stage/geometry/textWidth.ts';
 
 const WATCH: ClientView = { id: 1, state: 'open', request: 'watch /app/ --prefix', result: 'behind: 4 of 6' };
 const LOCK: ClientView = { id: 2, state: 'open', request: 'lock job', result: 'waits for client 1' };

@@ -7,8 +7,8 @@ import { describe, expect, it } from 'vitest';
 import { utf8Encode } from '../../../../src/base/index.ts';
 import { defaultWatch } from '../../../../src/console/program/defaultRequests.ts';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
+import { columnCount } from '../../../../src/ui/core/format/textWidth.ts';
 import { DEFAULT_DRAWN } from '../../../../src/ui/core/views/drawnParts.ts';
-import { textWidth } from '../../../../src/ui/regions/log/cellText.ts';
 import {
   bracketOf,
   chartCapacity,
@@ -230,7 +230,7 @@ it.each([
     const { prefix, name: key } = keyLabel(row, 15);
     expect(prefix + key).toContain(parts[at]);
     expect(prefix + key).toMatch(row.key.includes('/') ? row.key : /^x.*…/);
-    expect(textWidth([...key])).toBeLessThanOrEqual(15);
+    expect(columnCount(key)).toBeLessThanOrEqual(15);
   }
 });
 

@@ -2,14 +2,16 @@
  * A client's card: its name and fault, its request, a speech bubble with the result or a watch's latest event, and the keys that it
  * knows. It opens the request in the inspector.
  */
+
 import type { CallFrame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import type { Font } from '../../../core/format/textWidth.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
 import styles from './Card.module.css';
-import { CARD_PADDING, type CardFont, indentOf } from './cardRows.ts';
+import { CARD_PADDING, indentOf } from './cardRows.ts';
 import type { ClientCard } from './clientCards.ts';
 
 /** React's types lack this attribute for SVG. */
@@ -34,7 +36,7 @@ export function CardLines({ cards }: { readonly cards: readonly ClientCard[] }) 
   );
 }
 
-export function Card({ card, font }: { readonly card: ClientCard; readonly font: CardFont }) {
+export function Card({ card, font }: { readonly card: ClientCard; readonly font: Font }) {
   const { view, rows } = card;
   const labels = useMessages().console;
   const { inspect } = useApp();

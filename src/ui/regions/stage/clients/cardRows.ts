@@ -1,9 +1,7 @@
 /** Words a client's card as rows of a given width. */
-import type { StageLayout } from '../geometry/layout.ts';
-import { shorten, shorterPaths, textWidth, wrap } from '../geometry/textWidth.ts';
+import { type Font, textWidth } from '../../../core/format/textWidth.ts';
+import { shorten, shorterPaths, wrap } from '../geometry/fitText.ts';
 import type { ClientView } from './clientViews.ts';
-
-export type CardFont = Pick<StageLayout, 'fontSize' | 'charWidth'>;
 
 export interface CardRow {
   readonly kind: 'request' | 'result' | 'note' | 'key' | 'value';
@@ -28,22 +26,22 @@ export const CARD_PADDING = 4;
 const ICON_WIDTH = 1.35;
 const MAX_TEXT_WIDTH = 40;
 
-export function indentOf({ kind, name }: CardRow, { fontSize }: CardFont): number {
+export function indentOf({ kind, name }: CardRow, { fontSize }: Font): number {
   return name !== undefined || kind === 'result' || kind === 'value' ? ICON_WIDTH * fontSize : 0;
 }
 
 /** With the card's padding. */
-export function rowWidth(row: CardRow, font: CardFont): number {
+export function rowWidth(row: CardRow, font: Font): number {
   const text = `${row.name ?? ''}${row.text.trimEnd()}${row.tag === undefined ? '' : `  ${row.tag}`}`;
   return indentOf(row, font) + textWidth(text, font) + 2 * CARD_PADDING;
 }
 
 /** Gives a row the first of the texts that fits, or else shortens the last. */
-export function fillRow(row: Omit<CardRow, 'text'>, texts: readonly string[], width: number, font: CardFont): CardRow {
+export function fillRow(row: Omit<CardRow, 'text'>, texts: readonly string[], width: number, font: Font): CardRow {
   return { ...row, text: shorten(texts, width - rowWidth({ ...row, text: '' }, font), font, true) };
 }
 
-export function cardRows(view: ClientView, width: number, { wraps, rows }: CardForm, font: CardFont): readonly CardRow[] {
+export function cardRows(view: ClientView, width: number, { wraps, rows }: CardForm, font: Font): readonly CardRow[] {
   const { client = '', responder, fault, request } = view;
   const rowsOf = (row: Omit<CardRow, 'text'>, texts: readonly string[]): readonly CardRow[] => {
     if (!wraps) return [fillRow(row, texts, width, font)];

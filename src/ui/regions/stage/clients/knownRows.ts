@@ -1,7 +1,9 @@
 /** Words the keys that a client knows as rows of its card. */
+
 import type { KnownKeys } from '../../../../view/index.ts';
+import type { Font } from '../../../core/format/textWidth.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
-import { type CardFont, type CardRow, fillRow, rowWidth } from './cardRows.ts';
+import { type CardRow, fillRow, rowWidth } from './cardRows.ts';
 
 export interface KeysForm {
   /** Of keys, counting the row that says how many are left out. */
@@ -18,7 +20,7 @@ export function knownRows(
   { keys, count, markedCount }: KnownKeys,
   { limit, hasValueRows }: KeysForm,
   width: number,
-  font: CardFont,
+  font: Font,
   messages: StageMessages['knownKeys'],
 ): readonly CardRow[] {
   if (count === 0) return [{ kind: 'note', text: messages.none }];

@@ -3,7 +3,7 @@ import { explainUse, formatRange, type Messages } from '../../../../i18n/index.t
 import { type FlightSummary, formatCallFrame } from '../../../../view/index.ts';
 import { DEFAULT_DRAWN, type Drawn } from '../../../core/views/drawnParts.ts';
 import { cellText, isWrite } from '../../log/cellText.ts';
-import { shorterPaths } from '../geometry/textWidth.ts';
+import { shorterPaths } from '../geometry/fitText.ts';
 
 /** The kind of message, and what it carries. The second part is dropped where space is short. An entry may have no name. */
 export type FlightText = readonly [name: string, detail?: string];

@@ -3,6 +3,7 @@
  * take it onto a member or another label. Candidates are compared at a few sample times.
  */
 import type { Flight } from '../../../../view/index.ts';
+import { textWidth } from '../../../core/format/textWidth.ts';
 import { isReply } from '../canvas/messageMarks.ts';
 import { type FlightLabel, labelRectAt, labelRowHeight } from '../canvas/paintLabels.ts';
 import { isClear } from '../geometry/labelPlacer.ts';
@@ -22,7 +23,6 @@ import {
   rectsOverlap,
   type Segment,
 } from '../geometry/primitives.ts';
-import { textWidth } from '../geometry/textWidth.ts';
 import type { FlightGroup } from './groupFlights.ts';
 
 export interface FlightLabelScene {

@@ -1,10 +1,10 @@
 /** Places the labels of link faults. */
 import { HOLD_POINT } from '../../../../view/index.ts';
+import { textWidth } from '../../../core/format/textWidth.ts';
 import { createPlacer } from '../geometry/labelPlacer.ts';
 import { linkSegment, linkSegments, type StageLayout, scissorsPosition } from '../geometry/layout.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
 import { along, distanceTo, gridOver, meanOf, type Rect, rectAround, type Segment } from '../geometry/primitives.ts';
-import { textWidth } from '../geometry/textWidth.ts';
 
 export interface FaultLabel {
   /** From longest to shortest. Each may have several lines. */

@@ -4,6 +4,7 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { catchUp, type Flight, isPaused, progressOf } from '../../../../view/index.ts';
 import type { Site } from '../../../../workers/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
+import { textWidth } from '../../../core/format/textWidth.ts';
 import { useFrame, usePainter, useSites } from '../../../core/hooks.ts';
 import { writeAttribute } from '../../../core/rendering/domWrites.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
@@ -11,7 +12,6 @@ import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
 import { badgeOffset, badgeRadius } from '../geometry/memberBounds.ts';
 import { CLOCK_PATH, DISK_PATH, round } from '../geometry/svgPaths.ts';
-import { tightWidth } from '../geometry/textWidth.ts';
 import { termLine } from './LeaderMarkAndName.tsx';
 import styles from './MemberNode.module.css';
 import { clockTextOf, diskFaultOf } from './memberView.ts';
@@ -69,7 +69,7 @@ export function SiteBadge({
 }: LayoutProps & { readonly site: Site; readonly hasNeighbour?: boolean }) {
   const text = useMessages().stage.site(site);
   const { fontSize, radius } = layout;
-  const width = round(tightWidth(text, { ...layout, charWidth: 1 }) + 6);
+  const width = round(textWidth(text, { ...layout, charWidth: 1 }, 600) + 6);
   const height = fontSize + 3;
   const [offset, size] = [badgeOffset(layout), badgeRadius(layout)];
   const isCovered = hasNeighbour && width / 2 > offset - size;

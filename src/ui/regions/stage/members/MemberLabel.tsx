@@ -1,14 +1,15 @@
 /** A member's label: its role, a candidate's votes, its mini log and its value of the followed key. */
 
 import { useMessages } from '../../../core/appContext.tsx';
+import { textWidth } from '../../../core/format/textWidth.ts';
 import { useFrame, useRun } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { clientViews } from '../clients/clientViews.ts';
+import { fits, MEMBER_WEIGHT, shorten, shorterPaths } from '../geometry/fitText.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { hasTermInside, labelRows, MINI_LOG } from '../geometry/memberBounds.ts';
 import type { Rect } from '../geometry/primitives.ts';
 import { round } from '../geometry/svgPaths.ts';
-import { fits, shorten, shorterPaths, tightWidth } from '../geometry/textWidth.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
 import { FittedText } from './FittedText.tsx';
 import styles from './MemberLabel.module.css';
@@ -126,7 +127,7 @@ function valueParts(
 ): readonly [string, string, string, string] {
   const { followedKey, value, isValueOld, pendingValue } = view;
   const short = (text: string, beside: string, room = width) =>
-    shorten([text], VALUE_SHARE * (room - tightWidth(beside, { ...layout, charWidth: 1 })), layout);
+    shorten([text], VALUE_SHARE * (room - textWidth(beside, { ...layout, charWidth: 1 }, MEMBER_WEIGHT)), layout);
   const note = isValueOld && value !== undefined && pendingValue === undefined ? `\u00a0${messages.oldValue}` : '';
   const newest =
     pendingValue === undefined

@@ -2,9 +2,10 @@
 import { memo } from 'react';
 import { AnimatedChange } from '../../../components/AnimatedChange.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
+import { textWidth } from '../../../core/format/textWidth.ts';
+import { fits } from '../geometry/fitText.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { round } from '../geometry/svgPaths.ts';
-import { fits, tightWidth } from '../geometry/textWidth.ts';
 import { termLine } from './LeaderMarkAndName.tsx';
 import styles from './MemberNode.module.css';
 
@@ -24,8 +25,8 @@ export const NumberText = memo(function NumberText({ kind, value, layout }: Numb
   const full = useMessages().stage[kind](value);
   const whole = fits(full, width, font) ? full : ABBREVIATIONS[kind] + number;
   const word = whole.slice(0, -number.length);
-  const start = -tightWidth(whole, font) / 2;
-  const endOf = (text: string) => round(start + tightWidth(text, font));
+  const start = -textWidth(whole, font, 500) / 2;
+  const endOf = (text: string) => round(start + textWidth(text, font, 500));
   return (
     <g className={styles.term} data-member-term={kind === 'term' || undefined}>
       <text x={endOf(word.trim())} y={baseline} fontSize={fontSize} textAnchor="end">

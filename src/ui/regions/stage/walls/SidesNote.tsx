@@ -1,12 +1,12 @@
 /** The note that says how to choose the sides of a partition, or that the clock waits meanwhile. */
 import { useMemo } from 'react';
 import { useMessages } from '../../../core/appContext.tsx';
+import { textWidth } from '../../../core/format/textWidth.ts';
 import { useRunState, useStageTool } from '../../../core/hooks.ts';
 import { createPlacer, EDGE, maximizeButtonRect } from '../geometry/labelPlacer.ts';
 import { linkSegments, type StageLayout } from '../geometry/layout.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
 import { gridOver, type Rect } from '../geometry/primitives.ts';
-import { textWidth } from '../geometry/textWidth.ts';
 import styles from './Walls.module.css';
 import type { WallView } from './Walls.tsx';
 

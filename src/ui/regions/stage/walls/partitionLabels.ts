@@ -1,5 +1,6 @@
 /** The forms and candidate positions of the labels of walls and islands. */
 import type { Island } from '../../../../view/index.ts';
+import { textWidth } from '../../../core/format/textWidth.ts';
 import type { Label } from '../geometry/labelPlacer.ts';
 import { memberPairs, placedOrdinals, type StageLayout, scissorsPosition } from '../geometry/layout.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
@@ -15,7 +16,6 @@ import {
   rectAround,
   type Segment,
 } from '../geometry/primitives.ts';
-import { textWidth } from '../geometry/textWidth.ts';
 import type { IslandArea } from './islandLayout.ts';
 
 /** The button that removes a wall: on the wall, as near to one of its ends as possible, or else beside it; preferably clear of scissors. */

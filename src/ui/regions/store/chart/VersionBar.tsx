@@ -1,11 +1,12 @@
 /** One version of a key, or the gap after its deletion, as a cell of the chart's table. */
 import type { StoreBar } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
+import { EM, textWidth } from '../../../core/format/textWidth.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { type ChartColumns, columnCentre, columnSpan, inEm } from './chartLayout.ts';
-import { type BarContext, barDetail, barTitle, fitsText, joinParts } from './chartTexts.ts';
-import { BAR_PADDING, labelStart, labelWidth } from './columnWidths.ts';
+import { type BarContext, barDetail, barTitle, joinParts } from './chartTexts.ts';
+import { BAR_PADDING, labelStart } from './columnWidths.ts';
 import styles from './VersionGrid.module.css';
 import { EventDot } from './WatchLanes.tsx';
 
@@ -58,7 +59,7 @@ export function VersionBar({
   const indent = columnSpan(columns, bar.from, labelStart(bar, compactRevision, columns.end)).width;
   const room = width - indent;
   const title = barTitle(messages, { ...bar, lock }, room);
-  const detailRoom = isOneLine ? room - labelWidth(title) - DETAIL_GAP : room;
+  const detailRoom = isOneLine ? room - textWidth(title) - DETAIL_GAP : room;
   const detail = barDetail(messages, bar, context, detailRoom, isCut);
   const pending = bar.dots.filter(({ isDelivered }) => !isDelivered).length;
   const label = joinParts([
@@ -92,16 +93,16 @@ export function VersionBar({
     >
       {waited > 0 && (
         <i className={styles.waited} style={inEm({ width: waited })} data-waited>
-          {compacted === 0 && fitsText(messages.waited, waited - BAR_PADDING) && messages.waited}
+          {compacted === 0 && textWidth(messages.waited, EM, 400) <= waited - BAR_PADDING && messages.waited}
         </i>
       )}
       {compacted > 0 && <i className={styles.compacted} style={inEm({ width: compacted })} />}
       {lineX !== undefined && <i className={styles.crossing} style={inEm({ left: lineX - left })} />}
       <span className={styles.texts} style={inEm({ marginLeft: indent, columnGap: DETAIL_GAP })}>
-        <b translate="no" data-large={(bar.kind === 'value' && labelWidth(title) * LARGE_FONT <= room - BAR_PADDING) || undefined}>
+        <b translate="no" data-large={(bar.kind === 'value' && textWidth(title) * LARGE_FONT <= room - BAR_PADDING) || undefined}>
           {title}
         </b>
-        {detail !== '' && (!isOneLine || fitsText(detail, detailRoom - BAR_PADDING)) && <span>{detail}</span>}
+        {detail !== '' && (!isOneLine || textWidth(detail, EM, 400) <= detailRoom - BAR_PADDING) && <span>{detail}</span>}
       </span>
       {context.clock?.type === 'running' && (
         <i className={styles.timeLeft} style={inEm({ left: indent, width: context.clock.share * (room - 0.4) })} />

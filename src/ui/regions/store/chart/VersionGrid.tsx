@@ -4,10 +4,10 @@ import { deepEqual } from '../../../../base/index.ts';
 import { leaseClock, type StoreChartData, type StoreColumn } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import type { SelectedBar } from '../../../core/arrangement/opened.ts';
+import { textWidth } from '../../../core/format/textWidth.ts';
 import { type ChartScroll, hasRow, inEm, type StoreChartLayout } from './chartLayout.ts';
 import { barNear, type ChartCursor, clampCursor, initialCursor, moveCursor, scrollBy, scrollToCursor } from './chartNavigation.ts';
 import { keyCaption, markedRevision, pastReads } from './chartTexts.ts';
-import { labelWidth } from './columnWidths.ts';
 import { VersionBar } from './VersionBar.tsx';
 import styles from './VersionGrid.module.css';
 
@@ -66,7 +66,7 @@ export function VersionGrid(props: VersionGridProps) {
       <tbody>
         {layout.rows.map(({ row, index, prefix, name, top, height }) => {
           const caption = keyCaption(messages, data, row, index, layout.isOneLine);
-          const hidesCaption = layout.isOneLine && labelWidth(caption) > layout.captionWidth;
+          const hidesCaption = layout.isOneLine && textWidth(caption) > layout.captionWidth;
           const pastRead = pastReads(data.request).find(({ range }) => hasRow(range, index));
           return (
             <tr

@@ -7,10 +7,11 @@ import {
   type StoreRow,
   type StoreWindow,
 } from '../../../../view/index.ts';
+import { columnCount } from '../../../core/format/textWidth.ts';
 import type { Drawn } from '../../../core/views/drawnParts.ts';
 import { keyEnds } from '../../log/cellText.ts';
 import { COLUMN_WIDTH, columnWidths, sum } from './columnWidths.ts';
-import { type KeyLabel, keyLabel, monoWidth } from './keyLabel.ts';
+import { type KeyLabel, keyLabel } from './keyLabel.ts';
 
 export const RULER_HEIGHT = 2.7;
 /** A strip below or above the rows, for the label of the hatching and the buttons that scroll. */
@@ -138,7 +139,7 @@ export function layoutChart(queried: StoreChartData, space: ChartSpace): StoreCh
   let withRows = queried;
   while (withRows.rows.length > 1 && roomPerRow(withRows) < minHeight) withRows = cropRows(queried, withRows.rows.length - 1);
 
-  const longest = Math.max(0, ...withRows.rows.map(({ bytes }) => monoWidth(labels.get(bytes)?.name ?? '')));
+  const longest = Math.max(0, ...withRows.rows.map(({ bytes }) => columnCount(labels.get(bytes)?.name ?? '')));
   const namesWidth = longest * MONO_CHAR_WIDTH + KEY_PADDING;
   const withCaption = isOneLine ? Math.min(namesWidth + CAPTION_WIDTH, space.width * KEY_SHARE.withCaption) : 0;
   const keyWidth = Math.max(MIN_KEY_WIDTH, namesWidth, withCaption);

@@ -11,28 +11,20 @@ import type {
   StoreChartData,
   StoreRow,
 } from '../../../../view/index.ts';
-import { estimateTextWidth } from '../../../core/format/estimateTextWidth.ts';
+import { EM, textWidth } from '../../../core/format/textWidth.ts';
 import { hasRow } from './chartLayout.ts';
 import { BAR_PADDING } from './columnWidths.ts';
 import { shortenLeaseId } from './keyLabel.ts';
 
 type ChartMessages = Messages['storeChart'];
 
-/** In em. */
-const CHAR_WIDTH = 0.48;
-const BOLD_FACTOR = 1.08;
-
 export function joinParts(parts: readonly (string | false | undefined)[], separator = ' · '): string {
   return parts.filter(Boolean).join(separator);
 }
 
-/** The first text that fits a bar of `width` em, or else the last. */
+/** The first text in regular type that fits a bar of `width` em, or else the last. */
 function firstFitting(width: number, ...texts: readonly string[]): string {
-  return texts.find((text) => fitsText(text, width - BAR_PADDING)) ?? texts.at(-1) ?? '';
-}
-
-export function fitsText(text: string, width: number): boolean {
-  return estimateTextWidth(text) * CHAR_WIDTH <= width;
+  return texts.find((text) => textWidth(text, EM, 400) <= width - BAR_PADDING) ?? texts.at(-1) ?? '';
 }
 
 /** With the id at the end of a lock's key shortened, as in its row. */
@@ -59,7 +51,8 @@ export function barTitle(messages: ChartMessages, { kind, value, lock, from }: S
   const state = messages.lockState(lock);
   const owner = joinParts([lock.client > 0 && messages.client(lock.client), state], ' ');
   const place = lock.position > 0 ? messages.position(lock.position) : lock.since > from && messages.since(lock.since);
-  return firstFitting(width / BOLD_FACTOR, joinParts([owner, value, place]), joinParts([owner, value]), owner, state);
+  const forms = [joinParts([owner, value, place]), joinParts([owner, value]), owner];
+  return forms.find((text) => textWidth(text) <= width - BAR_PADDING) ?? state;
 }
 
 /** A bar's second line: its version or, in a lock's queue, its create_revision, then as much of its lease and its compare as fits. `isCut`: it began left of the window. */
@@ -72,8 +65,7 @@ export function barDetail(
 ): string {
   if (bar.kind !== 'value') return '';
   const revision = revisionField === 'create' ? bar.createRevision : bar.from;
-  // These words are wider than the estimate, and the number at their end must not be cut.
-  if (revisionField) return firstFitting(width - 0.8, `${revisionField}_revision ${revision}`, `${revisionField} ${revision}`);
+  if (revisionField) return firstFitting(width, `${revisionField}_revision ${revision}`, `${revisionField} ${revision}`);
   if (readAt) return firstFitting(width, messages.request.read(readAt), `--rev=${readAt}`);
   const version = hidesVersion ? '' : bar.lock ? `create_revision ${bar.createRevision}` : `version ${bar.version}`;
   const seconds = clock?.type === 'running' ? clock.seconds.toFixed(clock.seconds < 10 ? 1 : 0) : '';

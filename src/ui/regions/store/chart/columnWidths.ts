@@ -1,5 +1,6 @@
 /** Divides the chart's width among its revisions, by the labels that stand on them. All lengths are in em. */
 import type { StoreBar, StoreChartData } from '../../../../view/index.ts';
+import { textWidth } from '../../../core/format/textWidth.ts';
 
 /** A column with a change fits "version 1". Only a label makes it wider than `max`. */
 export const COLUMN_WIDTH = { narrow: 2.2, changed: 5.5, max: 10 };
@@ -10,19 +11,6 @@ const MAX_REQUIRED_CHARS = 40;
 const LEASE_WIDTH = { required: 11.1, whole: 21 };
 const LOCK_WIDTH = { required: 8.5, whole: 15 };
 const LANE_LABEL_WIDTH = 6.5;
-const CHAR_WIDTHS: readonly (readonly [RegExp, number])[] = [
-  [/[ijlI.,:;'|!· ]/, 0.3],
-  [/[frt1/()[\]{}-]/, 0.45],
-  [/[mw]/, 0.9],
-  [/[a-z"_]/, 0.6],
-  [/[MW@%]|[^ -~]/, 1.03],
-  [/[A-Z]/, 0.74],
-];
-
-/** An estimate for bold text that is rarely too low. */
-export function labelWidth(text: string): number {
-  return [...text.slice(0, 200)].reduce((sum, char) => sum + (CHAR_WIDTHS.find(([kind]) => kind.test(char))?.[1] ?? 0.66), 0);
-}
 
 /** The revision at which a bar's label starts: after its compacted part and its wait for a lock, if those end before `end`. */
 export function labelStart({ from, to, lock }: StoreBar, compactRevision: number, end: number): number {
@@ -55,7 +43,7 @@ export function columnWidths(data: StoreChartData, available: number, isOneLine:
 
   if (compactRevision > first) widen(first, compactRevision, COLUMN_WIDTH.changed);
   for (const { bar, from } of labels) widen(from, bar.to, Math.max(COLUMN_WIDTH.changed, requiredWidth(bar, isOneLine)));
-  for (const { bar, from } of labels) widen(from, bar.to, labelWidth(bar.value) + BAR_PADDING, spare());
+  for (const { bar, from } of labels) widen(from, bar.to, textWidth(bar.value) + BAR_PADDING, spare());
   for (const { bar, from } of labels) widen(from, bar.to, wholeWidth(bar, isOneLine), spare());
   // The lanes label their events, and the revision at which they met a compaction.
   const onLanes = data.watches.flatMap(({ events, unknownFrom, end: cause }) => [
@@ -76,13 +64,13 @@ function requiredWidth({ kind, value, isCurrent, emphasis, lease, lock }: StoreB
   if (kind !== 'value') return isOneLine && kind !== 'deleted' ? 8 : 0;
   if (!isCurrent && emphasis === undefined) return 0;
   if (lock !== undefined) return isOneLine ? LOCK_WIDTH.required : 0;
-  const title = labelWidth(value.slice(0, MAX_REQUIRED_CHARS)) + BAR_PADDING;
+  const title = textWidth(value.slice(0, MAX_REQUIRED_CHARS)) + BAR_PADDING;
   const detail = isCurrent && lease !== '' ? LEASE_WIDTH.required : 0;
   return isOneLine ? title + detail : Math.max(title, detail);
 }
 
 function wholeWidth({ value, isCurrent, lease, lock }: StoreBar, isOneLine: boolean): number {
-  const title = labelWidth(value) + BAR_PADDING + (lock === undefined ? 0 : isCurrent ? LOCK_WIDTH.whole : LOCK_WIDTH.required);
+  const title = textWidth(value) + BAR_PADDING + (lock === undefined ? 0 : isCurrent ? LOCK_WIDTH.whole : LOCK_WIDTH.required);
   const detail = isCurrent && lease !== '' ? LEASE_WIDTH.whole : 0;
   return isOneLine ? title + detail : Math.max(title, detail);
 }

@@ -1,7 +1,8 @@
 /** Splits a key into the prefix that is printed over its rows and the name in its row. Neither depends on the rows in view. */
 import { shortHex } from '../../../../base/index.ts';
 import { type StoreRow, slashPrefix } from '../../../../view/index.ts';
-import { keyEnds, textWidth } from '../../log/cellText.ts';
+import { columnCount } from '../../../core/format/textWidth.ts';
+import { keyEnds } from '../../log/cellText.ts';
 
 /** A shorter prefix, such as `/app/`, saves too little to take a line. In characters. */
 const MIN_PREFIX_WIDTH = 7;
@@ -19,9 +20,9 @@ export function keyLabel(
   maxWidth: number,
   hasFewKeys = false,
 ): KeyLabel {
-  if (hasFewKeys && monoWidth(longestSibling) <= SHORT_KEY_WIDTH) return { prefix: '', name: key };
-  const shared = monoWidth(sharedPrefix) < MIN_PREFIX_WIDTH ? '' : sharedPrefix;
-  const prefix = monoWidth(shortenLeaseId(longestSibling).slice(shared.length)) > maxWidth ? slashPrefix(key) : shared;
+  if (hasFewKeys && columnCount(longestSibling) <= SHORT_KEY_WIDTH) return { prefix: '', name: key };
+  const shared = columnCount(sharedPrefix) < MIN_PREFIX_WIDTH ? '' : sharedPrefix;
+  const prefix = columnCount(shortenLeaseId(longestSibling).slice(shared.length)) > maxWidth ? slashPrefix(key) : shared;
   const nameOf = (whole: string) => keyEnds(shortenLeaseId(whole).slice(prefix.length), maxWidth);
   const name = nameOf(key);
   const lookalikes = neighbours.filter((other) => other.startsWith(prefix) && nameOf(other) === name);
@@ -31,11 +32,6 @@ export function keyLabel(
     .map((other) => [...other.slice(prefix.length)])
     .map((other) => characters.findIndex((character, i) => character !== other[i]));
   return { prefix, name: keepAround(characters, [...differences, characters.length - 1, 0], maxWidth) };
-}
-
-/** In characters. It stops counting beyond any chart's width. */
-export function monoWidth(text: string): number {
-  return textWidth([...text.slice(0, 400)]);
 }
 
 /** The key of a lock or election ends in the id of its lease. */
@@ -55,7 +51,7 @@ function keepAround(key: readonly string[], positions: readonly number[], maxWid
         .sort((a, b) => a - b)
         .map((i) => (i === 0 || kept.has(i - 1) ? key[i] : `…${key[i]}`))
         .join('');
-      if (textWidth([...longer]) > maxWidth) return text;
+      if (columnCount(longer) > maxWidth) return text;
       text = longer;
     }
   }

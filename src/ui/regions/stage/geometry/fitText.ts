@@ -1,31 +1,12 @@
-/** Estimates and limits the width of a label's text without laying it out. */
-import type { StageLayout } from './layout.ts';
+/** Shortens and wraps a label's text to a width. */
+import { type Font, textWidth } from '../../../core/format/textWidth.ts';
 
-type Font = Pick<StageLayout, 'fontSize' | 'charWidth'>;
+/** A member's texts are measured in regular type. They have no box, so their bold parts may be a little wider. */
+export const MEMBER_WEIGHT = 400;
 
-/** The share of its estimate that Latin text typically takes. */
-const TYPICAL_SHARE = 0.9;
-
-/** In px, for bold type; rather too much than too little. */
-export function textWidth(text: string, { fontSize, charWidth }: Font): number {
-  let ems = 0;
-  for (const char of text) {
-    if (/[ \u00a0ijlI.,:;'|!]/.test(char)) ems += 0.3;
-    else if (/[frt/()]/.test(char)) ems += 0.42;
-    else if (/[mwMW@%]/.test(char) || char > '\u00ff') ems += char.length > 1 ? 1.3 : 1;
-    else ems += /[a-z]/.test(char) ? 0.62 : /[A-Z]/.test(char) ? 0.76 : 0.68;
-  }
-  return ems * fontSize * charWidth;
-}
-
-/** Without the estimate's reserve, for text that has no box around it. The width of Chinese characters is exact. */
-export function tightWidth(text: string, font: Font): number {
-  return textWidth(text, font) - (1 - TYPICAL_SHARE) * textWidth(text.replace(/[^ -\u00ff…]/g, ''), font);
-}
-
-/** In Inter. A wider fallback font shows the same text, condensed. */
+/** For a member's text, in Inter. A wider fallback font shows the same text, condensed. */
 export function fits(text: string, width: number, { fontSize }: Font): boolean {
-  return tightWidth(text, { fontSize, charWidth: 1 }) <= width;
+  return textWidth(text, { fontSize, charWidth: 1 }, MEMBER_WEIGHT) <= width;
 }
 
 /** A key with several segments, such as `/cron/jobs/job1` or `…/jobs/`. The group is all but the first. */

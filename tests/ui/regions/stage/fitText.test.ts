@@ -1,6 +1,6 @@
 /** The shortening of labels on the stage. */
 import { expect, test } from 'vitest';
-import { shorten, shorterPaths, wrap } from '../../../../src/ui/regions/stage/geometry/textWidth.ts';
+import { shorten, shorterPaths, wrap } from '../../../../src/ui/regions/stage/geometry/fitText.ts';
 
 test.each([
   ['get /cron/jobs', 'get /cron/jobs'],
@@ -9,7 +9,7 @@ test.each([
   ['put /cron/jobs/job2 backup', 'put …/job2 backup'],
   ['put /cron/jobs2 backup', 'put …/jobs2 backup'],
 ])('a key loses whole leading segments: %s', (text, shown) => {
-  expect(shorten([text], 93.5, { fontSize: 10, charWidth: 1 })).toBe(shown);
+  expect(shorten([text], 100, { fontSize: 10, charWidth: 1 })).toBe(shown);
 });
 
 test('a key of thousands of segments has no shorter paths', () => {
