@@ -4,6 +4,7 @@ import { utf8Decode } from '../../../../base/index.ts';
 import type { KeyListing } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { usePageState } from '../../../core/hooks.ts';
+import { useDrawn } from '../../../core/views/drawnContext.ts';
 import shared from '../../panels/shared/List.module.css';
 import styles from './Keys.module.css';
 import { RevisionButton } from './RevisionButton.tsx';
@@ -12,12 +13,13 @@ import { useRevisionEntries, useRevisionHighlight } from './revisionHooks.ts';
 export function KeyTable({ listing: { rows, revision, isNewest } }: { readonly listing: KeyListing }) {
   const messages = useMessages().storeDetails.keys;
   const { selection, pageState, inspect } = useApp();
+  const drawn = useDrawn();
   const followed = usePageState((state) => state.followedKey);
   const entries = useRevisionEntries(rows.map((row) => row.modRevision));
   const highlightOf = useRevisionHighlight();
   const hasLeases = rows.some((row) => row.lease !== '');
   return (
-    <table className={styles.table}>
+    <table className={styles.table} data-large={!drawn.panels || undefined}>
       <thead>
         <tr>
           <th scope="col">{messages.columns.key}</th>
