@@ -30,7 +30,8 @@ export function WatcherCards() {
     each.known || each.view.fault ? [{ ...each, view: { ...each.view, id: 0, state: 'idle' } }] : [],
   );
   const area = { x: EDGE.x, y: MARGIN, width: width - 2 * EDGE.x, height: MAX_WATCHERS_HEIGHT };
-  const cards = stackCards(clients, area, useListFont(), useMessages().stage.knownKeys);
+  // The element has no width until it has been measured.
+  const cards = stackCards(area.width > 0 ? clients : [], area, useListFont(), useMessages().stage.knownKeys);
   return (
     <div ref={element} data-watcher-cards>
       <Cards clients={clients} cards={cards} width={width} />
