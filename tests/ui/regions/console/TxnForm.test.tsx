@@ -67,6 +67,10 @@ it('runs a txn as a command, and keeps its draft', { tags: 'long' }, async () =>
     `etcdctl txn <<'EOF'\nvalue("seat") = "free"\n\nput seat "$me"\n\n\nEOF`,
   );
 
+  const echo = await find('[data-form="txn"]');
+  expect(echo.textContent).toContain(`<<'EOF'\nvalue("seat") = "free"\n\nput seat "$me"\n\n\nEOF`);
+  expect([...echo.children].filter(({ textContent }) => textContent === '\n')).toHaveLength(6);
+
   // A slip ends `txn -i`, and the form takes over its lines.
   for (const line of ['export ETCDCTL_ENDPOINTS=n1:2379', 'txn -i', 'mod("a") = "0"', '', 'put b 1', '', 'del c', 'ptu d']) {
     consolesOf(app).getState().submit(1, line);

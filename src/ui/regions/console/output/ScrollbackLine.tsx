@@ -5,8 +5,13 @@ import { typedLineOf } from '../../../core/consoles/sessionLines.ts';
 import { HintText } from './HintText.tsx';
 import styles from './Scrollback.module.css';
 
-/** Lines with their own wrapping rules: rows and borders of etcdctl tables, JSON, and name-description pairs in help output. */
-const FORMATS = { table: /^(\|.*\||\+[-+]+\+)$/, json: /^[[{]"/, help: /^ +(\S.*?)\t+\S/ } as const;
+/** Lines with their own wrapping rules: rows and borders of etcdctl tables, JSON, name-description pairs in help output, and a txn's here-document. */
+const FORMATS = {
+  table: /^(\|.*\||\+[-+]+\+)$/,
+  json: /^[[{]"/,
+  help: /^ +(\S.*?)\t+\S/,
+  txn: /^[^\n]*\btxn\b[^\n]*<<[^\n]*\n/,
+} as const;
 /** Separates the columns of help output. */
 const TABS = /(\t+)/;
 
@@ -24,7 +29,7 @@ export function ScrollbackLine({ line, prompt, lines }: ScrollbackLineProps) {
       return (
         <>
           {prompt !== '' && <span className={styles.prompt}>{prompt}</span>}
-          {line.text}
+          {lineFormat(line) === 'txn' ? <Txn text={line.text} /> : line.text}
         </>
       );
     case 'stdout':
@@ -43,6 +48,19 @@ export function ScrollbackLine({ line, prompt, lines }: ScrollbackLineProps) {
     case 'exit':
       return '^C';
   }
+}
+
+/** Half of a txn's lines are blank, so they flow like one line. Each line break is drawn as ⏎, as at the prompt, and copied as itself. */
+function Txn({ text }: { readonly text: string }) {
+  return [...text.matchAll(/\n|[^\n]+/g)].map(({ 0: part, index }) =>
+    part === '\n' ? (
+      <span key={index} className={styles.lineBreak}>
+        {part}
+      </span>
+    ) : (
+      part
+    ),
+  );
 }
 
 /** Wraps the tabs between a name and its description in a span, which a narrow console collapses. */
@@ -71,6 +89,7 @@ export function lineTranslation({ kind }: SessionLine): 'yes' | 'no' {
 }
 
 export function lineFormat(line: SessionLine): keyof typeof FORMATS | undefined {
+  if (line.kind === 'echo') return FORMATS.txn.test(line.text) ? 'txn' : undefined;
   if (line.kind !== 'stdout' && line.kind !== 'stderr') return undefined;
   if (FORMATS.json.test(line.text)) return 'json';
   return line.kind === 'stderr'

@@ -35,10 +35,10 @@ interface Row {
   readonly bottom: number;
 }
 
-/** A multi-line command is one element. Its lines are taken to be equally high. */
+/** A multi-line command is one element. Its lines are taken to be equally high, but those of a txn flow like one. */
 function rowsOf(line: HTMLElement): readonly Row[] {
   const { top, height } = line.getBoundingClientRect();
-  const count = line.dataset.kind === 'echo' ? line.textContent.split('\n').length : 1;
+  const count = line.dataset.kind === 'echo' && line.dataset.form !== 'txn' ? line.textContent.split('\n').length : 1;
   const offset = (row: number): number => top + (height * row) / count;
   return Array.from({ length: count }, (_, row) => ({
     number: Number(line.dataset.line),
