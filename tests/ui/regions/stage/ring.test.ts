@@ -125,6 +125,23 @@ describe('the ring', { tags: 'long' }, () => {
     expect([3, 5, 7].flatMap((count) => problemsOn(EMBEDS, count, shapeProblems))).toEqual([]);
   });
 
+  test.each([300, 330, 400, 500])('of five members has their terms and labels in a tall box of %i px', (width) => {
+    const layout = layoutStage(5, { width, height: 950 });
+    expect([...shapeProblems(layout), ...labelProblems(layout), ...scissorsProblems(layout)]).toEqual([]);
+    expect(hasTermInside(layout)).toBe(true);
+  });
+
+  test.each([
+    [300, 300, 23],
+    [330, 200, 13],
+    [360, 110, 12],
+  ])('drops labels before its members get tiny in %i × %i', (width, height, radius) => {
+    for (const layout of [3, 5].map((count) => layoutStage(count, { width, height }))) {
+      expect(layout.radius).toBeGreaterThanOrEqual(radius);
+      expect(shapeProblems(layout).filter((problem) => !problem.includes('aspect'))).toEqual([]);
+    }
+  });
+
   test('shrinks its members and then drops the last rows of their labels', () => {
     expect(layoutOn(5, [1000, 700, 56])).toMatchObject({ radius: 60, detail: 'full' });
     expect(layoutOn(5, [1200, 800, 84]).detail, 'presentation mode has no mini logs').toBe('role');

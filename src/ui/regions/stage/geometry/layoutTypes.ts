@@ -13,7 +13,8 @@ export interface MemberPosition {
 /**
  * The detail levels of member labels. `full`: a role, a value, a client and a mini log. `role` has no mini log, and `narrow` is also
  * narrower. In `client`, a member with a client has its role in the row of its value. The other levels are for boxes smaller than a
- * phone's: `value` has no client, and `term` only the row of the role and term. `revision` is for members beside the Store
+ * phone's: `value` has no client, and is narrower still if the term is inside the member;
+ * `term` has only the row of the role and term. `revision` is for members beside the Store
  * that are too small to have it inside. A candidate's votes take a line from the client, so that the label keeps its size.
  */
 const LABEL_DETAILS = ['full', 'role', 'narrow', 'client', 'value', 'term', 'revision', 'none'] as const;

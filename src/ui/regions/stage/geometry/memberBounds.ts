@@ -64,8 +64,9 @@ function heightOf(sizes: MemberSizes, rows: readonly LabelRow[]): number {
 /** Wide enough for a key and a value of six characters each. */
 export function labelSize(sizes: MemberSizes): Box {
   const { detail, fontSize } = sizes;
+  const narrow = detail === 'revision' ? 3.4 : detail === 'value' && hasTermInside(sizes) ? 6 : 7.8;
   return {
-    width: Math.round(fontSize * (detail === 'full' || detail === 'role' ? 9.4 : detail === 'revision' ? 3.4 : 7.8)),
+    width: Math.round(fontSize * (detail === 'full' || detail === 'role' ? 9.4 : narrow)),
     height: heightOf(sizes, ROWS[detail]),
   };
 }

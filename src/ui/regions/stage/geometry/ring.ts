@@ -11,6 +11,8 @@ import { type Box, distanceToSegment, type Point, polar } from './primitives.ts'
 /** Limits of the ellipse's width divided by its height. */
 const MIN_ASPECT = 0.75;
 const MAX_ASPECT = 1.5;
+/** The heights that a ring tries in a tall box, relative to the box's width. */
+const TALL_BOX_HEIGHTS = [1, 0.8, 0.65];
 /** Spread any further, the members no longer look like one cluster. In units of the base radius. */
 const MAX_RING_RADIUS = 5.5;
 /** Minimum visible length of a link, in member radii. */
@@ -23,8 +25,16 @@ const RADII: readonly (readonly [LabelDetail, number, number])[] = [
   ['client', 20, 10],
   ['value', 20, 10],
   ['term', 20, 10],
+  ['none', 34, 19],
 ];
 const RADII_WITHOUT_MINI_LOGS: typeof RADII = RADII.map(([detail, ...radii]) => [detail === 'full' ? 'role' : detail, ...radii]);
+/** A tall box has room for cards away from the labels, so these lose their clients and some width before the members get small. */
+const RADII_IN_TALL_BOX: typeof RADII = [
+  ['role', Number.POSITIVE_INFINITY, MIN_TERM_RADIUS],
+  ['narrow', 30, MIN_TERM_RADIUS],
+  ['value', 34, MIN_TERM_RADIUS],
+  ...RADII.slice(2),
+];
 /**
  * Beside the Store, labels are dropped first, so that a member stays large enough to hold its revision. If it must be smaller still,
  * it gets a label with only the revision.
@@ -36,6 +46,8 @@ const RADII_WITH_REVISIONS: typeof RADII = [
   ['revision', 20, 9],
 ];
 const MIN_RADIUS = 9;
+/** Up to five members lose their labels rather than get smaller than this. */
+const MIN_LABELLED_RADIUS = 13;
 
 /** The corners of a regular polygon on the unit circle, clockwise from the top. One member is centred, and two are side by side. */
 export function ringPoints(count: number): readonly Point[] {
@@ -74,10 +86,17 @@ export function fitRing(
 ): RingLayout {
   const scale = base > 64 ? base / 56 : 1;
   const preferred = preferredRadius(ordinals.length, box, base);
-  const radii = hasRevisions ? RADII_WITH_REVISIONS : hasMiniLogs && scale === 1 ? RADII : RADII_WITHOUT_MINI_LOGS;
+  const radii = hasRevisions
+    ? RADII_WITH_REVISIONS
+    : hasMiniLogs && scale === 1
+      ? RADII
+      : isTall(box)
+        ? RADII_IN_TALL_BOX
+        : RADII_WITHOUT_MINI_LOGS;
+  const least = ordinals.length <= 5 && !hasRevisions ? MIN_LABELLED_RADIUS : 0;
   for (const [detail, largest, smallest] of radii) {
     const from = Math.min(preferred, largest * scale);
-    for (const radius of descending(from, Math.min(from, smallest * scale), 3 * scale)) {
+    for (const radius of descending(from, Math.min(from, Math.max(least, smallest * scale)), 3 * scale)) {
       const ring = placeWithLabels({ ordinals, apart, box, base, sizes: memberSizes(radius, scale, detail, clientLines) });
       if (ring !== undefined) return { ...ring, apart };
     }
@@ -92,6 +111,10 @@ export function fitRing(
 }
 
 const ORIGIN: Point = { x: 0, y: 0 };
+
+function isTall({ width, height }: Box): boolean {
+  return height > 1.75 * width;
+}
 
 function preferredRadius(count: number, box: Box, base: number): number {
   if (count <= 5) return Math.round(Math.min(Math.max(box.height / 7.5, base * 0.82), base * 1.07));
@@ -139,18 +162,21 @@ interface Margins {
  * From the smallest: room for labels beside the lowest members, and then below them. The top member has its label above it, where
  * it is clear of walls on either side, unless the box is too low.
  */
-function marginChoices({ ordinals, sizes }: RingParams): readonly Margins[] {
+function marginChoices({ ordinals, box, sizes }: RingParams): readonly Margins[] {
   const height = labelSize(sizes).height + EDGE.y + 2;
   const reach = reachOf(sizes);
   const above = Math.max(reach, -leaderMarkRect(sizes, ORIGIN).y) + height;
   const [beside, below] = [Math.max(reach + EDGE.y, height * 0.65), reach + height];
+  // In a tall box the width limits the ring, and a flatter one leaves room above its leftmost and rightmost members.
+  if (isTall(box))
+    return TALL_BOX_HEIGHTS.map((share) => (box.height - share * box.width) / 2).map((margin) => ({ top: margin, bottom: margin }));
   return [
     ...(ordinals.length < 3 ? [{ top: reach, bottom: reach }] : []),
     ...(ordinals.length % 2 === 0 ? [] : [{ top: above, bottom: beside }]),
     { top: above, bottom: below },
     {
       top: Math.max(above - height + EDGE.y, height + sizes.glyph / 2),
-      bottom: ordinals.length % 2 === 0 ? height + sizes.glyph / 2 : beside,
+      bottom: ordinals.length % 2 === 0 ? Math.max(sizes.gap, height + sizes.glyph / 2) : beside,
     },
   ];
 }
