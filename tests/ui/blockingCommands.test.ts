@@ -223,6 +223,7 @@ test('a compaction may cost a watch events, at its start or when it reconnects',
   expect(headline()).toMatch(/^Compacted to revision 4, so the watch may have lost events/);
   run.act({ type: 'rejoinClient', client: 3 });
   await wait(20);
+  run.seek(run.frame().lastCalls?.[3]?.endedAt ?? 0);
   expect(label(3)).toBe('watch a → ended: compacted');
 });
 

@@ -1,13 +1,13 @@
 /** Measures text for the stage and the charts from tables of the bundled fonts, so it needs no canvas and is the same in every thread. */
 
-export interface Font {
+export interface TextFont {
   readonly fontSize: number;
   /** The width of the page's font relative to Inter (`Tokens.fontWidthFactor`). */
   readonly charWidth: number;
 }
 
 /** Gives widths in em. */
-export const EM: Font = { fontSize: 1, charWidth: 1 };
+export const EM: TextFont = { fontSize: 1, charWidth: 1 };
 
 const CHARS = `${String.fromCharCode(...Array.from({ length: 95 }, (_, i) => 32 + i))}·…→–\u00a0`;
 /** Inter's advance widths of `CHARS` at the weights 400 and 700, in hundredths of an em. They are linear in between. */
@@ -30,7 +30,11 @@ const RESERVE = 1.02;
 const MAX_LENGTH = 1_000;
 
 /** The width of a line in the unit of the font's size. @param face a weight of the UI font, or the monospaced font */
-export function textWidth(text: string, { fontSize, charWidth }: Font = EM, face: 400 | 500 | 600 | 700 | 'mono' = 700): number {
+export function textWidth(
+  text: string,
+  { fontSize, charWidth }: TextFont = EM,
+  face: 400 | 500 | 600 | 700 | 'mono' = 700,
+): number {
   if (face === 'mono') return columnCount(text) * MONO_COLUMN_WIDTH * fontSize;
   let ems = 0;
   for (const char of text.slice(0, MAX_LENGTH)) {

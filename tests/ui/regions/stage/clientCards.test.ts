@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { textWidth } from '../../../../src/ui/core/format/textWidth.ts';
 import { placeClientCards } from '../../../../src/ui/regions/stage/clients/clientCards.ts';
 import type { ClientView } from '../../../../src/ui/regions/stage/clients/clientViews.ts';
-import { layoutStage } from '../../../../src/ui/regions/stage/geometry/layout.ts';
+import { layoutStage, linkSegment, memberPairs } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { coversMember } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
-import { rectsOverlap } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
+import { distanceTo, rectCrossesSegment, rectsOverlap } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
 
 const WATCH: ClientView = { id: 1, state: 'open', request: 'watch /app/ --prefix', result: 'behind: 4 of 6' };
 const LOCK: ClientView = { id: 2, state: 'open', request: 'lock job', result: 'waits for client 1' };
@@ -40,13 +40,44 @@ test('a client for which the label has no rows stands nearby, with a line to its
   ]);
 });
 
-test('without any free space, a put keeps its value', () => {
+test('without any free space, a put keeps its key and its value', () => {
   const box = { width: 360, height: 330 };
   const cards = placeClientCards(
-    [[{ ...LOCK, request: 'put abcdef purple' }]],
+    [[{ ...LOCK, request: 'put color purple' }]],
     layoutStage(5, box, 42),
     [],
     [{ x: 0, y: 0, ...box }],
   );
-  expect(cards[0]?.rows[0]?.text).toBe('put … purple');
+  expect(cards[0]?.rows[0]?.text).toBe('color=purple');
+});
+
+const DONE: ClientView = { id: 3, state: 'ok', request: 'put sess abc --lease=4dc…605', result: 'rev 10', isFinished: true };
+
+test('a finished request’s card covers no cut link, and an open one stays', () => {
+  const layout = layoutStage(5, { width: 350, height: 325 }, 56, 1, false, true);
+  const cut = memberPairs(5).map(([a, b]) => linkSegment(layout, a, b));
+  const cardsOf = (view: ClientView) =>
+    layout.members.flatMap((owner) =>
+      placeClientCards(
+        layout.members.map((each) => (each === owner ? [view] : [])),
+        layout,
+        [],
+        [],
+        cut,
+      ),
+    );
+  expect(cardsOf(DONE).filter((card) => cut.some((link) => rectCrossesSegment(card, link)))).toEqual([]);
+  expect(cardsOf(LOCK)).toHaveLength(5);
+});
+
+test('beside a wall, a card is nearest to its own member', () => {
+  for (const width of [350, 420, 500]) {
+    const layout = layoutStage(5, { width, height: 325 }, 56, 1, false, true);
+    const wall = { from: { x: 0, y: 205 }, to: { x: width, y: 205 } };
+    for (const owner of layout.members) {
+      const views = layout.members.map((each) => (each === owner ? [DONE] : []));
+      for (const card of placeClientCards(views, layout, [wall], []))
+        expect(layout.members.filter((other) => distanceTo(card, other) < distanceTo(card, owner))).toEqual([]);
+    }
+  }
 });

@@ -4,12 +4,12 @@ import { shorten, shorterPaths, wrap } from '../../../../src/ui/regions/stage/ge
 
 test.each([
   ['get /cron/jobs', 'get /cron/jobs'],
-  ['del /cron/jobs/job10', 'del …/jobs/job10'],
+  ['del /cron/jobs/job100', 'del …/jobs/job100'],
   ['put /cron/jobs/job1 backup', 'put …/job1 backup'],
   ['put /cron/jobs/job2 backup', 'put …/job2 backup'],
   ['put /cron/jobs2 backup', 'put …/jobs2 backup'],
 ])('a key loses whole leading segments: %s', (text, shown) => {
-  expect(shorten([text], 100, { fontSize: 10, charWidth: 1 })).toBe(shown);
+  expect(shorten([text], 97, { fontSize: 10, charWidth: 1 })).toBe(shown);
 });
 
 test('a key of thousands of segments has no shorter paths', () => {

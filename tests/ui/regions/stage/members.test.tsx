@@ -5,13 +5,14 @@
  * @module-tag long
  */
 import { act } from 'react';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { prefixEnd } from '../../../../src/base/index.ts';
 import type { ApiRequest } from '../../../../src/engine/server/index.ts';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { type Action, freshScenario, MILLISECOND, SECOND } from '../../../../src/sim/index.ts';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { WatcherCards } from '../../../../src/ui/regions/stage/clients/ClientList.tsx';
 import { clientViews } from '../../../../src/ui/regions/stage/clients/clientViews.ts';
 import { layoutStage, type StageLayout } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { MemberLayer } from '../../../../src/ui/regions/stage/members/MemberLayer.tsx';
@@ -150,6 +151,39 @@ it.each([
     return clientViews(run.frame(), 1, run, ENGLISH)[0]?.result;
   };
   expect([2.5, 3.5, 4.5, 5.005, 5.5].map(resultAt)).toEqual([...results, 'waiting', expect.stringMatching(/^rev \d$/)]);
+});
+
+it('shows a finished request for four seconds, or until the last stop', () => {
+  const run = open(3, [[2_000, put(1, 1, 'a', '1')]], 9_000);
+  const finishedAt = (seconds: number) => {
+    run.seek(seconds * SECOND);
+    return clientViews(run.frame(), 1, run, ENGLISH).map(({ isFinished }) => isFinished);
+  };
+  expect([2.005, 5.9, 6.2].map(finishedAt)).toEqual([[false], [true], []]);
+  run.setAnnotations({ ...run.state().annotations, marks: [{ type: 'caption', at: 8 * SECOND, text: { en: 'It was put.' } }] });
+  expect([8, 8.5].map(finishedAt)).toEqual([[false], []]);
+});
+
+it('draws no watcher’s card in a box without a width', async () => {
+  const run = open(
+    3,
+    [
+      [2_000, put(1, 1, 'a', '1')],
+      [2_100, { type: 'isolateClient', client: 1 }],
+    ],
+    2_200,
+  );
+  const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
+  vi.spyOn(app.tokens, 'fontWidthFactor').mockReturnValue(1);
+  const page = document.createElement('div');
+  await act(async () =>
+    createTestRoot(page).render(
+      <AppProvider app={app}>
+        <WatcherCards />
+      </AppProvider>,
+    ),
+  );
+  expect(page.querySelectorAll('rect')).toHaveLength(0);
 });
 
 it('counts every voter of a side for screen readers', () => {

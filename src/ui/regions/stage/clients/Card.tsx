@@ -5,7 +5,7 @@
 
 import type { CallFrame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import type { Font } from '../../../core/format/textWidth.ts';
+import type { TextFont } from '../../../core/format/textWidth.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
@@ -36,7 +36,7 @@ export function CardLines({ cards }: { readonly cards: readonly ClientCard[] }) 
   );
 }
 
-export function Card({ card, font }: { readonly card: ClientCard; readonly font: Font }) {
+export function Card({ card, font }: { readonly card: ClientCard; readonly font: TextFont }) {
   const { view, rows } = card;
   const labels = useMessages().console;
   const { inspect } = useApp();

@@ -1,14 +1,14 @@
 /** The clients' cards beside the members. */
 import { createContext, memo, type ReactNode, useCallback, useContext, useMemo } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
-import type { Frame } from '../../../../view/index.ts';
+import { cutState, type Frame } from '../../../../view/index.ts';
 import { AnimatedChange } from '../../../components/AnimatedChange.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import { useFrame, useRun } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { maximizeButtonRect } from '../geometry/labelPlacer.ts';
-import type { StageLayout } from '../geometry/layout.ts';
+import { linkSegment, memberPairs, placedOrdinals, type StageLayout } from '../geometry/layout.ts';
 import { type FaultLabelsProps, usePlacedFaultLabels } from '../links/FaultLabels.tsx';
 import { Card, CardLines } from './Card.tsx';
 import { type ClientCard, placeClientCards } from './clientCards.ts';
@@ -32,6 +32,10 @@ export function ClientCardsProvider({ children, ...stage }: FaultLabelsProps & {
     [layout, run, messages, hidesOutcomes, drawn],
   );
   const views = useFrame(select, deepEqual);
+  const cut = useFrame(
+    (frame) => memberPairs(placedOrdinals(layout)).filter(([a, b]) => cutState(frame, a, b) !== 'none'),
+    deepEqual,
+  );
   const cards = useMemo(
     () =>
       placeClientCards(
@@ -39,8 +43,9 @@ export function ClientCardsProvider({ children, ...stage }: FaultLabelsProps & {
         layout,
         walls.map(({ segment }) => segment),
         [maximizeButtonRect(layout), ...occupied, ...faults],
+        cut.map(([a, b]) => linkSegment(layout, a, b)),
       ),
-    [views, layout, walls, occupied, faults],
+    [views, layout, walls, occupied, faults, cut],
   );
   return <CardsContext value={cards}>{children}</CardsContext>;
 }

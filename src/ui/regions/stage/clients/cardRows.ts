@@ -1,5 +1,5 @@
 /** Words a client's card as rows of a given width. */
-import { type Font, textWidth } from '../../../core/format/textWidth.ts';
+import { type TextFont, textWidth } from '../../../core/format/textWidth.ts';
 import { shorten, shorterPaths, wrap } from '../geometry/fitText.ts';
 import type { ClientView } from './clientViews.ts';
 
@@ -26,22 +26,22 @@ export const CARD_PADDING = 4;
 const ICON_WIDTH = 1.35;
 const MAX_TEXT_WIDTH = 40;
 
-export function indentOf({ kind, name }: CardRow, { fontSize }: Font): number {
+export function indentOf({ kind, name }: CardRow, { fontSize }: TextFont): number {
   return name !== undefined || kind === 'result' || kind === 'value' ? ICON_WIDTH * fontSize : 0;
 }
 
 /** With the card's padding. */
-export function rowWidth(row: CardRow, font: Font): number {
+export function rowWidth(row: CardRow, font: TextFont): number {
   const text = `${row.name ?? ''}${row.text.trimEnd()}${row.tag === undefined ? '' : `  ${row.tag}`}`;
   return indentOf(row, font) + textWidth(text, font) + 2 * CARD_PADDING;
 }
 
 /** Gives a row the first of the texts that fits, or else shortens the last. */
-export function fillRow(row: Omit<CardRow, 'text'>, texts: readonly string[], width: number, font: Font): CardRow {
+export function fillRow(row: Omit<CardRow, 'text'>, texts: readonly string[], width: number, font: TextFont): CardRow {
   return { ...row, text: shorten(texts, width - rowWidth({ ...row, text: '' }, font), font, true) };
 }
 
-export function cardRows(view: ClientView, width: number, { wraps, rows }: CardForm, font: Font): readonly CardRow[] {
+export function cardRows(view: ClientView, width: number, { wraps, rows }: CardForm, font: TextFont): readonly CardRow[] {
   const { client = '', responder, fault, request } = view;
   const rowsOf = (row: Omit<CardRow, 'text'>, texts: readonly string[]): readonly CardRow[] => {
     if (!wraps) return [fillRow(row, texts, width, font)];
@@ -69,7 +69,8 @@ export function cardRows(view: ClientView, width: number, { wraps, rows }: CardF
   return [...rowsOf({ kind: 'request' }, client === '' ? command : command.map((text) => named.name + text)), ...rest];
 }
 
-/** From the longest. A put loses its key before its value, since the member's label or the Store names the key. */
+/** From the longest. A put becomes `key=value`, as in the log, before it loses its end. */
 function requestForms(request: string): readonly string[] {
-  return [request, ...shorterPaths(request), request.replace(/\bput \S+ /, 'put … '), request];
+  const forms = [request, ...shorterPaths(request)];
+  return [...forms, ...forms.map((form) => form.replace(/\bput (\S+) /, '$1=')), request];
 }

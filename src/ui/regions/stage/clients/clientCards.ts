@@ -1,6 +1,7 @@
 /**
  * Places cards beside members. A card starts in the rows that its member's label reserves, and widens or wraps into the free
  * space around them. Failing that, it stands elsewhere near its member, with a line to it. It is shortened last, and never condensed.
+ * It avoids cut links. The card of a finished request is dropped if it would cover one, or a wall.
  */
 import { createPlacer, EDGE } from '../geometry/labelPlacer.ts';
 import { linkSegments, type MemberPosition, type StageLayout } from '../geometry/layout.ts';
@@ -50,6 +51,7 @@ export function placeClientCards(
   layout: StageLayout,
   walls: readonly Segment[],
   occupied: readonly Rect[],
+  cutLinks: readonly Segment[] = [],
 ): readonly ClientCard[] {
   const cards: ClientCard[] = [];
   const links = linkSegments(layout);
@@ -65,11 +67,16 @@ export function placeClientCards(
     const placer = createPlacer({ ring, links, walls, labels: [...occupied, ...cards] });
     const hasTitles = layout.clientLines >= own.length * CLIENT_LINES.named;
     const stackOf = (width: number, wraps: boolean) => stack(own.map((view) => cardText(view, width, wraps, hasTitles, layout)));
-    const attempt = (wraps: boolean, positions: (size: Box) => Iterable<Position>, isOpaque = false) => {
+    const isOnCut = (rect: Rect) => cutLinks.some((link) => rectCrossesSegment(grow(rect, GAP), link));
+    // Beside a wall, a card's place says on which side its client is.
+    const isAstray = (rect: Rect) =>
+      walls.length > 0 && layout.members.some((other) => distanceTo(rect, other) < distanceTo(rect, owner));
+    const attempt = (wraps: boolean, positions: (size: Box) => Iterable<Position>, isOpaque = false, isStrict = true) => {
       function* candidates() {
         for (const width of widths) {
           const form = stackOf(width, wraps);
-          for (const position of positions(form)) yield { ...form, ...position };
+          for (const position of positions(form))
+            if (!isStrict || !(isAstray(position) || isOnCut(position))) yield { ...form, ...position };
         }
       }
       return placer({ candidates: candidates(), owner, isOpaque });
@@ -77,9 +84,13 @@ export function placeClientCards(
     const inLabel = (size: Box) => (slot === undefined ? [] : positionsAt(slot, size, owner, layout));
     const nearby = (size: Box) => positionsAround(owner, size, ring);
     const lastResort = (): (Stack & Position) | undefined => {
-      if (slot === undefined) return attempt(false, nearby, true);
+      const mustStay = !own.every(({ isFinished }) => isFinished);
+      if (slot === undefined) return attempt(false, nearby, true) ?? (mustStay ? attempt(false, nearby, true, false) : undefined);
       const form = stackOf(slot.width, false);
-      return { ...form, ...alignIn(slot, form, slot.align) };
+      const rect = alignIn(slot, form, slot.align);
+      return mustStay || !(isOnCut(rect) || walls.some((wall) => rectCrossesSegment(rect, wall)))
+        ? { ...form, ...rect }
+        : undefined;
     };
     const whole = (coversLinks: boolean) => attempt(true, inLabel, coversLinks) ?? attempt(true, nearby, coversLinks);
     const found = whole(false) ?? whole(true) ?? attempt(false, inLabel) ?? lastResort();

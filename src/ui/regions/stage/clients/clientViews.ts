@@ -12,7 +12,7 @@ import {
   type WatchResult,
   watchResultAt,
 } from '../../../../view/index.ts';
-import type { Run } from '../../../../workers/index.ts';
+import { type Run, stopsOf } from '../../../../workers/index.ts';
 import { describeCallState } from '../../../core/format/describeCall.ts';
 import { DEFAULT_DRAWN, type Drawn } from '../../../core/views/drawnParts.ts';
 import { latestEndpoint, namedClientsAt } from './namedClients.ts';
@@ -36,11 +36,16 @@ export interface ClientView {
   /** It has no request to any present member, and stands at the first. */
   readonly hasNoMember?: boolean;
   readonly isExample?: boolean;
+  /** Its request has ended, and no stop may speak of it, so the card gives way to anything else. */
+  readonly isFinished?: boolean;
   /** The member's name, if the result is its response. */
   readonly responder?: string | undefined;
   /** When the watch event was received, if the result is one. */
   readonly eventAt?: number;
 }
+
+/** How long the card of a finished request stays, virtual µs. */
+const CARD_TIME = 4_000_000;
 
 /** One for each client that is named, has a fault or is among `watchers`, and one that all others share. Those without a request come last. */
 export function clientViews(
@@ -79,12 +84,22 @@ export function clientViews(
       isIsolated: isolatedClients.includes(client),
     };
   });
-  const others = viewOf(calls.filter((call) => !own.has(call.client)));
+  const isFinished = (call: CallFrame) =>
+    hasEnded(frame, call) && stopsOf(run.state().annotations.marks).every(({ at }) => at < frame.time);
+  const shared = calls.filter((call) => !own.has(call.client) && !(frame.time >= call.endedAt + CARD_TIME && isFinished(call)));
+  const others = viewOf(shared);
   const isResponse = others?.state !== 'event' && others?.client === undefined && !others?.isExample;
   const responder = isResponse ? frame.members[ordinal - 1]?.name : undefined;
-  return [...views, others === undefined ? [] : { ...others, responder }]
+  return [...views, others === undefined ? [] : { ...others, responder, isFinished: shared.every(isFinished) }]
     .flat()
     .sort((a, b) => Number(a.state === 'idle') - Number(b.state === 'idle'));
+}
+
+/** A workload outlasts its calls, and so does a lock until its client releases it. */
+function hasEnded(frame: Frame, { id, state }: CallFrame): boolean {
+  if (state === 'open' || isWorkloadCall(id)) return false;
+  const result = resultOf(frame, id);
+  return result?.type !== 'lock' || (result.status.state === 'left' && result.status.departure.cause === 'released');
 }
 
 export function describeClientFault({ faults }: Frame, client: number, { stage }: Messages): string | undefined {

@@ -1,7 +1,7 @@
 /** Words the keys that a client knows as rows of its card. */
 
 import type { KnownKeys } from '../../../../view/index.ts';
-import type { Font } from '../../../core/format/textWidth.ts';
+import type { TextFont } from '../../../core/format/textWidth.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
 import { type CardRow, fillRow, rowWidth } from './cardRows.ts';
 
@@ -20,7 +20,7 @@ export function knownRows(
   { keys, count, markedCount }: KnownKeys,
   { limit, hasValueRows }: KeysForm,
   width: number,
-  font: Font,
+  font: TextFont,
   messages: StageMessages['knownKeys'],
 ): readonly CardRow[] {
   if (count === 0) return [{ kind: 'note', text: messages.none }];

@@ -1,7 +1,7 @@
 /** Lays out clients' cards as a list below the members. A line runs from each card along a margin to its member. */
 
 import type { KnownKeys } from '../../../../view/index.ts';
-import type { Font } from '../../../core/format/textWidth.ts';
+import type { TextFont } from '../../../core/format/textWidth.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
 import type { Rect } from '../geometry/primitives.ts';
@@ -35,7 +35,7 @@ const FORMS: readonly (CardForm & KeysForm)[] = [
 ];
 
 /** The part of the stage's height that the list takes. It does not depend on the cards' texts, so that no member moves. */
-export function listHeight(stageHeight: number, clients: number, font: Font): number {
+export function listHeight(stageHeight: number, clients: number, font: TextFont): number {
   const wanted = (4 * Math.max(2, clients) + 6) * lineHeight(font);
   return Math.floor(Math.max(stageHeight / 3, Math.min(wanted, stageHeight * 0.66, stageHeight - MIN_RING_HEIGHT * font.fontSize)));
 }
@@ -44,7 +44,7 @@ export function listHeight(stageHeight: number, clients: number, font: Font): nu
 export function stackCards(
   clients: readonly ListedClient[],
   area: Rect,
-  font: Font,
+  font: TextFont,
   messages: StageMessages['knownKeys'],
 ): readonly ClientCard[] {
   for (const form of FORMS) {
@@ -77,7 +77,7 @@ export function listCards(
   clients: readonly ListedClient[],
   { box, members, radius, outer }: StageLayout,
   height: number,
-  font: Font,
+  font: TextFont,
   messages: StageMessages['knownKeys'],
 ): readonly ClientCard[] {
   const middle = Math.round(box.width / 2);

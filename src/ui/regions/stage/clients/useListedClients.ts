@@ -5,7 +5,7 @@ import { deepEqual } from '../../../../base/index.ts';
 import { type Frame, type KnownKeys, presentOrdinals, withoutMarks } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
-import type { Font } from '../../../core/format/textWidth.ts';
+import type { TextFont } from '../../../core/format/textWidth.ts';
 import { useFrame, useRun, useRunState } from '../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
@@ -16,7 +16,7 @@ import { watchActions } from './namedClients.ts';
 /** Beside the Store, the members' labels have no room for more. */
 const MAX_CLIENTS_IN_LABELS = 2;
 
-export function useListFont(): Font {
+export function useListFont(): TextFont {
   const { tokens } = useApp();
   const fontSize = Math.max(13, Math.round(tokens.px('--member-radius') / 5) + 4);
   const charWidth = tokens.fontWidthFactor();

@@ -1,11 +1,11 @@
 /** Shortens and wraps a label's text to a width. */
-import { type Font, textWidth } from '../../../core/format/textWidth.ts';
+import { type TextFont, textWidth } from '../../../core/format/textWidth.ts';
 
 /** A member's texts are measured in regular type. They have no box, so their bold parts may be a little wider. */
 export const MEMBER_WEIGHT = 400;
 
 /** For a member's text, in Inter. A wider fallback font shows the same text, condensed. */
-export function fits(text: string, width: number, { fontSize }: Font): boolean {
+export function fits(text: string, width: number, { fontSize }: TextFont): boolean {
   return textWidth(text, { fontSize, charWidth: 1 }, MEMBER_WEIGHT) <= width;
 }
 
@@ -22,7 +22,7 @@ export function shorterPaths(text: string): readonly string[] {
 }
 
 /** The first of `forms` that fits. Otherwise the last loses the leading segments of its keys, and then its end. */
-export function shorten(forms: readonly string[], width: number, font: Font, isBoxed = false): string {
+export function shorten(forms: readonly string[], width: number, font: TextFont, isBoxed = false): string {
   const isShort = (text: string) => (isBoxed ? textWidth(text, font) <= width : fits(text, width, font));
   const whole = forms.find(isShort);
   if (whole !== undefined) return whole;
@@ -38,7 +38,7 @@ export function shorten(forms: readonly string[], width: number, font: Font, isB
 const WORD = /（?(?:\p{Script=Han}|[^\s\p{Script=Han}（]+)[\s，：）]*|./gsu;
 
 /** Breaks a text between words. A word that is too long breaks before a slash, or else anywhere. Lines keep their trailing spaces. */
-export function wrap(text: string, width: number, font: Font): readonly string[] {
+export function wrap(text: string, width: number, font: TextFont): readonly string[] {
   const isShort = (line: string) => textWidth(line.trimEnd(), font) <= width;
   if (isShort(text)) return [text];
   const pieces = (text.match(WORD) ?? [])
