@@ -97,8 +97,12 @@ function drawSituation(prng: Prng, members: number, turn: number) {
     ...faults.map((fault) => [4, fault] as const),
   ];
   const journal = steps.map(([at, action], order) => ({ at: Math.round(at * SECOND), order, action }));
-  // On a phone, the labels of the wall and the faults can leave no room for the key.
-  const clients = { [one]: /^put abcdef yellow\S/, [other]: /^put (abcdef|…) purple\S/, [reader]: /^get abcdef.*uvwxyz$/ };
+  // On a phone, the labels of the wall and the faults can leave no room for the whole request.
+  const clients = {
+    [one]: /^put abcdef yellow\S/,
+    [other]: /^(put abcdef purple|abcdef=pur(ple|p?…))\S/,
+    [reader]: /^get abcdef.*uvwxyz$/,
+  };
   return { plan: { scenario: { members, seed: 7 }, journal, nextCall: 5, openAt: between(prng, 42, 60) * 100_000 }, clients };
 }
 

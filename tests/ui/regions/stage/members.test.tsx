@@ -160,7 +160,10 @@ it('shows a finished request for four seconds, or until the last stop', () => {
     return clientViews(run.frame(), 1, run, ENGLISH).map(({ isFinished }) => isFinished);
   };
   expect([2.005, 5.9, 6.2].map(finishedAt)).toEqual([[false], [true], []]);
-  run.setAnnotations({ ...run.state().annotations, marks: [{ type: 'caption', at: 8 * SECOND, text: { en: 'It was put.' } }] });
+  run.setAnnotations({
+    ...run.state().annotations,
+    marks: [{ type: 'caption', at: 8 * SECOND, text: { en: 'It was put.', zh: '已写入。' } }],
+  });
   expect([8, 8.5].map(finishedAt)).toEqual([[false], []]);
 });
 
