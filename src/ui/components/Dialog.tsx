@@ -1,19 +1,20 @@
 /** A modal dialog with a title and a close button. It takes the focus and restores it. Esc or a click on the backdrop closes it. */
-import { type KeyboardEventHandler, type ReactNode, type RefObject, useId, useRef } from 'react';
+import { type CSSProperties, type KeyboardEventHandler, type ReactNode, type RefObject, useId, useRef } from 'react';
 import { useMessages } from '../core/appContext.tsx';
 import { CloseButton } from './Button.tsx';
 import styles from './Dialog.module.css';
 import { useModal } from './useModal.ts';
 
+const WIDTHS = { text: '560px', page: '760px', content: 'fit-content' };
+
 interface DialogProps {
   readonly title: string;
-  /** 'content': as wide as its content. */
-  readonly size: 'text' | 'page' | 'content';
+  /** The width, if the window allows it. A number is in em of the body text (`--fs-2`); 'content' is as wide as the content. */
+  readonly size: keyof typeof WIDTHS | number;
   /** Keeps its top edge in place, for content that grows while it is used. */
   readonly isTopAligned?: boolean;
   /** Stays usable at the top of the window, above the dialog. */
   readonly banner?: ReactNode;
-  readonly className?: string | undefined;
   /** Gets the focus when the dialog opens. The default is its first required field, or else its first control. */
   readonly initialFocus?: RefObject<HTMLElement | null>;
   readonly onKeyDown?: KeyboardEventHandler;
@@ -21,15 +22,19 @@ interface DialogProps {
   readonly children: ReactNode;
 }
 
-export function Dialog({ title, size, isTopAligned, banner, className, initialFocus, onKeyDown, onClose, children }: DialogProps) {
+export function Dialog({ title, size, isTopAligned, banner, initialFocus, onKeyDown, onClose, children }: DialogProps) {
   const dialog = useModal(initialFocus);
   const titleId = useId();
   const { chrome } = useMessages();
   const isBackdropClick = useRef(false);
+  const style: CSSProperties & Record<'--width', string> = {
+    '--width': typeof size === 'number' ? `calc(${size} * var(--fs-2))` : WIDTHS[size],
+  };
   return (
     <dialog
       ref={dialog}
-      className={className === undefined ? styles.dialog : `${styles.dialog} ${className}`}
+      className={styles.dialog}
+      style={style}
       data-size={size}
       data-top-aligned={isTopAligned || undefined}
       data-has-banner={Boolean(banner) || undefined}

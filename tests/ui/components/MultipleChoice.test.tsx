@@ -14,7 +14,8 @@ import { QuestionTask } from '../../../src/ui/learn/assignments/QuestionTask.tsx
 import { VoteBars } from '../../../src/ui/learn/classroom/VoteBars.tsx';
 import { createTestRoot } from '../testRoot.ts';
 
-const APP = { settings: createStore(() => ({ language: 'en' })) } as unknown as AppServices; // a question reads only the language
+// A question reads only these stores.
+const APP = { settings: createStore(() => ({ language: 'en' })), arrangement: createStore(() => ({})) } as unknown as AppServices;
 
 function render(children: ReactNode) {
   const page = document.body.appendChild(document.createElement('div'));

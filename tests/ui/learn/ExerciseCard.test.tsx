@@ -20,7 +20,8 @@ const CASES = EXERCISE_KINDS.flatMap((kind) =>
   [ENGLISH, zh].map((messages, seed) => ({ messages, exercise: generateExercise(kind, seed) })),
 );
 
-const APP = { settings: createStore(() => ({ language: 'en' })) } as unknown as AppServices; // a card reads only the language
+// A card reads only these stores.
+const APP = { settings: createStore(() => ({ language: 'en' })), arrangement: createStore(() => ({})) } as unknown as AppServices;
 
 function render(messages: Messages, exercise: Exercise, choice?: Choice): string {
   return renderToStaticMarkup(

@@ -28,7 +28,8 @@ test.each([
   ['en', ENGLISH],
   ['zh', zh],
 ] as const)('%s: each term of a question is a button with its definition', async (language, messages) => {
-  const app = { settings: createStore(() => ({ language })) } as unknown as AppServices; // a card reads only the language
+  // A card reads only these stores.
+  const app = { settings: createStore(() => ({ language })), arrangement: createStore(() => ({})) } as unknown as AppServices;
   const loader = document.createElement('div');
   createTestRoot(loader, { usesAct: false }).render(
     <AppProvider app={app}>

@@ -48,7 +48,7 @@ export function CommandPalette({ query }: OverlayProps['palette']) {
   }
 
   return (
-    <Dialog title={text.title} className={styles.dialog} initialFocus={input} size="text" onClose={close}>
+    <Dialog title={text.title} initialFocus={input} size={43} isTopAligned onClose={close}>
       <div className={styles.palette} data-region="palette">
         <Autocomplete.Root
           open

@@ -1,6 +1,7 @@
 /** Asks a multiple-choice question: a toggle button for each option, its letter key, and its verdict as an icon and in words. */
 import { type ReactNode, useRef } from 'react';
 import { useMessages } from '../../core/appContext.tsx';
+import { useArrangement } from '../../core/hooks.ts';
 import { useShortcut } from '../../core/keyboardShortcuts.ts';
 import { Button } from '../Button.tsx';
 import { AnswerBadge } from './AnswerList.tsx';
@@ -39,6 +40,7 @@ interface MultipleChoiceProps {
 export function MultipleChoice(props: MultipleChoiceProps) {
   const { labelledBy, children, options, chosen, chooseAll = false, isFinal = false, status, onChoose, onSubmit } = props;
   const messages = useMessages().questions;
+  const isPhone = useArrangement((shown) => shown.isPhone);
   const group = useRef<HTMLFieldSetElement>(null);
   const texts = options.map(({ text }) => text);
   const [letters, keys] = [lettersOf(texts), keysOf(texts)];
@@ -57,6 +59,7 @@ export function MultipleChoice(props: MultipleChoiceProps) {
       className={styles.question}
       aria-labelledby={labelledBy}
       aria-label={labelledBy ? undefined : messages.answers}
+      data-phone={isPhone || undefined}
       data-question={chooseAll ? 'all' : 'one'}
     >
       {children}

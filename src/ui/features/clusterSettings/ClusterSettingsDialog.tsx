@@ -84,7 +84,7 @@ export function ClusterSettingsDialog() {
   }
 
   return (
-    <Dialog title={texts.title} size="content" onClose={close}>
+    <Dialog title={texts.title} size={72} onClose={close}>
       <form
         ref={form}
         className={styles.form}

@@ -6,7 +6,7 @@ import type { Run } from '../../../workers/index.ts';
 import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { AppProvider, createAppServices, useApp, useMessages } from '../../core/appContext.tsx';
 import { useShownSwitches } from '../../core/disclosureContext.tsx';
-import { PHONE, useFrame, useMedia, useRun } from '../../core/hooks.ts';
+import { useArrangement, useFrame, useRun } from '../../core/hooks.ts';
 import { Stage } from '../../regions/stage/Stage.tsx';
 import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
 import styles from './CompareDialog.module.css';
@@ -45,7 +45,7 @@ export function ComparePane({ name, run, playback }: ComparePaneProps) {
 
 function PaneContent({ name }: { readonly name: string }) {
   const messages = useMessages();
-  const phone = useMedia(PHONE);
+  const phone = useArrangement((shown) => shown.isPhone);
   const sentence = useFrame((frame) => messages.headline.statement(explain(frame)));
   const unsafe = useShownSwitches(useRun().scenario.unsafe);
   const committed = useFrame((frame) => frame.highestCommitIndex);
@@ -63,7 +63,7 @@ function PaneContent({ name }: { readonly name: string }) {
       <div className={styles.stage} inert>
         <Stage hasMiniLogs />
       </div>
-      {!phone && <TimelineBar />}
+      {!phone && <TimelineBar isReadOnly />}
     </section>
   );
 }

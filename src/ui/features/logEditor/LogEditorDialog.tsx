@@ -40,7 +40,7 @@ export function LogEditorDialog() {
   const refusal = isInAssignment ? texts.notInAssignment : isInDrill ? texts.notInDrill : undefined;
   const close = () => overlay.getState().close('logEditor');
   return (
-    <Dialog title={texts.title} size={refusal === undefined ? 'content' : 'text'} onClose={close}>
+    <Dialog title={texts.title} size={refusal === undefined ? 126 : 'text'} onClose={close}>
       {refusal === undefined ? <LogEditor /> : <p className={content.note}>{refusal}</p>}
     </Dialog>
   );

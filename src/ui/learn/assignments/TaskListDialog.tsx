@@ -39,7 +39,7 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
   const close = () => overlay.getState().close('assignmentTasks');
   return (
     // The key reopens the dialog for another view, which moves the focus and the scroll position to its start.
-    <Dialog key={view} title={title || texts.assignment} size={isExercise ? 'content' : 'page'} onClose={close}>
+    <Dialog key={view} title={title || texts.assignment} size={isExercise ? 67.5 : 'page'} onClose={close}>
       <div className={isExercise ? `${styles.content} ${practiceStyles.practice}` : styles.content}>
         {!isStored && (
           <p className={styles.warning} role="alert">

@@ -83,7 +83,7 @@ export function CatalogDialog() {
   }
 
   return (
-    <Dialog title={messages.topbar.learn} size="content" isTopAligned initialFocus={startButton} onClose={close}>
+    <Dialog title={messages.topbar.learn} size={61.5} isTopAligned initialFocus={startButton} onClose={close}>
       <div className={styles.catalog}>
         <div className={styles.start}>
           <EntryPaths chosen={path} onChoose={choosePath} />

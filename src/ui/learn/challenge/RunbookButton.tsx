@@ -31,8 +31,10 @@ export function RunbookButton({ runbook, isPrimary }: RunbookProps & { readonly 
       {/* The portal keeps the banner's styles out of the dialog. */}
       {isOpen &&
         createPortal(
-          <Dialog title={title} size="page" className={styles.runbook} onClose={() => setOpen(false)}>
-            <RunbookContent runbook={runbook} />
+          <Dialog title={title} size={62} onClose={() => setOpen(false)}>
+            <div className={styles.runbook}>
+              <RunbookContent runbook={runbook} />
+            </div>
           </Dialog>,
           document.body,
         )}

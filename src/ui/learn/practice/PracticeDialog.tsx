@@ -34,7 +34,7 @@ export function PracticeDialog() {
     close();
   }
   return (
-    <Dialog title={texts.title} size="content" isTopAligned onClose={close}>
+    <Dialog title={texts.title} size={67.5} isTopAligned onClose={close}>
       <div className={styles.practice}>
         {badLink !== undefined && (
           <p className={styles.warning} role="alert">

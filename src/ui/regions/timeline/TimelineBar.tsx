@@ -62,9 +62,11 @@ interface TimelineBarProps {
   readonly hidesAnnotations?: boolean;
   /** Shows only this excerpt of the run. */
   readonly excerpt?: TimelineExcerpt;
+  /** Omits the button that adds an annotation. */
+  readonly isReadOnly?: boolean;
 }
 
-export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt }: TimelineBarProps) {
+export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt, isReadOnly }: TimelineBarProps) {
   const tall = form === 'tall';
   const messages = useMessages();
   const run = useRun();
@@ -72,7 +74,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt }
   // A lesson presents its annotations step by step, so the timeline must not reveal them.
   const isInLesson = useActivity(({ type }) => type === 'lesson');
   const hasUsedViews = useIsUsed('views');
-  const offersNote = useRuns(canAnnotate);
+  const offersNote = useRuns(canAnnotate) && !isReadOnly;
   const marks = useRunState((state) => state.annotations.marks);
   const hasAnnotations = marks.length > 0 && !isInLesson && !hidesAnnotations;
   const placeAnnotations = useRef<(plot: Plot) => void>(undefined);

@@ -41,7 +41,7 @@ export function GradingDialog() {
   }
 
   return (
-    <Dialog title={texts.title} size="content" onClose={close}>
+    <Dialog title={texts.title} size={82} onClose={close}>
       <div className={styles.content} data-region="grading">
         <p className={content.intro}>{texts.lead}</p>
         <Inputs session={session} />
