@@ -15,7 +15,10 @@ test('the event list follows the playhead, filters, and inspects by keyboard', a
   await list.press('Home');
   await expect(list.getByRole('option', { selected: true })).toHaveAttribute('aria-posinset', '1');
   await expect(list.getByRole('option', { selected: true })).toBeInViewport();
-  await page.getByRole('button', { name: 'Back to the playhead' }).click();
+  const back = page.getByRole('button', { name: 'Back to the playhead' });
+  const listBottom = await list.evaluate((element) => element.getBoundingClientRect().bottom);
+  expect((await back.boundingBox())?.y, 'the button covers no row').toBeGreaterThanOrEqual(listBottom);
+  await back.click();
   await expect(current).toBeInViewport();
 
   await page.getByRole('searchbox', { name: 'Find in the events' }).fill('becomes the leader');
