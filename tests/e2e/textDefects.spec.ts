@@ -5,6 +5,7 @@ import { stepsOf } from '../../src/ui/learn/lessons/player/steps.ts';
 import { test } from './fixtures.ts';
 import { openUnseeded } from './helpers.ts';
 import { builtInLesson, continueLessonAt } from './lessonFixtures.ts';
+import { openConsole } from './navigation.ts';
 import { findTextDefects } from './textDefects.ts';
 
 const OVER = 'position: absolute; top: 0; left: 0';
@@ -59,4 +60,15 @@ test('every challenge starts with readable text, on a laptop and on a phone', as
       if (lesson.id === 'L24') await expect(page.locator('[data-region="store"]')).toContainText(/create(_revision)? 3/);
     }
   }
+});
+
+test('a drill’s empty server log is readable beside a small phone’s open console', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 568 });
+  await openUnseeded(page, './?drill=pausedLockHolder');
+  await page.getByRole('button', { name: 'Hint', exact: true }).click();
+  const log = page.locator('[data-panel="memberLog"]');
+  await log.getByRole('searchbox').fill('no such line');
+  await openConsole(page);
+  await expect(log.getByText('No matching lines.')).toBeInViewport({ ratio: 1 });
+  await expect.poll(() => page.evaluate(findTextDefects)).toEqual([]);
 });

@@ -26,13 +26,19 @@ export function ResizeHandle({ region, side }: ResizeHandleProps) {
   const { settings } = useApp();
   const handle = useRef<HTMLHRElement>(null);
   const [size, setSize] = useState(MIN_SIZE[region]);
+  const [layoutSize, setLayoutSize] = useState(0);
   const dragStart = useRef<{ readonly at: number; readonly size: number } | undefined>(undefined);
 
   useEffect(() => {
     const parent = handle.current?.parentElement;
-    if (parent == null) return;
-    const observer = new ResizeObserver(() => setSize(Math.round(extent(parent, side))));
+    const layout = parent?.closest('main');
+    if (parent == null || layout == null) return;
+    const observer = new ResizeObserver(() => {
+      setSize(Math.round(extent(parent, side)));
+      setLayoutSize(extent(layout, side));
+    });
     observer.observe(parent);
+    observer.observe(layout);
     return () => observer.disconnect();
   }, [side]);
 
@@ -71,7 +77,7 @@ export function ResizeHandle({ region, side }: ResizeHandleProps) {
       aria-label={messages.splitters[region]}
       aria-valuenow={size}
       aria-valuemin={MIN_SIZE[region]}
-      aria-valuemax={Math.max(size, Math.round(side === 'left' ? window.innerWidth / 2 : window.innerHeight - 300))}
+      aria-valuemax={Math.max(size, Math.round(side === 'left' ? layoutSize / 2 : layoutSize - 250))}
       title={messages.splitterTitle}
       onPointerDown={(event) => {
         if (event.button !== 0) return;

@@ -38,7 +38,7 @@ export function ClientHistory() {
   const canvas = useRef<HTMLCanvasElement>(null);
   const id = useId();
   const tooltipOf = useCallback((operation?: HistoryOperation) => (operation ? texts.describe(operation) : ''), [texts]);
-  const { surface, size, fillsWindow, onKeyDown } = useDiagramSurface(controller, tooltipOf);
+  const { surface, size, fillsWindow, rootAttributes, onKeyDown } = useDiagramSurface('history', controller, tooltipOf);
   usePainter(() => {
     if (canvas.current !== null && shown !== undefined) controller.paint(canvas.current, size.current, shown, texts);
     setCentre(controller.centre());
@@ -61,7 +61,12 @@ export function ClientHistory() {
   const captioned = selected ?? (latest !== undefined && texts.isStale(latest) ? latest : undefined);
 
   return (
-    <section className={`${diagram.diagram} ${styles.history}`} data-region="history" aria-label={messages.workbench.tabs.history}>
+    <section
+      className={`${diagram.diagram} ${styles.history}`}
+      data-region="history"
+      {...rootAttributes}
+      aria-label={messages.workbench.tabs.history}
+    >
       <div
         ref={surface}
         className={diagram.surface}

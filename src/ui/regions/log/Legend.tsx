@@ -1,13 +1,15 @@
 /** The two-line legend of colours, shapes and cell fills. Drawn in the text colour, so that it suggests no particular term. */
 import { useMessages } from '../../core/appContext.tsx';
+import { useArrangement } from '../../core/hooks.ts';
 import styles from './Legend.module.css';
 
 const FILLS = ['memory', 'disk', 'committed'] as const;
 
 export function Legend() {
   const { legend } = useMessages().log;
+  const isPhone = useArrangement((shown) => shown.isPhone);
   return (
-    <section className={styles.legend} aria-label={legend.region} data-region="legend">
+    <section className={styles.legend} aria-label={legend.region} data-region="legend" data-phone={isPhone || undefined}>
       <p className={styles.line}>
         <span>
           <b>{legend.colour}</b> {legend.colourIs}

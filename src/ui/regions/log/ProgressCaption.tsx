@@ -1,7 +1,7 @@
 /** The legend of the log's progress markers, the choice between several leaders, and the latest step of a log repair. */
 import { deepEqual } from '../../../base/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useFrame, useRunState } from '../../core/hooks.ts';
+import { useArrangement, useFrame, useRunState } from '../../core/hooks.ts';
 import { describeRepair, simultaneousRepairs } from './describeRepair.ts';
 import { ProgressIcon } from './icons.tsx';
 import styles from './Progress.module.css';
@@ -16,6 +16,7 @@ export function ProgressCaption({ leader, selected }: ProgressCaptionProps) {
   const text = useMessages().progress;
   const { selection } = useApp();
   const isPlaying = useRunState((state) => state.playing);
+  const isMaximized = useArrangement(({ maximized }) => maximized === 'log');
   const leaders = useFrame(
     (frame) => frame.members.flatMap(({ ordinal, name, term, role }) => (role === 'leader' ? { ordinal, name, term } : [])),
     deepEqual,
@@ -25,7 +26,7 @@ export function ProgressCaption({ leader, selected }: ProgressCaptionProps) {
   const select = (member: number) => selection.getState().select({ type: 'member', member });
   const shown = leaders.find(({ ordinal }) => ordinal === leader);
   return (
-    <div className={styles.caption} data-region="progress" data-leader={leader}>
+    <div className={styles.caption} data-region="progress" data-leader={leader} data-is-maximized={isMaximized || undefined}>
       <p className={styles.legend}>
         <b className={styles.pair}>
           <ProgressIcon marker="next" /> nextIndex

@@ -5,7 +5,7 @@ import { formatDiagnosis, formatRemedies } from '../../../i18n/index.ts';
 import { type QuorumStatusData, quorumStatusOf, type StuckCall } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useFrame } from '../../core/hooks.ts';
+import { useArrangement, useFrame } from '../../core/hooks.ts';
 import { QuorumDots } from '../log/icons.tsx';
 import { CommitCard } from './CommitCard.tsx';
 import { ConflictCard } from './ConflictCard.tsx';
@@ -25,8 +25,15 @@ export function QuorumStatus() {
     useFrame((frame) => frame.unsafe),
     switches,
   );
+  const isPhone = useArrangement((shown) => shown.isPhone);
   return (
-    <section className={styles.needed} aria-label={messages.region} data-region="needed" data-needed={fact?.type}>
+    <section
+      className={styles.needed}
+      data-phone={isPhone || undefined}
+      aria-label={messages.region}
+      data-region="needed"
+      data-needed={fact?.type}
+    >
       {fact && <FactCard fact={fact} messages={messages} />}
     </section>
   );

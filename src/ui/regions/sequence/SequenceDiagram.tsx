@@ -29,7 +29,7 @@ export function SequenceDiagram() {
       event === undefined ? '' : `${formatTick(event.at, 1)} ${formatEvent(messages, event)}`,
     [messages],
   );
-  const { surface, size, fillsWindow, onKeyDown } = useDiagramSurface(controller, describe);
+  const { surface, size, fillsWindow, rootAttributes, onKeyDown } = useDiagramSurface('sequence', controller, describe);
 
   usePainter(() => {
     if (canvas.current !== null) controller.paint(canvas.current, size.current, labels);
@@ -40,7 +40,7 @@ export function SequenceDiagram() {
   useEffect(() => app.sequence.subscribe(({ filter }, before) => filter !== before.filter && app.scheduler.invalidate()), [app]);
 
   return (
-    <section className={styles.diagram} data-region="sequence" aria-label={messages.workbench.tabs.sequence}>
+    <section className={styles.diagram} data-region="sequence" {...rootAttributes} aria-label={messages.workbench.tabs.sequence}>
       <div
         ref={surface}
         className={styles.surface}

@@ -1,18 +1,27 @@
 /** Connects a diagram's element to its controller: the size, the pointer, the keys, and repainting when the selection changes. */
 import { type KeyboardEvent, useEffect, useRef } from 'react';
 import { useApp } from '../../core/appContext.tsx';
-import { PHONE, useArrangement, useMedia } from '../../core/hooks.ts';
+import { useArrangement } from '../../core/hooks.ts';
+import { isViewInColumn } from '../../core/views/subject.ts';
 import type { Size } from './diagramCanvas.ts';
 import { attachGestures, type GestureTarget, handleKey } from './gestures.ts';
 
 /** @param describe the tooltip of an item; it must keep its identity */
-export function useDiagramSurface<Item>(controller: GestureTarget<Item>, describe: (item: Item | undefined) => string) {
+export function useDiagramSurface<Item>(
+  view: 'sequence' | 'history',
+  controller: GestureTarget<Item>,
+  describe: (item: Item | undefined) => string,
+) {
   const { showDetails, scheduler, selection } = useApp();
   const surface = useRef<HTMLDivElement>(null);
   const size = useRef<Size>({ width: 0, height: 0 });
   // The inspector would replace a diagram that fills the window, so there a click only selects.
-  const isMaximized = useArrangement((shown) => shown.maximized === 'dock');
-  const fillsWindow = useMedia(PHONE) || isMaximized;
+  const fillsWindow = useArrangement((shown) => shown.isPhone || shown.maximized === 'dock');
+  const isSubject = useArrangement((shown) =>
+    shown.isPhone
+      ? shown.inlineView === view && shown.phoneTab === 'stage'
+      : shown.desktop.column === 'view' && isViewInColumn(view, shown.subject),
+  );
 
   useEffect(() => {
     const observer = new ResizeObserver(([entry]) => {
@@ -41,5 +50,6 @@ export function useDiagramSurface<Item>(controller: GestureTarget<Item>, describ
     if (handleKey(controller, event.key, event.shiftKey, showDetails)) event.preventDefault();
   }
 
-  return { surface, size, fillsWindow, onKeyDown };
+  const rootAttributes = { 'data-fills-window': fillsWindow || undefined, 'data-is-subject': isSubject || undefined };
+  return { surface, size, fillsWindow, rootAttributes, onKeyDown };
 }

@@ -48,13 +48,14 @@ export function ServerLogPanel() {
     member,
     ...(await run.query('logLines', stoppedAt ?? time, member, { level, text: deferredText })),
   }));
+  const isInline = useArrangement((shown) => shown.inlineView === 'memberLog' && shown.phoneTab === 'stage');
   return (
     <Panel
       panel="memberLog"
       tools={<MemberSelect member={member} />}
       note={answer !== undefined && answer.earlier > 0 && messages.memberLog.earlier(answer.earlier)}
     >
-      <div className={styles.tools}>
+      <div className={styles.tools} data-inline={isInline || undefined}>
         <Menu
           name="lineLevel"
           label={messages.memberLog.level}

@@ -5,7 +5,7 @@ import { CloseButton } from '../../../components/Button.tsx';
 import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useIsOperatorView } from '../../../core/disclosureContext.tsx';
-import { PHONE, useMedia } from '../../../core/hooks.ts';
+import { useArrangement } from '../../../core/hooks.ts';
 import type { PanelId } from '../../../core/views/viewIds.ts';
 import styles from './Panel.module.css';
 
@@ -22,7 +22,8 @@ export function Panel({ panel, tools, note, children }: PanelProps) {
   const messages = useMessages().panels;
   const { arrangement } = useApp();
   const close = () => arrangement.dispatch({ type: 'closePanel', panel });
-  const phone = useMedia(PHONE);
+  const phone = useArrangement((shown) => shown.isPhone);
+  const isMaximized = useArrangement(({ maximized }) => maximized === 'panel');
   const isClosable = !useIsOperatorView() && !phone;
   const titleId = useId();
   const root = useRef<HTMLElement>(null);
@@ -48,6 +49,7 @@ export function Panel({ panel, tools, note, children }: PanelProps) {
       tabIndex={-1}
       data-region="panel"
       data-phone={phone || undefined}
+      data-is-maximized={isMaximized || undefined}
       data-panel={panel}
       onKeyDown={(event) => {
         if (event.key !== 'Escape' || !isClosable || event.defaultPrevented) return;
