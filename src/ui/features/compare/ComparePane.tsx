@@ -20,6 +20,7 @@ interface ComparePaneProps {
 
 export function ComparePane({ name, run, playback }: ComparePaneProps) {
   const pageServices = useApp();
+  const phone = useArrangement((shown) => shown.isPhone); // a pane's own arrangement does not follow a resize
   // Each pane has its own stores but shares the page's settings and design tokens.
   const services = useMemo(
     () => ({
@@ -38,14 +39,13 @@ export function ComparePane({ name, run, playback }: ComparePaneProps) {
   }, [services, run, playback]);
   return (
     <AppProvider app={services}>
-      <PaneContent name={name} />
+      <PaneContent name={name} phone={phone} />
     </AppProvider>
   );
 }
 
-function PaneContent({ name }: { readonly name: string }) {
+function PaneContent({ name, phone }: { readonly name: string; readonly phone: boolean }) {
   const messages = useMessages();
-  const phone = useArrangement((shown) => shown.isPhone);
   const sentence = useFrame((frame) => messages.headline.statement(explain(frame)));
   const unsafe = useShownSwitches(useRun().scenario.unsafe);
   const committed = useFrame((frame) => frame.highestCommitIndex);
