@@ -1,4 +1,4 @@
-/** Messages of the page chrome: top bar, playback controls, action bar, timeline and toasts. */
+/** Messages of the page chrome: top bar, playback controls, quick actions, timeline and toasts. */
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
@@ -55,6 +55,8 @@ export const chrome = {
   classMode: 'Class mode',
   help: 'Help',
   more: 'More',
+  /** The menu of a bar's items that do not fit. */
+  moreOf: (bar: string) => `${bar}: other buttons`,
   playback: 'Playback',
   play: 'Play',
   /** Label of the Play button while the playhead is in the past. */

@@ -1,4 +1,4 @@
-/** Chinese messages of the page chrome: top bar, playback controls, action bar, timeline and toasts. */
+/** Chinese messages of the page chrome: top bar, playback controls, quick actions, timeline and toasts. */
 import type { chrome as english } from '../en/chrome.ts';
 
 export const chrome: typeof english = {
@@ -50,6 +50,7 @@ export const chrome: typeof english = {
   classMode: '课堂模式',
   help: '帮助',
   more: '更多',
+  moreOf: (bar) => `${bar}：其他按钮`,
   playback: '播放控制',
   play: '播放',
   replay: '重放',
