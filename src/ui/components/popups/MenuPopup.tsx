@@ -132,7 +132,7 @@ function Submenu({ item, items, onChoose, isFixed }: ItemsProps & { readonly ite
         </span>
       </Menu.SubmenuTrigger>
       <Menu.Portal>
-        <Menu.Positioner {...POSITIONER} className={popup.positioner}>
+        <Menu.Positioner {...POSITIONER} sticky className={popup.positioner}>
           <Menu.Popup className={`${popup.card} ${styles.menu}`}>
             <Items items={items} onChoose={onChoose} isFixed={isFixed} />
           </Menu.Popup>

@@ -33,7 +33,7 @@ export function FirstRunHint({ hintId, at }: { readonly hintId: StageHint | unde
           className={styles.hint}
           data-first-run-hint={hintId}
           role="tooltip"
-          style={{ left: at.x, top: at.y }}
+          style={{ left: at.x, top: `max(${at.y}px, 4.5em)` }}
           initial={{ opacity: 0, y: -6 }}
           animate={{ opacity: 1, y: 0 }}
           exit={{ opacity: 0 }}

@@ -17,6 +17,7 @@ import {
   type Segment,
 } from '../geometry/primitives.ts';
 import type { IslandArea } from './islandLayout.ts';
+import { moveButtonRect } from './moveButtonRect.ts';
 
 /** The button that removes a wall: on the wall, as near to one of its ends as possible, or else beside it; preferably clear of scissors. */
 export function wallButton(wall: Segment, layout: StageLayout): Label<Rect> {
@@ -68,13 +69,15 @@ export function islandLabel(
   ] as const;
   // Far from other members if walls bound the area, where it cannot be taken for part of a member's label.
   const costOf = (rect: Rect) => (island.walled ? -distanceFrom(members, rect) : distanceFrom(own, rect));
+  const buttons = members.map((place) => moveButtonRect(layout, place));
   function* candidates() {
     for (const [form, width, height] of forms)
       for (const rect of gridOver(box, { width, height }, costOf)) {
         const isOwn = island.walled
           ? inside(island.polygon ?? [], centreOf(rect))
           : distanceFrom(own, rect) < distanceFrom(others, rect);
-        if (isOwn && !areas.some((area) => inside(area, centreOf(rect)))) yield { ...rect, form };
+        const isCovered = buttons.some((button) => distanceTo(rect, centreOf(button)) < button.width / 2);
+        if (isOwn && !isCovered && !areas.some((area) => inside(area, centreOf(rect)))) yield { ...rect, form };
       }
   }
   return { candidates: candidates() };

@@ -1,0 +1,26 @@
+/** The place of the button that moves a member to the other side of a partition. */
+import type { StageLayout } from '../geometry/layout.ts';
+import { badgeOffset, badgeRadius, leaderMarkRect } from '../geometry/memberBounds.ts';
+import { distanceTo, meanOf, type Point, type Rect, rectAround } from '../geometry/primitives.ts';
+
+/** At scale 1, px. A button is never larger than its member. */
+const MOVE_BUTTON_SIZE = 28;
+
+/** On the member's rim, clear of its crown and its letter. It faces the middle, because the labels are outside the ring and give way to walls. */
+export function moveButtonRect(layout: StageLayout, place: Point): Rect {
+  const size = Math.min(MOVE_BUTTON_SIZE * layout.scale, 2 * layout.outer);
+  const middle = meanOf(layout.members);
+  const inwards = Math.atan2(middle.y - place.y, middle.x - place.x);
+  const at = (turn: number, share: number) => {
+    const distance = layout.outer + share * size;
+    return { x: place.x + distance * Math.cos(inwards + turn), y: place.y + distance * Math.sin(inwards + turn) };
+  };
+  // On a crowded ring, a button that turned far would meet its neighbour.
+  const turns = layout.members.length > 6 ? [0, 0.3, -0.3] : [0, 0.3, -0.3, 0.6, -0.6, 0.9, -0.9];
+  const letter = { x: place.x + badgeOffset(layout), y: place.y - badgeOffset(layout) };
+  const crown = leaderMarkRect(layout, place);
+  const isClear = (point: Point) =>
+    Math.min(distanceTo(crown, point), Math.hypot(point.x - letter.x, point.y - letter.y) - badgeRadius(layout)) >= 0.45 * size;
+  const centre = [0.55, 0.7].flatMap((share) => turns.map((turn) => at(turn, share))).find(isClear) ?? at(0, 0.7);
+  return rectAround(centre, { width: size, height: size });
+}
