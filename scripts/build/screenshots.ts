@@ -146,7 +146,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
     query: '?lesson=intro',
     viewport: { width: 1280, height: 720 },
     async play(page) {
-      const headline = page.locator('[data-region="statement"]');
+      const headline = page.locator('[data-region="task"]');
       await page.waitForSelector('[data-action="nextInLesson"]');
       while (!/sends the entry to both|发给两个 Follower/.test(await headline.innerText())) {
         await page.click('[data-action="nextInLesson"]');

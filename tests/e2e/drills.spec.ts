@@ -56,7 +56,7 @@ test('a lost quorum is repaired by a restore on the named members, and the verdi
   await typeLine(page, 'put /status ok');
   await prompt(page).fill('get /ord');
   await advanceBy(page, SECOND);
-  await expect(page.locator('[data-region="statement"] [data-challenge="solved"]')).toBeVisible();
+  await expect(page.locator('[data-region="task"] [data-challenge="solved"]')).toBeVisible();
   await expect(prompt(page)).toBeFocused();
 
   await test.step('the runbook shows the commands that are tested on a real etcd', async () => {

@@ -58,7 +58,7 @@ async function recordFirstFrames(page: Page, address: string, settings: object):
           statement: page.querySelector('[data-region="statement"] h2')?.textContent ?? '',
         };
         if (JSON.stringify(frame) !== JSON.stringify(seen.frames.at(-1))) seen.frames.push(frame);
-        const reason = page.querySelector('[data-region="statement"] [data-summary] p')?.textContent;
+        const reason = page.querySelector('[data-region="statement"] p[data-mode]')?.textContent;
         if (reason && reason !== seen.reasons.at(-1)) seen.reasons.push(reason);
       }
       const isPlaying = run?.state().phase === 'ready' && run.playhead() > 4_100_000;

@@ -63,7 +63,9 @@ test('a first visit has at most 25 controls; others appear once used, stay, and 
   expect(controls).toEqual(expect.arrayContaining(['Put a key', 'Store']));
   expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(25);
 
-  const actions = page.getByRole('toolbar').locator('[data-is-extra="false"], [data-action="faults"]');
+  const actions = page
+    .getByRole('toolbar')
+    .locator('[data-bar-item]:not([data-bar-item="start"], [data-bar-item="heal"]) > button');
   const boxes = () => actions.evaluateAll((all) => all.map((button) => JSON.stringify(button.getBoundingClientRect())));
   await page.evaluate(() => document.fonts.ready);
   const before = await boxes();

@@ -114,11 +114,12 @@ test('a click or key renders, restyles and measures only a bounded part of the p
   await expectWork('view', click('[data-menu="view"] > button'), item, { renders: 190, styledElements: 170, forcedLayouts: 4 });
   await expectWork('cut', click(cut), `${cut}[aria-pressed="true"]`, { renders: 55, styledElements: 50, forcedLayouts: 1 });
   await expectWork('help', press('?'), 'dialog h2', { renders: 130, styledElements: 1000, forcedLayouts: 3 });
+  // Each bar is measured again, in its full and its short form.
   await expectWork(
     'language',
     switchLanguage,
     'html[lang="zh-CN"]',
-    { renders: 550, styledElements: 800, forcedLayouts: 3 },
+    { renders: 550, styledElements: 800, forcedLayouts: 8 },
     switchLanguage,
   );
 });

@@ -1,6 +1,6 @@
 // Nothing overlaps, is clipped or is too small to read, and the ring keeps its room, at common window sizes and whatever is open.
 // Tests resize one page rather than load another. The project `fallback font` repeats those that are not tagged @bundled-fonts.
-import { expect, type Locator, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import {
   advanceBy,
@@ -90,7 +90,7 @@ async function expectLayoutAt(
   page: Page,
   state: string,
   sizes: readonly Size[],
-  unscrolledRegions = ['statement', 'log'],
+  unscrolledRegions = ['task', 'log'],
 ): Promise<void> {
   await closeToast(page);
   const isPresenting = (await page.locator('html').getAttribute('data-mode')) === 'projector';
@@ -151,15 +151,21 @@ test(
       { width: 900, height: 460 },
     ]) {
       await resize(page, size);
-      // In the narrower window the console's tabs scroll, which this check takes for an overlap.
-      if (size.width > 900) await expectLayout(page, size);
-      await expectUnscrolled(page, ['statement', 'log']);
+      await expectLayout(page, size);
+      await expectUnscrolled(page, ['task', 'log']);
       for (const part of [region(page, 'stage'), region(page, 'log'), actionBar(page), menuButton(page, 'teach'), prompt(page)])
         await expect(part).toBeInViewport({ ratio: 0.99 });
       expect(await outputLineCount(page)).toBeGreaterThanOrEqual(3);
     }
     await page.keyboard.press('Control+\\');
-    await expect(page.getByRole('main')).toHaveAttribute('data-grid', 'wideConsole');
+    await expect(region(page, 'log'), 'two consoles take its place').toBeHidden();
+    expect((await boxOf(region(page, 'stage'))).height).toBeGreaterThanOrEqual(300);
+    expect(
+      await page
+        .getByRole('log')
+        .last()
+        .evaluate((log) => log.clientHeight),
+    ).toBeGreaterThanOrEqual(200);
     await expect(prompt(page)).toBeInViewport({ ratio: 0.99 });
     for (const size of [
       { width: 899, height: 559 },
@@ -277,10 +283,7 @@ test('nothing covers a member, a link or the input line, in any window', BUNDLED
   await openConsole(page);
   for (const size of WINDOWS) {
     await resize(page, size);
-    // On a phone the console sheet covers the top bar and the headline, but not the cluster.
-    const covered = async () =>
-      (await coveredControls(page)).filter((what) => /^(?:n\d|link .*|the cluster is not there)$/.test(what));
-    await expect.poll(covered, `typing, ${size.width}×${size.height}`).toEqual([]);
+    await expect.poll(() => coveredControls(page), `typing, ${size.width}×${size.height}`).toEqual([]);
     await expect(prompt(page)).toBeInViewport({ ratio: 1 });
   }
   await page.locator('[data-stage-member="3"]').click();
@@ -444,27 +447,31 @@ test('each region is maximized and restored, and a new branch shows its track', 
   await expect(dockTab(page, 'timeline')).toContainText('2 branches');
 });
 
-test('a toast covers no text of the conflict card, and not the prompt of a phone', BUNDLED_FONTS, async ({ page }) => {
+test('a toast covers no control, member or timeline, and does not resize the cluster', BUNDLED_FONTS, async ({ page }) => {
   await openPage(page);
   await partitionAndElect(page);
   const toast = page.locator('[role="status"] > [data-tone]');
-  async function expectClear(size: Size, ...others: Locator[]): Promise<void> {
+  async function expectClear(size: Size): Promise<void> {
     await resize(page, size);
     await expect(toast).toBeInViewport({ ratio: 1 });
-    const a = await boxOf(toast);
-    for (const other of others) {
-      const b = await boxOf(other);
-      const overlap = Math.min(a.x + a.width - b.x, b.x + b.width - a.x, a.y + a.height - b.y, b.y + b.height - a.y);
-      expect(overlap, `${other}, ${size.width}×${size.height}`).toBeLessThanOrEqual(1);
-    }
+    const covered = await toast.evaluate((element) => {
+      const a = element.getBoundingClientRect();
+      return [...document.querySelectorAll('button, input, [role="slider"], [data-region="stage"]')].flatMap((other) => {
+        const b = other.getBoundingClientRect();
+        const overlap = Math.min(a.right - b.left, b.right - a.left, a.bottom - b.top, b.bottom - a.top);
+        return overlap > 1 && !element.contains(other) ? other.outerHTML.slice(0, 100) : [];
+      });
+    });
+    expect(covered, `${size.width}×${size.height}`).toEqual([]);
   }
-  const sides = page.locator('[data-action="side-consoles"]');
-  const playback = region(page, 'transport').getByRole('group', { name: 'Playback' });
   const phones = [PHONE, { width: 844, height: 340 }];
-  for (const size of [LAPTOP, DESKTOP]) await expectClear(size, page.getByRole('main'), region(page, 'prompt'));
-  for (const size of phones) await expectClear(size, playback, region(page, 'prompt'), page.getByRole('tablist').last());
-  await sides.click();
-  for (const size of phones) await expectClear(size, playback, page.getByRole('main'));
+  for (const size of [LAPTOP, { width: 900, height: 460 }, ...phones]) await expectClear(size);
+  await page.locator('[data-action="side-consoles"]').click();
+  for (const size of phones) await expectClear(size);
+  const stage = await boxOf(region(page, 'stage'));
+  await closeToast(page);
+  await expect(toast).toBeHidden();
+  expect(await boxOf(region(page, 'stage'))).toEqual(stage);
 
   await test.step('the collapsed console keeps its input and its buttons at every width', async () => {
     await resize(page, LAPTOP);
@@ -500,8 +507,9 @@ test('a lesson’s Next button follows the text and keeps its place', BUNDLED_FO
 
   await test.step('after taking over, the quick actions are over the cluster and keep their place', async () => {
     await pressShortcut(page, '/');
-    const action = (name: string) => region(page, 'status').locator(`[data-cluster-action="${name}"]`);
-    await expect(region(page, 'status').locator('h2'), 'the state could give the answer away').toHaveText('');
+    const action = (name: string) => region(page, 'statement').locator(`[data-cluster-action="${name}"]`);
+    await expect(action('put')).toBeVisible();
+    await expect(region(page, 'statement').locator('h2'), 'the state could give the answer away').toHaveCount(0);
     const boxes = () => Promise.all([action('cut'), region(page, 'stage')].map(boxOf));
     const before = await boxes();
     await action('put').click();

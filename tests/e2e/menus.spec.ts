@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, leaderOf, openPage, pause, SECOND } from './helpers.ts';
-import { chooseMenuItem, menuButton } from './navigation.ts';
+import { chooseMenuItem } from './navigation.ts';
 
 /** A width at or near the narrow end of each layout of the top bar. */
 const WIDTHS = [1800, 1600, 1440, 1360, 1280, 1200, 1100, 1020, 1000, 820, 720, 480, 380, 320];
@@ -20,7 +20,7 @@ async function expectMenuFits(page: Page, opener: Locator, key = 'Enter'): Promi
 
 /** The buttons that overlap the one before them, or leave the window. */
 function misplacedButtons(page: Page): Promise<readonly string[]> {
-  return page.locator('[data-region="topbar"] button').evaluateAll((buttons) =>
+  return page.locator('[data-region="topbar"] button:visible').evaluateAll((buttons) =>
     buttons.flatMap((button, i) => {
       const { left, right } = button.getBoundingClientRect();
       // The playback buttons share their borders.
@@ -43,7 +43,7 @@ for (const language of ['en', 'zh'] as const) {
       await advanceBy(page, SECOND);
 
       await test.step('no menu scrolls at 1280×600', async () => {
-        for (const opener of await page.locator('[data-region="topbar"] [data-menu] > button').all())
+        for (const opener of await page.locator('[data-region="topbar"] [data-menu] > button:visible').all())
           await expectMenuFits(page, opener);
         const { leader } = await leaderOf(page);
         for (const member of [leader, (leader % 5) + 1])
@@ -55,8 +55,8 @@ for (const language of ['en', 'zh'] as const) {
         await page.locator('[data-action="stepBack"]').click();
         for (const width of WIDTHS) {
           await page.setViewportSize({ width, height: 600 });
-          await expect(menuButton(page, width < 720 ? 'more' : 'teach')).toBeVisible();
-          expect.soft(await misplacedButtons(page), `at ${width} px`).toEqual([]);
+          await expect(page.locator('[data-region="transport"]')).toHaveCount(width < 720 ? 1 : 0);
+          await expect.poll(() => misplacedButtons(page), `at ${width} px`).toEqual([]);
         }
       });
     });

@@ -194,7 +194,7 @@ export async function tabTo(page: Page, target: Locator, key: 'Tab' | 'Shift+Tab
 
 // The console
 
-export const endpointButton = (page: Page) => page.locator(`${ACTIVE_PANE} :not([data-menu="panels"]) > [aria-haspopup="menu"]`);
+export const endpointButton = (page: Page) => page.locator(`${ACTIVE_PANE} [data-menu="endpoint"] > button`);
 export const newSessionButton = (page: Page) => page.locator(ACTIVE_PANE).getByRole('button', { name: 'New session' });
 
 export async function openConsole(page: Page): Promise<void> {

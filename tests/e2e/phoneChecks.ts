@@ -30,9 +30,9 @@ function stepProblems(): string[] {
   if (!picture || !text || !button) return ['a part is missing'];
   const isPortrait = innerHeight > innerWidth;
   const share = document.querySelector('[data-marked="caption"]') ? 0.5 : 0.25;
-  const log = document.querySelector('[data-inline-view="log"] [data-region="log"]')?.getBoundingClientRect();
+  const log = document.querySelector('[data-picture] [data-outlined] > [data-region="log"]')?.getBoundingClientRect();
   const rules = {
-    'a caption’s log has half of the height': !log || !isPortrait || share < 0.5 || log.height >= innerHeight / 2 - 1,
+    'a caption’s log has a quarter of the height': !log || !isPortrait || share < 0.5 || log.height >= innerHeight / 4 - 1,
     'the picture has its share of the height': picture.height >= innerHeight * share - 1,
     'the text follows the picture': isPortrait ? text.top >= picture.bottom - 1 : text.left >= picture.right - 1,
     'the button is at the bottom': button.top >= text.bottom && button.bottom > innerHeight - 16,

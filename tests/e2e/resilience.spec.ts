@@ -28,8 +28,8 @@ function collectErrors(page: Page): readonly string[] {
 
 test('a translated page follows the run as the original does', async ({ page }) => {
   const errors = collectErrors(page);
-  const headline = page.locator('main > header');
-  const sentences = headline.locator('[data-summary]');
+  const headline = page.locator('[data-region="statement"]');
+  const sentences = headline.locator('h2');
   await openPage(page);
   const before = (await sentences.textContent()) ?? '';
   const { leader } = await leaderOf(page);

@@ -85,11 +85,10 @@ function problemsOf({ selector, minHeight, isOutlined }: { selector: string; min
     const excess = Math.max(box.left - left, box.top - top, right - box.right, bottom - box.bottom);
     if (excess > 1) problems.push(`${Math.round(excess)} px clipped by ${parent.tagName}`);
   }
-  const outlined = element.closest('[data-subject-view]') ?? element;
-  const isSimplified = element.matches(':is([data-has-stage-only], [data-hides-controls]) [data-region="stage"]');
-  if (isOutlined && !isSimplified && getComputedStyle(outlined).outlineStyle === 'none') problems.push('no outline');
-  const line = document.querySelector('[data-sheet-slot]');
-  if (line?.parentElement && line.getBoundingClientRect().bottom > line.parentElement.getBoundingClientRect().bottom + 1)
+  const outlined = element.closest('[data-outlined]');
+  const hasOutline = outlined !== null && getComputedStyle(outlined, '::after').borderStyle === 'solid';
+  if (isOutlined && !element.matches('[data-region="stage"]') && !hasOutline) problems.push('no outline');
+  if ((document.querySelector('[data-region="prompt"]')?.getBoundingClientRect().bottom ?? 0) > innerHeight + 1)
     problems.push('the console is cut off');
   if (document.querySelector('[data-tone="done"]') !== null) problems.push('a toast');
   return problems;

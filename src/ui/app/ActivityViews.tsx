@@ -1,12 +1,11 @@
-/** Renders each activity's parts of the page: a banner at the top, and a header and a step in the headline. */
-import { useLayoutEffect } from 'react';
+/** Renders each activity's banner at the top of the page. */
+import type { ReactNode } from 'react';
 import { ChunkError } from '../components/ChunkError.tsx';
 import { ErrorBoundary } from '../components/ErrorBoundary.tsx';
-import { useActivity, useArrangement, useBranches, usePageState, useRunState, useRuns } from '../core/hooks.ts';
+import { useActivity, useArrangement, useBranches, useHasChallenge, usePageState, useRuns } from '../core/hooks.ts';
 import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
-import type { StepProps } from '../core/slots.ts';
 import { tutorialRowOf } from '../core/stores/activity.ts';
-import { loadedLessonViews } from '../learn/lessons/openLesson.ts';
+import { useLessonViews } from '../learn/lessons/useLessonViews.ts';
 
 const GradingBar = lazyComponent(() => import('../learn/assignments/grading/GradingBar.tsx').then((m) => m.GradingBar), ChunkError);
 const AssignmentBar = lazyComponent(
@@ -25,17 +24,12 @@ const BackToNotesBanner = lazyComponent(
   () => import('../regions/annotations/BackToNotesBanner.tsx').then((m) => m.BackToNotesBanner),
   () => undefined,
 );
-const ChallengeBar = lazyComponent(
-  () => import('../learn/challenge/ChallengeBar.tsx').then((m) => m.ChallengeBar),
-  () => undefined,
-);
 const ChallengeTitle = lazyComponent(
   () => import('../learn/challenge/ChallengeTitle.ts').then((m) => m.ChallengeTitle),
   () => undefined,
 );
 
 export function ActivityBanners() {
-  useSubjectOutline();
   const activity = useActivity((current) => current);
   const isInAssignment = useRuns((runs) => runs.isInAssignment);
   const opening = usePageState((page) => page.openingRow);
@@ -54,12 +48,12 @@ export function ActivityBanners() {
         </ErrorBoundary>
       )}
       {isInAssignment && (
-        <ErrorBoundary isBanner>
+        <WhileNotTyping>
           <AssignmentBar />
-        </ErrorBoundary>
+        </WhileNotTyping>
       )}
       {(activity.type === 'practice' || isPracticePaused) && (
-        <ErrorBoundary isBanner>{activity.type === 'practice' ? <PracticeBar /> : <PausedPracticeBar />}</ErrorBoundary>
+        <WhileNotTyping>{activity.type === 'practice' ? <PracticeBar /> : <PausedPracticeBar />}</WhileNotTyping>
       )}
       {activity.type === 'mystery' && (
         <ErrorBoundary isBanner>
@@ -85,57 +79,12 @@ export function ActivityBanners() {
   );
 }
 
-/** Names the outlined region for `subject.css`. A member's corners take the place of the stage's outline. */
-function useSubjectOutline(): void {
-  const isTakenOver = usePageState(({ lessonView }) => lessonView?.phase === 'takenOver' || lessonView?.phase === 'branch');
-  const region = useArrangement(({ subject }) =>
-    isTakenOver || (subject?.region === 'stage' && subject.member) ? undefined : subject?.region,
-  );
-  useLayoutEffect(() => {
-    if (region === undefined) return;
-    document.documentElement.dataset.subject = region;
-    return () => {
-      delete document.documentElement.dataset.subject;
-    };
-  }, [region]);
-}
-
-/** After a reload the views load later than the activity, which the player then sets again. */
-function useLessonViews(): ReturnType<typeof loadedLessonViews> {
-  return useActivity((activity) => activity.type === 'lesson' && activity) ? loadedLessonViews() : undefined;
-}
-
-/** A challenge belongs to the run, so a file or a link can have one in any activity. */
-function useHasChallenge(): boolean {
-  return useRunState(({ annotations }) => annotations.challenge !== undefined);
-}
-
-export function ActivityHeader() {
-  const views = useLessonViews();
-  const hasChallenge = useHasChallenge();
+/** On a phone, the open console needs this banner's height. */
+export function WhileNotTyping({ children }: { readonly children: ReactNode }) {
+  const isTyping = useArrangement(({ isPhone, isConsoleOpen, phoneTab }) => isPhone && isConsoleOpen && phoneTab === 'stage');
   return (
-    <>
-      {views && (
-        <ErrorBoundary>
-          <views.LessonHeader />
-        </ErrorBoundary>
-      )}
-      {hasChallenge && (
-        <ErrorBoundary>
-          <ChallengeBar />
-        </ErrorBoundary>
-      )}
-    </>
-  );
-}
-
-export function LessonStep(props: StepProps) {
-  const views = useLessonViews();
-  return (
-    views && (
-      <ErrorBoundary>
-        <views.StepContent {...props} />
-      </ErrorBoundary>
-    )
+    <div style={{ display: isTyping ? 'none' : 'contents' }}>
+      <ErrorBoundary isBanner>{children}</ErrorBoundary>
+    </div>
   );
 }

@@ -43,7 +43,11 @@ const OVERLAYS: { readonly [Id in OverlayId]: () => Promise<ComponentType<Overla
 };
 
 // The table's type allows no other keys.
-const SLOTS = (Object.keys(OVERLAYS) as OverlayId[]).map((id) => createElement(createSlot(id), { key: id }));
+const IDS = Object.keys(OVERLAYS) as OverlayId[];
+const SLOTS = IDS.filter((id) => id !== 'lessonEditor').map((id) => createElement(createSlot(id), { key: id }));
+
+/** The one overlay with a track of its own. */
+export const LessonEditorSlot = createSlot('lessonEditor');
 
 export function OpenOverlays() {
   return SLOTS;

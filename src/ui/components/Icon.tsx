@@ -1,4 +1,4 @@
-/** Inline SVG icons in the current text colour: 16 px for controls, 18 px for the action bar. */
+/** Inline SVG icons in the current text colour: 16 px for controls, 18 px for the quick actions. */
 
 const LINES = {
   search: 'M11.5 7a4.5 4.5 0 1 1-9 0a4.5 4.5 0 0 1 9 0M10.3 10.3L14 14',

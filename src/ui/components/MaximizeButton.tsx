@@ -13,14 +13,17 @@ interface MaximizeButtonProps {
   readonly className?: string | undefined;
 }
 
+/** Until panels have been used, the View menu and the F key maximize a region. */
+export function useCanMaximize(region: MaximizableRegion): boolean {
+  const [hasUsedPanels, drawn] = [useIsUsed('panels'), useDrawn()];
+  return useArrangement(({ maximized }) => maximized === region) || (hasUsedPanels && drawn.panels === true);
+}
+
 export function MaximizeButton({ region, className = styles.corner }: MaximizeButtonProps) {
   const messages = useMessages().workbench;
   const { arrangement } = useApp();
   const isMaximized = useArrangement((shown) => shown.maximized === region);
-  // Until then, the View menu and the F key maximize a region.
-  const hasUsedPanels = useIsUsed('panels');
-  const drawn = useDrawn();
-  if (!(hasUsedPanels && drawn.panels) && !isMaximized) return undefined;
+  if (!useCanMaximize(region)) return undefined;
   const label = isMaximized ? messages.restore : messages.maximize[region];
   return (
     <button

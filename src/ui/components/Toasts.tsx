@@ -1,4 +1,4 @@
-/** Shows the current toast with its Undo button: over the scrubber, or over a phone's clock. */
+/** Shows the current toast with its Undo button, in a place that the layout gives it. */
 import { m } from 'framer-motion';
 import { useEffect, useState } from 'react';
 import { useApp, useMessages } from '../core/appContext.tsx';
@@ -7,8 +7,7 @@ import { DISMISS_AFTER_MS } from '../core/stores/toasts.ts';
 import { Icon } from './Icon.tsx';
 import styles from './Toasts.module.css';
 
-/** @param isAtTop for a layout without a scrubber */
-export function Toasts({ isAtTop = false }: { readonly isAtTop?: boolean }) {
+export function Toasts({ className }: { readonly className?: string | undefined }) {
   const messages = useMessages();
   const { toasts } = useApp();
   const toast = useToasts((state) => state.current);
@@ -27,14 +26,14 @@ export function Toasts({ isAtTop = false }: { readonly isAtTop?: boolean }) {
   }
 
   return (
-    <div className={styles.anchor} data-top={isAtTop || undefined} role="status" aria-live="polite">
+    <div className={className} role="status" aria-live="polite">
       {toast !== undefined && (
         <m.div
           key={toast.id}
           className={styles.toast}
           data-tone={toast.tone}
-          initial={{ opacity: 0.3, y: -6 }}
-          animate={{ opacity: 1, y: 0 }}
+          initial={{ opacity: 0.3 }}
+          animate={{ opacity: 1 }}
           transition={{ duration: 0.18, ease: 'easeOut' }}
           onPointerEnter={() => setTimerPaused(true)}
           onPointerLeave={() => setTimerPaused(false)}

@@ -10,6 +10,40 @@ export function isFocusFree({ activeElement, body }: Document = document): boole
   return activeElement === null || activeElement === body || activeElement.hasAttribute(RECOVERED);
 }
 
+/** The attributes by which a control is recognized in another layout, the most specific first. */
+const IDENTIFIERS = ['data-action', 'data-cluster-action', 'data-stage-member', 'data-answer', 'aria-label'];
+
+/** The focused element that a smaller layout has hidden, such as the lesson editor. */
+let hiddenByLayout: HTMLElement | undefined;
+
+/** Calls a function that may replace the layout, and moves the focus and the selected text to the same control in the new one. */
+export function keepFocus(replaceLayout: () => void): void {
+  const before = document.activeElement;
+  replaceLayout();
+  if (hiddenByLayout !== undefined && isUsable(hiddenByLayout)) {
+    hiddenByLayout.focus();
+    hiddenByLayout = undefined;
+    return;
+  }
+  if (before instanceof HTMLElement && before.isConnected && before.closest('[hidden]')) hiddenByLayout = before;
+  const name = IDENTIFIERS.find((each) => before?.hasAttribute(each));
+  if (before === null || before.isConnected || name === undefined) return;
+  const restore = (): void => {
+    const same = document.querySelector<HTMLElement>(
+      `${before.localName}[${name}="${CSS.escape(before.getAttribute(name) ?? '')}"]`,
+    );
+    same?.focus({ preventScroll: true });
+    if (isTextField(before) && isTextField(same)) same.setSelectionRange(before.selectionStart, before.selectionEnd);
+  };
+  restore();
+  // The stage is drawn once it has been measured.
+  requestAnimationFrame(() => requestAnimationFrame(() => isFocusFree() && restore()));
+}
+
+function isTextField(element: Element | null): element is HTMLInputElement | HTMLTextAreaElement {
+  return (element instanceof HTMLInputElement || element instanceof HTMLTextAreaElement) && element.selectionStart !== null;
+}
+
 export function installFocusRecovery(root: HTMLElement): void {
   /** The element that was focused last, then its ancestors. */
   let path: readonly Element[] = [];

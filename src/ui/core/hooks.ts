@@ -20,8 +20,6 @@ import type { Settings } from './stores/settings.ts';
 import type { StageToolState } from './stores/stageTool.ts';
 import type { Toasts } from './stores/toasts.ts';
 
-export { PHONE } from './theme/mediaQueries.ts';
-
 type Equal<T> = (a: T, b: T) => boolean;
 
 /** The current run. */
@@ -179,6 +177,11 @@ export function useFrameValue<T extends number | string | undefined>(select: (fr
     snapshot,
     snapshot,
   );
+}
+
+/** A challenge belongs to the run, so a file or a link can have one in any activity. */
+export function useHasChallenge(): boolean {
+  return useRunState(({ annotations }) => annotations.challenge !== undefined);
 }
 
 /** Subscribes to a media query. */

@@ -22,3 +22,7 @@ export interface MenuItem {
   /** The `data-cluster-action` attribute of an action on the cluster. */
   readonly action?: string;
 }
+
+export function plainItem(id: string, text: string, choose: () => void): MenuItem {
+  return { id, text, chosen: undefined, choose };
+}

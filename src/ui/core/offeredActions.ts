@@ -2,7 +2,7 @@
 import type { ActionKind, QuickAction } from '../../workers/index.ts';
 import type { ChallengeActions } from './stores/pageState.ts';
 
-/** The kind of action of each button of the action bar, and of each item of the stage's menus, by its id. */
+/** The kind of action of each quick action, and of each item of the stage's menus, by its id. */
 const KINDS: Readonly<Record<string, readonly ActionKind[]>> = {
   stop: ['stop'],
   start: ['start'],

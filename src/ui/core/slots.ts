@@ -2,25 +2,21 @@
 import { type ComponentType, createContext, useContext } from 'react';
 import type { Language, Messages } from '../../i18n/index.ts';
 import type { AppServices } from './appContext.tsx';
+import type { DesktopLayout } from './arrangement/desktopLayout.ts';
 import type { MenuItem } from './menuItem.ts';
 
-export type MenuId = 'cluster' | 'teach' | 'runs' | 'speed' | 'view' | 'more';
+export type MenuId = 'cluster' | 'teach' | 'runs' | 'speed' | 'view';
 
 export type MenuItemsOf = (
   menu: MenuId,
   context: { readonly app: AppServices; readonly language: Language; readonly messages: Messages },
 ) => readonly MenuItem[];
 
-export interface StepProps {
-  /** The normal headline. */
-  readonly page: string;
-}
-
 export interface Slots {
-  /** Above the headline: a lesson's header, and the run's challenge. */
-  readonly ActivityHeader: ComponentType;
-  /** In place of the headline, at a lesson's step. */
-  readonly LessonStep: ComponentType<StepProps>;
+  /** The task and the headline across the window, for an exported image. */
+  readonly PageText: ComponentType;
+  /** The desktop's right column, for an exported image. */
+  readonly Sidebar: ComponentType<{ readonly layout: DesktopLayout }>;
   /** Lazy-loads the items of the top bar's menus. */
   loadMenus(): Promise<{ readonly menuItemsOf: MenuItemsOf }>;
   /** Opens runs, snapshots, assignments or submissions. */
@@ -28,8 +24,8 @@ export interface Slots {
 }
 
 export const SlotsContext = createContext<Slots>({
-  ActivityHeader: () => undefined,
-  LessonStep: () => undefined,
+  PageText: () => undefined,
+  Sidebar: () => undefined,
   loadMenus: async () => ({ menuItemsOf: () => [] }),
   openFiles: async () => undefined,
 });

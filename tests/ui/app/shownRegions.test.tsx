@@ -4,11 +4,11 @@ import { act } from 'react';
 import { expect, onTestFinished, test } from 'vitest';
 import { ENGLISH } from '../../../src/i18n/index.ts';
 import { type Fault, freshScenario, MILLISECOND } from '../../../src/sim/index.ts';
-import { DrawnParts } from '../../../src/ui/app/DrawnParts.tsx';
+import { DrawnParts } from '../../../src/ui/app/layouts/parts/DrawnParts.tsx';
+import { PageText } from '../../../src/ui/app/layouts/parts/texts.tsx';
 import { AppProvider, type AppServices, createAppServices, MessagesProvider } from '../../../src/ui/core/appContext.tsx';
 import { HasInspector } from '../../../src/ui/core/inspectorContext.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
-import { Headline } from '../../../src/ui/regions/headline/Headline.tsx';
 import { openInlineRun, put } from '../inlineRun.ts';
 import { createTestRoot } from '../testRoot.ts';
 
@@ -35,7 +35,7 @@ function renderHeadline(app: AppServices): HTMLElement {
         <MessagesProvider messages={ENGLISH}>
           <HasInspector value>
             <DrawnParts>
-              <Headline />
+              <PageText form="row" />
             </DrawnParts>
           </HasInspector>
         </MessagesProvider>
@@ -60,7 +60,7 @@ test.each([
 });
 
 test('the headline has the state and a result, but no mechanism, Why? or Faults', () => {
-  expect(headlineOf(visit({}))).toMatch(/Why\?.*leads.*heartbeat.*Faults/);
+  expect(headlineOf(visit({}))).toMatch(/leads.*Why\?.*heartbeat.*Faults/);
   expect(headlineOf(visit({ view: 'simple' }))).not.toMatch(/Why\?|heartbeat|Faults/);
   expect(headlineOf(visit({ view: 'simple' }, 3_400))).toMatch(/leads.*pet = cat/);
 });

@@ -8,7 +8,7 @@ import {
   draftOf,
   isBilingual,
   withAnswer,
-} from '../../../src/ui/core/annotationDraft.ts';
+} from '../../../src/ui/core/run/annotationDraft.ts';
 import { withAnnotation } from '../../../src/ui/regions/annotations/annotationHelpers.ts';
 import type { Mark } from '../../../src/workers/index.ts';
 

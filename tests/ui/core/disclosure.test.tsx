@@ -27,7 +27,7 @@ import { ExportLayout } from '../../../src/ui/features/imageExport/ExportLayout.
 import { freezeRun } from '../../../src/ui/features/imageExport/freezeRun.ts';
 import { challengeSessionOf } from '../../../src/ui/learn/challenge/challengeSession.ts';
 import { loadLessonPlayer } from '../../../src/ui/learn/lessons/openLesson.ts';
-import { LazyView } from '../../../src/ui/regions/dock/Dock.tsx';
+import { LazyView } from '../../../src/ui/regions/dock/LazyView.tsx';
 import { LazyPanel } from '../../../src/ui/regions/panels/LazyPanel.tsx';
 import { createBranchManager } from '../../../src/ui/session/branches/branchManager.ts';
 import { replaceRun } from '../../../src/ui/session/replaceRun.ts';

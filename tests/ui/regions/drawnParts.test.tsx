@@ -9,7 +9,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { ENGLISH, loadMessages, withClientNames } from '../../../src/i18n/index.ts';
 import { INTRO_ID, runWithChallenge } from '../../../src/lessons/index.ts';
 import { type Action, freshScenario, MILLISECOND } from '../../../src/sim/index.ts';
-import { DrawnParts } from '../../../src/ui/app/DrawnParts.tsx';
+import { DrawnParts } from '../../../src/ui/app/layouts/parts/DrawnParts.tsx';
 import { AppProvider, createAppServices, MessagesProvider } from '../../../src/ui/core/appContext.tsx';
 import { PageDisclosure } from '../../../src/ui/core/disclosureContext.tsx';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';

@@ -1,8 +1,8 @@
 /** The commands that act on the current cluster, taken from the quick actions and from the menus of members and links. */
 import { frameAfter, isPresent, type MemberFrame } from '../../../view/index.ts';
 import { isOffered, isQuickActionOffered } from '../../core/offeredActions.ts';
-import { labelOf, press } from '../../regions/headline/ActionBar.tsx';
 import { actionBarItems } from '../../regions/headline/actionBarItems.ts';
+import { labelOf, press } from '../../regions/headline/QuickActions.tsx';
 import type { StageMenuItem } from '../../regions/stage/menus/MenuPopover.tsx';
 import { linkMenuItems, type MemberMenuContext, memberMenuItems } from '../../regions/stage/menus/menuItems.ts';
 import type { PageCommand, PageCommandContext } from './command.ts';

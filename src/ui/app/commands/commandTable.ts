@@ -279,25 +279,13 @@ const speed: CommandGroup = ({ app, messages: { chrome } }) => {
   }));
 };
 
-/** Buttons of the top bar, which a phone has in its More menu. */
+/** Buttons of the top bar, for the search. */
 const page: CommandGroup = ({ app, messages }) => [
   { id: 'send', reveals: 'nothing', text: messages.persistence.share, run: () => app.overlay.getState().open('share') },
   { id: 'help', reveals: 'nothing', text: messages.chrome.help, run: () => app.overlay.getState().open('help') },
 ];
 
-const more: CommandGroup = (context) => [
-  {
-    id: 'search',
-    reveals: 'nothing',
-    text: context.messages.topbar.search,
-    run: () => context.app.overlay.getState().open('palette', { query: '' }),
-  },
-  ...page(context),
-  ...section(context.messages.topbar.teach, teach(context)),
-  ...section(context.messages.topbar.view, view(context)),
-];
-
-export const MENUS = { cluster, teach, runs, view, speed: revealingNothing(speed), page, more };
+export const MENUS = { cluster, teach, runs, view, speed: revealingNothing(speed), page };
 
 function section(name: string, rows: ReturnType<CommandGroup>): ReturnType<CommandGroup> {
   return rows.map((row) => row && { ...row, section: name });

@@ -5,17 +5,17 @@
 
 import { prestartBus } from '../../../workers/index.ts';
 import banner from '../../components/Banner.module.css';
+import { isHeadlineStacked } from '../../core/arrangement/desktopLayout.ts';
 import { parseSettings } from '../../core/stores/settings.ts';
 import { applyRegionSizes, applyTheme } from '../../core/theme/applyTheme.ts';
 import { createTokens } from '../../core/theme/cssTokens.ts';
-import { PHONE } from '../../core/theme/mediaQueries.ts';
+import { isPhoneWindow } from '../../core/theme/mediaQueries.ts';
 import { termHue } from '../../core/theme/termHue.ts';
 import type { DockView } from '../../core/views/viewIds.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
-import dock from '../../regions/dock/Dock.module.css';
 import headline from '../../regions/headline/Headline.module.css';
-import side from '../../regions/panels/sidebar/Sidebar.module.css';
-import phone from '../../regions/phone/PhoneBars.module.css';
+import quickActions from '../../regions/headline/QuickActions.module.css';
+import phoneBars from '../../regions/phone/PhoneBars.module.css';
 import { linkSegment, memberPairs, positionOf } from '../../regions/stage/geometry/layout.ts';
 import type { RingLayout } from '../../regions/stage/geometry/layoutTypes.ts';
 import { fitRing } from '../../regions/stage/geometry/ring.ts';
@@ -28,16 +28,16 @@ import type { MemberView } from '../../regions/stage/members/memberView.ts';
 import stage from '../../regions/stage/Stage.module.css';
 import timeline from '../../regions/timeline/TimelineBar.module.css';
 import topbar from '../../regions/topbar/TopBar.module.css';
-import app from '../App.module.css';
-import desktop from '../desktop/Desktop.module.css';
 import { showsWelcome } from '../firstVisit.ts';
 import { initialRunSource } from '../initialRunSource.ts';
+import desktop from '../layouts/desktop/Desktop.module.css';
+import dock from '../layouts/desktop/Dock.module.css';
+import side from '../layouts/desktop/Sidebar.module.css';
+import phone from '../layouts/phone/Phone.module.css';
+import workspace from '../layouts/Workspace.module.css';
 import { readUrlParams, resumesStoredRun } from '../urlParams.ts';
 import { BLANK_RUN_VIEW, DEFAULT_RUN_VIEW } from './prebuiltMemberViews.ts';
 import { preloadChunks } from './preloadChunks.ts';
-
-/** A non-breaking space, which gives an empty element the height of one line. */
-const BLANK_LINE = '\u00a0';
 
 /** Skipped if `public/begin.js` has shown an error, and for the presenter notes and the live page. */
 const { notes, isLive } = readUrlParams(window.location.search);
@@ -72,20 +72,30 @@ function draw(root: HTMLElement, members: readonly MemberView[]): void {
   const placeholder = document.createElement('div');
   placeholder.id = 'opening';
   placeholder.ariaHidden = 'true';
-  if (showsWelcome(window.location, visits)) placeholder.append(element(<div className={banner.welcome} />));
+  if (showsWelcome(window.location, visits))
+    placeholder.append(
+      element(
+        <div className={banner.welcome}>
+          <div className={banner.row} />
+        </div>,
+      ),
+    );
   const isSimple = (readUrlParams(window.location.search).viewMode ?? view) === 'simple';
-  const isPhone = matchMedia(PHONE).matches;
-  const container = element(<div className={isPhone ? app.cluster : desktop.stage} />);
-  const header = <HeadlinePlaceholder />;
+  const isPhone = isPhoneWindow();
+  const container = element(<div className={isPhone ? phone.picture : desktop.stage} />);
   placeholder.append(
     element(
-      isPhone ? (
-        <PhoneSkeleton header={header}>{container}</PhoneSkeleton>
-      ) : (
-        <DesktopSkeleton header={header} view={isSimple ? undefined : dockView} hasScrubber={!isSimple}>
-          {container}
-        </DesktopSkeleton>
-      ),
+      <div className={workspace.workspace}>
+        <div className={workspace.layout}>
+          {isPhone ? (
+            <PhoneSkeleton>{container}</PhoneSkeleton>
+          ) : (
+            <DesktopSkeleton view={isSimple ? undefined : dockView} hasScrubber={!isSimple}>
+              {container}
+            </DesktopSkeleton>
+          )}
+        </div>
+      </div>,
     ),
   );
   document.body.append(placeholder);
@@ -100,23 +110,21 @@ function element(jsx: React.ReactNode): HTMLElement & React.ReactElement {
   return jsx as unknown as HTMLElement & React.ReactElement;
 }
 
-interface SkeletonProps {
-  readonly header: React.ReactNode;
+interface DesktopSkeletonProps {
+  readonly view: DockView | undefined;
+  readonly hasScrubber: boolean;
   readonly children: React.ReactNode;
 }
 
-/** The desktop regions of `src/ui/app/App.tsx`, empty. */
-function DesktopSkeleton({
-  header,
-  view,
-  hasScrubber,
-  children,
-}: SkeletonProps & { readonly view: DockView | undefined; readonly hasScrubber: boolean }) {
+/** The regions of `src/ui/app/layouts/desktop/DesktopLayout.tsx`, empty. */
+function DesktopSkeleton({ view, hasScrubber, children }: DesktopSkeletonProps) {
   return (
-    <div className={app.desktop}>
+    <div className={desktop.desktop}>
       <header className={topbar.bar} />
       <div className={desktop.grid} data-view={view}>
-        {header}
+        <div className={desktop.status}>
+          <BlankHeadline form={isHeadlineStacked(innerWidth, innerHeight) ? 'stack' : 'row'} />
+        </div>
         {children}
         <div className={side.column} />
         <div className={dock.console} />
@@ -127,36 +135,29 @@ function DesktopSkeleton({
   );
 }
 
-function PhoneSkeleton({ header, children }: SkeletonProps) {
+function PhoneSkeleton({ children }: { readonly children: React.ReactNode }) {
   return (
-    <div className={app.phone}>
-      <div className={topbar.bar} />
-      <div className={app.container}>
-        <div className={app.tab}>
-          <section className={app.stage}>
-            {header}
-            {children}
-            <div className={app.prompt} />
-          </section>
-        </div>
+    <div className={phone.phone} data-grid="stage">
+      <div className={`${phone.top} ${topbar.bar}`} />
+      <div className={phone.status}>
+        <BlankHeadline form="compact" />
       </div>
-      <div className={phone.transport} />
-      <div className={phone.tabs} />
+      <div className={`${phone.actions} ${quickActions.bar}`} data-form="tiles" />
+      {children}
+      <div className={phone.console} />
+      <div className={`${phone.playback} ${phoneBars.playback}`} />
+      <div className={`${phone.tabs} ${phoneBars.tabs}`} />
     </div>
   );
 }
 
 /** Reserves the headline's space. Its text appears when the app mounts. */
-function HeadlinePlaceholder() {
+function BlankHeadline({ form }: { readonly form: string }) {
   return (
-    <header className={headline.headline}>
-      <div className={headline.summary}>
-        <div className={headline.text}>
-          <div className={headline.statement}>{BLANK_LINE}</div>
-          <div className={headline.why}>{BLANK_LINE}</div>
-        </div>
-        <div className={headline.actionBar} />
-      </div>
+    <header className={headline.headline} data-form={form} data-content="lines">
+      <div className={headline.firstLine} />
+      <div className={headline.secondLine} />
+      {form === 'stack' && <div className={`${headline.actions} ${quickActions.bar}`} />}
     </header>
   );
 }

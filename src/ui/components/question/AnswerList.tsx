@@ -1,6 +1,7 @@
 /** Lists a question's answers for reading, with their verdicts and explanations. */
 import type { ReactNode } from 'react';
 import { useMessages } from '../../core/appContext.tsx';
+import { useTextForm } from '../../core/views/textForm.ts';
 import { Icon } from '../Icon.tsx';
 import styles from './Question.module.css';
 
@@ -15,7 +16,7 @@ type ListedAnswer = BadgeProps & { readonly text: string; readonly why?: ReactNo
 export function AnswerList({ answers }: { readonly answers: readonly ListedAnswer[] }) {
   const messages = useMessages().questions;
   return (
-    <ul className={styles.list}>
+    <ul className={styles.list} data-form={useTextForm()}>
       {[...answers.entries()].map(([position, { letter, isRight, text, why }]) => (
         <li key={position} data-verdict={isRight === undefined ? undefined : isRight ? 'right' : 'wrong'}>
           <AnswerBadge letter={letter} isRight={isRight} />

@@ -1,8 +1,8 @@
 /** Asks a multiple-choice question: a toggle button for each option, its letter key, and its verdict as an icon and in words. */
 import { type ReactNode, useRef } from 'react';
 import { useMessages } from '../../core/appContext.tsx';
-import { useArrangement } from '../../core/hooks.ts';
 import { useShortcut } from '../../core/keyboardShortcuts.ts';
+import { useTextForm } from '../../core/views/textForm.ts';
 import { Button } from '../Button.tsx';
 import { AnswerBadge } from './AnswerList.tsx';
 import { answerLetter, keysOf, lettersOf } from './answerLetters.ts';
@@ -40,7 +40,7 @@ interface MultipleChoiceProps {
 export function MultipleChoice(props: MultipleChoiceProps) {
   const { labelledBy, children, options, chosen, chooseAll = false, isFinal = false, status, onChoose, onSubmit } = props;
   const messages = useMessages().questions;
-  const isPhone = useArrangement((shown) => shown.isPhone);
+  const form = useTextForm();
   const group = useRef<HTMLFieldSetElement>(null);
   const texts = options.map(({ text }) => text);
   const [letters, keys] = [lettersOf(texts), keysOf(texts)];
@@ -59,7 +59,7 @@ export function MultipleChoice(props: MultipleChoiceProps) {
       className={styles.question}
       aria-labelledby={labelledBy}
       aria-label={labelledBy ? undefined : messages.answers}
-      data-phone={isPhone || undefined}
+      data-form={form}
       data-question={chooseAll ? 'all' : 'one'}
     >
       {children}

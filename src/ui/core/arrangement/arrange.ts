@@ -14,22 +14,30 @@ export interface Surroundings extends Pick<LayoutInput, 'width' | 'height' | 'is
   readonly isPhone: boolean;
   /** An embed has no panels or dock. */
   readonly isEmbedded: boolean;
+  /** The window is a class's projector, whose controls are in the presenter notes. */
+  readonly isProjected: boolean;
   readonly disclosure: Disclosure;
   /** The notes at the paused playhead. */
   readonly notes: readonly Mark[];
   readonly isInLesson: boolean;
+  /** The user has the controls at a lesson's stop. */
+  readonly isTakenOver: boolean;
   readonly hasBranches: boolean;
   readonly isConsoleSplit: boolean;
 }
 
 /** The fields of `Opened` hold what is shown: `panels` are those that fit, and `dockView` is undefined behind the console. */
-export interface Arrangement extends Opened, Pick<Surroundings, 'isPhone' | 'disclosure' | 'notes'> {
+export interface Arrangement extends Opened, Pick<Surroundings, 'isPhone' | 'isProjected' | 'disclosure' | 'notes'> {
+  /** There is a text that is too long for the headline. */
+  readonly hasTask: boolean;
   readonly maxPanels: number;
   /** The window has room for the open console together with a panel or a dock view. */
   readonly canStack: boolean;
   /** A request isolates the user's changes: they are discarded when the activity or its stop ends. */
   readonly isIsolated: boolean;
   readonly subject: Subject | undefined;
+  /** The subject's region, if an outline marks it. */
+  readonly outlined: SubjectRegion | undefined;
   readonly drawn: Drawn;
   /** A stop chooses the parts, and not the view. */
   readonly isStop: boolean;
@@ -101,8 +109,10 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
   const inlineView = isPhone && !hasInlineLog ? (subjectView ?? (isTaskAboutLog ? 'log' : undefined)) : undefined;
 
   // Collapsed, the console would leave an empty column. The operator view has little else.
-  const fillsColumn = desktop.column === 'console' && drawn.prompt === true && dockView === undefined;
+  const fillsColumn = desktop.column === 'console' && drawn.prompt === true && !drawn.log && !drawn.card && dockView === undefined;
   const isConsoleFixed = isPhone ? inlineView === 'console' : !disclosure.internals || (fillsColumn && !isEmbedded);
+  // A member has corners instead, and a simplified stage needs no outline to be found.
+  const needsOutline = subject?.region !== 'stage' || (subject.member === undefined && drawn.panels);
   return {
     ...opened,
     showsStore: isPhone ? opened.phoneTab === 'store' : opened.showsStore,
@@ -111,10 +121,13 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
     dockView,
     maximized,
     isPhone,
+    isProjected: surroundings.isProjected,
+    hasTask: surroundings.text !== undefined,
     maxPanels,
     canStack,
     isIsolated: requests.some(({ isolates }) => isolates),
     subject,
+    outlined: needsOutline && !surroundings.isTakenOver ? subject?.region : undefined,
     drawn,
     disclosure,
     notes: surroundings.notes,

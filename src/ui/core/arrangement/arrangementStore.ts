@@ -41,7 +41,7 @@ interface Sources {
   readonly sessions: (run: Run) => Sessions | undefined;
 }
 
-/** The grid's share of the window beside the lesson editor, as `--vw` in tokens.css. */
+/** The layout's share of the window beside the lesson editor, as in `src/ui/app/layouts/Workspace.module.css`. */
 const SHARE_BESIDE_EDITOR = 0.65;
 
 /** @param openConsoles receives whether the user has opened the console, which is stored with each run */
@@ -131,16 +131,19 @@ function readInputs(sources: Sources, size: WindowSize, isEmbedded: boolean): Re
   const hasTask = isInLesson || challenge !== undefined || showsRecovery || notes.some(({ type }) => type === 'question');
   const unrevealed = revealedClusterKey === clusterKey ? undefined : challenge;
   const disclosure = disclose({ activity, isInAssignment, challenge: unrevealed, marks: notes, answered });
+  const { opened } = sources.overlay.getState();
   return {
     ...size,
-    width: size.width * ('lessonEditor' in sources.overlay.getState().opened ? SHARE_BESIDE_EDITOR : 1),
+    width: size.width * ('lessonEditor' in opened ? SHARE_BESIDE_EDITOR : 1),
     isEmbedded,
+    isProjected: 'projector' in opened,
     disclosure,
     notes,
     isPresentationMode: sources.settings.getState().isPresentationMode,
     text: editedAnnotation !== undefined ? 'editor' : hasTask ? 'task' : undefined,
     memberCount: run.publishedFrame().members.length,
     isInLesson,
+    isTakenOver: lessonView?.phase === 'takenOver' || lessonView?.phase === 'branch',
     hasBranches: tree !== undefined,
     isConsoleSplit: (sources.sessions(run)?.panes?.length ?? 1) > 1,
     activity,

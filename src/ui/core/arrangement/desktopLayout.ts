@@ -21,7 +21,7 @@ export interface LayoutInput {
 }
 
 export interface DesktopLayout {
-  /** A grid of `src/ui/app/desktop/Desktop.module.css`. */
+  /** A grid of `src/ui/app/layouts/desktop/Desktop.module.css`. */
   readonly grid: 'stage' | 'columns' | 'wideConsole' | 'maximized';
   /** The content of the left column. Without one, all text is above the cluster. */
   readonly text: LayoutInput['text'];
@@ -29,6 +29,8 @@ export interface DesktopLayout {
   readonly column: 'log' | 'largeLog' | 'store' | 'largeStore' | 'view' | 'panel' | 'console' | undefined;
   /** In the right column, or in one of their own. */
   readonly panels: 'below' | 'beside' | undefined;
+  /** The quick actions have a row of their own, below the headline. */
+  readonly isHeadlineStacked: boolean;
   readonly isLogBelowStage: boolean;
   readonly isCardFolded: boolean;
   /** The view across the window. */
@@ -42,9 +44,20 @@ export function capacityOf({ width, height, isPresentationMode }: Screen): { max
   return { maxPanels: width >= (isPresentationMode ? 2400 : 1600) ? 2 : 1, canStack: height >= 850 };
 }
 
+/** A lower window gives height to the cluster before anything else, px. */
+const LOW_HEIGHT = 560;
+
+/** The width that the text column takes from the headline, px. */
+const TEXT_WIDTH = 370;
+
+export function isHeadlineStacked(width: number, height: number): boolean {
+  return width < 800 && height >= LOW_HEIGHT;
+}
+
 export function chooseLayout(input: LayoutInput): DesktopLayout {
   const { width, isPresentationMode, drawn, subject, showsStore, panel, maximized } = input;
-  const text = width >= 1000 ? input.text : undefined;
+  const isLow = input.height < LOW_HEIGHT;
+  const text = width >= (isLow ? 900 : 1000) ? input.text : undefined;
   const { maxPanels, canStack } = capacityOf(input);
   const isViewSubject = isViewInColumn(input.dockView, subject);
   const isConsoleOpen = input.console !== 'closed';
@@ -53,6 +66,10 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
   const hasLogOrCard = (drawn.log && !isLogBelowStage) || drawn.card;
   const fitsBeside = showsStore ? width >= (text ? 1700 : 1200) : maxPanels > 1 && hasLogOrCard && !text;
   const panels = panel && (fitsBeside ? 'beside' : 'below');
+  const isColumnNarrow = (isPresentationMode && !showsStore) || panels === 'beside' || text !== undefined || width < 1200;
+  const needsWidth = input.console === 'split' && isColumnNarrow;
+  // Below a low cluster, two consoles would leave it no height. They take the place of the log instead.
+  const replacesLog = needsWidth && isLow && text === undefined && panel === undefined && !isViewSubject && !maximized;
 
   function chooseColumn(): DesktopLayout['column'] {
     // The panel takes the place of the log if the two would share too little height.
@@ -63,7 +80,7 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
     if (showsStore) return input.memberCount === 1 && !drawn.clients && !drawn.prompt ? 'largeStore' : 'store';
     if (panel !== undefined) return hasLogOrCard ? 'log' : 'panel';
     if (isViewSubject) return 'view';
-    if (hasLogOrCard) return isLogAlone && !isConsoleOpen ? 'largeLog' : 'log';
+    if (hasLogOrCard && !replacesLog) return isLogAlone && !isConsoleOpen ? 'largeLog' : 'log';
     return drawn.prompt || isConsoleOpen ? 'console' : undefined;
   }
   const column = maximized === 'stage' ? undefined : chooseColumn();
@@ -71,11 +88,11 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
   function chooseGrid(): DesktopLayout['grid'] {
     if (column === undefined && maximized !== 'dock') return 'stage';
     if (maximized !== undefined) return 'maximized';
-    const isColumnNarrow = (isPresentationMode && !showsStore) || panels === 'beside' || text !== undefined || width < 1200;
-    return input.console === 'split' && isColumnNarrow ? 'wideConsole' : 'columns';
+    return needsWidth && !replacesLog ? 'wideConsole' : 'columns';
   }
   const grid = chooseGrid();
   const isCardFolded = isConsoleOpen && !canStack && grid === 'columns';
   const dockView = column === 'view' || (maximized ?? 'dock') !== 'dock' ? undefined : input.dockView;
-  return { grid, text, column, panels, isLogBelowStage, isCardFolded, dockView };
+  const isStacked = isHeadlineStacked(width - (text ? TEXT_WIDTH : 0), input.height);
+  return { grid, text, column, panels, isHeadlineStacked: isStacked, isLogBelowStage, isCardFolded, dockView };
 }

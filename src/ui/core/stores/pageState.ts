@@ -4,6 +4,7 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Action, ChallengeRules, ClientBridgeState, Mark } from '../../../workers/index.ts';
+import type { AnnotationDraft } from '../run/annotationDraft.ts';
 import { DEFAULT_KEY } from '../run/drill.ts';
 import type { LessonView, Subject } from '../views/subject.ts';
 
@@ -67,6 +68,8 @@ export interface PageState {
   readonly followedKey: string;
   /** The annotation in the editor. Undefined: the editor is closed. */
   readonly editedAnnotation: Mark | 'new' | undefined;
+  /** Its unsaved texts, which outlast a change of layout. Undefined: they are unchanged. */
+  readonly annotationDraft: AnnotationDraft | undefined;
   /** The latest request to open the txn form. Undefined: the form is closed. */
   readonly txnForm: { readonly sketch: string } | undefined;
   /** The indexes of the answers chosen for each question, in order. */
@@ -105,6 +108,7 @@ export function createPageState(): PageStateStore {
     prompt: undefined,
     followedKey: DEFAULT_KEY,
     editedAnnotation: undefined,
+    annotationDraft: undefined,
     txnForm: undefined,
     answered: new Map(),
     openingRow: undefined,
@@ -115,7 +119,11 @@ export function createPageState(): PageStateStore {
     navigateLesson: () => false,
     setPrompt: (prompt) => set({ prompt }),
     followKey: (followedKey) => set({ followedKey }),
-    setEditedAnnotation: (editedAnnotation) => set({ editedAnnotation }),
+    setEditedAnnotation: (editedAnnotation) =>
+      set(({ annotationDraft, editedAnnotation: before }) => ({
+        editedAnnotation,
+        annotationDraft: editedAnnotation === before ? annotationDraft : undefined,
+      })),
     answer: (question, answer) =>
       set(({ answered }) => ({ answered: new Map(answered).set(question, [...(answered.get(question) ?? []), answer]) })),
   }));

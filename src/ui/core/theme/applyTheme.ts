@@ -2,7 +2,7 @@
 import type { Language } from '../../../i18n/index.ts';
 import { RESIZABLE_REGIONS, type ResizableRegion, type Settings } from '../stores/settings.ts';
 import type { Tokens } from './cssTokens.ts';
-import { DARK, FORCED_COLORS, PHONE } from './mediaQueries.ts';
+import { DARK, FORCED_COLORS, isPhoneWindow } from './mediaQueries.ts';
 
 /** Applies the theme and presentation mode, and clears the token cache. */
 export function applyTheme(
@@ -15,7 +15,7 @@ export function applyTheme(
   const resolved = followsSystem ? (matchMedia(DARK).matches ? 'dark' : 'light') : theme;
   root.dataset.theme = resolved === 'black' ? 'dark' : resolved;
   root.dataset.stage = resolved === 'black' ? 'black' : 'paper';
-  root.dataset.mode = isPresentationMode && !matchMedia(PHONE).matches ? 'projector' : 'desktop';
+  root.dataset.mode = isPresentationMode && !isPhoneWindow() ? 'projector' : 'desktop';
   tokens.refresh();
 }
 

@@ -6,14 +6,18 @@ const DESKTOP = '(((min-width: 720px) and (min-height: 560px)) or ((min-width: 9
 /** Any other window gets the tabbed phone layout. */
 export const PHONE = `(not ${DESKTOP})`;
 
-/** The phone layout with the cluster beside the text. */
-const LANDSCAPE = `(${PHONE} and (min-width: 640px) and (max-height: 559px))`;
+/** For code that runs before the page has an arrangement. */
+export function isPhoneWindow(): boolean {
+  return matchMedia(PHONE).matches;
+}
 
-/** The phone layout with everything in one column, in which the console's sheet has a slot of its own (App.module.css). */
-export const PORTRAIT = `(${PHONE} and (not ${LANDSCAPE}))`;
+/** The phone layout with the cluster beside the text. */
+export const LANDSCAPE = `(${PHONE} and (min-width: 560px) and (max-height: 559px))`;
+
+/** The phone layout with everything in one column. */
+const PORTRAIT = `(${PHONE} and (not ${LANDSCAPE}))`;
 
 export const CUSTOM_MEDIA: Readonly<Record<string, string>> = {
-  '--desktop': DESKTOP,
   '--phone': PHONE,
   '--landscape': LANDSCAPE,
   '--portrait': PORTRAIT,

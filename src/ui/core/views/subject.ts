@@ -54,4 +54,8 @@ export interface LessonView {
   /** The next stop's subject is the Store. */
   readonly isStoreNext: boolean;
   readonly parts: readonly PicturePart[];
+  /** Every caption of the lesson fits a large type. */
+  readonly hasShortCaptions: boolean;
+  /** The stop has answers, their explanation or the ending. */
+  readonly isLongStep: boolean;
 }

@@ -5,10 +5,9 @@ import type { Frame, IndexRange } from '../../../view/index.ts';
 import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useArrangement, usePageState, useRun } from '../../core/hooks.ts';
-import { usePageFlag } from '../../core/usePageFlag.ts';
+import { useSlots } from '../../core/slots.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { isSimplified } from '../../core/views/drawnParts.ts';
-import { Headline } from '../../regions/headline/Headline.tsx';
 import { Legend } from '../../regions/log/Legend.tsx';
 import { ReplicatedLog } from '../../regions/log/ReplicatedLog.tsx';
 import { QuorumStatus } from '../../regions/quorum/QuorumStatus.tsx';
@@ -51,15 +50,27 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
   const messages = useMessages();
   const excerpt = useMemo(() => timelineExcerpt(run.timeline()), [run]);
   const stop = usePageState((page) => page.lessonStop);
-  const headline = stop === undefined ? <Headline /> : <StopCaption stop={stop} />;
+  const { PageText } = useSlots();
+  const headline =
+    stop === undefined ? (
+      <div className={styles.text}>
+        <PageText />
+      </div>
+    ) : (
+      <StopCaption stop={stop} />
+    );
   const hasAnnotation = useArrangement(({ notes }) => notes).length > 0 || stop !== undefined;
   const drawn = useDrawn();
   const isAboutTimeline = useArrangement(({ subject }) => subject?.region === 'timeline');
   const hasTimeline = isAboutTimeline || drawn.timeline;
-  usePageFlag('one-hue', !drawn.terms);
   const switches = run.scenario.unsafe ?? [];
   return (
-    <div className={styles.scene} data-part={layout} data-has-label={switches.length > 0 || undefined}>
+    <div
+      className={styles.scene}
+      data-part={layout}
+      data-one-hue={!drawn.terms || undefined}
+      data-has-label={switches.length > 0 || undefined}
+    >
       <UnsafeLabel names={switches} isExplained />
       {layout === 'stop' && (
         <div className={styles.left}>

@@ -3,9 +3,9 @@ import type { CSSProperties } from 'react';
 import { chooseLayout } from '../../core/arrangement/desktopLayout.ts';
 import { useArrangement, useFrame } from '../../core/hooks.ts';
 import { HasInspector } from '../../core/inspectorContext.ts';
+import { useSlots } from '../../core/slots.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { ReplicatedLog } from '../../regions/log/ReplicatedLog.tsx';
-import { Sidebar } from '../../regions/panels/sidebar/Sidebar.tsx';
 import type { Box } from '../../regions/stage/geometry/primitives.ts';
 import { Stage } from '../../regions/stage/Stage.tsx';
 import styles from './StopLayout.module.css';
@@ -13,6 +13,7 @@ import styles from './StopLayout.module.css';
 export function StopLayout({ size }: { readonly size: Box }) {
   const memberCount = useFrame(({ members }) => members.length);
   const shown = useArrangement((arrangement) => arrangement);
+  const { Sidebar } = useSlots();
   const layout = chooseLayout({
     ...size,
     isPresentationMode: false,
@@ -29,10 +30,10 @@ export function StopLayout({ size }: { readonly size: Box }) {
   const { column, panels, isLogBelowStage } = layout;
   const style = { '--rows': memberCount } as CSSProperties; // the type omits custom properties
   return (
-    <div className={styles.picture} style={style} data-column={column} data-panels={panels} data-hides-controls>
-      <div className={styles.stage} data-has-log={isLogBelowStage || undefined}>
+    <div className={styles.picture} style={style} data-column={column} data-panels={panels}>
+      <div className={styles.stage}>
         <Stage hasRevisions={column === 'store' || column === 'largeStore'} />
-        {isLogBelowStage && <ReplicatedLog />}
+        {isLogBelowStage && <ReplicatedLog form="belowStage" />}
       </div>
       {/* The Store draws its tables only in the full page. */}
       <HasInspector value={shown.storeDetails !== undefined}>{column !== undefined && <Sidebar layout={layout} />}</HasInspector>

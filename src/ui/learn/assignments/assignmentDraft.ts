@@ -15,7 +15,7 @@ import {
 import type { Language } from '../../../i18n/index.ts';
 import { type Challenge, DRILLS, LESSONS, loadDrill, loadLesson } from '../../../lessons/index.ts';
 import { EXERCISE_KINDS, generatorOf } from '../../../practice/index.ts';
-import { annotationFromDraft } from '../../core/annotationDraft.ts';
+import { annotationFromDraft } from '../../core/run/annotationDraft.ts';
 import type { AssignmentDraft, DraftQuestion, OwnChallenge, PickType } from '../../persistence/storedDraft.ts';
 import { ownLessons } from '../../persistence/storedLessons.ts';
 

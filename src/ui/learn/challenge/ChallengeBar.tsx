@@ -13,14 +13,15 @@ import { isFocusFree } from '../../core/focusRecovery.ts';
 import { isShortText } from '../../core/format/estimateTextWidth.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrameValue, useLanguage, useRunState } from '../../core/hooks.ts';
-import { usePageFlag } from '../../core/usePageFlag.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
+import { useTextForm } from '../../core/views/textForm.ts';
 import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { ContinueButton } from './ContinueButton.tsx';
 import { type ChallengeState, challengeSessionOf } from './challengeSession.ts';
 import { RunbookButton } from './RunbookButton.tsx';
 
-export function ChallengeBar() {
+/** @param isBrief only the task with the hint, or with the verdict and its buttons */
+export function ChallengeBar({ isBrief = false }: { readonly isBrief?: boolean }) {
   const app = useApp();
   const texts = useMessages().challenge;
   const language = useLanguage();
@@ -41,16 +42,17 @@ export function ChallengeBar() {
     if (hint >= 0) hintElement.current?.scrollIntoView({ block: 'nearest' });
   }, [hint]);
   const isWaiting = useRunState((run) => run.playing && run.isWaitingToStart === true);
-  usePageFlag('challenge', challenge !== undefined);
+  const form = useTextForm();
   if (challenge === undefined) return undefined;
   const { hints } = challenge;
   const hasPassed = verdict !== undefined && isPassed(verdict);
-  const shownHint = hasPassed ? undefined : hints[hint];
+  const shownHint = hasPassed || (isBrief && verdict !== undefined) ? undefined : hints[hint];
+  // A hint takes the story's room.
+  const hasStory = !isBrief && !hasPassed && shownHint === undefined;
   const header = (
     <>
-      {/* A hint takes the story's room. */}
-      {challenge.story && !hasPassed && shownHint === undefined && (
-        <p className={styles.story}>
+      {challenge.story && hasStory && (
+        <p>
           <InlineMarkup>{challenge.story[language]}</InlineMarkup>
         </p>
       )}
@@ -60,7 +62,7 @@ export function ChallengeBar() {
       >
         <InlineMarkup>{challenge.text[language]}</InlineMarkup>
       </p>
-      {challenge.manual && verdict === undefined && shownHint === undefined && <ManualNote allowed={challenge.allowed} />}
+      {challenge.manual && verdict === undefined && hasStory && <ManualNote allowed={challenge.allowed} />}
     </>
   );
   const buttons = (
@@ -113,8 +115,9 @@ export function ChallengeBar() {
       aria-label={texts.region}
       tabIndex={-1}
       data-challenge={verdict?.outcome ?? 'open'}
+      data-form={form}
       header={header}
-      buttons={buttons}
+      buttons={(!isBrief || verdict !== undefined) && buttons}
       footer={footer}
     >
       <p className={styles.text} role="status">
@@ -139,7 +142,7 @@ function ManualNote({ allowed }: Pick<Challenge, 'allowed'>) {
   // The operator view has buttons for these commands.
   const namesFaults = !useIsOperatorView() && allowed.includes('stop') && allowed.includes('start');
   return (
-    <p className={`${styles.story} ${styles.secondary}`}>
+    <p className={styles.secondary}>
       <InlineMarkup>{namesFaults ? `${dataDirectory} ${stopAndStart}` : dataDirectory}</InlineMarkup>
     </p>
   );

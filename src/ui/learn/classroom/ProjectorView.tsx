@@ -1,5 +1,5 @@
 /**
- * Classroom mode in the projector window: hides the controls, shows the votes, and offers fallback buttons without a notes window.
+ * Classroom mode in the projector window: shows the votes, and offers fallback buttons without a notes window.
  */
 import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
@@ -7,7 +7,7 @@ import { useStore } from 'zustand';
 import type { Mark } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { PHONE, useClusterKey, useMedia } from '../../core/hooks.ts';
+import { useArrangement, useClusterKey } from '../../core/hooks.ts';
 import { useShortcut } from '../../core/keyboardShortcuts.ts';
 import { plainText } from '../../regions/annotations/annotationHelpers.ts';
 import { type ClassroomController, createClassroomController } from './classroomController.ts';
@@ -27,11 +27,7 @@ export function ProjectorView() {
     if (stored === undefined) return app.overlay.getState().close('projector');
     const opened = createClassroomController(app, stored);
     setController(opened);
-    document.documentElement.dataset.class = '';
-    return () => {
-      delete document.documentElement.dataset.class;
-      opened.dispose();
-    };
+    return () => opened.dispose();
   }, [app]);
   return controller && <VotesAndControls controller={controller} />;
 }
@@ -39,9 +35,9 @@ export function ProjectorView() {
 function VotesAndControls({ controller }: { readonly controller: ClassroomController }) {
   const messages = useMessages().classroom;
   const { projectorState, hasNotes } = useStore(controller.store);
-  // Either one remounts the headline.
+  // Either one remounts the question.
   const clusterKey = useClusterKey();
-  const isPhone = useMedia(PHONE);
+  const isPhone = useArrangement((shown) => shown.isPhone);
   useShortcut('classNext', () => controller.execute({ type: 'next' }));
   useShortcut('classBack', () => controller.execute({ type: 'back' }));
   const question = projectorState?.current.find((mark) => mark.type === 'question');
@@ -97,9 +93,9 @@ function VoteEntry({ controller, question }: { readonly controller: ClassroomCon
   );
 }
 
-/** Renders into the headline, so that the votes cover no part of the picture. */
+/** Renders into the layout's text, so that the votes cover no part of the picture. */
 function BelowQuestion({ children }: { readonly children: React.ReactNode }) {
-  const [headline, setHeadline] = useState<Element | null>(null);
-  useEffect(() => setHeadline(document.querySelector('[data-region="statement"]')), []);
-  return headline && createPortal(<div className={styles.votes}>{children}</div>, headline);
+  const [text, setText] = useState<Element | null>(null);
+  useEffect(() => setText(document.querySelector('[data-region="task"]')), []);
+  return text && createPortal(<div className={styles.votes}>{children}</div>, text);
 }

@@ -1,12 +1,11 @@
-/** The panel at the left of the player: the ways to start a lesson, or one draft. It is an overlay, because a new run remounts the page. */
-import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+/** The panel at the left of the player: the ways to start a lesson, or one draft. It is outside the layout, which a new run remounts. */
+import { useEffect, useMemo, useState } from 'react';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useIsOperatorView } from '../../core/disclosureContext.tsx';
-import { PHONE, useClusterKey, useMedia, useOverlay } from '../../core/hooks.ts';
+import { useArrangement } from '../../core/hooks.ts';
 import type { OverlayProps } from '../../core/stores/overlay.ts';
 import { documentUrl } from '../../core/thisCopy.ts';
-import { usePageFlag } from '../../core/usePageFlag.ts';
 import { DraftEditor } from './DraftEditor.tsx';
 import styles from './LessonEditor.module.css';
 import { listDrafts } from './lessonDrafts.ts';
@@ -22,10 +21,7 @@ export function LessonEditor({ draftId, lessonId, remarks = [] }: OverlayProps['
     () => listDrafts().find((each) => each.id === draftId || (lessonId && each.lessonId === lessonId)),
     [draftId, lessonId],
   );
-  const panel = useRef<HTMLElement>(null);
-  const isInTheWay = [useMedia(PHONE), useIsOperatorView(), useOverlay(({ opened }) => 'projector' in opened)].includes(true);
-  usePageFlag('lesson-editor');
-  useBesideMain(panel);
+  const isInTheWay = [useIsOperatorView(), useArrangement(({ isProjected }) => isProjected)].includes(true);
   useEffect(() => {
     if (isInTheWay) return close('lessonEditor');
     loadEditorTools().then(setTools, () => {
@@ -35,7 +31,7 @@ export function LessonEditor({ draftId, lessonId, remarks = [] }: OverlayProps['
   }, [isInTheWay, actions, close]);
 
   return (
-    <aside ref={panel} className={styles.panel} aria-label={texts.title} data-region="lessonEditor">
+    <aside className={styles.panel} aria-label={texts.title} data-region="lessonEditor">
       <div className={styles.row}>
         <h2>{texts.title}</h2>
         {draft && (
@@ -59,20 +55,4 @@ export function LessonEditor({ draftId, lessonId, remarks = [] }: OverlayProps['
       )}
     </aside>
   );
-}
-
-/** Gives the panel the top and the height of the page's main region, which banners and the scrubber change. */
-function useBesideMain(panel: RefObject<HTMLElement | null>): void {
-  const clusterKey = useClusterKey();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each cluster has a new main element
-  useLayoutEffect(() => {
-    const main = document.querySelector('main');
-    if (main === null) return;
-    const observer = new ResizeObserver(() => {
-      const { top, height } = main.getBoundingClientRect();
-      Object.assign(panel.current?.style ?? {}, { top: `${top}px`, height: `${height}px` });
-    });
-    observer.observe(main);
-    return () => observer.disconnect();
-  }, [panel, clusterKey]);
 }

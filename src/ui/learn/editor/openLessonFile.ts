@@ -1,6 +1,5 @@
 /** Opens a lesson's YAML file as a draft. It plays at once, unless it has a problem or the editor is open. */
 import type { AppServices } from '../../core/appContext.tsx';
-import { PHONE } from '../../core/hooks.ts';
 import type { LocalizedText } from '../../core/stores/toasts.ts';
 import { playOwnLesson } from '../lessons/ownLessons.ts';
 import { addDraft, changeDraft } from './lessonDrafts.ts';
@@ -30,7 +29,7 @@ export async function openLessonFile(app: AppServices, file: File, signal: Abort
     refusal,
   } = result;
   if (refusal !== undefined) return refuse(({ lessonEditor }) => lessonEditor.refusals[refusal]);
-  if (problem !== undefined && matchMedia(PHONE).matches)
+  if (problem !== undefined && app.arrangement.getState().isPhone)
     return refuse(({ lessonEditor }) => lessonEditor.problem(problem.line, problem.message));
   const draft = addDraft(text.value, file.name);
   const { opened, open } = app.overlay.getState();

@@ -2,9 +2,9 @@
 import { isOwnLessonId } from '../../../base/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
-import styles from './LessonHeader.module.css';
 import type { LessonState } from './player/lessonState.ts';
 import { storedStep } from './player/storedPosition.ts';
+import styles from './StepContent.module.css';
 import { useLessonPlayer } from './useLessonPlayer.ts';
 
 export function ContinueOffer({ current: { lesson, assigned } }: { readonly current: LessonState }) {

@@ -1,6 +1,7 @@
 /** The buttons for the two ways into the course, at the introduction's ending and at the top of Learn. */
 import { ENTRY_PATH_IDS, type PathId } from '../../../lessons/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { useTextForm } from '../../core/views/textForm.ts';
 import styles from './EntryPaths.module.css';
 
 interface EntryPathsProps {
@@ -12,7 +13,7 @@ interface EntryPathsProps {
 export function EntryPaths({ chosen, heading, onChoose }: EntryPathsProps) {
   const { paths } = useMessages().catalog;
   return (
-    <div className={styles.paths}>
+    <div className={styles.paths} data-form={useTextForm()}>
       {heading && <p>{heading}</p>}
       {ENTRY_PATH_IDS.map((id) => (
         <button key={id} type="button" data-path={id} aria-current={id === chosen} onClick={() => onChoose(id)}>

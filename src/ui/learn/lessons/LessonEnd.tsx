@@ -4,7 +4,6 @@ import { INTRO_ID, type PathId } from '../../../lessons/index.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
-import said from '../../regions/annotations/Annotations.module.css';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { ContinueButton } from '../challenge/ContinueButton.tsx';
@@ -15,7 +14,8 @@ import styles from './StepContent.module.css';
 import { nextLessonAfter, pathChoice } from './storedPath.ts';
 import { useLessonPlayer } from './useLessonPlayer.ts';
 
-export function LessonEnd({ current }: { readonly current: LessonState }) {
+/** @param isBrief only the tasks */
+export function LessonEnd({ current, isBrief }: { readonly current: LessonState; readonly isBrief: boolean }) {
   const messages = useMessages().lessons;
   const language = useLanguage();
   const player = useLessonPlayer();
@@ -31,8 +31,9 @@ export function LessonEnd({ current }: { readonly current: LessonState }) {
     nextLessonAfter(lesson.id, player.open).run?.();
   }
 
+  if (isBrief) return <Tasks current={current} />;
   return (
-    <div className={`${said.current} ${styles.ending}`} data-marked="end" tabIndex={-1}>
+    <div className={styles.ending} data-marked="end" data-is-ongoing={isHandedOver(current)} tabIndex={-1}>
       {lesson.try !== undefined && <Tasks current={current} />}
       {isFinished && (
         <p className={styles.success}>
@@ -44,7 +45,7 @@ export function LessonEnd({ current }: { readonly current: LessonState }) {
           <InlineMarkup>{localize(language, summary)}</InlineMarkup>
         </p>
       )}
-      {challenge !== undefined && <p className={styles.intro}>{messages.challenge}</p>}
+      {challenge !== undefined && <p className={styles.note}>{messages.challenge}</p>}
       {ownActions.length > 0 && (
         <div className={styles.actions}>
           {ownActions.map((action) =>

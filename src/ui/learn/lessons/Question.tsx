@@ -8,7 +8,6 @@ import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { estimateTextWidth } from '../../core/format/estimateTextWidth.ts';
 import { useLanguage } from '../../core/hooks.ts';
-import { usePageFlag } from '../../core/usePageFlag.ts';
 import styles from '../../regions/annotations/Annotations.module.css';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
@@ -28,7 +27,6 @@ export function AnswerChoices({ current, question }: QuestionProps) {
   const messages = useMessages().lessons;
   const language = useLanguage();
   const player = useLessonPlayer();
-  usePageFlag('lesson-answers');
   const texts = question.answers.map(({ text }) => stripMarkup(localize(language, text)));
   const chosen = answerAt(current);
   const isFinal = current.assigned !== undefined && chosen !== undefined;

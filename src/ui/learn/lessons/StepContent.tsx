@@ -1,48 +1,76 @@
-/** Renders the current lesson step (caption, question, explanation or ending) in place of the headline. */
+/** The text of the current lesson step: a caption, a question, its explanation or the ending. */
 
 import { unreachable } from '../../../base/index.ts';
-import { useLanguage } from '../../core/hooks.ts';
-import type { StepProps } from '../../core/slots.ts';
-import said from '../../regions/annotations/Annotations.module.css';
+import { useMessages } from '../../core/appContext.tsx';
+import { useLanguage, usePageState } from '../../core/hooks.ts';
+import { useTextForm } from '../../core/views/textForm.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
+import { StatusText } from '../../regions/headline/useStatus.ts';
+import { ContinueOffer } from './ContinueOffer.tsx';
 import { LessonEnd } from './LessonEnd.tsx';
+import { isHandedOver, isInScene, type LessonState } from './player/lessonState.ts';
 import { AnswerChoices, AnswerExplanation } from './Question.tsx';
 import styles from './StepContent.module.css';
 import { StepHeading } from './StepHeading.tsx';
 import { useLessonState } from './useLessonPlayer.ts';
 
-export function StepContent({ page }: StepProps) {
-  const language = useLanguage();
+/** @param isBrief only the tasks of a lesson that has handed its cluster over */
+export function StepContent({ isBrief }: { readonly isBrief: boolean }) {
+  const messages = useMessages().lessons;
   const current = useLessonState();
-  const step = current?.steps[current.at];
-  if (current === undefined || step === undefined) return undefined;
+  const form = useTextForm();
+  const view = usePageState((page) => page.lessonView);
+  if (current === undefined || (isBrief && !isHandedOver(current))) return undefined;
+  return (
+    <div
+      className={styles.step}
+      data-form={form}
+      data-short={view?.hasShortCaptions || undefined}
+      data-long={view?.isLongStep || undefined}
+    >
+      {isHandedOver(current) ? (
+        <LessonEnd current={current} isBrief={isBrief} />
+      ) : current.where === 'branch' ? (
+        <p className={styles.note}>{messages.experimenting}</p>
+      ) : (
+        current.where === 'step' && <Step current={current} />
+      )}
+      {current.at === 0 && isInScene(current) && !current.isTakenOver && <ContinueOffer current={current} />}
+    </div>
+  );
+}
+
+function Step({ current }: { readonly current: LessonState }) {
+  const language = useLanguage();
+  const step = current.steps[current.at];
+  if (step === undefined) return undefined;
   // The first step says where to look.
   const lookHint = current.at === 0 && current.lesson.look !== undefined ? localize(language, current.lesson.look) : undefined;
   switch (step.type) {
     case 'caption':
       return (
-        <div className={said.current} data-marked="caption">
+        <div data-marked="caption">
           <StepHeading>{localize(language, step.mark.text)}</StepHeading>
-          <p className={styles.page}>{lookHint ?? page}</p>
+          <p className={styles.note}>{lookHint ?? <StatusText />}</p>
         </div>
       );
     case 'ask':
       return (
-        <div className={said.current} data-marked="question">
+        <div data-marked="question">
           <StepHeading>{localize(language, step.mark.text)}</StepHeading>
-          {lookHint !== undefined && <p className={styles.page}>{lookHint}</p>}
+          {lookHint !== undefined && <p className={styles.note}>{lookHint}</p>}
           <AnswerChoices key={current.at} current={current} question={step.mark} />
         </div>
       );
     case 'explain':
       return (
-        <div className={`${said.current} ${styles.revealed}`} data-marked="question">
+        <div className={styles.revealed} data-marked="question">
           <StepHeading>{localize(language, step.mark.text)}</StepHeading>
           <AnswerExplanation key={current.at} current={current} question={step.mark} />
         </div>
       );
     case 'end':
-      return <LessonEnd current={current} />;
+      return <LessonEnd current={current} isBrief={false} />;
     default:
       return unreachable(step);
   }

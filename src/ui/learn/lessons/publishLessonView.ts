@@ -4,7 +4,9 @@ import { deepEqual } from '../../../base/index.ts';
 import { INTRO_ID } from '../../../lessons/index.ts';
 import { type Action, expandControls, type PicturePart, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { isShortText } from '../../core/format/estimateTextWidth.ts';
 import { type LessonView, type Subject, subjectOf } from '../../core/views/subject.ts';
+import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { isHandedOver, isInScene, type LessonState } from './player/lessonState.ts';
 import type { LessonStore } from './player/playerState.ts';
 import { buttonOf, stepAfter, stepAt, subjectAt, usesStore } from './player/steps.ts';
@@ -32,13 +34,21 @@ export function lessonViewOf(current: LessonState, drawnStep: number): LessonVie
   const { lesson, steps, at } = current;
   // The headline reports the student's actions, but the introduction has yet to teach its words.
   const hasHeadline = (current.isTakenOver || current.where === 'branch') && lesson.id !== INTRO_ID;
+  const phase = phaseOf(current);
   return {
     key: `${lesson.id} ${at}`,
-    phase: phaseOf(current),
+    phase,
     subject: subjectIn(current),
     isStoreNext: subjectAt(steps, at + 1)?.region === 'store',
     parts: [...partsAt(current, drawnStep), ...(hasHeadline ? (['headline'] as const) : [])],
+    hasShortCaptions: phase !== 'challenge' && phase !== 'handedOver' && hasShortCaptions(current),
+    isLongStep: current.where === 'step' && steps[at]?.type !== 'caption',
   };
+}
+
+/** Decided for the whole lesson and by its English text, so that the type and the button do not change from step to step. */
+function hasShortCaptions({ steps }: LessonState): boolean {
+  return steps.every((step) => step.type !== 'caption' || isShortText(localize('en', step.mark.text)));
 }
 
 function phaseOf(current: LessonState): LessonView['phase'] {

@@ -33,7 +33,7 @@ export function SceneTaskBar({ id, isHidden }: { readonly id: string; readonly i
       aria-label={messages.task}
       data-region="sceneTask"
       buttons={
-        <span className={styles.desktopOnly}>{pageUrl !== undefined && <CopyLinkButton link={`${pageUrl}?scene=${id}`} />}</span>
+        <span className={styles.wideOnly}>{pageUrl !== undefined && <CopyLinkButton link={`${pageUrl}?scene=${id}`} />}</span>
       }
       close={{
         label: messages.hideTask,

@@ -6,7 +6,7 @@ import { Button } from '../../components/Button.tsx';
 import { FillPromptContext, ProposedCommand } from '../../components/proposal/ProposedCommand.tsx';
 import { fillPrompt } from '../../core/actions/fillPrompt.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { PHONE, useMedia } from '../../core/hooks.ts';
+import { useArrangement } from '../../core/hooks.ts';
 import { useConsoles } from '../../regions/console/useConsoles.ts';
 import { enteredCount, offerCommand, runCommand } from './rowCommands.ts';
 import type { RowActions } from './rows/row.ts';
@@ -14,7 +14,7 @@ import type { RowActions } from './rows/row.ts';
 export function RunButton({ rowActions, onRestart }: { readonly rowActions: RowActions; readonly onRestart: () => void }) {
   const messages = useMessages().tutorial;
   const app = useApp();
-  const isPhone = useMedia(PHONE);
+  const isPhone = useArrangement((shown) => shown.isPhone);
   const { store, consoles } = useConsoles();
   const { commands = [] } = rowActions;
   const count = enteredCount(consoles, commands);

@@ -8,7 +8,6 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useActivity, useLanguage, useOverlay, usePageState } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { tutorialRowOf } from '../../core/stores/activity.ts';
-import { usePageFlag } from '../../core/usePageFlag.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { endTutorial, openRow } from './openRow.ts';
 import { RunButton } from './RunButton.tsx';
@@ -27,7 +26,6 @@ export function TutorialBar({ isInExhibit = false }: { readonly isInExhibit?: bo
   const app = useApp();
   const row = ROWS[number - 1];
   const isInLesson = useActivity(({ type }) => type === 'lesson');
-  usePageFlag('tutorial', row !== undefined && !isCovered && !isInExhibit);
   useTitlePart('tutorial', row && messages.title);
   if (row === undefined) return undefined;
   const rowActions = rowActionsOf(row.opens);

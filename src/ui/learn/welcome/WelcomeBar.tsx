@@ -21,7 +21,7 @@ function OpenWelcomeBar() {
   useEffect(() => {
     const close = () => app.pageState.setState({ isWelcomeOpen: false });
     if (!isFirstRun) return close();
-    // It is hidden at once, but keeps its height while the page would move under the pointer.
+    // It stays while the page would move under the pointer.
     return hasActed ? whenPointerRests(close) : undefined;
   }, [app, isFirstRun, hasActed]);
   const isPresentationMode = useSettings((settings) => settings.isPresentationMode);
@@ -31,7 +31,6 @@ function OpenWelcomeBar() {
       variant="welcome"
       aria-label={messages.label}
       data-region="welcome"
-      style={hasActed ? { visibility: 'hidden' } : undefined}
       buttons={
         <Button kind="primary" onClick={() => void openLesson(app)}>
           {messages.start}

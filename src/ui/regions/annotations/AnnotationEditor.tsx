@@ -3,6 +3,9 @@ import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { MAX_ANSWERS, type Mark } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { answerLetter } from '../../components/question/answerLetters.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { formatClock } from '../../core/format/formatTime.ts';
+import { useFrameValue, useLanguage, usePageState, useRun, useRunState } from '../../core/hooks.ts';
 import {
   type AnnotationDraft,
   annotationFromDraft,
@@ -11,12 +14,10 @@ import {
   draftOf,
   isBilingual,
   withAnswer,
-} from '../../core/annotationDraft.ts';
-import { useApp, useMessages } from '../../core/appContext.tsx';
-import { formatClock } from '../../core/format/formatTime.ts';
-import { useFrameValue, useLanguage, useRun, useRunState } from '../../core/hooks.ts';
+} from '../../core/run/annotationDraft.ts';
 import { shownTime } from '../../core/run/annotationNavigation.ts';
 import { subjectOf } from '../../core/views/subject.ts';
+import { useTextForm } from '../../core/views/textForm.ts';
 import styles from './AnnotationEditor.module.css';
 import { withAnnotation } from './annotationHelpers.ts';
 import { BilingualField } from './BilingualField.tsx';
@@ -26,8 +27,10 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
   const language = useLanguage();
   const { actions, arrangement, pageState } = useApp();
   const run = useRun();
+  const form = useTextForm();
   const marks = useRunState((state) => state.annotations.marks);
-  const [draft, setDraft] = useState(() => draftOf(mark, language));
+  const [initial] = useState(() => draftOf(mark, language));
+  const draft = usePageState((page) => page.annotationDraft) ?? initial;
   const [showsBothLanguages, setShowsBothLanguages] = useState(() => isBilingual(draft));
   const view = mark === 'new' ? undefined : mark.show;
   const openedStore = subjectOf({ show: view })?.region === 'store';
@@ -41,7 +44,7 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
   useEffect(() => first.current?.focus(), []);
 
   const change = (next: AnnotationDraft) => {
-    setDraft(next);
+    pageState.setState({ annotationDraft: next });
     setError(undefined);
   };
   const close = () => pageState.getState().setEditedAnnotation(undefined);
@@ -76,6 +79,7 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
     <section
       className={styles.writer}
       data-region="writer"
+      data-form={form}
       aria-label={messages.editorTitle(formatClock(at))}
       onKeyDown={onKeyDown}
     >

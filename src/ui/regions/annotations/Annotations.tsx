@@ -1,13 +1,13 @@
 /** Shows the annotations at the playhead, or their editor, in place of the headline, which continues below in smaller type. */
 
-import type { ReactNode } from 'react';
 import { type Mark, switchesOf } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { estimateTextWidth } from '../../core/format/estimateTextWidth.ts';
-import { useActivity, useLanguage, usePageState, useRun, useRunState, useRuns } from '../../core/hooks.ts';
+import { useActivity, useArrangement, useLanguage, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { canAnnotate } from '../../core/stores/runs.ts';
+import { useTextForm } from '../../core/views/textForm.ts';
 import { AnnotationEditor } from './AnnotationEditor.tsx';
 import { AnnotationQuestion } from './AnnotationQuestion.tsx';
 import styles from './Annotations.module.css';
@@ -17,25 +17,23 @@ import { localize } from './annotationHelpers.ts';
 const MAX_TEXT_LENGTH = 4_000;
 
 interface AnnotationsProps {
-  /** Not empty, unless the editor is open. */
   readonly marks: readonly Mark[];
   /** The page's own headline. */
-  readonly defaultHeadline: string;
-  /** The action bar. */
-  readonly actionBar: ReactNode;
-  /** The regular headline, shown when there is no annotation. */
-  readonly fallback: ReactNode;
+  readonly statement?: string;
+  /** The annotation in the editor, which is shown instead. */
+  readonly edited?: Mark | 'new' | undefined;
 }
 
-export function Annotations({ marks, defaultHeadline, actionBar }: AnnotationsProps) {
-  const edited = usePageState((state) => state.editedAnnotation);
+export function Annotations({ marks, statement, edited }: AnnotationsProps) {
+  const form = useTextForm();
   const hasPanels = useHasInspector();
   const question = marks.find((mark) => mark.type === 'question');
   const canContinue = useCanContinue(marks[0]?.at ?? 0) && hasPanels && question === undefined;
   if (edited !== undefined) return <AnnotationEditor key={edited === 'new' ? edited : edited.at} mark={edited} />;
+  if (marks.length === 0) return undefined;
   const captions = marks.filter((mark) => mark.type === 'caption');
   return (
-    <div className={styles.current} data-marked={question === undefined ? 'caption' : 'question'}>
+    <div className={styles.current} data-form={form} data-marked={question === undefined ? 'caption' : 'question'}>
       <div className={styles.content} data-can-continue={canContinue || undefined}>
         <div className={styles.texts} aria-live="polite">
           <div className={styles.annotationText}>
@@ -47,14 +45,14 @@ export function Annotations({ marks, defaultHeadline, actionBar }: AnnotationsPr
           </div>
           {question === undefined && (
             <p className={styles.page}>
-              <span>{defaultHeadline}</span>
+              <span>{statement}</span>
             </p>
           )}
         </div>
         {canContinue && <ContinueButton />}
         <EditButton />
       </div>
-      {question === undefined ? actionBar : <AnnotationQuestion question={question} />}
+      {question !== undefined && <AnnotationQuestion question={question} />}
     </div>
   );
 }
@@ -99,7 +97,8 @@ function ContinueButton() {
 function EditButton() {
   const messages = useMessages().annotations;
   const { actions } = useApp();
-  if (!useRuns(canAnnotate)) return undefined;
+  const isProjected = useArrangement((shown) => shown.isProjected);
+  if (!useRuns(canAnnotate) || isProjected) return undefined;
   return (
     <Button
       kind="quiet"

@@ -1,8 +1,8 @@
 /** A text input of the annotation editor: one field in the current language, or one per language. */
 import type { Ref } from 'react';
 import { LANGUAGES } from '../../../i18n/index.ts';
-import type { DraftText } from '../../core/annotationDraft.ts';
 import { useLanguage } from '../../core/hooks.ts';
+import type { DraftText } from '../../core/run/annotationDraft.ts';
 import styles from './AnnotationEditor.module.css';
 
 interface BilingualFieldProps {

@@ -3,14 +3,15 @@
 import { useStore } from 'zustand/react';
 import { deepEqual } from '../../../base/index.ts';
 import { membershipStatusOf, modelOf, servingMember } from '../../../view/index.ts';
+import { Button } from '../../components/Button.tsx';
 import { openTxnForm } from '../../core/actions/openTxnForm.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
 import { unreadError } from '../../core/consoles/sessionLines.ts';
-import { PHONE, useFrame, useMedia, usePageState, useRun, useRunState, useSettings } from '../../core/hooks.ts';
+import { useFrame, usePageState, useRun, useRunState, useSettings } from '../../core/hooks.ts';
 import { exampleKeyOf } from '../../core/run/drill.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
-import styles from './ConsolePane.module.css';
+import styles from './CommandLine.module.css';
 import type { MemberSummary } from './endpoint/RoleGlyph.tsx';
 import { addressesOf } from './endpoint/useMemberSummaries.ts';
 import { InputLine } from './InputLine.tsx';
@@ -18,6 +19,7 @@ import { LineButtons } from './LineButtons.tsx';
 import { placeholderOf } from './placeholder.ts';
 import { AccessoryKeys } from './prompt/AccessoryKeys.tsx';
 import { SuggestionRow } from './prompt/SuggestionRow.tsx';
+import { useIsTouchForm } from './prompt/touchForm.ts';
 import { useClusterNames } from './prompt/useClusterNames.ts';
 import { useLineEditor } from './prompt/useLineEditor.ts';
 
@@ -52,7 +54,7 @@ export function CommandLine({
   // With the current input. A session that has just been closed is no longer in the store.
   const tab = useStore(store, ({ tabs }) => tabs.find(({ client }) => client === paneTab.client)) ?? paneTab;
   const run = useRun();
-  const phone = useMedia(PHONE);
+  const isTouch = useIsTouchForm();
   const atLive = useRunState((state) => state.atLive);
   const removed = useRemovedEndpoint(tab.member);
   const followedKey = usePageState((state) => exampleKeyOf(run, state.followedKey));
@@ -80,13 +82,13 @@ export function CommandLine({
     tab,
     shell: store.getState().shell(tab.client),
     source: useClusterNames(tab, addressesOf(summaries)),
-    isAutomatic: open && (phone || (!isPresenting && drawn.prompt === true)),
+    isAutomatic: open && (isTouch || (!isPresenting && drawn.prompt === true)),
     onTyping: (isTyping) => run.setTyping(isTyping),
     onTxnForm: () => openTxnForm(app),
   });
 
   const placeholder = (): string => {
-    if (removed !== undefined && atLive && !busy) return phone ? messages.console.removedShort : messages.console.removed(name);
+    if (removed !== undefined && atLive && !busy) return isTouch ? messages.console.removedShort : messages.console.removed(name);
     if (isPaused && busy) return messages.console.pausedPlaceholder;
     const error = open || busy || !atLive ? undefined : unreadError(tab);
     const time = !atLive ? 'past' : isWaitingForPlay ? 'paused' : 'live';
@@ -109,22 +111,16 @@ export function CommandLine({
           suggestsOnTab={open}
         />
         {note !== '' && (
-          <span className={styles.note} role="status" data-clock-waits={note === messages.console.clockWaits || undefined}>
+          <span className={styles.note} role="status">
             {note}
           </span>
         )}
         {children}
         {onSecondPane !== undefined && (
-          <button
-            type="button"
-            className={styles.second}
-            data-action="second-console"
-            aria-keyshortcuts="Control+\"
-            onClick={onSecondPane}
-          >
+          <Button className={styles.second} data-action="second-console" aria-keyshortcuts="Control+\" onClick={onSecondPane}>
             {messages.console.second}
             <kbd translate="no">Ctrl+\</kbd>
-          </button>
+          </Button>
         )}
         <LineButtons
           tab={tab}
@@ -140,7 +136,11 @@ export function CommandLine({
         />
       </div>
       {open &&
-        (phone ? <AccessoryKeys editor={editor} /> : (editor.isAutomatic || editor.isListed) && <SuggestionRow editor={editor} />)}
+        (isTouch ? (
+          <AccessoryKeys editor={editor} />
+        ) : (
+          (editor.isAutomatic || editor.isListed) && <SuggestionRow editor={editor} />
+        ))}
     </div>
   );
 }

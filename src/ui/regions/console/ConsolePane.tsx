@@ -1,47 +1,36 @@
-/** The etcdctl console: one pane of sessions, or two side by side. Collapsed or on a phone, it shows only the active pane. */
-import {
-  type KeyboardEvent,
-  type ReactNode,
-  useCallback,
-  useEffect,
-  useEffectEvent,
-  useLayoutEffect,
-  useRef,
-  useState,
-} from 'react';
+/** The etcdctl console: one pane of sessions, or two side by side. Collapsed or in its touch form, it shows only the active pane. */
+import { type KeyboardEvent, useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
+import type { BarItem } from '../../components/bar/Bar.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isBlocked, singlePane } from '../../core/consoles/consolePanes.ts';
 import { hasSideConsoles } from '../../core/consoles/sideConsoles.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { PHONE, useArrangement, useFrame, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
+import { useArrangement, useFrame, useRunState, useStageTool } from '../../core/hooks.ts';
 import { opposingSides } from '../../core/run/partitionSides.ts';
-import { usePageFlag } from '../../core/usePageFlag.ts';
 import styles from './ConsolePane.module.css';
 import { ConsoleToolbar } from './ConsoleToolbar.tsx';
+import { TouchForm } from './prompt/touchForm.ts';
 import { ResultAnnouncement } from './ResultAnnouncement.tsx';
 import { SessionPane } from './SessionPane.tsx';
 import { useTxnForm } from './txnForm/useTxnForm.tsx';
 import { useCarriedFocus } from './useCarriedFocus.ts';
 import { useConsoles } from './useConsoles.ts';
 import { usePromptHandle } from './usePromptHandle.ts';
-import { useSheetHeight } from './useSheetHeight.ts';
 
 interface ConsolePaneProps {
-  /** It is in the phone layout's slot, and opens as a sheet. */
-  readonly isSheet?: boolean;
+  readonly isTouch?: boolean;
   /** The layout's buttons in the row of tabs. */
-  readonly tools?: ReactNode;
+  readonly tools?: readonly BarItem[];
 }
 
-export function ConsolePane({ isSheet = false, tools }: ConsolePaneProps) {
+export function ConsolePane({ isTouch = false, tools = [] }: ConsolePaneProps) {
   const messages = useMessages().console;
   const { arrangement, stageTool } = useApp();
   const { store, consoles } = useConsoles();
   const { tabs, active } = consoles;
   const open = useArrangement((shown) => shown.isConsoleOpen);
   const isFixed = useArrangement((shown) => shown.isConsoleFixed);
-  const phone = useMedia(PHONE);
   const atLive = useRunState((state) => state.atLive);
   const root = useRef<HTMLElement>(null);
 
@@ -53,9 +42,6 @@ export function ConsolePane({ isSheet = false, tools }: ConsolePaneProps) {
   usePromptHandle(store, focusInput);
   useCarriedFocus(focusInput);
   const txnForm = useTxnForm(store, focusInput);
-  useSheetHeight(root, phone && open);
-  usePageFlag('open-console', open);
-  usePageFlag('console-sheet', isSheet && open);
   const [isTyping, setTyping] = useState(false);
 
   // If another session becomes active while the user is typing, the focus follows it.
@@ -87,8 +73,8 @@ export function ConsolePane({ isSheet = false, tools }: ConsolePaneProps) {
     return store.subscribe(({ panes }, before) => panes.length !== before.panes.length && arrangement.refresh());
   }, [arrangement, store]);
 
-  // On a phone the open console covers the stage, which the Cut a link tool needs.
-  const needsStage = useStageTool((tool) => phone && tool.mode !== 'none');
+  // On a phone the open console leaves little of the stage, which the Cut a link tool needs.
+  const needsStage = useStageTool((tool) => isTouch && tool.mode !== 'none');
   const onStageNeeded = useEffectEvent(collapse);
   useEffect(() => {
     if (needsStage) onStageNeeded();
@@ -105,22 +91,22 @@ export function ConsolePane({ isSheet = false, tools }: ConsolePaneProps) {
     if (event.key === 'Escape' && open) {
       event.stopPropagation();
       collapse();
-    } else if (!phone && isPaneShortcut(event)) {
+    } else if (!isTouch && isPaneShortcut(event)) {
       event.preventDefault();
       switchPane();
     }
   };
 
-  const panes = phone ? singlePane(tabs, active) : consoles.panes;
+  const panes = isTouch ? singlePane(tabs, active) : consoles.panes;
   const isSplit = open && panes.length > 1;
   const shown = panes.map((pane) => tabs.find(({ client }) => client === pane.shown));
   const current = tabs.find(({ client }) => client === active);
   const { roles } = useDisclosure();
   const isPartitioned = useFrame((frame) => opposingSides(frame) !== undefined);
-  const hasSides = useFrame((frame) => hasSideConsoles(frame, consoles)) && (phone ? open : isSplit);
+  const hasSides = useFrame((frame) => hasSideConsoles(frame, consoles)) && (isTouch ? open : isSplit);
   const offersSides = atLive && isPartitioned && !hasSides && roles;
   const offersSecond =
-    !phone && atLive && !isSplit && current !== undefined && isBlocked(current) && current.session.queue.length === 0;
+    !isTouch && atLive && !isSplit && current !== undefined && isBlocked(current) && current.session.queue.length === 0;
 
   return (
     <section
@@ -133,7 +119,7 @@ export function ConsolePane({ isSheet = false, tools }: ConsolePaneProps) {
       data-busy={(atLive && current?.session.running !== undefined) || undefined}
       data-past={!atLive || undefined}
       data-typing={isTyping || undefined}
-      data-has-sides={offersSides || (phone && atLive && hasSides) || undefined}
+      data-touch={isTouch || undefined}
       onFocus={({ target }) => {
         setTyping(target instanceof HTMLInputElement);
         stageTool.getState().leaveSides();
@@ -141,43 +127,45 @@ export function ConsolePane({ isSheet = false, tools }: ConsolePaneProps) {
       onBlur={() => setTyping(false)}
       onKeyDown={onKeyDown}
     >
-      {txnForm}
-      {panes.map(({ clients }, at) => {
-        const tab = shown[at];
-        if (txnForm !== undefined || tab === undefined || (!isSplit && tab !== current)) return undefined;
-        const side = at === 0 ? 'left' : 'right';
-        return (
-          <SessionPane
-            key={side}
-            store={store}
-            tabs={clients.flatMap((client) => tabs.find((each) => each.client === client) ?? [])}
-            tab={tab}
-            open={open}
-            isActive={tab === current}
-            side={isSplit ? side : undefined}
-            toolbar={
-              (!isSplit || side === 'right') && (
-                <ConsoleToolbar
-                  tools={tools}
-                  open={open}
-                  isSplit={isSplit}
-                  onOpenSides={offersSides ? () => changePanes(consoles.openSides) : undefined}
-                  hasSides={atLive && hasSides}
-                  onToggleSplit={isSplit ? () => changePanes(consoles.unsplit) : switchPane}
-                  onToggleOpen={isFixed ? undefined : open ? collapse : () => consoles.setOpen(true)}
-                />
-              )
-            }
-            onPick={() => requestAnimationFrame(focusInput)}
-            onMoveQueue={
-              atLive && isBlocked(tab) && tab.session.queue.length > 0
-                ? () => changePanes(() => consoles.moveQueue(tab.client))
-                : undefined
-            }
-            onSecondPane={offersSecond ? switchPane : undefined}
-          />
-        );
-      })}
+      <TouchForm value={isTouch}>
+        {txnForm}
+        {panes.map(({ clients }, at) => {
+          const tab = shown[at];
+          if (txnForm !== undefined || tab === undefined || (!isSplit && tab !== current)) return undefined;
+          const side = at === 0 ? 'left' : 'right';
+          return (
+            <SessionPane
+              key={side}
+              store={store}
+              tabs={clients.flatMap((client) => tabs.find((each) => each.client === client) ?? [])}
+              tab={tab}
+              open={open}
+              isActive={tab === current}
+              side={isSplit ? side : undefined}
+              toolbar={
+                (!isSplit || side === 'right') && (
+                  <ConsoleToolbar
+                    tools={tools}
+                    open={open}
+                    isSplit={isSplit}
+                    onOpenSides={offersSides ? () => changePanes(consoles.openSides) : undefined}
+                    hasSides={atLive && hasSides}
+                    onToggleSplit={isSplit ? () => changePanes(consoles.unsplit) : switchPane}
+                    onToggleOpen={isFixed ? undefined : open ? collapse : () => consoles.setOpen(true)}
+                  />
+                )
+              }
+              onPick={() => requestAnimationFrame(focusInput)}
+              onMoveQueue={
+                atLive && isBlocked(tab) && tab.session.queue.length > 0
+                  ? () => changePanes(() => consoles.moveQueue(tab.client))
+                  : undefined
+              }
+              onSecondPane={offersSecond ? switchPane : undefined}
+            />
+          );
+        })}
+      </TouchForm>
       {!open && tabs.map(({ client, session }) => <ResultAnnouncement key={client} session={session} />)}
     </section>
   );

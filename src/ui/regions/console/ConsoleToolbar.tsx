@@ -1,14 +1,16 @@
-/** The buttons that act on the whole console: a console on each side, Go code, split and collapse. */
+/** The buttons that act on the whole console: a console on each side, Go code, split, the layout's own, and collapse. */
 
-import type { ReactNode } from 'react';
-import { Icon } from '../../components/Icon.tsx';
+import { Button, IconButton } from '../../components/Button.tsx';
+import { Bar, type BarItem, FullForm, ShortForm } from '../../components/bar/Bar.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { PHONE, useMedia, useSettings } from '../../core/hooks.ts';
+import { useSettings } from '../../core/hooks.ts';
+import { plainItem } from '../../core/menuItem.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './ConsolePane.module.css';
+import { useIsTouchForm } from './prompt/touchForm.ts';
 
 interface ConsoleToolbarProps {
-  readonly tools: ReactNode;
+  readonly tools: readonly BarItem[];
   readonly open: boolean;
   readonly isSplit: boolean;
   /** Undefined: there is no partition, or each side has its console. */
@@ -23,82 +25,95 @@ interface ConsoleToolbarProps {
 export function ConsoleToolbar({ tools, open, isSplit, onOpenSides, hasSides, onToggleSplit, onToggleOpen }: ConsoleToolbarProps) {
   const { console: messages, chrome } = useMessages();
   const { actions, overlay } = useApp();
-  const phone = useMedia(PHONE);
+  const isTouch = useIsTouchForm();
   const isPresenting = useSettings((settings) => settings.isPresentationMode);
   const drawn = useDrawn();
-  const sides = onOpenSides && (
-    <button type="button" className={styles.sides} data-action="side-consoles" onClick={onOpenSides}>
-      <span className={styles.longLabel}>{phone ? messages.sidesShort : messages.sides}</span>
-      <span className={styles.shortLabel}>{messages.sidesShort}</span>
-    </button>
-  );
-  if (phone && open)
-    return (
-      <>
-        {sides}
-        {/* The open console covers the action bar. */}
-        {hasSides && (
-          <button
-            type="button"
-            className={styles.sides}
-            onClick={() => {
-              actions.healAll();
-              onToggleOpen?.();
-            }}
-          >
-            {chrome.healShort}
-          </button>
-        )}
-        <button type="button" className={styles.done} onClick={onToggleOpen}>
+  const showGoCode = () => overlay.getState().open('goCode');
+
+  function heal(): void {
+    actions.healAll();
+    onToggleOpen?.();
+  }
+
+  const sides = onOpenSides && {
+    id: 'sides',
+    shortenAt: 0,
+    // An open console's tabs can scroll instead.
+    hideAt: open ? undefined : 7,
+    menuItems: () => [plainItem('sides', messages.sides, onOpenSides)],
+    content: (
+      <Button kind="primary" data-action="side-consoles" onClick={onOpenSides}>
+        <FullForm>{isTouch ? messages.sidesShort : messages.sides}</FullForm>
+        <ShortForm>{messages.sidesShort}</ShortForm>
+      </Button>
+    ),
+  };
+  const goCode = {
+    id: 'goCode',
+    hideAt: 2,
+    menuItems: () => [plainItem('goCode', messages.goTitle, showGoCode)],
+    content: (
+      <Button kind="quiet" data-action="go" title={messages.goTitle} aria-label={messages.goTitle} onClick={showGoCode}>
+        {messages.go}
+      </Button>
+    ),
+  };
+  const split = {
+    id: 'split',
+    shortenAt: 1,
+    hideAt: 4,
+    menuItems: () => [{ ...plainItem('split', messages.split, onToggleSplit), chosen: isSplit, isToggle: true }],
+    content: (
+      <Button
+        kind="quiet"
+        data-action="split-console"
+        title={messages.splitTitle}
+        aria-label={messages.split}
+        aria-pressed={isSplit}
+        onClick={onToggleSplit}
+      >
+        <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
+          <path d="M1.75 3h12.5v10H1.75zM8 3v10" fill="none" stroke="currentColor" strokeWidth="1.5" strokeLinejoin="round" />
+          {isSplit && <path d="M8 3h6v10H8z" fill="currentColor" />}
+        </svg>
+        {!isPresenting && !isSplit && <FullForm>{messages.split}</FullForm>}
+      </Button>
+    ),
+  };
+  // On a phone, the open console takes the place of the quick actions.
+  const healing = hasSides && {
+    id: 'heal',
+    content: (
+      <Button kind="primary" onClick={heal}>
+        {chrome.healShort}
+      </Button>
+    ),
+  };
+  const toggle = onToggleOpen && {
+    id: 'toggle',
+    content:
+      isTouch && open ? (
+        <Button kind="quiet" onClick={onToggleOpen}>
           {messages.done}
-        </button>
-      </>
-    );
-  return (
-    <>
-      {sides}
-      {open && drawn.panels && !isPresenting && (
-        <button
-          type="button"
-          className={styles.go}
-          data-action="go"
-          title={messages.goTitle}
-          aria-label={messages.goTitle}
-          onClick={() => overlay.getState().open('goCode')}
-        >
-          {messages.go}
-        </button>
-      )}
-      {open && (isSplit || !sides) && (
-        <button
-          type="button"
-          className={styles.split}
-          data-action="split-console"
-          title={messages.splitTitle}
-          aria-label={messages.split}
-          aria-pressed={isSplit}
-          onClick={onToggleSplit}
-        >
-          <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
-            <path d="M1.75 3h12.5v10H1.75zM8 3v10" fill="none" stroke="currentColor" strokeWidth="1.5" strokeLinejoin="round" />
-            {isSplit && <path d="M8 3h6v10H8z" fill="currentColor" />}
-          </svg>
-          {!isPresenting && !isSplit && <span>{messages.split}</span>}
-        </button>
-      )}
-      {tools}
-      {onToggleOpen && (
-        <button
-          type="button"
-          className={styles.icon}
-          data-turn={!open || undefined}
-          aria-label={open ? messages.collapse : messages.open}
+        </Button>
+      ) : (
+        <IconButton
+          className={open ? undefined : styles.flipped}
+          icon="down"
+          kind="quiet"
+          label={open ? messages.collapse : messages.open}
           aria-expanded={open}
           onClick={onToggleOpen}
-        >
-          <Icon name="down" />
-        </button>
-      )}
-    </>
+        />
+      ),
+  };
+  const whileOpen = isTouch ? [healing] : [drawn.panels && !isPresenting && !isSplit && goCode, (isSplit || !sides) && split];
+  return (
+    <Bar
+      className={styles.toolbar}
+      menuName="moreConsole"
+      menuSubject={messages.sessions}
+      items={[sides, ...(open ? whileOpen : []), ...tools, toggle]}
+    />
   );
 }

@@ -1,4 +1,4 @@
-/** Shows the session's member and whether it can reach a quorum. Used on a phone, where the open console covers the stage. */
+/** Shows the session's member and whether it can reach a quorum. Used on a phone, where the open console leaves little of the stage. */
 
 import { deepEqual } from '../../../base/index.ts';
 import { canServe, modelOf, votersReached } from '../../../view/index.ts';

@@ -4,7 +4,7 @@ import { type ChangeEvent, type ClipboardEvent, type KeyboardEvent, useRef } fro
 import { encodeNewlines, wantsInput, wantsSecret } from '../../../console/index.ts';
 import { useHeldKey } from '../../core/keyboardShortcuts.ts';
 import { shortcutKeyOf } from '../../core/keyEvents.ts';
-import styles from './ConsolePane.module.css';
+import styles from './CommandLine.module.css';
 import { editByControl, type HistoryMatch, insert, lineOf, searchHistory, skipToPlaceholder } from './prompt/lineEditing.ts';
 import type { LineEditor } from './prompt/useLineEditor.ts';
 

@@ -1,8 +1,9 @@
 /** Buttons beside the console's input: on-screen Ctrl-C and Ctrl-D, back to live, and a switch away from a removed member. */
 import { wantsInput } from '../../../console/index.ts';
+import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
-import styles from './ConsolePane.module.css';
+import styles from './CommandLine.module.css';
 
 interface LineButtonsProps {
   readonly tab: ConsoleTab;
@@ -20,9 +21,7 @@ export function LineButtons({ tab, store, open, atLive, replacement, onDone }: L
   const { runs } = useApp();
   const shell = store.getState().shell(tab.client);
   const button = (text: string, act: () => void, label?: string) => (
-    <button
-      type="button"
-      className={styles.small}
+    <Button
       aria-label={label}
       onClick={() => {
         act();
@@ -30,14 +29,10 @@ export function LineButtons({ tab, store, open, atLive, replacement, onDone }: L
       }}
     >
       {text}
-    </button>
+    </Button>
   );
-  if (!atLive)
-    return (
-      <button type="button" className={styles.small} onClick={() => runs.getState().run.backToLive()}>
-        {messages.backToLive}
-      </button>
-    );
+  // The top bar or the playback bar has the same button.
+  if (!atLive) return open && <Button onClick={() => runs.getState().run.backToLive()}>{messages.backToLive}</Button>;
   if (tab.begun !== '') return button(messages.stop, () => shell?.interrupt(), messages.discardLabel);
   if (tab.session.running !== undefined)
     return (

@@ -8,7 +8,6 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame, usePainter } from '../../core/hooks.ts';
 import { writeText } from '../../core/rendering/domWrites.ts';
-import { usePageFlag } from '../../core/usePageFlag.ts';
 import { QuorumDots } from '../log/icons.tsx';
 import { InspectButton } from './InspectButton.tsx';
 import styles from './PendingRequest.module.css';
@@ -19,6 +18,7 @@ const MIN_SHOWN_WAIT = 400_000;
 interface Wait {
   readonly call: number;
   readonly text: string;
+  readonly client: number;
   readonly have: number;
   readonly needed: number;
   /** Its entry has been overwritten, so no response will come. */
@@ -35,7 +35,7 @@ interface Wait {
 interface PendingRequestProps {
   /** This client's requests are shown in preference to others. */
   readonly client: number;
-  /** Shows only this client's requests, and omits the command, which the input beside it names. */
+  /** Shows only this client's requests. */
   readonly ownOnly?: boolean;
 }
 
@@ -48,7 +48,6 @@ export function PendingRequest({ client, ownOnly = false }: PendingRequestProps)
   usePainter((run) => {
     if (wait !== undefined) writeText(clock.current, formatWait(messages, run.playhead(), wait));
   });
-  usePageFlag('pending-request', wait !== undefined);
   if (wait === undefined) return undefined;
   return (
     <span
@@ -60,7 +59,8 @@ export function PendingRequest({ client, ownOnly = false }: PendingRequestProps)
       onPointerEnter={() => selection.getState().hover({ type: 'call', call: wait.call })}
       onPointerLeave={() => selection.getState().hover(undefined)}
     >
-      {!ownOnly && (
+      {/* The input beside it names the session's own command. */}
+      {wait.client !== client && (
         <span className={styles.command} translate="no">
           {wait.text}
         </span>
@@ -98,6 +98,7 @@ function oldestWait(frame: Frame, client: number, ownOnly: boolean, mayPredict: 
   const isEntry = mayPredict && call.index > 0 && !cannotCommit;
   return {
     call: call.id,
+    client: call.client,
     text: formatCallFrame(call, Number.POSITIVE_INFINITY),
     have: isEntry ? countedDisks(frame, call.term, call.index) : 0,
     needed: isEntry ? frame.quorum : 0,

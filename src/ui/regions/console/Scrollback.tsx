@@ -20,7 +20,7 @@ import { allows, type Reveals } from '../../core/arrangement/disclose.ts';
 import type { ConsoleTab } from '../../core/consoles/consoles.ts';
 import { linesReadByCommands, memberAtLine } from '../../core/consoles/sessionLines.ts';
 import { useDisclosure, useIsOperatorView } from '../../core/disclosureContext.tsx';
-import { PHONE, useFrame, useMedia, useSelection } from '../../core/hooks.ts';
+import { useFrame, useSelection } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
@@ -32,6 +32,7 @@ import { OutputTable } from './output/OutputTable.tsx';
 import { groupTables } from './output/outputTables.ts';
 import styles from './output/Scrollback.module.css';
 import { hangingIndent, lineFormat, lineTranslation, ScrollbackLine } from './output/ScrollbackLine.tsx';
+import { useIsTouchForm } from './prompt/touchForm.ts';
 import { TxnFormOffer } from './txnForm/TxnFormOffer.tsx';
 
 /** Number of lines rendered at first, and added each time the user asks for earlier ones. */
@@ -55,7 +56,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
   const { selection, inspect, arrangement } = app;
   const fill = useCallback((line: string) => fillPrompt(app, line, tab.client), [app, tab.client]);
   const drawn = useDrawn();
-  const phone = useMedia(PHONE);
+  const isTouch = useIsTouchForm();
   const log = useRef<HTMLDivElement>(null);
   const [pages, setPages] = useState(1);
   const atEnd = useRef(true);
@@ -73,7 +74,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
 
   const disclosure = useDisclosure();
   const isOperatorView = useIsOperatorView();
-  const isInDock = useHasInspector() && !phone && !isOperatorView;
+  const isInDock = useHasInspector() && !isTouch && !isOperatorView;
   const allLines = shownLines(tab.session, until).filter((line) =>
     allows(disclosure, revealedBy(line, messages.console.shellReset)),
   );

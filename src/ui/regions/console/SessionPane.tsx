@@ -1,10 +1,11 @@
 /** One pane of the console: a header with its session tabs, then the scrollback and prompt of the selected session. */
 
 import { type KeyboardEvent, type ReactNode, useId, useRef } from 'react';
+import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { PHONE, useFrame, useMedia, useRun } from '../../core/hooks.ts';
+import { useFrame, useRun } from '../../core/hooks.ts';
 import { shortcutKeyOf } from '../../core/keyEvents.ts';
 import { CommandLine } from './CommandLine.tsx';
 import styles from './ConsolePane.module.css';
@@ -12,6 +13,7 @@ import { EndpointStatus } from './EndpointStatus.tsx';
 import { useMemberSummaries } from './endpoint/useMemberSummaries.ts';
 import { isInterrupt } from './InputLine.tsx';
 import { PendingRequest } from './PendingRequest.tsx';
+import { useIsTouchForm } from './prompt/touchForm.ts';
 import { Scrollback } from './Scrollback.tsx';
 import { SessionTabs } from './SessionTabs.tsx';
 import { SlowPlaybackNotice } from './SlowPlaybackNotice.tsx';
@@ -49,7 +51,7 @@ export function SessionPane({
 }: SessionPaneProps) {
   const messages = useMessages().console;
   const run = useRun();
-  const phone = useMedia(PHONE);
+  const isTouch = useIsTouchForm();
   const until = useFrame((frame) => (run.state().atLive ? Number.POSITIVE_INFINITY : frame.time));
   const summaries = useMemberSummaries();
   const { roles, diagnoses } = useDisclosure();
@@ -59,8 +61,6 @@ export function SessionPane({
   const shell = store.getState().shell(tab.client);
   const summary = summaries[tab.member - 1];
   const name = summary?.name ?? `n${tab.member}`;
-  // The row of tabs has no room for a pending request's text.
-  const isWaitInLine = open && !phone;
   const pendingLinesId = `${id}-begun`;
 
   const activate = (): void => {
@@ -90,21 +90,19 @@ export function SessionPane({
       data-active={isActive || undefined}
       onKeyDown={onKeyDown}
     >
-      <div className={styles.bar}>
+      <div className={styles.row}>
         <SessionTabs
           store={store}
           tabs={tabs}
           active={tab.client}
           summaries={summaries}
           panel={id}
+          isOpen={open}
           canClose={store.getState().tabs.length > 1}
           onFocus={activate}
           onPick={onPick}
         />
-        <div className={styles.right}>
-          {!isWaitInLine && diagnoses && <PendingRequest client={tab.client} />}
-          {toolbar}
-        </div>
+        {toolbar}
       </div>
       <div
         className={styles.panel}
@@ -114,7 +112,7 @@ export function SessionPane({
         onFocus={activate}
         onKeyDownCapture={activate}
       >
-        {phone && open && roles && <EndpointStatus summary={summary} member={tab.member} />}
+        {isTouch && open && roles && <EndpointStatus summary={summary} member={tab.member} />}
         {open && (
           <Scrollback
             key={tab.client}
@@ -129,9 +127,7 @@ export function SessionPane({
         {open && onMoveQueue !== undefined && (
           <p className={styles.queued} role="status">
             <span>{messages.busy}</span>
-            <button type="button" className={styles.second} onClick={onMoveQueue}>
-              {messages.moveQueue}
-            </button>
+            <Button onClick={onMoveQueue}>{messages.moveQueue}</Button>
           </p>
         )}
         <CommandLine
@@ -144,7 +140,7 @@ export function SessionPane({
           pendingLinesId={pendingLinesId}
           onSecondPane={onSecondPane}
         >
-          {isWaitInLine && diagnoses && <PendingRequest client={tab.client} ownOnly />}
+          {diagnoses && <PendingRequest client={tab.client} ownOnly={open && !isTouch} />}
         </CommandLine>
       </div>
     </div>

@@ -4,19 +4,20 @@ import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { isBlocked, isUsed } from '../../core/consoles/consolePanes.ts';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
-import { PHONE, useArrangement, useFrame, useMedia, useRunState, useSettings } from '../../core/hooks.ts';
-import styles from './ConsolePane.module.css';
+import { useFrame, useRunState, useSettings } from '../../core/hooks.ts';
 import { EndpointMenu } from './endpoint/EndpointMenu.tsx';
 import { type MemberSummary, RoleGlyph } from './endpoint/RoleGlyph.tsx';
+import { useIsTouchForm } from './prompt/touchForm.ts';
+import styles from './SessionTabs.module.css';
 
-export function SessionTabs({ store, tabs, active, summaries, panel, canClose, onFocus, onPick }: SessionTabsProps) {
+export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, canClose, onFocus, onPick }: SessionTabsProps) {
   const messages = useMessages().console;
   const atLive = useRunState((state) => state.atLive);
-  const phone = useMedia(PHONE);
+  const isTouch = useIsTouchForm();
   const isPresenting = useSettings((settings) => settings.isPresentationMode);
   const isFirstVisit = useSettings((settings) => settings.visits <= 1);
-  const isOpen = useArrangement((shown) => shown.isConsoleOpen);
   const hasMenu = isOpen || !isFirstVisit || tabs.some(isUsed);
+  const shown = isOpen ? tabs : tabs.filter(({ client }) => client === active);
   const strip = useRef<HTMLDivElement>(null);
   // Keeps the active tab in view as the tabs' names change. `scrollIntoView` would also scroll an embedding page.
   // biome-ignore lint/correctness/useExhaustiveDependencies: they determine the elements to observe
@@ -29,8 +30,9 @@ export function SessionTabs({ store, tabs, active, summaries, panel, canClose, o
     });
     for (const each of [element, ...element.children]) observer.observe(each);
     return () => observer.disconnect();
-  }, [active, tabs.length]);
+  }, [active, shown.length]);
   const onKeyDown = (event: KeyboardEvent) => {
+    if (!isOpen) return;
     const at = tabs.findIndex((tab) => tab.client === active);
     const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: tabs.length - 1 }[event.key];
     const next = to === undefined ? undefined : tabs.at(to % tabs.length);
@@ -41,13 +43,15 @@ export function SessionTabs({ store, tabs, active, summaries, panel, canClose, o
   };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: it only observes the focus of the buttons in it
-    <div ref={strip} className={styles.tabs} onFocus={onFocus}>
+    <div ref={strip} className={styles.tabs} data-closed={!isOpen || undefined} onFocus={onFocus}>
       {/* A tablist may contain only tabs, so it owns them by id and the menu and close buttons stay outside it. */}
-      <div role="tablist" aria-label={messages.sessions} aria-owns={tabs.map((tab) => `${panel}-${tab.client}`).join(' ')} />
-      {tabs.map((tab) => {
+      <div role="tablist" aria-label={messages.sessions} aria-owns={shown.map((tab) => `${panel}-${tab.client}`).join(' ')} />
+      {shown.map((tab) => {
         const summary = summaries[tab.member - 1];
         const isActive = tab.client === active;
-        const name = tabName(tab, summary, phone);
+        const name = tabName(tab, summary, isTouch);
+        // The side's letter, or on a phone the command, needs the width.
+        const namesClient = isOpen && (isBlocked(tab) ? isActive || !isTouch : !isTouch && summary?.side === undefined);
         return (
           <div
             key={tab.client}
@@ -76,9 +80,9 @@ export function SessionTabs({ store, tabs, active, summaries, panel, canClose, o
                 <span>{name}</span>
               </span>
               {summary?.side !== undefined && (
-                <span className={styles.side}>{phone ? summary.side : messages.side(summary.side)}</span>
+                <span className={styles.side}>{isTouch ? summary.side : messages.side(summary.side)}</span>
               )}
-              {(!phone || (isActive && isBlocked(tab))) && <span className={styles.client}>{messages.clientName(tab.client)}</span>}
+              {namesClient && <span className={styles.client}>{messages.clientName(tab.client)}</span>}
               <ClientFaults client={tab.client} />
               {atLive && tab.session.nextLine > tab.seen && (
                 <span className={styles.unread}>
@@ -94,14 +98,14 @@ export function SessionTabs({ store, tabs, active, summaries, panel, canClose, o
                 onChoose={(member) => store.getState().setMember(tab.client, member)}
               />
             )}
-            {isActive && canClose && !isPresenting && (
+            {isActive && isOpen && canClose && !isPresenting && (
               <button
                 type="button"
-                className={styles.close}
+                className={styles.icon}
                 aria-label={messages.close(name)}
                 onClick={() => {
                   store.getState().close(tab.client);
-                  if (!phone) onPick();
+                  if (!isTouch) onPick();
                 }}
               >
                 <Icon name="close" />
@@ -110,22 +114,24 @@ export function SessionTabs({ store, tabs, active, summaries, panel, canClose, o
           </div>
         );
       })}
-      <button
-        type="button"
-        className={styles.icon}
-        aria-label={messages.add}
-        title={messages.add}
-        onClick={() => {
-          // Safari does not focus a clicked button, so this pane may not be the active one yet.
-          store.getState().activate(active);
-          store.getState().add();
-          onPick();
-        }}
-      >
-        <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
-          <path d="M8 3v10M3 8h10" stroke="currentColor" strokeWidth="1.5" strokeLinecap="round" />
-        </svg>
-      </button>
+      {isOpen && (
+        <button
+          type="button"
+          className={styles.icon}
+          aria-label={messages.add}
+          title={messages.add}
+          onClick={() => {
+            // Safari does not focus a clicked button, so this pane may not be the active one yet.
+            store.getState().activate(active);
+            store.getState().add();
+            onPick();
+          }}
+        >
+          <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
+            <path d="M8 3v10M3 8h10" stroke="currentColor" strokeWidth="1.5" strokeLinecap="round" />
+          </svg>
+        </button>
+      )}
     </div>
   );
 }
@@ -149,6 +155,8 @@ interface SessionTabsProps {
   readonly active: number;
   readonly summaries: readonly MemberSummary[];
   readonly panel: string;
+  /** A closed console shows only the active tab. */
+  readonly isOpen: boolean;
   /** False if the console has only one session. */
   readonly canClose: boolean;
   readonly onFocus: () => void;
@@ -156,11 +164,11 @@ interface SessionTabsProps {
 }
 
 /** A session is named after its member and its blocking command, such as a watch. A phone has room for only one of them. */
-function tabName(tab: ConsoleTab, summary: MemberSummary | undefined, phone: boolean): string {
+function tabName(tab: ConsoleTab, summary: MemberSummary | undefined, isTouch: boolean): string {
   const { running } = tab.session;
   const member = summary?.name ?? '';
   if (running === undefined || !isBlocked(tab)) return member;
-  return phone ? plainLine(running.line) : `${member}: ${plainLine(running.line)}`;
+  return isTouch ? plainLine(running.line) : `${member}: ${plainLine(running.line)}`;
 }
 
 /** A command without the optional `etcdctl` prefix, cut to its first line. */

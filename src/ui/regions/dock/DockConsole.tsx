@@ -1,19 +1,8 @@
-/** The desktop's console, with the dock's buttons. */
-import { MaximizeButton } from '../../components/MaximizeButton.tsx';
-import { useDrawn } from '../../core/views/drawnContext.ts';
+/** The console, with the dock's buttons if the layout has panels. */
 import { ConsolePane } from '../console/ConsolePane.tsx';
-import { PanelsMenu } from './PanelsMenu.tsx';
+import { usePanelItems } from './usePanelItems.tsx';
 
-export function DockConsole({ canMaximize }: { readonly canMaximize: boolean }) {
-  const drawn = useDrawn();
-  return (
-    <ConsolePane
-      tools={
-        <>
-          {drawn.panels && <PanelsMenu />}
-          {canMaximize && <MaximizeButton region="dock" className="" />}
-        </>
-      }
-    />
-  );
+export function DockConsole({ form }: { readonly form?: 'touch' | 'docked' | undefined }) {
+  const tools = usePanelItems();
+  return <ConsolePane isTouch={form === 'touch'} tools={form === 'docked' ? tools : []} />;
 }

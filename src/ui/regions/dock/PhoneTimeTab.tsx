@@ -4,7 +4,7 @@ import { useArrangement } from '../../core/hooks.ts';
 import { DOCK_VIEWS } from '../../core/views/viewIds.ts';
 import { ViewChoice } from '../panels/PhoneTabs.tsx';
 import { TimelineBar } from '../timeline/TimelineBar.tsx';
-import { LazyView } from './Dock.tsx';
+import { LazyView } from './LazyView.tsx';
 
 export function PhoneTimeTab() {
   const { dock, tabs } = useMessages().workbench;

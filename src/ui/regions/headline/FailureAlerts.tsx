@@ -8,7 +8,7 @@ import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { resetCluster, swapRuns } from '../../session/replaceRun.ts';
-import styles from './Headline.module.css';
+import styles from './FailureAlerts.module.css';
 
 export function FailureAlerts() {
   const messages = useMessages();
@@ -54,7 +54,7 @@ function RunFailure({ failure }: { readonly failure: string }) {
   const hasPreviousRun = useRuns((runs) => runs.previousRun !== undefined);
   return (
     <div className={styles.failure} data-failure="run" data-missing={isPartMissing}>
-      <h2 className={styles.statement}>{isPartMissing ? chrome.loadFailed : chrome.runFailed}</h2>
+      <h2>{isPartMissing ? chrome.loadFailed : chrome.runFailed}</h2>
       <p>
         {isPartMissing ? chrome.loadFailedDetail : chrome.runFailedDetail} {run.live() > 0 && chrome.canStillReview}
       </p>

@@ -1,11 +1,11 @@
-/** The action bar's Faults button, with the number of active faults. Its popup is lazy-loaded. */
+/** The quick actions' Faults button, with the number of active faults. Its popup is lazy-loaded. */
 import { useState } from 'react';
 import { activeFaultsOf } from '../../../view/index.ts';
 import { ActionBarIcon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame } from '../../core/hooks.ts';
 import { useIsUsed } from '../../core/useIsUsed.ts';
-import styles from './Headline.module.css';
+import styles from './QuickActions.module.css';
 
 const loadPopup = () => import('../faults/FaultsPopup.tsx');
 
@@ -25,7 +25,7 @@ export function FaultsButton() {
     <>
       <button
         type="button"
-        className={styles.actionButton}
+        className={styles.button}
         data-action="faults"
         data-tone="fault"
         data-unused={!isUsed || undefined}

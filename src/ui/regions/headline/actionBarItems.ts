@@ -1,4 +1,4 @@
-/** Chooses and orders the buttons of the action bar, as a pure function of the frame. Each keeps its place, whatever the faults. */
+/** Chooses and orders the quick actions, as a pure function of the frame. Each keeps its place, whatever the faults. */
 import { cutPairs, type Frame, isPresent, type MemberFrame, presentOrdinals } from '../../../view/index.ts';
 
 export type ActionBarItem =

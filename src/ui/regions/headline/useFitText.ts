@@ -20,28 +20,31 @@ interface Measurement {
  * text is not measured.
  *
  * @param text '' while the element is not rendered
- * @param place changes when the element is mounted elsewhere, or gets another font size
+ * @param place changes when the element is replaced, or gets another font size
  */
 export function useFitText(ref: RefObject<HTMLElement | null>, text: string, minScale: number, place: string): void {
   const line = useRef<Measurement | undefined>(undefined);
+  const fittedPlace = useRef(place);
   useLayoutEffect(() => {
     const element = ref.current;
-    if (element === null) return;
+    if (element === null || text === '') return;
+    if (element.dataset.lines === undefined || fittedPlace.current !== place) line.current = undefined;
+    fittedPlace.current = place;
     const { current } = line;
     if (current !== undefined && estimateTextWidth(text) * current.letter < current.width * SAFE_FRACTION)
       write(element, '1', false);
     else line.current = fitIn(element, minScale);
-  }, [ref, text, minScale]);
+  }, [ref, text, minScale, place]);
   const isRendered = text !== '';
-  // biome-ignore lint/correctness/useExhaustiveDependencies: in another place, the element has another parent
+  // biome-ignore lint/correctness/useExhaustiveDependencies: in another place, the ref has another element
   useLayoutEffect(() => {
-    const parent = ref.current?.parentElement;
-    if (!isRendered || parent == null) return;
+    const element = ref.current;
+    if (!isRendered || element === null) return;
     const refit = () => {
-      if (ref.current !== null) line.current = fitIn(ref.current, minScale);
+      line.current = fitIn(element, minScale);
     };
-    const observer = new ResizeObserver(refit);
-    observer.observe(parent);
+    const observer = new ResizeObserver(() => element.clientWidth !== line.current?.width && refit());
+    observer.observe(element);
     document.fonts.addEventListener('loadingdone', refit);
     return () => {
       observer.disconnect();

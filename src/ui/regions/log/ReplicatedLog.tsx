@@ -23,7 +23,7 @@ import {
 } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
-import { PHONE, useArrangement, useFrame, useMedia, usePageState, useRun, useSelection } from '../../core/hooks.ts';
+import { useArrangement, useFrame, usePageState, useRun, useSelection } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
@@ -51,15 +51,17 @@ interface ReplicatedLogProps {
   readonly regionSwitch?: ReactNode;
   /** The type is as large as the width allows. */
   readonly isEnlarged?: boolean;
+  /** `belowStage` has the type of the stage's labels. `touch` has rows for a finger, and `bare` is that without the header. */
+  readonly form?: 'belowStage' | 'touch' | 'bare' | undefined;
 }
 
-export function ReplicatedLog({ range, regionSwitch, isEnlarged = false }: ReplicatedLogProps) {
+export function ReplicatedLog({ range, regionSwitch, isEnlarged = false, form }: ReplicatedLogProps) {
   const messages = useMessages();
   const { arrangement, selection, inspect, pageState } = useApp();
   const hasInspector = useHasInspector();
   const run = useRun();
   const drawn = useDrawn();
-  const phone = useMedia(PHONE);
+  const phone = form === 'touch' || form === 'bare';
   const body = useRef<HTMLDivElement>(null);
   const [scroll, setScroll] = useState<LogScroll | undefined>(undefined);
   const hasUsedPanels = useIsUsed('panels');
@@ -211,7 +213,7 @@ export function ReplicatedLog({ range, regionSwitch, isEnlarged = false }: Repli
       data-region="log"
       data-first={grid.first}
       data-last={grid.last}
-      data-phone={phone || undefined}
+      data-form={form}
       data-progress={showsProgress || undefined}
     >
       <header className={styles.header}>

@@ -13,6 +13,8 @@ interface ViewChoiceProps<Id extends string> {
   readonly chosen: Id;
   readonly onChoose: (id: Id) => void;
   readonly className?: string | undefined;
+  /** Leaves the buttons out. */
+  readonly isFixed?: boolean;
   /** The chosen view. */
   readonly children: ReactNode;
 }
@@ -24,11 +26,12 @@ export function ViewChoice<Id extends string>({
   chosen,
   onChoose,
   className = '',
+  isFixed = false,
   children,
 }: ViewChoiceProps<Id>) {
   return (
     <div className={`${styles.inspect} ${className}`}>
-      <fieldset className={styles.choice} data-view-choice aria-label={label}>
+      <fieldset className={styles.choice} hidden={isFixed} aria-label={label}>
         {ids.map((id) => (
           <button key={id} type="button" className={styles.chip} aria-pressed={id === chosen} onClick={() => onChoose(id)}>
             {names[id]}

@@ -1,14 +1,15 @@
 /** The bars at the bottom of the phone layout: playback controls and the tab bar. */
-import { type KeyboardEvent, type ReactNode, useRef } from 'react';
+import { type KeyboardEvent, useRef } from 'react';
 import type { Messages } from '../../../i18n/index.ts';
+import { Bar, spacer } from '../../components/bar/Bar.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useArrangement } from '../../core/hooks.ts';
+import { useArrangement, useRunState } from '../../core/hooks.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import type { PhoneTab } from '../../core/views/viewIds.ts';
 import { InvariantIndicator } from '../panels/InvariantIndicator.tsx';
 import { OutlineIcon } from '../panels/shared/OutlineIcon.tsx';
-import { LiveIndicator, PlaybackButtons, SpeedMenu } from '../topbar/PlaybackControls.tsx';
-import { ViewSwitch } from '../topbar/ViewSwitch.tsx';
+import { usePlaybackItems } from '../topbar/usePlaybackItems.tsx';
+import { useViewSwitch } from '../topbar/useViewSwitch.tsx';
 import styles from './PhoneBars.module.css';
 
 const TABS: readonly { readonly tab: PhoneTab; readonly icon?: string }[] = [
@@ -23,18 +24,21 @@ const TABS: readonly { readonly tab: PhoneTab; readonly icon?: string }[] = [
   { tab: 'invariants' },
 ];
 
-export function PhoneTransport({ children }: { readonly children?: ReactNode }) {
-  const messages = useMessages();
+export function PlaybackBar() {
+  const { chrome } = useMessages();
   const drawn = useDrawn();
+  const atLive = useRunState((state) => state.atLive);
+  const { again, buttons, speed, live } = usePlaybackItems(true);
+  const viewSwitch = useViewSwitch();
+  const hasPlay = drawn.play || !drawn.quickActions;
   return (
-    <section className={styles.transport} data-region="transport" aria-label={messages.chrome.playback}>
-      <div data-playback>{(drawn.play || !drawn.quickActions) && <PlaybackButtons />}</div>
-      <div className={styles.clock} data-playback>
-        {drawn.timeline && <SpeedMenu withClock />}
-        <LiveIndicator />
-        <ViewSwitch className={styles.viewSwitch} />
-      </div>
-      {children}
+    <section className={styles.playback} data-region="transport" aria-label={chrome.playback}>
+      <Bar
+        className={styles.items}
+        menuName="morePlayback"
+        menuSubject={chrome.playback}
+        items={[hasPlay && buttons, hasPlay && again, drawn.timeline && speed, spacer('end'), !atLive && live, viewSwitch]}
+      />
     </section>
   );
 }

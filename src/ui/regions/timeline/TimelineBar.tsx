@@ -8,7 +8,16 @@ import { IconButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
-import { useActivity, useBranchCount, useFrame, usePainter, useRun, useRunState, useRuns } from '../../core/hooks.ts';
+import {
+  useActivity,
+  useArrangement,
+  useBranchCount,
+  useFrame,
+  usePainter,
+  useRun,
+  useRunState,
+  useRuns,
+} from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { canAnnotate } from '../../core/stores/runs.ts';
 import { useIsUsed } from '../../core/useIsUsed.ts';
@@ -74,9 +83,10 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt, 
   // A lesson presents its annotations step by step, so the timeline must not reveal them.
   const isInLesson = useActivity(({ type }) => type === 'lesson');
   const hasUsedViews = useIsUsed('views');
-  const offersNote = useRuns(canAnnotate) && !isReadOnly;
+  const isProjected = useArrangement((shown) => shown.isProjected);
+  const offersNote = useRuns(canAnnotate) && !isReadOnly && !isProjected;
   const marks = useRunState((state) => state.annotations.marks);
-  const hasAnnotations = marks.length > 0 && !isInLesson && !hidesAnnotations;
+  const hasAnnotations = marks.length > 0 && !isInLesson && !isProjected && !hidesAnnotations;
   const placeAnnotations = useRef<(plot: Plot) => void>(undefined);
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
   const missing = useRunState((state) => state.missing);

@@ -1,67 +1,74 @@
 /** The top bar: Learn, the Cluster, Teach and Runs menus, playback controls, search, Share, the View menu, language and help. */
 
 import { LANGUAGES } from '../../../i18n/index.ts';
-import { Button } from '../../components/Button.tsx';
-import controls from '../../components/controls.module.css';
+import { Button, IconButton } from '../../components/Button.tsx';
+import { Bar, type BarItem, FullForm, ShortForm, spacer } from '../../components/bar/Bar.tsx';
 import { Icon } from '../../components/Icon.tsx';
+import { StableLabel } from '../../components/StableLabel.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import {
-  PHONE,
-  useActivity,
-  useFrame,
-  useLanguage,
-  useMedia,
-  usePageState,
-  useRecent,
-  useRun,
-  useRunState,
-  useSettings,
-} from '../../core/hooks.ts';
-import { usePageFlag } from '../../core/usePageFlag.ts';
+import { useActivity, useFrame, useLanguage, usePageState, useRecent, useRun, useRunState, useSettings } from '../../core/hooks.ts';
+import { plainItem } from '../../core/menuItem.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { openRecentRun } from '../../session/replaceRun.ts';
-import { CommandMenu } from './CommandMenu.tsx';
-import { Clock, LiveIndicator, PlaybackButtons, SpeedMenu } from './PlaybackControls.tsx';
+import { CommandMenu, useCommandItems } from './CommandMenu.tsx';
+import { priorityOf } from './priorities.ts';
 import styles from './TopBar.module.css';
-import { ViewSwitch } from './ViewSwitch.tsx';
+import { usePlaybackItems } from './usePlaybackItems.tsx';
+import { useViewSwitch } from './useViewSwitch.tsx';
 
 const SEARCH_KEYS = /Mac|iPhone|iPad/.test(navigator.userAgent) ? '⌘ K' : 'Ctrl K';
 
-export function TopBar() {
-  const { overlay } = useApp();
-  const { chrome, topbar } = useMessages();
-  const phone = useMedia(PHONE);
-  // Only a lesson has buttons of its own to continue with.
-  const isInLesson = useActivity(({ type }) => type === 'lesson');
+/** @param isCompact the layout has a playback bar of its own, and the teacher's tools are always in the menu */
+export function TopBar({ isCompact = false }: { readonly isCompact?: boolean }) {
+  const { open } = useApp().overlay.getState();
+  const { topbar } = useMessages();
+  const itemsOf = useCommandItems();
   const drawn = useDrawn();
+  // Only a lesson has buttons of its own to continue with.
+  const hasPlay = useActivity(({ type }) => type !== 'lesson') || drawn.play;
+  const { again, buttons, clock, speed, live } = usePlaybackItems(false);
+  const [back, viewSwitch, language, { search, share, help }] = [
+    useBackToMyRun(isCompact),
+    useViewSwitch(),
+    useLanguageButton(),
+    useTools(),
+  ];
+  const shortenAt = priorityOf('padding');
+  const menu = (id: 'teach' | 'runs' | 'view'): BarItem => ({
+    id,
+    shortenAt,
+    hideAt: priorityOf(id),
+    menuItems: () => itemsOf(id, topbar[id]),
+    content: <CommandMenu menu={id} label={topbar[id]} button={topbar[id]} align={id === 'view' ? 'end' : 'start'} />,
+  });
+  const learn = (
+    <Button kind="quiet" data-action="learn" aria-haspopup="dialog" onClick={() => open('catalog')}>
+      {topbar.learn}
+    </Button>
+  );
+  const first: readonly BarItem[] = [
+    { id: 'brand', hideAt: priorityOf('brand'), content: <span className={styles.brand} aria-hidden="true" /> },
+    { id: 'cluster', shortenAt, content: <ClusterMenu /> },
+    { id: 'learn', shortenAt, content: learn },
+  ];
+  const rest = isCompact
+    ? [
+        menu('runs'),
+        spacer('end'),
+        language,
+        back,
+        ...[search, share, help, menu('teach'), menu('view')].map(({ content, ...item }) => item),
+      ]
+    : [
+        ...[menu('teach'), menu('runs'), spacer('start')],
+        ...(hasPlay ? [again, buttons] : []),
+        ...(drawn.timeline ? [clock, speed] : []),
+        ...[hasPlay && live, spacer('end'), back, search, viewSwitch, share, menu('view'), language, help],
+      ];
   return (
     <header className={styles.bar} data-region="topbar">
-      <div className={styles.left}>
-        <h1 className={styles.brand}>etcdscope</h1>
-        <ClusterMenu />
-        <Button kind="quiet" data-action="learn" aria-haspopup="dialog" onClick={() => overlay.getState().open('catalog')}>
-          {topbar.learn}
-        </Button>
-        {!phone && <CommandMenu menu="teach" name="teach" label={topbar.teach} button={topbar.teach} />}
-        <CommandMenu menu="runs" name="runs" label={topbar.runs} button={topbar.runs} />
-      </div>
-      {!phone && (
-        <div className={styles.middle}>
-          {(drawn.play || !isInLesson) && <PlaybackButtons />}
-          {drawn.timeline && <Clock />}
-          {drawn.timeline && <SpeedMenu />}
-          {(drawn.play || !isInLesson) && <LiveIndicator />}
-        </div>
-      )}
-      <div className={styles.right}>
-        {phone && <LanguageButton />}
-        <BackToMyRun />
-        {phone ? (
-          <CommandMenu menu="more" name="more" label={chrome.more} button={<Icon name="more" />} iconOnly align="end" />
-        ) : (
-          <ToolButtons />
-        )}
-      </div>
+      <h1 className="visually-hidden">etcdscope</h1>
+      <Bar className={styles.items} menuName="more" items={[...first, ...rest]} />
     </header>
   );
 }
@@ -69,99 +76,118 @@ export function TopBar() {
 function ClusterMenu() {
   const { chrome, topbar } = useMessages();
   const size = useFrame(({ config }) => config.voters.length + config.learners.length);
-  return <CommandMenu menu="cluster" name="cluster" label={chrome.sceneMenu(chrome.scene(size))} button={topbar.cluster} />;
+  return <CommandMenu menu="cluster" label={chrome.sceneMenu(chrome.scene(size))} button={topbar.cluster} />;
 }
 
-/** Appears once a run that the user worked in has been replaced. Where space is short, it has a shorter label below its icon. */
-function BackToMyRun() {
-  const messages = useMessages();
+/** Appears once a run that the user worked in has been replaced. Beside Play it keeps its space until then, so that Play does not move. */
+function useBackToMyRun(isCompact: boolean): BarItem | false {
+  const { chrome, persistence } = useMessages();
   const app = useApp();
   const { infoOf, previous: target } = useRecent((recent) => recent);
   const run = useRun();
   const isFree = useActivity(({ type }) => type === 'free');
   const isInOwnRun = useRunState(() => isFree && infoOf(run).isEdited);
-  usePageFlag('back-button', target !== undefined);
-  if (target === undefined) return undefined;
-  const { long, short } = isInOwnRun ? messages.persistence.toPreviousRun : messages.persistence.backToMyRun;
-  const name = [long, target.title || messages.chrome.scene(target.members), target.lastCommand].filter(Boolean).join(' · ');
+  const { long, short } = isInOwnRun ? persistence.toPreviousRun : persistence.backToMyRun;
+  const name = target && [long, target.title || chrome.scene(target.members), target.lastCommand].filter(Boolean).join(' · ');
+  const goBack = () => target && void openRecentRun(app, target.key);
   return (
-    <Button
-      className={styles.back}
-      kind="quiet"
-      data-action="backToMyRun"
-      aria-label={name}
-      title={name}
-      onClick={() => void openRecentRun(app, target.key)}
-    >
-      <Icon name="history" />
-      <span>{long}</span>
-      <small>{short}</small>
-    </Button>
+    (target !== undefined || !isCompact) && {
+      id: 'back',
+      shortenAt: priorityOf('backLabel'),
+      hideAt: priorityOf('back'),
+      menuItems: target && (() => [plainItem('backToMyRun', long, goBack)]),
+      content: (
+        <Button
+          className={`${styles.back} ${target ? '' : styles.reserved}`}
+          kind="quiet"
+          data-action={target && 'backToMyRun'}
+          aria-label={name}
+          title={name}
+          onClick={goBack}
+        >
+          <FullForm>
+            <Icon name="history" />
+            <StableLabel among={[persistence.toPreviousRun.long, persistence.backToMyRun.long]}>{long}</StableLabel>
+          </FullForm>
+          <ShortForm>{short}</ShortForm>
+        </Button>
+      ),
+    }
   );
 }
 
-function ToolButtons() {
+function useTools(): Readonly<Record<'search' | 'share' | 'help', BarItem>> {
   const { chrome, persistence, topbar } = useMessages();
   const { open } = useApp().overlay.getState();
   // The welcome bar offers a new user's first steps. The shortcut works meanwhile.
   const hasSearch = usePageState((page) => !page.isWelcomeOpen);
-  const button = { type: 'button', className: controls.button, 'data-kind': 'quiet' } as const;
-  return (
-    <>
-      {hasSearch && (
-        <button
-          {...button}
+  const [search, share, help] = [() => open('palette', { query: '' }), () => open('share'), () => open('help')];
+  const priorities = { shortenAt: priorityOf('ornaments'), hideAt: priorityOf('tools') };
+  return {
+    search: {
+      id: 'search',
+      ...priorities,
+      menuItems: () => [plainItem('search', topbar.search, search)],
+      content: (
+        <Button
+          className={hasSearch ? undefined : styles.reserved}
+          kind="quiet"
           data-action="search"
           aria-label={topbar.search}
           aria-keyshortcuts="Control+K Meta+K"
           title={`${topbar.search} (${SEARCH_KEYS})`}
-          onClick={() => open('palette', { query: '' })}
+          onClick={search}
         >
           <Icon name="search" />
-          <kbd translate="no" className={styles.keys}>
-            {SEARCH_KEYS}
-          </kbd>
-        </button>
-      )}
-      <ViewSwitch className={styles.viewSwitch} />
-      <button {...button} data-action="send" onClick={() => open('share')}>
-        <span className={styles.decoration}>
-          <Icon name="send" />
-        </span>
-        {persistence.share}
-      </button>
-      <CommandMenu menu="view" name="view" label={topbar.view} button={topbar.view} align="end" />
-      <LanguageButton />
-      <button
-        {...button}
-        data-icon="only"
-        data-action="help"
-        aria-label={chrome.help}
-        title={`${chrome.help} (?)`}
-        onClick={() => open('help')}
-      >
-        <Icon name="help" />
-      </button>
-    </>
-  );
+          <FullForm>
+            <kbd translate="no" className={styles.keys}>
+              {SEARCH_KEYS}
+            </kbd>
+          </FullForm>
+        </Button>
+      ),
+    },
+    share: {
+      id: 'share',
+      ...priorities,
+      menuItems: () => [plainItem('send', persistence.share, share)],
+      content: (
+        <Button kind="quiet" data-action="send" onClick={share}>
+          <FullForm>
+            <Icon name="send" />
+          </FullForm>
+          {persistence.share}
+        </Button>
+      ),
+    },
+    help: {
+      id: 'help',
+      ...priorities,
+      menuItems: () => [plainItem('help', chrome.help, help)],
+      content: (
+        <IconButton icon="help" kind="quiet" data-action="help" label={chrome.help} title={`${chrome.help} (?)`} onClick={help} />
+      ),
+    },
+  };
 }
 
 /** Names the other language in that language, for a user who cannot read the menus. */
-function LanguageButton() {
+function useLanguageButton(): BarItem | undefined {
   const messages = useMessages();
   const language = useLanguage();
   const setLanguage = useSettings((settings) => settings.setLanguage);
   const other = LANGUAGES.find((candidate) => candidate.language !== language);
   if (other === undefined) return undefined;
-  return (
-    <Button
-      kind="quiet"
-      data-action="language"
-      lang={other.language}
-      title={messages.chrome.language}
-      onClick={() => setLanguage(other.language)}
-    >
-      {other.name}
-    </Button>
-  );
+  const choose = () => setLanguage(other.language);
+  return {
+    id: 'language',
+    shortenAt: priorityOf('padding'),
+    hideAt: priorityOf('language'),
+    menuItems: () => [plainItem('otherLanguage', other.name, choose)],
+    content: (
+      <Button kind="quiet" data-action="language" lang={other.language} title={messages.chrome.language} onClick={choose}>
+        {other.name}
+      </Button>
+    ),
+  };
 }

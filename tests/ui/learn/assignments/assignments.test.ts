@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { type Assignment, digestOf, lessonItem, type SubmittedAttempt } from '../../../../src/assignments/index.ts';
 import { LESSONS, loadLesson, type Outcome } from '../../../../src/lessons/index.ts';
-import { draftOf } from '../../../../src/ui/core/annotationDraft.ts';
+import { draftOf } from '../../../../src/ui/core/run/annotationDraft.ts';
 import { buildAssignment, ownChallengeOf, sizeOf } from '../../../../src/ui/learn/assignments/assignmentDraft.ts';
 import { type ItemProgress, withAnswer, withAttempt } from '../../../../src/ui/learn/assignments/progress.ts';
 import { loadProgress, progressRecord } from '../../../../src/ui/learn/assignments/storedProgress.ts';

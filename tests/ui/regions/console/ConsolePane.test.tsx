@@ -139,6 +139,7 @@ it('marks unread output on a background tab, but only at live time', { tags: 'lo
     throw new Error('the prompt has made it');
   });
   const tab = () => page.querySelector<HTMLElement>('[role="tab"][data-client="2"]');
+  await act(async () => input().focus());
   expect(tab()?.textContent).toBe('n2client 2');
   await act(async () => registry.storeFor(run).getState().submit(2, 'version'));
   expect(tab()?.textContent).toBe('n2client 2new output');

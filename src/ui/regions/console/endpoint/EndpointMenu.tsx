@@ -2,7 +2,8 @@
 import { Icon } from '../../../components/Icon.tsx';
 import { Menu, type MenuItem } from '../../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { PHONE, useFrame, useMedia } from '../../../core/hooks.ts';
+import { useFrame } from '../../../core/hooks.ts';
+import { useIsTouchForm } from '../prompt/touchForm.ts';
 import styles from './EndpointMenu.module.css';
 import { type MemberSummary, memberTitle, RoleGlyph } from './RoleGlyph.tsx';
 
@@ -18,14 +19,14 @@ export function EndpointMenu({ summaries, client, member, onChoose }: EndpointMe
   const messages = useMessages();
   const { actions } = useApp();
   // On a phone the menu must fit above the keyboard, so it has no notes and no first heading.
-  const isPhone = useMedia(PHONE);
+  const isTouch = useIsTouchForm();
   const isPaused = useFrame(({ faults }) => faults.pausedClients.includes(client));
   const isIsolated = useFrame(({ faults }) => faults.isolatedClients.includes(client));
   const faultItem = (type: keyof typeof messages.console.clientFaults, note?: string): MenuItem => ({
     id: type,
     action: type,
     text: messages.console.clientFaults[type],
-    note: isPhone ? undefined : note,
+    note: isTouch ? undefined : note,
     chosen: undefined,
     choose: () => actions.inject({ type, client }),
   });
@@ -49,7 +50,7 @@ export function EndpointMenu({ summaries, client, member, onChoose }: EndpointMe
           text: memberTitle(messages, status) + (status.side === undefined ? '' : ` · ${messages.console.side(status.side)}`),
           chosen: index + 1 === member,
           choose: () => onChoose(index + 1),
-          ...(index === 0 && !isPhone && { heading: messages.console.endpoints }),
+          ...(index === 0 && !isTouch && { heading: messages.console.endpoints }),
         })),
         ...faultItems,
       ]}

@@ -1,0 +1,70 @@
+/** Chooses the layout, and puts the lesson editor beside it. */
+import { type ReactNode, useLayoutEffect } from 'react';
+import { flushSync } from 'react-dom';
+import { ChunkError } from '../../components/ChunkError.tsx';
+import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
+import { useApp } from '../../core/appContext.tsx';
+import { useIsOperatorView } from '../../core/disclosureContext.tsx';
+import { keepFocus } from '../../core/focusRecovery.ts';
+import { useArrangement, useClusterKey } from '../../core/hooks.ts';
+import { HasInspector } from '../../core/inspectorContext.ts';
+import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
+import { applyTheme } from '../../core/theme/applyTheme.ts';
+import { TextFormContext } from '../../core/views/textForm.ts';
+import type { EmbedOptions } from '../../pages/embed/embedParams.ts';
+import { DesktopLayout } from './desktop/DesktopLayout.tsx';
+import { DrawnParts } from './parts/DrawnParts.tsx';
+import { PhoneLayout } from './phone/PhoneLayout.tsx';
+import styles from './Workspace.module.css';
+
+/** Lazy-loaded: few pages are embedded, or drills. */
+const EmbedLayout = lazyComponent(() => import('./EmbedLayout.tsx').then((module) => module.EmbedLayout), ChunkError);
+const OperatorLayout = lazyComponent(() => import('./OperatorLayout.tsx').then((module) => module.OperatorLayout), ChunkError);
+
+export function Workspace({ embed, editor }: { readonly embed: EmbedOptions | undefined; readonly editor: ReactNode }) {
+  useWindowSize();
+  const isPhone = useArrangement((shown) => shown.isPhone);
+  const hasTerms = useArrangement(({ drawn }) => drawn.terms);
+  // Used as a key, so that a new cluster remounts the layout and resets all component state.
+  const clusterKey = useClusterKey();
+  const isOperatorView = useIsOperatorView();
+  return (
+    <div className={styles.workspace}>
+      {/* A phone has no room for the editor, which stays mounted for when the window grows again. */}
+      <div className={styles.editor} hidden={isPhone}>
+        {editor}
+      </div>
+      <div className={styles.layout} data-one-hue={!hasTerms || undefined}>
+        <ErrorBoundary key={clusterKey}>
+          <DrawnParts>
+            <TextFormContext value={isPhone ? 'compact' : 'wide'}>
+              {isOperatorView ? (
+                <OperatorLayout isEmbedded={embed !== undefined} />
+              ) : embed !== undefined ? (
+                <EmbedLayout embed={embed} />
+              ) : (
+                <HasInspector value>{isPhone ? <PhoneLayout /> : <DesktopLayout />}</HasInspector>
+              )}
+            </TextFormContext>
+          </DrawnParts>
+        </ErrorBoundary>
+      </div>
+    </div>
+  );
+}
+
+/** The arrangement, presentation mode and the size tokens depend on the window's width and height. */
+function useWindowSize(): void {
+  const { arrangement, settings, tokens, scheduler } = useApp();
+  useLayoutEffect(() => {
+    const onResize = () => {
+      // Before the new layout measures anything.
+      applyTheme(document.documentElement, settings.getState(), tokens);
+      keepFocus(() => flushSync(() => arrangement.refresh(true)));
+      scheduler.invalidate();
+    };
+    arrangement.refresh(true);
+    window.addEventListener('resize', onResize);
+    return () => window.removeEventListener('resize', onResize);
+  }, [arrangement, settings, tokens, scheduler]);
+}

@@ -1,0 +1,61 @@
+/** The parts that several layouts place. */
+import type { ComponentProps, ReactNode } from 'react';
+import { ChunkError } from '../../../components/ChunkError.tsx';
+import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
+import { hasVisibleFrame, useActivity, useArrangement, useRun, useRunState } from '../../../core/hooks.ts';
+import { lazyComponent } from '../../../core/lazy/lazyComponent.tsx';
+import type { SubjectRegion } from '../../../core/views/subject.ts';
+import styles from './areas.module.css';
+
+/** Lazy-loaded: the shell and etcdctl are large, and are not needed until the cluster is on screen. */
+export const Console = lazyComponent(
+  () => import('../../../regions/dock/DockConsole.tsx').then((module) => module.DockConsole),
+  ChunkError,
+);
+
+const LazyKindLabel = lazyComponent(
+  () => import('../../../features/clusterKind/KindLabel.tsx').then((module) => module.KindLabel),
+  () => undefined,
+);
+
+interface AreaProps extends ComponentProps<'div'> {
+  /** It is outlined while a text speaks of this region. */
+  readonly region?: SubjectRegion | undefined;
+}
+
+/** A region's box. It confines the region's errors. */
+export function Area({ region, children, ...props }: AreaProps) {
+  const isOutlined = useArrangement(({ outlined }) => region !== undefined && outlined === region);
+  return (
+    <div data-outlined={isOutlined || undefined} {...props}>
+      <ErrorBoundary>{children}</ErrorBoundary>
+    </div>
+  );
+}
+
+/** The stage's box. Only a cluster that elects differently from etcd is labelled, and a lesson explains its own settings. */
+export function StageArea({ children }: { readonly children: ReactNode }) {
+  const { preVote, checkQuorum } = useRun().scenario;
+  const isInLesson = useActivity(({ type }) => type === 'lesson');
+  const isStarting = useIsStarting();
+  const hasFailed = useRunState(({ phase }) => phase === 'failed');
+  return (
+    <Area region="stage" className={styles.stage} inert={isStarting} hidden={isStarting && hasFailed}>
+      {!(preVote && checkQuorum) && !isInLesson && (
+        <div className={styles.kind}>
+          <LazyKindLabel />
+        </div>
+      )}
+      {children}
+    </Area>
+  );
+}
+
+/**
+ * True until the first trace rows arrive, which may never happen. Meanwhile the members are drawn but inert, and the other regions
+ * are empty.
+ */
+export function useIsStarting(): boolean {
+  const run = useRun();
+  return useRunState(() => !hasVisibleFrame(run));
+}

@@ -1,0 +1,100 @@
+/** The parts of a task, which the layouts place around the headline: a lesson's header, text and buttons, a challenge, and alerts. */
+import type { ReactNode } from 'react';
+import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
+import { useActivity, useArrangement, useFrame, useHasChallenge, usePageState, useRunState } from '../../../core/hooks.ts';
+import { lazyComponent } from '../../../core/lazy/lazyComponent.tsx';
+import { useDrawn } from '../../../core/views/drawnContext.ts';
+import { useLessonViews } from '../../../learn/lessons/useLessonViews.ts';
+import { FailureAlerts } from '../../../regions/headline/FailureAlerts.tsx';
+import { Headline, type HeadlineProps, LazyAnnotations } from '../../../regions/headline/Headline.tsx';
+import { QuickActions } from '../../../regions/headline/QuickActions.tsx';
+import { useIsStarting } from './areas.tsx';
+
+const ChallengeBar = lazyComponent(
+  () => import('../../../learn/challenge/ChallengeBar.tsx').then((module) => module.ChallengeBar),
+  () => undefined,
+);
+
+const RecoveryNotice = lazyComponent(
+  () => import('../../../regions/headline/RecoveryNotice.tsx').then((module) => module.RecoveryNotice),
+  () => undefined,
+);
+
+/** @param children buttons before the one that leaves the lesson */
+export function LessonHeader({ children }: { readonly children?: ReactNode }) {
+  const views = useLessonViews();
+  return <ErrorBoundary>{!useIsStarting() && views && <views.LessonHeader>{children}</views.LessonHeader>}</ErrorBoundary>;
+}
+
+export function LessonNavigation() {
+  const views = useLessonViews();
+  return <ErrorBoundary>{!useIsStarting() && views && <views.LessonNavigation />}</ErrorBoundary>;
+}
+
+/** @param isBrief only what the user needs while typing */
+export function TaskText({ isBrief = false }: { readonly isBrief?: boolean }) {
+  const views = useLessonViews();
+  const hasChallenge = useHasChallenge();
+  const edited = usePageState((page) => page.editedAnnotation);
+  const notes = useArrangement((shown) => shown.notes);
+  const hasQuestion = useHasQuestion();
+  const isReady = !useIsStarting();
+  const hasFailed = useRunState(({ phase }) => phase === 'failed');
+  const hasLostData = useFrame(
+    ({ newCluster, members }) => newCluster !== undefined || members.some(({ isWiped, ending }) => isWiped || ending === 'panic'),
+  );
+  const { headline } = useDrawn();
+  return (
+    <>
+      <ErrorBoundary>{isReady && views && edited === undefined && <views.StepContent isBrief={isBrief} />}</ErrorBoundary>
+      <ErrorBoundary>{isReady && hasChallenge && <ChallengeBar isBrief={isBrief} />}</ErrorBoundary>
+      <ErrorBoundary>
+        {isReady && (edited !== undefined || hasQuestion) && <LazyAnnotations marks={notes} edited={edited} />}
+        <FailureAlerts />
+        {/* In a challenge, the steps to recover would give the solution away. */}
+        {hasLostData && headline && !hasChallenge && !hasFailed && <RecoveryNotice />}
+      </ErrorBoundary>
+    </>
+  );
+}
+
+/** A lesson's player shows its own questions. */
+function useHasQuestion(): boolean {
+  const isInLesson = useActivity(({ type }) => type === 'lesson');
+  return useArrangement(({ notes }) => !isInLesson && notes.some(({ type }) => type === 'question'));
+}
+
+/** A question or the annotation editor replaces the sentences and the quick actions. A lesson's step has its own text. */
+export function useHeadlineParts(): Pick<HeadlineProps, 'sentences'> & Readonly<Record<'hasActions' | 'hasToast', boolean>> {
+  const isAtStep = useActivity((activity) => activity.type === 'lesson' && activity.where === 'step');
+  const isEditing = usePageState((page) => page.editedAnnotation !== undefined);
+  const isStarting = useIsStarting();
+  const hasFailed = useRunState(({ phase }) => phase === 'failed');
+  const isProjected = useArrangement((shown) => shown.isProjected);
+  const hasChallenge = useHasChallenge();
+  const { quickActions = false } = useDrawn();
+  const isReplaced = useHasQuestion() || isEditing || (isStarting && hasFailed);
+  const hasActions = quickActions && !isReplaced && !hasFailed && (!isProjected || hasChallenge);
+  const sentences = isReplaced ? 'none' : !isAtStep || isStarting ? 'shown' : hasActions ? 'blank' : 'none';
+  return { sentences, hasActions, hasToast: !isProjected };
+}
+
+const ACTIONS_FORMS = { row: 'end', stack: 'start', compact: 'tiles', brief: undefined, column: undefined } as const;
+
+/** The task above the headline, without a toast. @param form omitted: for an exported image, without the quick actions */
+export function PageText({ form }: { readonly form?: HeadlineProps['form'] }) {
+  const { sentences, hasActions } = useHeadlineParts();
+  const actionsForm = form && ACTIONS_FORMS[form];
+  const actions = hasActions && actionsForm && <QuickActions form={actionsForm} />;
+  return (
+    <>
+      <div data-region="task">
+        <LessonHeader>
+          <LessonNavigation />
+        </LessonHeader>
+        <TaskText isBrief={form === 'brief'} />
+      </div>
+      <Headline form={form ?? 'stack'} sentences={sentences} hasActions={Boolean(actions)} actions={actions} />
+    </>
+  );
+}

@@ -1,0 +1,151 @@
+/** The phone, in portrait and in landscape: one tab at a time. All grids have the same elements, which keep their focus and state. */
+import { memo } from 'react';
+import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
+import { Toasts } from '../../../components/Toasts.tsx';
+import { useDisclosure } from '../../../core/disclosureContext.tsx';
+import { useActivity, useArrangement, usePageState } from '../../../core/hooks.ts';
+import { useDrawn } from '../../../core/views/drawnContext.ts';
+import { isSimplified } from '../../../core/views/drawnParts.ts';
+import type { PhoneTab } from '../../../core/views/viewIds.ts';
+import { PhoneTimeTab } from '../../../regions/dock/PhoneTimeTab.tsx';
+import { Headline } from '../../../regions/headline/Headline.tsx';
+import { QuickActions } from '../../../regions/headline/QuickActions.tsx';
+import { Legend } from '../../../regions/log/Legend.tsx';
+import { ReplicatedLog } from '../../../regions/log/ReplicatedLog.tsx';
+import { LazyPanel } from '../../../regions/panels/LazyPanel.tsx';
+import { InspectTab } from '../../../regions/panels/PhoneTabs.tsx';
+import { PhoneTabBar, PlaybackBar } from '../../../regions/phone/PhoneBars.tsx';
+import { QuorumStatus } from '../../../regions/quorum/QuorumStatus.tsx';
+import { LazyStore } from '../../../regions/store/LazyStore.tsx';
+import { TopBar } from '../../../regions/topbar/TopBar.tsx';
+import { Area, Console, useIsStarting } from '../parts/areas.tsx';
+import { LessonHeader, LessonNavigation, TaskText, useHeadlineParts } from '../parts/texts.tsx';
+import { ControlsButton } from './ControlsButton.tsx';
+import styles from './Phone.module.css';
+import { PhonePicture } from './PhonePicture.tsx';
+import { useKeyboardInset } from './useKeyboardInset.ts';
+
+/** `tab`: any but the first. `step`: a lesson's stop. `task`: a text with a cluster to act on. `typing`: the console is open. */
+type PhoneGrid = 'tab' | 'stage' | 'step' | 'task' | 'typing';
+
+export const PhoneLayout = memo(function PhoneLayout() {
+  const tab = useArrangement((shown) => shown.phoneTab);
+  const isStarting = useIsStarting();
+  const { grid, hasControls } = usePhoneGrid();
+  const isProjected = useArrangement((shown) => shown.isProjected);
+  const hasKeyboard = useKeyboardInset(grid === 'typing');
+  const isLongStep = usePageState((page) => page.lessonView?.isLongStep === true);
+  const isEditing = usePageState((page) => page.editedAnnotation !== undefined);
+  const hasConsole = grid === 'step' ? hasControls && !isLongStep : grid === 'typing' || !isEditing;
+  return (
+    <div
+      className={styles.phone}
+      data-grid={grid}
+      data-starting={isStarting}
+      data-has-tabs={hasControls || undefined}
+      data-long-step={isLongStep || undefined}
+      data-keyboard={hasKeyboard || undefined}
+    >
+      <Area className={styles.top}>{hasControls && grid !== 'typing' && !isProjected && <TopBar isCompact />}</Area>
+      <main className={styles.contents}>
+        <div className={styles.contents} role="tabpanel" id="tab-panel" aria-labelledby={`tab-${tab}`}>
+          {tab === 'stage' ? (
+            <StageTab grid={grid} hasControls={hasControls} hasConsole={hasConsole} />
+          ) : (
+            <>
+              <Area key={tab} className={styles.picture}>
+                <OtherTab tab={tab} />
+              </Area>
+              <Toasts className={styles.status} />
+            </>
+          )}
+        </div>
+      </main>
+      <Area className={styles.playback}>{(hasControls || grid !== 'step') && <PlaybackBar />}</Area>
+      <Area className={styles.tabs}>{hasControls && <PhoneTabBar />}</Area>
+    </div>
+  );
+});
+
+/** A lesson hides the menus and the tabs until the user asks for them. */
+function usePhoneGrid(): { readonly grid: PhoneGrid; readonly hasControls: boolean } {
+  const isOnStage = useArrangement(({ phoneTab }) => phoneTab === 'stage');
+  const isTyping = useArrangement(({ isConsoleOpen, inlineView }) => isConsoleOpen && inlineView !== 'console');
+  const hasTask = useArrangement((shown) => shown.hasTask);
+  const isInLesson = useActivity(({ type }) => type === 'lesson');
+  const isLessonShown = usePageState((page) => page.editedAnnotation === undefined) && isInLesson && isOnStage;
+  const isAtStop = usePageState(({ lessonView }) => lessonView?.phase === 'stop' || lessonView?.phase === 'playing');
+  const hasControls = usePageState((page) => page.showsControls) || !isLessonShown;
+  if (!isOnStage) return { grid: 'tab', hasControls };
+  return { grid: isTyping ? 'typing' : isLessonShown && isAtStop ? 'step' : hasTask ? 'task' : 'stage', hasControls };
+}
+
+interface StageTabProps {
+  readonly grid: PhoneGrid;
+  readonly hasControls: boolean;
+  readonly hasConsole: boolean;
+}
+
+function StageTab({ grid, hasControls, hasConsole }: StageTabProps) {
+  const view = useArrangement((shown) => shown.inlineView);
+  const parts = useHeadlineParts();
+  const isInLesson = useActivity(({ type }) => type === 'lesson');
+  // A tutorial row has its own commands, and its view needs the height. The Store's chart states each result.
+  const isTutorialView = useActivity(({ type }) => type === 'tutorial') && view !== undefined;
+  const { explanations } = useDisclosure();
+  const [isStep, isTyping] = [grid === 'step', grid === 'typing'];
+  const hasActions = parts.hasActions && !isTyping && !isTutorialView;
+  const isBrief = isTyping || isTutorialView || (grid === 'task' && (isInLesson || !explanations));
+  const isOmitted = parts.sentences === 'blank' || (isTutorialView && view === 'store');
+  const sentences = isOmitted ? 'none' : parts.sentences === 'shown' && grid === 'task' && isBrief ? 'statement' : parts.sentences;
+  return (
+    <>
+      <div className={styles.title} hidden={isTyping}>
+        <LessonHeader>
+          {!isStep && <LessonNavigation />}
+          <ControlsButton />
+        </LessonHeader>
+      </div>
+      <div className={styles.task} data-region="task">
+        <TaskText isBrief={isTyping} />
+        <ErrorBoundary>{isStep && <Headline form="column" sentences={sentences} />}</ErrorBoundary>
+      </div>
+      <Area className={styles.status}>
+        {isStep ? (
+          parts.hasToast && <Toasts />
+        ) : (
+          <Headline form={isBrief || sentences === 'none' ? 'brief' : 'compact'} {...parts} sentences={sentences} />
+        )}
+      </Area>
+      <Area className={styles.actions}>
+        {hasActions && <QuickActions form="tiles" />}
+        {isStep && <LessonNavigation />}
+      </Area>
+      <div className={styles.picture} data-picture>
+        <PhonePicture hasChoice={hasControls || !isStep} />
+      </div>
+      {view !== 'console' && (
+        <Area className={styles.console} hidden={!hasConsole}>
+          <Console form="touch" />
+        </Area>
+      )}
+    </>
+  );
+}
+
+function OtherTab({ tab }: { readonly tab: Exclude<PhoneTab, 'stage'> }) {
+  const drawn = useDrawn();
+  if (tab === 'time') return <PhoneTimeTab />;
+  if (tab === 'store') return <LazyStore />;
+  if (tab === 'inspect') return <InspectTab />;
+  if (tab === 'invariants') return <LazyPanel panel={tab} />;
+  return (
+    <section className={styles.logTab}>
+      <ErrorBoundary>
+        <ReplicatedLog form="touch" />
+      </ErrorBoundary>
+      <ErrorBoundary>{drawn.card && <QuorumStatus />}</ErrorBoundary>
+      {!isSimplified(drawn) && <Legend />}
+    </section>
+  );
+}

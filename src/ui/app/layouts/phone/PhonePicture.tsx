@@ -1,0 +1,39 @@
+/** The picture on a phone's first tab: the cluster, the view that a text speaks of, or a small cluster with its log. */
+import { ChunkError } from '../../../components/ChunkError.tsx';
+import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
+import { useArrangement } from '../../../core/hooks.ts';
+import { lazyComponent } from '../../../core/lazy/lazyComponent.tsx';
+import { ReplicatedLog } from '../../../regions/log/ReplicatedLog.tsx';
+import { Stage } from '../../../regions/stage/Stage.tsx';
+import { Area, StageArea } from '../parts/areas.tsx';
+import styles from './PhonePicture.module.css';
+
+const InlineView = lazyComponent(() => import('./InlineView.tsx').then((module) => module.InlineView), ChunkError);
+
+/** @param hasChoice buttons switch between a view and the cluster */
+export function PhonePicture({ hasChoice }: { readonly hasChoice: boolean }) {
+  const view = useArrangement((shown) => shown.inlineView);
+  const hasLog = useArrangement((shown) => shown.hasInlineLog);
+  const isAboutLog = useArrangement(({ subject }) => subject?.region === 'log');
+  const cluster = (
+    <StageArea>
+      <Stage hasMiniLogs={!hasLog} hasRevisions={view === 'store'} />
+    </StageArea>
+  );
+  if (view !== undefined)
+    return (
+      <ErrorBoundary key={view}>
+        <InlineView view={view} cluster={cluster} hasChoice={hasChoice} />
+      </ErrorBoundary>
+    );
+  return (
+    <div className={styles.cluster} data-about-log={(hasLog && isAboutLog) || undefined}>
+      {cluster}
+      {hasLog && (
+        <Area region="log" className={styles.log}>
+          <ReplicatedLog form="bare" />
+        </Area>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,125 @@
+/** The lesson's buttons: Try it yourself, Autoplay, Back and Next, or the way back from a branch. A projector shows only the story's action. */
+
+import { Button, IconButton } from '../../components/Button.tsx';
+import { focusConsole } from '../../core/actions/focusConsole.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useArrangement, useLanguage } from '../../core/hooks.ts';
+import { useTextForm } from '../../core/views/textForm.ts';
+import { localize } from '../../regions/annotations/annotationHelpers.ts';
+import { stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
+import { PointerIcon } from '../../regions/stage/ActionTarget.tsx';
+import { endingActions } from './endingActions.ts';
+import styles from './LessonHeader.module.css';
+import { isHandedOver, isInScene, type LessonState } from './player/lessonState.ts';
+import { buttonOf } from './player/steps.ts';
+import { useLessonPlayer, useLessonState } from './useLessonPlayer.ts';
+
+export function LessonNavigation() {
+  const current = useLessonState();
+  const messages = useMessages().lessons;
+  const player = useLessonPlayer();
+  const form = useTextForm();
+  const isProjected = useArrangement((shown) => shown.isProjected);
+  if (current === undefined || isHandedOver(current)) return undefined;
+  const isChallenge = current.where === 'challenge';
+  if (isProjected && isChallenge) return undefined;
+  return (
+    <div className={styles.navigation} data-form={form} data-after-challenge={isChallenge || undefined}>
+      {current.where === 'between' && form !== 'compact' && <Prediction current={current} />}
+      {isInScene(current) && !current.isTakenOver ? (
+        <StepButtons current={current} />
+      ) : (
+        <Button
+          className={isChallenge ? undefined : styles.next}
+          kind={isChallenge ? undefined : 'primary'}
+          data-action="comeBack"
+          onClick={player.returnToLesson}
+        >
+          {messages.backToLesson}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+function StepButtons({ current }: { readonly current: LessonState }) {
+  const allMessages = useMessages();
+  const messages = allMessages.lessons;
+  const player = useLessonPlayer();
+  const language = useLanguage();
+  const app = useApp();
+  const isCompact = useTextForm() === 'compact';
+  const isProjected = useArrangement((shown) => shown.isProjected);
+  const { at, steps, where, isAutoplay, chosen } = current;
+  const step = where === 'step' ? steps[at] : undefined;
+  const needsAnswer = step?.type === 'ask' && !chosen.has(at) && !isAutoplay;
+  const [ending] = step?.type === 'end' ? endingActions(current, player) : [];
+  // A phone's keyboard would cover the picture.
+  const takeOver = () => (isCompact ? app.pageState.getState().navigateLesson('takeOver') : focusConsole(app));
+  const button = buttonOf(step);
+  const label =
+    ending?.label(allMessages, language) ?? (button === undefined ? messages.next : stripMarkup(localize(language, button)));
+  const next = (
+    <Button
+      className={styles.next}
+      kind={needsAnswer ? undefined : 'primary'}
+      data-action="nextInLesson"
+      title={ending === undefined ? `${label} (→)` : undefined}
+      aria-disabled={needsAnswer}
+      onClick={ending?.run ?? player.next}
+    >
+      {button !== undefined && <PointerIcon />}
+      <span>{where === 'between' ? messages.skip : label}</span>
+    </Button>
+  );
+  if (isProjected) return (step?.type === 'end' || button !== undefined) && next;
+  return (
+    <>
+      <Button
+        className={styles.takeOver}
+        kind="quiet"
+        data-action="takeOver"
+        aria-keyshortcuts="/"
+        title={`${messages.takeOver} (/)`}
+        onClick={takeOver}
+      >
+        {messages.takeOver}
+      </Button>
+      {current.assigned === undefined && !isCompact && (
+        <Button
+          kind="quiet"
+          data-action="through"
+          aria-pressed={isAutoplay}
+          title={messages.autoplayTitle}
+          onClick={() => player.setAutoplay(!isAutoplay)}
+        >
+          {isAutoplay ? messages.stop : messages.autoplay}
+        </Button>
+      )}
+      <IconButton
+        className={styles.back}
+        icon="previous"
+        data-action="backInLesson"
+        label={messages.back}
+        title={`${messages.back} (←)`}
+        aria-disabled={at === 0}
+        onClick={player.back}
+      />
+      {next}
+    </>
+  );
+}
+
+/** Shows the user's prediction while its result plays. */
+function Prediction({ current: { steps, at, chosen } }: { readonly current: LessonState }) {
+  const messages = useMessages().lessons;
+  const language = useLanguage();
+  const step = steps[at];
+  const answer = step?.type === 'ask' ? step.mark.answers[chosen.get(at) ?? -1] : undefined;
+  if (answer === undefined) return undefined;
+  return (
+    <p className={styles.expected}>
+      {messages.expected} <b>{stripMarkup(localize(language, answer.text))}</b>
+    </p>
+  );
+}
