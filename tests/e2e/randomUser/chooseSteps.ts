@@ -28,16 +28,10 @@ export const URLS_BY_KIND: readonly (readonly string[])[] = [
   ['?view=simple'],
 ];
 
-const SIZES = [
-  [320, 568],
-  [360, 640],
-  [390, 664],
-  [664, 390],
-  [820, 1180],
-  [1280, 720],
-  [1366, 657],
-  [1920, 1080],
-] as const;
+/** px. The layout changes at the thresholds. */
+const WIDTHS = { min: 320, max: 2560, thresholds: [560, 720, 900, 1000] };
+const HEIGHTS = { min: 480, max: 1440, thresholds: [460, 560] };
+const MIN_LANDSCAPE_WIDTH = 560;
 const KEYS =
   'Space ArrowRight Shift+ArrowRight ArrowDown PageUp Tab Enter Backspace Control+k Control+c / ? 1 2 3 4 5 6 a b f i l m t'.split(
     ' ',
@@ -64,10 +58,7 @@ export const MARKER = /\bkey\d+x\b/;
 
 export function randomSteps(seed: number, stepCount: number): StepSource {
   const prng = createPrng(seed, 'random user');
-  const start: readonly Step[] = [
-    ['resize', ...pick(prng, SIZES)],
-    ['open', pick(prng, URLS_BY_KIND[seed % URLS_BY_KIND.length] ?? [])],
-  ];
+  const start: readonly Step[] = [resize(prng), ['open', pick(prng, URLS_BY_KIND[seed % URLS_BY_KIND.length] ?? [])]];
   let index = -1;
   /** Random steps would rarely reach the end of a lesson, so the user first follows it up to this index. */
   let followsUntil = 0;
@@ -80,6 +71,18 @@ export function randomSteps(seed: number, stepCount: number): StepSource {
     else previous = ['press', seen.isAnswerFocused && previous?.[1] === 'ArrowRight' ? pick(prng, ['a', 'b']) : 'ArrowRight'];
     return previous;
   };
+}
+
+function resize(prng: Prng): Step {
+  const [width, height] = [drawLength(prng, WIDTHS), drawLength(prng, HEIGHTS)];
+  // Only a window in landscape is lower than the least height.
+  return ['resize', width, width < MIN_LANDSCAPE_WIDTH ? Math.max(height, HEIGHTS.min) : height];
+}
+
+/** A third of the lengths are within 1 px of a threshold. The rest are the least of three draws, which favours small windows. */
+function drawLength(prng: Prng, { min, max, thresholds }: typeof WIDTHS): number {
+  if (chance(prng, 1, 3)) return pick(prng, thresholds) + below(prng, 3) - 1;
+  return min + Math.min(...Array.from({ length: 3 }, () => below(prng, max - min + 1)));
 }
 
 function draw(prng: Prng, { controls, canGoBack, canGoForward }: Observation, marker: string): Step {
@@ -106,7 +109,7 @@ function draw(prng: Prng, { controls, canGoBack, canGoForward }: Observation, ma
     [10, () => ['press', pick(prng, KEYS)]],
     [12, () => ['press', pick(prng, ['Escape', 'ArrowLeft', 'Control+z', 'PageDown'])]],
     [8, () => ['wait']],
-    [4, () => ['resize', ...pick(prng, SIZES)]],
+    [4, () => resize(prng)],
     [canGoBack ? 3 : 0, () => ['back']],
     [canGoForward ? 5 : 0, () => ['forward']],
     [2, () => ['reload']],
