@@ -2,8 +2,8 @@
  * Enforces the architecture (scripts/checks/layers.ts, ARCHITECTURE.md): imports point down and go through a layer's index, files and
  * folders form no cycles, deterministic layers use nothing nondeterministic, exports are named, exported types have distinct names,
  * long files give a reason, cited paths exist, trace columns are read through accessors, only `ui/persistence` accesses browser
- * storage, only `ui/session` replaces the run, and no style sheet uses `:has()`. Prints each violation as `file:line reason`, then a
- * count.
+ * storage, only `ui/session` replaces the run, only layouts know the window (scripts/checks/ownBox.ts), and no style sheet uses
+ * `:has()`. Prints each violation as `file:line reason`, then a count.
  *
  *     npm run tidy
  */
@@ -14,6 +14,7 @@ import { pathToFileURL } from 'node:url';
 import { checkCitations } from './citedPaths.ts';
 import { findCycles } from './cycles.ts';
 import { LAYERS, type Layer } from './layers.ts';
+import { checkOwnBox } from './ownBox.ts';
 import { isNode, type Node, parse, type Reference, referenceOf, textOf, walk } from './syntaxTree.ts';
 import { findSharedTypeNames } from './typeNames.ts';
 import { uiImportError } from './uiFolders.ts';
@@ -27,14 +28,18 @@ export interface Violation {
 
 /** Checks `<root>/src`. Returns the number of files and their violations, sorted by file and line. */
 export function checkTree(root: string): { readonly files: number; readonly violations: readonly Violation[] } {
-  const sources = listFiles(join(root, 'src'), /\.tsx?$/).map((path) => readSource(root, path));
+  const files = listFiles(join(root, 'src'), /\.(tsx?|css)$/).map((path) => relative(root, path).split(sep).join('/'));
+  const texts = new Map(files.map((file) => [file, readFileSync(join(root, file), 'utf8')]));
+  const sources = [...texts].flatMap(([file, text]) => (file.endsWith('.css') ? [] : readSource(file, text)));
   const violations = [
     ...missingReadmes(root),
     ...sources.flatMap((source) => checkSource(root, source)),
     ...findCycles(sources),
     ...findSharedTypeNames(sources),
     ...checkCitations(root),
-    ...listFiles(join(root, 'src'), /\.css$/).flatMap((path) => findHasSelectors(root, path)),
+    ...[...texts].flatMap(([file, text]) => (file.endsWith('.css') ? findHasSelectors(file, text) : [])),
+    ...[...texts].flatMap(([file, text]) => checkLength(file, text)),
+    ...checkOwnBox(texts),
   ];
   violations.sort((a, b) => (a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1));
   return { files: sources.length, violations };
@@ -116,9 +121,7 @@ function listFiles(folder: string, name: RegExp): string[] {
   return found.sort();
 }
 
-function readSource(root: string, path: string): Source {
-  const file = relative(root, path).split(sep).join('/');
-  const text = readFileSync(path, 'utf8');
+function readSource(file: string, text: string): Source {
   const { program, errors } = parse(file, text);
   const lineAt = (offset: number) => text.slice(0, offset).split('\n').length;
   const imports: Import[] = [];
@@ -133,7 +136,6 @@ function readSource(root: string, path: string): Source {
         (deterministic ? nondeterminismOf(node, parent, field) : ownedNameError(node, parent, field, file)));
     if (why !== undefined) misuses.push({ file, line: lineAt(node.start), why });
   });
-  if (isTooLong(text)) misuses.push({ file, line: MAX_LINES + 1, why: 'is over 400 lines long, and its header does not say why' });
   const exportedTypes = [...text.matchAll(/^export (?:type|interface) (\w+)/gm)].map(({ 1: name = '', index }) => ({
     name,
     line: lineAt(index),
@@ -142,17 +144,16 @@ function readSource(root: string, path: string): Source {
 }
 
 /** With `:has()`, the browser restyles large parts of the page after every change of the DOM. */
-function findHasSelectors(root: string, path: string): Violation[] {
-  const file = relative(root, path).split(sep).join('/');
-  const why = 'uses :has(): set an attribute from the state, or use src/ui/core/usePageFlag.ts';
-  return readFileSync(path, 'utf8')
-    .split('\n')
-    .flatMap((text, i) => (text.includes(':has(') ? [{ file, line: i + 1, why }] : []));
+function findHasSelectors(file: string, text: string): Violation[] {
+  const why = 'uses :has(): set an attribute from the state';
+  return text.split('\n').flatMap((line, i) => (line.includes(':has(') ? [{ file, line: i + 1, why }] : []));
 }
 
-function isTooLong(text: string): boolean {
+function checkLength(file: string, text: string): Violation[] {
   const header = /^(?:\/\*[\s\S]*?\*\/|(?:\/\/.*\n)+)/.exec(text)?.[0] ?? '';
-  return text.trimEnd().split('\n').length > MAX_LINES && !header.replace(/\s*\n\s*\*?\s*/g, ' ').includes('400 lines');
+  const isExempt = header.replace(/\s*\n\s*\*?\s*/g, ' ').includes('400 lines') || /^src\/ui\/pages\/live\/.*\.css$/.test(file);
+  if (isExempt || text.trimEnd().split('\n').length <= MAX_LINES) return [];
+  return [{ file, line: MAX_LINES + 1, why: 'is over 400 lines long, and its header does not say why' }];
 }
 
 function isDefaultExport(node: Node): boolean {

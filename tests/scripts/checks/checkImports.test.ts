@@ -295,6 +295,14 @@ it('lets one file replace the run', () => {
 });
 
 it('keeps :has() out of the style sheets', () => {
-  write('src/ui/core/a.module.css', '.a[data-has-b] {\n}\n.a:not(:has(.b)) {\n}\n');
+  write('src/ui/core/a.module.css', '.a[aria-haspopup] {\n}\n.a:not(:has(.b)) {\n}\n');
   expect(violations()).toEqual([expect.stringMatching(/^src\/ui\/core\/a.module.css:3 uses :has\(\)/)]);
+});
+
+it('applies the length limit and the rule on window units to style sheets, except those of the live page', () => {
+  for (const folder of ['core', 'pages/live']) write(`src/ui/${folder}/a.module.css`, `.a { top: 1vh; }\n${'.b {}\n'.repeat(400)}`);
+  expect(violations()).toEqual([
+    expect.stringMatching(/^src\/ui\/core\/a.module.css:1 uses a window unit/),
+    expect.stringMatching(/^src\/ui\/core\/a.module.css:401 is over 400 lines/),
+  ]);
 });
