@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, leaderOf, openPage, pause, SECOND } from './helpers.ts';
-import { chooseMenuItem } from './navigation.ts';
+import { chooseMenuItem, menuButton } from './navigation.ts';
 
 /** A width at or near the narrow end of each layout of the top bar. */
 const WIDTHS = [1800, 1600, 1440, 1360, 1280, 1200, 1100, 1020, 1000, 820, 720, 480, 380, 320];

@@ -3,7 +3,7 @@
 import type { Result } from '../../base/index.ts';
 import { loadRunFormat, openSavedRun, type ReadRun, type Run, type RunReadError, type SavedRun } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
-import { isPhoneWindow } from '../core/theme/mediaQueries.ts';
+import { isPhoneWindow } from '../core/theme/isPhoneWindow.ts';
 import { importSessions } from '../persistence/importExport/importSessions.ts';
 import { warnIfReplayDiffers } from '../persistence/importExport/resultDigests.ts';
 import { bytesOfFile } from '../persistence/importExport/snapshotFile.ts';

@@ -9,7 +9,7 @@ import { isHeadlineStacked } from '../../core/arrangement/desktopLayout.ts';
 import { parseSettings } from '../../core/stores/settings.ts';
 import { applyRegionSizes, applyTheme } from '../../core/theme/applyTheme.ts';
 import { createTokens } from '../../core/theme/cssTokens.ts';
-import { isPhoneWindow } from '../../core/theme/mediaQueries.ts';
+import { isPhoneWindow } from '../../core/theme/isPhoneWindow.ts';
 import { termHue } from '../../core/theme/termHue.ts';
 import type { DockView } from '../../core/views/viewIds.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';

@@ -2,7 +2,8 @@
 import type { Language } from '../../../i18n/index.ts';
 import { RESIZABLE_REGIONS, type ResizableRegion, type Settings } from '../stores/settings.ts';
 import type { Tokens } from './cssTokens.ts';
-import { DARK, FORCED_COLORS, isPhoneWindow } from './mediaQueries.ts';
+import { isPhoneWindow } from './isPhoneWindow.ts';
+import { DARK, FORCED_COLORS } from './mediaQueries.ts';
 
 /** Applies the theme and presentation mode, and clears the token cache. */
 export function applyTheme(

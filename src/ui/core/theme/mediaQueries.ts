@@ -6,11 +6,6 @@ const DESKTOP = '(((min-width: 720px) and (min-height: 560px)) or ((min-width: 9
 /** Any other window gets the tabbed phone layout. */
 export const PHONE = `(not ${DESKTOP})`;
 
-/** For code that runs before the page has an arrangement. */
-export function isPhoneWindow(): boolean {
-  return matchMedia(PHONE).matches;
-}
-
 /** The phone layout with the cluster beside the text. */
 export const LANDSCAPE = `(${PHONE} and (min-width: 560px) and (max-height: 559px))`;
 
