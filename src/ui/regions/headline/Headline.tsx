@@ -61,9 +61,8 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
   const outcome = showsReason && mode === 'none' ? status.outcome : undefined;
   const isResultLarge = isStoreShown && outcome?.isHealthy === true && form !== 'brief';
   const pendingText = hasActions && atLive && pending;
-  // A small headline has room for one text beside the toast.
-  const isReasonDisplaced = isSmall && Boolean(pendingText);
-  const hasReason = showsReason && !isReasonDisplaced && (form !== 'brief' || explanation?.why.type === 'result');
+  // A small headline has room for the reason or the pending actions, and a brief one only for a result.
+  const hasReason = showsReason && !(isSmall && pendingText) && (form !== 'brief' || explanation?.why.type === 'result');
   const reason = mode !== 'none' ? (isSmall ? chrome.modesByTouch : chrome.modes)[mode] : hasReason ? status.reason : '';
 
   // A change of leadership fades in. Activity changes at once, because the stage already animates its cause.
