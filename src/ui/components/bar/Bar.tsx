@@ -37,7 +37,7 @@ export function Bar({ items: given, menuName, menuSubject, className = '', ...pr
   const placed = items.filter(({ content }) => content !== undefined);
   const isMenuNeeded = placed.length < items.length;
   const refit = useEffectEvent((element: HTMLElement) => applyFit(element, placed, isMenuNeeded));
-  const itemsKey = placed.map(({ id, menuItems }) => `${id} ${menuItems !== undefined}`).join();
+  const itemsKey = placed.map(({ id, hideAt, menuItems }) => `${id} ${hideAt} ${menuItems !== undefined}`).join();
   const fitted = useRef<string>(undefined);
 
   useLayoutEffect(() => {

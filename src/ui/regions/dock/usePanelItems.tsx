@@ -21,7 +21,8 @@ export function usePanelItems(): readonly BarItem[] {
   const hasReport = useHasInvariantReport();
   const isProjected = useArrangement((shown) => shown.isProjected);
   const hasPanels = useDrawn().panels && !isProjected;
-  const isAlone = useArrangement(({ isConsoleOpen, desktop }) => isConsoleOpen && desktop.dockView === undefined);
+  const isOpen = useArrangement((shown) => shown.isConsoleOpen);
+  const isAlone = useArrangement(({ desktop }) => desktop.dockView === undefined) && isOpen;
   const canMaximize = useCanMaximize('dock') && isAlone;
   const choices = [
     ...PANELS.map((id) => ({
@@ -67,7 +68,8 @@ export function usePanelItems(): readonly BarItem[] {
   const menu = {
     id: 'panels',
     shortenAt: 1,
-    hideAt: 5,
+    // An open console's tabs can scroll instead.
+    hideAt: isOpen ? undefined : 5,
     menuItems: () => choices.map((item, i) => (i === 0 ? { ...item, heading: label } : item)),
     content: <Menu name="panels" label={label} button={button} align="end" choices={choices} />,
   };
