@@ -6,7 +6,7 @@
  * @module-tag long
  */
 
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { flushSync } from 'react-dom';
 import { expect, test, vi } from 'vitest';
 import { ENGLISH } from '../../../src/i18n/index.ts';
@@ -18,6 +18,7 @@ import { paletteEntries } from '../../../src/ui/app/commands/paletteEntries.ts';
 import { AppProvider, type AppServices, createAppServices } from '../../../src/ui/core/appContext.tsx';
 import type { Disclosure } from '../../../src/ui/core/arrangement/disclose.ts';
 import { PageDisclosure, revealChallenge } from '../../../src/ui/core/disclosureContext.tsx';
+import { useAfterFirstPaint } from '../../../src/ui/core/lazy/afterFirstPaint.ts';
 import { isComponentLoading } from '../../../src/ui/core/lazy/lazyComponent.tsx';
 import type { Activity } from '../../../src/ui/core/stores/activity.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
@@ -171,7 +172,21 @@ function showPage(app: AppServices): () => Promise<string> {
   return show(app, <App app={app} messages={ENGLISH} />);
 }
 
+/** The log and the quorum card are drawn after the first paint, whenever that is. */
+async function whenPainted(): Promise<void> {
+  await new Promise<void>((resolve) => {
+    function Probe(): undefined {
+      const isAfter = useAfterFirstPaint();
+      useEffect(() => {
+        if (isAfter) resolve();
+      }, [isAfter]);
+    }
+    createTestRoot(document.createElement('div'), { usesAct: false }).render(<Probe />);
+  });
+}
+
 async function readSurfaces(app: AppServices): Promise<Record<string, string>> {
+  await whenPainted();
   const read = showPage(app);
   const after = (open: () => void) => Promise.resolve(open()).then(read);
   // Outside the layout, only their own declarations hide the views.
