@@ -5,7 +5,7 @@ import { type ReactNode, useRef } from 'react';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { Toasts } from '../../components/Toasts.tsx';
 import { useMessages } from '../../core/appContext.tsx';
-import { useActivity, useArrangement, useRunState, useStageTool } from '../../core/hooks.ts';
+import { useActivity, useArrangement, useRunState, useStageTool, useToasts } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { useDrawn } from '../../core/views/drawnContext.ts';
@@ -51,6 +51,8 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
   // On a phone, the Store's tab has no headline. They are together only where the Store takes the place of the stage.
   const isStoreShown = useArrangement((shown) => (shown.isPhone ? shown.inlineView === 'store' : shown.showsStore));
   const hasInspector = useHasInspector();
+  // A brief headline has room for the toast or for links.
+  const hasLinks = !useToasts(({ current }) => form === 'brief' && hasToast && current !== undefined);
   const isSmall = form === 'compact' || form === 'brief';
 
   const isShown = sentences === 'shown' || sentences === 'statement';
@@ -117,8 +119,8 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
           </p>
         )}
         {pendingText && <PendingActions {...pendingText} />}
-        {outcome !== undefined && hasInspector && !isStoreShown && <ShowInStoreButton call={outcome.result.call} />}
-        {hasActions && !atLive && drawn.timeline && <BranchButton />}
+        {hasLinks && outcome !== undefined && hasInspector && !isStoreShown && <ShowInStoreButton call={outcome.result.call} />}
+        {hasLinks && hasActions && !atLive && drawn.timeline && <BranchButton />}
         {hasToast && <Toasts className={styles.toast} />}
       </div>
       {/* With a new element, the buttons of a cluster that has started are no layout shift. */}
