@@ -179,6 +179,15 @@ export function useFrameValue<T extends number | string | undefined>(select: (fr
   );
 }
 
+/**
+ * True until the first trace rows arrive, which may never happen. Meanwhile the members are drawn but inert, and the other regions
+ * are empty.
+ */
+export function useIsStarting(): boolean {
+  const run = useRun();
+  return useRunState(() => !hasVisibleFrame(run));
+}
+
 /** A challenge belongs to the run, so a file or a link can have one in any activity. */
 export function useHasChallenge(): boolean {
   return useRunState(({ annotations }) => annotations.challenge !== undefined);

@@ -7,7 +7,7 @@ import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useShownSwitches } from '../../core/disclosureContext.tsx';
-import { useArrangement, useMedia, useRun, useRunState } from '../../core/hooks.ts';
+import { useArrangement, useIsStarting, useMedia, useRun, useRunState } from '../../core/hooks.ts';
 import { isDrill } from '../../core/run/drill.ts';
 import { LANDSCAPE } from '../../core/theme/mediaQueries.ts';
 import { thisCopy } from '../../core/thisCopy.ts';
@@ -25,7 +25,7 @@ import { LazyStore } from '../../regions/store/LazyStore.tsx';
 import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
 import { usePlaybackItems } from '../../regions/topbar/usePlaybackItems.tsx';
 import styles from './EmbedLayout.module.css';
-import { Area, Console, useIsStarting } from './parts/areas.tsx';
+import { Area, Console } from './parts/areas.tsx';
 import { PageText } from './parts/texts.tsx';
 import { useKeyboardInset } from './phone/useKeyboardInset.ts';
 

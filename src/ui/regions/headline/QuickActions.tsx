@@ -9,16 +9,7 @@ import { ActionBarIcon } from '../../components/Icon.tsx';
 import { StableLabel } from '../../components/StableLabel.tsx';
 import type { AppActions } from '../../core/actions/appActions.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import {
-  hasVisibleFrame,
-  useActivity,
-  useFrame,
-  usePageState,
-  useRun,
-  useRunState,
-  useSites,
-  useStageTool,
-} from '../../core/hooks.ts';
+import { useActivity, useFrame, useIsStarting, usePageState, useRunState, useSites, useStageTool } from '../../core/hooks.ts';
 import { plainItem } from '../../core/menuItem.ts';
 import { isQuickActionOffered } from '../../core/offeredActions.ts';
 import type { StageToolState } from '../../core/stores/stageTool.ts';
@@ -42,8 +33,7 @@ export const QuickActions = memo(function QuickActions({ form }: QuickActionsPro
   const [site] = useSites();
   // A lesson has a primary button of its own.
   const isInLesson = useActivity(({ type }) => type === 'lesson');
-  const run = useRun();
-  const isStarting = useRunState(() => !hasVisibleFrame(run));
+  const isStarting = useIsStarting();
   const atLive = useRunState((state) => state.atLive);
   const mode = useStageTool((tool) => tool.mode);
   const offered = usePageState((page) => page.challengeActions);

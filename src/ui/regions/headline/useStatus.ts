@@ -2,7 +2,7 @@
 import type { Explanation } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { hasVisibleFrame, useActivity, useHasChallenge, useRun, useRunState } from '../../core/hooks.ts';
+import { useActivity, useHasChallenge, useIsStarting, useRun, useRunState } from '../../core/hooks.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { useExplanation } from './useExplanation.ts';
 import { useStepCaption } from './useStepCaption.ts';
@@ -36,7 +36,7 @@ export function useStatus(): HeadlineStatus {
   const isFree = useActivity(({ type }) => type === 'free');
   const isUnplayed = useRunState(({ playing }) => !playing && run.live() <= 1);
   const hasChallenge = useHasChallenge();
-  const isStarting = useRunState(() => !hasVisibleFrame(run));
+  const isStarting = useIsStarting();
   if (isStarting)
     return run.isReopened
       ? { statement: chrome.restoring, reason: chrome.restoringDetail }

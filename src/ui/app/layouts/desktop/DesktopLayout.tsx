@@ -2,7 +2,7 @@
 import { type CSSProperties, memo } from 'react';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
 import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
-import { useArrangement, useFrame, usePageState } from '../../../core/hooks.ts';
+import { useArrangement, useFrame, useIsStarting, usePageState } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { TextFormContext } from '../../../core/views/textForm.ts';
 import { Headline } from '../../../regions/headline/Headline.tsx';
@@ -12,7 +12,7 @@ import { Stage } from '../../../regions/stage/Stage.tsx';
 import { TimelineBar } from '../../../regions/timeline/TimelineBar.tsx';
 import { SharedTimelineScale } from '../../../regions/timeline/timelineScale.tsx';
 import { TopBar } from '../../../regions/topbar/TopBar.tsx';
-import { Area, StageArea, useIsStarting } from '../parts/areas.tsx';
+import { Area, StageArea } from '../parts/areas.tsx';
 import { LessonHeader, LessonNavigation, TaskText, useHeadlineParts } from '../parts/texts.tsx';
 import styles from './Desktop.module.css';
 import { Dock } from './Dock.tsx';

@@ -2,7 +2,7 @@
 import type { ComponentProps, ReactNode } from 'react';
 import { ChunkError } from '../../../components/ChunkError.tsx';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
-import { hasVisibleFrame, useActivity, useArrangement, useRun, useRunState } from '../../../core/hooks.ts';
+import { useActivity, useArrangement, useIsStarting, useRun, useRunState } from '../../../core/hooks.ts';
 import { lazyComponent } from '../../../core/lazy/lazyComponent.tsx';
 import type { SubjectRegion } from '../../../core/views/subject.ts';
 import styles from './areas.module.css';
@@ -49,13 +49,4 @@ export function StageArea({ children }: { readonly children: ReactNode }) {
       {children}
     </Area>
   );
-}
-
-/**
- * True until the first trace rows arrive, which may never happen. Meanwhile the members are drawn but inert, and the other regions
- * are empty.
- */
-export function useIsStarting(): boolean {
-  const run = useRun();
-  return useRunState(() => !hasVisibleFrame(run));
 }

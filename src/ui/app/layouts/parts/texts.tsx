@@ -1,14 +1,21 @@
 /** The parts of a task, which the layouts place around the headline: a lesson's header, text and buttons, a challenge, and alerts. */
 import type { ReactNode } from 'react';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
-import { useActivity, useArrangement, useFrame, useHasChallenge, usePageState, useRunState } from '../../../core/hooks.ts';
+import {
+  useActivity,
+  useArrangement,
+  useFrame,
+  useHasChallenge,
+  useIsStarting,
+  usePageState,
+  useRunState,
+} from '../../../core/hooks.ts';
 import { lazyComponent } from '../../../core/lazy/lazyComponent.tsx';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { useLessonViews } from '../../../learn/lessons/useLessonViews.ts';
 import { FailureAlerts } from '../../../regions/headline/FailureAlerts.tsx';
 import { Headline, type HeadlineProps, LazyAnnotations } from '../../../regions/headline/Headline.tsx';
 import { QuickActions } from '../../../regions/headline/QuickActions.tsx';
-import { useIsStarting } from './areas.tsx';
 
 const ChallengeBar = lazyComponent(
   () => import('../../../learn/challenge/ChallengeBar.tsx').then((module) => module.ChallengeBar),
