@@ -2,25 +2,29 @@
 import { useMemo } from 'react';
 import { useMessages } from '../../../core/appContext.tsx';
 import { textWidth } from '../../../core/format/textWidth.ts';
-import { useRunState, useStageTool } from '../../../core/hooks.ts';
-import { createPlacer, EDGE, maximizeButtonRect } from '../geometry/labelPlacer.ts';
+import { useRunState } from '../../../core/hooks.ts';
+import { createPlacer, maximizeButtonRect } from '../geometry/labelPlacer.ts';
 import { linkSegments, type StageLayout } from '../geometry/layout.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
 import { gridOver, type Rect } from '../geometry/primitives.ts';
+import { moveButtonRect } from './moveButtonRect.ts';
 import styles from './Walls.module.css';
 import type { WallView } from './Walls.tsx';
 
-/** The free space for the note, near the top; or else on links, or in the top right corner. Undefined while there is no note. */
-export function useSidesNoteRect(
+/**
+ * While the move buttons are shown: the free space for the note, near the top, or else on links, if there is any. `captions`
+ * gains the note and the buttons, so that other labels avoid them.
+ */
+export function useSidesNote(
   layout: StageLayout,
   walls: readonly WallView[],
   captions: readonly Rect[],
-  offersMoves: boolean,
-): Rect | undefined {
+  isShown: boolean,
+): { readonly note?: Rect; readonly captions: readonly Rect[] } {
   const { howToChooseSides, clockWaits } = useMessages().stage;
-  const isShown = useStageTool((tool) => tool.showsMoveButtons) && offersMoves;
   return useMemo(() => {
-    if (!isShown) return undefined;
+    if (!isShown) return { captions };
+    const occupied = [...captions, ...layout.members.map((place) => moveButtonRect(layout, place))];
     const { box, fontSize } = layout;
     const length = Math.max(textWidth(howToChooseSides, layout), textWidth(clockWaits, layout));
     // The extra width is for the padding, and for lines that break early.
@@ -32,10 +36,10 @@ export function useSidesNoteRect(
       ring: layout,
       links: linkSegments(layout),
       walls: walls.map(({ segment }) => segment),
-      labels: [maximizeButtonRect(layout), ...captions],
+      labels: [maximizeButtonRect(layout), ...occupied],
     });
-    const free = place({ candidates: candidates() }) ?? place({ candidates: candidates(), isOpaque: true });
-    return free ?? { ...sizeOf(3), x: box.width - sizeOf(3).width - EDGE.y, y: EDGE.y };
+    const note = place({ candidates: candidates() }) ?? place({ candidates: candidates(), isOpaque: true });
+    return note === undefined ? { captions: occupied } : { note, captions: [...occupied, note] };
   }, [isShown, layout, walls, captions, howToChooseSides, clockWaits]);
 }
 

@@ -3,12 +3,15 @@ import type { StageLayout } from '../geometry/layout.ts';
 import { badgeOffset, badgeRadius, leaderMarkRect } from '../geometry/memberBounds.ts';
 import { distanceTo, meanOf, type Point, type Rect, rectAround } from '../geometry/primitives.ts';
 
-/** At scale 1, px. A button is never larger than its member. */
+/** At scale 1, px. A button is never larger than its member, and is smaller on a tight ring. */
 const MOVE_BUTTON_SIZE = 28;
 
 /** On the member's rim, clear of its crown and its letter. It faces the middle, because the labels are outside the ring and give way to walls. */
 export function moveButtonRect(layout: StageLayout, place: Point): Rect {
-  const size = Math.min(MOVE_BUTTON_SIZE * layout.scale, 2 * layout.outer);
+  const toNeighbour = Math.min(
+    ...layout.members.map(({ x, y }) => Math.hypot(x - place.x, y - place.y) || Number.POSITIVE_INFINITY),
+  );
+  const size = Math.min(MOVE_BUTTON_SIZE * layout.scale, 2 * layout.outer, Math.max(20, toNeighbour / 3.2));
   const middle = meanOf(layout.members);
   const inwards = Math.atan2(middle.y - place.y, middle.x - place.x);
   const at = (turn: number, share: number) => {
