@@ -19,11 +19,9 @@ export function callText(request: ApiRequest): string {
     case 'put':
       return `put ${readableKey(abridged(request.key))} ${replaceControlChars(utf8Decode(abridged(request.value)))}`;
     case 'range':
-      return `get ${readableKey(abridged(request.key))}`;
     case 'deleteRange':
-      return `del ${readableKey(abridged(request.key))}`;
     case 'watch':
-      return `watch ${readableKey(abridged(request.key))}`;
+      return `${COMMAND_NAMES[request.type]} ${readableKey(abridged(request.key))}`;
     default:
       return COMMAND_NAMES[request.type];
   }
@@ -110,8 +108,12 @@ function abridged(bytes: Bytes): Bytes {
   return bytes.slice(0, end) + ELLIPSIS;
 }
 
-/** The etcdctl command for each request that has no single key. */
-const COMMAND_NAMES: Readonly<Record<Exclude<ApiRequest['type'], 'put' | 'range' | 'deleteRange' | 'watch'>, string>> = {
+/** The etcdctl command for each request. */
+export const COMMAND_NAMES: Readonly<Record<ApiRequest['type'], string>> = {
+  put: 'put',
+  range: 'get',
+  deleteRange: 'del',
+  watch: 'watch',
   txn: 'txn',
   compaction: 'compaction',
   leaseGrant: 'lease grant',

@@ -3,3 +3,4 @@
 export type { CommandResult, KeyChanges, MissedChange, ResultContext, ResultFacts } from '../frame/commandResult.ts';
 export { settledFateOf } from './entryEffects.ts';
 export { asSeenByClient, isStale, latestResult, operationResult, resultOf } from './selectResult.ts';
+export { typedCommandOf } from './typedCommands.ts';
