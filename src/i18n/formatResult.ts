@@ -10,6 +10,6 @@ export interface ResultTexts {
 }
 
 export function formatResult(messages: Messages, result: CommandResult, frame?: Pick<Frame, 'members'>): ResultTexts {
-  const [short, full] = messages.results.describe(result, frame?.members[result.member - 1]?.name ?? `n${result.member}`);
-  return { short, full };
+  const [short, ...sentences] = messages.results.describe(result, frame?.members[result.member - 1]?.name ?? `n${result.member}`);
+  return { short, full: sentences.filter(Boolean).join(messages.diagnoses.sentenceSeparator) };
 }

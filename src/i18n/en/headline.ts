@@ -191,7 +191,7 @@ function why(reason: Rationale): string {
     case 'onMajority':
       return onMajority(reason);
     case 'result':
-      return results.describe(reason.result, reason.member)[1];
+      return results.describe(reason.result, reason.member).slice(1).join(' ').trim();
     case 'leasesRestarted':
       return `As the new leader, ${reason.leader} restarted the TTL countdown of every lease.`;
     case 'revoked':
@@ -199,7 +199,7 @@ function why(reason: Rationale): string {
         ? `Entry ${reason.index} revokes lease ${reason.lease} if it is committed. Its keys stay until the entry is applied.`
         : `Entry ${reason.index} revoked lease ${reason.lease}. It ${describeChanges(reason.changes)}.`;
     case 'compacted':
-      return describeCompaction(reason.revision);
+      return describeCompaction(reason.revision).join(' ');
     case 'stepsDown': {
       if (reason.ignoredBy.length > 0)
         return `${listWithVerb(reason.ignoredBy, 'ignores', 'ignore')} ${reason.old}’s older term. This departs from Figure 2, where a reply makes ${reason.old} step down.`;

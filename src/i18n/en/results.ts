@@ -1,10 +1,10 @@
-/** The wording of each command result: a short label and a full sentence, side by side. */
+/** The wording of each command result: a short label, a statement that can be read aloud, and its details. */
 import { shortHex, unreachable } from '../../base/index.ts';
-import type { CommandResult, KeyChanges, MissedChange } from '../../view/index.ts';
+import type { CommandResult, KeyChanges } from '../../view/index.ts';
 import { describeBlocking } from './blockingResults.ts';
 import { list, plural } from './lists.ts';
 
-export type ResultWording = readonly [short: string, full: string];
+export type ResultWording = readonly [short: string, statement: string, detail?: string];
 export type ResultOfType<Type extends CommandResult['type']> = Extract<CommandResult, { type: Type }>;
 
 export const results = { describe };
@@ -25,11 +25,11 @@ export const RESULT_COMMANDS: Readonly<Partial<Record<CommandResult['request'], 
 };
 
 function describe(result: CommandResult, member: string): ResultWording {
-  const [short, full] = describeOutcome(result, member);
-  return [short, full + describeNote(result, member)];
+  const [short, statement, detail = ''] = describeOutcome(result, member);
+  return [short, statement, (detail + describeNote(result, member)).trim()];
 }
 
-/** A second sentence, about a cause or a side effect that the response does not show. */
+/** A further sentence, about a cause or a side effect that the response does not show. */
 function describeNote(result: CommandResult, member: string): string {
   if (result.divergedAt !== undefined) return ` ${member}’s store diverged from the others at entry ${result.divergedAt}.`;
   if (result.type === 'get' && result.missedCompaction !== undefined && result.stale === undefined)
@@ -44,43 +44,41 @@ function describeNote(result: CommandResult, member: string): string {
 function describeOutcome(result: CommandResult, member: string): ResultWording {
   const { revision } = result;
   const entry = result.entry === undefined ? '' : ` (entry ${result.entry.index})`;
+  const at = `At revision ${revision}${entry}.`;
+  const logged = result.entry === undefined ? '' : `It is entry ${result.entry.index} of the log.`;
   switch (result.type) {
     case 'put': {
       const value = result.value === undefined ? 'kept its value' : `= ${result.value}`;
       const version = result.version === undefined ? '' : `, version ${result.version}`;
-      return [`rev ${revision}`, `${result.key} ${value}: revision ${revision}${version}${entry}.`];
+      return [`rev ${revision}`, `Stored: ${result.key} ${value}.`, `At revision ${revision}${version}${entry}.`];
     }
     case 'get':
-      return orStale(describeGet(result), result.stale, member, revision);
+      return orStale(describeGet(result, member), result, member);
     case 'delete':
-      return [
-        `${result.count} deleted`,
-        result.count === 0
-          ? `No key matched, so the revision stays ${revision}.`
-          : `Deleted ${plural(result.count, 'key')}: revision ${revision}${entry}.`,
-      ];
+      return result.count === 0
+        ? ['0 deleted', 'No key matched, so nothing was deleted.', `The revision stays ${revision}.`]
+        : [`${result.count} deleted`, `Deleted ${plural(result.count, 'key')}.`, at];
     case 'txn': {
-      if (result.isEnqueue)
-        return [
-          'queued',
-          `“${result.command}” has its key in the queue at revision ${revision}${entry}. The oldest key goes first.`,
-        ];
-      const branch = result.succeeded ? 'No compare was false, so the success' : 'A compare was false, so the failure';
-      const full = `${branch} branch ran${describeEffect(result.changes, revision, entry)}`;
-      return orStale([result.succeeded ? 'SUCCESS' : 'FAILURE', full], result.stale, member, revision);
+      if (result.isEnqueue) return ['queued', `“${result.command}” has its key in the queue.`, `${at} The oldest key goes first.`];
+      const [short, statement] = result.succeeded
+        ? ['SUCCESS', 'No compare was false, so the success branch ran.']
+        : ['FAILURE', 'A compare was false, so the failure branch ran.'];
+      return orStale([short, statement, describeEffect(result.changes, revision, entry) ?? at], result, member);
     }
     case 'compaction':
-      return [`compacted to ${revision}`, describeCompaction(revision)];
+      return [`compacted to ${revision}`, ...describeCompaction(revision)];
     case 'leaseGranted':
       if (result.command !== undefined)
-        return ['starting', `Client ${result.client} starts “${result.command}” with a lease of ${result.ttl} s${entry}.`];
-      return [`TTL ${result.ttl} s`, `Lease ${result.lease} was granted for ${result.ttl} s${entry}.`];
+        return ['starting', `Client ${result.client} starts “${result.command}” with a lease of ${result.ttl} s.`, logged];
+      return [`TTL ${result.ttl} s`, `A lease of ${result.ttl} s was granted.`, `Its id is ${result.lease}${entry}.`];
     case 'leaseRenewed':
       return [`renewed, ${result.ttl} s`, `Lease ${result.lease} was renewed for ${result.ttl} s.`];
     case 'leaseRemaining':
       return [`${result.ttl} s left`, `Lease ${result.lease} had ${result.ttl} s left.`];
-    case 'leaseRevoked':
-      return ['revoked', `The command revoked lease ${result.lease}${describeEffect(result.changes, revision, entry)}`];
+    case 'leaseRevoked': {
+      const changes = result.changes === undefined ? '' : `, which ${describeChanges(result.changes)}`;
+      return ['revoked', `The lease was revoked${changes}.`, `Lease ${result.lease}, at revision ${revision}${entry}.`];
+    }
     case 'leaseList':
       return describeLeaseList(result, member);
     case 'leaseMissing': {
@@ -113,22 +111,40 @@ function describeOutcome(result: CommandResult, member: string): ResultWording {
   }
 }
 
-function describeGet({ count, returned, pair, range, revision }: ResultOfType<'get'>): ResultWording {
-  const [keys, at] = [plural(count, 'key'), `at revision ${revision}`];
-  if (count === 0) return ['no key', `No key matched ${at}.`];
-  if (returned === undefined) return [keys, `Counted ${keys} ${at}.`];
-  if (returned < count) return [`${returned} of ${keys}`, `Read ${returned} of ${keys} ${at}.`];
-  if (pair === undefined) return [keys, `Read ${keys} ${at}.`];
+function describeGet({ count, returned, pair, range, revision }: ResultOfType<'get'>, member: string): ResultWording {
+  const [keys, at] = [plural(count, 'key'), `At revision ${revision}`];
+  if (count === 0) return ['no key', `${member} found no such key.`, `${at}.`];
+  if (returned === undefined) return [keys, `${member} counted ${keys}.`, `${at}.`];
+  const some = returned < count ? `${returned} of ${keys}` : keys;
+  if (pair === undefined || returned < count) return [some, `${member} answered with ${some}.`, `${at}.`];
   const { key, value, version } = pair;
-  return [range?.rangeEnd === '' ? value : `${key}=${value}`, `Read ${key} = ${value} ${at} (version ${version}).`];
+  return [
+    range?.rangeEnd === '' ? value : `${key}=${value}`,
+    `${member} answered: ${key} = ${value}.`,
+    `${at}, version ${version}.`,
+  ];
 }
 
-function orStale(wording: ResultWording, stale: MissedChange | undefined, member: string, revision: number): ResultWording {
-  if (stale === undefined) return wording;
+function orStale(wording: ResultWording, result: ResultOfType<'get' | 'txn'>, member: string): ResultWording {
+  if (result.stale === undefined) return wording;
+  const { key, value, revision } = result.stale;
+  const answer = staleAnswer(result);
+  const answered = answer === null ? `found no ${key}` : `answered ${answer}`;
   return [
     `${wording[0]} (stale)`,
-    `Stale: ${member} answered from revision ${revision}; ${stale.key} changed at ${stale.revision}.`,
+    answer === undefined
+      ? `Stale: ${member} missed a change of ${key}.`
+      : `Stale: ${member} ${answered}, but ${answer === null ? 'it' : key} was already ${value ?? 'deleted'}.`,
+    `${member} answered from its own store, at revision ${result.revision}; ${key} changed at revision ${revision}.`,
   ];
+}
+
+/** The value that a stale read returned for the changed key; null if it found no key. Undefined if that would not show the difference. */
+export function staleAnswer(result: ResultOfType<'get' | 'txn'>): string | null | undefined {
+  if (result.type !== 'get') return undefined;
+  const { count, pair, stale } = result;
+  if (count === 0) return stale?.value === undefined ? undefined : null;
+  return pair?.key === stale?.key && pair?.value !== stale?.value ? pair?.value : undefined;
 }
 
 function describeLeaseList({ count, stale }: ResultOfType<'leaseList'>, member: string): ResultWording {
@@ -137,7 +153,8 @@ function describeLeaseList({ count, stale }: ResultOfType<'leaseList'>, member: 
   const change = { granted: 'grant', expired: 'expiry', revoked: 'revocation' }[stale.change];
   return [
     `${leases} (stale)`,
-    `Stale: ${member} listed ${leases}, but had not applied the ${change} of ${stale.lease} (entry ${stale.index}).`,
+    `Stale: ${member} listed ${leases}.`,
+    `It had not applied the ${change} of ${stale.lease} (entry ${stale.index}).`,
   ];
 }
 
@@ -145,23 +162,25 @@ function describeFailure(result: ResultOfType<'failed'>, member: string): Result
   const { request, command, cause, error, effect, revision, entry, refusedRead } = result;
   const [short, verb] = FAILURES[cause];
   const within = command === undefined ? '' : ` of “${command}”`;
-  const failure = `The ${RESULT_COMMANDS[request] ?? 'request'}${within} ${verb}${cause === 'error' ? ` (${error})` : ''}`;
+  const failure = `The ${RESULT_COMMANDS[request] ?? 'request'}${within} ${verb}${cause === 'error' ? `: ${error}` : ''}.`;
+  const unknown = `${failure} Its client cannot know whether it took effect.`;
   switch (effect) {
     case 'none':
-      return [short, `${failure}.`];
+      return [short, failure];
     case 'unknown':
-      return [short, `${failure}, so its client cannot tell whether it takes effect.`];
+      return [short, unknown];
     case 'applied':
-      return [short, `${failure}, but took effect at revision ${revision}.`];
+      return [short, unknown, `We can see that it did, at revision ${revision}.`];
     case 'committed':
-      return [short, `${failure}. Its entry ${entry?.index} was committed, and changed no key.`];
+      return [short, unknown, `We can see that its entry ${entry?.index} was committed, and changed no key.`];
+    case 'lost':
+      return [short, unknown, 'We can see that it was lost.'];
     case 'diverged':
       return [
         `failed only on ${member}`,
-        `${member} refused the txn, which reads ${REFUSED_READS[refusedRead ?? 'futureRevision']}. The others apply its writes, so the stores diverge (an etcd 3.6 bug).`,
+        `Only ${member} refused the txn, so the stores diverge.`,
+        `It reads ${REFUSED_READS[refusedRead ?? 'futureRevision']}, but the others apply its writes (an etcd 3.6 bug).`,
       ];
-    case 'lost':
-      return [short, `${failure}, and its entry can no longer be committed.`];
   }
 }
 
@@ -175,14 +194,13 @@ const FAILURES = {
   timeout: ['timed out', 'timed out'],
   canceled: ['cancelled', 'was cancelled'],
   connection: ['disconnected', 'lost its connection'],
-  error: ['failed', 'returned an error'],
+  error: ['failed', 'failed'],
 } as const;
 
-/** The end of a sentence whose subject made the changes. */
-function describeEffect(changes: KeyChanges | undefined, revision: number, entry: string): string {
-  if (changes === undefined) return ` at revision ${revision}${entry}.`;
+function describeEffect(changes: KeyChanges | undefined, revision: number, entry: string): string | undefined {
+  if (changes === undefined) return undefined;
   const isWritten = changes.put.names.length + changes.deleted.names.length > 0;
-  return ` and ${describeChanges(changes)}: ${isWritten ? 'revision' : 'the revision stays'} ${revision}${entry}.`;
+  return `It ${describeChanges(changes)}: ${isWritten ? 'revision' : 'the revision stays'} ${revision}${entry}.`;
 }
 
 export function describeChanges(changes: KeyChanges): string {
@@ -194,6 +212,6 @@ export function describeChanges(changes: KeyChanges): string {
   return parts.join(', and ') || 'changed no key';
 }
 
-export function describeCompaction(revision: number): string {
-  return `Revisions before ${revision} can no longer be read or watched. Current values are unaffected.`;
+export function describeCompaction(revision: number): readonly [string, string] {
+  return [`Revisions before ${revision} can no longer be read or watched.`, 'Current values are unaffected.'];
 }

@@ -197,7 +197,7 @@ function why(reason: Rationale): string {
     case 'onMajority':
       return onMajority(reason);
     case 'result':
-      return results.describe(reason.result, reason.member)[1];
+      return results.describe(reason.result, reason.member).slice(1).join('');
     case 'leasesRestarted':
       return `${reason.leader} 当选 Leader 后，所有租约的 TTL 都已重新计时。`;
     case 'revoked':
@@ -205,7 +205,7 @@ function why(reason: Rationale): string {
         ? `条目 ${reason.index} 提交后才会撤销租约 ${reason.lease}。这个条目应用之前，绑定的 key 仍然存在。`
         : `条目 ${reason.index} 撤销了租约 ${reason.lease}，${describeChanges(reason.changes)}。`;
     case 'compacted':
-      return describeCompaction(reason.revision);
+      return describeCompaction(reason.revision).join('');
     case 'stepsDown': {
       if (reason.ignoredBy.length > 0)
         return `${list(reason.ignoredBy)} 不响应 ${reason.old} 的旧任期消息。这与图 2 不同：按图 2 应当响应，${reason.old} 就会退位。`;

@@ -1,17 +1,17 @@
 /** Chinese wording of what a command did. */
 import { shortHex, unreachable } from '../../base/index.ts';
-import type { CommandResult, KeyChanges, MissedChange } from '../../view/index.ts';
-import { type results as english, RESULT_COMMANDS, type ResultOfType, type ResultWording } from '../en/results.ts';
+import type { CommandResult, KeyChanges } from '../../view/index.ts';
+import { type results as english, RESULT_COMMANDS, type ResultOfType, type ResultWording, staleAnswer } from '../en/results.ts';
 import { describeBlocking } from './blockingResults.ts';
 
 export const results: typeof english = { describe };
 
 function describe(result: CommandResult, member: string): ResultWording {
-  const [short, full] = describeOutcome(result, member);
-  return [short, full + describeNote(result, member)];
+  const [short, statement, detail = ''] = describeOutcome(result, member);
+  return [short, statement, detail + describeNote(result, member)];
 }
 
-/** A second sentence, about a cause or a side effect that the response does not show. */
+/** A further sentence, about a cause or a side effect that the response does not show. */
 function describeNote(result: CommandResult, member: string): string {
   if (result.divergedAt !== undefined) return `${member} 的存储从条目 ${result.divergedAt} 起与其他节点不一致。`;
   if (result.type === 'get' && result.missedCompaction !== undefined && result.stale === undefined)
@@ -26,40 +26,41 @@ function describeNote(result: CommandResult, member: string): string {
 function describeOutcome(result: CommandResult, member: string): ResultWording {
   const { revision } = result;
   const entry = result.entry === undefined ? '' : `（条目 ${result.entry.index}）`;
+  const at = `revision ${revision}${entry}。`;
+  const logged = result.entry === undefined ? '' : `对应日志条目 ${result.entry.index}。`;
   switch (result.type) {
     case 'put': {
       const value = result.value === undefined ? '的值不变' : `= ${result.value}`;
       const version = result.version === undefined ? '' : `，version ${result.version}`;
-      return [`rev ${revision}`, `${result.key} ${value}：revision ${revision}${version}${entry}。`];
+      return [`rev ${revision}`, `写入成功：${result.key} ${value}。`, `revision ${revision}${version}${entry}。`];
     }
     case 'get':
-      return orStale(describeGet(result), result.stale, member, revision);
+      return orStale(describeGet(result, member), result, member);
     case 'delete':
-      return [
-        `删除 ${result.count} 个`,
-        result.count === 0
-          ? `没有匹配的 key，revision 仍是 ${revision}。`
-          : `删除了 ${result.count} 个 key：revision ${revision}${entry}。`,
-      ];
+      return result.count === 0
+        ? ['删除 0 个', '没有匹配的 key，什么也没删除。', `revision 仍是 ${revision}。`]
+        : [`删除 ${result.count} 个`, `删除了 ${result.count} 个 key。`, at];
     case 'txn': {
-      if (result.isEnqueue)
-        return ['已排队', `“${result.command}”的 key 已在队列中：revision ${revision}${entry}。先创建的 key 排在前面。`];
-      const branch = result.succeeded ? 'compare 全部成立，执行 success' : 'compare 不成立，执行 failure';
-      const full = `${branch} 分支${describeEffect(result.changes, revision, entry)}`;
-      return orStale([result.succeeded ? 'SUCCESS' : 'FAILURE', full], result.stale, member, revision);
+      if (result.isEnqueue) return ['已排队', `“${result.command}”的 key 已在队列中。`, `${at}先创建的 key 排在前面。`];
+      const [short, statement] = result.succeeded
+        ? ['SUCCESS', 'compare 全部成立，执行了 success 分支。']
+        : ['FAILURE', 'compare 不成立，执行了 failure 分支。'];
+      return orStale([short, statement, describeEffect(result.changes, revision, entry) ?? at], result, member);
     }
     case 'compaction':
-      return [`已压缩到 ${revision}`, describeCompaction(revision)];
+      return [`已压缩到 ${revision}`, ...describeCompaction(revision)];
     case 'leaseGranted':
       if (result.command !== undefined)
-        return ['准备中', `客户端 ${result.client} 已为“${result.command}”申请到 ${result.ttl} 秒的租约${entry}。`];
-      return [`TTL ${result.ttl} 秒`, `已创建租约 ${result.lease}，TTL ${result.ttl} 秒${entry}。`];
+        return ['准备中', `客户端 ${result.client} 已为“${result.command}”申请到 ${result.ttl} 秒的租约。`, logged];
+      return [`TTL ${result.ttl} 秒`, `已创建 ${result.ttl} 秒的租约。`, `租约 ID 是 ${result.lease}${entry}。`];
     case 'leaseRenewed':
       return [`已续约 ${result.ttl} 秒`, `租约 ${result.lease} 已续约，TTL 重置为 ${result.ttl} 秒。`];
     case 'leaseRemaining':
       return [`剩余 ${result.ttl} 秒`, `查询时租约 ${result.lease} 还剩 ${result.ttl} 秒。`];
-    case 'leaseRevoked':
-      return ['已撤销', `已撤销租约 ${result.lease}${describeEffect(result.changes, revision, entry)}`];
+    case 'leaseRevoked': {
+      const changes = result.changes === undefined ? '' : `，${describeChanges(result.changes)}`;
+      return ['已撤销', `已撤销租约${changes}。`, `租约 ${result.lease}，${at}`];
+    }
     case 'leaseList':
       return describeLeaseList(result, member);
     case 'leaseMissing': {
@@ -88,21 +89,27 @@ function describeOutcome(result: CommandResult, member: string): ResultWording {
   }
 }
 
-function describeGet({ count, returned, pair, range, revision }: ResultOfType<'get'>): ResultWording {
-  const [keys, at] = [`${count} 个 key`, `在 revision ${revision}`];
-  if (count === 0) return ['没有查到 key', `${at} 没有匹配的 key。`];
-  if (returned === undefined) return [keys, `${at} 共匹配 ${keys}。`];
-  if (returned < count) return [`${count} 个中的 ${returned} 个`, `${at} 共匹配 ${keys}，返回了其中 ${returned} 个。`];
-  if (pair === undefined) return [keys, `${at} 读到 ${keys}。`];
+function describeGet({ count, returned, pair, range, revision }: ResultOfType<'get'>, member: string): ResultWording {
+  const [keys, at] = [`${count} 个 key`, `读自 revision ${revision}`];
+  if (count === 0) return ['没有查到 key', `${member} 没有查到匹配的 key。`, `${at}。`];
+  if (returned === undefined) return [keys, `${member} 上共匹配 ${keys}。`, `${at}。`];
+  if (returned < count) return [`${count} 个中的 ${returned} 个`, `${member} 返回了 ${keys} 中的 ${returned} 个。`, `${at}。`];
+  if (pair === undefined) return [keys, `${member} 返回了 ${keys}。`, `${at}。`];
   const { key, value, version } = pair;
-  return [range?.rangeEnd === '' ? value : `${key}=${value}`, `${at} 读到 ${key} = ${value}（version ${version}）。`];
+  return [range?.rangeEnd === '' ? value : `${key}=${value}`, `${member} 返回：${key} = ${value}。`, `${at}，version ${version}。`];
 }
 
-function orStale(wording: ResultWording, stale: MissedChange | undefined, member: string, revision: number): ResultWording {
-  if (stale === undefined) return wording;
+function orStale(wording: ResultWording, result: ResultOfType<'get' | 'txn'>, member: string): ResultWording {
+  if (result.stale === undefined) return wording;
+  const { key, value, revision } = result.stale;
+  const answer = staleAnswer(result);
+  const answered = answer === null ? `查不到 ${key}，但它` : `返回 ${answer}，但 ${key} `;
   return [
     `${wording[0]}（旧数据）`,
-    `读到旧数据：${member} 返回的是 revision ${revision} 的数据，而 ${stale.key} 已在 revision ${stale.revision} 被修改。`,
+    answer === undefined
+      ? `读到旧数据：${member} 漏掉了 ${key} 的修改。`
+      : `读到旧数据：${member} ${answered}${value === undefined ? '已被删除' : `已是 ${value}`}。`,
+    `${member} 读的是本地 revision ${result.revision} 的数据，而 ${key} 已在 revision ${revision} 被修改。`,
   ];
 }
 
@@ -112,7 +119,8 @@ function describeLeaseList({ count, stale }: ResultOfType<'leaseList'>, member: 
   const change = { granted: '已创建', expired: '已过期', revoked: '已被撤销' }[stale.change];
   return [
     `${leases}（旧数据）`,
-    `读到旧数据：${member} 返回了 ${leases}，而租约 ${stale.lease} ${change}（条目 ${stale.index}）。`,
+    `读到旧数据：${member} 返回了 ${leases}。`,
+    `它还不知道租约 ${stale.lease} ${change}（条目 ${stale.index}）。`,
   ];
 }
 
@@ -120,23 +128,25 @@ function describeFailure(result: ResultOfType<'failed'>, member: string): Result
   const { request, command, cause, error, effect, revision, entry, refusedRead } = result;
   const [short, verb] = FAILURES[cause];
   const within = command === undefined ? '' : `“${command}”的 `;
-  const failure = `${within}${RESULT_COMMANDS[request] ?? ''} 请求${verb}${cause === 'error' ? `（${error}）` : ''}`.trimStart();
+  const failure = `${within}${RESULT_COMMANDS[request] ?? ''} 请求${verb}${cause === 'error' ? `：${error}` : ''}`.trimStart();
+  const unknown = `${failure}，客户端无法知道是否生效。`;
   switch (effect) {
     case 'none':
       return [short, `${failure}。`];
     case 'unknown':
-      return [short, `${failure}，客户端无法判断它是否生效。`];
+      return [short, unknown];
     case 'applied':
-      return [short, `${failure}，但已在 revision ${revision} 生效。`];
+      return [short, unknown, `我们能看到：它已在 revision ${revision} 生效。`];
     case 'committed':
-      return [short, `${failure}。对应的条目 ${entry?.index} 已提交，没有修改任何 key。`];
+      return [short, unknown, `我们能看到：条目 ${entry?.index} 已提交，没有修改任何 key。`];
+    case 'lost':
+      return [short, unknown, '我们能看到：它已丢失。'];
     case 'diverged':
       return [
         `仅在 ${member} 上失败`,
-        `txn ${REFUSED_READS[refusedRead ?? 'futureRevision']}，被 ${member} 拒绝；其他节点却照常写入，导致数据不一致（etcd 3.6 的 bug）。`,
+        `只有 ${member} 拒绝了 txn，导致数据不一致。`,
+        `txn ${REFUSED_READS[refusedRead ?? 'futureRevision']}，其他节点却照常写入（etcd 3.6 的 bug）。`,
       ];
-    case 'lost':
-      return [short, `${failure}，对应的条目已不可能提交。`];
   }
 }
 
@@ -150,13 +160,13 @@ const FAILURES = {
   timeout: ['已超时', '超时'],
   canceled: ['已取消', '被取消'],
   connection: ['连接断开', '的连接断开'],
-  error: ['失败', '返回错误'],
+  error: ['失败', '失败'],
 } as const;
 
-function describeEffect(changes: KeyChanges | undefined, revision: number, entry: string): string {
-  if (changes === undefined) return `：revision ${revision}${entry}。`;
+function describeEffect(changes: KeyChanges | undefined, revision: number, entry: string): string | undefined {
+  if (changes === undefined) return undefined;
   const isWritten = changes.put.names.length + changes.deleted.names.length > 0;
-  return `，${describeChanges(changes)}：revision ${isWritten ? '' : '仍是 '}${revision}${entry}。`;
+  return `${describeChanges(changes)}：revision ${isWritten ? '' : '仍是 '}${revision}${entry}。`;
 }
 
 export function describeChanges({ put, deleted }: KeyChanges): string {
@@ -165,6 +175,6 @@ export function describeChanges({ put, deleted }: KeyChanges): string {
   return [...phrase('写入了', put), ...phrase('删除了', deleted)].join('，') || '没有修改任何 key';
 }
 
-export function describeCompaction(revision: number): string {
-  return `revision ${revision} 之前的历史已无法读取或 watch，各 key 的当前值不受影响。`;
+export function describeCompaction(revision: number): readonly [string, string] {
+  return [`revision ${revision} 之前的历史已无法读取或 watch。`, '各 key 的当前值不受影响。'];
 }

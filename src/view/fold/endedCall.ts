@@ -1,6 +1,6 @@
 /** Reduces a request and its outcome to the result that its client knows. It holds no long value, so checkpoints can keep it. */
 
-import { type Bytes, formatHex, readableKey, replaceControlChars, truncate, utf8Decode } from '../../base/index.ts';
+import { type Bytes, formatHex, readableKey, utf8Decode } from '../../base/index.ts';
 import type { KeyRange } from '../../engine/kv/index.ts';
 import {
   type ApiError,
@@ -12,12 +12,9 @@ import {
 import { type HistoryOperation, isRefusal } from '../../sim/index.ts';
 import type { BegunCall, EndedCall } from '../frame/callIndex.ts';
 import type { ResultFacts } from '../frame/commandResult.ts';
-import { shortKey } from '../frame/keyChanges.ts';
+import { MAX_VALUE_LENGTH, shortKey, shortValue } from '../frame/keyChanges.ts';
 
 type Outcome = NonNullable<HistoryOperation['outcome']>;
-
-/** Characters. */
-const MAX_VALUE_LENGTH = 32;
 
 /** The errors that a get within a txn can cause. */
 const READ_ERRORS = ['compacted', 'futureRevision', 'permissionDenied'] as const;
@@ -126,5 +123,5 @@ function keyText(key: Bytes): string {
 
 function valueText(value: Bytes): string {
   // A character has at most four bytes.
-  return truncate(replaceControlChars(utf8Decode(value.slice(0, 4 * (MAX_VALUE_LENGTH + 1)))), MAX_VALUE_LENGTH) || '""';
+  return shortValue(utf8Decode(value.slice(0, 4 * (MAX_VALUE_LENGTH + 1))));
 }

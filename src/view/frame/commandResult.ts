@@ -97,6 +97,8 @@ export type ResultFacts =
 /** The first change of a read's keys that was committed before the read began, and that it does not reflect. */
 export interface MissedChange {
   readonly key: string;
+  /** The key's value when the read began; undefined if it was deleted. */
+  readonly value: string | undefined;
   readonly revision: number;
 }
 

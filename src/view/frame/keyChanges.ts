@@ -1,10 +1,12 @@
 /** The keys that an entry changed, shortened for a sentence. */
-import { replaceControlChars } from '../../base/index.ts';
+import { replaceControlChars, truncate } from '../../base/index.ts';
 import type { KeyChanges } from './commandResult.ts';
 import type { Frame } from './frame.ts';
 
 /** A longer key is cut to its last characters. */
 const MAX_KEY_LENGTH = 44;
+/** Characters. */
+export const MAX_VALUE_LENGTH = 32;
 
 export function keyChanges({ changesAt }: Pick<Frame, 'changesAt'>, index: number): KeyChanges {
   const keysOf = (isDeleted: boolean) => {
@@ -13,6 +15,10 @@ export function keyChanges({ changesAt }: Pick<Frame, 'changesAt'>, index: numbe
     return { names, more: all.length - names.length };
   };
   return { put: keysOf(false), deleted: keysOf(true) };
+}
+
+export function shortValue(value: string): string {
+  return truncate(replaceControlChars(value), MAX_VALUE_LENGTH) || '""';
 }
 
 export function shortKey(key: string): string {

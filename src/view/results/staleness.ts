@@ -4,7 +4,7 @@ import { rangeContains } from '../../engine/kv/index.ts';
 import { tablesOf } from '../fold/logTables.ts';
 import type { CallIndex, CallLog, EndedCall } from '../frame/callIndex.ts';
 import type { MissedChange } from '../frame/commandResult.ts';
-import { shortKey } from '../frame/keyChanges.ts';
+import { shortKey, shortValue } from '../frame/keyChanges.ts';
 
 /** Where the search of each read has stopped. A member may be thousands of revisions behind, and every frame asks. */
 const searchedTo = new WeakMap<EndedCall, number>();
@@ -13,15 +13,19 @@ const searchedTo = new WeakMap<EndedCall, number>();
 export function missedChange({ log, tables }: CallIndex, call: EndedCall, time: number): MissedChange | undefined {
   const { result, reads, generation } = call;
   if (reads.length === 0) return undefined;
-  const { revisions, changesAt } = tablesOf(tables, generation);
+  const { revisions, changes: changesOf, changesAt } = tablesOf(tables, generation);
+  const isEarlier = (index: number | undefined) =>
+    commitTimeOf(log, generation, index) < result.begunAt && timeOf(log.appliedAt, generation, index) <= time;
   for (let revision = searchedTo.get(call) ?? result.revision + 1; ; revision++) {
     const index = revisions.get(revision);
-    const isMissed = commitTimeOf(log, generation, index) < result.begunAt && timeOf(log.appliedAt, generation, index) <= time;
+    const isMissed = isEarlier(index);
     const changes = isMissed ? changesAt.get(index ?? 0) : undefined;
     const change = changes?.find(({ key, bytes = key }) => reads.some((range) => rangeContains(range, bytes)));
     if (isMissed && change === undefined) continue;
     searchedTo.set(call, revision);
-    return change && { key: shortKey(change.key), revision };
+    if (change === undefined) return undefined;
+    const { value } = changesOf.get(change.key)?.findLast((each) => isEarlier(each.index)) ?? change;
+    return { key: shortKey(change.key), value: value === undefined ? value : shortValue(value), revision };
   }
 }
 
