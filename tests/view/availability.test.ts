@@ -120,7 +120,7 @@ it('says that a member is behind, not catching up, while its entries are dropped
   expect(frame().members.map((member) => catchUp(frame(), member))).toEqual([undefined, undefined, undefined]);
 });
 
-it.each(['loss all 70%', 'slow all 1500ms'])('names the fault and predicts nothing after %s', (line) => {
+it.each(['loss all 70%', 'slow all 700ms'])('names the fault and predicts nothing after %s', (line) => {
   const { fault, page, frame } = cluster();
   fault(line);
   expect(page()).toContain('The fault tolerance is uncertain. Active fault: ');

@@ -1,5 +1,6 @@
 /** Messages that explain why a request gets no response, and say what helps. `isPast`: for the scrollback. */
-import type { ActionDescription, Obstacle, Starts } from '../../view/index.ts';
+import { durationText } from '../../base/index.ts';
+import type { ActionDescription, ElectionObstacle, Obstacle, Starts } from '../../view/index.ts';
 import { list, listWithVerb } from './lists.ts';
 import { describeRequest } from './requestStates.ts';
 
@@ -33,6 +34,40 @@ function obstacle(member: string, fact: Obstacle, isPast: boolean): string {
   }
 }
 
+/** Why no leader is elected, in the terms that the introduction teaches. */
+export function electionObstacle(fact: ElectionObstacle, isPast: boolean): string {
+  const verb = (count: number, one: string, many: string, past: string) => (isPast ? past : count === 1 ? one : many);
+  const be = (count: number) => verb(count, 'is', 'are', count === 1 ? 'was' : 'were');
+  const tooOld = ({ length }: readonly string[]) => `${length === 1 ? 'log' : 'logs'} ${be(length)} too old`;
+  switch (fact.type) {
+    case 'tooFew': {
+      const { needed, members, reached, side, isSplit, hasLearner } = fact;
+      const among = side !== undefined ? `the ${members} ${side} members` : hasLearner ? `the ${members} that can vote` : members;
+      const ofThem = hasLearner ? ' of them' : '';
+      const running = `${reached === 0 ? 'none' : `only ${reached}`}${ofThem} ${be(reached || 1)} running`;
+      const connected = `${reached === 1 ? 'no two' : `at most ${reached}`}${ofThem} ${be(2)} connected`;
+      return `A majority is ${needed} of ${among}, but ${isSplit ? connected : running}.${hasLearner ? ' A learner has no vote.' : ''}`;
+    }
+    case 'unpromoted': {
+      const { names, oldLogs } = fact;
+      const who = names.length === 1 ? 'it' : 'they';
+      const unaware = `${list(names)} ${verb(names.length, 'has', 'have', 'had')} not heard that ${who} can vote`;
+      return oldLogs.length === 0
+        ? `${unaware}, so ${who} ${isPast ? 'could not' : 'cannot'} start an election.`
+        : `${unaware}, and ${list(oldLogs.map((name) => `${name}’s`))} ${tooOld(oldLogs)}.`;
+    }
+    case 'oldLogs': {
+      const { names } = fact;
+      const reach = verb(names.length, 'reaches', 'reach', 'reached');
+      return `Only ${list(names)} ${reach} a majority, and ${names.length === 1 ? 'its' : 'their'} ${tooOld(names)}.`;
+    }
+    case 'slow': {
+      const timer = `${isPast ? 'ran' : 'runs'} out after ${durationText(fact.minTimeout)} to ${durationText(fact.maxTimeout)}`;
+      return `A vote’s round trip ${isPast ? 'took' : 'takes'} ${durationText(fact.roundTrip)}, and an election timer ${timer}.`;
+    }
+  }
+}
+
 function starts({ verb, members, count }: Starts): string {
   const any = `any ${['one', 'two', 'three', 'four'][count - 1] ?? count} of ${list(members)}`;
   const targets = count === members.length ? list(members) : members.length === 2 ? list(members, 'or') : any;
@@ -61,6 +96,7 @@ export const diagnoses = {
   sentenceSeparator: ' ',
   request: describeRequest,
   obstacle,
+  electionObstacle,
   faults: (descriptions: readonly string[], more: number, isPast: boolean) =>
     `Active faults${isPast ? ' at that point' : ''}: ${descriptions.join('; ')}${more > 0 ? `; and ${more} more` : ''}.`,
   repair,

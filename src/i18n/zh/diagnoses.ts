@@ -1,5 +1,6 @@
 /** Chinese messages that explain why a request gets no response. */
-import type { ActionDescription, Obstacle, Starts } from '../../view/index.ts';
+import { durationText } from '../../base/index.ts';
+import type { ActionDescription, ElectionObstacle, Obstacle, Starts } from '../../view/index.ts';
 import type { diagnoses as english } from '../en/diagnoses.ts';
 import { describeRequest } from './requestStates.ts';
 
@@ -24,6 +25,28 @@ function obstacle(member: string, fact: Obstacle): string {
       return `${member} ${isHeard ? `的消息能发出，但只能收到${among}的响应` : `只能连通${among}`}，${rule}`;
     }
   }
+}
+
+function electionFact(fact: ElectionObstacle): string {
+  switch (fact.type) {
+    case 'tooFew': {
+      const { needed, members, reached, side, isSplit, hasLearner } = fact;
+      const among = `${side === undefined ? '' : `${side === 'old' ? '旧' : '新'}配置的 `}${members} 个${hasLearner ? '有投票权的' : ''}节点`;
+      const running = reached === 0 ? '没有一个在运行' : `只有 ${reached} 个在运行`;
+      const connected = reached === 1 ? '没有两个能互通' : `最多只有 ${reached} 个连通`;
+      return `${among}的多数派是 ${needed} 个，但${isSplit ? connected : running}${hasLearner ? '；Learner 没有投票权' : ''}`;
+    }
+    case 'unpromoted':
+      return `${fact.names.join('、')} 还不知道自己已有投票权，无法发起选举${fact.oldLogs.length === 0 ? '' : `；${fact.oldLogs.join('、')} 的日志又太旧`}`;
+    case 'oldLogs':
+      return `只有 ${fact.names.join('、')} 能连通多数派，但${fact.names.length === 1 ? '它' : '它们'}的日志太旧`;
+    case 'slow':
+      return `投票往返需要 ${durationText(fact.roundTrip)}，而选举计时器 ${durationText(fact.minTimeout)} 到 ${durationText(fact.maxTimeout)} 就会超时`;
+  }
+}
+
+export function electionObstacle(fact: ElectionObstacle, isPast: boolean): string {
+  return `${isPast ? '当时，' : ''}${electionFact(fact)}。`;
 }
 
 function starts({ verb, members, count }: Starts): string {
@@ -53,6 +76,7 @@ export const diagnoses: typeof english = {
   sentenceSeparator: '',
   request: describeRequest,
   obstacle: (member, fact, isPast) => `${isPast ? '当时 ' : ''}${obstacle(member, fact)}。`,
+  electionObstacle,
   faults: (named, more, isPast) => `${isPast ? '当时' : '当前'}的故障：${named.join('；')}${more > 0 ? `；另有 ${more} 项` : ''}。`,
   repair,
   starts,

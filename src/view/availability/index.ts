@@ -1,12 +1,12 @@
 /** Public API of the availability model. */
 export * from './claim.ts';
+export { type ElectionObstacle, electionObstacleOf } from './electionObstacle.ts';
 export { groupOf, isQuorum } from './groups.ts';
 export {
   canAnyCommit,
   canBeElected,
   canCommit,
   catchesUp,
-  isInFlight,
   mayCommitInTerm,
   membersIgnoring,
   replicates,
@@ -14,7 +14,7 @@ export {
   stepsDown,
 } from './leadership.ts';
 export { canPersist, canRun, configOf, hasCut, statusOf } from './members.ts';
-export { blockingRule, carries, delivers, exchanges, type RaftRequest } from './messages.ts';
+export { blockingRule, carries, delivers, exchanges, isInFlight, type RaftRequest } from './messages.ts';
 export { type Answer, HORIZON, HORIZON_WITHOUT_PRE_VOTE, type Model, modelAfter, modelOf } from './model.ts';
 export { memberFaultsOf, obstaclesTo } from './obstacles.ts';
 export { campaignTerm, commitsEntry, isCounted, lostVoteOf, newerVoters, winsCampaign } from './progress.ts';

@@ -2,7 +2,7 @@
  * Questions about leadership. A `no` follows from counting every message that may arrive. A `yes` needs one of two arguments: the
  * leader cannot be deposed (`isStable`), or the group's links either work or are dead, so that Raft elects one (`electableMembers`).
  */
-import type { Flight, FlightKind, MemberFrame } from '../frame/frame.ts';
+import type { Flight, MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, logEnd, logTerm, matchingIndex } from '../frame/lookup.ts';
 import {
   type Group,
@@ -16,9 +16,10 @@ import {
   mayLearnOfChange,
 } from './groups.ts';
 import { canPersist, canRun, conditionsOf, configOf, isMemberOf, isVoterIn, maxHarmlessDelay, statusOf } from './members.ts';
-import { allOf, connects, delivers, exchanges, isOpen } from './messages.ts';
+import { allOf, connects, delivers, exchanges, isInFlight, isOpen } from './messages.ts';
 import type { Answer, Model } from './model.ts';
 import { guarantees, isCommitStuck, lacksOwnEntry } from './switches.ts';
+import { isDeadlocked, mayGetVote } from './votes.ts';
 
 /** Below this many bytes per second, a snapshot may take longer than the horizon. */
 const MIN_SNAPSHOT_BANDWIDTH = 1_000_000;
@@ -202,20 +203,6 @@ export function electableMembers(model: Model, group: Group): Group {
   return mayLogsChange && connected.length < voters.length ? [] : connected;
 }
 
-/** Whether such a message is on its way, and is neither lost nor held. */
-export function isInFlight(
-  { frame }: Model,
-  kind: FlightKind,
-  from: MemberFrame,
-  to: MemberFrame,
-  matches: (flight: Flight) => boolean = () => true,
-): boolean {
-  const isArriving = (flight: Flight) => flight.lostAt === undefined && Number.isFinite(flight.arrivesAt) && matches(flight);
-  return frame.flights.some(
-    (flight) => flight.kind === kind && flight.from === from.ordinal && flight.to === to.ordinal && isArriving(flight),
-  );
-}
-
 /** Whether the member, which does not lead now, may win an election. Never `yes`: the timeouts are random. */
 export function canBeElected(model: Model, member: MemberFrame): Answer {
   const { flights, timing, members } = model.frame;
@@ -225,15 +212,7 @@ export function canBeElected(model: Model, member: MemberFrame): Answer {
   const mayBeVoter =
     [member, ...group].some((other) => isVoterIn(configOf(model, other), member)) || hasPendingChange(model, group);
   if (!mayBeVoter || group.some((other) => preventsElections(model, other))) return 'no';
-  const isCandidate = member.role === 'candidate';
-  const hasVoted = (voter: MemberFrame) =>
-    isCandidate && (member.votes[voter.ordinal - 1] === 'granted' || isInFlight(model, 'voteGranted', voter, member));
-  const mayVote = (voter: MemberFrame) =>
-    canPersist(model, voter) !== 'no' &&
-    delivers(model, 'MsgVoteResp', voter, member) !== 'no' &&
-    (delivers(model, 'MsgVote', member, voter) !== 'no' ||
-      isInFlight(model, 'vote', member, voter) ||
-      (isCandidate && voter.vote === member.ordinal));
+  if (isDeadlocked(model, group)) return 'no';
   const mayPreVote = (voter: MemberFrame) =>
     member.votes[voter.ordinal - 1] === 'granted' ||
     exchanges(model, 'MsgPreVote', member, voter) !== 'no' ||
@@ -241,11 +220,11 @@ export function canBeElected(model: Model, member: MemberFrame): Answer {
   // A leader can tell a member to campaign without PreVote.
   const needsPreVotes =
     timing.preVote &&
-    !isCandidate &&
+    member.role !== 'candidate' &&
     !members.some(({ role }) => role === 'leader') &&
     !flights.some(({ kind }) => kind === 'timeoutNow');
   if (needsPreVotes && !mayHaveQuorum(model, member, mayPreVote)) return 'no';
-  return mayHaveQuorum(model, member, (voter) => hasVoted(voter) || mayVote(voter)) ? 'uncertain' : 'no';
+  return mayHaveQuorum(model, member, (voter) => mayGetVote(model, member, voter)) ? 'uncertain' : 'no';
 }
 
 /** Whether the member, as the leader that it is or may become, commits a new entry. */

@@ -37,6 +37,12 @@ export function maxHarmlessDelay({ frame }: Model): number {
   return Math.min(frame.timing.electionTimeout / 8, 250_000);
 }
 
+/** The longest election timeout that it can draw: one tick less than twice the shortest, µs. */
+export function longestTimeout(model: Model, member: MemberFrame): number {
+  const { electionTimeout, heartbeat } = model.frame.timing;
+  return Math.ceil((2 * electionTimeout - heartbeat) / conditionsOf(model, member).clockRate);
+}
+
 /** `HORIZON` in µs. */
 export function horizonOf({ frame }: Model): number {
   return HORIZON * frame.timing.electionTimeout;

@@ -2,7 +2,7 @@
 
 import { hasLink, type LinkMessageType, MAX_MEMBERS, type MessageRule, RAFT_MESSAGE_TYPES } from '../../sim/index.ts';
 import { linkKey } from '../fold/faults/conditions.ts';
-import type { MemberFrame } from '../frame/frame.ts';
+import type { Flight, FlightKind, MemberFrame } from '../frame/frame.ts';
 import { canRun, horizonOf, maxHarmlessDelay } from './members.ts';
 import type { Answer, Model } from './model.ts';
 
@@ -29,10 +29,9 @@ export function exchanges(model: Model, request: RaftRequest, from: MemberFrame,
 /** Whether the link carries messages of this type in time, whatever the state of its ends. */
 export function carries(model: Model, type: LinkMessageType, from: number, to: number): Answer {
   if (from === to) return 'yes';
-  const key = linkKey([from, to]);
-  if (model.cuts.has(key) || blockingRule(model, type, from, to) !== undefined) return 'no';
+  if (model.cuts.has(linkKey([from, to])) || blockingRule(model, type, from, to) !== undefined) return 'no';
   const { environment, flights, time } = model.frame;
-  const latency = model.latencies.get(key) ?? environment.uneven[key] ?? environment.latency;
+  const latency = latencyOf(model, from, to);
   if (latency - environment.jitter > horizonOf(model)) return 'no';
   let delay = latency + environment.jitter;
   for (const rule of model.rules) {
@@ -46,6 +45,12 @@ export function carries(model: Model, type: LinkMessageType, from: number, to: n
     (flight) => flight.from === from && flight.to === to && flight.arrivesAt - time > limit && Number.isFinite(flight.arrivesAt),
   );
   return delay > limit || isBacklogged ? 'uncertain' : 'yes';
+}
+
+/** One way and without jitter, µs. */
+export function latencyOf({ latencies, frame: { environment } }: Model, from: number, to: number): number {
+  const key = linkKey([from, to]);
+  return from === to ? 0 : (latencies.get(key) ?? environment.uneven[key] ?? environment.latency);
 }
 
 /** Whether the link may carry any message. */
@@ -77,4 +82,18 @@ export function blockingRule({ rules }: Model, type: LinkMessageType, from: numb
   const blocks = (rule: MessageRule) =>
     rule.type === 'loss' ? rule.percent === 100 : (rule.type === 'drop' || rule.type === 'hold') && rule.message === type;
   return rules.find((rule) => blocks(rule) && hasLink(rule.links, from, to));
+}
+
+/** Whether such a message is on its way, and is neither lost nor held. */
+export function isInFlight(
+  { frame }: Model,
+  kind: FlightKind,
+  from: MemberFrame,
+  to: MemberFrame,
+  matches: (flight: Flight) => boolean = () => true,
+): boolean {
+  const isArriving = (flight: Flight) => flight.lostAt === undefined && Number.isFinite(flight.arrivesAt) && matches(flight);
+  return frame.flights.some(
+    (flight) => flight.kind === kind && flight.from === from.ordinal && flight.to === to.ordinal && isArriving(flight),
+  );
 }

@@ -4,9 +4,9 @@ import { hasNewerLog, matchingIndex } from '../frame/lookup.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
 import type { LostVote } from '../frame/missingVotes.ts';
 import { groupOf, hasPendingChange, isQuorum } from './groups.ts';
-import { isInFlight, isStable, mayBeMiscounted, mayHaveQuorum } from './leadership.ts';
+import { isStable, mayBeMiscounted, mayHaveQuorum } from './leadership.ts';
 import { canPersist, canRun, configOf, isVoterIn } from './members.ts';
-import { connects, delivers } from './messages.ts';
+import { connects, delivers, isInFlight } from './messages.ts';
 import type { Answer, Model } from './model.ts';
 import { guarantees, isCommitStuck } from './switches.ts';
 

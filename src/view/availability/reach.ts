@@ -133,12 +133,13 @@ export function firstTimer(frame: Frame): MemberFrame | undefined {
   return expiringTimers(frame)[0];
 }
 
-/** The voters that get no heartbeats, in the order in which their election timers expire. Learners never campaign. */
+/** The voters that get no heartbeats, in the order in which their election timers expire. A learner campaigns only once it has applied its promotion. */
 export function expiringTimers(frame: Frame): readonly MemberFrame[] {
   const leaders = activeLeaders(frame);
   const hasLeader = (member: MemberFrame) =>
     leaders.some((leader) => member.leader === leader.ordinal && getsHeartbeats(frame, member, leader));
   return frame.members
-    .filter((member) => member.isVoter && isActive(frame, member) && member.timerAt > 0 && !hasLeader(member))
+    .filter((member) => member.isVoter && isVoterIn(ownConfig(frame, member), member))
+    .filter((member) => isActive(frame, member) && member.timerAt > 0 && !hasLeader(member))
     .sort((a, b) => a.timerAt - b.timerAt);
 }

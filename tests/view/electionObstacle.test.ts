@@ -1,0 +1,130 @@
+/** Clusters that elect no leader: the reason, and that it lasts through every campaign. */
+import { expect, test } from 'vitest';
+import { ENGLISH } from '../../src/i18n/index.ts';
+import { electionObstacle as inChinese } from '../../src/i18n/zh/diagnoses.ts';
+import {
+  type Action,
+  actInline,
+  createInlineRun,
+  type Fault,
+  freshScenario,
+  linksAmong,
+  type Scenario,
+  SECOND,
+} from '../../src/sim/index.ts';
+import { memberOf } from '../../src/sim/kernel/state.ts';
+import { electionObstacleOf, expiringTimers, type Frame } from '../../src/view/index.ts';
+import { askAt, observe, putAt } from './observedRun.ts';
+
+/** n1 leads. */
+function scene(members: number, settings: Partial<Scenario> = {}) {
+  const run = createInlineRun({ ...freshScenario(members, 1), ...settings });
+  const advance = observe(run);
+  actInline(run, { type: 'timeoutFirst', member: 1 });
+  let { frame } = advance(7 * SECOND);
+  expect(frame.lastLeader).toBe(1);
+  const play = (ms: number, ...actions: Action[]) => {
+    for (const action of actions) actInline(run, action);
+    ({ frame } = advance(run.kernel.now + ms * 1000));
+    return frame;
+  };
+  /** The distinct values over the next 15 s. */
+  const during = <T>(read: (frame: Frame) => T) => [...new Set(Array.from({ length: 400 }, () => read(play(37))))];
+  return { run, play, during };
+}
+
+function cut(...pairs: (readonly [number, number])[]): Fault {
+  return { type: 'cut', cause: 'hand', links: pairs.flatMap((pair) => linksAmong(pair)) };
+}
+
+function slow(ms: number): Fault {
+  return { type: 'slow', links: linksAmong([1, 2, 3]), latency: ms * 1000 };
+}
+
+const CRASH: Fault = { type: 'crash', member: 1 };
+
+function verdict(frame: Frame): string | undefined {
+  const obstacle = electionObstacleOf(frame);
+  const sentence = obstacle && ENGLISH.diagnoses.electionObstacle(obstacle, false).replaceAll('\u00a0', ' ');
+  return obstacle && `${obstacle.claims.length > 0 ? 'certain' : 'fact'}: ${sentence}`;
+}
+
+/** Only n2 reaches a majority, and it has missed a write. */
+function oldLog(settings?: Partial<Scenario>) {
+  const cluster = scene(5, settings);
+  cluster.play(100, cut([1, 2]));
+  cluster.play(100, putAt(1, 1, 'a', '1'));
+  cluster.play(100, CRASH, cut([3, 4], [3, 5], [4, 5]));
+  return cluster;
+}
+
+function slowLinks(ms: number, settings?: Partial<Scenario>) {
+  const cluster = scene(3, settings);
+  for (const step of [0.5, 1]) cluster.play(3000, slow(ms * step));
+  cluster.play(1500, CRASH);
+  return cluster;
+}
+
+/** The voters n1 and n2, and the learner n3. */
+function withLearner() {
+  const cluster = scene(2);
+  cluster.play(500, askAt(1, 1, { type: 'memberAdd', peerUrls: ['http://n3:2380'], isLearner: true }));
+  cluster.play(6000, { type: 'restart', member: 3 });
+  return { ...cluster, promote: askAt(1, 2, { type: 'memberPromote', id: memberOf(cluster.run.kernel, 3).id }) };
+}
+
+test.each([true, false])('an old log is the reason through every campaign, with PreVote %s', (preVote) => {
+  expect(oldLog({ preVote }).during(verdict)).toEqual(['certain: Only n2 reaches a majority, and its log is too old.']);
+});
+
+test.each([true, false])('a round trip above every timeout is the reason through every campaign, with PreVote %s', (preVote) => {
+  expect(slowLinks(1200, { preVote }).during(verdict)).toEqual([
+    'certain: A vote’s round trip takes 2.4 s, and an election timer runs out after 1 s to 1.9 s.',
+  ]);
+});
+
+test('a round trip within the range of the timeouts is only a fact', () => {
+  expect(slowLinks(700).during(verdict)[0]).toMatch(/^fact: A vote’s round trip takes 1.4 s/);
+});
+
+test('an ordinary election has no obstacle', () => {
+  const { play, during } = scene(5);
+  play(1, CRASH);
+  expect(during(verdict)).toEqual([undefined]);
+});
+
+test('too few members run, or are connected', () => {
+  const { play } = scene(3);
+  expect(verdict(play(3000, CRASH, cut([2, 3])))).toBe('certain: A majority is 2 of 3, but no two are connected.');
+  const frame = play(10, { type: 'crash', member: 2 });
+  expect(verdict(frame)).toBe('certain: A majority is 2 of 3, but only 1 is running.');
+  const obstacle = electionObstacleOf(frame);
+  expect(obstacle && inChinese(obstacle, false)).toBe('3 个节点的多数派是 2 个，但只有 1 个在运行。');
+});
+
+test('a learner does not make up for a stopped voter', () => {
+  const { play, during, promote } = withLearner();
+  play(100, { type: 'crash', member: 2 });
+  play(3000, promote);
+  expect(during(verdict)).toEqual([
+    'certain: A majority is 2 of the 2 that can vote, but only 1 of them is running. A learner has no vote.',
+  ]);
+});
+
+test('a learner that has missed its promotion never times out first, but its vote counts', () => {
+  const { play, during, promote } = withLearner();
+  play(10, cut([1, 3], [2, 3]));
+  play(500, promote);
+  const frame = play(10, CRASH, { type: 'heal', cause: 'hand', links: linksAmong([1, 2, 3]) });
+  expect(expiringTimers(frame).map(({ name }) => name)).toEqual(['n2']);
+  expect(during(verdict)).toEqual([undefined]);
+  expect(play(1).lastLeader).toBe(2);
+});
+
+test('no leader is elected if only the old leader knew of the promotion', () => {
+  const { play, during, promote } = withLearner();
+  let frame = play(1, promote);
+  while (frame.config.voters.length < 3) frame = play(0.1);
+  play(100, CRASH, cut([1, 2], [1, 3]));
+  expect(during(verdict)).toEqual(['certain: n3 has not heard that it can vote, so it cannot start an election.']);
+});
