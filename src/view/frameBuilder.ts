@@ -189,9 +189,10 @@ function refresh(frameBuilder: FrameBuilder): void {
     lastCalls: fold.lastCalls,
     highestCommitIndex: fold.highestCommitIndex,
     committed:
-      fold.committed.end === frame.committed.end && fold.newCluster === frame.newCluster
+      fold.committed.end === frame.committed.end && fold.newCluster === frame.newCluster && fold.losses === frame.losses
         ? frame.committed
         : cloneChunks(fold.committed),
+    losses: fold.losses,
     lastLeader: fold.led.member,
     lastLedTerm: fold.led.term,
     lastFaultOrElectionAt: fold.lastFaultOrElectionAt,
@@ -279,6 +280,7 @@ function memberFrame(member: FoldedMember, ordinal: number, name: string, fold: 
     ending: member.ending,
     isWiped: member.isWiped,
     wasWiped: member.wasWiped,
+    lostFrom: member.lostFrom,
     termAgeAtStop: member.termAgeAtStop,
     ...(member.isDestroyed && { isDestroyed: true }),
     former: isFormer(fold, member) ? tablesOf(recording, member.generation) : undefined,

@@ -142,6 +142,7 @@ export { betterEndpoint, type RequestRequirement, reconfigAllowedAt } from './se
 export { cannotBeCommitted, committedTerm, finalFateOf } from './selectors/entryFate.ts';
 export type { LeaderMarkStyle, LogCell, LogGrid, LogRow } from './selectors/logGrid.ts';
 export { fillAt, leaderMarkOf, logGrid, logWindow, newestIndex, type TermRun, termRuns } from './selectors/logGrid.ts';
+export { type LostWrite, lostWriteOf } from './selectors/lostWrite.ts';
 export { type WriteOutcome, writeOutcomeOf } from './selectors/requestState.ts';
 export { memberRevision, type StoreLag, storeLagOf } from './selectors/storeLag.ts';
 export * from './sequence/index.ts';

@@ -24,6 +24,7 @@ import type { Refusal } from '../frame/missingVotes.ts';
 import { linkCalls } from './calls.ts';
 import { foldInternalWrites } from './internalWrites.ts';
 import { withRepair } from './logRepair.ts';
+import { foldLossByElection, foldLossByWipe } from './lostEntries.ts';
 import { emptyLog, type Fold, type FoldContext, type FoldedMember, isFormer } from './state.ts';
 
 export function foldMember(fold: Fold, member: FoldedMember, row: Row, baseContext: FoldContext): void {
@@ -33,13 +34,15 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, baseConte
     member.generation === 0
       ? baseContext
       : { ...baseContext, texts: (baseContext.later?.[member.generation - 1] ?? baseContext).texts };
-  // Entries that a member of a replaced cluster commits are no part of the frame's committed log.
-  const isCurrent = member.generation === (fold.newCluster?.generation ?? 0);
+  // What a member of a replaced cluster, or one with lost entries, commits is no part of the frame's committed log.
+  const isCurrent = member.generation === (fold.newCluster?.generation ?? 0) && member.lostFrom === undefined;
   if (row.kind === ROW_KIND.truncate || row.kind === ROW_KIND.snapshot)
     member.highestRemovedIndex = Math.max(member.highestRemovedIndex ?? 0, logEnd(member.log));
   switch (row.kind) {
     case ROW_KIND.wipe:
+      member.wipedIndex = Math.max(member.wipedIndex ?? 0, logEnd(member.log));
       wipeMember(member);
+      foldLossByWipe(fold, row.time);
       return;
     case ROW_KIND.boot:
       member.health = 'up';
@@ -93,6 +96,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, baseConte
       else if (isCurrent) extendCommitted(fold.committed, member.log, member.commitIndex); // read back from its disk
       break;
     case ROW_KIND.truncate:
+      if (row.index <= (member.lostFrom ?? 0)) member.lostFrom = undefined;
       chunkTruncate(member.log, row.index);
       member.durableIndex = Math.min(member.durableIndex, row.index - 1);
       break;
@@ -122,7 +126,9 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, baseConte
       member.log = createChunks<number>(row.index);
       chunkPush(member.log, row.term); // the term of the snapshot's last entry is known
       member.firstIndex = row.index + 1;
-      if (!isReadBack(row)) member.snapshotsInstalled++;
+      if (isReadBack(row)) break;
+      member.snapshotsInstalled++;
+      member.lostFrom = undefined;
       break;
     case ROW_KIND.compact:
       // Entries that are committed and compacted in one step have this row before their commit row.
@@ -154,6 +160,7 @@ function termAgeAtStop({ faults }: Fold, { termIncreasedAt, since }: FoldedMembe
 
 function wipeMember(member: FoldedMember): void {
   Object.assign(member, { isWiped: true, wasWiped: true, log: emptyLog(), term: 0, vote: 0, durableIndex: 0, firstIndex: 1 });
+  member.lostFrom = undefined;
 }
 
 /** From here on, the configuration, the committed log and the last leader are those of the new cluster. */
@@ -165,7 +172,8 @@ function beginNewCluster(fold: Fold, row: Row): void {
   fold.config = { ...fold.config, index: 0 };
   fold.led = { term: 0, member: 0 };
   fold.internalWrites = fold.internalWrites.filter(({ entry }) => entry.index <= index);
-  for (const other of fold.members) other.version++;
+  fold.losses = [];
+  for (const other of fold.members) Object.assign(other, { version: other.version + 1, wipedIndex: 0, lostFrom: undefined });
 }
 
 /** Whether the row restores the log from disk at boot. A `durable` row follows these. */
@@ -219,6 +227,7 @@ function foldRole(fold: Fold, member: FoldedMember, row: Row): void {
   if (!isNew) return;
   if (role === 'leader') fold.lastFaultOrElectionAt = row.time;
   if (role === 'leader') member.elected = { term: row.term, log: cloneChunks(member.log) };
+  if (role === 'leader' && !wasLeader && !isFormer(fold, member)) foldLossByElection(fold, member, row);
   if (role === 'leader' && row.term >= fold.led.term && !isFormer(fold, member)) fold.led = { term: row.term, member: row.a };
   else if (role !== 'leader') clearLeader(fold, row.a);
   // With a switch, a leader keeps its role and its followers' progress in a later term.

@@ -16,7 +16,7 @@ import type {
   WallFrame,
 } from '../frame/frame.ts';
 import type { LockSession } from '../frame/lockContenders.ts';
-import type { EntryText } from '../frame/logTypes.ts';
+import type { EntryText, LostEntries } from '../frame/logTypes.ts';
 import type { Refusal } from '../frame/missingVotes.ts';
 import { initialConfig } from '../frame/quorum.ts';
 
@@ -62,6 +62,9 @@ export interface FoldedMember {
   ending: MemberFrame['ending'];
   isWiped: boolean;
   wasWiped: boolean;
+  /** The highest index that a wipe has removed from its log. */
+  wipedIndex?: number;
+  lostFrom?: number | undefined;
   /** When its running process last increased the term. */
   termIncreasedAt?: number | undefined;
   termAgeAtStop?: number | undefined;
@@ -93,8 +96,9 @@ export interface Fold {
   failedCalls?: Readonly<Partial<Record<number, CallFrame>>>;
   lastCalls?: Readonly<Partial<Record<number, CallFrame>>>;
   highestCommitIndex: number;
-  /** As in `Frame`; append-only within a generation. */
+  /** As in `Frame`; append-only until `newCluster` or `losses` is replaced. */
   readonly committed: Chunks<number>;
+  losses: readonly LostEntries[];
   internalWrites: readonly InternalWrite[];
   lastPutKey?: string;
   lastFaultOrElectionAt?: number;
@@ -174,6 +178,7 @@ export function createFold(members: number): Fold {
     calls: new Map(),
     highestCommitIndex: 0,
     committed: emptyLog(),
+    losses: [],
     internalWrites: [],
     lockSessions: [],
     led: { term: 0, member: 0 },

@@ -19,7 +19,7 @@ import type { CallPhase } from './callPhase.ts';
 import type { ActiveFaults } from './faultTypes.ts';
 import type { FlightCourse } from './flightProgress.ts';
 import type { LockContender, LockSession, LockStep } from './lockContenders.ts';
-import type { EntryText } from './logTypes.ts';
+import type { EntryText, LostEntries } from './logTypes.ts';
 import type { LostVote, Refusal } from './missingVotes.ts';
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
@@ -137,6 +137,8 @@ export interface MemberFrame {
   readonly isWiped?: boolean | undefined;
   /** It has been wiped at some time. */
   readonly wasWiped?: boolean | undefined;
+  /** From this index on, its log has entries that were committed, but that a later leader lacks. */
+  readonly lostFrom?: number | undefined;
   /** How long its last process had had its term when it ended, or began an fsync that never returned, µs. Undefined: since its boot. */
   readonly termAgeAtStop?: number | undefined;
   /** Its machine is gone, and never starts again. */
@@ -339,6 +341,8 @@ export interface Frame {
   readonly highestCommitIndex: number;
   /** Term of each committed entry, by index. Read with `committedTerm`. */
   readonly committed: Chunks<number>;
+  /** Oldest first. Once a leader is elected without them, they no longer count as committed. */
+  readonly losses?: readonly LostEntries[];
   /** The leader of `lastLedTerm`, even if its process has ended since; 0 = it stepped down, or there has been no leader. */
   readonly lastLeader: number;
   /** The latest term that had a leader; 0 = none. */

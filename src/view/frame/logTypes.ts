@@ -17,6 +17,16 @@ export interface EntryText {
   readonly generation?: number;
 }
 
+/** Committed entries that wipes have lost: no member had them any more, or a leader was elected without them. */
+export interface LostEntries {
+  readonly from: number;
+  /** Inclusive. */
+  readonly to: number;
+  readonly since: number;
+  /** Ordinals of the wiped members whose logs reached `from`. */
+  readonly wiped: readonly number[];
+}
+
 export interface LogTables {
   readonly texts: Map<string, EntryText>;
   /** Index of the entry that created each revision of the store; the same on every member. */
