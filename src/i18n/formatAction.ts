@@ -11,7 +11,7 @@ export function formatAction(
   description: ActionDescription,
   nameOf: (member: number) => string,
 ): FormattedAction {
-  const subject = subjectOf(description, nameOf);
+  const subject = subjectOf(description, { member: nameOf, client: messages.clientName });
   const texts = messages.actions[description.is];
   const [label, done] = [texts.label(subject), texts.done(subject)];
   return {

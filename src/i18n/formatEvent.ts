@@ -1,6 +1,7 @@
 /** Formats a `SequenceEvent` as a sentence (event list, tooltips, screen readers) and as the short label of an arrow or note. */
 import { replaceControlChars, unreachable } from '../base/index.ts';
-import { MESSAGE_TYPE_OF, type MermaidLabels, refusalUse, type SequenceEvent } from '../view/index.ts';
+import { MESSAGE_TYPE_OF, type MermaidLabels, refusalUse, type SequenceEvent, WORKLOAD_CLIENT } from '../view/index.ts';
+import type { NamePlace } from './en/clientName.ts';
 import type { events } from './en/events.ts';
 import type { Messages } from './en/messages.ts';
 import { formatAction } from './formatAction.ts';
@@ -27,7 +28,11 @@ export function formatEvent(messages: Messages, event: SequenceEvent): string {
 }
 
 export function mermaidLabels(messages: Messages): MermaidLabels {
-  return { client: messages.events.client, event: (event) => labelOf(messages, event) };
+  return { client: (client) => clientOf(messages, client, 'title'), event: (event) => labelOf(messages, event) };
+}
+
+function clientOf(messages: Messages, client: number, place: Exclude<NamePlace, 'label'>): string {
+  return client === WORKLOAD_CLIENT ? messages.events.workload[place] : messages.clientName(client, place);
 }
 
 function clauseOf(messages: Messages, event: Exclude<SequenceEvent, EventOf<'refusal'>>): string {
@@ -40,11 +45,11 @@ function clauseOf(messages: Messages, event: Exclude<SequenceEvent, EventOf<'ref
       return texts.withDetails(clause, term > 0 ? [MESSAGE_TYPE_OF[message], texts.term(term)] : [MESSAGE_TYPE_OF[message]]);
     }
     case 'request':
-      return texts.request(event.client, commandOf(event), nameOf(event.member));
+      return texts.request(clientOf(messages, event.client, 'start'), commandOf(event), nameOf(event.member));
     case 'response':
-      return texts.response[event.outcome](nameOf(event.member), event.client, commandOf(event));
+      return texts.response[event.outcome](nameOf(event.member), clientOf(messages, event.client, 'within'), commandOf(event));
     case 'abort':
-      return texts.abort[event.outcome](event.client, commandOf(event));
+      return texts.abort[event.outcome](clientOf(messages, event.client, 'start'), commandOf(event));
     case 'role':
       return texts.role.changes(nameOf(event.member), roleChanges(texts, event));
     case 'boot':

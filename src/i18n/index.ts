@@ -3,6 +3,7 @@ import type { Messages } from './en/messages.ts';
 
 export type Language = 'en' | 'zh';
 export { describeHelp } from './describeHelp.ts';
+export type { ClientName, Names } from './en/clientName.ts';
 /** For the command line. A chunk of the page that imports it loads English in any language. */
 export { en as ENGLISH } from './en/index.ts';
 export { plural } from './en/lists.ts';
@@ -16,13 +17,12 @@ export * from './formatFigure.ts';
 export * from './formatGrades.ts';
 export { formatHint, formatRichHint } from './formatHint.ts';
 export { explainPick } from './formatPick.ts';
-export { formatResult, type ResultTexts } from './formatResult.ts';
+export { formatResult, nameClients, type ResultTexts, resultNames } from './formatResult.ts';
 export { explainUse, ruleName, withNeutralRules } from './formatRule.ts';
 export { formatRunReadError } from './formatRunReadError.ts';
 export { formatStep } from './formatStep.ts';
 export { formatViolation, type ViolationTexts } from './formatViolation.ts';
 export { formatWhy, type WhyTexts } from './formatWhy.ts';
-export { withClientNames } from './withClientNames.ts';
 export type { Messages };
 
 /** The supported languages with their native names. */

@@ -103,7 +103,7 @@ export * from './frame/timeline.ts';
 export { meanLatency, workloadSamples } from './frame/workload.ts';
 export { frameAfter, isDrawnAtOnce } from './frameAfter.ts';
 export { createFrameBuilder, type FrameBuilder, frameBuilderRevision, project } from './frameBuilder.ts';
-export { type IslandAbility, islandAbility } from './groupLabels.ts';
+export { endpointAbility, type IslandAbility, islandAbility } from './groupLabels.ts';
 export { explainWithResult } from './headlineResult.ts';
 export * from './inspect/index.ts';
 export { singleMessageFault, timeOfBroadcast, timeOnLink } from './inspect/messageTarget.ts';

@@ -4,7 +4,7 @@
  * @module-tag long
  */
 import { expect, test } from 'vitest';
-import { ENGLISH, type Messages } from '../../src/i18n/index.ts';
+import { ENGLISH, type Messages, nameClients } from '../../src/i18n/index.ts';
 import * as CHINESE from '../../src/i18n/zh/groups.ts';
 import { freshScenario, SECOND } from '../../src/sim/index.ts';
 import { createConsoles } from '../../src/ui/core/consoles/consoles.ts';
@@ -14,6 +14,8 @@ import { clientViews } from '../../src/ui/regions/stage/clients/clientViews.ts';
 import { entriesAt, explainWithResult, type HistoryOperation, importantIndexes } from '../../src/view/index.ts';
 import { putX } from '../view/clientHistoryBuilders.ts';
 import { openInlineRun } from './inlineRun.ts';
+
+const NOT_RAFT = 'This does not choose Raft’s leader; see move-leader.';
 
 function openConsoles() {
   const run = openInlineRun({ ...freshScenario(3, 7), electionTimeouts: { 1: [19], 2: [19], 3: [10] } }, [], 2 * SECOND);
@@ -45,7 +47,7 @@ function openConsoles() {
     },
     isRunning: (client: number) => store.getState().tabs.find((tab) => tab.client === client)?.session.running !== undefined,
     firstKey: () => [...run.frame().changes.keys()][0] ?? '',
-    headline: (messages: Messages = ENGLISH) => messages.headline.why(explainWithResult(run.frame(), 0).why),
+    headline: (messages: Messages = ENGLISH) => messages.headline.why(explainWithResult(run.frame(), 0).why, messages.clientName),
     label(member: number, hidesOutcomes = false) {
       const view = clientViews(run.frame(), member, run, ENGLISH, hidesOutcomes)[0];
       return `${view?.request} → ${view?.result}`;
@@ -75,8 +77,8 @@ test('a paused holder loses its lock without knowing, and a rewind shows the ear
   expect([headline(), label(1), label(2)]).toEqual(queue);
   run.act({ type: 'pauseClient', client: 1 });
   await wait(6);
-  expect(headline()).toBe('Client 2 holds lock job: client 1’s lease expired (entry 6), and client 1 does not know.');
-  expect(headline(CHINESE)).toBe('客户端 2 持有锁 job：客户端 1 的租约已过期（条目 6），客户端 1 还不知道。');
+  expect(headline()).toBe('Client 2 holds lock job. Client 1’s lease expired (entry 6), and client 1 does not know.');
+  expect(headline(CHINESE)).toBe('客户端 2 持有锁 job。客户端 1 的租约已过期（条目 6），客户端 1 还不知道。');
   for (const hidesOutcomes of [false, true])
     expect([1, 2].map((member) => label(member, hidesOutcomes))).toEqual([
       'lock job → lost it, unaware',
@@ -99,16 +101,16 @@ test('a holder that is cut off gives up by itself, with nobody waiting', async (
   await type(1, 'lock 任务 --ttl=2');
   run.act({ type: 'isolateClient', client: 1 });
   await wait(4);
-  expect([headline(), isRunning(1)]).toEqual(['Client 1 lost lock 任务: its lease expired (entry 4).', false]);
+  expect([headline(), isRunning(1)]).toEqual(['Client 1 lost lock 任务. Its lease expired (entry 4).', false]);
 });
 
 test('an election passes to the next candidate that still waits', async () => {
   const { type, headline, label } = openConsoles();
   for (const client of [1, 2, 3]) await type(client, `elect db v${client}`);
-  expect(headline()).toBe('Client 3 waits: client 1 has won election db. It is waiter 2.');
+  expect(headline()).toBe(`Client 3 waits: client 1 has won application election “db”. It is waiter 2. ${NOT_RAFT}`);
   await type(2, '^C');
   await type(1, '^C');
-  expect(headline()).toBe('Client 3 has won election db: client 1 resigned at revision 6.');
+  expect(headline()).toBe(`Client 3 has won application election “db”. Client 1 resigned at revision 6. ${NOT_RAFT}`);
   expect([label(1), label(2), label(3)]).toEqual(['elect db v1 → resigned', 'elect db v2 → gave up', 'elect db v3 → elected']);
 });
 
@@ -120,10 +122,34 @@ test.each([
   await type(1, 'lock job');
   await type(2, 'lock job');
   await type(3, command(firstKey()));
-  expect(headline()).toBe(`Client 2 holds lock job: client 1’s ${cause} (entry 6), and client 1 does not know.`);
+  expect(headline()).toBe(`Client 2 holds lock job. Client 1’s ${cause} (entry 6), and client 1 does not know.`);
   await wait(4);
   expect([label(1), isRunning(1)]).toEqual([`lock job → ${later}`, staysRunning]);
   expect(headline()).toContain(`${cause} (entry 6)`);
+});
+
+test('a waiter whose key is deleted with the holder’s loses only its place', async () => {
+  const { run, type, label } = openConsoles();
+  for (const client of [1, 2]) await type(client, 'lock job');
+  run.act({ type: 'pauseClient', client: 2 });
+  await type(3, 'del job/ --prefix');
+  expect([label(1), label(2)]).toEqual(['lock job → lost it, unaware', 'lock job → lost its place']);
+});
+
+test('results name clients, but leave keys and values alone', async () => {
+  const { type, headline } = openConsoles();
+  const named = (messages: Messages, ...names: string[]) =>
+    headline({ ...messages, clientName: nameClients(messages, new Map(names.map((name, i) => [i + 1, name]))) });
+  await type(1, 'put owner "client 1"');
+  expect(named(ENGLISH, 'Alice')).toContain('owner = client 1');
+  await type(1, 'put owner "客户端 1"');
+  expect(named(CHINESE, 'Alice')).toContain('客户端 1');
+  await type(1, 'watch a');
+  expect(named(CHINESE, '你')).toMatch(/^你正在监听/);
+  expect(named(CHINESE, 'Alice')).toMatch(/^Alice 正在监听/);
+  for (const client of [2, 3]) await type(client, 'lock job');
+  expect(named(ENGLISH, 'Alice', 'You')).toBe('Client 3 waits: your client holds lock job.');
+  expect(named(CHINESE, 'Alice', '你', 'Bob')).toBe('Bob 正在等待：你持有锁 job。');
 });
 
 test('an ordinary key below the name blocks a lock, and a paused waiter does not learn of its turn', async () => {
@@ -152,12 +178,15 @@ test('a lock speaks as typed from its first request on, also without a quorum', 
 test('an observer of an election stays one through keep-alives and a new winner, until it is interrupted', async () => {
   const { type, wait, label, headline } = openConsoles();
   await type(1, 'elect -l db');
-  expect([label(1), headline()]).toEqual(['elect -l db → observing', 'Client 1 observes election db.']);
+  expect([label(1), headline()]).toEqual(['elect -l db → observing', `Client 1 observes application election “db”. ${NOT_RAFT}`]);
   await type(2, 'elect db v');
-  expect(headline()).toBe('Client 2 has won election db.');
+  expect(headline()).toBe(`Client 2 has won application election “db”. ${NOT_RAFT}`);
   await type(3, 'elect --listen db');
   await wait(21);
-  expect([label(1), headline()]).toEqual(['elect -l db → observing', 'Client 3 observes election db, which client 2 has won.']);
+  expect([label(1), headline()]).toEqual([
+    'elect -l db → observing',
+    `Client 3 observes application election “db”. Client 2 has won it. ${NOT_RAFT}`,
+  ]);
   await type(3, '^C');
   expect(label(3)).toBe('elect -l db → cancelled');
   expect(headline()).not.toContain('observes');
@@ -210,7 +239,7 @@ test('a new watch ends the previous result, and says if its member is behind', a
   await type(2, 'watch a');
   expect(headline()).toBe('Client 2 watches for changes from revision 3 on.');
   await type(1, 'watch a');
-  expect(headline()).toBe('This watch may be late: n1 is at revision 1, the cluster at 2.');
+  expect(headline()).toBe('This watch may be late, because n1 is behind. It is at revision 1, the cluster at 2.');
 });
 
 test('a compaction may cost a watch events, at its start or when it reconnects', async () => {
@@ -220,7 +249,7 @@ test('a compaction may cost a watch events, at its start or when it reconnects',
   for (const line of ['put a 1', 'put a 2', 'put a 3', 'compaction 4']) await type(2, line);
   await type(1, 'watch a --rev=2');
   expect(label(1)).toBe('watch a --rev=2 → ended: compacted');
-  expect(headline()).toMatch(/^Compacted to revision 4, so the watch may have lost events/);
+  expect(headline()).toMatch(/may have lost events. The store was compacted to revision 4/);
   run.act({ type: 'rejoinClient', client: 3 });
   await wait(20);
   run.seek(run.frame().lastCalls?.[3]?.endedAt ?? 0);
@@ -242,7 +271,7 @@ test('a watch counts the events that it has replayed, and names the fault of its
   expect(headline()).toBe('Client 1 is isolated, so no new events reach its watch.');
   await type(1, '^C');
   run.seek(time);
-  expect(headline()).toBe('The watch replayed 2 past events from revision 3 on, and stays open.');
+  expect(headline()).toBe('The watch replayed 2 past events, and stays open. It started at revision 3.');
 });
 
 test('every typed keep-alive has a result, and its repetitions displace none', async () => {

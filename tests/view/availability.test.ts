@@ -20,6 +20,7 @@ import {
   catchUp,
   claimsOf,
   committedTerm,
+  endpointAbility,
   islandAbility,
   membershipStatusOf,
   modelOf,
@@ -158,6 +159,21 @@ it('uses each side’s own configuration without joint consensus', async () => {
   const sideOfN2 = frame.islands.filter(({ members }) => members.includes(2));
   expect(sideOfN2.map((island) => [island.hasQuorum, islandAbility(frame, island)])).toEqual([[true, 'uncertain']]);
   expect(frame.members.filter((member) => membershipStatusOf(member) === 'removed')).toEqual([]);
+});
+
+it('says the same of a member as of its side, before and after the election', () => {
+  const { fault, wait, frame } = cluster();
+  const abilities = () => frame().members.map((member) => endpointAbility(frame(), member));
+  expect(abilities()).toEqual(['commit', 'commit', 'commit']);
+  fault('isolate 3');
+  expect(frame().islands.map((island) => islandAbility(frame(), island))).toEqual(['elect', 'none']);
+  expect(abilities()).toEqual(['elect', 'elect', 'none']);
+  wait(5);
+  expect(abilities()).toEqual(['commit', 'commit', 'none']);
+  fault('heal');
+  wait(3);
+  fault('stop leader');
+  expect(abilities().sort()).toEqual(['elect', 'elect', 'none']);
 });
 
 /** n1 has forced a new cluster beside n2 and n3. Both clusters are in term 3. */

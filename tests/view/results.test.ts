@@ -76,7 +76,7 @@ function start({ scenario, journal, exampleCalls, nextCall } = freshRunSetup(5, 
     const result = latestResult(frame());
     if (result !== undefined) {
       const numbers = [ENGLISH, CHINESE].map((each) =>
-        formatResult(each, result, frame())
+        formatResult(each, result)
           .full.match(/\d+|undefined/g)
           ?.sort(),
       );

@@ -1,5 +1,6 @@
 /** The types of an action's texts, and what they are formatted from. */
 import type { ActionDescription } from '../../view/index.ts';
+import type { NamePlace, Names } from './clientName.ts';
 
 /** An `ActionDescription` with the members' names. `name` is the first name; '' if there is none. */
 export interface ActionSubject extends Pick<ActionDescription, 'text' | 'variant'> {
@@ -7,6 +8,8 @@ export interface ActionSubject extends Pick<ActionDescription, 'text' | 'variant
   readonly name: string;
   /** `n1–n2`; '' unless there are exactly two members. */
   readonly link: string;
+  /** The name of the client of a client fault. */
+  client(place: NamePlace): string;
 }
 
 export interface ActionTexts {
@@ -24,22 +27,28 @@ export interface ActionTexts {
   branchWithout(subject: ActionSubject): string;
 }
 
-/** @param nameOf a member's name by ordinal */
-export function subjectOf({ is: _, members, ...rest }: ActionDescription, nameOf: (member: number) => string): ActionSubject {
+export function subjectOf({ is: _, members, ...rest }: ActionDescription, { member: nameOf, client }: Names): ActionSubject {
   const names = members.map(nameOf);
   const ends = members.length === 2 ? members.toSorted((a, b) => a - b) : [];
-  return { ...rest, names, name: names[0] ?? '', link: ends.map(nameOf).join('–') };
+  return {
+    ...rest,
+    names,
+    name: names[0] ?? '',
+    link: ends.map(nameOf).join('–'),
+    client: (place) => client(Number(rest.text), place),
+  };
 }
 
 /** A sentence names this many active faults, and counts the rest. */
 const NAMED_FAULTS = 2;
 
+/** @param faults of members and links, not of clients */
 export function nameFaults(
   actions: Readonly<Record<ActionDescription['is'], ActionTexts>>,
   faults: readonly ActionDescription[],
 ): { readonly named: readonly string[]; readonly more: number } {
   const named = faults.slice(0, NAMED_FAULTS).map((fault) => {
-    const [texts, subject] = [actions[fault.is], subjectOf(fault, (member) => `n${member}`)];
+    const [texts, subject] = [actions[fault.is], subjectOf(fault, { member: (member) => `n${member}`, client: String })];
     return texts.active?.(subject) ?? texts.done(subject);
   });
   return { named, more: faults.length - named.length };

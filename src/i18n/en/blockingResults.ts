@@ -1,91 +1,102 @@
 /** The results of `lock`, `elect` and `watch`. An election's winner is never called the leader, which is Raft's word on this page. */
 import type { CommandResult, LockDeparture, LockOwner, LockStatus } from '../../view/index.ts';
+import type { ClientName, NamePlace, Names } from './clientName.ts';
 import { plural } from './lists.ts';
 
 export type BlockingResult = Extract<CommandResult, { type: 'lock' | 'observer' | 'watching' | 'watchBehind' | 'watchCompacted' }>;
-type Wording = readonly [short: string, full: string];
+type Wording = readonly [short: string, statement: string, detail?: string];
 
 const LOSSES = { expired: 'lease expired', revoked: 'lease was revoked', deleted: 'key was deleted' };
+const NOT_RAFT = 'This does not choose Raft’s leader; see move-leader.';
 
-export function describeBlocking(result: BlockingResult, member: string): Wording {
+const election = (name: string) => `application election “${name}”`;
+
+export function describeBlocking(result: BlockingResult, names: Names): Wording {
+  const subject = names.client(result.client, 'start');
   switch (result.type) {
-    case 'lock':
-      return describeLock(result.status);
+    case 'lock': {
+      const [short, statement, detail = ''] = describeLock(result.status, names.client);
+      return [short, statement, result.status.kind === 'lock' ? detail : `${detail} ${NOT_RAFT}`.trim()];
+    }
     case 'observer': {
-      const winner = result.winner === undefined ? '' : `, which ${ownerName(result.winner)} has won`;
-      return ['observing', `Client ${result.client} observes election ${result.name}${winner}.`];
+      const winner = result.winner === undefined ? '' : `${ownerName(result.winner, names.client, 'start')} has won it. `;
+      return ['observing', `${subject} observes ${election(result.name)}.`, winner + NOT_RAFT];
     }
     case 'watching': {
-      const { client, clientFault, replayed, revision } = result;
-      if (clientFault === 'paused') return ['paused', `Client ${client} is paused, and reads no watch events until it resumes.`];
-      if (clientFault === 'isolated') return ['isolated', `Client ${client} is isolated, so no new events reach its watch.`];
-      if (replayed === 0) return ['watching', `Client ${client} watches for changes from revision ${revision} on.`];
+      const { clientFault, replayed, revision } = result;
+      if (clientFault === 'paused') return ['paused', `${subject} is paused, and reads no watch events until it resumes.`];
+      if (clientFault === 'isolated') return ['isolated', `${subject} is isolated, so no new events reach its watch.`];
+      if (replayed === 0) return ['watching', `${subject} watches for changes from revision ${revision} on.`];
       return [
         `${replayed} replayed`,
-        `The watch replayed ${plural(replayed, 'past event')} from revision ${revision} on, and stays open.`,
+        `The watch replayed ${plural(replayed, 'past event')}, and stays open.`,
+        `It started at revision ${revision}.`,
       ];
     }
     case 'watchBehind':
       return [
         `behind: ${result.revision} of ${result.clusterRevision}`,
-        `This watch may be late: ${member} is at revision ${result.revision}, the cluster at ${result.clusterRevision}.`,
+        `This watch may be late, because ${names.member(result.member)} is behind.`,
+        `It is at revision ${result.revision}, the cluster at ${result.clusterRevision}.`,
       ];
     case 'watchCompacted':
       return [
         'ended: compacted',
-        `Compacted to revision ${result.compactedTo}, so the watch may have lost events. Read again, and watch from after that read.`,
+        'The watch has ended, and may have lost events.',
+        `The store was compacted to revision ${result.compactedTo}. Read again, and watch from after that read.`,
       ];
   }
 }
 
-function describeLock(status: LockStatus): Wording {
+function describeLock(status: LockStatus, client: ClientName): Wording {
   const isLock = status.kind === 'lock';
-  const [subject, target] = [`Client ${status.client}`, `${status.kind} ${status.name}`];
+  const [subject, target] = [client(status.client, 'start'), isLock ? `lock ${status.name}` : election(status.name)];
   const holds = isLock ? 'holds' : 'has won';
   switch (status.state) {
     case 'waiting': {
-      const holder = ownerName(status.holder);
-      const place = status.position > 1 ? ` It is waiter ${status.position}.` : '';
-      return [`waits for ${holder}`, `${subject} waits: ${holder} ${holds} ${target}.${place}`];
+      const holder = ownerName(status.holder, client, 'within');
+      const place = status.position > 1 ? `It is waiter ${status.position}.` : '';
+      return [`waits for ${holder}`, `${subject} waits: ${holder} ${holds} ${target}.`, place];
     }
     case 'holding': {
       const { previous, waiters, isUnaware } = status;
       const [first, second] = waiters;
-      const queue =
-        first === undefined ? '' : second === undefined ? `; ${ownerName(first)} waits` : `; ${waiters.length} others wait`;
-      const rest = previous === undefined ? queue : `: ${describeHandOver(previous, isLock)}`;
+      const queue = first && (second ? `${waiters.length} others wait.` : `${ownerName(first, client, 'start')} waits.`);
       return [
         isUnaware ? 'not told yet' : isLock ? 'holds the lock' : 'elected',
-        `${subject} ${holds} ${target}${isUnaware ? ', but has not learned it yet' : ''}${rest}.`,
+        `${subject} ${holds} ${target}${isUnaware ? ', but does not know yet' : ''}.`,
+        previous === undefined ? (queue ?? '') : describeHandOver(previous, isLock, client),
       ];
     }
     case 'left': {
-      const { cause, index, isUnaware } = status.departure;
-      const next = status.successor === undefined ? '' : ` It passed to ${ownerName(status.successor)}.`;
+      const { departure, successor, wasHolder } = status;
+      const { cause, index, isUnaware } = departure;
+      const next = successor ? `${ownerName(successor, client, 'start')} ${isLock ? 'got the lock' : 'won'} next.` : '';
       if (cause === 'released') {
-        if (!status.wasHolder) return ['gave up', `${subject} stopped waiting for ${target}.`];
+        if (!wasHolder) return ['gave up', `${subject} stopped waiting for ${target}.`];
         return isLock
-          ? ['released', `${subject} released ${target}.${next}`]
-          : ['resigned', `${subject} resigned from ${target}.${next}`];
+          ? ['released', `${subject} released ${target}.`, next]
+          : ['resigned', `${subject} resigned from ${target}.`, next];
       }
-      const lost = status.wasHolder ? target : `its place in the queue of ${target}`;
+      const lost = !isLock ? 'is out of' : wasHolder ? 'lost' : 'lost its place in line for';
       return [
-        isUnaware ? 'lost it, unaware' : status.wasHolder ? 'lost it' : 'lost its place',
-        `${subject} lost ${lost}${isUnaware ? ' and does not know' : ''}: its ${LOSSES[cause]} (entry ${index}).${next}`,
+        !wasHolder ? 'lost its place' : isUnaware ? 'lost it, unaware' : 'lost it',
+        `${subject} ${lost} ${target}${isUnaware ? ', unaware' : ''}.`,
+        `Its ${LOSSES[cause]} (entry ${index}). ${next}`.trim(),
       ];
     }
   }
 }
 
-function describeHandOver(previous: LockDeparture, isLock: boolean): string {
-  const { client, cause, index, revision, isUnaware } = previous;
-  const name = ownerName(previous);
+function describeHandOver(previous: LockDeparture, isLock: boolean, client: ClientName): string {
+  const { cause, index, revision, isUnaware } = previous;
+  const name = ownerName(previous, client, 'start');
   if (cause === 'released')
-    return `${name} ${isLock ? 'released it' : 'resigned'}${revision === undefined ? '' : ` at revision ${revision}`}`;
-  if (client === 0) return `${name} was deleted (entry ${index})`;
-  return `${name}’s ${LOSSES[cause]} (entry ${index})${isUnaware ? `, and ${name} does not know` : ''}`;
+    return `${name} ${isLock ? 'released it' : 'resigned'}${revision === undefined ? '' : ` at revision ${revision}`}.`;
+  if (previous.client === 0) return `${name} was deleted (entry ${index}).`;
+  return `${name}’s ${LOSSES[cause]} (entry ${index})${isUnaware ? `, and ${client(previous.client, 'within')} does not know` : ''}.`;
 }
 
-function ownerName({ client, key }: LockOwner): string {
-  return client === 0 ? `key ${key}` : `client ${client}`;
+function ownerName(owner: LockOwner, client: ClientName, place: NamePlace): string {
+  return owner.client === 0 ? `${place === 'start' ? 'Key' : 'key'} ${owner.key}` : client(owner.client, place);
 }

@@ -28,8 +28,7 @@ export const console = {
   close: (name: string) => `Close ${name}`,
   endpoint: (member: string) => `Connected to ${member}: change endpoint`,
   endpoints: 'Endpoint of this session',
-  clientName: (client: number) => `client ${client}`,
-  client: (client: number) => `This session is client ${client}`,
+  client: (client: string) => `This session is ${client}`,
   clientFaults: {
     pauseClient: 'Pause this client',
     resumeClient: 'Resume this client',
@@ -93,8 +92,6 @@ export const console = {
   suggestions: 'Suggestions',
   up: 'Previous command',
   reaches: (have: number, needed: number) => `reaches ${have} ${have === 1 ? 'voter' : 'voters'}, quorum is ${needed}`,
-  canCommit: 'can commit',
-  cannotCommit: 'cannot commit',
   notRunning: 'not running',
   removed: (member: string) => `${member} was removed from the cluster.`,
   /** On a phone, directly after the member's name. */

@@ -1,5 +1,5 @@
 /** The sentences and short labels of sequence events, and the event list's controls. */
-import { type FlightKind, type Role, WORKLOAD_CLIENT } from '../../view/index.ts';
+import type { FlightKind, Role } from '../../view/index.ts';
 import { list } from './lists.ts';
 
 /** A message between members. `index` is the last entry that it carries, or the index that it accepts or rejects. */
@@ -45,15 +45,12 @@ const message: Readonly<Record<FlightKind, (subject: MessageSubject) => string>>
   other: ({ from, to }) => `${from} sends a peer message to ${to}`,
 };
 
-const clientSubject = (client: number): string => (client === WORKLOAD_CLIENT ? 'The workload' : `Client ${client}`);
-const clientObject = (client: number): string => (client === WORKLOAD_CLIENT ? 'the workload' : `client ${client}`);
-
 export const events = {
   /** Ends a sentence, and joins the sentences of one event. */
   sentences: (parts: readonly string[]) => `${parts.join('. ')}.`,
   withDetails: (text: string, details: readonly string[]) => `${text} (${details.join(', ')})`,
   term: (term: number) => `term ${term}`,
-  client: (client: number) => (client === WORKLOAD_CLIENT ? 'Workload' : `Client ${client}`),
+  workload: { title: 'Workload', start: 'The workload', within: 'the workload' },
 
   message,
   lost: {
@@ -70,18 +67,17 @@ export const events = {
     reordered: 'It is delayed at random, so others may overtake it',
     duplicated: 'This is a duplicate that the network made',
   },
-  request: (client: number, text: string, to: string) => `${clientSubject(client)} sends “${text}” to ${to}`,
+  request: (client: string, text: string, to: string) => `${client} sends “${text}” to ${to}`,
   response: {
-    ok: (from: string, client: number, text: string) => `${from} returns OK to ${clientObject(client)} for “${text}”`,
-    compareFailed: (from: string, client: number, text: string) =>
-      `${from} returns FAILURE to ${clientObject(client)} for “${text}”, because a compare failed`,
-    error: (from: string, client: number, text: string) => `${from} returns an error to ${clientObject(client)} for “${text}”`,
-    stream: (from: string, client: number, text: string) =>
-      `${from} sends ${clientObject(client)} a message on the stream of “${text}”`,
+    ok: (from: string, client: string, text: string) => `${from} returns OK to ${client} for “${text}”`,
+    compareFailed: (from: string, client: string, text: string) =>
+      `${from} returns FAILURE to ${client} for “${text}”, because a compare failed`,
+    error: (from: string, client: string, text: string) => `${from} returns an error to ${client} for “${text}”`,
+    stream: (from: string, client: string, text: string) => `${from} sends ${client} a message on the stream of “${text}”`,
   },
   abort: {
-    timeout: (client: number, text: string) => `${clientSubject(client)} times out waiting for “${text}”`,
-    canceled: (client: number, text: string) => `${clientSubject(client)} cancels “${text}”`,
+    timeout: (client: string, text: string) => `${client} times out waiting for “${text}”`,
+    canceled: (client: string, text: string) => `${client} cancels “${text}”`,
   },
 
   /** The predicates of a role event, which `changes` joins. */

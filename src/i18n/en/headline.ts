@@ -10,6 +10,7 @@ import type {
   VoteRejection,
 } from '../../view/explainHeadline.ts';
 import { describeFaults } from './activeFaults.ts';
+import { type ClientName, clientName } from './clientName.ts';
 import { machineReason } from './headlineMachines.ts';
 import { list, listWithVerb, plural } from './lists.ts';
 import { describeRequest } from './requestStates.ts';
@@ -140,7 +141,7 @@ function describeActivity(activity: ClusterActivity): string {
   }
 }
 
-function why(reason: Rationale): string {
+function why(reason: Rationale, client: ClientName = clientName): string {
   switch (reason.type) {
     case 'idle':
       return `It sends a heartbeat every ${reason.heartbeat / 1000}\u00a0ms. Any ${reason.tolerated} of ${voters(reason)} may fail.`;
@@ -191,7 +192,11 @@ function why(reason: Rationale): string {
     case 'onMajority':
       return onMajority(reason);
     case 'result':
-      return results.describe(reason.result, reason.member).slice(1).join(' ').trim();
+      return results
+        .describe(reason.result, { member: () => reason.member, client })
+        .slice(1)
+        .join(' ')
+        .trim();
     case 'leasesRestarted':
       return `As the new leader, ${reason.leader} restarted the TTL countdown of every lease.`;
     case 'revoked':

@@ -2,6 +2,7 @@
 import { shortHex, unreachable } from '../../base/index.ts';
 import type { CommandResult, KeyChanges } from '../../view/index.ts';
 import { describeBlocking } from './blockingResults.ts';
+import type { Names } from './clientName.ts';
 import { list, plural } from './lists.ts';
 
 export type ResultWording = readonly [short: string, statement: string, detail?: string];
@@ -24,9 +25,9 @@ export const RESULT_COMMANDS: Readonly<Partial<Record<CommandResult['request'], 
   watch: 'watch',
 };
 
-function describe(result: CommandResult, member: string): ResultWording {
-  const [short, statement, detail = ''] = describeOutcome(result, member);
-  return [short, statement, (detail + describeNote(result, member)).trim()];
+function describe(result: CommandResult, names: Names): ResultWording {
+  const [short, statement, detail = ''] = describeOutcome(result, names);
+  return [short, statement, (detail + describeNote(result, names.member(result.member))).trim()];
 }
 
 /** A further sentence, about a cause or a side effect that the response does not show. */
@@ -41,7 +42,8 @@ function describeNote(result: CommandResult, member: string): string {
   return '';
 }
 
-function describeOutcome(result: CommandResult, member: string): ResultWording {
+function describeOutcome(result: CommandResult, names: Names): ResultWording {
+  const member = names.member(result.member);
   const { revision } = result;
   const entry = result.entry === undefined ? '' : ` (entry ${result.entry.index})`;
   const at = `At revision ${revision}${entry}.`;
@@ -69,7 +71,11 @@ function describeOutcome(result: CommandResult, member: string): ResultWording {
       return [`compacted to ${revision}`, ...describeCompaction(revision)];
     case 'leaseGranted':
       if (result.command !== undefined)
-        return ['starting', `Client ${result.client} starts “${result.command}” with a lease of ${result.ttl} s.`, logged];
+        return [
+          'starting',
+          `${names.client(result.client, 'start')} starts “${result.command}” with a lease of ${result.ttl} s.`,
+          logged,
+        ];
       return [`TTL ${result.ttl} s`, `A lease of ${result.ttl} s was granted.`, `Its id is ${result.lease}${entry}.`];
     case 'leaseRenewed':
       return [`renewed, ${result.ttl} s`, `Lease ${result.lease} was renewed for ${result.ttl} s.`];
@@ -103,7 +109,7 @@ function describeOutcome(result: CommandResult, member: string): ResultWording {
     case 'watching':
     case 'watchBehind':
     case 'watchCompacted':
-      return describeBlocking(result, member);
+      return describeBlocking(result, names);
     case 'ok':
       return ['OK', 'The request succeeded.'];
     default:

@@ -39,7 +39,6 @@ export const storeChart = {
     watched: 'watched',
   },
   inRange: (role: string | undefined) => (role === undefined ? 'in range' : `in range, ${role}`),
-  client: (client: number) => `client ${client}`,
   paused: 'paused',
   isolated: 'cut off',
   lockState: ({ kind, state }: LockRole) => (kind === 'lock' ? LOCK_STATES : ELECTION_STATES)[state],

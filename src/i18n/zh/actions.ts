@@ -1,5 +1,6 @@
 /** Chinese texts of each kind of action. */
 import type { actions as english } from '../en/actions.ts';
+import { spaced } from './clientName.ts';
 import { messageActions } from './messageActions.ts';
 
 export const actions: typeof english = {
@@ -150,26 +151,26 @@ export const actions: typeof english = {
   },
   ...messageActions,
   pauseClient: {
-    label: ({ text }) => [`暂停客户端 ${text}`, '暂停'],
-    active: ({ text }) => `客户端 ${text} 已暂停`,
-    done: ({ text }) => `已暂停客户端 ${text}`,
-    branchWithout: ({ text }) => `未暂停客户端 ${text}`,
+    label: ({ client }) => [spaced`暂停${client('within')}`, '暂停'],
+    active: ({ client }) => spaced`${client('start')}已暂停`,
+    done: ({ client }) => spaced`已暂停${client('within')}`,
+    branchWithout: ({ client }) => spaced`未暂停${client('within')}`,
   },
   resumeClient: {
-    label: ({ text }) => [`恢复客户端 ${text}`, '恢复'],
-    done: ({ text }) => `已恢复客户端 ${text}`,
-    branchWithout: ({ text }) => `未恢复客户端 ${text}`,
+    label: ({ client }) => [spaced`恢复${client('within')}`, '恢复'],
+    done: ({ client }) => spaced`已恢复${client('within')}`,
+    branchWithout: ({ client }) => spaced`未恢复${client('within')}`,
   },
   isolateClient: {
-    label: ({ text }) => [`客户端 ${text} 断网`, '断网'],
-    active: ({ text }) => `客户端 ${text} 已断网`,
-    done: ({ text }) => `已切断客户端 ${text} 的网络`,
-    branchWithout: ({ text }) => `未切断客户端 ${text} 的网络`,
+    label: ({ client }) => [spaced`${client('start')}断网`, '断网'],
+    active: ({ client }) => spaced`${client('start')}已断网`,
+    done: ({ client }) => spaced`已切断${client('within')}的网络`,
+    branchWithout: ({ client }) => spaced`未切断${client('within')}的网络`,
   },
   rejoinClient: {
-    label: ({ text }) => [`恢复客户端 ${text} 的网络`, '恢复网络'],
-    done: ({ text }) => `已恢复客户端 ${text} 的网络`,
-    branchWithout: ({ text }) => `未恢复客户端 ${text} 的网络`,
+    label: ({ client }) => [spaced`恢复${client('within')}的网络`, '恢复网络'],
+    done: ({ client }) => spaced`已恢复${client('within')}的网络`,
+    branchWithout: ({ client }) => spaced`未恢复${client('within')}的网络`,
   },
   workload: {
     label: ({ text }) => (text === '' ? ['停止负载', '停止'] : [`负载 ${text}/s`, `${text}/s`]),

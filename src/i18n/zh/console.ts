@@ -1,5 +1,6 @@
 /** Chinese messages of the console: prompt, tabs and toolbar. */
 import type { console as english } from '../en/console.ts';
+import { spaced } from './clientName.ts';
 
 export const console: typeof english = {
   sessions: '终端列表',
@@ -23,12 +24,11 @@ export const console: typeof english = {
   sidesShort: '两侧终端',
   side: (letter) => `${letter} 侧`,
   postponed: '本侧选出 Leader 后执行，回车立即执行',
-  clockWaits: '时钟等你输入',
+  clockWaits: '输入时暂停',
   close: (name) => `关闭 ${name}`,
   endpoint: (member) => `已连接 ${member}，点击切换节点`,
   endpoints: '当前终端连接的节点',
-  clientName: (client) => `客户端 ${client}`,
-  client: (client) => `当前终端是客户端 ${client}`,
+  client: (client) => spaced`当前终端是${client}`,
   clientFaults: {
     pauseClient: '暂停此客户端',
     resumeClient: '恢复此客户端',
@@ -85,8 +85,6 @@ export const console: typeof english = {
   suggestions: '输入建议',
   up: '上一条命令',
   reaches: (have, needed) => `多数派需要 ${needed} 个节点，目前可达 ${have} 个`,
-  canCommit: '可写入',
-  cannotCommit: '不可写入',
   notRunning: '未运行',
   removed: (member) => `${member} 已从集群中移除。`,
   removedShort: '已移除',

@@ -1,11 +1,8 @@
 /** Chinese sentences and short labels of sequence events, and the event list's controls. */
-import { WORKLOAD_CLIENT } from '../../view/index.ts';
 import type { events as english } from '../en/events.ts';
+import { spaced } from './clientName.ts';
 
 const entries = (first: number, last: number) => `条目 ${first === last ? last : `${first}–${last}`}`;
-
-/** Includes the space that separates a number from the Chinese text after it. */
-const clientName = (client: number): string => (client === WORKLOAD_CLIENT ? '后台负载' : `客户端 ${client} `);
 
 const ROLES = { follower: 'Follower', preCandidate: 'PreCandidate', candidate: 'Candidate', leader: 'Leader' };
 
@@ -13,7 +10,7 @@ export const events: typeof english = {
   sentences: (parts) => `${parts.join('。')}。`,
   withDetails: (text, details) => `${text}（${details.join('，')}）`,
   term: (term) => `任期 ${term}`,
-  client: (client) => clientName(client).trimEnd(),
+  workload: { title: '后台负载', start: '后台负载', within: '后台负载' },
 
   message: {
     append: ({ from, to, index, count }) => `${from} 向 ${to} 发送 AppendEntries，携带${entries(index - count + 1, index)}`,
@@ -50,16 +47,16 @@ export const events: typeof english = {
     reordered: '消息被随机延迟，可能被后发的消息超过',
     duplicated: '这是网络产生的重复消息',
   },
-  request: (client, text, to) => `${clientName(client)}向 ${to} 发送“${text}”`,
+  request: (client, text, to) => spaced`${client}向 ${to} 发送“${text}”`,
   response: {
-    ok: (from, client, text) => `${from} 对${clientName(client)}的“${text}”返回 OK`,
-    compareFailed: (from, client, text) => `比较条件不成立，${from} 对${clientName(client)}的“${text}”返回 FAILURE`,
-    error: (from, client, text) => `${from} 对${clientName(client)}的“${text}”返回错误`,
-    stream: (from, client, text) => `${from} 通过“${text}”的流向${clientName(client)}推送一条消息`,
+    ok: (from, client, text) => spaced`${from} 对${client}的“${text}”返回 OK`,
+    compareFailed: (from, client, text) => spaced`比较条件不成立，${from} 对${client}的“${text}”返回 FAILURE`,
+    error: (from, client, text) => spaced`${from} 对${client}的“${text}”返回错误`,
+    stream: (from, client, text) => spaced`${from} 通过“${text}”的流向${client}推送一条消息`,
   },
   abort: {
-    timeout: (client, text) => `${clientName(client)}等待“${text}”超时`,
-    canceled: (client, text) => `${clientName(client)}取消“${text}”`,
+    timeout: (client, text) => spaced`${client}等待“${text}”超时`,
+    canceled: (client, text) => spaced`${client}取消“${text}”`,
   },
 
   role: {

@@ -9,6 +9,7 @@ export { chaos } from './chaos.ts';
 export { chrome } from './chrome.ts';
 export { classroom } from './classroom.ts';
 export { clientHistory } from './clientHistory.ts';
+export { clientName } from './clientName.ts';
 export { clusterSettings } from './clusterSettings.ts';
 export { commands } from './commands.ts';
 export { compare } from './compare.ts';

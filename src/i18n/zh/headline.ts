@@ -10,8 +10,10 @@ import type {
   SafetyBreach,
   VoteRejection,
 } from '../../view/explainHeadline.ts';
+import type { ClientName } from '../en/clientName.ts';
 import type { headline as english } from '../en/headline.ts';
 import { describeFaults } from './activeFaults.ts';
+import { clientName } from './clientName.ts';
 import { machineReason } from './headlineMachines.ts';
 import { describeRequest } from './requestStates.ts';
 import { describeChanges, describeCompaction, results } from './results.ts';
@@ -148,7 +150,7 @@ function describeActivity(activity: ClusterActivity): string {
   }
 }
 
-function why(reason: Rationale): string {
+function why(reason: Rationale, client: ClientName = clientName): string {
   switch (reason.type) {
     case 'idle':
       return `Leader 每 ${reason.heartbeat / 1000}\u00a0ms 发一次心跳。${voters(reason)}可容忍任意 ${reason.tolerated} 个故障。`;
@@ -197,7 +199,10 @@ function why(reason: Rationale): string {
     case 'onMajority':
       return onMajority(reason);
     case 'result':
-      return results.describe(reason.result, reason.member).slice(1).join('');
+      return results
+        .describe(reason.result, { member: () => reason.member, client })
+        .slice(1)
+        .join('');
     case 'leasesRestarted':
       return `${reason.leader} 当选 Leader 后，所有租约的 TTL 都已重新计时。`;
     case 'revoked':

@@ -1,14 +1,16 @@
 /** Chinese wording of what a command did. */
 import { shortHex, unreachable } from '../../base/index.ts';
 import type { CommandResult, KeyChanges } from '../../view/index.ts';
+import type { Names } from '../en/clientName.ts';
 import { type results as english, RESULT_COMMANDS, type ResultOfType, type ResultWording, staleAnswer } from '../en/results.ts';
 import { describeBlocking } from './blockingResults.ts';
+import { spaced } from './clientName.ts';
 
 export const results: typeof english = { describe };
 
-function describe(result: CommandResult, member: string): ResultWording {
-  const [short, statement, detail = ''] = describeOutcome(result, member);
-  return [short, statement, detail + describeNote(result, member)];
+function describe(result: CommandResult, names: Names): ResultWording {
+  const [short, statement, detail = ''] = describeOutcome(result, names);
+  return [short, statement, detail + describeNote(result, names.member(result.member))];
 }
 
 /** A further sentence, about a cause or a side effect that the response does not show. */
@@ -23,7 +25,8 @@ function describeNote(result: CommandResult, member: string): string {
   return '';
 }
 
-function describeOutcome(result: CommandResult, member: string): ResultWording {
+function describeOutcome(result: CommandResult, names: Names): ResultWording {
+  const member = names.member(result.member);
   const { revision } = result;
   const entry = result.entry === undefined ? '' : `（条目 ${result.entry.index}）`;
   const at = `revision ${revision}${entry}。`;
@@ -51,7 +54,7 @@ function describeOutcome(result: CommandResult, member: string): ResultWording {
       return [`已压缩到 ${revision}`, ...describeCompaction(revision)];
     case 'leaseGranted':
       if (result.command !== undefined)
-        return ['准备中', `客户端 ${result.client} 已为“${result.command}”申请到 ${result.ttl} 秒的租约。`, logged];
+        return ['准备中', spaced`${names.client(result.client)}已为“${result.command}”申请到 ${result.ttl} 秒的租约。`, logged];
       return [`TTL ${result.ttl} 秒`, `已创建 ${result.ttl} 秒的租约。`, `租约 ID 是 ${result.lease}${entry}。`];
     case 'leaseRenewed':
       return [`已续约 ${result.ttl} 秒`, `租约 ${result.lease} 已续约，TTL 重置为 ${result.ttl} 秒。`];
@@ -81,7 +84,7 @@ function describeOutcome(result: CommandResult, member: string): ResultWording {
     case 'watching':
     case 'watchBehind':
     case 'watchCompacted':
-      return describeBlocking(result, member);
+      return describeBlocking(result, names);
     case 'ok':
       return ['OK', '请求成功。'];
     default:

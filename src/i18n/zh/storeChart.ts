@@ -36,7 +36,6 @@ export const storeChart: typeof english = {
     watched: 'watch 范围内',
   },
   inRange: (role) => (role === undefined ? '范围内' : `范围内，${role}`),
-  client: (client) => `客户端 ${client}`,
   paused: '已暂停',
   isolated: '已断网',
   lockState: ({ kind, state }) => (kind === 'lock' ? LOCK_STATES : ELECTION_STATES)[state],

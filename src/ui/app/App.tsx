@@ -2,7 +2,7 @@
 
 import { LazyMotion, MotionConfig } from 'framer-motion';
 import { useEffect, useMemo, useState } from 'react';
-import { type Messages, withClientNames, withNeutralRules } from '../../i18n/index.ts';
+import { type Messages, nameClients, withNeutralRules } from '../../i18n/index.ts';
 import { ErrorBoundary, SaveRunContext } from '../components/ErrorBoundary.tsx';
 import { FillPromptContext } from '../components/proposal/ProposedCommand.tsx';
 import { useApplyRegionSizes } from '../components/ResizeHandle.tsx';
@@ -62,9 +62,9 @@ function Page({ initialMessages }: { readonly initialMessages: Messages }) {
   const loaded = useLoadedMessages(language, initialMessages);
   const { switches } = useDisclosure();
   const clients = useRunState(({ annotations }) => annotations.clients);
-  const messages = useMemo(() => {
+  const messages = useMemo((): Messages => {
     const names = new Map(clients?.map(({ client, name }) => [client, typeof name === 'string' ? name : name[language]]));
-    return withClientNames(switches ? loaded : withNeutralRules(loaded), names);
+    return { ...(switches ? loaded : withNeutralRules(loaded)), clientName: nameClients(loaded, names) };
   }, [loaded, switches, clients, language]);
   useTitlePart('default', messages.chrome.pageTitle);
   useAppliedTheme();

@@ -1,7 +1,7 @@
 /** The app's stores and services, created once per page and passed down by React context. None of them is a module singleton. */
 import { createContext, type ReactNode, useContext } from 'react';
 import { assert } from '../../base/index.ts';
-import type { Messages } from '../../i18n/index.ts';
+import type { ClientName, Messages } from '../../i18n/index.ts';
 import { revisionOfEntry } from '../../view/index.ts';
 import type { Run } from '../../workers/index.ts';
 import { type AppActions, createAppActions } from './actions/appActions.ts';
@@ -195,4 +195,9 @@ export function useMessages(): Messages {
   const messages = useContext(MessagesContext);
   assert(messages !== undefined, 'components are rendered inside the messages provider', {});
   return messages;
+}
+
+/** Names a client as the run does: "Alice", or else "client 1". */
+export function useClientName(): ClientName {
+  return useMessages().clientName;
 }

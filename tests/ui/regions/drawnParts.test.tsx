@@ -6,7 +6,7 @@
  */
 import { act } from 'react';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { ENGLISH, loadMessages, withClientNames } from '../../../src/i18n/index.ts';
+import { ENGLISH, nameClients } from '../../../src/i18n/index.ts';
 import { INTRO_ID, runWithChallenge } from '../../../src/lessons/index.ts';
 import { type Action, freshScenario, MILLISECOND } from '../../../src/sim/index.ts';
 import { DrawnParts } from '../../../src/ui/app/layouts/parts/DrawnParts.tsx';
@@ -64,7 +64,7 @@ function mount(run: Run, { width = 900, height = 560, hasRevisions = false } = {
   act(() =>
     root.render(
       <AppProvider app={app}>
-        <MessagesProvider messages={withClientNames(ENGLISH, NAMES)}>
+        <MessagesProvider messages={{ ...ENGLISH, clientName: nameClients(ENGLISH, NAMES) }}>
           <PageDisclosure>
             <DrawnParts>
               <Stage hasRevisions={hasRevisions} />
@@ -204,20 +204,6 @@ test('settings are drawn only on request', () => {
     'heartbeat 100 ms · election timeout 1 s',
     'PreVote: on',
   ]);
-});
-
-test('sentences use the names, except in quoted commands and for other clients', async () => {
-  const { events, storeChart } = withClientNames(ENGLISH, NAMES);
-  expect(events.request(1, 'put client 2', 'n1')).toBe('Alice sends “put client 2” to n1');
-  expect([2, 12].map(storeChart.client)).toEqual(['Bob', 'client 12']);
-  expect(withClientNames(await loadMessages('zh'), NAMES).console.clientName(2)).toBe('Bob');
-});
-
-test('a client named "You" keeps its label, and is "your client" in sentences', () => {
-  const { events, console } = withClientNames(ENGLISH, new Map([[1, 'You']]));
-  expect(console.clientName(1)).toBe('You');
-  expect(events.request(1, 'get x', 'n1')).toBe('Your client sends “get x” to n1');
-  expect(events.response.ok('n1', 1, 'get x')).toBe('n1 returns OK to your client for “get x”');
 });
 
 test('a branch of a lesson keeps the stop’s parts and gains controls', async () => {

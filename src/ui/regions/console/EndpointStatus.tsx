@@ -1,7 +1,7 @@
 /** Shows the session's member and whether it can reach a quorum. Used on a phone, where the open console leaves little of the stage. */
 
 import { deepEqual } from '../../../base/index.ts';
-import { canServe, modelOf, votersReached } from '../../../view/index.ts';
+import { endpointAbility, votersReached } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame } from '../../core/hooks.ts';
@@ -15,11 +15,11 @@ export function EndpointStatus({ summary, member }: { readonly summary: MemberSu
   const side = useFrame((frame) => {
     const endpoint = frame.members[member - 1];
     if (endpoint?.health !== 'up' || !explanations) return undefined;
-    return { have: votersReached(frame, endpoint), needed: frame.quorum, canCommit: canServe(modelOf(frame), endpoint, 'write') };
+    return { have: votersReached(frame, endpoint), needed: frame.quorum, ability: endpointAbility(frame, endpoint) };
   }, deepEqual);
   if (summary === undefined) return undefined;
   return (
-    <p className={styles.endpointStatus} data-quorum={side?.canCommit === 'yes'}>
+    <p className={styles.endpointStatus} data-quorum={side?.ability === 'commit' || side?.ability === 'elect'}>
       <b>
         {summary.name}, {roleName(messages, summary)}
       </b>
@@ -35,7 +35,7 @@ export function EndpointStatus({ summary, member }: { readonly summary: MemberSu
       <span>
         {side === undefined
           ? summary.health !== 'up' && messages.console.notRunning
-          : { yes: messages.console.canCommit, no: messages.console.cannotCommit, uncertain: '' }[side.canCommit]}
+          : side.ability !== 'uncertain' && messages.stage.groupAbility[side.ability]}
       </span>
     </p>
   );

@@ -1,7 +1,7 @@
 /** The session tabs of one pane, each with its member or watch command and an indicator of unread output. */
 import { type KeyboardEvent, useEffect, useRef } from 'react';
 import { Icon } from '../../components/Icon.tsx';
-import { useMessages } from '../../core/appContext.tsx';
+import { useClientName, useMessages } from '../../core/appContext.tsx';
 import { isBlocked, isUsed } from '../../core/consoles/consolePanes.ts';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
 import { useFrame, useRunState, useSettings } from '../../core/hooks.ts';
@@ -17,6 +17,7 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
   const isPresenting = useSettings((settings) => settings.isPresentationMode);
   const isFirstVisit = useSettings((settings) => settings.visits <= 1);
   const hasMenu = isOpen || !isFirstVisit || tabs.some(isUsed);
+  const clientName = useClientName();
   const shown = isOpen ? tabs : tabs.filter(({ client }) => client === active);
   const strip = useRef<HTMLDivElement>(null);
   // Keeps the active tab in view as the tabs' names change. `scrollIntoView` would also scroll an embedding page.
@@ -82,7 +83,7 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
               {summary?.side !== undefined && (
                 <span className={styles.side}>{isTouch ? summary.side : messages.side(summary.side)}</span>
               )}
-              {namesClient && <span className={styles.client}>{messages.clientName(tab.client)}</span>}
+              {namesClient && <span className={styles.client}>{clientName(tab.client)}</span>}
               <ClientFaults client={tab.client} />
               {atLive && tab.session.nextLine > tab.seen && (
                 <span className={styles.unread}>

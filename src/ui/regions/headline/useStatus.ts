@@ -27,7 +27,7 @@ export interface HeadlineStatus {
 }
 
 export function useStatus(): HeadlineStatus {
-  const { chrome, headline } = useMessages();
+  const { chrome, headline, clientName } = useMessages();
   const explanation = useExplanation();
   const run = useRun();
   const drawn = useDrawn();
@@ -48,7 +48,7 @@ export function useStatus(): HeadlineStatus {
   const leader = revealsStatus ? headline.leaderStatus(leaderStatus) : '';
   if (!explanations) return { explanation, statement, reason: '', announcements: { leader, step: '' } };
 
-  const rationale = drawn.card || OUTCOMES.includes(why.type) ? headline.why(why) : '';
+  const rationale = drawn.card || OUTCOMES.includes(why.type) ? headline.why(why, clientName) : '';
   return {
     explanation,
     statement,

@@ -1,6 +1,6 @@
 /** The client history's texts: the labels of the bars, and sentences about an operation or a violation. */
 import { truncate } from '../../../base/index.ts';
-import { formatResult, type Messages } from '../../../i18n/index.ts';
+import { formatResult, type Messages, resultNames } from '../../../i18n/index.ts';
 import {
   asSeenByClient,
   type CommandResult,
@@ -60,7 +60,7 @@ export function historyTexts(messages: Messages, frame: Frame, hidesOutcomes = f
 
   function labelOf(operation: HistoryOperation): string {
     const result = resultOf(operation);
-    return `${commandOf(operation)} → ${result ? formatResult(messages, result, frame).short : messages.stage.callState.open}`;
+    return `${commandOf(operation)} → ${result ? formatResult(messages, result, resultNames(messages, frame)).short : messages.stage.callState.open}`;
   }
   const quoted = (operation: HistoryOperation) => texts.quote(labelOf(operation));
 
@@ -70,7 +70,7 @@ export function historyTexts(messages: Messages, frame: Frame, hidesOutcomes = f
     if (result === undefined || returned === undefined) return [];
     return [
       status === 'ok' ? texts.returned(nameOf(member), formatClock(returned)) : texts.ended(formatClock(returned)),
-      formatResult(messages, result, frame).full,
+      formatResult(messages, result, resultNames(messages, frame)).full,
       ...(staleness !== undefined && isStale(result) ? [texts.allowed] : []),
     ];
   }

@@ -18,7 +18,7 @@ export function diagramLabels(messages: Messages, names: readonly string[]): Dia
   const texts = messages.sequence;
   const nameOf = (member: number) => names[member - 1] ?? `n${member}`;
   return {
-    lane: (lane) => (lane > 0 ? [nameOf(lane)] : -lane === WORKLOAD_CLIENT ? texts.workload : [messages.console.clientName(-lane)]),
+    lane: (lane) => (lane > 0 ? [nameOf(lane)] : -lane === WORKLOAD_CLIENT ? texts.workload : [messages.clientName(-lane)]),
     moreClients: texts.clients,
     term: messages.events.term,
     role: (role) => texts.roles[role],

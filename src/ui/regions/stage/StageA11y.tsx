@@ -106,14 +106,14 @@ export function StageA11y({ frame, past, followedKey, clients, sites = [] }: Sta
         {calls.slice(-MAX_CALLS).map((call, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: under load calls change constantly, so elements are reused by position
           <li key={at} data-call={call.id} data-state={call.state} data-at={call.member}>
-            {clients?.some(({ client }) => client === call.client) && allMessages.console.clientName(call.client) + messages.comma}
+            {clients?.some(({ client }) => client === call.client) && allMessages.clientName(call.client) + messages.comma}
             {messages.call(describeRequest(call), name(call.member), describeCallState(frame, call, allMessages, !outcomes, drawn))}
           </li>
         ))}
         {drawn.clients &&
           [...new Set([...frame.faults.pausedClients, ...frame.faults.isolatedClients])].map((client) => (
             <li key={client}>
-              {allMessages.console.clientName(client) + messages.comma + describeClientFault(frame, client, allMessages)}
+              {allMessages.clientName(client) + messages.comma + describeClientFault(frame, client, allMessages)}
             </li>
           ))}
         {drawn.links && <li>{messages.flights(flights)}</li>}

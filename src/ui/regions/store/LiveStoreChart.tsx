@@ -1,7 +1,7 @@
 /** Connects the chart to the run: queries the window that fits, and follows the request and the selection. */
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { entryOfRevision, leaseClock, type StoreWindow } from '../../../view/index.ts';
-import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useApp, useClientName } from '../../core/appContext.tsx';
 import type { SelectedBar } from '../../core/arrangement/opened.ts';
 import { useActivity, useArrangement, useFrameValue, useRun, useRunState, useSelection } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
@@ -67,7 +67,7 @@ export function LiveStoreChart() {
   const now = useMemo(() => run.playhead(), [run, data, countdowns]);
   const entryOf = useCallback((written: number) => entryOfRevision(run.frame(), written), [run]);
   const nameOf = useCallback((member: number) => run.frame().members[member - 1]?.name ?? `n${member}`, [run]);
-  const { clientName } = useMessages().console;
+  const clientName = useClientName();
   const client = useFrameValue(
     ({ callIndex: { byCall, log } }) => (byCall.get(call ?? 0)?.result ?? log.open.get(call ?? 0))?.client,
   );

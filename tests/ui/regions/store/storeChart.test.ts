@@ -34,6 +34,7 @@ import {
 } from '../../../../src/ui/regions/store/chart/chartTexts.ts';
 import { labelStart } from '../../../../src/ui/regions/store/chart/columnWidths.ts';
 import { keyLabel } from '../../../../src/ui/regions/store/chart/keyLabel.ts';
+import { describeStart } from '../../../../src/ui/regions/store/chart/WatchLanes.tsx';
 import { compaction, get, isolation, put, startChartedRun } from '../../../view/store/chartedRun.ts';
 
 const SPACE = { width: 51, height: 17 };
@@ -147,7 +148,7 @@ describe('the words', () => {
     const { ask, chart } = startRun();
     ask(get('a', { rangeEnd: 'd', revision: 3, limit: 1 }));
     const data = chart({ rows: 4, firstRow: 0 });
-    expect(data.rows.map((row, at) => keyCaption(ENGLISH.storeChart, data, row, at))).toEqual([
+    expect(data.rows.map((row, at) => keyCaption(ENGLISH, data, row, at))).toEqual([
       'in range, returned',
       'in range, left out',
       'in range, absent',
@@ -207,10 +208,19 @@ describe('the words', () => {
     expect(JSON.stringify(chart({ call, hidesOutcomes: true }))).not.toContain('clusterRevision');
   });
 
+  it('do not call a watch that has ended starting', () => {
+    const { ask, chart } = startRun();
+    const [lane] = chart({ call: ask(defaultWatch('a', '', 0)) }).watches;
+    const starts = [undefined, { cause: 'error', message: 'no leader' } as const].map(
+      (end) => lane && describeStart(ENGLISH.storeChart.watch, { ...lane, from: 0, end }),
+    );
+    expect(starts).toEqual(['starting', '']);
+  });
+
   it('keep the countdown on a narrow bar', () => {
     const bar = startRun().chart().rows[0]?.bars[0];
     const context = { clock: { type: 'running', seconds: 7, share: 0.7 }, compare: undefined } as const;
-    expect([20, 10, 5.5].map((width) => bar && barDetail(ENGLISH.storeChart, bar, context, width))).toEqual([
+    expect([20, 10, 5.5].map((width) => bar && barDetail(ENGLISH, bar, context, width))).toEqual([
       'version 1 · lease: 7.0 s left',
       'lease: 7.0 s left',
       '7.0 s left',

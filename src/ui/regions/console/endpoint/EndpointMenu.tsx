@@ -33,7 +33,7 @@ export function EndpointMenu({ summaries, client, member, onChoose }: EndpointMe
   const faultItems = [
     {
       ...(isPaused ? faultItem('resumeClient') : faultItem('pauseClient', messages.console.pauseClientWhy)),
-      heading: messages.console.client(client),
+      heading: messages.console.client(messages.clientName(client, 'within')),
     },
     isIsolated ? faultItem('rejoinClient') : faultItem('isolateClient', messages.console.isolateClientWhy),
   ];

@@ -77,7 +77,7 @@ export function clientViews(
     const fault = describeClientFault(frame, client, messages);
     return {
       ...view,
-      client: messages.console.clientName(client),
+      client: messages.clientName(client),
       isNamed: true,
       ordinal: client,
       fault,
@@ -151,7 +151,7 @@ function callView(
   const state = isUnsuccessful(resultOf(frame, call.id)) ? 'error' : call.state;
   if (call.id <= run.exampleCalls && call.state === 'open')
     return { id: call.id, state: 'open', request: describeRequest(call), result: messages.stage.example, isExample: true };
-  const client = (call.partOf ?? call.command) && { client: messages.console.clientName(call.client) };
+  const client = (call.partOf ?? call.command) && { client: messages.clientName(call.client) };
   return { id: call.id, state, request: describeRequest(call), result, ...client };
 }
 

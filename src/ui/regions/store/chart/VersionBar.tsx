@@ -45,7 +45,8 @@ export function VersionBar({
   onHover,
   ...rest
 }: VersionBarProps) {
-  const messages = useMessages().storeChart;
+  const allMessages = useMessages();
+  const messages = allMessages.storeChart;
   const drawn = useDrawn();
   const revisionField = drawn.createRevisions ? 'create' : drawn.modRevisions ? 'mod' : undefined;
   const context: BarContext = { ...rest, hidesVersion: !drawn.storeDetails, revisionField };
@@ -58,13 +59,13 @@ export function VersionBar({
   const lock: StoreBar['lock'] = bar.lock && since >= columns.end ? { ...bar.lock, state: 'waited', since: 0 } : bar.lock;
   const indent = columnSpan(columns, bar.from, labelStart(bar, compactRevision, columns.end)).width;
   const room = width - indent;
-  const title = barTitle(messages, { ...bar, lock }, room);
+  const title = barTitle(allMessages, { ...bar, lock }, room);
   const detailRoom = isOneLine ? room - textWidth(title) - DETAIL_GAP : room;
-  const detail = barDetail(messages, bar, context, detailRoom, isCut);
+  const detail = barDetail(allMessages, bar, context, detailRoom, isCut);
   const pending = bar.dots.filter(({ isDelivered }) => !isDelivered).length;
   const label = joinParts([
-    barTitle(messages, bar, Number.POSITIVE_INFINITY),
-    barDetail(messages, bar, context, Number.POSITIVE_INFINITY),
+    barTitle(allMessages, bar, Number.POSITIVE_INFINITY),
+    barDetail(allMessages, bar, context, Number.POSITIVE_INFINITY),
     `${messages.revision} ${bar.from}`,
     drawn.storeDetails && entry && `${messages.raftIndex} ${entry.index}`,
     bar.emphasis && messages.roles[bar.emphasis],

@@ -34,7 +34,8 @@ interface VersionGridProps extends VersionGridOptions {
 
 export function VersionGrid(props: VersionGridProps) {
   const { data, layout, marked, animates, now = 0, selectedBar, entryOf, onSelectBar } = props;
-  const messages = useMessages().storeChart;
+  const allMessages = useMessages();
+  const messages = allMessages.storeChart;
   const activeId = useId();
   const [cursor, moveTo] = useCursor(props);
   const activeRow = data.rows[cursor.row - data.firstRow];
@@ -65,7 +66,7 @@ export function VersionGrid(props: VersionGridProps) {
     >
       <tbody>
         {layout.rows.map(({ row, index, prefix, name, top, height }) => {
-          const caption = keyCaption(messages, data, row, index, layout.isOneLine);
+          const caption = keyCaption(allMessages, data, row, index, layout.isOneLine);
           const hidesCaption = layout.isOneLine && textWidth(caption) > layout.captionWidth;
           const pastRead = pastReads(data.request).find(({ range }) => hasRow(range, index));
           return (

@@ -18,7 +18,7 @@ interface WatchLanesProps {
 }
 
 export function WatchLanes({ data, columns, maxLanes, nameOf }: WatchLanesProps) {
-  const { storeChart } = useMessages();
+  const { storeChart, clientName } = useMessages();
   const messages = storeChart.watch;
   const isDrawn = (lane: WatchLane) => Number(lane.call === data.request?.call);
   const lanes = [...data.watches].sort((a, b) => isDrawn(b) - isDrawn(a)).slice(0, maxLanes);
@@ -33,9 +33,7 @@ export function WatchLanes({ data, columns, maxLanes, nameOf }: WatchLanesProps)
     return (
       <div key={call} className={styles.lane} data-lane={call}>
         <div className={styles.track}>
-          <b style={inEm({ width: columns.keyWidth - 1.5 })}>
-            {client > 0 && data.member > 0 ? storeChart.client(client) : 'watch'}
-          </b>
+          <b style={inEm({ width: columns.keyWidth - 1.5 })}>{client > 0 && data.member > 0 ? clientName(client) : 'watch'}</b>
           {from > 0 && <i className={styles.delivered} style={inEm(columnSpan(columns, from, solidEnd))} />}
           {pending > 0 && <i className={styles.pending} style={inEm(columnSpan(columns, solidEnd, columns.end))} />}
           {missed !== undefined && missed.width > 0 && (
@@ -67,7 +65,7 @@ export function WatchLanes({ data, columns, maxLanes, nameOf }: WatchLanesProps)
               member > 0 &&
                 !data.isolatedClients?.includes(client) &&
                 messages.on(nameOf(member) + (lag ? ` (rev ${lag.revision})` : '')),
-              lane.resumedFrom > 0 ? messages.resumed(lane.resumedFrom) : !lane.text.includes('--rev') && messages.from(from),
+              describeStart(messages, lane),
             ])}
           </span>
           <b>
@@ -91,6 +89,12 @@ export function WatchLanes({ data, columns, maxLanes, nameOf }: WatchLanesProps)
 
 export function EventDot({ isDelivered }: { readonly isDelivered: boolean }) {
   return <i className={styles.dot} data-delivered={isDelivered} />;
+}
+
+/** A watch that has ended before its member created it has no start. */
+export function describeStart(messages: Messages['storeChart']['watch'], { resumedFrom, text, from, end }: WatchLane): string {
+  if (resumedFrom > 0) return messages.resumed(resumedFrom);
+  return text.includes('--rev') || (from === 0 && end !== undefined) ? '' : messages.from(from);
 }
 
 function describeEnd(messages: Messages['storeChart']['watch'], end: NonNullable<WatchLane['end']>): string {

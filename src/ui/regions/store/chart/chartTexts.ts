@@ -45,11 +45,15 @@ export interface BarContext {
 }
 
 /** A bar's first line: its value, its owner's place in a lock's queue, or why the key is gone. */
-export function barTitle(messages: ChartMessages, { kind, value, lock, from }: StoreBar, width: number): string {
+export function barTitle(
+  { storeChart: messages, clientName }: Messages,
+  { kind, value, lock, from }: StoreBar,
+  width: number,
+): string {
   if (kind !== 'value') return messages.gaps[kind];
   if (lock === undefined) return value === '' ? '""' : value;
   const state = messages.lockState(lock);
-  const owner = joinParts([lock.client > 0 && messages.client(lock.client), state], ' ');
+  const owner = joinParts([lock.client > 0 && clientName(lock.client), state], ' ');
   const place = lock.position > 0 ? messages.position(lock.position) : lock.since > from && messages.since(lock.since);
   const forms = [joinParts([owner, value, place]), joinParts([owner, value]), owner];
   return forms.find((text) => textWidth(text) <= width - BAR_PADDING) ?? state;
@@ -57,7 +61,7 @@ export function barTitle(messages: ChartMessages, { kind, value, lock, from }: S
 
 /** A bar's second line: its version or, in a lock's queue, its create_revision, then as much of its lease and its compare as fits. `isCut`: it began left of the window. */
 export function barDetail(
-  messages: ChartMessages,
+  { storeChart: messages, clientName }: Messages,
   bar: StoreBar,
   { clock, renewals = 0, leaseClient, readAt, compare, hidesVersion, revisionField }: BarContext,
   width: number,
@@ -71,7 +75,7 @@ export function barDetail(
   const seconds = clock?.type === 'running' ? clock.seconds.toFixed(clock.seconds < 10 ? 1 : 0) : '';
   const renewed = renewals > 0 && messages.renewals(renewals);
   const left = clock && (clock.type === 'running' ? messages.secondsLeft(seconds) : messages.leaseStates[clock.type]);
-  const owner = leaseClient !== undefined && !bar.lock?.client && messages.client(leaseClient);
+  const owner = leaseClient !== undefined && !bar.lock?.client && clientName(leaseClient);
   const shortLeft = seconds ? messages.secondsLeftShort(seconds) : left;
   const expected = compare && messages.request.expected(compare.expected);
   return firstFitting(
@@ -123,11 +127,17 @@ export function clientFault(messages: ChartMessages, data: StoreChartData, clien
 }
 
 /** The caption of a key: its part in the request, or else its owner, its lease or that it is watched. */
-export function keyCaption(messages: ChartMessages, data: StoreChartData, row: StoreRow, index: number, isShort = false): string {
+export function keyCaption(
+  { storeChart: messages, clientName }: Messages,
+  data: StoreChartData,
+  row: StoreRow,
+  index: number,
+  isShort = false,
+): string {
   const { roles } = messages;
   const newest = row.bars.filter(({ kind }) => kind === 'value').at(-1);
   const owner = newest?.lock?.client ?? 0;
-  if (owner > 0) return joinParts([messages.client(owner), clientFault(messages, data, owner)]);
+  if (owner > 0) return joinParts([clientName(owner), clientFault(messages, data, owner)]);
   const operation = data.request?.operations.find(({ range }) => hasRow(range, index));
   const role = row.bars.find(({ emphasis }) => emphasis)?.emphasis ?? (operation && whyNotReturned(data, row, operation));
   if (!isShort && operation !== undefined && operation.range.kind !== 'key') return messages.inRange(role && roles[role]);

@@ -1,7 +1,7 @@
 /** The locks and elections in a member's store: who holds each, and who waits in which order. Shown above the keys and the leases. */
 import { replaceControlChars, utf8Encode } from '../../../../base/index.ts';
 import type { PastLock } from '../../../../view/index.ts';
-import { useMessages } from '../../../core/appContext.tsx';
+import { useClientName, useMessages } from '../../../core/appContext.tsx';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import shared from '../../panels/shared/List.module.css';
 import styles from './LockQueues.module.css';
@@ -24,7 +24,7 @@ export function LockQueues({ member }: { readonly member: number }) {
 
 function LockQueue({ lock: { name, kind, contenders, count } }: { readonly lock: PastLock }) {
   const text = useMessages().storeDetails.locks;
-  const { clientName } = useMessages().console;
+  const clientName = useClientName();
   const entries = useRevisionEntries(contenders.map(({ createRevision }) => createRevision));
   const highlightOf = useRevisionHighlight();
   return (

@@ -144,7 +144,7 @@ function OpenWatchItem({ watch, name, isReceiving, highlighted, events }: OpenWa
           <b className={shared.name} translate="no">
             {t.range[watch.range](watch.key, watch.rangeEnd)}
           </b>
-          <span className={shared.note}>{`${name} · ${messages.console.clientName(watch.client)}`}</span>
+          <span className={shared.note}>{`${name} · ${messages.clientName(watch.client)}`}</span>
         </p>
         <p>
           <b>{title}</b> <span className={shared.why}>{why}</span>
@@ -208,7 +208,7 @@ function DetachedWatchItem({ watch, state, mark, highlighted, title, why, events
           <b className={shared.name} translate="no">
             {t.range[watch.range](watch.key, watch.rangeEnd)}
           </b>
-          <span className={shared.note}>{messages.console.clientName(watch.client)}</span>
+          <span className={shared.note}>{messages.clientName(watch.client)}</span>
         </p>
         <p>
           <b>{title}</b> <span className={shared.why}>{why}</span>

@@ -10,7 +10,7 @@ import { OptionEffects } from '../why/OptionEffects.tsx';
 import { Why } from '../why/Why.tsx';
 
 export function HeadlineView() {
-  const { headline } = useMessages();
+  const { clientName, headline } = useMessages();
   const run = useRun();
   const explanation = useExplanation();
   const subjects = useFrame((frame) => headlineQuestions(frame, explanation, run.journal()), deepEqual);
@@ -19,7 +19,7 @@ export function HeadlineView() {
   const [first, ...others] = subjects.map((subject) => <Why key={JSON.stringify(subject)} subject={subject} hidesOptionEffects />);
   return (
     <>
-      <ViewHeader title={headline.statement(explanation)}>{headline.why(explanation.why)}</ViewHeader>
+      <ViewHeader title={headline.statement(explanation)}>{headline.why(explanation.why, clientName)}</ViewHeader>
       {[first, <OptionEffects key="options" effects={effects ?? []} />, ...others]}
     </>
   );
