@@ -4,7 +4,10 @@ import type { ClusterKind, ClusterPreset, NetworkPreset, SettingError, SettingFl
 const fields: Readonly<Record<SettingFlag, { readonly label: string; readonly note: string }>> = {
   members: { label: 'Members', note: 'A quorum is more than half of them.' },
   'pre-vote': { label: 'PreVote', note: 'A member raises its term only if it could win.' },
-  'check-quorum': { label: 'CheckQuorum', note: 'A leader without a quorum steps down. Always on in etcd.' },
+  'check-quorum': {
+    label: 'CheckQuorum',
+    note: 'A leader without a quorum steps down, and a member that hears a leader ignores candidates. Always on in etcd.',
+  },
   'heartbeat-interval': { label: 'Heartbeat', note: 'The time between heartbeats, and the length of a tick.' },
   'election-timeout': { label: 'Election timeout', note: 'Each timer is drawn between this and twice this.' },
   'snapshot-count': { label: 'Snapshot count', note: 'Entries applied between two snapshots.' },

@@ -199,7 +199,7 @@ export const stage = {
   oldValue: 'old',
   noKey: (key: string) => `no key "${key}"`,
   /** Where the key does not fit. */
-  noValue: 'no key',
+  noValue: 'not set',
   timeouts: (ms: number, seconds: number) => `heartbeat ${ms} ms · election timeout ${seconds} s`,
   preVoteSetting: (isOn: boolean) => `PreVote: ${isOn ? 'on' : 'off'}`,
   elapsed: (duration: string, action: string) => `${duration} since ${action}`,

@@ -12,7 +12,10 @@ export const clusterSettings: typeof english = {
   fields: {
     members: { label: '节点数', note: '超过半数即为多数派。' },
     'pre-vote': { label: 'PreVote', note: '确认能当选后才增加任期。' },
-    'check-quorum': { label: 'CheckQuorum', note: 'Leader 与多数派失联就退位。etcd 中始终开启。' },
+    'check-quorum': {
+      label: 'CheckQuorum',
+      note: 'Leader 与多数派失联就退位；能收到 Leader 消息的节点忽略投票请求。etcd 中始终开启。',
+    },
     'heartbeat-interval': { label: '心跳间隔', note: '两次心跳的间隔，也是一个 tick 的时长。' },
     'election-timeout': { label: '选举超时', note: '选举计时器在该值的 1 到 2 倍之间随机取值。' },
     'snapshot-count': { label: '快照间隔', note: '每应用这么多个条目生成一次快照。' },

@@ -175,7 +175,7 @@ export const stage: typeof english = {
   watching: '监听中',
   oldValue: '旧值',
   noKey: (key) => `没有 key "${key}"`,
-  noValue: '没有 key',
+  noValue: '无此 key',
   timeouts: (ms, seconds) => `心跳间隔 ${ms} ms · 选举超时 ${seconds} 秒`,
   preVoteSetting: (isOn) => `PreVote：${isOn ? '开启' : '关闭'}`,
   elapsed: (duration, action) => `${action}后 ${duration}`,

@@ -60,7 +60,7 @@ steps:
   - expect: all(n => last(n) == 1 && keys(n, '') == 0)
   - say:
       en: "Each member lists writes in its *log*: a row of *entries*. Every new leader first adds a blank one."
-      zh: "每个节点用一行*日志*记录写入，每格是一个*条目*。每任 Leader 都会先添一个空白条目。"
+      zh: "每个节点把写入依次记在*日志*里，每格是一个*条目*。每任 Leader 都会先添一个空白条目。"
     of: log
     draw: [+log]
     button: "`put pet cat`"

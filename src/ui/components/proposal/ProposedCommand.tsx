@@ -1,5 +1,5 @@
 /** A command that the page proposes: a button that writes it into the prompt. Where there is no prompt, it is plain code. */
-import { createContext, type KeyboardEvent, useContext } from 'react';
+import { createContext, type KeyboardEvent, type ReactNode, useContext } from 'react';
 import { partsOf, type RichText } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './ProposedCommand.module.css';
@@ -44,8 +44,31 @@ export function ProposedCommand({ line, label = line, isTabStop = true, opensTxn
 export function TextWithProposals({ text, tabStopCount }: { readonly text: RichText; readonly tabStopCount?: number }) {
   const parts = partsOf(text);
   const tabStops = parts.filter((part) => typeof part !== 'string').slice(0, tabStopCount);
-  return parts.map((part) =>
-    typeof part === 'string' ? part : <ProposedCommand key={part.line} {...part} isTabStop={tabStops.includes(part)} />,
+  return parts.map((part, i) => {
+    if (typeof part === 'string') return typeof parts[i - 1] === 'object' ? part.slice(closingPunctuation(part).length) : part;
+    const next = parts[i + 1];
+    return (
+      <Punctuated key={part.line} punctuation={typeof next === 'string' ? closingPunctuation(next) : ''}>
+        <ProposedCommand {...part} isTabStop={tabStops.includes(part)} />
+      </Punctuated>
+    );
+  });
+}
+
+/** The marks at the start of a text that must not begin a line. */
+export function closingPunctuation(text = ''): string {
+  return /^[，。：；、？！）”.,:;?!)]{1,2}/.exec(text)?.[0] ?? '';
+}
+
+/** Keeps a command and the punctuation after it on one line, because browsers may break a line after any button. */
+export function Punctuated({ punctuation, children }: { readonly punctuation: string; readonly children: ReactNode }) {
+  // Without a prompt, the command is plain code, which has to wrap.
+  const isButton = useContext(FillPromptContext) !== undefined;
+  return (
+    <span className={isButton && punctuation !== '' ? styles.punctuated : undefined}>
+      {children}
+      {punctuation}
+    </span>
   );
 }
 

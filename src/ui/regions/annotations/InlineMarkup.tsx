@@ -1,18 +1,24 @@
 /** Renders the inline markup of lesson text: glossary terms, `code`, *emphasis* and `a proposed command`{prompt}. */
 
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
-import { ProposedCommand } from '../../components/proposal/ProposedCommand.tsx';
+import { closingPunctuation, ProposedCommand, Punctuated } from '../../components/proposal/ProposedCommand.tsx';
 
 /** Splitting on this puts the marked-up spans at odd indexes. */
 const MARKUP = /(`[^`]+`(?:\{prompt\})?|\*[^*]+\*)/;
 
 export function InlineMarkup({ children: text }: { readonly children: string }) {
-  return text.split(MARKUP).map((piece, i) => {
+  return text.split(MARKUP).map((piece, i, pieces) => {
     const key = `${i} ${piece}`;
     if (piece === '') return undefined;
-    if (i % 2 === 0) return <GlossaryText key={key}>{piece}</GlossaryText>;
+    const taken = pieces[i - 1]?.endsWith('}') ? closingPunctuation(piece) : '';
+    if (i % 2 === 0) return <GlossaryText key={key}>{piece.slice(taken.length)}</GlossaryText>;
     const inner = contentOf(piece);
-    if (piece.endsWith('}')) return <ProposedCommand key={key} line={inner} />;
+    if (piece.endsWith('}'))
+      return (
+        <Punctuated key={key} punctuation={closingPunctuation(pieces[i + 1])}>
+          <ProposedCommand line={inner} />
+        </Punctuated>
+      );
     return piece.startsWith('`') ? (
       <code translate="no" key={key}>
         {inner}

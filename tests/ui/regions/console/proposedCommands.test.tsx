@@ -56,6 +56,11 @@ const enter = (line: string) =>
     await pass(app, 3);
   });
 
+it('keeps the punctuation after a command on its line', () => {
+  expect(proposals()[0]?.parentElement?.textContent).toBe('put KEY VALUE.');
+  expect(document.body.textContent).toMatch(/^Not del a, but put KEY VALUE\.(?!\.)/);
+});
+
 it('fills the prompt from another tab, and selects one placeholder after the other', { tags: 'long' }, async () => {
   expect(stripMarkup(TASK)).toBe('Not del a, but put KEY VALUE.');
   expect(proposals()).toHaveLength(1);

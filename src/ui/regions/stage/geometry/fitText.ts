@@ -35,7 +35,7 @@ export function shorten(forms: readonly string[], width: number, font: TextFont,
 }
 
 /** A word with its spaces, or a Chinese character with its punctuation. */
-const WORD = /（?(?:\p{Script=Han}|[^\s\p{Script=Han}（]+)[\s，：）]*|./gsu;
+const WORD = /（?(?:\p{Script=Han}|[^\s\p{Script=Han}（]+)[\s，。：；、）”]*|./gsu;
 
 /** Breaks a text between words. A word that is too long breaks before a slash, or else anywhere. Lines keep their trailing spaces. */
 export function wrap(text: string, width: number, font: TextFont): readonly string[] {
