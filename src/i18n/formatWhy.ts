@@ -4,6 +4,7 @@ import type { Messages } from './en/messages.ts';
 import type { why } from './en/why.ts';
 import type { Sentences, Wording } from './en/whyWording.ts';
 import { formatAction } from './formatAction.ts';
+import { formatRemedies } from './formatDiagnosis.ts';
 import { type CitationText, explainUse, formatCitation } from './formatRule.ts';
 
 export interface WhyTexts {
@@ -34,6 +35,7 @@ export function formatWhy(messages: Messages, nameOf: (member: number) => string
     name,
     clock,
     action: (action) => formatAction(messages, action, name).done,
+    advice: (remedies) => formatRemedies(messages, remedies),
     decision: (member, use) => (use === undefined ? '' : explainUse(messages, member, use, name).full),
   };
   const sentencesOf = (reason: Reason): Sentences => {

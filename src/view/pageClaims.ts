@@ -1,6 +1,6 @@
 /** Collects the claims of everything that the page would show for a frame. */
 
-import type { Claim, WithClaims } from './availability/index.ts';
+import { type Claim, electionObstacleOf, type WithClaims } from './availability/index.ts';
 import { diagnoseRequest } from './diagnosis/index.ts';
 import { explain } from './explainHeadline.ts';
 import type { Frame } from './frame/frame.ts';
@@ -14,7 +14,7 @@ export function claimsOf(frame: Frame): readonly Claim[] {
   const hints = frame.members.flatMap((member) => (['write', 'read'] as const).map((kind) => diagnoseRequest(frame, member, kind)));
   const remedies = 'remedies' in card ? card.remedies : [];
   const entries = card.type === 'logConflict' ? card.entries : [];
-  const parts = [leaderStatus, activity, why, card, ...remedies, ...entries, ...labels, ...hints];
+  const parts = [leaderStatus, activity, why, card, electionObstacleOf(frame), ...remedies, ...entries, ...labels, ...hints];
   return parts.filter(isClaiming).flatMap(({ claims }) => claims);
 }
 

@@ -99,7 +99,7 @@ it('counts both majorities of a joint configuration, and advises what is enough'
   wait(0.1);
   expect(page()).toContain('n1 reaches 1 of the 2 new voters it needs in joint consensus');
   wait(4);
-  expect(page()).toContain('Joint consensus needs 2 of the new voters, but 1 is running.');
+  expect(page()).toContain('A majority is 2 of the 3 new members, but only 1 is running.');
   expect(page()).not.toMatch(/Heal|2 of 4/);
   expect(frame().islands).toMatchObject([{ members: [1, 3], reached: 1, needed: 2 }]);
 });
@@ -108,7 +108,7 @@ it('does not advise starting a wiped member', () => {
   const { fault, wait, page } = cluster();
   fault('stop 2', 'wipe 2', 'start 2', 'stop 1');
   wait(4);
-  expect(page()).toContain('A quorum needs 2 members, but 1 is running. Start n1.');
+  expect(page()).toContain('A majority is 2 of 3, but only 1 is running. Start n1.');
 });
 
 it('says that a member is behind, not catching up, while its entries are dropped', () => {

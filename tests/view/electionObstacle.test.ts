@@ -1,6 +1,13 @@
-/** Clusters that elect no leader: the reason, and that it lasts through every campaign. */
+/**
+ * Clusters that elect no leader: the reason, that it lasts through every campaign, and that the card, the hint and Why? agree.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
-import { ENGLISH } from '../../src/i18n/index.ts';
+import { createPrng } from '../../src/base/index.ts';
+import { testClaim } from '../../src/cli/sim/claims/experiments.ts';
+import { diagnoseHint } from '../../src/console/index.ts';
+import { ENGLISH, formatHint } from '../../src/i18n/index.ts';
 import { electionObstacle as inChinese } from '../../src/i18n/zh/diagnoses.ts';
 import {
   type Action,
@@ -13,8 +20,10 @@ import {
   SECOND,
 } from '../../src/sim/index.ts';
 import { memberOf } from '../../src/sim/kernel/state.ts';
-import { electionObstacleOf, expiringTimers, type Frame } from '../../src/view/index.ts';
+import { claimsOf, electionObstacleOf, expiringTimers, type Frame } from '../../src/view/index.ts';
 import { askAt, observe, putAt } from './observedRun.ts';
+import { pageSentences } from './pageSentences.tsx';
+import { why } from './why/answerLines.ts';
 
 /** n1 leads. */
 function scene(members: number, settings: Partial<Scenario> = {}) {
@@ -73,6 +82,15 @@ function withLearner() {
   return { ...cluster, promote: askAt(1, 2, { type: 'memberPromote', id: memberOf(cluster.run.kernel, 3).id }) };
 }
 
+/** Only n1 has applied n3's promotion when it crashes. */
+function unheardPromotion() {
+  const cluster = withLearner();
+  let frame = cluster.play(1, cluster.promote);
+  while (frame.config.voters.length < 3) frame = cluster.play(0.1);
+  cluster.play(100, CRASH, cut([1, 2], [1, 3]));
+  return cluster;
+}
+
 test.each([true, false])('an old log is the reason through every campaign, with PreVote %s', (preVote) => {
   expect(oldLog({ preVote }).during(verdict)).toEqual(['certain: Only n2 reaches a majority, and its log is too old.']);
 });
@@ -121,10 +139,64 @@ test('a learner that has missed its promotion never times out first, but its vot
   expect(play(1).lastLeader).toBe(2);
 });
 
-test('no leader is elected if only the old leader knew of the promotion', () => {
-  const { play, during, promote } = withLearner();
-  let frame = play(1, promote);
-  while (frame.config.voters.length < 3) frame = play(0.1);
-  play(100, CRASH, cut([1, 2], [1, 3]));
-  expect(during(verdict)).toEqual(['certain: n3 has not heard that it can vote, so it cannot start an election.']);
+test('a new member that has no log yet does not time out first', () => {
+  const { play } = scene(3);
+  play(500, askAt(1, 1, { type: 'memberAdd', peerUrls: ['http://n4:2380'], isLearner: false }));
+  const frame = play(500, { type: 'drop', message: 'MsgApp', links: [[1, 4]] }, { type: 'restart', member: 4 });
+  expect(frame.members[3]).toMatchObject({ health: 'up', isVoter: true });
+  expect(expiringTimers(play(10, CRASH)).map(({ name }) => name)).not.toContain('n4');
 });
+
+test('no leader is elected if only the old leader knew of the promotion', () => {
+  const cluster = unheardPromotion();
+  const sentence = 'n3 has not heard that it can vote, so it cannot start an election.';
+  expect(cluster.during(verdict)).toEqual([`certain: ${sentence}`]);
+  expect(why(cluster, { type: 'role', member: 3 })[1]).toContain(sentence);
+});
+
+test.each([
+  ['an old log', oldLog, 'Start n1, or heal the cut links.', 'heal the cut links'],
+  ['slow links', () => slowLinks(1200), 'Undo “1200 ms latency on all links”.', 'undo “1200'],
+])('the card, Why? and the hint agree on %s, and name a repair that works', (_, build, repair, repairInHint) => {
+  const cluster = build();
+  const frame = cluster.play(5100, putAt(2, 9, 'b', '1'));
+  const plain = (text: unknown) => String(text).replaceAll('\u00a0', ' ');
+  const advice = `${verdict(frame)?.replace('certain: ', '')} ${repair}`;
+  const card = pageSentences(frame, ['needed']).map(([, sentence]) => plain(sentence));
+  expect(card.join(' ')).toBe(`No leader can be elected ${advice}`);
+  for (const type of ['noElection', 'firstTimer', 'quorum', 'role', 'call'] as const)
+    expect(why(cluster, { type, member: 2, call: 9 }).join(' ')).toContain(advice);
+  expect(plain(hintAt(frame, 'put'))).toMatch(new RegExp(`No leader could be elected\\..*To recover from this, ${repairInHint}`));
+  for (const claim of new Map(claimsOf(frame).map((each) => [JSON.stringify(each), each])).values())
+    if (claim.type !== 'fails')
+      expect([claim, testClaim(cluster.run, claim, createPrng(1, 'claims')).type]).toEqual([claim, 'true']);
+});
+
+test('a promotion without a majority is explained as a write', () => {
+  const { play, promote } = withLearner();
+  play(3000, { type: 'crash', member: 1 });
+  const frame = play(5100, { ...promote, endpoints: [2] });
+  expect(hintAt(frame, 'memberPromote')).toMatch(/A learner has no vote\. Promoting.* is a write.* start n1\.$/);
+});
+
+test('an old log rules out nobody while a leader may bring it up to date', () => {
+  const { play } = scene(5);
+  play(100, cut([1, 2]));
+  play(100, putAt(1, 1, 'a', '1'));
+  expect(verdict(play(1, cut([1, 3], [1, 4], [3, 4], [3, 5], [4, 5])))).toMatch(/^fact: Only n2 /);
+});
+
+test('a vote that was asked for before the links became slow may still elect a leader', () => {
+  const { play } = scene(3);
+  let frame = play(1, CRASH);
+  while (!frame.flights.some(({ kind }) => kind === 'voteGranted')) frame = play(1);
+  expect(verdict(play(0.01, slow(1200)))).toMatch(/^fact: /);
+  expect(play(100).lastLedTerm).toBe(2);
+});
+
+function hintAt(frame: Frame, request: 'put' | 'memberPromote') {
+  return formatHint(
+    ENGLISH,
+    diagnoseHint(frame, { code: 'deadline', request, endpoints: ['n2:2379'], timeout: 5 * SECOND }, undefined, 1),
+  );
+}

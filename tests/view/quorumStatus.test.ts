@@ -175,10 +175,8 @@ describe('votes', () => {
     const frame = frameOf(members, { islands: [islandOf('A', [2, 3], 5, 0)], calls: [call(2)] });
     expect(quorumStatusOf(frame)).toMatchObject({
       type: 'noQuorum',
-      have: 2,
-      needed: 3,
+      obstacle: { type: 'tooFew', reached: 2, needed: 3, isSplit: false },
       remedies: [{ starts: [{ members: ['n1', 'n4', 'n5'], count: 1, verb: 'start' }], faults: [] }],
-      split: false,
       call: { key: 'color' },
       endpoint: 'n2',
     });

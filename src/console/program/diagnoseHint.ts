@@ -14,7 +14,7 @@ import {
 import { endpointOf, isUnsimulatedPort, memberAt } from './endpointAddress.ts';
 import type { Failure, Hint } from './hints.ts';
 
-/** The model answers for reads and writes. These requests can fail for reasons of their own, so they get no advice. */
+/** The model answers for reads and writes. These requests can fail for reasons of their own, so they get advice only on how to regain a leader. */
 const UNMODELLED_REQUESTS = /^(?:member(?!List)|moveLeader)/;
 
 /** @param ownEndpoint the address that localhost resolves to @param client the client that sent the request */
@@ -85,7 +85,8 @@ function diagnosisOf(frame: Frame, request: string, tried: readonly MemberFrame[
   const member = tried.find(({ ordinal }) => ordinal === call?.member) ?? tried[0];
   if (member === undefined) return {};
   const diagnosis = diagnoseRequest(frame, member, request === 'range' ? 'read' : 'write', { call, tried });
-  return { diagnosis: UNMODELLED_REQUESTS.test(request) ? { ...diagnosis, advice: [], claims: [] } : diagnosis };
+  const mayAdvise = !UNMODELLED_REQUESTS.test(request) || diagnosis.obstacle?.type === 'election';
+  return { diagnosis: mayAdvise ? diagnosis : { ...diagnosis, advice: [], claims: [] } };
 }
 
 function outcomeOf(frame: Frame, call: CallFrame | undefined): Failure {

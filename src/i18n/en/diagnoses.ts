@@ -21,6 +21,11 @@ function obstacle(member: string, fact: Obstacle, isPast: boolean): string {
       return fact.lost === 'to'
         ? `${member} ${tense('cannot', 'could not')} reach the leader, ${fact.leader}.`
         : `${member} ${tense('receives', 'received')} no messages from the leader, ${fact.leader}.`;
+    case 'election': {
+      const { cause, isChange } = fact;
+      const verdict = cause.type !== 'tooFew' && cause.claims.length > 0 ? `No leader ${tense('can', 'could')} be elected. ` : '';
+      return `${verdict}${electionObstacle(cause, isPast)}${isChange ? ' Promoting, adding or removing a member is a write, which needs a majority too.' : ''}`;
+    }
     case 'quorum': {
       const { half, reached, includesItself, voters, needed, isHeard } = fact;
       const verb = isHeard

@@ -1,5 +1,4 @@
 /** Messages of the quorum card. A card's title is complete by itself, because the card folds to that line where height is short. */
-import type { VoterCount } from '../../view/index.ts';
 import { describeFaults } from './activeFaults.ts';
 import { list, listWithVerb, plural } from './lists.ts';
 
@@ -134,11 +133,7 @@ export const quorum = {
 
   noQuorum: 'No quorum',
   nothingCommits: 'Nothing new can be committed.',
-  shortage: (needed: number, have: number, isSplit: boolean, side: VoterCount['side']) => {
-    const quorum =
-      side === undefined ? `A quorum needs ${plural(needed, 'member')}` : `Joint consensus needs ${needed} of the ${side} voters`;
-    return `${quorum}, but ${isSplit ? 'at most ' : ''}${have} ${have === 1 ? 'is' : 'are'} ${isSplit ? 'connected' : 'running'}.`;
-  },
+  noElection: 'No leader can be elected',
   faults: describeFaults,
   callWaits: (call: string, responder: string, hasTimeout: boolean) =>
     `${call} waits until ${responder} is part of a quorum${hasTimeout ? ' or the client times out' : ''}.`,

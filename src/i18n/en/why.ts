@@ -76,6 +76,8 @@ function question(query: WhyQuestion, { name }: Wording): string {
       return query.outcome === 'reached'
         ? `Which voters does ${name(query.member)} reach?`
         : `Why does ${name(query.member)} reach no quorum?`;
+    case 'noElection':
+      return 'Why is no leader elected?';
     case 'firstTimer':
       return `Why does ${name(query.member)} time out first?`;
     case 'compare':

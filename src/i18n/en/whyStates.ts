@@ -1,6 +1,7 @@
 /** The sentences for each state that keeps a member from leading, an entry from committing, or a request from completing. */
 import type { StateReason } from '../../view/index.ts';
 import { foundByCompare } from './compareResults.ts';
+import { electionObstacle } from './diagnoses.ts';
 import { listWithVerb } from './lists.ts';
 import { counted, duration, position, quorum, type SentenceTable, voteNoun } from './whyWording.ts';
 
@@ -46,6 +47,7 @@ export const whyStates: SentenceTable<StateReason> = {
     const reach = isAlone ? 'no other voter' : `only ${counted(reached, 'voter', w)}`;
     return [`${w.name(member)} ${isOneWay ? 'can get responses from' : 'reaches'} ${reach}, but ${quorum(reached)}.`];
   },
+  noElection: ({ obstacle, remedies }, { advice }) => [electionObstacle(obstacle, false), advice(remedies)],
   reaches: ({ member, reached }, w) => [
     `${w.name(member)} is connected to ${counted(reached, 'running voter', w)}${reached.members.includes(member) ? ', counting itself' : ''}, and ${quorum(reached)}.`,
     'Every election and every commit needs a quorum.',

@@ -1,11 +1,12 @@
 /** The types of the explanations' sentence tables, and the English phrases that they share. */
-import type { ActionDescription, QuorumCount, Reason, ReasonOf, RuleUse } from '../../view/index.ts';
+import type { ActionDescription, QuorumCount, Reason, ReasonOf, Remedy, RuleUse } from '../../view/index.ts';
 import { list, plural } from './lists.ts';
 
 export interface Wording {
   name(member: number): string;
   clock(time: number): string;
   action(action: ActionDescription): string;
+  advice(remedies: readonly Remedy[]): string;
   /** The full sentence about a member's use of a rule; empty without one. */
   decision(member: number, use: RuleUse | undefined): string;
 }

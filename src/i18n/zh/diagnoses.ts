@@ -18,6 +18,11 @@ function obstacle(member: string, fact: Obstacle): string {
       return `${fact.blocked.join('、')} 阻塞在 fsync 上`;
     case 'link':
       return fact.lost === 'to' ? `${member} 与 Leader ${fact.leader} 失联` : `${member} 收不到 Leader ${fact.leader} 的消息`;
+    case 'election': {
+      const { cause, isChange } = fact;
+      const verdict = cause.type !== 'tooFew' && cause.claims.length > 0 ? '集群选不出 Leader：' : '';
+      return `${verdict}${electionFact(cause)}${isChange ? '。提升、添加或移除节点也是写入，同样需要多数派' : ''}`;
+    }
     case 'quorum': {
       const { half, reached, includesItself, voters, needed, isHeard } = fact;
       const among = `${half === undefined ? ' ' : `${half === 'old' ? '旧' : '新'}配置 `}${voters} 个投票节点中的 ${reached} 个${includesItself ? '（含自己）' : ''}`;
@@ -46,7 +51,11 @@ function electionFact(fact: ElectionObstacle): string {
 }
 
 export function electionObstacle(fact: ElectionObstacle, isPast: boolean): string {
-  return `${isPast ? '当时，' : ''}${electionFact(fact)}。`;
+  return sentence(electionFact(fact), isPast);
+}
+
+function sentence(text: string, isPast: boolean): string {
+  return `${isPast ? `当时${/^\w/.test(text) ? ' ' : ''}` : ''}${text}。`;
 }
 
 function starts({ verb, members, count }: Starts): string {
@@ -75,7 +84,7 @@ function repair(fault: ActionDescription['is'], names: readonly string[], active
 export const diagnoses: typeof english = {
   sentenceSeparator: '',
   request: describeRequest,
-  obstacle: (member, fact, isPast) => `${isPast ? '当时 ' : ''}${obstacle(member, fact)}。`,
+  obstacle: (member, fact, isPast) => sentence(obstacle(member, fact), isPast),
   electionObstacle,
   faults: (named, more, isPast) => `${isPast ? '当时' : '当前'}的故障：${named.join('；')}${more > 0 ? `；另有 ${more} 项` : ''}。`,
   repair,

@@ -115,10 +115,7 @@ export const quorum: typeof english = {
 
   noQuorum: '凑不齐多数派',
   nothingCommits: '新的写入无法提交。',
-  shortage: (needed, have, isSplit, side) => {
-    const quorum = side === undefined ? '多数派需要' : `联合共识需要${side === 'old' ? '旧' : '新'}配置中的`;
-    return `${quorum} ${needed} 个节点，目前${isSplit ? `最多 ${have} 个连通` : ` ${have} 个在运行`}。`;
-  },
+  noElection: '选不出 Leader',
   faults: describeFaults,
   callWaits: (call, asked, ends) => `${call} 要等 ${asked} 连上多数派${ends ? '，否则会超时' : ''}。`,
 

@@ -66,6 +66,8 @@ function question(asked: WhyQuestion, { name }: Wording): string {
       return `任期 ${asked.term} 为什么是 ${name(asked.winner)} 当选，而不是 ${name(asked.other)}？`;
     case 'quorum':
       return `${name(asked.member)} ${QUORUM_QUESTIONS[asked.outcome]}？`;
+    case 'noElection':
+      return '为什么选不出 Leader？';
     case 'firstTimer':
       return `为什么 ${name(asked.member)} 最先超时？`;
     case 'compare':

@@ -2,6 +2,7 @@
 import type { StateReason } from '../../view/index.ts';
 import { duration, type SentenceTable } from '../en/whyWording.ts';
 import { foundByCompare } from './compareResults.ts';
+import { electionObstacle } from './diagnoses.ts';
 import { counted, names, position, quorum, voteNoun } from './whyWording.ts';
 
 export const whyStates: SentenceTable<StateReason> = {
@@ -36,6 +37,7 @@ export const whyStates: SentenceTable<StateReason> = {
     const reach = isAlone ? `${none}其他任何投票节点` : `${some} ${counted(reached, '个投票节点', w)}`;
     return [`${w.name(member)} ${reach}${isOneWay ? '的响应' : ''}，而${quorum(reached)}。`];
   },
+  noElection: ({ obstacle, remedies }, { advice }) => [electionObstacle(obstacle, false), advice(remedies)],
   reaches: ({ member, reached }, w) => [
     `${w.name(member)} 能连通 ${counted(reached, '个运行中的投票节点', w)}${reached.members.includes(member) ? '，包括它自己' : ''}，${quorum(reached)}。`,
     '每次选举和每次提交都需要多数派。',

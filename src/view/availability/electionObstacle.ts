@@ -10,7 +10,7 @@ import { isQuorum } from './groups.ts';
 import { configOf, isVoterIn, longestTimeout } from './members.ts';
 import { latencyOf } from './messages.ts';
 import { type Model, modelOf } from './model.ts';
-import { countVoters, reachesUnlessBlocked, type VoterCount } from './reach.ts';
+import { countVoters, mayCampaign, ownConfig, reachesUnlessBlocked, type VoterCount } from './reach.ts';
 import { guarantees } from './switches.ts';
 
 type ElectionFact =
@@ -38,17 +38,17 @@ export type ElectionObstacle = ElectionFact & WithClaims;
 /** Undefined if a leader reaches a quorum, in an ordinary election, and if only a disk or a message fault is in the way. */
 export function electionObstacleOf(frame: Frame): ElectionObstacle | undefined {
   const model = modelOf(frame);
-  const fact = guarantees(model, 'voteQuorum') ? findFact(model) : undefined;
+  const fact = guarantees(model, 'voteQuorum') && frame.config.voters.length > 0 ? findFact(model) : undefined;
   return fact && { ...fact, claims: claimNoElection(model, frame.members) };
 }
 
 function findFact(model: Model): ElectionFact | undefined {
   const { frame } = model;
-  const running = frame.members.filter((member) => member.former === undefined && reachesUnlessBlocked(frame, member, member));
+  const running = runningMembers(frame);
   const peersOf = (member: MemberFrame) => running.filter((other) => reachesUnlessBlocked(frame, member, other));
   const reachesQuorum = (member: MemberFrame, config = configOf(model, member)) => isQuorum(config, peersOf(member));
   if (running.some((member) => member.role === 'leader' && reachesQuorum(member))) return undefined;
-  const voters = running.filter((member) => (member.isVoter || member.isDisputed) && isVoterIn(configOf(model, member), member));
+  const voters = running.filter((member) => mayCampaign(frame, member));
   const connected = voters.filter((voter) => reachesQuorum(voter));
   const [fastest] = connected
     .flatMap((voter) => {
@@ -60,25 +60,28 @@ function findFact(model: Model): ElectionFact | undefined {
   const oldLogs = connected.map(({ name }) => name);
   const unpromoted = running.filter((member) => member.isVoter && !voters.includes(member) && reachesQuorum(member, frame.config));
   if (unpromoted.length > 0) return { type: 'unpromoted', names: unpromoted.map(({ name }) => name), oldLogs };
-  if (oldLogs.length > 0) return { type: 'oldLogs', names: oldLogs };
+  return oldLogs.length > 0 ? { type: 'oldLogs', names: oldLogs } : voterShortageOf(frame);
+}
+
+function runningMembers(frame: Frame): readonly MemberFrame[] {
+  return frame.members.filter((member) => member.former === undefined && reachesUnlessBlocked(frame, member, member));
+}
+
+/** The count for a frame in which no voter reaches a quorum. */
+export function voterShortageOf(frame: Frame): ElectionObstacle {
+  const running = runningMembers(frame);
   const all = countVoters(frame, frame.config, (voter) => running.includes(voter));
-  if (all.voters === 0) return undefined;
   const isSplit = all.have >= all.needed;
-  const [best] = voters
-    .map((voter) => countVoters(frame, configOf(model, voter), (other) => reachesUnlessBlocked(frame, voter, other)))
+  const [best = all] = running
+    .filter(({ isVoter }) => isVoter && isSplit)
+    .map((voter) => {
+      const own = ownConfig(frame, voter);
+      return countVoters(frame, isVoterIn(own, voter) ? own : frame.config, (other) => reachesUnlessBlocked(frame, voter, other));
+    })
     .sort((a, b) => a.needed - a.have - (b.needed - b.have));
-  const count = isSplit ? best : all;
-  if (count === undefined) return undefined;
   const hasLearner = running.some(({ isLearner, isVoter }) => isLearner && !isVoter);
-  return {
-    type: 'tooFew',
-    reached: count.have,
-    members: count.voters,
-    needed: count.needed,
-    side: count.side,
-    isSplit,
-    hasLearner,
-  };
+  const { have: reached, voters: members, needed, side } = best;
+  return { type: 'tooFew', reached, members, needed, side, isSplit, hasLearner, claims: [] };
 }
 
 /** Undefined unless the supporters are a quorum. */

@@ -1,6 +1,6 @@
 /** Public API of the availability model. */
 export * from './claim.ts';
-export { type ElectionObstacle, electionObstacleOf } from './electionObstacle.ts';
+export { type ElectionObstacle, electionObstacleOf, voterShortageOf } from './electionObstacle.ts';
 export { groupOf, isQuorum } from './groups.ts';
 export {
   canAnyCommit,

@@ -8,6 +8,9 @@ import type { Answer, Model } from './model.ts';
 
 export type RaftRequest = 'MsgApp' | 'MsgHeartbeat' | 'MsgPreVote' | 'MsgVote' | 'MsgReadIndex';
 
+/** In election timeouts. The rest of the horizon is left for the election. */
+const MAX_BACKLOG_WITHOUT_LEADER = 3;
+
 /** 'yes' if all are, 'no' if one is. */
 export function allOf(...answers: readonly Answer[]): Answer {
   if (answers.includes('no')) return 'no';
@@ -30,7 +33,7 @@ export function exchanges(model: Model, request: RaftRequest, from: MemberFrame,
 export function carries(model: Model, type: LinkMessageType, from: number, to: number): Answer {
   if (from === to) return 'yes';
   if (model.cuts.has(linkKey([from, to])) || blockingRule(model, type, from, to) !== undefined) return 'no';
-  const { environment, flights, time } = model.frame;
+  const { environment, flights, members, time, timing } = model.frame;
   const latency = latencyOf(model, from, to);
   if (latency - environment.jitter > horizonOf(model)) return 'no';
   let delay = latency + environment.jitter;
@@ -40,9 +43,12 @@ export function carries(model: Model, type: LinkMessageType, from: number, to: n
     if (rule.type === 'reorder') delay += rule.delay;
   }
   const limit = maxHarmlessDelay(model);
-  // A link keeps its order, so a message that was sent while it was slow delays the later ones.
+  // A link keeps its order, so a message that was sent while it was slow delays the later ones. An election can wait for that.
+  const hasLeader = members.some(({ role, health }) => role === 'leader' && health === 'up');
+  const maxBacklog = hasLeader ? limit : MAX_BACKLOG_WITHOUT_LEADER * timing.electionTimeout;
   const isBacklogged = flights.some(
-    (flight) => flight.from === from && flight.to === to && flight.arrivesAt - time > limit && Number.isFinite(flight.arrivesAt),
+    (flight) =>
+      flight.from === from && flight.to === to && flight.arrivesAt - time > maxBacklog && Number.isFinite(flight.arrivesAt),
   );
   return delay > limit || isBacklogged ? 'uncertain' : 'yes';
 }

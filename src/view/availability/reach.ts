@@ -117,10 +117,15 @@ export function isHeardByQuorum(frame: Frame, member: MemberFrame): boolean {
   );
 }
 
+/** Whether it is a voter and has applied the change that made it one. Until then it does not campaign. */
+export function mayCampaign(frame: Frame, member: MemberFrame): boolean {
+  const hasConfig = member.config !== undefined || member.wasJoining !== true;
+  return (member.isVoter || frame.unsafe.length > 0) && hasConfig && isVoterIn(ownConfig(frame, member), member);
+}
+
 /** Whether its links allow it to lead or be elected. A removed leader continues until the removal is committed. */
 export function canLead(frame: Frame, member: MemberFrame): boolean {
-  const isVoter = member.isVoter || (frame.unsafe.length > 0 && isVoterIn(ownConfig(frame, member), member));
-  return (isVoter || member.role === 'leader') && isActive(frame, member) && reachesQuorum(frame, member);
+  return (mayCampaign(frame, member) || member.role === 'leader') && isActive(frame, member) && reachesQuorum(frame, member);
 }
 
 /** The leader with the highest term, if it reaches a quorum. */
@@ -133,13 +138,12 @@ export function firstTimer(frame: Frame): MemberFrame | undefined {
   return expiringTimers(frame)[0];
 }
 
-/** The voters that get no heartbeats, in the order in which their election timers expire. A learner campaigns only once it has applied its promotion. */
+/** The voters that get no heartbeats, in the order in which their election timers expire. */
 export function expiringTimers(frame: Frame): readonly MemberFrame[] {
   const leaders = activeLeaders(frame);
   const hasLeader = (member: MemberFrame) =>
     leaders.some((leader) => member.leader === leader.ordinal && getsHeartbeats(frame, member, leader));
   return frame.members
-    .filter((member) => member.isVoter && isVoterIn(ownConfig(frame, member), member))
-    .filter((member) => isActive(frame, member) && member.timerAt > 0 && !hasLeader(member))
+    .filter((member) => mayCampaign(frame, member) && isActive(frame, member) && member.timerAt > 0 && !hasLeader(member))
     .sort((a, b) => a.timerAt - b.timerAt);
 }

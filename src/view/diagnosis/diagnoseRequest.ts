@@ -23,7 +23,7 @@ export function diagnoseRequest(
   const state = call?.member === member.ordinal ? requestStateOf(frame, call) : undefined;
   const options = adviceFor(model, member, kind, tried);
   const isServing = options.some(({ remedy, retryAt }) => remedy === undefined && (retryAt ?? member.name) === member.name);
-  const obstacle = isServing ? undefined : obstacleOf(model, member, state);
+  const obstacle = isServing ? undefined : obstacleOf(model, member, state, call?.changes === 'members');
   const isExplained = isServing || (obstacle !== undefined && options.length > 0);
   return {
     member: member.name,

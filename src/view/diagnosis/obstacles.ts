@@ -1,8 +1,9 @@
-/** Finds the fact that keeps a member from serving requests, if one fact does. Partial loss, single message types and latencies are named as faults instead. */
+/** Finds the fact that keeps a member from serving requests, if one fact does. Partial loss and single message types are named as faults instead. */
 import {
   canCommit,
   configOf,
   countVoters,
+  electionObstacleOf,
   hasCut,
   hears,
   isHeardByQuorum,
@@ -18,7 +19,12 @@ import { membershipStatusOf } from '../frame/membership.ts';
 import type { RequestState } from '../selectors/requestState.ts';
 import type { Obstacle, UnreachableVoters } from './types.ts';
 
-export function obstacleOf(model: Model, member: MemberFrame, request: RequestState | undefined): Obstacle | undefined {
+export function obstacleOf(
+  model: Model,
+  member: MemberFrame,
+  request: RequestState | undefined,
+  isChange: boolean,
+): Obstacle | undefined {
   const { frame } = model;
   if (membershipStatusOf(member) === 'removed') return { type: 'removed' };
   if (frame.faults.paused.includes(member.ordinal)) return { type: 'paused' };
@@ -32,6 +38,9 @@ export function obstacleOf(model: Model, member: MemberFrame, request: RequestSt
   if (leader !== undefined && handler === leader.name && !reaches(frame, member, leader))
     return { type: 'link', leader: leader.name, lost: hears(frame, leader, member) ? 'from' : 'to' };
   const quorum = missingQuorum(model, member);
+  const cause = electionObstacleOf(frame);
+  // Where a leader may yet be elected, the member's own lack of a quorum is the surer reason.
+  if (cause !== undefined && (cause.claims.length > 0 || quorum === undefined)) return { type: 'election', cause, isChange };
   if (quorum !== undefined) return quorum;
   if (!reachesQuorum(frame, member)) return { type: 'fsync', blocked };
   const followed = frame.members[member.leader - 1]?.name ?? '';

@@ -1,5 +1,5 @@
 /** The diagnosis of a request that gets no response, for the quorum card and the console's hints. Members are identified by name. */
-import type { Remedy, WithClaims } from '../availability/index.ts';
+import type { ElectionObstacle, Remedy, WithClaims } from '../availability/index.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { RequestState } from '../selectors/requestState.ts';
 
@@ -22,6 +22,8 @@ export type Obstacle =
   | { readonly type: 'fsync'; readonly blocked: readonly string[] }
   /** The leader can commit, but no message gets to it (`to`), or only none from it (`from`). */
   | { readonly type: 'link'; readonly leader: string; readonly lost: 'to' | 'from' }
+  /** The whole cluster lacks a leader that reaches a quorum. `isChange`: the request is a membership change. */
+  | { readonly type: 'election'; readonly cause: ElectionObstacle; readonly isChange: boolean }
   /** It reaches too few of the voters of its own configuration. */
   | {
       readonly type: 'quorum';

@@ -2,22 +2,21 @@
 
 import {
   activeLeaders,
-  bestReach,
   canLead,
   canServe,
   claimFailure,
   claimNoCommit,
   claimStepDown,
-  countVoters,
+  type ElectionObstacle,
   firstTimer,
   guarantees,
-  isActive,
   isAvailable,
   leaderWithQuorum,
   memberFaultsOf,
   modelOf,
   prospectOfEntry,
   remediesOf,
+  voterShortageOf,
 } from '../availability/index.ts';
 import { diagnoseRequest } from '../diagnosis/index.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
@@ -27,24 +26,20 @@ import { type CallEntry, callFateOf, committedTerm, isOnEveryElectable } from '.
 import { pendingWriteOutcomeOf, type RequestState, requestStateOf } from '../selectors/requestState.ts';
 import type { QuorumStatusData, StuckCall } from './types.ts';
 
-export function noQuorumStatus(frame: Frame): QuorumStatusData | undefined {
-  const voters = votersOf(frame);
-  if (voters.length === 0 || frame.members.some((member) => canLead(frame, member))) return undefined;
-  const call = frame.calls.find((each) => waitsForQuorum(frame, each));
+/** No member reaches a quorum, or none can be elected. */
+export function noQuorumStatus(frame: Frame, election: ElectionObstacle | undefined): QuorumStatusData | undefined {
+  const mayElect = frame.members.some((member) => canLead(frame, member)) && !election?.claims.length;
+  if (mayElect || votersOf(frame).length === 0) return undefined;
+  const obstacle = election ?? voterShortageOf(frame);
+  const call = obstacle.type === 'tooFew' ? frame.calls.find((each) => waitsForQuorum(frame, each)) : undefined;
   const model = modelOf(frame);
-  const running = countVoters(frame, frame.config, (voter) => isActive(frame, voter));
-  const split = running.have >= running.needed;
-  const { have, needed, side } = split ? bestReach(frame, frame.members) : running;
   const remedies = remediesOf(model);
   return {
     type: 'noQuorum',
-    needed,
-    have,
-    side,
+    obstacle,
     remedies,
     faults: remedies.length === 0 ? memberFaultsOf(model, isAvailable) : [],
     claims: claimNoCommit(model, frame.members),
-    split,
     call: call === undefined ? undefined : stuckCall(call),
     endpoint: frame.members[(call?.member ?? 0) - 1]?.name ?? '',
   };

@@ -3,7 +3,7 @@
  * up, or a healthy cluster.
  */
 
-import { leaderWithQuorum } from '../availability/index.ts';
+import { electionObstacleOf, leaderWithQuorum } from '../availability/index.ts';
 import type { Frame } from '../frame/frame.ts';
 import { oldClusterLeader, safetyBreachOf } from '../selectors/safetyBreach.ts';
 import { blockedCallStatus, leaderlessStatus, noQuorumStatus, oneWayLeaderStatus, overwrittenCallStatus } from './blocked.ts';
@@ -20,15 +20,15 @@ import type { QuorumStatusData } from './types.ts';
 export function quorumStatusOf(frame: Frame): QuorumStatusData {
   if (oldClusterLeader(frame) !== undefined) return { type: 'splitBrain' };
   const leader = leaderWithQuorum(frame);
+  const obstacle = electionObstacleOf(frame);
   return (
-    splitVoteStatus(frame) ??
-    electionStatus(frame) ??
+    (obstacle?.claims.length ? undefined : (splitVoteStatus(frame) ?? electionStatus(frame))) ??
     (safetyBreachOf(frame) && { type: 'breach' }) ??
     transferStatus(frame) ??
     logConflictStatus(frame, true) ??
     (leader === undefined ? undefined : nextCommitStatus(frame, leader)) ??
     blockingSyncStatus(frame) ??
-    noQuorumStatus(frame) ??
+    noQuorumStatus(frame, obstacle) ??
     blockedCallStatus(frame) ??
     overwrittenCallStatus(frame) ??
     leaderlessStatus(frame) ??

@@ -1,6 +1,6 @@
 /** The data types of the quorum status: the one thing that the cluster is waiting for in a frame. */
 
-import type { Absence, Answer, Claim, Remedy, VoterCount } from '../availability/index.ts';
+import type { Absence, Answer, Claim, ElectionObstacle, Remedy } from '../availability/index.ts';
 import type { Diagnosis } from '../diagnosis/index.ts';
 import type { VoteRejection } from '../explain/explanation.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
@@ -139,20 +139,14 @@ export type QuorumStatusData =
   | { readonly type: 'noLeader'; readonly first: string; readonly stale: string }
   /** The followers hear this leader, so their timers do not expire, but it does not hear a quorum. Thesis §6.2. */
   | { readonly type: 'hearsNoQuorum'; readonly leader: string; readonly checkQuorum: boolean; readonly claims: readonly Claim[] }
-  /** No set of members can commit anything. */
+  /** No member reaches a quorum, or none can be elected. */
   | {
       readonly type: 'noQuorum';
-      readonly needed: number;
-      /** Number of running voters; if cut links are the cause, the most voters that any one of them reaches. */
-      readonly have: number;
-      /** During joint consensus, the numbers are those of this half. */
-      readonly side: VoterCount['side'];
+      readonly obstacle: ElectionObstacle;
       /** Empty if none is certain to be enough. */
       readonly remedies: readonly Remedy[];
       readonly faults: readonly ActionDescription[];
       readonly claims: readonly Claim[];
-      /** True if enough voters are running, so that links are the cause. */
-      readonly split: boolean;
       /** The oldest call that is blocked. */
       readonly call: StuckCall | undefined;
       /** The member that the call was sent to, which it waits for even if others recover. '' = no call. */

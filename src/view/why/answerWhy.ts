@@ -5,7 +5,7 @@ import { explainCall, explainResponse } from './call.ts';
 import { chainFrom, directCause } from './causes.ts';
 import { explainAlarm, explainFaults, explainLag, explainQuorum } from './cluster.ts';
 import type { WhyContext, WhySource } from './clusterState.ts';
-import { electionOf, explainElection, explainFirstTimer, explainRole, explainTerm } from './election.ts';
+import { electionOf, explainElection, explainFirstTimer, explainNoElection, explainRole, explainTerm } from './election.ts';
 import { explainEntry } from './entry.ts';
 import { causeOf, earlierVote, reasonOf, responseReason } from './eventReasons.ts';
 import { decisionOptionEffects } from './optionEffects.ts';
@@ -46,6 +46,8 @@ function find(context: WhyContext, subject: WhySubject): PartialAnswer | undefin
       return explainElection(context, subject.term, subject.other);
     case 'firstTimer':
       return explainFirstTimer(context);
+    case 'noElection':
+      return explainNoElection(context);
     case 'quorum':
       return explainQuorum(context, subject.member);
     case 'lag':

@@ -6,9 +6,12 @@ import { compareReport } from '../requests/txnReport.ts';
 import { type ClusterState, clusterStateAt, type StatusReasons, termAt, type WhyContext } from './clusterState.ts';
 import { firstCommit, superseded, uncommittedStatus } from './entry.ts';
 import { causeOf, reasonOf } from './eventReasons.ts';
-import { inactivity, missingQuorum, requestFaults, unreachableLeader, withSlowDisk } from './obstacles.ts';
+import { inactivity, missingQuorum, requestFaults, unreachableLeader, withNoElection, withSlowDisk } from './obstacles.ts';
 import type { Reason } from './reasons.ts';
 import type { PartialAnswer } from './subject.ts';
+
+/** The reasons for waiting that only a leader with a quorum can end. */
+const LEADERLESS: readonly Reason['type'][] = ['knowsNoLeader', 'held', 'noQuorum', 'leaderUnreachable', 'noLeaderForEntry'];
 
 /** Undefined if the call has not begun yet. */
 export function explainCall(context: WhyContext, call: number): PartialAnswer | undefined {
@@ -83,7 +86,9 @@ function waitingStatus(log: EventLog, cluster: ClusterState, call: number, event
   const status = pendingStep(log, cluster, call, events);
   const last = events.findLast(({ kind }) => ['request', 'arrival', 'response', 'failure'].includes(kind));
   if (last?.kind !== 'arrival' || status.reasons.some(({ type }) => type === 'watching' || type === 'paused')) return status;
-  return withSlowDisk(cluster, [last.member, cluster.members.get(last.member)?.lead ?? 0], status);
+  const lacksLeader = status.reasons.some(({ type }) => LEADERLESS.includes(type));
+  const reasons = lacksLeader ? withNoElection(cluster, status.reasons) : status.reasons;
+  return withSlowDisk(cluster, [last.member, cluster.members.get(last.member)?.lead ?? 0], { ...status, reasons });
 }
 
 function pendingStep(log: EventLog, cluster: ClusterState, call: number, events: readonly CausalEvent[]): StatusReasons {

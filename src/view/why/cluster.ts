@@ -4,7 +4,7 @@ import { logEnd, logTerm } from '../frame/lookup.ts';
 import { needsSnapshot } from '../selectors/catchUp.ts';
 import { clusterStateAt, type WhyContext } from './clusterState.ts';
 import { faultStatus, faultsAffecting, faultsInEffect } from './faultsInEffect.ts';
-import { countAmong, missingQuorum, peersOf, requestFaults, withSlowDisk } from './obstacles.ts';
+import { countAmong, missingQuorum, noElection, peersOf, requestFaults, withSlowDisk } from './obstacles.ts';
 import type { Reason } from './reasons.ts';
 import type { PartialAnswer } from './subject.ts';
 
@@ -20,7 +20,7 @@ export function explainQuorum({ source, time }: WhyContext, member: number): Par
   const outcome = isOutdated ? 'outdated' : reached.isMet ? 'reached' : 'missing';
   const own: readonly Reason[] = outcome === 'reached' ? [{ type: 'reaches', member, reached }] : (obstacle?.reasons ?? []);
   // The disk comes last, where it replaces its fault.
-  const reasons = [...own.filter(({ type }) => type !== 'slowDisk'), ...(faults?.reasons ?? [])];
+  const reasons = [...own.filter(({ type }) => type !== 'slowDisk'), ...noElection(cluster), ...(faults?.reasons ?? [])];
   const status = withSlowDisk(cluster, [member, ...voters], { reasons, cause: null });
   return { question: { type: 'quorum', member, outcome }, ...status, cause: (obstacle ?? faults)?.cause ?? null };
 }

@@ -7,7 +7,17 @@ import { hasNewerLog, logEnd, logTerm } from '../frame/lookup.ts';
 import { ballotState, votesCastFor } from '../selectors/election.ts';
 import { type ClusterState, clusterStateAt, countQuorum, type WhyContext } from './clusterState.ts';
 import { reasonOf } from './eventReasons.ts';
-import { countAmong, inactivity, missingQuorum, peersOf, requestFaults, withSlowDisk } from './obstacles.ts';
+import { faultStatus, faultsInEffect } from './faultsInEffect.ts';
+import {
+  countAmong,
+  inactivity,
+  missingQuorum,
+  noElection,
+  peersOf,
+  requestFaults,
+  withNoElection,
+  withSlowDisk,
+} from './obstacles.ts';
 import { memberOptionEffects } from './optionEffects.ts';
 import type { Reason } from './reasons.ts';
 import type { MemberRoleOrHealth, PartialAnswer } from './subject.ts';
@@ -42,7 +52,11 @@ export function explainRole(context: WhyContext, member: number): PartialAnswer 
   const latest = log.lastRoleChange(member, time, 'any');
   const change = latest?.reason === 'voted' ? log.lastRoleChange(member, time, 'role') : latest;
   if (state === undefined || own === undefined || change === undefined) return undefined;
-  if (state.isLearner) return finding('learner', { reasons: [{ type: 'learner', member }], cause: change });
+  if (state.isLearner) {
+    const obstacle = { type: 'unpromoted', names: [own.name], oldLogs: [], claims: [] } as const;
+    const reason: Reason = own.isVoter ? { type: 'noElection', obstacle, remedies: [] } : { type: 'learner', member };
+    return finding('learner', { reasons: [reason], cause: change });
+  }
   const reasons: Reason[] = [reasonOf(log, change)];
   if (change.reason === 'campaignLost') {
     const rejection = log.chainOf(change, MAX_STEPS_TO_VOTE).find(({ kind }) => kind === 'vote');
@@ -63,7 +77,10 @@ export function explainRole(context: WhyContext, member: number): PartialAnswer 
     }
   } else if (state.role === 'StateLeader') reasons.push(...(missingQuorum(cluster, state)?.reasons ?? []));
   return finding(state.role, {
-    ...withSlowDisk(cluster, [member], { reasons, cause: null }),
+    ...withSlowDisk(cluster, [member], {
+      reasons: state.role === 'StateLeader' ? reasons : withNoElection(cluster, reasons),
+      cause: null,
+    }),
     cause: change.cause,
   });
 }
@@ -76,8 +93,24 @@ export function explainFirstTimer({ source, time }: WhyContext): PartialAnswer |
   const { ordinal: member, timerFrom: resetAt, timerAt: dueAt } = first;
   const next = second && { member: second.ordinal, dueAt: second.timerAt };
   const faults = requestFaults(cluster, 'MsgHeartbeat', first.leader || cluster.model.frame.lastLeader, [member]);
-  const reasons: Reason[] = [{ type: 'firstTimer', member, resetAt, dueAt, next }];
+  const reasons: Reason[] = [{ type: 'firstTimer', member, resetAt, dueAt, next }, ...noElection(cluster)];
   return { question: { type: 'firstTimer', member }, reasons, cause: faults?.cause ?? null };
+}
+
+/** The obstacle, the logs that are too old, and the faults. Undefined without an obstacle. */
+export function explainNoElection({ source, time }: WhyContext): PartialAnswer | undefined {
+  const cluster = clusterStateAt(source, time);
+  const [reason] = noElection(cluster);
+  if (reason === undefined) return undefined;
+  const logs = [...cluster.members.values()].flatMap((state) =>
+    ['oldLogs', 'unpromoted'].includes(reason.obstacle.type) &&
+    !state.isLearner &&
+    countAmong(state, peersOf(cluster, state.member)).isMet
+      ? logBehind(cluster, state, 0)
+      : [],
+  );
+  const faults = faultStatus(faultsInEffect(cluster));
+  return { question: { type: 'noElection' }, reasons: [reason, ...logs, ...(faults?.reasons ?? [])], cause: faults?.cause ?? null };
 }
 
 export function explainTerm({ log, time }: WhyContext, member: number): PartialAnswer | undefined {

@@ -5,6 +5,7 @@ import {
   type Answer,
   canPersist,
   canRun,
+  electionObstacleOf,
   exchanges,
   guarantees,
   hears,
@@ -14,12 +15,13 @@ import {
   type RaftRequest,
   reaches,
   reachesUnlessBlocked,
+  remediesOf,
 } from '../availability/index.ts';
 import type { MemberFrame } from '../frame/frame.ts';
 import { isBlocked, syncTimeOf } from '../frame/machineSelectors.ts';
 import { type ClusterState, countQuorum, type StatusReasons } from './clusterState.ts';
 import { faultStatus, faultsAffecting, faultsInEffect } from './faultsInEffect.ts';
-import type { QuorumCount, Reason } from './reasons.ts';
+import type { QuorumCount, Reason, ReasonOf } from './reasons.ts';
 
 /** The request for which a member in each role needs a quorum of responses. */
 const REQUESTS = {
@@ -127,6 +129,18 @@ export function missingQuorum(
   }
   const responding = voters.filter((voter) => responds(cluster.model, request, member, voter) === 'yes');
   return countQuorum(config, responding).isMet ? undefined : requestFaults(cluster, request, member, reached.members);
+}
+
+/** Why the cluster elects no leader, with the repairs; empty if nothing is in the way. */
+export function noElection({ model }: ClusterState): readonly ReasonOf<'noElection'>[] {
+  const obstacle = electionObstacleOf(model.frame);
+  return obstacle === undefined ? [] : [{ type: 'noElection', obstacle, remedies: remediesOf(model) }];
+}
+
+/** Adds `noElection`. If no member reaches a quorum, it replaces the count of a single one. */
+export function withNoElection(cluster: ClusterState, reasons: readonly Reason[]): readonly Reason[] {
+  const added = noElection(cluster);
+  return [...reasons.filter(({ type }) => type !== 'noQuorum' || added[0]?.obstacle.type !== 'tooFew'), ...added];
 }
 
 /** Why a member cannot exchange messages with its leader; undefined if it may. */

@@ -3,6 +3,7 @@
 import type { MessageType, RaftRole } from '../../engine/raft/index.ts';
 import type { ApiErrorCode } from '../../engine/server/index.ts';
 import type { EventOf, LogPosition, StopReason } from '../../sim/index.ts';
+import type { ElectionObstacle, Remedy } from '../availability/index.ts';
 import type { Alarm } from '../frame/alarms.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { CompareReport } from '../requests/types.ts';
@@ -117,6 +118,7 @@ interface StateFacts {
   laterTerm: { member: number; term: number; ahead: readonly number[]; accepting: QuorumCount; isUnanswered: boolean };
   /** `reached`: the running voters that it can exchange messages with. `isOneWay`: further voters get its messages, but cannot respond. */
   noQuorum: { member: number; reached: QuorumCount; isOneWay: boolean };
+  noElection: { obstacle: ElectionObstacle; remedies: readonly Remedy[] };
   reaches: { member: number; reached: QuorumCount };
   faultInEffect: { action: ActionDescription; since: number };
   /** `term` and `lastTerm`: the member's term at its first and last timeout. */

@@ -73,6 +73,10 @@ function ruleOf(reason: Reason): AnyRule | CitedTopic | undefined {
       return reason.how === 'stopped' || reason.how === 'absent' ? 'crashes' : 'majority';
     case 'laterTerm':
       return reason.isUnanswered ? 'etcd' : 'appendTerm';
+    case 'noElection':
+      return ({ tooFew: 'majority', unpromoted: 'learners', oldLogs: 'voteUpToDate', slow: 'candidateTimeout' } as const)[
+        reason.obstacle.type
+      ];
     case 'response':
       return ({ apply: 'clientCommand', readIndex: 'readIndex', local: 'etcd' } as const)[reason.after];
     case 'campaigning':

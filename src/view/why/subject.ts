@@ -12,6 +12,8 @@ export type WhySubject =
   | { readonly type: 'term'; readonly member: number }
   /** Why the election timer that expires first does so. */
   | { readonly type: 'firstTimer' }
+  /** Why the cluster elects no leader, and what helps. It exists while the frame has an `ElectionObstacle`. */
+  | { readonly type: 'noElection' }
   /** Which voters the member reaches, and why not the others. */
   | { readonly type: 'quorum'; readonly member: number }
   /** Why the member's log is behind the leader's. */
@@ -49,7 +51,7 @@ export type WhyQuestion =
   | { readonly type: 'entry'; readonly state: 'committed' | 'uncommitted' | 'overwritten' }
   | { readonly type: 'call'; readonly state: 'waiting' | 'open' | 'ok' | 'error' | 'timeout' | 'canceled' }
   | { readonly type: 'vote'; readonly outcome: 'granted' | 'rejected' | 'ignored'; readonly isPreVote: boolean }
-  | { readonly type: 'sent' | 'lost' | 'messageFault' | 'watchEvent' | 'lease' | 'event' | 'alarm' | 'faults' };
+  | { readonly type: 'sent' | 'lost' | 'messageFault' | 'watchEvent' | 'lease' | 'event' | 'alarm' | 'faults' | 'noElection' };
 
 export type MemberRoleOrHealth = RaftRole | 'learner' | 'paused' | 'down';
 

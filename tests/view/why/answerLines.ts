@@ -17,7 +17,7 @@ export function sourceOf({ run }: Pick<History, 'run'>): WhySource {
 }
 
 /** The question, each statement with its rule, and the root of the chain of causes. */
-export function why(cluster: Cluster, subject: WhySubject, language: keyof typeof TEXTS = 'en'): string[] {
+export function why(cluster: Pick<Cluster, 'run'>, subject: WhySubject, language: keyof typeof TEXTS = 'en'): string[] {
   const texts = TEXTS[language];
   const answer = answerWhy(sourceOf(cluster), cluster.run.kernel.now, subject, true);
   if (answer === undefined) return [];

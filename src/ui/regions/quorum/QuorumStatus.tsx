@@ -206,16 +206,25 @@ function ReadIndexCard({ fact, messages }: FactProps<'read'>) {
 }
 
 function NoQuorumCard({ fact, messages }: FactProps<'noQuorum'>) {
-  const { needed, have, split, side, remedies, faults, call, endpoint } = fact;
+  const all = useMessages();
+  const { obstacle, remedies, faults, call, endpoint } = fact;
+  const cause = all.diagnoses.electionObstacle(obstacle, false);
   const why = useSentences(
-    messages.shortage(needed, have, split, side),
-    formatRemedies(useMessages(), remedies) || messages.faults(faults),
+    obstacle.type === 'tooFew' && cause,
+    formatRemedies(all, remedies) || messages.faults(faults),
     call !== undefined && messages.callWaits(describeCall(call, messages), endpoint, call.deadline > 0),
   );
+  if (obstacle.type !== 'tooFew')
+    return (
+      <QuorumCard title={obstacle.claims.length > 0 ? messages.noElection : messages.noQuorum}>
+        <CardText bold={cause}>{why}</CardText>
+      </QuorumCard>
+    );
+  const { reached, needed } = obstacle;
   return (
     <QuorumCard
       title={messages.noQuorum}
-      dots={<QuorumDots have={have} needed={needed} term={0} label={messages.dots(have, needed)} />}
+      dots={<QuorumDots have={reached} needed={needed} term={0} label={messages.dots(reached, needed)} />}
     >
       <CardText bold={fact.claims.length > 0 ? messages.nothingCommits : messages.tooFew}>{why}</CardText>
     </QuorumCard>
