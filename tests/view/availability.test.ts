@@ -99,7 +99,7 @@ it('counts both majorities of a joint configuration, and advises what is enough'
   wait(0.1);
   expect(page()).toContain('n1 reaches 1 of the 2 new voters it needs in joint consensus');
   wait(4);
-  expect(page()).toContain('A majority is 2 of the 3 new members, but only 1 is running.');
+  expect(page()).toContain('The new members need a majority too, 2 of 3, but only 1 is running.');
   expect(page()).not.toMatch(/Heal|2 of 4/);
   expect(frame().islands).toMatchObject([{ members: [1, 3], reached: 1, needed: 2 }]);
 });

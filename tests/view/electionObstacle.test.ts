@@ -173,9 +173,9 @@ test.each([
 });
 
 test('a promotion without a majority is explained as a write', () => {
-  const { play, promote } = withLearner();
-  play(3000, { type: 'crash', member: 1 });
-  const frame = play(5100, { ...promote, endpoints: [2] });
+  const { run, play } = withLearner();
+  play(3000, CRASH);
+  const frame = play(5100, askAt(2, 2, { type: 'memberPromote', id: memberOf(run.kernel, 3).id }));
   expect(hintAt(frame, 'memberPromote')).toMatch(/A learner has no vote\. Promoting.* is a write.* start n1\.$/);
 });
 
@@ -183,7 +183,9 @@ test('an old log rules out nobody while a leader may bring it up to date', () =>
   const { play } = scene(5);
   play(100, cut([1, 2]));
   play(100, putAt(1, 1, 'a', '1'));
-  expect(verdict(play(1, cut([1, 3], [1, 4], [3, 4], [3, 5], [4, 5])))).toMatch(/^fact: Only n2 /);
+  const heal: Fault = { type: 'heal', cause: 'hand', links: linksAmong([1, 2]) };
+  expect(verdict(play(0.1, heal, cut([1, 3], [1, 4], [1, 5], [3, 4], [3, 5], [4, 5])))).toMatch(/^fact: Only n2 /);
+  expect(play(10_000).lastLeader).toBe(2);
 });
 
 test('a vote that was asked for before the links became slow may still elect a leader', () => {

@@ -47,11 +47,12 @@ export function electionObstacle(fact: ElectionObstacle, isPast: boolean): strin
   switch (fact.type) {
     case 'tooFew': {
       const { needed, members, reached, side, isSplit, hasLearner } = fact;
-      const among = side !== undefined ? `the ${members} ${side} members` : hasLearner ? `the ${members} that can vote` : members;
+      const majority = side === undefined ? 'A majority is' : `The ${side} members need a majority too,`;
+      const among = hasLearner ? `the ${members} that can vote` : members;
       const ofThem = hasLearner ? ' of them' : '';
       const running = `${reached === 0 ? 'none' : `only ${reached}`}${ofThem} ${be(reached || 1)} running`;
       const connected = `${reached === 1 ? 'no two' : `at most ${reached}`}${ofThem} ${be(2)} connected`;
-      return `A majority is ${needed} of ${among}, but ${isSplit ? connected : running}.${hasLearner ? ' A learner has no vote.' : ''}`;
+      return `${majority} ${needed} of ${among}, but ${isSplit ? connected : running}.${hasLearner ? ' A learner has no vote.' : ''}`;
     }
     case 'unpromoted': {
       const { names, oldLogs } = fact;

@@ -36,7 +36,7 @@ function electionFact(fact: ElectionObstacle): string {
   switch (fact.type) {
     case 'tooFew': {
       const { needed, members, reached, side, isSplit, hasLearner } = fact;
-      const among = `${side === undefined ? '' : `${side === 'old' ? '旧' : '新'}配置的 `}${members} 个${hasLearner ? '有投票权的' : ''}节点`;
+      const among = `${side === undefined ? '' : `${side === 'old' ? '旧' : '新'}配置也要凑齐多数派：`}${members} 个${hasLearner ? '有投票权的' : ''}节点`;
       const running = reached === 0 ? '没有一个在运行' : `只有 ${reached} 个在运行`;
       const connected = reached === 1 ? '没有两个能互通' : `最多只有 ${reached} 个连通`;
       return `${among}的多数派是 ${needed} 个，但${isSplit ? connected : running}${hasLearner ? '；Learner 没有投票权' : ''}`;

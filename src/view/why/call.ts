@@ -10,8 +10,15 @@ import { inactivity, missingQuorum, requestFaults, unreachableLeader, withNoElec
 import type { Reason } from './reasons.ts';
 import type { PartialAnswer } from './subject.ts';
 
-/** The reasons for waiting that only a leader with a quorum can end. */
-const LEADERLESS: readonly Reason['type'][] = ['knowsNoLeader', 'held', 'noQuorum', 'leaderUnreachable', 'noLeaderForEntry'];
+/** The reasons for waiting that may be due to the lack of a leader. */
+const LEADERLESS: readonly Reason['type'][] = [
+  'knowsNoLeader',
+  'held',
+  'noQuorum',
+  'leaderUnreachable',
+  'noLeaderForEntry',
+  'notResent',
+];
 
 /** Undefined if the call has not begun yet. */
 export function explainCall(context: WhyContext, call: number): PartialAnswer | undefined {

@@ -143,7 +143,7 @@ it('joint consensus needs both majorities', () => {
   for (let ms = 0; ms < 100 && frame().config.votersOutgoing.length === 0; ms++) wait(0.001);
   fault('stop 2');
   const hint = failedPut(3);
-  expect(hint).toContain('n3 reached 1 of the 3 new voters, including itself; joint consensus needs a majority of both');
+  expect(hint).toContain('The new members need a majority too, 2 of 3, but only 1 was running.');
   expect(hint).not.toMatch(/heal|link/);
 });
 
