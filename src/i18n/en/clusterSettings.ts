@@ -65,7 +65,7 @@ export const clusterSettings = {
       : `${number}.`;
   },
   bothOff:
-    'PreVote and CheckQuorum are both off, as in Figure 2. A member that rejoins deposes a healthy leader, and an isolated leader does not step down. Committed entries stay safe.',
+    'PreVote and CheckQuorum are both off, as in Figure 2. A member that rejoins deposes a healthy leader, members no longer ignore candidates while they hear a leader, and an isolated leader does not step down. Committed entries stay safe.',
   unchanged: 'These are the current run’s settings. Change one to compare.',
   defaults: 'Defaults',
   compare: 'Compare with current',

@@ -109,7 +109,7 @@ const switches: Readonly<Record<UnsafeSwitch, SwitchTexts>> = {
   },
   'no-check-quorum': {
     title: 'Turn off CheckQuorum',
-    rule: 'A leader steps down if it does not hear from a majority for an election timeout (thesis §6.2).',
+    rule: 'A leader steps down if it does not hear from a majority for an election timeout, and a member that hears a leader ignores candidates (thesis §6.2, §4.2.3).',
     premise: 'PreVote is on, and any link may fail while the others work.',
     purpose: 'This protects availability, not safety: a leader that cannot commit must make way for one that can.',
   },

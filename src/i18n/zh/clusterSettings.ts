@@ -53,7 +53,7 @@ export const clusterSettings: typeof english = {
     return flag === 'heartbeat-interval' ? `${number}：etcd 要求选举超时至少是它的 5 倍，且不超过 50 秒。` : `${number}。`;
   },
   bothOff:
-    'PreVote 和 CheckQuorum 都已关闭，与图 2 一致。重新连上的节点会迫使正常的 Leader 退位，被隔离的 Leader 也不会主动退位。已提交的条目不受影响。',
+    'PreVote 和 CheckQuorum 都已关闭，与图 2 一致。重新连上的节点会迫使正常的 Leader 退位，能收到 Leader 消息的节点不再忽略投票请求，被隔离的 Leader 也不会主动退位。已提交的条目不受影响。',
   unchanged: '这些设置与当前运行相同，请先修改一项再对比。',
   defaults: '恢复默认',
   compare: '与当前运行对比',

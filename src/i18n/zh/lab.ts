@@ -126,7 +126,7 @@ export const lab: typeof english = {
     },
     'no-check-quorum': {
       title: '关闭 CheckQuorum',
-      rule: '一个选举超时内没收到多数派的消息，Leader 就主动退位（博士论文 §6.2）。',
+      rule: '一个选举超时内没收到多数派的消息，Leader 就主动退位；能收到 Leader 消息的节点忽略投票请求（博士论文 §6.2、§4.2.3）。',
       premise: 'PreVote 已开启，任何一条链路都可能单独中断。',
       purpose: '它保障的是可用性而非安全性：无法提交的 Leader 必须让位给能提交的节点。',
     },
