@@ -178,8 +178,9 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
     }
     case 'notLeader':
       return hints.notLeader(hint.leader);
+    case 'partlyHealthy':
     case 'watchCompacted':
-      return hints.watchCompacted;
+      return hints[hint.code];
     case 'compacted':
     case 'futureRevision':
       return hint.result === undefined ? hints[hint.code] : formatResult(messages, hint.result).full;
@@ -225,6 +226,7 @@ function formatDeadline(messages: Messages, hints: Hints, hint: Extract<Hint, { 
     hints,
     first,
     hasFact ? '' : hints.deadline(memberNames(endpoints), String(seconds)),
+    /^member(?!List)/.test(request) && !isUnread ? hints.changeIsWrite : '',
     cause,
     last,
     request === 'range' && isOwnStore !== true && retry === undefined && !isUnread ? hints.afterRead : '',

@@ -69,7 +69,15 @@ export {
   runAt,
 } from './replayHistory.ts';
 export * from './run/action.ts';
-export { COMMAND_NAMES, callFlags, callLabel, callText, enclosingCommand } from './run/callText.ts';
+export {
+  COMMAND_NAMES,
+  type CommandPart,
+  callFlags,
+  callLabel,
+  callText,
+  commandPartOf,
+  enclosingCommand,
+} from './run/callText.ts';
 export * from './run/clusterKind.ts';
 export { exitErrorOf } from './run/exitError.ts';
 export * from './run/initialCluster.ts';

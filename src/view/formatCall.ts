@@ -8,7 +8,7 @@ import type { CallFrame } from './frame/frame.ts';
  * @param maxLength a longer key or value is truncated with an ellipsis
  */
 export function formatCallFrame(call: CallFrame, maxLength = 18): string {
-  const command = call.isBackground ? undefined : (call.partOf?.contender.command ?? call.command);
+  const command = call.isBackground ? undefined : (call.partOf?.contender.command ?? call.command ?? call.typed);
   if (command !== undefined) return truncate(command, 2 * maxLength);
   return [
     commandOf(call, maxLength),

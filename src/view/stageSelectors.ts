@@ -251,7 +251,7 @@ export function clientCalls(frame: Frame, ordinal: number, exampleCalls: number)
   const isReplaced = (call: CallFrame) =>
     call.state !== 'open' &&
     !isWorkloadCall(call.id) &&
-    calls.some((other) => other.client === call.client && isLater(other, call));
+    calls.some((other) => other.client === call.client && (isLater(other, call) || (other.typed && other.state === 'open')));
   const byClient = new Map<number, CallFrame>();
   const own = calls.filter((call) => call.member === ordinal && !isReplaced(call));
   for (const call of own.sort(

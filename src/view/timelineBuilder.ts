@@ -1,6 +1,19 @@
 /** Builds the timeline (member lanes, term bands and user actions) incrementally from the recorded rows. */
 
-import { type Action, BootRow, type Fault, isStart, MessageFaultRow, ROW_KIND, RoleRow, type Row, StopRow } from '../sim/index.ts';
+import {
+  type Action,
+  BootRow,
+  type CallAction,
+  COMMAND_NAMES,
+  commandPartOf,
+  type Fault,
+  isStart,
+  MessageFaultRow,
+  ROW_KIND,
+  RoleRow,
+  type Row,
+  StopRow,
+} from '../sim/index.ts';
 import { membersOf } from './fold/faults/faultView.ts';
 import { describeAction, isHarmful } from './fold/faults/table.ts';
 import { ROLES } from './fold/members.ts';
@@ -23,6 +36,8 @@ export interface TimelineBuilder {
   readonly events: TimelineEvent[];
   /** The `lock` and `elect` commands that have not released their key. */
   readonly contenders: Set<LockContender & { step: LockStep }>;
+  /** By client, the name of its latest command and the requests that this has made. */
+  readonly commands: Map<number, { readonly name: string; readonly requests: Set<string> }>;
   workload: WorkloadSample[] | undefined;
   timeline: Timeline;
 }
@@ -37,6 +52,7 @@ export function createTimelineBuilder(members: number): TimelineBuilder {
     newCluster: undefined,
     events: [],
     contenders: new Set(),
+    commands: new Map(),
     workload: undefined,
     timeline: { live: 0, segments: [], bands: [], events: [] },
   };
@@ -112,7 +128,7 @@ function addRow(state: TimelineBuilder, row: Row, recording: Recording): void {
 }
 
 /** Names the calls that begin and end a `lock` or `elect` after that command, and leaves those in between unlabelled. */
-function asTyped({ contenders }: TimelineBuilder, action: Action): Action {
+function asTyped({ contenders, commands }: TimelineBuilder, action: Action): Action {
   if (action.type !== 'call' || action.text === '') return action;
   const added = contenderOf(action);
   if (added !== undefined) {
@@ -126,7 +142,21 @@ function asTyped({ contenders }: TimelineBuilder, action: Action): Action {
     else if (step !== 'keepAlive') contender.step = step;
     return { ...action, text: step === 'release' ? contender.command : '' };
   }
-  return action;
+  return { ...action, text: firstCallText(commands, action) };
+}
+
+/** Only the first call of any other command is labelled. A command makes each request once, so a repetition begins the next. */
+function firstCallText(commands: TimelineBuilder['commands'], action: CallAction): string {
+  const { client, request, text } = action;
+  const part = commandPartOf(action);
+  const { name, position } = part ?? { name: COMMAND_NAMES[request.type], position: 1 };
+  // A login may fail, and must not take the place of the request with the command's arguments.
+  if (request.type === 'authenticate') return position === 1 ? text : '';
+  const key = `${position} ${request.type} ${request.type === 'alarm' && request.action}`;
+  const latest = commands.get(client);
+  const isFirst = latest?.name !== name || latest.requests.has(key);
+  commands.set(client, { name, requests: (isFirst ? new Set<string>() : latest.requests).add(key) });
+  return isFirst ? (part?.name ?? text) : '';
 }
 
 /** The action's message was not in flight. */

@@ -187,6 +187,7 @@ export function* configureClient(
     return fail(yield* exitWithError(EXIT.badConnection, text));
   }
   const client: ClientConfig = {
+    command: /^(?:check|make-mirror)/.test(context.name) ? undefined : context.name, // their puts are shown as puts
     endpoints,
     writer,
     isHex: boolFlag(flags, GLOBAL.hex),

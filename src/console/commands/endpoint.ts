@@ -22,6 +22,8 @@ import {
   logInOrExit,
 } from './commandHelpers.ts';
 
+type CheckedHealth = EndpointHealth & { readonly failedRead?: { readonly client: ClientConfig; readonly error: ApiError } };
+
 /** `endpoint health`: checks all endpoints concurrently, each with a linearizable read and an alarm query. */
 export function* endpointHealth(context: CommandContext): Steps<ExitCode> {
   const timeout = commandTimeout(context);
@@ -30,16 +32,13 @@ export function* endpointHealth(context: CommandContext): Steps<ExitCode> {
   const { client, login, dialTimeout } = configured.value;
   const listed = yield* endpointsOf(context, ENDPOINT.cluster, client);
   if (!listed.ok) return listed.error;
-  const check = function* (endpoint: string): Steps<EndpointHealth> {
+  const check = function* ([endpoint, own]: readonly [string, ClientConfig]): Steps<CheckedHealth> {
     const name = utf8Encode(endpoint);
-    const token =
-      login === undefined
-        ? ok(undefined)
-        : yield* logIn({ ...client, endpoints: [endpoint], logger: 'client' }, login, dialTimeout);
+    const token = login === undefined ? ok(undefined) : yield* logIn({ ...own, logger: 'client' }, login, dialTimeout);
     if (!token.ok) return { endpoint: name, took: undefined, error: describeApiError(token.error).text };
-    return yield* checkHealth({ ...client, endpoints: [endpoint], token: token.value, login, logger: 'client' }, name, timeout);
+    return yield* checkHealth({ ...own, token: token.value, login, logger: 'client' }, name, timeout);
   };
-  const healths = yield* runConcurrently(listed.value.map(check));
+  const healths = yield* runConcurrently(clientPerEndpoint(client, listed.value).map(check));
   const { writer } = client;
   const text = printHealth(healths, writer);
   if (text === undefined) return yield* displayText(undefined, writer);
@@ -47,7 +46,12 @@ export function* endpointHealth(context: CommandContext): Steps<ExitCode> {
   yield* printError(text.stderr);
   if (listed.value.some(isUnsimulatedPort)) yield* emitHint({ code: 'peerPort' });
   if (healths.every(({ error }) => error === undefined)) return EXIT.success;
-  return yield* exitWithError(EXIT.error, 'unhealthy cluster');
+  const exit = yield* exitWithError(EXIT.error, 'unhealthy cluster');
+  if (healths.some(({ error }) => error === undefined)) yield* emitHint({ code: 'partlyHealthy' });
+  const failed = healths.findLast(({ failedRead }) => failedRead !== undefined)?.failedRead;
+  if (failed !== undefined && !listed.value.some(isUnsimulatedPort))
+    yield* emitErrorHint(failed.client, 'range', failed.error, timeout);
+  return exit;
 }
 
 /** `endpoint status`: queries the endpoints in turn, each with a client of its own. Only a failed login ends it early. */
@@ -90,12 +94,25 @@ export function* endpointsOf(
   return fail(exit);
 }
 
-function* checkHealth(client: ClientConfig, endpoint: Bytes, timeout: number): Steps<EndpointHealth> {
+/** The client for one of the rounds that a command makes, one for each endpoint or alarm. `commandPartOf` reads the numbers. */
+export function forRound(client: ClientConfig, index: number, count: number): ClientConfig {
+  return count === 1 ? client : { ...client, command: `${client.command} (${index + 1}/${count})` };
+}
+
+export function clientPerEndpoint(
+  client: ClientConfig,
+  endpoints: readonly string[],
+): readonly (readonly [string, ClientConfig])[] {
+  return endpoints.map((endpoint, i) => [endpoint, { ...forRound(client, i, endpoints.length), endpoints: [endpoint] }]);
+}
+
+function* checkHealth(client: ClientConfig, endpoint: Bytes, timeout: number): Steps<CheckedHealth> {
   const startedAt = yield* now();
   const read = yield* callWithin(client, rangeRequest('health', ''), timeout);
   const took = (yield* now()) - startedAt;
   // "Permission denied" still proves that a quorum responded.
-  if (!read.ok && read.error.code !== 'permissionDenied') return { endpoint, took, error: describeApiError(read.error).text };
+  if (!read.ok && read.error.code !== 'permissionDenied')
+    return { endpoint, took, error: describeApiError(read.error).text, failedRead: { client, error: read.error } };
   const alarms = yield* callWithin(client, { type: 'alarm', action: 'get', memberId: ZERO_ID, alarm: 'none' }, timeout - took);
   if (!alarms.ok) return { endpoint, took, error: 'Unable to fetch the alarm list' };
   const active = alarms.response.alarms
@@ -127,8 +144,8 @@ function* callEachEndpoint<R extends StatusRequest | HashKvRequest>(
   if (!endpoints.ok) return endpoints;
   const answers: EndpointResponse<R extends StatusRequest ? StatusResponse : HashKvResponse>[] = [];
   let error: ApiError | undefined;
-  for (const endpoint of endpoints.value) {
-    const opened = yield* logInOrExit({ ...client, endpoints: [endpoint] }, login, dialTimeout);
+  for (const [endpoint, own] of clientPerEndpoint(client, endpoints.value)) {
+    const opened = yield* logInOrExit(own, login, dialTimeout);
     if (!opened.ok) return opened;
     const outcome = yield* callWithin(opened.value, request, timeout);
     if (outcome.ok) answers.push({ endpoint: utf8Encode(endpoint), response: outcome.response as never });

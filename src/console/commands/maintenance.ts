@@ -25,7 +25,7 @@ import {
   openClient,
   timestamp,
 } from './commandHelpers.ts';
-import { endpointsOf } from './endpoint.ts';
+import { clientPerEndpoint, endpointsOf, forRound } from './endpoint.ts';
 import { exitWithoutId } from './invalidId.ts';
 import { panic } from './txn.ts';
 
@@ -46,9 +46,10 @@ export function* alarmDisarm(context: CommandContext): Steps<ExitCode> {
   const found = yield* callOrExit(client, { type: 'alarm', action: 'get', memberId: ZERO_ID, alarm: 'none' }, timeout);
   if (!found.ok) return found.error;
   const alarms: AlarmMember[] = [];
-  for (const { memberId, alarm } of found.value.alarms) {
+  for (const [i, { memberId, alarm }] of found.value.alarms.entries()) {
+    const own = forRound(client, i, found.value.alarms.length);
     const remaining = until - (yield* now());
-    const response = yield* callOrExit(client, { type: 'alarm', action: 'deactivate', memberId, alarm }, remaining);
+    const response = yield* callOrExit(own, { type: 'alarm', action: 'deactivate', memberId, alarm }, remaining);
     if (!response.ok) return response.error;
     alarms.push(...response.value.alarms);
   }
@@ -67,8 +68,8 @@ export function* defrag(context: CommandContext): Steps<ExitCode> {
   const endpoints = yield* endpointsOf(context, DEFRAG.cluster, client);
   if (!endpoints.ok) return endpoints.error;
   let exit: ExitCode = EXIT.success;
-  for (const endpoint of endpoints.value) {
-    const opened = yield* logInOrExit({ ...client, endpoints: [endpoint] }, login, dialTimeout);
+  for (const [endpoint, own] of clientPerEndpoint(client, endpoints.value)) {
+    const opened = yield* logInOrExit(own, login, dialTimeout);
     if (!opened.ok) return opened.error;
     const startedAt = yield* now();
     const outcome = yield* callWithin(opened.value, { type: 'defragment' }, timeout);
@@ -96,8 +97,8 @@ export function* moveLeader(context: CommandContext): Steps<ExitCode> {
   if (!opened.ok) return opened.error;
   const client = opened.value;
   const until = (yield* now()) + timeout;
-  for (const endpoint of client.endpoints) {
-    const reopened = yield* logInOrExit({ ...client, endpoints: [endpoint] }, client.login, dialTimeoutOf(client.flags));
+  for (const [, own] of clientPerEndpoint(client, client.endpoints)) {
+    const reopened = yield* logInOrExit(own, client.login, dialTimeoutOf(client.flags));
     if (!reopened.ok) return reopened.error;
     const one = reopened.value;
     const status = yield* callOrExit(one, { type: 'status' }, until - (yield* now()));
@@ -105,7 +106,7 @@ export function* moveLeader(context: CommandContext): Steps<ExitCode> {
     const { leader, header } = status.value;
     if (leader !== header.memberId) continue;
     const targetId = toId64(target.value);
-    const moved = yield* callOrExit(one, { type: 'moveLeader', targetId }, until - (yield* now()));
+    const moved = yield* callOrExit({ ...one, command: client.command }, { type: 'moveLeader', targetId }, until - (yield* now()));
     if (!moved.ok) return moved.error;
     return yield* display(moved.value, client, `Leadership transferred from ${formatHex(leader)} to ${formatHex(targetId)}\n`);
   }

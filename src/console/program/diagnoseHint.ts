@@ -23,7 +23,10 @@ export function diagnoseHint(frame: Frame, hint: Hint, ownEndpoint: string | und
   const endpoints = ('endpoints' in hint && hint.endpoints) || [];
   if (endpoints.length > 0 && endpoints.every(isUnsimulatedPort)) return { code: 'peerPort' };
   const tried = endpoints.flatMap((endpoint) => frame.members[memberAt(endpoint, names, ownEndpoint) - 1] ?? []);
-  const call = frame.calls.findLast((each) => each.client === client && each.kind !== 'watch') ?? frame.failedCalls?.[client];
+  // `endpoint health` asks several members at once.
+  const isTried = ({ typed, member }: CallFrame) => typed === undefined || tried.some(({ ordinal }) => ordinal === member);
+  const call =
+    frame.calls.findLast((each) => each.client === client && each.kind !== 'watch' && isTried(each)) ?? frame.failedCalls?.[client];
   const addresses = frame.members.filter(isPresent).map(({ name }) => endpointOf(name));
   const failure = (request: string, failedCall: CallFrame | undefined): Failure => {
     // A request of an isolated client may never have been sent, so the latest one in the frame need not be the one that failed.

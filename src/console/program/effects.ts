@@ -42,7 +42,7 @@ export interface Connection {
   readonly login?: Login | undefined;
   /** Try each endpoint at most once. By default the client retries as etcd's client library does. */
   readonly once?: boolean | undefined;
-  /** The `lock` or `elect` command that makes the call, such as `lock job`. */
+  /** The command that makes the call, such as `lock job` or `defrag (2/3)`. */
   readonly command?: string | undefined;
   /** The logger name for failed attempts; defaults to `etcd-client`. */
   readonly logger?: Logger | undefined;

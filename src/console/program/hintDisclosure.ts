@@ -11,6 +11,7 @@ const REVEALS: Readonly<Record<Hint['code'], HintReveals>> = {
   notLeader: 'diagnoses',
   watchWithoutLeader: 'diagnoses',
   futureRevision: 'diagnoses',
+  partlyHealthy: 'diagnoses',
   procedure: 'nothing',
   basicHelp: 'nothing',
   leaseGranted: 'nothing',

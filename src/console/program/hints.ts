@@ -185,6 +185,8 @@ export type Hint =
       /** As seen from the first endpoint; undefined if unknown. */
       readonly apart?: UnreachableVoters | undefined;
     }
+  /** `endpoint health` has failed, although some endpoints are healthy. */
+  | { readonly code: 'partlyHealthy' }
   /** A watch was cancelled, because revisions that it had yet to receive have been compacted. */
   | { readonly code: 'watchCompacted' }
   /** The requested revision has been compacted. */

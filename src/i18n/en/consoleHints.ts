@@ -196,6 +196,8 @@ export const consoleHints = {
   https: (address: string) => `The members do not use TLS: use ${address.replaceAll('https://', 'http://')}`,
   timeoutTooShort: (name: string, seconds: string) =>
     `${name} had a leader and a quorum, but ${seconds} s is too short: try --command-timeout=5s.`,
+  partlyHealthy: '“unhealthy cluster” means that at least one endpoint failed. The healthy ones reached a majority.',
+  changeIsWrite: 'A change of members is a write, so it needs a majority.',
   notLeader: (leader: string | undefined) =>
     rich`move-leader needs the leader’s endpoint. ${leader === undefined ? rich`${propose('endpoint status --cluster -w table')} shows which member leads.` : `Use --endpoints=${leader}:2379`}`,
   deadline: (endpoint: string, seconds: string) => `${endpoint} did not respond within ${seconds} s.`,

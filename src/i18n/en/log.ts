@@ -45,6 +45,7 @@ export const log = {
     revoke: (lease: string) => `revoke lease ${lease}`,
     conf: 'membership change',
     compact: 'compaction',
+    alarm: 'a query or change of alarms; endpoint health makes one',
     other: 'entry',
     memberAttributes: (name: string) => `member attributes: ${name}’s name and client URLs`,
     clusterVersion: (version: string) => `cluster version ${version}`,

@@ -3,6 +3,7 @@ import { shortHex, unreachable } from '../../base/index.ts';
 import type { CommandResult, KeyChanges } from '../../view/index.ts';
 import { describeBlocking } from './blockingResults.ts';
 import type { Names } from './clientName.ts';
+import { describeCluster } from './clusterResults.ts';
 import { list, plural } from './lists.ts';
 
 export type ResultWording = readonly [short: string, statement: string, detail?: string];
@@ -39,6 +40,8 @@ function describeNote(result: CommandResult, member: string): string {
     return ` ${result.type === 'put' ? 'It' : `Key ${result.detached.key}`} is detached from lease ${shortHex(result.detached.lease)}.`;
   if (result.type === 'leaseRemaining' && result.restartedIn !== undefined)
     return ` The new leader of term ${result.restartedIn} restarted its TTL countdown.`;
+  if (result.type === 'failed' && result.request.startsWith('member') && ['unknown', 'lost'].includes(result.effect))
+    return ' A change of members is a write, so it needs a majority.';
   return '';
 }
 
@@ -110,8 +113,13 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
     case 'watchBehind':
     case 'watchCompacted':
       return describeBlocking(result, names);
+    case 'running':
+    case 'endpoints':
+    case 'members':
+    case 'leaderMoved':
+    case 'alarms':
     case 'ok':
-      return ['OK', 'The request succeeded.'];
+      return describeCluster(result, member);
     default:
       return unreachable(result);
   }
@@ -168,7 +176,8 @@ function describeFailure(result: ResultOfType<'failed'>, member: string): Result
   const { request, command, cause, error, effect, revision, entry, refusedRead } = result;
   const [short, verb] = FAILURES[cause];
   const within = command === undefined ? '' : ` of “${command}”`;
-  const failure = `The ${RESULT_COMMANDS[request] ?? 'request'}${within} ${verb}${cause === 'error' ? `: ${error}` : ''}.`;
+  const subject = result.typed === undefined ? `The ${RESULT_COMMANDS[request] ?? 'request'}${within}` : `“${result.typed}”`;
+  const failure = `${subject} ${verb}${cause === 'error' ? `: ${error}` : ''}.`;
   const unknown = `${failure} Its client cannot know whether it took effect.`;
   switch (effect) {
     case 'none':

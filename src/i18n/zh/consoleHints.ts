@@ -165,6 +165,8 @@ export const consoleHints: typeof english = {
   https: (address) => `节点未启用 TLS，请改用 ${address.replaceAll('https://', 'http://')}`,
   timeoutTooShort: (name, seconds) =>
     `${name} 与 Leader 和多数派的连接正常，只是 ${seconds} 秒的超时太短，请改用 --command-timeout=5s。`,
+  partlyHealthy: '“unhealthy cluster”只表示至少有一个 endpoint 没通过检查。健康的节点仍能联系到多数派。',
+  changeIsWrite: '成员变更也是写入，需要多数派。',
   notLeader: (leader) =>
     rich`move-leader 必须发给 Leader。${leader === undefined ? rich`可用 ${propose('endpoint status --cluster -w table')} 查看谁是 Leader。` : `请改用 --endpoints=${leader}:2379`}`,
   deadline: (endpoint, seconds) => `${endpoint} 在 ${seconds} 秒内没有响应。`,

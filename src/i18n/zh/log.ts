@@ -42,6 +42,7 @@ export const log: typeof english = {
     revoke: (lease) => `撤销租约 ${lease}`,
     conf: '成员变更',
     compact: '历史压缩',
+    alarm: '查询或修改告警；endpoint health 也会查询',
     other: '日志条目',
     memberAttributes: (name) => `节点信息：${name} 的名称和客户端地址`,
     clusterVersion: (version) => `集群版本为 ${version}`,

@@ -5,6 +5,7 @@ import type { Names } from '../en/clientName.ts';
 import { type results as english, RESULT_COMMANDS, type ResultOfType, type ResultWording, staleAnswer } from '../en/results.ts';
 import { describeBlocking } from './blockingResults.ts';
 import { spaced } from './clientName.ts';
+import { describeCluster } from './clusterResults.ts';
 
 export const results: typeof english = { describe };
 
@@ -22,6 +23,8 @@ function describeNote(result: CommandResult, member: string): string {
     return `${result.type === 'put' ? '' : `${result.detached.key} `}已与租约 ${shortHex(result.detached.lease)} 解绑。`;
   if (result.type === 'leaseRemaining' && result.restartedIn !== undefined)
     return `任期 ${result.restartedIn} 的 Leader 当选后，TTL 已重新计时。`;
+  if (result.type === 'failed' && result.request.startsWith('member') && ['unknown', 'lost'].includes(result.effect))
+    return '成员变更也是写入，需要多数派。';
   return '';
 }
 
@@ -85,8 +88,13 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
     case 'watchBehind':
     case 'watchCompacted':
       return describeBlocking(result, names);
+    case 'running':
+    case 'endpoints':
+    case 'members':
+    case 'leaderMoved':
+    case 'alarms':
     case 'ok':
-      return ['OK', '请求成功。'];
+      return describeCluster(result, member);
     default:
       return unreachable(result);
   }
@@ -131,7 +139,8 @@ function describeFailure(result: ResultOfType<'failed'>, member: string): Result
   const { request, command, cause, error, effect, revision, entry, refusedRead } = result;
   const [short, verb] = FAILURES[cause];
   const within = command === undefined ? '' : `“${command}”的 `;
-  const failure = `${within}${RESULT_COMMANDS[request] ?? ''} 请求${verb}${cause === 'error' ? `：${error}` : ''}`.trimStart();
+  const subject = result.typed === undefined ? `${within}${RESULT_COMMANDS[request] ?? ''} 请求` : `“${result.typed}”`;
+  const failure = `${subject}${verb}${cause === 'error' ? `：${error}` : ''}`.trimStart();
   const unknown = `${failure}，客户端无法知道是否生效。`;
   switch (effect) {
     case 'none':

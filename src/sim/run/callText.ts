@@ -30,13 +30,28 @@ export function callText(request: ApiRequest): string {
 /** Characters. */
 const MAX_COMMAND_LENGTH = 60;
 
-/** Names a request after the `lock` or `elect` command that makes it, if any: `lock job: lease grant`. Keep-alives are too many. */
+/** Names a request after the command that makes it, if that has another name: `lock job: lease grant`. Keep-alives are too many. */
 export function callTextWithin(command: string | undefined, request: ApiRequest): string {
   const text = callText(request);
-  return command === undefined || request.type === 'leaseKeepAlive' ? text : `${truncate(command, MAX_COMMAND_LENGTH)}: ${text}`;
+  const isPlain = command === undefined || command === COMMAND_NAMES[request.type] || request.type === 'leaseKeepAlive';
+  return isPlain ? text : `${truncate(command, MAX_COMMAND_LENGTH)}: ${text}`;
 }
 
-/** The command that `callTextWithin` has put into a call's text. */
+/** A call's place in a command. One that repeats its requests for each endpoint or alarm counts these from 1. */
+export interface CommandPart {
+  readonly name: string;
+  readonly position: number;
+  readonly count: number;
+}
+
+/** Reads a text such as `endpoint health (2/5): get health`. Undefined for a plain request, and within `lock` or `elect`. */
+export function commandPartOf(call: { readonly request: ApiRequest; readonly text: string }): CommandPart | undefined {
+  const [, name, position = 1, count = 1, inner] = /^([a-z-]+(?: [a-z-]+)?)(?: \((\d+)\/(\d+)\))?: (.*)$/.exec(call.text) ?? [];
+  if (name === undefined || inner !== callText(call.request) || enclosingCommand(call) !== undefined) return undefined;
+  return { name, position: Number(position), count: Number(count) };
+}
+
+/** The `lock` or `elect` command that `callTextWithin` has put into a call's text. */
 export function enclosingCommand({ request, text }: { readonly request: ApiRequest; readonly text: string }): string | undefined {
   if (!/^(?:lock|elect) /.test(text)) return undefined;
   const suffix = `: ${callText(request)}`;

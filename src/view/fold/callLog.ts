@@ -5,32 +5,52 @@
 
 import { type Chunks, chunkPush, chunkSlice, cloneChunks, createChunks } from '../../base/index.ts';
 import type { WatchResponse } from '../../engine/server/index.ts';
-import { BootRow, type EntryRecord, enclosingCommand, type ReleasedOutput, ROW_KIND, type Row } from '../../sim/index.ts';
+import {
+  BootRow,
+  ConfigRow,
+  commandPartOf,
+  type EntryRecord,
+  enclosingCommand,
+  type ReleasedOutput,
+  ROW_KIND,
+  type Row,
+} from '../../sim/index.ts';
 import type { BegunCall, CallIndex, CallLog } from '../frame/callIndex.ts';
 import { isAutomaticKeepAlive } from '../frame/keepAlives.ts';
 import { contenderOf } from '../frame/lockContenders.ts';
 import type { Generations } from '../frame/logTypes.ts';
+import { isComplete } from './commandSteps.ts';
 import { endCall } from './endedCall.ts';
 import { append } from './logTables.ts';
 
 export function createCallLog(): CallLog {
-  return { open: new Map(), ended: createChunks(), generations: [], applied: [], terms: [], committedAt: [], appliedAt: [] };
+  return {
+    open: new Map(),
+    ended: createChunks(),
+    generations: [],
+    applied: [],
+    terms: [],
+    configs: [],
+    committedAt: [],
+    appliedAt: [],
+  };
 }
 
-export function cloneCallLog({ open, ended, generations, applied, terms, committedAt, appliedAt }: CallLog): CallLog {
+export function cloneCallLog({ open, ended, generations, applied, terms, configs, committedAt, appliedAt }: CallLog): CallLog {
   return {
     open: new Map(open),
     ended: cloneChunks(ended),
     generations: generations.slice(),
     applied: applied.slice(),
     terms: terms.slice(),
+    configs: configs.slice(),
     committedAt: committedAt.map(cloneChunks),
     appliedAt: appliedAt.map(cloneChunks),
   };
 }
 
 /** The kinds of the rows that `logCalls` reads. */
-export const LOGGED_ROW_KINDS: readonly number[] = (['boot', 'call', 'answer', 'append', 'commit', 'apply'] as const).map(
+export const LOGGED_ROW_KINDS: readonly number[] = (['boot', 'call', 'answer', 'append', 'commit', 'apply', 'config'] as const).map(
   (kind) => ROW_KIND[kind],
 );
 
@@ -45,33 +65,40 @@ export function logCalls(
     if (action.type !== 'call') continue;
     const { call, client, request } = action;
     const command = enclosingCommand(action) ?? contenderOf(action)?.command;
-    open.set(call, { call, client, request, ...(command && { command }), begunAt, member: 0, generation: 0 });
+    const [part, endpoint] = [commandPartOf(action), action.endpoints[0]];
+    open.set(call, { call, client, request, ...(command && { command }), part, endpoint, begunAt, member: 0, generation: 0 });
   }
   for (const row of rows) logRow(log, row);
   for (const each of notifications) {
     const call = open.get(each.call);
     if (call !== undefined && each.type === 'message' && each.response.type === 'watch')
       open.set(each.call, withWatchResponse(call, each.response, each.time));
+    if (call !== undefined && each.type === 'message' && each.response.type === 'snapshot')
+      open.set(each.call, { ...call, isDownloaded: each.response.remainingBytes === 0 });
     if (each.type !== 'end' || call === undefined) continue;
     open.delete(each.call);
     chunkPush(log.ended, endCall(call, each.outcome, each.time));
   }
 }
 
-function logRow({ open, generations, applied, terms, committedAt, appliedAt }: CallLog, row: Row): void {
+function logRow({ open, generations, applied, terms, configs, committedAt, appliedAt }: CallLog, row: Row): void {
   const { kind, term, index, time: at } = row;
   const generation = generations[row.a - 1] ?? 0;
   const call = kind === ROW_KIND.call || kind === ROW_KIND.answer ? open.get(row.ref) : undefined;
   if (call !== undefined) {
     if (kind === ROW_KIND.answer) open.set(row.ref, { ...call, applied: applied[call.member - 1] });
     else open.set(row.ref, { ...call, member: row.b, generation: generations[row.b - 1] ?? 0 });
+  } else if (kind === ROW_KIND.config) {
+    const last = configs.at(-1);
+    if (last === undefined || (generation - last.generation || index - last.index) > 0)
+      configs.push({ generation, index, at, voters: ConfigRow.voters(row), learners: ConfigRow.learners(row) });
   } else if (kind === ROW_KIND.commit) noteTime(committedAt, generation, row);
   else if (kind === ROW_KIND.apply) {
     noteTime(appliedAt, generation, row);
     setOfMember(applied, row.a, index);
   } else if (kind === ROW_KIND.boot) setOfMember(generations, row.a, BootRow.generation(row));
   else if (kind === ROW_KIND.append && term > (terms.findLast((each) => each.generation === generation)?.term ?? 0))
-    terms.push({ generation, term, index, at, committed: (committedAt[generation]?.end ?? 0) - 1 });
+    terms.push({ generation, term, leader: row.a, index, at, committed: (committedAt[generation]?.end ?? 0) - 1 });
 }
 
 function setOfMember(values: number[], ordinal: number, value: number): void {
@@ -101,6 +128,8 @@ export function createCallIndex(tables: Generations): CallIndex {
     log,
     count: 0,
     byCall: new Map(),
+    callsOfCommand: new Map(),
+    latestCommands: new Map(),
     commands: [],
     unknownWrites: [],
     refusedTxns: [],
@@ -120,6 +149,13 @@ export function indexCalls(index: CallIndex, entries: readonly EntryRecord[]): v
     index.byCall.set(result.call, call);
     if (lease === undefined || result.type === 'leaseMissing' || !isAutomaticKeepAlive(index, lease, result))
       index.commands.push(call);
+    if (call.step !== undefined) {
+      const latest = index.latestCommands.get(result.client) ?? [];
+      const calls = latest[0]?.result.typed === result.typed && !isComplete(latest) ? latest : [];
+      calls.push(call);
+      index.latestCommands.set(result.client, calls);
+      index.callsOfCommand.set(result.call, calls);
+    }
     if (lease !== undefined) append(index.keepAlives, lease, result);
     if (result.type === 'leaseGranted' && result.command !== undefined) index.keepAlives.set(result.lease, [result]);
     if (result.type === 'failed' && result.refusedRead !== undefined) index.refusedTxns.push(call);

@@ -1,6 +1,15 @@
 /** Folds client calls, from the action that starts one until shortly after its end. */
 import { readableKey, replaceControlChars, utf8Decode } from '../../base/index.ts';
-import { type Action, AppendRow, callFlags, enclosingCommand, isWorkloadCall, OUTCOME_CODE, type Row } from '../../sim/index.ts';
+import {
+  type Action,
+  AppendRow,
+  callFlags,
+  commandPartOf,
+  enclosingCommand,
+  isWorkloadCall,
+  OUTCOME_CODE,
+  type Row,
+} from '../../sim/index.ts';
 import { entryText } from '../frame/entryTexts.ts';
 import type { CallFrame } from '../frame/frame.ts';
 import type { Fold, FoldContext } from './state.ts';
@@ -24,6 +33,7 @@ export function beginCall(
   const [kind, value] = kindAndValueOf(request);
   const changes = CLUSTER_CHANGES[request.type];
   const command = enclosingCommand({ request, text });
+  const typed = commandPartOf({ request, text })?.name;
   const isBackground =
     request.type === 'leaseKeepAlive' &&
     [...fold.calls.values()].some((each) => each.client === client && each.command !== undefined && each.state === 'open');
@@ -37,6 +47,7 @@ export function beginCall(
     flags: callFlags(request),
     ...(changes && { changes }),
     ...(command && { command }),
+    ...(typed && { typed }),
     ...(isBackground && { isBackground }),
     begunAt: time,
     sentAt: time,

@@ -9,21 +9,21 @@ import {
   stripStatusPrefix,
   type UnaryResponse,
 } from '../../engine/server/index.ts';
-import { type HistoryOperation, isRefusal } from '../../sim/index.ts';
+import { COMMAND_NAMES, type HistoryOperation, isRefusal } from '../../sim/index.ts';
 import type { BegunCall, EndedCall } from '../frame/callIndex.ts';
 import type { ResultFacts } from '../frame/commandResult.ts';
 import { MAX_VALUE_LENGTH, shortKey, shortValue } from '../frame/keyChanges.ts';
+import { clusterFacts, commandStep } from './commandSteps.ts';
 
 type Outcome = NonNullable<HistoryOperation['outcome']>;
+
+const STORE_REQUEST = /^(?:put|range|deleteRange|txn|compaction|lease|watch$)/;
 
 /** The errors that a get within a txn can cause. */
 const READ_ERRORS = ['compacted', 'futureRevision', 'permissionDenied'] as const;
 
-export function endCall(
-  { call, client, member, begunAt, request, generation, compactedTo, command, applied, watch }: BegunCall,
-  outcome: Outcome,
-  at: number,
-): EndedCall {
+export function endCall(begun: BegunCall, outcome: Outcome, at: number): EndedCall {
+  const { call, client, member, begunAt, request, generation, compactedTo, command, applied, watch } = begun;
   const response = outcome.type === 'ok' ? outcome.response : undefined;
   const range = 'key' in request ? { key: request.key, rangeEnd: 'rangeEnd' in request ? request.rangeEnd : '' } : undefined;
   const isAsked = request.type === 'compaction' || (request.type === 'range' && request.revision > 0);
@@ -32,12 +32,17 @@ export function endCall(
     compactedTo !== undefined
       ? { type: 'watchCompacted', compactedTo }
       : outcome.type === 'ok'
-        ? responseFacts(request, outcome.response)
-        : failureFacts(request, outcome);
+        ? (clusterFacts(request, outcome.response) ?? responseFacts(request, outcome.response))
+        : begun.isDownloaded
+          ? { type: 'ok' }
+          : failureFacts(request, outcome);
   const isEnqueue = request.type === 'txn' && request.success[0]?.type === 'put';
   const partOf = command && { command, ...(isEnqueue && { isEnqueue }) };
+  const typed = begun.part?.name ?? (STORE_REQUEST.test(request.type) ? undefined : COMMAND_NAMES[request.type]);
+  const context = { call, client, member, request: request.type, begunAt, at, range, revision, entry: undefined };
   return {
-    result: { call, client, member, request: request.type, begunAt, at, range, revision, entry: undefined, ...facts, ...partOf },
+    result: { ...context, ...facts, ...partOf, ...(typed && { typed }) },
+    ...(typed && { step: commandStep(typed, begun, outcome, facts) }),
     generation,
     applied,
     ...(watch && { watch }),
@@ -88,7 +93,8 @@ function responseFacts(request: ApiRequest, response: UnaryResponse): ResultFact
 }
 
 function failureFacts(request: ApiRequest, outcome: Exclude<Outcome, { type: 'ok' }>): ResultFacts {
-  const effect = isWrite(request) ? 'unknown' : 'none';
+  const isUnanswered = outcome.type !== 'error' || causeOf(outcome.error) !== 'error';
+  const effect = isWrite(request) || (isUnanswered && /^member(?!List)/.test(request.type)) ? 'unknown' : 'none';
   if (outcome.type !== 'error') return { type: 'failed', cause: outcome.type, effect };
   const { error } = outcome;
   const hasRevision = request.type === 'range' || request.type === 'compaction';

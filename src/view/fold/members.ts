@@ -321,7 +321,7 @@ function foldConfig(fold: Fold, config: ConfigFrame, reporter: FoldedMember): vo
   for (const member of fold.members) member.version++;
 }
 
-function ordinalsIn(mask: number): number[] {
+export function ordinalsIn(mask: number): number[] {
   const ordinals: number[] = [];
   for (let ordinal = 1; ordinal <= MAX_MEMBERS; ordinal++) if ((mask >> (ordinal - 1)) & 1) ordinals.push(ordinal);
   return ordinals;

@@ -2,8 +2,8 @@
 import type { Chunks } from '../../base/index.ts';
 import type { KeyRange } from '../../engine/kv/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
-import type { EntryRecord } from '../../sim/index.ts';
-import type { CommandResult, ResultContext } from './commandResult.ts';
+import type { CommandPart, EntryRecord } from '../../sim/index.ts';
+import type { CommandResult, EndpointReport, ResultContext } from './commandResult.ts';
 import type { Generations } from './logTypes.ts';
 
 export interface BegunCall extends Pick<ResultContext, 'call' | 'client' | 'member' | 'begunAt' | 'command'> {
@@ -15,6 +15,20 @@ export interface BegunCall extends Pick<ResultContext, 'call' | 'client' | 'memb
   /** Its member's applied index when it responded. */
   readonly applied?: number | undefined;
   readonly watch?: WatchStart | undefined;
+  /** A snapshot has arrived in full. Its stream then ends as if cancelled. */
+  readonly isDownloaded?: boolean;
+  readonly part?: CommandPart | undefined;
+  /** The ordinal of its first endpoint. */
+  readonly endpoint?: number | undefined;
+}
+
+/** A configuration of the cluster, when a member first applied it. `voters` and `learners` are bit masks of ordinals. */
+export interface LoggedConfig {
+  readonly generation: number;
+  readonly index: number;
+  readonly at: number;
+  readonly voters: number;
+  readonly learners: number;
 }
 
 /** The creation of a watch, and the events from before it that its client has received. */
@@ -30,6 +44,7 @@ export interface WatchStart {
 export interface TermStart {
   readonly generation: number;
   readonly term: number;
+  readonly leader: number;
   readonly index: number;
   readonly at: number;
   /** The highest index that had been committed. It is below `index`, unless a wipe or an unsafe switch has lost entries. */
@@ -43,6 +58,15 @@ export interface EndedCall extends Pick<BegunCall, 'applied' | 'watch'> {
   readonly reads: readonly KeyRange[];
   /** Of a keep-alive, in hex. */
   readonly lease?: string;
+  /** Set if `result.typed` is. */
+  readonly step?: CommandStep;
+}
+
+export interface CommandStep {
+  /** What the call completes: the command, one of its `rounds`, or neither. */
+  readonly ends: 'command' | 'round' | undefined;
+  readonly rounds: number;
+  readonly report: EndpointReport | undefined;
 }
 
 export interface CallLog {
@@ -53,6 +77,7 @@ export interface CallLog {
   readonly generations: number[];
   readonly applied: number[];
   readonly terms: TermStart[];
+  readonly configs: LoggedConfig[];
   /** By generation, then by log index. */
   readonly committedAt: Chunks<number>[];
   readonly appliedAt: Chunks<number>[];
@@ -63,6 +88,9 @@ export interface CallIndex {
   /** The number of the log's ended calls that are indexed. */
   count: number;
   readonly byCall: Map<number, EndedCall>;
+  /** For each call with a `step`, the ended calls of its command; and those of each client's latest such command. */
+  readonly callsOfCommand: Map<number, readonly EndedCall[]>;
+  readonly latestCommands: Map<number, EndedCall[]>;
   /** The calls other than automatic keep-alives, and the writes whose clients do not know their effect; in the order in which they ended. */
   readonly commands: EndedCall[];
   readonly unknownWrites: EndedCall[];

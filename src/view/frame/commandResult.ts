@@ -13,6 +13,8 @@ export interface ResultContext {
   readonly request: ApiRequest['type'];
   /** The `lock` or `elect` command that makes the call, such as `lock job`. */
   readonly command?: string | undefined;
+  /** The name of the command as typed, unless that is one request about keys or leases, or a `lock` or `elect`. */
+  readonly typed?: string | undefined;
   readonly begunAt: number;
   /** When the call ended, or when its entry was applied if that is later. */
   readonly at: number;
@@ -91,8 +93,35 @@ export type ResultFacts =
   /** An open watch from `revision` on. `replayed` counts the events from before its creation that it has received. */
   | { readonly type: 'watching'; readonly replayed: number; readonly clientFault: 'paused' | 'isolated' | undefined }
   | { readonly type: 'watchCompacted'; readonly compactedTo: number }
-  /** Any other request has succeeded. */
+  /** Some requests of the command have ended, and it goes on. `call` is one that is open, if any. */
+  | { readonly type: 'running' }
+  /** Of `endpoint`, `defrag`, and a `move-leader` that has found no leader. `call` is the first that failed, if any. */
+  | { readonly type: 'endpoints'; readonly reports: readonly EndpointReport[] }
+  /** The members after a `member` command. `changed` is the ordinal of the one that it added, removed or promoted, if known. */
+  | {
+      readonly type: 'members';
+      readonly voters: number;
+      readonly learners: number;
+      readonly changed?: number | undefined;
+      readonly isLearner: boolean;
+      readonly awaitsStart?: boolean;
+    }
+  | { readonly type: 'leaderMoved'; readonly leader?: number | undefined }
+  /** The kinds of alarm that are active, or that the command has cleared. */
+  | { readonly type: 'alarms'; readonly alarms: readonly string[]; readonly isCleared: boolean }
+  /** Any other command has succeeded. */
   | { readonly type: 'ok' };
+
+/** What one endpoint has answered. */
+export interface EndpointReport {
+  /** Ordinal; 0 = an address without a member. */
+  readonly member: number;
+  /** 'silent': no response. Otherwise etcd's error, or the active alarms that make it unhealthy. */
+  readonly failure?: 'silent' | { readonly error: string } | { readonly alarms: readonly string[] } | undefined;
+  readonly leader?: 'itself' | 'other' | 'none' | undefined;
+  /** Hashes are comparable if they cover the same revisions. */
+  readonly hash?: { readonly value: number; readonly revisions: string };
+}
 
 /** The first change of a read's keys that was committed before the read began, and that it does not reflect. */
 export interface MissedChange {

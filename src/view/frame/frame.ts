@@ -232,7 +232,9 @@ export interface CallFrame {
   readonly partOf?: { readonly contender: LockContender; readonly step: LockStep };
   /** The `lock` or `elect` command that its text names, even if that has no contender. */
   readonly command?: string;
-  /** A keep-alive that such a command sends by itself. No label shows it. */
+  /** The name of any other command that makes it, if that is not the request's own: `endpoint health` for its get. */
+  readonly typed?: string;
+  /** A keep-alive that `lock` or `elect` sends by itself. No label shows it. */
   readonly isBackground?: boolean;
   /** When the client started the call; `sentAt` is that of the latest attempt. */
   readonly begunAt: number;

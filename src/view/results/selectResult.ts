@@ -13,16 +13,17 @@ import { blockingResultOf, expiryResults } from './blockingResults.ts';
 import { divergentTxns, entryOf, isMissedBy, isOverwritten, settledFateOf, tookEffectBefore } from './entryEffects.ts';
 import { detachedKey, missedLeaseChange, restartingTerm } from './leaseFacts.ts';
 import { missedChange, timeOf } from './staleness.ts';
+import { changedMember, wholeResultOf } from './typedCommands.ts';
 
 /** Of the writes with an unknown effect, this many of the latest can still become the latest result. */
 const MAX_UNKNOWN_WRITES = 8;
 
-/** Undefined while there is nothing to say about an open call, and for the workload's calls. */
+/** Of the call's whole command. Undefined while there is nothing to say about an open call, and for the workload's calls. */
 export function resultOf(frame: Frame, call: number): CommandResult | undefined {
   const blocking = blockingResultOf(frame, call);
   if (blocking !== undefined) return blocking;
   const ended = frame.callIndex.byCall.get(call);
-  return ended !== undefined && ended.result.at <= frame.time ? withClusterFacts(frame, ended) : undefined;
+  return ended !== undefined && ended.result.at <= frame.time ? commandResultOf(frame, ended) : undefined;
 }
 
 /** The result of an operation of the client history, which may be the workload's, or end after the playhead. */
@@ -44,7 +45,7 @@ export function latestResult(frame: Frame): CommandResult | undefined {
     return calls.slice(Math.max(0, end - count), end);
   };
   return [...lastOf(frame.callIndex.unknownWrites, MAX_UNKNOWN_WRITES), ...lastOf(frame.callIndex.commands, 1)]
-    .map((call) => blockingResultOf(frame, call.result.call) ?? withClusterFacts(frame, call))
+    .flatMap((call) => blockingResultOf(frame, call.result.call) ?? commandResultOf(frame, call) ?? [])
     .concat(expiryResults(frame))
     .sort((a, b) => a.at - b.at)
     .at(-1);
@@ -53,11 +54,16 @@ export function latestResult(frame: Frame): CommandResult | undefined {
 /** The result without the facts that its client cannot know, which may answer an open question. Undefined if it has no others. */
 export function asSeenByClient(frame: Frame, result: CommandResult | undefined): CommandResult | undefined {
   if (result === undefined || result.type === 'watchBehind' || result.type === 'observer') return undefined;
+  if (result.type === 'endpoints' || result.type === 'running') return result;
   return frame.callIndex.byCall.get(result.call)?.result ?? result;
 }
 
 export function isStale(result: CommandResult | undefined): boolean {
   return result !== undefined && 'stale' in result && result.stale !== undefined;
+}
+
+function commandResultOf(frame: Frame, call: EndedCall): CommandResult | undefined {
+  return wholeResultOf(frame, call, (each) => withClusterFacts(frame, each));
 }
 
 function withClusterFacts(frame: Frame, call: EndedCall): CommandResult {
@@ -120,6 +126,13 @@ function withLogFacts(frame: Frame, call: EndedCall, hasDiverged: boolean): Comm
     }
     case 'futureRevision':
       return { ...result, entry, isBehind: entry === undefined && appliedAt(tables.revisions.get(result.revision)) <= result.at };
+    case 'members':
+      return { ...result, entry, ...changedMember(frame, result) };
+    case 'leaderMoved':
+      return {
+        ...result,
+        leader: callIndex.log.terms.findLast((term) => term.generation === generation && term.at <= result.at)?.leader,
+      };
     case 'failed': {
       if (logged !== undefined && isAlarm(logged)) return { ...result, effect: 'none' };
       const fate = logged && result.effect === 'unknown' ? settledFateOf(frame, logged) : undefined;

@@ -67,7 +67,7 @@ const result: Topic = ({ why }) => {
   if (why.type !== 'result' || why.result.type === 'watching') return undefined;
   const { type, call, entry } = why.result;
   const entries: WhySubject[] = entry === undefined ? [] : [{ type: 'entry', ...entry }];
-  return [{ type: type === 'failed' ? 'call' : 'response', call }, ...entries];
+  return [{ type: ['failed', 'endpoints', 'running'].includes(type) ? 'call' : 'response', call }, ...entries];
 };
 
 const termChange: Topic = ({ mentioned: [member] }) => member && { type: 'term', member: member.ordinal };

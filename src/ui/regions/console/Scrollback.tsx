@@ -13,6 +13,7 @@ import {
   type UnknownOutcomeHint,
   withSettledIndex,
 } from '../../../console/index.ts';
+import { type Frame, resultOf } from '../../../view/index.ts';
 import { FillPromptContext } from '../../components/proposal/ProposedCommand.tsx';
 import { fillPrompt } from '../../core/actions/fillPrompt.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -20,7 +21,7 @@ import { allows, type Reveals } from '../../core/arrangement/disclose.ts';
 import type { ConsoleTab } from '../../core/consoles/consoles.ts';
 import { linesReadByCommands, memberAtLine } from '../../core/consoles/sessionLines.ts';
 import { useDisclosure, useIsOperatorView } from '../../core/disclosureContext.tsx';
-import { useFrame, useSelection } from '../../core/hooks.ts';
+import { useFrame, useRun, useSelection } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
@@ -53,6 +54,7 @@ interface ScrollbackProps {
 export function Scrollback({ tab, names, until, label, pendingLinesId }: ScrollbackProps) {
   const messages = useMessages();
   const app = useApp();
+  const run = useRun();
   const { selection, inspect, arrangement } = app;
   const fill = useCallback((line: string) => fillPrompt(app, line, tab.client), [app, tab.client]);
   const drawn = useDrawn();
@@ -119,16 +121,14 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
     return () => observer.disconnect();
   }, []);
 
+  const targetOf = (line: SessionLine | undefined) => lineTarget(run.frame(), tab.session, line);
   const choose = (target: Selectable | undefined) => {
     const { select } = selection.getState();
     if (target !== undefined) select(deepEqual(selected, target) ? undefined : target);
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter' && event.target === event.currentTarget) {
-      const target = targetOf(
-        tab.session,
-        shown.find((line) => line.number === cursor),
-      );
+      const target = targetOf(shown.find((line) => line.number === cursor));
       if (target?.type === 'call' && drawn.panels) inspect(target);
       else choose(target);
     } else if (event.key === 'Escape' && selected !== undefined) {
@@ -137,13 +137,13 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
       selection.getState().hover(undefined);
       event.stopPropagation();
     } else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {
-      const selectable = shown.filter((line) => targetOf(tab.session, line) !== undefined);
+      const selectable = shown.filter((line) => targetOf(line) !== undefined);
       const at = selectable.findIndex((line) => line.number === cursor);
       const to = event.key === 'ArrowUp' ? (at < 0 ? selectable.length - 1 : at - 1) : at < 0 ? -1 : at + 1;
       const line = selectable[to];
       if (line === undefined) return;
       setCursor(line.number);
-      selection.getState().hover(targetOf(tab.session, line));
+      selection.getState().hover(targetOf(line));
       log.current?.querySelector(`[data-line="${line.number}"]`)?.scrollIntoView({ block: 'nearest' });
     } else if (event.key === 'ArrowLeft' && !event.altKey && !event.metaKey && event.target === event.currentTarget) {
       [...event.currentTarget.querySelectorAll<HTMLElement>('[data-proposal]')].at(-1)?.focus();
@@ -158,7 +158,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
   const inputOf = ({ command }: SessionLine): readonly string[] =>
     typedInput.flatMap((line) => (line.command === command && line.kind === 'echo' ? line.text : []));
   const renderLine = (line: SessionLine) => {
-    const target = targetOf(tab.session, line);
+    const target = targetOf(line);
     const isDiagnostic = line.kind === 'stderr' && isLogOrProgressLine(line.text);
     return (
       // The scrollback handles the arrow keys and Enter for its lines.
@@ -332,11 +332,13 @@ function isUnknownOutcome(line: SessionLine): line is HintLine & { readonly hint
 }
 
 /** The item that a line selects: the revision of a watch event, or else its command's call. */
-function targetOf(session: SessionState, line: SessionLine | undefined): Selectable | undefined {
+function lineTarget(frame: Frame, session: SessionState, line: SessionLine | undefined): Selectable | undefined {
   if (line === undefined) return undefined;
   if (line.kind === 'stdout' && line.revision !== undefined) return { type: 'revision', revision: line.revision };
   const call = callOf(session, line.command);
-  return call === 0 ? undefined : { type: 'call', call };
+  // Of several requests, the one that waits or has failed explains the command.
+  const decisive = frame.callIndex.callsOfCommand.has(call) ? resultOf(frame, call)?.call : undefined;
+  return call === 0 ? undefined : { type: 'call', call: decisive ?? call };
 }
 
 function isLineHighlighted(highlighted: Highlight, session: SessionState, line: SessionLine): boolean {

@@ -186,7 +186,7 @@ export function describeEntry(
     case 'noop':
       return entry.noop(term);
     case 'other':
-      return isInternal(key) ? entry[key](value) : entry.other;
+      return isInternal(key) ? entry[key](value) : key === 'alarm' ? entry.alarm : entry.other;
     case 'lease':
       return isLeaseRevoke({ kind, value }) ? entry.revoke(key) : entry.lease;
     default:

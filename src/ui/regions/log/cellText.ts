@@ -12,7 +12,7 @@ const DELETE = 'del ';
 export function cellText({ log }: Messages, entry: Pick<LogCell, 'kind' | 'key' | 'value' | 'call'>, maxWidth: number): string {
   const { kind, key, value } = entry;
   if (isPlaceholder(entry)) return '';
-  if (kind === 'other') return isInternal(key) ? log.internalEntries[key] : log.short.other;
+  if (kind === 'other') return isInternal(key) ? log.internalEntries[key] : (/^(?:alarm|auth)/.exec(key)?.[0] ?? log.short.other);
   if (isLeaseRevoke(entry)) return log.short.revoke;
   if (kind === 'put' && value !== '') return keyAndValue(key, value, maxWidth);
   if (kind === 'delete') {

@@ -157,6 +157,7 @@ function callView(
 
 /** A compare can be false, and a lease or lock gone, although the last response was not an error. */
 function isUnsuccessful(result: CommandResult | undefined): boolean {
+  if (result?.type === 'endpoints') return result.typed === 'move-leader' || result.reports.some(({ failure }) => failure);
   if (result?.type === 'txn') return !result.succeeded && !result.isEnqueue;
   if (result?.type !== 'lock') return result?.type === 'leaseMissing';
   return result.status.state === 'left' && result.status.departure.cause !== 'released';

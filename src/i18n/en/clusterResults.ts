@@ -1,0 +1,113 @@
+/** The wording of the results of commands about the cluster: `endpoint`, `member`, `move-leader`, `defrag`, `alarm` and the rest. */
+import type { CommandResult, EndpointReport } from '../../view/index.ts';
+import { list, listWithVerb, plural } from './lists.ts';
+
+type ResultWording = readonly [short: string, statement: string, detail?: string];
+type ResultOfType<Type> = Extract<CommandResult, { type: Type }>;
+export type ClusterResult = ResultOfType<'running' | 'endpoints' | 'members' | 'leaderMoved' | 'alarms' | 'ok'>;
+
+export function describeCluster(result: ClusterResult, member: string): ResultWording {
+  switch (result.type) {
+    case 'running':
+      return ['running', `“${result.typed}” is running.`];
+    case 'endpoints':
+      return describeEndpoints(result);
+    case 'members':
+      return describeMembers(result, member);
+    case 'leaderMoved':
+      return ['OK', result.leader === undefined ? 'The leadership has moved.' : `n${result.leader} is now the leader.`];
+    case 'alarms': {
+      const { alarms, isCleared } = result;
+      if (alarms.length === 0) return ['no alarm', 'No alarm is active.'];
+      const subject = `The ${listWithVerb(alarms, 'alarm is', 'alarms are')}`;
+      return isCleared ? ['cleared', `${subject} cleared.`] : [list(alarms), `${subject} active.`];
+    }
+    case 'ok':
+      return ['OK', result.typed === undefined ? 'The request succeeded.' : `“${result.typed}” succeeded.`];
+  }
+}
+
+/** The facts that both languages word. `nameless` stands for an address without a member. */
+export function summarizeReports(reports: readonly EndpointReport[], nameless: string) {
+  const names = (test: (report: EndpointReport) => unknown) => [
+    ...new Set(reports.filter(test).map(({ member }) => (member === 0 ? nameless : `n${member}`))),
+  ];
+  const passed = reports.filter(({ failure }) => failure === undefined);
+  const hashes = passed.flatMap(({ hash }) => hash ?? []);
+  const [first] = hashes;
+  const isDifferent = hashes.some((a) => hashes.some((b) => a.revisions === b.revisions && a.value !== b.value));
+  const isComparable = hashes.every(({ revisions }) => revisions === first?.revisions);
+  const failures = reports.flatMap(({ failure }) => (typeof failure === 'object' ? failure : []));
+  return {
+    passed: passed.length,
+    all: names(() => true),
+    areMembers: names(({ member }) => member > 0).length === reports.length,
+    silent: names(({ failure }) => failure === 'silent'),
+    refusing: names(({ failure }) => typeof failure === 'object'),
+    reasons: [...new Set(failures.flatMap((failure) => ('error' in failure ? failure.error : failure.alarms)))].join('; '),
+    leaders: names(({ leader }) => leader === 'itself'),
+    knowsLeader: passed.some(({ leader }) => leader !== 'none'),
+    hashes:
+      hashes.length < 2 ? undefined : isDifferent ? ('differ' as const) : isComparable ? ('match' as const) : ('apart' as const),
+  };
+}
+
+function describeEndpoints({ typed, reports }: ResultOfType<'endpoints'>): ResultWording {
+  const { passed, all, areMembers, silent, refusing, reasons, leaders, knowsLeader, hashes } = summarizeReports(
+    reports,
+    'an unknown address',
+  );
+  const only = reports.length === 1 && areMembers ? all[0] : undefined;
+  const some = `${passed} of ${plural(reports.length, areMembers ? 'member' : 'endpoint')}`;
+  const detail = (note = '') =>
+    [silent.length > 0 && `No answer from ${list(silent)}.`, refusing.length > 0 && `${list(refusing)} reported: ${reasons}.`, note]
+      .filter(Boolean)
+      .join(' ');
+  const state = (adjective: string, note?: string): ResultWording => {
+    const own = passed === 0 ? `not ${adjective}` : adjective;
+    if (only !== undefined) return [own, `${only} is ${own}.`, detail(note)];
+    return [`${passed} of ${reports.length} ${adjective}`, `${some} ${passed === 1 ? 'is' : 'are'} ${adjective}.`, detail(note)];
+  };
+  if (typed === 'defrag') return state('defragmented', passed > 0 ? 'It shrinks a member’s own file, and changes no key.' : '');
+  if (typed === 'endpoint health')
+    return state(
+      'healthy',
+      passed > 0
+        ? 'A healthy member reached a majority, so the cluster works.'
+        : silent.length > 0
+          ? 'To pass, a member must reach a majority.'
+          : '',
+    );
+  if (typed === 'move-leader')
+    return ['failed', 'The leader did not change: move-leader must ask the leader.', `It asked ${list(all)}.`];
+  const short = `${passed} of ${reports.length} answered`;
+  if (passed === 0) return [short, `“${typed}” failed.`, detail()];
+  const leading =
+    leaders.length > 0
+      ? listWithVerb(leaders, 'says it leads', 'each say they lead')
+      : only === undefined
+        ? `none ${knowsLeader ? 'is the' : 'knows a'} leader`
+        : `it ${knowsLeader ? 'is not the' : 'knows no'} leader`;
+  const finding = typed === 'endpoint status' ? leading : hashes && HASHES[hashes];
+  return [
+    short,
+    `${only ?? some} answered${finding ? `; ${finding}` : ''}.`,
+    detail('A member answers this alone, even without a majority.'),
+  ];
+}
+
+const HASHES = { match: 'their hashes match', differ: 'their hashes differ', apart: 'they hashed different revisions' };
+
+function describeMembers(result: ResultOfType<'members'>, member: string): ResultWording {
+  const { request, voters, learners, changed, isLearner, awaitsStart } = result;
+  const name = changed === undefined ? 'A member' : `n${changed}`;
+  const majority = `${Math.floor(voters / 2) + 1} of ${voters}`;
+  const note = `${awaitsStart ? `${name} has not started yet. ` : ''}${learners > 0 && !isLearner ? 'A learner has no vote.' : ''}`;
+  if (request === 'memberList') {
+    const members = plural(voters + learners, 'member');
+    return [members, `${member} lists ${members}, running or not.`, `A majority is ${majority}. ${note}`];
+  }
+  if (isLearner) return ['added', `${name} is added as a learner, which has no vote.`, `A majority is still ${majority}. ${note}`];
+  const verb = request === 'memberAdd' ? 'added' : request === 'memberRemove' ? 'removed' : 'promoted';
+  return [verb, `${name} is ${verb}: a majority is now ${majority}.`, note];
+}

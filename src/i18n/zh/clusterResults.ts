@@ -1,0 +1,72 @@
+/** Chinese wording of the results of commands about the cluster. */
+import { type ClusterResult, summarizeReports } from '../en/clusterResults.ts';
+import type { ResultOfType, ResultWording } from '../en/results.ts';
+
+export function describeCluster(result: ClusterResult, member: string): ResultWording {
+  switch (result.type) {
+    case 'running':
+      return ['执行中', `正在执行“${result.typed}”。`];
+    case 'endpoints':
+      return describeEndpoints(result);
+    case 'members':
+      return describeMembers(result, member);
+    case 'leaderMoved':
+      return ['OK', result.leader === undefined ? 'Leader 已转移。' : `现在 n${result.leader} 是 Leader。`];
+    case 'alarms': {
+      const alarms = result.alarms.join('、');
+      if (alarms === '') return ['无告警', '当前没有告警。'];
+      return result.isCleared ? ['已解除', `${alarms} 告警已解除。`] : [alarms, `当前有 ${alarms} 告警。`];
+    }
+    case 'ok':
+      return ['OK', result.typed === undefined ? '请求成功。' : `“${result.typed}”执行成功。`];
+  }
+}
+
+function describeEndpoints({ typed, reports }: ResultOfType<'endpoints'>): ResultWording {
+  const { passed, all, areMembers, silent, refusing, reasons, leaders, knowsLeader, hashes } = summarizeReports(
+    reports,
+    '未知地址',
+  );
+  const only = reports.length === 1 && areMembers ? `${all[0]} ` : undefined;
+  const some = `${reports.length} 个${areMembers ? '节点' : '地址'}中有 ${passed} 个`;
+  const count = `${passed}/${reports.length} `;
+  const detail = (note = '') =>
+    (silent.length > 0 ? `${silent.join('、')} 没有响应。` : '') +
+    (refusing.length > 0 ? `${refusing.join('、')} 报告：${reasons}。` : '') +
+    note;
+  const state = (yes: string, no: string, note: string): ResultWording => {
+    const own = passed === 0 ? no : yes;
+    return only === undefined ? [count + yes, `${some}${yes}。`, detail(note)] : [own, `${only}${own}。`, detail(note)];
+  };
+  if (typed === 'defrag')
+    return state('完成碎片整理', '未完成碎片整理', passed > 0 ? '它只缩小节点自己的文件，不改变任何 key。' : '');
+  if (typed === 'endpoint health')
+    return state(
+      '健康',
+      '不健康',
+      passed > 0 ? '有节点健康，说明多数派仍在工作。' : silent.length > 0 ? '节点要联系到多数派才能通过检查。' : '',
+    );
+  if (typed === 'move-leader') return ['失败', 'Leader 没有转移：move-leader 必须发给 Leader。', `这次发给了 ${all.join('、')}。`];
+  const short = `${count}已响应`;
+  if (passed === 0) return [short, `“${typed}”执行失败。`, detail()];
+  const leading =
+    leaders.length > 0 ? `${leaders.join('、')} 自称 Leader` : `${only ? '它' : '都'}${knowsLeader ? '不是' : '不知道谁是'} Leader`;
+  const finding = typed === 'endpoint status' ? leading : hashes && HASHES[hashes];
+  return [short, `${only ?? some}已响应${finding ? `，${finding}` : ''}。`, detail('节点独自回答这条命令，不需要多数派。')];
+}
+
+const HASHES = { match: '哈希值一致', differ: '哈希值不一致', apart: '但 revision 不同，无法比较' };
+
+function describeMembers(result: ResultOfType<'members'>, member: string): ResultWording {
+  const { request, voters, learners, changed, isLearner, awaitsStart } = result;
+  const name = changed === undefined ? '一个节点' : `n${changed} `;
+  const majority = `${voters} 个中的 ${Math.floor(voters / 2) + 1} 个`;
+  const note = `${awaitsStart ? `${name}还没有启动。` : ''}${learners > 0 && !isLearner ? 'Learner 没有投票权。' : ''}`;
+  if (request === 'memberList') {
+    const members = `${voters + learners} 个成员`;
+    return [members, `${member} 列出 ${members}，不论是否在运行。`, `多数派是 ${majority}。${note}`];
+  }
+  if (isLearner) return ['已添加', `${name}已添加为 Learner，没有投票权。`, `多数派仍是 ${majority}。${note}`];
+  const verb = request === 'memberAdd' ? '已添加' : request === 'memberRemove' ? '已移除' : '已获得投票权';
+  return [verb, `${name}${verb}：多数派现在是 ${majority}。`, note];
+}

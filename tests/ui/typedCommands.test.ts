@@ -1,0 +1,137 @@
+/**
+ * A command that makes several requests has one result, typed into a real console that is connected to n1. n3 leads.
+ *
+ * @module-tag long
+ */
+import { expect, test } from 'vitest';
+import { ENGLISH, formatHint, formatResult, loadMessages } from '../../src/i18n/index.ts';
+import { freshScenario, SECOND } from '../../src/sim/index.ts';
+import { createConsoles } from '../../src/ui/core/consoles/consoles.ts';
+import { cellText } from '../../src/ui/regions/log/cellText.ts';
+import { clientViews } from '../../src/ui/regions/stage/clients/clientViews.ts';
+import { createTimelineBuilder, latestResult, typedCommandOf, updateTimeline } from '../../src/view/index.ts';
+import { openInlineRun } from './inlineRun.ts';
+
+const CHINESE = await loadMessages('zh');
+
+function openConsole() {
+  const run = openInlineRun({ ...freshScenario(3, 7), electionTimeouts: { 1: [19], 2: [18], 3: [10] } }, [], 8 * SECOND);
+  const ignore = () => '';
+  const ignored = { followKey: ignore, wake: ignore, setOpen: ignore, runInNewBranch: ignore, save: ignore };
+  const options = { ...ignored, helpText: ignore, shellResetText: ignore, isOpen: () => true, canSplit: () => true };
+  const store = createConsoles(run, { ...options, firstClient: 1 });
+  store.getState().setMember(1, 1);
+  const session = () => store.getState().tabs[0]?.session;
+  const wait = (seconds: number) => run.advanceTo(run.live() + seconds * SECOND);
+  const said = (messages = ENGLISH) => {
+    const result = latestResult(run.frame());
+    return result && formatResult(messages, result).full;
+  };
+  return {
+    run,
+    wait,
+    said,
+    /** Returns the command's result, and checks that no inner request had one before it. */
+    async type(line: string, interruptAfter = Number.POSITIVE_INFINITY) {
+      const [seen, before, since] = [new Set<string | undefined>(), said(), run.live()];
+      void store.getState().shell(1)?.enter(line);
+      do {
+        await wait(run.live() - since < SECOND / 5 ? 0.002 : 0.1);
+        if (run.live() - since > interruptAfter * SECOND) store.getState().shell(1)?.interrupt();
+        seen.add(said()?.replace(/ n4 has not started yet\.$/, ''));
+      } while (session()?.running !== undefined);
+      await wait(0.01);
+      expect(
+        [...seen].filter((each) => each !== before && !said()?.startsWith(each ?? '?') && !each?.endsWith('is running.')),
+      ).toEqual([]);
+      const numbers = [ENGLISH, CHINESE].map((each) =>
+        said(each)
+          ?.match(/\d+|undefined/g)
+          ?.sort(),
+      );
+      expect(numbers[1]).toEqual(numbers[0]);
+      return said();
+    },
+    /** The id of the member with this peer host, from the console's output. */
+    idOf: (name: string) =>
+      new RegExp(`(\\w+), \\w+, \\w*, http://${name}:`).exec(
+        session()
+          ?.lines.map((line) => ('text' in line ? line.text : ''))
+          .join('\n') ?? '',
+      )?.[1],
+    hints: () => (session()?.lines ?? []).flatMap((line) => (line.kind === 'hint' ? formatHint(ENGLISH, line.hint) : [])),
+    cards: () =>
+      [1, 2, 3]
+        .flatMap((member) => clientViews(run.frame(), member, run, ENGLISH, false))
+        .filter(({ state }) => state !== 'idle')
+        .map(({ request, result, state }) => `${request} → ${result} (${state})`),
+    marks: () =>
+      updateTimeline(createTimelineBuilder(3), run.recording())
+        .events.filter(({ kind }) => kind === 'call')
+        .map(({ text }) => text),
+  };
+}
+
+test('endpoint health counts the healthy members, and its result leads to the request that failed', async () => {
+  const { run, type, wait, cards, marks, hints } = openConsole();
+  expect(await type('endpoint health')).toMatch(/^n1 is healthy\./);
+  run.act({ type: 'crash', member: 2 });
+  await wait(1);
+  expect(await type('endpoint health --cluster')).toBe(
+    '2 of 3 members are healthy. No answer from n2. A healthy member reached a majority, so the cluster works.',
+  );
+  const frame = run.frame();
+  const failed = frame.calls.find(({ id }) => id === latestResult(frame)?.call);
+  expect([failed?.member, failed?.state, failed && typedCommandOf(frame, failed)]).toEqual([2, 'timeout', 'endpoint health']);
+  expect(cards()).toEqual(['endpoint health → 2 of 3 healthy (error)']);
+  expect(hints()).toEqual([expect.stringContaining('at least one endpoint'), expect.stringContaining('n2 was not running')]);
+  expect(marks()).toEqual(['endpoint health', 'endpoint health']);
+  const entry = [...frame.texts.values()].at(-1);
+  expect(entry && cellText(ENGLISH, entry, 8)).toBe('alarm');
+  expect(await type('endpoint health --cluster', 1)).toBe('“endpoint health” was cancelled.');
+  expect(await type('endpoint health --endpoints=n1:2379,n9:2379')).toMatch(/^1 of 2 endpoints is healthy/);
+});
+
+test('a command that asks the endpoints in turn has one result and one mark', async () => {
+  const { run, type, wait, marks } = openConsole();
+  expect(await type('endpoint status')).toMatch(/^n1 answered; it is not the leader\./);
+  expect(await type('endpoint status --cluster')).toMatch(/^3 of 3 members answered; n3 says it leads\./);
+  expect(await type('endpoint hashkv --cluster')).toMatch(/^3 of 3 members answered; their hashes match\./);
+  expect(await type('alarm disarm')).toBe('No alarm is active.');
+  expect(await type('snapshot save a.db')).toBe('“snapshot save” succeeded.');
+  run.act({ type: 'crash', member: 2 });
+  await wait(1);
+  expect(await type('defrag --cluster')).toMatch(/^2 of 3 members are defragmented\. No answer from n2\./);
+  expect(marks()).toEqual(['endpoint status', 'endpoint status', 'endpoint hashkv', 'alarm disarm', 'snapshot save', 'defrag']);
+});
+
+test('a change of leader or members names the member, and the new majority', async () => {
+  const { run, type, wait, idOf, hints } = openConsole();
+  expect(await type('member list')).toBe('n1 lists 3 members, running or not. A majority is 2 of 3.');
+  expect(await type(`move-leader ${idOf('n1')}`)).toMatch(/^The leader did not change/);
+  expect(await type(`move-leader ${idOf('n1')} --endpoints=n1:2379,n3:2379,n2:2379`)).toBe('n1 is now the leader.');
+  expect(await type(`member remove ${idOf('n2')}`)).toBe('n2 is removed: a majority is now 2 of 2.');
+  await wait(6);
+  expect(await type('member add n4 --peer-urls=http://n4:2380 --learner')).toMatch(/^n4 is added as a learner, which has no vote/);
+  await type('member list');
+  run.act({ type: 'crash', member: 3 });
+  await wait(4);
+  expect(await type(`member promote ${idOf('n4')}`)).toMatch(/^“member promote” timed out\..*is a write, so it needs a majority/);
+  expect(hints().at(-1)).toContain('is a write');
+});
+
+test('an added member counts before it starts', async () => {
+  const { run, type, said } = openConsole();
+  expect(await type('member add n4 --peer-urls=http://n4:2380')).toMatch(/^n4 is added: a majority is now 3 of 4\./);
+  run.seek(latestResult(run.frame())?.at ?? 0);
+  expect(said()).toContain('n4 has not started yet.');
+});
+
+test('a login is part of its command', async () => {
+  const { type } = openConsole();
+  expect(await type('user add root:pw')).toBe('“user add” succeeded.');
+  expect(await type('auth enable')).toBe('“auth enable” succeeded.');
+  expect(await type('put a b --user root:pw')).toContain('a = b');
+  expect(await type('put a b --user root:no')).toMatch(/^“put” failed: authentication failed/);
+  expect(await type('endpoint health --cluster --user root:pw')).toMatch(/^3 of 3 members are healthy/);
+});
