@@ -5,7 +5,7 @@
  */
 import { expect, test } from 'vitest';
 import { ENGLISH, formatHint, formatResult, loadMessages } from '../../src/i18n/index.ts';
-import { freshScenario, SECOND } from '../../src/sim/index.ts';
+import { freshScenario, type Scenario, SECOND } from '../../src/sim/index.ts';
 import { createConsoles } from '../../src/ui/core/consoles/consoles.ts';
 import { cellText } from '../../src/ui/regions/log/cellText.ts';
 import { clientViews } from '../../src/ui/regions/stage/clients/clientViews.ts';
@@ -14,12 +14,16 @@ import { openInlineRun } from './inlineRun.ts';
 
 const CHINESE = await loadMessages('zh');
 
-function openConsole() {
-  const run = openInlineRun({ ...freshScenario(3, 7), electionTimeouts: { 1: [19], 2: [18], 3: [10] } }, [], 8 * SECOND);
+function openConsole(settings: Partial<Scenario> = {}) {
+  const run = openInlineRun(
+    { ...freshScenario(3, 7), ...settings, electionTimeouts: { 1: [19], 2: [18], 3: [10] } },
+    [],
+    8 * SECOND,
+  );
   const ignore = () => '';
   const ignored = { followKey: ignore, wake: ignore, setOpen: ignore, runInNewBranch: ignore, save: ignore };
-  const options = { ...ignored, helpText: ignore, shellResetText: ignore, isOpen: () => true, canSplit: () => true };
-  const store = createConsoles(run, { ...options, firstClient: 1 });
+  const callbacks = { ...ignored, helpText: ignore, shellResetText: ignore, isOpen: () => true, canSplit: () => true };
+  const store = createConsoles(run, { ...callbacks, firstClient: 1 });
   store.getState().setMember(1, 1);
   const session = () => store.getState().tabs[0]?.session;
   const wait = (seconds: number) => run.advanceTo(run.live() + seconds * SECOND);
@@ -134,4 +138,12 @@ test('a login is part of its command', async () => {
   expect(await type('put a b --user root:pw')).toContain('a = b');
   expect(await type('put a b --user root:no')).toMatch(/^“put” failed: authentication failed/);
   expect(await type('endpoint health --cluster --user root:pw')).toMatch(/^3 of 3 members are healthy/);
+});
+
+test('an alarm makes every member unhealthy until it is cleared', async () => {
+  const { type } = openConsole({ quotaBytes: 1 });
+  expect(await type('put a b')).toContain('space exceeded');
+  expect(await type('alarm list')).toBe('The NOSPACE alarm is active.');
+  expect(await type('endpoint health --cluster')).toBe('0 of 3 members are healthy. n1, n2 and n3 reported: NOSPACE.');
+  expect(await type('alarm disarm')).toBe('The NOSPACE alarm is cleared.');
 });

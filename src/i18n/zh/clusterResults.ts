@@ -63,7 +63,7 @@ function describeMembers(result: ResultOfType<'members'>, member: string): Resul
   const majority = `${voters} 个中的 ${Math.floor(voters / 2) + 1} 个`;
   const note = `${awaitsStart ? `${name}还没有启动。` : ''}${learners > 0 && !isLearner ? 'Learner 没有投票权。' : ''}`;
   if (request === 'memberList') {
-    const members = `${voters + learners} 个成员`;
+    const members = `${voters + learners} 个节点`;
     return [members, `${member} 列出 ${members}，不论是否在运行。`, `多数派是 ${majority}。${note}`];
   }
   if (isLearner) return ['已添加', `${name}已添加为 Learner，没有投票权。`, `多数派仍是 ${majority}。${note}`];
