@@ -1,8 +1,10 @@
 /** Summarizes what each message in flight says, and ranks the messages by how much they matter now. */
+
 import { entryTextOn } from './frame/entryTexts.ts';
 import type { CallFrame, Flight, FlightKind, Frame } from './frame/frame.ts';
 import type { EntryText } from './frame/logTypes.ts';
 import { logTerm } from './frame/lookup.ts';
+import { textsOn } from './frame/tablesAt.ts';
 import { quorumStatusOf } from './quorumStatus/index.ts';
 import type { QuorumStatusData } from './quorumStatus/types.ts';
 import type { RuleUse } from './rules/decision.ts';
@@ -73,7 +75,7 @@ export function summarizeFlights(frame: Frame, flights: readonly Flight[]): read
 function entriesOf({ members, texts }: Frame, { from, index, count, entryTerm = 0 }: Flight): readonly EntryText[] {
   const sender = members[from - 1];
   if (sender === undefined) return [];
-  const textAt = (term: number, at: number) => entryTextOn(sender.former?.texts ?? texts, term, at, from) ?? [];
+  const textAt = (term: number, at: number) => entryTextOn(textsOn({ texts }, sender), term, at, from) ?? [];
   // While the sender still has the last entry, it has the same one before it. Raft §5.3.
   const hasPrevious = count > 1 && logTerm(sender.log, index) === entryTerm;
   return [hasPrevious ? textAt(logTerm(sender.log, index - 1), index - 1) : [], textAt(entryTerm, index)].flat();

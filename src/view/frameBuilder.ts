@@ -1,13 +1,13 @@
 /** Computes the `Frame` at any playhead by folding the recording forward from the nearest keyframe. */
 import { assert, cloneChunks, deepEqual, firstWhere } from '../base/index.ts';
-import { tablesOf } from './fold/logTables.ts';
 import { recordedRow, recordedTime } from './fold/rowStore.ts';
-import { cloneFold, createFold, type Fold, type FoldedMember, isFormer } from './fold/state.ts';
+import { cloneFold, createFold, type Fold, type FoldedMember, isFormer, textsOf } from './fold/state.ts';
 import type { Recording } from './fold/traceRecording.ts';
 import { foldRow, settleFold } from './foldTrace.ts';
 import type { ConfigFrame, Frame, Island, MemberFrame } from './frame/frame.ts';
 import { islandsOf } from './frame/islands.ts';
 import { initialConfig, quorumOf } from './frame/quorum.ts';
+import { CLUSTER, tablesAt } from './frame/tablesAt.ts';
 
 /** Rows between two keyframes. */
 const KEYFRAME_INTERVAL = 8_192;
@@ -62,12 +62,7 @@ export function createFrameBuilder(recording: Recording, names: readonly string[
       environment: recording.environment,
       unsafe: recording.unsafe,
       internalWrites: fold.internalWrites,
-      texts: recording.texts,
-      revisions: recording.revisions,
-      revisionAt: recording.revisionAt,
-      changes: recording.changes,
-      changesAt: recording.changesAt,
-      ownChanges: recording.ownChanges,
+      ...clusterTables(recording, fold, 0),
       stores: recording.stores,
       statuses: recording.statuses,
       entryOfCall: recording.entryOfCall,
@@ -158,7 +153,6 @@ function keyframeBefore(keyframes: readonly Fold[], before: (keyframe: Fold) => 
 /** Rebuilds the frame. Unchanged parts keep their object identity. */
 function refresh(frameBuilder: FrameBuilder): void {
   const { fold, frame, names, recording } = frameBuilder;
-  const tables = tablesOf(recording, fold.newCluster?.generation ?? 0);
   const shown = fold.members.slice(0, fold.count);
   const members =
     frame.members.length !== fold.count || shown.some((member, i) => frameBuilder.versions[i] !== member.version)
@@ -206,18 +200,18 @@ function refresh(frameBuilder: FrameBuilder): void {
     lockSessions: fold.lockSessions,
     lastPutKey: fold.lastPutKey,
     internalWrites: fold.internalWrites,
-    texts: tables.texts,
-    revisions: tables.revisions,
-    revisionAt: tables.revisionAt,
-    changes: tables.changes,
-    changesAt: tables.changesAt,
-    ownChanges: frameBuilder.recording.ownChanges,
+    ...clusterTables(recording, fold, frameBuilder.time),
     stores: frameBuilder.recording.stores,
     statuses: frameBuilder.recording.statuses,
     entryOfCall: frameBuilder.recording.entryOfCall,
     callIndex: recording.callIndex,
     initialStore: frameBuilder.recording.initialStore,
   };
+}
+
+function clusterTables(recording: Recording, { newCluster }: Fold, time: number) {
+  const { revisions, revisionAt, changes, changesAt } = tablesAt(recording.callIndex.tables, CLUSTER, time);
+  return { texts: textsOf(recording, newCluster?.generation ?? 0, time), revisions, revisionAt, changes, changesAt };
 }
 
 function configOf({ fold, frame }: FrameBuilder): ConfigFrame {
@@ -280,9 +274,9 @@ function memberFrame(member: FoldedMember, ordinal: number, name: string, fold: 
     ending: member.ending,
     isWiped: member.isWiped,
     wasWiped: member.wasWiped,
-    lostFrom: member.lostFrom,
+    lost: member.lost && { from: member.lost.from, texts: textsOf(recording, member.generation, member.lost.since - 1) },
     termAgeAtStop: member.termAgeAtStop,
     ...(member.isDestroyed && { isDestroyed: true }),
-    former: isFormer(fold, member) ? tablesOf(recording, member.generation) : undefined,
+    former: isFormer(fold, member) ? { texts: textsOf(recording, member.generation, Number.POSITIVE_INFINITY) } : undefined,
   };
 }

@@ -99,6 +99,7 @@ export { describeMessageFault, rulesBetween } from './frame/messageRules.ts';
 export { MESSAGE_TYPE_OF } from './frame/messageTypes.ts';
 export { initialConfig } from './frame/quorum.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
+export { tablesOn } from './frame/tablesAt.ts';
 export * from './frame/timeline.ts';
 export { meanLatency, workloadSamples } from './frame/workload.ts';
 export { frameAfter, isDrawnAtOnce } from './frameAfter.ts';

@@ -1,10 +1,12 @@
 /** Selects the log indexes that deserve the screen: the range to keep in view, and the writes whose values matter most. */
+
 import { explain } from './explainHeadline.ts';
 import { entryText, entryTextOn, isRequestOrInternalWrite } from './frame/entryTexts.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
 import type { EntryKind, EntryText } from './frame/logTypes.ts';
 import { highestTermLeader, logEnd, logTerm, matchingIndex } from './frame/lookup.ts';
 import { isPresent } from './frame/membership.ts';
+import { textsOn } from './frame/tablesAt.ts';
 import type { IndexRange } from './rules/decision.ts';
 import { committedTerm } from './selectors/entryFate.ts';
 import { fillAt, logWindow, newestIndex } from './selectors/logGrid.ts';
@@ -61,8 +63,7 @@ export function followedRange(frame: Frame, columns: number, marked?: MemberFram
 /** The distinct entries that the members hold at `index`. */
 export function entriesAt(frame: Frame, index: number): readonly EntryText[] {
   const held = frame.members.filter((member) => isPresent(member) && fillAt(member, index) !== undefined);
-  const textOn = ({ former, log, ordinal }: MemberFrame) =>
-    entryTextOn((former ?? frame).texts, logTerm(log, index), index, ordinal);
+  const textOn = (member: MemberFrame) => entryTextOn(textsOn(frame, member), logTerm(member.log, index), index, member.ordinal);
   return [...new Set(held.flatMap((member) => textOn(member) ?? []))];
 }
 

@@ -28,9 +28,11 @@ export function restoreRecording(
 ): void {
   const { recording } = frameBuilder;
   const { fold, entries, changes, stores, statuses, revisions, turns } = checkpoint;
+  const [tables] = recording.callIndex.tables.roots;
+  tables.appliedIndex = checkpoint.appliedIndex;
   for (let revision = revisions.start; revision < revisions.end; revision++) {
     const index = chunkAt(revisions, revision) ?? 0;
-    if (index > 0) addRevision(recording, revision, index);
+    if (index > 0) addRevision(tables, revision, index);
   }
   recording.first = recording.count = fold.position;
   recording.callIndex.log = cloneCallLog(checkpoint.calls);

@@ -2,6 +2,7 @@
  * Pure selectors for the stage: a member's label, votes, latest log cells, applied value, election timer and available membership
  * actions.
  */
+
 import { firstWhere } from '../base/index.ts';
 import { isFailedStart, isWorkloadCall, presetPut, WORKLOAD_KEY_PREFIX } from '../sim/index.ts';
 import { reaches } from './availability/index.ts';
@@ -11,6 +12,7 @@ import { highestTermLeader, logEnd, logTerm } from './frame/lookup.ts';
 import { syncTimeOf } from './frame/machineSelectors.ts';
 import { freeSlot, membershipStatusOf, votersOf } from './frame/membership.ts';
 import { refusalsOf } from './frame/recentVoteRefusals.ts';
+import { tablesOn, textsOn } from './frame/tablesAt.ts';
 import { catchUp } from './selectors/catchUp.ts';
 import { isResponseObsolete } from './selectors/election.ts';
 import { fillAt, isCompacted, leaderMarkOf, newestIndex } from './selectors/logGrid.ts';
@@ -178,35 +180,33 @@ export interface AppliedValue {
 
 /** A key's value at a member. */
 export function appliedValue(frame: Frame, member: MemberFrame, key: string): AppliedValue {
-  if (frame.ownChanges.size === 0) return valueAtIndex(frame, member, member.appliedIndex, key);
-  // With unsafe switches members can diverge. What a process has not applied itself has come from a snapshot.
-  const { ordinal, appliedIndex, firstIndex, startedAt = 0 } = member;
-  const own = frame.ownChanges
-    .get(`${ordinal}/${key}`)
-    ?.findLast(({ index, applied }) => index <= appliedIndex && applied && applied.time >= startedAt && applied.time <= frame.time);
-  const inSnapshot = valueAtIndex(frame, member, Math.min(appliedIndex, firstIndex - 1), key);
-  return own !== undefined && own.index >= inSnapshot.index ? { value: own.value, index: own.index } : inSnapshot;
+  return valueAtIndex(frame, tablesOn(frame, member), member.appliedIndex, key);
 }
 
 /** Whether another member has applied a later write of the key, even one of the same value. */
 export function isOutdated(frame: Frame, member: MemberFrame, key: string): boolean {
   if (member.former !== undefined) return false;
-  return valueAtIndex(frame, member, highestAppliedIndex(frame), key).index > appliedValue(frame, member, key).index;
+  return valueAtIndex(frame, frame, highestAppliedIndex(frame), key).index > appliedValue(frame, member, key).index;
 }
 
 /** The value of the latest put of a key in the part of a member's log that it does not know to be committed. */
 export function uncommittedPut(frame: Frame, member: MemberFrame, key: string): string | undefined {
   const end = logEnd(member.log);
   for (let index = end; index > Math.max(member.commitIndex, member.appliedIndex, end - LOOK_BACK); index--) {
-    const text = entryTextOn(member.former?.texts ?? frame.texts, logTerm(member.log, index), index, member.ordinal);
+    const text = entryTextOn(textsOn(frame, member), logTerm(member.log, index), index, member.ordinal);
     if (text?.kind === 'put' && text.key === key) return text.value;
   }
   return undefined;
 }
 
 /** A key's last change up to an applied index. Applied entries never change (Raft §5.4.3). */
-function valueAtIndex({ changes, initialStore }: Frame, { former }: MemberFrame, appliedIndex: number, key: string): AppliedValue {
-  const ofKey = (former?.changes ?? changes).get(key) ?? [];
+function valueAtIndex(
+  { initialStore }: Frame,
+  { changes }: Pick<Frame, 'changes'>,
+  appliedIndex: number,
+  key: string,
+): AppliedValue {
+  const ofKey = changes.get(key) ?? [];
   const last = ofKey[firstWhere(ofKey.length, (i) => (ofKey[i]?.index ?? 0) > appliedIndex) - 1];
   if (last !== undefined) return { value: last.value, index: last.index };
   // A member that joined later lacks the initial store until it has caught up.

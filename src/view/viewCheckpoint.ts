@@ -19,11 +19,12 @@ import {
   type StoreNote,
 } from '../sim/index.ts';
 import { cloneCallLog, createCallLog, logCalls } from './fold/callLog.ts';
+import { allowsDivergence, TABLE_ROW_KINDS } from './fold/logTables.ts';
 import { cloneFold, createFold, type Fold } from './fold/state.ts';
 import { foldRow } from './foldTrace.ts';
 import type { CallLog } from './frame/callIndex.ts';
 import { addEntryTexts } from './frame/entryTexts.ts';
-import type { EntryText } from './frame/logTypes.ts';
+import type { EntryText, TextVersion } from './frame/logTypes.ts';
 import type { WorkloadSample } from './frame/timeline.ts';
 import { sampleWorkload } from './frame/workload.ts';
 import { settleIfDue } from './frameBuilder.ts';
@@ -31,21 +32,25 @@ import { settleIfDue } from './frameBuilder.ts';
 export interface ViewCheckpoint {
   readonly fold: Fold;
   readonly calls: CallLog;
-  /** The boot, stop and role rows. With the user actions, they make up the timeline. Also the applies after generation 0. */
+  /** The boot, stop and role rows. With the user actions, they make up the timeline. Also the rows of `addToTables` once stores can differ. */
   readonly turns: Chunks<Row>;
   readonly workload: WorkloadSample[];
   readonly entries: Chunks<EntryRecord>;
   readonly changes: Chunks<ChangeNote>;
   readonly stores: Chunks<StoreNote>;
   readonly statuses: Chunks<StatusNote>;
-  /** Index of the entry that created each revision, by revision, in generation 0; 0 = unknown. */
+  /** Index of the entry that created each revision, by revision, until then; 0 = unknown. */
   revisions: Chunks<number>;
+  /** The highest applied index until then. */
+  appliedIndex: number;
+  mayDiverge: boolean;
 }
 
 /** Lookup tables for updating a view checkpoint, shared by all of its clones. */
 export interface ViewCheckpointContext {
   readonly actions: { get(order: number): Action | undefined };
-  readonly texts: Map<string, EntryText>;
+  /** One version, with the latest text of each term and index. */
+  readonly textVersions: readonly [readonly [TextVersion]];
 }
 
 export function createViewCheckpointContext(
@@ -54,7 +59,7 @@ export function createViewCheckpointContext(
 ): ViewCheckpointContext {
   const texts = new Map<string, EntryText>();
   addEntryTexts(texts, chunkSlice(entries, entries.start, entries.end));
-  return { actions: { get: actionAt }, texts };
+  return { actions: { get: actionAt }, textVersions: [[{ since: 0, texts }]] };
 }
 
 /** The view checkpoint at time 0. */
@@ -69,6 +74,8 @@ export function createViewCheckpoint(members: number): ViewCheckpoint {
     stores: createChunks(),
     statuses: createChunks(),
     revisions: createChunks(),
+    appliedIndex: 0,
+    mayDiverge: false,
   };
 }
 
@@ -82,8 +89,10 @@ export function cloneViewCheckpoint({
   stores,
   statuses,
   revisions,
+  ...rest
 }: ViewCheckpoint): ViewCheckpoint {
   return {
+    ...rest,
     fold: cloneFold(fold),
     calls: cloneCallLog(calls),
     turns: cloneChunks(turns),
@@ -101,17 +110,20 @@ export function updateViewCheckpoint(checkpoint: ViewCheckpoint, released: Relea
   const { fold } = checkpoint;
   const { rows, entries, changes, stores, statuses } = released;
   logCalls(checkpoint.calls, released, rows);
-  addEntryTexts(context.texts, entries);
+  addEntryTexts(context.textVersions[0][0].texts, entries);
   for (const entry of entries) chunkPush(checkpoint.entries, entry);
   for (const change of changes) chunkPush(checkpoint.changes, change);
+  checkpoint.mayDiverge ||= changes.some(({ applied }) => applied !== undefined);
   for (const store of stores) chunkPush(checkpoint.stores, store);
   for (const status of statuses) chunkPush(checkpoint.statuses, status);
   for (const row of rows) {
     settleIfDue(fold, row.time);
     foldRow(fold, row, context);
     sampleWorkload(checkpoint.workload, row);
-    if (row.kind === ROW_KIND.apply && ApplyRow.generation(row) === 0) recordRevisions(checkpoint, row);
-    else if (row.kind === ROW_KIND.apply || row.kind === ROW_KIND.boot || row.kind === ROW_KIND.stop || row.kind === ROW_KIND.role)
+    checkpoint.mayDiverge ||= allowsDivergence(row);
+    if (checkpoint.mayDiverge && TABLE_ROW_KINDS.includes(row.kind)) chunkPush(checkpoint.turns, row);
+    else if (row.kind === ROW_KIND.apply) recordRevisions(checkpoint, row);
+    else if (row.kind === ROW_KIND.boot || row.kind === ROW_KIND.stop || row.kind === ROW_KIND.role)
       chunkPush(checkpoint.turns, row);
     else if (row.kind === ROW_KIND.messageFault && MessageFaultRow.effect(row) === 'absent') chunkPush(checkpoint.turns, row);
   }
@@ -119,6 +131,7 @@ export function updateViewCheckpoint(checkpoint: ViewCheckpoint, released: Relea
 
 /** Every member reports each revision; the first report is kept. */
 function recordRevisions(checkpoint: ViewCheckpoint, row: Row): void {
+  checkpoint.appliedIndex = Math.max(checkpoint.appliedIndex, row.index);
   const last = ApplyRow.revision(row);
   const first = last - ApplyRow.writes(row) + 1;
   if (checkpoint.revisions.end === 0) checkpoint.revisions = createChunks(first);

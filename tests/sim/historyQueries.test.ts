@@ -43,10 +43,17 @@ test('every revision maps to the entry that created it, after restarts and with 
   );
   const value = (index: number | undefined) => cluster.entries.find((entry) => entry.index === index)?.value;
   // The first write makes revision 2; a deletion that finds nothing makes none.
-  expect([2, 3, 4, 5, 6].map((revision) => value(recording.revisions.get(revision)))).toEqual(['0', '1', '3', '4', '5']);
-  expect(recording.revisions.size).toBe(5);
+  expect([2, 3, 4, 5, 6].map((revision) => value(recording.callIndex.tables.roots[0].revisions.get(revision)))).toEqual([
+    '0',
+    '1',
+    '3',
+    '4',
+    '5',
+  ]);
+  expect(recording.callIndex.tables.roots[0].revisions.size).toBe(5);
   // The inverse mapping, and from each call to its entry.
-  for (const [revision, index] of recording.revisions) expect(recording.revisionAt.get(index)).toBe(revision);
+  for (const [revision, index] of recording.callIndex.tables.roots[0].revisions)
+    expect(recording.callIndex.tables.roots[0].revisionAt.get(index)).toBe(revision);
   expect([1, 2, 3, 4, 5, 6].map((call) => recording.entryOfCall.get(call)?.kind)).toEqual([
     'put',
     'put',

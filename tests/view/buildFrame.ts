@@ -88,7 +88,6 @@ export function frameOf(members: readonly MemberFrame[], more: Partial<Frame> = 
     unsafe: [],
     internalWrites: [],
     changesAt: new Map(),
-    ownChanges: new Map(),
     texts: new Map(),
     revisions: new Map(),
     revisionAt: new Map(),

@@ -158,7 +158,7 @@ describe('the frame at a playhead', () => {
   });
 
   it('names calls and ties them to their entries', { tags: 'long' }, () => {
-    const texts = [...recording.texts.values()].filter((text) => text.kind === 'put');
+    const texts = [...project(createFrameBuilder(recording, NAMES), 0).texts.values()].filter((text) => text.kind === 'put');
     expect(texts.length).toBeGreaterThan(20);
     expect(texts.every((text) => text.call > 0 && text.value === String(text.call))).toBe(true);
     const linked = new Set<number>();
@@ -167,7 +167,7 @@ describe('the frame at a playhead', () => {
       for (const call of project(frameBuilder, time).calls) {
         if (call.index === 0) continue;
         linked.add(call.id);
-        expect(recording.texts.get(`${call.term}/${call.index}`)?.call).toBe(call.id);
+        expect(frameBuilder.frame.texts.get(`${call.term}/${call.index}`)?.call).toBe(call.id);
       }
     }
     expect(linked.size).toBeGreaterThan(20);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { followRun } from '../../src/cli/sim/claims/moments.ts';
 import { type Action, actInline, createInlineRun, freshScenario, SECOND } from '../../src/sim/index.ts';
-import { logGrid, lostWriteOf } from '../../src/view/index.ts';
+import { appliedValue, type Frame, logGrid, lostWriteOf, quorumStatusOf, resultOf } from '../../src/view/index.ts';
 import { putAt } from './observedRun.ts';
 
 /** Puts `old` on all three members, and `new` on all but n2. Then all are down. */
@@ -27,6 +27,14 @@ const START_WITHOUT_N3: readonly Action[] = [
   { type: 'startExisting', member: 1 },
 ];
 
+function labelsOf(frame: Frame) {
+  return frame.members.map((member) => appliedValue(frame, member, 'k').value);
+}
+
+function rowsOf(frame: Frame) {
+  return logGrid(frame, { columns: 30, last: undefined }).groups.flatMap((group) => group.rows);
+}
+
 describe.each([
   ['in a new term', 3],
   ['in the term of the lost write', 2],
@@ -37,8 +45,43 @@ describe.each([
     const frame = play(...START_WITHOUT_N3);
     expect(lostWriteOf(frame)).toMatchObject({ count: 1, key: 'k', value: 'new', wiped: ['n1'] });
     expect(lostWriteOf(play(putAt(1, 3, 'k', 'newer')))).toEqual(lostWriteOf(frame));
-    const rows = logGrid(frame, { columns: 20, last: undefined }).groups.flatMap((group) => group.rows);
-    expect(rows.slice(0, 2).flatMap(({ cells }) => cells.filter(({ replacedBy }) => replacedBy > 0))).toEqual([]);
+  });
+
+  test('has its own values, entries and revisions', () => {
+    const { play } = afterWriteWithoutN2(firstLeader);
+    const before = play({ type: 'wipe', member: 1 });
+    expect(labelsOf(play(...START_WITHOUT_N3))).toEqual(['old', 'old', undefined]);
+    const frame = play(putAt(1, 3, 'k', 'newer'));
+    expect(labelsOf(frame)).toEqual(['newer', 'newer', undefined]);
+    const puts = (at: Frame) =>
+      rowsOf(at).map(({ cells }) =>
+        cells.flatMap(({ kind, value, revision, replacedBy }) =>
+          kind === 'put' ? `${value} ${replacedBy ? 'struck' : revision}` : [],
+        ),
+      );
+    expect(puts(frame)).toEqual([
+      ['old 2', 'newer 3'],
+      ['old 2', 'newer 3'],
+      ['old 0', 'new struck'],
+    ]);
+    expect(puts(before)[2]).toEqual(['old 0', 'new 0']);
+    expect(rowsOf(frame)[1]?.cells.filter(({ replacedBy }) => replacedBy > 0)).toEqual([]);
+    expect([2, 3].map((call) => resultOf(frame, call))).toMatchObject([
+      { value: 'new', revision: 3, version: 2 },
+      { value: 'newer', revision: 3, version: 2 },
+    ]);
+    expect(labelsOf(play({ type: 'restart', member: 3 }))[2]).toBe(firstLeader === 3 ? 'new' : 'newer');
+  });
+});
+
+test('the card says which of two entries was lost', () => {
+  const { play } = afterWriteWithoutN2(3);
+  play({ type: 'wipe', member: 1 });
+  expect(quorumStatusOf(play(...START_WITHOUT_N3))).toMatchObject({
+    entries: [
+      { entry: { value: 'new' }, fate: 'replaced', wasCommitted: true, claims: [] },
+      { entry: { kind: 'noop' }, fate: 'committed', holders: ['n1', 'n2'] },
+    ],
   });
 });
 

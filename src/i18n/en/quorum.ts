@@ -144,6 +144,7 @@ export const quorum = {
   conflictDisks: (disks: number) => `on ${plural(disks, 'disk')}.`,
   fateIsland: (island: string) => `Group ${island} has no quorum, and another entry is committed here.`,
   fateNext: 'The committed entry will overwrite it.',
+  fateWiped: 'It was committed, but after a wipe a leader was elected without it.',
   fateReplaced: 'Another entry is committed at this index.',
   fateOpen: 'The next leader may keep it or overwrite it.',
   fateLost: 'No member that has it can be elected: too many logs are more up to date.',

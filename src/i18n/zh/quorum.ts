@@ -125,6 +125,7 @@ export const quorum: typeof english = {
   conflictDisks: (disks) => `${disks} 个节点已落盘。`,
   fateIsland: (island) => `分区 ${island} 不是多数派，该索引已提交了另一个条目。`,
   fateNext: '它会被已提交的条目覆盖。',
+  fateWiped: '它曾经已提交，但有节点的数据被清空后，选出的 Leader 没有它。',
   fateReplaced: '该索引已提交了另一个条目。',
   fateOpen: '保留还是被覆盖，取决于下一任 Leader 是谁。',
   fateLost: '有这一条的节点都无法当选：比它们日志新的节点太多。',

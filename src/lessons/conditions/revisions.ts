@@ -1,5 +1,5 @@
 /** A member's revisions, derived from the changes and entries that it has applied. */
-import { committedTerm, type Frame, type MemberFrame } from '../../view/index.ts';
+import { committedTerm, type Frame, type MemberFrame, tablesOn } from '../../view/index.ts';
 
 /** A key's metadata, as in etcd's `KeyValue`. All are 0 for an absent key. */
 interface KeyRevisions {
@@ -18,7 +18,7 @@ export function revisionAfter({ revisionAt }: Frame, index: number): number {
 }
 
 export function keyRevisions(frame: Frame, member: MemberFrame | undefined, key: string): KeyRevisions {
-  const { changes, revisionAt } = member?.former ?? frame;
+  const { changes, revisionAt } = member === undefined ? frame : tablesOn(frame, member);
   const applied = (changes.get(key) ?? []).filter(({ index }) => index <= (member?.appliedIndex ?? 0));
   const puts = applied.slice(applied.findLastIndex(({ value }) => value === undefined) + 1);
   const revisionOf = (position: number) => revisionAt.get(puts.at(position)?.index ?? 0) ?? 0;

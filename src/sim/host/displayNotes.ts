@@ -28,16 +28,15 @@ export function noteChanges(
 ): void {
   for (const { key, version, value, lease } of changes) {
     const text = version === 0 ? undefined : utf8Decode(value.slice(0, MAX_VALUE_BYTES));
-    const note = {
+    notes.push({
       index,
       key: utf8Decode(key),
       bytes: key,
       version,
       value: text,
       ...(lease !== ZERO_ID && { lease: formatHex(lease) }),
-    };
-    notes.push(note);
-    if (config.unsafe !== undefined) notes.push({ ...note, applied: { member: config.ordinal, time } });
+      applied: { member: config.ordinal, time },
+    });
   }
 }
 

@@ -100,12 +100,14 @@ export interface EntryNote {
   readonly generation?: number;
 }
 
-/** Display summary of an applied entry's change to one key. Without unsafe switches it is the same on every member. */
+/** Display summary of an applied entry's change to one key. Until a wipe, and without unsafe switches, it is the same on every member. */
 export interface ChangeNote {
   /** Not a change by an entry, but a key of a snapshot that was restored within the run. */
   readonly isRestored?: true;
-  /** With unsafe switches, every member also reports its own changes, in further notes that have this field. */
+  /** Released only once stores can differ. From then on, the notes of every member are released. */
   readonly applied?: { readonly member: number; readonly time: SimTime };
+  /** A change at this index, or a later one, was released before. */
+  readonly isRepeated?: true;
   readonly index: number;
   readonly key: string;
   /** The key's bytes, which give its order. Omitted for a restored key, like `version`. */

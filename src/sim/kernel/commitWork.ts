@@ -2,6 +2,7 @@
 import { assert, type Id64 } from '../../base/index.ts';
 import { diskSynced, diskWrite } from '../environment/disk.ts';
 import type { ChangeNote, Delivery, HostResult, TimedOutput } from '../host/index.ts';
+import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND, STOP_REASONS, type StopReason } from '../run/trace.ts';
 import { noteChange, noteSync } from '../unsafe/crashDamage.ts';
 import { recordPhase } from './callPhases.ts';
@@ -71,24 +72,29 @@ function commit(kernel: Kernel, member: KernelMember, result: HostResult): void 
     const call = kernel.calls.get(requestId as Id64) ?? 0; // '' is not an id and matches nothing
     kernel.calls.delete(requestId as Id64);
     const record = inGeneration({ term, index, kind, key, value, call }, member);
-    kernel.released.entries.push(kernel.scenario.unsafe === undefined ? record : { ...record, leader: member.ordinal });
+    if (kernel.scenario.unsafe !== undefined) kernel.released.entries.push({ ...record, leader: member.ordinal });
+    else kernel.released.entries.push(kernel.hasLostData ? { ...record, time: appendTime(result, index) } : record);
   }
   releaseChanges(kernel, member, result.changes);
   for (const store of result.stores) kernel.released.stores.push(store);
   for (const status of result.statuses) kernel.released.statuses.push(status);
 }
 
-/** Releases each key change once, when the first member applies its entry, and all of a member's own notes. */
+function appendTime({ rows }: HostResult, index: number): SimTime {
+  return rows.findLast(({ row }) => row.kind === ROW_KIND.append && row.index <= index)?.row.time ?? 0;
+}
+
+/** Releases each key change once, when the first member applies its entry, or from every member once stores can differ. */
 function releaseChanges(kernel: Kernel, member: KernelMember, changes: readonly ChangeNote[]): void {
   const releasedIndex = kernel.lastEmittedChange[member.generation] ?? 0;
-  for (const change of changes) {
-    if (change.applied !== undefined) {
-      noteChange(kernel.scenario, member.disk, change.index);
-      kernel.released.changes.push(change);
-    }
-    if (change.applied !== undefined || change.index <= releasedIndex) continue;
-    kernel.released.changes.push(inGeneration(change, member));
-    kernel.lastEmittedChange[member.generation] = change.index;
+  const mayDiverge = kernel.hasLostData || kernel.scenario.unsafe !== undefined;
+  for (const own of changes) {
+    noteChange(kernel.scenario, member.disk, own.index);
+    if (own.index > releasedIndex) {
+      const { applied: _, ...shared } = own;
+      kernel.released.changes.push(inGeneration(mayDiverge ? own : shared, member));
+      kernel.lastEmittedChange[member.generation] = own.index;
+    } else if (mayDiverge) kernel.released.changes.push({ ...own, isRepeated: true });
   }
 }
 

@@ -10,11 +10,13 @@ export function withScriptAliases(run: Run): ScriptedRun {
   return Object.assign(run, aliasesOf(run), { again: () => withScriptAliases(run.recreate()) });
 }
 
+const NO_CHANGES = new Map<string, never>();
+
 /** Changes the frame itself, because the page compares frames and members by identity. */
 function withFrameAliases(frame: Frame): Frame {
   for (const member of frame.members) Object.assign(member, { passed: member.lastForwarded });
   const { highestCommitIndex: flag, initialStore: begun, linkCutAt: partedAt, linkRestoredAt: rejoinedAt } = frame;
-  return Object.assign(frame, { flag, begun, partedAt, rejoinedAt });
+  return Object.assign(frame, { flag, begun, partedAt, rejoinedAt, ownChanges: NO_CHANGES });
 }
 
 function aliasesOf(run: Run) {

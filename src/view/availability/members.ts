@@ -101,7 +101,7 @@ function mayPanic(model: Model, member: MemberFrame): boolean {
   const { frame } = model;
   if (member.isAdded === true) return false;
   if (member.former !== undefined || member.ending === 'panic' || member.health === 'threw') return true;
-  if (member.lostFrom !== undefined) return true;
+  if (member.lost !== undefined) return true;
   if (member.health === 'stopped' && !guarantees(model, 'durability')) return true;
   if (guarantees(model, 'safety') && !frame.members.some(({ wasWiped }) => wasWiped)) return false;
   const { commitIndex, log } = member;

@@ -18,7 +18,7 @@ import {
 import type { BegunCall, CallIndex, CallLog } from '../frame/callIndex.ts';
 import { isAutomaticKeepAlive } from '../frame/keepAlives.ts';
 import { contenderOf } from '../frame/lockContenders.ts';
-import type { Generations } from '../frame/logTypes.ts';
+import type { Histories } from '../frame/logTypes.ts';
 import { isComplete } from './commandSteps.ts';
 import { endCall } from './endedCall.ts';
 import { append } from './logTables.ts';
@@ -122,7 +122,7 @@ function noteTime(byGeneration: Chunks<number>[], generation: number, { index, t
   while (times !== undefined && times.end <= index) chunkPush(times, time);
 }
 
-export function createCallIndex(tables: Generations): CallIndex {
+export function createCallIndex(tables: Histories): CallIndex {
   const log = createCallLog();
   return {
     log,

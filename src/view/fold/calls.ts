@@ -11,8 +11,8 @@ import {
   type Row,
 } from '../../sim/index.ts';
 import { entryText } from '../frame/entryTexts.ts';
-import type { CallFrame } from '../frame/frame.ts';
-import type { Fold, FoldContext } from './state.ts';
+import type { CallFrame, Frame } from '../frame/frame.ts';
+import type { Fold } from './state.ts';
 
 /** How long an ended call stays visible, virtual µs. */
 const CALL_LINGER_TIME = 400_000;
@@ -63,9 +63,9 @@ export function beginCall(
 }
 
 /** Links the entries that a leader appends to the calls that proposed them. */
-export function linkCalls(fold: Fold, row: Row, context: FoldContext): void {
+export function linkCalls(fold: Fold, row: Row, texts: Frame['texts']): void {
   for (let index = row.index; index < row.index + AppendRow.count(row); index++) {
-    const text = entryText(context.texts, row.term, index);
+    const text = entryText(texts, row.term, index);
     const call = text?.call ?? 0;
     if (text?.kind === 'put' && call > 0 && !isWorkloadCall(call)) fold.lastPutKey = text.key;
     if (call > 0) updateCall(fold, call, { index, term: row.term, phase: { type: 'appended', leader: row.a } });

@@ -13,16 +13,16 @@ export function foldLossByWipe(fold: Fold, time: number): void {
 
 /** If a wipe has let a member win without all committed entries, the frame's committed log continues with that leader's. */
 export function foldLossByElection(fold: Fold, leader: FoldedMember, row: Row): void {
-  if (leader.lostFrom !== undefined) {
+  if (leader.lost !== undefined) {
     // It brings the lost entries back.
     fold.losses = [];
-    leader.lostFrom = undefined;
+    leader.lost = undefined;
   }
   const from = firstMissing(fold, leader, row.term);
   if (from >= fold.committed.end || !fold.members.some(({ wipedIndex = 0 }) => wipedIndex >= from)) return;
   addLoss(fold, from, row.time);
   for (const member of fold.members) {
-    if (member !== leader) member.lostFrom = firstMissing(fold, member) > from ? from : member.lostFrom;
+    if (member !== leader) member.lost = firstMissing(fold, member) > from ? { from, since: row.time } : member.lost;
     member.version++;
   }
   chunkTruncate(fold.committed, from);
@@ -44,8 +44,8 @@ function addLoss(fold: Fold, from: number, since: number): void {
  *
  * @param newTerm the term that it has just won. A quorum that has forgotten the term may use it again, for other entries.
  */
-function firstMissing({ committed }: Fold, { log, firstIndex, lostFrom }: FoldedMember, newTerm?: number): number {
-  const end = Math.min(log.end, committed.end, lostFrom ?? log.end);
+function firstMissing({ committed }: Fold, { log, firstIndex, lost }: FoldedMember, newTerm?: number): number {
+  const end = Math.min(log.end, committed.end, lost?.from ?? log.end);
   const start = Math.min(firstIndex, end);
   const differs = (index: number) =>
     logTerm(log, index) === newTerm || ![0, logTerm(log, index)].includes(logTerm(committed, index));

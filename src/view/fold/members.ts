@@ -25,17 +25,13 @@ import { linkCalls } from './calls.ts';
 import { foldInternalWrites } from './internalWrites.ts';
 import { withRepair } from './logRepair.ts';
 import { foldLossByElection, foldLossByWipe } from './lostEntries.ts';
-import { emptyLog, type Fold, type FoldContext, type FoldedMember, isFormer } from './state.ts';
+import { emptyLog, type Fold, type FoldContext, type FoldedMember, isFormer, textsOf } from './state.ts';
 
-export function foldMember(fold: Fold, member: FoldedMember, row: Row, baseContext: FoldContext): void {
+export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: FoldContext): void {
   if (row.kind === ROW_KIND.boot) member.generation = BootRow.generation(row);
   if (BootRow.isForced(row)) beginNewCluster(fold, row);
-  const context =
-    member.generation === 0
-      ? baseContext
-      : { ...baseContext, texts: (baseContext.later?.[member.generation - 1] ?? baseContext).texts };
   // What a member of a replaced cluster, or one with lost entries, commits is no part of the frame's committed log.
-  const isCurrent = member.generation === (fold.newCluster?.generation ?? 0) && member.lostFrom === undefined;
+  const isCurrent = member.generation === (fold.newCluster?.generation ?? 0) && member.lost === undefined;
   if (row.kind === ROW_KIND.truncate || row.kind === ROW_KIND.snapshot)
     member.highestRemovedIndex = Math.max(member.highestRemovedIndex ?? 0, logEnd(member.log));
   switch (row.kind) {
@@ -92,11 +88,12 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, baseConte
       if (row.index >= member.log.start && row.index < member.log.end) chunkTruncate(member.log, row.index);
       for (let i = 0; i < AppendRow.count(row); i++) chunkPush(member.log, row.term);
       // A new leader appends its pending proposals before its role row is emitted, so a candidate counts as well.
-      if (!AppendRow.isFromDisk(row) && member.role !== 'follower') linkCalls(fold, row, context);
+      if (!AppendRow.isFromDisk(row) && member.role !== 'follower')
+        linkCalls(fold, row, textsOf(context, member.generation, row.time));
       else if (isCurrent) extendCommitted(fold.committed, member.log, member.commitIndex); // read back from its disk
       break;
     case ROW_KIND.truncate:
-      if (row.index <= (member.lostFrom ?? 0)) member.lostFrom = undefined;
+      if (row.index <= (member.lost?.from ?? 0)) member.lost = undefined;
       chunkTruncate(member.log, row.index);
       member.durableIndex = Math.min(member.durableIndex, row.index - 1);
       break;
@@ -107,7 +104,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, baseConte
       member.commitIndex = row.index;
       if (!isCurrent) break;
       extendCommitted(fold.committed, member.log, row.index);
-      foldInternalWrites(fold, row, context);
+      foldInternalWrites(fold, row, textsOf(context, member.generation, row.time));
       fold.highestCommitIndex = Math.max(fold.highestCommitIndex, row.index);
       break;
     case ROW_KIND.apply:
@@ -128,7 +125,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, baseConte
       member.firstIndex = row.index + 1;
       if (isReadBack(row)) break;
       member.snapshotsInstalled++;
-      member.lostFrom = undefined;
+      member.lost = undefined;
       break;
     case ROW_KIND.compact:
       // Entries that are committed and compacted in one step have this row before their commit row.
@@ -160,7 +157,7 @@ function termAgeAtStop({ faults }: Fold, { termIncreasedAt, since }: FoldedMembe
 
 function wipeMember(member: FoldedMember): void {
   Object.assign(member, { isWiped: true, wasWiped: true, log: emptyLog(), term: 0, vote: 0, durableIndex: 0, firstIndex: 1 });
-  member.lostFrom = undefined;
+  member.lost = undefined;
 }
 
 /** From here on, the configuration, the committed log and the last leader are those of the new cluster. */
@@ -173,7 +170,7 @@ function beginNewCluster(fold: Fold, row: Row): void {
   fold.led = { term: 0, member: 0 };
   fold.internalWrites = fold.internalWrites.filter(({ entry }) => entry.index <= index);
   fold.losses = [];
-  for (const other of fold.members) Object.assign(other, { version: other.version + 1, wipedIndex: 0, lostFrom: undefined });
+  for (const other of fold.members) Object.assign(other, { version: other.version + 1, wipedIndex: 0, lost: undefined });
 }
 
 /** Whether the row restores the log from disk at boot. A `durable` row follows these. */

@@ -6,6 +6,7 @@ import type {
   CallFrame,
   ConfigFrame,
   Flight,
+  Frame,
   Health,
   InternalWrite,
   MemberFrame,
@@ -16,7 +17,7 @@ import type {
   WallFrame,
 } from '../frame/frame.ts';
 import type { LockSession } from '../frame/lockContenders.ts';
-import type { EntryText, LostEntries } from '../frame/logTypes.ts';
+import type { LostEntries, TextVersion } from '../frame/logTypes.ts';
 import type { Refusal } from '../frame/missingVotes.ts';
 import { initialConfig } from '../frame/quorum.ts';
 
@@ -64,7 +65,8 @@ export interface FoldedMember {
   wasWiped: boolean;
   /** The highest index that a wipe has removed from its log. */
   wipedIndex?: number;
-  lostFrom?: number | undefined;
+  /** See `MemberFrame.lost`. */
+  lost?: { readonly from: number; readonly since: number } | undefined;
   /** When its running process last increased the term. */
   termIncreasedAt?: number | undefined;
   termAgeAtStop?: number | undefined;
@@ -118,9 +120,13 @@ export interface Fold {
 /** Data that the fold looks up besides the rows. */
 export interface FoldContext {
   readonly actions: Pick<ReadonlyMap<number, Action>, 'get'>;
-  readonly texts: ReadonlyMap<string, EntryText>;
-  /** The texts of later generations. Omitted: `texts` holds the latest of each term and index. */
-  readonly later?: readonly { readonly texts: ReadonlyMap<string, EntryText> }[];
+  /** As `Histories.texts`. A generation that is missing reads the first. */
+  readonly textVersions: readonly (readonly TextVersion[])[];
+}
+
+/** The entries' texts as a member has them at `time`. */
+export function textsOf({ textVersions }: FoldContext, generation: number, time: number): Frame['texts'] {
+  return (textVersions[generation] ?? textVersions[0])?.findLast(({ since }) => since <= time)?.texts ?? new Map();
 }
 
 /** Whether a member's data is that of a cluster which another has replaced. */

@@ -17,9 +17,9 @@ import { freshScenario, ROW_KIND, rowAt } from '../../sim/index.ts';
 import type { CallIndex } from '../frame/callIndex.ts';
 import { isAlarm } from '../frame/entryTexts.ts';
 import type { Environment, RaftTiming } from '../frame/frame.ts';
-import type { EntryText, Generations } from '../frame/logTypes.ts';
+import type { EntryText, TextVersion } from '../frame/logTypes.ts';
 import { createCallIndex, indexCalls, LOGGED_ROW_KINDS, logCalls } from './callLog.ts';
-import { addToTables, createLogTables } from './logTables.ts';
+import { addToTables, createHistories, TABLE_ROW_KINDS } from './logTables.ts';
 import { addWatchResults, type WatchResult } from './readResults.ts';
 import { appendRows, createRowStore, type RowStore, recordedTime } from './rowStore.ts';
 
@@ -29,7 +29,7 @@ export interface Increment extends Pick<ReleasedOutput, 'actions' | 'entries' | 
   readonly notifications?: ReleasedOutput['notifications'];
 }
 
-export interface Recording extends Generations, RowStore {
+export interface Recording extends RowStore {
   readonly members: number;
   readonly timing: RaftTiming;
   readonly environment: Environment;
@@ -38,6 +38,8 @@ export interface Recording extends Generations, RowStore {
   initialStore: InitialStore;
   /** The rows cover every event before this time. */
   live: number;
+  /** As `Histories.texts`. */
+  readonly textVersions: readonly (readonly TextVersion[])[];
   /** By order in the journal. */
   readonly actions: Map<number, Action>;
   /** The members' store and status notes, in time order for each member. */
@@ -54,7 +56,7 @@ export interface Recording extends Generations, RowStore {
 export function createRecording(members: number, scenario: Scenario = freshScenario(members, 1)): Recording {
   const { options, latency, jitter, uneven, diskSync, bandwidth, quotaBytes = 0, checkQuorum, preVote } = scenario;
   const heartbeat = tickIntervalOf(options);
-  const tables: Generations = { ...createLogTables(), later: [], ownChanges: new Map() };
+  const tables = createHistories();
   return {
     members,
     timing: {
@@ -70,7 +72,7 @@ export function createRecording(members: number, scenario: Scenario = freshScena
     ...createRowStore(),
     live: 0,
     actions: new Map(),
-    ...tables,
+    textVersions: tables.texts,
     stores: [],
     statuses: [],
     entryOfCall: new Map(),
@@ -89,7 +91,7 @@ export function record(recording: Recording, increment: Increment, live: number)
 /** Appends output that the call log already has. @param rows those that the log tables are built from */
 export function recordLogged(recording: Recording, increment: Increment, live: number, rows: readonly Row[]): void {
   for (const entry of increment.actions) recording.actions.set(entry.order, entry.action);
-  addToTables(recording, increment.entries, increment.changes, rows);
+  addToTables(recording.callIndex.tables, increment.entries, increment.changes, rows);
   for (const entry of increment.entries) {
     const followsWrite = isAlarm(entry) && recording.entryOfCall.has(entry.call);
     if (entry.call > 0 && !followsWrite) recording.entryOfCall.set(entry.call, entry);
@@ -113,11 +115,13 @@ export function rowsUpTo(recording: Recording, time: number): number {
   return first + firstWhere(count - first, (i) => recordedTime(recording, first + i) > time);
 }
 
+const READ_KINDS = new Set([...LOGGED_ROW_KINDS, ...TABLE_ROW_KINDS]);
+
 /** The rows that the log tables and the call log are built from. */
 function tableRows(rows: RowBatch): Row[] {
   const found: Row[] = [];
   for (let i = 0; i < rows.count; i++) {
-    if (LOGGED_ROW_KINDS.includes(rows.kind[i] ?? 0)) found.push(rowAt(rows, i));
+    if (READ_KINDS.has(rows.kind[i] ?? 0)) found.push(rowAt(rows, i));
   }
   return found;
 }

@@ -4,7 +4,7 @@ import type { KeyRange } from '../../engine/kv/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 import type { CommandPart, EntryRecord } from '../../sim/index.ts';
 import type { CommandResult, EndpointReport, ResultContext } from './commandResult.ts';
-import type { Generations } from './logTypes.ts';
+import type { Histories } from './logTypes.ts';
 
 export interface BegunCall extends Pick<ResultContext, 'call' | 'client' | 'member' | 'begunAt' | 'command'> {
   readonly request: ApiRequest;
@@ -103,5 +103,5 @@ export interface CallIndex {
   /** The grants and revocations of each lease, committed or not. */
   readonly leaseEntries: Map<string, EntryRecord[]>;
   readonly compactions: EntryRecord[];
-  readonly tables: Generations;
+  readonly tables: Histories;
 }

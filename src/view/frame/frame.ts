@@ -137,14 +137,14 @@ export interface MemberFrame {
   readonly isWiped?: boolean | undefined;
   /** It has been wiped at some time. */
   readonly wasWiped?: boolean | undefined;
-  /** From this index on, its log has entries that were committed, but that a later leader lacks. */
-  readonly lostFrom?: number | undefined;
+  /** Its log has entries that were committed, but that a later leader lacks: the first index, and the texts for its own log. */
+  readonly lost?: { readonly from: number; readonly texts: Frame['texts'] } | undefined;
   /** How long its last process had had its term when it ended, or began an fsync that never returned, µs. Undefined: since its boot. */
   readonly termAgeAtStop?: number | undefined;
   /** Its machine is gone, and never starts again. */
   readonly isDestroyed?: boolean | undefined;
-  /** Present if its data is that of a cluster which another has replaced: the lookup tables for its own log. */
-  readonly former?: Pick<Frame, 'texts' | 'changes' | 'revisionAt'> | undefined;
+  /** Present if its data is that of a cluster which another has replaced: the texts for its own log. */
+  readonly former?: Pick<Frame, 'texts'> | undefined;
 }
 
 /** The start of the cluster that has replaced the original one. */
@@ -369,7 +369,7 @@ export interface Frame {
   readonly internalWrites: readonly InternalWrite[];
   /** Entries by `${term}/${index}`: read with `entryText`. Grows; shared by all frames. */
   readonly texts: ReadonlyMap<string, EntryText>;
-  /** Index of the entry that created each revision of the store. Grows; shared by all frames. */
+  /** Index of the entry that created each revision of the latest leader's store; see `tablesOn` for another's. Grows; shared by all frames. */
   readonly revisions: ReadonlyMap<number, number>;
   /** The inverse of `revisions`: the revision that the entry at an index created. Grows; shared by all frames. */
   readonly revisionAt: ReadonlyMap<number, number>;
@@ -377,8 +377,6 @@ export interface Frame {
   readonly changes: ReadonlyMap<string, readonly ChangeNote[]>;
   /** The same changes by the index of their entry. Grows; shared by all frames. */
   readonly changesAt: ReadonlyMap<number, readonly ChangeNote[]>;
-  /** With unsafe switches: the changes that each member has applied, by `${member}/${key}`. Grows; shared by all frames. */
-  readonly ownChanges: ReadonlyMap<string, readonly ChangeNote[]>;
   /** The members' store notes during alarms. Read with `alarmAt`. Grows; shared by all frames. */
   readonly stores: readonly StoreNote[];
   /** The members' status notes. Read with `statusOf`. Grows; shared by all frames. */

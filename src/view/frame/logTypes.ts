@@ -27,9 +27,9 @@ export interface LostEntries {
   readonly wiped: readonly number[];
 }
 
+/** What one sequence of applied entries has done to the store. */
 export interface LogTables {
-  readonly texts: Map<string, EntryText>;
-  /** Index of the entry that created each revision of the store; the same on every member. */
+  /** Index of the entry that created each revision of the store. */
   readonly revisions: Map<number, number>;
   /** The inverse of `revisions`: the revision that the entry at an index created. */
   readonly revisionAt: Map<number, number>;
@@ -37,11 +37,33 @@ export interface LogTables {
   readonly changes: Map<string, ChangeNote[]>;
   /** The same changes by the index of their entry. */
   readonly changesAt: Map<number, ChangeNote[]>;
+  /** The tables are complete up to this index. */
+  appliedIndex: number;
+  /** The tables that differ from these from an index on. */
+  readonly forks: { readonly index: number; readonly tables: LogTables }[];
 }
 
-/** The tables of generation 0, and those of the later ones. */
-export interface Generations extends LogTables {
-  readonly later: LogTables[];
-  /** See `Frame.ownChanges`. */
-  readonly ownChanges: Map<string, ChangeNote[]>;
+export interface TextVersion {
+  readonly since: number;
+  readonly texts: Map<string, EntryText>;
+}
+
+/** All lookup tables of a run. Read them with `tablesAt.ts`. */
+export interface Histories {
+  /** By generation (`KernelMember.generation`): the entries' texts, in a further version whenever a term is used again. */
+  readonly texts: TextVersion[][];
+  /** By generation: the tables with which it began. */
+  readonly roots: [LogTables, ...LogTables[]];
+  /** When each member has changed to other tables, in time order. */
+  readonly switches: { readonly member: number; readonly time: number; readonly tables: LogTables }[];
+  /** The rest is the state after the newest row. */
+  mayDiverge: boolean;
+  /** The latest leader; 0 once it has restarted. */
+  leader: number;
+  /** By ordinal: its generation, the leader that it follows, and a snapshot that it has received but not applied. */
+  readonly generations: number[];
+  readonly leaders: number[];
+  readonly snapshots: ({ readonly time: number; readonly index: number; readonly tables: LogTables } | undefined)[];
+  /** The members' own notes, until their rows arrive. */
+  readonly ownNotes: Map<string, ChangeNote[]>;
 }

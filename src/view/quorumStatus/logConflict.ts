@@ -34,6 +34,7 @@ export function logConflictStatus(frame: Frame, running: boolean): QuorumStatusD
       onDisk: holders.filter((member) => member.isVoter && member.durableIndex >= index).length,
       disks: holders.filter((member) => member.durableIndex >= index).length,
       fate,
+      ...(fate !== 'committed' && holders.some(({ lost }) => lost?.from === index) && { wasCommitted: true }),
       isSafe: isOnEveryElectable(frame, term, index),
       claims: fate === 'replaced' && leader !== undefined ? claimOverwrites(modelOf(frame), leader, copies) : [],
       island: minorityIsland(frame, holders),

@@ -67,6 +67,8 @@ export interface ConflictingEntry {
   /** The same number, with learners. */
   readonly disks: number;
   readonly fate: EntryFate;
+  /** It was committed, and then a wipe has let a leader be elected without it. */
+  readonly wasCommitted?: boolean;
   /** No member without it can be elected, so every possible leader keeps it. Raft §5.4.1. */
   readonly isSafe: boolean;
   /** If it has been replaced by a committed entry: that it is overwritten on all of its holders. Empty unless that is certain. */

@@ -1,10 +1,10 @@
 /** Decides whether entries have taken effect, and on which members. */
 import type { EntryRecord } from '../../sim/index.ts';
-import { tablesOf } from '../fold/logTables.ts';
 import type { EndedCall } from '../frame/callIndex.ts';
 import { entryText } from '../frame/entryTexts.ts';
 import type { Frame } from '../frame/frame.ts';
 import type { EntryText } from '../frame/logTypes.ts';
+import { tablesOfCall } from '../frame/tablesAt.ts';
 import { finalFateOf } from '../selectors/entryFate.ts';
 import { commitTimeOf, timeOf } from './staleness.ts';
 
@@ -12,12 +12,12 @@ import { commitTimeOf, timeOf } from './staleness.ts';
 export function entryOf({ entryOfCall, callIndex }: Frame, { result, generation }: EndedCall): EntryText | undefined {
   const latest = entryOfCall.get(result.call);
   if (latest === undefined || result.type === 'failed' || (latest.generation ?? 0) === generation) return latest;
-  return [...tablesOf(callIndex.tables, generation).texts.values()].findLast(({ call }) => call === result.call);
+  return [...(callIndex.tables.texts[generation]?.at(-1)?.texts.values() ?? [])].findLast(({ call }) => call === result.call);
 }
 
-/** Like `finalFateOf`. A forced new cluster reuses terms and indexes, so its log says nothing about a later entry of the old one. */
+/** Like `finalFateOf`. After a forced new cluster or lost entries, a term and an index may stand for another entry. */
 export function settledFateOf(frame: Frame, { term, index, call }: EntryText): 'committed' | 'lost' | undefined {
-  const isReused = index > (frame.newCluster?.index ?? index);
+  const isReused = index > (frame.newCluster?.index ?? index) || frame.losses?.some(({ from }) => index >= from);
   return isReused && entryText(frame.texts, term, index)?.call !== call ? undefined : finalFateOf(frame, term, index);
 }
 
@@ -38,8 +38,9 @@ export function isMissedBy(frame: Frame, entry: EntryRecord, { result, generatio
   return committedAt < result.begunAt && settledFateOf(frame, entry) === 'committed';
 }
 
-/** Whether a leader has reused committed indexes, up to `index` or beyond, by the end of a call. The tables then mix two histories. */
-export function isOverwritten({ callIndex }: Frame, { result, generation }: EndedCall, index = 0): boolean {
+/** Whether a leader has reused committed indexes, up to `index` or beyond, by the end of a call. The call log then mixes two histories. */
+export function isOverwritten({ callIndex, losses }: Frame, { result, generation }: EndedCall, index = 0): boolean {
+  if (losses?.some(({ since, to }) => since <= result.at && to >= index)) return true;
   return callIndex.log.terms.some(
     (term) => term.generation === generation && term.at <= result.at && term.committed >= Math.max(term.index, index),
   );
@@ -55,6 +56,9 @@ export function divergentTxns(frame: Frame, { result, generation }: EndedCall): 
   return refusedTxns.filter((txn) => {
     const index = frame.entryOfCall.get(txn.result.call)?.index;
     if (index === undefined || txn.generation !== generation || txn.result.at > result.at) return false;
-    return tablesOf(tables, generation).revisionAt.has(index) && !isOverwritten(frame, txn, index);
+    const isWritten =
+      tables.roots[generation]?.revisionAt.has(index) ||
+      tablesOfCall(frame.callIndex, txn).forks.some((fork) => fork.index === index);
+    return isWritten && !isOverwritten(frame, txn, index);
   });
 }

@@ -2,12 +2,12 @@
 import { firstWhere } from '../../base/index.ts';
 import type { EntryRecord, HistoryOperation } from '../../sim/index.ts';
 import { endCall } from '../fold/endedCall.ts';
-import { tablesOf } from '../fold/logTables.ts';
 import type { EndedCall } from '../frame/callIndex.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
 import { isAlarm, isLeaseExpiry } from '../frame/entryTexts.ts';
 import type { Frame } from '../frame/frame.ts';
 import { keyChanges } from '../frame/keyChanges.ts';
+import { tablesOfCall } from '../frame/tablesAt.ts';
 import { finalFateOf } from '../selectors/entryFate.ts';
 import { blockingResultOf, expiryResults } from './blockingResults.ts';
 import { divergentTxns, entryOf, isMissedBy, isOverwritten, settledFateOf, tookEffectBefore } from './entryEffects.ts';
@@ -82,20 +82,17 @@ function withClusterFacts(frame: Frame, call: EndedCall): CommandResult {
 function withLogFacts(frame: Frame, call: EndedCall, hasDiverged: boolean): CommandResult {
   const { callIndex } = frame;
   const { result, generation } = call;
-  const tables = tablesOf(callIndex.tables, generation);
+  const tables = tablesOfCall(callIndex, call);
   const appliedAt = (index: number | undefined) => timeOf(callIndex.log.appliedAt, generation, index);
   const isOneHistory = !hasDiverged && !isOverwritten(frame, call);
   const stale = () => (isOneHistory ? missedChange(callIndex, call, Math.max(frame.time, result.at)) : undefined);
   const logged = entryOf(frame, call);
   const entry = logged && { term: logged.term, index: logged.index };
-  const written = entry && tables.revisionAt.get(entry.index);
-  // With an unsafe switch, members can apply different entries at one index, and the tables have only one of them.
+  // A write without a response takes effect later, perhaps not on its own member.
+  const written = entry && (result.type === 'failed' ? frame : tables).revisionAt.get(entry.index);
+  // With an unsafe switch, members can apply different entries at one index, and the call's entry may not be its member's.
   const isKnown =
-    entry !== undefined &&
-    (written ?? result.revision) === result.revision &&
-    !hasRival(frame, entry) &&
-    !hasDiverged &&
-    !isOverwritten(frame, call, entry.index);
+    entry !== undefined && (written ?? result.revision) === result.revision && !hasRival(frame, entry) && !hasDiverged;
   const detached = () => (isKnown && isOneHistory ? detachedKey(tables, entry.index) : undefined);
   const changes = () => (isKnown ? keyChanges(tables, entry.index) : undefined);
   switch (result.type) {
@@ -154,7 +151,7 @@ function withLogFacts(frame: Frame, call: EndedCall, hasDiverged: boolean): Comm
 
 /** The highest revision of those compactions that took effect before a call; 0 = none. */
 function highestCompaction(frame: Frame, call: EndedCall, compactions: readonly EntryRecord[]): number {
-  const { revisions } = tablesOf(frame.callIndex.tables, call.generation);
+  const { revisions } = tablesOfCall(frame.callIndex, call);
   return compactions
     .filter((each) => (revisions.get(Number(each.key)) ?? each.index) < each.index && tookEffectBefore(frame, each, call))
     .reduce((highest, { key }) => Math.max(highest, Number(key)), 0);

@@ -1,19 +1,20 @@
 /** Decides whether a read is stale: one of its keys was changed by a write that was committed before the read began. */
 import { type Chunks, chunkAt } from '../../base/index.ts';
 import { rangeContains } from '../../engine/kv/index.ts';
-import { tablesOf } from '../fold/logTables.ts';
 import type { CallIndex, CallLog, EndedCall } from '../frame/callIndex.ts';
 import type { MissedChange } from '../frame/commandResult.ts';
 import { shortKey, shortValue } from '../frame/keyChanges.ts';
+import { tablesOfCall } from '../frame/tablesAt.ts';
 
 /** Where the search of each read has stopped. A member may be thousands of revisions behind, and every frame asks. */
 const searchedTo = new WeakMap<EndedCall, number>();
 
 /** @param time a write's keys are known once any member has applied it, by this time */
-export function missedChange({ log, tables }: CallIndex, call: EndedCall, time: number): MissedChange | undefined {
+export function missedChange(callIndex: CallIndex, call: EndedCall, time: number): MissedChange | undefined {
   const { result, reads, generation } = call;
   if (reads.length === 0) return undefined;
-  const { revisions, changes: changesOf, changesAt } = tablesOf(tables, generation);
+  const { revisions, changes: changesOf, changesAt } = tablesOfCall(callIndex, call);
+  const { log } = callIndex;
   const isEarlier = (index: number | undefined) =>
     commitTimeOf(log, generation, index) < result.begunAt && timeOf(log.appliedAt, generation, index) <= time;
   for (let revision = searchedTo.get(call) ?? result.revision + 1; ; revision++) {

@@ -3,13 +3,14 @@
  * the visible columns and never scans a whole log.
  */
 import type { Chunks } from '../../base/index.ts';
-import { entryTextOn } from '../frame/entryTexts.ts';
+import { entryText, entryTextOn } from '../frame/entryTexts.ts';
 import type { Fill, Frame, Health, MemberFrame, Role } from '../frame/frame.ts';
 import { islandOf } from '../frame/islands.ts';
 import { isLinked } from '../frame/links.ts';
 import type { EntryKind } from '../frame/logTypes.ts';
 import { highestTermLeader, logEnd, logTerm } from '../frame/lookup.ts';
 import { isPresent, type MembershipStatus, membershipStatusOf } from '../frame/membership.ts';
+import { tablesOn, textsOn } from '../frame/tablesAt.ts';
 import { catchUp } from './catchUp.ts';
 import { committedTerm } from './entryFate.ts';
 
@@ -194,21 +195,21 @@ export function termRuns(frame: Frame, maxRuns = 200): readonly TermRun[] {
 }
 
 function cellAt(frame: Frame, member: MemberFrame, index: number, termIfCommitted: number, settled: number): LogCell {
-  const { texts, revisionAt } = member.former ?? frame;
   const fill = fillAt(member, index);
   const term = fill === undefined ? 0 : logTerm(member.log, index);
-  const text = term === 0 ? undefined : entryTextOn(texts, term, index, member.ordinal);
+  const text = term === 0 ? undefined : entryTextOn(textsOn(frame, member), term, index, member.ordinal);
+  // After lost entries, two different ones may have the same term and index.
+  const isOther = termIfCommitted !== term || (member.lost !== undefined && text !== entryText(frame.texts, term, index));
   return {
     index,
     term,
     fill,
-    revision: fill === 'applied' ? (revisionAt.get(index) ?? 0) : 0,
+    revision: fill === 'applied' ? (tablesOn(frame, member).revisionAt.get(index) ?? 0) : 0,
     kind: text?.kind ?? 'other',
     key: text?.key ?? '',
     value: text?.value ?? '',
     call: text?.call ?? 0,
-    replacedBy:
-      member.former === undefined && term !== 0 && termIfCommitted !== 0 && termIfCommitted !== term ? termIfCommitted : 0,
+    replacedBy: member.former === undefined && term !== 0 && isOther ? termIfCommitted : 0,
     isSettled: fill === 'applied' && index <= settled,
     compacted: !isCompacted(member, index) ? 'no' : index === member.firstIndex - 1 ? 'last' : 'yes',
     snapshot: member.firstIndex - 1,

@@ -3,6 +3,7 @@ import { replaceControlChars, truncate } from '../../base/index.ts';
 import type { Frame } from '../frame/frame.ts';
 import { shortKey } from '../frame/keyChanges.ts';
 import type { LostEntries } from '../frame/logTypes.ts';
+import { CLUSTER, tablesAt } from '../frame/tablesAt.ts';
 
 export interface LostWrite {
   /** Of the latest lost entry that changed a key. */
@@ -34,7 +35,8 @@ export function lostWriteOf(frame: Frame): LostWrite | undefined {
   return undefined;
 }
 
-function describeLoss({ changesAt, members }: Frame, { from, to, since, wiped }: LostEntries): LostWrite | undefined {
+function describeLoss({ callIndex, members }: Frame, { from, to, since, wiped }: LostEntries): LostWrite | undefined {
+  const { changesAt } = tablesAt(callIndex.tables, CLUSTER, since - 1);
   const writes = Array.from({ length: to - from + 1 }, (_, i) => changesAt.get(from + i)?.at(-1) ?? []).flat();
   const last = writes.at(-1);
   if (last === undefined) return undefined;

@@ -66,7 +66,8 @@ export function storeSubject(frame: Frame, chosenMember: number, selectedCall: n
  * @param frame the one that gave the subject
  */
 export function withTraceFacts(frame: Frame, chart: StoreChartData): StoreChartData {
-  if (frame.members[chart.member - 1]?.former !== undefined) return chart;
+  const member = frame.members[chart.member - 1];
+  if ((member?.former ?? member?.lost) !== undefined) return chart;
   const withCause = (bar: StoreBar): StoreBar => {
     const origin = bar.kind === 'deleted' ? entryOfRevision(frame, bar.from) : undefined;
     const entry = origin && entryText(frame.texts, origin.term, origin.index);
@@ -149,11 +150,12 @@ function countUntil(results: readonly CommandResult[], time: number): number {
   return firstWhere(results.length, (i) => (results[i]?.at ?? 0) > time);
 }
 
-/** A cluster that replaces another uses its revisions again, so a call of one says nothing about the other's store. */
-function isOfCurrentCluster({ newCluster, callIndex: { byCall, log } }: Frame, call: number): boolean {
-  if (newCluster === undefined) return true;
+/** Revisions are used again in a new cluster, and after lost entries, so an earlier call says nothing about the store. */
+function isOfCurrentCluster({ newCluster, losses, callIndex: { byCall, log } }: Frame, call: number): boolean {
   const [ended, open] = [byCall.get(call), log.open.get(call)];
   const begunAt = (ended?.result ?? open)?.begunAt ?? 0;
+  if (losses?.some(({ since }) => begunAt < since)) return false;
+  if (newCluster === undefined) return true;
   return (ended ?? open)?.generation === newCluster.generation && begunAt >= timeOf(log.appliedAt, newCluster.generation, 0);
 }
 

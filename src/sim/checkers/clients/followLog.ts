@@ -19,7 +19,8 @@ export function recordProposals({ proposals }: ClientChecker, { entries, changes
     if (others === undefined) proposals.set(record.index, [{ record }]);
     else others.push({ record });
   }
-  for (const { index, key, generation } of changes) {
+  for (const { index, key, generation, isRepeated } of changes) {
+    if (isRepeated) continue;
     for (const proposal of proposals.get(index) ?? []) {
       if (!isRevocation(proposal.record) || proposal.record.generation !== generation) continue;
       proposal.deleted ??= [];

@@ -9,7 +9,7 @@ import type { FactProps, QuorumMessages } from './cardProps.ts';
 import { CardText, QuorumCard } from './QuorumCard.tsx';
 
 export function ConflictCard({ fact, messages }: FactProps<'logConflict'>) {
-  const overwritten = fact.entries.filter((version) => version.fate === 'replaced');
+  const overwritten = fact.entries.filter((version) => version.fate === 'replaced' && !version.wasCommitted);
   return (
     <QuorumCard title={messages.conflict(fact.index)}>
       <ul className={styles.claims} data-count={fact.entries.length}>
@@ -70,6 +70,7 @@ function describeFate(
   leader: string,
   messages: QuorumMessages,
 ): string {
+  if (version.wasCommitted) return messages.fateWiped;
   switch (version.fate) {
     case 'open':
       return version.isSafe ? messages.fateSafe : messages.fateOpen;
