@@ -96,6 +96,8 @@ export interface EntryNote {
   readonly value: string;
   /** '' for an entry that no client requested. */
   readonly requestId: string;
+  /** When it was appended. Released once data was lost, so that a term can be used again, unless unsafe switches are on. */
+  readonly time?: SimTime;
   /** See `KernelMember.generation`. Omitted: 0. */
   readonly generation?: number;
 }

@@ -42,8 +42,6 @@ export type EntryRecord = Omit<EntryNote, 'requestId'> & {
   readonly call: number;
   /** With unsafe switches, where a term can have two leaders: the ordinal of the one that appended it. */
   readonly leader?: number;
-  /** Otherwise, once data was lost and a term can be used again: when it was appended. */
-  readonly time?: SimTime;
 };
 
 /** A client's report to its caller: a stream message, a failed attempt, or the end of a call. */

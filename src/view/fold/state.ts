@@ -17,7 +17,7 @@ import type {
   WallFrame,
 } from '../frame/frame.ts';
 import type { LockSession } from '../frame/lockContenders.ts';
-import type { LostEntries, TextVersion } from '../frame/logTypes.ts';
+import type { CommittedLoss, TextVersion } from '../frame/logTypes.ts';
 import type { Refusal } from '../frame/missingVotes.ts';
 import { initialConfig } from '../frame/quorum.ts';
 
@@ -100,7 +100,7 @@ export interface Fold {
   highestCommitIndex: number;
   /** As in `Frame`; append-only until `newCluster` or `losses` is replaced. */
   readonly committed: Chunks<number>;
-  losses: readonly LostEntries[];
+  losses: readonly CommittedLoss[];
   internalWrites: readonly InternalWrite[];
   lastPutKey?: string;
   lastFaultOrElectionAt?: number;

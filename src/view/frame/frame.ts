@@ -19,7 +19,7 @@ import type { CallPhase } from './callPhase.ts';
 import type { ActiveFaults } from './faultTypes.ts';
 import type { FlightCourse } from './flightProgress.ts';
 import type { LockContender, LockSession, LockStep } from './lockContenders.ts';
-import type { EntryText, LostEntries } from './logTypes.ts';
+import type { CommittedLoss, EntryText } from './logTypes.ts';
 import type { LostVote, Refusal } from './missingVotes.ts';
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
@@ -344,7 +344,7 @@ export interface Frame {
   /** Term of each committed entry, by index. Read with `committedTerm`. */
   readonly committed: Chunks<number>;
   /** Oldest first. Once a leader is elected without them, they no longer count as committed. */
-  readonly losses?: readonly LostEntries[];
+  readonly losses?: readonly CommittedLoss[];
   /** The leader of `lastLedTerm`, even if its process has ended since; 0 = it stepped down, or there has been no leader. */
   readonly lastLeader: number;
   /** The latest term that had a leader; 0 = none. */

@@ -18,7 +18,7 @@ export interface EntryText {
 }
 
 /** Committed entries that wipes have lost: no member had them any more, or a leader was elected without them. */
-export interface LostEntries {
+export interface CommittedLoss {
   readonly from: number;
   /** Inclusive. */
   readonly to: number;

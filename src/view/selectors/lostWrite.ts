@@ -2,7 +2,7 @@
 import { replaceControlChars, truncate } from '../../base/index.ts';
 import type { Frame } from '../frame/frame.ts';
 import { shortKey } from '../frame/keyChanges.ts';
-import type { LostEntries } from '../frame/logTypes.ts';
+import type { CommittedLoss } from '../frame/logTypes.ts';
 import { CLUSTER, tablesAt } from '../frame/tablesAt.ts';
 
 export interface LostWrite {
@@ -23,7 +23,7 @@ export interface LostWrite {
 const MAX_VALUE_LENGTH = 32;
 
 /** A loss may span thousands of entries, and every frame asks. */
-const cache = new WeakMap<LostEntries, LostWrite | undefined>();
+const cache = new WeakMap<CommittedLoss, LostWrite | undefined>();
 
 /** The latest loss that includes a change of a key. Undefined with unsafe switches, which may be the cause instead. */
 export function lostWriteOf(frame: Frame): LostWrite | undefined {
@@ -35,7 +35,7 @@ export function lostWriteOf(frame: Frame): LostWrite | undefined {
   return undefined;
 }
 
-function describeLoss({ callIndex, members }: Frame, { from, to, since, wiped }: LostEntries): LostWrite | undefined {
+function describeLoss({ callIndex, members }: Frame, { from, to, since, wiped }: CommittedLoss): LostWrite | undefined {
   const { changesAt } = tablesAt(callIndex.tables, CLUSTER, since - 1);
   const writes = Array.from({ length: to - from + 1 }, (_, i) => changesAt.get(from + i)?.at(-1) ?? []).flat();
   const last = writes.at(-1);
