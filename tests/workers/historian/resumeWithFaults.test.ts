@@ -50,11 +50,9 @@ function play(from?: Checkpoint) {
   if (from !== undefined)
     restoreRecording(frames, timeline, readCheckpoint(from).page().view, JOURNAL.slice(0, from.done), from.at);
   for (const output of released) record(recording, { ...output, rows: packRows(output.rows) }, END);
-  // A frame refers to its recording for the lookup tables. The rows in that differ by design.
-  const { texts, revisions, changes } = recording;
   const plain = (key: string, value: unknown) => {
     if (key === 'ownedFrom') return undefined; // which chunks a list shares with its copy
-    return value === recording ? { texts, revisions, changes } : value instanceof Map ? Object.fromEntries(value) : value;
+    return value instanceof Map ? Object.fromEntries(value) : value;
   };
   const frameAt = (time: number): unknown => JSON.parse(JSON.stringify(project(frames, time), plain));
   return { writer, hash, frameAt, timeline: updateTimeline(timeline, recording) };

@@ -67,7 +67,9 @@ export function checkResults({ scenario, disturbances }: ClaimsPlan, select: typ
     for (const { action } of step % STEPS_PER_CHECK === 0 ? kernel.journal : []) {
       const result = action.type === 'call' ? select(frame, action.call) : undefined;
       if (action.type !== 'call' || result === undefined) continue;
-      const isDecided = result.begunAt >= baselineAt && isModelled(monitor, result);
+      // The model keeps lost entries until a member applies others at their indexes.
+      const hasLostEntries = (frame.losses?.at(-1)?.since ?? 0) > baselineAt;
+      const isDecided = result.begunAt >= baselineAt && !hasLostEntries && isModelled(monitor, result);
       tally.isDecided.set(result.call, isDecided || tally.isDecided.get(result.call) === true);
       if (!isDecided) continue;
       for (const fact of blockingFacts(monitor, consoles, result) ?? requestFacts(monitor, action, result))
