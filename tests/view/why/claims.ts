@@ -204,6 +204,12 @@ export const CLAIMS: ClaimTable = {
     before(member).role === (isPreVote ? 'StatePreCandidate' : 'StateCandidate'),
     matchesCount(granted, before(member), before(member).granted, false),
   ],
+  noElection: ({ obstacle }, { run }) =>
+    obstacle.type === 'tooFew'
+      ? statesOf(run)
+          .filter(({ member, voters }) => voters.includes(member))
+          .map((state) => !isRunning(run, state.member) || !isQuorum(state, reachOf(run, state.member)))
+      : [],
   noQuorum: ({ member, reached }, { run, before }) => [matchesCount(reached, before(member), reachOf(run, member), false)],
   leaderUnreachable: ({ member, leader, isRunning: isUp }, { run, before }) => [
     before(member).lead === leader && !reachOf(run, member).includes(leader),

@@ -171,6 +171,6 @@ it('answers every question in both languages, and cites only what is true', { ti
   const problems = Array.from({ length: scaled(2) }, (_, i) => problemsOf(i + 1, checked)).flat();
   expect(problems).toEqual([]);
   expect([...checked]).toEqual(
-    expect.arrayContaining(['winElection', 'voteUpToDate', 'lost', 'leaderCommit', 'awaitsAcks', 'noQuorum']),
+    expect.arrayContaining(['winElection', 'voteUpToDate', 'lost', 'leaderCommit', 'awaitsAcks', 'noElection']),
   );
 });

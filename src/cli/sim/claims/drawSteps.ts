@@ -22,7 +22,7 @@ import {
   shuffled,
 } from '../../../sim/index.ts';
 import { drawRequest, healAll } from '../randomPlan.ts';
-import { callAt } from './fork.ts';
+import { callAt, electionTimeoutOf } from './fork.ts';
 
 /** Its actions are chosen when it is due, because they depend on the leader, the membership or the messages in flight. */
 export interface PlanStep {
@@ -87,6 +87,33 @@ const MEMBERSHIP_CHANGES = {
 
 const STAGED: Readonly<Record<string, (prng: Prng, member: number) => Stages>> = { ...OTHER_FAULTS, ...MEMBERSHIP_CHANGES };
 
+/** Clusters that may elect no leader although a quorum is connected, which independent faults hardly ever produce. */
+const DEADLOCKS: typeof STAGED = {
+  oldLog: (_, member) => [
+    (run) => {
+      const leader = leaderInline(run) || member;
+      return [
+        { type: 'cut', cause: 'hand', links: linksAmong([leader, member]) },
+        callAt(run, leader, plainPut('a', '1'), SECOND, 1),
+      ];
+    },
+    (run) => [
+      { type: 'crash', member: leaderInline(run) || member },
+      { type: 'cut', cause: 'hand', links: linksAmong(ordinalsUpTo(MAX_MEMBERS).filter((other) => other !== member)) },
+    ],
+  ],
+  slowVotes: (prng, member) => [
+    (run) => [{ type: 'crash', member: leaderInline(run) || member }],
+    ({ kernel: { scenario } }) => {
+      const latency = (pick(prng, [6, 9, 10, 12, 25]) * electionTimeoutOf(scenario)) / 10;
+      return [{ type: 'slow', links: linksAmong(ordinalsUpTo(scenario.members)), latency }];
+    },
+  ],
+};
+
+/** Tests name lower seeds, whose runs must not change. */
+const FIRST_DEADLOCK_SEED = 2_001;
+
 export const DISTURBANCES: readonly string[] = [...CHAOS_KINDS, ...Object.keys(STAGED)];
 
 /** Disturbances begin in this period. etcd refuses a membership change until a quorum has been connected for five seconds. */
@@ -100,6 +127,7 @@ export function drawDisturbances(seed: number): readonly string[] {
   const drawn = shuffled(prng, others).slice(0, pick(prng, [1, 2, 2, 2, 3, 6]));
   // One more name in the shuffle would change every seed, including those that the regression tests name.
   if (seed % 13 === 3) drawn[0] = 'first';
+  else if (seed >= FIRST_DEADLOCK_SEED && seed % 4 === 1) drawn[0] = pick(prng, Object.keys(DEADLOCKS));
   return chance(prng, 1, 3) ? [...new Set([...drawn, pick(prng, ['crash', 'partition'])])] : drawn;
 }
 
@@ -114,9 +142,9 @@ export function drawSteps(seed: number, size: number, disturbances: readonly str
     actions: () => [chance(prng, 1, 3) ? withExtremeValues(prng, action) : action],
   }));
   for (const name of disturbances) {
-    for (let round = 0; round < 2; round++) {
+    for (let round = 0; round < (name in DEADLOCKS ? 1 : 2); round++) {
       let at = between(prng, START, END - 2 * SECOND);
-      for (const actions of STAGED[name]?.(prng, pick(prng, members)) ?? []) {
+      for (const actions of (STAGED[name] ?? DEADLOCKS[name])?.(prng, pick(prng, members)) ?? []) {
         steps.push({ at, actions });
         at += between(prng, 50 * MILLISECOND, 2 * SECOND);
       }
