@@ -1,7 +1,7 @@
 /** Compiles a lesson into runs: plays each scene, places its marks in time, checks its expectations and reports each step. */
 import { assert, unreachable } from '../base/index.ts';
 import { snapshotStatus } from '../engine/server/index.ts';
-import { ENGLISH } from '../i18n/index.ts';
+import { ENGLISH, formatHeadline } from '../i18n/index.ts';
 import { type BilingualText, type Challenge, type ChallengeVerdict, isPassed, judgeChallenge } from '../lessons/index.ts';
 import {
   formatVersionOf,
@@ -210,7 +210,7 @@ async function playSteps(
     player.node = step.node;
     const log = (text: string, isFailure = false) => {
       if (isQuiet && !isFailure) return;
-      const headline = ENGLISH.headline.statement(explain(player.currentMoment().frame));
+      const headline = formatHeadline(ENGLISH, explain(player.currentMoment().frame)).statement;
       report.push({ line: step.node.line, at: player.at, text, notes: [headline, ...player.commands.takeOutput()], isFailure });
     };
     switch (step.type) {

@@ -12,6 +12,7 @@ import {
   reachesQuorum,
   stepsDown,
 } from './availability/index.ts';
+import { lastFaultOrElectionAt } from './frame/faultSelectors.ts';
 import type { CallFrame, Flight, FlightKind, Frame, MemberFrame, RaftTiming } from './frame/frame.ts';
 import { logEnd, matchingIndex } from './frame/lookup.ts';
 import { syncTimeOf } from './frame/machineSelectors.ts';
@@ -99,7 +100,7 @@ const MAX_LEASE_WAIT = 60_000_000;
 /** The mode for the user's wait, if there is one. A fault or an election suspends it for the duration of one request. */
 function awaitedModeOf(frame: Frame, waits: Waits): 'script' | 'countdown' | undefined {
   const isRecent = (time = Number.NEGATIVE_INFINITY) => frame.time - time <= STEPS_PER_REQUEST * frame.timing.slowestStep;
-  if (isRecent(frame.lastFaultOrElectionAt)) return undefined;
+  if (isRecent(lastFaultOrElectionAt(frame))) return undefined;
   if (isRecent(waits.scriptActiveAt)) return 'script';
   const renewed = waits.renewedLeases.map(formatHex);
   const isRunningOut = ({ id, keyCount, endsAt }: PastLease) =>

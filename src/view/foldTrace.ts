@@ -18,7 +18,7 @@ import {
 import { dropReceived, foldPhase, foldRefusedConnection, loseForwarded } from './fold/callPhases.ts';
 import { beginCall, callState, settleCalls, updateCall } from './fold/calls.ts';
 import { foldFaultySync } from './fold/faults/machine.ts';
-import { foldFault } from './fold/faults/table.ts';
+import { describeFault, foldFault } from './fold/faults/table.ts';
 import { attachCommitIndex, attachRefusal } from './fold/flightContents.ts';
 import { flightOf, foldMessageFault, foldSend, loseFlight, settleFlights } from './fold/flights.ts';
 import { beginLockCall, endLockCall, pauseLockSessions } from './fold/lockSessions.ts';
@@ -132,7 +132,7 @@ function foldAction(fold: Fold, row: Row, context: FoldContext): void {
   if (action.type === 'pauseClient') pauseLockSessions(fold, action.client, row.time);
   if (isFault(action)) {
     foldFault(fold, action, row.time);
-    fold.lastFaultOrElectionAt = row.time;
+    fold.lastFault = { at: row.time, description: describeFault(action) };
   } else if (action.type === 'call') {
     beginCall(fold, action, row.time);
     const partOf = beginLockCall(fold, action, row.time);

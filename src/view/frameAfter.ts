@@ -4,7 +4,7 @@ import { type Action, chosenTimeoutTicks, type Fault, hasLink, isFault, isStart,
 import { modelAfter, modelOf } from './availability/model.ts';
 import { loseForwarded } from './fold/callPhases.ts';
 import { linkKey, type MemberConditions } from './fold/faults/conditions.ts';
-import { foldFault } from './fold/faults/table.ts';
+import { describeFault, foldFault } from './fold/faults/table.ts';
 import { stoppedState } from './fold/members.ts';
 import { createFold } from './fold/state.ts';
 import type { Flight, Frame, MemberFrame } from './frame/frame.ts';
@@ -23,7 +23,8 @@ export function isDrawnAtOnce(action: Action): boolean {
 /** The frame with its processes, timers, links, messages and faults as `actions` will leave them. Nothing that follows from them is predicted. */
 export function frameAfter(frame: Frame, actions: readonly Action[]): Frame {
   const faults = actions.filter(isFault);
-  if (faults.length === 0) return frame;
+  const last = faults.at(-1);
+  if (last === undefined) return frame;
   const { time } = frame;
   const calls = new Map(frame.calls.map((call) => [call.id, call]));
   const fold = { ...createFold(frame.members.length), faults: frame.faults, walls: frame.walls, calls };
@@ -50,7 +51,7 @@ export function frameAfter(frame: Frame, actions: readonly Action[]): Frame {
     flights,
     calls: [...calls.values()],
     islands: islandsOf(members, cut, frame.config),
-    lastFaultOrElectionAt: time,
+    lastFault: { at: time, description: describeFault(last) },
   };
 }
 

@@ -8,13 +8,24 @@ import { groupLabelOf } from './groupLabels.ts';
 import { quorumStatusOf } from './quorumStatus/index.ts';
 
 export function claimsOf(frame: Frame): readonly Claim[] {
-  const { leaderStatus, activity, why } = explain(frame);
+  const { leaderStatus, activity, service, why } = explain(frame);
   const card = quorumStatusOf(frame);
   const labels = frame.islands.length < 2 ? [] : frame.islands.map((island) => groupLabelOf(frame, island));
   const hints = frame.members.flatMap((member) => (['write', 'read'] as const).map((kind) => diagnoseRequest(frame, member, kind)));
   const remedies = 'remedies' in card ? card.remedies : [];
   const entries = card.type === 'logConflict' ? card.entries : [];
-  const parts = [leaderStatus, activity, why, card, electionObstacleOf(frame), ...remedies, ...entries, ...labels, ...hints];
+  const parts = [
+    leaderStatus,
+    activity,
+    service,
+    why,
+    card,
+    electionObstacleOf(frame),
+    ...remedies,
+    ...entries,
+    ...labels,
+    ...hints,
+  ];
   return parts.filter(isClaiming).flatMap(({ claims }) => claims);
 }
 

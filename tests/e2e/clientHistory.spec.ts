@@ -22,14 +22,14 @@ test('the client history shows a stale serializable read as allowed, and inspect
   const history = page.getByRole('listbox', { name: 'Client history' });
   await expect(history.getByRole('option')).toHaveText([/put color red → rev/, /put color blue → rev/, /get color → red/]);
   const caption = page.locator('[data-region="history"] [data-described]');
-  await expect(caption).toContainText(/Stale: n\d answered from revision \d; color changed at \d\. That is allowed/);
+  await expect(caption).toContainText(/Stale: n\d answered .* color changed at revision \d\. That is allowed/);
 
   await history.press('ArrowLeft');
   await history.press('ArrowLeft');
   await expect(history.getByRole('option', { selected: true })).toContainText(/put color blue.* It took effect at/);
   await history.press('Enter');
   await expect(panel(page, 'inspector')).toContainText('put color blue');
-  await expect(panel(page, 'inspector').locator('[data-result]')).toHaveText(/^color = blue: revision \d, version 2/);
+  await expect(panel(page, 'inspector').locator('[data-result]')).toHaveText(/^Stored: color = blue\. At revision \d, version 2/);
   await expect(page.locator('[data-step-announcement]')).toHaveText(/^Stale: /);
   await expect(page.locator(`[data-client-at="${follower}"]`)).toContainText('red (stale)');
 });

@@ -5,7 +5,7 @@
  * @module-tag long
  */
 import { expect, test } from 'vitest';
-import { ENGLISH } from '../../src/i18n/index.ts';
+import { ENGLISH, formatHeadline } from '../../src/i18n/index.ts';
 import { MESSAGE_CODE, MILLISECOND, packRows, REFUSAL_CODE, ROW_KIND, SECOND } from '../../src/sim/index.ts';
 import {
   createFrameBuilder,
@@ -31,7 +31,7 @@ function frameOf({ run, rows, entries }: Cluster): Frame {
 
 /** The line below the headline. */
 function why(cluster: Cluster): string {
-  return ENGLISH.headline.why(explain(frameOf(cluster)).why);
+  return formatHeadline(ENGLISH, explain(frameOf(cluster))).reason;
 }
 
 test('a member that cannot hear its leader campaigns forever, and those that can hear it ignore the requests', () => {
@@ -95,7 +95,7 @@ test('one vote per term: a rival candidate has voted for itself', () => {
   pass(cluster, 20 * MILLISECOND);
   act(cluster, { type: 'electionTimeout', members: candidates });
   pass(cluster, 100 * MILLISECOND);
-  expect(why(cluster)).toMatch(/^n\d and n\d voted for themselves, but a leader needs 2\./);
+  expect(why(cluster)).toMatch(/^The votes are split\. n\d and n\d voted for themselves, but a leader needs 2\./);
   const refusals = cluster.rows.filter((row) => row.kind === ROW_KIND.refusal && row.p === REFUSAL_CODE.voted);
   expect(refusals.map(({ a, b, q, ref }) => [a, b, q, ref]).sort()).toEqual(
     [candidates, [...candidates].reverse()].map(([a, b]) => [a, b, a, 1]),
@@ -114,7 +114,7 @@ test('a failed vote request stays visible, even if the leader is heard again imm
   const wasRejected = () => cluster.rows.some((row) => row.kind === ROW_KIND.refusal && row.b === candidate);
   while (!wasRejected() || !hasLeader()) pass(cluster, MILLISECOND);
   const frame = frameOf(cluster);
-  expect(why(cluster)).toMatch(/ignored n/);
+  expect(mainVoteRejection(frame, frame.members[candidate - 1] as Frame['members'][number])).toMatchObject({ type: 'hearsLeader' });
   expect(roleLabelOf(frame, frame.members[other - 1] as Frame['members'][number])).toEqual({
     type: 'ignored',
     name: `n${candidate}`,

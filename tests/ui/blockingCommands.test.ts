@@ -3,6 +3,7 @@
  *
  * @module-tag long
  */
+
 import { expect, test } from 'vitest';
 import { ENGLISH, type Messages, nameClients } from '../../src/i18n/index.ts';
 import * as CHINESE from '../../src/i18n/zh/groups.ts';
@@ -11,8 +12,9 @@ import { createConsoles } from '../../src/ui/core/consoles/consoles.ts';
 import { historyTexts } from '../../src/ui/regions/history/historyTexts.ts';
 import { cellText } from '../../src/ui/regions/log/cellText.ts';
 import { clientViews } from '../../src/ui/regions/stage/clients/clientViews.ts';
-import { entriesAt, explainWithResult, type HistoryOperation, importantIndexes } from '../../src/view/index.ts';
+import { entriesAt, explain, type HistoryOperation, importantIndexes } from '../../src/view/index.ts';
 import { putX } from '../view/clientHistoryBuilders.ts';
+import { headlineText } from '../view/headlineText.ts';
 import { openInlineRun } from './inlineRun.ts';
 
 const NOT_RAFT = 'This does not choose Raft’s leader; see move-leader.';
@@ -47,7 +49,7 @@ function openConsoles() {
     },
     isRunning: (client: number) => store.getState().tabs.find((tab) => tab.client === client)?.session.running !== undefined,
     firstKey: () => [...run.frame().changes.keys()][0] ?? '',
-    headline: (messages: Messages = ENGLISH) => messages.headline.why(explainWithResult(run.frame(), 0).why, messages.clientName),
+    headline: (messages: Messages = ENGLISH) => headlineText(explain(run.frame(), { resultsAfter: 0 }), messages),
     label(member: number, hidesOutcomes = false) {
       const view = clientViews(run.frame(), member, run, ENGLISH, hidesOutcomes)[0];
       return `${view?.request} → ${view?.result}`;

@@ -46,7 +46,7 @@ function openConsole(settings: Partial<Scenario> = {}) {
       } while (session()?.running !== undefined);
       await wait(0.01);
       expect(
-        [...seen].filter((each) => each !== before && !said()?.startsWith(each ?? '?') && !each?.endsWith('is running.')),
+        [...seen].filter((each) => each !== before && !said()?.startsWith(each ?? '?') && !each?.endsWith('is in progress.')),
       ).toEqual([]);
       const numbers = [ENGLISH, CHINESE].map((each) =>
         said(each)

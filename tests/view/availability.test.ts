@@ -97,7 +97,7 @@ it('counts both majorities of a joint configuration, and advises what is enough'
   wait(0.018);
   fault('stop 2');
   wait(0.1);
-  expect(page()).toContain('n1 reaches 1 of the 2 new voters it needs in joint consensus');
+  expect(page()).toContain('n1 reaches 1 of the 2 new voters it needs');
   wait(4);
   expect(page()).toContain('The new members need a majority too, 2 of 3, but only 1 is running.');
   expect(page()).not.toMatch(/Heal|2 of 4/);
@@ -236,7 +236,7 @@ it('does not say that the leader is confirming a read whose response is dropped'
   fault('drop MsgReadIndexResp 3>1');
   actInline(run, askAt(1, 1, rangeRequest('a', '')));
   wait(0.3);
-  expect(page()).toContain('A read waits for ReadIndex. Blocked by a fault: dropping every MsgReadIndexResp');
+  expect(page()).toContain('The get is waiting. Blocked by a fault: dropping every MsgReadIndexResp');
   expect(page()).not.toContain('confirms with a majority');
 });
 
@@ -359,7 +359,7 @@ it('says that a leader has removed itself', () => {
   wait(5);
   actInline(run, askAt(1, 1, { type: 'memberRemove', id: memberOf(run.kernel, 1).id }));
   wait(0.3);
-  expect(page()).toContain('n1 leads term 2. It has been removed from the cluster. A removed leader accepts no proposals');
+  expect(page()).toContain('The leader has been removed from the cluster. A removed leader accepts no writes');
 });
 
 it('calls a write lost that waits for a leader at a removed member', () => {

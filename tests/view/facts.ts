@@ -59,9 +59,10 @@ const LEADER_STATUS: Checks<LeaderStatus> = {
 };
 
 const ACTIVITY: Checks<ClusterActivity> = {
-  preVote: ({ candidates }, { has }) => candidates.every((name) => has(name, ({ role }) => role === 'StatePreCandidate')),
-  campaigns: ({ candidate, term }, { campaigns }) => campaigns(candidate, term),
-  severalCandidates: ({ candidates, term }, { campaigns }) => candidates.every((name) => campaigns(name, term)),
+  campaigns: ({ candidates }, { has }) => candidates.every((name) => has(name, ({ role }) => role.endsWith('Candidate'))),
+  elected: ({ leader, term }, { leads }) => leads(leader, term),
+  follows: ({ member, leader }, { has, leads }) => leads(leader) && has(member, ({ role }) => role === 'StateFollower'),
+  startFailed: ({ member }, { isDown }) => isDown(member),
   stopped: ({ members }, { isDown }) => members.every(isDown),
   paused: ({ members }, { isPaused }) => members.every(isPaused),
   joining: ({ members }, { isDown }) => members.every(isDown),

@@ -1,7 +1,7 @@
 /** `Frame.faults` agrees with the simulation, undo restores it, and every action has its texts. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ENGLISH, formatAction } from '../../src/i18n/index.ts';
+import { ENGLISH, formatAction, formatHeadline } from '../../src/i18n/index.ts';
 import { advanceInline, createInlineRun, type Fault, freshScenario, MILLISECOND, packRows } from '../../src/sim/index.ts';
 import {
   activeFaultsOf,
@@ -40,9 +40,9 @@ const oneAfterAnother = (...faults: readonly Fault[]) => play(faults.map((fault,
 
 test('the headline reports a paused member, whether it is the leader or not', () => {
   const headline = (member: number) =>
-    ENGLISH.headline.statement(explain(quietFrame(3, 1, { time: 1_000_000, faults: { ...NO_FAULTS, paused: [member] } })));
-  expect(headline(1)).toContain('Leader n1 is paused.');
-  expect(headline(2)).toBe('n1 leads term 1. n2 is paused.');
+    formatHeadline(ENGLISH, explain(quietFrame(3, 1, { time: 1_000_000, faults: { ...NO_FAULTS, paused: [member] } }))).statement;
+  expect(headline(1)).toContain('Leader n1 is paused:');
+  expect(headline(2)).toBe('n2 is paused. The other two work.');
 });
 
 test('a member is paused until it resumes or crashes, also after seeking back', () => {

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { below, createPrng, type Prng, pick } from '../../src/base/index.ts';
 import { actInline, createInlineRun, type Fault, freshScenario, linksAmong, MILLISECOND, SECOND } from '../../src/sim/index.ts';
-import { explain, explainWithResult, type Frame, frameAfter, MESSAGE_TYPE_OF } from '../../src/view/index.ts';
+import { explain, type Frame, frameAfter, MESSAGE_TYPE_OF } from '../../src/view/index.ts';
 import { scaled } from '../scale.ts';
 import { observe, putAt } from './observedRun.ts';
 
@@ -82,11 +82,11 @@ test('the headline names dropped messages, unless a member crashes at the same i
   const { frame } = advance(3 * SECOND + 3 * MILLISECOND);
   const appends = frame.flights.filter(({ kind }) => kind === 'append').slice(1);
   const drops = appends.map(({ id, to }): Fault => ({ type: 'dropMessage', id, message: 'MsgApp', links: [[from, to]] }));
-  const whyAfter = (faults: readonly Fault[]) => explainWithResult(frameAfter(frame, faults), 0).why;
+  const after = (faults: readonly Fault[]) => explain(frameAfter(frame, faults), { resultsAfter: 0 });
   const to = appends.map((flight) => `n${flight.to}`).sort();
   expect(to).toHaveLength(3);
-  expect(whyAfter(drops)).toEqual({ type: 'dropped', message: 'MsgApp', from: `n${from}`, to, others: 0 });
-  expect(whyAfter([...drops, { type: 'crash', member: from }]).type).toBe('firstTimer');
+  expect(after(drops).activity).toEqual({ type: 'dropped', message: 'MsgApp', from: `n${from}`, to, others: 0 });
+  expect(after([...drops, { type: 'crash', member: from }]).why.type).toBe('firstTimer');
 });
 
 test('a partition in two that was recorded without a line gets a wall, and other cuts do not', () => {

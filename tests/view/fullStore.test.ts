@@ -5,7 +5,7 @@
  */
 import { expect, it } from 'vitest';
 import { diagnoseHint } from '../../src/console/index.ts';
-import { ENGLISH, formatHint } from '../../src/i18n/index.ts';
+import { ENGLISH, formatHeadline, formatHint } from '../../src/i18n/index.ts';
 import { type Action, actInline, createInlineRun, freshScenario, MILLISECOND, SECOND } from '../../src/sim/index.ts';
 import { explain, type Frame } from '../../src/view/index.ts';
 import { wrongFacts } from './facts.ts';
@@ -41,7 +41,7 @@ function openRun() {
   return { run, pass, ask, put };
 }
 
-const statementOf = (frame: Frame) => ENGLISH.headline.statement(explain(frame));
+const statementOf = (frame: Frame) => formatHeadline(ENGLISH, explain(frame)).statement;
 /** The hint next to a put that was rejected for lack of space. */
 const hintIn = (frame: Frame) => formatHint(ENGLISH, diagnoseHint(frame, { code: 'refused', error: 'noSpace' }, undefined, 1));
 
@@ -82,5 +82,5 @@ it('a restarted member reports its store’s current state', () => {
     for (const member of [1, 2, 3]) actInline(run, { type, member });
     pass(50 * MILLISECOND);
   }
-  expect(statementOf(pass(4 * SECOND))).toContain(FULL);
+  expect(explain(pass(4 * SECOND)).why).toEqual({ type: 'alarm', alarm: 'nospace' });
 });

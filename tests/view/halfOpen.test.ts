@@ -1,10 +1,10 @@
 /** A leader whose messages arrive while the responses are lost is not described as unable to reach the others. */
 import { expect, it } from 'vitest';
-import { ENGLISH, formatDiagnosis } from '../../src/i18n/index.ts';
+import { ENGLISH, formatDiagnosis, formatHeadline } from '../../src/i18n/index.ts';
 import { diagnoseRequest, explain, type Frame, type MemberFrame } from '../../src/view/index.ts';
 import { cutBetween, cutLinks, quietFrame } from './buildFrame.ts';
 
-const whyOf = (frame: Frame) => ENGLISH.headline.why(explain(frame).why);
+const whyOf = (frame: Frame) => formatHeadline(ENGLISH, explain(frame)).reason;
 
 /** The hint for a call that waits at this member. */
 function diagnosisAt(frame: Frame, member: number): string {

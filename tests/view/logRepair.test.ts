@@ -23,7 +23,7 @@ describe('Figure 7', () => {
   it('names each conflicting follower with its own index', () => {
     const leader = memberOf(1, '1 1 1 4 4 5 5 6 6 6 8', 3, { role: 'leader' });
     expect(textOf(frameOf([leader, ...followers]), 'statement')).toBe(
-      'n1 leads term 8. Log conflict on n4, n5, n6 and n7. n1 overwrites uncommitted entries: on n7 from index 4, on n6 from 6, on n4 and n5 from 11.',
+      'The leader overwrites the conflicting entries of n4, n5, n6 and n7. n1 overwrites uncommitted entries: on n7 from index 4, on n6 from 6, on n4 and n5 from 11.',
     );
   });
 
@@ -56,9 +56,9 @@ describe('a snapshot', () => {
 
   it('has no index until it is sent, then that of the message, and is not mentioned once it is installed', () => {
     const late = memberOf(3, '1', 1);
-    expect(textOf(frameWith(late), 'statement')).toContain('n1 has compacted its log up to index 4, so n3 needs a snapshot.');
+    expect(textOf(frameWith(late), 'statement')).toContain('n1 has compacted its log up to entry 4, so n3 needs a snapshot.');
     const sent = frameWith(late, [flightOf({ kind: 'snapshot', index: 8 })]);
-    expect(textOf(sent, 'statement')).toContain('so it sends n3 a snapshot at index 8.');
+    expect(textOf(sent, 'statement')).toContain('so it sends n3 a snapshot at entry 8.');
     expect(textOf(sent, 'needed')).toContain('n1 sends n3 a snapshot at index 8.');
     expect(textOf(frameWith(compactedMember(3, 8)), 'statement')).not.toMatch(/snapshot|catching up/);
   });

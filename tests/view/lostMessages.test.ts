@@ -140,8 +140,8 @@ test.each([
   const member = frame().lastLeader;
   play(ms, { type: 'pause', member });
   play(30, { type: 'resume', member });
-  expect(page()).toContain(`n${member} has stepped down.`);
-  expect(page(zh)).toContain(`n${member} 已退为 Follower`);
+  expect(page()).toContain(`n${member} still led an older term`);
+  expect(page(zh)).toContain(`n${member} 此前还是旧任期的 Leader`);
   expect(pageSentences(frame(), ['refusal'])).toEqual([]);
 });
 

@@ -2,6 +2,7 @@
  * Collects every sentence that the page would show for a frame: the headline, the quorum status, the accessibility tree
  * with its islands, member labels and menus, call labels, vote refusals, log cells, log repairs and console hints.
  */
+
 import { renderToStaticMarkup } from 'react-dom/server';
 import { createStore } from 'zustand/vanilla';
 import { diagnoseHint, settledIndexOf, type UnknownOutcomeHint, withSettledIndex } from '../../src/console/index.ts';
@@ -30,6 +31,7 @@ import {
   refusalsOf,
   toVoteRejection,
 } from '../../src/view/index.ts';
+import { headlineText } from './headlineText.ts';
 
 /** The only members that these components read. */
 const app = { selection: createStore(() => ({})), settings: createSettings(undefined) } as unknown as AppServices;
@@ -39,7 +41,7 @@ const PLACES = {
   statement(frame: Frame, messages: Messages) {
     const explanation = explain(frame);
     const { why } = explanation;
-    const sentences = sentencesOf(`${messages.headline.statement(explanation)} ${messages.headline.why(why)}`);
+    const sentences = sentencesOf(headlineText(explanation, messages));
     // The last sentence of these lists the keys that "it", the entry, changed.
     return 'changes' in why && why.changes !== undefined
       ? sentences.with(-1, `Entry ${why.index}: ${sentences.at(-1)}`)

@@ -39,10 +39,10 @@ test('the hint after a timeout', async () => {
   ]);
 });
 
-test.each([1, 0])('without a quorum, the headline names the paused leader (last leader: %i)', (lastLeader) => {
+test.each([1, 0])('without a quorum, the headline does not deny the paused leader (last leader: %i)', (lastLeader) => {
   const frame = { ...frameWithPaused(1, 2), calls: [], lastLeader };
   expect(explain(frame)).toMatchObject({
-    leaderStatus: { type: 'noLeader', stopped: 'n1', isPaused: true },
-    why: { type: 'tooFew' },
+    leaderStatus: { type: 'noElection' },
+    why: { obstacle: { type: 'tooFew' } },
   });
 });

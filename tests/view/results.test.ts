@@ -3,6 +3,7 @@
  *
  * @module-tag long
  */
+
 import { describe, expect, it } from 'vitest';
 import { type Id64, pack, prefixEnd, toId64, unpack, ZERO_ID } from '../../src/base/index.ts';
 import { diagnoseHint } from '../../src/console/index.ts';
@@ -27,7 +28,7 @@ import {
   createTimelineBuilder,
   createViewCheckpoint,
   createViewCheckpointContext,
-  explainWithResult,
+  explain,
   type Frame,
   latestResult,
   project,
@@ -37,6 +38,7 @@ import {
   type ViewCheckpoint,
 } from '../../src/view/index.ts';
 import { freshRunSetup } from '../../src/workers/shared/runSetup.ts';
+import { headlineText } from './headlineText.ts';
 import { askAt } from './observedRun.ts';
 
 const CHINESE = await loadMessages('zh');
@@ -67,8 +69,8 @@ function start({ scenario, journal, exampleCalls, nextCall } = freshRunSetup(5, 
   const context = createViewCheckpointContext(checkpoint, (order) => builder.recording.actions.get(order));
   let call = nextCall - 1;
   const frame = (time = run.kernel.now - 1) => project(builder, time);
-  const line = (shown: Frame = frame()) => ENGLISH.headline.why(explainWithResult(shown, exampleCalls).why);
-  /** Returns the line below the headline, as `act` and `ask` do. */
+  const line = (shown: Frame = frame()) => headlineText(explain(shown, { resultsAfter: exampleCalls }));
+  /** Returns both lines of the headline, as `act` and `ask` do. */
   function wait(ms: number): string {
     const released = advanceInline(run, run.kernel.now + ms * MILLISECOND);
     record(builder.recording, { ...released, rows: packRows(released.rows) }, run.kernel.now);
@@ -107,35 +109,38 @@ function start({ scenario, journal, exampleCalls, nextCall } = freshRunSetup(5, 
 describe('a result', () => {
   it('gives a write’s revision, version and entry, and the revision of a read', () => {
     const { ask, frame } = start();
-    expect(ask(put('color', 'blue'))).toBe('color = blue: revision 5, version 3 (entry 16).');
-    expect(ask(defaultDelete('nope'))).toBe('No key matched, so the revision stays 5.');
-    expect(ask(defaultDelete('color'))).toBe('Deleted 1 key: revision 6 (entry 18).');
-    expect(ask(put('color', ''))).toBe('color = "": revision 7, version 1 (entry 19).');
-    expect(ask(get('color', { revision: 6 }))).toBe('No key matched at revision 6.');
-    expect(ask(get('color', { revision: 5 }), 2)).toBe('Read color = blue at revision 5 (version 3).');
+    expect(ask(put('color', 'blue'))).toBe('Stored: color = blue. At revision 5, version 3 (entry 16).');
+    expect(ask(defaultDelete('nope'))).toBe('No key matched, so nothing was deleted. The revision stays 5.');
+    expect(ask(defaultDelete('color'))).toBe('Deleted 1 key. At revision 6 (entry 18).');
+    expect(ask(put('color', ''))).toBe('Stored: color = "". At revision 7, version 1 (entry 19).');
+    expect(ask(get('color', { revision: 6 }))).toBe('n1 found no such key. At revision 6.');
+    expect(ask(get('color', { revision: 5 }), 2)).toBe('n2 answered: color = blue. At revision 5, version 3.');
     expect(latestResult(frame())).toMatchObject({ range: { key: 'color', rangeEnd: '' }, revision: 5, member: 2 });
-    expect(ask(put('', 'x'))).toBe('The put returned an error (key is not provided).');
+    expect(ask(put('', 'x'))).toBe('The put failed: key is not provided.');
   });
 
   it('has a Kubernetes key and a short JSON value in full', () => {
     const [key, value] = ['/registry/pods/kube-system/coredns-5d78c', '{"phase":"Running","node":"a"}'];
-    expect(start().ask(put(key, value))).toContain(`${key} = ${value}:`);
+    expect(start().ask(put(key, value))).toContain(`${key} = ${value}.`);
   });
 
   it('tells the keys that were returned from those in the range', () => {
     const { ask, label } = start();
     for (const key of ['/a/1', '/a/2', '/a/3']) ask(put(key, 'v'));
-    expect([ask(get('/a/', { ...PREFIX, limit: 1 })), label()]).toEqual(['Read 1 of 3 keys at revision 7.', '1 of 3 keys']);
-    expect(ask(get('/a/', { ...PREFIX, minModRevision: 6 }))).toBe('Read 2 of 3 keys at revision 7.');
-    expect(ask(get('/a/', { ...PREFIX, countOnly: true }))).toBe('Counted 3 keys at revision 7.');
+    expect([ask(get('/a/', { ...PREFIX, limit: 1 })), label()]).toEqual([
+      'n1 answered with 1 of 3 keys. At revision 7.',
+      '1 of 3 keys',
+    ]);
+    expect(ask(get('/a/', { ...PREFIX, minModRevision: 6 }))).toBe('n1 answered with 2 of 3 keys. At revision 7.');
+    expect(ask(get('/a/', { ...PREFIX, countOnly: true }))).toBe('n1 counted 3 keys. At revision 7.');
   });
 
   it('names the branch of the latest txn', () => {
     const { ask } = start();
     expect(ask(txn(0))).toBe(
-      'No compare was false, so the success branch ran and put keys a and b, and deleted key color: revision 5 (entry 16).',
+      'No compare was false, so the success branch ran. It put keys a and b, and deleted key color: revision 5 (entry 16).',
     );
-    expect(ask(txn(0))).toBe('A compare was false, so the failure branch ran and changed no key: the revision stays 5 (entry 17).');
+    expect(ask(txn(0))).toBe('A compare was false, so the failure branch ran. It changed no key: the revision stays 5 (entry 17).');
   });
 
   it('says why a compaction or a read of the past was refused', () => {
@@ -156,14 +161,16 @@ describe('a result', () => {
     ] as const;
     const timeToLive = { type: 'leaseTimeToLive', id: LEASE, keys: false } as const;
     expect(ask(keepAlive)).toBe('Lease abc was not found.');
-    expect(ask(grant)).toBe('Lease abc was granted for 3 s (entry 16).');
+    expect(ask(grant)).toBe('A lease of 3 s was granted. Its id is abc (entry 16).');
     expect(ask(timeToLive)).toBe('Lease abc had 2 s left.');
-    expect(wait(5_000)).toBe('Entry 17 revoked lease abc. It changed no key.');
+    expect(wait(5_000)).toBe('A lease expired, which changed no key. Entry 17 revoked lease abc. It changed no key.');
     expect([ask(keepAlive), label()]).toEqual(['Lease abc has expired.', 'lease expired']);
     expect(ask(put('k', 'v', LEASE))).toBe('Lease abc has expired, so the put wrote nothing.');
     ask(grant);
     ask(put('k', 'v', LEASE));
-    expect(ask({ type: 'leaseRevoke', id: LEASE })).toBe('The command revoked lease abc and deleted key k: revision 6 (entry 21).');
+    expect(ask({ type: 'leaseRevoke', id: LEASE })).toBe(
+      'The lease was revoked, which deleted key k. Lease abc, at revision 6 (entry 21).',
+    );
     expect(ask(timeToLive)).toBe('Lease abc has been revoked.');
   });
 
@@ -196,9 +203,13 @@ describe('a read', () => {
   it('is stale after a write that timed out but took effect, which an open question hides', () => {
     const { ask, act, label } = start();
     act(HOLD);
-    expect(ask(put('color', 'blue'), 1, 5_100)).toBe('The put timed out, but took effect at revision 5.');
+    expect(ask(put('color', 'blue'), 1, 5_100)).toBe(
+      'The put timed out. It took effect, but its client cannot know. We can see it at revision 5.',
+    );
     expect([label(), label(true)]).toEqual(['timed out', 'timed out']);
-    expect(ask(localGet('color'))).toBe('Stale: n1 answered from revision 4; color changed at 5.');
+    expect(ask(localGet('color'))).toBe(
+      'Stale: n1 answered green, but color was already blue. n1 answered from its own store, at revision 4; color changed at revision 5.',
+    );
     expect([label(), label(true)]).toEqual(['green (stale)', 'green']);
   });
 
@@ -206,14 +217,16 @@ describe('a read', () => {
     const { ask, act, hint } = start();
     act(isolate(1));
     ask(put('/a/\xff', 'v'), 3, 2);
-    expect(ask(localGet('/a/', PREFIX), 1, 4)).toBe('No key matched at revision 4.');
+    expect(ask(localGet('/a/', PREFIX), 1, 4)).toBe('n1 found no such key. At revision 4.');
     expect(ask(localGet('color'), 1, 100)).toMatch(/revision 5, version 1/);
-    expect(ask(localGet('color'))).toMatch(/^Read color = green/);
-    expect(ask(localGet('/a/\xfe'))).toMatch(/^No key/);
-    expect(ask(localGet('/a/', PREFIX))).toMatch(/^Stale: .* changed at 5/);
+    expect(ask(localGet('color'))).toMatch(/^n1 answered: color = green/);
+    expect(ask(localGet('/a/\xfe'))).toMatch(/found no such key/);
+    expect(ask(localGet('/a/', PREFIX))).toMatch(/^Stale: .* changed at revision 5/);
     ask(defaultDelete('color'), 2);
-    expect(ask({ type: 'txn', compare: [], success: [localGet('color')], failure: [] })).toMatch(/^Stale: .* color changed at 6/);
-    expect(ask(localGet('color', { revision: 3 }))).toMatch(/^Read color = \w+ at revision 3/);
+    expect(ask({ type: 'txn', compare: [], success: [localGet('color')], failure: [] })).toMatch(
+      /^Stale: .* color changed at revision 6/,
+    );
+    expect(ask(localGet('color', { revision: 3 }))).toMatch(/^n1 answered: color = \w+\. At revision 3/);
     for (const text of [ask(localGet('color', { revision: 5 })), hint('futureRevision', 5)])
       expect(text).toBe('Revision 5 exists, but was not yet on n1.');
     expect(ask(localGet('color', { revision: 7 }))).toBe('The store had not reached revision 7, so nothing was read.');
@@ -236,11 +249,11 @@ describe('a lease', () => {
     ask(grant(9));
     act(isolate(1));
     ask(grant(2, toId64(0xdn)), 3);
-    expect(ask(list)).toBe('Stale: n1 listed 1 lease, but had not applied the grant of d (entry 17).');
+    expect(ask(list)).toBe('Stale: n1 listed 1 lease. It had not applied the grant of d (entry 17).');
     wait(3_000);
     expect(ask(list)).toBe('n1 listed 1 lease.');
     wait(7_000);
-    expect(ask(list)).toBe('Stale: n1 listed 1 lease, but had not applied the expiry of abc (entry 19).');
+    expect(ask(list)).toBe('Stale: n1 listed 1 lease. It had not applied the expiry of abc (entry 19).');
     expect([label(), label(true)]).toEqual(['1 lease (stale)', '1 lease']);
     expect(ask(list, 2)).toBe('n2 listed 0 leases.');
   });
@@ -250,7 +263,7 @@ describe('a lease', () => {
     ask(grant(60));
     for (const key of ['a', 'b', 'b']) expect(ask(put(key, '1', LEASE))).not.toContain('detached');
     expect(ask({ ...put('a', '2'), ignoreLease: true })).not.toContain('detached');
-    expect(ask(put('a', '3'))).toBe('a = 3: revision 9, version 3 (entry 21). It is detached from lease abc.');
+    expect(ask(put('a', '3'))).toBe('Stored: a = 3. At revision 9, version 3 (entry 21). It is detached from lease abc.');
     expect(ask(txn(3))).toContain('Key b is detached from lease abc.');
   });
 
@@ -258,11 +271,11 @@ describe('a lease', () => {
     const { ask, act } = start();
     const timeToLive = { type: 'leaseTimeToLive', id: LEASE, keys: false } as const;
     ask(grant(60), 1, 5_000);
-    expect(act({ type: 'crash', member: 3 }, 3_000)).toMatch(/^As the new leader, n\d restarted the TTL countdown/);
+    expect(act({ type: 'crash', member: 3 }, 3_000)).toMatch(/As the new leader, n\d restarted the TTL countdown/);
     expect(ask(timeToLive)).toMatch(/had 59 s left. The new leader of term 3 restarted/);
     ask({ type: 'leaseKeepAlive', id: LEASE });
     expect(ask(timeToLive)).toBe('Lease abc had 59 s left.');
-    expect(act({ type: 'crash', member: 3 })).toMatch(/^A quorum is/);
+    expect(act({ type: 'crash', member: 3 })).toMatch(/^n3 is down\./);
   });
 
   it.each<ApiRequest>([
@@ -271,11 +284,10 @@ describe('a lease', () => {
     { type: 'leaseTimeToLive', id: LEASE, keys: false },
     { type: 'leaseRevoke', id: LEASE },
   ])('has a $type that ends the previous result while it waits for a quorum', (request) => {
-    const { ask, act, frame } = start();
+    const { ask, act } = start();
     for (const member of [3, 4, 5]) act({ type: 'crash', member }, 1_000);
-    expect(ask(localGet('color'), 1, 5)).toMatch(/^Read color/);
-    expect(ask(request, 1, 5)).toContain('Nothing new can be committed');
-    expect(ENGLISH.headline.statement(explainWithResult(frame(), 0))).toContain('A lease request is waiting.');
+    expect(ask(localGet('color'), 1, 5)).toMatch(/^n1 answered: color/);
+    expect(ask(request, 1, 5)).toMatch(/^“lease [\w-]+” is waiting: there is no majority\. A majority is 3 of 5/);
   });
 });
 
@@ -285,9 +297,9 @@ describe('a member that differs from the others', () => {
     act(isolate(1));
     ask(compact(4), 2);
     expect(ask(localGet('color', { revision: 3 }))).toBe(
-      'Read color = red at revision 3 (version 1). n1 had not applied the compaction to 4.',
+      'n1 answered: color = red. At revision 3, version 1. n1 had not applied the compaction to 4.',
     );
-    expect(ask(localGet('color', { revision: 4 }))).toBe('Read color = green at revision 4 (version 2).');
+    expect(ask(localGet('color', { revision: 4 }))).toBe('n1 answered: color = green. At revision 4, version 2.');
   });
 
   it.each([
@@ -298,22 +310,25 @@ describe('a member that differs from the others', () => {
     const txnWith = (write: TxnOperation) =>
       ask({ type: 'txn', compare: [], success: [write, get('a', { revision })], failure: [] }, member);
     ask(compact(4));
-    expect(txnWith(defaultDelete('nope'))).toMatch(/^The txn returned an error/);
+    expect(txnWith(defaultDelete('nope'))).toMatch(/^The txn failed/);
     expect(txnWith(put('a', '1'))).toContain(
-      `n${member} refused the txn, which reads a ${kind} revision. The others apply its writes`,
+      `n${member} refused the txn, so the stores diverge. It reads a ${kind} revision, but the others apply`,
     );
     expect(label(true)).toBe('failed');
     const note = `n${member}’s store diverged from the others at entry 18.`;
-    expect(ask(put('b', '1'), member)).toBe(`b = 1: revision 5. ${note}`);
-    expect(ask(get('b'), member)).toBe(`Read b = 1 at revision 5 (version 1). ${note}`);
-    expect(ask(get('a'), 2)).toBe('Read a = 1 at revision 6 (version 1).');
+    expect(ask(put('b', '1'), member)).toBe(`Stored: b = 1. At revision 5. ${note}`);
+    expect(ask(get('b'), member)).toBe(`n${member} answered: b = 1. At revision 5, version 1. ${note}`);
+    expect(ask(get('a'), 2)).toBe('n2 answered: a = 1. At revision 6, version 1.');
   });
 });
 
 describe('a write whose leader fails', () => {
   it.each([
-    [put('x', '1'), 'The put lost its connection, but took effect at revision 2.'],
-    [defaultDelete('x'), 'The del lost its connection. Its entry 2 was committed, and changed no key.'],
+    [put('x', '1'), 'The put lost its connection. It took effect, but its client cannot know. We can see it at revision 2.'],
+    [
+      defaultDelete('x'),
+      'The del lost its connection. Its client cannot know whether it took effect. We can see that its entry 2 was committed, and changed no key.',
+    ],
   ])('is reported when the next leader commits it: %#', (request, sentence) => {
     const { ask, act, wait, frame } = start(PAPER);
     ask(request, 3, 5);
@@ -329,7 +344,9 @@ describe('a write whose leader fails', () => {
     ask(put('x', 'first'), 3, 1);
     ask(put('x', 'second'), 3, 4_000);
     expect(ask(put('x', 'new'))).toContain('(entry 17)');
-    expect(wait(1_000)).toBe('The put timed out, and its entry can no longer be committed.');
+    expect(wait(1_000)).toBe(
+      'The put timed out. Its client cannot know whether it took effect. We can see that it was lost. n3 was the leader and appended the write, but no majority acknowledged it.',
+    );
     expect(clientCalls(frame(), 3, 0)).toMatchObject([{ value: 'second' }]);
   });
 });
@@ -342,7 +359,7 @@ describe('the latest result', () => {
     ask({ type: 'leaseGrant', id: LEASE, ttl: 6 });
     expect(ask({ type: 'leaseKeepAlive', id: LEASE })).toBe('Lease abc was renewed for 6 s.');
     const sentence = ask(put('x', '1'), 1, 2_000);
-    expect(sentence).toMatch(/^x = 1/);
+    expect(sentence).toMatch(/^Stored: x = 1/);
     expect(ask({ type: 'leaseKeepAlive', id: LEASE })).toBe(sentence);
     for (let i = 0; i < 40; i++) expect(wait(23)).toBe(sentence);
     expect(act({ type: 'crash', member: 5 })).not.toBe(sentence);
@@ -354,8 +371,8 @@ describe('the latest result', () => {
     expect(ask(put('x', '2'), 1, 3)).toContain('forwards the request');
     wait(100);
     act({ type: 'crash', member: 3 });
-    expect(ask(localGet('x'))).toMatch(/^Read x = 2/);
-    expect(wait(4_000)).toMatch(/^A quorum is/);
+    expect(ask(localGet('x'))).toMatch(/^n1 answered: x = 2/);
+    expect(wait(4_000)).toMatch(/^n\d is the new leader/);
   });
 
   it('is the same after a rewind and from a checkpoint', () => {

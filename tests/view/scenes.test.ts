@@ -47,7 +47,7 @@ it('the loser of a PreVote may win the term, and the text follows the front runn
   );
   const lost = sentences.indexOf('needed: n2 cannot get enough pre-votes.');
   expect(lost).toBeGreaterThan(0);
-  expect(sentences.indexOf('statement: n2 leads term 3.')).toBeGreaterThan(lost);
+  expect(sentences.indexOf('statement: n2 is the new leader, in term 3.')).toBeGreaterThan(lost);
   expect(sentences).not.toContain('needed: n2 cannot win term 3.');
 });
 
@@ -57,16 +57,16 @@ it('the loser of a PreVote is not mentioned while another candidate collects the
   expect(
     sentences.slice(wins).filter((sentence) => /^(?:statement|needed): .*(?:ignored|rejected|not elected)/.test(sentence)),
   ).toEqual([]);
-  expect(sentences).toContain('statement: n5 leads term 3.');
+  expect(sentences).toContain('statement: n5 is the new leader, in term 3.');
 });
 
 it('a split vote: no winner, the reason, and what comes next', () => {
   const sentences = play(11, 5_500, [4_300, { type: 'crash', member: 1 }, { type: 'electionTimeout', members: [2, 3, 4, 5] }]);
-  expect(sentences).toContain('statement: Split vote in term 3.');
+  expect(sentences).toContain('statement: No one wins the election of term 3.');
   expect(sentences).toContain('statement: n2, n3, n4 and n5 voted for themselves, but a leader needs 3.');
   expect(sentences).toContain('statement: n2 times out first.');
   expect(sentences).toContain('needed: No candidate can win term 3.');
-  expect(sentences).toContain('statement: n2 leads term 4.');
+  expect(sentences).toContain('statement: n2 is the new leader, in term 4.');
 });
 
 it('a write in the minority has the same fate in every region, even after its deadline', () => {
@@ -79,17 +79,17 @@ it('a write in the minority has the same fate in every region, even after its de
 
 it('a write in the majority that is forwarded to the old leader is lost, and the new leader never has it', () => {
   const sentences = play(7, 9_000, [4_450, WALL, putAt(1, 4, 'color', 'blue')]);
-  const elected = sentences.findIndex((sentence) => /^statement: n\d leads term 3/.test(sentence));
+  const elected = sentences.findIndex((sentence) => /^statement: n\d is the new leader, in term 3/.test(sentence));
   expect(elected).toBeGreaterThan(0);
-  expect(sentences.slice(elected)).toContain('statement: n1 forwarded the request to n3, but the message is lost.');
+  expect(sentences).toContain('statement: n1 forwarded the request to n3, but the message is lost.');
   expect(sentences.slice(elected).filter((sentence) => /forwards the request|request waits there/.test(sentence))).toEqual([]);
 });
 
 it('a write in the majority is described while the minority campaigns in vain', () => {
   const sentences = play(7, 10_000, [4_450, WALL], [9_300, putAt(1, 4, 'color', 'blue')]);
-  const preVoteIndex = sentences.findIndex((sentence) => /^statement: n[23] .*in PreVote/.test(sentence));
+  const preVoteIndex = sentences.findIndex((sentence) => /^statement: n[23] asks for pre-votes/.test(sentence));
   expect(preVoteIndex).toBeGreaterThan(0);
-  expect(sentences.slice(preVoteIndex)).toContain('statement: A put is committed.');
+  expect(sentences.slice(preVoteIndex)).toContain('statement: The put is in progress.');
 });
 
 it('a put: missing disk writes and missing acknowledgements are counted separately', () => {

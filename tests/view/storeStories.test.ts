@@ -35,8 +35,8 @@ it('follows an expiry from its proposal to the deleted keys, but not a client’
     [4_700, askAt(1, 9, { type: 'leaseRevoke', id: other })],
   ]);
   expect(texts.filter((headline) => headline.includes('lease'))).toEqual([
-    'A lease expired. Entry 22 revokes lease abc if it is committed. Its keys stay until the entry is applied.',
-    'A lease expired. Entry 22 revoked lease abc. Entry 22: It deleted key x and 2 more.',
+    'Entry 22 revokes lease abc if it is committed. Its keys stay until the entry is applied.',
+    'Entry 22 revoked lease abc. Entry 22: It deleted key x and 2 more.',
   ]);
   expect(expiredLeases(frame)).toMatchObject([{ id: 'abc', index: 22, keys: ['x', 'y', 'z'] }]);
   expect(expiredLeases({ ...frame, time: frame.time + 60_000_000 })).toEqual([]);
@@ -48,6 +48,6 @@ it('reports an automatic compaction, and the scenario’s own heartbeat interval
     electionTimeout: 500_000,
     autoCompaction: { mode: 'periodic', period: 1_000_000 },
   });
-  expect(texts.join()).toMatch(/Automatic compaction ran\. Revisions before 4 /);
+  expect(texts.join()).toMatch(/Revisions before 4 /);
   expect(texts.join()).toContain('a heartbeat every 50\u00a0ms');
 });

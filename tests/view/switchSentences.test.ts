@@ -22,7 +22,9 @@ async function textOf(name: UnsafeSwitch): Promise<string> {
     const known = sentences.size;
     for (const [, sentence] of pageSentences(frame, ['statement', 'needed', 'repair'])) sentences.add(sentence);
     if (sentences.size === known) continue;
-    for (const subject of headlineQuestions(frame, explain(frame), journal))
+    // An open command would be the only subject.
+    const explanations = [explain(frame), explain({ ...frame, calls: [] })];
+    for (const subject of explanations.flatMap((each) => headlineQuestions(frame, each, journal)))
       for (const statement of answerWhy(sourceOf({ run }), at, subject, false)?.statements ?? [])
         sentences.add(TEXTS.en.explanation(statement));
   }
@@ -32,12 +34,12 @@ async function textOf(name: UnsafeSwitch): Promise<string> {
 it.each<readonly [UnsafeSwitch, RegExp, RegExp]>([
   ['longest-log-wins', /lacks committed entry/, /at least as up to date|can be elected/],
   ['never-step-down', /lead the same term/, /steps down/],
-  ['match-from-log-length', /commit index is/, /majority has (persisted|it on disk)/],
+  ['match-from-log-length', /has committed up to entry/, /majority has (entry \d+|it) on disk/],
   ['obey-old-leader', /conflicts with an entry that is committed/, /ignores? its entries|never be committed/],
   ['append-clears-vote', /lead the same term/, /once per term/],
-  ['strictly-newer-log', /its log ends at (index \d+ \(term \d+\)), n\d’s at \1/, /’s only|may fail|becomes leader/],
+  ['strictly-newer-log', /its log ends at (entry \d+ \(term \d+\)), n\d’s at \1/, /’s only|may fail|becomes leader/],
   ['term-and-length', /its log ends at/, /’s only|may fail/],
-  ['keep-vote', /its votedFor is/, /already voted|Split vote/],
+  ['keep-vote', /its votedFor is/, /already voted|votes are split/],
   ['commit-scan-stops', /its first uncommitted entry/, /also commits|needs (0|-\d) more/],
   ['ignore-rejection-hint', /nextIndex from \d+ to \d+ and retries/, /hint saves nothing/],
 ])('%s', async (name, stated, untrue) => {

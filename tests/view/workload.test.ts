@@ -73,7 +73,7 @@ it('keeps real time, one headline and one kind of card while the workload is ser
 it('follows the user’s own request, and shows the workload’s entries once they are late', () => {
   const frame = project(frames, 5 * SECOND + 15 * MILLISECOND);
   expect(speedModeOf(frame)).toBe('decide');
-  expect(explain(frame).activity).toMatchObject({ operation: 'put' });
+  expect(explain(frame).activity).toMatchObject({ command: 'put' });
   expect(quorumStatusOf(project(frames, 6.6 * SECOND)).type).toBe('commit');
   expect(speedModeOf(frames.frame)).toBe('wait');
 });

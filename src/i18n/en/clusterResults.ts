@@ -9,7 +9,7 @@ export type ClusterResult = ResultOfType<'running' | 'endpoints' | 'members' | '
 export function describeCluster(result: ClusterResult, member: string): ResultWording {
   switch (result.type) {
     case 'running':
-      return ['running', `“${result.typed}” is running.`];
+      return ['running', `“${result.typed}” is in progress.`];
     case 'endpoints':
       return describeEndpoints(result);
     case 'members':

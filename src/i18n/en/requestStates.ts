@@ -1,8 +1,10 @@
 /** Where a request without a response is, in one or two sentences. The headline, the quorum card and the console's hints share them. */
 import type { RequestState } from '../../view/explainHeadline.ts';
+import { termsFor } from './simpleTerms.ts';
 
 /** @param isPast for the scrollback, which must stay true after the cluster changes */
-export function describeRequest(state: RequestState, isPast = false): string {
+export function describeRequest(state: RequestState, isPast = false, isSimple = false): string {
+  const term = termsFor(isSimple);
   const tense = (now: string, past: string) => (isPast ? past : now);
   const is = tense('is', 'was');
   switch (state.type) {
@@ -15,7 +17,7 @@ export function describeRequest(state: RequestState, isPast = false): string {
     case 'noLeader':
       return `${state.member} ${tense('knows', 'knew')} no leader, so the request ${tense('waits', 'waited')} there.`;
     case 'proposed':
-      return `${state.member} ${is} waiting for an fsync, and ${tense('has', 'had')} not forwarded the request.`;
+      return `${state.member} ${is} waiting for ${term('an fsync', 'its disk')}, and ${tense('has', 'had')} not forwarded the request.`;
     case 'forwarded': {
       const ending = {
         inFlight: `, and the message ${is} still in flight.`,
@@ -29,19 +31,19 @@ export function describeRequest(state: RequestState, isPast = false): string {
     }
     case 'appended':
       return state.member === state.leader
-        ? `${state.leader} was the leader and appended the write, but no quorum ${tense('has ', '')}acknowledged it.`
-        : `${state.member} forwarded the write. ${state.leader} was the leader and appended it, but no quorum ${tense('has ', '')}acknowledged it.`;
+        ? `${state.leader} was the leader and appended the write, but no majority ${tense('has ', '')}acknowledged it.`
+        : `${state.member} forwarded the write. ${state.leader} was the leader and appended it, but no majority ${tense('has ', '')}acknowledged it.`;
     case 'uncommitted':
       return `${state.leader} was the leader and appended the write, but ${tense('has', 'had')} not committed it.`;
     case 'committed':
       return `Entry ${state.index} ${is} committed, but ${state.member} ${tense('has', 'had')} applied only up to ${state.applied}.`;
     case 'readBlocked':
-      return `The read ${tense('waits', 'waited')} at ${state.member}, which ${is} blocked in fsync.`;
+      return `The read ${tense('waits', 'waited')} at ${state.member}, which ${is} blocked ${term('in fsync', 'by its disk')}.`;
     case 'readIndex':
       return state.member === state.leader
-        ? `No quorum ${tense('has', 'had')} confirmed that ${state.leader} ${is} still the leader.`
-        : `${state.member} ${tense('has', 'had')} no response from ${state.leader} to its ReadIndex request.`;
+        ? `No majority ${tense('has', 'had')} confirmed that ${state.leader} ${is} still the leader.`
+        : `${state.member} ${tense('has', 'had')} no response from ${state.leader}${term(' to its ReadIndex request', ', which must confirm the read')}.`;
     case 'readApply':
-      return `ReadIndex ${is} done. The read ${tense('waits', 'waited')} for ${state.member} to apply entry ${state.index}; it ${tense('has', 'had')} applied up to ${state.applied}.`;
+      return `${term(`ReadIndex ${is} done. `, '')}The read ${tense('waits', 'waited')} for ${state.member} to apply entry ${state.index}; it ${tense('has', 'had')} applied up to ${state.applied}.`;
   }
 }

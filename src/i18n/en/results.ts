@@ -185,7 +185,7 @@ function describeFailure(result: ResultOfType<'failed'>, member: string): Result
     case 'unknown':
       return [short, unknown];
     case 'applied':
-      return [short, unknown, `We can see that it did, at revision ${revision}.`];
+      return [short, `${failure} It took effect, but its client cannot know.`, `We can see it at revision ${revision}.`];
     case 'committed':
       return [short, unknown, `We can see that its entry ${entry?.index} was committed, and changed no key.`];
     case 'lost':

@@ -5,7 +5,7 @@ import type { ResultOfType, ResultWording } from '../en/results.ts';
 export function describeCluster(result: ClusterResult, member: string): ResultWording {
   switch (result.type) {
     case 'running':
-      return ['执行中', `正在执行“${result.typed}”。`];
+      return ['执行中', `${result.typed} 请求正在处理。`];
     case 'endpoints':
       return describeEndpoints(result);
     case 'members':

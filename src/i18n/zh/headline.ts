@@ -1,388 +1,127 @@
-/** Chinese messages of the headline: a short statement in the terms of Raft and etcd, and a second line that explains it. */
+/** The headline's large line, in Chinese. */
 
 import { durationText, unreachable } from '../../base/index.ts';
-import type {
-  ClientOperation,
-  ClusterActivity,
-  Explanation,
-  LeaderStatus,
-  Rationale,
-  SafetyBreach,
-  VoteRejection,
-} from '../../view/explainHeadline.ts';
-import type { ClientName } from '../en/clientName.ts';
-import type { headline as english } from '../en/headline.ts';
-import { describeFaults } from './activeFaults.ts';
-import { clientName } from './clientName.ts';
-import { machineReason } from './headlineMachines.ts';
-import { describeRequest } from './requestStates.ts';
-import { describeChanges, describeCompaction, results } from './results.ts';
-
-type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
-
-const OPERATIONS: Readonly<Record<ClientOperation, string>> = {
-  'lock request': '加锁',
-  'request to elect': '参选',
-  'lease request': '租约',
-  release: '释放',
-  put: '写入',
-  delete: '删除',
-  read: '读取',
-  txn: '事务',
-  compaction: '压缩',
-};
+import type { LeaderStatus, Service } from '../../view/explainHeadline.ts';
+import type { headline as english, HeadlineActivity } from '../en/headline.ts';
+import { describeBreach, list, refused, why } from './headlineReasons.ts';
+import { describeChanges, describeCompaction } from './results.ts';
 
 export const headline: typeof english = {
-  statement: ({ leaderStatus: status, activity }: Explanation) =>
-    activity === undefined ? describeLeader(status) : `${describeLeader(status)}，${describeActivity(activity)}`,
-  leaderStatus: describeLeader,
+  leaderStatus,
+  activity,
+  service,
   why,
   refused,
+  sentence: (text) => `${text}。`,
+  weSee: (fact) => `我们能看到：${fact}`,
 };
 
-function describeLeader(status: LeaderStatus): string {
+function service({ works, others }: Service): string {
+  if (!works) return '任何写入都无法提交。';
+  return others === undefined ? '集群仍可用。' : `其余 ${others} 个节点正常。`;
+}
+
+function leaderStatus(status: LeaderStatus): string {
   switch (status.type) {
     case 'leads':
       return `当前 Leader：${status.leader}（任期 ${status.term}）`;
     case 'twoLeaders':
-      if (status.canCommit === undefined) return `同时有 ${status.leaders} 个 Leader，${status.current} 的任期最新`;
-      return `同时有 ${status.leaders} 个 Leader，${status.canCommit ? `只有 ${status.current} 可写入` : '都不可写入'}`;
+      if (status.canCommit === undefined) return `同时有 ${status.leaders} 个 Leader，${status.current} 的任期最新。`;
+      return `同时有 ${status.leaders} 个 Leader，${status.canCommit ? `只有 ${status.current} 能提交` : '都无法提交'}。`;
     case 'splitBrain':
-      return '脑裂：两个集群使用同一个集群 ID';
+      return '脑裂：两个集群使用同一个集群 ID。';
     case 'breach':
       return describeBreach(status.breach)[0];
     case 'cutOffLeader':
-      return `Leader ${status.leader}（任期 ${status.term}）无法提交`;
+      return `Leader ${status.leader} 失去了多数派${status.claims.length > 0 ? '，无法提交' : ''}。`;
     case 'blockedLeader':
-      return `Leader ${status.leader} 阻塞在 fsync 上`;
+      return `Leader ${status.leader} 被磁盘阻塞。`;
     case 'noLeaderYet':
-      return '尚未选出 Leader';
+      return '尚未选出 Leader。';
     case 'noLeader':
-      return status.stopped === undefined ? '当前没有 Leader' : `Leader ${status.stopped} ${status.isPaused ? '已暂停' : '未运行'}`;
+      return `${status.stopped === undefined ? '当前没有 Leader' : `Leader ${status.stopped} ${status.isPaused ? '已暂停' : '未运行'}`}，需要重新选举。`;
     case 'noQuorum':
-      return '凑不齐多数派，选不出 Leader';
+      return '凑不齐多数派，选不出 Leader，也无法提交。';
+    case 'noElection': {
+      const cause = { oldLogs: '：日志太旧', slow: '：消息太慢', tooFew: '', unpromoted: '' };
+      return `没有节点能赢得选举${cause[status.obstacle?.type ?? 'tooFew']}。`;
+    }
     default:
       return unreachable(status);
   }
 }
 
-function describeActivity(activity: ClusterActivity): string {
-  switch (activity.type) {
-    case 'preVote':
-      return `${list(activity.candidates)} 发起 PreVote（任期 ${activity.term}）`;
-    case 'campaigns':
-      return `${activity.candidate} 发起选举（任期 ${activity.term}）`;
-    case 'severalCandidates':
-      return `${list(activity.candidates)} 同时竞选（任期 ${activity.term}）`;
-    case 'noWinner':
-      return `任期 ${activity.term} 选票被瓜分`;
-    case 'steppedDown':
-      return `${activity.member} 已退为 Follower`;
-    case 'notElected':
-      return `${activity.candidate} 竞选失败`;
-    case 'awaitingTimeout':
-      return '等待选举超时';
-    case 'firstEntry':
-      return { yes: '正在复制 no-op 日志', uncertain: 'no-op 日志尚未提交', no: 'no-op 日志无法提交' }[activity.completes];
-    case 'asked':
-      return `${OPERATIONS[activity.operation]}请求发送中`;
-    case 'replicating':
-      if (activity.completes !== 'yes')
-        return `${OPERATIONS[activity.operation]}${activity.completes === 'no' ? '无法' : '尚未'}提交`;
-      return `正在复制一条${OPERATIONS[activity.operation]}${['put', 'delete', 'txn'].includes(activity.operation) ? '' : '请求'}`;
-    case 'confirmingRead':
-      return '读请求在等 ReadIndex';
-    case 'committed':
-      return `${OPERATIONS[activity.operation]}已提交`;
-    case 'answered':
-      return `${OPERATIONS[activity.operation]}请求已响应`;
-    case 'waits':
-      return `${OPERATIONS[activity.operation]}请求等待中`;
-    case 'leaseExpired':
-      return '有租约过期';
-    case 'autoCompacted':
-      return '已自动压缩历史';
-    case 'replaces':
-      return `${list(activity.members)} 有日志冲突`;
-    case 'catchesUp':
-      return `${activity.isLearner ? 'Learner ' : ''}${activity.member} 正在追日志`;
-    case 'transfer':
-      return `正在把 Leader 转移给 ${activity.to}`;
-    case 'transferPending':
-      return '正在转移 Leader，新的写入会被丢弃';
-    case 'alarm':
-      return activity.alarm === 'nospace' ? 'NOSPACE 告警，拒绝 put' : 'CORRUPT 告警，拒绝写入';
-    case 'joint':
-      return '处于联合共识阶段';
-    case 'stopped':
-      return `${list(activity.members)} 未运行`;
-    case 'paused':
-      return `${list(activity.members)} 已暂停`;
-    case 'blocked':
-      return `${list(activity.members)} 阻塞在 fsync 上`;
-    case 'disk':
-      return `${activity.member} 磁盘${activity.isStalled ? '卡住' : '变慢'}`;
-    case 'clockRate':
-      return `${activity.member} 时钟走得${activity.isFast ? '快' : '慢'}`;
-    case 'wallClock':
-      return `${activity.member} 系统时间${activity.error > 0 ? '快' : '慢'}了 ${durationText(Math.abs(activity.error))}`;
-    case 'leaderRemoved':
-      return '它已被移出集群';
-    case 'shuttingDown':
-      return `${activity.member} 正在关闭`;
-    case 'joining':
-      return `${list(activity.members)} 尚未启动`;
-    case 'threw':
-      return `${list(activity.members)} 异常退出`;
-    case 'cutOff': {
-      const outgoing = activity.notHearing.length === 0 ? [] : [`与 ${list(activity.notHearing)} 失联`];
-      const incoming = activity.notHeard.length === 0 ? [] : [`收不到 ${list(activity.notHeard)} 的消息`];
-      return [...outgoing, ...incoming].join('，');
+function activity(news: HeadlineActivity, status: LeaderStatus): string {
+  switch (news.type) {
+    case 'command': {
+      if (news.completes !== 'uncertain') return `${news.command} 请求${news.completes === 'yes' ? '正在处理' : '无法提交'}。`;
+      const cause = status.type === 'noQuorum' ? '：凑不齐多数派' : status.type.startsWith('no') ? '：当前没有 Leader' : '';
+      return `${news.command} 请求在等待${cause}。`;
     }
-    case 'unreliable':
-      return '网络不可靠';
-    case 'fallsBehind':
-      return `${activity.member} 日志落后`;
-    case 'linksCut':
-      return `${activity.count} 条链路已断开`;
-    default:
-      return unreachable(activity);
-  }
-}
-
-function why(reason: Rationale, client: ClientName = clientName): string {
-  switch (reason.type) {
-    case 'idle':
-      return `Leader 每 ${reason.heartbeat / 1000}\u00a0ms 发一次心跳。${voters(reason)}可容忍任意 ${reason.tolerated} 个故障。`;
-    case 'heartbeats':
-      return `Leader 每 ${reason.heartbeat / 1000}\u00a0ms 发一次心跳。`;
-    case 'noHeartbeats':
-    case 'waitsForSync':
-    case 'disk':
-    case 'clockRate':
-    case 'wallClock':
-      return machineReason(reason);
+    case 'lostWrite': {
+      const { key, value, count } = news.write;
+      const write = value === undefined ? `删除 ${key}` : `${key} = ${value}`;
+      return count === 1 ? `已提交的写入丢失了：${write}。` : `${count} 条已提交的写入丢失了，最后一条是 ${write}。`;
+    }
     case 'dropped':
-      return `已丢弃 ${reason.from} 发往 ${reason.to.join('、')} 的${reason.message ? ` ${reason.message}` : '消息'}${reason.others === 0 ? '' : `，以及另外 ${reason.others} 条消息`}。`;
-    case 'singleMember':
-      return '只有一个投票节点，日志在本机落盘即提交。';
-    case 'faultTolerance':
-      return describeTolerance(reason);
-    case 'tooFew':
-      return `${majorityOf(reason.side)}${reason.members} 个节点的多数派是 ${reason.needed} 个，但${connected(reason.reached)}${reason.claims.length > 0 ? '，新的写入无法提交' : ''}。`;
-    case 'firstTimer':
-      return `Follower 收不到心跳，超时后就会发起选举。${reason.member} 将最先超时。`;
-    case 'preVote':
-      return `${reason.candidate} 拿到 ${reason.needed} 张 PreVote 票才会增加任期、正式竞选，目前 ${reason.granted} 张。`;
-    case 'votes':
-      return votes(reason);
-    case 'refused':
-      return refused(reason.refused);
-    case 'votesLost':
-      return votesLost(reason);
-    case 'sawLaterTerm':
-      return `${reason.old} 此前还是旧任期的 Leader，发现更高的任期后随即退位。`;
-    case 'splitVotes':
-      return splitVotes(reason);
-    case 'firstEntry':
-      return `这个空条目提交时，之前的条目会一并提交。${acks(reason)}`;
-    case 'sent':
-      return `客户端已把请求发往 ${reason.member}。`;
-    case 'forwarded':
-      return `${reason.member} 不是 Leader，把请求转发给 ${reason.leader}。`;
-    case 'request':
-      return describeRequest(reason.state);
-    case 'counting':
-      return `多数派落盘后才能提交。${acks(reason)}`;
-    case 'readChecks':
-      return `${reason.leader} 先向多数派确认自己仍是 Leader，避免读到旧数据。`;
-    case 'onMajority':
-      return onMajority(reason);
-    case 'result':
-      return results
-        .describe(reason.result, { member: () => reason.member, client })
-        .slice(1)
-        .join('');
-    case 'leasesRestarted':
-      return `${reason.leader} 当选 Leader 后，所有租约的 TTL 都已重新计时。`;
-    case 'revoked':
-      return reason.changes === undefined
-        ? `条目 ${reason.index} 提交后才会撤销租约 ${reason.lease}。这个条目应用之前，绑定的 key 仍然存在。`
-        : `条目 ${reason.index} 撤销了租约 ${reason.lease}，${describeChanges(reason.changes)}。`;
-    case 'compacted':
-      return describeCompaction(reason.revision).join('');
-    case 'stepsDown': {
-      if (reason.ignoredBy.length > 0)
-        return `${list(reason.ignoredBy)} 不响应 ${reason.old} 的旧任期消息。这与图 2 不同：按图 2 应当响应，${reason.old} 就会退位。`;
-      if (reason.sinceQuorumContact === 0) return `${reason.old} 还不知道多数派已选出 ${reason.current}。`;
-      const silent = `${reason.old} 已有 ${seconds(reason.sinceQuorumContact)}没收到多数派的响应`;
-      return `${silent}${reason.isImminent ? '，即将退为 Follower' : ''}。多数派已选出 ${reason.current}。`;
+      return `已丢弃 ${news.from} 发往 ${list(news.to)} 的${news.message ? ` ${news.message}` : '消息'}${news.others === 0 ? '' : `，以及另外 ${news.others} 条消息`}。`;
+    case 'campaigns':
+      return `${list(news.candidates)} 正在竞选 Leader。`;
+    case 'noWinner':
+      return `任期 ${news.term} 无人当选。`;
+    case 'notElected': {
+      const leads = status.type === 'leads' ? `：Leader 仍是 ${status.leader}` : '';
+      return `${news.candidate} 竞选失败${news.refusal === 'newerLog' ? '：它的日志太旧' : leads}。`;
     }
-    case 'learnsNewTerm':
-      return `${reason.old} 一收到 ${reason.from} 的消息就会发现任期 ${reason.term}，随即退为 Follower。`;
-    case 'hearsNoQuorum': {
-      const count = `只有 ${reason.reached} 个（含自己），多数派需要 ${reason.needed} 个`;
-      const reach = reason.isHeard
-        ? `${reason.leader} 的消息发得出去，响应却回不来：双向连通的节点${count}`
-        : `${reason.leader} 能连通的节点${count}`;
-      const silent = reason.sinceQuorumContact === 0 ? '' : `；已有 ${seconds(reason.sinceQuorumContact)}没收到多数派的响应`;
-      return `${majorityOf(reason.side)}${reach}${silent}。`;
-    }
-    case 'overwrites': {
-      const ranges = reason.conflicts.map(({ members, index }) => `${list(members)} 从索引 ${index} 起`);
-      const lead = reason.claims.length > 0 ? `${reason.leader} 会覆盖这些未提交的条目` : `这些条目与 ${reason.leader} 的不一致`;
-      return `${lead}：${ranges.join('，')}。`;
-    }
-    case 'neverCommitted':
-      return `请求对应的条目 ${reason.index}（任期 ${reason.term}）没有提交，${reason.leader} 上也没有这一条。`;
-    case 'lags':
-      return `${reason.member} 的日志同步到索引 ${reason.matchIndex}，${reason.leader} 已到 ${reason.last}，正在补发。`;
-    case 'snapshot': {
-      const compacted = `${reason.leader} 的日志已压缩到索引 ${reason.compacted}`;
-      return reason.index === undefined
-        ? `${compacted}，${reason.member} 只能靠快照追上。`
-        : `${compacted}，因此改向 ${reason.member} 发送快照（索引 ${reason.index}）。`;
-    }
+    case 'elected':
+      return `${news.leader} 当选新 Leader（任期 ${news.term}）。`;
+    case 'follows':
+      return `${news.member} ${news.isNew ? '已加入' : '回来了'}，成为 ${news.leader} 的 Follower${news.isLearner ? '，没有投票权' : ''}。`;
+    case 'startFailed':
+      return `${news.member} 启动后又退出了。`;
+    case 'leaseExpired':
+      return `有租约过期${news.changes === undefined ? '' : `，${describeChanges(news.changes)}`}。`;
+    case 'autoCompacted':
+      return `已自动压缩：${describeCompaction(news.revision)[0]}`;
+    case 'replaces':
+      return `${list(news.members)} 的${news.isCertain ? '冲突条目被 Leader 覆盖' : '日志与 Leader 冲突'}。`;
+    case 'catchesUp':
+      return `${news.member} 正在追日志。`;
+    case 'fallsBehind':
+      return `${news.member} 日志落后。`;
     case 'transfer':
-      return `${reason.to} 的日志已追平，不等选举超时，直接发起任期 ${reason.term + 1} 的选举。`;
-    case 'transferTimeout':
-      return '超过一个选举超时仍未完成，Leader 就放弃转移。';
-    case 'joint':
-      return `成员变更完成前，选举和提交都需要旧配置的 ${reason.old} 个节点和新配置的 ${reason.new} 个节点同意。`;
-    case 'alarm':
-      return reason.alarm === 'nospace'
-        ? '存储超出配额，仍可读取和删除。先用 del、compaction 和 defrag 释放空间，再执行 alarm disarm。'
-        : '节点间数据不一致，仍可读取。先修复或替换数据损坏的节点，再执行 alarm disarm。';
-    case 'faults':
-      return describeFaults(reason.faults, reason.isBlocking);
-    case 'splitBrain':
-      return `${reason.old} 是旧集群的 Leader，${reason.forced} 则强制建立了新集群，两边的数据可能不一致。`;
+      return `正在把 Leader 转移给 ${news.to}。`;
+    case 'transferPending':
+      return '正在转移 Leader，新的写入会被丢弃。';
     case 'leaderRemoved':
-      return '被移除的 Leader 不再接受提案，新的写入要等选出新 Leader。';
+      return 'Leader 已被移出集群。';
+    case 'alarm':
+      return news.alarm === 'nospace' ? 'NOSPACE 告警，拒绝 put。' : 'CORRUPT 告警，拒绝写入。';
+    case 'joint':
+      return '成员正在变更，需要新旧两个多数派都同意。';
+    case 'stopped':
+      return `${list(news.members)} 未运行。`;
+    case 'paused':
+      return `${list(news.members)} 已暂停。`;
+    case 'blocked':
+      return `${list(news.members)} 被磁盘阻塞。`;
+    case 'disk':
+      return `${news.member} 磁盘${news.isStalled ? '卡住' : '变慢'}。`;
+    case 'clockRate':
+      return `${news.member} 时钟走得${news.isFast ? '快' : '慢'}。`;
+    case 'wallClock':
+      return `${news.member} 系统时间${news.error > 0 ? '快' : '慢'}了 ${durationText(Math.abs(news.error))}。`;
     case 'shuttingDown':
-      return `收到 SIGTERM 后，它拒绝新的客户端，等待未结束的请求和 watch，${reason.isLeader ? '尝试转移 Leader 后' : '然后'}退出。`;
-    case 'breach':
-      return describeBreach(reason.breach)[1];
-    case 'commitIndex':
-      return `${reason.leader} 的 commit index 是 ${reason.index}。`;
-    case 'commitStuck':
-      return `无论收到多少确认，${reason.leader} 的 commit index 都停在 ${reason.index}。`;
-    case 'unsafe':
-      return `已打开 ${reason.name}，通常的规则在这里不适用。`;
-    case 'operational':
-      return '其余节点继续运行。';
+      return `${news.member} 正在关闭。`;
+    case 'joining':
+      return `${list(news.members)} 尚未启动。`;
+    case 'threw':
+      return `${list(news.members)} 异常退出。`;
+    case 'cutOff':
+      return `${list(news.members)} ${news.lost === 'to' ? '连不上 Leader' : '收不到 Leader 的消息'}。`;
+    case 'linksCut':
+      return `Follower 之间有 ${news.count} 条链路断开。`;
     default:
-      return unreachable(reason);
+      return unreachable(news);
   }
-}
-
-function describeBreach(breach: SafetyBreach): readonly [string, string] {
-  if (breach.type === 'sameTerm')
-    return [`${breach.leaders.join('、')} 都是任期 ${breach.term} 的 Leader`, '它们可能在同一索引写入不同的日志。'];
-  if (breach.type === 'twoQuorums') return [`脑裂：${breach.leaders.join('、')} 都能提交`, '它们的 quorum 没有交集。'];
-  const { type, member, index, term } = breach;
-  const committed = `索引 ${index} 已提交了任期 ${term} 的日志`;
-  return type === 'lacks'
-    ? [`${member} 缺少已提交的条目 ${index}`, `${committed}，但 ${member} 没有这个条目。`]
-    : [`索引 ${index} 上提交了不同的日志`, `${committed}，但 ${member} 提交的是另一条。`];
-}
-
-function majorityOf(side: Reason<'tooFew'>['side']): string {
-  return side === undefined ? '' : `联合共识期间，${side === 'old' ? '旧' : '新'}配置中 `;
-}
-
-function connected(reached: number): string {
-  if (reached === 0) return '没有一个在运行';
-  return reached === 1 ? '最多只能凑到 1 个' : `最多只有 ${reached} 个连通`;
-}
-
-function onMajority({ index, endpoint, follows, cannotHearLeader, claims }: Reason<'onMajority'>): string {
-  const mayRespond = `，${endpoint} ${follows ? '应用后即可' : '可以'}响应客户端`;
-  const then = endpoint === undefined ? '' : cannotHearLeader ? `，但 ${endpoint} 收不到 Leader 的消息，还不知道` : mayRespond;
-  return `条目 ${index} 已在多数派落盘${then}。${claims.length > 0 ? 'commit index 随后同步给 Follower。' : ''}`;
-}
-
-function refused(reason: VoteRejection): string {
-  switch (reason.type) {
-    case 'newerLog': {
-      const { voter, term, index, candidate, candidateTerm, candidateIndex } = reason;
-      return term === candidateTerm
-        ? `${voter} 拒绝投给 ${candidate}：自己的日志已到索引 ${index}，${candidate} 只到 ${candidateIndex}。`
-        : `${voter} 拒绝投给 ${candidate}：自己最后一个条目的任期是 ${term}，${candidate} 的只有 ${candidateTerm}。`;
-    }
-    case 'comparedLogs':
-      return `${reason.voter} 拒绝投给 ${reason.candidate}：自己的日志到索引 ${reason.index}（任期 ${reason.term}），${reason.candidate} 的到索引 ${reason.candidateIndex}（任期 ${reason.candidateTerm}）。`;
-    case 'hasVote':
-      return `${reason.voter} 拒绝投给 ${reason.candidate}：自己的 votedFor 是 ${reason.vote}。`;
-    case 'voted':
-      return `${reason.voter} 拒绝投给 ${reason.candidate}：任期 ${reason.term} 的票已投给${reason.vote === reason.voter ? '自己' : ` ${reason.vote}`}。`;
-    case 'laterTerm':
-      return `${reason.voter} 拒绝投给 ${reason.candidate}：自己已在任期 ${reason.term}，而请求的任期是 ${reason.asked}。`;
-    case 'leads':
-      return `${reason.voter} 忽略了 ${reason.candidate} 的请求：当时它自己就是 Leader。`;
-    case 'hearsLeader': {
-      const { voters, leader, candidate, ago, isAnswered } = reason;
-      const heard = seconds(Math.max(1, Math.ceil(ago / 100_000)) * 100_000);
-      const cause = {
-        fsync: `阻塞在 fsync 上时不会 tick，所以仍认为 ${leader} 是 Leader`,
-        ticks: `累计的 tick 数还不够一个选举超时，所以仍认为 ${leader} 是 Leader`,
-        none: `${heard}内刚收到过 Leader ${leader} 的消息`,
-      }[reason.overdue ?? 'none'];
-      return `${list(voters)} ${isAnswered ? '拒绝' : '忽略'}了 ${candidate} 的请求：${cause}。`;
-    }
-    default:
-      return unreachable(reason);
-  }
-}
-
-function voters({ members, learners }: { readonly members: number; readonly learners: number }): string {
-  return `${members} 个${learners === 0 ? '节点' : '投票节点'}`;
-}
-
-function describeTolerance(reason: Reason<'faultTolerance'>): string {
-  const { running, needed } = reason;
-  const quorum = `${voters(reason)}的多数派是 ${needed} 个`;
-  if (reason.tolerated > 0) {
-    return running === reason.members
-      ? `${quorum}，可容忍任意 ${reason.tolerated} 个故障。`
-      : `${quorum}，目前 ${running} 个在运行，还能容忍 ${reason.tolerated} 个故障。`;
-  }
-  return running === needed
-    ? `${quorum}，目前正好 ${running} 个在运行，再故障一个就无法提交。`
-    : `${quorum}，${reason.critical.join('、')} ${reason.critical.length > 1 ? '中任何一个' : '一旦'}故障就凑不齐。`;
-}
-
-function votes({ candidate, needed, granted, votesInFlight, unaware }: Reason<'votes'>): string {
-  const has = ['自己的一票正在落盘', '目前只有自己的一票'][granted] ?? `目前 ${granted} 票`;
-  const inFlight = votesInFlight.length === 0 ? '' : `，${list(votesInFlight)} 的票还在路上`;
-  const behind = unaware.length === 0 ? '' : `${list(unaware)} 还不知道新任期。`;
-  return `${candidate} 需要 ${needed} 票，${has}${inFlight}。${behind}`;
-}
-
-function votesLost({ losses: { candidate, isPreVote, grants, requests } }: Reason<'votesLost'>): string {
-  const lostGrants =
-    grants.length === 0 ? '' : `${list(grants)} 投给 ${candidate} 的${isPreVote ? ' PreVote ' : ''}票在途中丢失了。`;
-  const lostRequests =
-    requests.length === 0 ? '' : `${candidate} 发给 ${list(requests)} 的${isPreVote ? ' PreVote ' : '投票'}请求丢失了。`;
-  return lostGrants + lostRequests;
-}
-
-function splitVotes({ candidates, needed, isOver, next }: Reason<'splitVotes'>): string {
-  const given = candidates.every(({ votes }) => votes === 1)
-    ? `${list(candidates.map(({ name }) => name))} 都投给了自己`
-    : candidates.map(({ name, votes }) => `${name} 得 ${votes} 票`).join('，');
-  return `${given}，而当选需要 ${needed} 票。${isOver && next !== undefined ? `${next} 将最先超时。` : ''}`;
-}
-
-/** Counts the acknowledgements that the leader has received. More members may already have the entry on disk. */
-function acks({ leader, counted, needed }: Reason<'counting' | 'firstEntry'>): string {
-  return `${leader} 需要 ${needed} 个节点落盘确认，目前 ${counted} 个。`;
-}
-
-function seconds(time: number): string {
-  return `${(time / 1_000_000).toFixed(time < 500_000 && time % 100_000 !== 0 ? 2 : 1)} 秒`;
-}
-
-function list(names: readonly string[]): string {
-  return names.join('、');
 }

@@ -1,7 +1,9 @@
 /** Chinese sentences that say where a request without a response is. */
 import type { RequestState } from '../../view/explainHeadline.ts';
+import { termsFor } from '../en/simpleTerms.ts';
 
-export function describeRequest(state: RequestState, isPast = false): string {
+export function describeRequest(state: RequestState, isPast = false, isSimple = false): string {
+  const term = termsFor(isSimple);
   const then = isPast ? '当时 ' : '';
   switch (state.type) {
     case 'notConnected':
@@ -13,7 +15,7 @@ export function describeRequest(state: RequestState, isPast = false): string {
     case 'noLeader':
       return `${then}${state.member} 不知道谁是 Leader，请求只能先等着。`;
     case 'proposed':
-      return `${then}${state.member} 在等 fsync，还没转发请求。`;
+      return `${then}${state.member} 在等${term(' fsync', '落盘')}，还没转发请求。`;
     case 'forwarded': {
       const ending = {
         inFlight: `，消息${then.trim()}还在路上`,
@@ -32,12 +34,12 @@ export function describeRequest(state: RequestState, isPast = false): string {
     case 'committed':
       return `${then.trim()}条目 ${state.index} 已提交，但 ${state.member} 只应用到 ${state.applied}。`;
     case 'readBlocked':
-      return `${then}${state.member} 阻塞在 fsync 上，读请求只能先等着。`;
+      return `${then}${state.member} ${term('阻塞在 fsync 上', '被磁盘阻塞')}，读请求只能先等着。`;
     case 'readIndex':
       return state.member === state.leader
         ? `${then.trim()}多数派还没确认 ${state.leader} 仍是 Leader。`
-        : `${then}${state.member} 还没收到 ${state.leader} 的 ReadIndex 响应。`;
+        : `${then}${state.member} 还没收到 ${state.leader} ${term('的 ReadIndex 响应', '对这次读取的确认')}。`;
     case 'readApply':
-      return `${then}ReadIndex 已完成，读请求在等 ${state.member} 应用条目 ${state.index}（只应用到 ${state.applied}）。`;
+      return `${term(`${then}ReadIndex 已完成，`, then.trim())}读请求在等 ${state.member} 应用条目 ${state.index}（只应用到 ${state.applied}）。`;
   }
 }

@@ -93,13 +93,6 @@ export function countReached(frame: Frame, member: MemberFrame): VoterCount {
   return countVoters(frame, ownConfig(frame, member), (voter) => reaches(frame, member, voter));
 }
 
-/** The count of the voter among these members that is closest to a quorum. */
-export function bestReach(frame: Frame, members: readonly MemberFrame[]): VoterCount {
-  const voters = members.filter((member) => isActive(frame, member) && isVoterIn(ownConfig(frame, member), member));
-  const [best] = voters.map((voter) => countReached(frame, voter)).sort((a, b) => a.needed - a.have - (b.needed - b.have));
-  return best ?? countVoters(frame, frame.config, () => false);
-}
-
 export function votersReached(frame: Frame, member: MemberFrame): number {
   return countReached(frame, member).have;
 }

@@ -1,27 +1,66 @@
 /** Explains an election in progress: PreVote, vote requests, split votes and rejections. */
 
-import { canBeElected, hears, isActive, isInFlight, modelOf, ownConfig } from '../availability/index.ts';
+import { canBeElected, hears, isActive, isInFlight, modelOf, ownConfig, reachesQuorum, stepsDown } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { quorumOf } from '../frame/quorum.ts';
 import { canSucceed, frontRunner, isCampaigning, splitVote, voteLossesOf } from '../selectors/election.ts';
-import type { ClusterActivity, Finding, Rationale } from './explanation.ts';
+import type { Finding, Rationale } from './explanation.ts';
 import { explainObstacle } from './faults.ts';
+import type { Situation } from './latestEvent.ts';
 import { mainVoteRejection } from './voteRejections.ts';
 
+type ElectionFinding = Finding & { readonly why: Rationale };
+
+/** The campaign of members whose timers the user has just ended, whether or not they can win. */
+export function explainTriggeredCampaign({ frame, latest, isWithheld }: Situation): Finding | undefined {
+  const { cause, fault, at, isRecent } = latest;
+  if ((cause !== 'timeout' && cause !== 'first') || !isRecent) return undefined;
+  const members = frame.members.filter((member) => fault?.members.includes(member.ordinal) && isActive(frame, member));
+  const candidates = members.filter((member) => isCampaigning(frame, member));
+  const split = explainSplit(frame);
+  if (split !== undefined) return split;
+  if (candidates.some((member) => canSucceed(frame, member))) return explainElection(frame, candidates);
+  const loser = members.find(
+    ({ refusals, role, changedAt }) =>
+      refusals.some((each) => each.at >= at) || (role === 'follower' && changedAt > at && cause === 'timeout'),
+  );
+  if (loser === undefined) return explainElection(frame, candidates);
+  const refused = mainVoteRejection(frame, loser);
+  const activity = { type: 'notElected', candidate: loser.name, refusal: isWithheld ? undefined : refused?.type } as const;
+  return { activity, why: refused && { type: 'refused', refused } };
+}
+
+/** A campaign that may depose a working leader. */
+export function explainViableCampaign(frame: Frame, leader: MemberFrame): Finding | undefined {
+  const candidates = frame.members.filter((member) => isCampaigning(frame, member) && reachesQuorum(frame, member));
+  const viable = candidates.filter(
+    (member) => member.changedAt > leader.changedAt && member.role === 'candidate' && canSucceed(frame, member),
+  );
+  return viable.length === 0 || stepsDown(modelOf(frame), leader) === 'no' ? undefined : explainElection(frame, viable);
+}
+
+export function explainElected(_: Frame, { name, term }: MemberFrame, { latest }: Situation): Finding | undefined {
+  return latest.isRecent ? { activity: { type: 'elected', leader: name, term } } : undefined;
+}
+
 /** Describes the election from the front runner's point of view; undefined if there is no candidate and no split vote. */
-export function explainElection(frame: Frame): Finding | undefined {
-  const candidates = frame.members.filter((member) => isCampaigning(frame, member));
+export function explainElection(frame: Frame, members = frame.members): ElectionFinding | undefined {
+  const candidates = members.filter((member) => isCampaigning(frame, member));
   const topCandidate = frontRunner(frame, candidates);
   const split = explainSplit(frame);
   if (split !== undefined || topCandidate === undefined) return split;
   const rivals = candidates.filter(({ role, term }) => role === topCandidate.role && term === topCandidate.term);
-  return topCandidate.role === 'candidate'
-    ? explainCampaign(frame, topCandidate, rivals)
-    : explainPreVote(frame, topCandidate, rivals);
+  const activity = { type: 'campaigns', candidates: rivals.map(({ name }) => name) } as const;
+  const refused = canSucceed(frame, topCandidate) ? undefined : mainVoteRejection(frame, topCandidate);
+  if (refused !== undefined) return { activity, why: { type: 'refused', refused } };
+  return {
+    activity,
+    why: explainUnelectable(frame, [topCandidate]) ?? explainLostVotes(frame, topCandidate) ?? countVotes(frame, topCandidate),
+  };
 }
 
 /** Several candidates have voted for themselves, and none is ahead or none can win. */
-function explainSplit(frame: Frame): Finding | undefined {
+function explainSplit(frame: Frame): ElectionFinding | undefined {
   const split = splitVote(frame);
   if (split === undefined) return undefined;
   const { term, isOver } = split;
@@ -30,48 +69,22 @@ function explainSplit(frame: Frame): Finding | undefined {
   if (isOver) return { activity: { type: 'noWinner', term }, why };
   // A member that voted for itself may have crashed or become a follower since.
   const names = split.candidates.filter(({ member }) => isCampaigning(frame, member)).map(({ member }) => member.name);
-  const activity: ClusterActivity =
-    names.length > 1
-      ? { type: 'severalCandidates', candidates: names, term }
-      : { type: 'campaigns', candidate: names.join(), term };
-  return { activity, why };
+  return { activity: { type: 'campaigns', candidates: names }, why };
 }
 
-function explainCampaign(frame: Frame, candidate: MemberFrame, rivals: readonly MemberFrame[]): Finding {
-  const { term } = candidate;
-  const activity: ClusterActivity =
-    rivals.length > 1
-      ? { type: 'severalCandidates', candidates: rivals.map((rival) => rival.name), term }
-      : { type: 'campaigns', candidate: candidate.name, term };
-  const refused = canSucceed(frame, candidate) ? undefined : mainVoteRejection(frame, candidate);
-  if (refused !== undefined) return { activity, why: { type: 'refused', refused } };
+function countVotes(frame: Frame, candidate: MemberFrame): Rationale {
+  const { term, name, role, votes } = candidate;
+  const granted = votes.filter((vote) => vote === 'granted').length;
+  const counts = { candidate: name, granted, needed: quorumOf(ownConfig(frame, candidate)) };
+  if (role !== 'candidate') return { type: 'preVote', term: term + 1, ...counts };
   const isVoteInFlight = (voter: MemberFrame) =>
     isInFlight(modelOf(frame), 'voteGranted', voter, candidate, (vote) => vote.term === term);
   const unaware = frame.members.filter((member) => member.isVoter && member.term < term && hears(frame, member, candidate));
-  const why: Rationale = {
-    type: 'votes',
-    candidate: candidate.name,
-    granted: grantedTo(candidate),
-    needed: quorumOf(ownConfig(frame, candidate)),
-    votesInFlight: frame.members.filter(isVoteInFlight).map(({ name }) => name),
-    unaware: unaware.map((member) => member.name),
-  };
-  return { activity, why: explainUnelectable(frame, [candidate]) ?? explainLostVotes(frame, [candidate]) ?? why };
-}
-
-function explainPreVote(frame: Frame, first: MemberFrame, rivals: readonly MemberFrame[]): Finding {
-  const activity: ClusterActivity = { type: 'preVote', candidates: rivals.map((member) => member.name), term: first.term + 1 };
-  const refused = canSucceed(frame, first) ? undefined : mainVoteRejection(frame, first);
-  if (refused !== undefined) return { activity, why: { type: 'refused', refused } };
   return {
-    activity,
-    why: explainUnelectable(frame, [first]) ??
-      explainLostVotes(frame, [first]) ?? {
-        type: 'preVote',
-        candidate: first.name,
-        granted: grantedTo(first),
-        needed: quorumOf(ownConfig(frame, first)),
-      },
+    type: 'votes',
+    ...counts,
+    votesInFlight: frame.members.filter(isVoteInFlight).map((voter) => voter.name),
+    unaware: unaware.map((member) => member.name),
   };
 }
 
@@ -80,13 +93,10 @@ export function explainUnelectable(frame: Frame, members: readonly MemberFrame[]
   return explainObstacle(frame, (model) => members.some((member) => canBeElected(model, member) !== 'no'));
 }
 
-/** The lost messages of the first of these members that has some and cannot win its campaign. */
-export function explainLostVotes(frame: Frame, members: readonly MemberFrame[]): Rationale | undefined {
-  for (const member of members) {
-    const losses = isCampaigning(frame, member) ? voteLossesOf(frame, member) : undefined;
-    if (losses !== undefined && !canSucceed(frame, member)) return { type: 'votesLost', losses };
-  }
-  return undefined;
+/** The lost messages of a candidate that cannot win its campaign. */
+function explainLostVotes(frame: Frame, candidate: MemberFrame): Rationale | undefined {
+  const losses = canSucceed(frame, candidate) ? undefined : voteLossesOf(frame, candidate);
+  return losses && { type: 'votesLost', losses };
 }
 
 /** A leader of an earlier term has learned of the present one within the last heartbeat interval. Raft §5.1. */
@@ -95,9 +105,5 @@ export function explainStepDown(frame: Frame, leader: MemberFrame): Finding | un
   const old = frame.members.find(
     (member) => (member.deposedAt ?? 0) > since && member.term === leader.term && isActive(frame, member),
   );
-  return old && { activity: { type: 'steppedDown', member: old.name }, why: { type: 'sawLaterTerm', old: old.name } };
-}
-
-function grantedTo(member: MemberFrame): number {
-  return member.votes.filter((vote) => vote === 'granted').length;
+  return old && { why: { type: 'sawLaterTerm', old: old.name } };
 }

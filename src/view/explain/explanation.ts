@@ -4,24 +4,14 @@
  */
 
 import type { UnsafeSwitch } from '../../sim/index.ts';
-import type { Claim, Prospect, VoterCount } from '../availability/index.ts';
+import type { Claim, ElectionObstacle, Prospect, VoterCount, WithClaims } from '../availability/index.ts';
 import type { Alarm } from '../frame/alarms.ts';
 import type { CommandResult, KeyChanges } from '../frame/commandResult.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { VoteLosses } from '../selectors/election.ts';
+import type { LostWrite } from '../selectors/lostWrite.ts';
 import type { RequestState } from '../selectors/requestState.ts';
 import type { SafetyBreach } from '../selectors/safetyBreach.ts';
-
-export type ClientOperation =
-  | 'put'
-  | 'delete'
-  | 'read'
-  | 'txn'
-  | 'compaction'
-  | 'lock request'
-  | 'request to elect'
-  | 'release'
-  | 'lease request';
 
 /** Why a voter did not vote for a candidate. `ago`: virtual µs before the request arrived. */
 export type VoteRejection =
@@ -62,7 +52,7 @@ export type VoteRejection =
       readonly isAnswered: boolean;
     };
 
-/** First part of the headline: who leads. */
+/** Who leads. It is the large line where there is no activity. */
 export type LeaderStatus =
   | { readonly type: 'leads'; readonly leader: string; readonly term: number }
   /** Several members consider themselves leader. `canCommit`: only the one with the highest term can; false: none can; undefined: it is uncertain. */
@@ -84,33 +74,51 @@ export type LeaderStatus =
   | { readonly type: 'noLeaderYet' }
   /** No current leader. `stopped`: the previous leader, if it was stopped or paused. */
   | { readonly type: 'noLeader'; readonly stopped: string | undefined; readonly isPaused: boolean }
-  /** Too few voters are running or connected to elect a leader. */
-  | { readonly type: 'noQuorum'; readonly claims: readonly Claim[] };
+  /** Too few voters are running or connected to elect a leader or to commit. */
+  | { readonly type: 'noQuorum'; readonly claims: readonly Claim[] }
+  /** No member can be elected. Without an obstacle, message or disk faults are the cause. */
+  | { readonly type: 'noElection'; readonly obstacle: ElectionObstacle | undefined; readonly claims: readonly Claim[] };
 
-/** Second part of the headline: what is happening, or what is wrong. */
+/** How far a command's request has got. */
+export type CommandPhase = 'asked' | 'replicating' | 'confirmingRead' | 'committed' | 'answered' | 'waits';
+
+/** The large line: what has happened, or what is wrong. Each stays the same through its episode. */
 export type ClusterActivity =
-  | { readonly type: 'preVote'; readonly candidates: readonly string[]; readonly term: number }
-  | { readonly type: 'campaigns'; readonly candidate: string; readonly term: number }
-  | { readonly type: 'severalCandidates'; readonly candidates: readonly string[]; readonly term: number }
+  | { readonly type: 'result'; readonly result: CommandResult }
+  /** An open command, by the name that was typed. `completes` is `uncertain` while a fault or an election holds it up. */
+  | ({ readonly type: 'command'; readonly command: string; readonly call: number; readonly phase: CommandPhase } & Prospect)
+  | { readonly type: 'lostWrite'; readonly write: LostWrite }
+  /** The user has just dropped messages of one type from one sender, and `others` further ones. `message` is '' for a peer call. */
+  | {
+      readonly type: 'dropped';
+      readonly message: string;
+      readonly from: string;
+      readonly to: readonly string[];
+      readonly others: number;
+    }
+  /** A fault or repair that has no activity of its own. `isActive`: it is in the list of active faults. */
+  | { readonly type: 'fault'; readonly fault: ActionDescription; readonly isActive: boolean }
+  /** They ask for pre-votes or votes. */
+  | { readonly type: 'campaigns'; readonly candidates: readonly string[] }
   /** The votes of that term are cast, and no candidate has a majority. */
   | { readonly type: 'noWinner'; readonly term: number }
-  /** The candidate was rejected. */
-  | { readonly type: 'notElected'; readonly candidate: string }
-  | { readonly type: 'awaitingTimeout' }
-  | { readonly type: 'steppedDown'; readonly member: string }
-  /** A new leader's no-op entry is not committed yet. */
-  | ({ readonly type: 'firstEntry' } & Prospect)
-  | { readonly type: 'asked'; readonly operation: ClientOperation }
-  | ({ readonly type: 'replicating'; readonly operation: ClientOperation } & Prospect)
-  | { readonly type: 'confirmingRead' }
-  | { readonly type: 'committed'; readonly operation: ClientOperation }
-  | { readonly type: 'answered'; readonly operation: ClientOperation }
-  | { readonly type: 'waits'; readonly operation: ClientOperation }
-  | { readonly type: 'leaseExpired' }
-  | { readonly type: 'autoCompacted' }
-  | { readonly type: 'replaces'; readonly members: readonly string[] }
-  /** A lagging member or a new learner is catching up. */
-  | { readonly type: 'catchesUp'; readonly member: string; readonly isLearner: boolean; readonly claims: readonly Claim[] }
+  | { readonly type: 'notElected'; readonly candidate: string; readonly refusal: VoteRejection['type'] | undefined }
+  | { readonly type: 'elected'; readonly leader: string; readonly term: number }
+  /** It was started or resumed, and is no candidate. `isNew`: for the first time. */
+  | {
+      readonly type: 'follows';
+      readonly member: string;
+      readonly leader: string;
+      readonly isNew: boolean;
+      readonly isLearner: boolean;
+    }
+  | { readonly type: 'startFailed'; readonly member: string }
+  /** `changes`: undefined until the revocation is applied. */
+  | { readonly type: 'leaseExpired'; readonly changes: KeyChanges | undefined }
+  | { readonly type: 'autoCompacted'; readonly revision: number }
+  /** Their logs conflict with the leader's. `isCertain`: the entries are or will be overwritten. */
+  | { readonly type: 'replaces'; readonly members: readonly string[]; readonly isCertain: boolean }
+  | { readonly type: 'catchesUp'; readonly member: string; readonly claims: readonly Claim[] }
   /** Leadership transfer. Thesis §3.10. */
   | { readonly type: 'transfer'; readonly to: string }
   | { readonly type: 'transferPending' }
@@ -120,8 +128,6 @@ export type ClusterActivity =
   | { readonly type: 'alarm'; readonly alarm: Alarm }
   /** Joint consensus. Raft §6. */
   | { readonly type: 'joint' }
-  /** Message rules are in effect. */
-  | { readonly type: 'unreliable' }
   /** It lacks committed entries, and may not get them. */
   | { readonly type: 'fallsBehind'; readonly member: string }
   | { readonly type: 'stopped' | 'paused'; readonly members: readonly string[] }
@@ -135,11 +141,17 @@ export type ClusterActivity =
   /** They have been added to the cluster, but have never run. */
   | { readonly type: 'joining'; readonly members: readonly string[] }
   | { readonly type: 'threw'; readonly members: readonly string[] }
-  /** Links to or from the leader are cut: `notHearing` cannot hear the leader, and the leader cannot hear `notHeard`. */
-  | { readonly type: 'cutOff'; readonly notHearing: readonly string[]; readonly notHeard: readonly string[] }
+  /** Their messages `to` the leader are lost, or only those `from` it. */
+  | { readonly type: 'cutOff'; readonly members: readonly string[]; readonly lost: 'to' | 'from' }
   | { readonly type: 'linksCut'; readonly count: number };
 
-/** The line below the headline, which gives the reason. */
+/** The end of a large line about a fault: whether writes still succeed. `others`: at all of this many voters that it does not name. */
+export interface Service extends WithClaims {
+  readonly works: boolean;
+  readonly others?: number;
+}
+
+/** The small line, which gives the mechanism. */
 export type Rationale =
   /** All members are running and hear the leader. Any `tolerated` of the `members` voters may fail; learners do not count. */
   | {
@@ -153,14 +165,6 @@ export type Rationale =
   /** The fault tolerance is uncertain, although no fault is active. */
   | { readonly type: 'heartbeats'; readonly heartbeat: number }
   | { readonly type: 'singleMember' }
-  /** The user has just dropped messages of one type from one sender, and `others` further ones. `message` is '' for a peer call. */
-  | {
-      readonly type: 'dropped';
-      readonly message: string;
-      readonly from: string;
-      readonly to: readonly string[];
-      readonly others: number;
-    }
   /** The leader is blocked in fsync. `first`: the follower whose election timer expires first. */
   | { readonly type: 'noHeartbeats'; readonly leader: string; readonly first: string | undefined }
   /** `syncTime`: Infinity for a stall; undefined if their disks differ. `others`: the faults with which they block a quorum. */
@@ -193,17 +197,15 @@ export type Rationale =
       readonly claims: readonly Claim[];
       readonly critical: readonly string[];
     }
-  /** During joint consensus, the numbers here and in `hearsNoQuorum` are those of one `side`. */
-  | {
-      readonly type: 'tooFew';
-      readonly reached: number;
-      readonly members: number;
-      readonly needed: number;
-      readonly side: VoterCount['side'];
-      readonly claims: readonly Claim[];
-    }
+  | { readonly type: 'noElection'; readonly obstacle: ElectionObstacle }
   | { readonly type: 'firstTimer'; readonly member: string }
-  | { readonly type: 'preVote'; readonly candidate: string; readonly granted: number; readonly needed: number }
+  | {
+      readonly type: 'preVote';
+      readonly candidate: string;
+      readonly term: number;
+      readonly granted: number;
+      readonly needed: number;
+    }
   /** `votesInFlight`: voters whose vote is in flight; `unaware`: running members that have not heard of the term. */
   | {
       readonly type: 'votes';
@@ -216,6 +218,8 @@ export type Rationale =
   | { readonly type: 'refused'; readonly refused: VoteRejection }
   | { readonly type: 'votesLost'; readonly losses: VoteLosses }
   | { readonly type: 'sawLaterTerm'; readonly old: string }
+  /** The leader of `term` has overwritten the member's entries from `index` on. */
+  | { readonly type: 'gaveUp'; readonly member: string; readonly term: number; readonly index: number }
   /** `isOver`: no candidate can win any more. `next`: the member whose timer will start the next term, if known. */
   | {
       readonly type: 'splitVotes';
@@ -225,7 +229,7 @@ export type Rationale =
       readonly next: string | undefined;
     }
   | { readonly type: 'firstEntry'; readonly leader: string; readonly counted: number; readonly needed: number }
-  | { readonly type: 'sent'; readonly member: string }
+  | { readonly type: 'sent' | 'responded'; readonly member: string }
   /** A follower forwards the request to the leader. */
   | { readonly type: 'forwarded'; readonly member: string; readonly leader: string }
   /** Where a request waits. */
@@ -263,7 +267,7 @@ export type Rationale =
       readonly term: number;
       readonly claims: readonly Claim[];
     }
-  /** `isHeard`: the leader's messages reach a majority, but the responses are lost. */
+  /** `isHeard`: the leader's messages reach a majority, but the responses are lost. During joint consensus, the numbers are of one `side`. */
   | {
       readonly type: 'hearsNoQuorum';
       readonly leader: string;
@@ -273,14 +277,13 @@ export type Rationale =
       readonly needed: number;
       readonly sinceQuorumContact: number;
     }
-  /** The result of the latest command; `member` is the one that it asked. `isHealthy`: there is no news of the cluster. */
-  | { readonly type: 'result'; readonly result: CommandResult; readonly member: string; readonly isHealthy: boolean }
+  /** `request`: where it stopped, if it got no response. */
+  | { readonly type: 'result'; readonly result: CommandResult; readonly request: RequestState | undefined }
+  | { readonly type: 'lostWrite'; readonly write: LostWrite }
   /** A new leader has taken over leases. */
   | { readonly type: 'leasesRestarted'; readonly leader: string }
   /** The leader has appended the revocation of an expired lease. `changes`: undefined until it has applied it. */
   | { readonly type: 'revoked'; readonly lease: string; readonly index: number; readonly changes: KeyChanges | undefined }
-  /** The key-value store is compacted. */
-  | { readonly type: 'compacted'; readonly revision: number }
   /** The members with conflicting entries, grouped by the first index that the leader overwrites, ascending. */
   | {
       readonly type: 'overwrites';
@@ -312,24 +315,24 @@ export type Rationale =
   /** `old` leads the original cluster; `forced` was started with `--force-new-cluster`. */
   | { readonly type: 'splitBrain'; readonly old: string; readonly forced: string }
   | { readonly type: 'breach'; readonly breach: SafetyBreach }
-  /** The rule that would explain this step is off. */
   /** A switch keeps the leader's commit index at `index`. */
   | { readonly type: 'commitStuck'; readonly leader: string; readonly index: number }
   /** Only the leader's commit index, where a switch makes the usual reason untrue. */
   | { readonly type: 'commitIndex'; readonly leader: string; readonly index: number }
+  /** The rule that would explain this step is off. */
   | { readonly type: 'unsafe'; readonly name: UnsafeSwitch }
   /** It has received SIGTERM. */
   | { readonly type: 'shuttingDown'; readonly isLeader: boolean }
   | { readonly type: 'operational' };
 
-export interface Explanation {
-  readonly leaderStatus: LeaderStatus;
-  readonly activity: ClusterActivity | undefined;
-  readonly why: Rationale;
+/** The answer of one row of the headline's table. */
+export interface Finding {
+  readonly activity?: ClusterActivity | undefined;
+  readonly service?: Service | undefined;
+  readonly why?: Rationale | undefined;
 }
 
-/** An activity with its reason. */
-export interface Finding {
-  readonly activity: ClusterActivity;
+export interface Explanation extends Finding {
+  readonly leaderStatus: LeaderStatus;
   readonly why: Rationale;
 }

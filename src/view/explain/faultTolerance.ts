@@ -4,8 +4,8 @@ import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { timingOf } from '../frame/machineSelectors.ts';
 import { votersOf } from '../frame/membership.ts';
 import type { Rationale } from './explanation.ts';
-import { explainActiveFaults } from './faults.ts';
-import { explainStalledVoter, waitsForSync } from './machines.ts';
+import { explainActiveFaults, waitsForSync } from './faults.ts';
+import { explainStalledVoter } from './machines.ts';
 
 export function explainTolerance(frame: Frame, leader: MemberFrame): Rationale {
   const blocked = absentMembers(frame, 'blocked');

@@ -20,20 +20,14 @@ import {
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { cutPairs } from '../frame/links.ts';
 import { logEnd, logTerm, matchingIndex } from '../frame/lookup.ts';
-import {
-  idleState,
-  isPresent,
-  membershipStatusOf,
-  quorumHalves,
-  snapshotInFlight,
-  transferOf,
-  votersOf,
-} from '../frame/membership.ts';
+import { isPresent, membershipStatusOf, quorumHalves, snapshotInFlight, transferOf, votersOf } from '../frame/membership.ts';
 import { isSnapshotArriving, laggingMembers, needsSnapshot } from '../selectors/catchUp.ts';
 import { fateOf } from '../selectors/entryFate.ts';
+import { explainElection } from './election.ts';
 import type { Finding, Rationale } from './explanation.ts';
-import { explainActiveFaults, explainObstacle } from './faults.ts';
+import { explainActiveFaults, explainObstacle, serviceOf } from './faults.ts';
 import { explainTolerance } from './faultTolerance.ts';
+import type { Situation } from './latestEvent.ts';
 
 /** Reachable members have entries that conflict with the leader's, each from its own index on. Raft §5.3. */
 export function explainLogConflict(frame: Frame, leader: MemberFrame): Finding | undefined {
@@ -47,10 +41,34 @@ export function explainLogConflict(frame: Frame, leader: MemberFrame): Finding |
     index,
     members: found.filter((one) => one.index === index).map(({ member }) => member.name),
   }));
+  const claims = claimOverwrites(modelOf(frame), leader, found);
   return {
-    activity: { type: 'replaces', members: found.map(({ member }) => member.name) },
-    why: { type: 'overwrites', leader: leader.name, conflicts, claims: claimOverwrites(modelOf(frame), leader, found) },
+    activity: { type: 'replaces', members: found.map(({ member }) => member.name), isCertain: claims.length > 0 },
+    why: { type: 'overwrites', leader: leader.name, conflicts, claims },
   };
+}
+
+/** A conflict that a repair has brought to light, also after the leader has overwritten the entries. */
+export function explainOverwritten(frame: Frame, leader: MemberFrame, { latest }: Situation): Finding | undefined {
+  const done = frame.members.filter(({ truncation }) => latest.isRecent && (truncation?.at ?? -1) >= latest.at);
+  const pending = explainLogConflict(frame, leader);
+  if (pending !== undefined || done[0] === undefined) return pending;
+  return { activity: { type: 'replaces', members: namesOf(done), isCertain: true }, why: gaveUp(done[0], latest.at) };
+}
+
+function gaveUp({ name, term, truncation }: MemberFrame, since: number): Rationale | undefined {
+  return truncation && truncation.at >= since ? { type: 'gaveUp', member: name, term, index: truncation.index } : undefined;
+}
+
+/** The member that the user has just started or resumed. */
+export function explainStart(frame: Frame, leader: MemberFrame, { latest }: Situation): Finding | undefined {
+  const member = frame.members[(latest.fault?.members[0] ?? 0) - 1];
+  if (member === undefined || !latest.isRecent) return undefined;
+  if (member.health === 'stopped') return { activity: { type: 'startFailed', member: member.name } };
+  if (member.role !== 'follower' || !isPresent(member) || !reaches(frame, leader, member)) return undefined;
+  const { name, wasJoining = false, isLearner } = member;
+  const isNew = wasJoining && latest.cause !== 'resume';
+  return { activity: { type: 'follows', member: name, leader: leader.name, isNew, isLearner }, why: gaveUp(member, latest.at) };
 }
 
 /** A leadership transfer, while its MsgTimeoutNow is in flight to a member that can act on it. Thesis §3.10. */
@@ -69,15 +87,15 @@ export function explainPendingTransfer(frame: Frame, leader: MemberFrame): Findi
   return { activity: { type: 'transferPending' }, why: explainActiveFaults(frame) ?? { type: 'transferTimeout' } };
 }
 
-export function explainRemovedLeader(leader: MemberFrame): Finding | undefined {
+export function explainRemovedLeader(_: Frame, leader: MemberFrame): Finding | undefined {
   if (membershipStatusOf(leader) !== 'removed') return undefined;
   return { activity: { type: 'leaderRemoved' }, why: { type: 'leaderRemoved' } };
 }
 
-export function explainShutdown(frame: Frame, leader: MemberFrame): Finding | undefined {
+export function explainShutdown({ frame }: Situation): Finding | undefined {
   const member = frame.members.find(({ health, ending }) => health === 'up' && ending === 'shuttingDown');
   if (member === undefined) return undefined;
-  const isLeader = member === leader && votersOf(frame).length > 1;
+  const isLeader = member.role === 'leader' && votersOf(frame).length > 1;
   return { activity: { type: 'shuttingDown', member: member.name }, why: { type: 'shuttingDown', isLeader } };
 }
 
@@ -87,24 +105,47 @@ export function explainJoint(frame: Frame): Finding | undefined {
   return { activity: { type: 'joint' }, why: { type: 'joint', old: old.needed, new: incoming.needed } };
 }
 
-export function explainFaults(frame: Frame, leader: MemberFrame): Finding | undefined {
-  const members = frame.members.filter((member) => isPresent(member) && membershipStatusOf(member) !== 'removed');
-  const namesOf = (some: readonly MemberFrame[]) => some.map((member) => member.name);
-  const why = explainTolerance(frame, leader);
-  const threw = members.filter((member) => member.health === 'threw');
-  if (threw.length > 0) return { activity: { type: 'threw', members: namesOf(threw) }, why: { type: 'operational' } };
-  const paused = members.filter((member) => absenceOf(frame, member) === 'paused');
-  if (paused.length > 0) return { activity: { type: 'paused', members: namesOf(paused) }, why };
-  const idle = members.filter((member) => !isActive(frame, member));
-  const stopped = idle.filter((member) => idleState(member) === 'stopped');
-  if (stopped.length > 0) return { activity: { type: 'stopped', members: namesOf(stopped) }, why };
-  if (idle.length > 0) return { activity: { type: 'joining', members: namesOf(idle) }, why };
-  const notHearing = members.filter((member) => member !== leader && !hears(frame, member, leader));
-  const notHeard = members.filter((member) => member !== leader && !notHearing.includes(member) && !hears(frame, leader, member));
-  if (notHearing.length + notHeard.length > 0)
-    return { activity: { type: 'cutOff', notHearing: namesOf(notHearing), notHeard: namesOf(notHeard) }, why };
-  const count = cutPairs(frame);
-  return count === 0 ? undefined : { activity: { type: 'linksCut', count }, why };
+function namesOf(members: readonly MemberFrame[]): readonly string[] {
+  return members.map(({ name }) => name);
+}
+
+function membersWhere(frame: Frame, test: (member: MemberFrame) => boolean): readonly MemberFrame[] {
+  return frame.members.filter((member) => isPresent(member) && membershipStatusOf(member) !== 'removed' && test(member));
+}
+
+function explainAbsent(type: 'stopped' | 'paused' | 'joining') {
+  return (frame: Frame, _: MemberFrame, situation: Situation): Finding | undefined => {
+    const members = membersWhere(frame, (member) => absenceOf(frame, member) === type);
+    if (members.length === 0) return undefined;
+    return { activity: { type, members: namesOf(members) }, service: serviceOf(situation, members) };
+  };
+}
+
+export const explainStopped = explainAbsent('stopped');
+export const explainPaused = explainAbsent('paused');
+export const explainJoining = explainAbsent('joining');
+
+export function explainThrew(frame: Frame): Finding | undefined {
+  const members = membersWhere(frame, ({ health }) => health === 'threw');
+  return members.length === 0
+    ? undefined
+    : { activity: { type: 'threw', members: namesOf(members) }, why: { type: 'operational' } };
+}
+
+/** The members without a link to the leader, whose campaign is the reason; or else the cut links between others. */
+export function explainCutLinks(frame: Frame, leader: MemberFrame, situation: Situation): Finding | undefined {
+  const members = membersWhere(frame, (member) => isActive(frame, member) && !reaches(frame, leader, member));
+  if (members.length === 0) {
+    const count = cutPairs(frame);
+    return count === 0 ? undefined : { activity: { type: 'linksCut', count }, service: serviceOf(situation) };
+  }
+  const unheard = members.filter((member) => !hears(frame, leader, member));
+  const named = unheard.length > 0 ? unheard : members;
+  return {
+    activity: { type: 'cutOff', members: namesOf(named), lost: unheard.length > 0 ? 'to' : 'from' },
+    service: serviceOf(situation, named),
+    why: explainElection(frame, named)?.why,
+  };
 }
 
 /** Of the reachable members that lack committed entries, describes the one that is furthest behind. */
@@ -129,7 +170,7 @@ export function explainLag(frame: Frame, leader: MemberFrame): Finding | undefin
         : (obstacle ?? explainActiveFaults(frame, (model) => catchesUp(model, leader, lagging)) ?? explainTolerance(frame, leader)),
     };
   }
-  return { activity: { type: 'catchesUp', member: lagging.name, isLearner: lagging.isLearner, claims }, why };
+  return { activity: { type: 'catchesUp', member: lagging.name, claims }, why };
 }
 
 /** The first index at which a member that the leader reaches has a conflicting entry; undefined if there is none. */

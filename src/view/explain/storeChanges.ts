@@ -1,30 +1,30 @@
-/** Explains what an entry that no client requested did to the key-value store: a lease's expiry, or an automatic compaction. */
-
-import { entryText, isLeaseExpiry } from '../frame/entryTexts.ts';
+/** Explains what etcd did to the store by itself: a lease's expiry, an automatic compaction, an alarm, or restarted TTLs. */
+import { alarmAt } from '../frame/alarms.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { keyChanges } from '../frame/keyChanges.ts';
-import type { EntryText } from '../frame/logTypes.ts';
-import { logEnd, logTerm } from '../frame/lookup.ts';
+import { appliedTerm, isInherited } from '../results/leaseFacts.ts';
 import type { Finding } from './explanation.ts';
+import type { Situation } from './latestEvent.ts';
 
-/** How long the headline reports an internal write after its commit, virtual µs. */
-const LINGER_TIME = 1_000_000;
-
-/** A lease expiry that is being replicated, or else the latest expiry or automatic compaction. */
-export function explainInternalWrite(frame: Frame, leader: MemberFrame): Finding | undefined {
-  const end = logEnd(leader.log);
-  const last = entryText(frame.texts, logTerm(leader.log, end), end);
-  const recent = frame.internalWrites.findLast(({ at }) => frame.time - at < LINGER_TIME)?.entry;
-  const entry = last !== undefined && end > frame.highestCommitIndex && isLeaseExpiry(last) ? last : recent;
-  if (entry === undefined) return undefined;
-  const { kind, key, index } = entry;
+export function explainInternalWrite(frame: Frame, leader: MemberFrame, { latest }: Situation): Finding | undefined {
+  if (latest.entry === undefined) return undefined;
+  const { kind, key, index } = latest.entry;
   const isApplied = index <= leader.appliedIndex;
   if (kind === 'compact')
-    return isApplied ? { activity: { type: 'autoCompacted' }, why: { type: 'compacted', revision: Number(key) } } : undefined;
-  return explainLeaseExpiry(frame, entry, isApplied);
+    return isApplied && latest.isRecent ? { activity: { type: 'autoCompacted', revision: Number(key) } } : undefined;
+  const changes = isApplied ? keyChanges(frame, index) : undefined;
+  return { activity: { type: 'leaseExpired', changes }, why: { type: 'revoked', lease: key, index, changes } };
 }
 
-export function explainLeaseExpiry(frame: Frame, { key, index }: EntryText, isApplied: boolean): Finding {
-  const changes = isApplied ? keyChanges(frame, index) : undefined;
-  return { activity: { type: 'leaseExpired' }, why: { type: 'revoked', lease: key, index, changes } };
+export function explainAlarm(frame: Frame, leader: MemberFrame): Finding | undefined {
+  const alarm = alarmAt(frame, leader);
+  return alarm === undefined ? undefined : { activity: { type: 'alarm', alarm }, why: { type: 'alarm', alarm } };
+}
+
+/** The leader has inherited a lease, and nothing has happened since. */
+export function explainRestartedLeases(frame: Frame, leader: MemberFrame, { latest }: Situation): Finding | undefined {
+  const start = appliedTerm(frame, frame.newCluster?.generation ?? 0, leader.appliedIndex);
+  if (start?.term !== leader.term || start.at < latest.at) return undefined;
+  const hasLease = [...frame.callIndex.leaseEntries.keys()].some((lease) => isInherited(frame, lease, start, leader.appliedIndex));
+  return hasLease ? { why: { type: 'leasesRestarted', leader: leader.name } } : undefined;
 }

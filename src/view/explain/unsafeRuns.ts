@@ -14,7 +14,7 @@ export function withUnsafeSwitches(frame: Frame, explanation: Explanation): Expl
   const { leaderStatus, why } = explanation;
   const breach = safetyBreachOf(frame);
   if (breach !== undefined && ('leaders' in breach || leaderStatus.type === 'leads' || leaderStatus.type === 'twoLeaders'))
-    return { leaderStatus: { type: 'breach', breach }, activity: undefined, why: { type: 'breach', breach } };
+    return { leaderStatus: { type: 'breach', breach }, why: { type: 'breach', breach } };
   const invalidating = frame.unsafe.filter((each) => invalidReasons(each).includes(why.type));
   const [leader] = activeLeaders(frame);
   if (leader !== undefined) {

@@ -1,10 +1,10 @@
 /** Explains why a candidate's vote request was rejected or ignored, with the names and numbers that decided it. */
 
-import { guarantees, isActive } from '../availability/index.ts';
+import { guarantees } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import type { Refusal } from '../frame/missingVotes.ts';
 import { refusalsOf } from '../frame/recentVoteRefusals.ts';
-import type { Finding, VoteRejection } from './explanation.ts';
+import type { VoteRejection } from './explanation.ts';
 
 /** Most informative first: a newer log or a cast vote explains more than a voter that still hears a leader. */
 const PRIORITY: readonly Refusal['type'][] = ['newerLog', 'voted', 'laterTerm', 'hearsLeader'];
@@ -39,20 +39,6 @@ export function mainVoteRejection(frame: Frame, candidate: MemberFrame): VoteRej
 function overdueCause({ timing }: Frame, refusal: Refusal): 'fsync' | 'ticks' | undefined {
   if (refusal.type !== 'hearsLeader' || refusal.ago <= timing.electionTimeout) return undefined;
   return refusal.wasBlocked === true ? 'fsync' : 'ticks';
-}
-
-/**
- * A member that campaigned during this leader's reign and is a follower again. Candidates that this leader defeated are skipped.
- */
-export function explainFailedCampaign(frame: Frame, leader: MemberFrame): Finding | undefined {
-  for (const member of frame.members) {
-    const isCurrent = member.refusals.some(({ at }) => at >= leader.changedAt);
-    const refused =
-      isCurrent && isActive(frame, member) && member.role === 'follower' ? mainVoteRejection(frame, member) : undefined;
-    if (refused !== undefined)
-      return { activity: { type: 'notElected', candidate: member.name }, why: { type: 'refused', refused } };
-  }
-  return undefined;
 }
 
 /** Converts one voter's refusal, replacing ordinals with names. */

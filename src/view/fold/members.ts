@@ -66,6 +66,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
       break;
     case ROW_KIND.stop:
       member.ending = StopRow.reason(row);
+      if (member.role === 'leader') fold.leadershipChangedAt = row.time;
       member.termAgeAtStop = termAgeAtStop(fold, member, row);
       if (row.index > 0) member.durableIndex = Math.min(member.durableIndex, row.index - 1);
       stopMember(fold, member, row.time, member.ending === 'threw' ? 'threw' : 'stopped');
@@ -94,6 +95,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
       break;
     case ROW_KIND.truncate:
       if (row.index <= (member.lost?.from ?? 0)) member.lost = undefined;
+      member.truncation = { at: row.time, index: row.index };
       chunkTruncate(member.log, row.index);
       member.durableIndex = Math.min(member.durableIndex, row.index - 1);
       break;
@@ -222,7 +224,8 @@ function foldRole(fold: Fold, member: FoldedMember, row: Row): void {
   member.vote = RoleRow.vote(row);
   member.leader = leader;
   if (!isNew) return;
-  if (role === 'leader') fold.lastFaultOrElectionAt = row.time;
+  const isUndisturbed = fold.led.term === 0 && fold.lastFault === undefined;
+  if ((role === 'leader' || fold.led.member === row.a) && !isUndisturbed) fold.leadershipChangedAt = row.time;
   if (role === 'leader') member.elected = { term: row.term, log: cloneChunks(member.log) };
   if (role === 'leader' && !wasLeader && !isFormer(fold, member)) foldLossByElection(fold, member, row);
   if (role === 'leader' && row.term >= fold.led.term && !isFormer(fold, member)) fold.led = { term: row.term, member: row.a };

@@ -46,6 +46,7 @@ export interface FoldedMember {
   refusals: readonly Refusal[];
   lostVotes?: MemberFrame['lostVotes'];
   deposedAt?: number;
+  truncation?: MemberFrame['truncation'];
   /** The votes that it has rejected, while the responses wait for an fsync. Oldest first. */
   unsentRefusals?: readonly { readonly candidate: number; readonly refusal: Refusal }[] | undefined;
   /** The latest term that this process has won, and its log at that time. */
@@ -103,7 +104,8 @@ export interface Fold {
   losses: readonly CommittedLoss[];
   internalWrites: readonly InternalWrite[];
   lastPutKey?: string;
-  lastFaultOrElectionAt?: number;
+  leadershipChangedAt?: number;
+  lastFault?: Frame['lastFault'];
   lockSessions: readonly LockSession[];
   /** By client: the TTL of its latest lease grant, µs. */
   requestedTtls?: Readonly<Partial<Record<number, number>>>;

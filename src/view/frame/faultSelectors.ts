@@ -11,3 +11,8 @@ export function linkDelayOf({ faults: { latencies } }: Frame, a: number, b: numb
   const directions = [latencies[`${a}>${b}`], latencies[`${b}>${a}`]].filter((latency) => latency !== undefined);
   return directions.length === 0 ? undefined : Math.max(...directions);
 }
+
+/** Negative infinity if there has been none. */
+export function lastFaultOrElectionAt({ lastFault, leadershipChangedAt }: Frame): number {
+  return Math.max(lastFault?.at ?? Number.NEGATIVE_INFINITY, leadershipChangedAt ?? Number.NEGATIVE_INFINITY);
+}

@@ -16,7 +16,7 @@ import type {
 } from '../../sim/index.ts';
 import type { CallIndex } from './callIndex.ts';
 import type { CallPhase } from './callPhase.ts';
-import type { ActiveFaults } from './faultTypes.ts';
+import type { ActionDescription, ActiveFaults } from './faultTypes.ts';
 import type { FlightCourse } from './flightProgress.ts';
 import type { LockContender, LockSession, LockStep } from './lockContenders.ts';
 import type { CommittedLoss, EntryText } from './logTypes.ts';
@@ -119,6 +119,8 @@ export interface MemberFrame {
   readonly refusals: readonly Refusal[];
   /** Since its latest request to each voter. Read with `lostVoteOf`. */
   readonly lostVotes?: readonly LostVote[] | undefined;
+  /** When a leader last overwrote its entries, and from which index. */
+  readonly truncation?: { readonly at: number; readonly index: number } | undefined;
   /** When a later term last ended its leadership. */
   readonly deposedAt?: number | undefined;
   /** Leaders: the replication progress of each peer, by ordinal - 1 (undefined for itself). Empty otherwise. */
@@ -349,7 +351,10 @@ export interface Frame {
   readonly lastLeader: number;
   /** The latest term that had a leader; 0 = none. */
   readonly lastLedTerm: number;
-  readonly lastFaultOrElectionAt?: number | undefined;
+  /** When a leader was last elected or stepped down. The first election of an undisturbed cluster does not count. */
+  readonly leadershipChangedAt?: number | undefined;
+  /** The user's latest fault or repair. */
+  readonly lastFault?: { readonly at: number; readonly description: ActionDescription } | undefined;
   readonly islands: readonly Island[];
   /** Voters needed by every quorum: ⌊voters/2⌋ + 1, the higher of the two in a joint configuration. */
   readonly quorum: number;

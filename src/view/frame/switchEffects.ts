@@ -50,7 +50,7 @@ export const SWITCH_EFFECTS = {
   'count-only-own-vote': {
     rules: ['winElection'],
     guarantees: ['safety', 'voteQuorum'],
-    reasons: ['preVote', 'votes', 'splitVotes', 'stepsDown', 'tooFew'],
+    reasons: ['preVote', 'votes', 'splitVotes', 'stepsDown'],
   },
   'skip-up-to-date-check': { rules: ['voteUpToDate'], guarantees: ['safety', 'upToDateCheck'], reasons: [] },
   'commit-old-term-entries': { rules: ['leaderCommit'], guarantees: ['safety'], reasons: [] },

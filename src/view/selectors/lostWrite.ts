@@ -1,7 +1,6 @@
 /** Finds the committed writes that wipes have lost. */
-import { replaceControlChars, truncate } from '../../base/index.ts';
 import type { Frame } from '../frame/frame.ts';
-import { shortKey } from '../frame/keyChanges.ts';
+import { shortKey, shortValue } from '../frame/keyChanges.ts';
 import type { CommittedLoss } from '../frame/logTypes.ts';
 import { CLUSTER, tablesAt } from '../frame/tablesAt.ts';
 
@@ -15,12 +14,11 @@ export interface LostWrite {
   /** The latest lost change, shortened for a sentence. The value is undefined for a deletion. */
   readonly key: string;
   readonly value: string | undefined;
+  /** The whole key. */
+  readonly bytes: string;
   /** The members that had the first lost entry, and were wiped. */
   readonly wiped: readonly string[];
 }
-
-/** Characters. */
-const MAX_VALUE_LENGTH = 32;
 
 /** A loss may span thousands of entries, and every frame asks. */
 const cache = new WeakMap<CommittedLoss, LostWrite | undefined>();
@@ -45,7 +43,8 @@ function describeLoss({ callIndex, members }: Frame, { from, to, since, wiped }:
     since,
     count: writes.length,
     key: shortKey(last.key),
-    value: last.value === undefined ? undefined : truncate(replaceControlChars(last.value), MAX_VALUE_LENGTH) || '""',
+    bytes: last.bytes ?? last.key,
+    value: last.value === undefined ? undefined : shortValue(last.value),
     wiped: wiped.map((ordinal) => members[ordinal - 1]?.name ?? ''),
   };
 }

@@ -4,6 +4,7 @@ import { type Bytes, firstWhere } from '../../base/index.ts';
 import { SECOND } from '../../sim/index.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
 import { entryText, isLeaseExpiry, isLeaseRevoke } from '../frame/entryTexts.ts';
+import { lastFaultOrElectionAt } from '../frame/faultSelectors.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
 import { isAutomaticCall } from '../frame/keepAlives.ts';
 import { asSeenByClient, latestResult, resultOf } from '../results/selectResult.ts';
@@ -128,7 +129,7 @@ function latestCall(frame: Frame): number {
   const hasExpired = frame.internalWrites.some(
     ({ entry, at }) => at > result.at && isLeaseExpiry(entry) && frame.revisionAt.has(entry.index),
   );
-  const isOld = frame.time - result.at > RESULT_TIME_UNDER_LOAD || (frame.lastFaultOrElectionAt ?? 0) > result.at;
+  const isOld = frame.time - result.at > RESULT_TIME_UNDER_LOAD || lastFaultOrElectionAt(frame) > result.at;
   return hasExpired || (isOld && frame.faults.workload !== undefined) ? 0 : (keepAliveAfter(frame, result) ?? result.call);
 }
 

@@ -1,7 +1,6 @@
 /** Chooses the questions about a headline. Each concerns something that it states, and has an answer that it does not give. */
 import { actionRef, type JournalEntry } from '../../sim/index.ts';
-import { activeLeaders, countReached, firstTimer, isActive } from '../availability/index.ts';
-import { describedCall } from '../explain/clientRequests.ts';
+import { activeLeaders, firstTimer, isActive } from '../availability/index.ts';
 import type { Explanation, Rationale } from '../explain/explanation.ts';
 import { activeFaultsOf } from '../fold/faults/table.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
@@ -11,7 +10,7 @@ import type { WhySubject } from './subject.ts';
 interface Headline extends Explanation {
   readonly frame: Frame;
   readonly journal: readonly JournalEntry[];
-  /** The members that the line below the headline names, then those of the headline's activity. */
+  /** The members that the small line names, then those of the large line. */
   readonly mentioned: readonly MemberFrame[];
   readonly leader: MemberFrame | undefined;
   /** The first leader that is mentioned; otherwise `leader`. */
@@ -29,7 +28,7 @@ const faults: Topic = ({ frame }) => activeFaultsOf(frame).length > 0 && { type:
 const leadership: Topic = ({ frame, leader, why, namedLeader }) => {
   const former = frame.members[frame.lastLeader - 1];
   // The role of a leader without a quorum would repeat the answer about its quorum.
-  const isAsked = (each: MemberFrame) => each !== namedLeader || !['tooFew', 'hearsNoQuorum', 'stepsDown'].includes(why.type);
+  const isAsked = (each: MemberFrame) => each !== namedLeader || !['hearsNoQuorum', 'stepsDown'].includes(why.type);
   if (leader !== undefined || former === undefined) return activeLeaders(frame).filter(isAsked).map(roleOf);
   return (isActive(frame, former) || (former.health !== 'up' && (former.ending ?? 'crash') !== 'crash')) && roleOf(former);
 };
@@ -44,23 +43,19 @@ const timer: Topic = ({ frame, why }) => {
   return named !== undefined && named === firstTimer(frame)?.name && { type: 'firstTimer' };
 };
 
-/** Of the leader that the line below the headline names first; without a leader, of the voter whose count it gives. */
-const quorum: Topic = ({ frame, namedLeader, why }) => {
-  const isCounted = (member: MemberFrame) =>
-    member.isVoter && isActive(frame, member) && 'reached' in why && countReached(frame, member).have === why.reached;
-  const member = namedLeader ?? frame.members.find(isCounted);
-  return member && { type: 'quorum', member: member.ordinal };
-};
+/** Of the leader that the small line names first. */
+const quorum: Topic = ({ namedLeader }) => namedLeader && { type: 'quorum', member: namedLeader.ordinal };
 
 /** Why a write is committed, and why the request waits or has its response. */
 const request: Topic = ({ frame, activity, why }) => {
-  const call = describedCall(frame, activity);
+  if (activity?.type !== 'command') return undefined;
+  const call = frame.calls.find(({ id }) => id === activity.call);
   // These lines already say all that is known of the request.
   if (call === undefined || ['sent', 'forwarded', 'readChecks'].includes(why.type)) return undefined;
   const { id, term, index } = call;
   const entry: WhySubject[] = index > 0 ? [{ type: 'entry', term, index }] : [];
-  if (activity?.type === 'answered') return [{ type: 'response', call: id }, ...entry];
-  return [...(activity?.type === 'committed' ? entry : []), { type: 'call', call: id }];
+  if (activity.phase === 'answered') return [{ type: 'response', call: id }, ...entry];
+  return [...(activity.phase === 'committed' ? entry : []), { type: 'call', call: id }];
 };
 
 const result: Topic = ({ why }) => {
@@ -103,13 +98,13 @@ const action =
 
 const transferAction = action((each) => each.type === 'shutdown' || (each.type === 'call' && each.request.type === 'moveLeader'));
 
-/** The topics that the line below the headline adds to those of its activity and its leader. */
+/** The topics that the small line adds to those of its activity and its leader. */
 const TOPICS: Readonly<Partial<Record<Rationale['type'], readonly Topic[]>>> = {
   idle: [leadership, quorum],
   operational: [faults],
   leasesRestarted: [leadership],
   faultTolerance: [quorum],
-  tooFew: [quorum],
+  noElection: [({ frame }) => frame.members.some((member) => isActive(frame, member)) && { type: 'noElection' }],
   hearsNoQuorum: [quorum],
   stepsDown: [quorum],
   readChecks: [quorum],
@@ -123,6 +118,8 @@ const TOPICS: Readonly<Partial<Record<Rationale['type'], readonly Topic[]>>> = {
   refused: [candidates],
   votesLost: [candidates],
   sawLaterTerm: [termChange],
+  gaveUp: [termChange],
+  lostWrite: [action(({ type }) => type === 'wipe')],
   firstEntry: [lastEntry],
   transfer: [transferAction],
   transferTimeout: [transferAction],
@@ -132,7 +129,6 @@ const TOPICS: Readonly<Partial<Record<Rationale['type'], readonly Topic[]>>> = {
   overwrites: [conflict],
   alarm: [alarm],
 
-  dropped: [],
   noHeartbeats: [timer, faults],
   waitsForSync: [faults],
   disk: [faults],

@@ -1,6 +1,6 @@
 /** The page does not call a member crashed that ended in another way, and shows it as down until it runs again. */
 import { expect, test } from 'vitest';
-import { ENGLISH, loadMessages } from '../../../src/i18n/index.ts';
+import { ENGLISH, formatHeadline, loadMessages } from '../../../src/i18n/index.ts';
 import { packRows } from '../../../src/sim/index.ts';
 import { createRecording, explain, faultBandsIn, record, sequenceOf } from '../../../src/view/index.ts';
 import { stopLabelOf } from '../../../src/view/stageSelectors.ts';
@@ -10,13 +10,14 @@ import { playCase } from './playCase.ts';
 test('texts without the exit reason do not say that a member crashed', async () => {
   const down = { health: 'stopped', ending: 'shutdown' } as const;
   const explanation = explain(frameOf([memberOf(1, '1', 1, { role: 'leader' }), memberOf(2, '1', 1), memberOf(3, '1', 1, down)]));
-  for (const { log, quorum, chrome, storeDetails, headline } of [ENGLISH, await loadMessages('zh')]) {
+  for (const messages of [ENGLISH, await loadMessages('zh')]) {
+    const { log, quorum, chrome, storeDetails } = messages;
     const texts = [
       log.roles.stopped,
       quorum.propagation.stopped,
       chrome.roles.stopped,
       storeDetails.stopped('n3'),
-      headline.statement(explanation),
+      formatHeadline(messages, explanation).statement,
     ];
     expect(texts.join()).not.toMatch(/crash|宕机/);
   }

@@ -90,7 +90,7 @@ describe('an entry', () => {
     const scene = cluster();
     scene.put(3);
     scene.wait(0.005);
-    expect(scene.page()).toContain('A put is being replicated.');
+    expect(scene.page()).toContain('The put is in progress.');
     expect(verdictOf(scene, { ...expectTrueClaim(scene, 'commitsEntry'), type: 'entryBlocked' } as Claim)).toBe('false');
   });
 
@@ -105,16 +105,16 @@ describe('an entry', () => {
     scene.put(2);
     scene.wait(1);
     expect(scene.page()).toMatch(
-      /A put is blocked\. Blocked by faults: dropping every MsgSnap on n2 → n3; n1 is down\..*n2 cannot commit it\./,
+      /The put cannot be committed\. Blocked by faults: dropping every MsgSnap on n2 → n3; n1 is down\..*n2 cannot commit it\./,
     );
-    expect(scene.page(chinese)).toContain('写入无法提交');
+    expect(scene.page(chinese)).toContain('put 请求无法提交');
     expectTrueClaim(scene, 'entryBlocked');
   });
 
   it.each([
-    ['drop MsgAppResp all', 'A put is blocked. Blocked by a fault: dropping every MsgAppResp on all links.'],
-    ['hold MsgApp all', 'A put is blocked. Blocked by a fault: holding every MsgApp on all links.'],
-    ['slow all 400ms', 'A put is not committed yet.'],
+    ['drop MsgAppResp all', 'The put cannot be committed. Blocked by a fault: dropping every MsgAppResp on all links.'],
+    ['hold MsgApp all', 'The put cannot be committed. Blocked by a fault: holding every MsgApp on all links.'],
+    ['slow all 400ms', 'The put is waiting.'],
   ])('under “%s”: %s', (line, sentences) => {
     const { fault, put, wait, page } = cluster();
     fault(line);
@@ -133,7 +133,7 @@ it('a leader confirms a read with a majority only if it gets the responses', () 
     return page();
   };
   expect(pageOfRead()).toMatch(/n3 confirms with a majority.*n3 confirms that it is still the leader/);
-  expect(pageOfRead('drop MsgHeartbeatResp all')).toContain('A read waits for ReadIndex. Blocked by a fault');
+  expect(pageOfRead('drop MsgHeartbeatResp all')).toContain('The get is waiting. Blocked by a fault');
   expect(pageOfRead('slow all 400ms')).not.toContain('confirms');
 });
 
@@ -164,7 +164,10 @@ describe('a candidate', () => {
     scene.wait(2.2);
     expect(scene.page()).toContain('holding every MsgVoteResp on all links');
     expect(scene.page(chinese)).toContain('全部链路');
-    waitUntil(scene, () => quorumStatusOf(scene.frame()).type === 'votes' && explain(scene.frame()).activity?.type === 'campaigns');
+    waitUntil(
+      scene,
+      () => quorumStatusOf(scene.frame()).type === 'votes' && scene.frame().members.some(({ role }) => role === 'candidate'),
+    );
     expect(scene.page()).toMatch(/cannot win term \d\. Blocked by a fault/);
   });
 });
@@ -179,7 +182,7 @@ it.each([
   wait(0.5);
   expect(page()).toContain(sentence);
   wait(5);
-  expect(page()).toContain(`no leader. ${sentence}`);
+  expect(page()).toContain(`No one can win an election. ${sentence}`);
 });
 
 describe('a member that is not ready', () => {

@@ -3,13 +3,14 @@
  *
  * @module-tag long
  */
+
 import { expect, it } from 'vitest';
 import type { Compare, UnaryRequest } from '../../../src/engine/server/index.ts';
-import { ENGLISH } from '../../../src/i18n/index.ts';
 import { type Action, MILLISECOND, type Scenario, SECOND } from '../../../src/sim/index.ts';
-import { answerWhy, explainWithResult, headlineQuestions } from '../../../src/view/index.ts';
+import { answerWhy, explain, headlineQuestions } from '../../../src/view/index.ts';
 import { clusterStateAt } from '../../../src/view/why/clusterState.ts';
 import { act, ask, type Cluster, createCluster, createLedCluster, get, healAll, isolate, pass, put } from '../../sim/support.ts';
+import { headlineText } from '../headlineText.ts';
 import { sourceOf, why } from './answerLines.ts';
 import { TEXTS } from './texts.ts';
 
@@ -22,9 +23,9 @@ function headlineOf(cluster: Cluster, language: keyof typeof TEXTS = 'en'): { te
   const { now, journal } = cluster.run.kernel;
   const unnamed = clusterStateAt(sourceOf(cluster), now).model.frame;
   const frame = { ...unnamed, members: unnamed.members.map((member) => ({ ...member, name: `n${member.ordinal}` })) };
-  const explanation = explainWithResult(frame, 0);
+  const explanation = explain(frame, { resultsAfter: 0 });
   return {
-    text: `${ENGLISH.headline.statement(explanation)} ${ENGLISH.headline.why(explanation.why)}`,
+    text: headlineText(explanation),
     answers: headlineQuestions(frame, explanation, journal).map((subject) => why(cluster, subject, language)),
   };
 }
@@ -197,7 +198,7 @@ it.each([
 });
 
 it('explains the election timers, and not that the leader is down', () => {
-  const crashed = play(7, { boot: 'etcd' }, put('a', '1'), 0.3, crash(7), crash(6), crash(5), get('a'), 0.4);
+  const crashed = play(7, { boot: 'etcd' }, put('a', '1'), 0.3, crash(7), crash(6), crash(5), 0.4);
   const paused = ledByN1();
   act(paused, { type: 'pause', member: 1 });
   pass(paused, 400 * MILLISECOND);
@@ -214,10 +215,10 @@ it('explains the election timers, and not that the leader is down', () => {
 
 it('asks nothing when the user has crashed every member', () => {
   const { text, answers } = headlineOf(play(3, {}, crash(1), crash(2), crash(3), 1));
-  expect([text, answers]).toEqual([expect.stringContaining('no voter is running'), []]);
+  expect([text, answers]).toEqual([expect.stringContaining('none is running'), []]);
 });
 
 it('mentions no login for a request that waits for its member to start', () => {
   const cluster = play(3, { boot: 'etcd' }, crash(1), crash(2), crash(3), 0.5, { type: 'restart', member: 1 }, 0.3, get('a'), 1);
-  expectAnswer(cluster, /A read is waiting/, /It must first publish its own attributes through the log\./, /发布自己的节点信息。/);
+  expectAnswer(cluster, /The get is waiting/, /It must first publish its own attributes through the log\./, /发布自己的节点信息。/);
 });

@@ -5,18 +5,12 @@
  *
  * @module-tag long
  */
+
 import { expect, it } from 'vitest';
 import { drawPlan, momentsOf } from '../../../src/cli/sim/claims/moments.ts';
-import { ENGLISH } from '../../../src/i18n/index.ts';
-import {
-  answerWhy,
-  type Explanation,
-  explainWithResult,
-  headlineQuestions,
-  type Reason,
-  type WhyAnswer,
-} from '../../../src/view/index.ts';
+import { answerWhy, type Explanation, explain, headlineQuestions, type Reason, type WhyAnswer } from '../../../src/view/index.ts';
 import { scaled } from '../../scale.ts';
+import { headlineText } from '../headlineText.ts';
 import { sourceOf } from './answerLines.ts';
 import { TEXTS } from './texts.ts';
 
@@ -33,17 +27,19 @@ function isRepetition({ why }: Explanation, { question }: WhyAnswer, { type }: R
 
 function questionAgrees({ leaderStatus, activity, why }: Explanation, { question }: WhyAnswer): boolean {
   const result = why.type === 'result' ? why.result : undefined;
+  const phase = activity?.type === 'command' ? activity.phase : undefined;
   switch (question.type) {
     case 'call':
-      return (question.state !== 'waiting') === (result !== undefined || activity?.type === 'answered');
+      return (question.state !== 'waiting') === (result !== undefined || phase === 'answered');
     case 'compare':
-      return result?.type === 'txn' ? result.succeeded === question.holds : activity?.type === 'answered';
+      return result?.type === 'txn' ? result.succeeded === question.holds : phase === 'answered';
     case 'entry':
-      if (activity?.type === 'committed' || why.type === 'onMajority') return question.state === 'committed';
-      return activity?.type !== 'firstEntry' || question.state === 'uncommitted';
+      if (phase === 'committed' || why.type === 'onMajority') return question.state === 'committed';
+      return why.type !== 'firstEntry' || question.state === 'uncommitted';
     case 'quorum':
       if (leaderStatus.type === 'twoLeaders' && leaderStatus.canCommit) return question.outcome !== 'reached';
-      if (why.type === 'tooFew' || why.type === 'hearsNoQuorum') return question.outcome === 'missing';
+      if ((why.type === 'noElection' && why.obstacle.type === 'tooFew') || why.type === 'hearsNoQuorum')
+        return question.outcome === 'missing';
       return !['idle', 'faultTolerance'].includes(why.type) || question.outcome !== 'missing';
     case 'firstTimer':
       return `n${question.member}` === ('member' in why ? why.member : 'next' in why ? why.next : 'first' in why && why.first);
@@ -100,9 +96,9 @@ it('answers each question about a headline, in agreement with it and with more t
   // Seed 23 has a split vote that names no timer.
   for (const seed of new Set([23, ...Array.from({ length: scaled(9) }, (_, i) => i + 1)]))
     for (const { run, frame } of momentsOf(drawPlan(seed), 12)) {
-      const explanation = explainWithResult(frame, 0);
+      const explanation = explain(frame, { resultsAfter: 0 });
       const { now, journal } = run.kernel;
-      const headline = `${ENGLISH.headline.statement(explanation)} ${ENGLISH.headline.why(explanation.why)}`;
+      const headline = headlineText(explanation);
       for (const subject of headlineQuestions(frame, explanation, journal)) {
         asked.add(subject.type);
         for (const problem of problemsOf(explanation, answerWhy(sourceOf({ run }), now, subject, false)))

@@ -1,6 +1,7 @@
 /** One read-only pane of the run comparison: the run's headline, stage and timeline. */
 
 import { useEffect, useMemo } from 'react';
+import { formatHeadline } from '../../../i18n/index.ts';
 import { explain } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
@@ -46,7 +47,7 @@ export function ComparePane({ name, run, playback }: ComparePaneProps) {
 
 function PaneContent({ name, phone }: { readonly name: string; readonly phone: boolean }) {
   const messages = useMessages();
-  const sentence = useFrame((frame) => messages.headline.statement(explain(frame)));
+  const sentence = useFrame((frame) => formatHeadline(messages, explain(frame)).statement);
   const unsafe = useShownSwitches(useRun().scenario.unsafe);
   const committed = useFrame((frame) => frame.highestCommitIndex);
   return (

@@ -1,4 +1,4 @@
-/** The headline: one sentence on the cluster's state, and a second line with its reason. A caption at the playhead replaces both. */
+/** The headline: a large line with the consequence of the latest event, and a small one with its mechanism. A caption at the playhead replaces both. */
 
 import { m } from 'framer-motion';
 import { type ReactNode, useRef } from 'react';
@@ -20,13 +20,16 @@ export const LazyAnnotations = lazyComponent(
   () => undefined,
 );
 
+/** The requests that the Store draws. */
+const STORE_REQUEST = /^(?:put|range|deleteRange|txn|compaction|lease|watch)/;
+
 /** The start of the fade-in. It is already readable, in case the animation chunk fails to load. */
 const FADE_FROM = { opacity: 0.3, y: 4 };
 
 export interface HeadlineProps {
   /**
    * `row` has the actions beside the first line, and `stack` below the second. `compact` wraps its lines, and `brief` keeps only
-   * the statement and a result. These four keep their height whatever the sentences are. `column` grows with them.
+   * the statement. These four keep their height whatever the sentences are. `column` grows with them.
    */
   readonly form: 'row' | 'stack' | 'compact' | 'brief' | 'column';
   /** `statement` leaves the reason out, and `blank` keeps the sentences' space. With `none`, only a tool's hint, the pending actions and the toast are left. */
@@ -40,7 +43,7 @@ export interface HeadlineProps {
 export function Headline({ form, sentences, actions, hasActions = false, hasToast = false }: HeadlineProps) {
   const { chrome } = useMessages();
   const status = useStatus();
-  const { explanation, announcements } = status;
+  const { explanation, announcement } = status;
   const drawn = useDrawn();
   const mode = useStageTool((tool) => tool.mode);
   const notes = useArrangement((shown) => shown.notes);
@@ -60,11 +63,11 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
   const hasLines = sentences !== 'none' && status.statement !== '' && !hasCaption;
   const showsStatus = hasLines && isShown;
   const showsReason = hasLines && sentences === 'shown';
-  const outcome = showsReason && mode === 'none' ? status.outcome : undefined;
-  const isResultLarge = isStoreShown && outcome?.isHealthy === true && form !== 'brief';
-  const pendingText = hasActions && atLive && pending;
-  // A small headline has room for the reason or the pending actions, and a brief one only for a result.
-  const hasReason = showsReason && !(isSmall && pendingText) && (form !== 'brief' || explanation?.why.type === 'result');
+  const result =
+    showsReason && mode === 'none' && explanation?.activity?.type === 'result' ? explanation.activity.result : undefined;
+  const pendingText = hasActions && atLive && !(isSmall && mode !== 'none') && pending;
+  // A small headline has room for one of a tool's hint, the pending actions and the reason.
+  const hasReason = showsReason && !(isSmall && pendingText) && form !== 'brief';
   const reason = mode !== 'none' ? (isSmall ? chrome.modesByTouch : chrome.modes)[mode] : hasReason ? status.reason : '';
 
   // A change of leadership fades in. Activity changes at once, because the stage already animates its cause.
@@ -73,9 +76,9 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
   firstLeadership.current ??= leadership;
   const [statementLine, reasonLine] = [useRef<HTMLHeadingElement>(null), useRef<HTMLParagraphElement>(null)];
   const isFitted = form !== 'column';
-  const place = `${form} ${isResultLarge} ${form === 'brief' && reason === ''}`;
+  const place = `${form} ${form === 'brief' && reason === ''}`;
   useFitText(statementLine, isFitted && showsStatus ? status.statement : '', isSmall ? 0.83 : 0.7, `${place} ${leadership}`);
-  useFitText(reasonLine, isFitted && form !== 'brief' ? reason : '', isResultLarge ? 0.6 : 0.89, place);
+  useFitText(reasonLine, isFitted && form !== 'brief' ? reason : '', 0.89, place);
 
   return (
     <header
@@ -85,7 +88,6 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
       data-content={hasCaption ? 'caption' : hasLines ? 'lines' : 'none'}
       data-has-actions={Boolean(actions) || undefined}
       data-has-reason={reason !== '' || Boolean(pendingText) || undefined}
-      data-large-result={isResultLarge || undefined}
       data-headline={explanation?.leaderStatus.type ?? 'starting'}
       data-activity={explanation?.activity?.type}
       data-why={explanation?.why.type}
@@ -119,7 +121,9 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
           </p>
         )}
         {pendingText && <PendingActions {...pendingText} />}
-        {hasLinks && outcome !== undefined && hasInspector && !isStoreShown && <ShowInStoreButton call={outcome.result.call} />}
+        {hasLinks && result !== undefined && STORE_REQUEST.test(result.request) && hasInspector && !isStoreShown && (
+          <ShowInStoreButton call={result.call} />
+        )}
         {hasLinks && hasActions && !atLive && drawn.timeline && <BranchButton />}
         {hasToast && <Toasts className={styles.toast} />}
       </div>
@@ -130,10 +134,10 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
         </div>
       )}
       <p className="visually-hidden" aria-live="polite">
-        {announcements?.leader}
+        {explanation && status.statement}
       </p>
       <p className="visually-hidden" aria-live="polite" data-step-announcement>
-        {showsStatus && announcements?.step}
+        {showsStatus && announcement}
       </p>
     </header>
   );

@@ -1,7 +1,8 @@
 /** The facts behind the headline at the playhead. */
 import { useCallback, useLayoutEffect, useRef, useState } from 'react';
-import { type Explanation, explainWithResult } from '../../../view/index.ts';
+import { type Explanation, explain } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { hasVisibleFrame, usePainter, useRun, useRunState } from '../../core/hooks.ts';
 
 /**
@@ -10,15 +11,19 @@ import { hasVisibleFrame, usePainter, useRun, useRunState } from '../../core/hoo
  */
 export function useExplanation(): Explanation {
   const run = useRun();
+  const isWithheld = !useDisclosure().outcomes;
   const isDrawn = useRunState(() => hasVisibleFrame(run));
-  const [explanation, setExplanation] = useState(() => explainRun(run));
+  const [explanation, setExplanation] = useState(() => explainRun(run, isWithheld));
   const seen = useRef({ text: '', stamp: '' });
-  const update = useCallback((shown: Run) => {
-    const next = explainRun(shown);
-    const text = JSON.stringify(next);
-    if (text !== seen.current.text) setExplanation(next);
-    seen.current = { text, stamp: stampOf(shown) };
-  }, []);
+  const update = useCallback(
+    (shown: Run) => {
+      const next = explainRun(shown, isWithheld);
+      const text = JSON.stringify(next);
+      if (text !== seen.current.text) setExplanation(next);
+      seen.current = { text, stamp: stampOf(shown) };
+    },
+    [isWithheld],
+  );
   // Before the browser paints, because until the next painter call the facts would be those of the previous run or an empty cluster.
   useLayoutEffect(() => {
     if (isDrawn) update(run);
@@ -29,8 +34,8 @@ export function useExplanation(): Explanation {
   return explanation;
 }
 
-function explainRun(run: Run): Explanation {
-  return explainWithResult(run.drawnFrame(), run.exampleCalls);
+function explainRun(run: Run, isWithheld: boolean): Explanation {
+  return explain(run.drawnFrame(), isWithheld ? { isWithheld } : { resultsAfter: run.exampleCalls });
 }
 
 function stampOf(run: Run): string {

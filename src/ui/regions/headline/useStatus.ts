@@ -1,16 +1,17 @@
-/** The headline's two sentences: the cluster's state, and its reason or a command's result. */
+/** The headline's two sentences: the consequence of the latest event, and its mechanism. */
+import { formatHeadline } from '../../../i18n/index.ts';
 import type { Explanation } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useActivity, useHasChallenge, useIsStarting, useRun, useRunState } from '../../core/hooks.ts';
+import { useActivity, useIsStarting, useRun, useRunState } from '../../core/hooks.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { useExplanation } from './useExplanation.ts';
 import { useStepCaption } from './useStepCaption.ts';
 
-/** The reasons that give a command's result or say why it waits. The others describe the mechanism, and go with the quorum card. */
+/** The reasons that a lesson's stop shows before it has introduced the quorum card. The others describe the mechanism. */
 const OUTCOMES: readonly Explanation['why']['type'][] = [
-  ...(['result', 'neverCommitted', 'revoked', 'leasesRestarted', 'breach', 'splitBrain'] as const),
-  ...(['request', 'tooFew', 'hearsNoQuorum', 'stepsDown', 'waitsForSync', 'alarm', 'faults'] as const),
+  ...(['result', 'neverCommitted', 'revoked', 'leasesRestarted', 'breach', 'splitBrain', 'lostWrite'] as const),
+  ...(['request', 'noElection', 'hearsNoQuorum', 'stepsDown', 'waitsForSync', 'alarm', 'faults'] as const),
 ];
 
 export interface HeadlineStatus {
@@ -20,14 +21,13 @@ export interface HeadlineStatus {
   readonly statement: string;
   readonly reason: string;
   readonly isStepCaption?: boolean;
-  /** The command's result, if the reason gives it. */
-  readonly outcome?: Extract<Explanation['why'], { readonly type: 'result' }> | undefined;
-  /** For screen readers, which hear only a change of leader, a step and a result. */
-  readonly announcements?: { readonly leader: string; readonly step: string };
+  /** For screen readers, besides the statement: a step's caption, or the details of a result. */
+  readonly announcement?: string;
 }
 
 export function useStatus(): HeadlineStatus {
-  const { chrome, headline, clientName } = useMessages();
+  const messages = useMessages();
+  const { chrome } = messages;
   const explanation = useExplanation();
   const run = useRun();
   const drawn = useDrawn();
@@ -35,7 +35,6 @@ export function useStatus(): HeadlineStatus {
   const stepCaption = useStepCaption();
   const isFree = useActivity(({ type }) => type === 'free');
   const isUnplayed = useRunState(({ playing }) => !playing && run.live() <= 1);
-  const hasChallenge = useHasChallenge();
   const isStarting = useIsStarting();
   if (isStarting)
     return run.isReopened
@@ -43,19 +42,18 @@ export function useStatus(): HeadlineStatus {
       : { statement: chrome.starting, reason: chrome.startingDetail };
   if (!drawn.headline) return { explanation, statement: '', reason: '' };
 
-  const { why, leaderStatus } = explanation;
-  const statement = revealsStatus ? headline.statement(explanation) : chrome.withheld;
-  const leader = revealsStatus ? headline.leaderStatus(leaderStatus) : '';
-  if (!explanations) return { explanation, statement, reason: '', announcements: { leader, step: '' } };
+  const { why } = explanation;
+  const texts = formatHeadline(messages, explanation, !drawn.card);
+  const statement = revealsStatus ? texts.statement : chrome.withheld;
+  if (!explanations) return { explanation, statement, reason: '' };
 
-  const rationale = drawn.card || OUTCOMES.includes(why.type) ? headline.why(why, clientName) : '';
+  const reason = drawn.card || drawn.quickActions || OUTCOMES.includes(why.type) ? texts.reason : '';
   return {
     explanation,
     statement,
-    reason: stepCaption ?? (isFree && isUnplayed ? chrome.pressPlay(rationale) : rationale),
+    reason: stepCaption ?? (isFree && isUnplayed ? chrome.pressPlay(reason) : reason),
     isStepCaption: stepCaption !== undefined,
-    outcome: why.type === 'result' && stepCaption === undefined && !hasChallenge ? why : undefined,
-    announcements: { leader, step: stepCaption ?? (why.type === 'overwrites' || why.type === 'result' ? rationale : '') },
+    announcement: stepCaption ?? (why.type === 'overwrites' || why.type === 'result' ? reason : ''),
   };
 }
 

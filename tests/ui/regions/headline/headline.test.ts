@@ -2,9 +2,11 @@
  * The headline's facts for scripted runs: each scene at its key moment, and the steps of a put and of an election. Then its texts:
  * every frame of every scene gets a complete sentence and explanation in both languages.
  */
+
 import { describe, expect, it } from 'vitest';
 import { ENGLISH, loadMessages } from '../../../../src/i18n/index.ts';
 import { explain } from '../../../../src/view/index.ts';
+import { headlineText } from '../../../view/headlineText.ts';
 import { createSceneRun, type Scene } from '../../inlineRun.ts';
 
 const SCENES: readonly Scene[] = ['booting', 'open', 'election', 'partition', 'stopped', 'noquorum', 'single', 'healed', 'past'];
@@ -13,7 +15,7 @@ describe('explain', () => {
   it('names the leader and what a put still needs', () => {
     const { leaderStatus, activity, why } = explain(createSceneRun('open').frame());
     expect(leaderStatus).toEqual({ type: 'leads', leader: 'n1', term: 2 });
-    expect(activity).toMatchObject({ type: 'replicating', operation: 'put', completes: 'yes' });
+    expect(activity).toMatchObject({ type: 'command', phase: 'replicating', command: 'put', completes: 'yes' });
     expect(why).toEqual({ type: 'counting', leader: 'n1', counted: 1, needed: 3 });
   });
 
@@ -23,7 +25,8 @@ describe('explain', () => {
     const notes: string[] = [];
     for (let time = 3.0002; time < 3.06; time += 0.0002) {
       run.seek(Math.round(time * 1_000_000));
-      const type = explain(run.frame()).activity?.type ?? 'idle';
+      const { activity } = explain(run.frame());
+      const type = activity?.type === 'command' ? activity.phase : 'idle';
       if (notes.at(-1) !== type) notes.push(type);
     }
     expect(notes).toEqual(['asked', 'replicating', 'answered', 'idle']);
@@ -32,7 +35,7 @@ describe('explain', () => {
   it('names the candidate and the votes in flight', () => {
     const { leaderStatus, activity, why } = explain(createSceneRun('election').frame());
     expect(leaderStatus).toEqual({ type: 'noLeader', stopped: 'n1', isPaused: false });
-    expect(activity).toEqual({ type: 'campaigns', candidate: 'n4', term: 3 });
+    expect(activity).toBeUndefined();
     expect(why).toEqual({ type: 'votes', candidate: 'n4', granted: 1, needed: 3, votesInFlight: ['n2', 'n3', 'n5'], unaware: [] });
   });
 
@@ -42,14 +45,14 @@ describe('explain', () => {
     const notes: string[] = [];
     for (let time = 2.06; time < 3.4; time += 0.001) {
       run.seek(Math.round(time * 1_000_000));
-      const type = explain(run.frame()).activity?.type ?? 'idle';
+      const { type } = explain(run.frame()).why;
       if (notes.at(-1) !== type) notes.push(type);
     }
-    expect(notes).toEqual(['awaitingTimeout', 'preVote', 'campaigns', 'firstEntry', 'stopped']);
+    expect(notes).toEqual(['firstTimer', 'preVote', 'votes', 'firstEntry', 'faultTolerance']);
   });
 
   it('distinguishes two leaders, and reports how long the stale one has had no contact', () => {
-    const { leaderStatus, activity, why } = explain(createSceneRun('partition').frame());
+    const { leaderStatus, activity, why } = explain({ ...createSceneRun('partition').frame(), calls: [] });
     expect(leaderStatus).toMatchObject({ type: 'twoLeaders', leaders: 2, current: 'n4', canCommit: true });
     expect(activity).toBeUndefined();
     expect(why).toMatchObject({ type: 'stepsDown', old: 'n1', sinceQuorumContact: 1_300_000, isImminent: true, current: 'n4' });
@@ -63,10 +66,9 @@ describe('explain', () => {
 
   it('reports a leader without a quorum before another is elected', () => {
     const run = createSceneRun('partition');
-    run.seek(2_500_000);
-    const { leaderStatus, activity, why } = explain(run.frame());
+    run.seek(2_250_000);
+    const { leaderStatus, why } = explain(run.frame());
     expect(leaderStatus).toMatchObject({ type: 'cutOffLeader', leader: 'n1', term: 2 });
-    expect(activity).toEqual({ type: 'waits', operation: 'put' });
     expect(why).toMatchObject({ type: 'hearsNoQuorum', leader: 'n1', reached: 2, needed: 3 });
   });
 
@@ -84,7 +86,7 @@ describe('explain', () => {
   it('says that no quorum is left', () => {
     const { leaderStatus, why } = explain(createSceneRun('noquorum').frame());
     expect(leaderStatus).toMatchObject({ type: 'noQuorum' });
-    expect(why).toMatchObject({ type: 'tooFew', reached: 2, members: 5, needed: 3 });
+    expect(why).toMatchObject({ type: 'noElection', obstacle: { type: 'tooFew', reached: 2, members: 5, needed: 3 } });
   });
 
   it('counts how many more members may fail', () => {
@@ -106,19 +108,12 @@ describe('explain', () => {
     const run = createSceneRun('booting');
     expect(explain(run.frame())).toMatchObject({
       leaderStatus: { type: 'noLeaderYet' },
-      activity: { type: 'awaitingTimeout' },
       why: { member: 'n1' },
     });
   });
 });
 
 describe('headline texts', () => {
-  it('count no members when none is running', async () => {
-    const why = { type: 'tooFew', reached: 0, members: 3, needed: 2, side: undefined, claims: [] } as const;
-    expect(ENGLISH.headline.why(why)).toContain('A quorum is 2 of 3, but no voter is running.');
-    expect((await loadMessages('zh')).headline.why(why)).toContain('3 个节点的多数派是 2 个，但没有一个在运行');
-  });
-
   it('are complete in both languages at every moment of every scene', { tags: 'long' }, async () => {
     const chinese = await loadMessages('zh');
     const texts = new Set<string>();
@@ -129,7 +124,7 @@ describe('headline texts', () => {
         run.seek(time);
         const explanation = explain(run.frame());
         for (const messages of [ENGLISH, chinese]) {
-          texts.add(`${messages.headline.statement(explanation)} ${messages.headline.why(explanation.why)}`);
+          texts.add(headlineText(explanation, messages));
           sentences++;
         }
       }

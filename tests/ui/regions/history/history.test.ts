@@ -48,7 +48,9 @@ describe('the client history', () => {
   });
 
   it('says how stale a serializable read is, and why that is allowed', () => {
-    expect(texts.describe(staleRead)).toMatch(/Stale: n1 answered from revision 2; x changed at 3\. That is allowed/);
+    expect(texts.describe(staleRead)).toMatch(
+      /Stale: n1 answered old, but x was already new\. .* at revision 2; x changed at revision 3\. That is allowed/,
+    );
     expect(texts.describe(oldRead)).not.toContain('allowed');
   });
 

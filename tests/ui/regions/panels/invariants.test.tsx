@@ -6,7 +6,7 @@
  */
 import { act } from 'react';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { ENGLISH, formatViolation, loadMessages } from '../../../../src/i18n/index.ts';
+import { ENGLISH, formatHeadline, formatViolation, loadMessages } from '../../../../src/i18n/index.ts';
 import { loadLabRun } from '../../../../src/lessons/index.ts';
 import { SECOND, UNSAFE_SWITCHES, type UnsafeSwitch, withSwitches } from '../../../../src/sim/index.ts';
 import { ViolationAlert } from '../../../../src/ui/app/ViolationAlert.tsx';
@@ -135,7 +135,7 @@ it.each(UNSAFE_SWITCHES)('%s: the sentences are complete, and the headline does 
       const { title, fact, consequence } = formatViolation(messages, (member) => `n${member}`, String);
       const sentences = [title(violation), ...(violation.facts ?? []).map(fact), consequence(violation, invariant)];
       expect(new Set(sentences).size).toBe(4);
-      expect([...sentences, messages.headline.statement(explanation)].join()).not.toMatch(/undefined|NaN|n0/);
+      expect([...sentences, formatHeadline(messages, explanation).statement].join()).not.toMatch(/undefined|NaN|n0/);
     }
     if (violation.rule === 'electionSafety' || violation.rule === 'leaderCompleteness')
       expect([explanation.leaderStatus.type, quorumStatusOf(run.frame()).type]).toEqual(['breach', 'breach']);

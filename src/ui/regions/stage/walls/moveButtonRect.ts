@@ -23,7 +23,8 @@ export function moveButtonRect(layout: StageLayout, place: Point): Rect {
   const letter = { x: place.x + badgeOffset(layout), y: place.y - badgeOffset(layout) };
   const crown = leaderMarkRect(layout, place);
   const isClear = (point: Point) =>
-    Math.min(distanceTo(crown, point), Math.hypot(point.x - letter.x, point.y - letter.y) - badgeRadius(layout)) >= 0.45 * size;
-  const centre = [0.55, 0.7].flatMap((share) => turns.map((turn) => at(turn, share))).find(isClear) ?? at(0, 0.7);
+    Math.min(distanceTo(crown, point), Math.hypot(point.x - letter.x, point.y - letter.y) - badgeRadius(layout) - 0.1 * size) >=
+    0.45 * size;
+  const centre = [0.55, 0.7, 0.85].flatMap((share) => turns.map((turn) => at(turn, share))).find(isClear) ?? at(0, 0.7);
   return rectAround(centre, { width: size, height: size });
 }

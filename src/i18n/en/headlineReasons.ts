@@ -1,0 +1,252 @@
+/** The headline's small line: the mechanism behind its large line. */
+import { unreachable } from '../../base/index.ts';
+import type { Rationale, SafetyBreach, VoteRejection } from '../../view/explainHeadline.ts';
+import { describeFaults } from './activeFaults.ts';
+import { electionObstacle } from './diagnoses.ts';
+import { machineReason } from './headlineMachines.ts';
+import { list, listWithVerb, plural } from './lists.ts';
+import { describeRequest } from './requestStates.ts';
+import { describeChanges } from './results.ts';
+import { type Term, termsFor } from './simpleTerms.ts';
+
+type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
+
+export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = false): string {
+  const term = termsFor(isSimple);
+  switch (reason.type) {
+    case 'idle':
+      return `The leader sends a heartbeat every ${reason.heartbeat / 1000}\u00a0ms. Any ${reason.tolerated} of ${voters(reason)} may fail.`;
+    case 'heartbeats':
+      return `The leader sends a heartbeat every ${reason.heartbeat / 1000}\u00a0ms.`;
+    case 'noHeartbeats':
+    case 'waitsForSync':
+    case 'disk':
+    case 'clockRate':
+    case 'wallClock':
+      return machineReason(reason, term);
+    case 'singleMember':
+      return 'Only one member votes, so an entry is committed once it is on that member’s disk.';
+    case 'faultTolerance':
+      return describeTolerance(reason);
+    case 'noElection':
+      return electionObstacle(reason.obstacle, false);
+    case 'firstTimer':
+      return `A follower that gets no heartbeat starts an election. ${reason.member} times out first.`;
+    case 'preVote':
+      return `${reason.candidate} ${term('asks for pre-votes', 'asks who would vote for it')}: it needs ${reason.needed} to start term ${reason.term}, and has ${reason.granted}.`;
+    case 'votes':
+      return votes(reason);
+    case 'refused':
+      return refused(reason.refused, isSimple);
+    case 'votesLost':
+      return votesLost(reason, term);
+    case 'sawLaterTerm':
+      return `${reason.old} still led an older term, and became a follower when it saw a later one.`;
+    case 'gaveUp':
+      return `${reason.member} follows term ${reason.term}, and gave up its own entries from ${reason.index} on.`;
+    case 'splitVotes':
+      return splitVotes(reason);
+    case 'firstEntry':
+      return `Its ${term('no-op', 'blank')} entry commits all earlier ones. ${acks(reason, term)}`;
+    case 'sent':
+      return `The client has sent the request to ${reason.member}.`;
+    case 'responded':
+      return `${reason.member} has sent its response.`;
+    case 'forwarded':
+      return `${reason.member} is not the leader, so it forwards the request to ${reason.leader}.`;
+    case 'request':
+      return describeRequest(reason.state, false, isSimple);
+    case 'counting':
+      return `It commits once a majority has it on disk. ${acks(reason, term)}`;
+    case 'readChecks':
+      return `${reason.leader} confirms with a majority that it is still the leader, so the read cannot be stale.`;
+    case 'onMajority':
+      return onMajority(reason, term);
+    case 'lostWrite':
+      return `It was committed as entry ${reason.write.index}, but ${listWithVerb(reason.write.wiped, 'has', 'have')} been wiped since. Raft relies on disks keeping their data.`;
+    case 'leasesRestarted':
+      return `As the new leader, ${reason.leader} restarted the TTL countdown of every lease.`;
+    case 'revoked':
+      return reason.changes === undefined
+        ? `Entry ${reason.index} revokes lease ${reason.lease} if it is committed. Its keys stay until the entry is applied.`
+        : `Entry ${reason.index} revoked lease ${reason.lease}. It ${describeChanges(reason.changes)}.`;
+    case 'stepsDown': {
+      if (reason.ignoredBy.length > 0)
+        return `${listWithVerb(reason.ignoredBy, 'ignores', 'ignore')} ${reason.old}’s older term${term(`. This departs from Figure 2, where a reply makes ${reason.old} step down`, ', so it is not told of the new one')}.`;
+      if (reason.sinceQuorumContact === 0) return `${reason.old} does not know that a majority elected ${reason.current}.`;
+      const silent = `${reason.old} has not heard from a majority for ${seconds(reason.sinceQuorumContact)}`;
+      return `${silent}${reason.isImminent ? ` and is about to ${term('step down', 'stop leading')}` : ''}. A majority elected ${reason.current}.`;
+    }
+    case 'learnsNewTerm':
+      return `${reason.old} ${term('steps down', 'stops leading')} when the next message from ${reason.from} brings term ${reason.term}.`;
+    case 'hearsNoQuorum': {
+      const reachedOfNeeded = `${reason.reached} of the ${reason.needed} ${reason.side === undefined ? '' : `${reason.side} `}${term('voters', 'members')} it needs`;
+      const reach = reason.isHeard
+        ? `A majority hears ${reason.leader}, but responses are lost: it has ${reachedOfNeeded}`
+        : `${reason.leader} reaches ${reachedOfNeeded}`;
+      return reason.sinceQuorumContact === 0
+        ? `${reach}.`
+        : `${reach} and has not heard from a majority for ${seconds(reason.sinceQuorumContact)}.`;
+    }
+    case 'overwrites': {
+      const ranges = reason.conflicts.map(
+        ({ members, index }, i) => `${list(members)} from ${i === 0 ? term('index ', 'entry ') : ''}${index}`,
+      );
+      const lead =
+        reason.claims.length > 0 ? `${reason.leader} overwrites uncommitted entries` : `Entries differ from ${reason.leader}’s`;
+      return `${lead}: on ${ranges.join(', on ')}.`;
+    }
+    case 'neverCommitted':
+      return `The request’s entry ${reason.index} of term ${reason.term} is not committed, and ${reason.leader} does not have it.`;
+    case 'lags':
+      return `${reason.member}’s log matches up to entry ${reason.matchIndex} of ${reason.last}. ${reason.leader} sends it the rest.`;
+    case 'snapshot': {
+      const snapshot = term('a snapshot', 'a copy of the store');
+      const compacted = `${reason.leader} has compacted its log up to entry ${reason.compacted}`;
+      return reason.index === undefined
+        ? `${compacted}, so ${reason.member} needs ${snapshot}.`
+        : `${compacted}, so it sends ${reason.member} ${snapshot} at entry ${reason.index}.`;
+    }
+    case 'transfer':
+      return `${reason.to} has the whole log, so it starts the election for term ${reason.term + 1} without waiting for its timer.`;
+    case 'transferTimeout':
+      return `A leader abandons a transfer that takes longer than an election ${term('timeout', 'timer')}.`;
+    case 'joint':
+      return `${term('In joint consensus', 'Until the change completes')}, every decision needs ${reason.old} of the old ${term('voters', 'members')} and ${reason.new} of the new.`;
+    case 'leaderRemoved':
+      return 'A removed leader accepts no writes, so they need a new leader.';
+    case 'alarm':
+      return reason.alarm === 'nospace'
+        ? 'The store is over its quota; reads and deletes still work. Free space with del, compaction and defrag, then run alarm disarm.'
+        : 'The members’ stores differ; reads still work. Repair or replace the corrupt member first, then run alarm disarm.';
+    case 'faults':
+      return describeFaults(reason.faults, reason.isBlocking);
+    case 'splitBrain':
+      return `${reason.old} leads the old cluster, and ${reason.forced} has forced a new one. Their data can diverge.`;
+    case 'shuttingDown':
+      return `After SIGTERM it refuses new clients, waits for open requests and watches, ${reason.isLeader ? 'tries to transfer leadership ' : ''}and exits.`;
+    case 'breach':
+      return describeBreach(reason.breach)[1];
+    case 'commitIndex':
+      return `${reason.leader} has committed up to entry ${reason.index}.`;
+    case 'commitStuck':
+      return `${reason.leader} commits nothing after entry ${reason.index}, however many ${term('acks', 'replies')} arrive.`;
+    case 'unsafe':
+      return `The usual rule does not apply here: ${reason.name} is on.`;
+    case 'operational':
+      return 'The other members keep running.';
+    default:
+      return unreachable(reason);
+  }
+}
+
+function onMajority({ index, endpoint, follows, cannotHearLeader, claims }: Reason<'onMajority'>, term: Term): string {
+  const mayRespond = `, so ${endpoint} can respond${follows ? ' once it has applied it' : ''}`;
+  const then =
+    endpoint === undefined ? '' : cannotHearLeader ? `, but ${endpoint} is cut off and does not know it yet` : mayRespond;
+  return `A majority has entry ${index} on disk${then}.${claims.length > 0 ? ` ${term('The commit index reaches the followers', 'The followers hear of the commit')} next.` : ''}`;
+}
+
+/** Also shown beside the event. */
+export function refused(reason: VoteRejection, isSimple = false): string {
+  const term = termsFor(isSimple);
+  switch (reason.type) {
+    case 'newerLog': {
+      const { voter, index, candidate, candidateTerm, candidateIndex } = reason;
+      return reason.term === candidateTerm
+        ? `${voter} rejected ${candidate}: its ${term('last log index', 'last entry')} is ${index}, ${candidate}’s only ${candidateIndex}.`
+        : `${voter} rejected ${candidate}: its ${term('last log term', 'last entry’s term')} is ${reason.term}, ${candidate}’s only ${candidateTerm}.`;
+    }
+    case 'comparedLogs':
+      return `${reason.voter} rejected ${reason.candidate}: its log ends at entry ${reason.index} (term ${reason.term}), ${reason.candidate}’s at entry ${reason.candidateIndex} (term ${reason.candidateTerm}).`;
+    case 'hasVote':
+      return `${reason.voter} rejected ${reason.candidate}: its ${term('votedFor', 'saved vote')} is ${reason.vote}.`;
+    case 'voted':
+      return `${reason.voter} rejected ${reason.candidate}: it already voted for ${reason.vote === reason.voter ? 'itself' : reason.vote} in term ${reason.term}.`;
+    case 'laterTerm':
+      return `${reason.voter} rejected ${reason.candidate}: it is in term ${reason.term}, and the request was for term ${reason.asked}.`;
+    case 'leads':
+      return `${reason.voter} ignored ${reason.candidate}: it was the leader itself.`;
+    case 'hearsLeader': {
+      const { voters, leader, candidate, ago, isAnswered } = reason;
+      const rejection = `${list(voters)} ${isAnswered ? 'rejected' : 'ignored'} ${candidate}: ${voters.length === 1 ? 'it' : 'they'}`;
+      if (reason.overdue === 'ticks')
+        return `${rejection} still followed ${leader}, ${term('having counted too few ticks for an election timeout', 'as no timer had run out')}.`;
+      if (reason.overdue === 'fsync')
+        return `${rejection} still followed ${leader}, because ${term('a member blocked in fsync does not tick', 'a timer stands still while a disk blocks')}.`;
+      return `${rejection} had heard from leader ${leader} within the last ${seconds(Math.max(1, Math.ceil(ago / 100_000)) * 100_000)}.`;
+    }
+    default:
+      return unreachable(reason);
+  }
+}
+
+/** "5 members", or "5 voting members" if the cluster also has learners. */
+function voters({ members, learners }: { readonly members: number; readonly learners: number }): string {
+  return `${members} ${learners === 0 ? 'members' : 'voting members'}`;
+}
+
+function describeTolerance(reason: Reason<'faultTolerance'>): string {
+  const { running, needed } = reason;
+  const quorum = `A majority is ${needed} of ${voters(reason)}`;
+  if (reason.tolerated > 0) {
+    return running === reason.members
+      ? `${quorum}: any ${reason.tolerated} may fail.`
+      : `${quorum}, and ${running} are running: any ${reason.tolerated} more may fail.`;
+  }
+  return running === needed
+    ? `${quorum}, and ${running} are running: one more failure stops all commits.`
+    : `${quorum}: it is lost if ${list(reason.critical, 'or')} fails.`;
+}
+
+function votes({ candidate, needed, granted, votesInFlight, unaware }: Reason<'votes'>): string {
+  const has = ['is saving its own', 'has its own'][granted] ?? `has ${granted}`;
+  const senders = votesInFlight.map((name) => `${name}’s`);
+  const inFlight = votesInFlight.length === 0 ? '' : `; ${listWithVerb(senders, 'is', 'are')} in flight`;
+  const behind = unaware.length === 0 ? '' : ` ${listWithVerb(unaware, 'has', 'have')} not seen this term yet.`;
+  return `${candidate} needs ${plural(needed, 'vote')} and ${has}${inFlight}.${behind}`;
+}
+
+function votesLost({ losses: { candidate, isPreVote, grants, requests } }: Reason<'votesLost'>, term: Term): string {
+  const vote = isPreVote ? term('pre-vote', 'trial vote') : 'vote';
+  const lost = (noun: string, route: string, { length }: readonly string[]) =>
+    length === 0 ? [] : [length === 1 ? `The ${noun} ${route} was lost.` : `The ${noun}s ${route} were lost.`];
+  return [
+    ...lost(vote, `of ${list(grants)} for ${candidate}`, grants),
+    ...lost(`${vote} request`, `from ${candidate} to ${list(requests)}`, requests),
+  ].join(' ');
+}
+
+function splitVotes({ candidates, needed, isOver, next }: Reason<'splitVotes'>): string {
+  const given = candidates.every(({ votes }) => votes === 1)
+    ? `${list(candidates.map(({ name }) => name))} voted for themselves`
+    : `Votes: ${list(candidates.map(({ name, votes }) => `${name} has ${votes}`))}`;
+  const then = isOver && next !== undefined ? ` ${next} times out first.` : '';
+  return `${isOver ? 'The votes are split. ' : ''}${given}, but a leader needs ${needed}.${then}`;
+}
+
+/** Counts the acknowledgements that the leader has received. More members may already have the entry on disk. */
+function acks({ leader, counted, needed }: Reason<'counting' | 'firstEntry'>, term: Term): string {
+  const total = plural(needed, term('ack', 'confirmation'));
+  return `${leader} needs ${total} and has ${counted}.`;
+}
+
+function seconds(time: number): string {
+  return `${(time / 1_000_000).toFixed(time < 500_000 && time % 100_000 !== 0 ? 2 : 1)} s`;
+}
+
+/** The statement and its explanation. */
+export function describeBreach(breach: SafetyBreach): readonly [string, string] {
+  if (breach.type === 'sameTerm')
+    return [
+      `${list(breach.leaders)} lead the same term, ${breach.term}.`,
+      'Each can put a different entry at the same place in the log.',
+    ];
+  if (breach.type === 'twoQuorums')
+    return [`Split brain: ${list(breach.leaders)} can each commit.`, 'Each counts on members that the other does not.'];
+  const { type, member, index, term } = breach;
+  const committed = `Entry ${index} was committed with term ${term}`;
+  return type === 'lacks'
+    ? [`${member} lacks committed entry ${index}.`, `${committed}, but is not in ${member}’s log.`]
+    : [`Two different entries are committed as entry ${index}.`, `${committed}, but ${member} has committed another one.`];
+}

@@ -1,0 +1,246 @@
+/** The headline's small line, in Chinese. */
+import { unreachable } from '../../base/index.ts';
+import type { Rationale, SafetyBreach, VoteRejection } from '../../view/explainHeadline.ts';
+import { type Term, termsFor } from '../en/simpleTerms.ts';
+import { describeFaults } from './activeFaults.ts';
+import { electionObstacle } from './diagnoses.ts';
+import { machineReason } from './headlineMachines.ts';
+import { describeRequest } from './requestStates.ts';
+import { describeChanges } from './results.ts';
+
+type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
+
+export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = false): string {
+  const term = termsFor(isSimple);
+  switch (reason.type) {
+    case 'idle':
+      return `Leader 每 ${reason.heartbeat / 1000}\u00a0ms 发一次心跳。${voters(reason)}可容忍任意 ${reason.tolerated} 个故障。`;
+    case 'heartbeats':
+      return `Leader 每 ${reason.heartbeat / 1000}\u00a0ms 发一次心跳。`;
+    case 'noHeartbeats':
+    case 'waitsForSync':
+    case 'disk':
+    case 'clockRate':
+    case 'wallClock':
+      return machineReason(reason, term);
+    case 'singleMember':
+      return '只有一个投票节点，日志在本机落盘即提交。';
+    case 'faultTolerance':
+      return describeTolerance(reason);
+    case 'noElection':
+      return electionObstacle(reason.obstacle, false);
+    case 'firstTimer':
+      return `Follower 收不到心跳，超时后就会发起选举。${reason.member} 将最先超时。`;
+    case 'preVote':
+      return `${reason.candidate} ${term('发起 PreVote', '先问谁愿意选它')}：有 ${reason.needed} 票才进入任期 ${reason.term}，目前 ${reason.granted} 票。`;
+    case 'votes':
+      return votes(reason);
+    case 'refused':
+      return refused(reason.refused, isSimple);
+    case 'votesLost':
+      return votesLost(reason, term);
+    case 'sawLaterTerm':
+      return `${reason.old} 此前还是旧任期的 Leader，发现更高的任期后随即退位。`;
+    case 'gaveUp':
+      return `${reason.member} 已进入任期 ${reason.term}，放弃了自己从条目 ${reason.index} 起的日志。`;
+    case 'splitVotes':
+      return splitVotes(reason);
+    case 'firstEntry':
+      return `新 Leader 的${term(' no-op ', '空白')}条目提交时，之前的条目会一并提交。${acks(reason)}`;
+    case 'sent':
+      return `客户端已把请求发往 ${reason.member}。`;
+    case 'responded':
+      return `${reason.member} 已发出响应。`;
+    case 'forwarded':
+      return `${reason.member} 不是 Leader，把请求转发给 ${reason.leader}。`;
+    case 'request':
+      return describeRequest(reason.state, false, isSimple);
+    case 'counting':
+      return `多数派落盘后才能提交。${acks(reason)}`;
+    case 'readChecks':
+      return `${reason.leader} 先向多数派确认自己仍是 Leader，避免读到旧数据。`;
+    case 'onMajority':
+      return onMajority(reason, term);
+    case 'lostWrite':
+      return `它曾作为条目 ${reason.write.index} 提交，但 ${list(reason.write.wiped)} 的数据随后被清空。Raft 的前提是磁盘不丢数据。`;
+    case 'leasesRestarted':
+      return `${reason.leader} 当选 Leader 后，所有租约的 TTL 都已重新计时。`;
+    case 'revoked':
+      return reason.changes === undefined
+        ? `条目 ${reason.index} 提交后才会撤销租约 ${reason.lease}。这个条目应用之前，绑定的 key 仍然存在。`
+        : `条目 ${reason.index} 撤销了租约 ${reason.lease}，${describeChanges(reason.changes)}。`;
+    case 'stepsDown': {
+      if (reason.ignoredBy.length > 0)
+        return `${list(reason.ignoredBy)} 不响应 ${reason.old} 的旧任期消息${term(`。这与图 2 不同：按图 2 应当响应，${reason.old} 就会退位`, '，它无从得知新任期')}。`;
+      if (reason.sinceQuorumContact === 0) return `${reason.old} 还不知道多数派已选出 ${reason.current}。`;
+      const silent = `${reason.old} 已有 ${seconds(reason.sinceQuorumContact)}没收到多数派的响应`;
+      return `${silent}${reason.isImminent ? '，即将退为 Follower' : ''}。多数派已选出 ${reason.current}。`;
+    }
+    case 'learnsNewTerm':
+      return `${reason.old} 一收到 ${reason.from} 的消息就会发现任期 ${reason.term}，随即退为 Follower。`;
+    case 'hearsNoQuorum': {
+      const count = `只有 ${reason.reached} 个（含自己），多数派需要 ${reason.needed} 个`;
+      const reach = reason.isHeard
+        ? `${reason.leader} 的消息发得出去，响应却回不来：双向连通的节点${count}`
+        : `${reason.leader} 能连通的节点${count}`;
+      const silent = reason.sinceQuorumContact === 0 ? '' : `；已有 ${seconds(reason.sinceQuorumContact)}没收到多数派的响应`;
+      return `${majorityOf(reason.side)}${reach}${silent}。`;
+    }
+    case 'overwrites': {
+      const ranges = reason.conflicts.map(({ members, index }) => `${list(members)} 从条目 ${index} 起`);
+      const lead = reason.claims.length > 0 ? `${reason.leader} 会覆盖这些未提交的条目` : `这些条目与 ${reason.leader} 的不一致`;
+      return `${lead}：${ranges.join('，')}。`;
+    }
+    case 'neverCommitted':
+      return `请求对应的条目 ${reason.index}（任期 ${reason.term}）没有提交，${reason.leader} 上也没有这一条。`;
+    case 'lags':
+      return `${reason.member} 的日志同步到条目 ${reason.matchIndex}，${reason.leader} 已到 ${reason.last}，正在补发。`;
+    case 'snapshot': {
+      const snapshot = term('快照', '完整的数据副本');
+      const compacted = `${reason.leader} 的日志已压缩到条目 ${reason.compacted}`;
+      return reason.index === undefined
+        ? `${compacted}，${reason.member} 只能靠${snapshot}追上。`
+        : `${compacted}，因此改向 ${reason.member} 发送${snapshot}（到条目 ${reason.index}）。`;
+    }
+    case 'transfer':
+      return `${reason.to} 的日志已追平，不等计时结束，直接发起任期 ${reason.term + 1} 的选举。`;
+    case 'transferTimeout':
+      return `超过一个${term('选举超时', '倒计时')}仍未完成，Leader 就放弃转移。`;
+    case 'joint':
+      return `${term('联合共识期间', '成员变更完成前')}，选举和提交都需要旧配置的 ${reason.old} 个节点和新配置的 ${reason.new} 个节点同意。`;
+    case 'alarm':
+      return reason.alarm === 'nospace'
+        ? '存储超出配额，仍可读取和删除。先用 del、compaction 和 defrag 释放空间，再执行 alarm disarm。'
+        : '节点间数据不一致，仍可读取。先修复或替换数据损坏的节点，再执行 alarm disarm。';
+    case 'faults':
+      return describeFaults(reason.faults, reason.isBlocking);
+    case 'splitBrain':
+      return `${reason.old} 是旧集群的 Leader，${reason.forced} 则强制建立了新集群，两边的数据可能不一致。`;
+    case 'leaderRemoved':
+      return '被移除的 Leader 不再接受写入，要等选出新 Leader。';
+    case 'shuttingDown':
+      return `收到 SIGTERM 后，它拒绝新的客户端，等待未结束的请求和 watch，${reason.isLeader ? '尝试转移 Leader 后' : '然后'}退出。`;
+    case 'breach':
+      return describeBreach(reason.breach)[1];
+    case 'commitIndex':
+      return `${reason.leader} 已提交到条目 ${reason.index}。`;
+    case 'commitStuck':
+      return `无论收到多少确认，${reason.leader} 都只提交到条目 ${reason.index}。`;
+    case 'unsafe':
+      return `已打开 ${reason.name}，通常的规则在这里不适用。`;
+    case 'operational':
+      return '其余节点继续运行。';
+    default:
+      return unreachable(reason);
+  }
+}
+
+function majorityOf(side: Reason<'hearsNoQuorum'>['side']): string {
+  return side === undefined ? '' : `${side === 'old' ? '旧' : '新'}配置中 `;
+}
+
+function onMajority({ index, endpoint, follows, cannotHearLeader, claims }: Reason<'onMajority'>, term: Term): string {
+  const mayRespond = `，${endpoint} ${follows ? '应用后即可' : '可以'}响应客户端`;
+  const then = endpoint === undefined ? '' : cannotHearLeader ? `，但 ${endpoint} 收不到 Leader 的消息，还不知道` : mayRespond;
+  return `条目 ${index} 已在多数派落盘${then}。${claims.length > 0 ? `${term('commit index ', '提交进度')}随后同步给 Follower。` : ''}`;
+}
+
+/** Also shown beside the event. */
+export function refused(reason: VoteRejection, isSimple = false): string {
+  const term = termsFor(isSimple);
+  switch (reason.type) {
+    case 'newerLog': {
+      const { voter, index, candidate, candidateTerm, candidateIndex } = reason;
+      return reason.term === candidateTerm
+        ? `${voter} 拒绝投给 ${candidate}：自己的日志已到条目 ${index}，${candidate} 只到 ${candidateIndex}。`
+        : `${voter} 拒绝投给 ${candidate}：自己最后一个条目的任期是 ${reason.term}，${candidate} 的只有 ${candidateTerm}。`;
+    }
+    case 'comparedLogs':
+      return `${reason.voter} 拒绝投给 ${reason.candidate}：自己的日志到条目 ${reason.index}（任期 ${reason.term}），${reason.candidate} 的到条目 ${reason.candidateIndex}（任期 ${reason.candidateTerm}）。`;
+    case 'hasVote':
+      return `${reason.voter} 拒绝投给 ${reason.candidate}：自己${term('的 votedFor 是', '记录的选票投给了')} ${reason.vote}。`;
+    case 'voted':
+      return `${reason.voter} 拒绝投给 ${reason.candidate}：任期 ${reason.term} 的票已投给${reason.vote === reason.voter ? '自己' : ` ${reason.vote}`}。`;
+    case 'laterTerm':
+      return `${reason.voter} 拒绝投给 ${reason.candidate}：自己已在任期 ${reason.term}，而请求的任期是 ${reason.asked}。`;
+    case 'leads':
+      return `${reason.voter} 忽略了 ${reason.candidate} 的请求：当时它自己就是 Leader。`;
+    case 'hearsLeader': {
+      const { voters, leader, candidate, ago, isAnswered } = reason;
+      const heard = seconds(Math.max(1, Math.ceil(ago / 100_000)) * 100_000);
+      const cause = {
+        fsync: `${term('阻塞在 fsync 上时不会 tick', '磁盘阻塞时倒计时不走')}，所以仍认为 ${leader} 是 Leader`,
+        ticks: `${term('累计的 tick 数还不够一个选举超时', '倒计时还没走完')}，所以仍认为 ${leader} 是 Leader`,
+        none: `${heard}内刚收到过 Leader ${leader} 的消息`,
+      }[reason.overdue ?? 'none'];
+      return `${list(voters)} ${isAnswered ? '拒绝' : '忽略'}了 ${candidate} 的请求：${cause}。`;
+    }
+    default:
+      return unreachable(reason);
+  }
+}
+
+function voters({ members, learners }: { readonly members: number; readonly learners: number }): string {
+  return `${members} 个${learners === 0 ? '节点' : '投票节点'}`;
+}
+
+function describeTolerance(reason: Reason<'faultTolerance'>): string {
+  const { running, needed } = reason;
+  const quorum = `${voters(reason)}的多数派是 ${needed} 个`;
+  if (reason.tolerated > 0) {
+    return running === reason.members
+      ? `${quorum}，可容忍任意 ${reason.tolerated} 个故障。`
+      : `${quorum}，目前 ${running} 个在运行，还能容忍 ${reason.tolerated} 个故障。`;
+  }
+  return running === needed
+    ? `${quorum}，目前正好 ${running} 个在运行，再故障一个就无法提交。`
+    : `${quorum}，${reason.critical.join('、')} ${reason.critical.length > 1 ? '中任何一个' : '一旦'}故障就凑不齐。`;
+}
+
+function votes({ candidate, needed, granted, votesInFlight, unaware }: Reason<'votes'>): string {
+  const has = ['自己的一票正在落盘', '目前只有自己的一票'][granted] ?? `目前 ${granted} 票`;
+  const inFlight = votesInFlight.length === 0 ? '' : `，${list(votesInFlight)} 的票还在路上`;
+  const behind = unaware.length === 0 ? '' : `${list(unaware)} 还不知道新任期。`;
+  return `${candidate} 需要 ${needed} 票，${has}${inFlight}。${behind}`;
+}
+
+function votesLost({ losses: { candidate, isPreVote, grants, requests } }: Reason<'votesLost'>, term: Term): string {
+  const lostGrants =
+    grants.length === 0 ? '' : `${list(grants)} 投给 ${candidate} 的${isPreVote ? term(' PreVote ', '试探') : ''}票在途中丢失了。`;
+  const lostRequests =
+    requests.length === 0
+      ? ''
+      : `${candidate} 发给 ${list(requests)} 的${isPreVote ? term(' PreVote ', '试探') : '投票'}请求丢失了。`;
+  return lostGrants + lostRequests;
+}
+
+function splitVotes({ candidates, needed, isOver, next }: Reason<'splitVotes'>): string {
+  const given = candidates.every(({ votes }) => votes === 1)
+    ? `${list(candidates.map(({ name }) => name))} 都投给了自己`
+    : candidates.map(({ name, votes }) => `${name} 得 ${votes} 票`).join('，');
+  return `${isOver ? '选票被瓜分：' : ''}${given}，而当选需要 ${needed} 票。${isOver && next !== undefined ? `${next} 将最先超时。` : ''}`;
+}
+
+/** Counts the acknowledgements that the leader has received. More members may already have the entry on disk. */
+function acks({ leader, counted, needed }: Reason<'counting' | 'firstEntry'>): string {
+  return `${leader} 需要 ${needed} 个节点落盘确认，目前 ${counted} 个。`;
+}
+
+function seconds(time: number): string {
+  return `${(time / 1_000_000).toFixed(time < 500_000 && time % 100_000 !== 0 ? 2 : 1)} 秒`;
+}
+
+export function list(names: readonly string[]): string {
+  return names.join('、');
+}
+
+export function describeBreach(breach: SafetyBreach): readonly [string, string] {
+  if (breach.type === 'sameTerm')
+    return [`${breach.leaders.join('、')} 都是任期 ${breach.term} 的 Leader。`, '它们可能在同一位置写入不同的日志。'];
+  if (breach.type === 'twoQuorums') return [`脑裂：${breach.leaders.join('、')} 都能提交。`, '它们各自依靠的节点没有交集。'];
+  const { type, member, index, term } = breach;
+  const committed = `位置 ${index} 已提交了任期 ${term} 的日志`;
+  return type === 'lacks'
+    ? [`${member} 缺少已提交的条目 ${index}。`, `${committed}，但 ${member} 没有这个条目。`]
+    : [`位置 ${index} 上提交了不同的日志。`, `${committed}，但 ${member} 提交的是另一条。`];
+}

@@ -1,0 +1,129 @@
+/** Explains who leads, and what is wrong if no single leader reaches a quorum. */
+import {
+  absenceOf,
+  absentMembers,
+  activeLeaders,
+  canAnyCommit,
+  claimCommit,
+  claimNoCommit,
+  claimNoElection,
+  claimStepDown,
+  countReached,
+  electionObstacleOf,
+  firstTimer,
+  groupOf,
+  isActive,
+  isHeardByQuorum,
+  mayCommitInTerm,
+  membersIgnoring,
+  modelOf,
+  reachesQuorum,
+  sourceOfNewerTerm,
+} from '../availability/index.ts';
+import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { timingOf } from '../frame/machineSelectors.ts';
+import { explainElection, explainUnelectable } from './election.ts';
+import type { Explanation, LeaderStatus, Rationale } from './explanation.ts';
+import { explainCommitDelay, explainObstacle, explainSyncingVoters } from './faults.ts';
+import { timeSinceQuorumContact } from './quorumContact.ts';
+import { mainVoteRejection } from './voteRejections.ts';
+
+/** After this share of an election timeout without hearing a majority, a leader is about to step down. Thesis §6.2. */
+const STEP_DOWN_WARNING = 0.7;
+
+/** @param leader the only one, if it reaches a quorum */
+export function explainLeadership(frame: Frame, leader: MemberFrame | undefined): Explanation {
+  if (leader !== undefined)
+    return { leaderStatus: { type: 'leads', leader: leader.name, term: leader.term }, why: { type: 'operational' } };
+  const leaders = activeLeaders(frame);
+  const [current, older] = leaders;
+  if (current === undefined) return explainNoLeader(frame);
+  return older === undefined ? explainCutOff(frame, current) : explainTwoLeaders(frame, current, older, leaders);
+}
+
+function explainNoLeader(frame: Frame): Explanation {
+  // A paused or blocked leader keeps its role, also after a later term has begun.
+  const suspended = frame.members.find(({ role, health, former }) => role === 'leader' && health === 'up' && former === undefined);
+  const former = frame.members[frame.lastLeader - 1] ?? suspended;
+  const absence = former && absenceOf(frame, former);
+  if (former !== undefined && absence === 'blocked') {
+    const why = explainElection(frame)?.why ?? { type: 'noHeartbeats', leader: former.name, first: firstTimer(frame)?.name };
+    return { leaderStatus: { type: 'blockedLeader', leader: former.name }, why };
+  }
+  const obstacle = electionObstacleOf(frame);
+  const why: Rationale = obstacle === undefined ? explainVacancy(frame) : { type: 'noElection', obstacle };
+  const model = modelOf(frame);
+  const claims = claimNoElection(model, frame.members);
+  const noCommit = obstacle?.type === 'tooFew' && suspended === undefined ? claimNoCommit(model, frame.members) : [];
+  if (claims.length > 0)
+    return {
+      leaderStatus:
+        noCommit.length > 0 ? { type: 'noQuorum', claims: [...claims, ...noCommit] } : { type: 'noElection', obstacle, claims },
+      why,
+    };
+  if (former === undefined && frame.lastLedTerm === 0) return { leaderStatus: { type: 'noLeaderYet' }, why };
+  return { leaderStatus: { type: 'noLeader', stopped: absence && former?.name, isPaused: absence === 'paused' }, why };
+}
+
+/** The state of an election that neither links nor logs rule out. */
+function explainVacancy(frame: Frame): Rationale {
+  const rejected = frame.members.find((member) => isActive(frame, member) && member.refusals.some(({ isAnswered }) => isAnswered));
+  const refused = rejected && mainVoteRejection(frame, rejected);
+  const first = firstTimer(frame);
+  const isStuck = canAnyCommit(modelOf(frame)) === 'no';
+  return (
+    (isStuck ? explainSyncingVoters(frame, absentMembers(frame, 'blocked')) : undefined) ??
+    explainElection(frame)?.why ??
+    (refused && { type: 'refused', refused }) ??
+    explainUnelectable(frame, frame.members) ??
+    explainObstacle(frame, (model) => canAnyCommit(model) !== 'no') ??
+    (first === undefined ? { type: 'operational' } : { type: 'firstTimer', member: first.name })
+  );
+}
+
+function explainTwoLeaders(frame: Frame, current: MemberFrame, old: MemberFrame, leaders: readonly MemberFrame[]): Explanation {
+  const model = modelOf(frame);
+  const areDeposed = leaders.every((leader) => leader === current || !mayCommitInTerm(model, leader));
+  const commits = areDeposed && reachesQuorum(frame, current) ? claimCommit(model, groupOf(model, current)) : [];
+  const noCommit = claimNoCommit(model, leaders);
+  const leaderStatus: LeaderStatus = {
+    type: 'twoLeaders',
+    leaders: leaders.length,
+    current: current.name,
+    canCommit: commits.length > 0 || (noCommit.length > 0 ? false : undefined),
+    claims: commits.length > 0 ? [...commits, ...claimNoCommit(model, [old])] : noCommit,
+  };
+  const from = sourceOfNewerTerm(model, old);
+  const claims = claimStepDown(model, old);
+  if (from !== undefined)
+    return {
+      leaderStatus,
+      why: { type: 'learnsNewTerm', old: old.name, from: from.name, term: from.term, claims },
+    };
+  const sinceQuorumContact = timeSinceQuorumContact(frame, old);
+  const isImminent = claims.length > 0 && sinceQuorumContact >= STEP_DOWN_WARNING * timingOf(frame, old.ordinal).electionTimeout;
+  const why: Rationale = {
+    type: 'stepsDown',
+    old: old.name,
+    sinceQuorumContact,
+    isImminent,
+    ignoredBy: membersIgnoring(model, old).map(({ name }) => name),
+    current: current.name,
+    claims: isImminent ? claims : [],
+  };
+  return { leaderStatus, why };
+}
+
+function explainCutOff(frame: Frame, leader: MemberFrame): Explanation {
+  const { name, term } = leader;
+  const claims = claimNoCommit(modelOf(frame), [leader]);
+  const leaderStatus: LeaderStatus = { type: 'cutOffLeader', leader: name, term, claims };
+  const election = explainElection(frame);
+  if (election !== undefined) return { leaderStatus, why: election.why };
+  const sinceQuorumContact = timeSinceQuorumContact(frame, leader);
+  const { have: reached, needed, side } = countReached(frame, leader);
+  const isHeard = isHeardByQuorum(frame, leader);
+  const obstacle = explainSyncingVoters(frame, absentMembers(frame, 'blocked')) ?? explainCommitDelay(frame, leader);
+  const why: Rationale = obstacle ?? { type: 'hearsNoQuorum', leader: name, isHeard, reached, needed, side, sinceQuorumContact };
+  return { leaderStatus, why };
+}

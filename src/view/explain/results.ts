@@ -1,0 +1,50 @@
+/** Explains what became of data and of the latest command. */
+import { rangeContains } from '../../engine/kv/index.ts';
+import type { CommandResult } from '../frame/commandResult.ts';
+import type { Frame } from '../frame/frame.ts';
+import { watchStateOf } from '../results/blockingResults.ts';
+import { lostWriteOf } from '../selectors/lostWrite.ts';
+import { requestStateOf, writeOutcomeOf } from '../selectors/requestState.ts';
+import type { Finding } from './explanation.ts';
+import { type Situation, typedWatches } from './latestEvent.ts';
+
+/** It stays until the user's next command, and returns with a read of the key. Faults and elections are its aftermath. */
+export function explainLostWrite({ frame, latest, leader, isWithheld }: Situation): Finding | undefined {
+  const write = isWithheld ? undefined : lostWriteOf(frame);
+  if (write === undefined) return undefined;
+  const { result, call, cause, at } = latest;
+  const range = result?.type === 'get' ? result.range : undefined;
+  const isRead = range !== undefined && rangeContains(range, write.bytes);
+  const hasWritten = frame.callIndex.commands.some(
+    (each) =>
+      each.result.begunAt > write.since && each.result.at <= frame.time && ['put', 'delete', 'txn'].includes(each.result.type),
+  );
+  const isAftermath = result === undefined && call === undefined && (cause === 'election' || cause.startsWith('start')) && leader;
+  if (at > write.since && (hasWritten || !(isRead || isAftermath))) return undefined;
+  return { activity: { type: 'lostWrite', write }, why: { type: 'lostWrite', write } };
+}
+
+export function explainResult({ frame, latest: { result } }: Situation): Finding | undefined {
+  return result && findingOf(frame, result);
+}
+
+/** A watch whose client is paused or isolated. */
+export function explainStalledWatch({ frame, latest }: Situation): Finding | undefined {
+  const stalled = typedWatches(frame)
+    .filter(({ client }) => `${client}` === latest.fault?.text)
+    .map((watch) => watchStateOf(frame, watch))
+    .findLast((state) => state?.type === 'watching' && state.clientFault !== undefined);
+  return stalled && findingOf(frame, stalled);
+}
+
+/** Of a request that got no response, the frame also knows where it stopped, and whether a write without an entry is lost. */
+function findingOf(frame: Frame, given: CommandResult): Finding {
+  const isUnanswered = given.type === 'failed' && given.cause === 'timeout' && ['none', 'unknown', 'lost'].includes(given.effect);
+  const call = isUnanswered
+    ? [...frame.calls, frame.failedCalls?.[given.client]].find((each) => each?.id === given.call)
+    : undefined;
+  const isLost =
+    call !== undefined && given.type === 'failed' && given.effect === 'unknown' && writeOutcomeOf(frame, call) === 'lost';
+  const result: CommandResult = isLost ? { ...given, effect: 'lost' } : given;
+  return { activity: { type: 'result', result }, why: { type: 'result', result, request: call && requestStateOf(frame, call) } };
+}

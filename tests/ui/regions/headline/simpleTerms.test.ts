@@ -1,0 +1,28 @@
+/**
+ * In seeded random situations, Simple's headline has no term of Raft that the introduction has not taught.
+ *
+ * @module-tag long
+ */
+import { expect, test } from 'vitest';
+import { drawPlan, momentsOf } from '../../../../src/cli/sim/claims/moments.ts';
+import { ENGLISH, loadMessages } from '../../../../src/i18n/index.ts';
+import { explain } from '../../../../src/view/index.ts';
+import { scaled } from '../../../scale.ts';
+import { headlineText } from '../../../view/headlineText.ts';
+
+const UNTAUGHT =
+  /quorum|voter|pre-?vote|ReadIndex|no-op|\backs?\b|index|a snapshot|joint|steps? down|\bticks?\b|proposal|election timeout|Figure 2|votedFor|索引|快照|联合共识|选举超时|提案/i;
+const CHINESE = await loadMessages('zh');
+
+test('Simple words the same facts without the terms that Detailed uses', { timeout: scaled(60_000) }, () => {
+  const explanations = Array.from({ length: scaled(12) }, (_, i) =>
+    Array.from(momentsOf(drawPlan(2_001 + i), 30), ({ frame }) => explain(frame, { resultsAfter: 0 })),
+  ).flat();
+  const untaught = (isSimple: boolean) =>
+    explanations
+      .flatMap((each) => [ENGLISH, CHINESE].map((messages) => headlineText(each, messages, isSimple)))
+      // A message fault is named by the type that the user chose.
+      .filter((text) => UNTAUGHT.test(text.replace(/Msg\w+/g, '')));
+  expect([...new Set(untaught(true))]).toEqual([]);
+  expect(untaught(false)).not.toEqual([]);
+});
