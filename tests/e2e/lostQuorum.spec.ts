@@ -12,13 +12,13 @@ test('a lost quorum is recovered with --force-new-cluster, and an old member joi
   await inPage(page, (run) => [2, 3, 4, 5].map((member) => run.act({ type: 'crash', member })));
   await advanceBy(page, 2 * SECOND);
   const headline = page.locator('[data-region="statement"]');
-  await expect(headline).toContainText('No quorum');
+  await expect(headline).toContainText('No majority');
 
   await chooseInMemberMenu(page, 1, 'Shut down n1');
   await advanceBy(page, SECOND / 5);
   await chooseInMemberMenu(page, 1, 'Data and start flags', 'Start as a new cluster');
   await advanceBy(page, 2 * SECOND);
-  await expect(headline).toContainText('n1 leads term');
+  await expect(headline).toContainText('n1 is the new leader');
   const notice = page.getByRole('region', { name: 'Recovery' });
   await expect(notice).toContainText('n1 forced a new cluster and removed the other members. It kept every committed entry.');
 

@@ -30,7 +30,7 @@ import { explainCommitDelay, explainObstacle } from './faults.ts';
 import type { Situation } from './latestEvent.ts';
 import { explainSyncing } from './machines.ts';
 
-export function explainCommand({ frame, latest: { call }, isWithheld }: Situation): Finding | undefined {
+export function explainCommand({ frame, latest: { call, isExample }, isWithheld }: Situation): Finding | undefined {
   if (call === undefined) return undefined;
   const model = modelOf(frame);
   const endpoint = frame.members[call.member - 1];
@@ -38,6 +38,7 @@ export function explainCommand({ frame, latest: { call }, isWithheld }: Situatio
   const leaders = endpoint?.former === undefined ? activeLeaders(frame) : [];
   const leader = leaders.find(({ term }) => term === call.term) ?? leaders[0];
   const [phase, why] = progressOf(frame, call, leader);
+  if (isExample) return { why };
   const entry =
     phase === 'replicating' && leader !== undefined && !isWithheld ? prospectOfEntry(model, leader, call.index) : undefined;
   const command = typedCommandOf(frame, call);

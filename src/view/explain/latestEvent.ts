@@ -25,6 +25,8 @@ export interface LatestEvent {
   readonly fault?: ActionDescription;
   /** A call that waits for its response. */
   readonly call?: CallFrame;
+  /** The page has made the call itself, so it is no news. */
+  readonly isExample?: boolean;
   readonly result?: CommandResult;
   /** A lease's expiry, or an automatic compaction. */
   readonly entry?: EntryText;
@@ -45,7 +47,8 @@ type Candidate = Omit<LatestEvent, 'isRecent'>;
 /** @param resultsAfter the calls up to this one have no result */
 export function latestEventOf(frame: Frame, resultsAfter: number): LatestEvent {
   const { lastFault, leadershipChangedAt, timing, time } = frame;
-  const result = Number.isFinite(resultsAfter) ? latestOrWatchResult(frame) : undefined;
+  const hasResults = Number.isFinite(resultsAfter);
+  const result = hasResults ? latestOrWatchResult(frame) : undefined;
   const call = frame.calls.findLast((each) => isAwaited(frame, each));
   // Of events at one instant, the last in this list counts.
   const events: readonly (Candidate | false | undefined)[] = [
@@ -53,7 +56,7 @@ export function latestEventOf(frame: Frame, resultsAfter: number): LatestEvent {
     leadershipChangedAt !== undefined && { cause: 'election', at: leadershipChangedAt },
     result && result.call > resultsAfter && { cause: result.type === 'failed' ? 'failure' : 'result', at: result.at, result },
     lastFault && { cause: lastFault.description.is, at: lastFault.at, fault: lastFault.description },
-    call && { cause: 'command', at: call.begunAt, call },
+    call && { cause: 'command', at: call.begunAt, call, isExample: hasResults && call.id <= resultsAfter },
   ];
   const latest = events.reduce<Candidate>((best, each) => (each && each.at >= best.at ? each : best), { cause: 'none', at: 0 });
   return { ...latest, isRecent: time - latest.at < HORIZON * timing.electionTimeout };
