@@ -33,7 +33,7 @@ import { withUnsafeSwitches } from './explain/unsafeRuns.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
 import { oldClusterLeader } from './selectors/safetyBreach.ts';
 
-export type { ClusterActivity, Explanation, LeaderStatus, Rationale, Service, VoteRejection } from './explain/explanation.ts';
+export type { ClusterActivity, Explanation, LeaderStatus, Rationale, ServiceStatus, VoteRejection } from './explain/explanation.ts';
 export type { RequestState } from './selectors/requestState.ts';
 export type { SafetyBreach } from './selectors/safetyBreach.ts';
 

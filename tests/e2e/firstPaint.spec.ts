@@ -134,7 +134,9 @@ test('another seed starts with its members in place, without roles until they ar
   expect(frames[0]?.roles).toBe(Array(5).fill('stopped follower').join(', '));
   expect(frames.at(-1)?.roles).toContain('up leader');
   // No frame explains the cluster as it was before it started.
-  expect(reasons.filter((reason) => !reason.includes('web worker'))).toEqual([expect.stringContaining('The leader sends a heartbeat')]);
+  expect(reasons.filter((reason) => !reason.includes('web worker'))).toEqual([
+    expect.stringContaining('The leader sends a heartbeat'),
+  ]);
   expect(layoutShifts).toEqual([]);
 });
 

@@ -8,33 +8,20 @@ import { expect, test } from 'vitest';
 import { ENGLISH, type Messages, nameClients } from '../../src/i18n/index.ts';
 import * as CHINESE from '../../src/i18n/zh/groups.ts';
 import { freshScenario, SECOND } from '../../src/sim/index.ts';
-import { createConsoles } from '../../src/ui/core/consoles/consoles.ts';
 import { historyTexts } from '../../src/ui/regions/history/historyTexts.ts';
 import { cellText } from '../../src/ui/regions/log/cellText.ts';
 import { clientViews } from '../../src/ui/regions/stage/clients/clientViews.ts';
 import { entriesAt, explain, type HistoryOperation, importantIndexes } from '../../src/view/index.ts';
 import { putX } from '../view/clientHistoryBuilders.ts';
 import { headlineText } from '../view/headlineText.ts';
+import { consolesOf } from './inlineConsoles.ts';
 import { openInlineRun } from './inlineRun.ts';
 
 const NOT_RAFT = 'This does not choose Raft’s leader; see move-leader.';
 
 function openConsoles() {
   const run = openInlineRun({ ...freshScenario(3, 7), electionTimeouts: { 1: [19], 2: [19], 3: [10] } }, [], 2 * SECOND);
-  const ignore = () => '';
-  const options = {
-    followKey: ignore,
-    wake: ignore,
-    isOpen: () => true,
-    setOpen: ignore,
-    runInNewBranch: ignore,
-    save: ignore,
-    helpText: ignore,
-    shellResetText: ignore,
-  };
-  const store = createConsoles(run, { ...options, canSplit: () => true, firstClient: 1 });
-  while (store.getState().tabs.length < 3) store.getState().add();
-  for (const client of [1, 2, 3]) store.getState().setMember(client, client);
+  const store = consolesOf(run, 3);
   const wait = async (seconds: number) => {
     for (const end = run.live() + seconds * SECOND; run.live() < end; ) await run.advanceTo(run.live() + SECOND / 50);
   };

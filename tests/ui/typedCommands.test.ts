@@ -6,10 +6,10 @@
 import { expect, test } from 'vitest';
 import { ENGLISH, formatHint, formatResult, loadMessages } from '../../src/i18n/index.ts';
 import { freshScenario, type Scenario, SECOND } from '../../src/sim/index.ts';
-import { createConsoles } from '../../src/ui/core/consoles/consoles.ts';
 import { cellText } from '../../src/ui/regions/log/cellText.ts';
 import { clientViews } from '../../src/ui/regions/stage/clients/clientViews.ts';
 import { createTimelineBuilder, latestResult, typedCommandOf, updateTimeline } from '../../src/view/index.ts';
+import { consolesOf } from './inlineConsoles.ts';
 import { openInlineRun } from './inlineRun.ts';
 
 const CHINESE = await loadMessages('zh');
@@ -20,11 +20,7 @@ function openConsole(settings: Partial<Scenario> = {}) {
     [],
     8 * SECOND,
   );
-  const ignore = () => '';
-  const ignored = { followKey: ignore, wake: ignore, setOpen: ignore, runInNewBranch: ignore, save: ignore };
-  const callbacks = { ...ignored, helpText: ignore, shellResetText: ignore, isOpen: () => true, canSplit: () => true };
-  const store = createConsoles(run, { ...callbacks, firstClient: 1 });
-  store.getState().setMember(1, 1);
+  const store = consolesOf(run, 1);
   const session = () => store.getState().tabs[0]?.session;
   const wait = (seconds: number) => run.advanceTo(run.live() + seconds * SECOND);
   const said = (messages = ENGLISH) => {

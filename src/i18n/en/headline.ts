@@ -1,7 +1,7 @@
 /** The headline's large line. It is read aloud, and uses only the terms of Raft that the introduction teaches. */
 
 import { durationText, unreachable } from '../../base/index.ts';
-import type { ClusterActivity, LeaderStatus, Service } from '../../view/explainHeadline.ts';
+import type { ClusterActivity, LeaderStatus, ServiceStatus } from '../../view/explainHeadline.ts';
 import { describeBreach, refused, why } from './headlineReasons.ts';
 import { list, listWithVerb, plural } from './lists.ts';
 import { describeChanges, describeCompaction } from './results.ts';
@@ -23,7 +23,7 @@ export const headline = {
 
 const NUMBERS = ['', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight'];
 
-function service({ works, others }: Service): string {
+function service({ works, others }: ServiceStatus): string {
   if (!works) return 'Nothing can be committed.';
   return others === undefined ? 'The cluster works.' : `The other ${NUMBERS[others]} work.`;
 }

@@ -3,11 +3,11 @@ import { durationText } from '../../base/index.ts';
 import type { Rationale } from '../../view/explainHeadline.ts';
 import { faultClause } from './activeFaults.ts';
 import { listWithVerb } from './lists.ts';
-import type { Term } from './simpleTerms.ts';
+import type { ChooseWords } from './simpleTerms.ts';
 
 export function machineReason(
   reason: Extract<Rationale, { type: 'noHeartbeats' | 'waitsForSync' | 'disk' | 'clockRate' | 'wallClock' }>,
-  term: Term,
+  term: ChooseWords,
 ): string {
   const fsync = term('fsync', 'disk write');
   switch (reason.type) {

@@ -7,7 +7,7 @@ import { machineReason } from './headlineMachines.ts';
 import { list, listWithVerb, plural } from './lists.ts';
 import { describeRequest } from './requestStates.ts';
 import { describeChanges } from './results.ts';
-import { type Term, termsFor } from './simpleTerms.ts';
+import { type ChooseWords, termsFor } from './simpleTerms.ts';
 
 type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
 
@@ -140,7 +140,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = f
   }
 }
 
-function onMajority({ index, endpoint, follows, cannotHearLeader, claims }: Reason<'onMajority'>, term: Term): string {
+function onMajority({ index, endpoint, follows, cannotHearLeader, claims }: Reason<'onMajority'>, term: ChooseWords): string {
   const mayRespond = `, so ${endpoint} can respond${follows ? ' once it has applied it' : ''}`;
   const then =
     endpoint === undefined ? '' : cannotHearLeader ? `, but ${endpoint} is cut off and does not know it yet` : mayRespond;
@@ -207,7 +207,7 @@ function votes({ candidate, needed, granted, votesInFlight, unaware }: Reason<'v
   return `${candidate} needs ${plural(needed, 'vote')} and ${has}${inFlight}.${behind}`;
 }
 
-function votesLost({ losses: { candidate, isPreVote, grants, requests } }: Reason<'votesLost'>, term: Term): string {
+function votesLost({ losses: { candidate, isPreVote, grants, requests } }: Reason<'votesLost'>, term: ChooseWords): string {
   const vote = isPreVote ? term('pre-vote', 'trial vote') : 'vote';
   const lost = (noun: string, route: string, { length }: readonly string[]) =>
     length === 0 ? [] : [length === 1 ? `The ${noun} ${route} was lost.` : `The ${noun}s ${route} were lost.`];
@@ -226,7 +226,7 @@ function splitVotes({ candidates, needed, isOver, next }: Reason<'splitVotes'>):
 }
 
 /** Counts the acknowledgements that the leader has received. More members may already have the entry on disk. */
-function acks({ leader, counted, needed }: Reason<'counting' | 'firstEntry'>, term: Term): string {
+function acks({ leader, counted, needed }: Reason<'counting' | 'firstEntry'>, term: ChooseWords): string {
   const total = plural(needed, term('ack', 'confirmation'));
   return `${leader} needs ${total} and has ${counted}.`;
 }

@@ -1,7 +1,7 @@
 /** The headline's large line, in Chinese. */
 
 import { durationText, unreachable } from '../../base/index.ts';
-import type { LeaderStatus, Service } from '../../view/explainHeadline.ts';
+import type { LeaderStatus, ServiceStatus } from '../../view/explainHeadline.ts';
 import type { headline as english, HeadlineActivity } from '../en/headline.ts';
 import { describeBreach, list, refused, why } from './headlineReasons.ts';
 import { describeChanges, describeCompaction } from './results.ts';
@@ -16,7 +16,7 @@ export const headline: typeof english = {
   weSee: (fact) => `我们能看到：${fact}`,
 };
 
-function service({ works, others }: Service): string {
+function service({ works, others }: ServiceStatus): string {
   if (!works) return '任何写入都无法提交。';
   return others === undefined ? '集群仍可用。' : `其余 ${others} 个节点正常。`;
 }

@@ -1,7 +1,7 @@
 /** The headline's small line, in Chinese. */
 import { unreachable } from '../../base/index.ts';
 import type { Rationale, SafetyBreach, VoteRejection } from '../../view/explainHeadline.ts';
-import { type Term, termsFor } from '../en/simpleTerms.ts';
+import { type ChooseWords, termsFor } from '../en/simpleTerms.ts';
 import { describeFaults } from './activeFaults.ts';
 import { electionObstacle } from './diagnoses.ts';
 import { machineReason } from './headlineMachines.ts';
@@ -139,7 +139,7 @@ function majorityOf(side: Reason<'hearsNoQuorum'>['side']): string {
   return side === undefined ? '' : `${side === 'old' ? '旧' : '新'}配置中 `;
 }
 
-function onMajority({ index, endpoint, follows, cannotHearLeader, claims }: Reason<'onMajority'>, term: Term): string {
+function onMajority({ index, endpoint, follows, cannotHearLeader, claims }: Reason<'onMajority'>, term: ChooseWords): string {
   const mayRespond = `，${endpoint} ${follows ? '应用后即可' : '可以'}响应客户端`;
   const then = endpoint === undefined ? '' : cannotHearLeader ? `，但 ${endpoint} 收不到 Leader 的消息，还不知道` : mayRespond;
   return `条目 ${index} 已在多数派落盘${then}。${claims.length > 0 ? `${term('commit index ', '提交进度')}随后同步给 Follower。` : ''}`;
@@ -204,7 +204,7 @@ function votes({ candidate, needed, granted, votesInFlight, unaware }: Reason<'v
   return `${candidate} 需要 ${needed} 票，${has}${inFlight}。${behind}`;
 }
 
-function votesLost({ losses: { candidate, isPreVote, grants, requests } }: Reason<'votesLost'>, term: Term): string {
+function votesLost({ losses: { candidate, isPreVote, grants, requests } }: Reason<'votesLost'>, term: ChooseWords): string {
   const lostGrants =
     grants.length === 0 ? '' : `${list(grants)} 投给 ${candidate} 的${isPreVote ? term(' PreVote ', '试探') : ''}票在途中丢失了。`;
   const lostRequests =

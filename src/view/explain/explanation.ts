@@ -146,7 +146,7 @@ export type ClusterActivity =
   | { readonly type: 'linksCut'; readonly count: number };
 
 /** The end of a large line about a fault: whether writes still succeed. `others`: at all of this many voters that it does not name. */
-export interface Service extends WithClaims {
+export interface ServiceStatus extends WithClaims {
   readonly works: boolean;
   readonly others?: number;
 }
@@ -328,7 +328,7 @@ export type Rationale =
 /** The answer of one row of the headline's table. */
 export interface Finding {
   readonly activity?: ClusterActivity | undefined;
-  readonly service?: Service | undefined;
+  readonly service?: ServiceStatus | undefined;
   readonly why?: Rationale | undefined;
 }
 

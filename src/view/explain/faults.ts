@@ -19,7 +19,7 @@ import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { isInFaultySync, syncTimeOf } from '../frame/machineSelectors.ts';
 import { canDecide, isPresent } from '../frame/membership.ts';
 import { MESSAGE_TYPE_OF } from '../frame/messageTypes.ts';
-import type { Finding, Rationale, Service } from './explanation.ts';
+import type { Finding, Rationale, ServiceStatus } from './explanation.ts';
 import type { Situation } from './latestEvent.ts';
 
 /** Those in the way of `question` come first. Undefined if there is none. */
@@ -91,7 +91,7 @@ export function explainLatestFault(situation: Situation): Finding | undefined {
 }
 
 /** Whether writes succeed at all voters but the `named` ones, or at some member, or at none. Undefined if that is uncertain. */
-export function serviceOf({ frame, isWithheld }: Situation, named: readonly MemberFrame[] = []): Service | undefined {
+export function serviceOf({ frame, isWithheld }: Situation, named: readonly MemberFrame[] = []): ServiceStatus | undefined {
   if (isWithheld) return undefined;
   const model = modelOf(frame);
   const others = named.length === 0 ? [] : frame.members.filter((member) => isPresent(member) && !named.includes(member));

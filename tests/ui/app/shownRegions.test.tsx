@@ -48,19 +48,17 @@ function renderHeadline(app: AppServices): HTMLElement {
 const headlineOf = (app: AppServices) => renderHeadline(app).textContent;
 
 test.each([
-  ['beside the Store', true, [], 'pet = cat'],
-  ['beside the log', false, [], undefined],
-  ['with a member down', true, [{ type: 'crash', member: 3 }], undefined],
-] as const)('the large result %s', (_, isShown, faults, expected) => {
+  ['beside the Store', true, []],
+  ['beside the log', false, []],
+  ['with a member down', true, [{ type: 'crash', member: 3 }]],
+] as const)('the large line is the result %s', (_, isShown, faults) => {
   const app = visit({}, 3_400, faults);
   app.arrangement.dispatch({ type: 'set', showsStore: isShown });
-  const page = renderHeadline(app);
-  expect(page.textContent).toContain('pet = cat');
-  expect(page.querySelector('[data-large-result] p')?.textContent.split(':')[0]).toBe(expected);
+  expect(renderHeadline(app).querySelector('h2')?.textContent).toBe('Stored: pet = cat.');
 });
 
-test('the headline has the state and a result, but no mechanism, Why? or Faults', () => {
+test('the headline has the state or a result, but no heartbeats, Why? or Faults', () => {
   expect(headlineOf(visit({}))).toMatch(/leads.*Why\?.*heartbeat.*Faults/);
   expect(headlineOf(visit({ view: 'simple' }))).not.toMatch(/Why\?|heartbeat|Faults/);
-  expect(headlineOf(visit({ view: 'simple' }, 3_400))).toMatch(/leads.*pet = cat/);
+  expect(headlineOf(visit({ view: 'simple' }, 3_400))).toMatch(/Stored: pet = cat.*revision/);
 });

@@ -14,6 +14,9 @@ const OUTCOMES: readonly Explanation['why']['type'][] = [
   ...(['request', 'noElection', 'hearsNoQuorum', 'stepsDown', 'waitsForSync', 'alarm', 'faults'] as const),
 ];
 
+/** Simple leaves these out, so that its opening view stays calm. */
+const IDLE: typeof OUTCOMES = ['idle', 'heartbeats', 'singleMember'];
+
 export interface HeadlineStatus {
   /** Undefined while the cluster starts. */
   readonly explanation?: Explanation;
@@ -47,7 +50,8 @@ export function useStatus(): HeadlineStatus {
   const statement = revealsStatus ? texts.statement : chrome.withheld;
   if (!explanations) return { explanation, statement, reason: '' };
 
-  const reason = drawn.card || drawn.quickActions || OUTCOMES.includes(why.type) ? texts.reason : '';
+  const isShown = drawn.card || (drawn.quickActions ? !IDLE.includes(why.type) : OUTCOMES.includes(why.type));
+  const reason = isShown ? texts.reason : '';
   return {
     explanation,
     statement,

@@ -10,10 +10,10 @@ import { explain, type HeadlineOptions } from '../../../../src/view/index.ts';
 import { consolesOf } from '../../inlineConsoles.ts';
 import { openInlineRun } from '../../inlineRun.ts';
 
-async function openCluster(members: number) {
+function openCluster(members: number) {
   const electionTimeouts = { 1: [19], 2: [18], 3: [10], 4: [17], 5: [16] };
   const run = openInlineRun({ ...freshScenario(members, 7), electionTimeouts }, [], 4 * SECOND);
-  const consoles = await consolesOf(run, members);
+  const consoles = consolesOf(run, members);
   const headline = (options: HeadlineOptions = { resultsAfter: 0 }) => formatHeadline(ENGLISH, explain(run.frame(), options));
   /** Returns the large lines of the following seconds, in order. */
   async function type(line: string, seconds = 0.2, client = 1): Promise<readonly string[]> {
@@ -29,7 +29,7 @@ async function openCluster(members: number) {
 }
 
 test('a crash of the leader has three large lines, and its return one', async () => {
-  const { type } = await openCluster(5);
+  const { type } = openCluster(5);
   expect(await type('fault stop leader', 12)).toEqual([
     'Leader n3 is down: the others must elect a new one.',
     'n5 is the new leader, in term 2.',
@@ -39,7 +39,7 @@ test('a crash of the leader has three large lines, and its return one', async ()
 });
 
 test('a stale read stays while the minority campaigns, and a challenge withholds it', async () => {
-  const { type, headline } = await openCluster(5);
+  const { type, headline } = openCluster(5);
   await type('put color green');
   await type('fault split 1,2 | 3,4,5');
   expect(await type('put color yellow', 0.2, 3)).toEqual(['The put is in progress.', 'Stored: color = yellow.']);
@@ -48,7 +48,7 @@ test('a stale read stays while the minority campaigns, and a challenge withholds
 });
 
 test('a cut link is news, but not the campaign that it causes', async () => {
-  const { type, headline } = await openCluster(5);
+  const { type, headline } = openCluster(5);
   expect(await type('fault cut 2-3', 4)).toEqual(['n2 cannot reach the leader. The other four work.']);
   expect(headline().reason).toContain('ignored n2');
   expect(await type('put a b', 5.2, 2)).toEqual([
@@ -59,12 +59,12 @@ test('a cut link is news, but not the campaign that it causes', async () => {
 });
 
 test('a campaign that the user triggers is news, although it cannot win', async () => {
-  const { type } = await openCluster(3);
+  const { type } = openCluster(3);
   expect((await type('fault timeout 1', 2)).at(-1)).toBe('n1 was not elected: n3 still leads.');
 });
 
 test('a heal names the entries that it overwrites', async () => {
-  const { type, headline } = await openCluster(3);
+  const { type, headline } = openCluster(3);
   await type('fault isolate 3');
   expect((await type('put x 1', 6, 3))[0]).toBe('The put cannot be committed.');
   expect((await type('fault heal', 1)).at(-1)).toBe('The leader overwrites the conflicting entries of n3.');
@@ -72,14 +72,14 @@ test('a heal names the entries that it overwrites', async () => {
 });
 
 test('a hopeless election says so once, with its reason', async () => {
-  const { type, headline } = await openCluster(5);
+  const { type, headline } = openCluster(5);
   for (const line of ['fault cut 1-3', 'put a b', 'fault stop 3', 'fault cut 2-4,5']) await type(line, 0.1, 3);
   expect(await type('fault cut 4-5', 6)).toEqual(['No one can win an election: the logs are too old.']);
   expect(headline().reason).toBe('Only n1 reaches a majority, and its log is too old.');
 });
 
 test('a lost write is named, also after a read of its key, until the next write', async () => {
-  const { type } = await openCluster(3);
+  const { type } = openCluster(3);
   for (const line of ['put k old', 'fault stop 2', 'put k new', 'fault stop 1,3', 'fault wipe 1', 'fault start 2'])
     await type(line);
   const lost = 'A committed write is lost: k = new.';
