@@ -30,6 +30,6 @@ test('the client history shows a stale serializable read as allowed, and inspect
   await history.press('Enter');
   await expect(panel(page, 'inspector')).toContainText('put color blue');
   await expect(panel(page, 'inspector').locator('[data-result]')).toHaveText(/^Stored: color = blue\. At revision \d, version 2/);
-  await expect(page.locator('[data-step-announcement]')).toHaveText(/^Stale: /);
+  await expect(page.locator('[data-region="statement"] h2')).toHaveText(/^Stale: /);
   await expect(page.locator(`[data-client-at="${follower}"]`)).toContainText('red (stale)');
 });

@@ -114,7 +114,8 @@ const ACTIONS = {
 } as const;
 
 export const actionBar = (page: Page) => page.getByRole('toolbar', { name: 'Quick actions', exact: true });
-export const actionButton = (page: Page, action: keyof typeof ACTIONS) => button(page, ACTIONS[action]);
+export const actionButton = (page: Page, action: keyof typeof ACTIONS) =>
+  button(page, ACTIONS[action]).and(page.locator('[data-cluster-action]'));
 export const memberMenu = (page: Page, member: number) => page.getByRole('menu', { name: `Actions for n${member}` });
 
 /** An item of the open menu of a member. Opens More, unless the item is already shown. */

@@ -17,7 +17,7 @@ async function expectSplitVote(page: Page, term: number, candidates: number): Pr
     { arg: { term, candidates }, within: 100_000, stride: 1_000 },
   );
   // Too few voters are left for any candidate, so the outcome is certain before a request has arrived.
-  await expect(page.getByRole('heading', { name: /Split vote in term 3\.$/ })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'The votes are split: no one wins term 3.' })).toBeVisible();
   await advanceUntil(page, (run, term) => run.timeline().bands.some((band) => band.term > term), { arg: term });
   expect(
     await page.evaluate(

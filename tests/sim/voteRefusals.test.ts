@@ -95,7 +95,7 @@ test('one vote per term: a rival candidate has voted for itself', () => {
   pass(cluster, 20 * MILLISECOND);
   act(cluster, { type: 'electionTimeout', members: candidates });
   pass(cluster, 100 * MILLISECOND);
-  expect(why(cluster)).toMatch(/^The votes are split\. n\d and n\d voted for themselves, but a leader needs 2\./);
+  expect(why(cluster)).toMatch(/^n\d and n\d voted for themselves, but a leader needs 2\./);
   const refusals = cluster.rows.filter((row) => row.kind === ROW_KIND.refusal && row.p === REFUSAL_CODE.voted);
   expect(refusals.map(({ a, b, q, ref }) => [a, b, q, ref]).sort()).toEqual(
     [candidates, [...candidates].reverse()].map(([a, b]) => [a, b, a, 1]),

@@ -2,17 +2,14 @@
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { createConsoles } from '../../src/ui/core/consoles/consoles.ts';
 import { loadFaultCommand } from '../../src/ui/core/run/faultCommand.ts';
-import { loadRunFormat, type Run } from '../../src/workers/index.ts';
-
-// Loaded now, so that a `fault` line does not wait for it while virtual time passes.
-await loadRunFormat();
+import type { Run } from '../../src/workers/index.ts';
 
 export function consolesOf(run: Run, count: number) {
   const ignore = () => '';
   const ignored = { followKey: ignore, wake: ignore, setOpen: ignore, runInNewBranch: ignore, save: ignore };
   const options = { ...ignored, helpText: ignore, shellResetText: ignore, isOpen: () => true, canSplit: () => true };
-  const loadFaults = () => loadFaultCommand(run, () => ({ messages: ENGLISH, language: 'en', hasClient: () => true }));
-  const store = createConsoles(run, { ...options, loadFaults, firstClient: 1 });
+  const faults = loadFaultCommand(run, () => ({ messages: ENGLISH, language: 'en', hasClient: () => true }));
+  const store = createConsoles(run, { ...options, loadFaults: () => faults, firstClient: 1 });
   while (store.getState().tabs.length < count) store.getState().add();
   for (let client = 1; client <= count; client++) store.getState().setMember(client, client);
   return store;

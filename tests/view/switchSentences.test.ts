@@ -12,7 +12,7 @@ import { pageSentences } from './pageSentences.tsx';
 import { sourceOf } from './why/answerLines.ts';
 import { TEXTS } from './why/texts.ts';
 
-/** The headline, the quorum card, log repairs, and the answers to each new headline's questions. */
+/** The headline, the quorum card, log repairs, and the answers about each new headline and the calls. */
 async function textOf(name: UnsafeSwitch): Promise<string> {
   const { scenario, journal, end } = (await loadLabRun(name)).run;
   const advance = observe(createInlineRun(scenario, { journal }));
@@ -22,9 +22,8 @@ async function textOf(name: UnsafeSwitch): Promise<string> {
     const known = sentences.size;
     for (const [, sentence] of pageSentences(frame, ['statement', 'needed', 'repair'])) sentences.add(sentence);
     if (sentences.size === known) continue;
-    // An open command would be the only subject.
-    const explanations = [explain(frame), explain({ ...frame, calls: [] })];
-    for (const subject of explanations.flatMap((each) => headlineQuestions(frame, each, journal)))
+    const calls = frame.calls.map(({ id }) => ({ type: 'call', call: id }) as const);
+    for (const subject of [...headlineQuestions(frame, explain(frame), journal), ...calls])
       for (const statement of answerWhy(sourceOf({ run }), at, subject, false)?.statements ?? [])
         sentences.add(TEXTS.en.explanation(statement));
   }

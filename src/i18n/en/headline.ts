@@ -83,7 +83,7 @@ function activity(news: HeadlineActivity, status: LeaderStatus): string {
     case 'campaigns':
       return `${listWithVerb(news.candidates, 'asks', 'ask')} to be elected.`;
     case 'noWinner':
-      return `No one wins the election of term ${news.term}.`;
+      return `The votes are split: no one wins term ${news.term}.`;
     case 'notElected': {
       const leads = status.type === 'leads' ? `: ${status.leader} still leads` : '';
       return `${news.candidate} was not elected${news.refusal === 'newerLog' ? ': its log is too old' : leads}.`;

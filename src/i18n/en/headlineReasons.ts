@@ -222,7 +222,7 @@ function splitVotes({ candidates, needed, isOver, next }: Reason<'splitVotes'>):
     ? `${list(candidates.map(({ name }) => name))} voted for themselves`
     : `Votes: ${list(candidates.map(({ name, votes }) => `${name} has ${votes}`))}`;
   const then = isOver && next !== undefined ? ` ${next} times out first.` : '';
-  return `${isOver ? 'The votes are split. ' : ''}${given}, but a leader needs ${needed}.${then}`;
+  return `${given}, but a leader needs ${needed}.${then}`;
 }
 
 /** Counts the acknowledgements that the leader has received. More members may already have the entry on disk. */

@@ -68,7 +68,7 @@ function activity(news: HeadlineActivity, status: LeaderStatus): string {
     case 'campaigns':
       return `${list(news.candidates)} 正在竞选 Leader。`;
     case 'noWinner':
-      return `任期 ${news.term} 无人当选。`;
+      return `选票被瓜分：任期 ${news.term} 无人当选。`;
     case 'notElected': {
       const leads = status.type === 'leads' ? `：Leader 仍是 ${status.leader}` : '';
       return `${news.candidate} 竞选失败${news.refusal === 'newerLog' ? '：它的日志太旧' : leads}。`;
@@ -98,7 +98,7 @@ function activity(news: HeadlineActivity, status: LeaderStatus): string {
     case 'alarm':
       return news.alarm === 'nospace' ? 'NOSPACE 告警，拒绝 put。' : 'CORRUPT 告警，拒绝写入。';
     case 'joint':
-      return '成员正在变更，需要新旧两个多数派都同意。';
+      return '节点正在变更，需要新旧两个多数派都同意。';
     case 'stopped':
       return `${list(news.members)} 未运行。`;
     case 'paused':

@@ -218,7 +218,7 @@ function splitVotes({ candidates, needed, isOver, next }: Reason<'splitVotes'>):
   const given = candidates.every(({ votes }) => votes === 1)
     ? `${list(candidates.map(({ name }) => name))} 都投给了自己`
     : candidates.map(({ name, votes }) => `${name} 得 ${votes} 票`).join('，');
-  return `${isOver ? '选票被瓜分：' : ''}${given}，而当选需要 ${needed} 票。${isOver && next !== undefined ? `${next} 将最先超时。` : ''}`;
+  return `${given}，而当选需要 ${needed} 票。${isOver && next !== undefined ? `${next} 将最先超时。` : ''}`;
 }
 
 /** Counts the acknowledgements that the leader has received. More members may already have the entry on disk. */

@@ -63,8 +63,10 @@ function Page({ initialMessages }: { readonly initialMessages: Messages }) {
   const { switches } = useDisclosure();
   const clients = useRunState(({ annotations }) => annotations.clients);
   const messages = useMemo((): Messages => {
-    const names = new Map(clients?.map(({ client, name }) => [client, typeof name === 'string' ? name : name[language]]));
-    return { ...(switches ? loaded : withNeutralRules(loaded)), clientName: nameClients(loaded, names) };
+    const base = switches ? loaded : withNeutralRules(loaded);
+    if (clients === undefined) return base;
+    const names = new Map(clients.map(({ client, name }) => [client, typeof name === 'string' ? name : name[language]]));
+    return { ...base, clientName: nameClients(loaded, names) };
   }, [loaded, switches, clients, language]);
   useTitlePart('default', messages.chrome.pageTitle);
   useAppliedTheme();

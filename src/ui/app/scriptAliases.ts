@@ -1,5 +1,5 @@
 /** The names that scripts use for members of `Run` and `Frame` that the source calls differently. They are public API (`docs/scripting.md`). */
-import type { Frame, LineFilter } from '../../view/index.ts';
+import { type Frame, type LineFilter, lastFaultOrElectionAt } from '../../view/index.ts';
 import type { Run, RunState } from '../../workers/index.ts';
 
 export type ScriptedRun = ReturnType<typeof aliasesOf> & Run & { again(): ScriptedRun };
@@ -16,7 +16,10 @@ const NO_CHANGES = new Map<string, never>();
 function withFrameAliases(frame: Frame): Frame {
   for (const member of frame.members) Object.assign(member, { passed: member.lastForwarded });
   const { highestCommitIndex: flag, initialStore: begun, linkCutAt: partedAt, linkRestoredAt: rejoinedAt } = frame;
-  return Object.assign(frame, { flag, begun, partedAt, rejoinedAt, ownChanges: NO_CHANGES });
+  const firstElectionAt = frame.members.find(({ role }) => role === 'leader')?.changedAt;
+  const disturbedAt = lastFaultOrElectionAt(frame);
+  const removed = { ownChanges: NO_CHANGES, lastFaultOrElectionAt: Number.isFinite(disturbedAt) ? disturbedAt : firstElectionAt };
+  return Object.assign(frame, { flag, begun, partedAt, rejoinedAt, ...removed });
 }
 
 function aliasesOf(run: Run) {

@@ -126,7 +126,7 @@ const ACTIVITIES: [name: string, steps: ((app: AppServices) => unknown)[], withh
 
 /** By the name of the surface in `readSurfaces`. */
 const SECRETS: [surface: string, secret: string | RegExp, ...facts: Fact[]][] = [
-  ['page', 'n1 leads term 1', 'status'],
+  ['page', /Stale: n3 answered|Client 1 is isolated, so/, 'status'],
   ['page', 'Stale: n3 answered', 'explanations'],
   ['page', 'No fault tolerance', 'explanations'],
   ['page', 'B cannot commit', 'explanations'],

@@ -3,7 +3,7 @@
  *
  * @module-tag long
  */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { ENGLISH, formatHeadline } from '../../../../src/i18n/index.ts';
 import { freshScenario, SECOND } from '../../../../src/sim/index.ts';
 import { explain, type HeadlineOptions } from '../../../../src/view/index.ts';
@@ -17,6 +17,8 @@ function openCluster(members: number) {
   const headline = (options: HeadlineOptions = { resultsAfter: 0 }) => formatHeadline(ENGLISH, explain(run.frame(), options));
   /** Returns the large lines of the following seconds, in order. */
   async function type(line: string, seconds = 0.2, client = 1): Promise<readonly string[]> {
+    // A `fault` line must not wait for its grammar while virtual time passes.
+    await vi.dynamicImportSettled();
     void consoles.getState().shell(client)?.enter(line);
     const lines: string[] = [];
     for (const end = run.live() + seconds * SECOND; run.live() < end; ) {
