@@ -3,7 +3,7 @@
  * event, and its small line the mechanism. The result is data (`explain/explanation.ts`), which each language formats.
  */
 import { activeLeaders, reachesQuorum } from './availability/index.ts';
-import { explainCommand, explainFirstEntry } from './explain/clientRequests.ts';
+import { explainCommand, explainFirstEntry, explainMoveLeader } from './explain/clientRequests.ts';
 import { explainElected, explainStepDown, explainTriggeredCampaign, explainViableCampaign } from './explain/election.ts';
 import type { Explanation, Finding } from './explain/explanation.ts';
 import { explainDropped, explainLatestFault } from './explain/faults.ts';
@@ -13,6 +13,7 @@ import { explainLeadership } from './explain/leadership.ts';
 import { explainBlocked, explainClockRate, explainDisk, explainWallClock } from './explain/machines.ts';
 import {
   explainCutLinks,
+  explainFailedTransfer,
   explainJoining,
   explainJoint,
   explainLag,
@@ -54,13 +55,16 @@ const ROWS: readonly Row[] = [
   // Data and commands.
   explainLostWrite,
   after(['failure'], led(explainAlarm)),
+  led(explainFailedTransfer),
   explainResult,
   after(['shutdown'], explainShutdown),
+  explainMoveLeader,
   // A transfer explains the commands that are open during it.
   led(explainTransfer),
   led(explainPendingTransfer),
   explainCommand,
   explainDropped,
+  after(['wipe'], explainLatestFault),
 
   // Leadership that is missing, or changing.
   explainTriggeredCampaign,

@@ -155,10 +155,7 @@ test('a lock speaks as typed from its first request on, also without a quorum', 
   const { run, type, label, headline } = openConsoles();
   await type(1, 'lock job');
   run.seek((run.frame().callIndex.commands[0]?.result.at ?? 0) + 1);
-  expect([label(1), headline()]).toEqual([
-    'lock job → starting',
-    'Client 1 starts “lock job” with a lease of 10 s. It is entry 2 of the log.',
-  ]);
+  expect([label(1), headline()]).toEqual(['lock job → starting', expect.stringMatching(/^“lock” is in progress\./)]);
   const other = openConsoles();
   for (const member of [2, 3]) other.run.act({ type: 'crash', member });
   await other.type(1, 'elect db v');

@@ -109,5 +109,6 @@ function describeMembers(result: ResultOfType<'members'>, member: string): Resul
   }
   if (isLearner) return ['added', `${name} is added as a learner, which has no vote.`, `A majority is still ${majority}. ${note}`];
   const verb = request === 'memberAdd' ? 'added' : request === 'memberRemove' ? 'removed' : 'promoted';
+  if (verb === 'promoted' && changed === undefined) return [verb, 'A learner is promoted.'];
   return [verb, `${name} is ${verb}: a majority is now ${majority}.`, note];
 }

@@ -89,7 +89,7 @@ function activity(news: HeadlineActivity, status: LeaderStatus): string {
       return `${news.candidate} was not elected${news.refusal === 'newerLog' ? ': its log is too old' : leads}.`;
     }
     case 'elected':
-      return `${news.leader} is the new leader, in term ${news.term}.`;
+      return `${news.leader} is the new leader, in term ${news.term}.${news.extendsLeases ? ' Leases now expire later.' : ''}`;
     case 'follows':
       return `${news.member} ${news.isNew ? 'has joined' : 'is back'}, as a follower of ${news.leader}${news.isLearner ? ' without a vote' : ''}.`;
     case 'startFailed':
@@ -99,8 +99,9 @@ function activity(news: HeadlineActivity, status: LeaderStatus): string {
     case 'autoCompacted':
       return `Automatic compaction ran. ${describeCompaction(news.revision)[0]}`;
     case 'replaces':
+      if (news.write !== undefined) return `The uncommitted write ${news.write} is discarded on ${list(news.members)}.`;
       return news.isCertain
-        ? `The leader overwrites the conflicting entries of ${list(news.members)}.`
+        ? `The conflicting entries of ${list(news.members)} are overwritten.`
         : `Entries of ${list(news.members)} conflict with the leader’s.`;
     case 'catchesUp':
       return `${news.member} is catching up.`;
@@ -110,6 +111,8 @@ function activity(news: HeadlineActivity, status: LeaderStatus): string {
       return `The leader hands over to ${news.to}.`;
     case 'transferPending':
       return 'The leader tries to hand over, and drops new writes.';
+    case 'transferFailed':
+      return `“move-leader” timed out: ${news.leader} is still the leader.`;
     case 'leaderRemoved':
       return 'The leader has been removed from the cluster.';
     case 'alarm':
@@ -123,7 +126,7 @@ function activity(news: HeadlineActivity, status: LeaderStatus): string {
     case 'blocked':
       return `${listWithVerb(news.members, 'is blocked by its disk', 'are blocked by their disks')}.`;
     case 'disk':
-      return `${news.member}’s disk is ${news.isStalled ? 'stalled' : 'slow'}.`;
+      return `${news.member}’s disk is ${news.isStalled ? 'stalled' : 'slow'}.${news.delaysWrites ? ' Every write now waits for a slow disk.' : ''}`;
     case 'clockRate':
       return `${news.member}’s clock runs ${news.isFast ? 'fast' : 'slow'}.`;
     case 'wallClock':

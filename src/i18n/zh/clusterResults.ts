@@ -68,5 +68,6 @@ function describeMembers(result: ResultOfType<'members'>, member: string): Resul
   }
   if (isLearner) return ['已添加', `${name}已添加为 Learner，没有投票权。`, `多数派仍是 ${majority}。${note}`];
   const verb = request === 'memberAdd' ? '已添加' : request === 'memberRemove' ? '已移除' : '已获得投票权';
+  if (request === 'memberPromote' && changed === undefined) return [verb, `${name}${verb}。`];
   return [verb, `${name}${verb}：多数派现在是 ${majority}。`, note];
 }

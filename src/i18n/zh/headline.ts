@@ -74,7 +74,7 @@ function activity(news: HeadlineActivity, status: LeaderStatus): string {
       return `${news.candidate} 竞选失败${news.refusal === 'newerLog' ? '：它的日志太旧' : leads}。`;
     }
     case 'elected':
-      return `${news.leader} 当选新 Leader（任期 ${news.term}）。`;
+      return `${news.leader} 当选新 Leader（任期 ${news.term}）${news.extendsLeases ? '，租约因此推迟过期' : ''}。`;
     case 'follows':
       return `${news.member} ${news.isNew ? '已加入' : '回来了'}，成为 ${news.leader} 的 Follower${news.isLearner ? '，没有投票权' : ''}。`;
     case 'startFailed':
@@ -84,6 +84,7 @@ function activity(news: HeadlineActivity, status: LeaderStatus): string {
     case 'autoCompacted':
       return `已自动压缩：${describeCompaction(news.revision)[0]}`;
     case 'replaces':
+      if (news.write !== undefined) return `${list(news.members)} 上未提交的写入 ${news.write} 被丢弃。`;
       return `${list(news.members)} 的${news.isCertain ? '冲突条目被 Leader 覆盖' : '日志与 Leader 冲突'}。`;
     case 'catchesUp':
       return `${news.member} 正在追日志。`;
@@ -93,6 +94,8 @@ function activity(news: HeadlineActivity, status: LeaderStatus): string {
       return `正在把 Leader 转移给 ${news.to}。`;
     case 'transferPending':
       return '正在转移 Leader，新的写入会被丢弃。';
+    case 'transferFailed':
+      return `move-leader 超时：Leader 仍是 ${news.leader}。`;
     case 'leaderRemoved':
       return 'Leader 已被移出集群。';
     case 'alarm':
@@ -106,7 +109,7 @@ function activity(news: HeadlineActivity, status: LeaderStatus): string {
     case 'blocked':
       return `${list(news.members)} 被磁盘阻塞。`;
     case 'disk':
-      return `${news.member} 磁盘${news.isStalled ? '卡住' : '变慢'}。`;
+      return `${news.member} 磁盘${news.isStalled ? '卡住' : '变慢'}${news.delaysWrites ? '，每次写入都要等慢磁盘' : ''}。`;
     case 'clockRate':
       return `${news.member} 时钟走得${news.isFast ? '快' : '慢'}。`;
     case 'wallClock':

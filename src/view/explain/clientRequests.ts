@@ -20,6 +20,7 @@ import {
   reaches,
   servesImmediately,
 } from '../availability/index.ts';
+import { activeFaultsOf } from '../fold/faults/table.ts';
 import { entryText } from '../frame/entryTexts.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { typedCommandOf } from '../results/index.ts';
@@ -30,7 +31,13 @@ import { explainCommitDelay, explainObstacle } from './faults.ts';
 import type { Situation } from './latestEvent.ts';
 import { explainSyncing } from './machines.ts';
 
-export function explainCommand({ frame, latest: { call, isExample }, isWithheld }: Situation): Finding | undefined {
+/** These make several requests, whose normal progress says nothing about the command. */
+const COMPOSITE_COMMAND = /^(?:endpoint|defrag|move-leader)/;
+const PROGRESS: readonly Rationale['type'][] = ['sent', 'forwarded', 'counting', 'readChecks', 'onMajority', 'responded'];
+
+export function explainCommand(situation: Situation): Finding | undefined {
+  const { frame, latest, isWithheld } = situation;
+  const { call, isExample } = latest;
   if (call === undefined) return undefined;
   const model = modelOf(frame);
   const endpoint = frame.members[call.member - 1];
@@ -42,15 +49,24 @@ export function explainCommand({ frame, latest: { call, isExample }, isWithheld 
   const entry =
     phase === 'replicating' && leader !== undefined && !isWithheld ? prospectOfEntry(model, leader, call.index) : undefined;
   const command = typedCommandOf(frame, call);
+  const isComposite = COMPOSITE_COMMAND.test(command);
   const isHeldUp =
     call.answer === undefined &&
+    (situation.leader === undefined || (!isComposite && (phase === 'waits' || activeFaultsOf(frame).length > 0))) &&
     // A renewal and a TTL go to the leader without Raft, and so have no state.
     (requestStateOf(frame, call) !== undefined || (command.startsWith('lease') && frame.time > call.arrivesAt)) &&
     !(endpoint !== undefined && servesImmediately(model, endpoint, call.kind === 'get' ? 'read' : 'write')) &&
     (endpoint !== undefined || frame.time > call.begunAt);
   const prospect =
     entry?.completes === 'no' ? entry : ({ completes: isHeldUp ? 'uncertain' : 'yes', claims: entry?.claims ?? [] } as const);
-  return { activity: { type: 'command', command, call: call.id, phase, ...prospect }, why };
+  const isInner = why !== undefined && isComposite && PROGRESS.includes(why.type);
+  return { activity: { type: 'command', command, call: call.id, phase, ...prospect }, why: isInner ? undefined : why };
+}
+
+/** An open `move-leader` keeps the large line, and leaves the small one to the transfer and its election. */
+export function explainMoveLeader({ latest: { call } }: Situation): Finding | undefined {
+  if (call?.changes !== 'leader') return undefined;
+  return { activity: { type: 'command', command: 'move-leader', call: call.id, phase: 'asked', completes: 'yes', claims: [] } };
 }
 
 /** Without a reason, the state of the cluster is the reason. */

@@ -7,6 +7,7 @@ import { canSucceed, frontRunner, isCampaigning, splitVote, voteLossesOf } from 
 import type { Finding, Rationale } from './explanation.ts';
 import { explainObstacle } from './faults.ts';
 import type { Situation } from './latestEvent.ts';
+import { explainRestartedLeases } from './storeChanges.ts';
 import { mainVoteRejection } from './voteRejections.ts';
 
 type ElectionFinding = Finding & { readonly why: Rationale };
@@ -39,8 +40,10 @@ export function explainViableCampaign(frame: Frame, leader: MemberFrame): Findin
   return viable.length === 0 || stepsDown(modelOf(frame), leader) === 'no' ? undefined : explainElection(frame, viable);
 }
 
-export function explainElected(_: Frame, { name, term }: MemberFrame, { latest }: Situation): Finding | undefined {
-  return latest.isRecent ? { activity: { type: 'elected', leader: name, term } } : undefined;
+export function explainElected(frame: Frame, leader: MemberFrame, situation: Situation): Finding | undefined {
+  if (!situation.latest.isRecent) return undefined;
+  const extendsLeases = !situation.isWithheld && explainRestartedLeases(frame, leader, situation) !== undefined;
+  return { activity: { type: 'elected', leader: leader.name, term: leader.term, extendsLeases } };
 }
 
 /** Describes the election from the front runner's point of view; undefined if there is no candidate and no split vote. */

@@ -103,7 +103,7 @@ export type ClusterActivity =
   /** The votes of that term are cast, and no candidate has a majority. */
   | { readonly type: 'noWinner'; readonly term: number }
   | { readonly type: 'notElected'; readonly candidate: string; readonly refusal: VoteRejection['type'] | undefined }
-  | { readonly type: 'elected'; readonly leader: string; readonly term: number }
+  | { readonly type: 'elected'; readonly leader: string; readonly term: number; readonly extendsLeases: boolean }
   /** It was started or resumed, and is no candidate. `isNew`: for the first time. */
   | {
       readonly type: 'follows';
@@ -116,12 +116,18 @@ export type ClusterActivity =
   /** `changes`: undefined until the revocation is applied. */
   | { readonly type: 'leaseExpired'; readonly changes: KeyChanges | undefined }
   | { readonly type: 'autoCompacted'; readonly revision: number }
-  /** Their logs conflict with the leader's. `isCertain`: the entries are or will be overwritten. */
-  | { readonly type: 'replaces'; readonly members: readonly string[]; readonly isCertain: boolean }
+  /** Their logs conflict with the leader's. `isCertain`: the entries are or will be overwritten. `write`: the first is this put. */
+  | {
+      readonly type: 'replaces';
+      readonly members: readonly string[];
+      readonly isCertain: boolean;
+      readonly write?: string | undefined;
+    }
   | { readonly type: 'catchesUp'; readonly member: string; readonly claims: readonly Claim[] }
   /** Leadership transfer. Thesis §3.10. */
   | { readonly type: 'transfer'; readonly to: string }
   | { readonly type: 'transferPending' }
+  | { readonly type: 'transferFailed'; readonly leader: string }
   /** The leader has applied its own removal, and has not exited yet. */
   | { readonly type: 'leaderRemoved' }
   /** An alarm blocks writes. */
@@ -133,7 +139,8 @@ export type ClusterActivity =
   | { readonly type: 'stopped' | 'paused'; readonly members: readonly string[] }
   /** They wait for an fsync that outlasts an election timeout. */
   | { readonly type: 'blocked'; readonly members: readonly string[] }
-  | { readonly type: 'disk'; readonly member: string; readonly isStalled: boolean }
+  /** `delaysWrites`: the voters with healthy disks are no quorum. */
+  | { readonly type: 'disk'; readonly member: string; readonly isStalled: boolean; readonly delaysWrites: boolean }
   | { readonly type: 'clockRate'; readonly member: string; readonly isFast: boolean }
   /** `error`: how far the wall clock is ahead; negative if it is behind. */
   | { readonly type: 'wallClock'; readonly member: string; readonly error: number }

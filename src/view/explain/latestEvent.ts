@@ -50,13 +50,15 @@ export function latestEventOf(frame: Frame, resultsAfter: number): LatestEvent {
   const hasResults = Number.isFinite(resultsAfter);
   const result = hasResults ? latestOrWatchResult(frame) : undefined;
   const call = frame.calls.findLast((each) => isAwaited(frame, each));
+  // The election is a part of a transfer.
+  const callAt = Math.max(call?.begunAt ?? 0, (call?.changes === 'leader' && leadershipChangedAt) || 0);
   // Of events at one instant, the last in this list counts.
   const events: readonly (Candidate | false | undefined)[] = [
     internalWriteOf(frame),
     leadershipChangedAt !== undefined && { cause: 'election', at: leadershipChangedAt },
     result && result.call > resultsAfter && { cause: result.type === 'failed' ? 'failure' : 'result', at: result.at, result },
     lastFault && { cause: lastFault.description.is, at: lastFault.at, fault: lastFault.description },
-    call && { cause: 'command', at: call.begunAt, call, isExample: hasResults && call.id <= resultsAfter },
+    call && { cause: 'command', at: callAt, call, isExample: hasResults && call.id <= resultsAfter },
   ];
   const latest = events.reduce<Candidate>((best, each) => (each && each.at >= best.at ? each : best), { cause: 'none', at: 0 });
   return { ...latest, isRecent: time - latest.at < HORIZON * timing.electionTimeout };

@@ -3,10 +3,12 @@
 import { absentMembers, isActive } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { clockRateOf, isInFaultySync, syncTimeOf, timingOf, wallClockErrorOf } from '../frame/machineSelectors.ts';
-import { votersOf } from '../frame/membership.ts';
+import { canDecide, votersOf } from '../frame/membership.ts';
 import type { Finding, Rationale } from './explanation.ts';
 import { serviceOf, waitsForSync } from './faults.ts';
 import type { Situation } from './latestEvent.ts';
+
+const ordinalOf = ({ ordinal }: MemberFrame): number => ordinal;
 
 /** A running voter whose next fsync will not return. */
 export function explainStalledVoter(frame: Frame): Rationale | undefined {
@@ -45,8 +47,12 @@ export function explainDisk(frame: Frame, _: MemberFrame, situation: Situation):
   const member = affectedMember(situation, (ordinal) => syncTimeOf(frame, ordinal) !== undefined);
   const syncTime = member && syncTimeOf(frame, member.ordinal);
   if (member === undefined || syncTime === undefined) return undefined;
-  const activity = { type: 'disk', member: member.name, isStalled: syncTime === Number.POSITIVE_INFINITY } as const;
-  return { activity, service: serviceOf(situation), why: diskReason(member, syncTime) };
+  const isStalled = syncTime === Number.POSITIVE_INFINITY;
+  const healthy = votersOf(frame).filter((voter) => isActive(frame, voter) && syncTimeOf(frame, voter.ordinal) === undefined);
+  const isNeeded = !canDecide(frame, healthy.map(ordinalOf));
+  const delaysWrites = isNeeded && !isStalled && !situation.isWithheld && frame.unsafe.length === 0;
+  const activity = { type: 'disk', member: member.name, isStalled, delaysWrites } as const;
+  return { activity, service: delaysWrites ? undefined : serviceOf(situation), why: diskReason(member, syncTime) };
 }
 
 export function explainClockRate(frame: Frame, leader: MemberFrame, situation: Situation): Finding | undefined {

@@ -17,13 +17,16 @@ import {
   replicates,
   statusOf,
 } from '../availability/index.ts';
+import { entryTextOn } from '../frame/entryTexts.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { shortKey, shortValue } from '../frame/keyChanges.ts';
 import { cutPairs } from '../frame/links.ts';
 import { logEnd, logTerm, matchingIndex } from '../frame/lookup.ts';
 import { isPresent, membershipStatusOf, quorumHalves, snapshotInFlight, transferOf, votersOf } from '../frame/membership.ts';
 import { isSnapshotArriving, laggingMembers, needsSnapshot } from '../selectors/catchUp.ts';
 import { fateOf } from '../selectors/entryFate.ts';
-import { explainElection } from './election.ts';
+import { lostWriteOf } from '../selectors/lostWrite.ts';
+import { explainElection, explainViableCampaign } from './election.ts';
 import type { Finding, Rationale } from './explanation.ts';
 import { explainActiveFaults, explainObstacle, serviceOf } from './faults.ts';
 import { explainTolerance } from './faultTolerance.ts';
@@ -48,12 +51,23 @@ export function explainLogConflict(frame: Frame, leader: MemberFrame): Finding |
   };
 }
 
-/** A conflict that a repair has brought to light, also after the leader has overwritten the entries. */
-export function explainOverwritten(frame: Frame, leader: MemberFrame, { latest }: Situation): Finding | undefined {
-  const done = frame.members.filter(({ truncation }) => latest.isRecent && (truncation?.at ?? -1) >= latest.at);
+/** A conflict that a repair has brought to light, also after the leader has overwritten the entries. It names a put among them. */
+export function explainOverwritten(frame: Frame, leader: MemberFrame, { latest, isWithheld }: Situation): Finding | undefined {
   const pending = explainLogConflict(frame, leader);
-  if (pending !== undefined || done[0] === undefined) return pending;
-  return { activity: { type: 'replaces', members: namesOf(done), isCertain: true }, why: gaveUp(done[0], latest.at) };
+  if (pending?.activity?.type === 'replaces' && !pending.activity.isCertain) return pending;
+  const found = frame.members.flatMap((member) => {
+    const index = conflictAt(frame, member, leader);
+    const done = latest.isRecent && (member.truncation?.at ?? -1) >= latest.at ? member.truncation : undefined;
+    const first = index === undefined ? done : { index, term: logTerm(member.log, index) };
+    return first === undefined ? [] : { member, entry: entryTextOn(frame.texts, first.term, first.index, member.ordinal) };
+  });
+  if (found[0] === undefined) return undefined;
+  const { member, entry } = found[0];
+  const isShared = !isWithheld && entry?.kind === 'put' && found.every((each) => each.entry === entry);
+  const isNamed = isShared && frame.unsafe.length === 0 && lostWriteOf(frame) === undefined;
+  const write = isNamed ? `${shortKey(entry.key)} = ${shortValue(entry.value)}` : undefined;
+  const members = found.map((each) => each.member.name);
+  return { activity: { type: 'replaces', members, isCertain: true, write }, why: pending?.why ?? gaveUp(member, latest.at) };
 }
 
 function gaveUp({ name, term, truncation }: MemberFrame, since: number): Rationale | undefined {
@@ -84,7 +98,17 @@ export function explainTransfer(frame: Frame, leader: MemberFrame): Finding | un
 /** The rest of a transfer, in which the leader waits for its target. */
 export function explainPendingTransfer(frame: Frame, leader: MemberFrame): Finding | undefined {
   if (statusOf(modelOf(frame), leader)?.isTransferring !== true) return undefined;
-  return { activity: { type: 'transferPending' }, why: explainActiveFaults(frame) ?? { type: 'transferTimeout' } };
+  const campaign = explainViableCampaign(frame, leader)?.why;
+  const why: Rationale = campaign ?? explainActiveFaults(frame) ?? { type: 'transferTimeout' };
+  return { activity: { type: 'transferPending' }, why };
+}
+
+/** A `move-leader` has timed out at a member that has led all the time. */
+export function explainFailedTransfer(frame: Frame, leader: MemberFrame, { latest: { result } }: Situation): Finding | undefined {
+  if (result?.type !== 'failed' || result.request !== 'moveLeader' || result.cause !== 'timeout') return undefined;
+  if (result.member !== leader.ordinal || leader.changedAt > result.begunAt) return undefined;
+  const activity = { type: 'transferFailed', leader: leader.name } as const;
+  return { activity, why: explainActiveFaults(frame) ?? { type: 'transferTimeout' } };
 }
 
 export function explainRemovedLeader(_: Frame, leader: MemberFrame): Finding | undefined {

@@ -25,7 +25,10 @@ export function explainLostWrite({ frame, latest, leader, isWithheld }: Situatio
 }
 
 export function explainResult({ frame, latest: { result } }: Situation): Finding | undefined {
-  return result && findingOf(frame, result);
+  // The lease of `lock` or `elect` is only its first request.
+  const command = result?.type === 'leaseGranted' ? result.command?.split(' ')[0] : undefined;
+  if (result === undefined || command === undefined) return result && findingOf(frame, result);
+  return { activity: { type: 'command', command, call: result.call, phase: 'answered', completes: 'yes', claims: [] } };
 }
 
 /** A watch whose client is paused or isolated. */

@@ -1,5 +1,5 @@
 /** Folds the rows that change a member's state or the cluster's configuration. */
-import { chunkDrop, chunkPush, chunkTruncate, cloneChunks, createChunks } from '../../base/index.ts';
+import { chunkAt, chunkDrop, chunkPush, chunkTruncate, cloneChunks, createChunks } from '../../base/index.ts';
 import {
   AppendRow,
   BootRow,
@@ -95,7 +95,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
       break;
     case ROW_KIND.truncate:
       if (row.index <= (member.lost?.from ?? 0)) member.lost = undefined;
-      member.truncation = { at: row.time, index: row.index };
+      member.truncation = { at: row.time, index: row.index, term: chunkAt(member.log, row.index) ?? 0 };
       chunkTruncate(member.log, row.index);
       member.durableIndex = Math.min(member.durableIndex, row.index - 1);
       break;

@@ -120,7 +120,7 @@ export interface MemberFrame {
   /** Since its latest request to each voter. Read with `lostVoteOf`. */
   readonly lostVotes?: readonly LostVote[] | undefined;
   /** When a leader last overwrote its entries, and from which index. */
-  readonly truncation?: { readonly at: number; readonly index: number } | undefined;
+  readonly truncation?: { readonly at: number; readonly index: number; readonly term: number } | undefined;
   /** When a later term last ended its leadership. */
   readonly deposedAt?: number | undefined;
   /** Leaders: the replication progress of each peer, by ordinal - 1 (undefined for itself). Empty otherwise. */

@@ -43,7 +43,10 @@ export function wholeResultOf(
   return { ...result, type: 'endpoints', reports, call: id, member, range: undefined };
 }
 
-/** A response has ids, not ordinals. So the member is the one that the only configuration change during the call is about. */
+/**
+ * A response has ids, not ordinals. So the member is the one that the only configuration change during the call is about. The
+ * counts are that change's too, because a follower that forwards a promotion may list the members before it has applied it.
+ */
 export function changedMember({ callIndex, members }: Frame, { begunAt, at, request }: CommandResult) {
   const { configs } = callIndex.log;
   const [after, ...others] = configs.filter((each) => each.at >= begunAt && each.at <= at);
@@ -51,5 +54,6 @@ export function changedMember({ callIndex, members }: Frame, { begunAt, at, requ
   if (before === undefined || after === undefined || others.length > 0) return undefined;
   const [changed] = ordinalsIn((before.voters ^ after.voters) | (before.learners ^ after.learners));
   const added = request === 'memberAdd' ? members[(changed ?? 0) - 1] : undefined;
-  return { changed, awaitsStart: added !== undefined && membershipStatusOf(added) === 'joining' };
+  const [voters, learners] = [ordinalsIn(after.voters).length, ordinalsIn(after.learners).length];
+  return { changed, voters, learners, awaitsStart: added !== undefined && membershipStatusOf(added) === 'joining' };
 }

@@ -12,7 +12,7 @@ import { openInlineRun } from '../../inlineRun.ts';
 
 function openCluster(members: number) {
   const electionTimeouts = { 1: [19], 2: [18], 3: [10], 4: [17], 5: [16] };
-  const run = openInlineRun({ ...freshScenario(members, 7), electionTimeouts }, [], 4 * SECOND);
+  const run = openInlineRun({ ...freshScenario(members, 7), electionTimeouts }, [], 8 * SECOND);
   const consoles = consolesOf(run, members);
   const headline = (options: HeadlineOptions = { resultsAfter: 0 }) => formatHeadline(ENGLISH, explain(run.frame(), options));
   /** Returns the large lines of the following seconds, in order. */
@@ -27,7 +27,10 @@ function openCluster(members: number) {
     }
     return lines;
   }
-  return { type, headline };
+  /** After a `member list`. */
+  const idOf = (name: string) =>
+    new RegExp(`(\\w+), \\w+, \\w*, http://${name}:`).exec(JSON.stringify(consoles.getState().tabs[0]?.session.lines))?.[1];
+  return { type, headline, idOf };
 }
 
 test('a crash of the leader has three large lines, and its return one', async () => {
@@ -69,7 +72,7 @@ test('a heal names the entries that it overwrites', async () => {
   const { type, headline } = openCluster(3);
   await type('fault isolate 3');
   expect((await type('put x 1', 6, 3))[0]).toBe('The put cannot be committed.');
-  expect((await type('fault heal', 1)).at(-1)).toBe('The leader overwrites the conflicting entries of n3.');
+  expect((await type('fault heal', 1)).at(-1)).toBe('The uncommitted write x = 1 is discarded on n3.');
   expect(headline().reason).toBe('n3 follows term 2, and gave up its own entries from 2 on.');
 });
 
@@ -89,4 +92,35 @@ test('a lost write is named, also after a read of its key, until the next write'
   expect((await type('get k')).at(-1)).toBe(lost);
   await type('put k again');
   expect((await type('get k')).at(-1)).toBe('n1 answered: k = again.');
+});
+
+test('a lock is one command, although it makes several requests', async () => {
+  const { type } = openCluster(3);
+  expect(await type('lock job', 1)).toEqual(['“lock” is in progress.', 'Client 1 holds lock job.']);
+});
+
+test('move-leader keeps the large line through its election, and says who leads after a timeout', async () => {
+  const { type, headline, idOf } = openCluster(5);
+  for (const line of ['member list', 'fault stop 2']) await type(line);
+  const running = '“move-leader” is in progress.';
+  expect(await type(`move-leader ${idOf('n2')}`, 6, 3)).toEqual([running, '“move-leader” timed out: n3 is still the leader.']);
+  expect(headline().reason).toBe('Active fault: n2 is down.');
+  expect(await type(`move-leader ${idOf('n1')}`, 1, 3)).toEqual([running, 'n1 is now the leader.']);
+});
+
+test('a promotion through a follower states the new majority', async () => {
+  const { type, idOf } = openCluster(3);
+  expect((await type('member add n4 --learner --peer-urls=http://n4:2380'))[0]).toBe('“member add” is in progress.');
+  for (const line of ['fault start 4', 'member list']) await type(line, 1);
+  expect((await type(`member promote ${idOf('n4')}`)).at(-1)).toBe('n4 is promoted: a majority is now 3 of 4.');
+});
+
+test('a fault names its consequence for writes and leases', async () => {
+  const { type } = openCluster(3);
+  expect(await type('fault disk 1 slow 50ms')).toEqual(['n1’s disk is slow. The cluster works.']);
+  expect(await type('fault disk 2 slow 50ms')).toEqual(['n2’s disk is slow. Every write now waits for a slow disk.']);
+  await type('lease grant 60');
+  expect((await type('fault stop leader', 4)).at(-1)).toBe('n2 is the new leader, in term 2. Leases now expire later.');
+  await type('fault stop 1', 3);
+  expect((await type('fault wipe 1')).at(-1)).toMatch(/^n1’s data directory deleted\./);
 });
