@@ -8,11 +8,20 @@ import { tablesOfCall } from '../frame/tablesAt.ts';
 import { finalFateOf } from '../selectors/entryFate.ts';
 import { commitTimeOf, timeOf } from './staleness.ts';
 
-/** A retried call can have entries in both an old and a forced new cluster. A response is about that of its member's cluster. */
-export function entryOf({ entryOfCall, callIndex }: Frame, { result, generation }: EndedCall): EntryText | undefined {
-  const latest = entryOfCall.get(result.call);
-  if (latest === undefined || result.type === 'failed' || (latest.generation ?? 0) === generation) return latest;
-  return [...(callIndex.tables.texts[generation]?.at(-1)?.texts.values() ?? [])].findLast(({ call }) => call === result.call);
+/**
+ * A retried or duplicated call can have several entries, even in both an old and a forced new cluster. A response is about one that
+ * its member's cluster had applied.
+ */
+export function entryOf(frame: Frame, { result, generation }: EndedCall): EntryText | undefined {
+  const { log, tables } = frame.callIndex;
+  const latest = frame.entryOfCall.get(result.call);
+  if (latest === undefined || result.type === 'failed') return latest;
+  const isSameCluster = (latest.generation ?? 0) === generation;
+  const wasApplied = ({ index }: EntryText) => timeOf(log.appliedAt, generation, index) <= result.at;
+  if (isSameCluster && wasApplied(latest)) return latest;
+  const own = [...(tables.texts[generation]?.at(-1)?.texts.values() ?? [])].filter(({ call }) => call === result.call);
+  if (!isSameCluster) return own.at(-1);
+  return own.find((each) => wasApplied(each) && settledFateOf(frame, each) === 'committed') ?? latest;
 }
 
 /** Like `finalFateOf`. After a forced new cluster or lost entries, a term and an index may stand for another entry. */

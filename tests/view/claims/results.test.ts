@@ -26,6 +26,7 @@ it.each([
   [212, 'the applied indexes fall below the deletion of a lock’s key'],
   [413, 'a keep-alive is answered after its client has given up'],
   [837, 'a put is answered before its entry is committed'],
+  [4399, 'a call has a second entry after its response'],
   [991065, 'wipes have lost a committed write that a get then misses'],
   [991088, 'keep-alives are answered on a stream that has failed'],
   [992141, 'a get begins before a forced new cluster has a leader'],

@@ -111,8 +111,8 @@ const DEADLOCKS: typeof STAGED = {
   ],
 };
 
-/** Tests name lower seeds, whose runs must not change. */
-const FIRST_DEADLOCK_SEED = 2_001;
+/** Tests name seeds outside this range, whose runs must not change. */
+const hasDeadlock = (seed: number): boolean => seed > 2_000 && seed < 900_000 && seed % 4 === 1;
 
 export const DISTURBANCES: readonly string[] = [...CHAOS_KINDS, ...Object.keys(STAGED)];
 
@@ -127,7 +127,7 @@ export function drawDisturbances(seed: number): readonly string[] {
   const drawn = shuffled(prng, others).slice(0, pick(prng, [1, 2, 2, 2, 3, 6]));
   // One more name in the shuffle would change every seed, including those that the regression tests name.
   if (seed % 13 === 3) drawn[0] = 'first';
-  else if (seed >= FIRST_DEADLOCK_SEED && seed % 4 === 1) drawn[0] = pick(prng, Object.keys(DEADLOCKS));
+  else if (hasDeadlock(seed)) drawn[0] = pick(prng, Object.keys(DEADLOCKS));
   return chance(prng, 1, 3) ? [...new Set([...drawn, pick(prng, ['crash', 'partition'])])] : drawn;
 }
 
