@@ -13,11 +13,12 @@ export interface HeadlineTexts {
 
 /** @param isSimple use only the terms of Raft that the introduction teaches */
 export function formatHeadline(messages: Messages, explanation: Explanation, isSimple = false): HeadlineTexts {
-  const { service } = explanation;
+  const { service, activity } = explanation;
+  const duration = activity?.type === 'result' && activity.duration ? messages.headline.took(activity.duration) : undefined;
   const join = (...sentences: readonly (string | undefined)[]) =>
     sentences.filter(Boolean).join(messages.diagnoses.sentenceSeparator);
   return {
-    statement: join(statementOf(messages, explanation), service && messages.headline.service(service)),
+    statement: join(statementOf(messages, explanation), service && messages.headline.service(service), duration),
     reason: join(...reasonOf(messages, explanation, isSimple)),
   };
 }

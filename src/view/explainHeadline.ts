@@ -28,7 +28,7 @@ import {
   explainThrew,
   explainTransfer,
 } from './explain/members.ts';
-import { explainLostWrite, explainResult, explainStalledWatch } from './explain/results.ts';
+import { explainLostLock, explainLostWrite, explainNewCluster, explainResult, explainStalledWatch } from './explain/results.ts';
 import { explainAlarm, explainInternalWrite, explainRestartedLeases } from './explain/storeChanges.ts';
 import { withUnsafeSwitches } from './explain/unsafeRuns.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
@@ -54,6 +54,7 @@ function led(find: (frame: Frame, leader: MemberFrame, situation: Situation) => 
 const ROWS: readonly Row[] = [
   // Data and commands.
   explainLostWrite,
+  after(['forceNewCluster', 'election'], explainNewCluster),
   after(['failure'], led(explainAlarm)),
   led(explainFailedTransfer),
   explainResult,
@@ -86,6 +87,7 @@ const ROWS: readonly Row[] = [
   after(['clockRate'], led(explainClockRate)),
   after(['clockJump'], led(explainWallClock)),
   after(['pauseClient', 'isolateClient'], explainStalledWatch),
+  after(['resumeClient', 'rejoinClient'], explainLostLock),
   explainLatestFault,
 
   // The state of the cluster. A row that has only a reason leaves the large line to say who leads.

@@ -174,7 +174,7 @@ test('an observer of an election stays one through keep-alives and a new winner,
   await wait(21);
   expect([label(1), headline()]).toEqual([
     'elect -l db → observing',
-    `Client 3 observes application election “db”. Client 2 has won it. ${NOT_RAFT}`,
+    `Client 2 has won application election “db”. Client 3 observes it. ${NOT_RAFT}`,
   ]);
   await type(3, '^C');
   expect(label(3)).toBe('elect -l db → cancelled');

@@ -19,8 +19,13 @@ export function describeBlocking(result: BlockingResult, names: Names): Wording 
       return [short, statement, result.status.kind === 'lock' ? detail : `${detail} ${NOT_RAFT}`.trim()];
     }
     case 'observer': {
-      const winner = result.winner === undefined ? '' : `${ownerName(result.winner, names.client, 'start')} has won it. `;
-      return ['observing', `${subject} observes ${election(result.name)}.`, winner + NOT_RAFT];
+      const { winner, name } = result;
+      if (winner === undefined) return ['observing', `${subject} observes ${election(name)}.`, NOT_RAFT];
+      return [
+        'observing',
+        `${ownerName(winner, names.client, 'start')} has won ${election(name)}.`,
+        `${subject} observes it. ${NOT_RAFT}`,
+      ];
     }
     case 'watching': {
       const { clientFault, replayed, revision } = result;

@@ -2,8 +2,9 @@
 
 import { durationText, unreachable } from '../../base/index.ts';
 import type { ClusterActivity, LeaderStatus, ServiceStatus } from '../../view/explainHeadline.ts';
-import { describeBreach, refused, why } from './headlineReasons.ts';
+import { describeBreach, refused, seconds, why } from './headlineReasons.ts';
 import { list, listWithVerb, plural } from './lists.ts';
+import { describeLoss } from './recovery.ts';
 import { describeChanges, describeCompaction } from './results.ts';
 
 /** Results and faults have their own messages. */
@@ -17,6 +18,7 @@ export const headline = {
   refused,
   /** Makes a sentence of a toast's text. */
   sentence: (text: string) => `${text}.`,
+  took: (time: number) => `It took ${seconds(time)}.`,
   /** Introduces what a client cannot know. */
   weSee: (fact: string) => `We can see: ${fact}`,
 };
@@ -91,7 +93,13 @@ function activity(news: HeadlineActivity, status: LeaderStatus): string {
     case 'elected':
       return `${news.leader} is the new leader, in term ${news.term}.${news.extendsLeases ? ' Leases now expire later.' : ''}`;
     case 'follows':
-      return `${news.member} ${news.isNew ? 'has joined' : 'is back'}, as a follower of ${news.leader}${news.isLearner ? ' without a vote' : ''}.`;
+      return `${news.member} ${news.isNew ? 'has joined' : 'is back'}, as a follower of ${news.leader}${news.isLearner ? ' without a vote' : ''}.${news.hasCaughtUp ? ' It has caught up.' : ''}`;
+    case 'starting':
+      return `${news.member} is running, and waits to hear from the leader.`;
+    case 'handedOver':
+      return `${news.from} handed over to ${news.to}, so no timer had to run out.`;
+    case 'newCluster':
+      return `${news.member} forced a new cluster. ${describeLoss(news.lost)}`;
     case 'startFailed':
       return `${news.member} was started, but has exited.`;
     case 'leaseExpired':

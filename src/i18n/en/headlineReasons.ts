@@ -124,7 +124,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = f
     case 'splitBrain':
       return `${reason.old} leads the old cluster, and ${reason.forced} has forced a new one. Their data can diverge.`;
     case 'shuttingDown':
-      return `After SIGTERM it refuses new clients, waits for open requests and watches, ${reason.isLeader ? 'tries to transfer leadership ' : ''}and exits.`;
+      return `After SIGTERM, ${reason.member} refuses new clients, waits for open requests and watches, ${reason.isLeader ? 'tries to transfer leadership ' : ''}and exits.`;
     case 'breach':
       return describeBreach(reason.breach)[1];
     case 'commitIndex':
@@ -231,7 +231,7 @@ function acks({ leader, counted, needed }: Reason<'counting' | 'firstEntry'>, te
   return `${leader} needs ${total} and has ${counted}.`;
 }
 
-function seconds(time: number): string {
+export function seconds(time: number): string {
   return `${(time / 1_000_000).toFixed(time < 500_000 && time % 100_000 !== 0 ? 2 : 1)} s`;
 }
 

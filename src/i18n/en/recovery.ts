@@ -10,11 +10,11 @@ const problems: Texts = {
   notListed: ({ name }) => `${name} exited with status 1: it is not in the member list.`,
   panic: ({ name }) => `${name} panicked, as etcd does, and exited with status 2.`,
   unsafePanic: ({ name }) => `${name} panicked: with a rule off, it reached a state that Raft treats as impossible.`,
-  former: ({ forced }) => `${forced?.name} forced a new cluster and removed the other members. ${lost(forced?.lost ?? 0)}`,
+  former: ({ forced }) => `${forced?.name} forced a new cluster and removed the other members. ${describeLoss(forced?.lost ?? 0)}`,
   rejected: ({ name }) => `${name} exited: the new cluster has removed it, so its old data is of no use.`,
 };
 
-function lost(count: number): string {
+export function describeLoss(count: number): string {
   return count === 0 ? 'It kept every committed entry.' : `It lost ${count} committed ${count === 1 ? 'entry' : 'entries'}.`;
 }
 

@@ -125,7 +125,7 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
   }
 }
 
-function describeGet({ count, returned, pair, range, revision }: ResultOfType<'get'>, member: string): ResultWording {
+function describeGet({ count, returned, pair, range, revision, isPast }: ResultOfType<'get'>, member: string): ResultWording {
   const [keys, at] = [plural(count, 'key'), `At revision ${revision}`];
   if (count === 0) return ['no key', `${member} found no such key.`, `${at}.`];
   if (returned === undefined) return [keys, `${member} counted ${keys}.`, `${at}.`];
@@ -134,7 +134,7 @@ function describeGet({ count, returned, pair, range, revision }: ResultOfType<'g
   const { key, value, version } = pair;
   return [
     range?.rangeEnd === '' ? value : `${key}=${value}`,
-    `${member} answered: ${key} = ${value}.`,
+    `${member} answered: ${key} = ${value}${isPast ? ` at revision ${revision}` : ''}.`,
     `${at}, version ${version}.`,
   ];
 }

@@ -18,8 +18,10 @@ export function describeBlocking(result: BlockingResult, names: Names): ResultWo
       return [short, statement, result.status.kind === 'lock' ? detail : detail + NOT_RAFT];
     }
     case 'observer': {
-      const winner = result.winner === undefined ? '' : spaced`${ownerName(result.winner, names.client)}已当选。`;
-      return ['监听中', spaced`${subject}正在监听${election(result.name)}。`, winner + NOT_RAFT];
+      const { winner, name } = result;
+      const observes = spaced`${subject}正在监听${election(name)}。`;
+      if (winner === undefined) return ['监听中', observes, NOT_RAFT];
+      return ['监听中', spaced`${ownerName(winner, names.client)}已在${election(name)}中当选。`, observes + NOT_RAFT];
     }
     case 'watching': {
       const { clientFault, replayed, revision } = result;

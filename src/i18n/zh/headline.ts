@@ -3,7 +3,8 @@
 import { durationText, unreachable } from '../../base/index.ts';
 import type { LeaderStatus, ServiceStatus } from '../../view/explainHeadline.ts';
 import type { headline as english, HeadlineActivity } from '../en/headline.ts';
-import { describeBreach, list, refused, why } from './headlineReasons.ts';
+import { describeBreach, list, refused, seconds, why } from './headlineReasons.ts';
+import { describeLoss } from './recovery.ts';
 import { describeChanges, describeCompaction } from './results.ts';
 
 export const headline: typeof english = {
@@ -13,6 +14,7 @@ export const headline: typeof english = {
   why,
   refused,
   sentence: (text) => `${text}。`,
+  took: (time) => `用时 ${seconds(time)}。`,
   weSee: (fact) => `我们能看到：${fact}`,
 };
 
@@ -76,7 +78,13 @@ function activity(news: HeadlineActivity, status: LeaderStatus): string {
     case 'elected':
       return `${news.leader} 当选新 Leader（任期 ${news.term}）${news.extendsLeases ? '，租约因此推迟过期' : ''}。`;
     case 'follows':
-      return `${news.member} ${news.isNew ? '已加入' : '回来了'}，成为 ${news.leader} 的 Follower${news.isLearner ? '，没有投票权' : ''}。`;
+      return `${news.member} ${news.isNew ? '已加入' : '回来了'}，成为 ${news.leader} 的 Follower${news.isLearner ? '，没有投票权' : ''}${news.hasCaughtUp ? '，已追上进度' : ''}。`;
+    case 'starting':
+      return `${news.member} 已在运行，正等待 Leader 的消息。`;
+    case 'handedOver':
+      return `${news.from} 把 Leader 交给了 ${news.to}，无需等待选举超时。`;
+    case 'newCluster':
+      return `${news.member} 强制建立了新集群，${describeLoss(news.lost)}`;
     case 'startFailed':
       return `${news.member} 启动后又退出了。`;
     case 'leaseExpired':

@@ -119,7 +119,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = f
     case 'leaderRemoved':
       return '被移除的 Leader 不再接受写入，要等选出新 Leader。';
     case 'shuttingDown':
-      return `收到 SIGTERM 后，它拒绝新的客户端，等待未结束的请求和 watch，${reason.isLeader ? '尝试转移 Leader 后' : '然后'}退出。`;
+      return `收到 SIGTERM 后，${reason.member} 拒绝新的客户端，等待未结束的请求和 watch，${reason.isLeader ? '尝试转移 Leader 后' : '然后'}退出。`;
     case 'breach':
       return describeBreach(reason.breach)[1];
     case 'commitIndex':
@@ -226,7 +226,7 @@ function acks({ leader, counted, needed }: Reason<'counting' | 'firstEntry'>): s
   return `${leader} 需要 ${needed} 个节点落盘确认，目前 ${counted} 个。`;
 }
 
-function seconds(time: number): string {
+export function seconds(time: number): string {
   return `${(time / 1_000_000).toFixed(time < 500_000 && time % 100_000 !== 0 ? 2 : 1)} 秒`;
 }
 

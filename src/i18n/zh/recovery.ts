@@ -1,6 +1,10 @@
 /** Chinese messages of the recovery notice. */
 import type { recovery as english } from '../en/recovery.ts';
 
+export function describeLoss(count: number): string {
+  return count === 0 ? '已提交的条目全部保留。' : `丢失了 ${count} 条已提交的条目。`;
+}
+
 export const recovery: typeof english = {
   title: '恢复',
   what: {
@@ -10,8 +14,7 @@ export const recovery: typeof english = {
     notListed: ({ name }) => `${name} 以状态码 1 退出：它不在节点列表中。`,
     panic: ({ name }) => `${name} 和真实的 etcd 一样发生 panic，以状态码 2 退出。`,
     unsafePanic: ({ name }) => `${name} 发生 panic：有规则被关闭，它进入了 Raft 认为不可能出现的状态。`,
-    former: ({ forced }) =>
-      `${forced?.name} 强制建立了新集群，移除了其他节点，${forced?.lost ? `丢失了 ${forced.lost} 条已提交的条目` : '已提交的条目全部保留'}。`,
+    former: ({ forced }) => `${forced?.name} 强制建立了新集群，移除了其他节点，${describeLoss(forced?.lost ?? 0)}`,
     rejected: ({ name }) => `${name} 已退出：新集群已将它移除，旧数据不能再用。`,
   },
   steps: (name) => `恢复 ${name} 的步骤：`,

@@ -100,14 +100,18 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
   }
 }
 
-function describeGet({ count, returned, pair, range, revision }: ResultOfType<'get'>, member: string): ResultWording {
+function describeGet({ count, returned, pair, range, revision, isPast }: ResultOfType<'get'>, member: string): ResultWording {
   const [keys, at] = [`${count} 个 key`, `读自 revision ${revision}`];
   if (count === 0) return ['没有查到 key', `${member} 没有查到匹配的 key。`, `${at}。`];
   if (returned === undefined) return [keys, `${member} 上共匹配 ${keys}。`, `${at}。`];
   if (returned < count) return [`${count} 个中的 ${returned} 个`, `${member} 返回了 ${keys} 中的 ${returned} 个。`, `${at}。`];
   if (pair === undefined) return [keys, `${member} 返回了 ${keys}。`, `${at}。`];
   const { key, value, version } = pair;
-  return [range?.rangeEnd === '' ? value : `${key}=${value}`, `${member} 返回：${key} = ${value}。`, `${at}，version ${version}。`];
+  return [
+    range?.rangeEnd === '' ? value : `${key}=${value}`,
+    `${member} 返回：${isPast ? `revision ${revision} 时 ` : ''}${key} = ${value}。`,
+    `${at}，version ${version}。`,
+  ];
 }
 
 function orStale(wording: ResultWording, result: ResultOfType<'get' | 'txn'>, member: string): ResultWording {

@@ -2,6 +2,7 @@
 
 import { canBeElected, hears, isActive, isInFlight, modelOf, ownConfig, reachesQuorum, stepsDown } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { cutPairs } from '../frame/links.ts';
 import { quorumOf } from '../frame/quorum.ts';
 import { canSucceed, frontRunner, isCampaigning, splitVote, voteLossesOf } from '../selectors/election.ts';
 import type { Finding, Rationale } from './explanation.ts';
@@ -42,6 +43,12 @@ export function explainViableCampaign(frame: Frame, leader: MemberFrame): Findin
 
 export function explainElected(frame: Frame, leader: MemberFrame, situation: Situation): Finding | undefined {
   if (!situation.latest.isRecent) return undefined;
+  const { lastFault, timing } = frame;
+  const old = lastFault?.description.is === 'shutdown' ? frame.members[(lastFault.description.members[0] ?? 0) - 1] : undefined;
+  // Without cut links, only a transfer deposes a leader before a follower's timer can run out.
+  const delay = (old?.deposedAt ?? -1) - (lastFault?.at ?? 0);
+  if (old !== undefined && delay >= 0 && delay < timing.electionTimeout / 2 && cutPairs(frame) === 0)
+    return { activity: { type: 'handedOver', from: old.name, to: leader.name } };
   const extendsLeases = !situation.isWithheld && explainRestartedLeases(frame, leader, situation) !== undefined;
   return { activity: { type: 'elected', leader: leader.name, term: leader.term, extendsLeases } };
 }

@@ -84,10 +84,13 @@ export type CommandPhase = 'asked' | 'replicating' | 'confirmingRead' | 'committ
 
 /** The large line: what has happened, or what is wrong. Each stays the same through its episode. */
 export type ClusterActivity =
-  | { readonly type: 'result'; readonly result: CommandResult }
+  /** `duration`: of a request that succeeded, but took several heartbeat intervals. */
+  | { readonly type: 'result'; readonly result: CommandResult; readonly duration?: number | undefined }
   /** An open command, by the name that was typed. `completes` is `uncertain` while a fault or an election holds it up. */
   | ({ readonly type: 'command'; readonly command: string; readonly call: number; readonly phase: CommandPhase } & Prospect)
   | { readonly type: 'lostWrite'; readonly write: LostWrite }
+  /** `lost` counts the committed entries that it lacks. */
+  | { readonly type: 'newCluster'; readonly member: string; readonly lost: number }
   /** The user has just dropped messages of one type from one sender, and `others` further ones. `message` is '' for a peer call. */
   | {
       readonly type: 'dropped';
@@ -111,8 +114,11 @@ export type ClusterActivity =
       readonly leader: string;
       readonly isNew: boolean;
       readonly isLearner: boolean;
+      /** It has applied every entry that was committed before its start. */
+      readonly hasCaughtUp: boolean;
     }
-  | { readonly type: 'startFailed'; readonly member: string }
+  /** `starting`: it has not heard from the leader yet. */
+  | { readonly type: 'starting' | 'startFailed'; readonly member: string }
   /** `changes`: undefined until the revocation is applied. */
   | { readonly type: 'leaseExpired'; readonly changes: KeyChanges | undefined }
   | { readonly type: 'autoCompacted'; readonly revision: number }
@@ -127,6 +133,8 @@ export type ClusterActivity =
   /** Leadership transfer. Thesis §3.10. */
   | { readonly type: 'transfer'; readonly to: string }
   | { readonly type: 'transferPending' }
+  /** After SIGTERM. */
+  | { readonly type: 'handedOver'; readonly from: string; readonly to: string }
   | { readonly type: 'transferFailed'; readonly leader: string }
   /** The leader has applied its own removal, and has not exited yet. */
   | { readonly type: 'leaderRemoved' }
@@ -329,7 +337,7 @@ export type Rationale =
   /** The rule that would explain this step is off. */
   | { readonly type: 'unsafe'; readonly name: UnsafeSwitch }
   /** It has received SIGTERM. */
-  | { readonly type: 'shuttingDown'; readonly isLeader: boolean }
+  | { readonly type: 'shuttingDown'; readonly member: string; readonly isLeader: boolean }
   | { readonly type: 'operational' };
 
 /** The answer of one row of the headline's table. */

@@ -23,6 +23,7 @@ import { shortKey, shortValue } from '../frame/keyChanges.ts';
 import { cutPairs } from '../frame/links.ts';
 import { logEnd, logTerm, matchingIndex } from '../frame/lookup.ts';
 import { isPresent, membershipStatusOf, quorumHalves, snapshotInFlight, transferOf, votersOf } from '../frame/membership.ts';
+import { timeOf } from '../results/staleness.ts';
 import { isSnapshotArriving, laggingMembers, needsSnapshot } from '../selectors/catchUp.ts';
 import { fateOf } from '../selectors/entryFate.ts';
 import { lostWriteOf } from '../selectors/lostWrite.ts';
@@ -81,8 +82,12 @@ export function explainStart(frame: Frame, leader: MemberFrame, { latest }: Situ
   if (member.health === 'stopped') return { activity: { type: 'startFailed', member: member.name } };
   if (member.role !== 'follower' || !isPresent(member) || !reaches(frame, leader, member)) return undefined;
   const { name, wasJoining = false, isLearner } = member;
+  // It may still fail on the leader's first message.
+  if (member.leader !== leader.ordinal) return { activity: { type: 'starting', member: name } };
   const isNew = wasJoining && latest.cause !== 'resume';
-  return { activity: { type: 'follows', member: name, leader: leader.name, isNew, isLearner }, why: gaveUp(member, latest.at) };
+  const nextCommitAt = timeOf(frame.callIndex.log.committedAt, frame.newCluster?.generation ?? 0, member.appliedIndex + 1);
+  const activity = { type: 'follows', member: name, leader: leader.name, isNew, isLearner } as const;
+  return { activity: { ...activity, hasCaughtUp: nextCommitAt > latest.at }, why: gaveUp(member, latest.at) };
 }
 
 /** A leadership transfer, while its MsgTimeoutNow is in flight to a member that can act on it. Thesis §3.10. */
@@ -120,7 +125,7 @@ export function explainShutdown({ frame }: Situation): Finding | undefined {
   const member = frame.members.find(({ health, ending }) => health === 'up' && ending === 'shuttingDown');
   if (member === undefined) return undefined;
   const isLeader = member.role === 'leader' && votersOf(frame).length > 1;
-  return { activity: { type: 'shuttingDown', member: member.name }, why: { type: 'shuttingDown', isLeader } };
+  return { activity: { type: 'shuttingDown', member: member.name }, why: { type: 'shuttingDown', member: member.name, isLeader } };
 }
 
 export function explainJoint(frame: Frame): Finding | undefined {

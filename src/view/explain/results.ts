@@ -2,7 +2,7 @@
 import { rangeContains } from '../../engine/kv/index.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
 import type { Frame } from '../frame/frame.ts';
-import { watchStateOf } from '../results/blockingResults.ts';
+import { blockingResultOf, watchStateOf } from '../results/blockingResults.ts';
 import { lostWriteOf } from '../selectors/lostWrite.ts';
 import { requestStateOf, writeOutcomeOf } from '../selectors/requestState.ts';
 import type { Finding } from './explanation.ts';
@@ -24,6 +24,15 @@ export function explainLostWrite({ frame, latest, leader, isWithheld }: Situatio
   return { activity: { type: 'lostWrite', write }, why: { type: 'lostWrite', write } };
 }
 
+/** A forced new cluster is the news through its first election, which its only member wins. */
+export function explainNewCluster({ frame, latest, isWithheld }: Situation): Finding | undefined {
+  const { newCluster, lastFault, members } = frame;
+  const member = members[(newCluster?.member ?? 0) - 1];
+  if (newCluster === undefined || member === undefined || isWithheld || !latest.isRecent) return undefined;
+  if (lastFault?.description.is !== 'forceNewCluster' || member.health !== 'up' || member.since < lastFault.at) return undefined;
+  return { activity: { type: 'newCluster', member: member.name, lost: newCluster.lost } };
+}
+
 export function explainResult({ frame, latest: { result } }: Situation): Finding | undefined {
   // The lease of `lock` or `elect` is only its first request.
   const command = result?.type === 'leaseGranted' ? result.command?.split(' ')[0] : undefined;
@@ -40,6 +49,16 @@ export function explainStalledWatch({ frame, latest }: Situation): Finding | und
   return stalled && findingOf(frame, stalled);
 }
 
+/** A client that returns to find that its last command, a `lock` or `elect`, has lost its key. */
+export function explainLostLock({ frame, latest }: Situation): Finding | undefined {
+  const last = frame.callIndex.commands.findLast(
+    ({ result }) => `${result.client}` === latest.fault?.text && result.at <= frame.time,
+  );
+  const result = last && latest.isRecent ? blockingResultOf(frame, last.result.call) : undefined;
+  const isLost = result?.type === 'lock' && result.status.state === 'left' && result.status.departure.cause !== 'released';
+  return isLost ? findingOf(frame, result) : undefined;
+}
+
 /** Of a request that got no response, the frame also knows where it stopped, and whether a write without an entry is lost. */
 function findingOf(frame: Frame, given: CommandResult): Finding {
   const isUnanswered = given.type === 'failed' && given.cause === 'timeout' && ['none', 'unknown', 'lost'].includes(given.effect);
@@ -49,5 +68,8 @@ function findingOf(frame: Frame, given: CommandResult): Finding {
   const isLost =
     call !== undefined && given.type === 'failed' && given.effect === 'unknown' && writeOutcomeOf(frame, call) === 'lost';
   const result: CommandResult = isLost ? { ...given, effect: 'lost' } : given;
-  return { activity: { type: 'result', result }, why: { type: 'result', result, request: call && requestStateOf(frame, call) } };
+  const elapsed = result.at - result.begunAt;
+  const isSlow = ['put', 'get', 'delete', 'txn'].includes(result.type) && elapsed >= 2 * frame.timing.heartbeat;
+  const activity = { type: 'result', result, duration: isSlow ? elapsed : undefined } as const;
+  return { activity, why: { type: 'result', result, request: call && requestStateOf(frame, call) } };
 }

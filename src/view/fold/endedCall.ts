@@ -66,7 +66,13 @@ function responseFacts(request: ApiRequest, response: UnaryResponse): ResultFact
     const { kvs, count } = response;
     const only = kvs.length === 1 && !request.keysOnly ? kvs[0] : undefined;
     const pair = only && { key: keyText(only.key), value: valueText(only.value), version: only.version };
-    return { type: 'get', count, returned: request.countOnly ? undefined : kvs.length, pair };
+    return {
+      type: 'get',
+      count,
+      returned: request.countOnly ? undefined : kvs.length,
+      pair,
+      ...(request.revision > 0 && { isPast: true }),
+    };
   }
   switch (response.type) {
     case 'deleteRange':

@@ -45,6 +45,8 @@ export type ResultFacts =
       readonly returned: number | undefined;
       /** The only key in the response, unless values were left out. */
       readonly pair: { readonly key: string; readonly value: string; readonly version: number } | undefined;
+      /** It asked for a given revision. */
+      readonly isPast?: boolean;
       /** The cluster had compacted `revision` away, but its member had not applied that. */
       readonly missedCompaction?: number | undefined;
       /** A read of a given revision is never stale. */

@@ -33,14 +33,14 @@ function openCluster(members: number) {
   return { type, headline, idOf };
 }
 
-test('a crash of the leader has three large lines, and its return one', async () => {
+test('a crash of the leader has three large lines, and its return says that it catches up', async () => {
   const { type } = openCluster(5);
   expect(await type('fault stop leader', 12)).toEqual([
     'Leader n3 is down: the others must elect a new one.',
     'n5 is the new leader, in term 2.',
     'n3 is down. The other four work.',
   ]);
-  expect(await type('fault start 3', 1)).toEqual(['n3 is back, as a follower of n5.']);
+  expect((await type('fault start 3', 1)).at(-1)).toBe('n3 is back, as a follower of n5. It has caught up.');
 });
 
 test('a stale read stays while the minority campaigns, and a challenge withholds it', async () => {
@@ -123,4 +123,29 @@ test('a fault names its consequence for writes and leases', async () => {
   expect((await type('fault stop leader', 4)).at(-1)).toBe('n2 is the new leader, in term 2. Leases now expire later.');
   await type('fault stop 1', 3);
   expect((await type('fault wipe 1')).at(-1)).toMatch(/^n1’s data directory deleted\./);
+});
+
+test('a wiped member is not said to have joined before it fails', async () => {
+  const { type } = openCluster(3);
+  for (const line of ['put k v', 'fault stop 2', 'fault wipe 2']) await type(line);
+  const lines = await type('fault start 2 --initial-cluster-state existing', 1);
+  expect(lines.slice(-2)).toEqual(['n2 is running, and waits to hear from the leader.', 'n2 was started, but has exited.']);
+});
+
+test('a shutdown names the handover, and a forced new cluster what it lost', async () => {
+  const { type } = openCluster(3);
+  expect((await type('fault shutdown 3', 2)).at(-1)).toMatch(/^n3 handed over to n[12], so no timer had to run out\.$/);
+  for (const line of ['put k v', 'fault stop 1,2']) await type(line);
+  expect((await type('fault start 3 --force-new-cluster', 3)).at(-1)).toMatch(/^n3 forced a new cluster\. It lost [12] committed/);
+});
+
+test('a result names a long wait, a past revision, and a lock that was lost meanwhile', async () => {
+  const { type } = openCluster(3);
+  for (const line of ['put k old', 'put k new']) await type(line);
+  expect((await type('get k --rev=2')).at(-1)).toBe('n1 answered: k = old at revision 2.');
+  await type('lock job --ttl=2');
+  await type('fault pause client 1', 5, 2);
+  expect((await type('fault resume client 1', 1, 2)).at(-1)).toBe('Client 1 lost lock job.');
+  await type('fault slow 200ms', 1, 2);
+  expect((await type('put k far', 1, 3)).at(-1)).toMatch(/^Stored: k = far\. It took 0\.4\d? s\.$/);
 });
