@@ -112,7 +112,8 @@ export function SessionPane({
         onFocus={activate}
         onKeyDownCapture={activate}
       >
-        {isTouch && open && roles && <EndpointStatus summary={summary} member={tab.member} />}
+        {/* The notice about queued lines needs its row. */}
+        {isTouch && open && roles && onMoveQueue === undefined && <EndpointStatus summary={summary} member={tab.member} />}
         {open && (
           <Scrollback
             key={tab.client}
