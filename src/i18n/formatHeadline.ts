@@ -13,12 +13,19 @@ export interface HeadlineTexts {
 
 /** @param isSimple use only the terms of Raft that the introduction teaches */
 export function formatHeadline(messages: Messages, explanation: Explanation, isSimple = false): HeadlineTexts {
-  const { service, activity } = explanation;
-  const duration = activity?.type === 'result' && activity.duration ? messages.headline.took(activity.duration) : undefined;
+  const { headline, clientName } = messages;
+  const { service, activity, stillLeads } = explanation;
+  const { duration, watchers = [] } = activity?.type === 'result' ? activity : {};
   const join = (...sentences: readonly (string | undefined)[]) =>
     sentences.filter(Boolean).join(messages.diagnoses.sentenceSeparator);
   return {
-    statement: join(statementOf(messages, explanation), service && messages.headline.service(service), duration),
+    statement: join(
+      statementOf(messages, explanation),
+      stillLeads && headline.stillLeads(stillLeads),
+      service && headline.service(service),
+      duration === undefined ? undefined : headline.took(duration),
+      watchers[0] === undefined ? undefined : headline.watched(clientName(watchers[0], 'start'), watchers.length),
+    ),
     reason: join(...reasonOf(messages, explanation, isSimple)),
   };
 }

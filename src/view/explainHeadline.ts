@@ -28,7 +28,14 @@ import {
   explainThrew,
   explainTransfer,
 } from './explain/members.ts';
-import { explainLostLock, explainLostWrite, explainNewCluster, explainResult, explainStalledWatch } from './explain/results.ts';
+import {
+  explainLostLock,
+  explainLostWrite,
+  explainNewCluster,
+  explainResult,
+  explainStalledWatch,
+  explainTakenLock,
+} from './explain/results.ts';
 import { explainAlarm, explainInternalWrite, explainRestartedLeases } from './explain/storeChanges.ts';
 import { withUnsafeSwitches } from './explain/unsafeRuns.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
@@ -57,6 +64,7 @@ const ROWS: readonly Row[] = [
   after(['forceNewCluster', 'election'], explainNewCluster),
   after(['failure'], led(explainAlarm)),
   led(explainFailedTransfer),
+  explainTakenLock,
   explainResult,
   after(['shutdown'], explainShutdown),
   explainMoveLeader,

@@ -12,5 +12,5 @@ export function consolesOf(run: Run, count: number) {
   const store = createConsoles(run, { ...options, loadFaults: () => faults, firstClient: 1 });
   while (store.getState().tabs.length < count) store.getState().add();
   for (let client = 1; client <= count; client++) store.getState().setMember(client, client);
-  return store;
+  return Object.assign(store, { faultsLoaded: faults });
 }

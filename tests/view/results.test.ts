@@ -114,7 +114,7 @@ describe('a result', () => {
     expect(ask(defaultDelete('color'))).toBe('Deleted 1 key. At revision 6 (entry 18).');
     expect(ask(put('color', ''))).toBe('Stored: color = "". At revision 7, version 1 (entry 19).');
     expect(ask(get('color', { revision: 6 }))).toBe('n1 found no such key. At revision 6.');
-    expect(ask(get('color', { revision: 5 }), 2)).toBe('n2 answered: color = blue. At revision 5, version 3.');
+    expect(ask(get('color', { revision: 5 }), 2)).toBe('n2 answered: color = blue at revision 5. That is version 3.');
     expect(latestResult(frame())).toMatchObject({ range: { key: 'color', rangeEnd: '' }, revision: 5, member: 2 });
     expect(ask(put('', 'x'))).toBe('The put failed: key is not provided.');
   });
@@ -226,7 +226,7 @@ describe('a read', () => {
     expect(ask({ type: 'txn', compare: [], success: [localGet('color')], failure: [] })).toMatch(
       /^Stale: .* color changed at revision 6/,
     );
-    expect(ask(localGet('color', { revision: 3 }))).toMatch(/^n1 answered: color = \w+\. At revision 3/);
+    expect(ask(localGet('color', { revision: 3 }))).toMatch(/^n1 answered: color = \w+ at revision 3\./);
     for (const text of [ask(localGet('color', { revision: 5 })), hint('futureRevision', 5)])
       expect(text).toBe('Revision 5 exists, but was not yet on n1.');
     expect(ask(localGet('color', { revision: 7 }))).toBe('The store had not reached revision 7, so nothing was read.');
@@ -297,9 +297,9 @@ describe('a member that differs from the others', () => {
     act(isolate(1));
     ask(compact(4), 2);
     expect(ask(localGet('color', { revision: 3 }))).toBe(
-      'n1 answered: color = red. At revision 3, version 1. n1 had not applied the compaction to 4.',
+      'n1 answered: color = red at revision 3. That is version 1. n1 had not applied the compaction to 4.',
     );
-    expect(ask(localGet('color', { revision: 4 }))).toBe('n1 answered: color = green. At revision 4, version 2.');
+    expect(ask(localGet('color', { revision: 4 }))).toBe('n1 answered: color = green at revision 4. That is version 2.');
   });
 
   it.each([

@@ -117,7 +117,7 @@ export const diagnoses = {
   retry: (member: string, isAtOnce: boolean, isPast: boolean): string => {
     if (!isPast) return isAtOnce ? 'Send it again.' : 'Send it again; it may take several attempts.';
     return isAtOnce
-      ? `By then, ${member} had a leader and a quorum again. Retry.`
+      ? `By then, ${member} had a leader and a quorum. Retry.`
       : `By then, ${member} could reach a quorum. Retry; it may take several attempts.`;
   },
   /** By the outcome of a write whose client still waits. */

@@ -18,6 +18,9 @@ export const headline = {
   refused,
   /** Makes a sentence of a toast's text. */
   sentence: (text: string) => `${text}.`,
+  stillLeads: (leader: string) => `${leader} still leads.`,
+  watched: (first: string, count: number) =>
+    count === 1 ? `${first}’s watch gets the change.` : `${count} watchers get the change.`,
   took: (time: number) => `It took ${seconds(time)}.`,
   /** Introduces what a client cannot know. */
   weSee: (fact: string) => `We can see: ${fact}`,

@@ -4,6 +4,7 @@ import type { CommandResult, KeyChanges } from '../../view/index.ts';
 import { describeBlocking } from './blockingResults.ts';
 import type { Names } from './clientName.ts';
 import { describeCluster } from './clusterResults.ts';
+import { consoleHints } from './consoleHints.ts';
 import { list, plural } from './lists.ts';
 
 export type ResultWording = readonly [short: string, statement: string, detail?: string];
@@ -42,7 +43,13 @@ function describeNote(result: CommandResult, member: string): string {
     return ` The new leader of term ${result.restartedIn} restarted its TTL countdown.`;
   if (result.type === 'failed' && result.request.startsWith('member') && ['unknown', 'lost'].includes(result.effect))
     return ' A change of members is a write, so it needs a majority.';
+  if (isRefusedChange(result)) return ` ${consoleHints.unhealthy[result.request]}`;
   return '';
+}
+
+/** etcd's strict check has refused a change of members. */
+export function isRefusedChange(result: CommandResult): result is CommandResult & { request: 'memberAdd' | 'memberRemove' } {
+  return result.type === 'failed' && result.error === 'unhealthy cluster' && /^member(?:Add|Remove)$/.test(result.request);
 }
 
 function describeOutcome(result: CommandResult, names: Names): ResultWording {
@@ -135,7 +142,7 @@ function describeGet({ count, returned, pair, range, revision, isPast }: ResultO
   return [
     range?.rangeEnd === '' ? value : `${key}=${value}`,
     `${member} answered: ${key} = ${value}${isPast ? ` at revision ${revision}` : ''}.`,
-    `${at}, version ${version}.`,
+    isPast ? `That is version ${version}.` : `${at}, version ${version}.`,
   ];
 }
 

@@ -3,6 +3,7 @@
 import { durationText, unreachable } from '../../base/index.ts';
 import type { LeaderStatus, ServiceStatus } from '../../view/explainHeadline.ts';
 import type { headline as english, HeadlineActivity } from '../en/headline.ts';
+import { spaced } from './clientName.ts';
 import { describeBreach, list, refused, seconds, why } from './headlineReasons.ts';
 import { describeLoss } from './recovery.ts';
 import { describeChanges, describeCompaction } from './results.ts';
@@ -14,6 +15,8 @@ export const headline: typeof english = {
   why,
   refused,
   sentence: (text) => `${text}。`,
+  stillLeads: (leader) => `Leader 仍是 ${leader}。`,
+  watched: (first, count) => (count === 1 ? spaced`${first}的 watch 收到这次变更。` : `${count} 个客户端的 watch 收到这次变更。`),
   took: (time) => `用时 ${seconds(time)}。`,
   weSee: (fact) => `我们能看到：${fact}`,
 };

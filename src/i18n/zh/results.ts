@@ -2,10 +2,18 @@
 import { shortHex, unreachable } from '../../base/index.ts';
 import type { CommandResult, KeyChanges } from '../../view/index.ts';
 import type { Names } from '../en/clientName.ts';
-import { type results as english, RESULT_COMMANDS, type ResultOfType, type ResultWording, staleAnswer } from '../en/results.ts';
+import {
+  type results as english,
+  isRefusedChange,
+  RESULT_COMMANDS,
+  type ResultOfType,
+  type ResultWording,
+  staleAnswer,
+} from '../en/results.ts';
 import { describeBlocking } from './blockingResults.ts';
 import { spaced } from './clientName.ts';
 import { describeCluster } from './clusterResults.ts';
+import { consoleHints } from './consoleHints.ts';
 
 export const results: typeof english = { describe };
 
@@ -25,6 +33,7 @@ function describeNote(result: CommandResult, member: string): string {
     return `任期 ${result.restartedIn} 的 Leader 当选后，TTL 已重新计时。`;
   if (result.type === 'failed' && result.request.startsWith('member') && ['unknown', 'lost'].includes(result.effect))
     return '成员变更也是写入，需要多数派。';
+  if (isRefusedChange(result)) return consoleHints.unhealthy[result.request];
   return '';
 }
 
@@ -110,7 +119,7 @@ function describeGet({ count, returned, pair, range, revision, isPast }: ResultO
   return [
     range?.rangeEnd === '' ? value : `${key}=${value}`,
     `${member} 返回：${isPast ? `revision ${revision} 时 ` : ''}${key} = ${value}。`,
-    `${at}，version ${version}。`,
+    `${isPast ? '当时是 ' : `${at}，`}version ${version}。`,
   ];
 }
 

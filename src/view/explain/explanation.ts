@@ -84,8 +84,14 @@ export type CommandPhase = 'asked' | 'replicating' | 'confirmingRead' | 'committ
 
 /** The large line: what has happened, or what is wrong. Each stays the same through its episode. */
 export type ClusterActivity =
-  /** `duration`: of a request that succeeded, but took several heartbeat intervals. */
-  | { readonly type: 'result'; readonly result: CommandResult; readonly duration?: number | undefined }
+  | {
+      readonly type: 'result';
+      readonly result: CommandResult;
+      /** Of a request that succeeded, but took several heartbeat intervals. */
+      readonly duration?: number | undefined;
+      /** The clients whose watches get the change. */
+      readonly watchers?: readonly number[];
+    }
   /** An open command, by the name that was typed. `completes` is `uncertain` while a fault or an election holds it up. */
   | ({ readonly type: 'command'; readonly command: string; readonly call: number; readonly phase: CommandPhase } & Prospect)
   | { readonly type: 'lostWrite'; readonly write: LostWrite }
@@ -344,6 +350,8 @@ export type Rationale =
 export interface Finding {
   readonly activity?: ClusterActivity | undefined;
   readonly service?: ServiceStatus | undefined;
+  /** The user's latest fault is about this leader, and has not deposed it. */
+  readonly stillLeads?: string | undefined;
   readonly why?: Rationale | undefined;
 }
 

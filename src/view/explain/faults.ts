@@ -87,7 +87,13 @@ export function explainLatestFault(situation: Situation): Finding | undefined {
     .filter(({ is, text }) => is === fault.is && fault.variant !== 'reset' && (is === 'slow' || text === fault.text));
   const active = alike.find(({ members }) => `${members}` === `${fault.members}`) ?? (alike.length === 1 ? alike[0] : undefined);
   if (active === undefined && !isRecent) return undefined;
-  return { activity: { type: 'fault', fault: active ?? fault, isActive: active !== undefined }, service: serviceOf(situation) };
+  const activity = { type: 'fault', fault: active ?? fault, isActive: active !== undefined } as const;
+  return { activity, service: serviceOf(situation), stillLeads: affectedLeader(situation) };
+}
+
+/** The leader, if the user's latest fault names only it, and it has led since before. */
+export function affectedLeader({ leader, latest: { fault, at } }: Situation): string | undefined {
+  return leader !== undefined && `${fault?.members}` === `${leader.ordinal}` && leader.changedAt < at ? leader.name : undefined;
 }
 
 /** Whether writes succeed at all voters but the `named` ones, or at some member, or at none. Undefined if that is uncertain. */

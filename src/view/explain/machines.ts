@@ -5,7 +5,7 @@ import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { clockRateOf, isInFaultySync, syncTimeOf, timingOf, wallClockErrorOf } from '../frame/machineSelectors.ts';
 import { canDecide, votersOf } from '../frame/membership.ts';
 import type { Finding, Rationale } from './explanation.ts';
-import { serviceOf, waitsForSync } from './faults.ts';
+import { affectedLeader, serviceOf, waitsForSync } from './faults.ts';
 import type { Situation } from './latestEvent.ts';
 
 const ordinalOf = ({ ordinal }: MemberFrame): number => ordinal;
@@ -61,7 +61,12 @@ export function explainClockRate(frame: Frame, leader: MemberFrame, situation: S
   const { name: member, ordinal } = skewed;
   const isFast = clockRateOf(frame, ordinal) > 1;
   const why = { type: 'clockRate', member, isFast, isLeader: skewed === leader, ...timingOf(frame, ordinal) } as const;
-  return { activity: { type: 'clockRate', member, isFast }, service: serviceOf(situation), why };
+  return {
+    activity: { type: 'clockRate', member, isFast },
+    service: serviceOf(situation),
+    stillLeads: affectedLeader(situation),
+    why,
+  };
 }
 
 export function explainWallClock(frame: Frame, _: MemberFrame, situation: Situation): Finding | undefined {

@@ -2,7 +2,7 @@
 import { rangeContains } from '../../engine/kv/index.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
 import type { Frame } from '../frame/frame.ts';
-import { blockingResultOf, watchStateOf } from '../results/blockingResults.ts';
+import { blockingResultOf, contenderResults, watchStateOf } from '../results/blockingResults.ts';
 import { lostWriteOf } from '../selectors/lostWrite.ts';
 import { requestStateOf, writeOutcomeOf } from '../selectors/requestState.ts';
 import type { Finding } from './explanation.ts';
@@ -55,8 +55,32 @@ export function explainLostLock({ frame, latest }: Situation): Finding | undefin
     ({ result }) => `${result.client}` === latest.fault?.text && result.at <= frame.time,
   );
   const result = last && latest.isRecent ? blockingResultOf(frame, last.result.call) : undefined;
-  const isLost = result?.type === 'lock' && result.status.state === 'left' && result.status.departure.cause !== 'released';
-  return isLost ? findingOf(frame, result) : undefined;
+  return result && hasLostKey(result) ? findingOf(frame, result) : undefined;
+}
+
+/** A `del` or `lease revoke` has taken the key of a `lock` or `elect`. */
+export function explainTakenLock({ frame, latest: { result } }: Situation): Finding | undefined {
+  const isRemoval = (result?.type === 'delete' || result?.type === 'leaseRevoked') && result.entry !== undefined;
+  const lost = isRemoval ? contenderResults(frame, result.entry?.index).find(hasLostKey) : undefined;
+  return lost && findingOf(frame, lost);
+}
+
+function hasLostKey(result: CommandResult): boolean {
+  return result.type === 'lock' && result.status.state === 'left' && result.status.departure.cause !== 'released';
+}
+
+/** The clients whose watch on the key of a put has been sent an event since the put began, by a member that has applied it. */
+function watchersOf(frame: Frame, { type, range, begunAt, entry }: CommandResult): readonly number[] {
+  if (type !== 'put' || range === undefined || entry === undefined) return [];
+  const { log, byCall } = frame.callIndex;
+  const watches = typedWatches(frame).filter(({ id, client, member, answer, begunAt: since }) => {
+    const request = log.open.get(id)?.request;
+    const watched = request?.type === 'watch' ? request : byCall.get(id)?.result.range;
+    const isSent =
+      since < begunAt && (answer?.sentAt ?? 0) > begunAt && (frame.members[member - 1]?.appliedIndex ?? 0) >= entry.index;
+    return isSent && watched !== undefined && rangeContains(watched, range.key) && !frame.faults.pausedClients.includes(client);
+  });
+  return [...new Set(watches.map(({ client }) => client))];
 }
 
 /** Of a request that got no response, the frame also knows where it stopped, and whether a write without an entry is lost. */
@@ -70,6 +94,6 @@ function findingOf(frame: Frame, given: CommandResult): Finding {
   const result: CommandResult = isLost ? { ...given, effect: 'lost' } : given;
   const elapsed = result.at - result.begunAt;
   const isSlow = ['put', 'get', 'delete', 'txn'].includes(result.type) && elapsed >= 2 * frame.timing.heartbeat;
-  const activity = { type: 'result', result, duration: isSlow ? elapsed : undefined } as const;
+  const activity = { type: 'result', result, duration: isSlow ? elapsed : undefined, watchers: watchersOf(frame, result) } as const;
   return { activity, why: { type: 'result', result, request: call && requestStateOf(frame, call) } };
 }

@@ -13,9 +13,9 @@ export function blockingResultOf(frame: Frame, call: number): CommandResult | un
   return session === undefined ? (watchResult(frame, call) ?? observerResult(frame, call)) : lockResult(frame, session, call);
 }
 
-/** The results of the contenders that lost their key in the latest lease expiry, which no response may have reported. */
-export function expiryResults(frame: Frame): readonly CommandResult[] {
-  const changes = frame.changesAt.get(frame.internalWrites.at(-1)?.entry.index ?? 0) ?? [];
+/** The results of the contenders whose keys an entry has changed, which no response may have reported. */
+export function contenderResults(frame: Frame, index = 0): readonly CommandResult[] {
+  const changes = frame.changesAt.get(index) ?? [];
   return (frame.lockSessions ?? []).flatMap((session) => {
     const ownKey = utf8Decode(session.key);
     return (changes.some(({ key }) => key === ownKey) && lockResult(frame, session, session.calls[0] ?? 0)) || [];

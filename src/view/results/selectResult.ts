@@ -9,7 +9,7 @@ import type { Frame } from '../frame/frame.ts';
 import { keyChanges } from '../frame/keyChanges.ts';
 import { tablesOfCall } from '../frame/tablesAt.ts';
 import { finalFateOf } from '../selectors/entryFate.ts';
-import { blockingResultOf, expiryResults } from './blockingResults.ts';
+import { blockingResultOf, contenderResults } from './blockingResults.ts';
 import { divergentTxns, entryOf, isMissedBy, isOverwritten, settledFateOf, tookEffectBefore } from './entryEffects.ts';
 import { detachedKey, missedLeaseChange, restartingTerm } from './leaseFacts.ts';
 import { missedChange, timeOf } from './staleness.ts';
@@ -46,7 +46,7 @@ export function latestResult(frame: Frame): CommandResult | undefined {
   };
   return [...lastOf(frame.callIndex.unknownWrites, MAX_UNKNOWN_WRITES), ...lastOf(frame.callIndex.commands, 1)]
     .flatMap((call) => blockingResultOf(frame, call.result.call) ?? commandResultOf(frame, call) ?? [])
-    .concat(expiryResults(frame))
+    .concat(contenderResults(frame, frame.internalWrites.at(-1)?.entry.index))
     .sort((a, b) => a.at - b.at)
     .at(-1);
 }

@@ -3,7 +3,7 @@
  *
  * @module-tag long
  */
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { ENGLISH, formatHeadline } from '../../../../src/i18n/index.ts';
 import { freshScenario, SECOND } from '../../../../src/sim/index.ts';
 import { explain, type HeadlineOptions } from '../../../../src/view/index.ts';
@@ -18,7 +18,7 @@ function openCluster(members: number) {
   /** Returns the large lines of the following seconds, in order. */
   async function type(line: string, seconds = 0.2, client = 1): Promise<readonly string[]> {
     // A `fault` line must not wait for its grammar while virtual time passes.
-    await vi.dynamicImportSettled();
+    await consoles.faultsLoaded;
     void consoles.getState().shell(client)?.enter(line);
     const lines: string[] = [];
     for (const end = run.live() + seconds * SECOND; run.live() < end; ) {
@@ -148,4 +148,22 @@ test('a result names a long wait, a past revision, and a lock that was lost mean
   expect((await type('fault resume client 1', 1, 2)).at(-1)).toBe('Client 1 lost lock job.');
   await type('fault slow 200ms', 1, 2);
   expect((await type('put k far', 1, 3)).at(-1)).toMatch(/^Stored: k = far\. It took 0\.4\d? s\.$/);
+});
+
+test('a command names its effect on a watch or a lock of another client', async () => {
+  const { type } = openCluster(3);
+  await type('watch /a/ --prefix');
+  expect((await type('put /b/1 x', 0.2, 2)).at(-1)).toBe('Stored: /b/1 = x.');
+  expect((await type('put /a/1 y', 0.2, 2)).at(-1)).toBe('Stored: /a/1 = y. Client 1’s watch gets the change.');
+  await type('lock m', 0.5, 3);
+  expect((await type('del m/ --prefix', 0.2, 2)).at(-1)).toBe('Client 3 lost lock m, unaware.');
+});
+
+test('a leader that survives a fault still leads, and a refused change of members has a reason', async () => {
+  const { type, headline } = openCluster(3);
+  await type('fault pause 3');
+  expect((await type('fault resume 3')).at(-1)).toBe('n3 resumed. n3 still leads. The cluster works.');
+  await type('fault stop 2', 1);
+  await type('member add n4 --peer-urls=http://n4:2380');
+  expect(headline().reason).toMatch(/^etcd adds a member only if/);
 });
