@@ -214,8 +214,9 @@ export const consoleHints = {
     lost: 'It was later lost and will never commit.',
   },
   unhealthy: {
-    memberAdd: 'etcd adds a member only if enough voters for a quorum of the enlarged cluster have been connected for 5 s.',
-    memberRemove: 'etcd removes a running member only if a quorum of the remaining members has been connected for 5 s.',
+    memberAdd:
+      'etcd adds a member only if enough voting members for a majority of the enlarged cluster have been connected for 5 s.',
+    memberRemove: 'etcd removes a running member only if a majority of the remaining members has been connected for 5 s.',
     wait: 'Retry 5 s of virtual time after the last member connected.',
     unreachableMembers: (stopped: readonly string[], cut: readonly string[]) =>
       [
