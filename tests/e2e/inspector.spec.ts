@@ -120,7 +120,7 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
     ],
     byKeyboard: () => fromOverview(button(/^put /)),
     async expectAnswer() {
-      const why = inspector.getByRole('region', { name: 'Why is n2 in term 3?' });
+      const why = inspector.getByRole('region', { name: 'Why is this request waiting?' });
       await expect(why).toContainText('2 acks (n2 and n3)');
       await expect(why).toBeInViewport();
     },
@@ -170,7 +170,7 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
   await test.step('Why? beside the headline explains the heal, and Back returns from a cause', async () => {
     const now = await inPage(page, (run) => run.playhead());
     await page.getByTitle('Explain this in the inspector').click();
-    const question = inspector.getByRole('heading', { name: 'Why is this request waiting?' });
+    const question = inspector.getByRole('heading', { name: 'Why is n2 in term 3?' });
     await expect(question).toBeVisible();
     await whileVisible(page, () => expectAccessible(page));
     await inspector.getByTitle('Go to this cause').first().click();

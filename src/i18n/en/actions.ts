@@ -68,7 +68,7 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
   },
   first: {
     label: ({ name }) => [`${name} times out first`, `${name} first`, name],
-    done: ({ name }) => `${name} now has the shortest election timeout`,
+    done: ({ name }) => `${name} now has the shortest timer`,
     branch: ({ name }) => `${name} times out first`,
     branchWithout: () => 'random timeouts',
   },

@@ -71,7 +71,7 @@ export const actions: typeof english = {
   first: {
     label: ({ name }) => [`${name} 最先超时`, name],
     pending: ({ name }) => `让 ${name} 最先超时`,
-    done: ({ name }) => `${name} 的选举超时已设为最短`,
+    done: ({ name }) => `${name} 的计时器已设为最短`,
     branch: ({ name }) => `${name} 最先超时`,
     branchWithout: () => '随机超时',
   },

@@ -21,8 +21,8 @@ test('Simple words the same facts without the terms that Detailed uses', { timeo
   const untaught = (isSimple: boolean) =>
     explanations
       .flatMap((each) => [ENGLISH, CHINESE].map((messages) => headlineText(each, messages, isSimple)))
-      // A message fault is named by the type that the user chose.
-      .filter((text) => UNTAUGHT.test(text.replace(/Msg\w+/g, '')));
+      // A message type and a switch have the names by which the user chose them.
+      .filter((text) => UNTAUGHT.test(text.replace(/Msg\w+|applied-index-without-data/g, '')));
   expect([...new Set(untaught(true))]).toEqual([]);
   expect(untaught(false)).not.toEqual([]);
 });
