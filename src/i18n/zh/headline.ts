@@ -85,7 +85,7 @@ function activity(news: HeadlineActivity, status: LeaderStatus): string {
     case 'starting':
       return `${news.member} 已在运行，正等待 Leader 的消息。`;
     case 'handedOver':
-      return `${news.from} 把 Leader 交给了 ${news.to}，无需等待选举超时。`;
+      return `${news.from} 把 Leader 交给了 ${news.to}，无需等计时器到期。`;
     case 'newCluster':
       return `${news.member} 强制建立了新集群，${describeLoss(news.lost)}`;
     case 'startFailed':
