@@ -13,7 +13,7 @@ import {
 } from '../runs/index.ts';
 import type { YamlNode } from './yaml.ts';
 
-const PRESETS = new Map<string, readonly PicturePart[]>([
+export const DRAW_PRESETS = new Map<string, readonly PicturePart[]>([
   ['all', DEFAULT_PARTS],
   ['simple', SIMPLE_PARTS],
 ]);
@@ -22,16 +22,16 @@ const PRESETS = new Map<string, readonly PicturePart[]>([
 export function readDraw(node: YamlNode, before: MarkStop['draw']): MarkStop['draw'] {
   const items = Array.isArray(node.json()) ? node.items('draw') : [node];
   const first = items[0]?.text() ?? '';
-  const preset = PRESETS.get(first);
+  const preset = DRAW_PRESETS.get(first);
   const hasChanges = preset !== undefined || /^[+-]/.test(first);
   const drawn = new Set(hasChanges ? expandControls(preset ?? before) : []);
   for (const item of items.slice(preset === undefined ? 0 : 1)) {
     const [, sign, name = ''] = /^([+-]?) *(.*)$/s.exec(item.text()) ?? [];
-    if (PRESETS.has(name)) item.fail(`${name} comes first, without a sign; for no parts, write []`);
+    if (DRAW_PRESETS.has(name)) item.fail(`${name} comes first, without a sign; for no parts, write []`);
     if (/[, ]/.test(name)) item.failSyntax('several parts need brackets and commas: [+log, +commit]');
     const part =
       PICTURE_PARTS.find((each) => each === name) ??
-      item.failSyntax(describeUnknown('part', name, [...PICTURE_PARTS, ...PRESETS.keys()]));
+      item.failSyntax(describeUnknown('part', name, [...PICTURE_PARTS, ...DRAW_PRESETS.keys()]));
     if ((sign !== '') !== hasChanges) item.fail('expected either parts, [links, log], or changes, [+log, -card]');
     for (const each of expandControls([part])) {
       if (sign === '-') drawn.delete(each);

@@ -10,3 +10,4 @@ export { formatReport, type ReportEntry } from './report.ts';
 export { decodeLessonFile } from './sourceText.ts';
 export { copyLesson } from './starts/copyLesson.ts';
 export { exampleLesson } from './starts/exampleLesson.ts';
+export { type Vocabulary, vocabularyOf } from './vocabulary.ts';

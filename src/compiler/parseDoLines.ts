@@ -41,7 +41,7 @@ export type InstantLine = CommandLine | LessonFault | ReplaceLine;
 
 export type ActionLine = InstantLine | { readonly type: 'wait'; readonly node: YamlNode; readonly duration: SimTime };
 
-const WORDS = [...FAULT_WORDS, 'destroy', 'replace', 'wait'];
+export const ACTION_WORDS = [...FAULT_WORDS, 'destroy', 'replace', 'wait'];
 const COMMAND = /^(?:(\w+) *= *)?(?:([A-Za-z]\w*)@)?n(\d+)\$ *(.*)$/s;
 const CLIENT_NAME = /(?<= client +)[A-Za-z]\w*$/;
 
@@ -56,7 +56,7 @@ function splitLines(node: YamlNode): readonly YamlNode[] {
   for (const [offset, line] of node.text().split('\n').entries()) {
     const text = line.trim();
     const last = parts.at(-1);
-    const startsAction = COMMAND.test(text) || WORDS.includes(text.split(' ')[0] ?? '');
+    const startsAction = COMMAND.test(text) || ACTION_WORDS.includes(text.split(' ')[0] ?? '');
     const continues = heredocEnd !== undefined || (!startsAction && /^(\s+\S|(done|fi|esac)\b|\})/.test(line));
     if (last !== undefined && COMMAND.test(last.text) && continues) last.text += `\n${line}`;
     else if (text !== '' && !text.startsWith('#')) parts.push({ text, offset });
@@ -90,7 +90,7 @@ function readActionLine(node: YamlNode): ActionLine {
   const isDestroyed = word === 'destroy';
   const fault = parseFaultLine(isDestroyed ? `wipe ${rest}` : text.replace(CLIENT_NAME, '1'));
   if (fault === undefined) {
-    const unknown = describeUnknown('action', text.split(' ')[0] ?? '', WORDS);
+    const unknown = describeUnknown('action', text.split(' ')[0] ?? '', ACTION_WORDS);
     return node.failSyntax(`${unknown}; a command starts with its member: n1$ put x 1`);
   }
   return fault.ok

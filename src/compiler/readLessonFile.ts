@@ -102,7 +102,7 @@ export interface DrillSource extends MenuSceneSource {
   readonly story: BilingualText;
 }
 
-const LESSON_KEYS = [
+export const LESSON_KEYS = [
   'title',
   'chapter',
   'minutes',
@@ -133,7 +133,9 @@ const GOAL_KEYS = [
   'manual',
   'runbook',
 ] as const;
-const CHALLENGE_KEYS = ['text', 'scenario', 'steps', 'goal', ...GOAL_KEYS] as const;
+export const TASK_KEYS = ['text', 'done'] as const;
+export const MISS_KEYS = ['when', 'text'] as const;
+export const CHALLENGE_KEYS = ['text', 'scenario', 'steps', 'goal', ...GOAL_KEYS] as const;
 const ALL_KEYS = [...LESSON_KEYS, ...CHALLENGE_KEYS, ...STEP_KEYS, 'when', 'isRight', 'en', 'zh'];
 
 /** Without jitter and with an empty initial log, an author can predict times and indexes. */
@@ -304,13 +306,13 @@ function pageScope(members: ReadonlySet<number>): Scope {
 
 function readTask(node: YamlNode, scope: Scope): LessonTask {
   if (!Object.hasOwn(Object(node.json()), 'text')) return readBilingualText(node);
-  const { text = node, done } = node.fields('text', 'done');
+  const { text = node, done } = node.fields(...TASK_KEYS);
   return { ...readBilingualText(text), ...(done && { done: readCondition(done, scope).text }) };
 }
 
 function readConditionalTexts(list: YamlNode, scope: Scope): readonly ConditionalText[] {
   return list.items().map((item) => {
-    const { when, text } = item.fields('when', 'text');
+    const { when, text } = item.fields(...MISS_KEYS);
     return {
       when: readCondition(when ?? item.fail('when is missing'), scope),
       text: readBilingualText(text ?? item.fail('text is missing')),

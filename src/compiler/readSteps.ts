@@ -47,9 +47,11 @@ export interface LessonScope {
   readonly stepIds: Set<string>;
 }
 
+export const LANGUAGE_KEYS = ['en', 'zh'] as const;
+export const ANSWER_KEYS = ['text', 'isRight', 'why'] as const;
 const REVEAL_KEYS = ['of', 'show', 'draw', 'button'] as const;
 /** For each kind of step, the other keys that it takes. */
-const STEP_OPTIONS: Readonly<Record<string, readonly string[]>> = {
+export const STEP_OPTIONS: Readonly<Record<string, readonly string[]>> = {
   until: ['within'],
   do: [],
   expect: [],
@@ -230,7 +232,7 @@ export function readCondition(node: YamlNode, scope: Scope): Condition {
 /** One text, or a mapping with `en` and `zh`. If only one language is given, it is shown in both. */
 export function readNarration(node: YamlNode): MarkText {
   if (!node.isMapping()) return node.prose();
-  const { en, zh } = node.fields('en', 'zh');
+  const { en, zh } = node.fields(...LANGUAGE_KEYS);
   if (en !== undefined && zh !== undefined) return { en: en.prose(), zh: zh.prose() };
   return (en ?? zh)?.prose() ?? node.fail('needs en or zh');
 }
@@ -241,7 +243,7 @@ export function readBilingualText(node: YamlNode): BilingualText {
 }
 
 function readAnswer(node: YamlNode): Json {
-  const { text, isRight, why } = node.fields('text', 'isRight', 'why');
+  const { text, isRight, why } = node.fields(...ANSWER_KEYS);
   return {
     ...(text && { text: readNarration(text) }),
     ...(isRight && { isRight: isRight.json() }),

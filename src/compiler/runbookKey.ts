@@ -4,8 +4,11 @@ import { readBilingualText } from './readSteps.ts';
 import { readRunPart } from './validateRunFields.ts';
 import type { YamlNode } from './yaml.ts';
 
+export const RUNBOOK_KEYS = ['clues', 'steps', 'guide'] as const;
+export const RUNBOOK_STEP_KEYS = ['text', 'warning', 'commands'] as const;
+
 export function readRunbook(node: YamlNode): Runbook {
-  const { clues, steps, guide } = node.fields('clues', 'steps', 'guide');
+  const { clues, steps, guide } = node.fields(...RUNBOOK_KEYS);
   const runbook = {
     clues: (clues?.items() ?? []).map(readBilingualText),
     steps: (steps ?? node.fail('steps is missing')).items().map(readStep),
@@ -17,7 +20,7 @@ export function readRunbook(node: YamlNode): Runbook {
 }
 
 function readStep(node: YamlNode): RunbookStep {
-  const { text, warning, commands } = node.fields('text', 'warning', 'commands');
+  const { text, warning, commands } = node.fields(...RUNBOOK_STEP_KEYS);
   return {
     text: readBilingualText(text ?? node.fail('text is missing')),
     ...(warning && { warning: readBilingualText(warning) }),

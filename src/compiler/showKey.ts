@@ -6,7 +6,7 @@ import { hostLines, type InlineRun, type SimTime, toServerLine } from '../sim/in
 import { highestTermLeader, logTerm, passesFilter } from '../view/index.ts';
 import type { YamlNode } from './yaml.ts';
 
-const KEYS = ['view', 'member', 'line', 'entry', 'command', 'message'] as const;
+export const SHOW_KEYS = ['view', 'member', 'line', 'entry', 'command', 'message'] as const;
 
 export interface ShowSource extends Readonly<Partial<Record<'line' | 'entry' | 'command' | 'message', YamlNode>>> {
   readonly view: ShownView['view'];
@@ -15,7 +15,9 @@ export interface ShowSource extends Readonly<Partial<Record<'line' | 'entry' | '
 
 /** @param members the ordinals that exist at this step @param commands the names that exist at this step */
 export function readShow(node: YamlNode, members: readonly number[], commands: readonly string[]): ShowSource {
-  const fields: Partial<Record<(typeof KEYS)[number], YamlNode>> = node.isMapping() ? node.fields(...KEYS) : { view: node };
+  const fields: Partial<Record<(typeof SHOW_KEYS)[number], YamlNode>> = node.isMapping()
+    ? node.fields(...SHOW_KEYS)
+    : { view: node };
   const { view: viewNode, member, ...subjects } = fields;
   const { line, entry, command, message } = subjects;
   const view = readView(viewNode ?? node.fail('view is missing'));

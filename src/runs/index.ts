@@ -12,6 +12,7 @@ export { BILINGUAL_TEXT, RUNBOOK } from './format/challenge.ts';
 export { EMBEDDED_RUN } from './format/embeddedRun.ts';
 export { commonPrefixLength, journalShape, journalVersionOf } from './format/journal.ts';
 export { type FormatError, formatVersionOf, readRun, writeRun } from './format/run.ts';
+export { SCENARIO_KEYS } from './format/scenario.ts';
 export { runSchema } from './jsonSchema.ts';
 export { locateError, misspellingIn, parseJsonText, withoutLine } from './jsonText.ts';
 export { decodeLink, encodeLink, type LinkFormat } from './link.ts';

@@ -114,15 +114,15 @@ const FIRST_MEMBER_URLS = optional(
   'The URLs of n1, which decide its id',
 );
 
+const FIELDS: Fields<WrittenScenario> = { ...VERSION_1_FIELDS, unsafe: UNSAFE, firstMemberUrls: FIRST_MEMBER_URLS };
+export const SCENARIO_KEYS: readonly string[] = Object.keys(FIELDS);
+
 export function scenarioVersionOf({ unsafe, firstMemberUrls }: Scenario): FormatVersion {
   return unsafe === undefined && firstMemberUrls === undefined ? 1 : 2;
 }
 
 export function scenarioShape(version: FormatVersion): Shape<Scenario> {
-  const fields: Shape<WrittenScenario> =
-    version === 1
-      ? record(VERSION_1_FIELDS)
-      : record<WrittenScenario>({ ...VERSION_1_FIELDS, unsafe: UNSAFE, firstMemberUrls: FIRST_MEMBER_URLS });
+  const fields: Shape<WrittenScenario> = version === 1 ? record(VERSION_1_FIELDS) : record(FIELDS);
   const read = (json: Json): Scenario => {
     const { unsafe = [], ...scenario } = fields.read(json);
     return withSwitches(scenario, [...switchesOf(scenario), ...unsafe]);
