@@ -9,14 +9,15 @@ export const GUIDE_FOLDER = 'guide';
 const DOCS = new URL('../../docs/', import.meta.url);
 const TASK_PAGES = readdirSync(new URL('guide/', DOCS))
   .filter((file) => file.endsWith('.md'))
-  .map((file) => `guide/${file}`);
+  .map((file) => `guide/${file}`)
+  .concat('lessons.md', 'lessons.zh-CN.md');
 const REFERENCE_PAGES = [
   'assignments.md',
   'curriculum.md',
   'embed.md',
   'formats.md',
   'hosting.md',
-  'lessons.md',
+  'lesson-reference.md',
   'logs.md',
   'unsafe-switches.md',
 ];

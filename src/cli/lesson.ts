@@ -24,7 +24,7 @@ const HELP = `usage: ${invocationOf('lesson')} [--help] FILE…
        ${invocationOf('lesson')} --ours [ID…]
        ${invocationOf('lesson')} --list [--json]
 
-Checks and plays each lesson (docs/lessons.md), prints what happened at each step, and writes NAME.etcdscope.json next to the
+Checks and plays each lesson (docs/lesson-reference.md), prints what happened at each step, and writes NAME.etcdscope.json next to the
 file, one for each scene, and NAME-challenge.etcdscope.json for a challenge. The page opens these files.
 
   --ours    compile the built-in lessons, drills and scenes in src/lessons/sources, or only those named (the lab's runs: lab)

@@ -1,4 +1,4 @@
-/** Reads a lesson file (docs/lessons.md) and validates all of it before anything plays. */
+/** Reads a lesson file (docs/lesson-reference.md) and validates all of it before anything plays. */
 
 import { describeFullWidth } from '../base/index.ts';
 import { type BilingualText, CHAPTERS, CLUSTER_FUNCTIONS, describeUnknown, type LessonTask, type Scope } from '../lessons/index.ts';

@@ -21,8 +21,8 @@ function errorOf(text: string): string {
   return 'accepted';
 }
 
-it('docs/lessons.md lists every function of conditions', () => {
-  const page = readFileSync(new URL('../../docs/lessons.md', import.meta.url), 'utf8');
+it('docs/lesson-reference.md lists every function of conditions', () => {
+  const page = readFileSync(new URL('../../docs/lesson-reference.md', import.meta.url), 'utf8');
   expect(
     Object.keys({ ...CLUSTER_FUNCTIONS, ...COMMAND_FUNCTIONS, ...MESSAGE_FUNCTIONS }).filter(
       (name) => !page.includes(`\`${name}(`),

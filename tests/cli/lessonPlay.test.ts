@@ -6,6 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { compile } from '../../src/compiler/compile.ts';
+import { compileOwnLesson } from '../../src/compiler/compileOwnLesson.ts';
 import { readSource } from '../../src/compiler/readLessonFile.ts';
 import { formatReport, type ReportEntry } from '../../src/compiler/report.ts';
 import { readRunFile, writeRunFile } from '../../src/runs/index.ts';
@@ -19,14 +20,31 @@ function play(...steps: readonly string[]) {
   return compile(readSource([...head, ...steps].join('\n'), 'FILE'));
 }
 
+function yamlBlocks(doc: string): string[] {
+  const page = readFileSync(new URL(`../../docs/${doc}`, import.meta.url), 'utf8');
+  return [...page.matchAll(/^```yaml\n([\s\S]*?)^```/gm)].map(([, text = '']) => text);
+}
+
+it.each(['lessons.md', 'lessons.zh-CN.md'])('the editor accepts the example of docs/%s after each of its blocks', async (doc) => {
+  const blocks = [...yamlBlocks(doc), ...yamlBlocks('lesson-reference.md')];
+  expect(blocks).toHaveLength(5);
+  let text = 'title: t\n';
+  for (const block of blocks) {
+    text += block;
+    expect((await compileOwnLesson(text)).problems).toEqual([]);
+  }
+  // The mistake that the how-to asks its reader to try.
+  const { problems } = await compileOwnLesson(text.replace('stop n3', 'stop n1'));
+  expect(problems.map(({ line }) => text.split('\n')[line - 1])).toEqual(['  - expect: ok(second)']);
+});
+
 it('compiles the example of docs/lessons.md into a run that the page opens', async () => {
-  const page = readFileSync(new URL('../../docs/lessons.md', import.meta.url), 'utf8');
-  const example = [...page.matchAll(/^```yaml\n([\s\S]*?)^```/gm)].map(([, text]) => text).join('');
+  const example = `title: t\n${yamlBlocks('lessons.md').join('')}`;
   const { scenes, report } = await compile(readSource(example, 'majority.yaml'));
   const [run] = scenes;
   expect(failuresOf(report)).toEqual([]);
-  expect(formatReport('majority.yaml', report)).toMatch(/\n {4}4 {3}1\.\d{3} s {2}until leader\(\) == n1/);
-  expect(run?.marks.map(({ type }) => type)).toEqual(['question', 'caption', 'caption']);
+  expect(formatReport('majority.yaml', report)).toMatch(/\n {4}6 {3}1\.\d{3} s {2}until all\(n => commit/);
+  expect(run?.marks.map(({ type }) => type)).toEqual(['caption', 'caption', 'question', 'caption', 'caption']);
   expect(run && readRunFile(writeRunFile(run))).toEqual({ ok: true, value: { run, ignored: [] } });
 });
 

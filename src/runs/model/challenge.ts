@@ -27,7 +27,7 @@ export interface BilingualText {
   readonly zh: string;
 }
 
-/** Conditions are texts in the language of docs/lessons.md. */
+/** Conditions are texts in the language of docs/lesson-reference.md. */
 export interface ChallengeRules {
   /** The parts that the task is about, which its Simple view draws. Omitted: the challenge opens in the Detailed view. */
   readonly draw?: readonly PicturePart[] | undefined;

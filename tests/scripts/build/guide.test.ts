@@ -4,12 +4,14 @@ import { basename, dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { GUIDE_FOLDER, guideFiles, PAGES } from '../../../scripts/build/guidePlugin.ts';
 import { legend as english } from '../../../src/i18n/en/legend.ts';
+import { lessonEditor as englishEditor } from '../../../src/i18n/en/lessonEditor.ts';
 import { legend as chinese } from '../../../src/i18n/zh/legend.ts';
+import { lessonEditor as chineseEditor } from '../../../src/i18n/zh/lessonEditor.ts';
 
 const matches = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, match = '']) => match);
 const read = (file: string) => readFileSync(file, 'utf8');
 const LINK = /\]\(([^)]+)\)/g;
-const TASK_PAGES = [...PAGES].filter(([doc]) => doc.startsWith('guide/'));
+const TASK_PAGES = [...PAGES].filter(([doc]) => /^(guide\/|lessons\.)/.test(doc));
 const TASK_NAMES = new Set(TASK_PAGES.map(([doc]) => `docs/${doc.replace(/\..*/, '')}`));
 
 test('the help links to the built guides, whose links, anchors and pictures all resolve', { tags: ['long'] }, () => {
@@ -37,6 +39,12 @@ test('the help links to the built guides, whose links, anchors and pictures all 
       if (anchor !== undefined) expect(matches(String(files.get(file || name)), / id="([^"]+)"/g)).toContain(anchor);
     }
   }
+});
+
+test('the lesson editor links to the how-to of its language', () => {
+  expect([englishEditor.guideUrl, chineseEditor.guideUrl]).toEqual(
+    ['lessons.md', 'lessons.zh-CN.md'].map((doc) => `${GUIDE_FOLDER}/${PAGES.get(doc)}`),
+  );
 });
 
 test.each(['README', 'docs/guide', ...TASK_NAMES])(

@@ -39,7 +39,7 @@ export function LessonEditor({ draftId, lessonId, remarks = [] }: OverlayProps['
             {texts.allDrafts}
           </Button>
         )}
-        <a href={documentUrl('guide/lessons.html')} target="_blank" rel="noreferrer">
+        <a href={documentUrl(texts.guideUrl)} target="_blank" rel="noreferrer">
           {texts.guide}
         </a>
         <CloseButton label={texts.close} title={texts.close} onClick={() => close('lessonEditor')} />

@@ -1,4 +1,4 @@
-/** What each row of the tutorial says that it shows. Conditions are those of lessons (docs/lessons.md). */
+/** What each row of the tutorial says that it shows. Conditions are those of lessons (docs/lesson-reference.md). */
 
 import type { ExhibitId } from '../../../../src/ui/core/stores/overlay.ts';
 import type { PanelId } from '../../../../src/ui/core/views/viewIds.ts';
