@@ -19,8 +19,10 @@ export interface LessonProblem {
 export interface CompileResult {
   /** Undefined if there is any problem. */
   readonly lesson: Lesson | undefined;
+  /** In place of `lesson`, if all problems are failed checks, such as an `expect`. Only the editor may play it. */
+  readonly preview?: Lesson;
   readonly problems: readonly LessonProblem[];
-  /** The first line of each of the player's steps, without the ending. Empty without a lesson. */
+  /** The first line of each of the player's steps, without the ending. Empty without a lesson or a preview. */
   readonly stepLines: readonly number[];
   /** The limit that the source exceeds. `problems` describes it too. */
   readonly refusal?: 'size' | 'time';
@@ -28,19 +30,20 @@ export interface CompileResult {
 
 export async function compileOwnLesson(text: string, beforeAdvance?: AdvanceHook): Promise<CompileResult> {
   if (isTooLarge(text)) return { ...failure([{ line: 1, message: TOO_LARGE }]), refusal: 'size' };
+  let problems: readonly LessonProblem[] = [];
   try {
     const source = readSource(text, '');
     source.scenes[MAX_SCENES]?.node.fail(`a lesson can have at most ${MAX_SCENES} scenes`);
     const stepLines = source.scenes.flatMap(stepLinesOf);
     if (stepLines.length === 0) source.node.failAt(['steps'], 'the lesson has no stop: add a say or an ask');
     const compiled = await compile(source, true, { isQuiet: true, ...(beforeAdvance && { beforeAdvance }) });
-    const problems = compiled.report.filter(({ isFailure }) => isFailure).map(({ line, text: message }) => ({ line, message }));
-    if (problems.length > 0) return failure(problems);
+    problems = compiled.report.filter(({ isFailure }) => isFailure).map(({ line, text: message }) => ({ line, message }));
     // Reading each run back applies the limits of the run format, so a lesson that plays here can also be stored and shared.
     const reread = (run: SavedRun) => readRunPart(source.node, writeRun(run) as JsonObject, 0); // a run is written as an object
-    return { lesson: assembleLesson(`own:${source.id ?? titleDigest(source)}`, source, compiled, reread), problems, stepLines };
+    const lesson = assembleLesson(`own:${source.id ?? titleDigest(source)}`, source, compiled, reread);
+    return problems.length === 0 ? { lesson, problems, stepLines } : { lesson: undefined, preview: lesson, problems, stepLines };
   } catch (error) {
-    if (error instanceof LessonError) return failure([{ line: error.line, message: error.reason }]);
+    if (error instanceof LessonError) return failure([...problems, { line: error.line, message: error.reason }]);
     throw error;
   }
 }

@@ -22,6 +22,8 @@ export const lessonEditor = {
   delete: 'Delete',
   confirmDelete: (title: string) => `Delete the draft “${title}”? This cannot be undone.`,
   source: 'The lesson’s YAML',
+  keys: 'Tab indents. To leave the editor, press Esc, then Tab.',
+  completions: 'Completions',
   insert: 'Insert',
   /** The text in «» is selected. */
   snippets: {
@@ -39,6 +41,17 @@ export const lessonEditor = {
     command: { name: 'Command', yaml: '- do:\n    - n1$ «put color blue»\n    - wait 200ms' },
     fault: { name: 'Fault', yaml: '# Also: start n3, isolate leader, cut 1-2, heal\n- do:\n    - «stop n3»\n    - wait 200ms' },
     wait: { name: 'Wait', yaml: '- do: wait «1s»' },
+    challenge: {
+      name: 'Challenge',
+      yaml: `challenge:
+  text: "«Crash a member, then make a put succeed.»"
+  steps:
+    - until: leader()
+  goal: did(stop) > 0 && answered() > 0
+  why: "A put needs only a majority."
+  hints:
+    - "Send the put to a running member."`,
+    },
   },
   saveYaml: 'Save as YAML',
   share: 'Share lesson…',
@@ -47,6 +60,10 @@ export const lessonEditor = {
   ready: 'No errors. The player follows your cursor.',
   problem: (line: number, message: string) => `Line ${line}: ${message}`,
   notUpdated: (count: number) => `The player will update once ${count === 1 ? 'this error is' : `all ${count} errors are`} fixed.`,
+  playsWithErrors: (count: number) =>
+    `${count === 1 ? 'One check fails' : `${count} checks fail`}. The preview still follows your cursor.`,
+  usesLastGood: 'Playing, sharing and homework use the last version without errors.',
+  noGoodVersion: 'Fix the lesson’s errors before you share it.',
   refusals: {
     size: 'A lesson can have at most 1 MB of text.',
     time: 'Compiling was stopped after 30 seconds. Shorten the waits, or remove a workload or a loop.',

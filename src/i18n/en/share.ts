@@ -50,6 +50,7 @@ export const share = {
   lesson: {
     title: (title: string) => `Share “${title}”`,
     intro: 'Students get the whole lesson as it is now, without its YAML. Nothing is uploaded. After an edit, share it again.',
+    lastGood: 'The draft has errors, so students get its last version without errors.',
     jsonFile: 'Students who already have etcdscope need only the lesson’s own small file, which they drop on the page.',
     addToHomework: 'Add to homework',
     otherVersion: 'This browser has another version of this lesson for homework.',

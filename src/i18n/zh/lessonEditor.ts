@@ -23,6 +23,8 @@ export const lessonEditor: typeof english = {
   delete: '删除',
   confirmDelete: (title) => `删除草稿“${title}”？删除后无法恢复。`,
   source: '课程的 YAML',
+  keys: 'Tab 键缩进。先按 Esc 再按 Tab 可离开编辑器。',
+  completions: '补全建议',
   insert: '插入',
   snippets: {
     caption: { name: '说明', yaml: '- say: "«说明文字»"' },
@@ -39,6 +41,17 @@ export const lessonEditor: typeof english = {
     command: { name: '命令', yaml: '- do:\n    - n1$ «put color blue»\n    - wait 200ms' },
     fault: { name: '故障', yaml: '# 还可以写 start n3、isolate leader、cut 1-2、heal\n- do:\n    - «stop n3»\n    - wait 200ms' },
     wait: { name: '等待', yaml: '- do: wait «1s»' },
+    challenge: {
+      name: '挑战',
+      yaml: `challenge:
+  text: "«让一个节点宕机，再成功写入一次。»"
+  steps:
+    - until: leader()
+  goal: did(stop) > 0 && answered() > 0
+  why: "写入只需要多数派确认。"
+  hints:
+    - "把 put 发给还在运行的节点。"`,
+    },
   },
   saveYaml: '保存为 YAML',
   share: '分享课程…',
@@ -47,6 +60,9 @@ export const lessonEditor: typeof english = {
   ready: '没有错误。右侧画面跟随光标。',
   problem: (line, message) => `第 ${line} 行：${message}`,
   notUpdated: (count) => `共 ${count} 处错误，改正后右侧画面才会更新。`,
+  playsWithErrors: (count) => `有 ${count} 项检查未通过，右侧预览仍跟随光标。`,
+  usesLastGood: '播放、分享和作业用的是最近一个没有错误的版本。',
+  noGoodVersion: '请先改正课程里的错误，再分享。',
   refusals: {
     size: '课程文本不能超过 1 MB。',
     time: '编译超过 30 秒，已停止。请缩短等待时间，或去掉负载和循环。',

@@ -47,6 +47,7 @@ export const share: typeof english = {
   lesson: {
     title: (title) => `分享《${title}》`,
     intro: '学生收到的是当前版本的完整课程，不含 YAML 源文件。不会上传任何内容。修改后需要重新分享。',
+    lastGood: '草稿里还有错误，学生收到的是最近一个没有错误的版本。',
     jsonFile: '已有 etcdscope 的学生只需要课程文件，拖到页面上即可打开。',
     addToHomework: '加入作业',
     otherVersion: '此浏览器已保存这节课的另一个版本，布置作业时用的是那个版本。',

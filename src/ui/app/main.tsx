@@ -35,6 +35,7 @@ import { currentOpenRequest } from '../session/openRequests.ts';
 import { recordReplacedRuns } from '../session/recentRuns/loadManager.ts';
 import { showsWelcome } from './firstVisit.ts';
 import { browserSettings, mount } from './mount.tsx';
+import { persistEditors } from './persistEditors.ts';
 import { resumeRestoredActivities } from './resumeActivity.ts';
 import { createScriptingApi } from './scriptingApi.ts';
 import {
@@ -114,6 +115,7 @@ else if (canStart) {
     const hasLesson = embed === undefined && WEB_STORAGE.lessonPosition.read() !== undefined;
     const lessonResumed = hasLesson ? resumeLesson(app, hasLink ? 'link' : 'reload', assignmentsOpened) : undefined;
     if (embed === undefined) void Promise.resolve(lessonResumed).then(() => playLessonFiles(app));
+    if (embed === undefined) void persistEditors(app, hasLink || contentLink ? undefined : Promise.resolve(lessonResumed));
     const startAutosave = async () => {
       await Promise.all([whenStarted(first), rendered.then(afterFirstPaint)]);
       await enableAutosave(app, resumes);

@@ -2,7 +2,7 @@
  * Lists everything that the page stores in the browser, and is the only file that accesses web storage. The names and record formats
  * are released: a new format needs a migration or a new name. The first paint loads this file, so its imports must stay small.
  */
-import { array, arrayOf, boolean, integer, object, objectOf, optional, string } from './parsers.ts';
+import { array, arrayOf, boolean, integer, number, object, objectOf, optional, string } from './parsers.ts';
 import { attempt, createRecord, type EntryParser, type JsonRecord, type RecordOptions, type StorageItem } from './storedRecord.ts';
 
 /**
@@ -34,6 +34,13 @@ const parseLessonPosition = objectOf({
   /** The query string: a different one means that the page has a different run. */
   search: optional(string),
 });
+
+export const parseBilingual = objectOf({ en: string, zh: string });
+/** The fields of a note or a question, as it is typed. */
+export const ANNOTATION_DRAFT = {
+  text: parseBilingual,
+  answers: arrayOf(objectOf({ id: integer, text: parseBilingual, isRight: boolean, why: parseBilingual })),
+};
 
 /** The module that owns a JSON key opens it once, with its parser. Keys that several modules read are opened here. */
 export const WEB_STORAGE = {
@@ -70,6 +77,12 @@ export const WEB_STORAGE = {
   lessonPosition: jsonKey('sessionStorage', 'etcdscope.lesson').open(parseLessonPosition),
   /** The lessons that this tab has opened from links and files. */
   receivedLessons: workKey('sessionStorage', 'etcdscope.receivedLessons.1'),
+  /** The draft and the cursor of the lesson editor, while it is open. */
+  lessonEditor: jsonKey('sessionStorage', 'etcdscope.lessonEditor').open(objectOf({ draftId: string, cursor: integer })),
+  /** The note that is being typed, and the index of the one that it replaces (-1: none). */
+  noteDraft: workKey('sessionStorage', 'etcdscope.noteDraft').open(
+    objectOf({ draft: objectOf(ANNOTATION_DRAFT), markIndex: number }),
+  ),
   /** The digest of the assignment that is open in this tab. */
   openAssignment: textItem('sessionStorage', 'etcdscope.assignment'),
   /** Left by release 0.3.0 and earlier, and only read (storedActivity.ts). */

@@ -1,25 +1,17 @@
 /** Persists the teacher's draft of an assignment in localStorage. Each field is an entry, since another tab may change the others. */
 import { deepEqual } from '../../base/index.ts';
 import type { ExerciseKind } from '../../practice/index.ts';
-import { arrayOf, boolean, integer, objectOf, oneOf, optional, type Parser, string } from './parsers.ts';
-import { WEB_STORAGE } from './storage.ts';
+import { arrayOf, boolean, objectOf, oneOf, optional, type Parser, string } from './parsers.ts';
+import { ANNOTATION_DRAFT, parseBilingual, WEB_STORAGE } from './storage.ts';
 import { MAP } from './storedRecord.ts';
-
-const bilingual = objectOf({ en: string, zh: string });
 
 const FIELDS = {
   title: string,
   /** The ids of the chosen lessons, lessons' challenges and drills. */
   picks: objectOf({ lesson: arrayOf(string), challenge: arrayOf(string), drill: arrayOf(string) }),
   /** The teacher's own challenges: the task, for the list, and an assignment file with only this challenge. */
-  challenges: arrayOf(objectOf({ text: bilingual, file: string })),
-  questions: arrayOf(
-    objectOf({
-      text: bilingual,
-      answers: arrayOf(objectOf({ id: integer, text: bilingual, isRight: boolean, why: bilingual })),
-      chooseAll: optional(boolean),
-    }),
-  ),
+  challenges: arrayOf(objectOf({ text: parseBilingual, file: string })),
+  questions: arrayOf(objectOf({ ...ANNOTATION_DRAFT, chooseAll: optional(boolean) })),
   /** Questions from the log editor, each as an assignment file. */
   figureQuestions: arrayOf(string),
   /** Without a kind, the assignment has no exercises. */

@@ -193,6 +193,18 @@ const CONTRACTS: Readonly<Record<Exclude<keyof typeof WEB_STORAGE, keyof typeof 
     read: classRecord.read,
     isWork: true,
   },
+  lessonEditor: {
+    at: session('lessonEditor'),
+    write: (cursor) => WEB_STORAGE.lessonEditor.write({ draftId: 'd', cursor }),
+    read: WEB_STORAGE.lessonEditor.read,
+  },
+  noteDraft: {
+    at: session('noteDraft'),
+    write: (markIndex) =>
+      WEB_STORAGE.noteDraft.write({ draft: { text: TEXT, answers: [{ id: 0, text: TEXT, isRight: true, why: TEXT }] }, markIndex }),
+    read: WEB_STORAGE.noteDraft.read,
+    isWork: true,
+  },
   clientPorts: { at: session('ports'), write: (port) => storedPorts.write([port]), read: storedPorts.read },
   clientSpeed: {
     at: session('ports.pace'),

@@ -56,11 +56,12 @@ interface OverlaysWithProps {
   readonly exhibit: { readonly exhibit: ExhibitId };
   /** `query` is the text of its search field. */
   readonly palette: { readonly query: string };
-  readonly shareLesson: { readonly lesson: OwnLesson };
+  readonly shareLesson: { readonly lesson: OwnLesson; readonly hasErrors?: boolean };
   /** Opens this draft, or the draft of this lesson if it has one; otherwise it offers the ways to start. */
   readonly lessonEditor: {
     readonly draftId?: string;
     readonly lessonId?: string | undefined;
+    readonly cursor?: number;
     readonly remarks?: readonly string[];
   };
   readonly unknownLink: ContentLink;

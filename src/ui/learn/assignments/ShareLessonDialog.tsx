@@ -13,19 +13,44 @@ import { useLanguage } from '../../core/hooks.ts';
 import { safeFileName } from '../../persistence/importExport/runFile.ts';
 import { loadDraft, saveDraft } from '../../persistence/storedDraft.ts';
 import { ownLessons } from '../../persistence/storedLessons.ts';
+import { lastGoodVersion } from '../editor/playPreview.ts';
 import styles from './Assignments.module.css';
 import { DocumentExport } from './DocumentExport.tsx';
 
 export interface ShareLessonProps {
   readonly lesson: OwnLesson;
+  /** Its draft has errors, so this is an earlier version. */
+  readonly hasErrors?: boolean;
   /** Given if it stands in for the dialog that shares the run. */
   readonly onShareRun?: () => void;
 }
 
-export function ShareLessonDialog({ lesson, onShareRun }: ShareLessonProps) {
+/** The editor's preview of a version with errors is never shared, not even as a run. */
+export function ShareLessonDialog(props: ShareLessonProps) {
+  const { share, lessonEditor } = useMessages();
+  const { title } = props.lesson;
+  const close = useCloseShare();
+  const language = useLanguage();
+  const good = lastGoodVersion(props.lesson);
+  if (good !== undefined) return good === props.lesson ? <LessonOffer {...props} /> : <LessonOffer lesson={good} hasErrors />;
+  return (
+    <Dialog title={share.lesson.title(title[language])} size="text" onClose={close}>
+      <p className={styles.content}>{lessonEditor.noGoodVersion}</p>
+    </Dialog>
+  );
+}
+
+/** The dialog opens as either overlay. */
+function useCloseShare(): () => void {
+  const { overlay } = useApp();
+  return () => overlay.getState().close('share' in overlay.getState().opened ? 'share' : 'shareLesson');
+}
+
+function LessonOffer({ lesson, hasErrors, onShareRun }: ShareLessonProps) {
   const messages = useMessages();
   const texts = messages.share.lesson;
-  const { open, close } = useApp().overlay.getState();
+  const { open } = useApp().overlay.getState();
+  const close = useCloseShare();
   const { internals } = useDisclosure();
   const title = lesson.title[useLanguage()];
   const shared = useMemo(() => documentOfLesson(lesson), [lesson]);
@@ -46,11 +71,11 @@ export function ShareLessonDialog({ lesson, onShareRun }: ShareLessonProps) {
   }
 
   return (
-    <Dialog title={texts.title(title)} size="page" onClose={() => close(onShareRun ? 'share' : 'shareLesson')}>
+    <Dialog title={texts.title(title)} size="page" onClose={close}>
       <div className={styles.content}>
         {file.ok ? (
           <>
-            <p className={content.intro}>{texts.intro}</p>
+            <p className={hasErrors ? styles.warning : content.intro}>{hasErrors ? texts.lastGood : texts.intro}</p>
             <SingleFileOffer name={safeFileName(title) || 'lesson'} assignment={shared} />
             <p className={content.intro}>{texts.jsonFile}</p>
             <DocumentExport content={shared} title={title} />

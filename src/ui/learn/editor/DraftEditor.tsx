@@ -6,11 +6,14 @@ import { Menu } from '../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { downloadBlob } from '../../core/files/downloadFile.ts';
 import { safeFileName } from '../../persistence/importExport/runFile.ts';
+import { WEB_STORAGE } from '../../persistence/storage.ts';
+import { findLesson } from '../../persistence/storedLessons.ts';
 import { useMayEvict } from '../../persistence/useMayEvict.ts';
 import { playOwnLesson } from '../lessons/ownLessons.ts';
 import styles from './LessonEditor.module.css';
 import { changeDraft, isStored, type LessonDraft } from './lessonDrafts.ts';
 import type { EditorTools } from './loadEditorTools.ts';
+import { endPreview, playWithErrors } from './playPreview.ts';
 import { createPreview, type PreviewStatus } from './preview.ts';
 import { insertionAt } from './stepLines.ts';
 import type { CodeEditor } from './tools/codeEditor.ts';
@@ -18,11 +21,13 @@ import type { CodeEditor } from './tools/codeEditor.ts';
 interface DraftEditorProps {
   readonly tools: EditorTools;
   readonly initial: LessonDraft;
+  /** The cursor's offset after a reload. Otherwise the draft opens at its first error, or at its start. */
+  readonly cursor: number | undefined;
   /** How a lesson that was made from a run differs from it. */
   readonly remarks: readonly string[];
 }
 
-export function DraftEditor({ tools, initial, remarks }: DraftEditorProps) {
+export function DraftEditor({ tools, initial, cursor, remarks }: DraftEditorProps) {
   const app = useApp();
   const texts = useMessages().lessonEditor;
   const host = useRef<HTMLDivElement>(null);
@@ -37,37 +42,48 @@ export function DraftEditor({ tools, initial, remarks }: DraftEditorProps) {
       current = changeDraft(current, change);
       setDraft(current);
     }
+    const saveCursor = () => WEB_STORAGE.lessonEditor.write({ draftId: current.id, cursor: created.cursor() });
     const created = tools.createCodeEditor(element, {
       text: initial.text,
-      label: texts.source,
+      cursor: cursor ?? 0,
+      labels: texts,
       onChange() {
         save({ text: created.text() });
+        saveCursor();
         preview.textChanged();
       },
-      onCursorMove: () => preview.cursorMoved(),
+      onCursorMove() {
+        saveCursor();
+        preview.cursorMoved();
+      },
     });
     const preview = createPreview(created, {
       compile: tools.compileLesson,
-      show: (lesson, step) => void playOwnLesson(app, lesson, { step, isPreview: true }),
+      show: (lesson, step, hasErrors) =>
+        void (hasErrors
+          ? playWithErrors(app, lesson, step, current.lessonId)
+          : playOwnLesson(app, lesson, { step, isPreview: true })),
       onStatus(next) {
         setStatus(next);
         if (typeof next === 'string') return;
         created.showProblems(next.problems);
-        if (current === initial && next.problems[0]) created.goToLine(next.problems[0].line);
+        if (current === initial && cursor === undefined && next.problems[0]) created.goToLine(next.problems[0].line);
         if (next.lesson) save({ title: next.lesson.title[app.settings.getState().language], lessonId: next.lesson.id });
       },
     });
     setEditor(created);
-    created.goToLine(1);
+    saveCursor();
     preview.textChanged();
     return () => {
       preview.cancel();
       created.destroy();
+      endPreview(app);
     };
   });
   useEffect(() => (host.current === null ? undefined : mount(host.current)), []);
 
-  const lesson = typeof status === 'string' ? undefined : status.lesson;
+  const hasErrors = typeof status !== 'string' && status.lesson === undefined;
+  const lesson = typeof status === 'string' ? undefined : (status.lesson ?? findLesson(draft.lessonId ?? ''));
   const snippets = Object.entries(texts.snippets).map(([id, { name, yaml }]) => ({
     id,
     text: name,
@@ -103,7 +119,7 @@ export function DraftEditor({ tools, initial, remarks }: DraftEditorProps) {
           choices={snippets}
         />
         <Button onClick={saveYaml}>{texts.saveYaml}</Button>
-        <Button aria-disabled={!lesson} onClick={() => lesson && app.overlay.getState().open('shareLesson', { lesson })}>
+        <Button aria-disabled={!lesson} onClick={() => lesson && app.overlay.getState().open('shareLesson', { lesson, hasErrors })}>
           {texts.share}
         </Button>
         <Button aria-disabled={!lesson} onClick={play}>
@@ -112,10 +128,12 @@ export function DraftEditor({ tools, initial, remarks }: DraftEditorProps) {
       </div>
       <div ref={host} className={styles.code} data-code-editor />
       <div className={styles.status}>
-        <div role="status" data-compiled={lesson !== undefined}>
+        <div role="status" data-compiled={lesson !== undefined && !hasErrors}>
           <CompileStatus status={status} onGoToLine={(line) => editor?.goToLine(line)} />
+          {hasErrors && lesson && <p>{texts.usesLastGood}</p>}
         </div>
         {draft.text === initial.text && remarks.map((remark) => <p key={remark}>{remark}</p>)}
+        <p>{texts.keys}</p>
         {isStored(draft) ? (
           <p>{mayEvict ? texts.mayEvict : texts.stored}</p>
         ) : (
@@ -139,7 +157,7 @@ function CompileStatus({ status, onGoToLine }: { readonly status: PreviewStatus;
       <button type="button" className={styles.problem} onClick={() => onGoToLine(problem.line)}>
         {texts.problem(problem.line, problem.message)}
       </button>
-      <p>{texts.notUpdated(status.problems.length)}</p>
+      <p>{texts[status.preview ? 'playsWithErrors' : 'notUpdated'](status.problems.length)}</p>
     </>
   );
 }

@@ -12,7 +12,7 @@ import { listDrafts } from './lessonDrafts.ts';
 import { type EditorTools, loadEditorTools } from './loadEditorTools.ts';
 import { StartChoices } from './StartChoices.tsx';
 
-export function LessonEditor({ draftId, lessonId, remarks = [] }: OverlayProps['lessonEditor']) {
+export function LessonEditor({ draftId, lessonId, cursor, remarks = [] }: OverlayProps['lessonEditor']) {
   const { actions, overlay } = useApp();
   const { lessonEditor: texts } = useMessages();
   const { open, close } = overlay.getState();
@@ -51,7 +51,7 @@ export function LessonEditor({ draftId, lessonId, remarks = [] }: OverlayProps['
       ) : draft === undefined ? (
         <StartChoices tools={tools} />
       ) : (
-        <DraftEditor key={draft.id} tools={tools} initial={draft} remarks={remarks} />
+        <DraftEditor key={draft.id} tools={tools} initial={draft} cursor={cursor} remarks={remarks} />
       )}
     </aside>
   );

@@ -1,4 +1,4 @@
-/** Compiles the text after a pause in typing, and shows the stop under the cursor. A text with problems leaves the player as it is. */
+/** Compiles the text after a pause in typing, and shows the stop under the cursor. A text that cannot be played leaves the player as it is. */
 import type { CompileResult } from '../../../compiler/index.ts';
 import type { Lesson } from '../../../lessons/index.ts';
 import { stepAtLine } from './stepLines.ts';
@@ -12,7 +12,7 @@ export type PreviewStatus = CompileResult | 'compiling' | 'unavailable';
 
 interface PreviewOptions {
   readonly compile: (text: string, signal: AbortSignal) => Promise<CompileResult>;
-  readonly show: (lesson: Lesson, step: number) => void;
+  readonly show: (lesson: Lesson, step: number, hasErrors: boolean) => void;
   readonly onStatus: (status: PreviewStatus) => void;
 }
 
@@ -37,7 +37,9 @@ export function createPreview(
   }
 
   function showCursor(): void {
-    if (result?.lesson !== undefined) show(result.lesson, stepAtLine(editor.text(), editor.cursorLine(), result.stepLines));
+    const lesson = result?.lesson ?? result?.preview;
+    if (result === undefined || lesson === undefined) return;
+    show(lesson, stepAtLine(editor.text(), editor.cursorLine(), result.stepLines), result.lesson === undefined);
   }
 
   async function update(): Promise<void> {

@@ -51,10 +51,20 @@ export function stepAtLine(text: string, line: number, stepLines: readonly numbe
   return step < 0 ? stepLines.length - 1 : step;
 }
 
-/** After the step at `line`, or after the last one if that line is outside the steps. @param snippet has its selection in «» */
+/**
+ * A step goes after the step at `line`, or after the last one if that line is outside the steps. A challenge goes after the last step.
+ *
+ * @param snippet has its selection in «»
+ */
 export function insertionAt(text: string, line: number, snippet: string): Insertion {
   const lines = text.split('\n');
   const { indent, items } = findSteps(lines);
+  if (snippet.startsWith('challenge:')) {
+    // A lesson has only one, so the cursor goes there.
+    const existing = lines.findIndex((each) => each.startsWith('challenge:')) + 1;
+    if (existing > 0) return { afterLine: existing, parts: [] };
+    return { afterLine: items.at(-1)?.last ?? lines.length, parts: `\n\n${snippet}`.split(/[«»]/) };
+  }
   const previous = items.findLast(({ first }) => first <= line) ?? items.at(-1);
   const inserted = `${previous === undefined ? '\nsteps:' : ''}\n${snippet.replace(/^/gm, indent)}`;
   return { afterLine: previous?.last ?? lines.length, parts: inserted.split(/[«»]/) };

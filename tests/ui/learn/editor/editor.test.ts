@@ -41,13 +41,16 @@ test.each([TEXT, TEXT.replace(/^ {2}/gm, '')])(
       expect(parts).toHaveLength(3);
       lines[afterLine - 1] += parts.join('');
     }
-    const { problems, stepLines } = await compileOwnLesson(lines.join('\n'));
-    expect([problems, stepLines.length]).toEqual([[], 5]);
+    const { problems, stepLines, lesson } = await compileOwnLesson(lines.join('\n'));
+    expect([problems, stepLines.length, lesson?.challenge?.hints.length]).toEqual([[], 5, 1]);
+    expect(insertionAt(lines.join('\n'), 4, english.snippets.challenge.yaml).parts).toEqual([]);
   },
 );
 
-test('the preview shows only the latest text, and none with a problem', async () => {
+test('the preview shows only the latest text, and none that cannot be played', async () => {
   const [good, bad] = [await compileOwnLesson(TEXT), await compileOwnLesson('title: T')];
+  const failing = await compileOwnLesson(TEXT.replace('do: wait 1ms', 'expect: leader() == 0'));
+  expect([failing.lesson, failing.problems.map(({ line }) => line)]).toEqual([undefined, [11]]);
   vi.useFakeTimers();
   const pending: ((result: CompileResult) => void)[] = [];
   const [show, onStatus] = [vi.fn(), vi.fn()];
@@ -73,6 +76,9 @@ test('the preview shows only the latest text, and none with a problem', async ()
   await after(() => pending[2]?.(bad));
   expect(await after(preview.cursorMoved)).toEqual([1, 0]);
   expect(onStatus).toHaveBeenLastCalledWith(bad);
+  await after(preview.textChanged);
+  await after(() => pending[3]?.(failing));
+  expect(show.mock.calls.map(([, , hasErrors]) => hasErrors)).toEqual([false, false, true]);
 });
 
 test('no draft is lost to another start, another tab or full storage', () => {

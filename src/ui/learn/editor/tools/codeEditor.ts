@@ -2,10 +2,11 @@
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
-import { StateEffect, StateField, type Text } from '@codemirror/state';
+import { EditorState, StateEffect, StateField, type Text } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, highlightActiveLineGutter, keymap, lineNumbers } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import type { LessonProblem } from '../../../../compiler/index.ts';
+import { TYPING } from './typing.ts';
 
 export interface Insertion {
   readonly afterLine: number;
@@ -17,6 +18,8 @@ export interface Insertion {
 export interface CodeEditor {
   text(): string;
   cursorLine(): number;
+  /** The cursor's offset in the text. */
+  cursor(): number;
   showProblems(problems: readonly LessonProblem[]): void;
   goToLine(line: number): void;
   insert(insertion: Insertion): void;
@@ -25,7 +28,8 @@ export interface CodeEditor {
 
 interface CodeEditorOptions {
   readonly text: string;
-  readonly label: string;
+  readonly cursor: number;
+  readonly labels: Readonly<Record<'source' | 'keys' | 'completions', string>>;
   readonly onChange: () => void;
   readonly onCursorMove: () => void;
 }
@@ -44,6 +48,9 @@ const THEME = EditorView.theme({
   '.cm-line': { paddingLeft: '7ch', textIndent: '-6ch' },
   '.cm-gutters': { background: 'none', color: 'var(--text-3)', borderColor: 'var(--border)' },
   '.cm-activeLineGutter': { background: 'var(--selected)', color: 'var(--text)' },
+  '.cm-tooltip': { border: '1px solid var(--border-2)', background: 'var(--panel)', boxShadow: 'var(--shadow)' },
+  '.cm-tooltip.cm-tooltip-autocomplete > ul': { fontFamily: 'var(--font-mono)' },
+  '.cm-tooltip-autocomplete > ul > li[aria-selected]': { background: 'var(--selected)', color: 'var(--text)', fontWeight: '650' },
   '[data-problem]': { background: 'var(--fault-soft)' },
   '[data-problem]::after': {
     content: '"✕ " attr(data-problem)',
@@ -70,12 +77,16 @@ function lineOf(doc: Text, line: number) {
   return doc.line(Math.max(1, Math.min(line, doc.lines)));
 }
 
-export function createCodeEditor(host: HTMLElement, { text, label, onChange, onCursorMove }: CodeEditorOptions): CodeEditor {
+export function createCodeEditor(host: HTMLElement, options: CodeEditorOptions): CodeEditor {
+  const { text, cursor, labels, onChange, onCursorMove } = options;
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
+  const anchor = Math.min(cursor, text.length);
   const view = new EditorView({
     root,
     parent: root,
     doc: text,
+    selection: { anchor },
+    scrollTo: EditorView.scrollIntoView(anchor, { y: 'center' }),
     extensions: [
       THEME,
       yaml(),
@@ -83,10 +94,12 @@ export function createCodeEditor(host: HTMLElement, { text, label, onChange, onC
       lineNumbers(),
       highlightActiveLineGutter(),
       history(),
+      TYPING,
       keymap.of([...defaultKeymap, ...historyKeymap]),
       problemField,
       EditorView.lineWrapping,
-      EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
+      EditorView.contentAttributes.of({ 'aria-label': labels.source, 'aria-description': labels.keys, tabindex: '0' }),
+      EditorState.phrases.of({ Completions: labels.completions }),
       // The page opens a dropped file, which CodeMirror would paste.
       EditorView.domEventHandlers({ drop: ({ dataTransfer }) => dataTransfer?.types.includes('Files') }),
       EditorView.updateListener.of(({ docChanged, selectionSet }) => (docChanged ? onChange() : selectionSet && onCursorMove())),
@@ -98,7 +111,9 @@ export function createCodeEditor(host: HTMLElement, { text, label, onChange, onC
     view.focus();
   }
 
+  view.focus();
   return {
+    cursor: () => view.state.selection.main.head,
     text: () => view.state.doc.toString(),
     cursorLine: () => view.state.doc.lineAt(view.state.selection.main.head).number,
     showProblems(problems) {
