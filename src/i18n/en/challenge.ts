@@ -2,9 +2,12 @@
 
 export const challenge = {
   region: 'Challenge',
-  rules: (time: string) => `Rules · ${time} left`,
-  clockRule: 'The limit is in virtual time, which starts with your first action, and stands still while you pause.',
+  rules: 'Rules',
+  rulesWithClock: (time: string) => `Rules · ${time} left`,
+  clockRule: (limit: string) =>
+    `The limit is ${limit} in virtual time, which starts with your first action, and stands still while you pause.`,
   startClock: 'Start clock',
+  letItRun: 'Let it run',
   allowed: (kinds: readonly string[]) => `Allowed: ${['reads', ...kinds].join(', ')}`,
   forbidden: (kinds: readonly string[]) => `Not allowed: ${kinds.join(', ')}`,
   kinds: {

@@ -3,9 +3,11 @@ import type { challenge as english } from '../en/challenge.ts';
 
 export const challenge: typeof english = {
   region: '挑战',
-  rules: (time) => `规则 · 剩余 ${time}`,
-  clockRule: '按虚拟时间计时，从首次操作开始，暂停时不计时。',
+  rules: '规则',
+  rulesWithClock: (time) => `规则 · 剩余 ${time}`,
+  clockRule: (limit) => `时限 ${limit}，按虚拟时间计算，从首次操作开始，暂停时不计时。`,
   startClock: '开始计时',
+  letItRun: '让集群运行',
   allowed: (kinds) => `允许：${['读取', ...kinds].join('、')}`,
   forbidden: (kinds) => `禁止：${kinds.join('、')}`,
   kinds: {

@@ -1,7 +1,7 @@
 /** The current run's challenge: its task and rules, hints on request, feedback and the verdict. */
 
 import { useEffect, useRef, useSyncExternalStore } from 'react';
-import { type Challenge, isPassed } from '../../../lessons/index.ts';
+import { type Challenge, isLittleLeft, isPassed, timeMatters } from '../../../lessons/index.ts';
 import { ACTION_KINDS } from '../../../workers/index.ts';
 import styles from '../../components/Banner.module.css';
 import { Banner } from '../../components/Banner.tsx';
@@ -20,7 +20,7 @@ import { ContinueButton } from './ContinueButton.tsx';
 import { type ChallengeState, challengeSessionOf } from './challengeSession.ts';
 import { RunbookButton } from './RunbookButton.tsx';
 
-/** @param isBrief only the task with the hint, or with the verdict and its buttons */
+/** @param isBrief only the task with the hint and a warning of the time limit, or with the verdict and its buttons */
 export function ChallengeBar({ isBrief = false }: { readonly isBrief?: boolean }) {
   const app = useApp();
   const texts = useMessages().challenge;
@@ -43,8 +43,12 @@ export function ChallengeBar({ isBrief = false }: { readonly isBrief?: boolean }
   }, [hint]);
   const isWaiting = useRunState((run) => run.playing && run.isWaitingToStart === true);
   const form = useTextForm();
+  const left = useFrameValue(({ time }) => (challenge === undefined ? 0 : timeLeft(challenge, time)));
   if (challenge === undefined) return undefined;
   const { hints } = challenge;
+  const isRunningOut = isLittleLeft(left, challenge.limit);
+  const hasClock = isRunningOut || timeMatters(challenge);
+  const rules = verdict === undefined && <Rules challenge={challenge} left={hasClock ? left : undefined} />;
   const hasPassed = verdict !== undefined && isPassed(verdict);
   const shownHint = hasPassed || (isBrief && verdict !== undefined) ? undefined : hints[hint];
   // A hint takes the story's room.
@@ -90,13 +94,13 @@ export function ChallengeBar({ isBrief = false }: { readonly isBrief?: boolean }
         data-action={isWaiting ? 'startClock' : 'beginAgain'}
         onClick={isWaiting ? () => app.runs.getState().run.play() : session.tryAgain}
       >
-        {isWaiting ? texts.startClock : texts.tryAgain}
+        {isWaiting ? (hasClock ? texts.startClock : texts.letItRun) : texts.tryAgain}
       </Button>
       {hasPassed && owner?.next && <ContinueButton next={owner.next} />}
       {owner?.next === undefined && (
         <CloseButton data-action="leaveChallenge" label={texts.leave} title={texts.leave} onClick={() => leave(app)} />
       )}
-      {verdict === undefined && <Rules challenge={challenge} />}
+      {rules}
     </>
   );
   const footer = (
@@ -117,7 +121,7 @@ export function ChallengeBar({ isBrief = false }: { readonly isBrief?: boolean }
       data-challenge={verdict?.outcome ?? 'open'}
       data-form={form}
       header={header}
-      buttons={(!isBrief || verdict !== undefined) && buttons}
+      buttons={!isBrief || verdict !== undefined ? buttons : isRunningOut && rules}
       footer={footer}
     >
       <p className={styles.text} role="status">
@@ -148,20 +152,25 @@ function ManualNote({ allowed }: Pick<Challenge, 'allowed'>) {
   );
 }
 
-/** The time left at the playhead. Unfolded, also the shorter of the lists of allowed and forbidden actions. */
-function Rules({ challenge }: { readonly challenge: Challenge }) {
+/** Rounded up to whole seconds, so that the bar is not rendered in every frame. */
+function timeLeft({ limit, run }: Challenge, now: number): number {
+  return Math.ceil(Math.max(0, Math.min(limit, run.end + limit - now)) / 1e6) * 1e6;
+}
+
+/** The time left, if given. Unfolded, also the limit, and the shorter of the lists of allowed and forbidden actions. */
+function Rules({ challenge, left }: { readonly challenge: Challenge; readonly left: number | undefined }) {
   const texts = useMessages().challenge;
-  const { allowed, limit, run } = challenge;
-  const seconds = useFrameValue(({ time }) => Math.ceil(Math.max(0, Math.min(limit, run.end + limit - time)) / 1e6));
+  const format = (time: number) => formatClock(time).slice(0, -4);
+  const { allowed } = challenge;
   const forbidden = ACTION_KINDS.filter((kind) => !allowed.includes(kind));
   const names = (kinds: typeof allowed) => kinds.map((kind) => texts.kinds[kind]);
   return (
-    <details className={styles.rules}>
-      <summary>{texts.rules(formatClock(seconds * 1e6).slice(0, -4))}</summary>
+    <details className={styles.rules} data-running-out={left !== undefined && isLittleLeft(left, challenge.limit)}>
+      <summary>{left === undefined ? texts.rules : texts.rulesWithClock(format(left))}</summary>
       {forbidden.length > 0 && (
         <p>{forbidden.length < allowed.length ? texts.forbidden(names(forbidden)) : texts.allowed(names(allowed))}</p>
       )}
-      <p>{texts.clockRule}</p>
+      <p>{texts.clockRule(format(timeLeft(challenge, 0)))}</p>
     </details>
   );
 }
