@@ -62,7 +62,7 @@ export const lessonEditor = {
   notUpdated: (count: number) => `The player will update once ${count === 1 ? 'this error is' : `all ${count} errors are`} fixed.`,
   playsWithErrors: (count: number) =>
     `${count === 1 ? 'One check fails' : `${count} checks fail`}. The preview still follows your cursor.`,
-  usesLastGood: 'Playing, sharing and homework use the last version without errors.',
+  usesLastGood: 'Sharing, class and homework use the last good version.',
   noGoodVersion: 'Fix the lesson’s errors before you share it.',
   refusals: {
     size: 'A lesson can have at most 1 MB of text.',

@@ -34,6 +34,9 @@ interface CodeEditorOptions {
   readonly onCursorMove: () => void;
 }
 
+/** Keeps the cursor's line in view when an error appears below it, and the status below the editor grows. */
+const CURSOR_MARGIN_PX = 96;
+
 const THEME = EditorView.theme({
   '&': { height: '100%', fontSize: 'var(--fs-1)' },
   '&.cm-focused': { outline: 'none' },
@@ -43,7 +46,7 @@ const THEME = EditorView.theme({
     lineHeight: '1.5',
     background: 'var(--scroll-shadows)',
   },
-  '.cm-content': { caretColor: 'var(--text)' },
+  '.cm-content': { caretColor: 'var(--text)', paddingBottom: `${CURSOR_MARGIN_PX}px` },
   // A wrapped line must not look like a key of the top level.
   '.cm-line': { paddingLeft: '7ch', textIndent: '-6ch' },
   '.cm-gutters': { background: 'none', color: 'var(--text-3)', borderColor: 'var(--border)' },
@@ -98,6 +101,7 @@ export function createCodeEditor(host: HTMLElement, options: CodeEditorOptions):
       keymap.of([...defaultKeymap, ...historyKeymap]),
       problemField,
       EditorView.lineWrapping,
+      EditorView.cursorScrollMargin.of({ x: 5, y: CURSOR_MARGIN_PX }),
       EditorView.contentAttributes.of({ 'aria-label': labels.source, 'aria-description': labels.keys, tabindex: '0' }),
       EditorState.phrases.of({ Completions: labels.completions }),
       // The page opens a dropped file, which CodeMirror would paste.
