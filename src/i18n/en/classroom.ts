@@ -23,7 +23,7 @@ export const classroom = {
   leftLesson: 'You left the lesson: the projector shows a separate cluster.',
   backToLesson: 'Back to the lesson',
   noNote: 'No note at this point.',
-  rightAnswer: 'The right answer.',
+  rightAnswer: 'Right answer.',
   shown: 'The answer is shown on the projector.',
   hidden: 'The answer is not shown on the projector yet.',
   voteLabels: ['Votes', 'Votes after discussion'],

@@ -12,6 +12,8 @@ import { AppProvider, type AppServices, MessagesProvider } from '../../../src/ui
 import { handleShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
 import { QuestionTask } from '../../../src/ui/learn/assignments/QuestionTask.tsx';
 import { VoteBars } from '../../../src/ui/learn/classroom/VoteBars.tsx';
+import type { LessonState } from '../../../src/ui/learn/lessons/player/lessonState.ts';
+import { AnswerExplanation } from '../../../src/ui/learn/lessons/Question.tsx';
 import { createTestRoot } from '../testRoot.ts';
 
 // A question reads only these stores.
@@ -102,9 +104,25 @@ it.each<[string[], string[], (string | undefined)[]]>([
   expect([lettersOf(texts), keysOf(texts)]).toEqual([letters, keys]);
 });
 
-it('says in words which answer of a vote is right', () => {
-  render(<VoteBars answers={['Yes', 'No']} correctAnswer={1} rounds={[[5, 12]]} />);
-  expect([...document.querySelectorAll('li')].map((li) => li.getAttribute('aria-label'))).toEqual(['A: 5', 'B (right answer): 12']);
+it('says in words which answers of a vote are right', () => {
+  render(<VoteBars answers={['Yes', 'No', 'Later']} verdicts={[false, true, true]} rounds={[[5, 12, 1]]} />);
+  expect([...document.querySelectorAll('li')].map((li) => li.getAttribute('aria-label'))).toEqual([
+    'A: 5',
+    'B (right answer): 12',
+    'C (right answer): 1',
+  ]);
+});
+
+it('explains every right answer, with a colon only before a reason', () => {
+  const answers = [
+    { text: '3', isRight: true, why: 'A majority.' },
+    { text: '4', isRight: false, why: '' },
+    { text: '5', isRight: true, why: '' },
+  ];
+  const question = { type: 'question', at: 0, text: 'How many?', answers } as const;
+  const current = { steps: [{ type: 'ask' }, { type: 'explain' }], at: 1, chosen: new Map([[0, 1]]) } as unknown as LessonState; // only these are read
+  render(<AnswerExplanation current={current} question={question} />);
+  expect(textsOf('li')).toEqual(['4 (wrong answer)', '3: (right answer) A majority.', '5 (right answer)']);
 });
 
 function Homework({ topic }: { readonly topic: FigureTopic }) {

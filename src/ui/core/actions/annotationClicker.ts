@@ -11,12 +11,9 @@ export function clickForward({ runs, pageState }: AnnotationStores): boolean {
   const shown = shownAnnotations(run);
   const question = shown.find((mark) => mark.type === 'question');
   const next = annotations.marks.find(({ at }) => at > run.playhead());
-  if (question !== undefined && !isInAssignment && !isRevealed(question, answered))
-    answer(
-      question,
-      question.answers.findIndex(({ isRight }) => isRight),
-    );
-  else if (playing && next !== undefined) seekOrPlayTo(run, next.at);
+  if (question !== undefined && !isInAssignment && !isRevealed(question, answered)) {
+    for (const [i, { isRight }] of question.answers.entries()) if (isRight) answer(question, i);
+  } else if (playing && next !== undefined) seekOrPlayTo(run, next.at);
   else if (next !== undefined || shown.length > 0) run.play();
   else return false;
   return true;

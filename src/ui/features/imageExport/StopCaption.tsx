@@ -19,7 +19,9 @@ export function StopCaption({ stop: { type, mark } }: { readonly stop: LessonSto
   const listed =
     type === 'ask'
       ? answers.map(({ text }, i) => ({ text, letter: letters[i] }))
-      : answers.filter(({ isRight }) => isRight).map((answer) => ({ ...answer, why: markup(answer.why) }));
+      : answers
+          .filter(({ isRight }) => isRight)
+          .map((answer) => ({ ...answer, why: localize(language, answer.why) && markup(answer.why) }));
   return (
     <header className={styles.caption} data-step={type}>
       <h2>{markup(mark.text)}</h2>

@@ -108,9 +108,7 @@ function Question({ question, projectorState, press }: PartProps & { readonly qu
           />
         ))}
       </div>
-      {rounds.length > 0 && (
-        <VoteBars answers={answers.map(({ text }) => plainText(language, text))} correctAnswer={undefined} rounds={rounds} />
-      )}
+      {rounds.length > 0 && <VoteBars answers={answers.map(({ text }) => plainText(language, text))} rounds={rounds} />}
     </>
   );
 }

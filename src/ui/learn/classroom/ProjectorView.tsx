@@ -48,7 +48,7 @@ function VotesAndControls({ controller }: { readonly controller: ClassroomContro
         <BelowQuestion key={`${clusterKey} ${isPhone}`}>
           <VoteBars
             answers={question.answers.map(({ text }) => plainText(projectorState.language, text))}
-            correctAnswer={projectorState.isAnswered ? question.answers.findIndex(({ isRight }) => isRight) : undefined}
+            verdicts={projectorState.isAnswered ? question.answers.map(({ isRight }) => isRight) : undefined}
             rounds={projectorState.rounds}
           />
         </BelowQuestion>

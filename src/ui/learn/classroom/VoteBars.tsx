@@ -8,12 +8,12 @@ import { shareOf, type VoteCounts } from './voteCounts.ts';
 
 interface BarsProps {
   readonly answers: readonly string[];
-  /** Index of the correct answer. Undefined: not revealed yet. */
-  readonly correctAnswer: number | undefined;
+  /** Whether each answer is correct. Omitted: not revealed yet. */
+  readonly verdicts?: readonly boolean[] | undefined;
   readonly rounds: readonly VoteCounts[];
 }
 
-export function VoteBars({ answers, correctAnswer, rounds }: BarsProps) {
+export function VoteBars({ answers, verdicts, rounds }: BarsProps) {
   const messages = useMessages().classroom;
   const { optionVerdict } = useMessages().questions;
   return (
@@ -21,7 +21,7 @@ export function VoteBars({ answers, correctAnswer, rounds }: BarsProps) {
       <ul>
         {answers.map((answer, i) => {
           const letter = lettersOf(answers)[i];
-          const isRight = i === correctAnswer || undefined;
+          const isRight = verdicts?.[i] || undefined;
           const counts = rounds.map((votes) => votes[i] ?? 0);
           return (
             <li

@@ -6,7 +6,7 @@ import { clickBack, clickForward } from '../../core/actions/annotationClicker.ts
 import type { AppServices } from '../../core/appContext.tsx';
 import type { LessonPlayer } from '../lessons/lessonPlayer.ts';
 import { loadLessonPlayer } from '../lessons/openLesson.ts';
-import { isHandedOver } from '../lessons/player/lessonState.ts';
+import { answersToExplain, isHandedOver } from '../lessons/player/lessonState.ts';
 import { nextOnPath } from '../lessons/storedPath.ts';
 import { openChannel, type PresenterCommand, type ProjectorMessage, type ProjectorState } from './channelProtocol.ts';
 import { lessonQuestionKey, positionInLesson, positionInRun, questionKey } from './presentationPosition.ts';
@@ -126,16 +126,13 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     const { current = [], rounds = [], isAnswered } = store.getState().projectorState ?? {};
     const question = current.find((mark) => mark.type === 'question');
     if (question === undefined || isAnswered) return false;
-    const right = question.answers.findIndex(({ isRight }) => isRight);
     const mostVoted = mostVotedAnswer(rounds);
     if (lessonState() !== undefined) {
       if (mostVoted === undefined) player?.next();
       else player?.choose(mostVoted);
       return true;
     }
-    // Mark the most popular answer as wrong, then explain the correct one.
-    if (mostVoted !== undefined && mostVoted !== right) pageState.getState().answer(question, mostVoted);
-    pageState.getState().answer(question, right);
+    for (const answer of answersToExplain(question.answers, mostVoted)) pageState.getState().answer(question, answer);
     return true;
   }
 

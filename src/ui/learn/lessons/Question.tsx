@@ -44,7 +44,7 @@ export function AnswerChoices({ current, question }: QuestionProps) {
   );
 }
 
-/** Explains only the chosen answer and the correct one. The shorter the text, the larger its type. */
+/** Explains only the chosen answer and the correct ones. The shorter the text, the larger its type. */
 export function AnswerExplanation({ current, question }: QuestionProps) {
   const language = useLanguage();
   const answers = answersToExplain(question.answers, answerAt(current)).map((i) => {
@@ -56,7 +56,9 @@ export function AnswerExplanation({ current, question }: QuestionProps) {
   const style = { '--enlargement': Math.sqrt(EXPLANATION_ROOM / length) } as CSSProperties; // the type omits custom properties
   return (
     <div style={style}>
-      <AnswerList answers={answers.map((answer) => ({ ...answer, why: <InlineMarkup>{answer.why}</InlineMarkup> }))} />
+      <AnswerList
+        answers={answers.map((answer) => ({ ...answer, why: answer.why && <InlineMarkup>{answer.why}</InlineMarkup> }))}
+      />
     </div>
   );
 }

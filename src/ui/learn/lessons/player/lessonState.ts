@@ -98,9 +98,8 @@ export function answerAt({ steps, at, chosen }: Pick<LessonState, 'steps' | 'at'
 
 type Answer = Extract<Mark, { readonly type: 'question' }>['answers'][number];
 
-/** Indexes of the answers to explain: the chosen one, then the correct one if it differs. */
+/** Indexes of the answers to explain: the chosen one, then every other correct one. */
 export function answersToExplain(answers: readonly Answer[], chosen: number | undefined): readonly number[] {
-  const right = answers.findIndex(({ isRight }) => isRight);
-  if (chosen === undefined) return [right];
-  return answers[chosen]?.isRight === true ? [chosen] : [chosen, right];
+  const right = answers.flatMap(({ isRight }, i) => (isRight && i !== chosen ? [i] : []));
+  return chosen === undefined ? right : [chosen, ...right];
 }
