@@ -2,6 +2,7 @@
  * Runs a lesson's commands through the shell of the page's prompt. Each command has its own console, so that commands run
  * concurrently. The commands of a scene share files, functions and variables.
  */
+
 import { type Bytes, describeFullWidth, utf8Decode } from '../base/index.ts';
 import {
   type ConsoleTarget,
@@ -17,6 +18,7 @@ import {
 import { snapshotStatus } from '../engine/server/index.ts';
 import { describeHelp, ENGLISH, formatHint } from '../i18n/index.ts';
 import type { Signature, Value } from '../lessons/index.ts';
+import { parseFaultLine } from '../runs/index.ts';
 import { createScripts } from '../shell/index.ts';
 import { type Caller, type Callers, MILLISECOND, type SimTime } from '../sim/index.ts';
 import { nextTask } from './nextTask.ts';
@@ -172,7 +174,8 @@ export class CommandRunner {
       const why = this.#whyUnrunnable(command);
       if (why === undefined) continue;
       const { node, command: text } = command.line;
-      node.fail([`cannot run “${text.split('\n')[0]}”: ${why}`, describeFullWidth(text)].filter(Boolean).join('; '));
+      const fault = parseFaultLine(text)?.ok && `a fault has no member and $ before it: write “${text}”`;
+      node.fail([`cannot run “${text.split('\n')[0]}”: ${fault || why}`, describeFullWidth(text)].filter(Boolean).join('; '));
     }
     this.#changed.clear();
   }

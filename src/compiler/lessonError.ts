@@ -10,3 +10,9 @@ export class LessonError extends Error {
     this.reason = reason;
   }
 }
+
+/** A mistake in YAML's syntax whose line and cause are certain. */
+export class SyntaxMistake extends LessonError {}
+
+/** The YAML parser gave up at this line. The mistake may be on another. */
+export class UnreadableLine extends LessonError {}

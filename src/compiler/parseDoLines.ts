@@ -1,10 +1,11 @@
 /** Parses the lines of a `do` step: commands (`n1$ put x 1`), faults (`stop n2`), `destroy`, `replace` and `wait`. */
 
 import { describeFullWidth } from '../base/index.ts';
-import { lookalikeIn } from '../console/index.ts';
+import { COMMAND_NAMES, lookalikeIn } from '../console/index.ts';
 import { describeUnknown } from '../lessons/index.ts';
 import { controlContextOf, FAULT_WORDS, type FaultLine, faultsOfLine, parseDuration, parseFaultLine } from '../runs/index.ts';
 import type { Fault, InlineRun, SimTime } from '../sim/index.ts';
+import { meantWord } from './synonyms.ts';
 import type { YamlNode } from './yaml.ts';
 
 export interface CommandLine {
@@ -49,10 +50,24 @@ export function readActionLines(step: YamlNode): readonly ActionLine[] {
   return step.oneOrMore().flatMap(splitLines).map(readActionLine);
 }
 
+/** The action that a text was meant to be: `wait 2s` for `sleep: 2s`, or `n1$ put x 1` for `etcdctl put x 1`. */
+export function meantAction(text: string): string | undefined {
+  if (COMMAND.test(text)) return text;
+  const [, name = '', member, word = '', rest = ''] =
+    /^(\w+ *= *)?(?:(n\d)\b *[$:>]? *|\$ *)?(?:(?:etcdctl|fault):? +(?=[a-z]))?([a-z][\w-]*):? *(.*)$/is.exec(text) ?? [];
+  const command = meantWord(word, [...COMMAND_NAMES, 'etcdctl', 'etcdutl', 'curl']);
+  if (command !== undefined) return `${name}${member?.toLowerCase() ?? 'n1'}$ ${command} ${rest}`.trim();
+  const action = meantWord(word, ACTION_WORDS);
+  return action && `${action} ${rest.replace(/^-9 +/, '') || (member ?? '')}`.trim();
+}
+
 /** One node per line, except that a command keeps its here-document, its indented lines and the line that closes its loop. */
 function splitLines(node: YamlNode): readonly YamlNode[] {
   const parts: { text: string; readonly offset: number }[] = [];
   let heredocEnd: string | undefined;
+  for (const [, text] of node.isMapping() ? node.spellings() : []) {
+    if (/^\w+:/.test(text) && meantAction(text)) node.failAt([], `an action has no colon: write “${meantAction(text)}”`);
+  }
   for (const [offset, line] of node.text().split('\n').entries()) {
     const text = line.trim();
     const last = parts.at(-1);
@@ -80,6 +95,8 @@ function readActionLine(node: YamlNode): ActionLine {
     return { type: 'command', node, name, clientName, member: Number(member), command };
   }
   if (/^[^$]*@ *n\d+\$/.test(text)) node.failSyntax('a client’s name is one word of ASCII letters and digits: alice@n1$ put x 1');
+  if (/[ ,;](wait \d|(stop|start|crash) n|n\d\$)/.test(text) && ACTION_WORDS.includes(text.split(' ')[0] ?? ''))
+    node.failSyntax('several actions need a list: put each on its own line below “do:”, after “- ”');
   const [, word = '', rest = ''] = /^([A-Za-z]*) *(.*)$/s.exec(text) ?? [];
   if (word === 'wait') return { type: 'wait', node, duration: readDuration(node, rest) };
   if (word === 'replace') {
@@ -90,8 +107,13 @@ function readActionLine(node: YamlNode): ActionLine {
   const isDestroyed = word === 'destroy';
   const fault = parseFaultLine(isDestroyed ? `wipe ${rest}` : text.replace(CLIENT_NAME, '1'));
   if (fault === undefined) {
-    const unknown = describeUnknown('action', text.split(' ')[0] ?? '', ACTION_WORDS);
-    return node.failSyntax(`${unknown}; a command starts with its member: n1$ put x 1`);
+    const [typed = ''] = text.split(' ');
+    const meant = meantAction(text);
+    if (meant === undefined)
+      return node.failSyntax(`${describeUnknown('action', typed, ACTION_WORDS)}; a command starts with its member: n1$ put x 1`);
+    return node.failSyntax(
+      `${COMMAND.test(meant) ? 'a command starts with its member and $' : `cannot read “${text}”`}: write “${meant}”`,
+    );
   }
   return fault.ok
     ? { type: 'fault', node, fault: fault.value, clientName: CLIENT_NAME.exec(text)?.[0], isDestroyed }

@@ -1,7 +1,7 @@
 /** Reads a lesson file (docs/lesson-reference.md) and validates all of it before anything plays. */
 
 import { describeFullWidth } from '../base/index.ts';
-import { type BilingualText, CHAPTERS, CLUSTER_FUNCTIONS, describeUnknown, type LessonTask, type Scope } from '../lessons/index.ts';
+import { type BilingualText, CHAPTERS, CLUSTER_FUNCTIONS, type LessonTask, type Scope } from '../lessons/index.ts';
 import {
   ACTION_KINDS,
   type ActionKind,
@@ -13,9 +13,11 @@ import {
   MAX_HINTS,
   type MarkText,
   QUICK_ACTIONS,
+  SCENARIO_KEYS,
   type ShownView,
 } from '../runs/index.ts';
 import { MILLISECOND, type Scenario, SECOND, type SimTime } from '../sim/index.ts';
+import { readOrDiagnose } from './diagnose.ts';
 import { readDraw } from './drawKey.ts';
 import { readDuration } from './parseDoLines.ts';
 import { mergeScenario, readScenario } from './readScenario.ts';
@@ -33,6 +35,7 @@ import {
 } from './readSteps.ts';
 import { readRunbook } from './runbookKey.ts';
 import { readView } from './showKey.ts';
+import { describeUnknownWord } from './synonyms.ts';
 import { readRunPart } from './validateRunFields.ts';
 import { readYaml, type YamlNode } from './yaml.ts';
 
@@ -142,7 +145,13 @@ const ALL_KEYS = [...LESSON_KEYS, ...CHALLENGE_KEYS, ...STEP_KEYS, 'when', 'isRi
 const DEFAULT_SCENARIO: JsonObject = { members: 3, jitter: 0, boot: 'lean' };
 
 export function readSource(text: string, file: string): LessonSource {
-  const node = readYaml(text, file, ALL_KEYS);
+  return readOrDiagnose(text, file, [...ALL_KEYS, ...SCENARIO_KEYS, 'network', 'done'], (yaml) =>
+    readLesson(readYaml(yaml, file, ALL_KEYS)),
+  );
+}
+
+function readLesson(node: YamlNode): LessonSource {
+  for (const key of SCENARIO_KEYS) node.entries().get(key)?.fail(`belongs to the scenario: write “scenario: {${key}: …}”`);
   const {
     id,
     title,
@@ -324,7 +333,8 @@ function readConditionalTexts(list: YamlNode, scope: Scope): readonly Conditiona
 function readNames<Name extends string>(list: YamlNode, noun: string, known: readonly Name[]): readonly Name[] {
   const names = list.items().map((item) => {
     const name = item.text();
-    return known.find((each) => each === name) ?? item.fail(describeFullWidth(name) ?? describeUnknown(noun, name, known));
+    if (noun === 'kind of action' && /^(get|read|watch)$/.test(name)) item.fail(`reading is always allowed: leave ${name} out`);
+    return known.find((each) => each === name) ?? item.failSyntax(describeUnknownWord(noun, name, known));
   });
   return known.filter((name) => names.includes(name));
 }

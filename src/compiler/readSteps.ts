@@ -10,7 +10,6 @@ import {
 import {
   type BilingualText,
   type ButtonStop,
-  type Json,
   type JsonObject,
   MAX_TABS,
   type Mark,
@@ -20,7 +19,7 @@ import {
 import { MAX_MEMBERS, ordinalsUpTo, SECOND, type SimTime } from '../sim/index.ts';
 import { COMMAND_FUNCTIONS } from './commandRunner.ts';
 import { readDraw } from './drawKey.ts';
-import { type ActionLine, membersIn, readActionLines, readDuration } from './parseDoLines.ts';
+import { type ActionLine, meantAction, membersIn, readActionLines, readDuration } from './parseDoLines.ts';
 import { readShow, type ShowSource } from './showKey.ts';
 import { readRunPart } from './validateRunFields.ts';
 import type { YamlNode } from './yaml.ts';
@@ -80,10 +79,19 @@ const MAX_WAIT = 3_600 * SECOND;
 
 /** Rejects unknown keys and keys that have no effect on this kind of step. */
 export function stepFields(node: YamlNode): Readonly<Partial<Record<(typeof STEP_KEYS)[number], YamlNode>>> {
+  for (const [entry, text] of node.spellings()) {
+    // As keys, these more likely stand for `of` and `within`.
+    const action = /^(member:|role:|timeout: *[\d.]+ *m?s)/.test(text) ? undefined : meantAction(text);
+    if (action !== undefined) entry.failSyntax(`an action needs a do step: write “- do: ${action}”`);
+  }
+  if (!node.isMapping())
+    node.failSyntax(`a step starts with its kind, as in “- say: …” (kinds: ${Object.keys(STEP_OPTIONS).join(', ')})`);
   const fields = node.fields(...STEP_KEYS);
   const [kind, secondKind] = Object.keys(fields).filter((key) => key in STEP_OPTIONS);
   if (kind === undefined || secondKind !== undefined)
-    return node.fail(`a step has exactly one of ${Object.keys(STEP_OPTIONS).join(', ')}, and starts with its own dash`);
+    return (node.entries().get(secondKind ?? '') ?? node).fail(
+      `a step has exactly one of ${Object.keys(STEP_OPTIONS).join(', ')}, and starts with its own dash`,
+    );
   for (const [key, value] of Object.entries(fields)) {
     if (key === kind || STEP_OPTIONS[kind]?.includes(key)) continue;
     const kinds = Object.keys(STEP_OPTIONS).filter((other) => STEP_OPTIONS[other]?.includes(key));
@@ -157,6 +165,10 @@ export class StepReader {
       if (lesson.stepIds.has(id.text())) id.fail(`another step has the id ${id.text()}`);
       lesson.stepIds.add(id.text());
     }
+    const options = answers?.items().map(readAnswer) ?? [];
+    if (ask !== undefined && options.length < 2)
+      (answers ?? ask).fail('needs at least two answers: below “answers:”, write “- text: …” for each');
+    if (options.every((option) => !option.isRight)) answers?.fail('no answer is right: add “isRight: true” below the text of one');
     const json: JsonObject = {
       at: 0,
       ...(say && { say: readNarration(say) }),
@@ -167,7 +179,7 @@ export class StepReader {
       ...(button && { button: readNarration(button) }),
       ...(id && { id: id.text() }),
       ...(of && { of: of.text() }),
-      ...(answers && { answers: answers.items().map(readAnswer) }),
+      ...(answers && { answers: options }),
     };
     const [mark = node.fail('is not a caption or a question')] = readRunPart(node, { marks: [json] }, 2).marks;
     if (of !== undefined && /^n\d$/.test(of.text())) checkMember(of, Number(of.text().slice(1)), this.members);
@@ -242,7 +254,7 @@ export function readBilingualText(node: YamlNode): BilingualText {
   return typeof localized === 'string' ? { en: localized, zh: localized } : localized;
 }
 
-function readAnswer(node: YamlNode): Json {
+function readAnswer(node: YamlNode): JsonObject {
   const { text, isRight, why } = node.fields(...ANSWER_KEYS);
   return {
     ...(text && { text: readNarration(text) }),

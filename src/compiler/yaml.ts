@@ -2,12 +2,25 @@
  * Reads a lesson's YAML into nodes that know their line, so that every error is reported as `FILE:LINE`. Where YAML would silently change
  * a text (a leading `!` or `&`, a `#`, a full-width colon, `3.10`), the text is either preserved or rejected.
  */
-import { type Document, isAlias, isMap, isNode, isScalar, isSeq, LineCounter, type Node, parseDocument, Scalar, visit } from 'yaml';
+import {
+  type Document,
+  isAlias,
+  isCollection,
+  isMap,
+  isNode,
+  isScalar,
+  isSeq,
+  LineCounter,
+  type Node,
+  parseDocument,
+  Scalar,
+  visit,
+} from 'yaml';
 import { asciiOf, describeFullWidth } from '../base/index.ts';
-import { describeUnknown } from '../lessons/index.ts';
 import type { Json } from '../runs/index.ts';
-import { LessonError } from './lessonError.ts';
+import { LessonError, SyntaxMistake, UnreadableLine } from './lessonError.ts';
 import { extractYaml, MAX_SOURCE_BYTES } from './sourceText.ts';
+import { describeUnknownWord } from './synonyms.ts';
 
 /** Replaces `!` during parsing, so that `!ok(w)` is a text and not a tag. It is a Unicode noncharacter, which no text contains. */
 const EXCLAMATION = '\ufdd0';
@@ -44,7 +57,7 @@ export class YamlNode {
 
   /** Rejects a text that should have been syntax. If it contains full-width punctuation, that is named as the cause. */
   failSyntax(why: string): never {
-    return this.fail(describeFullWidth(this.text()) ?? why);
+    return this.fail(describeFullWidth(isScalar(this.#node) ? (this.#node.source ?? '') : '') ?? why);
   }
 
   /** Rejects a descendant. If `path` does not exist, the line is that of its nearest ancestor. */
@@ -63,6 +76,12 @@ export class YamlNode {
 
   isMapping(): boolean {
     return isMap(this.#node);
+  }
+
+  /** How a scalar, or each entry of a mapping, looks on one line: `wait: 2s`. */
+  spellings(): readonly (readonly [YamlNode, string])[] {
+    const spell = (node: YamlNode) => (isScalar(node.#node) ? (node.#node.source ?? '') : '…');
+    return this.isMapping() ? [...this.entries()].map(([key, child]) => [child, `${key}: ${spell(child)}`]) : [[this, spell(this)]];
   }
 
   /** With YAML's own types: `3.10` is a number here. */
@@ -98,7 +117,7 @@ export class YamlNode {
   }
 
   items(name = ''): readonly YamlNode[] {
-    if (!isSeq(this.#node)) return this.#refuseKind('expected a list');
+    if (!isSeq(this.#node)) return this.#refuseKind('expected a list: put each item on its own line below, after “- ”');
     return this.#node.items.map((item) => this.#child(item, name, item));
   }
 
@@ -110,14 +129,16 @@ export class YamlNode {
 
   /** The values of a mapping by key. Rejects any other key. */
   fields<Key extends string>(...keys: readonly Key[]): Readonly<Partial<Record<Key, YamlNode>>> {
-    if (!this.isMapping()) return this.#refuseKind(`expected a mapping with the keys ${keys.join(', ')}`);
+    if (!this.isMapping()) return this.#refuseKind(`expected a key and a colon, as in “${keys[0]}: …” (keys: ${keys.join(', ')})`);
     const fields: Partial<Record<Key, YamlNode>> = {};
     for (const [name, child] of this.entries()) {
       const key = keys.find((candidate) => candidate === name);
       if (key !== undefined) fields[key] = child;
       else {
         const hint = isMap(this.#node) && this.#node.flow ? `; if a text has a comma, ${QUOTE_HINT}` : '';
-        new YamlNode(this.#file, null, '', child.line).fail(describeFullWidth(name) ?? describeUnknown('key', name, keys) + hint);
+        new YamlNode(this.#file, null, '', child.line).fail(
+          describeFullWidth(name) ?? describeUnknownWord('key', name, keys) + hint,
+        );
       }
     }
     return fields;
@@ -166,7 +187,7 @@ export function readYaml(source: string, name: string, keys: readonly string[]):
   const text = extractYaml(source);
   const lines = new LineCounter();
   const escaped = text.replace(TAG_OR_EXCLAMATION, (_, tag: string | undefined) => tag ?? EXCLAMATION);
-  const document = parseDocument(escaped, { lineCounter: lines });
+  const document = parseDocument(escaped, { lineCounter: lines, prettyErrors: false });
   const file: YamlFile = { name, text, lines, aliases: new Map() };
   visit(document, {
     Scalar(_, node) {
@@ -175,25 +196,63 @@ export function readYaml(source: string, name: string, keys: readonly string[]):
     },
   });
   checkKeySyntax(file, document, keys);
-  const [error] = document.errors;
-  if (error !== undefined) {
-    const [at] = error.pos;
-    const line = text.split('\n')[lines.linePos(at).line - 1] ?? '';
-    const message = (error.message.split(/ at line|\n/)[0] ?? '').replaceAll(EXCLAMATION, '!');
-    if (error.code === 'DUPLICATE_KEY')
-      failAtOffset(file, at, `${message}: merge this one with the earlier one, or start a new step with “- ”`);
-    const [, special] = /(?:: |- ) *([>|*&@`%'"[{]|[-?](?= ))/.exec(line) ?? [];
-    const cause = error.code === 'BLOCK_AS_IMPLICIT_KEY' ? 'has a colon' : special && `starts with ${special}`;
-    const fullWidth = /[[\]{}［］｛｝【】]/.test(line) ? describeFullWidth(line) : undefined;
-    failAtOffset(file, at, [message, cause && `if a text ${cause}, ${QUOTE_HINT}`, fullWidth].filter(Boolean).join('; '));
-  }
+  checkParsed(file, document);
   resolveAliases(file, document);
   checkAliasExpansion(file, document);
   return new YamlNode(file, document.contents, '', 1);
 }
 
 function failAtOffset({ name, lines }: YamlFile, offset: number, why: string): never {
-  throw new LessonError(name, lines.linePos(offset).line, why);
+  throw new SyntaxMistake(name, lines.linePos(offset).line, why);
+}
+
+const CLOSERS: Readonly<Record<string, string>> = { '"': '"', "'": "'", '[': ']', '{': '}' };
+
+/** Rejects what the parser could not read, but not in its words: they are about YAML's grammar. */
+function checkParsed(file: YamlFile, document: Document): void {
+  const [error] = document.errors.toSorted((a, b) => a.pos[0] - b.pos[0]);
+  if (error === undefined) return;
+  const [at] = error.pos;
+  const { line } = file.lines.linePos(at);
+  const text = file.text.split('\n')[line - 1] ?? '';
+  // An unclosed quote or bracket takes in the lines after it. The innermost one is the cause.
+  let unclosed: readonly [start: number, end: number] | undefined;
+  let isInBrackets = /[\]}]\s*$/.test(text);
+  visit(document, {
+    Node(_, node) {
+      const [start = 0, end = 0] = node.range ?? [];
+      const closer = CLOSERS[file.text.charAt(start)];
+      if (closer === undefined || start > at || (isCollection(node) && !node.flow)) return;
+      if (!file.text.slice(start + 1, end).endsWith(closer)) unclosed = [start, end];
+      isInBrackets ||= isCollection(node) && at < end;
+    },
+  });
+  if (unclosed !== undefined) failUnclosed(file, ...unclosed);
+  const key = error.code === 'DUPLICATE_KEY' && /^\w+/.exec(file.text.slice(at))?.[0];
+  if (key) throw new LessonError(file.name, line, `${key} is given twice: merge the two, or start a new item with “- ”`);
+  if (error.code === 'MULTIPLE_DOCS') failAtOffset(file, at, 'a file holds one lesson, which --- or ... ends: delete that line');
+  const cure = isInBrackets
+    ? (describeFullWidth(text) ??
+      `brackets come in pairs, with commas between their entries; if a text has a colon or a bracket, ${QUOTE_HINT}`)
+    : 'write “key: value” or “- item”, lined up with the keys or dashes above; a comment starts with #';
+  throw new UnreadableLine(file.name, line, `cannot read this line: ${cure}`);
+}
+
+/** @param end where the parser ended the quote or bracket */
+function failUnclosed(file: YamlFile, start: number, end: number): never {
+  const opener = file.text.charAt(start);
+  const closer = CLOSERS[opener] ?? '';
+  const [space = '', next = ''] = /^(\s*)(.*\S)/.exec(file.text.slice(end))?.slice(1) ?? [];
+  if (next.endsWith(closer) && !next.slice(0, -1).includes(opener))
+    failAtOffset(
+      file,
+      end + space.length,
+      `wrong indentation: move this line to the right of the key on line ${file.lines.linePos(start).line}`,
+    );
+  const [rest = ''] = file.text.slice(start + 1).split('\n', 1);
+  const lookalike = [...rest].findLast((character) => character !== closer && asciiOf(character) === closer);
+  const cure = lookalike === undefined ? `add ${closer} where it should end` : `${lookalike} does not close it, ${closer} does`;
+  return failAtOffset(file, start, `a ${opener} on this line is never closed: ${cure}`);
 }
 
 /** Rejects a list dash or a key that YAML would read as text: `en：Hello`, `en:Hello`, or indentation with ideographic spaces. */

@@ -69,6 +69,10 @@ it('places a stop after the events of its instant, also in a lesson without draw
   expect(lesson?.scenes[0]?.marks[0]?.at).toBe(2_001);
 });
 
+it('tells a fault from a command', async () => {
+  expect(await problemsOf(lessonOf('do: n1$ crash n3', 'say: s'))).toEqual([expect.stringMatching(/^3: .*write “crash n3”$/)]);
+});
+
 it('needs a stop', async () => {
   expect(await problemsOf(lessonOf('do: wait 1s'))).toEqual(['2: steps: the lesson has no stop: add a say or an ask']);
 });
