@@ -1,8 +1,8 @@
 /** Writes a run as a lesson. It plays the lesson with several timings, and takes the most readable one that has the run's outcome. */
-import { assert } from '../base/index.ts';
+import { assert, fail, ok, type Result } from '../base/index.ts';
 import type { Language } from '../i18n/index.ts';
 import { environmentOf } from '../lessons/index.ts';
-import { type SavedRun, stopsOf } from '../runs/index.ts';
+import { type Question, type SavedRun, stopsOf } from '../runs/index.ts';
 import { SECOND, type SimTime } from '../sim/index.ts';
 import { playScene } from './compile.ts';
 import { LessonError } from './lessonError.ts';
@@ -10,7 +10,7 @@ import { readSource } from './readLessonFile.ts';
 import { convertCommands } from './starts/commandLines.ts';
 import { convertFaults } from './starts/faultLines.ts';
 import { type ObservedRun, observeRun } from './starts/observeRun.ts';
-import type { LineEvent, RecordedEvent, StopEvent } from './starts/runEvent.ts';
+import type { LineEvent, LineSource, RecordedEvent, StopEvent } from './starts/runEvent.ts';
 import { headerLines, START_TEXTS, type StartTexts } from './starts/texts.ts';
 import { type LessonTiming, timingsOf } from './starts/timings.ts';
 import { textsOf, type WrittenLine, writeScenario, writeSteps } from './starts/writeSteps.ts';
@@ -25,7 +25,6 @@ interface Conversion {
   readonly run: SavedRun;
   readonly id: string;
   readonly texts: StartTexts;
-  readonly observed: ObservedRun;
   readonly events: readonly RecordedEvent[];
   readonly leftOut: readonly string[];
 }
@@ -48,23 +47,49 @@ const SETTLE_TIME = 6 * SECOND;
 
 export async function writeRunAsLesson(run: SavedRun, id: string, language: Language): Promise<RunLesson> {
   const texts = START_TEXTS[language];
-  const notes = stopsOf(run.marks).map((stop): StopEvent => ({ type: 'stop', at: stop.at, stop }));
-  const end = endOf(run, notes);
-  const actionTimes = run.journal.map(({ at }) => at - 1);
-  const activity = observeRun(
+  const notes = notesOf(run);
+  const moments = [...run.journal.map(({ at }) => at - 1), ...notes.map(({ at }) => at), endOf(run, notes)];
+  const observed = observeRun(
     run,
-    [...actionTimes, ...notes.map(({ at }) => at), end].sort((a, b) => a - b),
+    moments.toSorted((a, b) => a - b),
   );
-  const converted = [convertFaults(run.journal, texts), convertCommands(run, activity, texts)];
+  const refused = new Set<LineSource>();
+  for (;;) {
+    const conversion = { run, id, texts, ...eventsOf(run, observed, refused, texts) };
+    const best = await findTiming(conversion, observed);
+    if (best.ok) {
+      const remarks = remarksOn(conversion, best.value).map((remark) => remark.replace(/\s+/g, ' '));
+      const comments = remarks.map((remark) => ({ text: `# ${remark}` }));
+      return { text: textOf([...comments, ...writeLesson(conversion, best.value.timing, best.value.leaders)]), remarks };
+    }
+    assert(!refused.has(best.error), 'a refused line is not written again');
+    refused.add(best.error);
+  }
+}
+
+/** In a lesson, a reveal belongs to the latest question. Without its own, a question is explained at the next stop. */
+function notesOf({ marks }: SavedRun): readonly StopEvent[] {
+  let question: Question | undefined;
+  return stopsOf(marks).flatMap((stop: StopEvent['stop']): readonly StopEvent[] => {
+    if ('answers' in stop) question = stop;
+    return 'type' in stop || question?.reveal === stop ? [{ type: 'stop', at: stop.at, stop }] : [];
+  });
+}
+
+function eventsOf(
+  run: SavedRun,
+  observed: ObservedRun,
+  refused: ReadonlySet<LineSource>,
+  texts: StartTexts,
+): Pick<Conversion, 'events' | 'leftOut'> {
+  const notes = notesOf(run);
+  const end = endOf(run, notes);
+  const converted = [convertFaults(run.journal, refused, texts), convertCommands(run, observed, refused, texts)];
   const allActions = converted.flatMap(({ events }) => events).sort((a, b) => a.at - b.at);
   const actions = allActions.slice(0, MAX_ACTIONS).filter(({ at }) => at <= end);
   const stops = [...notes, ...addedCaptions(notes, actions, end, texts)];
   const interrupts = actions.flatMap((event) => (event.type === 'command' && event.interrupt) || []);
-  return convert({
-    run,
-    id,
-    texts,
-    observed: { ...activity, outcomes: observeRun(run, [...stops.map(({ at }) => at), end]).outcomes },
+  return {
     events: [...actions, ...interrupts, ...stops, { type: 'time', at: end } as const].sort((a, b) => a.at - b.at),
     leftOut: [
       ...(allActions.length > MAX_ACTIONS ? [texts.laterActions(MAX_ACTIONS)] : []),
@@ -74,7 +99,7 @@ export async function writeRunAsLesson(run: SavedRun, id: string, language: Lang
         (show?.line ?? show?.entry ?? show?.call ?? show?.message) ? [texts.selection(i + 1)] : [],
       ),
     ],
-  });
+  };
 }
 
 /** A lesson ends at its last note, unless an action or the answer to a question is still to come. */
@@ -102,34 +127,33 @@ function addedCaptions(
   return [...first, ...captions.slice(-MAX_ADDED_CAPTIONS)];
 }
 
-async function convert(conversion: Conversion): Promise<RunLesson> {
-  const { run, events, observed, leftOut, texts } = conversion;
+/** Fails with the source of a line that plays with no timing, not even the exact one. */
+async function findTiming(conversion: Conversion, observed: ObservedRun): Promise<Result<PlayedTiming, LineSource>> {
+  const { run, events } = conversion;
+  const moments = events.flatMap(({ type, at }) => (type === 'stop' ? [at] : []));
+  let expected: readonly string[] | undefined;
   let best: PlayedTiming | undefined;
-  let unrunnable: LineEvent | undefined;
+  let failure: { readonly error: LessonError; readonly source: LineSource | undefined } | undefined;
   let budget = SEARCH_BUDGET;
-  for (const [i, timing] of timingsOf(events, run.scenario, observed).entries()) {
+  const timings = timingsOf(events, run.scenario, observed);
+  for (const [i, timing] of timings.entries()) {
     if (i > 0) budget -= timing.waits.reduce((sum, wait) => sum + wait, 0);
-    if (budget < 0 || best?.matches === observed.outcomes.length) break;
+    if (budget < 0 && (best !== undefined || timing !== timings.at(-1))) continue;
     const lines = writeLesson(conversion, timing, []);
     try {
-      const played = await play(textOf(lines), observed);
-      if (played.matches > (best?.matches ?? -1)) best = { ...played, timing };
+      const { leaders, outcomes } = await play(textOf(lines));
+      expected ??= observeRun(run, [...moments, endOf(run, notesOf(run))]).outcomes;
+      const matches = outcomes.findIndex((outcome, stop) => outcome !== expected?.[stop]);
+      if (matches < 0) return ok({ timing, leaders, matches: outcomes.length });
+      if (matches > (best?.matches ?? -1)) best = { timing, leaders, matches };
     } catch (error) {
-      unrunnable = error instanceof LessonError ? lines[error.line - 1]?.event : undefined;
-      if (unrunnable === undefined) throw error;
+      if (!(error instanceof LessonError)) throw error;
+      failure = { error, source: lines[error.line - 1]?.source ?? failure?.source };
     }
   }
-  if (best !== undefined) {
-    const remarks = remarksOn(conversion, best).map((remark) => remark.replace(/\s+/g, ' '));
-    const comments = remarks.map((remark) => ({ text: `# ${remark}` }));
-    return { text: textOf([...comments, ...writeLesson(conversion, best.timing, best.leaders)]), remarks };
-  }
-  assert(unrunnable !== undefined, 'the first timing has been played');
-  return convert({
-    ...conversion,
-    events: events.filter((event) => event !== unrunnable),
-    leftOut: [texts.noLine(unrunnable.line), ...leftOut],
-  });
+  if (best !== undefined) return ok(best);
+  if (failure?.source === undefined) throw failure?.error;
+  return fail(failure.source);
 }
 
 function writeLesson(
@@ -146,7 +170,7 @@ function textOf(lines: readonly WrittenLine[]): string {
   return `${text.trimEnd()}\n`;
 }
 
-async function play(text: string, original: ObservedRun): Promise<Omit<PlayedTiming, 'timing'>> {
+async function play(text: string): Promise<Pick<PlayedTiming, 'leaders'> & Pick<ObservedRun, 'outcomes'>> {
   const [scene] = readSource(text, '').scenes;
   assert(scene !== undefined, 'a lesson has a scene');
   const leaders: number[] = [];
@@ -155,8 +179,7 @@ async function play(text: string, original: ObservedRun): Promise<Omit<PlayedTim
   });
   const { outcomes } = observeRun(player.run.kernel, [...stopsOf(marks).map(({ at }) => at), player.at]);
   await player.drainCommands();
-  const differing = outcomes.findIndex((outcome, i) => outcome !== original.outcomes[i]);
-  return { leaders, matches: differing < 0 ? outcomes.length : differing };
+  return { leaders, outcomes };
 }
 
 function remarksOn({ run, leftOut, texts }: Conversion, { matches, leaders }: PlayedTiming): readonly string[] {

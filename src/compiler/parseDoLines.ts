@@ -141,7 +141,9 @@ export function actionsOf(
   namedClients: ReadonlyMap<string, number>,
   restored: readonly number[] = [],
 ): readonly Fault[] {
-  const members = [...new Set([...run.kernel.members.map(({ ordinal }) => ordinal), ...restored])];
+  // The kernel has no record of a new member until it starts or is sent a message.
+  const added = [...run.kernel.places.values()].filter((ordinal) => ordinal > 0);
+  const members = [...new Set([...run.kernel.members.map(({ ordinal }) => ordinal), ...added, ...restored])];
   const actions = faultsOfLine(fault, { ...controlContextOf(run), dialect: 'lesson', members, hasClient });
   if (!actions.ok) return node.fail(actions.error.en);
   const client = namedClients.get(clientName ?? '');

@@ -41,7 +41,7 @@ export {
 export { findPlaceholder } from './parse/placeholders.ts';
 export { quoteWord, tokenize, type Variables } from './parse/tokenize.ts';
 export { isTxnSketch } from './parse/txnSketch.ts';
-export { etcdctlCommand, formatOperation } from './print/etcdctlCommand.ts';
+export { etcdctlCommand, formatOperation, shellWord } from './print/etcdctlCommand.ts';
 export { exampleGoProgram } from './print/exampleGoProgram.ts';
 export { goProgram } from './print/generateGoCode.ts';
 export { commandsForKey } from './print/keyCommands.ts';
@@ -51,6 +51,7 @@ export type { ConsoleTarget, TargetCall, TargetHandle, TargetStream } from './pr
 export { defaultPut, defaultWatch, rangeRequest } from './program/defaultRequests.ts';
 export {
   diagnoseHint,
+  hintWithoutConsole,
   isUnknownOutcomeHint,
   settledIndexOf,
   type UnknownOutcomeHint,

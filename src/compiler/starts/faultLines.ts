@@ -1,18 +1,20 @@
 /** Writes a journal's faults as control lines: the inverse of `faultsOfLine`. */
-import { unreachable } from '../../base/index.ts';
 import { printLinks } from '../../runs/index.ts';
 import {
   type CutCause,
   type Fault,
   type FaultOf,
+  hasLink,
   isFault,
   type JournalEntry,
   type Links,
+  type MessageRule,
   MILLISECOND,
+  rulesAfter,
   SECOND,
   type SimTime,
 } from '../../sim/index.ts';
-import type { ControlEvent, ConvertedActions } from './runEvent.ts';
+import type { ControlEvent, ConvertedActions, LineSource } from './runEvent.ts';
 import type { StartTexts } from './texts.ts';
 
 export function durationText(time: SimTime): string {
@@ -23,23 +25,41 @@ export function clientName(client: number): string {
   return `client${client}`;
 }
 
-export function convertFaults(journal: readonly JournalEntry[], texts: StartTexts): ConvertedActions {
+/** @param refused the faults whose lines have failed in the lesson */
+export function convertFaults(
+  journal: readonly JournalEntry[],
+  refused: ReadonlySet<LineSource>,
+  texts: StartTexts,
+): ConvertedActions {
   const events: ControlEvent[] = [];
   const leftOut: string[] = [];
-  const cuts: Cuts = new Map();
+  const network: Network = { cuts: [], rules: [] };
   for (const { at, action } of journal) {
     if (!isFault(action)) continue;
     if ('id' in action) leftOut.push(texts.oneMessage(action.message, printLinks(action.links)));
     else if (action.type === 'restore') leftOut.push(texts.noLine('etcdutl snapshot restore'));
-    else for (const line of [linesOf(action, cuts)].flat()) events.push({ type: 'control', at, line });
+    else {
+      const lines = [linesOf(action, network)].flat();
+      // A moved partition is cut, and then its old links are healed, after which it is cut again.
+      const last = events.at(-1);
+      if (action.type === 'heal' && last?.at === at && lines.indexOf(last.line) > 0) events.pop();
+      if (refused.has(action)) leftOut.push(...lines.map(texts.noLine));
+      else events.push(...lines.map((line): ControlEvent => ({ type: 'control', at, source: action, line })));
+    }
   }
   return { events, leftOut };
 }
 
-/** The causes of each link that is cut. */
-type Cuts = Map<string, readonly CutCause[]>;
+/** The faults of links that are in effect. */
+interface Network {
+  cuts: readonly { readonly cause: CutCause; readonly links: Links; readonly line: string }[];
+  rules: readonly MessageRule[];
+}
 
-function linesOf(fault: Exclude<Fault, { readonly id: number } | FaultOf<'restore'>>, cuts: Cuts): string | readonly string[] {
+function linesOf(
+  fault: Exclude<Fault, { readonly id: number } | FaultOf<'restore'>>,
+  network: Network,
+): string | readonly string[] {
   const member = 'member' in fault ? `n${fault.member}` : '';
   const links = 'links' in fault ? printLinks(fault.links) : undefined;
   if (links === '') return [];
@@ -74,27 +94,22 @@ function linesOf(fault: Exclude<Fault, { readonly id: number } | FaultOf<'restor
     case 'rejoinClient':
       return `${fault.type.replace('Client', '')} client ${clientName(fault.client)}`;
     case 'cut':
-      return cutLine(fault, cuts);
+      network.cuts = [...network.cuts, { ...fault, line: cutLine(fault) }];
+      return cutLine(fault);
     case 'heal':
-      return healLines(fault, cuts);
-    case 'healMessages':
-      return `heal ${links}`;
+      return healLines(fault, network);
     case 'slow':
       return fault.latency === undefined ? `slow ${links}` : `slow ${links} ${durationText(fault.latency)}`;
-    case 'dropNext':
-      return `drop next ${fault.message} ${links}`;
-    case 'drop':
-    case 'hold':
-    case 'release':
-      return [fault.type, fault.message, links].filter(Boolean).join(' ');
-    case 'loss':
-    case 'duplicate':
-      return `${fault.type} ${links} ${fault.percent}%`;
-    case 'reorder':
-      return `reorder ${links} ${durationText(fault.delay)}`;
     default:
-      return unreachable(fault);
+      network.rules = rulesAfter(network.rules, fault);
+      return fault.type === 'healMessages' ? healAndCut(fault.links, network) : ruleLine(fault, printLinks(fault.links));
   }
+}
+
+function ruleLine(fault: MessageRule | FaultOf<'release'>, links: string): string {
+  if (fault.type === 'reorder') return `reorder ${links} ${durationText(fault.delay)}`;
+  if ('percent' in fault) return `${fault.type} ${links} ${fault.percent}%`;
+  return [fault.type === 'dropNext' ? 'drop next' : fault.type, fault.message, links].filter(Boolean).join(' ');
 }
 
 function clockChanges({ rate, jump }: FaultOf<'clock'>): readonly string[] {
@@ -102,24 +117,43 @@ function clockChanges({ rate, jump }: FaultOf<'clock'>): readonly string[] {
   return [...(rate ? [`x${rate}`] : []), ...(jump ? [`${jump < 0 ? '-' : '+'}${durationText(Math.abs(jump))}`] : [])];
 }
 
-function cutLine({ cause, links }: FaultOf<'cut'>, cuts: Cuts): string {
-  for (const link of links) cuts.set(String(link), [...(cuts.get(String(link)) ?? []), cause]);
+function cutLine({ cause, links }: FaultOf<'cut'>): string {
   if (cause.startsWith('isolate:')) return cause.replace(':', ' n');
   const right = targetsOf(links, links[0]?.[0]);
   const left = targetsOf(links, right[0]);
-  const isPartition = cause !== 'hand' && links.length === 2 * left.length * right.length;
+  const isApart = left.every((a) => right.every((b) => hasLink(links, a, b) && hasLink(links, b, a)));
+  const isPartition = cause !== 'hand' && isApart && links.length === 2 * left.length * right.length;
   return isPartition ? `split ${memberList(left)} | ${memberList(right)}` : `cut ${printLinks(links)}`;
 }
 
-/** A `heal` line removes every cause, so it names only the links that have lost their last one. */
-function healLines({ cause, links }: FaultOf<'heal'>, cuts: Cuts): readonly string[] {
-  const healed: Links[number][] = [];
-  for (const link of links) {
-    const remaining = (cuts.get(String(link)) ?? []).filter((each) => cause !== 'all' && each !== cause);
-    if (remaining.length > 0) cuts.set(String(link), remaining);
-    else if (cuts.delete(String(link))) healed.push(link);
-  }
-  return healed.length === 0 ? [] : [cuts.size === 0 ? 'heal' : `heal ${printLinks(healed)}`];
+/** No line removes only one cause. `heal` removes them all and the faults of messages, which `rejoin` keeps. */
+function healLines({ cause, links }: FaultOf<'heal'>, network: Network): readonly string[] {
+  const before = network.cuts;
+  const isHealed = (cut: Network['cuts'][number], link: Links[number]) =>
+    (cause === 'all' || cause === cut.cause) && hasLink(links, ...link);
+  network.cuts = before.flatMap((cut) => {
+    const rest = cut.links.filter((link) => !isHealed(cut, link));
+    if (rest.length === cut.links.length) return [cut];
+    return rest.length === 0 ? [] : [{ ...cut, links: rest, line: `cut ${printLinks(rest)}` }];
+  });
+  const healed = links.filter((link) => before.some((cut) => hasLink(cut.links, ...link) && isHealed(cut, link)));
+  if (healed.length === 0) return [];
+  const { cuts, rules } = network;
+  if (cuts.length + rules.length > 0 && !overlaps(healed, [...cuts, ...rules])) return [`heal ${printLinks(healed)}`];
+  return [rules.length === 0 ? 'heal' : rejoinLine(before), ...cuts.map(({ line }) => line)];
+}
+
+/** Ends the faults of messages on these links, and keeps their cuts. */
+function healAndCut(links: Links, { cuts }: Network): readonly string[] {
+  return [`heal ${printLinks(links)}`, ...(overlaps(links, cuts) ? [rejoinLine(cuts), ...cuts.map(({ line }) => line)] : [])];
+}
+
+function rejoinLine(cuts: Network['cuts']): string {
+  return `rejoin ${memberList([...new Set(cuts.flatMap(({ links }) => links.map(([from]) => from)))].sort())}`;
+}
+
+function overlaps(links: Links, faults: readonly { readonly links: Links }[]): boolean {
+  return faults.some((fault) => links.some((link) => hasLink(fault.links, ...link)));
 }
 
 function targetsOf(links: Links, member: number | undefined): readonly number[] {

@@ -7,6 +7,7 @@ import {
   type ClientNotification,
   createInlineRun,
   type InlineRun,
+  isAtRowBudget,
   leaderInline,
   MILLISECOND,
   type SimTime,
@@ -69,7 +70,8 @@ export function observeRun(
 
   function sample(at: SimTime): readonly string[] {
     const { actions, notifications } = advanceInline(run, at + 1);
-    for (const { action } of actions) if (action.type === 'call' && !isMenuLookUp(action)) openCalls.set(action.call, action);
+    for (const { action } of actions)
+      if (action.type === 'call' && action.client !== MENU_CLIENT) openCalls.set(action.call, action);
     const results = notifications.flatMap(resultsOf);
     const before = state;
     state = stateOf(run);
@@ -82,7 +84,8 @@ export function observeRun(
 
   const outcomes = moments.map((moment) => {
     const results: string[] = [];
-    while (run.kernel.now <= moment) results.push(...sample(Math.min(moment, run.kernel.now - 1 + SAMPLE_INTERVAL)));
+    while (run.kernel.now <= moment && !isAtRowBudget(run.kernel))
+      results.push(...sample(Math.min(moment, run.kernel.now - 1 + SAMPLE_INTERVAL)));
     return [state.roles, state.logs, ...results.sort()].join('\n');
   });
   const memberIds = new Map([...run.kernel.places].map(([id, ordinal]) => [formatHex(id), ordinal]));

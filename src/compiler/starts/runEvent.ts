@@ -2,9 +2,13 @@
 import type { ButtonStop, Mark } from '../../runs/index.ts';
 import type { SimTime } from '../../sim/index.ts';
 
+/** The typed line, action or stop of the run that a line is written from. Only its identity is used. */
+export type LineSource = object;
+
 export interface CommandEvent {
   readonly type: 'command';
   readonly at: SimTime;
+  readonly source: LineSource;
   /** Such as `lease1 = n1$`. */
   readonly prompt: string;
   readonly line: string;
@@ -15,6 +19,7 @@ export interface CommandEvent {
 export interface ControlEvent {
   readonly type: 'control';
   readonly at: SimTime;
+  readonly source: LineSource;
   readonly line: string;
 }
 

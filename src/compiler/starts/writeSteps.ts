@@ -5,14 +5,13 @@ import { parseEtcdctlLine, quoteWord } from '../../console/index.ts';
 import { isObject, type MarkText, NETWORK_PRESETS, type SavedRun, stopsOf, writeRun, zonedPresetOf } from '../../runs/index.ts';
 import { MILLISECOND, SECOND, type SimTime } from '../../sim/index.ts';
 import { clientName, durationText } from './faultLines.ts';
-import type { CommandEvent, LineEvent, RecordedEvent, StopEvent } from './runEvent.ts';
+import type { CommandEvent, LineSource, RecordedEvent, StopEvent } from './runEvent.ts';
 import type { StartTexts } from './texts.ts';
 import type { LessonTiming } from './timings.ts';
 
 export interface WrittenLine {
   readonly text: string;
-  /** The command or fault that the line belongs to. */
-  readonly event?: LineEvent;
+  readonly source?: LineSource;
 }
 
 /** Shorter than the default of `within`. */
@@ -25,11 +24,15 @@ export function writeScenario(
   texts: StartTexts,
 ): readonly string[] {
   const { members, jitter, boot } = run.scenario;
-  const file = writeRun({ ...run, journal: [] });
+  // A lesson may not name a member that never joins, as the links of a preset do.
+  const ofMembers = <Value>(table: Readonly<Record<string, Value>>) =>
+    Object.fromEntries(Object.entries(table).filter(([key]) => hasMembers(key, run, events)));
+  const { uneven, electionTimeouts: pinned } = run.scenario;
+  const tables = { uneven: ofMembers(uneven), ...(pinned && { electionTimeouts: ofMembers(pinned) }) };
+  const file = writeRun({ ...run, journal: [], scenario: { ...run.scenario, ...tables } });
   const scenario = (isObject(file) && file.scenario) || {};
   // A run file omits its own defaults, and a lesson has others for these three.
   const fields = { members, jitter: jitter / SECOND, boot, ...(isObject(scenario) && scenario) };
-  // The links of a preset include members that have yet to join, which a lesson may not name.
   const network = zonedPresetOf(run.scenario);
   const implied =
     network === undefined ? [] : ['latency', 'uneven', ...(jitter === NETWORK_PRESETS[network].jitter ? ['jitter'] : [])];
@@ -42,9 +45,16 @@ export function writeScenario(
     ...Object.entries(fields).flatMap(([key, value]) => (implied.includes(key) ? [] : `  ${key}: ${flow(value)}`)),
     ...(network === undefined ? [] : [`  network: ${network}`]),
     ...(electionTimeouts
-      ? [`  # ${texts.timeoutsComment}`, '  electionTimeouts:', `    ${flow(electionTimeouts).replaceAll('"', '')}`]
+      ? [`  # ${texts.timeoutsComment}`, '  electionTimeouts:', `    ${flow(ofMembers(electionTimeouts)).replaceAll('"', '')}`]
       : []),
   ];
+}
+
+/** Whether each member whose ordinal is in the text is a founding one, or is started by one of the events. */
+function hasMembers(text: string, { scenario }: SavedRun, events: readonly RecordedEvent[]): boolean {
+  const isStarted = (member: string) =>
+    events.some((event) => event.type === 'control' && event.line.startsWith(`start n${member}`));
+  return (text.match(/\d/g) ?? []).every((member) => Number(member) <= scenario.members || isStarted(member));
 }
 
 /** @param leaders the leader at each stop (0: none), if the lesson has been played */
@@ -60,26 +70,29 @@ export function writeSteps(
   let drawn: unknown;
   let stops = 0;
   let isInDo = false;
-  function addAction(action: string, event?: LineEvent): void {
+  function addAction(action: string, source?: LineSource): void {
     if (!isInDo) add('  - do:');
     isInDo = true;
     for (const text of stringify([action], { lineWidth: 0 }).trimEnd().split('\n'))
-      lines.push({ text: `      ${text}`, ...(event && { event }) });
+      lines.push({ text: `      ${text}`, ...(source && { source }) });
   }
   add('', 'steps:');
   for (const [i, event] of events.entries()) {
     const wait = timing.waits[i] ?? 0;
     if (i === 0) add(...openingLines(wait, event, timing.isExact));
     else if (wait > 0) addAction(`wait ${durationText(wait)}`);
-    if (event.type === 'control') addAction(event.line, event);
-    else if (event.type === 'command') addAction(`${event.prompt} ${withTimeout(event, events, timing)}`, event);
+    if (event.type === 'control') addAction(event.line, event.source);
+    else if (event.type === 'command') addAction(`${event.prompt} ${withTimeout(event, events, timing)}`, event.source);
     else if (event.type === 'stop') {
       const leader = leaders[stops++];
       const draw = event.stop.draw ?? defaultDraw;
       const next = events.slice(i + 1).find(({ type }) => type !== 'time');
-      const step = stopLines(event, deepEqual(draw, drawn) ? undefined : draw, next !== undefined && 'line' in next);
-      if (leader !== undefined && namesMember(event, run))
-        add(`  - expect: ${leader === 0 ? 'leaders() == 0' : `leader() == n${leader}`}`);
+      const { of = '', show } = event.stop;
+      // A note may have been moved to before its member has joined.
+      const hasSubject = hasMembers(`${of}${show?.member}`, run, events.slice(0, i));
+      const stop = hasSubject ? event.stop : { ...event.stop, of: undefined, show: show && { view: show.view } };
+      const step = stopLines(stop, deepEqual(draw, drawn) ? undefined : draw, next !== undefined && 'line' in next);
+      if (leader !== undefined && namesMember(event, run)) add(`  - expect: leader() == ${leader && `n${leader}`}`);
       add(...step, '');
       drawn = draw;
       isInDo = false;
@@ -108,7 +121,7 @@ function withTimeout(command: CommandEvent, events: readonly RecordedEvent[], { 
   return `timeout ${Math.max(MILLISECOND, duration) / SECOND} ${program}`;
 }
 
-function stopLines({ stop }: StopEvent, draw: unknown, hasAction: boolean): readonly string[] {
+function stopLines(stop: StopEvent['stop'], draw: unknown, hasAction: boolean): readonly string[] {
   const { of, show } = stop;
   const shown = show?.member === undefined ? show?.view : { view: show.view, member: `n${show.member}` };
   const options = Object.entries({ of, show: shown, draw }).flatMap(([key, value]) =>

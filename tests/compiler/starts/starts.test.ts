@@ -64,10 +64,10 @@ describe('a lesson from a run', () => {
     expect(scene.journal.map(({ action }) => action.type)).toEqual(run.journal.map(({ action }) => action.type));
     expect(scene.end).toBeLessThan(15 * SECOND);
     expect(text).not.toMatch(/wait (?!\d00ms|\d(\.\d)?s)/);
-    expect(text.match(/(?<=expect: ).*/g)).toEqual(['leader() == n4', 'leaders() == 0', 'leader() == n5', 'leader() == n3']);
+    expect(text.match(/(?<=expect: ).*/g)).toEqual(['leader() == n4', 'leader() == 0', 'leader() == n5', 'leader() == n3']);
     for (const { index } of text.matchAll(/\n\n {2}- /g))
       await play(`${text.slice(0, index)}\n  - do: [n1$ put extra 1, wait 250ms]${text.slice(index)}`);
-    expect((await compileOwnLesson(text.replace('stop n4', 'stop n2'))).problems[0]?.message).toContain('leaders() == 0');
+    expect((await compileOwnLesson(text.replace('stop n4', 'stop n2'))).problems[0]?.message).toContain('leader() == 0');
   });
 
   test('leases, Ctrl+C, scripts and a running lock keep their outcome, without any note', async () => {
@@ -122,14 +122,13 @@ describe('a lesson from a run', () => {
     expect((await convert(runOf({ journal, marks, place: { at: 16 } }))).remarks).toEqual([]);
   });
 
-  test('it lists what it leaves out, and says where the outcome differs', async () => {
+  test('it lists what it leaves out', async () => {
     const { text, remarks } = await convert(
       runOf({
         journal: [
           { at: 3, dropMessage: '4>1', message: 'MsgApp', id: 1 },
           { at: 4, put: ['a', '1'] },
         ],
-        consoles: { tabs: [{ client: 1, lines: [{ at: 4, typed: 'put a < upload.txt', until: 4.1, calls: [1] }] }] },
         marks: [
           { at: 3.5, say: 'Before' },
           { at: 5, say: 'n4 has it.' },
@@ -137,12 +136,50 @@ describe('a lesson from a run', () => {
         place: { at: 6 },
       }),
     );
-    expect(remarks).toEqual([
-      START_TEXTS.en.differsAt(2),
-      'Left out: “put a < upload.txt”, which a lesson cannot run',
-      'Left out: a fault on a single message (MsgApp 4>1)',
-    ]);
+    expect(remarks).toEqual(['Left out: a fault on a single message (MsgApp 4>1)']);
     for (const remark of remarks) expect(text).toContain(`# ${remark}\n`);
+  });
+
+  test('it says where the outcome differs', async () => {
+    const tabs = [{ client: 1, lines: [{ at: 4, typed: 'put a $RANDOM', until: 4.1, calls: [1] }] }];
+    const marks = [3.5, 5].map((at) => ({ at, say: 'Look' }));
+    const run = runOf({ journal: [{ at: 4, put: ['a', 'x'] }], consoles: { tabs }, marks, place: { at: 6 } });
+    expect((await convert(run)).remarks).toEqual([START_TEXTS.en.differsAt(2)]);
+  });
+
+  test('a typed line that a lesson cannot run is written from its requests', async () => {
+    const tabs = [{ client: 1, lines: [{ at: 4, typed: 'put a < upload.txt', until: 4.1, calls: [1] }] }];
+    const { text, remarks } = await convert(runOf({ journal: [{ at: 4, put: ['a', '1'] }], consoles: { tabs } }));
+    expect([remarks, text]).toEqual([[], expect.stringContaining('n1$ put a 1\n')]);
+  });
+
+  test.each([
+    ['alone', [], ['heal']],
+    ['beside other faults', [{ cut: '1-2' }, { loss: '1-5', percent: 50 }], ['rejoin n1,n2,n3,n4,n5', 'cut 1-2']],
+  ])('a member that is moved across a partition %s gives one new partition', async (_, others, repairs) => {
+    const journal = [
+      ...others.map((fault) => ({ at: 2, ...fault })),
+      { at: 3, cut: '1,2-3,4,5', cause: 'wall:1' },
+      { at: 4, cut: '1,2,3-4,5', cause: 'wall:2' },
+      { at: 4, heal: '1,2-3,4,5', cause: 'wall:1' },
+      { at: 4, first: 2 },
+    ];
+    const { text, remarks } = await convert(runOf({ format: 'etcdscope run 5', journal }));
+    expect(remarks).toEqual([]);
+    expect(text.match(/(?<=^ {6}- )(?!wait).*/gm)?.slice(others.length + 1)).toEqual([
+      ...repairs,
+      'split n1,n2,n3 | n4,n5',
+      'first n2',
+    ]);
+  });
+
+  test('notes that were moved before their member, or between a question and its reveal, play', async () => {
+    const question = { ask: 'Well?', answers: [{ text: 'A', isRight: true }, { text: 'B' }] };
+    const marks = [
+      { at: 3, ...question, reveal: { at: 6 } },
+      { at: 4, ...question, of: 'n6', show: { view: 'store', member: 6 }, reveal: { at: 5 } },
+    ];
+    expect((await convert(runOf({ marks, place: { at: 7 } }))).scene.marks).toHaveLength(2);
   });
 
   test('every control line is written back with the same meaning', () => {
@@ -167,6 +204,7 @@ describe('a lesson from a run', () => {
       const faults = ['cut all', example].flatMap(faultsOf);
       const { events } = convertFaults(
         faults.map((action, order) => ({ at: 0, order, action })),
+        new Set(),
         START_TEXTS.en,
       );
       expect(events.flatMap(({ line }) => faultsOf(line))).toEqual(faults);

@@ -1,0 +1,24 @@
+/**
+ * Any run of the page becomes a lesson that compiles, with only the documented omissions.
+ *
+ * @module-tag long
+ */
+import { expect, test } from 'vitest';
+import { compileOwnLesson, writeRunAsLesson } from '../../../src/compiler/index.ts';
+import { scaled } from '../../scale.ts';
+import { drawRun } from './randomPage.ts';
+
+const FIRST_SEED = 1_000 * Number(process.env.PROPERTY_SEED ?? 0);
+/** A lesson cannot have a `replace` that etcd refuses. */
+const DOCUMENTED = /sent no request|a single message|“replace n\d n\d”/;
+
+test.each(Array.from({ length: scaled(30) }, (_, i) => FIRST_SEED + i))('the run of seed %i', async (seed) => {
+  const { text, remarks } = await writeRunAsLesson(await drawRun(seed), 'abc', 'en');
+  expect((await compileOwnLesson(text)).problems, text).toEqual([]);
+  // Without the restore, its members are missing too.
+  if (text.includes('snapshot restore')) return;
+  expect(
+    remarks.filter((remark) => remark.startsWith('Left out') && !DOCUMENTED.test(remark)),
+    text,
+  ).toEqual([]);
+});
