@@ -85,6 +85,8 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
       return hints.noTimeLimit(hint.command, hint.line);
     case 'endsByInterrupt':
       return hints.endsByInterrupt[hint.command];
+    case 'noConsole':
+      return hints.noConsole(hint.command, hint.line);
     case 'unclosedQuote':
       return hints.unclosedQuote(hint.quote);
     case 'trailingBackslash':

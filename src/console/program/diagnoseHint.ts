@@ -1,4 +1,5 @@
 /** Adds facts from the frame to a hint: why a request failed, the outcome of a write, who leads, whether a key exists now. */
+import { quoteGo, utf8Decode } from '../../base/index.ts';
 import {
   type CallFrame,
   diagnoseRequest,
@@ -81,6 +82,18 @@ export function diagnoseHint(frame: Frame, hint: Hint, ownEndpoint: string | und
     default:
       return hint;
   }
+}
+
+/** For a command that no console runs: what ends the one that the cluster still has, preferably the client's own. */
+export function hintWithoutConsole(frame: Frame, hint: Extract<Hint, { code: 'endsByInterrupt' }>, client: number): Hint {
+  const { command } = hint;
+  if (command === 'watch') {
+    const isOpen = frame.calls.some(({ kind, state, partOf }) => kind === 'watch' && state === 'open' && partOf === undefined);
+    return isOpen ? { code: 'noConsole', command, line: undefined } : hint;
+  }
+  const queued = frame.lockSessions?.filter((each) => each.command.startsWith(command) && keyExists(frame, utf8Decode(each.key)));
+  const session = queued?.find((each) => each.client === client) ?? queued?.[0];
+  return session === undefined ? hint : { code: 'noConsole', command, line: `del ${quoteGo(session.key)}` };
 }
 
 /** Diagnoses the member of the latest attempt, or else the first endpoint. */

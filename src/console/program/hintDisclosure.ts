@@ -37,6 +37,7 @@ const REVEALS: Readonly<Record<Hint['code'], HintReveals>> = {
   decimalId: 'nothing',
   noTimeLimit: 'nothing',
   endsByInterrupt: 'nothing',
+  noConsole: 'nothing',
   unclosedQuote: 'nothing',
   trailingBackslash: 'nothing',
   unsupportedShell: 'nothing',

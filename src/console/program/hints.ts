@@ -54,6 +54,8 @@ export type Hint =
   | { readonly code: 'noTimeLimit'; readonly command: string; readonly line: string }
   /** A command such as `unlock`, meant to end `command`. */
   | { readonly code: 'endsByInterrupt'; readonly command: 'lock' | 'elect' | 'watch' }
+  /** The same if no console runs it, as after taking over a lesson. `line` deletes its key; a watch has none. */
+  | { readonly code: 'noConsole'; readonly command: 'lock' | 'elect' | 'watch'; readonly line: string | undefined }
   /** The line ended inside a quote that began at column `at` (0-based). */
   | { readonly code: 'unclosedQuote'; readonly quote: "'" | '"'; readonly at: number }
   /** The line ends in a backslash at column `at`. */

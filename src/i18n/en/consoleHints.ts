@@ -48,6 +48,8 @@ export const consoleHints = {
     elect: 'To step down, press Ctrl-C in the console that runs elect, or kill its background job.',
     watch: 'To end a watch, press Ctrl-C in the console that runs it, or kill its background job.',
   },
+  noConsole: (command: string, line: string | undefined) =>
+    rich`No console runs this ${command} command, so you cannot interrupt it.${line === undefined ? '' : rich` Delete its key instead: ${propose(line)}`}`,
   unclosedQuote: (quote: string) => `Close it with another ${quote}, or escape it: \\${quote}`,
   trailingBackslash: 'Remove it, or double it for a literal backslash.',
   unsupportedShell: (construct: string) =>

@@ -46,6 +46,8 @@ export const consoleHints: typeof english = {
     elect: '要退出选举，请在运行 elect 的终端按 Ctrl-C，或 kill 对应的后台任务。',
     watch: '要结束 watch，请在运行它的终端按 Ctrl-C，或 kill 对应的后台任务。',
   },
+  noConsole: (command, line) =>
+    rich`这条 ${command} 命令不在任何终端里运行，无法中断。${line === undefined ? '' : rich`可以直接删除它的 key：${propose(line)}`}`,
   unclosedQuote: (quote) => `请补上配对的 ${quote}，或用反斜杠转义：\\${quote}`,
   trailingBackslash: '请删掉行尾的反斜杠；要输入反斜杠本身，请写两个。',
   unsupportedShell: (construct) =>

@@ -9,6 +9,7 @@ import {
   diagnoseHint,
   type HelpKey,
   type Hint,
+  hintWithoutConsole,
   isLogOrProgressLine,
   keyOfLine,
   type MemberStart,
@@ -96,6 +97,12 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
 
     const tabOf = (client: number) => get().tabs.find((tab) => tab.client === client);
 
+    /** Whether a background job, or a session other than `asking`, may be running this etcdctl command. */
+    const mayBeRunning = (command: string, asking: number) =>
+      get().tabs.some(
+        ({ client, session }) => shells.get(client)?.hasJobs() || (client !== asking && session.running?.line.includes(command)),
+      );
+
     const visibleClients = () => (options.isOpen() && options.canSplit() ? get().panes.map(({ shown }) => shown) : [get().active]);
 
     const markSeen = (client: number) => {
@@ -164,10 +171,12 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
           canStartMember: () => run.state().annotations.challenge === undefined,
           loadFaults: options.loadFaults?.bind(undefined, manual),
           timestampOf: (at) => formatTimestamp(run.scenario.epoch, at),
-          enrichHint: (hint, own) =>
-            manual && hint.code === 'restoreHere'
-              ? procedureHint('snapshotSaved')
-              : diagnoseHint(run.frame(), options.restrictHint?.(hint) ?? hint, own, client),
+          enrichHint(hint, own) {
+            if (manual && hint.code === 'restoreHere') return procedureHint('snapshotSaved');
+            if (hint.code === 'endsByInterrupt' && !mayBeRunning(hint.command, client))
+              return hintWithoutConsole(run.frame(), hint, client);
+            return diagnoseHint(run.frame(), options.restrictHint?.(hint) ?? hint, own, client);
+          },
           initialState: before && { ...restoredSession(before, options.shellResetText), endpoints: endpointsOf(run, member) },
         },
         (session) => {
