@@ -5,6 +5,7 @@ import {
   appliedLease,
   appliedValue,
   type CallFrame,
+  type CommandResult,
   committedTerm,
   countGuardedWrites,
   type Frame,
@@ -138,12 +139,13 @@ const FUNCTIONS = {
     return Math.max(0, ...puts.map(({ begunAt, endedAt }) => endedAt - begunAt));
   },
   /** 'ok' or 'failed', for the latest command of this kind that has ended since the last fault or repair; '' if there is none. */
-  outcome: ({ frame, journal }: RunPoint, command: Value) => {
-    const request = command === 'get' ? 'range' : command;
-    const last = frame.callIndex.commands.findLast(({ result }) => result.request === request && result.at <= frame.time)?.result;
-    if (last === undefined || last.at < lastChangeAt(journal)) return '';
+  outcome: (point: RunPoint, command: Value) => {
+    const last = latestResult(point, command);
+    if (last === undefined) return '';
     return ['failed', 'compacted', 'futureRevision', 'leaseMissing'].includes(last.type) ? 'failed' : 'ok';
   },
+  /** The member that this command tried last; 0 if there is none. */
+  asked: (point: RunPoint, command: Value) => latestResult(point, command)?.member ?? 0,
   /** Number of distinct values that simultaneous serializable reads of one key have just returned. */
   answers: (point: RunPoint) =>
     Math.max(
@@ -151,6 +153,12 @@ const FUNCTIONS = {
       ...serializableReads(point).map((reads) => new Set(reads.map(({ member, key }) => valueAt(point, member, key))).size),
     ),
 } as const;
+
+function latestResult({ frame, journal }: RunPoint, command: Value): CommandResult | undefined {
+  const request = command === 'get' ? 'range' : command;
+  const last = frame.callIndex.commands.findLast(({ result }) => result.request === request && result.at <= frame.time)?.result;
+  return last === undefined || last.at < lastChangeAt(journal) ? undefined : last;
+}
 
 function lastChangeAt(journal: RunPoint['journal']): number {
   return journal.findLast(({ action }) => isFaultOrRepair(action))?.at ?? 0;
@@ -208,6 +216,7 @@ export const CLUSTER_FUNCTIONS: Readonly<Record<keyof typeof FUNCTIONS, Signatur
   parted: { parameters: [], result: 'time', isOptional: true },
   answered: { parameters: [], result: 'time', isOptional: true },
   outcome: { parameters: ['text'], result: 'text', isOptional: true },
+  asked: { parameters: ['text'], result: 'member', isOptional: true },
   answers: { parameters: [], result: 'number', isOptional: true },
 };
 

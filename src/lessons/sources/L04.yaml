@@ -146,6 +146,8 @@ challenge:
     - do: [wait 20ms, "stop n1,n2,n3"]
   goal: kv(leader(), noop) == 4
   allowed: [write, start]
+  # It would put a colour instead of an index.
+  hiddenActions: [put]
   limit: 10m
   show: memberLog
   hints:

@@ -160,6 +160,8 @@ challenge:
     - until: leader() == n1 && match(n1, n3) == 2
   goal: commit(n1) >= 3 && last(n3) < 3
   allowed: [write, stop, start, pause, timeout, cut, heal, slow, messages]
+  # It would crash n1, which must commit the entry.
+  hiddenActions: [stop]
   limit: 1m
   hints:
     - en: "Pause at once: the no-op entry is about to reach n3."

@@ -122,6 +122,8 @@ challenge:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: outlived(x) >= 2
   allowed: [write, stop, start, pause, timeout, cut, heal, slow, messages]
+  # It would write another key than x.
+  hiddenActions: [put]
   limit: 5m
   hints:
     - en: "Cut links first, so that the entry reaches one follower but its acknowledgement is dropped."

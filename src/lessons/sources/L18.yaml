@@ -122,6 +122,8 @@ challenge:
         - wait 300ms
   goal: keys(n1, '/cron/jobs') > keys(n1, '/cron/jobs/')
   allowed: [write]
+  # It would overwrite job1.
+  hiddenActions: [put]
   limit: 2m
   hints:
     - en: "etcd has no directories: `--prefix` compares the first bytes of each key."

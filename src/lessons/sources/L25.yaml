@@ -4,8 +4,8 @@ chapter: 5
 minutes: 7
 clients: {web1: web1, web2: web2, balancer: {en: "Balancer", zh: "负载均衡器"}, you: {en: "You", zh: "你"}}
 summary:
-  en: "Servers register under a prefix, each with its own lease. Others read those keys, then watch from the next revision. Settings work the same way, without a lease."
-  zh: "服务器把地址注册到同一前缀下，各自绑定租约；使用方先读取，再从下一个 revision 开始 watch。配置也这样下发，只是不绑定租约。"
+  en: "Servers register under a prefix, each with its own lease. Others read those keys, then watch from the revision after the response’s. Settings work the same way, without a lease."
+  zh: "服务器把地址注册到同一前缀下，各自绑定租约；使用方先读取，再从响应的 revision 加 1 开始 watch。配置也这样下发，只是不绑定租约。"
 scenario: {electionTimeouts: {1: [10], 2: [13], 3: [17]}}
 steps:
   - &ready
@@ -85,8 +85,8 @@ steps:
     show: {view: store, command: w}
   - expect: waits(w) && rev(n1) == 3
   - say:
-      en: "The list is complete again: get, then watch from the next revision, and you miss nothing."
-      zh: "列表又完整了：先 get，再从下一个 revision 开始 watch，就不会有遗漏。"
+      en: "The list is complete again. To miss nothing, get, then watch from the response’s revision plus one (not a key’s)."
+      zh: "列表又完整了：先 get，再从响应的 revision（不是某个 key 的）加 1 开始 watch，就不会有遗漏。"
     show: {view: store, command: w}
   - ask:
       en: "web1 is about to lose its network connection. When will the balancer be told?"
@@ -139,8 +139,8 @@ steps:
       - wait 200ms
   - expect: prints(get1) == '/config/discount 10%' && prints(get2) == prints(get1) && waits(watch1) && waits(watch2)
   - say:
-      en: "Each web server does what the balancer did: it gets the key, then watches from the next revision."
-      zh: "两台 Web 服务器的做法和负载均衡器一样：先 get，再从下一个 revision 开始 watch。"
+      en: "Each web server does what the balancer did: it gets the key, then watches from the response’s revision plus one."
+      zh: "两台 Web 服务器的做法和负载均衡器一样：先 get，再从响应的 revision 加 1 开始 watch。"
     show: store
   - ask:
       en: "You will change the discount to `25%`. When you get OK, must both web servers know it already?"

@@ -11,8 +11,8 @@ chapter: 5
 minutes: 8
 clients: {api1: api1, api2: api2}
 summary:
-  en: "Each Kubernetes object is a key, and its resourceVersion is the mod_revision. After 409, read again; after 410, list again. Without etcd’s majority, pods keep running, but no object can change."
-  zh: "每个 Kubernetes 对象是一个 key，resourceVersion 就是 mod_revision。遇到 409 要重读再改，遇到 410 要重新 list。etcd 失去多数派时，Pod 照常运行，但任何对象都改不了。"
+  en: "Each Kubernetes object is a key, and its resourceVersion is the mod_revision. After 409, read again; after 410, list again. Without etcd’s majority, pods keep running, but writes and ordinary reads fail."
+  zh: "每个 Kubernetes 对象是一个 key，resourceVersion 就是 mod_revision。遇到 409 要重读再改，遇到 410 要重新 list。etcd 失去多数派时，Pod 照常运行，但写入和普通的读取都会失败。"
 scenario: {electionTimeouts: {1: [10], 2: [13], 3: [17]}}
 steps:
   - &ready
@@ -47,8 +47,8 @@ steps:
   - do: [read = api1@n3$ get /registry/pods/default/web-0, wait 100ms]
   - expect: prints(read) == '/registry/pods/default/web-0 shop:v1'
   - say:
-      en: "Such a record is an *object*, here in the group `default`. A real value is long and binary; ours is just `shop:v1`."
-      zh: "这样一条记录叫*对象*，`default` 是它所在的分组。真实的值是很长的二进制数据，这里简化为 `shop:v1`。"
+      en: "Such a record is an *object*, here in the *namespace* `default`. A real value is long and binary; ours is just `shop:v1`."
+      zh: "这样一条记录叫*对象*，`default` 是它所在的*命名空间*。真实的值是很长的二进制数据，这里简化为 `shop:v1`。"
     show: store
   - expect: all(n => mod(n, '/registry/pods/default/web-0') == 2)
   - say:
@@ -176,7 +176,7 @@ steps:
   - do: [discard = api1@n3$ compaction 6, wait 100ms]
   - expect: ok(discard) && all(n => compacted(n) == 6 && keys(n, '/registry/pods/') == 2)
   - say:
-      en: "Both pods stay, but the hatched history is gone (real Kubernetes keeps its last five minutes)."
+      en: "Both pods stay, but the hatched history is gone (by default, real Kubernetes keeps its last five minutes)."
       zh: "两个 Pod 都还在，但斜线部分的历史没有了（真实的 Kubernetes 默认会保留最近 5 分钟）。"
     show: {view: store, command: discard}
     button: {en: "Reconnect api2", zh: "恢复 api2 的连接"}
@@ -232,8 +232,8 @@ steps:
   - until: failed(stuck)
   - expect: "error(stuck) == 'etcdserver: request timed out' && rev(n2) == 6"
   - say:
-      en: "But writes time out: until etcd has a majority again, Kubernetes cannot add, change or replace a pod."
-      zh: "但写入会超时：在 etcd 恢复多数派之前，Kubernetes 无法新建、修改或替换任何 Pod。"
+      en: "But writes time out, as do ordinary reads: without etcd’s majority, Kubernetes cannot add, change or replace a pod."
+      zh: "但写入会超时，普通的读取也一样：在 etcd 恢复多数派之前，Kubernetes 无法新建、修改或替换任何 Pod。"
     of: stage
     draw: [-knownKeys]
     button: {en: "Restart n1, and retry", zh: "重启 n1 后再试"}

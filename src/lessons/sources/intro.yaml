@@ -8,8 +8,8 @@ try:
     done: outcome(get) == "ok"
   - text: {en: "Crash the leader. Who takes over?", zh: "让 Leader 宕机，看看谁来接任。"}
     done: did(stop) >= 2 && term(leader()) > 3
-  - text: {en: "Crash a second member, then try `put pet dog`{prompt}. Do you get OK?", zh: "再让一个节点宕机，然后试试 `put pet dog`{prompt}。还能收到 OK 吗？"}
-    done: count(n => true) <= 1 && outcome(put) == "failed"
+  - text: {en: "Crash a second member (not n1: the prompt uses it), then try `put pet dog`{prompt}. Do you get OK?", zh: "再让一个节点宕机（别选 n1，命令行连着它），然后试试 `put pet dog`{prompt}。还能收到 OK 吗？"}
+    done: count(n => true) <= 1 && outcome(put) == "failed" && role(asked(put)) != stopped
 # The values are not colours, which a beginner would take for those of the terms.
 scenario: {members: 1}
 steps:

@@ -89,7 +89,18 @@ test('the introduction ends in Simple, where each task is done by doing it', asy
   const type = (line: string) => () => consolesOf(app).getState().submit(1, line);
   const crashLeader = () =>
     app.actions.stop(run.frame().members.find(({ role, health }) => role === 'leader' && health === 'up')?.ordinal ?? 0);
-  const tasks = [[type('put a 1'), type('get pet')], [crashLeader], [crashLeader, type('put a 2')]];
+  const tasks = [
+    [type('put a 1'), type('get pet')],
+    [crashLeader],
+    [
+      ...[() => app.actions.stop(1), type('put a 2')], // fails only because the console's member is down
+      ...[
+        () => app.actions.start(1),
+        () => app.actions.stop(run.frame().members.findLast(({ health }) => health === 'up')?.ordinal ?? 0),
+      ],
+      type('put a 3'),
+    ],
+  ];
   for (const [doneTaskCount, actions] of tasks.entries()) {
     const isDone = () => isTaskDone(current && { ...current, doneTaskCount }, run);
     for (const act of actions) {
