@@ -169,8 +169,8 @@ export async function playScene(
   await playSteps(player, opening, report, options);
   const opensAt = player.at;
   const marks = await playSteps(player, steps.slice(opening.length), report, options);
-  // With an unsafe switch, a violation is what the lesson shows.
-  const isFailure = !hasUnsafeSwitch(scenario.unsafe);
+  // With an unsafe switch, or with logs that Raft cannot have produced, a violation is what the lesson shows.
+  const isFailure = !hasUnsafeSwitch(scenario.unsafe) && scenario.logs === undefined;
   for (const violation of player.violations())
     report.push({ line: node.line, at: violation.time, text: describeViolation(violation), notes: [], isFailure });
   return { player, opensAt, marks };

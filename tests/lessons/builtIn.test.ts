@@ -39,7 +39,9 @@ async function dryRun(scenes: readonly SceneSource[], extraLatency: SimTime): Pr
       clientLatency: clientLatency + extraLatency,
       uneven: Object.fromEntries(Object.entries(uneven).map(([link, own]) => [link, own + extraLatency])),
     };
-    await playScene({ ...scene, scenario }, report);
+    const { player } = await playScene({ ...scene, scenario }, report);
+    // The compiler accepts violations with initial logs, which a teacher may have made impossible.
+    if (scenario.logs !== undefined) expect(player.violations()).toEqual([]);
   }
   return failuresOf(report);
 }

@@ -87,6 +87,11 @@ describe('a lesson from a run', () => {
     expect(settingsOf(scene.scenario).network).toBe(network);
   });
 
+  test('impossible logs may violate an invariant', async () => {
+    const scenario = { members: 3, boot: 'lean', logs: { 1: { terms: [1, 1], term: 1 } }, electionTimeouts: { 1: [99], 2: [10] } };
+    expect((await convert(runOf({ scenario: { ...scenario, preVote: false } }))).remarks).toEqual([]);
+  });
+
   test('an empty run plays', async () => {
     expect((await convert(runOf({}))).scene.marks).toHaveLength(1);
   });
