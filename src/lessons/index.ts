@@ -26,15 +26,19 @@ export const CATALOG: Catalog = catalogJson;
 /** The introduction is the first lesson, and the others are in the order of their chapters. */
 export const { lessons: LESSONS, drills: DRILLS, scenes: SCENES } = CATALOG;
 
-/** A lesson's number in the whole course, from 1; 0 for the introduction, and if it is not built in. */
-export function lessonNumber(id: string): number {
-  const index = LESSONS.findIndex((lesson) => lesson.id === id);
-  return Math.max(0, index);
+/** A lesson's number on the path, or else in the whole course, from 1. It is 0 for the introduction, and for a lesson that is not there. */
+export function lessonNumber(id: string, path?: PathId): number {
+  const numbered = lessonsOf(path).filter((lesson) => lesson.id !== INTRO_ID);
+  return numbered.findIndex((lesson) => lesson.id === id) + 1;
 }
 
 /** A lesson's title in a list, after its number if it has one. */
-export function numberedTitle({ id, title }: Pick<LessonSummary, 'id' | 'title'>, language: keyof BilingualText): string {
-  const number = lessonNumber(id);
+export function numberedTitle(
+  { id, title }: Pick<LessonSummary, 'id' | 'title'>,
+  language: keyof BilingualText,
+  path?: PathId,
+): string {
+  const number = lessonNumber(id, path);
   return number === 0 ? title[language] : `${number}. ${title[language]}`;
 }
 

@@ -58,11 +58,13 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
 
       await test.step('a path', async () => {
         await button(/^Use etcd/).click();
-        await expect(catalog.getByRole('region', { name: 'My path' })).toContainText('How Kubernetes uses etcd');
-        await catalog.getByRole('combobox', { name: 'Path' }).selectOption('Operators');
+        await expect(catalog.getByRole('region', { name: 'Use etcd' })).toContainText('7. How Kubernetes uses etcd');
+        await button('Operators').click();
         await expect(button('Start: Why 2N+1?')).toBeVisible();
-        await expect(catalog.getByRole('region', { name: 'My path' })).toContainText('Turn off CheckQuorum');
-        await button('Close').click();
+        await expect(catalog.getByRole('region', { name: 'Operators' })).toContainText('Turn off CheckQuorum');
+        await button('1. Why 2N+1?').click();
+        await expect(page.locator('[data-lesson]')).toHaveAccessibleName('Lesson 1: Why 2N+1?');
+        await showAllControls(page);
       });
 
       await choose(/^Operations$/, 'Every write fails');

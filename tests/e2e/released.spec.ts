@@ -126,7 +126,7 @@ test('4eb0599c: an assignment continues with its answers and its attempt; the dr
     await expect(page.getByText(/^3 tasks/)).toBeVisible();
     await page.keyboard.press('Escape');
     await learnButton(page).click();
-    await expect(page.getByRole('combobox', { name: 'Path' })).toHaveValue('operators');
+    await expect(page.getByRole('button', { name: 'Operators', pressed: true })).toBeVisible();
     await page.keyboard.press('Escape');
   });
 

@@ -23,7 +23,6 @@ export const catalog = {
     dataModel: 'Data model',
     operations: 'Operations',
   },
-  myPath: 'My path',
   homework: 'My homework',
   lessons: { title: 'Lessons', about: 'Predict what will happen, then watch it' },
   drills: { title: 'Incident drills', about: 'Diagnose and repair a broken cluster' },

@@ -24,7 +24,6 @@ export const catalog: typeof english = {
     dataModel: '数据模型',
     operations: '运维',
   },
-  myPath: '我的路线',
   homework: '我的作业',
   lessons: { title: '课程', about: '先预测结果，再动手验证' },
   drills: { title: '故障演练', about: '排查并修复出了问题的集群' },

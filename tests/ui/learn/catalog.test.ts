@@ -1,6 +1,6 @@
 /** The catalog's topics, and where Start or Continue leads. */
 import { expect, test } from 'vitest';
-import { DRILLS, LESSONS, lessonsOf, SCENES, TOPIC_IDS } from '../../../src/lessons/index.ts';
+import { DRILLS, LESSONS, lessonNumber, lessonsOf, PATH_IDS, SCENES, TOPIC_IDS } from '../../../src/lessons/index.ts';
 import { EXERCISE_KINDS } from '../../../src/practice/index.ts';
 import { UNSAFE_SWITCHES } from '../../../src/sim/index.ts';
 import { EXHIBITS } from '../../../src/ui/core/stores/overlay.ts';
@@ -19,6 +19,12 @@ test.each([
   ['switches', UNSAFE_SWITCHES],
 ] as const)('each of the %s is in exactly one topic', (kind, all) => {
   expect(TOPIC_IDS.flatMap((topic) => idsOf(contentOfTopic(topic)[kind])).sort()).toEqual(idsOf(all).sort());
+});
+
+test.each([undefined, ...PATH_IDS])('the lessons of the path %s count from 1, and no other has a number', (path) => {
+  const ids = idsOf(lessonsOf(path)).filter((id) => id !== 'intro');
+  expect(ids.map((id) => lessonNumber(id, path))).toEqual(ids.map((_, i) => i + 1));
+  expect(idsOf(LESSONS).filter((id) => !ids.includes(id) && lessonNumber(id, path) !== 0)).toEqual([]);
 });
 
 test('the next lesson of a path is one in progress, or else the first that is not completed', () => {

@@ -7,6 +7,7 @@ import { playAgain, stepBack, stepForward, togglePlayback } from '../../core/sho
 import { EXHIBITS } from '../../core/stores/overlay.ts';
 import { PANEL_KEYS, PANELS, STORE_DETAILS } from '../../core/views/viewIds.ts';
 import { openLesson } from '../../learn/lessons/openLesson.ts';
+import { chosenPath } from '../../learn/lessons/storedPath.ts';
 import { openRow } from '../../learn/tutorial/openRow.ts';
 import { rowActionsOf } from '../../learn/tutorial/rows/row.ts';
 import { ROWS } from '../../learn/tutorial/rows/table.ts';
@@ -105,7 +106,7 @@ const learn: CommandGroup = ({ app, language, messages }) => [
 const lessons: CommandGroup = ({ app, language }) =>
   LESSONS.map(({ id, title }) => ({
     id,
-    text: numberedTitle({ id, title }, language),
+    text: numberedTitle({ id, title }, language, chosenPath()),
     section: id,
     run: () => openLesson(app, id),
   }));

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useMemo, useState } from 'react';
 import { formatItemTitle } from '../../../i18n/index.ts';
-import { challengeOf, DRILLS, INTRO_ID, LESSONS, type LessonSummary, numberedTitle } from '../../../lessons/index.ts';
+import { challengeOf, DRILLS, INTRO_ID, LESSONS, type LessonSummary } from '../../../lessons/index.ts';
 import { EXERCISE_KINDS } from '../../../practice/index.ts';
 import { MAX_ANSWERS } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
@@ -16,6 +16,7 @@ import { ownLessons } from '../../persistence/storedLessons.ts';
 import { AnswerFields } from '../../regions/annotations/AnnotationEditor.tsx';
 import { localize, plainText } from '../../regions/annotations/annotationHelpers.ts';
 import { BilingualField } from '../../regions/annotations/BilingualField.tsx';
+import { titleInCourse } from '../lessons/storedPath.ts';
 import styles from './Assignments.module.css';
 import { estimateMinutes, itemsIn, ownChallengeOf, sortedOwnLessons } from './assignmentDraft.ts';
 
@@ -70,7 +71,7 @@ export function LessonsAndDrills({ draft: { picks }, onChange }: SectionProps) {
     rows.filter(({ id, hasChallenge }) => hasChallenge && picks.challenge.includes(id)).length;
   const lessonRow = ({ id, title, minutes, hasChallenge }: LessonRow) => (
     <div key={id} className={styles.pick}>
-      {checkbox('lesson', id, withMinutes(numberedTitle({ id, title }, language), minutes))}
+      {checkbox('lesson', id, withMinutes(titleInCourse({ id, title }, language), minutes))}
       {hasChallenge && checkbox('challenge', id, texts.challenge, texts.types.challenge + title[language])}
     </div>
   );

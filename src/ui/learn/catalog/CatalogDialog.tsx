@@ -13,7 +13,6 @@ import { perApp } from '../../core/perApp.ts';
 import { isInProgress, readProgress } from '../../persistence/courseProgress.ts';
 import { storedAssignments } from '../../persistence/storedAssignments.ts';
 import { usePageUrl } from '../lessons/CopyLinkButton.tsx';
-import { EntryPaths } from '../lessons/EntryPaths.tsx';
 import { openLesson } from '../lessons/openLesson.ts';
 import { chosenPath, PATH_CHOICES, type PathChoice, pathChoice } from '../lessons/storedPath.ts';
 import { openContent } from '../openContent.ts';
@@ -56,7 +55,7 @@ export function CatalogDialog() {
   const tabs = new Map<CatalogTab, { readonly name: string; readonly about?: string; readonly content?: CatalogContent }>(
     TOPIC_IDS.map((id) => [id, { name: texts.topics[id], content: contentOfTopic(id) }]),
   );
-  if (path !== undefined) tabs.set('path', { name: texts.myPath, about: paths[path].about, content: contentOfPath(path) });
+  if (path !== undefined) tabs.set('path', { ...paths[path], content: contentOfPath(path) });
   if (hasHomework) tabs.set('homework', { name: texts.homework });
   const tab = ([chosenTab, 'path', next && TOPIC_IDS[next.chapter - 1]] as const).find((id) => id && tabs.has(id)) ?? TOPIC_IDS[0];
   const shown = tabs.get(tab);
@@ -86,36 +85,33 @@ export function CatalogDialog() {
     <Dialog title={messages.topbar.learn} size={61.5} isTopAligned initialFocus={startButton} onClose={close}>
       <div className={styles.catalog}>
         <div className={styles.start}>
-          <EntryPaths chosen={path} onChoose={choosePath} />
+          <fieldset className={styles.paths} aria-label={texts.path}>
+            <span aria-hidden>{texts.path}</span>
+            {PATH_CHOICES.map((id) => (
+              <button key={id} type="button" data-path={id} aria-pressed={id === (path ?? 'all')} onClick={() => choosePath(id)}>
+                {id === 'all' ? wholeCourse : paths[id].name}
+              </button>
+            ))}
+          </fieldset>
           {next && (
             <Button ref={startButton} kind="primary" onClick={() => start(next.id)}>
               {(doneCount > 0 || isInProgress(progress[next.id]) ? texts.continue : texts.start)(next.title[language])}
             </Button>
           )}
-          <label>
-            {texts.path}
-            <select
-              value={path ?? 'all'}
-              onChange={(event) => choosePath(PATH_CHOICES[event.currentTarget.selectedIndex] ?? 'all')}
-            >
-              {PATH_CHOICES.map((id) => (
-                <option key={id} value={id}>
-                  {id === 'all' ? wholeCourse : paths[id].name}
-                </option>
-              ))}
-            </select>
-          </label>
           <p aria-live="polite">{texts.summary(doneCount, lessons.length, totalMinutes)}</p>
           <Button className={styles.tutorial} data-item="tutorial" onClick={() => open('tutorial')}>
             {messages.persistence.tutorial}
           </Button>
         </div>
         <nav className={styles.tabs} aria-label={texts.topicList}>
-          {[...tabs].map(([id, { name }]) => (
-            <button key={id} type="button" data-topic={id} aria-pressed={id === tab} onClick={() => showTab(id)}>
-              {name}
-            </button>
-          ))}
+          {[...tabs].map(
+            ([id, { name }]) =>
+              id !== 'path' && (
+                <button key={id} type="button" data-topic={id} aria-pressed={id === tab} onClick={() => showTab(id)}>
+                  {name}
+                </button>
+              ),
+          )}
         </nav>
         {/* The key resets the scroll position. */}
         <section key={tab} className={styles.content} aria-label={shown?.name}>

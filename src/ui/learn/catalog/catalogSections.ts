@@ -7,6 +7,7 @@ import type { ContentLink } from '../../core/stores/overlay.ts';
 import { isInProgress, type ProgressByLesson } from '../../persistence/courseProgress.ts';
 import { plainText } from '../../regions/annotations/annotationHelpers.ts';
 import { openLesson } from '../lessons/openLesson.ts';
+import { chosenPath, titleInCourse } from '../lessons/storedPath.ts';
 import { openContent } from '../openContent.ts';
 import { openPractice, practiceOf, scoreOf } from '../practice/practiceStore.ts';
 import type { CatalogContent } from './topics.ts';
@@ -55,8 +56,7 @@ export function catalogSections(
     const isStarted = isInProgress(progress[id]);
     return {
       id,
-      // A path has an order of its own.
-      title: chapter === 0 ? lesson.title[language] : numberedTitle(lesson, language),
+      title: chapter === 0 ? numberedTitle(lesson, language, chosenPath()) : titleInCourse(lesson, language),
       details: [isDone && texts.isDone, isStarted && texts.inProgress, isMet && texts.challengeSolved, minutes(lesson.minutes)],
       link: { kind: 'lesson', id },
       open: () => void openLesson(app, id, { step: 'stored' }),

@@ -1,12 +1,13 @@
 /** The ways to start a lesson, each of which adds a draft, and the list of drafts. */
 import { useEffect, useRef, useState } from 'react';
-import { INTRO_ID, LESSONS, numberedTitle } from '../../../lessons/index.ts';
+import { INTRO_ID, LESSONS } from '../../../lessons/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { chooseFile } from '../../components/chooseFile.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useActivity, useLanguage } from '../../core/hooks.ts';
 import { exportWholeRun } from '../../persistence/importExport/exportRun.ts';
 import { beginOpenRequest } from '../../session/openRequests.ts';
+import { titleInCourse } from '../lessons/storedPath.ts';
 import styles from './LessonEditor.module.css';
 import { addDraft, deleteDraft, type LessonDraft, listDrafts, randomId } from './lessonDrafts.ts';
 import type { EditorTools } from './loadEditorTools.ts';
@@ -56,7 +57,7 @@ export function StartChoices({ tools }: { readonly tools: EditorTools }) {
         <select aria-label={texts.original} value={original} onChange={({ target }) => setOriginal(target.value)}>
           {LESSONS.map((lesson) => (
             <option key={lesson.id} value={lesson.id}>
-              {numberedTitle(lesson, language)}
+              {titleInCourse(lesson, language)}
             </option>
           ))}
         </select>

@@ -50,7 +50,7 @@ export function LessonEnd({ current, isBrief }: { readonly current: LessonState;
         <div className={styles.actions}>
           {ownActions.map((action) =>
             lesson.id === INTRO_ID && action.id === 'nextLesson' ? (
-              <EntryPaths key={action.id} heading={messages.choosePath} onChoose={startPath} />
+              <EntryPaths key={action.id} onChoose={startPath} />
             ) : (
               <ContinueButton key={action.id} next={action} isPrimary={isFinished && action === actions[0]} />
             ),

@@ -1,9 +1,9 @@
 /** The lesson header: its title, the progress and the button to leave. */
 
-import { type ReactNode, useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef, useSyncExternalStore } from 'react';
 import { lessonNumber } from '../../../lessons/index.ts';
 import { CloseButton, IconButton } from '../../components/Button.tsx';
-import { useMessages } from '../../core/appContext.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { useArrangement, useLanguage } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
@@ -14,6 +14,7 @@ import styles from './LessonHeader.module.css';
 import { isHandedOver, type LessonState } from './player/lessonState.ts';
 import { readingTime } from './readingTime.ts';
 import { stepPlainText } from './stepPlainText.ts';
+import { chosenPath } from './storedPath.ts';
 import { useLessonPlayer, useLessonState } from './useLessonPlayer.ts';
 
 /** @param children the layout's buttons */
@@ -35,7 +36,9 @@ function HeaderContent({ current, children }: { readonly current: LessonState; r
   const language = useLanguage();
   const player = useLessonPlayer();
   const { lesson, where, isTakenOver } = current;
-  const number = current.assigned?.number ?? lessonNumber(lesson.id);
+  // Learn and Class mode change the path, so it is read again when a dialog closes.
+  const path = useSyncExternalStore(useApp().overlay.subscribe, chosenPath);
+  const number = current.assigned?.number ?? lessonNumber(lesson.id, path);
   const title = localize(language, lesson.title);
   const hasEnding = isHandedOver(current);
   const stepText = where === 'step' || hasEnding ? stripMarkup(stepPlainText(current, allMessages, language)) : '';

@@ -1,6 +1,7 @@
 /** Persists the chosen path through the course in localStorage. */
 
-import { type LessonSummary, lessonAfter, PATH_IDS, type PathId } from '../../../lessons/index.ts';
+import type { Language } from '../../../i18n/index.ts';
+import { type LessonSummary, lessonAfter, numberedTitle, PATH_IDS, type PathId } from '../../../lessons/index.ts';
 import { oneOf } from '../../persistence/parsers.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import type { Continuation } from '../challenge/challengeSession.ts';
@@ -15,6 +16,11 @@ export const pathChoice = WEB_STORAGE.lessonPath.open(oneOf(PATH_CHOICES));
 export function chosenPath(): PathId | undefined {
   const choice = pathChoice.read();
   return choice === 'all' ? undefined : choice;
+}
+
+/** For a list in the order of the course. It has no numbers while a path is chosen, because that has its own. */
+export function titleInCourse(lesson: Pick<LessonSummary, 'id' | 'title'>, language: Language): string {
+  return chosenPath() === undefined ? numberedTitle(lesson, language) : lesson.title[language];
 }
 
 export function nextOnPath(id: string): LessonSummary | undefined {

@@ -4,6 +4,7 @@ import type { ExerciseKind } from '../../../practice/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import { openLesson } from '../lessons/openLesson.ts';
+import { chosenPath } from '../lessons/storedPath.ts';
 import styles from './PrerequisiteLink.module.css';
 import { prerequisiteOf } from './prerequisites.ts';
 
@@ -25,7 +26,7 @@ export function PrerequisiteLink({ kind, onLeave }: PrerequisiteLinkProps) {
   return (
     <button type="button" className={styles.link} data-prerequisite={lesson.id} onClick={open}>
       {texts.prerequisite}
-      <u>{numberedTitle(lesson, language)}</u>
+      <u>{numberedTitle(lesson, language, chosenPath())}</u>
     </button>
   );
 }
