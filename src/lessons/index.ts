@@ -2,7 +2,7 @@
 import type { SavedRun } from '../runs/index.ts';
 import type { UnsafeSwitch } from '../sim/index.ts';
 import catalogJson from './compiled/heads.json';
-import { PATHS, type PathId } from './course.ts';
+import { INTRO_ID, PATHS, type PathId } from './course.ts';
 import type { BilingualText, Catalog, Drill, LabRun, Lesson, LessonSummary } from './types.ts';
 
 export { forbiddenKind, kindOf } from './challenges/actionKinds.ts';

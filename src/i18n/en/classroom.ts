@@ -8,6 +8,9 @@ export const classroom = {
     'The projector shows this run’s notes and questions in full. Only your window shows unrevealed answers, the next note and the remaining time.',
   annotationsNote:
     'Class mode pauses at each note or question of the current run. This run has none, so the 45-minute class plays, or the path that you chose in Learn.',
+  content: 'Present',
+  openContent: 'What is open now',
+  builtIn: 'The built-in lessons',
   minutes: 'Class length in minutes',
   openNotes: 'Open speaker notes',
   popupBlocked: 'The browser blocked the second window. Open it here:',

@@ -53,7 +53,7 @@ export const share = {
     lastGood: 'The draft has errors, so students get its last version without errors.',
     jsonFile: 'Students who already have etcdscope need only the lesson’s own small file, which they drop on the page.',
     addToHomework: 'Add to homework',
-    otherVersion: 'This browser has another version of this lesson for homework.',
+    otherVersion: 'My lessons has your own version of this lesson, which differs and may be newer.',
     addStored: 'Add that version',
     replaceStored: 'Replace it and add this version',
     shareRun: 'Share only this run',

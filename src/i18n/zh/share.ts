@@ -50,7 +50,7 @@ export const share: typeof english = {
     lastGood: '草稿里还有错误，学生收到的是最近一个没有错误的版本。',
     jsonFile: '已有 etcdscope 的学生只需要课程文件，拖到页面上即可打开。',
     addToHomework: '加入作业',
-    otherVersion: '此浏览器已保存这节课的另一个版本，布置作业时用的是那个版本。',
+    otherVersion: '“我的课程”中已保存这节课的另一个自编版本，它可能比当前版本新。',
     addStored: '加入已保存的版本',
     replaceStored: '替换为当前版本并加入',
     shareRun: '只分享当前运行',

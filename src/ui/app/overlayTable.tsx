@@ -11,6 +11,7 @@ const OVERLAYS: { readonly [Id in OverlayId]: () => Promise<ComponentType<Overla
   replayProgress: () => import('../features/openRun/ReplayProgress.tsx').then((m) => m.ReplayProgress),
   share: () => import('./ShareOverlay.tsx').then((m) => m.ShareOverlay),
   shareLesson: () => import('../learn/assignments/ShareLessonDialog.tsx').then((m) => m.ShareLessonDialog),
+  replaceLesson: () => import('../learn/editor/ReplaceLessonDialog.tsx').then((m) => m.ReplaceLessonDialog),
   openLink: () => import('./OpenLinkDialog.tsx').then((m) => m.OpenLinkDialog),
   savedRuns: () => import('../features/savedRuns/SavedRunsDialog.tsx').then((m) => m.SavedRunsDialog),
   catalog: () => import('../learn/catalog/CatalogDialog.tsx').then((m) => m.CatalogDialog),

@@ -56,6 +56,8 @@ export const WEB_STORAGE = {
   assignmentDraft: workKey('localStorage', 'etcdscope.assignments.draft.1'),
   /** The teacher's compiled lessons, one version of each. */
   ownLessons: workKey('localStorage', 'etcdscope.ownLessons.1'),
+  /** The lessons that were opened from links and files, one version of each. */
+  keptLessons: workKey('localStorage', 'etcdscope.keptLessons.1'),
   /** The log editor's rows, and the earlier ones that its Undo restores. */
   logEditor: workKey('localStorage', 'etcdscope.logEditor.1'),
   /** The YAML of the teacher's lessons. */

@@ -1,6 +1,6 @@
 /**
- * Persists teachers' compiled lessons, each as its file. Those from links and files are kept apart and for one tab, so that they never
- * replace the author's version.
+ * Persists teachers' compiled lessons, each as its file. Those from links and files are kept apart, so that they never replace the
+ * author's version.
  */
 import { documentOfLesson, lessonOfDocument, type OwnLesson, readDocuments, writeDocumentFile } from '../../assignments/index.ts';
 import { digestOf } from '../../base/index.ts';
@@ -8,15 +8,27 @@ import { objectOf, string } from './parsers.ts';
 import { type JsonKey, WEB_STORAGE } from './storage.ts';
 import { listBy } from './storedRecord.ts';
 
+/** Characters of JSON. Browsers give a site about five million, which homework needs too. */
+const MAX_KEPT_SIZE = 1_000_000;
+
 /** The latest version of each lesson that was compiled in this browser or added to homework, by id. */
 export const ownLessons = createLessonList(WEB_STORAGE.ownLessons, ({ id }) => id, Infinity);
-/** Every version has its own record, for Undo and Back. */
+/** The version of each received lesson that was opened last. */
+export const keptLessons = createLessonList(WEB_STORAGE.keptLessons, ({ id }) => id, Infinity);
+/** Those that this tab has opened. Every version has its own record, for Undo and Back. */
 export const receivedLessons = createLessonList(WEB_STORAGE.receivedLessons, digestOf, 10);
 
 /** Prefers the version with this digest, and then the author's. */
 export function findLesson(id: string, digest?: string): OwnLesson | undefined {
-  const versions = [...ownLessons.all(), ...receivedLessons.all()].filter((lesson) => lesson.id === id);
+  const versions = [...ownLessons.all(), ...receivedLessons.all(), ...keptLessons.all()].filter((lesson) => lesson.id === id);
   return versions.find((lesson) => digestOf(lesson) === digest) ?? versions[0];
+}
+
+/** Stores a normalized lesson of a link or a file. @returns false if it lasts only for this tab */
+export function receiveLesson(lesson: OwnLesson): boolean {
+  receivedLessons.put(lesson);
+  const own = ownLessons.all().find(({ id }) => id === lesson.id);
+  return (own !== undefined && digestOf(own) === digestOf(lesson)) || keptLessons.putWithin(MAX_KEPT_SIZE, lesson);
 }
 
 /** The lesson as it is read back from its file, so that a reload does not change its digest. Unchanged if no file can hold it. */
@@ -38,13 +50,11 @@ function createLessonList(storageKey: JsonKey, keyOf: (lesson: OwnLesson) => str
     if (cache.get(key)?.file !== file) cache.set(key, { file, lesson: readLesson(file) });
     return cache.get(key)?.lesson;
   }
-  const record = storageKey.open(parse, {
-    layout: listBy('key', maxCount),
-    serialize(lesson, key) {
-      const file = writeDocumentFile(documentOfLesson(lesson));
-      return file.ok ? { key, file: file.value } : undefined;
-    },
-  });
+  function serialize(lesson: OwnLesson, key: string) {
+    const file = writeDocumentFile(documentOfLesson(lesson));
+    return file.ok ? { key, file: file.value } : undefined;
+  }
+  const record = storageKey.open(parse, { layout: listBy('key', maxCount), serialize });
   return {
     /** Newest first. */
     all: (): readonly OwnLesson[] => record.entries().map(([, lesson]) => lesson),
@@ -54,6 +64,16 @@ function createLessonList(storageKey: JsonKey, keyOf: (lesson: OwnLesson) => str
       record.write(undefined, keyOf(lesson));
       record.write(lesson, keyOf(lesson));
     },
+    /** Changes nothing and returns false if the list would exceed this size, or storage refuses it. */
+    putWithin(maxSize: number, lesson: OwnLesson): boolean {
+      const key = keyOf(lesson);
+      const others = record.entries().flatMap(([other]) => (other === key ? [] : { key: other, file: cache.get(other)?.file }));
+      const isStored = JSON.stringify([serialize(lesson, key), ...others]).length <= maxSize && record.write(lesson, key);
+      if (!isStored) record.revert(key);
+      return isStored;
+    },
+    keyOf,
+    has: (key: string): boolean => record.read(key) !== undefined,
     remove: (key: string): void => void record.write(undefined, key),
   };
 }

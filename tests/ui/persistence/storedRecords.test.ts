@@ -22,7 +22,7 @@ import { DATABASES, type JsonKey, WEB_STORAGE } from '../../../src/ui/persistenc
 import { migrateActivity } from '../../../src/ui/persistence/storedActivity.ts';
 import { storeAssignment, storedAssignments } from '../../../src/ui/persistence/storedAssignments.ts';
 import { loadDraft, saveDraft } from '../../../src/ui/persistence/storedDraft.ts';
-import { ownLessons, receivedLessons } from '../../../src/ui/persistence/storedLessons.ts';
+import { keptLessons, ownLessons, receivedLessons } from '../../../src/ui/persistence/storedLessons.ts';
 import { releasedLesson } from '../../released/course.ts';
 import { fillWebStorage, stubWebStorage } from './stubWebStorage.ts';
 
@@ -140,6 +140,7 @@ const CONTRACTS: Readonly<Record<Exclude<keyof typeof WEB_STORAGE, keyof typeof 
     hasEntries: true,
   },
   ownLessons: lessonList(local('ownLessons.1'), ownLessons),
+  keptLessons: lessonList(local('keptLessons.1'), keptLessons),
   receivedLessons: lessonList(session('receivedLessons.1'), receivedLessons),
   logEditor: {
     at: local('logEditor.1'),

@@ -6,6 +6,7 @@ import type { AppServices } from '../../core/appContext.tsx';
 import { playAgain, stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
 import { EXHIBITS } from '../../core/stores/overlay.ts';
 import { PANEL_KEYS, PANELS, STORE_DETAILS } from '../../core/views/viewIds.ts';
+import { actionsOf, myLessons, titleOf } from '../../learn/lessons/myLessons.ts';
 import { openLesson } from '../../learn/lessons/openLesson.ts';
 import { chosenPath } from '../../learn/lessons/storedPath.ts';
 import { openRow } from '../../learn/tutorial/openRow.ts';
@@ -111,6 +112,18 @@ const lessons: CommandGroup = ({ app, language }) =>
     run: () => openLesson(app, id),
   }));
 
+const mine: CommandGroup = ({ app, language, messages }) =>
+  myLessons().flatMap((row) => {
+    const texts = messages.catalog.mine;
+    const title = titleOf(row, messages, language);
+    return actionsOf(app, row).map(({ id, run }) => ({
+      id: `${row.key}/${id}`,
+      text: id === 'play' ? title : texts.action(texts[id], title),
+      section: texts.kinds[row.kind],
+      run,
+    }));
+  });
+
 const drills: CommandGroup = ({ app, language }) =>
   DRILLS.map(({ id, title }) => ({ id, text: title[language], run: () => open(app, 'drill', id) }));
 
@@ -150,6 +163,7 @@ function groupsOf(messages: Messages): Readonly<Record<string, readonly [name: s
     panels: [groups.panels, panels],
     playback: [groups.playback, revealingNothing(playback)],
     speed: [chrome.speedMenu, MENUS.speed],
+    mine: [messages.catalog.mine.title, revealingNothing(mine)],
     lessons: [groups.lessons, revealingNothing(lessons)],
     members: [groups.members, memberCommands],
     drills: [groups.drills, revealingNothing(drills)],

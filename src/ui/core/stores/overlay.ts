@@ -13,6 +13,7 @@ import type { ComparedRun, SameActions } from './branches.ts';
 const OVERLAY_KINDS = {
   share: 'exclusive',
   shareLesson: 'exclusive',
+  replaceLesson: 'exclusive',
   openLink: 'exclusive',
   savedRuns: 'exclusive',
   catalog: 'exclusive',
@@ -57,6 +58,7 @@ interface OverlaysWithProps {
   /** `query` is the text of its search field. */
   readonly palette: { readonly query: string };
   readonly shareLesson: { readonly lesson: OwnLesson; readonly hasErrors?: boolean };
+  readonly replaceLesson: { readonly title: string; readonly fileName: string; readonly hasDraft: boolean; onReplace(): void };
   /** Opens this draft, or the draft of this lesson if it has one; otherwise it offers the ways to start. */
   readonly lessonEditor: {
     readonly draftId?: string;

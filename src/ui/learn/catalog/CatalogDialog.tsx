@@ -1,4 +1,4 @@
-/** The Learn dialog: the paths, Start or Continue, and then the content of one topic, of the chosen path, or the student's homework. */
+/** The Learn dialog: the paths, Start or Continue, and then the content of one topic, of the chosen path, My lessons or My homework. */
 import { useRef, useState } from 'react';
 import { lessonsOf, TOPIC_IDS, type TopicId } from '../../../lessons/index.ts';
 import { EXERCISE_KINDS } from '../../../practice/index.ts';
@@ -13,12 +13,14 @@ import { perApp } from '../../core/perApp.ts';
 import { isInProgress, readProgress } from '../../persistence/courseProgress.ts';
 import { storedAssignments } from '../../persistence/storedAssignments.ts';
 import { usePageUrl } from '../lessons/CopyLinkButton.tsx';
+import { myLessons } from '../lessons/myLessons.ts';
 import { openLesson } from '../lessons/openLesson.ts';
 import { chosenPath, PATH_CHOICES, type PathChoice, pathChoice } from '../lessons/storedPath.ts';
 import { openContent } from '../openContent.ts';
 import { openPractice } from '../practice/practiceStore.ts';
 import styles from './CatalogDialog.module.css';
 import { catalogSections } from './catalogSections.ts';
+import { MyLessonList } from './MyLessonList.tsx';
 import { nextLesson } from './nextLesson.ts';
 import { RowList } from './RowList.tsx';
 import { type CatalogContent, contentOfPath, contentOfTopic } from './topics.ts';
@@ -28,7 +30,7 @@ const Homework = lazyComponent(
   ChunkError,
 );
 
-type CatalogTab = TopicId | 'path' | 'homework';
+type CatalogTab = TopicId | 'path' | 'mine' | 'homework';
 
 /** The dialog reopens on the tab that was chosen last. */
 const lastChoiceOf = perApp((): { tab?: CatalogTab } => ({}));
@@ -42,6 +44,7 @@ export function CatalogDialog() {
   const pageUrl = usePageUrl();
   const [progress] = useState(readProgress);
   const [hasHomework] = useState(() => storedAssignments().some(({ isOwn }) => !isOwn));
+  const [hasLessons] = useState(() => myLessons().length > 0);
   const [path, setPath] = useState(chosenPath);
   const [chosenTab, setChosenTab] = useState(lastChoiceOf(app).tab);
   const startButton = useRef<HTMLButtonElement>(null);
@@ -56,6 +59,7 @@ export function CatalogDialog() {
     TOPIC_IDS.map((id) => [id, { name: texts.topics[id], content: contentOfTopic(id) }]),
   );
   if (path !== undefined) tabs.set('path', { ...paths[path], content: contentOfPath(path) });
+  if (hasLessons) tabs.set('mine', { name: texts.mine.title, about: texts.mine.about });
   if (hasHomework) tabs.set('homework', { name: texts.homework });
   const tab = ([chosenTab, 'path', next && TOPIC_IDS[next.chapter - 1]] as const).find((id) => id && tabs.has(id)) ?? TOPIC_IDS[0];
   const shown = tabs.get(tab);
@@ -121,6 +125,7 @@ export function CatalogDialog() {
             </p>
           )}
           {shown?.about && <p>{shown.about}</p>}
+          {tab === 'mine' && <MyLessonList />}
           {tab === 'homework' && <Homework />}
           {shown?.content &&
             catalogSections(app, messages, language, shown.content, progress).map(({ title, about, rows }) => (

@@ -9,6 +9,8 @@ export function minutesOf({ begunAt, minutes }: { readonly begunAt: number; read
 }
 
 export const MAX_MINUTES = 600;
+/** One school period. */
+export const DEFAULT_MINUTES = 45;
 
 /** @returns undefined if the text is not a valid duration */
 export function parseMinutes(text: string): number | undefined {

@@ -9,6 +9,7 @@ import { loadLessonPlayer } from '../lessons/openLesson.ts';
 import { answersToExplain, isHandedOver } from '../lessons/player/lessonState.ts';
 import { nextOnPath } from '../lessons/storedPath.ts';
 import { openChannel, type PresenterCommand, type ProjectorMessage, type ProjectorState } from './channelProtocol.ts';
+import { DEFAULT_MINUTES } from './classDuration.ts';
 import { lessonQuestionKey, positionInLesson, positionInRun, questionKey } from './presentationPosition.ts';
 import { classRecord, type StoredClass } from './storedClass.ts';
 import { mostVotedAnswer, type VoteCounts } from './voteCounts.ts';
@@ -208,7 +209,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
 /** Starts a class in this tab. @returns its channel name, for the URL of the notes */
 export function beginClass(
   { overlay, pageState, settings }: Pick<AppServices, 'overlay' | 'pageState' | 'settings'>,
-  minutes: number,
+  minutes = classRecord.read()?.minutes ?? DEFAULT_MINUTES,
 ): string {
   const before = classRecord.read();
   const { isPresentationMode, setPresentationMode } = settings.getState();

@@ -1,15 +1,17 @@
-/** The ways to start a lesson, each of which adds a draft, and the list of drafts. */
-import { useEffect, useRef, useState } from 'react';
+/** The ways to start a lesson, each of which adds a draft, and My lessons. */
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { INTRO_ID, LESSONS } from '../../../lessons/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { chooseFile } from '../../components/chooseFile.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useActivity, useLanguage } from '../../core/hooks.ts';
+import { useActivity, useLanguage, useOverlay } from '../../core/hooks.ts';
 import { exportWholeRun } from '../../persistence/importExport/exportRun.ts';
 import { beginOpenRequest } from '../../session/openRequests.ts';
+import { MyLessonList } from '../catalog/MyLessonList.tsx';
+import { myLessons } from '../lessons/myLessons.ts';
 import { titleInCourse } from '../lessons/storedPath.ts';
 import styles from './LessonEditor.module.css';
-import { addDraft, deleteDraft, type LessonDraft, listDrafts, randomId } from './lessonDrafts.ts';
+import { addDraft, randomId } from './lessonDrafts.ts';
 import type { EditorTools } from './loadEditorTools.ts';
 import { openLessonFile } from './openLessonFile.ts';
 
@@ -23,6 +25,9 @@ export function StartChoices({ tools }: { readonly tools: EditorTools }) {
   const openLessonId = useActivity((activity) => (activity.type === 'lesson' ? activity.position?.id : undefined));
   const [original, setOriginal] = useState(LESSONS.find(({ id }) => id === openLessonId)?.id ?? INTRO_ID);
   const [status, setStatus] = useState('');
+  // Learn has the same list, and may change it.
+  const isLearnOpen = useOverlay(({ opened }) => 'catalog' in opened);
+  const hasList = useMemo(() => !isLearnOpen && myLessons().length > 0, [isLearnOpen]);
   const request = useRef<AbortController>(undefined);
   useEffect(() => () => request.current?.abort(), []);
 
@@ -68,45 +73,12 @@ export function StartChoices({ tools }: { readonly tools: EditorTools }) {
         <Button onClick={() => chooseFile(openFile)}>{texts.openFile}</Button>
         <p role="status">{status}</p>
       </div>
-      <DraftList />
+      {hasList && (
+        <>
+          <h3>{messages.catalog.mine.title}</h3>
+          <MyLessonList />
+        </>
+      )}
     </div>
-  );
-}
-
-function DraftList() {
-  const { overlay } = useApp();
-  const texts = useMessages().lessonEditor;
-  const language = useLanguage();
-  const [drafts, setDrafts] = useState(listDrafts);
-  const titleOf = ({ title }: LessonDraft) => title || texts.untitled;
-
-  function remove(draft: LessonDraft): void {
-    if (!window.confirm(texts.confirmDelete(titleOf(draft)))) return;
-    deleteDraft(draft);
-    setDrafts(listDrafts());
-  }
-
-  if (drafts.length === 0) return undefined;
-  return (
-    <>
-      <h3>{texts.drafts}</h3>
-      <ul>
-        {drafts.map((draft) => (
-          <li key={draft.id}>
-            <button
-              type="button"
-              className={styles.draft}
-              onClick={() => overlay.getState().open('lessonEditor', { draftId: draft.id })}
-            >
-              {titleOf(draft)}{' '}
-              <small>{new Date(draft.savedAt).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })}</small>
-            </button>
-            <Button kind="quiet" aria-label={`${texts.delete} ${titleOf(draft)}`} onClick={() => remove(draft)}>
-              {texts.delete}
-            </Button>
-          </li>
-        ))}
-      </ul>
-    </>
   );
 }

@@ -51,9 +51,9 @@ export function changeDraft(draft: LessonDraft, change: Partial<LessonDraft>): L
   return changed;
 }
 
-export function deleteDraft({ id, lessonId }: LessonDraft): void {
+/** Its compiled lesson stays. */
+export function deleteDraft({ id }: LessonDraft): void {
   record.write(undefined, id);
-  removeUnusedLesson(lessonId);
 }
 
 /** Homework offers the compiled lessons, so none should outlive its last draft. */

@@ -1,8 +1,11 @@
-/** Opens a lesson's YAML file as a draft. It plays at once, unless it has a problem or the editor is open. */
+/** Opens a lesson's YAML file as a draft. It plays at once, unless it has a problem or the editor is open. It asks before it replaces a lesson. */
+import type { OwnLesson } from '../../../assignments/index.ts';
+import { digestOf } from '../../../base/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import type { LocalizedText } from '../../core/stores/toasts.ts';
+import { normalizeLesson, ownLessons } from '../../persistence/storedLessons.ts';
 import { playOwnLesson } from '../lessons/ownLessons.ts';
-import { addDraft, changeDraft } from './lessonDrafts.ts';
+import { addDraft, changeDraft, listDrafts } from './lessonDrafts.ts';
 import { hasEditorTools, loadEditorTools } from './loadEditorTools.ts';
 
 /** Bytes. No encoding makes a lesson within the compiler's limit larger, so such a file is not read. */
@@ -31,9 +34,34 @@ export async function openLessonFile(app: AppServices, file: File, signal: Abort
   if (refusal !== undefined) return refuse(({ lessonEditor }) => lessonEditor.refusals[refusal]);
   if (problem !== undefined && app.arrangement.getState().isPhone)
     return refuse(({ lessonEditor }) => lessonEditor.problem(problem.line, problem.message));
-  const draft = addDraft(text.value, file.name);
-  const { opened, open } = app.overlay.getState();
-  if (lesson === undefined || 'lessonEditor' in opened) return open('lessonEditor', { draftId: draft.id });
-  changeDraft(draft, { title: lesson.title[app.settings.getState().language], lessonId: lesson.id });
-  await playOwnLesson(app, lesson);
+  const source = text.value;
+  async function open(): Promise<void> {
+    const draft = addDraft(source, file.name);
+    const overlay = app.overlay.getState();
+    if (lesson === undefined || 'lessonEditor' in overlay.opened) return overlay.open('lessonEditor', { draftId: draft.id });
+    changeDraft(draft, { title: lesson.title[app.settings.getState().language], lessonId: lesson.id });
+    await playOwnLesson(app, lesson);
+  }
+  const replaced = replacedBy(source, lesson);
+  if (replaced === undefined) return open();
+  const title = replaced.own.title[app.settings.getState().language];
+  const onReplace = () => void open().catch(app.actions.reportChunkError);
+  app.overlay.getState().open('replaceLesson', { title, fileName: file.name, hasDraft: replaced.hasDraft, onReplace });
+}
+
+/** The teacher's other version of this lesson. A file with errors replaces it as soon as they are fixed. */
+export function replacedBy(source: string, lesson: OwnLesson | undefined) {
+  const drafts = listDrafts();
+  const name = nameOf(source);
+  const id =
+    lesson?.id ?? drafts.find(({ text, lessonId }) => lessonId && name && nameOf(text) === name)?.lessonId ?? `own:${name}`;
+  const own = ownLessons.all().find((each) => each.id === id);
+  const draft = drafts.find(({ lessonId }) => lessonId === id);
+  const isSame = draft ? draft.text === source : own && lesson && digestOf(own) === digestOf(normalizeLesson(lesson));
+  return own === undefined || isSame ? undefined : { own, hasDraft: draft !== undefined };
+}
+
+/** The `id`, or else the title, of YAML that need not compile. */
+function nameOf(source: string): string | undefined {
+  return (/^id: *["']?([\w-]+)/m.exec(source) ?? /^title:\s*(.+)/m.exec(source))?.[1];
 }

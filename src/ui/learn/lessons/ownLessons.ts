@@ -2,7 +2,7 @@
 import type { OwnLesson } from '../../../assignments/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { whenStarted } from '../../core/stores/runs.ts';
-import { findLesson, normalizeLesson, ownLessons, receivedLessons } from '../../persistence/storedLessons.ts';
+import { findLesson, normalizeLesson, ownLessons, receiveLesson } from '../../persistence/storedLessons.ts';
 import { openLesson } from './openLesson.ts';
 import type { LessonStart } from './player/lessonState.ts';
 
@@ -31,9 +31,10 @@ export function removeOwnLesson(id: string): void {
 /** Opens the lesson of a link or a file. */
 export async function playReceivedLesson(app: AppServices, lesson: OwnLesson, signal: AbortSignal): Promise<void> {
   const played = normalizeLesson(lesson);
-  receivedLessons.put(played);
+  const isKept = receiveLesson(played);
   await whenStarted(app.runs.getState().run);
   await openLesson(app, played, {}, signal);
+  if (!isKept) app.toasts.getState().show({ text: ({ catalog }) => catalog.mine.notKept, undo: undefined, tone: 'refused' });
 }
 
 /** @returns whether the lesson is stored */
