@@ -1,7 +1,8 @@
 /** The Learn dialog: the short routes to a first lesson, an exercise and a drill, on a laptop and a phone, and by keyboard. */
+import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
-import { test } from './fixtures.ts';
+import { resetTab, test } from './fixtures.ts';
 import { openPage } from './helpers.ts';
 import { learnButton, showAllControls, tabTo } from './navigation.ts';
 
@@ -31,6 +32,7 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
         await learnButton(page).press('Enter');
         await expect(button('Continue: Introduction to etcd')).toBeFocused();
         await expect(button(/^Introduction to etcd/)).toContainText('in progress · 8 min');
+        await expect(button('My lessons')).toHaveCount(0);
         await expectAccessible(page, { within: 'dialog' });
         await tabTo(page, button('Partitions'));
         await page.keyboard.press('Enter');
@@ -72,3 +74,26 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
     });
   });
 }
+
+test('a shared lesson is in My lessons without its tab, returns with Undo, and is presented', async ({ page }) => {
+  const link = readFileSync('tests/released/recorded/88d38432/lesson.txt', 'utf8').trim();
+  const lesson = page.locator('[data-lesson="own:watching"]');
+  const button = (name: string) => page.getByRole('button', { name });
+  await page.goto(`./${link.slice(link.indexOf('#'))}`);
+  await expect(lesson).toBeVisible();
+  await resetTab(page);
+  await openPage(page);
+  await showAllControls(page);
+  await learnButton(page).click();
+  await button('My lessons').click();
+  await button('Remove: Watching a key').press('Enter');
+  await expect(button('Undo: Watching a key')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expectAccessible(page, { within: 'dialog' });
+  const opening = page.waitForEvent('popup');
+  await button('Present: Watching a key').click();
+  const notes = await opening;
+  await expect(notes.getByText('n1 is the leader.')).toBeVisible();
+  await expect(lesson).toBeVisible();
+  await notes.close();
+});

@@ -84,7 +84,9 @@ test('Remove takes one row, and Undo loses nothing', () => {
   expect([rows().sort(), listDrafts()]).toEqual([ALL.toSorted(), drafts]);
 });
 
-test('beyond 1 MB, or if storage is full, a received lesson lasts only for this tab, and the page says so', async () => {
+test('beyond 1 MB, or if storage is full, a received lesson lasts only for this tab, and the page says so', {
+  tags: 'long',
+}, async () => {
   const app = createInlineApp(false);
   const large = (id: string, title = id) => lessonOf(id, title, 400);
   expect([large('a'), large('b'), large('b', 'b2'), large('c')].map(receiveLesson)).toEqual([true, true, true, false]);
