@@ -6,7 +6,7 @@ import type { AppServices } from '../../core/appContext.tsx';
 import { playAgain, stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
 import { EXHIBITS } from '../../core/stores/overlay.ts';
 import { PANEL_KEYS, PANELS, STORE_DETAILS } from '../../core/views/viewIds.ts';
-import { actionsOf, myLessons, titleOf } from '../../learn/lessons/myLessons.ts';
+import { actionsOf, myLessons, titleOf } from '../../learn/editor/myLessons.ts';
 import { openLesson } from '../../learn/lessons/openLesson.ts';
 import { chosenPath } from '../../learn/lessons/storedPath.ts';
 import { openRow } from '../../learn/tutorial/openRow.ts';

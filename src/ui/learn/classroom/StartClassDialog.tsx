@@ -8,8 +8,8 @@ import { Dialog } from '../../components/Dialog.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useActivity, useLanguage, useRunState } from '../../core/hooks.ts';
 import { findLesson } from '../../persistence/storedLessons.ts';
-import { myLessons, titleOf } from '../lessons/myLessons.ts';
 import { openLesson } from '../lessons/openLesson.ts';
+import { listStoredLessons } from '../lessons/ownLessons.ts';
 import { chosenPath, pathChoice } from '../lessons/storedPath.ts';
 import { DEFAULT_MINUTES, MAX_MINUTES, parseMinutes } from './classDuration.ts';
 import { beginClass } from './classroomController.ts';
@@ -28,7 +28,7 @@ export function StartClassDialog() {
   const stored = place && isOwn ? findLesson(place.id, place.version?.digest) : undefined;
   const hasMarks = useRunState((state) => state.annotations.marks.length > 0);
   const hasContent = isOwn ? stored !== undefined : hasMarks || place !== undefined;
-  const [mine] = useState(() => myLessons().filter(({ lesson }) => lesson !== undefined));
+  const [mine] = useState(listStoredLessons);
   const [chosenKey, setChosenKey] = useState('');
   const chosen = mine.find(({ key }) => key === chosenKey)?.lesson;
   const close = () => app.overlay.getState().close('startClass');
@@ -56,7 +56,7 @@ export function StartClassDialog() {
               <optgroup label={allMessages.catalog.mine.title}>
                 {mine.map((row) => (
                   <option key={row.key} value={row.key}>
-                    {titleOf(row, allMessages, language)} · {allMessages.catalog.mine.kinds[row.kind]}
+                    {row.lesson.title[language]} · {allMessages.catalog.mine.kinds[row.kind]}
                   </option>
                 ))}
               </optgroup>

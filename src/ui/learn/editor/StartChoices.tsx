@@ -7,12 +7,12 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useActivity, useLanguage, useOverlay } from '../../core/hooks.ts';
 import { exportWholeRun } from '../../persistence/importExport/exportRun.ts';
 import { beginOpenRequest } from '../../session/openRequests.ts';
-import { MyLessonList } from '../catalog/MyLessonList.tsx';
-import { myLessons } from '../lessons/myLessons.ts';
 import { titleInCourse } from '../lessons/storedPath.ts';
 import styles from './LessonEditor.module.css';
 import { addDraft, randomId } from './lessonDrafts.ts';
 import type { EditorTools } from './loadEditorTools.ts';
+import { MyLessonList } from './MyLessonList.tsx';
+import { myLessons } from './myLessons.ts';
 import { openLessonFile } from './openLessonFile.ts';
 
 type Start = (signal: AbortSignal) => Promise<{ readonly text: string; readonly remarks?: readonly string[] }>;

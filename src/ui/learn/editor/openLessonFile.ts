@@ -42,7 +42,7 @@ export async function openLessonFile(app: AppServices, file: File, signal: Abort
     changeDraft(draft, { title: lesson.title[app.settings.getState().language], lessonId: lesson.id });
     await playOwnLesson(app, lesson);
   }
-  const replaced = replacedBy(source, lesson);
+  const replaced = replacedBy(source, lesson ?? result.preview);
   if (replaced === undefined) return open();
   const title = replaced.own.title[app.settings.getState().language];
   const onReplace = () => void open().catch(app.actions.reportChunkError);

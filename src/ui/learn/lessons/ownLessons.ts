@@ -1,10 +1,42 @@
-/** Stores and plays teachers' compiled lessons. */
+/** Stores, lists and plays teachers' compiled lessons. */
 import type { OwnLesson } from '../../../assignments/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { whenStarted } from '../../core/stores/runs.ts';
-import { findLesson, normalizeLesson, ownLessons, receiveLesson } from '../../persistence/storedLessons.ts';
+import {
+  findLesson,
+  keptLessons,
+  normalizeLesson,
+  ownLessons,
+  receivedLessons,
+  receiveLesson,
+} from '../../persistence/storedLessons.ts';
 import { openLesson } from './openLesson.ts';
 import type { LessonStart } from './player/lessonState.ts';
+import { versionOf } from './player/lessonVersion.ts';
+
+export interface StoredLesson {
+  readonly key: string;
+  /** `tabOnly`: received, but not kept. */
+  readonly kind: 'own' | 'received' | 'tabOnly';
+  readonly lesson: OwnLesson;
+}
+
+export function isSameLesson(a: OwnLesson, b: OwnLesson): boolean {
+  return a.id === b.id && versionOf(a).digest === versionOf(b).digest;
+}
+
+/** Own lessons come first. Of a received one, the version that this tab opened last is listed. */
+export function listStoredLessons(): readonly StoredLesson[] {
+  const [own, kept] = [ownLessons.all(), keptLessons.all()];
+  const isIn = (list: readonly OwnLesson[], lesson: OwnLesson) => list.some((each) => isSameLesson(each, lesson));
+  const received = [...receivedLessons.all(), ...kept].filter((lesson) => !isIn(own, lesson));
+  return [
+    ...own.map((lesson): StoredLesson => ({ key: lesson.id, kind: 'own', lesson })),
+    ...received
+      .filter(({ id }, i) => received.findIndex((each) => each.id === id) === i)
+      .map((lesson): StoredLesson => ({ key: `received ${lesson.id}`, kind: isIn(kept, lesson) ? 'received' : 'tabOnly', lesson })),
+  ];
+}
 
 /** The editor passes the same object whenever its cursor moves. */
 let latest: { readonly compiled: OwnLesson; readonly played: OwnLesson } | undefined;

@@ -3,8 +3,8 @@ import { useState } from 'react';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useArrangement, useLanguage } from '../../core/hooks.ts';
-import { actionsOf, type MyLesson, myLessons, removeMyLesson, titleOf } from '../lessons/myLessons.ts';
-import styles from './RowList.module.css';
+import styles from './MyLessonList.module.css';
+import { actionsOf, type MyLesson, myLessons, removeMyLesson, titleOf } from './myLessons.ts';
 
 export function MyLessonList() {
   const [rows] = useState(myLessons);
@@ -46,7 +46,7 @@ function Row({ row }: { readonly row: MyLesson }) {
   }
 
   return (
-    <li className={styles.mine} data-is-removed={removal !== undefined}>
+    <li data-is-removed={removal !== undefined}>
       <p>
         <span>{title}</span>
         <small aria-live="polite">{removal ? texts.removed : [texts.kinds[row.kind], date].filter(Boolean).join(' · ')}</small>

@@ -1,4 +1,4 @@
-/** Joins drafts, compiled lessons and received lessons into the rows of My lessons, and has their actions. */
+/** Joins the drafts and the stored lessons into the rows of My lessons, and has their actions. */
 import type { OwnLesson } from '../../../assignments/index.ts';
 import type { Language, Messages } from '../../../i18n/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
@@ -6,38 +6,26 @@ import { disclosureOf } from '../../core/disclosureContext.tsx';
 import { keptLessons, ownLessons, receivedLessons } from '../../persistence/storedLessons.ts';
 import { beginClass } from '../classroom/classroomController.ts';
 import { openNotes } from '../classroom/notesWindow.ts';
-import { deleteDraft, type LessonDraft, listDrafts, storeDraft } from '../editor/lessonDrafts.ts';
-import { hasEditorTools } from '../editor/loadEditorTools.ts';
-import { openLesson } from './openLesson.ts';
-import { versionOf } from './player/lessonVersion.ts';
+import { openLesson } from '../lessons/openLesson.ts';
+import { isSameLesson, listStoredLessons, type StoredLesson } from '../lessons/ownLessons.ts';
+import { deleteDraft, type LessonDraft, listDrafts, storeDraft } from './lessonDrafts.ts';
+import { hasEditorTools } from './loadEditorTools.ts';
 
 export interface MyLesson {
   readonly key: string;
-  /** `draft`: it has never compiled, or a later draft has the same lesson id. `tabOnly`: received, but not kept. */
-  readonly kind: 'own' | 'draft' | 'received' | 'tabOnly';
-  readonly lesson?: OwnLesson | undefined;
+  /** `draft`: it has never compiled, or a later draft has the same lesson id. */
+  readonly kind: StoredLesson['kind'] | 'draft';
+  readonly lesson?: OwnLesson;
   readonly draft?: LessonDraft;
 }
 
-const isSame = (a: OwnLesson, b: OwnLesson) => a.id === b.id && versionOf(a).digest === versionOf(b).digest;
-
-/** Own lessons come first. Of a received one, the version that this tab opened last is listed. */
+/** Drafts come first, the latest with its compiled lesson. */
 export function myLessons(): readonly MyLesson[] {
-  const [drafts, own, kept] = [listDrafts(), ownLessons.all(), keptLessons.all()];
-  const draftOf = ({ id }: OwnLesson) => drafts.find(({ lessonId }) => lessonId === id);
-  const received = [...receivedLessons.all(), ...kept].filter((lesson) => !own.some((each) => isSame(each, lesson)));
+  const [drafts, stored] = [listDrafts(), listStoredLessons()];
+  const draftOf = ({ kind, lesson }: StoredLesson) => kind === 'own' && drafts.find(({ lessonId }) => lessonId === lesson.id);
   return [
-    ...drafts.map((draft): MyLesson => {
-      const lesson = own.find((each) => draftOf(each) === draft);
-      return { key: draft.id, kind: lesson ? 'own' : 'draft', lesson, draft };
-    }),
-    ...own.filter((lesson) => !draftOf(lesson)).map((lesson): MyLesson => ({ key: lesson.id, kind: 'own', lesson })),
-    ...received
-      .filter(({ id }, i) => received.findIndex((each) => each.id === id) === i)
-      .map((lesson): MyLesson => {
-        const isKept = kept.some((each) => isSame(each, lesson));
-        return { key: `received ${lesson.id}`, kind: isKept ? 'received' : 'tabOnly', lesson };
-      }),
+    ...drafts.map((draft): MyLesson => ({ kind: 'draft', ...stored.find((row) => draftOf(row) === draft), key: draft.id, draft })),
+    ...stored.filter((row) => !draftOf(row)),
   ];
 }
 
@@ -75,7 +63,7 @@ export function removeMyLesson({ kind, lesson, draft }: MyLesson): () => void {
   const copies = [ownLessons, keptLessons, receivedLessons].flatMap((list) =>
     list
       .all()
-      .filter((each) => lesson && (isOwn ? isSame(each, lesson) : list !== ownLessons && each.id === lesson.id))
+      .filter((each) => lesson && (isOwn ? isSameLesson(each, lesson) : list !== ownLessons && each.id === lesson.id))
       .map((copy) => ({ list, copy, key: list.keyOf(copy) })),
   );
   if (draft) deleteDraft(draft);
