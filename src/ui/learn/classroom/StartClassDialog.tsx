@@ -1,5 +1,6 @@
 /** The dialog that explains classroom mode, asks for the duration and any of My lessons, and opens the presenter notes. */
 import { useState } from 'react';
+import { flushSync } from 'react-dom';
 import { digestOf, isOwnLessonId } from '../../../base/index.ts';
 import { lessonsOf } from '../../../lessons/index.ts';
 import { Button } from '../../components/Button.tsx';
@@ -36,6 +37,8 @@ export function StartClassDialog() {
     const lesson = chosen ?? stored;
     // The editor's preview is at its cursor, has the author's answers, and may be of a version with errors.
     const isPreview = 'lessonEditor' in app.overlay.getState().opened || (stored && digestOf(stored)) !== place?.version?.digest;
+    // A closing editor may open its own lesson, so that has to happen first.
+    flushSync(() => app.overlay.getState().close('lessonEditor'));
     if (lesson === undefined) pathChoice.write(pathChoice.read() ?? 'class');
     if (lesson !== undefined && (chosen || isPreview)) void openLesson(app, lesson, { step: 0 });
     else if (!hasContent) void openLesson(app, lessonsOf(chosenPath())[0]?.id ?? '');

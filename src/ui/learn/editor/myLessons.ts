@@ -1,4 +1,5 @@
 /** Joins the drafts and the stored lessons into the rows of My lessons, and has their actions. */
+import { flushSync } from 'react-dom';
 import type { OwnLesson } from '../../../assignments/index.ts';
 import type { Language, Messages } from '../../../i18n/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
@@ -41,7 +42,8 @@ export function actionsOf(app: AppServices, { lesson, draft }: MyLesson) {
   const canTeach = !isPhone && !isInAssignment;
   const canEdit = canTeach && !isProjected && hasEditorTools() && disclosureOf(app).internals;
   function start(played: OwnLesson, step: 0 | 'stored'): void {
-    close('lessonEditor');
+    // A closing editor may open its own lesson, so that has to happen first.
+    flushSync(() => close('lessonEditor'));
     // An id prefers the assignment's copy, which gives no answer away.
     void openLesson(app, isInAssignment ? played.id : played, { step });
   }
