@@ -40,6 +40,8 @@ export interface Compiled {
 interface PlayOptions {
   /** Reports only the steps that fail. */
   readonly isQuiet?: boolean;
+  /** For the page, whose log editor runs logs that Raft cannot have produced, and which shows a violation itself. */
+  readonly acceptsAnyLogs?: boolean;
   readonly beforeAdvance?: AdvanceHook;
   /** Called at each caption, question and reveal. */
   readonly onStop?: (player: ScenePlayer) => void;
@@ -169,8 +171,8 @@ export async function playScene(
   await playSteps(player, opening, report, options);
   const opensAt = player.at;
   const marks = await playSteps(player, steps.slice(opening.length), report, options);
-  // With an unsafe switch, or with logs that Raft cannot have produced, a violation is what the lesson shows.
-  const isFailure = !hasUnsafeSwitch(scenario.unsafe) && scenario.logs === undefined;
+  // With an unsafe switch or impossible logs, a violation is what the lesson shows.
+  const isFailure = !hasUnsafeSwitch(scenario.unsafe) && !(options.acceptsAnyLogs && scenario.logs !== undefined);
   for (const violation of player.violations())
     report.push({ line: node.line, at: violation.time, text: describeViolation(violation), notes: [], isFailure });
   return { player, opensAt, marks };

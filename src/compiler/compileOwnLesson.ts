@@ -36,7 +36,7 @@ export async function compileOwnLesson(text: string, beforeAdvance?: AdvanceHook
     source.scenes[MAX_SCENES]?.node.fail(`a lesson can have at most ${MAX_SCENES} scenes`);
     const stepLines = source.scenes.flatMap(stepLinesOf);
     if (stepLines.length === 0) source.node.failAt(['steps'], 'the lesson has no stop: add a say or an ask');
-    const compiled = await compile(source, true, { isQuiet: true, ...(beforeAdvance && { beforeAdvance }) });
+    const compiled = await compile(source, true, { isQuiet: true, acceptsAnyLogs: true, ...(beforeAdvance && { beforeAdvance }) });
     problems = compiled.report.filter(({ isFailure }) => isFailure).map(({ line, text: message }) => ({ line, message }));
     // Reading each run back applies the limits of the run format, so a lesson that plays here can also be stored and shared.
     const reread = (run: SavedRun) => readRunPart(source.node, writeRun(run) as JsonObject, 0); // a run is written as an object

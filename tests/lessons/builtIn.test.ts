@@ -39,9 +39,7 @@ async function dryRun(scenes: readonly SceneSource[], extraLatency: SimTime): Pr
       clientLatency: clientLatency + extraLatency,
       uneven: Object.fromEntries(Object.entries(uneven).map(([link, own]) => [link, own + extraLatency])),
     };
-    const { player } = await playScene({ ...scene, scenario }, report);
-    // The compiler accepts violations with initial logs, which a teacher may have made impossible.
-    if (scenario.logs !== undefined) expect(player.violations()).toEqual([]);
+    await playScene({ ...scene, scenario }, report);
   }
   return failuresOf(report);
 }

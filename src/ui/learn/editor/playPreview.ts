@@ -2,8 +2,6 @@
 import type { OwnLesson } from '../../../assignments/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { findLesson } from '../../persistence/storedLessons.ts';
-import { beginOpenRequest, currentOpenRequest } from '../../session/openRequests.ts';
-import { leaveGuidedRuns, suspendActivity } from '../../session/replaceRun.ts';
 import { loadedLessonViews, openLesson } from '../lessons/openLesson.ts';
 
 /** The versions with errors, each with the id under which its last good version is stored, if it has one. */
@@ -19,14 +17,12 @@ export function lastGoodVersion(lesson: OwnLesson): OwnLesson | undefined {
   return goodIds.has(lesson) ? findLesson(goodIds.get(lesson) ?? '') : lesson;
 }
 
-/** Replaces a version with errors by the last good one, or leaves it. Yields to a lesson that the user is opening. */
+/** Replaces a version with errors by the last good one, or leaves it. */
 export function endPreview(app: AppServices): void {
-  const { load, current } = loadedLessonViews()?.lessonPlayerOf(app).store.getState() ?? {};
+  const player = loadedLessonViews()?.lessonPlayerOf(app);
+  const { load, current } = player?.store.getState() ?? {};
   const lesson = (load?.target ?? current)?.lesson;
   if (lesson === undefined || !goodIds.has(lesson)) return;
-  const signal = load === undefined ? currentOpenRequest(app) : beginOpenRequest(app);
   const good = lastGoodVersion(lesson);
-  if (good !== undefined) return void openLesson(app, good, { step: 0 }, signal);
-  suspendActivity(app);
-  void leaveGuidedRuns(app, signal);
+  void (good === undefined ? player?.leave() : openLesson(app, good, { step: 0 }));
 }
