@@ -47,16 +47,12 @@ export function addDraft(text: string, title = ''): LessonDraft {
 export function changeDraft(draft: LessonDraft, change: Partial<LessonDraft>): LessonDraft {
   const hasConflict = listDrafts().some(({ id, text }) => id === draft.id && text !== draft.text);
   const changed = storeDraft({ ...draft, ...change, id: hasConflict ? randomId() : draft.id, savedAt: Date.now() });
-  if (changed.lessonId !== draft.lessonId) removeUnusedLesson(draft.lessonId);
+  // The lesson under the old id was compiled from this draft, even if an earlier draft has that id too.
+  if (draft.lessonId !== undefined && changed.lessonId !== draft.lessonId && !hasConflict) removeOwnLesson(draft.lessonId);
   return changed;
 }
 
 /** Its compiled lesson stays. */
 export function deleteDraft({ id }: LessonDraft): void {
   record.write(undefined, id);
-}
-
-/** Homework offers the compiled lessons, so none should outlive its last draft. */
-function removeUnusedLesson(id: string | undefined): void {
-  if (id !== undefined && !listDrafts().some(({ lessonId }) => lessonId === id)) removeOwnLesson(id);
 }

@@ -5,7 +5,7 @@ import type { OwnLesson } from '../../../../src/assignments/index.ts';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { paletteEntries } from '../../../../src/ui/app/commands/paletteEntries.ts';
 import { search } from '../../../../src/ui/app/commands/search.ts';
-import { listDrafts, storeDraft } from '../../../../src/ui/learn/editor/lessonDrafts.ts';
+import { changeDraft, listDrafts, storeDraft } from '../../../../src/ui/learn/editor/lessonDrafts.ts';
 import { actionsOf, myLessons, removeMyLesson } from '../../../../src/ui/learn/editor/myLessons.ts';
 import { replacedBy } from '../../../../src/ui/learn/editor/openLessonFile.ts';
 import { playReceivedLesson } from '../../../../src/ui/learn/lessons/ownLessons.ts';
@@ -82,6 +82,12 @@ test('Remove takes one row, and Undo loses nothing', () => {
   }
   newTab();
   expect([rows().sort(), listDrafts()]).toEqual([ALL.toSorted(), drafts]);
+});
+
+test('a draft that gets another id does not leave its lesson to an earlier draft', () => {
+  openTeachersPage();
+  for (const draft of listDrafts().slice(0, 1)) changeDraft(draft, { lessonId: 'own:new' });
+  expect(ownLessons.all()).toEqual([]);
 });
 
 test('beyond 1 MB, or if storage is full, a received lesson lasts only for this tab, and the page says so', {
