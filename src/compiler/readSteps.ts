@@ -201,10 +201,7 @@ export class StepReader {
     }
     this.#button = undefined;
     for (const member of membersIn(line)) checkMember(line.node, member, this.members);
-    if (line.type === 'replace') {
-      if (this.members.has(line.added)) line.node.fail(`n${line.added} is a member already`);
-      this.members.add(line.added);
-    }
+    if (line.type === 'replace') this.members.add(line.added);
     if (line.type === 'fault' && line.clientName !== undefined && !this.#clients.has(line.clientName))
       line.node.fail(`no earlier command of this scene has the client ${line.clientName}, as in ${line.clientName}@n1$ put x 1`);
     if (line.type === 'command') {

@@ -101,7 +101,7 @@ function drawScenario(prng: Prng, seed: number): Scenario {
     ]).slice(0, below(prng, 5));
   const figure = { logs: ordinalsUpTo(between(prng, 1, 7)).map(terms) };
   const logs = chance(prng, 1, 5) ? scenarioOfFigure(figure, { possible: undefined } as never, seed) : undefined; // only `possible` is read
-  // Tutorial rows and scenes pin their timeouts, and "Compare" keeps them when it changes the size.
+  // Tutorial rows and scenes pin their timeouts, and a run file may do so for members that never join.
   const pinned = chance(prng, 1, 6) && {
     electionTimeouts: { 1: [10], 2: [19], 3: [12, 15], 4: [17], 5: [19] },
     uneven: { '1>5': 30_000 },
@@ -111,7 +111,14 @@ function drawScenario(prng: Prng, seed: number): Scenario {
     chance(prng, flag === 'members' || flag === 'network' ? 4 : 1, 6) ? [[flag, String(pick(prng, choices))]] : [],
   );
   const scenario = applySettings(base, Object.fromEntries(values));
-  if (!scenario.ok) return drawScenario(prng, seed);
+  // Only the runs inside a comparison can have timeouts that are scaled below the format's minimum.
+  if (
+    !scenario.ok ||
+    Object.values(scenario.value.electionTimeouts ?? {})
+      .flat()
+      .some((ticks) => ticks < 10)
+  )
+    return drawScenario(prng, seed);
   return chance(prng, 1, 5)
     ? withSwitches(scenario.value, [...switchesOf(scenario.value), pick(prng, UNSAFE_SWITCHES)])
     : scenario.value;

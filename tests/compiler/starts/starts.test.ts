@@ -92,6 +92,15 @@ describe('a lesson from a run', () => {
     expect((await convert(runOf({ scenario: { ...scenario, preVote: false } }))).remarks).toEqual([]);
   });
 
+  test('a replacement may take the slot of a member add that etcd has refused', async () => {
+    const text = `title: T
+steps:
+  - do: [wait 2s, n1$ member add n4 --peer-urls=http://n4:2380, wait 5s, replace n3 n4, wait 1s, start n4]
+  - say: Done`;
+    await play(text);
+    expect((await compileOwnLesson(text.replace('n3 n4', 'n3 n2'))).problems[0]?.message).toContain('cannot replace n3');
+  });
+
   test('an empty run plays', async () => {
     expect((await convert(runOf({}))).scene.marks).toHaveLength(1);
   });
