@@ -27,6 +27,8 @@ export function timingsOf(events: readonly RecordedEvent[], scenario: Scenario, 
       const ticks = Math.floor((wait - (withCountdowns[i] ?? wait)) / heartbeatInterval) - spare;
       return roundTo(wait - Math.max(0, ticks) * heartbeatInterval, MILLISECOND);
     });
+  // The page starts a new member at the response that adds it, which may come a little later in the lesson.
+  const lateJoins = exact.map((wait, i) => wait + (isJoin(events[i], scenario) ? MARGIN : 0));
   const timings: readonly LessonTiming[] = [
     ...[rounded(short), rounded(withCountdowns)].flatMap((waits) =>
       [rankedTimeouts(scenario, observed.leaders), undefined].map((electionTimeouts) => ({
@@ -35,9 +37,13 @@ export function timingsOf(events: readonly RecordedEvent[], scenario: Scenario, 
         electionTimeouts,
       })),
     ),
-    ...[inPhase(0), inPhase(1), inPhase(2), exact].map((waits) => ({ waits, isExact: true })),
+    ...[inPhase(0), inPhase(1), inPhase(2), exact, lateJoins].map((waits) => ({ waits, isExact: true })),
   ];
   return [...new Map(timings.map((timing) => [JSON.stringify(timing), timing])).values()];
+}
+
+function isJoin(event: RecordedEvent | undefined, { members }: Scenario): boolean {
+  return event?.type === 'control' && Number(/^start n(\d)$/.exec(event.line)?.[1]) > members;
 }
 
 /** A lesson goes on 1 ms after its opening and after each stop, so these move back if the next event is closer than that. */

@@ -116,7 +116,7 @@ function withTimeout(command: CommandEvent, events: readonly RecordedEvent[], { 
   let duration = 0;
   for (let i = events.indexOf(command); i < events.indexOf(interrupt); i++)
     duration += (waits[i + 1] ?? 0) + (events[i]?.type === 'stop' ? MILLISECOND : 0);
-  const isEtcdctl = parseEtcdctlLine(line.replaceAll('$', '')) !== undefined;
+  const isEtcdctl = parseEtcdctlLine(line.replace(/\$| <<'EOF'\n.*/gs, '')) !== undefined;
   const program = isEtcdctl ? line.replace(/^(?!.*\betcdctl )/, 'etcdctl ') : `bash -c ${quoteWord(line)}`;
   return `timeout ${Math.max(MILLISECOND, duration) / SECOND} ${program}`;
 }

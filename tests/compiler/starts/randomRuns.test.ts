@@ -12,7 +12,10 @@ const FIRST_SEED = 1_000 * Number(process.env.PROPERTY_SEED ?? 0);
 /** A lesson cannot have a `replace` that etcd refuses. */
 const DOCUMENTED = /sent no request|a single message|“replace n\d n\d”/;
 
-test.each(Array.from({ length: scaled(30) }, (_, i) => FIRST_SEED + i))('the run of seed %i', async (seed) => {
+/** A replacement after a refused add, whose member starts late; an interrupted txn. */
+const REGRESSIONS = [5357, 7163];
+
+test.each([...REGRESSIONS, ...Array.from({ length: scaled(30) }, (_, i) => FIRST_SEED + i)])('the run of seed %i', async (seed) => {
   const { text, remarks } = await writeRunAsLesson(await drawRun(seed), 'abc', 'en');
   expect((await compileOwnLesson(text)).problems, text).toEqual([]);
   // Without the restore, its members are missing too.
