@@ -150,7 +150,9 @@ export async function withBackup(
 
 /** Empty for an attempt that has only run out of steps. */
 function describeFailure({ outcome, at, kind }: ChallengeVerdict): string {
-  return outcome === 'unfinished' ? '' : ` (${kind === undefined ? outcome : `${kind} is not allowed`}, at ${at / SECOND} s)`;
+  return outcome === 'unfinished'
+    ? ''
+    : ` (${kind === undefined ? outcome : `${kind} is not allowed: add it to “allowed”`}, at ${at / SECOND} s)`;
 }
 
 interface PlayedScene {

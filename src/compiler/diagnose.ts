@@ -57,24 +57,35 @@ function diagnose(text: string, error: LessonError, key: string, read: (text: st
   if (tabbed !== undefined)
     return { index: tabbed.index, cure: 'this line is indented with a tab: use spaces, two for each level' };
   const repairs = [...suspects.flatMap((line) => rewrites(line, texts, key)), ...moves(suspects, lines, texts)];
-  // The lesson may have other mistakes, so a repair counts by how far it gets. An error well past it is one of those others.
+  function errorIn(repaired: readonly string[]): LessonError | undefined {
+    try {
+      read(repaired.join('\n'));
+      return undefined;
+    } catch (next) {
+      if (next instanceof LessonError) return next;
+      throw next;
+    }
+  }
+  // The lesson may have other mistakes, so a repair counts by how far it gets. An error well past it, or above it, is one of those others.
   let past: Diagnosis | undefined;
   let parsed: Diagnosis | undefined;
   let furthest: Diagnosis | undefined;
   let reached = error.line;
   for (const repair of repairs.slice(0, TRIAL_BUDGET / text.length)) {
     const end = repair.index + repair.lines.length;
-    try {
-      read(texts.toSpliced(repair.index, repair.lines.length, ...repair.lines).join('\n'));
-      return repair;
-    } catch (next) {
-      if (!(next instanceof LessonError)) throw next;
-      const index = next.line - 1;
-      if (next instanceof UnreadableLine || next instanceof SyntaxMistake) {
-        if (next.line > reached && next.line >= end) [furthest, reached] = [repair, next.line];
-      } else if (next.line > error.line && index > (lineFrom(end)?.index ?? end)) past ??= repair;
-      else parsed ??= repair.isStructural && index >= repair.index && index < end ? { index, cure: next.reason } : repair;
-    }
+    // Moving a line above a wrong word can only turn that word into text.
+    if (!isUnreadable && repair.isStructural && end < error.line) continue;
+    const repaired = texts.toSpliced(repair.index, repair.lines.length, ...repair.lines);
+    const next = errorIn(repaired);
+    if (next === undefined) return repair;
+    const index = next.line - 1;
+    if (next instanceof UnreadableLine || next instanceof SyntaxMistake) {
+      if (next.line > reached && next.line >= end) [furthest, reached] = [repair, next.line];
+    } else if (next.line > error.line && index > (lineFrom(end)?.index ?? end)) {
+      // Keys are not checked in the order of their lines, so a later error may only hide the first one.
+      if (past === undefined && (isUnreadable || errorIn(repaired.slice(0, index)) === undefined)) past = repair;
+    } else if (!repair.isStructural && index < repair.index && next.reason !== error.reason) past ??= repair;
+    else parsed ??= repair.isStructural && index >= repair.index && index < end ? { index, cure: next.reason } : repair;
   }
   return (
     past ??
@@ -117,6 +128,7 @@ function rewrites({ index, text }: Line, texts: readonly string[], key: string):
     [/^( *(?:- +)?\w+) *： */, '$1: ', '“：” is not an ASCII colon'],
     [new RegExp(`^( *(?:- +)?${key})(?: *[=;] *| +(?![ :])|$)`), '$1: ', 'the key needs a colon'],
     [/^( *- +do: +[a-z]+):/, '$1', 'an action has no colon'],
+    [/^ *- (?=(?:summary|challenge|scenario|try|title):)/, '', 'this key is not a step, and starts at the left margin'],
     [new RegExp(`^( *)- (?=${OPTION})`), '$1  ', 'this key continues the item above, without a dash'],
     [new RegExp(`^( *)  (?=[a-z])(?!${OPTION})`), '$1- ', NEW_ITEM],
     [new RegExp(`^( *)(?=[a-z])(?!${OPTION})`), '$1- ', NEW_ITEM],
@@ -187,7 +199,7 @@ function columnsFor({ text, indent, column }: Line, outline: readonly Line[]): R
   const columns = isItem
     ? outline.filter((line) => line.column > line.indent).map((line) => line.indent)
     : /^ *[\w<]+:/.test(text)
-      ? [0, ...outline.map((line) => line.column)]
+      ? [0, ...outline.flatMap((line) => (/^[ -]*[\w<]+:/.test(line.text) ? line.column : []))]
       : [previous?.indent ?? 0, (previous?.column ?? 0) + 2];
   if (opensBlock(previous)) columns.push(...[2, 0, 4].map((step) => previous.column + step));
   return new Set(columns.filter((each) => each !== indent));

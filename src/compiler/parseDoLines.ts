@@ -67,6 +67,8 @@ function splitLines(node: YamlNode): readonly YamlNode[] {
   let heredocEnd: string | undefined;
   for (const [, text] of node.isMapping() ? node.spellings() : []) {
     if (/^\w+:/.test(text) && meantAction(text)) node.failAt([], `an action has no colon: write “${meantAction(text)}”`);
+    if (/^\w+:/.test(text))
+      node.failAt([], `“${text.split(':')[0]}:” is no action; a new step (say, ask, do, until, expect) lines up with “- do:”`);
   }
   for (const [offset, line] of node.text().split('\n').entries()) {
     const text = line.trim();

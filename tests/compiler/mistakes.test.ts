@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { LessonError, readSource } from '../../src/compiler/index.ts';
 import { exampleLesson } from '../../src/compiler/starts/exampleLesson.ts';
+import { lessonEditor } from '../../src/i18n/en/lessonEditor.ts';
 
 function errorOf(text: string): string {
   try {
@@ -96,6 +97,9 @@ const STEPS: readonly (readonly [steps: string, line: number, cure: string])[] =
   ['- do: stop n3\n  wait 1s', 4, 'write “- do: wait 1s”'],
   ['- do: stop n3, wait 1s', 3, 'several actions need a list'],
   // Other words
+  ['- do:\n    - n1$ put x 1\n    - wait 1 sec', 5, 'expected a time'],
+  ['- do:\n    - stop n3\n    - sya: Two', 5, 'a new step (say, ask'],
+  ['- say: |\n    One\n  of: lgo', 5, 'log'],
   ['- ask: Q', 3, 'needs at least two answers'],
   ['- question: Q', 3, 'did you mean ask?'],
   ['- until: leader()\n  timeout: 5s', 4, 'did you mean within?'],
@@ -118,6 +122,8 @@ it.each([
   ['steps:\n  - say: One\nsummary: "Done"\n  - say: Two\n  - say: Three', '5: a step belongs in the list under “steps:”'],
   ['steps:\n  - say: a\n    - say: b\n  - do: heal\n  - say: c\n    - say: d', '4: wrong indentation'],
   ['steps:\n  - say: One\n---\n  - say: Two', '4: a file holds one lesson'],
+  ['steps:\n  - say: One\n  - summary: Done', '4: this key is not a step'],
+  ['scenario:\n  members:5', '3: a colon needs a space'],
   ['members: 5\nsteps: []', '2: members: belongs to the scenario'],
   ['scenario:\n  - members: 5\nsteps: []', '2: scenario: expected a mapping, such as {members: 5}'],
 ])('the file %j', (text, message) => {
@@ -155,6 +161,17 @@ const PARSER_WORDS = /implicit|mapping|scalar|token|sequence|collection|column|f
 
 describe('the example lesson', { tags: 'long' }, () => {
   const lines = exampleLesson('id', 'en').split('\n');
+
+  it('with a challenge, and any one word misspelled, is not told to change its layout', () => {
+    const challenge = `${lessonEditor.snippets.challenge.yaml.replace('  why', '  allowed: [write, stop]\n  why')}\n  limit: 2m`;
+    const text = `${lines.join('\n')}${challenge}`.replace(/^ *#.*/gm, '').replace(/"(.*)"/g, '"1"');
+    const wrong = [...text.matchAll(/[a-z]{2,}/gi)].flatMap(({ index }) => {
+      const error = errorOf(`${text.slice(0, index + 1)}q${text.slice(index + 1)}`);
+      const isAtWord = error.startsWith(`${text.slice(0, index).split('\n').length}: `) && !/indentation|dash/.test(error);
+      return error === 'accepted' || isAtWord ? [] : error;
+    });
+    expect(wrong, JSON.stringify(wrong)).toEqual([]);
+  });
 
   it.each(Object.entries(MUTATIONS))('with %s on any line', (_, mutate) => {
     const errors = lines.flatMap((line, i) => {
