@@ -23,7 +23,7 @@ export const classroom = {
   playingFreely: 'Playing.',
   lessonComplete: 'The lesson is complete.',
   nextLesson: (title: string) => `Next lesson: “${title}”.`,
-  leftLesson: 'You left the lesson: the projector shows a separate cluster.',
+  leftLesson: 'The projector shows a challenge, or a cluster to experiment on.',
   backToLesson: 'Back to the lesson',
   noNote: 'No note at this point.',
   rightAnswer: 'Right answer.',

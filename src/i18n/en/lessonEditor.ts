@@ -60,7 +60,7 @@ export const lessonEditor = {
   playsWithErrors: (count: number) =>
     `${count === 1 ? 'One check fails' : `${count} checks fail`}. The preview still follows your cursor.`,
   usesLastGood: 'Sharing, class and homework use the last good version.',
-  noGoodVersion: 'Fix the lesson’s errors before you share it.',
+  noGoodVersion: 'Fix the errors before you share or present it.',
   refusals: {
     size: 'A lesson can have at most 1 MB of text.',
     time: 'Compiling was stopped after 30 seconds. Shorten the waits, or remove a workload or a loop.',

@@ -22,7 +22,7 @@ export const classroom: typeof english = {
   playingFreely: '播放中。',
   lessonComplete: '本课已结束。',
   nextLesson: (title) => `下一课：《${title}》。`,
-  leftLesson: '已离开课程，投影上是可自由操作的集群。',
+  leftLesson: '投影上是挑战，或可自由操作的集群。',
   backToLesson: '回到课程',
   noNote: '此处没有备注。',
   rightAnswer: '正确答案。',

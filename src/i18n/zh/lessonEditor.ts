@@ -59,7 +59,7 @@ export const lessonEditor: typeof english = {
   notUpdated: (count) => `共 ${count} 处错误，改正后右侧画面才会更新。`,
   playsWithErrors: (count) => `有 ${count} 项检查未通过，右侧预览仍跟随光标。`,
   usesLastGood: '分享、上课和作业用的是最近一个没有错误的版本。',
-  noGoodVersion: '请先改正课程里的错误，再分享。',
+  noGoodVersion: '改正错误之后才能分享或上课。',
   refusals: {
     size: '课程文本不能超过 1 MB。',
     time: '编译超过 30 秒，已停止。请缩短等待时间，或去掉负载和循环。',

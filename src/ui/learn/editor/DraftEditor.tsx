@@ -68,7 +68,8 @@ export function DraftEditor({ tools, initial, cursor, remarks }: DraftEditorProp
         if (typeof next === 'string') return;
         created.showProblems(next.problems);
         if (current === initial && cursor === undefined && next.problems[0]) created.goToLine(next.problems[0].line);
-        if (next.lesson) save({ title: next.lesson.title[app.settings.getState().language], lessonId: next.lesson.id });
+        const title = (next.lesson ?? next.preview)?.title[app.settings.getState().language];
+        if (title !== undefined) save({ title, ...(next.lesson && { lessonId: next.lesson.id }) });
       },
     });
     setEditor(created);
@@ -130,7 +131,7 @@ export function DraftEditor({ tools, initial, cursor, remarks }: DraftEditorProp
       <div className={styles.status}>
         <div role="status" data-compiled={lesson !== undefined && !hasErrors}>
           <CompileStatus status={status} onGoToLine={(line) => editor?.goToLine(line)} />
-          {hasErrors && lesson && <p>{texts.usesLastGood}</p>}
+          {hasErrors && <p>{lesson ? texts.usesLastGood : texts.noGoodVersion}</p>}
         </div>
         {draft.text === initial.text && remarks.map((remark) => <p key={remark}>{remark}</p>)}
         <p>{texts.keys}</p>

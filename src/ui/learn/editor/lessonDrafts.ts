@@ -7,7 +7,7 @@ import { removeOwnLesson } from '../lessons/ownLessons.ts';
 const parseDraft = objectOf({
   id: string,
   text: string,
-  /** Of the last version that compiled; until then, the title is a file's name or empty. */
+  /** Of the last version that played; until then, the title is a file's name or empty. */
   title: string,
   lessonId: optional(string),
   /** Milliseconds since 1970. */

@@ -41,7 +41,10 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
   // A new annotation follows the playhead.
   const at = chosen ?? now;
   const first = useRef<HTMLTextAreaElement>(null);
-  useEffect(() => first.current?.focus(), []);
+  useEffect(() => {
+    first.current?.focus();
+    first.current?.setSelectionRange(first.current.value.length, first.current.value.length);
+  }, []);
 
   const change = (next: AnnotationDraft) => {
     pageState.setState({ annotationDraft: next });

@@ -39,6 +39,13 @@ function releaseTab(view: EditorView): boolean {
   return true;
 }
 
+/** To replace a selection, Chromium may insert an element with an inline style, which the content security policy refuses. */
+function replaceSelection({ inputType, data }: InputEvent, view: EditorView): boolean {
+  if (inputType !== 'insertText' || data === null || view.state.selection.main.empty) return false;
+  view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
+  return true;
+}
+
 export const TYPING: Extension = [
   indentService.of(indent),
   indentOnInput(),
@@ -46,6 +53,7 @@ export const TYPING: Extension = [
   // CodeMirror's own Escape frees Tab for two seconds only, and not if it closes the completions. Any other key ends this mode.
   Prec.highest(keymap.of([{ key: 'Escape', run: releaseTab }])),
   EditorView.domEventObservers({ blur: (_, view) => view.setTabFocusMode(false) }),
+  EditorView.domEventHandlers({ beforeinput: replaceSelection }),
   autocompletion({ override: [complete], icons: false }),
   keymap.of([{ key: 'Tab', run: acceptCompletion }, indentWithTab]),
 ];
