@@ -62,7 +62,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
       await page.keyboard.press('Escape');
       await advance(page, 20);
       await numberRegions(page, {
-        topbar: 0.28,
+        topbar: 0.72,
         statement: 0.45,
         stage: 0.96,
         log: 0.91,
@@ -94,7 +94,8 @@ const SCENES: Readonly<Record<string, Scene>> = {
   faults: {
     async play(page) {
       await advance(page, 600);
-      await partition(page);
+      // The Partition button would leave a hint under the menu.
+      await type(page, 'fault partition 4,5');
       await advance(page, 3_000);
       await page.click('[data-stage-member="2"]');
       await page.waitForSelector('[role="menu"]');
