@@ -37,10 +37,14 @@ async function judgePress(id: string, action: QuickAction) {
   return { outcome, feedback: challenge.missed[miss]?.text.en };
 }
 
-/** The quick action that each challenge hides, and the judge's feedback on it. */
-const HIDDEN: Readonly<Record<string, readonly [QuickAction, string]>> = {
+/** The quick action that each challenge hides, and the judge's feedback on it, if there is any. */
+const HIDDEN: Readonly<Record<string, readonly [QuickAction, feedback?: string]>> = {
+  L04: ['put'],
+  L10: ['stop', 'already has the no-op entry'],
+  L11: ['put', 'got a response'],
   L12: ['split', 'the majority has elected a new one'],
   L16: ['put', 'written without /req/42'],
+  L18: ['put'],
   L24: ['put', 'neither guarded write'],
   L25: ['put', 'has no lease'],
   L26: ['put', 'has not changed'],
@@ -64,7 +68,7 @@ describe('quick actions', { tags: ['long'] }, () => {
   });
 
   test.each(Object.entries(HIDDEN))('%s hides one that misses its goal', async (id, [action, feedback]) => {
-    expect(await judgePress(id, action)).toEqual({ outcome: 'unfinished', feedback: expect.stringContaining(feedback) });
+    expect(await judgePress(id, action)).toEqual({ outcome: 'unfinished', feedback: feedback && expect.stringContaining(feedback) });
   });
 });
 
