@@ -68,7 +68,10 @@ describe('quick actions', { tags: ['long'] }, () => {
   });
 
   test.each(Object.entries(HIDDEN))('%s hides one that misses its goal', async (id, [action, feedback]) => {
-    expect(await judgePress(id, action)).toEqual({ outcome: 'unfinished', feedback: feedback && expect.stringContaining(feedback) });
+    expect(await judgePress(id, action)).toEqual({
+      outcome: 'unfinished',
+      feedback: feedback && expect.stringContaining(feedback),
+    });
   });
 });
 
