@@ -7,7 +7,7 @@ import { ANSWER_KEYS, LANGUAGE_KEYS, STEP_OPTIONS } from './readSteps.ts';
 import { RUNBOOK_KEYS, RUNBOOK_STEP_KEYS } from './runbookKey.ts';
 import { SHOW_KEYS } from './showKey.ts';
 
-/** What the value of a key may be. In a list, `keys` and `words` are those of an item. */
+/** The schema of a YAML value: its allowed keys and scalar words. For a list, they apply to each item. */
 export interface Vocabulary {
   readonly isList?: boolean;
   /** @param present the keys that the mapping has so far */

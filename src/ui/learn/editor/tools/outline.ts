@@ -92,7 +92,7 @@ export function columnOf(above: readonly string[], line: string): number {
   return block === undefined || column >= (block.minColumn ?? Infinity) ? column : block.column;
 }
 
-/** The word before the cursor, and what it may become. @param line the text before the cursor */
+/** The word before the cursor, and its completions. @param line the text before the cursor */
 export function suggestionsAt(above: readonly string[], line: string): { typed: string; options: readonly WordOption[] } {
   const { column, dash, key, value } = parseLine(line);
   const [, opening, typed = ''] = /^(?:([[{])(?:[^\]}]*,)? *)?[+-]?([\w$-]*)$/.exec(value) ?? [undefined, undefined, value];
