@@ -93,9 +93,11 @@ function linesOf(
     case 'isolateClient':
     case 'rejoinClient':
       return `${fault.type.replace('Client', '')} client ${clientName(fault.client)}`;
-    case 'cut':
-      network.cuts = [...network.cuts, { ...fault, line: cutLine(fault) }];
-      return cutLine(fault);
+    case 'cut': {
+      const line = cutLine(fault);
+      network.cuts = [...network.cuts, { ...fault, line }];
+      return line;
+    }
     case 'heal':
       return healLines(fault, network);
     case 'slow':
