@@ -1,5 +1,6 @@
 /** Derives from a frame what a wipe or a forced new cluster has left to repair, and the next step of the repair. */
 
+import { type FailedStart, isFailedStart } from '../sim/index.ts';
 import { canLead } from './availability/index.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
 import { isPresent } from './frame/membership.ts';
@@ -15,7 +16,7 @@ export interface Recovery {
    * learning that. `unsafePanic`: it has panicked although no data was discarded, so an unsafe switch is the cause. The others are
    * the reasons for which its process ended.
    */
-  readonly problem: 'wiped' | 'former' | 'rejected' | 'panic' | 'unsafePanic' | 'alreadyBootstrapped' | 'noPeers' | 'notListed';
+  readonly problem: 'wiped' | 'former' | 'rejected' | 'panic' | 'unsafePanic' | FailedStart;
   /** A membership change needs a quorum; `quorum` means that there is none. Undefined: replacing the member is not the remedy. */
   readonly step: 'quorum' | 'remove' | 'add' | undefined;
   /** For `former`: the member that forced the new cluster, and the number of committed entries that it lacked. */
@@ -44,7 +45,7 @@ export function recoveryOf(frame: Frame): Recovery | undefined {
 function problemOf({ newCluster, members }: Frame, member: MemberFrame): Recovery['problem'] | undefined {
   const { health, ending, isWiped, former } = member;
   if (health === 'up') return undefined;
-  if (ending === 'alreadyBootstrapped' || ending === 'noPeers' || ending === 'notListed') return ending;
+  if (isFailedStart(ending)) return ending;
   if (isWiped === true) return member.isDestroyed ? undefined : 'wiped';
   if (ending === 'panic') return newCluster !== undefined || members.some(({ wasWiped }) => wasWiped) ? ending : 'unsafePanic';
   if (former === undefined || isPresent(member) || newCluster?.index === 0) return undefined;

@@ -85,7 +85,7 @@ test('the headline names dropped messages, unless a member crashes at the same i
   const after = (faults: readonly Fault[]) => explain(frameAfter(frame, faults), { resultsAfter: 0 });
   const to = appends.map((flight) => `n${flight.to}`).sort();
   expect(to).toHaveLength(3);
-  expect(after(drops).activity).toEqual({ type: 'dropped', message: 'MsgApp', from: `n${from}`, to, others: 0 });
+  expect(after(drops).activity).toEqual({ type: 'dropped', message: 'MsgApp', from: `n${from}`, members: to, others: 0 });
   expect(after([...drops, { type: 'crash', member: from }]).why.type).toBe('firstTimer');
 });
 

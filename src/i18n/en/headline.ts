@@ -5,7 +5,7 @@ import type { ClusterActivity, LeaderStatus, ServiceStatus } from '../../view/ex
 import type { ClientName } from './clientName.ts';
 import { describeBreach, refused, seconds, why } from './headlineReasons.ts';
 import { list, listWithVerb, plural } from './lists.ts';
-import { describeLoss } from './recovery.ts';
+import { describeLoss, FAILED_STARTS } from './recovery.ts';
 import { describeChanges, describeCompaction } from './results.ts';
 
 /** Results and faults have their own messages. */
@@ -98,12 +98,14 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
     }
     case 'dropped': {
       const others = news.others === 0 ? '' : `, and ${plural(news.others, 'other message')}`;
-      return `Dropped: ${news.message || 'a message'} from ${news.from} to ${list(news.to)}${others}.`;
+      return `Dropped: ${news.message || 'a message'} from ${news.from} to ${list(news.members)}${others}.`;
     }
     case 'campaigns':
       return `${listWithVerb(news.candidates, 'asks', 'ask')} to be elected.`;
     case 'noWinner':
       return `The votes are split: no one wins term ${news.term}.`;
+    case 'splitVote':
+      return `The votes of term ${news.term} were split: no one won.`;
     case 'notElected': {
       const leads = status?.type === 'leads' ? `: ${status.leader} still leads` : '';
       return `${news.candidate} was not elected${news.refusal === 'newerLog' ? ': its log is too old' : leads}.`;
@@ -142,9 +144,11 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
       return `${parts.filter(Boolean).join(', and ')}: a majority is ${news.needed} of ${news.voters}.`;
     }
     case 'follows': {
-      const verb = news.isNew
-        ? listWithVerb(news.members, 'has joined', 'have joined')
-        : listWithVerb(news.members, 'is back', 'are back');
+      if (news.arrival === 'otherLeader') return `${listWithVerb(news.members, 'follows', 'follow')} ${news.leader}.`;
+      const verb =
+        news.arrival === 'joined'
+          ? listWithVerb(news.members, 'has joined', 'have joined')
+          : listWithVerb(news.members, 'is back', 'are back');
       return `${verb}, as ${news.members.length === 1 ? 'a follower' : 'followers'} of ${news.leader}${news.isLearner ? ' without a vote' : ''}.`;
     }
     case 'caughtUp':
@@ -181,9 +185,11 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
     case 'newCluster':
       return `${news.member} forced a new cluster. ${describeLoss(news.lost)}`;
     case 'exited':
-      return `${list(news.members)} exited with an error.`;
+      return news.cause && news.members.length === 1
+        ? FAILED_STARTS[news.cause]({ name: list(news.members) })
+        : `${list(news.members)} exited with an error.`;
     case 'leaseExpired':
-      return `${news.count === 1 ? 'A lease' : `${counted(news.count)} leases`} expired, which ${describeChanges(news.changes)}.`;
+      return `${news.count === 1 ? 'A lease' : `${counted(news.count)} leases`} expired${news.fastClock ? ` by ${news.fastClock}’s fast clock` : ''}, which ${describeChanges(news.changes)}.`;
     case 'autoCompacted':
       return `Automatic compaction ran. ${describeCompaction(news.revision)[0]}`;
     case 'replaces':

@@ -3,11 +3,15 @@ import type { Recovery } from '../../view/index.ts';
 
 type Texts = Readonly<Record<Recovery['problem'], (recovery: Recovery) => string>>;
 
-const problems: Texts = {
-  wiped: ({ name }) => `${name} has lost its data, including its votes and the entries that it acknowledged.`,
+export const FAILED_STARTS = {
   alreadyBootstrapped: ({ name }) => `${name} exited with status 1: it has run before, but its data is gone.`,
   noPeers: ({ name }) => `${name} exited with status 1: no peer responded with the member list.`,
   notListed: ({ name }) => `${name} exited with status 1: it is not in the member list.`,
+} satisfies Record<string, (member: Pick<Recovery, 'name'>) => string>;
+
+const problems: Texts = {
+  wiped: ({ name }) => `${name} has lost its data, including its votes and the entries that it acknowledged.`,
+  ...FAILED_STARTS,
   panic: ({ name }) => `${name} panicked, as etcd does, and exited with status 2.`,
   unsafePanic: ({ name }) => `${name} panicked: with a rule off, it reached a state that Raft treats as impossible.`,
   former: ({ forced }) => `${forced?.name} forced a new cluster and removed the other members. ${describeLoss(forced?.lost ?? 0)}`,

@@ -5,7 +5,7 @@ import type { LeaderStatus, ServiceStatus } from '../../view/explainHeadline.ts'
 import type { ActivityContext, headline as english, HeadlineActivity } from '../en/headline.ts';
 import { spaced } from './clientName.ts';
 import { describeBreach, list, refused, seconds, why } from './headlineReasons.ts';
-import { describeLoss } from './recovery.ts';
+import { describeLoss, FAILED_STARTS } from './recovery.ts';
 import { describeChanges, describeCompaction } from './results.ts';
 
 export const headline: typeof english = {
@@ -65,11 +65,13 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
       return count === 1 ? `已提交的写入丢失了：${write}。` : `${count} 条已提交的写入丢失了，最后一条是 ${write}。`;
     }
     case 'dropped':
-      return `已丢弃 ${news.from} 发往 ${list(news.to)} 的${news.message ? ` ${news.message}` : '消息'}${news.others === 0 ? '' : `，以及另外 ${news.others} 条消息`}。`;
+      return `已丢弃 ${news.from} 发往 ${list(news.members)} 的${news.message ? ` ${news.message}` : '消息'}${news.others === 0 ? '' : `，以及另外 ${news.others} 条消息`}。`;
     case 'campaigns':
       return `${list(news.candidates)} 正在竞选 Leader。`;
     case 'noWinner':
       return `选票被瓜分：任期 ${news.term} 无人当选。`;
+    case 'splitVote':
+      return `任期 ${news.term} 的选票被瓜分，无人当选。`;
     case 'notElected': {
       const leads = status?.type === 'leads' ? `：Leader 仍是 ${status.leader}` : '';
       return `${news.candidate} 竞选失败${news.refusal === 'newerLog' ? '：它的日志太旧' : leads}。`;
@@ -104,7 +106,8 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
       return `${parts.filter(Boolean).join('，')}：多数派需要 ${news.voters} 个节点中的 ${news.needed} 个。`;
     }
     case 'follows':
-      return `${list(news.members)} ${news.isNew ? '已加入' : '回来了'}，成为 ${news.leader} 的 Follower${news.isLearner ? '，没有投票权' : ''}。`;
+      if (news.arrival === 'otherLeader') return `${list(news.members)} 改为跟随 ${news.leader}。`;
+      return `${list(news.members)} ${news.arrival === 'joined' ? '已加入' : '回来了'}，成为 ${news.leader} 的 Follower${news.isLearner ? '，没有投票权' : ''}。`;
     case 'caughtUp':
       if (news.entries !== undefined) return `${list(news.members)} 已追上进度：补了 ${news.entries} 个条目。`;
       return `${list(news.members)} 靠${isSimple ? '完整的数据副本' : '快照'}追上了进度。`;
@@ -136,9 +139,11 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
     case 'newCluster':
       return `${news.member} 强制建立了新集群，${describeLoss(news.lost)}`;
     case 'exited':
-      return `${list(news.members)} 报错退出。`;
+      return news.cause && news.members.length === 1
+        ? FAILED_STARTS[news.cause]({ name: list(news.members) })
+        : `${list(news.members)} 报错退出。`;
     case 'leaseExpired':
-      return `${news.count === 1 ? '' : `${news.count} 个`}租约过期，${describeChanges(news.changes)}。`;
+      return `${news.fastClock ? `按 ${news.fastClock} 偏快的时钟，` : ''}${news.count === 1 ? '' : `${news.count} 个`}租约过期，${describeChanges(news.changes)}。`;
     case 'autoCompacted':
       return `已自动压缩：${describeCompaction(news.revision)[0]}`;
     case 'replaces':

@@ -1,17 +1,21 @@
 /** Chinese messages of the recovery notice. */
-import type { recovery as english } from '../en/recovery.ts';
+import type { recovery as english, FAILED_STARTS as englishStarts } from '../en/recovery.ts';
 
 export function describeLoss(count: number): string {
   return count === 0 ? '已提交的条目全部保留。' : `丢失了 ${count} 条已提交的条目。`;
 }
 
+export const FAILED_STARTS: typeof englishStarts = {
+  alreadyBootstrapped: ({ name }) => `${name} 以状态码 1 退出：它曾经运行过，数据却已丢失。`,
+  noPeers: ({ name }) => `${name} 以状态码 1 退出：没有节点返回节点列表。`,
+  notListed: ({ name }) => `${name} 以状态码 1 退出：它不在节点列表中。`,
+};
+
 export const recovery: typeof english = {
   title: '恢复',
   what: {
     wiped: ({ name }) => `${name} 的数据已丢失，包括它投过的票和确认过的条目。`,
-    alreadyBootstrapped: ({ name }) => `${name} 以状态码 1 退出：它曾经运行过，数据却已丢失。`,
-    noPeers: ({ name }) => `${name} 以状态码 1 退出：没有节点返回节点列表。`,
-    notListed: ({ name }) => `${name} 以状态码 1 退出：它不在节点列表中。`,
+    ...FAILED_STARTS,
     panic: ({ name }) => `${name} 和真实的 etcd 一样发生 panic，以状态码 2 退出。`,
     unsafePanic: ({ name }) => `${name} 发生 panic：有规则被关闭，它进入了 Raft 认为不可能出现的状态。`,
     former: ({ forced }) => `${forced?.name} 强制建立了新集群，移除了其他节点，${describeLoss(forced?.lost ?? 0)}`,

@@ -55,7 +55,9 @@ export const STOP_REASONS = [
 ] as const;
 export type StopReason = (typeof STOP_REASONS)[number];
 
-export function isFailedStart(reason: string | undefined): boolean {
+export type FailedStart = 'alreadyBootstrapped' | 'noPeers' | 'notListed';
+
+export function isFailedStart(reason: string | undefined): reason is FailedStart {
   return reason === 'alreadyBootstrapped' || reason === 'noPeers' || reason === 'notListed';
 }
 

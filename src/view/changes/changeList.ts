@@ -48,7 +48,8 @@ function merge(earlier: Change, later: ChangeData, elapsed: number, { electionTi
     const { id: _, at: __, ...before } = earlier;
     if (isTogether && deepEqual({ ...before, members: later.members }, later))
       return { ...later, members: union(earlier.members, later.members) };
-    return later.type !== 'replaces' && earlier.members.every((name) => later.members.includes(name)) ? later : undefined;
+    const isState = later.type !== 'replaces' && later.type !== 'dropped';
+    return isState && earlier.members.every((name) => later.members.includes(name)) ? later : undefined;
   }
   if (!isTogether) return undefined;
   // A watch that fails at once has never watched.

@@ -1,4 +1,5 @@
 /** Compares a frame's members, leadership, majority and configuration with the facts from before. It does not ask what caused a difference. */
+import { isFailedStart } from '../../sim/index.ts';
 import { absenceOf, canLead, countVoters, hears, leaderWithQuorum, reaches, reachesQuorum } from '../availability/index.ts';
 import { activeFaultsOf } from '../fold/faults/table.ts';
 import type { ActionChange, ChangeData, ClusterFacts, MemberFacts, Presence, VoterShortage } from '../frame/changeTypes.ts';
@@ -7,7 +8,8 @@ import { hasNewerLog } from '../frame/lookup.ts';
 import { membershipStatusOf } from '../frame/membership.ts';
 import { safetyBreachOf } from '../selectors/safetyBreach.ts';
 
-const NEW_MEMBER: MemberFacts = { presence: 'absent', since: 0, isNew: true, leads: 0, campaigns: 0 };
+const NO_REPAIRS: readonly string[] = ['cut', 'isolate', 'stop', 'pause', 'shutdown', 'call'];
+const NEW_MEMBER: MemberFacts = { presence: 'absent', since: 0, arrival: 'joined', leads: 0, campaigns: 0 };
 
 /** @param actions those of the frame's instant, which come first in the result */
 export function compareCluster(
@@ -20,14 +22,18 @@ export function compareCluster(
   const leader = leaderWithQuorum(frame);
   const breach = safetyBreachOf(frame);
   const isJoint = config.votersOutgoing.length > 0;
+  const mayBeRepaired = actions.some(({ action }) => !NO_REPAIRS.includes(action.is));
   const pairs = frame.members.map((member) => {
     const old = before.members[member.ordinal - 1] ?? NEW_MEMBER;
-    return { member, old, now: factsOf(frame, member, old, leader, shortage === undefined) };
+    const presence = presenceOf(frame, member, old, leader, shortage === undefined);
+    return { member, old, now: factsOf(member, old, presence, mayBeRepaired) };
   });
   const winner = pairs.find(({ old, now }) => now.leads > 0 && old.leads === 0)?.member;
+  const begun = pairs.flatMap(({ old, now }) => (now.campaigns > old.campaigns ? now.campaigns : []));
   const facts: ClusterFacts = {
     ...before,
-    ...(winner && { rejections: [] }),
+    campaigns: [...before.campaigns, ...begun].filter((term) => term >= Math.max(...begun) - 1),
+    ...(winner && { rejections: [], campaigns: [] }),
     members: pairs.map(({ now }) => now),
     shortage,
     hasHadLeader: before.hasHadLeader || frame.lastLedTerm > 0,
@@ -48,6 +54,7 @@ export function compareCluster(
     ...pairs.map(({ member, old, now }) => leadershipEnd(frame, member, old, now)),
     ...pairs.map(({ member, old, now }) => presenceChange(frame, member, old, now, leader)),
     shortage?.running !== before.shortage?.running && (shortage ? { type: 'majorityLost', ...shortage } : { type: 'majorityBack' }),
+    winner && splitVoteBefore(frame, winner.term, before),
     winner && rejectedCandidates(frame, winner, before),
     ...pairs.map(({ member, old, now }) => electionChange(frame, member, old, now, before)),
     facts.loss && facts.loss.since !== before.loss?.since && { type: 'committedLoss', loss: facts.loss },
@@ -70,18 +77,18 @@ function voterShortageIn(frame: Frame): VoterShortage | undefined {
 }
 
 function factsOf(
-  frame: Frame,
-  member: MemberFrame,
+  { role, term, since, former }: MemberFrame,
   old: MemberFacts,
-  leader: MemberFrame | undefined,
-  hasMajority: boolean,
+  presence: Presence,
+  mayBeRepaired: boolean,
 ): MemberFacts {
-  const { role, term, since, former } = member;
-  const presence = presenceOf(frame, member, old, leader, hasMajority);
+  const hasLeftCut = old.presence === 'cutOff' && !mayBeRepaired && since === old.since;
+  const isOtherLeader = presence !== 'cutOff' && (hasLeftCut || (old.presence === 'returning' && old.arrival === 'otherLeader'));
+  const isNew = presence === 'absent' || (old.arrival === 'joined' && old.presence !== 'present');
   return {
     presence,
     since,
-    isNew: presence === 'absent' || (old.isNew && presence !== 'present'),
+    arrival: isNew ? 'joined' : isOtherLeader ? 'otherLeader' : 'back',
     leads: role === 'leader' && former === undefined ? term : 0,
     campaigns: role === 'candidate' && former === undefined ? term : 0,
   };
@@ -114,13 +121,15 @@ function presenceChange(
   frame: Frame,
   member: MemberFrame,
   old: MemberFacts,
-  { presence, since }: MemberFacts,
+  { presence, since, arrival }: MemberFacts,
   leader: MemberFrame | undefined,
 ): ChangeData | false | undefined {
   const members = [member.name];
   const isOtherProcess = since !== old.since;
   if (member.health !== 'up' && isOtherProcess && !['crash', 'shutdown', 'removed'].includes(member.ending ?? 'crash'))
-    return { type: member.health === 'threw' ? 'threw' : 'exited', members };
+    return member.health === 'threw'
+      ? { type: 'threw', members }
+      : { type: 'exited', members, cause: isFailedStart(member.ending) ? member.ending : undefined };
   if (presence === old.presence && (!isOtherProcess || presence === 'stopped')) return undefined;
   switch (presence) {
     case 'absent':
@@ -128,10 +137,7 @@ function presenceChange(
     case 'returning':
       return isOtherProcess && { type: 'starting', members };
     case 'present':
-      return (
-        leader &&
-        leader !== member && { type: 'follows', members, leader: leader.name, isNew: old.isNew, isLearner: member.isLearner }
-      );
+      return leader && leader !== member && { type: 'follows', members, leader: leader.name, arrival, isLearner: member.isLearner };
     case 'cutOff':
       return { type: presence, members, lost: leader === undefined ? 'majority' : hears(frame, leader, member) ? 'from' : 'to' };
     default:
@@ -166,6 +172,13 @@ function electionChange(
   return now.leads > 0 && old.leads === 0 && { type: 'elected', leader: name, term, voters, from, isFirst };
 }
 
+function splitVoteBefore({ members }: Frame, wonTerm: number, { campaigns }: ClusterFacts): ChangeData | false {
+  const term = wonTerm - 1;
+  // A remaining candidate may still receive delayed votes.
+  const isOver = !members.some((member) => member.term === term && member.role !== 'follower' && member.role !== 'preCandidate');
+  return isOver && campaigns.filter((each) => each === term).length > 1 && { type: 'splitVote', term };
+}
+
 /** The candidates whose logs were too old to win, even with every vote that was not rejected. */
 function rejectedCandidates(frame: Frame, winner: MemberFrame, { rejections }: ClusterFacts): ChangeData | false {
   const couldWin = (member: MemberFrame) => {
@@ -178,7 +191,8 @@ function rejectedCandidates(frame: Frame, winner: MemberFrame, { rejections }: C
     );
     return have >= needed;
   };
-  const members = frame.members.filter((member) => member !== winner && reachesQuorum(frame, member) && !couldWin(member));
+  const rejected = frame.members.filter(({ ordinal }) => rejections.some(({ candidate }) => candidate === ordinal));
+  const members = rejected.filter((member) => member !== winner && reachesQuorum(frame, member) && !couldWin(member));
   return members.length > 0 && { type: 'oldLog', members: members.map(({ name }) => name) };
 }
 

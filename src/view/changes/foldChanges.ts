@@ -9,6 +9,7 @@ import {
   BootRow,
   isFault,
   MESSAGE_CODE,
+  MessageFaultRow,
   REFUSAL_CODE,
   RefusalRow,
   ROLE_CODE,
@@ -25,6 +26,7 @@ import { type Fold, type FoldContext, isFormer } from '../fold/state.ts';
 import type { ChangeData } from '../frame/changeTypes.ts';
 import type { Frame } from '../frame/frame.ts';
 import { logTerm } from '../frame/lookup.ts';
+import { MESSAGE_TYPE_OF } from '../frame/messageTypes.ts';
 import { withChanges } from './changeList.ts';
 import { compareCluster } from './clusterChanges.ts';
 import { beginCommandCall, endCommandCall, waitingRequests, withWriteOutcome } from './commandChanges.ts';
@@ -103,6 +105,13 @@ export function afterRow(fold: Fold, row: Row, context: FoldContext): void {
       if (isNew && RefusalRow.code(row) === REFUSAL_CODE.newerLog)
         state.cluster = { ...state.cluster, rejections: [...rejections, { voter: row.a, candidate: row.b }] };
       return;
+    }
+    case ROW_KIND.messageFault: {
+      // Other rules last, and may drop any number of messages.
+      const kind = fold.flights.get(row.ref)?.kind;
+      if (kind === undefined || context.actions.get(MessageFaultRow.order(row))?.type !== 'dropNext') return;
+      addChange(fold, { type: 'dropped', message: MESSAGE_TYPE_OF[kind], from: `n${row.a}`, members: [`n${row.b}`], others: 0 });
+      break;
     }
     case ROW_KIND.copy:
       state.hasCopies = true;

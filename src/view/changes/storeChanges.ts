@@ -28,8 +28,11 @@ export function applyEntries(fold: Fold, member: FoldedMember, row: Row, context
     const changes = keysChangedAt(context.notes, row, index);
     if (changes.length > 0) state.lastWrite = index;
     if (entry === undefined || isWorkloadCall(entry.call)) continue;
-    if (isLeaseRevoke(entry) && state.leases.delete(entry.key) && entry.call === 0)
-      addChange(fold, { type: 'leaseExpired', count: 1, lease: entry.key, index, changes: summarizeKeys(changes) });
+    const timer = isLeaseRevoke(entry) ? state.leases.get(entry.key) : undefined;
+    if (timer !== undefined && state.leases.delete(timer.id) && entry.call === 0) {
+      const clock = machineOf(fold.faults.machines, timer.leader).clock.rate > 1 && { fastClock: `n${timer.leader}` };
+      addChange(fold, { type: 'leaseExpired', count: 1, lease: timer.id, index, changes: summarizeKeys(changes), ...clock });
+    }
     if (entry.kind === 'compact' && entry.call === 0) addChange(fold, { type: 'autoCompacted', revision: Number(entry.key) });
     if (changes.length === 0) continue;
     awaitEvents(fold, changes, ApplyRow.revision(row) - (row.index - index), row.time);

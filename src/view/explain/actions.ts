@@ -45,6 +45,6 @@ function explainDropped({ time, flights }: Frame, at: number): Finding | undefin
   if (first === undefined) return undefined;
   const message = MESSAGE_TYPE_OF[first.kind];
   const alike = dropped.filter(({ from, kind }) => from === first.from && MESSAGE_TYPE_OF[kind] === message);
-  const to = [...new Set(alike.map((flight) => `n${flight.to}`))].sort();
-  return { activity: { type: 'dropped', message, from: `n${first.from}`, to, others: dropped.length - alike.length } };
+  const members = [...new Set(alike.map((flight) => `n${flight.to}`))].sort();
+  return { activity: { type: 'dropped', message, from: `n${first.from}`, members, others: dropped.length - alike.length } };
 }

@@ -95,6 +95,7 @@ export function explainChange(change: Change, situation: Situation): Finding | u
     case 'autoCompacted':
     case 'storedOn':
     case 'exited':
+    case 'dropped':
       return stated();
     // `withUnsafeSwitches` states a breach for as long as it lasts.
     case 'breach':
@@ -129,6 +130,7 @@ function explainUnderLeader(
       );
     }
     case 'oldLog':
+    case 'splitVote':
       return stated();
     case 'transfer':
       return explainTransfer(frame, leader);

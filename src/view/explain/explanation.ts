@@ -95,14 +95,6 @@ export type ClusterActivity =
   | { readonly type: 'lostWrite'; readonly write: LostWrite }
   /** An open command, by the name that was typed. `completes` is `uncertain` while a fault or an election holds it up. */
   | ({ readonly type: 'command'; readonly command: string; readonly call: number; readonly phase: CommandPhase } & Prospect)
-  /** The user has just dropped messages of one type from one sender, and `others` further ones. `message` is '' for a peer call. */
-  | {
-      readonly type: 'dropped';
-      readonly message: string;
-      readonly from: string;
-      readonly to: readonly string[];
-      readonly others: number;
-    }
   /** A fault or repair that has no activity of its own. `isActive`: it is in the list of active faults. */
   | { readonly type: 'fault'; readonly fault: ActionDescription; readonly isActive: boolean }
   /** They ask for pre-votes or votes. */

@@ -8,7 +8,7 @@ const TYPES: Readonly<Record<ChangeKind, readonly Change['type'][]>> = {
   lostData: ['committedLoss', 'writeLost', 'newCluster', 'breach'],
   majority: ['majorityLost', 'majorityBack', 'alarm'],
   result: ['result', 'watching', 'waits', 'tookEffect'],
-  leader: ['elected', 'oldLog', 'steppedDown', 'campaigned', 'transfer'],
+  leader: ['elected', 'splitVote', 'oldLog', 'steppedDown', 'campaigned', 'transfer'],
   client: ['watchEvents', 'watchMissed', 'watchBroken', 'watchResumed', 'lock', 'leasesRestarted', 'leaseExpired', 'autoCompacted'],
   member: [],
   action: ['action'],

@@ -74,7 +74,7 @@ export function createChangeState(members: number): ChangeState {
     found: [],
     mayClusterDiffer: false,
     cluster: {
-      members: voters.map(() => ({ presence: 'present', since: 0, isNew: false, leads: 0, campaigns: 0 })),
+      members: voters.map(() => ({ presence: 'present', since: 0, arrival: 'back', leads: 0, campaigns: 0 })),
       shortage: undefined,
       hasHadLeader: false,
       voters,
@@ -84,6 +84,7 @@ export function createChangeState(members: number): ChangeState {
       loss: undefined,
       breach: undefined,
       rejections: [],
+      campaigns: [],
     },
     applied: 0,
     lastWrite: 0,

@@ -1,6 +1,6 @@
 /** The types of the list of changes. `../changes` computes it. Members are identified by name, and times are virtual µs. */
 import type { Chunks } from '../../base/index.ts';
-import type { StoreNote } from '../../sim/index.ts';
+import type { FailedStart, StoreNote } from '../../sim/index.ts';
 import type { RequestState } from './callPhase.ts';
 import type { KeyChanges } from './commandResult.ts';
 import type { ActionDescription } from './faultTypes.ts';
@@ -68,6 +68,8 @@ export type StatedChange =
   | ({ readonly type: 'oldLog' } & OfMembers)
   /** They have raised the term. The election of a leader in that term replaces this. */
   | ({ readonly type: 'campaigned'; readonly term: number } & OfMembers)
+  /** Several members were candidates in `term`, and none won. It is listed with the next election. Raft §5.2. */
+  | { readonly type: 'splitVote'; readonly term: number }
   /** Thesis §3.10. */
   | { readonly type: 'transfer'; readonly to: string }
   | ({ readonly type: 'majorityLost' } & VoterShortage)
@@ -84,11 +86,14 @@ export type StatedChange =
   /** Joint consensus. Raft §6. */
   | { readonly type: 'joint' }
   /** `blocked`: they wait for an fsync that outlasts an election timeout. `starting`: they have not heard from a leader yet. */
-  | ({ readonly type: 'stopped' | 'paused' | 'blocked' | 'shuttingDown' | 'threw' | 'starting' | 'exited' } & OfMembers)
+  | ({ readonly type: 'stopped' | 'paused' | 'blocked' | 'shuttingDown' | 'threw' | 'starting' } & OfMembers)
+  | ({ readonly type: 'exited'; readonly cause?: FailedStart | undefined } & OfMembers)
+  /** Messages of one type to `members`, and `others` further ones. `message` is '' for a peer call. */
+  | ({ readonly type: 'dropped'; readonly message: string; readonly from: string; readonly others: number } & OfMembers)
   /** Their messages `to` the leader are lost, or only those `from` it. Without a working leader, they reach no `majority`. */
   | ({ readonly type: 'cutOff'; readonly lost: 'to' | 'from' | 'majority' } & OfMembers)
-  /** After a start, a pause or a cut. `isNew`: for the first time. */
-  | ({ readonly type: 'follows'; readonly leader: string; readonly isNew: boolean; readonly isLearner: boolean } & OfMembers)
+  /** After a start, a pause or a cut. */
+  | ({ readonly type: 'follows'; readonly leader: string; readonly arrival: Arrival; readonly isLearner: boolean } & OfMembers)
   /** They reach the leader, but have not applied entries that another member has. */
   | ({ readonly type: 'fallsBehind' } & OfMembers)
   /** `entries` is undefined if a snapshot has brought them. */
@@ -120,6 +125,8 @@ export type StatedChange =
       readonly lease: string;
       readonly index: number;
       readonly changes: KeyChanges;
+      /** The leader that counted it down, if its clock runs fast. */
+      readonly fastClock?: string;
     }
   /** Undefined: it is cleared. */
   | { readonly type: 'alarm'; readonly alarm: StoreNote['alarm'] }
@@ -179,12 +186,15 @@ export interface LeaseTimer {
 /** `returning`: it could follow a leader again, and does not yet. `absent`: it is no member, or has never run. */
 export type Presence = 'present' | 'returning' | 'cutOff' | 'stopped' | 'paused' | 'blocked' | 'shuttingDown' | 'absent';
 
+/** `otherLeader`: no fault was repaired, but the leader that it could not reach no longer leads. */
+export type Arrival = 'joined' | 'back' | 'otherLeader';
+
 export interface MemberFacts {
   readonly presence: Presence;
   /** When its process last booted or stopped. */
   readonly since: number;
-  /** It has not followed a leader since it was added. */
-  readonly isNew: boolean;
+  /** How it has come, or will come, to follow a leader. */
+  readonly arrival: Arrival;
   /** The term that it leads, and the one in which it is a candidate; 0 = none. */
   readonly leads: number;
   readonly campaigns: number;
@@ -206,6 +216,8 @@ export interface ClusterFacts {
   readonly breach: SafetyBreach['type'] | undefined;
   /** The votes and pre-votes that were rejected for an old log, since the last election. */
   readonly rejections: readonly { readonly voter: number; readonly candidate: number }[];
+  /** The term of each campaign since the last election. Only those of the latest two terms are kept. */
+  readonly campaigns: readonly number[];
   /** The latest MsgTimeoutNow. */
   readonly transfer?: { readonly from: string; readonly to: string; readonly term: number };
 }

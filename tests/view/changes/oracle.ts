@@ -179,6 +179,13 @@ const TRUTHS: {
     return cause === (now.term > old.term ? 'laterTerm' : now.voters?.includes(now.ordinal) ? 'noQuorum' : 'removed');
   },
   campaigned: each((now, old, _, { term }) => now.campaigns && now.term === term && (old?.term ?? 0) <= term),
+  splitVote: ({ term }, { after, past }) => {
+    const isOver = !after.members.some((member) => member.term === term && (member.leads || member.campaigns));
+    return (
+      isOver && (!past.isSafe || !past.applied.includes(term)) && after.members.some((member) => member.leads && member.term > term)
+    );
+  },
+  dropped: (_, { released }) => released.rows.some(({ kind }) => kind === ROW_KIND.messageFault),
   transfer: ({ to }, { before, after }) =>
     [...before.members, ...after.members].some(({ transferee }) => transferee === memberIn(after, to)?.id),
   majorityLost: ({ running, needed, voters }, { after, past }) =>

@@ -88,6 +88,8 @@ export function randomRun(seed: number): RecordedRun {
     add(at + below(prng, 3 * SECOND), () => actInline(run, { type: end, client }));
   }
   add(START - below(prng, SECOND), () => own.enter(LEASE_CLIENT, `lease grant ${2 + below(prng, 6)}`, [member()]));
+  const [from, to] = [member(), member()];
+  if (from !== to) add(END, () => actInline(run, { type: 'dropNext', message: 'MsgHeartbeat', links: [[from, to]] }));
   add(END + 4 * SECOND, () => undefined);
   const rows: Row[] = [];
   for (const { at, act } of agenda.sort((a, b) => a.at - b.at)) {

@@ -9,7 +9,7 @@ import { expect, test } from 'vitest';
 import { CHANGE_TYPES, checkChanges, type Verdict } from './oracle.ts';
 import { randomRun, seedsOf } from './randomRuns.ts';
 
-const SEEDS = seedsOf(1, [2, 4, 22, 23, 31, 37, 77, 84, 99]);
+const SEEDS = seedsOf(1, [2, 4, 20, 22, 23, 31, 37, 41, 77, 84, 99]);
 const verdicts = new Map<number, Verdict>();
 
 function verdictOf(seed: number): Verdict {

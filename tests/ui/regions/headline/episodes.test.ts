@@ -311,7 +311,7 @@ test('a leader that is elected after a triggered campaign does not "still" lead'
   const { type } = openCluster(3);
   await type('fault stop 3', 0.5);
   const lines = await type('fault timeout 1,2', 6);
-  expect(lines.at(-1)).toMatch(/^n\d is the new leader/);
+  expect(lines.at(-1)).toMatch(/n\d is the new leader/);
   expect(lines.join()).not.toContain('still leads');
 });
 
@@ -326,4 +326,40 @@ test('the only member of a forced new cluster catches up with no one', async () 
 test('the start of a member that is running is no news', async () => {
   const { type } = openCluster(3);
   expect((await type('fault start 1', 1)).join()).not.toContain('Starting');
+});
+
+test('a member that follows another leader is not "back", since none of its links was healed', async () => {
+  const { type, latest } = openCluster(3);
+  await type('fault cut 1>3');
+  await type('fault cut 2>3', 7);
+  expect(latest()).toContain('n1 follows n2.');
+  await type('fault heal', 1);
+  expect(latest()).toContain('n3 is back, as a follower of n2.');
+});
+
+test('a split vote is listed with the election that follows it', async () => {
+  const { type, latest } = openCluster(3);
+  await type('fault stop 3', 1.1);
+  await type('fault timeout 1,2', 6);
+  expect(latest().slice(1, 4)).toEqual([
+    'n1 and n2 started an election, for term 2.',
+    'The votes of term 2 were split: no one won.',
+    expect.stringMatching(/^n\d is the new leader, in term 3/),
+  ]);
+});
+
+test('the message that a rule drops once is listed', async () => {
+  const { type, latest } = openCluster(3);
+  await type('fault drop next MsgApp 3>1');
+  await type('put a 1', 1, 3);
+  expect(latest().slice(1, 3)).toEqual(['Dropped: MsgApp from n3 to n1.', 'Stored: a = 1.']);
+});
+
+test('a failed start and an early expiry name their causes', async () => {
+  const { type, latest } = openCluster(3);
+  await type('fault clock 3 x5');
+  await type('lease grant 20', 6);
+  expect(latest().join()).toContain('A lease expired by n3’s fast clock');
+  for (const line of ['fault stop 2', 'fault wipe 2', 'fault start 2']) await type(line, 1);
+  expect(latest()).toContain('n2 exited with status 1: it has run before, but its data is gone.');
 });
