@@ -157,7 +157,7 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
     case 'starting':
       return `${listWithVerb(news.members, 'is running, and knows', 'are running, and know')} no leader yet.`;
     case 'storedOn':
-      return `The write is on ${news.count} of ${news.count + news.members.length}, without ${list(news.members)}.`;
+      return `${news.command ? `“${news.command}”` : 'The write'} is on ${news.count} of ${news.count + news.members.length}, without ${list(news.members)}.`;
     case 'writeLost':
       return news.isHeld
         ? `The ${nameWrite(news.write)} can never be committed.`
@@ -202,7 +202,7 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
     case 'fallsBehind':
       return `${listWithVerb(news.members, 'is', 'are')} behind.`;
     case 'transfer':
-      return `The leader hands over to ${news.to}.`;
+      return `The leader starts to hand over to ${news.to}.`;
     case 'transferPending':
       return 'The leader tries to hand over, and drops new writes.';
     case 'transferFailed':

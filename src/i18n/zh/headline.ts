@@ -114,7 +114,7 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
     case 'starting':
       return `${list(news.members)} 已在运行，还不知道谁是 Leader。`;
     case 'storedOn':
-      return `${news.count + news.members.length} 个节点中 ${news.count} 个有这条写入，${list(news.members)} 没有。`;
+      return `${news.count + news.members.length} 个节点中 ${news.count} 个有${news.command ? `“${news.command}”的` : '这条'}写入，${list(news.members)} 没有。`;
     case 'writeLost':
       return news.isHeld ? `写入 ${news.write} 再也无法提交。` : `未提交的写入 ${news.write} 丢失了。`;
     case 'tookEffect':

@@ -105,6 +105,10 @@ export function activityOf(frame: Frame, change: Exclude<Change, ActionChange>):
         return { type: 'lock', status: { ...status, departure: { ...status.departure, isUnaware: change.isPaused } } };
       return { type: 'lock', status: status.state === 'holding' ? { ...status, isUnaware: false } : status };
     }
+    case 'storedOn': {
+      const { id: _, at, ...activity } = change;
+      return { ...activity, command: overtakenCommand(frame, change.call, at) };
+    }
     case 'committedLoss': {
       const write = frame.unsafe.length === 0 ? describeLoss(frame, change.loss) : undefined;
       return write && { type: 'lostWrite', write };
@@ -123,10 +127,19 @@ function frameAt(frame: Frame, { at: time, history }: Change): Frame {
   return { ...frame, ...history, time, changes, revisionAt, texts };
 }
 
-export function resultActivity(result: CommandResult, { timing, callIndex }: Frame): ClusterActivity {
+/** The text of a command after which another was typed by `time`. "The put" would be read as the later one. */
+function overtakenCommand({ changeList }: Frame, call: number, time: number): string | undefined {
+  const commands = changeList.flatMap((each) => (each.type === 'action' && each.call !== undefined && each.at <= time ? each : []));
+  return commands.slice(0, -1).findLast((each) => each.call === call)?.action.text;
+}
+
+export function resultActivity(result: CommandResult, frame: Frame): ClusterActivity {
+  const { timing, callIndex } = frame;
   const { type, request, client, member, call } = result;
   if (type === 'failed' && request === 'watch' && result.error === 'no leader' && callIndex.byCall.get(call)?.watch !== undefined)
     return { type: 'watchCanceled', client, member: `n${member}` };
+  if (type === 'failed')
+    return { type: 'result', result: { ...result, typed: result.typed ?? overtakenCommand(frame, call, result.at) } };
   const elapsed = result.at - result.begunAt;
   const isSlow = ['put', 'get', 'delete', 'txn'].includes(type) && elapsed >= 2 * timing.heartbeat;
   return { type: 'result', result, duration: isSlow ? elapsed : undefined };

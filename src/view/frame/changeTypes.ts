@@ -98,8 +98,13 @@ export type StatedChange =
   | ({ readonly type: 'fallsBehind' } & OfMembers)
   /** `entries` is undefined if a snapshot has brought them. */
   | ({ readonly type: 'caughtUp'; readonly entries: number | undefined } & OfMembers)
-  /** An acknowledged write is in the logs of `count` members, and not in those of `members`. */
-  | ({ readonly type: 'storedOn'; readonly call: number; readonly count: number } & OfMembers)
+  /** An acknowledged write is in the logs of `count` members, and not in those of `members`. `command` names it, if needed. */
+  | ({
+      readonly type: 'storedOn';
+      readonly call: number;
+      readonly count: number;
+      readonly command?: string | undefined;
+    } & OfMembers)
   /** A leader has overwritten their entries. `write` is the first of those that a client requested. `isCertain` is false only in a prediction. */
   | ({ readonly type: 'replaces'; readonly isCertain: boolean; readonly write?: string | undefined } & OfMembers)
   /** A later term has committed entries without this one. `isHeld`: a running member still has it. */

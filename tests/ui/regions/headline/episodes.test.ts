@@ -363,3 +363,12 @@ test('a failed start and an early expiry name their causes', async () => {
   for (const line of ['fault stop 2', 'fault wipe 2', 'fault start 2']) await type(line, 1);
   expect(latest()).toContain('n2 exited with status 1: it has run before, but its data is gone.');
 });
+
+test('a failure names its command once another has been typed', async () => {
+  const { type, latest } = openCluster(5);
+  await type('fault split 1,3 | 2,4,5');
+  await type('put a old', 4);
+  expect((await type('put a new', 2, 2)).at(-1)).toMatch(/^“put a old” timed out\./);
+  expect(latest().slice(1, 3)).toEqual(['Stored: a = new.', 'The write is on 3 of 5, without n1 and n3.']);
+  expect(latest()[3]).toMatch(/^“put a old” timed out\./);
+});
