@@ -93,7 +93,12 @@ export type StatedChange =
   /** Their messages `to` the leader are lost, or only those `from` it. Without a working leader, they reach no `majority`. */
   | ({ readonly type: 'cutOff'; readonly lost: 'to' | 'from' | 'majority' } & OfMembers)
   /** After a start, a pause or a cut. */
-  | ({ readonly type: 'follows'; readonly leader: string; readonly arrival: Arrival; readonly isLearner: boolean } & OfMembers)
+  | ({
+      readonly type: 'follows';
+      readonly leader: string;
+      readonly arrival: MemberArrival;
+      readonly isLearner: boolean;
+    } & OfMembers)
   /** They reach the leader, but have not applied entries that another member has. */
   | ({ readonly type: 'fallsBehind' } & OfMembers)
   /** `entries` is undefined if a snapshot has brought them. */
@@ -192,14 +197,14 @@ export interface LeaseTimer {
 export type Presence = 'present' | 'returning' | 'cutOff' | 'stopped' | 'paused' | 'blocked' | 'shuttingDown' | 'absent';
 
 /** `otherLeader`: no fault was repaired, but the leader that it could not reach no longer leads. */
-export type Arrival = 'joined' | 'back' | 'otherLeader';
+export type MemberArrival = 'joined' | 'back' | 'otherLeader';
 
 export interface MemberFacts {
   readonly presence: Presence;
   /** When its process last booted or stopped. */
   readonly since: number;
   /** How it has come, or will come, to follow a leader. */
-  readonly arrival: Arrival;
+  readonly arrival: MemberArrival;
   /** The term that it leads, and the one in which it is a candidate; 0 = none. */
   readonly leads: number;
   readonly campaigns: number;
