@@ -126,7 +126,9 @@ function recentSubjects(changes: readonly Change[], situation: Situation) {
     if (change.type === 'action') action = change;
     const kind = kindOf(change);
     const isLasting = kind === 'lostData' || change.type === 'majorityLost' || change.type === 'waits';
-    const isOld = change.at < (recent[0]?.change?.at ?? 0) - horizon;
+    // An expiry may have undone an earlier write.
+    const isUndone = change.type === 'result' && recent.some((each) => each.change?.type === 'leaseExpired');
+    const isOld = isUndone || change.at < (recent[0]?.change?.at ?? 0) - horizon;
     const finding = isOld && !isLasting ? undefined : explainChange(change, situation);
     // A triggered election is about the leadership. Any other fault is news only until it has changed something.
     if (finding !== undefined && CAMPAIGNS.test(finding.activity?.type ?? '')) recent.push({ kind: 'leader', finding, change });

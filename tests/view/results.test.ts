@@ -349,7 +349,7 @@ describe('a write whose leader fails', () => {
     ask(put('x', 'second'), 3, 4_000);
     expect(ask(put('x', 'new'))).toContain('(entry 17)');
     expect(wait(1_000)).toBe(
-      'The put timed out. n3 cannot reach the leader. Its client cannot know whether it took effect. We can see that it was lost. n3 appended the write as the leader, but no majority acknowledged it.',
+      '“put x second” timed out. n3 cannot reach the leader. Its client cannot know whether it took effect. We can see that it was lost. n3 appended the write as the leader, but no majority acknowledged it.',
     );
     expect(clientCalls(frame(), 3, 0)).toMatchObject([{ value: 'second' }]);
   });

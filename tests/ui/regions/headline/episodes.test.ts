@@ -372,3 +372,13 @@ test('a failure names its command once another has been typed', async () => {
   expect(latest().slice(1, 3)).toEqual(['Stored: a = new.', 'The write is on 3 of 5, without n1 and n3.']);
   expect(latest()[3]).toMatch(/^“put a old” timed out\./);
 });
+
+test('an expiry takes the place of the put whose key it deletes', async () => {
+  const { type, headline } = openCluster(3);
+  await type('watch a', 0.2, 2);
+  await type('lease grant 3');
+  const lease = /id is (\w+)/.exec(headline().reason)?.[1];
+  expect((await type(`put a 1 --lease=${lease}`, 4)).at(-1)).toBe(
+    'A lease expired, which deleted key a. Client 2’s watch gets the change.',
+  );
+});
