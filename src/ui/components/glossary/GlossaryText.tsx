@@ -7,17 +7,22 @@ import { afterFirstPaint } from '../../core/lazy/afterFirstPaint.ts';
 import { useLazyValue } from '../../core/lazy/useLazyValue.ts';
 import { usePopups } from '../popups/usePopups.ts';
 import styles from './GlossaryText.module.css';
-import type { GlossaryTerm, PunctuatedSegment } from './glossary.ts';
-
-type TermFinder = (text: string) => readonly PunctuatedSegment[];
+import type { GlossaryTerm } from './glossary.ts';
+import type { TermFinder } from './termFinder.ts';
 
 /** Cached per language, so that later texts get their terms on the first render. */
 const finders = new Map<Language, TermFinder>();
 
-export function GlossaryText({ children: text }: { readonly children: string }): ReactNode {
+interface GlossaryTextProps {
+  readonly children: string;
+  /** Keys, values and the like that the text quotes. They stay plain. */
+  readonly userTexts?: readonly string[];
+}
+
+export function GlossaryText({ children: text, userTexts }: GlossaryTextProps): ReactNode {
   const find = useFinder();
   if (find === undefined) return text;
-  return find(text).map(({ text, term, before, after }) =>
+  return find(text, userTexts).map(({ text, term, before, after }) =>
     term === undefined ? (
       text
     ) : (

@@ -45,8 +45,11 @@ const OTHER_SENSES = [
   /锁定|死锁|压缩包/,
 ].map(({ source }) => source);
 
-/** Returns a function that splits a text at glossary terms. Only the first occurrence of each term is matched. */
-export function createTermFinder(language: Language): (text: string) => readonly TextSegment[] {
+/**
+ * Returns a function that splits a text at glossary terms. Only the first occurrence of each term is matched, and none that lies
+ * within one of `userTexts`.
+ */
+export function createTermFinder(language: Language): (text: string, userTexts?: readonly string[]) => readonly TextSegment[] {
   const terms = glossarySections(language)
     .flatMap((section) => section.terms)
     .sort((a, b) => a.names.length - b.names.length); // a name's own row wins over a row that lists it among others
@@ -56,13 +59,15 @@ export function createTermFinder(language: Language): (text: string) => readonly
   const names = [...byName.keys()].sort((a, b) => b.length - a.length).map((name) => name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
   const plural = language === 'en' ? '(?:e?s)?' : '';
   const termPattern = new RegExp(`${NOT_INSIDE_WORD}(${[...OTHER_SENSES, ...names].join('|')})${plural}${NOT_INSIDE_WORD}`, 'giu');
-  return (text) => {
+  return (text, userTexts = []) => {
     const pieces: TextSegment[] = [];
     const seen = new Set<GlossaryTerm>();
     let end = 0;
     for (const match of text.matchAll(termPattern)) {
       const term = byName.get((match[1] ?? '').toLowerCase());
-      if (term === undefined || seen.has(term)) continue;
+      const contains = (own: string) =>
+        text.slice(Math.max(0, match.index + match[0].length - own.length), match.index + own.length).includes(own);
+      if (term === undefined || seen.has(term) || userTexts.some((own) => own !== '' && contains(own))) continue;
       seen.add(term);
       pieces.push({ text: text.slice(end, match.index), term: undefined }, { text: match[0], term });
       end = match.index + match[0].length;

@@ -5,7 +5,9 @@
 import type { Language } from '../../../i18n/index.ts';
 import { attachPunctuation, createTermFinder, type PunctuatedSegment } from './glossary.ts';
 
-export function createPunctuatedFinder(language: Language): (text: string) => readonly PunctuatedSegment[] {
+export type TermFinder = (text: string, userTexts?: readonly string[]) => readonly PunctuatedSegment[];
+
+export function createPunctuatedFinder(language: Language): TermFinder {
   const find = createTermFinder(language);
-  return (text) => attachPunctuation(find(text));
+  return (text, userTexts) => attachPunctuation(find(text, userTexts));
 }

@@ -43,7 +43,7 @@ export interface HeadlineProps {
 export function Headline({ form, sentences, actions, hasActions = false, hasToast = false }: HeadlineProps) {
   const { chrome } = useMessages();
   const status = useStatus();
-  const { explanation, announcement } = status;
+  const { explanation, announcement, userTexts = [] } = status;
   const drawn = useDrawn();
   const mode = useStageTool((tool) => tool.mode);
   const notes = useArrangement((shown) => shown.notes);
@@ -104,7 +104,7 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
             animate={{ opacity: 1, y: 0 }}
             transition={{ duration: 0.18, ease: 'easeOut' }}
           >
-            <Sentence text={status.statement} />
+            <Sentence text={status.statement} userTexts={userTexts} />
           </m.h2>
         )}
         {showsStatus && form !== 'brief' && hasInspector && drawn.panels && explanation && <WhyButton explanation={explanation} />}
@@ -117,7 +117,7 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
             data-mode={mode}
             data-step-caption={(mode === 'none' && status.isStepCaption) || undefined}
           >
-            {mode === 'none' ? <Sentence text={reason} /> : reason}
+            {mode === 'none' ? <Sentence text={reason} userTexts={userTexts} /> : reason}
           </p>
         )}
         {pendingText && <PendingActions {...pendingText} />}
@@ -144,11 +144,13 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
 }
 
 /** Chinese may wrap between any two characters, so a short term in parentheses is kept on one line. */
-function Sentence({ text }: { readonly text: string }) {
-  return text.split(/(（[^（）]{1,10}）)/).map((part, i) => (
+const PARENTHESIS = /(（[^（）]{1,10}）)/;
+
+function Sentence({ text, userTexts }: { readonly text: string; readonly userTexts: readonly string[] }) {
+  return text.split(PARENTHESIS).map((part, i) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: the parts have no other identity
     <span key={i} className={i % 2 === 1 ? styles.unbroken : undefined}>
-      <GlossaryText>{part}</GlossaryText>
+      <GlossaryText userTexts={userTexts.flatMap((own) => own.split(PARENTHESIS))}>{part}</GlossaryText>
     </span>
   ));
 }

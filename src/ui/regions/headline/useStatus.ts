@@ -6,6 +6,7 @@ import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useActivity, useIsStarting, useRun, useRunState } from '../../core/hooks.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { useExplanation } from './useExplanation.ts';
+import { userTextsOf } from './userTexts.ts';
 import { useStepCaption } from './useStepCaption.ts';
 
 /** The reasons that a lesson's stop shows before it has introduced the quorum card. The others describe the mechanism. */
@@ -25,6 +26,8 @@ export interface HeadlineStatus {
   readonly statement: string;
   readonly reason: string;
   readonly isStepCaption?: boolean;
+  /** What the two sentences quote from users. */
+  readonly userTexts?: readonly string[];
   /** For screen readers, besides the statement: a step's caption, or the details of a result. */
   readonly announcement?: string;
 }
@@ -36,7 +39,7 @@ export function useStatus(): HeadlineStatus {
   const run = useRun();
   const drawn = useDrawn();
   const { status: revealsStatus, explanations } = useDisclosure();
-  const stepCaption = useStepCaption();
+  const { text: stepCaption, facts: stepFacts } = useStepCaption() ?? {};
   const isFree = useActivity(({ type }) => type === 'free');
   const isUnplayed = useRunState(({ playing }) => !playing && run.live() <= 1);
   const isStarting = useIsStarting();
@@ -51,13 +54,15 @@ export function useStatus(): HeadlineStatus {
   const { second, ...first } = explanation;
   const why = (second && formatHeadline(messages, first, !drawn.card).statement !== texts.statement && second.why) || first.why;
   const statement = revealsStatus ? texts.statement : chrome.withheld;
-  if (!explanations) return { explanation, statement, reason: '' };
+  const userTexts = userTextsOf([explanation, stepFacts]);
+  if (!explanations) return { explanation, statement, reason: '', userTexts };
 
   const isShown = drawn.card || (drawn.quickActions ? !IDLE.includes(why.type) : OUTCOMES.includes(why.type));
   const reason = isShown ? texts.reason : '';
   return {
     explanation,
     statement,
+    userTexts,
     reason: stepCaption ?? (isFree && isUnplayed ? chrome.pressPlay(reason) : reason),
     isStepCaption: stepCaption !== undefined,
     announcement: stepCaption ?? (why.type === 'overwrites' || why.type === 'result' ? reason : ''),

@@ -1,19 +1,25 @@
 /** The caption of the step at the playhead. */
 
 import { formatStep } from '../../../i18n/index.ts';
+import { resultOf } from '../../../view/index.ts';
 import { currentStep } from '../../../workers/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { describeResult } from '../../core/format/describeCall.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
 
-/** Undefined between steps. */
-export function useStepCaption(): string | undefined {
+/** Undefined between steps. `facts` are what the text is about. */
+export function useStepCaption(): { readonly text: string; readonly facts: unknown } | undefined {
   const messages = useMessages();
   const run = useRun();
   const hasStepped = useRunState((state) => state.step !== undefined);
   const time = useFrame((frame) => (hasStepped && !run.state().playing ? frame.time : -1));
   const step = useRunState((state) => currentStep(state, time));
   const nameOf = (member: number) => run.publishedFrame().members[member - 1]?.name ?? `n${member}`;
-  return step && formatStep(messages, step, nameOf, formatClock, (call) => describeResult(run.frame(), call, messages)?.full);
+  if (step === undefined) return undefined;
+  const { subject } = step;
+  return {
+    text: formatStep(messages, step, nameOf, formatClock, (call) => describeResult(run.frame(), call, messages)?.full),
+    facts: subject.type === 'event' && [subject.reason, resultOf(run.frame(), subject.endedCall ?? 0)],
+  };
 }

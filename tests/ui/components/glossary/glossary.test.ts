@@ -19,6 +19,14 @@ test('has a name and a definition for every row except those for contributors', 
   }
 });
 
+test.each([
+  ['en', 'Stored: who = client 2. The client waits.', ['who', 'client 2'], ['Stored: who = client 2. The ', 'client', ' waits.']],
+  ['en', 'A leader has a key.', ['a', 'lead', 'key', ''], ['A ', 'leader', ' has a key.']],
+  ['zh', '已存储：x = 任期二，任期 2', ['任期二'], ['已存储：x = 任期二，', '任期', ' 2']],
+] as const)('what users wrote is no term, in %s: %s', (language, text, userTexts, pieces) => {
+  expect(createTermFinder(language)(text, userTexts).map((piece) => piece.text)).toEqual(pieces);
+});
+
 describe('terms in a sentence', () => {
   test.each([
     ['n4 leads term 2.', [['term', 'term']]],
