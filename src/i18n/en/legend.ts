@@ -55,7 +55,8 @@ export const legend = {
     miniLog: row('Mini log', 'Where the Raft log is not on screen: the member’s latest entries, filled as there.'),
   },
   marks: {
-    entry: row('Entries', 'An AppendEntries with entries, coloured like their cells, or an InstallSnapshot.'),
+    entry: row('Entries', 'An AppendEntries with entries, coloured like their cells.'),
+    snapshot: row('Snapshot', 'A large hexagon: an InstallSnapshot, sent in place of compacted entries.'),
     request: row('Request', 'Solid. Its label names it. An AppendEntries labelled “commit 16” carries only the commit index.'),
     reply: row('Reply', 'Hollow. “has 16”: the follower’s log matches the leader’s up to index 16.'),
     refusal: row('Rejection', 'Hollow, with a bar. Its label gives the reason.'),
@@ -97,7 +98,8 @@ export const legend = {
   },
   network: {
     link: row('Link', 'Messages travel both ways.'),
-    leaderLink: row('The leader’s link', 'Drawn thicker.'),
+    leaderLink: row('The leader’s link', 'A little stronger than the others.'),
+    downLink: row('Link of a member that is down', 'Faint and dashed. It works again when the member starts.'),
     slow: row('Slow link', 'Labelled with its latency.'),
     unreliable: row(
       'Unreliable link',
@@ -105,7 +107,7 @@ export const legend = {
     ),
     cut: row('Cut link', 'Messages are lost in both directions.'),
     oneWay: row('Cut one way', 'The dotted lane loses messages; the solid one delivers them.'),
-    wall: row('Partition', 'A red line. The links that it cuts are dotted.'),
+    wall: row('Partition', 'A red line, in place of the links that it cuts. Point at one to see it.'),
     group: row('Group', 'Members that are still connected share a letter. A shaded group has no quorum.'),
   },
   fills: {

@@ -44,7 +44,8 @@ export const legend: typeof english = {
     miniLog: ['迷你日志', 'Raft 日志不在屏幕上时，显示该节点最新的几个条目，填充含义相同。'],
   },
   marks: {
-    entry: ['日志条目', '携带条目的 AppendEntries（颜色与日志格子相同），或 InstallSnapshot。'],
+    entry: ['日志条目', '携带条目的 AppendEntries，颜色与日志格子相同。'],
+    snapshot: ['快照', '较大的六边形，即 InstallSnapshot，用来代替已压缩的条目。'],
     request: ['请求', '实心，标签注明类型。“提交到 16”是只同步 commit index 的 AppendEntries。'],
     reply: ['响应', '空心。“已有 16”表示 Follower 的日志到索引 16 为止与 Leader 一致。'],
     refusal: ['拒绝', '空心，前端有一道横线。标签注明原因。'],
@@ -86,12 +87,13 @@ export const legend: typeof english = {
   },
   network: {
     link: ['链路', '消息可双向传递。'],
-    leaderLink: ['Leader 的链路', '线条较粗。'],
+    leaderLink: ['Leader 的链路', '比其他链路略粗、略深。'],
+    downLink: ['未运行节点的链路', '很淡的虚线，节点启动后恢复。'],
     slow: ['慢链路', '标有延迟。'],
     unreliable: ['不可靠的链路', '会丢弃、扣留、重复消息或造成乱序，见链路上或集群中央的标注。'],
     cut: ['断开的链路', '两个方向的消息都会丢失。'],
     oneWay: ['单向断开', '点线方向丢消息，实线方向正常。'],
-    wall: ['网络分区', '一条红线，被它切断的链路显示为点线。'],
+    wall: ['网络分区', '一条红线。被它切断的链路不再画出，鼠标移上去才显示。'],
     group: ['分区', '仍然连通的节点用同一个字母标记；带底色的分区没有多数派。'],
   },
   fills: {

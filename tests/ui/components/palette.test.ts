@@ -63,6 +63,11 @@ describe.each(Object.entries(THEMES))('the %s theme', (_, selectors) => {
       expect(contrast(token(text), tint), text).toBeGreaterThanOrEqual(WCAG_AA);
   });
 
+  it('has a colour for pictures without terms that no term has', () => {
+    const isLike = (own: string, other: string) => !(difference(token(own), token(other), VISIONS.normal) >= 12);
+    expect(TERMS.filter((term) => isLike('text-2', `term-${term}`) || isLike('term-fill-0', `term-fill-${term}`))).toEqual([]);
+  });
+
   describe.each([
     { prefix: 'term', neighbours: 19, anyTwo: 7 },
     // A fill always has its term's number on it, or a border in its line colour.

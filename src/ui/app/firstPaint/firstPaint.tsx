@@ -171,7 +171,12 @@ function Cluster({ members, layout }: { readonly members: readonly MemberView[];
         {memberPairs(members.length).map(([a, b]) => {
           const segment = linkSegment(layout, a, b);
           return (
-            <g key={`${a}-${b}`} className={link.link} data-leads={isLeader(a) || isLeader(b)}>
+            <g
+              key={`${a}-${b}`}
+              className={link.link}
+              data-cut="none"
+              data-emphasis={isLeader(a) || isLeader(b) ? 'leader' : 'quiet'}
+            >
               <g transform={linkTransform(segment)}>
                 <LinkLine cut="none" walled={false} length={lengthOf(segment)} showsControls={false} />
               </g>

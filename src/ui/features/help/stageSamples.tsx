@@ -23,6 +23,7 @@ import { paintRings } from '../../regions/stage/canvas/timerRings.ts';
 import { ClientMark } from '../../regions/stage/clients/Card.tsx';
 import { layoutStage, positionOf, type StageLayout } from '../../regions/stage/geometry/layout.ts';
 import { LinkLine } from '../../regions/stage/links/LinkLine.tsx';
+import type { LinkEmphasis } from '../../regions/stage/links/linkView.ts';
 import linkStyles from '../../regions/stage/links/PeerLink.module.css';
 import { CatchUpBadge, MachineBadge, PausedBadge, SiteBadge } from '../../regions/stage/members/Badges.tsx';
 import { LeaderMark, Name } from '../../regions/stage/members/LeaderMarkAndName.tsx';
@@ -231,20 +232,21 @@ export const DELIVERY_SAMPLES = {
 
 interface LinkSampleProps {
   readonly cut?: CutState;
-  readonly isLeader?: boolean;
+  readonly emphasis?: LinkEmphasis;
   readonly walled?: boolean;
   readonly latencyMs?: number;
   readonly isUnreliable?: boolean;
 }
 
-function LinkSample({ cut = 'none', isLeader = false, walled = false, latencyMs, isUnreliable }: LinkSampleProps) {
+function LinkSample({ cut = 'none', emphasis = 'quiet', walled = false, latencyMs, isUnreliable }: LinkSampleProps) {
   const { stage } = useMessages();
   return (
     <Drawing>
       <g
         className={linkStyles.link}
         data-cut={cut}
-        data-leads={isLeader}
+        data-emphasis={emphasis}
+        data-walled={walled}
         data-unreliable={isUnreliable}
         transform={`translate(${-LINK_LENGTH / 2} 0)`}
       >
@@ -265,7 +267,8 @@ function LinkSample({ cut = 'none', isLeader = false, walled = false, latencyMs,
 
 export const NETWORK_SAMPLES = {
   link: <LinkSample />,
-  leaderLink: <LinkSample isLeader />,
+  leaderLink: <LinkSample emphasis="leader" />,
+  downLink: <LinkSample emphasis="down" />,
   slow: <LinkSample latencyMs={200} />,
   unreliable: <LinkSample isUnreliable />,
   cut: <LinkSample cut="both" />,

@@ -83,6 +83,15 @@ describe('messages', () => {
     expect(calls.some((call) => call.stroke === 'fault')).toBe(false);
   });
 
+  test('have another outline as a snapshot than as entries', () => {
+    const outlineOf = (kind: FlightKind) => {
+      const { pen, calls } = recordingContext();
+      paintStage(pen, sceneOf({ frame: quietFrame(5, 1, { flights: [flightOf({ kind })] }), time: 6_000 }));
+      return calls.filter((call) => call.name === 'lineTo').map((call) => call.args);
+    };
+    expect(outlineOf('snapshot')).not.toEqual(outlineOf('append'));
+  });
+
   test('that will be lost have a red halo, unless the cause is visible', () => {
     const flight = flightOf({ lostAt: 9_000 });
     const lost = (cut: readonly boolean[]) => {

@@ -1,8 +1,8 @@
 /** Draws the marks of messages on the stage. Each points where it goes; its label says what it is. Designed in a 24 × 24 box. */
 import type { Flight, FlightKind } from '../../../../view/index.ts';
-import { capsule, line, type Pen, shape } from './glyphShapes.ts';
+import { capsule, hexagon, line, type Pen, shape } from './glyphShapes.ts';
 
-export type MarkKind = 'entry' | 'request' | 'reply' | 'refusal' | 'heartbeat' | 'heartbeatReply';
+export type MarkKind = 'entry' | 'snapshot' | 'request' | 'reply' | 'refusal' | 'heartbeat' | 'heartbeatReply';
 
 export interface MarkStyle {
   /** The term's stroke and fill colours. */
@@ -20,7 +20,7 @@ interface Heading {
 
 const MARKS: Readonly<Record<FlightKind, MarkKind>> = {
   append: 'entry',
-  snapshot: 'entry',
+  snapshot: 'snapshot',
   commit: 'request',
   preVote: 'request',
   vote: 'request',
@@ -53,6 +53,7 @@ function isHollow(mark: MarkKind): boolean {
 
 /** The side of a mark's box, given that of a full-sized one; px. */
 export function markSize(mark: MarkKind, size: number): number {
+  if (mark === 'snapshot') return 1.3 * size;
   return mark === 'heartbeat' || mark === 'heartbeatReply' ? 0.6 * size : size;
 }
 
@@ -63,19 +64,24 @@ const OUTLINES = {
   arrowhead: [[10, 0], [-8, 8], [-4, 0]],
 } as const;
 
-/** Draws a mark at the origin: a log cell with a point, or an arrowhead that is solid for a request and hollow for a reply. */
+/**
+ * Draws a mark at the origin: a log cell with a point, or an arrowhead that is solid for a request and hollow for a reply.
+ * A snapshot is a hexagon, as in the log, around a small arrowhead.
+ */
 export function drawMark(pen: Pen, mark: MarkKind, size: number, { dx, dy }: Heading, style: MarkStyle): void {
   const k = size / 24;
   const at = (x: number, y: number): [number, number] => [(x * dx - y * dy) * k, (x * dy + y * dx) * k];
   const half = OUTLINES[mark === 'entry' ? 'cell' : 'arrowhead'];
-  shape(pen, [...half.map(([x, y]) => at(x, y)), ...half.toReversed().map(([x, y]) => at(x, -y))]);
-  pen.fillStyle = mark === 'entry' ? style.fill : isHollow(mark) ? style.background : style.colour;
+  if (mark === 'snapshot') hexagon(pen, 12 * k);
+  else shape(pen, [...half.map(([x, y]) => at(x, y)), ...half.toReversed().map(([x, y]) => at(x, -y))]);
+  pen.fillStyle = mark === 'entry' ? style.fill : mark === 'snapshot' || isHollow(mark) ? style.background : style.colour;
   pen.strokeStyle = style.colour;
   pen.lineWidth = Math.max(1.5, 2 * k);
   pen.lineJoin = pen.lineCap = 'round';
   pen.fill();
   pen.stroke();
   if (mark === 'refusal') line(pen, at(11, -7), at(11, 7));
+  if (mark === 'snapshot') drawMark(pen, 'request', 0.5 * size, { dx, dy }, style);
 }
 
 /** Draws a dashed halo around a message that will be lost. */

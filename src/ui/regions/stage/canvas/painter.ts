@@ -65,7 +65,7 @@ export function createPainter(canvas: Paintable): StagePainter {
 }
 
 function paletteOf({ colours, drawn }: PaintOptions): StagePalette {
-  const hueOf = drawn.terms ? termHue : () => 1;
+  const hueOf = drawn.terms ? termHue : () => 0;
   return {
     ...colours,
     hue: (term) => colours.hues[hueOf(term)] ?? colours.foreground2,

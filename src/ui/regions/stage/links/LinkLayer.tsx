@@ -35,6 +35,7 @@ export function LinkLayer({ className, layout, menus, draft, shaded, walls, capt
   const messages = all.stage;
   const run = useRun();
   const drawn = useDrawn();
+  const hasRoles = drawn.roles === true;
   const hovered = useSelection((state) => (state.hovered?.type === 'link' ? state.hovered : undefined));
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
   const { link, links: roving, leaveLink } = menus;
@@ -43,7 +44,7 @@ export function LinkLayer({ className, layout, menus, draft, shaded, walls, capt
   const views = useFrame(
     (frame) =>
       memberPairs(drawn.links ? layout.members.map((place) => place.ordinal) : []).map(([a, b]) =>
-        linkView(frame, a, b, { layout, showsControls: showsControls(a, b), draft, shaded, walls, messages: all }),
+        linkView(frame, a, b, { layout, showsControls: showsControls(a, b), hasRoles, draft, shaded, walls, messages: all }),
       ),
     sameViews,
   );
@@ -81,7 +82,7 @@ export function LinkLayer({ className, layout, menus, draft, shaded, walls, capt
         {views.map((view) => (
           <PeerLink
             key={`${view.a}-${view.b}`}
-            view={drawn.roles && drawn.quorum ? view : { ...view, isLeaderLink: view.cut === 'none' }}
+            view={view}
             layout={layout}
             tabbable={roving.tabbable === `${view.a}-${view.b}`}
             label={[describeLink(view, name, messages), ...rulesOf(view)].join('. ')}

@@ -16,7 +16,7 @@ interface PeerLinkProps {
   readonly tabbable: boolean;
   readonly label: string;
   readonly buttonRef: Ref<SVGGElement>;
-  /** @param isBeside a finger touched down too far from the line to mean it for certain */
+  /** @param isBeside a finger touched down too far from the line to mean it for certain, or on a line that a wall replaces */
   readonly onPress: (a: number, b: number, isBeside?: boolean) => void;
   readonly onMenu: (a: number, b: number, x: number, y: number) => void;
   readonly onHover: (link: { readonly a: number; readonly b: number } | undefined) => void;
@@ -73,8 +73,9 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
     isTapBeside.current = false;
     if (event.pointerType !== 'touch') return;
     const link = targetLink(event);
+    const isHidden = view.walled && !view.showsControls;
     // The browser moves the click that follows onto its target.
-    isTapBeside.current = distanceToSegment(linkSegment(layout, ...link), pointOf(event)) > TAP_DISTANCE;
+    isTapBeside.current = isHidden || distanceToSegment(linkSegment(layout, ...link), pointOf(event)) > TAP_DISTANCE;
     touchStart.current = { x: event.clientX, y: event.clientY };
     longPressTimer.current = setTimeout(() => openMenu(link), LONG_PRESS_MS);
   };
@@ -95,7 +96,8 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
       data-link={`${a}-${b}`}
       data-cut={cut}
       data-unreliable={view.rules !== ''}
-      data-leads={view.isLeaderLink}
+      data-emphasis={view.emphasis}
+      data-walled={view.walled}
       data-offered={view.showsControls}
       data-would-cut={view.wouldCut}
       data-shaded={view.shaded}

@@ -15,19 +15,21 @@ import { positionOf, type StageLayout } from '../geometry/layout.ts';
 import { crossing, type Segment } from '../geometry/primitives.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
 
+/** How strongly an open link is drawn. `plain`: the picture has no roles, so all are alike. `down`: a member is not running. */
+export type LinkEmphasis = 'leader' | 'plain' | 'quiet' | 'down';
+
 export interface LinkView {
   /** a < b, ordinals. */
   readonly a: number;
   readonly b: number;
   readonly cut: CutState;
-  /** A wall cuts it, so no cut bars are drawn. */
+  /** A wall cuts it, and is drawn in its place. */
   readonly walled: boolean;
   /** Latency in µs, if the link has been slowed. */
   readonly latency: number | undefined;
   /** Short labels of its message rules, oldest first, joined by newlines; '' if it has none. */
   readonly rules: string;
-  /** The link is open, both members are up and one is the leader. */
-  readonly isLeaderLink: boolean;
+  readonly emphasis: LinkEmphasis;
   /** Shows the hover controls for cutting or healing. */
   readonly showsControls: boolean;
   /** The wall that is being drawn would cut it. */
@@ -38,6 +40,7 @@ export interface LinkView {
 interface LinkViewOptions {
   readonly layout: StageLayout;
   readonly showsControls: boolean;
+  readonly hasRoles: boolean;
   /** Omitted: rules are not shown. */
   readonly messages?: Messages;
   /** The wall that is being drawn. */
@@ -68,16 +71,13 @@ export function linkFaults(frame: Frame, a: number, b: number, messages: Message
 }
 
 export function linkView(frame: Frame, a: number, b: number, options: LinkViewOptions): LinkView {
-  const { layout, showsControls, draft, shaded, walls, messages } = options;
+  const { layout, showsControls, hasRoles, draft, shaded, walls, messages } = options;
   const faults = linkFaults(frame, a, b, messages);
   const { cut } = faults;
   return {
     ...faults,
     walled: cut === 'both' && isWalled({ walls }, a, b),
-    isLeaderLink:
-      cut === 'none' &&
-      [a, b].some((end) => isLeaderNow(frame, end)) &&
-      [a, b].every((end) => frame.members[end - 1]?.health === 'up'),
+    emphasis: emphasisOf(frame, [a, b], hasRoles),
     showsControls,
     wouldCut:
       draft !== undefined &&
@@ -85,6 +85,12 @@ export function linkView(frame: Frame, a: number, b: number, options: LinkViewOp
       cut !== 'both',
     shaded: shaded.has(a) && shaded.has(b),
   };
+}
+
+function emphasisOf(frame: Frame, ends: readonly number[], hasRoles: boolean): LinkEmphasis {
+  if (ends.some((end) => frame.members[end - 1]?.health !== 'up')) return 'down';
+  if (!hasRoles) return 'plain';
+  return ends.some((end) => isLeaderNow(frame, end)) ? 'leader' : 'quiet';
 }
 
 /** The accessible label of a link: whether it is open, cut or slow. */
