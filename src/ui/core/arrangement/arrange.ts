@@ -4,7 +4,7 @@ import type { Selectable } from '../stores/selection.ts';
 import { type Drawn, drawnIn, isSimplified, labelsMessages } from '../views/drawnParts.ts';
 import { isViewInColumn, type Subject, type SubjectRegion, viewOfSubject } from '../views/subject.ts';
 import { type DockTab, isDockView, isPanel } from '../views/viewIds.ts';
-import { capacityOf, chooseLayout, type DesktopLayout, type LayoutInput } from './desktopLayout.ts';
+import { capacityOf, chooseLayout, type DesktopLayout, type LayoutInput, MAX_MEMBERS_ABOVE_LOG } from './desktopLayout.ts';
 import type { Disclosure } from './disclose.ts';
 import { NO_STORE_CHOICES, type Opened, type OpenedState } from './opened.ts';
 import type { ViewRequest } from './requests.ts';
@@ -51,10 +51,9 @@ export interface Arrangement extends Opened, Pick<Surroundings, 'isPhone' | 'isP
   readonly inlineView: Exclude<SubjectRegion, 'stage'> | undefined;
   /** There, the log is below a small cluster instead. */
   readonly hasInlineLog: boolean;
+  /** The log's place there is kept, but empty. */
+  readonly reservesInlineLog: boolean;
 }
-
-/** On a phone, the log of more members leaves the cluster too little height. */
-const MAX_MEMBERS_WITH_LOG = 3;
 
 /** The lowest phone that has room for the table of keys, px. */
 const MIN_HEIGHT_FOR_KEYS = 600;
@@ -94,10 +93,12 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
   const maximized = isPhone || isStale ? undefined : opened.maximized;
   const isAuthored = (stopParts ?? simpleParts) !== undefined || surroundings.notes.length > 0 || surroundings.text === 'editor';
   const hasChanges = !isAuthored && subject?.region !== 'needed' && !requests.some(({ keepsCard }) => keepsCard);
+  const reservesLog = requests.some((request) => request.reservesLog);
   const desktop = chooseLayout({
     ...surroundings,
     drawn,
     subject,
+    reservesLog,
     showsStore: opened.showsStore,
     panel: panels.at(-1),
     console: !opened.isConsoleOpen ? 'closed' : surroundings.isConsoleSplit ? 'split' : 'open',
@@ -105,7 +106,7 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
     maximized,
   });
 
-  const isSmall = surroundings.memberCount <= MAX_MEMBERS_WITH_LOG;
+  const isSmall = surroundings.memberCount <= MAX_MEMBERS_ABOVE_LOG;
   const subjectView = viewOfSubject(subject);
   const namesLog = drawn.log === true && isSimplified(drawn) && (stopParts ?? simpleParts) !== undefined;
   const hasInlineLog = isPhone && isInLesson && isSmall && (subjectView === 'log' || (subjectView === undefined && namesLog));
@@ -114,7 +115,8 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
 
   // Collapsed, the console would leave an empty column. The operator view has little else.
   const fillsColumn = desktop.column === 'console' && drawn.prompt === true && !drawn.log && !drawn.card && dockView === undefined;
-  const isConsoleFixed = isPhone ? inlineView === 'console' : !disclosure.internals || (fillsColumn && !isEmbedded);
+  const fillsRoom = fillsColumn || (desktop.grid === 'consoleBelowStage' && drawn.prompt === true && !surroundings.isProjected);
+  const isConsoleFixed = isPhone ? inlineView === 'console' : !disclosure.internals || (fillsRoom && !isEmbedded);
   // A member has corners instead, and a simplified stage needs no outline to be found.
   const needsOutline = subject?.region !== 'stage' || (subject.member === undefined && drawn.panels);
   return {
@@ -142,6 +144,7 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
     desktop,
     inlineView,
     hasInlineLog,
+    reservesInlineLog: isPhone && isSmall && reservesLog && !drawn.log && !hasInlineLog,
   };
 }
 

@@ -141,7 +141,8 @@ function readInputs(sources: Sources, size: WindowSize, isEmbedded: boolean): Re
     notes,
     isPresentationMode: sources.settings.getState().isPresentationMode,
     text: editedAnnotation !== undefined ? 'editor' : hasTask ? 'task' : undefined,
-    memberCount: run.publishedFrame().members.length,
+    // A cluster that loses members keeps its room.
+    memberCount: Math.max(run.scenario.members, run.publishedFrame().members.length),
     isInLesson,
     isTakenOver: lessonView?.phase === 'takenOver' || lessonView?.phase === 'branch',
     hasBranches: tree !== undefined,

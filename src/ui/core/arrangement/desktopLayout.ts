@@ -12,6 +12,8 @@ export interface LayoutInput {
   readonly drawn: Drawn;
   readonly subject: Subject | undefined;
   readonly memberCount: number;
+  /** A nearby stop has the log below the cluster. */
+  readonly reservesLog?: boolean;
   readonly showsStore: boolean;
   /** The panel that was opened last. */
   readonly panel: PanelId | undefined;
@@ -22,7 +24,7 @@ export interface LayoutInput {
 
 export interface DesktopLayout {
   /** A grid of `src/ui/app/layouts/desktop/Desktop.module.css`. */
-  readonly grid: 'stage' | 'columns' | 'wideConsole' | 'maximized';
+  readonly grid: 'stage' | 'columns' | 'wideConsole' | 'consoleBelowStage' | 'maximized';
   /** The content of the left column. Without one, all text is above the cluster. */
   readonly text: LayoutInput['text'];
   /** The top of the right column. `log` includes the list of changes or the quorum card, and `view` is a dock view that a step speaks of. */
@@ -31,7 +33,11 @@ export interface DesktopLayout {
   readonly panels: 'below' | 'beside' | undefined;
   /** The quick actions have a row of their own, below the headline. */
   readonly isHeadlineStacked: boolean;
+  /** The stage has only the room that one member and its clients need. */
+  readonly isStageSmall: boolean;
   readonly isLogBelowStage: boolean;
+  /** The log's place below the stage is kept, but empty. */
+  readonly isLogReserved: boolean;
   readonly isCardFolded: boolean;
   /** The view across the window. */
   readonly dockView: DockView | undefined;
@@ -46,6 +52,9 @@ export function capacityOf({ width, height, isPresentationMode }: Screen): { max
 
 /** A lower window gives height to the cluster before anything else, px. */
 const LOW_HEIGHT = 560;
+
+/** The log of more members leaves the cluster above it too little height. */
+export const MAX_MEMBERS_ABOVE_LOG = 3;
 
 /** The width that the text column takes from the headline, px. */
 const TEXT_WIDTH = 370;
@@ -62,7 +71,7 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
   const isViewSubject = isViewInColumn(input.dockView, subject);
   const isConsoleOpen = input.console !== 'closed';
   const isLogAlone = drawn.log === true && !drawn.card && !drawn.prompt && !showsStore;
-  const isLogBelowStage = isLogAlone && input.memberCount <= 3;
+  const isLogBelowStage = isLogAlone && input.memberCount <= MAX_MEMBERS_ABOVE_LOG;
   const hasLogOrCard = (drawn.log && !isLogBelowStage) || drawn.card;
   const fitsBeside = showsStore ? width >= (text ? 1700 : 1200) : maxPanels > 1 && hasLogOrCard && !text;
   const panels = panel && (fitsBeside ? 'beside' : 'below');
@@ -70,12 +79,16 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
   const needsWidth = input.console === 'split' && isColumnNarrow;
   // Below a low cluster, two consoles would leave it no height. They take the place of the log instead.
   const replacesLog = needsWidth && isLow && text === undefined && panel === undefined && !isViewSubject && !maximized;
+  const isSingle = input.memberCount === 1 && text !== 'editor';
+  const isConsoleBelowStage = isSingle && (drawn.prompt || isConsoleOpen) && !needsWidth && input.dockView === undefined;
 
   function chooseColumn(): DesktopLayout['column'] {
     // The panel takes the place of the log if the two would share too little height.
-    const demands = [isConsoleOpen, input.dockView !== undefined && !isViewSubject, panel === subject?.region].filter(
-      Boolean,
-    ).length;
+    const demands = [
+      isConsoleBelowStage ? showsStore || isLow : isConsoleOpen,
+      input.dockView !== undefined && !isViewSubject,
+      panel === subject?.region,
+    ].filter(Boolean).length;
     if (panels === 'below' && demands > (canStack ? 1 : 0) && !subject?.needsLog && !maximized) return 'panel';
     if (showsStore) return input.memberCount === 1 && !drawn.clients && !drawn.prompt ? 'largeStore' : 'store';
     if (panel !== undefined) return hasLogOrCard ? 'log' : 'panel';
@@ -84,15 +97,30 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
     return drawn.prompt || isConsoleOpen ? 'console' : undefined;
   }
   const column = maximized === 'stage' ? undefined : chooseColumn();
+  const isStageSmall = isSingle && column !== undefined && column !== 'largeStore' && column !== 'console';
 
   function chooseGrid(): DesktopLayout['grid'] {
     if (column === undefined && maximized !== 'dock') return 'stage';
     if (maximized !== undefined) return 'maximized';
+    if (isConsoleBelowStage && isStageSmall) return 'consoleBelowStage';
     return needsWidth && !replacesLog ? 'wideConsole' : 'columns';
   }
   const grid = chooseGrid();
   const isCardFolded = isConsoleOpen && !canStack && grid === 'columns';
   const dockView = column === 'view' || (maximized ?? 'dock') !== 'dock' ? undefined : input.dockView;
+  const hasStageOnly = column === undefined && !drawn.log && dockView === undefined && maximized === undefined;
+  const isLogReserved = hasStageOnly && input.reservesLog === true && input.memberCount <= MAX_MEMBERS_ABOVE_LOG;
   const isStacked = isHeadlineStacked(width - (text ? TEXT_WIDTH : 0), input.height);
-  return { grid, text, column, panels, isHeadlineStacked: isStacked, isLogBelowStage, isCardFolded, dockView };
+  return {
+    grid,
+    text,
+    column,
+    panels,
+    isHeadlineStacked: isStacked,
+    isStageSmall,
+    isLogBelowStage,
+    isLogReserved,
+    isCardFolded,
+    dockView,
+  };
 }

@@ -25,6 +25,7 @@ export const DesktopLayout = memo(function DesktopLayout() {
   const isConsoleOpen = useArrangement((shown) => shown.isConsoleOpen);
   const layout = useArrangement((shown) => shown.desktop);
   const hasChanges = useArrangement((shown) => shown.hasChanges);
+  const isStop = useArrangement((shown) => shown.isStop);
   const drawn = useDrawn();
   const memberCount = useFrame(({ members }) => members.length);
   const { column, dockView: view } = layout;
@@ -40,7 +41,9 @@ export const DesktopLayout = memo(function DesktopLayout() {
           data-text={layout.text}
           data-column={column}
           data-panels={layout.panels}
+          data-small-stage={layout.isStageSmall || undefined}
           data-changes={(hasChanges && column === 'log' && layout.panels !== 'below') || undefined}
+          data-stop={(isStop && !drawn.prompt) || undefined}
           data-console={isConsoleOpen || undefined}
           data-view={view}
         >
@@ -54,6 +57,7 @@ export const DesktopLayout = memo(function DesktopLayout() {
                 <ReplicatedLog form="belowStage" />
               </Area>
             )}
+            {layout.isLogReserved && <div className={styles.logBelow} />}
             <MaximizeButton region="stage" />
           </div>
           <ErrorBoundary>{column !== undefined && <Sidebar layout={layout} />}</ErrorBoundary>

@@ -14,6 +14,7 @@ const InlineView = lazyComponent(() => import('./InlineView.tsx').then((module) 
 export function PhonePicture({ hasChoice }: { readonly hasChoice: boolean }) {
   const view = useArrangement((shown) => shown.inlineView);
   const hasLog = useArrangement((shown) => shown.hasInlineLog);
+  const reservesLog = useArrangement((shown) => shown.reservesInlineLog);
   const isAboutLog = useArrangement(({ subject }) => subject?.region === 'log');
   const cluster = (
     <StageArea>
@@ -27,13 +28,18 @@ export function PhonePicture({ hasChoice }: { readonly hasChoice: boolean }) {
       </ErrorBoundary>
     );
   return (
-    <div className={styles.cluster} data-about-log={(hasLog && isAboutLog) || undefined}>
+    <div
+      className={styles.cluster}
+      data-has-log={hasLog || reservesLog || undefined}
+      data-about-log={(hasLog && isAboutLog) || undefined}
+    >
       {cluster}
       {hasLog && (
         <Area region="log" className={styles.log}>
           <ReplicatedLog form="bare" />
         </Area>
       )}
+      {reservesLog && <div className={styles.log} />}
     </div>
   );
 }

@@ -1,0 +1,46 @@
+/** The stage's box: small for one member, and the same from one stop of a lesson to the next. */
+import { expect, type Page } from '@playwright/test';
+import { stepsOf } from '../../src/ui/learn/lessons/player/steps.ts';
+import { test } from './fixtures.ts';
+import { boxOf, openPage, openUnseeded } from './helpers.ts';
+import { builtInLesson, continueLessonAt } from './lessonFixtures.ts';
+import { openCluster } from './typedSession.ts';
+
+const LAPTOP = { width: 1366, height: 657 };
+const PHONE = { width: 390, height: 664 };
+
+const regionBox = (page: Page, name: string) => boxOf(page.locator(`[data-region="${name}"]`));
+
+test('one member leaves its room to the console and the Store, unless the user resizes them', async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
+  await openPage(page);
+  await openCluster(page, { members: 1 });
+  await page.keyboard.press('s');
+  await expect.poll(async () => (await regionBox(page, 'prompt')).height).toBeGreaterThan(300);
+  expect((await regionBox(page, 'store')).height).toBeGreaterThan(500);
+  expect((await regionBox(page, 'stage')).height).toBe(200);
+
+  await page.locator('[data-edge="console"]').press('Shift+ArrowDown');
+  await expect.poll(async () => Math.round((await regionBox(page, 'stage')).height)).toBe(264);
+});
+
+for (const [screen, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE })) {
+  test(`on a ${screen}, the log and a question do not move the stage`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await openUnseeded(page);
+    const lesson = builtInLesson('intro');
+    const question = stepsOf(lesson).findIndex(({ type }) => type === 'ask');
+    const boxes = [];
+    // A stop with the log, one without it, and a question.
+    for (const step of [question - 2, question - 1, question]) {
+      if (boxes.length === 0) await continueLessonAt(page, lesson, step);
+      else await page.locator('[data-action="nextInLesson"]').click();
+      await page.locator(`[data-lesson][data-step="${step}"][data-where="step"]`).waitFor({ state: 'attached' });
+      await expect(page.locator('[data-region="log"]')).toHaveCount(step === question - 1 ? 0 : 1);
+      boxes.push(await regionBox(page, 'stage'));
+    }
+    await expect(page.locator('[data-answer]').first()).toBeVisible();
+    expect(boxes).toEqual([boxes[0], boxes[0], boxes[0]]);
+  });
+}
