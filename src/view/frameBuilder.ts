@@ -162,6 +162,7 @@ function refresh(frameBuilder: FrameBuilder): void {
     unsafe: frame.unsafe,
     lockSessions: fold.lockSessions,
     lastPutKey: fold.lastPutKey,
+    askedKey: fold.askedKey,
     internalWrites: fold.internalWrites,
     ...clusterTables(recording, fold, frameBuilder.time),
     stores: frameBuilder.recording.stores,

@@ -183,6 +183,14 @@ export function appliedValue(frame: Frame, member: MemberFrame, key: string): Ap
   return valueAtIndex(frame, tablesOn(frame, member), member.appliedIndex, key);
 }
 
+/** Whether any running member has a value of the key, or an uncommitted put of it. */
+export function isKeyKnown(frame: Frame, key: string): boolean {
+  return frame.members.some(
+    (member) =>
+      member.health === 'up' && (appliedValue(frame, member, key).value ?? uncommittedPut(frame, member, key)) !== undefined,
+  );
+}
+
 /** Whether another member has applied a later write of the key, even one of the same value. */
 export function isOutdated(frame: Frame, member: MemberFrame, key: string): boolean {
   if (member.former !== undefined) return false;

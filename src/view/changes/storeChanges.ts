@@ -11,7 +11,7 @@ import {
 } from '../../sim/index.ts';
 import { keysChangedAt, storeNoteAt } from '../fold/appliedNotes.ts';
 import { type Fold, type FoldContext, type FoldedMember, textsOf } from '../fold/state.ts';
-import type { ChangeData } from '../frame/changeTypes.ts';
+import type { ChangeData, LeaseTimer } from '../frame/changeTypes.ts';
 import { entryText, isLeaseRevoke } from '../frame/entryTexts.ts';
 import { summarizeKeys } from '../frame/keyChanges.ts';
 import { logTerm } from '../frame/lookup.ts';
@@ -34,7 +34,9 @@ export function applyEntries(fold: Fold, member: FoldedMember, row: Row, context
       addChange(fold, { type: 'leaseExpired', count: 1, lease: timer.id, index, changes: summarizeKeys(changes), ...clock });
     }
     if (entry.kind === 'compact' && entry.call === 0) addChange(fold, { type: 'autoCompacted', revision: Number(entry.key) });
+    if (entry.kind === 'lease') describeLease(fold, entry.key, { client: fold.calls.get(entry.call)?.client });
     if (changes.length === 0) continue;
+    for (const { lease, key } of changes) if (lease !== undefined) describeLease(fold, lease, { key });
     awaitEvents(fold, changes, ApplyRow.revision(row) - (row.index - index), row.time);
     noteQueues(fold, changes, index);
   }
@@ -44,6 +46,12 @@ export function applyEntries(fold: Fold, member: FoldedMember, row: Row, context
     addChange(fold, { type: 'alarm', alarm: store.alarm });
   }
   state.applied = Math.max(state.applied, row.index);
+}
+
+/** A field that is known already stays. */
+function describeLease({ changeState: { leases } }: Fold, id: string, fields: Pick<LeaseTimer, 'client' | 'key'>): void {
+  const timer = leases.get(id);
+  if (timer !== undefined) leases.set(id, { ...fields, ...timer });
 }
 
 /** Lists the contenders whose keys have changed, and then those that a deletion may have made the holder. */
@@ -65,7 +73,7 @@ export function startLeaseTimer(fold: Fold, { term }: FoldedMember, row: Row): v
   const old = state.leases.get(id);
   // A leader starts them again for each no-op that it applies, which can be several at one instant.
   if (LeaseRow.isInherited(row) ? old?.term === term && old.endsAt === endsAt : term < (old?.term ?? 0)) return;
-  state.leases.set(id, { id, ttl: LeaseRow.ttl(row), leader: row.a, term, endsAt });
+  state.leases.set(id, { ...old, id, ttl: LeaseRow.ttl(row), leader: row.a, term, endsAt, isInherited: LeaseRow.isInherited(row) });
   if (!LeaseRow.isInherited(row)) return;
   const left = (endsAt - monotonicTime(machineOf(fold.faults.machines, row.a).clock, row.time)) / SECOND;
   const last = state.found.at(-1);

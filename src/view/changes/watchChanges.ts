@@ -17,7 +17,7 @@ export function receiveOnWatch(fold: Fold, call: CallFrame, row: Row): void {
   if (call.watched === undefined || nextRevision === 0) return;
   const started = { type: 'watching', call: id, client, member } as const;
   if (watch === undefined) {
-    const idle = { latestChange: 0, awaitedSince: undefined, isBehind: false, unread: 0, isBroken: false };
+    const idle = { latestChange: 0, awaitedSince: undefined, isBehind: false, awaited: 0, unread: 0, isBroken: false };
     updateCall(fold, id, { watch: { createdAt: ReceiveRow.revision(row), nextRevision, ...idle } });
     addChange(fold, started);
     return;
@@ -26,7 +26,8 @@ export function receiveOnWatch(fold: Fold, call: CallFrame, row: Row): void {
   const isAwaited = watch.nextRevision <= watch.latestChange;
   const isComplete = nextRevision > watch.latestChange && !isPaused;
   const unread = watch.unread + (isPaused ? count : 0);
-  update(fold, call, { nextRevision, unread, ...(isComplete && { awaitedSince: undefined, isBehind: false }) });
+  const awaited = nextRevision > watch.latestChange ? 0 : Math.max(1, watch.awaited - count);
+  update(fold, call, { nextRevision, awaited, unread, ...(isComplete && { awaitedSince: undefined, isBehind: false }) });
   if (count === 0 || isPaused) return;
   // A change that another member had applied before the watch was created is not awaited, and may be the workload's.
   if (isAwaited || (nextRevision > watch.createdAt + 1 && fold.faults.workload === undefined))
@@ -52,7 +53,8 @@ export function awaitEvents(fold: Fold, changes: readonly ChangeNote[], revision
     if (watch === undefined || watched === undefined || state !== 'open' || revision < watch.nextRevision) continue;
     const matches = ({ bytes = '', value }: ChangeNote) =>
       rangeContains(watched, bytes) && !(value === undefined ? watched.noDelete : watched.noPut);
-    if (changes.some(matches)) update(fold, call, { latestChange: revision, awaitedSince: watch.awaitedSince ?? time });
+    const awaited = watch.awaited + changes.filter(matches).length;
+    if (awaited > watch.awaited) update(fold, call, { latestChange: revision, awaited, awaitedSince: watch.awaitedSince ?? time });
   }
 }
 

@@ -14,6 +14,8 @@ import { entryText } from '../frame/entryTexts.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
 import type { Fold } from './state.ts';
 
+type Request = Extract<Action, { type: 'call' }>['request'];
+
 /** How long an ended call stays visible, virtual µs. */
 const CALL_LINGER_TIME = 400_000;
 
@@ -37,6 +39,7 @@ export function beginCall(
   const isBackground =
     request.type === 'leaseKeepAlive' &&
     [...fold.calls.values()].some((each) => each.client === client && each.command !== undefined && each.state === 'open');
+  if (!isWorkloadCall(call) && typed === undefined) fold.askedKey = askedKeyAfter(fold.askedKey, request, command, timeout);
   fold.calls.set(call, {
     id: call,
     client,
@@ -61,6 +64,20 @@ export function beginCall(
     endedAt: 0,
     deadline: timeout === undefined ? 0 : time + timeout,
   });
+}
+
+function askedKeyAfter(
+  before: string | undefined,
+  request: Request,
+  command: string | undefined,
+  timeout: number | undefined,
+): string | undefined {
+  if (command !== undefined && request.type === 'leaseGrant') return '';
+  if (request.type === 'put') return undefined;
+  const named = request.type === 'txn' ? request.success.find(({ type }) => type === 'put') : request;
+  // The requests of a `lock` or `elect` have no timeout.
+  const isTyped = command === undefined && (timeout !== undefined || request.type === 'watch');
+  return isTyped && named && 'key' in named && !('rangeEnd' in named && named.rangeEnd) ? readableKey(named.key) : before;
 }
 
 /** Links the entries that a leader appends to the calls that proposed them. */
@@ -96,7 +113,7 @@ export function callState(code: number): CallFrame['state'] {
   return code === OUTCOME_CODE.timeout ? 'timeout' : 'canceled';
 }
 
-function kindAndValueOf(request: Extract<Action, { type: 'call' }>['request']): [CallFrame['kind'], string] {
+function kindAndValueOf(request: Request): [CallFrame['kind'], string] {
   switch (request.type) {
     case 'put':
       return ['put', replaceControlChars(utf8Decode(request.value))];

@@ -105,6 +105,7 @@ export interface Fold {
   losses: readonly CommittedLoss[];
   internalWrites: readonly InternalWrite[];
   lastPutKey?: string;
+  askedKey?: string | undefined;
   leadershipChangedAt?: number;
   lastFault?: Frame['lastFault'];
   lockSessions: readonly LockSession[];

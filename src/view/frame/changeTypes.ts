@@ -175,6 +175,8 @@ export interface WatchProgress {
   /** When the oldest such change that is neither received nor reported as missed was first applied. */
   readonly awaitedSince: number | undefined;
   readonly isBehind: boolean;
+  /** The changes in its range that have not arrived, except the workload's. */
+  readonly awaited: number;
   /** The events that a paused client has not read. */
   readonly unread: number;
   /** Its client is opening it again. */
@@ -191,6 +193,11 @@ export interface LeaseTimer {
   readonly term: number;
   /** A reading of that member's monotonic clock. */
   readonly endsAt: number;
+  /** That member has started it on becoming the leader. */
+  readonly isInherited: boolean;
+  /** The client that asked for it, and the first key that was attached to it. */
+  readonly client?: number | undefined;
+  readonly key?: string | undefined;
 }
 
 /** `returning`: it could follow a leader again, and does not yet. `absent`: it is no member, or has never run. */

@@ -356,6 +356,8 @@ export interface Frame {
   readonly lockSessions?: readonly LockSession[] | undefined;
   /** The key of the latest put that a leader appended for a client other than the workload. */
   readonly lastPutKey?: string | undefined;
+  /** The one key that a get, del, watch or txn has named since the latest put was sent; '' after a `lock` or `elect`. */
+  readonly askedKey?: string | undefined;
   /** The latest few, oldest first. */
   readonly internalWrites: readonly InternalWrite[];
   /** Entries by `${term}/${index}`: read with `entryText`. Grows; shared by all frames. */

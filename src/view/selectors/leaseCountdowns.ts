@@ -1,0 +1,24 @@
+/** The time that each lease has left, by the clock of the leader that counts it down. */
+import { machineOf, monotonicTime, SECOND } from '../../sim/index.ts';
+import type { LeaseTimer } from '../frame/changeTypes.ts';
+import type { Frame } from '../frame/frame.ts';
+
+export interface LeaseCountdown extends Pick<LeaseTimer, 'id' | 'ttl' | 'client' | 'key'> {
+  /** Seconds. Undefined while no leader counts it down. */
+  readonly left: number | undefined;
+  /** A new leader has just started it again. */
+  readonly isRestarted: boolean;
+}
+
+/** For how long a restart is news, in seconds of the countdown. */
+const RESTART_TIME = 3;
+
+export function leaseCountdownsOf({ leases, members, faults, time, timing }: Frame): readonly LeaseCountdown[] {
+  return leases.map(({ id, ttl, client, key, leader, term, endsAt, isInherited }) => {
+    const member = members[leader - 1];
+    const isCounted = member?.role === 'leader' && member.term === term && !faults.paused.includes(leader);
+    const left = Math.max(0, endsAt - monotonicTime(machineOf(faults.machines, leader).clock, time)) / SECOND;
+    const isRestarted = isCounted && isInherited && ttl + timing.electionTimeout / SECOND - left < RESTART_TIME;
+    return { id, ttl, client, key, left: isCounted ? left : undefined, isRestarted };
+  });
+}
