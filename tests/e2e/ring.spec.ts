@@ -89,7 +89,12 @@ test('interleaved groups change seats, and a click heals or cuts exactly the lin
   await openCluster(page, 6);
   const [first, second, third, ...rest] = (await inspectRing(page)).centres;
   await partition(page, [1, 3]);
-  await expectRing(page, 'interleaved', { centres: [first, third, second, ...rest], walls: 1, shadings: 1, letters: '' });
+  await expectRing(page, 'interleaved', { walls: 1, shadings: 1, letters: '' });
+  // The sides have also moved a little apart.
+  const seats = [first, second, third, ...rest];
+  const seatOf = ([x, y]: readonly [number, number]) =>
+    seats.findIndex((seat = [0, 0]) => Math.hypot(seat[0] - x, seat[1] - y) < 40);
+  expect((await inspectRing(page)).centres.map(seatOf)).toEqual([0, 2, 1, 3, 4, 5]);
   // The three diameters cross in the centre, so their scissors are elsewhere.
   for (const [a, b, action] of [
     [1, 4, 'heal'],

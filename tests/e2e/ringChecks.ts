@@ -27,11 +27,14 @@ interface RingReport {
 export function inspectRing(page: Page): Promise<RingReport> {
   return page.evaluate(async () => {
     const find = () => document.querySelector<HTMLElement>('[data-region="stage"]');
-    const sizeOf = (element: Element | null | undefined) => `${element?.clientWidth} ${element?.clientHeight}`;
-    for (let stable = 0; stable < 2; ) {
-      await new Promise(requestAnimationFrame);
-      stable = find() !== null && sizeOf(find()) === sizeOf(find()?.querySelector('svg[role="presentation"]')) ? stable + 1 : 0;
-    }
+    // A list of clients comes first, and takes a part of the height.
+    const isAdapted = () => {
+      const [first, second] = find()?.querySelectorAll('svg[role="presentation"]') ?? [];
+      const picture = second ?? first;
+      const spare = (find()?.clientHeight ?? 0) - (picture?.clientHeight ?? 0);
+      return picture !== undefined && picture.clientWidth === find()?.clientWidth && (second ? spare > 0 : spare === 0);
+    };
+    for (let stable = 0; stable < 3; stable = isAdapted() ? stable + 1 : 0) await new Promise(requestAnimationFrame);
     const stage = find();
     if (stage === null) throw new Error('there is no stage');
     const box = stage.getBoundingClientRect();
@@ -89,12 +92,14 @@ export function inspectRing(page: Page): Promise<RingReport> {
     }
     // A text's box includes the font's line spacing, which has no ink.
     const labels = all(
-      '[data-member-label] > *, [data-client-at], [data-fault-label], [data-island-label] > *, [data-wall] rect',
+      '[data-member-role], [data-member-value], [data-client-at], [data-fault-label], [data-island-label] > *, [data-wall] rect',
     ).map((element) => {
       const { left, right, top, bottom, height } = element.getBoundingClientRect();
       const spacing = element.tagName === 'text' || element.matches('[data-client-at]') ? Math.min(3, height * 0.15) : 1;
+      const isListed = element.closest('svg') !== members[0]?.element.closest('svg');
       const owner =
-        element.closest('[data-stage-member]')?.getAttribute('data-stage-member') ?? element.getAttribute('data-client-at');
+        element.closest('[data-stage-member]')?.getAttribute('data-stage-member') ??
+        (isListed ? null : element.getAttribute('data-client-at'));
       const name = `"${element.textContent || element.tagName}"`;
       return { element, name, owner, left, right, top: top + spacing, bottom: bottom - spacing };
     });
@@ -114,10 +119,11 @@ export function inspectRing(page: Page): Promise<RingReport> {
         if (left < other.right && other.left < right && top < other.bottom && other.top < bottom)
           problems.push(`${name} overlaps ${other.name}`);
       for (const member of members)
-        if (distanceFrom(label, member) < member.r - 6) problems.push(`${name} lies on n${member.name}`);
-      // A wall's button lies on its wall. It and the labels of faults, clients and messages have a background, which hides the links.
-      if (element.closest('[data-wall], [data-flight-label]') !== null) continue;
-      const lines = element.matches('[data-fault-label], [data-client-at]') ? walls : [...walls, ...links];
+        if (distanceFrom(label, member) < member.r - 6 && !member.element.contains(element))
+          problems.push(`${name} lies on n${member.name}`);
+      // A wall's button lies on its wall. All labels but those of islands have a background, which hides the links.
+      if (element.closest('[data-wall], [data-flight-label], [data-member-role]') !== null) continue;
+      const lines = element.matches('[data-fault-label], [data-client-at], [data-member-value]') ? walls : [...walls, ...links];
       if (lines.some((line) => pointsOf(line).some((at) => distanceFrom(label, at) === 0)))
         problems.push(`a line runs through ${name}`);
       const from = members.find((member) => member.name === label.owner);

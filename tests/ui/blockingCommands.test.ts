@@ -12,12 +12,12 @@ import { DEFAULT_DRAWN } from '../../src/ui/core/views/drawnParts.ts';
 import { historyTexts } from '../../src/ui/regions/history/historyTexts.ts';
 import { cellText } from '../../src/ui/regions/log/cellText.ts';
 import { drawnGrid } from '../../src/ui/regions/log/drawnGrid.ts';
-import { clientViews } from '../../src/ui/regions/stage/clients/clientViews.ts';
 import { entriesAt, explain, type HistoryOperation, importantIndexes, logGrid } from '../../src/view/index.ts';
 import { putX } from '../view/clientHistoryBuilders.ts';
 import { headlineText } from '../view/headlineText.ts';
 import { consolesOf } from './inlineConsoles.ts';
 import { openInlineRun } from './inlineRun.ts';
+import { cardViews } from './stageCards.ts';
 
 const NOT_RAFT = 'This does not choose Raft’s leader; see move-leader.';
 
@@ -46,7 +46,7 @@ function openConsoles() {
       return cells.filter(({ call, kind }) => call > 0 && kind !== 'lease').map((cell) => cellText(messages, cell, 13));
     },
     label(member: number, hidesOutcomes = false) {
-      const view = clientViews(run.frame(), member, run, ENGLISH, hidesOutcomes)[0];
+      const view = cardViews(run, { outcomes: !hidesOutcomes }).find((each) => each.member === member);
       return `${view?.request} → ${view?.result}`;
     },
   };
@@ -70,7 +70,7 @@ test('a paused holder loses its lock without knowing, and a rewind shows the ear
   await type(2, 'lock job --ttl=2');
   await wait(2);
   const before = run.live() - 1;
-  const queue = ['Client 2 waits: client 1 holds lock job.', 'lock job → holds the lock', 'lock job → waits for client 1'];
+  const queue = ['Client 2 waits: client 1 holds lock job.', 'lock job → holds the lock', 'lock job → 1st in line'];
   expect([headline(), label(1), label(2)]).toEqual(queue);
   run.act({ type: 'pauseClient', client: 1 });
   await wait(6);
@@ -190,7 +190,7 @@ test('a lock speaks as typed from its first request on, also without a quorum', 
   const other = openConsoles();
   for (const member of [2, 3]) other.run.act({ type: 'crash', member });
   await other.type(1, 'elect db v');
-  expect(other.label(1)).toBe(`elect db v → ${ENGLISH.stage.callState.open}`);
+  expect(other.label(1)).toBe('elect db v → lost on its way to n3');
   await other.type(1, '^C');
   expect(other.label(1)).toBe('elect db v → cancelled');
 });
@@ -246,7 +246,7 @@ test('a watch says that its member is behind, also after an earlier event, but n
   expect(label(1)).toBe('watch a → PUT 1');
   await type(2, 'put a 2');
   await type(2, 'put b 1');
-  expect([label(1), label(1, true)]).toEqual(['watch a → behind: 2 of 4', 'watch a → PUT 1']);
+  expect([label(1), label(1, true)]).toEqual(['watch a → 1 event behind', 'watch a → PUT 1']);
   run.act({ type: 'heal', cause: 'hand', links: [[3, 1]] });
   await wait(1);
   expect(label(1)).toBe('watch a → PUT 2');

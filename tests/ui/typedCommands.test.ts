@@ -7,10 +7,10 @@ import { expect, test } from 'vitest';
 import { ENGLISH, formatHint, formatResult, loadMessages } from '../../src/i18n/index.ts';
 import { freshScenario, type Scenario, SECOND } from '../../src/sim/index.ts';
 import { cellText } from '../../src/ui/regions/log/cellText.ts';
-import { clientViews } from '../../src/ui/regions/stage/clients/clientViews.ts';
 import { createTimelineBuilder, latestResult, typedCommandOf, updateTimeline } from '../../src/view/index.ts';
 import { consolesOf } from './inlineConsoles.ts';
 import { openInlineRun } from './inlineRun.ts';
+import { cardViews } from './stageCards.ts';
 
 const CHINESE = await loadMessages('zh');
 
@@ -61,8 +61,7 @@ function openConsole(settings: Partial<Scenario> = {}) {
       )?.[1],
     hints: () => (session()?.lines ?? []).flatMap((line) => (line.kind === 'hint' ? formatHint(ENGLISH, line.hint) : [])),
     cards: () =>
-      [1, 2, 3]
-        .flatMap((member) => clientViews(run.frame(), member, run, ENGLISH, false))
+      cardViews(run)
         .filter(({ state }) => state !== 'idle')
         .map(({ request, result, state }) => `${request} → ${result} (${state})`),
     marks: () =>

@@ -26,7 +26,7 @@ export const legend = {
     learner: row('Learner', 'A dotted ring. It receives the log but does not vote.'),
     crashed: row(
       'Crashed or not started',
-      'A dashed outline, with the term on its disk. Its label says why it is down: crashed, shut down, wiped, exited, panicked, failed to start.',
+      'A dashed outline, with the term on its disk. The word above it is “down”, or the cause: shut down, wiped, exited, panicked, failed to start.',
     ),
     removed: row('Removed', 'A dashed outline labelled “removed”, until its process exits.'),
     threw: row('Internal error', 'A red cross: an exception stopped this member. That is a bug in etcdscope.'),
@@ -42,8 +42,9 @@ export const legend = {
     tally: row('Quorum dots', 'As many dots as a quorum needs. The filled ones have been counted.'),
     client: row(
       'Client',
-      'Beside its member or joined to it by a line: the request, and the result or a watch’s latest event. Dashed if paused or cut off. In a lesson, it may list the keys that it knows.',
+      'A card on a line to its member. A solid arrow is its request, a hollow one the response, a double one a watch event. A broken line: it is cut off, or its member is down.',
     ),
+    lease: row('Lease', 'The seconds that are left, by the leader’s clock. Without a leader the bar is empty and has no number.'),
     oldValue: row(
       'Old value',
       'A member shows the value that it has applied. Another member has applied a later write of this key.',

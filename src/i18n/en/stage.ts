@@ -24,6 +24,8 @@ export const stage = {
   refused: (name: string) => `rejected ${name}`,
   ignored: (name: string) => `ignored ${name}`,
   stopped: 'crashed',
+  /** Above a crashed member, as in the log. */
+  down: 'down',
   threw: 'internal error',
   shuttingDown: 'shutting down',
   shutDown: 'shut down',
@@ -88,6 +90,30 @@ export const stage = {
   flights: (count: number) => (count === 1 ? '1 message in flight' : `${count} messages in flight`),
   call: (text: string, name: string, state: string) => `${text}, at ${name}: ${state}`,
   callState: { open: 'waiting', ended: 'ended' },
+  /** Where a request without a response is. */
+  requestState: {
+    notConnected: 'not connected',
+    notRunning: (name: string, isPaused: boolean) => `${name} is ${isPaused ? 'paused' : 'down'}`,
+    noLeader: 'waits for a leader',
+    forwarded: (name: string) => `forwarded to ${name}`,
+    lost: (name: string) => `lost on its way to ${name}`,
+    majority: 'waits for a majority',
+    asksLeader: (name: string) => `asks leader ${name}`,
+    committed: 'committed',
+    behind: (name: string) => `waits for ${name} to catch up`,
+  },
+  eventsBehind: (count: number) => `${plural(count, 'event')} behind`,
+  lateEvents: (count: number) => `got ${plural(count, 'late event')}`,
+  compareFailed: 'a compare was false',
+  inLine: (position: number) => `${position}${['st', 'nd', 'rd'][position - 1] ?? 'th'} in line`,
+  lease: {
+    name: 'lease',
+    title: (count: number): string => (count === 1 ? 'lease' : 'leases'),
+    left: (seconds: string) => `${seconds} s`,
+    restarted: 'started again',
+    stopped: 'not counted down',
+    more: (count: number) => `${count} more`,
+  },
 
   linkOpen: (a: string, b: string) => `Link ${a}–${b}, connected. Press to cut`,
   linkCut: (a: string, b: string) => `Link ${a}–${b}, cut. Press to heal`,
@@ -175,6 +201,7 @@ export const stage = {
   knownKeys: {
     heading: (prefix: string) => (prefix === '' ? 'knows' : `knows ${prefix}`),
     none: 'knows no keys',
+    moreClients: (count: number) => `${plural(count, 'more client')} not shown`,
     marks: { changed: 'out of date', deleted: 'deleted', missing: 'missing' },
     more: (count: number, marked: number) => `${count} more${marked > 0 ? `, ${marked} out of date or missing` : ''}`,
   },
@@ -194,10 +221,13 @@ export const stage = {
   /** Shown below a request that the page sent as an example. */
   example: 'an example write',
   workload: 'workload',
+  requestRate: (rate: number) => `${plural(rate, 'request')} a second`,
   watching: 'watching',
   /** After a member's value, if a later write of the key has been committed. */
   oldValue: 'old',
-  noKey: (key: string) => `no key "${key}"`,
+  noKey: (key: string) => `no key ${key}`,
+  /** The same, if another member has applied a write of it. */
+  missingKey: (key: string) => `${key} is missing`,
   /** Where the key does not fit. */
   noValue: 'not set',
   timeouts: (ms: number, seconds: number) => `heartbeat ${ms} ms · election timeout ${seconds} s`,

@@ -1,7 +1,7 @@
 /** The followed key: that of the newest put. It can change with every put, so only the components that use it subscribe to it. */
 import { useEffect } from 'react';
-import { followedKey } from '../../view/index.ts';
-import { clusterKindOf } from '../../workers/index.ts';
+import { followedKey, isKeyKnown } from '../../view/index.ts';
+import { clusterKindOf, stopsOf } from '../../workers/index.ts';
 import { useApp } from './appContext.tsx';
 import { useFrame, usePageState, useRun, useRunState } from './hooks.ts';
 
@@ -12,14 +12,19 @@ export function useFollowedKey(): string {
 }
 
 /**
- * The key whose value is shown beside every member. A scenario with preset logs, like the Raft paper's cluster, is about terms and
- * indexes, so it shows no key until one is put.
+ * The key whose value is shown below every member; '' if no member has it. A scenario with preset logs, like the Raft paper's cluster,
+ * is about terms and indexes, so it shows no key until one is put. Up to a run's last stop it is the key of the newest put, which the
+ * texts may name.
  */
 export function useShownKey(): string {
   const { scenario } = useRun();
   const isAboutLogs = scenario.logs !== undefined || clusterKindOf(scenario) === 'paper';
-  const putKey = useFrame(followedKey);
-  return usePageState((state) => putKey ?? (isAboutLogs ? '' : state.followedKey));
+  const storedKey = usePageState((state) => (isAboutLogs ? '' : state.followedKey));
+  const lastStop = useRunState(({ annotations }) => stopsOf(annotations.marks).at(-1)?.at ?? -1);
+  return useFrame((frame) => {
+    const key = (frame.time > lastStop ? frame.askedKey : undefined) ?? followedKey(frame) ?? storedKey;
+    return key !== '' && isKeyKnown(frame, key) ? key : '';
+  });
 }
 
 /** Stores the followed key for the rest of the page, unless the playhead is in the past. */

@@ -166,6 +166,20 @@ export function useScreenReaderFrame(): Frame {
 
 const SCREEN_READER_INTERVAL_MS = 500;
 
+/** Like {@link useFrame}, for data that also changes with time alone. */
+export function useTimedFrame<T>(select: (frame: Frame) => T, equal?: Equal<T>): T {
+  const run = useRun();
+  const { scheduler } = useApp();
+  const subscribe = useCallback(
+    (listener: () => void) => {
+      const ends = [run.subscribe(listener), scheduler.register(listener, 'publish')];
+      return () => void ends.map((end) => end());
+    },
+    [run, scheduler],
+  );
+  return useSelected(subscribe, run.drawnFrame, select, equal);
+}
+
 /** Selects a number or string from the frame at the playhead that can change with time alone. */
 export function useFrameValue<T extends number | string | undefined>(select: (frame: Frame) => T): T {
   const run = useRun();

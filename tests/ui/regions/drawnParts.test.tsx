@@ -140,7 +140,7 @@ test('each named client has its own request and result, also on a phone and besi
     { width: 360, height: 320 },
     { width: 310, height: 480, hasRevisions: true },
   ])
-    expect(textsOf(render(open(2_305), box), '[data-client-at="1"]').join()).toMatch(/Alice.*rev 2,Bob.*waiting/);
+    expect(textsOf(render(open(2_305), box), '[data-client-at="1"]').join()).toMatch(/Alice.*rev 2,Bob.*wait/);
 });
 
 test('a fault is on the card of its client, named or not', async () => {

@@ -20,16 +20,17 @@ import {
   markSize,
 } from '../../regions/stage/canvas/messageMarks.ts';
 import { paintRings } from '../../regions/stage/canvas/timerRings.ts';
-import { ClientMark } from '../../regions/stage/clients/Card.tsx';
+import { LeaseBar } from '../../regions/stage/clients/Card.tsx';
+import { TransitMark } from '../../regions/stage/clients/CardLines.tsx';
 import { layoutStage, positionOf, type StageLayout } from '../../regions/stage/geometry/layout.ts';
 import { LinkLine } from '../../regions/stage/links/LinkLine.tsx';
 import type { LinkEmphasis } from '../../regions/stage/links/linkView.ts';
 import linkStyles from '../../regions/stage/links/PeerLink.module.css';
 import { CatchUpBadge, MachineBadge, PausedBadge, SiteBadge } from '../../regions/stage/members/Badges.tsx';
 import { LeaderMark, Name } from '../../regions/stage/members/LeaderMarkAndName.tsx';
-import labelStyles from '../../regions/stage/members/MemberLabel.module.css';
 import memberStyles from '../../regions/stage/members/MemberNode.module.css';
 import { MemberShape, type ShapeView } from '../../regions/stage/members/MemberShape.tsx';
+import { ValueBox } from '../../regions/stage/members/MemberValue.tsx';
 import { MiniLog } from '../../regions/stage/members/MiniLog.tsx';
 import wallStyles from '../../regions/stage/walls/Walls.module.css';
 import { CanvasSample } from './CanvasSample.tsx';
@@ -103,14 +104,10 @@ function ArcsSample({ isLeader }: { readonly isLeader: boolean }) {
 }
 
 function ValueSample({ isOld }: { readonly isOld: boolean }) {
-  const { oldValue } = useMessages().stage;
+  const view = { followedKey: 'x', value: '1', isValueOld: isOld, pendingValue: isOld ? undefined : '2' };
   return (
     <Drawing>
-      <text className={labelStyles.value} y={4} fontSize={13} textAnchor="middle" data-old={isOld}>
-        {isOld ? 'x=' : 'x=1→'}
-        <tspan className={labelStyles.current}>{isOld ? '1' : '2?'}</tspan>
-        {isOld && <tspan className={labelStyles.note}> {oldValue}</tspan>}
-      </text>
+      <ValueBox view={view} layout={{ ...LAYOUT, fontSize: 12 }} top={-9} />
     </Drawing>
   );
 }
@@ -170,11 +167,18 @@ export const MEMBER_SAMPLES = {
   tally: <QuorumDots have={2} needed={3} term={TERM} label="" />,
   client: (
     <Drawing>
-      {(['open', 'ok', 'error'] as const).map((state, i) => (
-        <g key={state} transform={`translate(${24 * i - 32} -8)`}>
-          <ClientMark state={state} />
+      {(['request', 'response', 'event'] as const).map((type, i) => (
+        <g key={type} transform={`translate(${26 * i - 20} 0)`}>
+          <TransitMark type={type} size={15} />
         </g>
       ))}
+    </Drawing>
+  ),
+  lease: (
+    <Drawing>
+      <g transform="translate(-27 0)">
+        <LeaseBar width={3.6} share={0.7} size={15} />
+      </g>
     </Drawing>
   ),
   oldValue: <ValueSample isOld />,

@@ -19,9 +19,8 @@ import { useDrawn } from '../../core/views/drawnContext.ts';
 import { ActionTarget, useActionTarget } from './ActionTarget.tsx';
 import { FlightTooltip, useFlightTooltip } from './canvas/FlightTooltip.tsx';
 import { StageCanvas } from './canvas/StageCanvas.tsx';
-import { ClientCardsProvider, ClientLabels, ClientLines } from './clients/ClientLabel.tsx';
+import { ClientCards, ClientCardsProvider, ClientLines } from './clients/ClientLayer.tsx';
 import { ClientList } from './clients/ClientList.tsx';
-import { useListHeight } from './clients/useListedClients.ts';
 import { hintOnLink } from './geometry/hintPositions.ts';
 import type { StageLayout } from './geometry/layout.ts';
 import type { Box, Segment } from './geometry/primitives.ts';
@@ -33,7 +32,7 @@ import { MemberLayer } from './members/MemberLayer.tsx';
 import { type Menus, useMenus } from './menus/useMenus.ts';
 import styles from './Stage.module.css';
 import { StageA11y } from './StageA11y.tsx';
-import { FOOTER_HEIGHT, StageFooter } from './StageFooter.tsx';
+import { FOOTER_HEIGHT, isFooterPart, StageFooter } from './StageFooter.tsx';
 import { useLayout } from './useLayout.ts';
 import { MoveButtons, useSideMoves } from './walls/MoveButtons.tsx';
 import { SidesNote, useSidesNote } from './walls/SidesNote.tsx';
@@ -57,16 +56,16 @@ export function Stage({ hasMiniLogs = false, hasRevisions = false }: StageProps)
   const element = useRef<HTMLElement>(null);
   const measured = useBox(element);
   const drawn = useDrawn();
-  const hasFooter = drawn.elapsed || drawn.timeouts || drawn.preVote;
-  const height = (measured?.height ?? 0) - (hasFooter ? FOOTER_HEIGHT : 0);
-  const listHeight = useListHeight(height, hasRevisions);
-  const box = useMemo(() => measured && { ...measured, height: height - listHeight }, [measured, height, listHeight]);
+  const hasFooter = Object.keys(drawn).some(isFooterPart);
+  // A footer that comes and goes would move the members from stop to stop.
+  const hasFooterRoom = useRunState(({ annotations }) => annotations.marks.some(({ draw }) => draw?.some(isFooterPart)));
+  const height = (measured?.height ?? 0) - (hasFooter || hasFooterRoom ? FOOTER_HEIGHT : 0);
+  const box = useMemo(() => measured && { ...measured, height }, [measured, height]);
   return (
     <section ref={element} className={styles.stage} data-region="stage" aria-label={useMessages().stage.title}>
       {box !== undefined && box.width > 40 && box.height > 40 && (
         <Cluster
           box={box}
-          listHeight={listHeight}
           hasMiniLogs={hasMiniLogs && drawn.log === true}
           hasRevisions={hasRevisions && drawn.storeDetails === true}
         />
@@ -80,12 +79,7 @@ export function Stage({ hasMiniLogs = false, hasRevisions = false }: StageProps)
  * Subscribes only to state that rarely changes: membership, walls and menus. Each layer subscribes to per-message state itself, so
  * that ten updates a second do not re-render the whole stage.
  */
-function Cluster({
-  box,
-  listHeight,
-  hasMiniLogs,
-  hasRevisions,
-}: Required<StageProps> & { readonly box: Box; readonly listHeight: number }) {
+function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { readonly box: Box }) {
   const { actions } = useApp();
   const messages = useMessages().stage;
   const atLive = useRunState((state) => state.atLive);
@@ -95,8 +89,9 @@ function Cluster({
   const hasLabels = useArrangement((shown) => shown.labelsMessages);
   const showsLabels = useSettings((settings) => settings.showsMessageLabels) && hasLabels;
   const drawn = useDrawn();
-  const layout = useLayout(box, hasMiniLogs, hasRevisions, listHeight > 0);
-  const hasNamedClients = useRunState(({ annotations }) => Boolean(annotations.clients?.length));
+  const layout = useLayout(box, hasMiniLogs, hasRevisions);
+  const { width, height } = layout.box;
+  const listHeight = box.height - height;
   const partitions = usePartitionViews(layout);
   const menus = useMenus(layout);
   const moves = useSideMoves();
@@ -115,7 +110,6 @@ function Cluster({
     <div
       className={styles.cluster}
       data-tool={mode}
-      data-has-named-clients={hasNamedClients || listHeight > 0 || undefined}
       data-past={!atLive}
       data-drawing={wall.draft !== undefined}
       title={atLive || !drawn.quickActions ? undefined : messages.past}
@@ -143,15 +137,9 @@ function Cluster({
       }}
     >
       {moves !== undefined && <MoveButtons layout={layout} moves={moves} />}
-      {listHeight > 0 && <ClientList layout={layout} height={listHeight} />}
-      <ClientCardsProvider layout={layout} walls={partitions.walls} occupied={captions}>
-        <svg
-          className={styles.picture}
-          width={box.width}
-          height={box.height}
-          viewBox={`0 0 ${box.width} ${box.height}`}
-          role="presentation"
-        >
+      {listHeight > 0 && <ClientList layout={layout} walls={partitions.walls} height={listHeight} />}
+      <ClientCardsProvider layout={layout} walls={partitions.walls} occupied={captions} isListed={listHeight > 0}>
+        <svg className={styles.picture} width={width} height={height} viewBox={`0 0 ${width} ${height}`} role="presentation">
           <IslandShading islands={partitions.islands} />
           <ClientLines />
           <WallGrips walls={partitions.walls} />
@@ -160,7 +148,6 @@ function Cluster({
             layout={layout}
             menus={menus}
             draft={draft}
-            shaded={partitions.shadedMembers}
             walls={partitions.walls}
             captions={captions}
           >
@@ -173,7 +160,9 @@ function Cluster({
               hasRevisions={hasRevisions}
               shaded={partitions.shadedMembers}
             />
-            <g className={styles.members}>{drawn.clients && <ClientLabels layout={layout} />}</g>
+            <g className={styles.members}>
+              <ClientCards />
+            </g>
           </LinkLayer>
         </svg>
         <StageCanvas className={styles.canvas} layout={layout} shaded={partitions.shaded} highlighted={highlighted}>
@@ -182,7 +171,7 @@ function Cluster({
           }
         </StageCanvas>
       </ClientCardsProvider>
-      <svg className={styles.badges} width={box.width} height={box.height} aria-hidden="true">
+      <svg className={styles.badges} width={width} height={height} aria-hidden="true">
         {layout.members.map((position) => (
           <MemberBadges
             key={position.ordinal}

@@ -9,6 +9,7 @@ import {
   islandAbility,
   isPaused,
   isPresent,
+  leaseCountdownsOf,
   linkDelayOf,
   type MemberFrame,
   membershipStatusOf,
@@ -24,6 +25,7 @@ import { useDrawn } from '../../core/views/drawnContext.ts';
 import type { Drawn } from '../../core/views/drawnParts.ts';
 import { drawnFlights } from './canvas/drawnFlights.ts';
 import { describeClientFault, describeRequest } from './clients/clientViews.ts';
+import { leaseBars } from './clients/leaseBars.ts';
 import { memberPairs } from './geometry/layout.ts';
 import { describeLink } from './links/linkView.ts';
 import { describeMachine } from './members/memberView.ts';
@@ -45,7 +47,8 @@ const MAX_CALLS = 6;
 export function StageA11y({ frame, past, followedKey, clients, sites = [] }: StageA11yProps) {
   const allMessages = useMessages();
   const messages = allMessages.stage;
-  const { explanations, outcomes } = useDisclosure();
+  const disclosure = useDisclosure();
+  const { explanations, outcomes } = disclosure;
   const drawn = useDrawn();
   const siteNames = sites.map(messages.site);
   const calls = drawn.clients ? frame.calls : [];
@@ -116,6 +119,9 @@ export function StageA11y({ frame, past, followedKey, clients, sites = [] }: Sta
               {allMessages.clientName(client) + messages.comma + describeClientFault(frame, client, allMessages)}
             </li>
           ))}
+        {leaseBars(leaseCountdownsOf(frame), true, disclosure, messages.lease).map(({ id, forms, note }) => (
+          <li key={id}>{[messages.lease.name, forms[0], note ?? []].flat().join(messages.comma)}</li>
+        ))}
         {drawn.links && <li>{messages.flights(flights)}</li>}
       </ul>
       <p id="stage-member-help">{messages.memberHelp}</p>

@@ -7,6 +7,10 @@ import styles from './Stage.module.css';
 /** px */
 export const FOOTER_HEIGHT = 32;
 
+export function isFooterPart(part: string): boolean {
+  return part === 'elapsed' || part === 'timeouts' || part === 'preVote';
+}
+
 export function StageFooter() {
   const messages = useMessages().stage;
   const drawn = useDrawn();

@@ -1,57 +1,100 @@
-/** Computes the stage's layout. */
+/** Computes the stage's layout. Where the clients are listed, its box leaves room for them below it. */
 import { useMemo } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { presentOrdinals } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useFrame, useRun, useStageTool } from '../../core/hooks.ts';
+import { useShownKey } from '../../core/followedKey.ts';
+import { useFrame, useRun, useRunState, useStageTool } from '../../core/hooks.ts';
 import { seatingOf } from '../../core/run/seats.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { isSimplified } from '../../core/views/drawnParts.ts';
-import { mostNamedClients } from './clients/namedClients.ts';
-import { fitLabels } from './fitLabels.ts';
+import { type CardOutline, fitsAll, outlineOf } from './clients/clientCards.ts';
+import { briefListHeight, listHeight } from './clients/listCards.ts';
+import { namedClientsAtStops } from './clients/namedClients.ts';
+import { useClientViews } from './clients/useClientViews.ts';
+import { useListFont, useWantsList } from './clients/useListedClients.ts';
 import { chooseLayout } from './geometry/chooseLayout.ts';
-import type { StageLayout } from './geometry/layout.ts';
+import { type StageLayout, withValues } from './geometry/layout.ts';
 import type { Box } from './geometry/primitives.ts';
 import { useLayoutTransition } from './geometry/useLayoutTransition.ts';
+import { placeFaultLabels } from './links/placeFaultLabels.ts';
 import { useFaultLabels } from './links/useFaultLabels.ts';
-import { islandsKey } from './walls/usePartitionViews.ts';
+import { islandsKey, placePartition } from './walls/usePartitionViews.ts';
 
-export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean, hasClientList: boolean): StageLayout {
+export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean): StageLayout {
+  const layoutIn = useLayoutOfBox(hasMiniLogs, hasRevisions);
+  const beside = useMemo(() => layoutIn(box, false), [layoutIn, box]);
+  const wantsList = useWantsList(hasRevisions);
+  const outlines = useClientViews((views) => views.filter(({ isFinished }) => !isFinished).map(outlineOf));
+  const isCrowded = useIsCrowded(beside, outlines);
+  const clients = useRunState(({ annotations }) => annotations.clients?.length ?? 0);
+  const font = useListFont();
+  const listed = wantsList ? listHeight(box.height, clients, font) : isCrowded ? briefListHeight(box.height, outlines, font) : 0;
+  return useLayoutTransition(
+    useMemo(
+      () => (listed === 0 ? beside : layoutIn({ ...box, height: box.height - listed }, true)),
+      [beside, layoutIn, box, listed],
+    ),
+  );
+}
+
+function useLayoutOfBox(hasMiniLogs: boolean, hasRevisions: boolean): (box: Box, hasClientList: boolean) => StageLayout {
   const { tokens } = useApp();
   const wallsBeforeMoves = useStageTool((tool) => tool.wallsBeforeMoves);
-  const seating = useFrame((frame) => seatingOf(presentOrdinals(frame), wallsBeforeMoves ?? frame.walls), deepEqual);
+  const { seats: ordinals, side } = useFrame(
+    (frame) => seatingOf(presentOrdinals(frame), wallsBeforeMoves ?? frame.walls),
+    deepEqual,
+  );
   const drawn = useDrawn();
-  // Larger members would leave the links too short for their labels.
-  const isEnlarged = isSimplified(drawn) && !drawn.latencies;
   const run = useRun();
-  const namedClients = useMemo(() => mostNamedClients(run), [run]);
+  // Larger members would leave the links too short for their labels. All stops of a run have one size.
+  const hasLatencies = useRunState(({ annotations }) => annotations.marks.some(({ draw }) => draw?.includes('latencies')));
+  const isEnlarged = isSimplified(drawn) && !drawn.latencies && !hasLatencies;
+  const hasValues = useShownKey() !== '' && drawn.values === true;
   const tokenVersion = tokens.version();
   // biome-ignore lint/correctness/useExhaustiveDependencies: `tokenVersion` changes when the token values do
-  const ring = useMemo(
-    () =>
-      chooseLayout({
-        ordinals: seating.seats,
-        side: seating.side,
+  return useMemo(() => {
+    const [base, charWidth] = [tokens.px('--member-radius') || 56, tokens.fontWidthFactor()];
+    const hasRoomForClients = (layout: StageLayout) =>
+      namedClientsAtStops(run).every((members) =>
+        fitsAll(
+          members.map((member) => ({ member, bars: 0 })),
+          { layout, walls: [], labels: [] },
+          true,
+        ),
+      );
+    const mayEnlarge = isEnlarged ? hasRoomForClients : undefined;
+    return (box, hasClientList) => {
+      const layout = chooseLayout({
+        ordinals,
+        side,
         box,
-        base: tokens.px('--member-radius') || 56,
-        charWidth: tokens.fontWidthFactor(),
+        base,
+        charWidth,
         hasMiniLogs,
-        hasRevisions,
-        isEnlarged,
-        namedClients,
+        hasRevisions: hasRevisions && !hasClientList,
         hasClientList,
-      }),
-    [seating, box, hasMiniLogs, hasRevisions, isEnlarged, namedClients, hasClientList, tokens, tokenVersion],
-  );
+        mayEnlarge,
+      });
+      return hasValues ? withValues(layout) : layout;
+    };
+  }, [ordinals, side, hasMiniLogs, hasRevisions, isEnlarged, hasValues, run, tokens, tokenVersion]);
+}
+
+/** Whether the cards that must be shown have no room beside the members. */
+function useIsCrowded(layout: StageLayout, outlines: readonly CardOutline[]): boolean {
   const frame = useFrame(
     (current) => current,
     (a, b) => a.walls === b.walls && islandsKey(a) === islandsKey(b),
   );
   const faults = useFaultLabels();
   const messages = useMessages().stage;
-  const target = useMemo(
-    () => fitLabels(ring, frame, faults, messages, drawn.quorum === true),
-    [ring, frame, faults, messages, drawn.quorum],
-  );
-  return useLayoutTransition(target);
+  const { quorum = false } = useDrawn();
+  return useMemo(() => {
+    if (outlines.length === 0) return false;
+    const partition = placePartition(frame, layout, messages, quorum);
+    const walls = partition.walls.map(({ segment }) => segment);
+    const labels = [...partition.captions, ...placeFaultLabels(faults, layout, walls, partition.captions)];
+    return !fitsAll(outlines, { layout, walls, labels });
+  }, [outlines, frame, layout, faults, messages, quorum]);
 }

@@ -1,83 +1,152 @@
 /** Clients' cards are present, whole and clear of everything else. */
 import { expect, test } from 'vitest';
-import { textWidth } from '../../../../src/ui/core/format/textWidth.ts';
-import { placeClientCards } from '../../../../src/ui/regions/stage/clients/clientCards.ts';
+import { between, chance, createPrng, type Prng, pick } from '../../../../src/base/index.ts';
+import { stage as messages } from '../../../../src/i18n/en/stage.ts';
+import { rowWidth } from '../../../../src/ui/regions/stage/clients/cardRows.ts';
+import { type ClientCard, fitsAll, outlineOf, placeClientCards } from '../../../../src/ui/regions/stage/clients/clientCards.ts';
 import type { ClientView } from '../../../../src/ui/regions/stage/clients/clientViews.ts';
-import { layoutStage, linkSegment, memberPairs } from '../../../../src/ui/regions/stage/geometry/layout.ts';
-import { coversMember } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
-import { distanceTo, rectCrossesSegment, rectsOverlap } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
+import { briefListHeight, listCards } from '../../../../src/ui/regions/stage/clients/listCards.ts';
+import { chooseLayout } from '../../../../src/ui/regions/stage/geometry/chooseLayout.ts';
+import {
+  layoutStage,
+  linkSegment,
+  memberPairs,
+  type StageLayout,
+  withValues,
+} from '../../../../src/ui/regions/stage/geometry/layout.ts';
+import { MIN_VALUE_SHARE, valueRect } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
+import {
+  centreOf,
+  crossing,
+  distanceTo,
+  distanceToSegment,
+  grow,
+  inside,
+  rectAround,
+  rectCrossesSegment,
+  rectsOverlap,
+  type Segment,
+} from '../../../../src/ui/regions/stage/geometry/primitives.ts';
+import { placePartition } from '../../../../src/ui/regions/stage/walls/usePartitionViews.ts';
+import { drawPartition } from './randomPartition.ts';
 
-const WATCH: ClientView = { id: 1, state: 'open', request: 'watch /app/ --prefix', result: 'behind: 4 of 6' };
-const LOCK: ClientView = { id: 2, state: 'open', request: 'lock job', result: 'waits for client 1' };
+const CLIENT = { member: 1, ordinal: 1, name: 'client 1', id: 1, state: 'open' } as const;
+const WATCH: ClientView = { ...CLIENT, request: 'watch /app/ --prefix', result: '2 events behind' };
+const LEASE = { id: 'a', forms: ['lease 9 s', '9 s'], share: 0.9, note: undefined };
+const LOCK: ClientView = { ...CLIENT, request: 'lock job', result: '1st in line', leases: [LEASE] };
+const DONE: ClientView = { ...CLIENT, state: 'ok', request: 'put sess abc --lease=4dc…605', result: 'OK', isFinished: true };
+const NO_OBSTACLES = { walls: [], labels: [] };
+
+const textOf = ({ rows }: ClientCard) => rows.map(({ name = '', text }) => name + text).join('');
 
 test.each([
-  ['a laptop', 506, 516, 56, false],
-  ['a phone', 390, 400, 42, false],
-  ['a presentation of the Store', 426, 500, 70, true],
-  ['a presentation of the Store with two consoles', 426, 380, 70, true],
-])('on %s, two neighbours’ cards are whole', (_, width, height, base, hasRevisions) => {
-  const layout = layoutStage(5, { width, height }, base, 1, false, hasRevisions);
-  for (const first of layout.members.keys()) {
-    const views = layout.members.map((_, i) => (i === first ? [WATCH] : i === (first + 1) % 5 ? [LOCK] : []));
-    const cards = placeClientCards(views, layout, [], []);
-    expect(cards.map(({ rows }) => rows.map(({ text }) => text).join(''))).toEqual(
-      views.flat().map(({ request, result }) => request + result),
-    );
+  ['a laptop', 683, 516, 56],
+  ['a low window', 640, 410, 56],
+  ['a projector', 704, 568, 70],
+])('on %s, the cards of any two neighbours are whole, outside the ring and nearest to their members', (_, width, height, base) => {
+  const layout = withValues(layoutStage(5, { width, height }, base));
+  for (const { ordinal } of layout.members) {
+    const views = [
+      { ...WATCH, member: ordinal },
+      { ...WATCH, ordinal: 2, member: (ordinal % 5) + 1 },
+    ];
+    const cards = placeClientCards(views, { layout, ...NO_OBSTACLES });
+    expect(cards.map(textOf)).toEqual(Array(2).fill('client 1watch /app/ --prefix2 events behind'));
     for (const card of cards) {
-      for (const { text } of card.rows) expect(textWidth(text.trimEnd(), layout)).toBeLessThan(card.width);
-      expect(Math.min(card.x, card.y, width - card.x - card.width, height - card.y - card.height)).toBeGreaterThanOrEqual(0);
-      expect(cards.filter((other) => rectsOverlap(card, other))).toEqual([card]);
-      expect(layout.members.filter((each) => each.ordinal !== card.member && coversMember(layout, each, card))).toEqual([]);
+      const [nearest] = layout.members.toSorted((a, b) => distanceTo(card, a) - distanceTo(card, b));
+      expect([nearest?.ordinal, inside(layout.members, centreOf(card))]).toEqual([card.view.member, false]);
     }
   }
 });
-
-test('a client for which the label has no rows stands nearby, with a line to its member', () => {
-  const cards = placeClientCards([[LOCK, WATCH]], layoutStage(3, { width: 480, height: 420 }), [], []);
-  expect(cards.map(({ view, line }) => [view, line !== undefined])).toEqual([
-    [LOCK, false],
-    [WATCH, true],
-  ]);
-});
-
-test('without any free space, a put keeps its key and its value', () => {
-  const box = { width: 360, height: 330 };
-  const cards = placeClientCards(
-    [[{ ...LOCK, request: 'put color purple' }]],
-    layoutStage(5, box, 42),
-    [],
-    [{ x: 0, y: 0, ...box }],
-  );
-  expect(cards[0]?.rows[0]?.text).toBe('color=purple');
-});
-
-const DONE: ClientView = { id: 3, state: 'ok', request: 'put sess abc --lease=4dc…605', result: 'rev 10', isFinished: true };
 
 test('a finished request’s card covers no cut link, and an open one stays', () => {
-  const layout = layoutStage(5, { width: 350, height: 325 }, 56, 1, false, true);
-  const cut = memberPairs(5).map(([a, b]) => linkSegment(layout, a, b));
+  const layout = layoutStage(5, { width: 350, height: 325 }, 56, 1, { hasRevisions: true });
+  const cutLinks = memberPairs(5).map(([a, b]) => linkSegment(layout, a, b));
   const cardsOf = (view: ClientView) =>
-    layout.members.flatMap((owner) =>
-      placeClientCards(
-        layout.members.map((each) => (each === owner ? [view] : [])),
-        layout,
-        [],
-        [],
-        cut,
-      ),
+    layout.members.flatMap(({ ordinal }) =>
+      placeClientCards([{ ...view, member: ordinal }], { layout, ...NO_OBSTACLES, cutLinks }),
     );
-  expect(cardsOf(DONE).filter((card) => cut.some((link) => rectCrossesSegment(card, link)))).toEqual([]);
-  expect(cardsOf(LOCK)).toHaveLength(5);
+  expect(cardsOf(DONE).filter((card) => cutLinks.some((link) => rectCrossesSegment(card, link)))).toEqual([]);
+  expect(cardsOf(WATCH)).toHaveLength(5);
 });
 
-test('beside a wall, a card is nearest to its own member', () => {
-  for (const width of [350, 420, 500]) {
-    const layout = layoutStage(5, { width, height: 325 }, 56, 1, false, true);
-    const wall = { from: { x: 0, y: 205 }, to: { x: width, y: 205 } };
-    for (const owner of layout.members) {
-      const views = layout.members.map((each) => (each === owner ? [DONE] : []));
-      for (const card of placeClientCards(views, layout, [wall], []))
-        expect(layout.members.filter((other) => distanceTo(card, other) < distanceTo(card, owner))).toEqual([]);
-    }
+/** Ranges of width and height, and the base radius: laptops, a column beside the Store, phones and projectors. */
+const STAGES = [
+  [500, 1000, 300, 620, 56],
+  [300, 460, 300, 620, 56],
+  [360, 430, 200, 560, 42],
+  [560, 1200, 380, 800, 70],
+] as const;
+
+function problemsOf(cards: readonly ClientCard[], layout: StageLayout, walls: readonly Segment[], height: number): string[] {
+  const { members, radius, box } = layout;
+  return cards.flatMap((card) => {
+    const owner = members.find(({ ordinal }) => ordinal === card.view.member);
+    const lines = (card.line ?? []).slice(1).map((to, i) => ({ from: card.line?.[i] ?? to, to }));
+    const values = members.flatMap((place) => valueRect(layout, place) ?? []);
+    // A line may begin at the edge of its own member's value.
+    const own = owner && valueRect(layout, owner);
+    const core = own && grow(rectAround(centreOf(own), { ...own, width: MIN_VALUE_SHARE * own.width }), -1);
+    const crossable = values.map((value) => (core && value.x === own?.x && value.y === own.y ? core : value));
+    const checks = {
+      'is clipped': card.x < 0 || card.y < 0 || card.x + card.width > box.width || card.y + card.height > height,
+      'has a row that is too long': card.rows.some((row) => rowWidth(row, card.font) > card.width + 0.01),
+      'covers a member': members.some((place) => distanceTo(card, place) < layout.outer),
+      'covers a value': values.some((value) => rectsOverlap(card, value)),
+      'covers a card': cards.some((other) => other !== card && rectsOverlap(card, other)),
+      'covers a wall': walls.some((wall) => rectCrossesSegment(card, wall)),
+      'has a line through a member': lines.some((line) => members.some((place) => distanceToSegment(line, place) < radius - 1)),
+      'has a line through a value': lines.some((line) => crossable.some((value) => rectCrossesSegment(value, line))),
+      'has a line through a wall': lines.some((line) => walls.some((wall) => crossing(line, wall) !== undefined)),
+    };
+    return Object.entries(checks).flatMap(([problem, holds]) => (holds ? `the card at n${card.view.member} ${problem}` : []));
+  });
+}
+
+/** As `useLayout` does: beside the members if the cards fit there, and else in the list. */
+function drawStage(prng: Prng) {
+  const [minWidth, maxWidth, minHeight, maxHeight, base] = pick(prng, STAGES);
+  const [width, height, count] = [between(prng, minWidth, maxWidth), between(prng, minHeight, maxHeight), between(prng, 1, 9)];
+  const frame = count > 1 && chance(prng, 1, 2) ? drawPartition(prng, count) : { islands: [], walls: [] };
+  const views = Array.from({ length: between(prng, 1, 4) }, (_, i) => ({
+    ...pick(prng, [WATCH, LOCK]),
+    ordinal: i + 1,
+    member: between(prng, 1, count),
+  }));
+  const sceneIn = (box: StageLayout['box'], hasClientList: boolean) => {
+    const [ordinals, side] = [Array.from({ length: count }, (_, i) => i + 1), frame.islands[0]?.members ?? []];
+    const layout = withValues(chooseLayout({ ordinals, side, box, base, charWidth: 1, hasClientList }));
+    const { walls, captions } = placePartition(frame, layout, messages);
+    return { layout, walls: walls.map(({ segment }) => segment), labels: captions };
+  };
+  const name = `${views.length} clients of ${count} members in ${width}×${height}`;
+  const beside = sceneIn({ width, height }, false);
+  if (fitsAll(views.map(outlineOf), beside)) {
+    const cards = placeClientCards(views, beside);
+    const isComplete = cards.filter(({ line }) => line !== undefined).length === views.length;
+    const problems = [
+      ...problemsOf(cards, beside.layout, beside.walls, height),
+      ...(isComplete ? [] : ['a card or line is missing']),
+    ];
+    return { name, problems, isListed: false };
   }
+  const font = { fontSize: base > 64 ? 18 : 13, charWidth: 1 };
+  const own = briefListHeight(height, views.map(outlineOf), font);
+  const { layout, walls } = sceneIn({ width, height: height - own }, true);
+  const clients = views.map((view) => ({ view }));
+  const cards = listCards(clients, layout, walls, own, font, messages.knownKeys);
+  const isSilentlyCut = cards.length < views.length && !cards.some((card) => textOf(card).includes('not shown'));
+  return {
+    name,
+    problems: [...problemsOf(cards, layout, walls, height), ...(isSilentlyCut ? ['is cut off silently'] : [])],
+    isListed: true,
+  };
+}
+
+test('on 1,000 random stages, no card or line crosses a member, a value or a wall', { tags: 'long' }, () => {
+  const stages = Array.from({ length: 1_000 }, (_, seed) => drawStage(createPrng(seed, 'cards')));
+  expect(stages.flatMap(({ name, problems }, seed) => problems.map((problem) => `seed ${seed}, ${name}: ${problem}`))).toEqual([]);
+  const listed = stages.filter(({ isListed }) => isListed).length;
+  expect(listed).toBeGreaterThan(20);
+  expect(listed).toBeLessThan(400);
 });

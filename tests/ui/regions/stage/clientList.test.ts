@@ -27,11 +27,12 @@ const CLIENTS = ['API server South', 'web1', 'web2', 'You'].map(
       state: 'ok',
       request: `put ${PODS}redis-0 up`,
       result: 'OK',
-      client,
+      name: client,
+      ordinal: i + 1,
+      member: (i % 3) + 1,
       isNamed: true,
       fault: i < 2 ? 'cut off' : undefined,
     },
-    member: (i % 3) + 1,
     known: i === 0 ? KNOWN : undefined,
   }),
 );
@@ -45,17 +46,17 @@ test.each([
   const font = { fontSize, charWidth: 1 };
   const own = listHeight(height, 4, font);
   for (const members of [3, 5]) {
-    const layout = layoutStage(members, { width, height: height - own }, base, 1, false, false, 0);
-    const cards = listCards(CLIENTS, layout, own, font, MESSAGES);
+    const layout = layoutStage(members, { width, height: height - own }, base, 1, { hasClientList: true });
+    const cards = listCards(CLIENTS, layout, [], own, font, MESSAGES);
     expect(cards).toHaveLength(4);
     expect(cards.flatMap(({ rows }) => rows.map(({ text }) => text)).join(' ')).toMatch(/redis-0 = up.*redis-1 = x+….*redis-2/);
     for (const card of cards) {
       const { rows, view, line = [] } = card;
-      expect([rows[0]?.name?.replace(': ', ''), rows[0]?.tag]).toEqual([view.client, view.fault]);
+      expect([rows[0]?.name?.replace(': ', ''), rows[0]?.tag]).toEqual([view.name, view.fault]);
       for (const row of rows) expect(rowWidth(row, font)).toBeLessThanOrEqual(card.width);
       expect(card.y + card.height).toBeLessThanOrEqual(height);
       expect(cards.filter((other) => rectsOverlap(card, other))).toEqual([card]);
-      expect(line[0]?.y).toBe(positionOf(layout, card.member).y);
+      expect(line[0]?.y).toBe(positionOf(layout, view.member).y);
       expect(line.map((point) => distanceTo(card, point) < 1)).toEqual([false, false, false, true]);
       expect(line.filter(({ x }) => x < 0 || x > width)).toEqual([]);
     }

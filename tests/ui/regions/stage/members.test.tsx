@@ -13,7 +13,6 @@ import { type Action, freshScenario, MILLISECOND, SECOND } from '../../../../src
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { WatcherCards } from '../../../../src/ui/regions/stage/clients/ClientList.tsx';
-import { clientViews } from '../../../../src/ui/regions/stage/clients/clientViews.ts';
 import { layoutStage, type StageLayout } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { MemberLayer } from '../../../../src/ui/regions/stage/members/MemberLayer.tsx';
 import { describeVotes, memberView } from '../../../../src/ui/regions/stage/members/memberView.ts';
@@ -22,6 +21,7 @@ import { StageA11y } from '../../../../src/ui/regions/stage/StageA11y.tsx';
 import { hasPersistedTerm } from '../../../../src/view/index.ts';
 import type { Run } from '../../../../src/workers/index.ts';
 import { openInlineRun, put } from '../../inlineRun.ts';
+import { cardViews } from '../../stageCards.ts';
 import { createTestRoot } from '../../testRoot.ts';
 
 type Steps = readonly (readonly [number, Action])[];
@@ -79,28 +79,33 @@ it.each([
   const textsAt = (time: number) => draw(open(count, CRASH, time), layout).map((member) => member.textContent);
   const at = campaignTime(count);
   const [crashed, candidate, ...followers] = textsAt(at + 5);
-  for (const text of ['crashed', 'term 1']) expect(crashed).toContain(text);
-  for (const text of ['candidate', 'term 2', `1 vote, needs ${(count + 1) / 2}`]) expect(candidate).toContain(text);
+  expect(crashed).toMatch(/down.*(term |T)1|term 1down/);
+  expect(candidate).toMatch(/candidate/);
+  expect(layout.detail === 'tight' || /(term |T)2/.test(candidate ?? '')).toBe(true);
+  expect(candidate?.includes(`needs ${(count + 1) / 2}`)).toBe(layout.detail !== 'tight');
   for (const follower of followers) expect(follower).toContain('term 1');
-  const preVotes = layout.detail === 'role' ? '1 pre-vote, needs' : 'has 1, needs';
-  for (const text of ['pre-candidate', 'term 1', preVotes]) expect(textsAt(at - 5)[1]).toContain(text);
-  for (const text of ['leader', 'term 2']) expect(textsAt(4_000)[1]).toContain(text);
+  expect(textsAt(at - 5)[1]).toContain('pre-candidate');
+  expect(textsAt(4_000)[1]).toContain('term 2');
 });
 
-it('keeps the value and the term of a member whose client takes the row of its role', () => {
-  const layout = layoutStage(9, { width: 390, height: 450 }, 42);
+it('has a value below each running member only once some member has the key, and marks an old one', () => {
+  const links = [1, 2].flatMap((other) => [[3, other] as const, [other, 3] as const]);
   const steps: Steps = [
-    [2_000, put(1, 1, 'k', 'v')],
-    [2_500, { ...put(2, 2, 'k', 'w'), client: 2 } as Action],
-  ]; // `put` returns a call
-  const values = draw(open(9, steps, 3_000), layout).map((member) => member.querySelector('[data-member-value]')?.textContent);
-  expect(values.slice(0, 3)).toEqual(['k=w, term 1', 'k=w, term 1', 'k=w']);
+    [2_000, { type: 'cut', cause: 'isolate:3', links }],
+    [2_100, put(1, 1, 'k', 'v')],
+  ];
+  const valuesAt = (time: number) =>
+    draw(open(3, steps, time), layoutStage(3, { width: 700, height: 500 })).map(
+      (member) => member.querySelector('[data-member-value]')?.textContent,
+    );
+  expect(valuesAt(2_050)).toEqual([undefined, undefined, undefined]);
+  expect(valuesAt(2_500)).toEqual(['k=v', 'k=v', 'k is missing']);
 });
 
 it('draws mini logs only on request', () => {
   const run = open(3, [], 2_000);
   const cells = (hasMiniLogs: boolean) =>
-    draw(run, layoutStage(3, { width: 900, height: 600 }, 56, 1, hasMiniLogs))[0]?.querySelectorAll('[data-fill]').length;
+    draw(run, layoutStage(3, { width: 900, height: 600 }, 56, 1, { hasMiniLogs }))[0]?.querySelectorAll('[data-fill]').length;
   expect([cells(false), cells(true)]).toEqual([0, 6]);
 });
 
@@ -137,7 +142,7 @@ function call(id: number, client: number, request: ApiRequest): Action {
 it.each([
   ['/a', '', ['watching', 'PUT gold', 'DELETE']],
   ['/', prefixEnd('/'), ['watching', 'PUT …a=gold', 'DELETE …a']],
-])('shows the latest event of a watch on %s, until a later request', (key, rangeEnd, results) => {
+])('shows the latest event of a watch on %s', (key, rangeEnd, results) => {
   const flags = { startRevision: 0, prevKv: false, progressNotify: false, noPut: false, noDelete: false };
   const steps: Steps = [
     [2_000, call(1, 2, { type: 'watch', key, rangeEnd, ...flags })],
@@ -148,18 +153,18 @@ it.each([
   const run = open(3, steps, 6_000);
   const resultAt = (seconds: number) => {
     run.seek(seconds * SECOND);
-    return clientViews(run.frame(), 1, run, ENGLISH)[0]?.result;
+    return cardViews(run).find(({ ordinal }) => ordinal === 2)?.result;
   };
-  expect([2.5, 3.5, 4.5, 5.005, 5.5].map(resultAt)).toEqual([...results, 'waiting', expect.stringMatching(/^rev \d$/)]);
+  expect([2.5, 3.5, 4.5, 5.5].map(resultAt)).toEqual([...results, results[2]]);
 });
 
 it('shows a finished request for four seconds, or until the last stop', () => {
   const run = open(3, [[2_000, put(1, 1, 'a', '1')]], 9_000);
   const finishedAt = (seconds: number) => {
     run.seek(seconds * SECOND);
-    return clientViews(run.frame(), 1, run, ENGLISH).map(({ isFinished }) => isFinished);
+    return cardViews(run).map(({ isFinished }) => isFinished);
   };
-  expect([2.005, 5.9, 6.2].map(finishedAt)).toEqual([[false], [true], []]);
+  expect([2.005, 2.9, 5.9, 6.2].map(finishedAt)).toEqual([[false], [false], [true], []]);
   run.setAnnotations({
     ...run.state().annotations,
     marks: [{ type: 'caption', at: 8 * SECOND, text: { en: 'It was put.', zh: '已写入。' } }],

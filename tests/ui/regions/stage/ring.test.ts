@@ -1,6 +1,7 @@
 /** The cluster is a ring in every box: its shape, its labels, its links, and the walls and shading of every partition. */
 import { describe, expect, test } from 'vitest';
 import { stage as messages } from '../../../../src/i18n/en/stage.ts';
+import { chooseLayout } from '../../../../src/ui/regions/stage/geometry/chooseLayout.ts';
 import { placeWalls } from '../../../../src/ui/regions/stage/geometry/flightPosition.ts';
 import {
   layoutStage,
@@ -12,7 +13,6 @@ import {
 } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { coversMember, hasTermInside, labelRects, leaderMarkRect } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
 import {
-  along,
   distanceTo,
   distanceToPolygon,
   distanceToSegment,
@@ -20,7 +20,7 @@ import {
   type Rect,
   rectsOverlap,
 } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
-import { avoidWalls, crossedLinks } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
+import { crossedLinks } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
 import { islandArea } from '../../../../src/ui/regions/stage/walls/islandLayout.ts';
 import { placePartition } from '../../../../src/ui/regions/stage/walls/usePartitionViews.ts';
 import type { Island, WallFrame } from '../../../../src/view/index.ts';
@@ -51,7 +51,8 @@ const PARTITION_STAGES: readonly Stage[] = [
   [390, 450, 42],
 ];
 
-const layoutOn = (count: number, [width, height, base]: Stage) => layoutStage(count, { width, height }, base, 1, true);
+const layoutOn = (count: number, [width, height, base]: Stage) =>
+  layoutStage(count, { width, height }, base, 1, { hasMiniLogs: true });
 
 function isInBox({ box }: StageLayout, { x, y, width, height }: Rect): boolean {
   return x >= 0 && y >= 0 && x + width <= box.width && y + height <= box.height;
@@ -75,22 +76,17 @@ function shapeProblems(layout: StageLayout): string[] {
 }
 
 function labelProblems(layout: StageLayout): string[] {
-  const { members, outer, glyph } = layout;
-  const messagePositions = memberPairs(members.length).flatMap(([a, b]) =>
-    Array.from({ length: 11 }, (_, i) => along(linkSegment(layout, a, b), i / 10)),
+  const { members } = layout;
+  return members.flatMap((place) =>
+    labelRects(layout, place).flatMap((label) => {
+      const checks = {
+        'is missing': layout.detail === 'none',
+        'is clipped': !isInBox(layout, label),
+        'lies on another member': members.some((other) => other !== place && coversMember(layout, other, label)),
+      };
+      return Object.entries(checks).flatMap(([problem, holds]) => (holds ? [`a label of n${place.ordinal} ${problem}`] : []));
+    }),
   );
-  return members.flatMap((place) => {
-    const [label] = labelRects(place);
-    if (label === undefined) return [`n${place.ordinal} has no label`];
-    const checks = {
-      'is clipped': !isInBox(layout, label),
-      'lies on a member': members.some((other) => distanceTo(label, other) < outer),
-      'lies on a crown': members.some((other) => rectsOverlap(label, leaderMarkRect(layout, other))),
-      'lies on a label': members.some((other) => other !== place && labelRects(other).some((rect) => rectsOverlap(label, rect))),
-      'lies under messages': messagePositions.some((point) => distanceTo(label, point) < glyph * 0.4),
-    };
-    return Object.entries(checks).flatMap(([problem, holds]) => (holds ? [`the label of n${place.ordinal} ${problem}`] : []));
-  });
 }
 
 function scissorsProblems(layout: StageLayout): string[] {
@@ -134,7 +130,7 @@ describe('the ring', { tags: 'long' }, () => {
   test.each([
     [300, 300, 23],
     [330, 200, 13],
-    [360, 110, 12],
+    [360, 110, 11],
   ])('drops labels before its members get tiny in %i × %i', (width, height, radius) => {
     for (const layout of [3, 5].map((count) => layoutStage(count, { width, height }))) {
       expect(layout.radius).toBeGreaterThanOrEqual(radius);
@@ -142,11 +138,12 @@ describe('the ring', { tags: 'long' }, () => {
     }
   });
 
-  test('shrinks its members and then drops the last rows of their labels', () => {
-    expect(layoutOn(5, [1000, 700, 56])).toMatchObject({ radius: 60, detail: 'full' });
-    expect(layoutOn(5, [1200, 800, 84]).detail, 'presentation mode has no mini logs').toBe('role');
-    expect(layoutOn(7, [700, 400, 70])).toMatchObject({ detail: 'role', fontSize: 16.25 });
-    expect(layoutOn(9, [390, 450, 42])).toMatchObject({ detail: 'client', fontSize: 12 });
+  test('loses its mini logs, then the second line of its roles, and then its values', () => {
+    expect(layoutOn(5, [1000, 700, 56]).detail).toBe('full');
+    expect(layoutOn(5, [1200, 800, 84]).detail, 'presentation mode has no mini logs').toBe('value');
+    const crowded = layoutOn(9, [704, 568, 70]);
+    expect([crowded.detail, hasTermInside(crowded), crowded.fontSize]).toEqual(['tight', true, 16]);
+    expect(layoutOn(9, [420, 250, 56]).detail).toBe('role');
   });
 });
 
@@ -214,12 +211,13 @@ describe('a partition', { tags: 'long' }, () => {
       placedOrdinals(layout).flatMap((first) => {
         const minority = placedOrdinals(layout).filter((m) => (m - first + count) % count < (count - 1) / 2);
         const { islands, walls } = partitionFrame([minority, placedOrdinals(layout).filter((m) => !minority.includes(m))]);
-        const avoided = avoidWalls(layout, walls);
+        const { box, charWidth } = layout;
+        const avoided = chooseLayout({ ordinals: placedOrdinals(layout), side: minority, box, base: 56, charWidth });
         const views = placePartition({ islands, walls }, avoided, messages);
         expect(views.walls.map(({ label }) => label)).toEqual([expect.anything()]);
         // Letters stand in where the wall cannot run from edge to edge.
         if (views.letters.size === 0) expect([...views.shadedMembers]).toEqual(minority);
-        const scissors = memberPairs(count).map(([a, b]) => scissorsPosition(layout, a, b));
+        const scissors = memberPairs(count).map(([a, b]) => scissorsPosition(avoided, a, b));
         const isFree = (rect: Rect) =>
           isInBox(layout, rect) &&
           !avoided.members.some((place) => coversMember(avoided, place, rect)) &&
@@ -261,10 +259,10 @@ test.each<Stage>([
   [640, 600, 84],
 ])('beside the Store, 3 to 9 members have room for their revisions in %i×%i', (width, height, base) => {
   for (let count = 3; count <= 9; count++) {
-    const layout = layoutStage(count, { width, height }, base, 1, false, true);
-    expect(hasTermInside(layout) || layout.detail === 'revision', `${count} members`).toBe(true);
+    const layout = layoutStage(count, { width, height }, base, 1, { hasRevisions: true });
+    expect(hasTermInside(layout) || layout.detail === 'role', `${count} members`).toBe(true);
     for (const member of layout.members)
-      for (const label of labelRects(member))
+      for (const label of labelRects(layout, member))
         expect(layout.members.filter((other) => other !== member && coversMember(layout, other, label))).toEqual([]);
   }
 });

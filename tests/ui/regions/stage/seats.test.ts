@@ -6,7 +6,7 @@ import { seatingOf, sitsRightOf } from '../../../../src/ui/core/run/seats.ts';
 import { chooseLayout } from '../../../../src/ui/regions/stage/geometry/chooseLayout.ts';
 import { positionOf } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { meanOf } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
-import { avoidWalls, crossedLinks } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
+import { crossedLinks } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
 import { placePartition } from '../../../../src/ui/regions/stage/walls/usePartitionViews.ts';
 
 type Sides = readonly [readonly number[], readonly number[]];
@@ -80,9 +80,7 @@ describe.each([
       const taken = seats.map((member) => side.includes(member) === side.includes(seats[0] ?? 0)).join();
       if (drawn.has(taken)) return [];
       drawn.add(taken);
-      const options = { charWidth: 1, hasMiniLogs: false, hasRevisions: false, isEnlarged: false, hasClientList: false };
-      const ring = chooseLayout({ ...options, namedClients: 0, ordinals: seats, side, box: { width, height }, base });
-      const layout = avoidWalls(ring, walls);
+      const layout = chooseLayout({ ordinals: seats, side, box: { width, height }, base, charWidth: 1 });
       const islands = sides.map((members, i) => {
         return { label: 'AB'.charAt(i), members, needed, reached: members.length, hasQuorum: members.length >= needed, leader: 0 };
       });

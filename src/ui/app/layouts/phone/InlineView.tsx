@@ -2,7 +2,6 @@
 import type { ReactNode } from 'react';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useArrangement, useStageTool } from '../../../core/hooks.ts';
-import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { SubjectRegion } from '../../../core/views/subject.ts';
 import { isPanel } from '../../../core/views/viewIds.ts';
 import { LazyView } from '../../../regions/dock/LazyView.tsx';
@@ -70,12 +69,11 @@ function contentOf(view: InlineViewId): ReactNode {
 
 /** The log is below the Store while a step speaks of both. */
 function InlineStore() {
-  const drawn = useDrawn();
   const needsLog = useArrangement(({ subject }) => subject?.needsLog);
   return (
     <>
       <LazyStore />
-      {drawn.clients && drawn.knownKeys && <WatcherCards />}
+      <WatcherCards />
       {needsLog && <ReplicatedLog form="bare" />}
     </>
   );

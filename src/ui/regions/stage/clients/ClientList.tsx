@@ -1,20 +1,29 @@
 /** Clients' cards as a list, where they have room for long keys and for the keys that a watcher knows. */
 import { useRef } from 'react';
 import { useMessages } from '../../../core/appContext.tsx';
+import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { EDGE } from '../geometry/labelPlacer.ts';
-import type { StageLayout } from '../geometry/layout.ts';
 import { useBox } from '../geometry/useBox.ts';
+import type { FaultLabelsProps } from '../links/FaultLabels.tsx';
 import styles from './Card.module.css';
-import { Card, CardLines } from './Card.tsx';
-import type { ClientCard } from './clientCards.ts';
+import { Card } from './Card.tsx';
+import { CardLines } from './CardLines.tsx';
+import { type ClientCard, cardKey } from './clientCards.ts';
 import { knownRows } from './knownRows.ts';
 import { type ListedClient, listCards, stackCards } from './listCards.ts';
 import { useListedClients, useListFont } from './useListedClients.ts';
 
 /** Below the members. */
-export function ClientList({ layout, height }: { readonly layout: StageLayout; readonly height: number }) {
+export function ClientList({ layout, walls, height }: Pick<FaultLabelsProps, 'layout' | 'walls'> & { readonly height: number }) {
   const clients = useListedClients();
-  const cards = listCards(clients, layout, height, useListFont(), useMessages().stage.knownKeys);
+  const cards = listCards(
+    clients,
+    layout,
+    walls.map(({ segment }) => segment),
+    height,
+    useListFont(),
+    useMessages().stage.knownKeys,
+  );
   return <Cards clients={clients} cards={cards} width={layout.box.width} />;
 }
 
@@ -22,12 +31,15 @@ export function ClientList({ layout, height }: { readonly layout: StageLayout; r
 const MARGIN = 5;
 const MAX_WATCHERS_HEIGHT = 200;
 
-/** Only the clients' faults and known keys, for a phone that shows the Store in place of the stage. */
+/** Only the leases and, where known keys are drawn, those and the clients' faults, for a phone that shows the Store in place of the stage. */
 export function WatcherCards() {
   const element = useRef<HTMLDivElement>(null);
   const width = useBox(element)?.width ?? 0;
+  const { knownKeys } = useDrawn();
   const clients = useListedClients().flatMap((each): readonly ListedClient[] =>
-    each.known || each.view.fault ? [{ ...each, view: { ...each.view, id: 0, state: 'idle' } }] : [],
+    each.known || each.view.leases || (knownKeys && each.view.fault)
+      ? [{ ...each, view: { ...each.view, id: 0, state: 'idle', note: undefined } }]
+      : [],
   );
   const area = { x: EDGE.x, y: MARGIN, width: width - 2 * EDGE.x, height: MAX_WATCHERS_HEIGHT };
   // The element has no width until it has been measured.
@@ -54,7 +66,7 @@ function Cards({ clients, cards, width }: CardsProps) {
       <svg className={styles.list} width={width} height={height} role="presentation">
         <CardLines cards={cards} />
         {cards.map((card) => (
-          <Card key={`${card.member} ${card.view.ordinal}`} card={card} font={font} />
+          <Card key={cardKey(card)} card={card} />
         ))}
       </svg>
       {clients.map(({ view, known }) => {
@@ -62,7 +74,7 @@ function Cards({ clients, cards, width }: CardsProps) {
         const rows = knownRows(known, { limit: known.count }, Number.POSITIVE_INFINITY, font, knownKeys);
         return (
           <p key={known.client} className="visually-hidden" data-known-keys>
-            {[view.client, view.fault, ...rows.map(({ text, tag = '' }) => `${text} ${tag}`.trim())].filter(Boolean).join(comma)}
+            {[view.name, view.fault, ...rows.map(({ text, tag = '' }) => `${text} ${tag}`.trim())].filter(Boolean).join(comma)}
           </p>
         );
       })}

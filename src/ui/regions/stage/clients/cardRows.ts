@@ -4,13 +4,15 @@ import { shorten, shorterPaths, wrap } from '../geometry/fitText.ts';
 import type { ClientView } from './clientViews.ts';
 
 export interface CardRow {
-  readonly kind: 'request' | 'result' | 'note' | 'key' | 'value';
+  readonly kind: 'title' | 'request' | 'result' | 'note' | 'lease' | 'heading' | 'key' | 'value';
   /** The client's name, before the text. */
   readonly name?: string;
   readonly text: string;
   /** At the right edge: the client's fault or member, or how a key is out of date. */
   readonly tag?: string | undefined;
   readonly isStruck?: boolean;
+  /** A lease's bar, before the text: its width in em, and the share of it that is filled. */
+  readonly bar?: { readonly width: number; readonly share: number | undefined };
 }
 
 export interface CardForm {
@@ -21,13 +23,14 @@ export interface CardForm {
 }
 
 /** Between a card's text and its sides, px. */
-export const CARD_PADDING = 4;
-/** The width of the icon before a name or a result, and the length at which a text is shortened in any case; em. */
+export const CARD_PADDING = 7;
+/** The width of the icon before a name, and the length at which a text is shortened in any case; em. */
 const ICON_WIDTH = 1.35;
 const MAX_TEXT_WIDTH = 40;
 
-export function indentOf({ kind, name }: CardRow, { fontSize }: TextFont): number {
-  return name !== undefined || kind === 'result' || kind === 'value' ? ICON_WIDTH * fontSize : 0;
+export function indentOf({ kind, name, bar }: CardRow, { fontSize }: TextFont): number {
+  if (bar !== undefined) return (bar.width + 0.4) * fontSize;
+  return name !== undefined || kind === 'value' ? ICON_WIDTH * fontSize : 0;
 }
 
 /** With the card's padding. */
@@ -42,7 +45,7 @@ export function fillRow(row: Omit<CardRow, 'text'>, texts: readonly string[], wi
 }
 
 export function cardRows(view: ClientView, width: number, { wraps, rows }: CardForm, font: TextFont): readonly CardRow[] {
-  const { client = '', responder, fault, request } = view;
+  const { name, fault, request, leases = [] } = view;
   const rowsOf = (row: Omit<CardRow, 'text'>, texts: readonly string[]): readonly CardRow[] => {
     if (!wraps) return [fillRow(row, texts, width, font)];
     const whole = shorten(texts.slice(0, 1), MAX_TEXT_WIDTH * font.fontSize, font);
@@ -50,23 +53,33 @@ export function cardRows(view: ClientView, width: number, { wraps, rows }: CardF
     return wrap(whole, room, font).map((text, i) => ({ ...row, text, tag: i === 0 ? row.tag : undefined }));
   };
   const tag = fault ?? view.endpoint;
-  const isTagBelow = wraps && tag !== undefined && rowWidth({ kind: 'request', name: client, text: '', tag }, font) > width;
-  const title = rowsOf({ kind: 'request', name: '', tag: isTagBelow ? undefined : tag }, [client]).map(
-    (row): CardRow => ({ ...row, name: row.text, text: '' }),
+  const isTagBelow = wraps && tag !== undefined && rowWidth({ kind: 'title', name, text: '', tag }, font) > width;
+  const person = view.ordinal > 0 && { name: '' };
+  const title = rowsOf({ kind: 'title', ...person, tag: isTagBelow ? undefined : tag }, [name]).map(
+    (row): CardRow => (person ? { ...row, name: row.text, text: '' } : row),
   );
-  if (isTagBelow) title.push({ kind: 'request', text: '', tag });
-  if (view.state === 'idle') return title;
-  const result =
-    view.result === fault ? [] : rowsOf({ kind: 'result' }, [[responder, view.result].filter(Boolean).join(': '), view.result]);
-  if (view.isNamed && rows === 3) return [...title, ...rowsOf({ kind: 'request' }, requestForms(request)), ...result];
+  if (isTagBelow) title.push({ kind: 'title', text: '', tag });
+  const note = view.note !== undefined && (rows === 3 || view.state === 'idle') ? rowsOf({ kind: 'note' }, [view.note]) : [];
+  const bars = leases.flatMap(({ forms, share, note: below }) => [
+    fillRow({ kind: 'lease', bar: { width: width < 10 * font.fontSize ? 1.8 : 3.6, share } }, forms, width, font),
+    ...(below !== undefined && rows === 3 ? rowsOf({ kind: 'note' }, [below]) : []),
+  ]);
+  if (view.state === 'idle') return [...title, ...note, ...bars];
+  const result = view.result === fault ? [] : rowsOf({ kind: 'result' }, [view.result]);
+  if (rows === 3) return [...title, ...rowsOf({ kind: 'request' }, requestForms(request)), ...result, ...note, ...bars];
   const command =
-    rows === 1 && result.length > 0 ? [...requestForms(`${request} → ${view.result}`), view.result] : requestForms(request);
-  const rest = rows === 1 ? [] : result;
-  const named = { kind: 'request', name: `${client}: `, tag: fault } as const;
-  if (view.isNamed && !wraps && rowWidth({ ...named, text: 'watch …/key' }, font) <= width)
-    return [fillRow(named, command, width, font), ...rest];
-  if (fault !== undefined) return [...title, ...(wraps ? rowsOf({ kind: 'request' }, command) : []), ...rest];
-  return [...rowsOf({ kind: 'request' }, client === '' ? command : command.map((text) => named.name + text)), ...rest];
+    rows === 1 && result.length > 0
+      ? [
+          ...[request, request.split(' ', 2).join(' '), request.split(' ', 1)].flatMap((each) =>
+            requestForms(`${each} → ${view.result}`),
+          ),
+          view.result,
+        ]
+      : requestForms(request);
+  const rest = [...(rows === 1 ? [] : result), ...bars];
+  const named = { kind: 'request', name: `${name}: `, tag: fault } as const;
+  if (!wraps && rowWidth({ ...named, text: 'watch …/key' }, font) <= width) return [fillRow(named, command, width, font), ...rest];
+  return [...(view.isNamed ? title : rowsOf({ kind: 'request' }, command)), ...rest];
 }
 
 /** From the longest. A put becomes `key=value`, as in the log, before it loses its end. */

@@ -1,208 +1,139 @@
 /**
- * Places cards beside members. A card starts in the rows that its member's label reserves, and widens or wraps into the free
- * space around them. Failing that, it stands elsewhere near its member, with a line to it. It is shortened last, and never condensed.
- * It avoids cut links. The card of a finished request is dropped if it would cover one, or a wall.
+ * Chooses the form of each card beside the members. A card that has no room wraps, then has smaller type or shortened rows, then stands
+ * inside the ring, and last has two rows.
  */
-import { createPlacer, EDGE } from '../geometry/labelPlacer.ts';
-import { linkSegments, type MemberPosition, type StageLayout } from '../geometry/layout.ts';
-import { CLIENT_LINES, clientGap, labelRects, labelRows, labelSize, lineHeight, reachOf } from '../geometry/memberBounds.ts';
-import {
-  along,
-  type Box,
-  distanceTo,
-  distanceToSegment,
-  grow,
-  offsetOf,
-  type Point,
-  polar,
-  type Rect,
-  rectAround,
-  rectCrossesSegment,
-  type Segment,
-} from '../geometry/primitives.ts';
-import { type CardRow, cardRows, rowWidth } from './cardRows.ts';
+import type { TextFont } from '../../../core/format/textWidth.ts';
+import type { StageLayout } from '../geometry/layout.ts';
+import { lineHeight } from '../geometry/memberBounds.ts';
+import type { Box } from '../geometry/primitives.ts';
+import { ASTRAY, bestPlace, type CardOwner, type CardPlace, type CardScene, INSIDE, OUTSIDE } from './cardPlace.ts';
+import { type CardForm, type CardRow, cardRows, rowWidth } from './cardRows.ts';
 import type { ClientView } from './clientViews.ts';
 
-interface CardText extends Box {
+export interface ClientCard extends CardPlace {
   readonly view: ClientView;
   readonly rows: readonly CardRow[];
+  readonly font: TextFont;
 }
 
-export interface ClientCard extends CardText, Rect {
+export function cardKey({ view }: ClientCard): string {
+  return `${view.member} ${view.ordinal || view.name}`;
+}
+
+/** The facts about a card that decide whether its smallest form fits. */
+export interface CardOutline {
   readonly member: number;
-  /** From its member. An unnamed client in that member's label has none. */
-  readonly line?: readonly Point[] | undefined;
+  readonly bars: number;
 }
 
-/** Between stacked cards, and between them and the member's own rows, px. */
-const GAP = 3;
-/** The widths that a card tries before that of a label, em. */
-const WIDTHS = [17, 13, 11];
-/** From a member to a card outside its label, em. */
-const DISTANCES = [0.5, 1.2, 2, 3, 4.5, 6];
-const DIRECTIONS = Array.from({ length: 24 }, (_, i) => polar(1, i * 15));
+export function outlineOf({ member, leases = [] }: ClientView): CardOutline {
+  return { member, bars: leases.length };
+}
 
-/**
- * @param views by position in `layout.members`
- * @param occupied the labels of walls, islands and faults
- */
-export function placeClientCards(
-  views: readonly (readonly ClientView[])[],
-  layout: StageLayout,
-  walls: readonly Segment[],
-  occupied: readonly Rect[],
-  cutLinks: readonly Segment[] = [],
-): readonly ClientCard[] {
-  const cards: ClientCard[] = [];
-  const links = linkSegments(layout);
-  const widths = [...WIDTHS.map((ems) => ems * layout.fontSize), labelSize({ ...layout, detail: 'narrow' }).width];
+/** The least width of a card, and that of its smallest form; em. */
+const MIN_WIDTH = 8.5;
+/** The other forms, from the best, with the width at which they wrap or are shortened. */
+const FORMS: readonly (CardForm & { readonly ems: number; readonly isSmall?: true })[] = [
+  ...[15, 12, 10].map((ems) => ({ ems, wraps: true, rows: 3 }) as const),
+  ...[12, MIN_WIDTH].map((ems) => ({ ems, isSmall: true, wraps: true, rows: 3 }) as const),
+  { ems: 12, isSmall: true, wraps: false, rows: 3 },
+  { ems: 12, isSmall: true, wraps: false, rows: 2 },
+  { ems: MIN_WIDTH, isSmall: true, wraps: true, rows: 2 },
+];
+/** Above and below a card's rows together, em. */
+const PADDING = 0.6;
 
-  /** Places cards as one stack. */
-  function place(owner: MemberPosition, own: readonly ClientView[], slot?: Slot): void {
-    if (own.length === 0) return;
-    const ring = {
-      ...layout,
-      members: layout.members.map((each) => (each === owner && slot ? { ...each, label: slot.otherRows } : each)),
+/** In the order of `views`. If `fitsAll` holds for those that are not finished, none of these is left out. */
+export function placeClientCards(views: readonly ClientView[], scene: CardScene): readonly ClientCard[] {
+  const { layout } = scene;
+  const small = { ...layout, fontSize: layout.smallFontSize };
+  function* formsOf(view: ClientView, isShort: boolean) {
+    const formOf = (font: TextFont, ems: number, form: CardForm) => {
+      const rows = cardRows(view, ems * font.fontSize, form, font);
+      const width = Math.max(MIN_WIDTH * font.fontSize, ...rows.map((row) => rowWidth(row, font)));
+      return { view, rows, font, width, height: heightOf(rows.length, font) };
     };
-    const placer = createPlacer({ ring, links, walls, labels: [...occupied, ...cards] });
-    const hasTitles = layout.clientLines >= own.length * CLIENT_LINES.named;
-    const stackOf = (width: number, wraps: boolean) => stack(own.map((view) => cardText(view, width, wraps, hasTitles, layout)));
-    const isOnCut = (rect: Rect) => cutLinks.some((link) => rectCrossesSegment(grow(rect, GAP), link));
-    // Beside a wall, a card's place says on which side its client is.
-    const isAstray = (rect: Rect) =>
-      walls.length > 0 && layout.members.some((other) => distanceTo(rect, other) < distanceTo(rect, owner));
-    const attempt = (wraps: boolean, positions: (size: Box) => Iterable<Position>, isOpaque = false, isStrict = true) => {
-      function* candidates() {
-        for (const width of widths) {
-          const form = stackOf(width, wraps);
-          for (const position of positions(form))
-            if (!isStrict || !(isAstray(position) || isOnCut(position))) yield { ...form, ...position };
-        }
-      }
-      return placer({ candidates: candidates(), owner, isOpaque });
-    };
-    const inLabel = (size: Box) => (slot === undefined ? [] : positionsAt(slot, size, owner, layout));
-    const nearby = (size: Box) => positionsAround(owner, size, ring);
-    const lastResort = (): (Stack & Position) | undefined => {
-      const mustStay = !own.every(({ isFinished }) => isFinished);
-      if (slot === undefined) return attempt(false, nearby, true) ?? (mustStay ? attempt(false, nearby, true, false) : undefined);
-      const form = stackOf(slot.width, false);
-      const rect = alignIn(slot, form, slot.align);
-      return mustStay || !(isOnCut(rect) || walls.some((wall) => rectCrossesSegment(rect, wall)))
-        ? { ...form, ...rect }
-        : undefined;
-    };
-    const whole = (coversLinks: boolean) => attempt(true, inLabel, coversLinks) ?? attempt(true, nearby, coversLinks);
-    const found = whole(false) ?? whole(true) ?? attempt(false, inLabel) ?? lastResort();
-    if (found === undefined) return;
-    let { y } = found;
-    for (const text of slot?.isAbove ? found.texts.toReversed() : found.texts) {
-      const card = { ...text, member: owner.ordinal, x: found.x, y, width: found.width };
-      const { from, to } = lineTo(card, owner, layout);
-      cards.push({ ...card, line: found.isOutside || text.view.isNamed ? [from, to] : undefined });
-      y += text.height + GAP;
+    for (const rows of isShort ? [] : [3, 2]) {
+      const forms = FORMS.filter((each) => each.rows === rows).map((each) => formOf(each.isSmall ? small : layout, each.ems, each));
+      for (const freedom of [OUTSIDE, INSIDE]) for (const form of forms) yield { form, freedom };
     }
+    const size = smallestSize(outlineOf(view), layout);
+    const form = { view, font: small, rows: cardRows(view, size.width, { wraps: false, rows: 2 }, small), ...size };
+    yield* smallestForms(form);
   }
-
-  const overflow = layout.members.flatMap((owner, i) => {
-    const own = views[i] ?? [];
-    const slot = own.length === 0 ? undefined : slotOf(owner, layout);
-    const count = slot === undefined ? 0 : Math.floor(layout.clientLines / CLIENT_LINES.plain);
-    place(owner, own.slice(0, count), slot);
-    return own.slice(count).map((view) => ({ owner, view }));
+  const request = (view: ClientView, isShort: boolean) => ({
+    member: view.member,
+    isOptional: view.isFinished,
+    forms: () => formsOf(view, isShort),
   });
-  for (const { owner, view } of overflow) place(owner, [view]);
-  const order = views.flat();
-  return cards.sort((a, b) => order.indexOf(a.view) - order.indexOf(b.view));
+  const needed = views.filter(({ isFinished }) => !isFinished);
+  const isComplete = (cards: readonly unknown[]) => cards.length === needed.length;
+  const whole = placeAll(
+    needed.map((view) => request(view, false)),
+    scene,
+  );
+  const placed = isComplete(whole)
+    ? whole
+    : placeAll(
+        needed.map((view) => request(view, true)),
+        scene,
+      );
+  const finished = views.filter(({ isFinished }) => isFinished).map((view) => request(view, false));
+  return placeInOrder(finished, scene, placed).toSorted((a, b) => views.indexOf(a.view) - views.indexOf(b.view));
 }
 
-function cardText(view: ClientView, maxWidth: number, wraps: boolean, hasTitle: boolean, layout: StageLayout): CardText {
-  const rows = cardRows(view, maxWidth, { wraps, rows: hasTitle ? 3 : 2 }, layout);
-  return { view, rows, width: Math.max(...rows.map((row) => rowWidth(row, layout))), height: rows.length * lineHeight(layout) };
+/** Whether there is room for these cards: in their smallest form, or with `isRoomy` in a usual one. */
+export function fitsAll(outlines: readonly CardOutline[], scene: CardScene, isRoomy = false): boolean {
+  const { layout } = scene;
+  const usual = { form: { width: 9.5 * layout.fontSize, height: heightOf(3, layout) }, freedom: OUTSIDE };
+  const requests = outlines.map((each) => ({
+    member: each.member,
+    forms: () => (isRoomy ? [usual] : smallestForms(smallestSize(each, layout))),
+  }));
+  return placeAll(requests, scene).length === outlines.length;
 }
 
-interface Stack extends Box {
-  readonly texts: readonly CardText[];
+function heightOf(rows: number, font: TextFont): number {
+  return rows * lineHeight(font) + Math.round(PADDING * font.fontSize);
 }
 
-function stack(texts: readonly CardText[]): Stack {
-  return {
-    texts,
-    width: Math.max(...texts.map(({ width }) => width)),
-    height: texts.reduce((sum, { height }) => sum + height + GAP, -GAP),
-  };
+function smallestSize({ bars }: CardOutline, layout: StageLayout): Box {
+  const font = { ...layout, fontSize: layout.smallFontSize };
+  return { width: MIN_WIDTH * font.fontSize, height: heightOf(2 + bars, font) };
 }
 
-/** The rows that a member's label reserves for clients. */
-interface Slot extends Pick<Rect, 'x' | 'width'> {
-  /** The edge beside the member's own rows, from which cards grow. */
-  readonly edge: number;
-  readonly isAbove: boolean;
-  /** See `labelRows`. */
-  readonly align: number;
-  /** Relative to the member's centre. */
-  readonly otherRows: Rect;
+function smallestForms<Form>(form: Form) {
+  return [OUTSIDE, INSIDE, ASTRAY].map((freedom) => ({ form, freedom }));
 }
 
-function slotOf({ x, y, label }: MemberPosition, layout: StageLayout): Slot | undefined {
-  const rows = label && labelRows(layout, label, 'client');
-  if (label === undefined || rows?.client === undefined) return undefined;
-  const isAbove = rows.client === 0;
-  const height = layout.clientLines * (lineHeight(layout) + 1);
-  const edge = y + label.y + (isAbove ? height - 1 : rows.client + clientGap(layout) + 1);
-  const otherRows = { ...label, y: label.y + (isAbove ? height : 0), height: label.height - height };
-  return { x: x + label.x, width: label.width, edge, isAbove, align: rows.align, otherRows };
+interface CardRequest<Form extends Box> extends CardOwner {
+  /** In order of preference. */
+  forms(): Iterable<{ readonly form: Form; readonly freedom: number }>;
 }
 
-type Position = Rect & { readonly isOutside?: true };
+type Placed<Form> = Form & CardPlace & { readonly freedom?: number };
 
-function alignIn(slot: Slot, { width, height }: Box, align: number): Rect {
-  return { x: slot.x + align * (slot.width - width), y: slot.edge - (slot.isAbove ? height : 0), width, height };
+/** An early card may take the best place of a later one, so the opposite order is tried too. */
+function placeAll<Form extends Box>(requests: readonly CardRequest<Form>[], scene: CardScene): readonly Placed<Form>[] {
+  const flawsOf = (placed: readonly Placed<Form>[]) =>
+    (requests.length - placed.length) * requests.length * 3 + placed.reduce((sum, { freedom = OUTSIDE }) => sum + freedom, 0);
+  const cards = placeInOrder(requests, scene, []);
+  const others = flawsOf(cards) > 0 && requests.length > 1 ? placeInOrder(requests.toReversed(), scene, []) : cards;
+  return flawsOf(others) < flawsOf(cards) ? others : cards;
 }
 
-/** Aligned like the label's other rows, or else shifted sideways, but never nearer to another member. */
-function* positionsAt(slot: Slot, size: Box, owner: MemberPosition, { box, members }: StageLayout): Iterable<Position> {
-  const reserved = alignIn(slot, { width: slot.width, height: size.height }, 0);
-  for (const align of [slot.align, 0.5, 1 - slot.align]) {
-    const rect = keepInside(alignIn(slot, size, align), box);
-    const isOwn = members.every(
-      (other) => distanceTo(rect, other) >= Math.min(distanceTo(rect, owner), distanceTo(reserved, other)),
-    );
-    if (isOwn) yield rect;
-  }
-}
-
-/** From the nearest, those whose line to the member crosses no other member and no label. */
-function* positionsAround(owner: MemberPosition, size: Box, ring: StageLayout): Iterable<Position> {
-  const reach = reachOf(ring);
-  const labels = ring.members.flatMap(labelRects).map((label) => grow(label, -GAP));
-  const others = ring.members.filter(({ ordinal }) => ordinal !== owner.ordinal);
-  for (const ems of DISTANCES)
-    for (const direction of DIRECTIONS) {
-      const offset = offsetOf(size, direction, reach + ems * ring.fontSize);
-      const rect = keepInside(rectAround({ x: owner.x + offset.x, y: owner.y + offset.y }, size), ring.box);
-      const line = lineTo(rect, owner, ring);
-      if (
-        others.every((other) => distanceToSegment(line, other) > reach) &&
-        !labels.some((label) => rectCrossesSegment(label, line))
-      )
-        yield { ...rect, isOutside: true };
+function placeInOrder<Form extends Box>(
+  requests: readonly CardRequest<Form>[],
+  scene: CardScene,
+  before: readonly Placed<Form>[],
+): readonly Placed<Form>[] {
+  const cards = [...before];
+  for (const request of requests)
+    for (const { form, freedom } of request.forms()) {
+      const place = bestPlace(form, request, freedom, scene, cards);
+      if (place === undefined) continue;
+      cards.push({ ...form, ...place, freedom });
+      break;
     }
-}
-
-function lineTo(rect: Rect, owner: Point, { radius }: StageLayout): Segment {
-  const to = { x: clamp(owner.x, rect.x, rect.x + rect.width), y: clamp(owner.y, rect.y, rect.y + rect.height) };
-  return { from: along({ from: owner, to }, radius / Math.max(1, distanceTo(rect, owner))), to };
-}
-
-function keepInside(rect: Rect, box: Box): Rect {
-  return {
-    ...rect,
-    x: clamp(rect.x, EDGE.x, Math.floor(box.width - EDGE.x - rect.width)),
-    y: clamp(rect.y, EDGE.y, box.height - EDGE.y - rect.height),
-  };
-}
-
-function clamp(value: number, min: number, max: number): number {
-  return Math.max(min, Math.min(max, value));
+  return cards;
 }

@@ -1,4 +1,4 @@
-/** The view models of the clients beside a member. */
+/** The view models of the clients' cards. */
 import type { Messages } from '../../../../i18n/index.ts';
 import {
   type CallFrame,
@@ -7,97 +7,145 @@ import {
   type Frame,
   formatCallFrame,
   isWorkloadCall,
+  type LeaseCountdown,
+  leaseCountdownsOf,
   presentOrdinals,
   resultOf,
   type WatchResult,
   watchResultAt,
 } from '../../../../view/index.ts';
 import { type Run, stopsOf } from '../../../../workers/index.ts';
+import type { Disclosure } from '../../../core/arrangement/disclose.ts';
 import { describeCallState } from '../../../core/format/describeCall.ts';
-import { DEFAULT_DRAWN, type Drawn } from '../../../core/views/drawnParts.ts';
+import type { Drawn } from '../../../core/views/drawnParts.ts';
+import { type LeaseBar, leaseBars } from './leaseBars.ts';
 import { latestEndpoint, namedClientsAt } from './namedClients.ts';
 
+/** The latest request, response or watch event on a client's line. Times are virtual µs. */
+export interface Transit {
+  readonly type: 'request' | 'response' | 'event';
+  readonly sentAt: number;
+  readonly arrivesAt: number;
+}
+
 export interface ClientView {
-  /** Of the call; 0 for a workload, and before a named client's first request. */
+  /** The member at which it stands. 0: it has no request to any present member, or it is no single client. */
+  readonly member: number;
+  /** The client's number; 0 for the workload, and for the leases without a client. */
+  readonly ordinal: number;
+  readonly name: string;
+  /** Of the call; 0 if it shows none. */
   readonly id: number;
   readonly state: CallFrame['state'] | 'event' | 'idle';
   readonly request: string;
   readonly result: string;
-  /** The client's name, if the result is about the client and not a member's response. */
-  readonly client?: string;
-  /** The card is this client's own: the run names it, or it has a fault or known keys. */
+  /** A second line about the result. */
+  readonly note?: string | undefined;
+  /** Its watch is behind, or its response was stale. */
+  readonly isLate?: boolean;
+  /** The run names it, or it has a fault or known keys. */
   readonly isNamed?: boolean;
-  /** Of such a client. */
-  readonly ordinal?: number;
   readonly fault?: string | undefined;
   /** Names its member, where the card is far from it. */
   readonly endpoint?: string;
-  readonly isIsolated?: boolean;
-  /** It has no request to any present member, and stands at the first. */
-  readonly hasNoMember?: boolean;
-  readonly isExample?: boolean;
-  /** Its request has ended, and no stop may speak of it, so the card gives way to anything else. */
+  /** It is cut off, or its member is down. */
+  readonly isDisconnected?: boolean;
+  /** Its request ended a while ago, and no stop may speak of it, so the card gives way to anything else. */
   readonly isFinished?: boolean;
-  /** The member's name, if the result is its response. */
-  readonly responder?: string | undefined;
-  /** When the watch event was received, if the result is one. */
-  readonly eventAt?: number;
+  readonly transit?: Transit | undefined;
+  readonly leases?: readonly LeaseBar[];
 }
 
 /** How long the card of a finished request stays, virtual µs. */
 const CARD_TIME = 4_000_000;
 
-/** One for each client that is named, has a fault or is among `watchers`, and one that all others share. Those without a request come last. */
-export function clientViews(
-  frame: Frame,
-  ordinal: number,
-  run: Run,
-  messages: Messages,
-  hidesOutcomes = false,
-  drawn: Drawn = DEFAULT_DRAWN,
-  watchers: readonly number[] = [],
-): readonly ClientView[] {
-  const calls = clientCalls(frame, ordinal, run.exampleCalls);
-  const viewOf = (own: readonly CallFrame[]) => callView(frame, own, run, messages, hidesOutcomes, drawn);
-  const named = namedClientsAt(run, frame.time);
-  const { pausedClients, isolatedClients } = frame.faults;
-  const own = new Set([...named.map(({ client }) => client), ...watchers, ...pausedClients, ...isolatedClients]);
-  // Before its first request, or while its request reaches no member.
-  const unconnectedView = (client: number): ClientView | undefined => {
-    const members = presentOrdinals(frame);
-    const callsAt = (member: number) => clientCalls(frame, member, run.exampleCalls).filter((call) => call.client === client);
-    if (members.some((member) => callsAt(member).length > 0)) return undefined;
-    const endpoint = latestEndpoint(run, client, frame.time)?.member ?? 0;
-    const hasNoMember = !members.includes(endpoint);
-    return (hasNoMember ? members[0] : endpoint) === ordinal ? { ...(viewOf(callsAt(0)) ?? IDLE), hasNoMember } : undefined;
-  };
-  const views = [...own].flatMap((client) => {
-    const view = viewOf(calls.filter((call) => call.client === client)) ?? unconnectedView(client);
-    if (view === undefined) return [];
-    const fault = describeClientFault(frame, client, messages);
-    return {
-      ...view,
-      client: messages.clientName(client),
-      isNamed: true,
-      ordinal: client,
-      fault,
-      isIsolated: isolatedClients.includes(client),
-    };
-  });
-  const isFinished = (call: CallFrame) =>
-    hasEnded(frame, call) && stopsOf(run.state().annotations.marks).every(({ at }) => at < frame.time);
-  const shared = calls.filter((call) => !own.has(call.client) && !(frame.time >= call.endedAt + CARD_TIME && isFinished(call)));
-  const others = viewOf(shared);
-  const isResponse = others?.state !== 'event' && others?.client === undefined && !others?.isExample;
-  const responder = isResponse ? frame.members[ordinal - 1]?.name : undefined;
-  return [...views, others === undefined ? [] : { ...others, responder, isFinished: shared.every(isFinished) }]
-    .flat()
-    .sort((a, b) => Number(a.state === 'idle') - Number(b.state === 'idle'));
+/** How long the arrival of a response or an event stays marked, virtual µs. */
+const MARK_TIME = 1_000_000;
+
+export interface ViewOptions {
+  readonly run: Run;
+  readonly messages: Messages;
+  readonly disclosure: Disclosure;
+  readonly drawn: Drawn;
+  /** The clients whose known keys are drawn. */
+  readonly watchers?: readonly number[] | undefined;
 }
 
-/** A workload outlasts its calls, and so does a lock until its client releases it. */
+/** The cards of the stage, in the order in which they choose their places. */
+export function clientViews(frame: Frame, options: ViewOptions): readonly ClientView[] {
+  const { messages, disclosure, drawn } = options;
+  const leases = leaseCountdownsOf(frame);
+  const clients = drawn.clients ? singleClients(frame, options, leases) : [];
+  const barsOf = (own: readonly LeaseCountdown[], namesKeys: boolean) =>
+    leaseBars(own, namesKeys, disclosure, messages.stage.lease);
+  const ownerOf = (lease: LeaseCountdown) => clients.find(({ ordinal }) => ordinal === lease.client);
+  const ownerless = leases.filter((lease) => ownerOf(lease) === undefined);
+  const { workload } = frame.faults;
+  const shared = [
+    ownerless.length > 0 && { ...IDLE, name: messages.stage.lease.title(ownerless.length), leases: barsOf(ownerless, true) },
+    // A workload's requests change too fast to read.
+    drawn.clients && workload && { ...IDLE, name: messages.stage.workload, note: messages.stage.requestRate(workload.rate) },
+  ];
+  const withLeases = clients.map((view) => {
+    const own = leases.filter((lease) => ownerOf(lease) === view);
+    return own.length === 0 ? view : { ...view, isFinished: false, leases: barsOf(own, own.length > 1) };
+  });
+  withLeases.sort((a, b) => Number(a.isFinished) - Number(b.isFinished) || a.ordinal - b.ordinal);
+  return [...shared.flatMap((view) => view || []), ...withLeases];
+}
+
+/** Each client that is named, or has a fault, a lease or an open command; and at each member the latest of the others. */
+function singleClients(frame: Frame, options: ViewOptions, leases: readonly LeaseCountdown[]): readonly ClientView[] {
+  const { run, messages, watchers = [] } = options;
+  const { pausedClients, isolatedClients } = frame.faults;
+  const named = new Set([
+    ...namedClientsAt(run, frame.time).map(({ client }) => client),
+    ...watchers,
+    ...pausedClients,
+    ...isolatedClients,
+  ]);
+  const isPastStops = stopsOf(run.state().annotations.marks).every(({ at }) => at < frame.time);
+  const members = presentOrdinals(frame);
+  const callsAt = (member: number) => clientCalls(frame, member, run.exampleCalls).filter(({ id }) => !isWorkloadCall(id));
+  const connected = members.flatMap((member) => {
+    const calls = callsAt(member);
+    const lasts = (call: CallFrame) =>
+      named.has(call.client) || !hasEnded(frame, call) || leases.some(({ client }) => client === call.client);
+    const latest = calls.find(({ client }) => !named.has(client));
+    return calls
+      .filter((call) => lasts(call) || (call === latest && !(isPastStops && frame.time >= call.endedAt + CARD_TIME)))
+      .map((call) => ({
+        ...callView(frame, call, options),
+        member,
+        ordinal: call.client,
+        isFinished: isPastStops && !lasts(call) && frame.time >= call.endedAt + MARK_TIME,
+      }));
+  });
+  // Before its first request, or while its request reaches no member.
+  const unconnected = [...named]
+    .filter((client) => !connected.some(({ ordinal }) => ordinal === client))
+    .map((ordinal) => {
+      const call = callsAt(0).find(({ client }) => client === ordinal);
+      const endpoint = latestEndpoint(run, ordinal, frame.time)?.member ?? 0;
+      return {
+        ...(call ? callView(frame, call, options) : IDLE),
+        member: members.includes(endpoint) ? endpoint : 0,
+        ordinal,
+        isFinished: false,
+      };
+    });
+  return [...connected, ...unconnected].map((view) => ({
+    ...view,
+    name: messages.clientName(view.ordinal),
+    isNamed: named.has(view.ordinal),
+    fault: describeClientFault(frame, view.ordinal, messages),
+    isDisconnected: isolatedClients.includes(view.ordinal) || frame.members[view.member - 1]?.health !== 'up',
+  }));
+}
+
+/** A lock outlasts its calls, until its client releases it. */
 function hasEnded(frame: Frame, { id, state }: CallFrame): boolean {
-  if (state === 'open' || isWorkloadCall(id)) return false;
+  if (state === 'open') return false;
   const result = resultOf(frame, id);
   return result?.type !== 'lock' || (result.status.state === 'left' && result.status.departure.cause === 'released');
 }
@@ -117,42 +165,51 @@ export function describeRequest(call: CallFrame): string {
   return formatCallFrame(call, call.key.includes('/') ? MAX_PATH_LENGTH : undefined);
 }
 
-const IDLE: ClientView = { id: 0, state: 'idle', request: '', result: '' };
+const IDLE: ClientView = { member: 0, ordinal: 0, name: '', id: 0, state: 'idle', request: '', result: '' };
 
-/** The first of the calls. A watch event replaces an ended request that began before it. */
-function callView(
-  frame: Frame,
-  calls: readonly CallFrame[],
-  run: Run,
-  messages: Messages,
-  hidesOutcomes: boolean,
-  drawn: Drawn,
-): ClientView | undefined {
-  const [call] = calls;
-  if (call === undefined) return undefined;
-  const { watches } = run.recording();
-  // A workload's requests change too fast to read.
-  if (isWorkloadCall(call.id)) return { id: 0, state: 'open', request: messages.stage.workload, result: '' };
-  const [latest] = calls
-    .flatMap((watch) => {
-      const isCurrent =
-        watch.state === 'open' && watch.partOf === undefined && (hidesOutcomes || resultOf(frame, watch.id) === undefined);
-      const event = isCurrent ? watchResultAt(watches.get(watch.id) ?? [], frame.time) : undefined;
-      return event === undefined || frame.faults.pausedClients.includes(watch.client) ? [] : [{ watch, event }];
-    })
-    .sort((a, b) => b.event.time - a.event.time);
-  const isWaiting = call.state === 'open' && call.kind !== 'watch';
-  if (latest !== undefined && !isWaiting && latest.event.time >= call.begunAt) {
-    const { watch, event } = latest;
-    const result = describeWatchEvent(event, watch.key);
-    return { id: watch.id, state: 'event', request: describeRequest(watch), result, eventAt: event.time };
+/** An open watch shows its latest event, unless it is behind or cannot receive. */
+function callView(frame: Frame, call: CallFrame, { run, messages, disclosure, drawn }: ViewOptions): ClientView {
+  const { stage } = messages;
+  const { id, watch, state } = call;
+  const result = resultOf(frame, id);
+  const text = describeCallState(frame, call, messages, !disclosure.outcomes, drawn);
+  const view = { ...IDLE, id, state, request: describeRequest(call), result: text, transit: transitOf(frame, call) };
+  if (id <= run.exampleCalls && state === 'open') return { ...view, note: stage.example };
+  const event =
+    text === stage.watching && call.partOf === undefined
+      ? watchResultAt(run.recording().watches.get(id) ?? [], frame.time)
+      : undefined;
+  if (event !== undefined) {
+    const change = frame.changeList.findLast((each) => each.type === 'watchEvents' && each.clients.includes(call.client));
+    const isLate = disclosure.outcomes && change?.type === 'watchEvents' && change.isLate && change.at >= event.time;
+    return {
+      ...view,
+      state: 'event',
+      result: describeWatchEvent(event, call.key),
+      note: isLate ? stage.lateEvents(change.count) : undefined,
+    };
   }
-  const result = describeCallState(frame, call, messages, hidesOutcomes, drawn);
-  const state = isUnsuccessful(resultOf(frame, call.id)) ? 'error' : call.state;
-  if (call.id <= run.exampleCalls && call.state === 'open')
-    return { id: call.id, state: 'open', request: describeRequest(call), result: messages.stage.example, isExample: true };
-  const client = (call.partOf ?? call.command) && { client: messages.clientName(call.client) };
-  return { id: call.id, state, request: describeRequest(call), result, ...client };
+  const isBehind =
+    (state === 'open' && watch?.isBehind) || result?.type === 'watchBehind' || (result && 'stale' in result && result.stale);
+  const position = result?.type === 'lock' && result.status.state === 'waiting' ? result.status.position : 0;
+  return {
+    ...view,
+    state: isUnsuccessful(result) ? 'error' : state,
+    isLate: disclosure.outcomes && Boolean(isBehind),
+    note: result?.type === 'txn' && isUnsuccessful(result) ? stage.compareFailed : undefined,
+    ...(position > 0 && { result: stage.inLine(position) }),
+  };
+}
+
+/** A request stays at its member until the response leaves. */
+function transitOf({ time, faults }: Frame, call: CallFrame): Transit | undefined {
+  const { answer, state, sentAt, arrivesAt } = call;
+  if (faults.isolatedClients.includes(call.client)) return undefined;
+  if (answer === undefined)
+    return state === 'open' && call.phase.type !== 'notConnected' ? { type: 'request', sentAt, arrivesAt } : undefined;
+  if (time >= answer.arrivesAt + MARK_TIME || state === 'timeout') return undefined;
+  const isEvent = call.kind === 'watch' && call.watch !== undefined && call.watch.latestChange > 0;
+  return { type: isEvent ? 'event' : 'response', sentAt: answer.sentAt, arrivesAt: answer.arrivesAt };
 }
 
 /** A compare can be false, and a lease or lock gone, although the last response was not an error. */

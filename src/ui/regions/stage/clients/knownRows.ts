@@ -23,7 +23,7 @@ export function knownRows(
   font: TextFont,
   messages: StageMessages['knownKeys'],
 ): readonly CardRow[] {
-  if (count === 0) return [{ kind: 'note', text: messages.none }];
+  if (count === 0) return [{ kind: 'heading', text: messages.none }];
   const chosen = keys.toSorted((a, b) => Number(!a.mark) - Number(!b.mark)).slice(0, count > limit ? limit - 1 : limit);
   const shown = keys.filter((key) => chosen.includes(key));
   const prefix = sharedPath(keys.map(({ key }) => key));
@@ -43,7 +43,7 @@ export function knownRows(
   });
   const more = messages.more(count - shown.length, markedCount - shown.filter(({ mark }) => mark).length);
   return [
-    fillRow({ kind: 'note' }, [messages.heading(prefix)], width, font),
+    fillRow({ kind: 'heading' }, [messages.heading(prefix)], width, font),
     ...rows,
     ...(count > shown.length ? [fillRow({ kind: 'note' }, [more], width, font)] : []),
   ];

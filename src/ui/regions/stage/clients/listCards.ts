@@ -3,17 +3,17 @@
 import type { KnownKeys } from '../../../../view/index.ts';
 import type { TextFont } from '../../../core/format/textWidth.ts';
 import type { StageLayout } from '../geometry/layout.ts';
-import { lineHeight } from '../geometry/memberBounds.ts';
-import type { Rect } from '../geometry/primitives.ts';
+import { lineHeight, roleRect, valueRect } from '../geometry/memberBounds.ts';
+import { extendToBox, type Rect, type Segment } from '../geometry/primitives.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
+import { isLineClear } from './cardPlace.ts';
 import { type CardForm, cardRows } from './cardRows.ts';
-import type { ClientCard } from './clientCards.ts';
+import type { CardOutline, ClientCard } from './clientCards.ts';
 import type { ClientView } from './clientViews.ts';
 import { type KeysForm, knownRows } from './knownRows.ts';
 
 export interface ListedClient {
   readonly view: ClientView;
-  readonly member: number;
   readonly known?: KnownKeys | undefined;
 }
 
@@ -23,7 +23,7 @@ const PADDING = 4;
 const LINE_SPACING = 7;
 /** em */
 const MAX_CARD_WIDTH = 32;
-const MIN_RING_HEIGHT = 11;
+const MIN_RING_HEIGHT = 9.5;
 
 /** From the tallest. */
 const FORMS: readonly (CardForm & KeysForm)[] = [
@@ -40,28 +40,39 @@ export function listHeight(stageHeight: number, clients: number, font: TextFont)
   return Math.floor(Math.max(stageHeight / 3, Math.min(wanted, stageHeight * 0.66, stageHeight - MIN_RING_HEIGHT * font.fontSize)));
 }
 
-/** Shortens the cards until they fit the area. Failing that, it leaves out those without known keys or a fault first. */
+/** The same for cards that have no room beside their members: one row each, their leases, and a row for a finished request. */
+export function briefListHeight(stageHeight: number, cards: readonly CardOutline[], font: TextFont): number {
+  const wanted = [...cards, { bars: 0 }].reduce((sum, { bars }) => sum + (1 + bars) * lineHeight(font) + PADDING + GAP, 0);
+  return Math.floor(Math.min(wanted, stageHeight * 0.45));
+}
+
+/** Shortens the cards until they fit the area. Failing that, it leaves out finished ones, then those without known keys, a fault or a lease, and says how many. */
 export function stackCards(
   clients: readonly ListedClient[],
   area: Rect,
   font: TextFont,
   messages: StageMessages['knownKeys'],
+  omitted = 0,
 ): readonly ClientCard[] {
   for (const form of FORMS) {
     let bottom = area.y;
-    const cards = clients.map(({ view, member, known }) => {
+    const cards = clients.map(({ view, known }, i) => {
       const rows = [
         ...cardRows(view, area.width, form, font),
         ...(known ? knownRows(known, form, area.width, font, messages) : []),
+        ...(omitted > 0 && i === clients.length - 1 ? [{ kind: 'heading', text: messages.moreClients(omitted) } as const] : []),
       ];
-      const card = { ...area, y: bottom, height: rows.length * lineHeight(font) + PADDING, view, member, rows };
+      const card = { ...area, y: bottom, height: rows.length * lineHeight(font) + PADDING, view, rows, font };
       bottom += card.height + GAP;
       return card;
     });
-    if (bottom <= area.y + area.height) return cards;
+    if (bottom - GAP <= area.y + area.height - 2) return cards;
   }
   const dropped =
-    clients.findLast(({ known, view }) => !known && !view.fault) ?? clients.findLast(({ known }) => !known) ?? clients.at(-1);
+    clients.findLast(({ view }) => view.isFinished) ??
+    clients.findLast(({ known, view }) => !known && !view.fault && !view.leases) ??
+    clients.findLast(({ known }) => !known) ??
+    clients.at(-1);
   return dropped === undefined
     ? []
     : stackCards(
@@ -69,33 +80,45 @@ export function stackCards(
         area,
         font,
         messages,
+        omitted + Number(!dropped.view.isFinished),
       );
 }
 
-/** The lowest members have the first cards and the innermost lines, so that no lines cross. */
+/** The lowest members have the first cards and the innermost lines, so that no lines cross. A card names its member, so a line that has no free way is left out. */
 export function listCards(
   clients: readonly ListedClient[],
-  { box, members, radius, outer }: StageLayout,
+  layout: StageLayout,
+  walls: readonly Segment[],
   height: number,
   font: TextFont,
   messages: StageMessages['knownKeys'],
 ): readonly ClientCard[] {
+  const { box, members, radius, outer } = layout;
   const middle = Math.round(box.width / 2);
   const owners = members.toSorted((a, b) => b.y - a.y || a.x - b.x);
   const margin = (Math.ceil((members.length + 1) / 2) + 0.5) * LINE_SPACING;
   const width = Math.min(box.width - 2 * margin, MAX_CARD_WIDTH * font.fontSize);
-  const reach = Math.min(middle - margin, Math.max(width / 2, ...members.map(({ x }) => x + outer - middle)));
-  const ordered = owners.flatMap(({ ordinal }) => clients.filter(({ member }) => member === ordinal));
+  const reach = Math.min(
+    middle - margin,
+    Math.max(width / 2, ...members.map(({ x }) => x + Math.max(outer, roleRect(layout, { x, y: 0 }).width / 2) - middle)),
+  );
+  const ordered = [...owners.map(({ ordinal }) => ordinal), 0].flatMap((ordinal) =>
+    clients.filter(({ view }) => view.member === ordinal),
+  );
   const cards = stackCards(ordered, { x: middle - width / 2, y: box.height + 1, width, height }, font, messages);
-  return owners.flatMap(({ ordinal, x, y }, i) => {
+  const endless = walls.map((wall) => extendToBox(wall, box, -box.width));
+  return cards.map((card) => {
+    const owner = owners.find(({ ordinal }) => ordinal === card.view.member);
+    if (owner === undefined) return card;
+    const { x, y } = owner;
     const side = x > middle ? 1 : -1;
-    const rank = owners.slice(0, i + 1).filter((other) => other.x > middle === x > middle).length;
+    const rank = owners.slice(0, owners.indexOf(owner) + 1).filter((other) => other.x > middle === x > middle).length;
     const lineX = middle + side * (reach + rank * LINE_SPACING);
-    return cards
-      .filter(({ member }) => member === ordinal)
-      .map((card) => {
-        const end = { x: middle + (side * width) / 2, y: card.y + (lineHeight(font) + PADDING) / 2 };
-        return { ...card, line: [{ x: x + side * radius, y }, { x: lineX, y }, { x: lineX, y: end.y }, end] };
-      });
+    const end = { x: middle + (side * width) / 2, y: card.y + (lineHeight(font) + PADDING) / 2 };
+    const line = [{ x: x + side * radius, y }, { x: lineX, y }, { x: lineX, y: end.y }, end];
+    const isOutside = side * (lineX - x) > Math.max(outer, ((layout.hasValues && valueRect(layout, owner)?.width) || 0) / 2);
+    return isOutside && line.slice(1).every((to, i) => isLineClear({ from: line[i] ?? to, to }, owner, layout, endless))
+      ? { ...card, line }
+      : card;
   });
 }

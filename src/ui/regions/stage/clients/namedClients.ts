@@ -36,11 +36,8 @@ export function watchActions(run: NamedRun): readonly WatchAction[] {
   );
 }
 
-/** The most that one member has at any stop. Labels reserve that room throughout, so that no member moves. */
-export function mostNamedClients(run: NamedRun): number {
-  const { clients = [], marks } = run.state().annotations;
-  const counts = marks.flatMap(({ at }) =>
-    namedClientsAt(run, at).map(({ member }, _, all) => all.filter((other) => other.member === member).length),
-  );
-  return Math.max(Math.min(1, clients.length), ...counts);
+/** The members of the named clients at each stop, without repetitions, and of a single client at either of the first two. */
+export function namedClientsAtStops(run: NamedRun): readonly (readonly number[])[] {
+  const all = run.state().annotations.marks.map(({ at }) => namedClientsAt(run, at).map(({ member }) => member));
+  return [...new Map([[1], [2], ...all].map((members) => [members.join(), members])).values()];
 }

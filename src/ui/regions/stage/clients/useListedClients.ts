@@ -1,20 +1,18 @@
 /** Hooks for the list of clients: whether the stage has one, its font, and its clients with the keys that they know. */
 
 import { useCallback, useMemo } from 'react';
-import { deepEqual } from '../../../../base/index.ts';
-import { type Frame, type KnownKeys, presentOrdinals, withoutMarks } from '../../../../view/index.ts';
-import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { type KnownKeys, withoutMarks } from '../../../../view/index.ts';
+import { useApp } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import type { TextFont } from '../../../core/format/textWidth.ts';
-import { useFrame, useRun, useRunState } from '../../../core/hooks.ts';
+import { useRun, useRunState } from '../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
-import { clientViews } from './clientViews.ts';
-import { type ListedClient, listHeight } from './listCards.ts';
+import type { ListedClient } from './listCards.ts';
 import { watchActions } from './namedClients.ts';
+import { useClientViews } from './useClientViews.ts';
 
-/** Beside the Store, the members' labels have no room for more. */
-const MAX_CLIENTS_IN_LABELS = 2;
+const MAX_CLIENTS_BESIDE_STORE = 2;
 
 export function useListFont(): TextFont {
   const { tokens } = useApp();
@@ -23,40 +21,23 @@ export function useListFont(): TextFont {
   return useMemo(() => ({ fontSize, charWidth }), [fontSize, charWidth]);
 }
 
-/** 0 if the cards stand in the members' labels. A run that draws known keys at any stop has the list at all of them. */
-export function useListHeight(stageHeight: number, isBesideStore: boolean): number {
+/** Whether the run's clients are listed, wherever they would fit. A run that draws known keys at any stop has the list at all of them. */
+export function useWantsList(isBesideStore: boolean): boolean {
   const drawn = useDrawn();
-  const font = useListFont();
   const clients = useRunState(({ annotations }) => annotations.clients?.length ?? 0);
   const hasKnownKeys = useRunState(({ annotations }) => annotations.marks.some(({ draw }) => draw?.includes('knownKeys')));
-  const needsList = drawn.knownKeys || hasKnownKeys || (isBesideStore && clients > MAX_CLIENTS_IN_LABELS);
-  return drawn.clients && needsList ? listHeight(stageHeight, clients, font) : 0;
+  return drawn.clients === true && (drawn.knownKeys || hasKnownKeys || (isBesideStore && clients > MAX_CLIENTS_BESIDE_STORE));
 }
 
 export function useListedClients(): readonly ListedClient[] {
-  const run = useRun();
-  const drawn = useDrawn();
-  const messages = useMessages();
-  const hidesOutcomes = !useDisclosure().outcomes;
-  const known = useKnownKeys(drawn.knownKeys === true, hidesOutcomes);
-  const select = useCallback(
-    (frame: Frame) => {
-      const watchers = known?.map(({ client }) => client);
-      const all = presentOrdinals(frame).flatMap((member) =>
-        clientViews(frame, member, run, messages, hidesOutcomes, drawn, watchers).map((view) => ({
-          view: view.hasNoMember ? view : { ...view, endpoint: `→ ${frame.members[member - 1]?.name}` },
-          member,
-        })),
-      );
-      // A client with requests at several members has a card for each, and its keys on the first.
-      return all.map((each) => ({
-        ...each,
-        known: known?.find(({ client }) => each === all.find(({ view }) => view.ordinal === client)),
-      }));
-    },
-    [run, messages, hidesOutcomes, drawn, known],
-  );
-  return useFrame(select, deepEqual);
+  const known = useKnownKeys(useDrawn().knownKeys === true, !useDisclosure().outcomes);
+  const watchers = useMemo(() => known?.map(({ client }) => client), [known]);
+  const views = useClientViews((all) => all, watchers);
+  // A client with requests at several members has a card for each, and its keys on the first.
+  return views.map((view) => ({
+    view: view.member === 0 ? view : { ...view, endpoint: `→ n${view.member}` },
+    known: known?.find(({ client }) => view === views.find(({ ordinal }) => ordinal === client)),
+  }));
 }
 
 function useKnownKeys(isDrawn: boolean, hidesOutcomes: boolean): readonly KnownKeys[] | undefined {

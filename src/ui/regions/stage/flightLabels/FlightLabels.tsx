@@ -5,7 +5,7 @@ import { useMessages } from '../../../core/appContext.tsx';
 import { usePainter, useRun } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { FlightLabel } from '../canvas/paintLabels.ts';
-import { useClientCards } from '../clients/ClientLabel.tsx';
+import { useClientCards } from '../clients/ClientLayer.tsx';
 import { type FaultLabelsProps, usePlacedFaultLabels } from '../links/FaultLabels.tsx';
 import { createLabeller, type LabelledGroup } from './labeller.ts';
 

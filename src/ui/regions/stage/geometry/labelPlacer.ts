@@ -1,10 +1,9 @@
-/** Places every label of the stage. Callers pass their labels in order of priority, and each gets its first free position. */
+/** Places the labels of walls, islands and faults, and the clients' cards. Callers pass their labels in order of priority, and each gets its first free position. */
 import type { RingLayout } from './layoutTypes.ts';
 import { coversMember } from './memberBounds.ts';
 import { centreOf, crossing, grow, type Point, type Rect, rectCrossesSegment, rectsOverlap, type Segment } from './primitives.ts';
 
 export interface Obstacles {
-  /** The box, and the members with the labels that they already have. */
   readonly ring: RingLayout;
   readonly links: readonly Segment[];
   readonly walls: readonly Segment[];

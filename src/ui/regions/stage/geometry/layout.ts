@@ -1,10 +1,11 @@
 /**
- * Lays out the stage: members, their labels, and the scissors on each link. Units are px, with the origin
+ * Lays out the stage: members, and the scissors on each link. Units are px, with the origin
  * at the top left. Positions depend only on the seats and the box, so members do not move on an election, a crash or a cut.
  */
 import type { MemberPosition, RingLayout } from './layoutTypes.ts';
+import { labelDepth } from './memberBounds.ts';
 import { along, type Box, distanceToSegment, type Point, type Segment } from './primitives.ts';
-import { fitRing } from './ring.ts';
+import { fitRing, type RingOptions } from './ring.ts';
 
 export type { MemberPosition } from './layoutTypes.ts';
 
@@ -19,22 +20,22 @@ export interface StageLayout extends RingLayout {
  * @param membership 1 … 9 ordinals, clockwise from the top; a number n means 1 … n
  * @param base member radius in a cluster of three to five: the token `--member-radius`, 56 px on a desktop, 42 on a phone, 84 in
  * presentation mode
- * @param hasMiniLogs whether labels get a mini log if there is room
- * @param hasRevisions whether every member needs room for its revision
- * @param apart neighbours that get a wider gap to the others
  */
 export function layoutStage(
   membership: number | readonly number[],
   box: Box,
   base = 56,
   charWidth = 1,
-  hasMiniLogs = false,
-  hasRevisions = false,
-  clientLines?: number,
-  apart?: readonly number[],
+  options: RingOptions = {},
 ): StageLayout {
-  const ring = fitRing(ordinalsOf(membership), box, base, hasMiniLogs, hasRevisions, clientLines, apart);
+  const ring = fitRing(ordinalsOf(membership), box, base, options);
   return { ...ring, charWidth, scissors: placeScissors(ring) };
+}
+
+/** The same members with their values drawn, which shortens some links. */
+export function withValues(layout: StageLayout): StageLayout {
+  const ring = { ...layout, hasValues: true };
+  return { ...ring, scissors: placeScissors(ring) };
 }
 
 /** The distance from other links at which a link's scissors are unambiguous, px. */
@@ -102,15 +103,18 @@ export function isPlaced(layout: RingLayout, ordinal: number): boolean {
   return layout.members.some((each) => each.ordinal === ordinal);
 }
 
-/** The line between two members, from ring to ring. */
+/** The line between two members, from ring to ring, or from the value or role that it passes through. */
 export function linkSegment(layout: RingLayout, a: number, b: number): Segment {
   const p = positionOf(layout, a);
   const q = positionOf(layout, b);
   const length = Math.max(1, Math.hypot(q.x - p.x, q.y - p.y));
-  const gap = Math.min(layout.gap, length / 2 - 1);
   const ux = (q.x - p.x) / length;
   const uy = (q.y - p.y) / length;
-  return { from: { x: p.x + ux * gap, y: p.y + uy * gap }, to: { x: q.x - ux * gap, y: q.y - uy * gap } };
+  const gap = Math.min(layout.gap, length / 2 - 1);
+  const [first, second] = [1, -1].map((sign) => Math.max(gap, labelDepth(layout, sign * ux, sign * uy)));
+  // A short link passes behind them instead.
+  const [start = gap, end = gap] = length - (first ?? 0) - (second ?? 0) >= 2 * layout.glyph ? [first, second] : [];
+  return { from: { x: p.x + ux * start, y: p.y + uy * start }, to: { x: q.x - ux * end, y: q.y - uy * end } };
 }
 
 export function linkSegments(layout: RingLayout): readonly Segment[] {

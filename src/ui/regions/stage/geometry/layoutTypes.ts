@@ -1,29 +1,18 @@
 /** Types for the member positions and sizes that `ring.ts` computes. */
-import type { Box, Rect } from './primitives.ts';
+import type { Box } from './primitives.ts';
 
 export interface MemberPosition {
   readonly ordinal: number;
   /** Centre. */
   readonly x: number;
   readonly y: number;
-  /** The space reserved for its label, relative to the centre. Undefined on a stage too small for any text outside the members. */
-  readonly label: Rect | undefined;
 }
 
 /**
- * The detail levels of member labels. `full`: a role, a value, a client and a mini log. `role` has no mini log, and `narrow` is also
- * narrower. In `client`, a member with a client has its role in the row of its value. The other levels are for boxes smaller than a
- * phone's: `value` has no client, and is narrower still if the term is inside the member;
- * `term` has only the row of the role and term. `revision` is for members beside the Store
- * that are too small to have it inside. A candidate's votes take a line from the client, so that the label keeps its size.
+ * The places around a member: its role on top, and its value below. `full` has a mini log below that, `narrow` is narrower and has
+ * smaller type, `tight` is narrower still and has a single line for the role, `role` is that without the value, and `none` has only the crown.
  */
-const LABEL_DETAILS = ['full', 'role', 'narrow', 'client', 'value', 'term', 'revision', 'none'] as const;
-export type LabelDetail = (typeof LABEL_DETAILS)[number];
-
-/** The levels below one that still have a value and a client, in descending order. */
-export function lesserDetails(detail: LabelDetail): readonly LabelDetail[] {
-  return LABEL_DETAILS.slice(LABEL_DETAILS.indexOf(detail) + 1, LABEL_DETAILS.indexOf('value'));
-}
+export type LabelDetail = 'full' | 'value' | 'narrow' | 'tight' | 'role' | 'none';
 
 /** Sizes shared by all members. Lengths are px. */
 export interface MemberSizes {
@@ -36,10 +25,10 @@ export interface MemberSizes {
   /** A member has no timer ring. */
   readonly small: boolean;
   readonly detail: LabelDetail;
-  /** Lines that a label reserves for clients, if its detail has any. 0 if the clients are listed below the members. */
-  readonly clientLines: number;
-  /** Of all labels. */
+  /** Of values, cards and the labels of links and walls. */
   readonly fontSize: number;
+  /** Of roles, and of cards that are short of room. */
+  readonly smallFontSize: number;
   /** Scale of labels: 1, or more in presentation mode. */
   readonly scale: number;
   /** Side length of a message glyph. */
@@ -52,4 +41,6 @@ export interface RingLayout extends MemberSizes {
   readonly members: readonly MemberPosition[];
   /** The members that have a wider gap to the others, to make room for a wall. */
   readonly apart?: readonly number[];
+  /** Values are drawn, so a line that passes through one begins at its edge. It moves no member. */
+  readonly hasValues?: boolean;
 }

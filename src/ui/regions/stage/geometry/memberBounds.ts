@@ -1,101 +1,92 @@
-/** Sizes and bounding boxes, in px, of a member's disc, crown and label. */
-import type { LabelDetail, MemberPosition, MemberSizes } from './layoutTypes.ts';
-import { type Box, corners, distanceTo, type Point, polar, type Rect, rectsOverlap } from './primitives.ts';
+/** Sizes and bounding boxes, in px, of a member's disc, crown, role and value. */
+import type { LabelDetail, MemberSizes, RingLayout } from './layoutTypes.ts';
+import { corners, distanceTo, type Point, polar, type Rect, rectsOverlap } from './primitives.ts';
 
 /** Six cells of 16 with gaps of 3. */
 export const MINI_LOG = { cells: 6, width: 16, height: 12, gap: 3, total: 6 * 16 + 5 * 3 } as const;
 
-/** Radii at scale 1 below which a member has its term in its label instead of inside it, and is `small`. */
+/** Radii at scale 1 below which a member has its term above it instead of inside it, and is `small`. */
 export const MIN_TERM_RADIUS = 23;
 const MIN_TIMER_RADIUS = 20;
 
-/** Lines of a client's label: request and result, and above them its name if it has one and there is room. */
-export const CLIENT_LINES = { plain: 2, named: 3 } as const;
-
-export function memberSizes(
-  radius: number,
-  scale: number,
-  detail: LabelDetail,
-  clientLines: number = CLIENT_LINES.plain,
-): MemberSizes {
+export function memberSizes(radius: number, scale: number, detail: LabelDetail): MemberSizes {
   const small = radius < MIN_TIMER_RADIUS * scale;
   const outer = small ? radius + 1 : radius + Math.max(5, radius * 0.15);
   const glyph = Math.max(18, Math.min(32 * scale, Math.round(radius * 0.57)));
-  const fontSize = scale === 1 && detail !== 'full' && detail !== 'role' ? 12 : 13 * scale;
-  return { radius, outer, gap: outer + (small ? 3 : 6), small, detail, clientLines, fontSize, scale, glyph };
+  const least = scale === 1 ? 12 : 16;
+  const fontSize = detail === 'full' || detail === 'value' ? Math.max(least, 14 * scale) : least;
+  const smallFontSize = Math.max(least, 0.85 * fontSize);
+  return { radius, outer, gap: outer + (small ? 3 : 6), small, detail, fontSize, smallFontSize, scale, glyph };
 }
 
 export function hasTermInside({ radius, scale }: MemberSizes): boolean {
   return radius >= MIN_TERM_RADIUS * scale;
 }
 
-type LabelRow = 'value' | 'log' | 'role' | 'votes' | 'client';
-
-/** From the member outwards. */
-const ROWS: Readonly<Record<LabelDetail, readonly LabelRow[]>> = {
-  full: ['value', 'log', 'role', 'client'],
-  role: ['value', 'role', 'client'],
-  narrow: ['value', 'role', 'client'],
-  client: ['value', 'client'],
-  value: ['value', 'role'],
-  term: ['role'],
-  revision: ['role'],
-  none: [],
-};
-
 export function lineHeight({ fontSize }: Pick<MemberSizes, 'fontSize'>): number {
   return Math.ceil(fontSize * 1.22);
 }
 
-/** Sets named clients apart from the member's own rows, in a label that is not short of room. */
-export function clientGap({ clientLines, detail, fontSize }: MemberSizes): number {
-  return clientLines > CLIENT_LINES.plain && detail === 'role' ? Math.round(fontSize * 0.7) : 0;
+/** The widths of a role and a value, em. The widest holds a key and a value of six characters each. */
+const WIDTHS: Readonly<Record<LabelDetail, readonly [role: number, value: number]>> = {
+  full: [9.6, 9.6],
+  value: [9.6, 9.6],
+  narrow: [8.2, 8.2],
+  tight: [7.5, 6.6],
+  role: [7.2, 0],
+  none: [0, 0],
+};
+/** Of the role of a `small` member that has no value, em. */
+const SMALL_ROLE_WIDTH = 5.4;
+
+export function roleLineHeight({ smallFontSize }: MemberSizes): number {
+  return Math.ceil(smallFontSize * 1.3);
 }
 
-function heightOf(sizes: MemberSizes, rows: readonly LabelRow[]): number {
-  const line = lineHeight(sizes);
-  const heights: Partial<Record<LabelRow, number>> = {
-    log: (MINI_LOG.height + 6) * sizes.scale,
-    client: sizes.clientLines * (line + 1) + clientGap(sizes),
-  };
-  return rows.reduce((sum, row) => sum + (heights[row] ?? line), 0);
+export function hasOneRoleLine({ detail }: MemberSizes): boolean {
+  return detail === 'tight' || detail === 'role';
 }
 
-/** Wide enough for a key and a value of six characters each. */
-export function labelSize(sizes: MemberSizes): Box {
-  const { detail, fontSize } = sizes;
-  const narrow = detail === 'revision' ? 3.4 : detail === 'value' && hasTermInside(sizes) ? 6 : 7.8;
-  return {
-    width: Math.round(fontSize * (detail === 'full' || detail === 'role' ? 9.4 : narrow)),
-    height: heightOf(sizes, ROWS[detail]),
-  };
+/** The size of a crown that stands on a word, relative to one on the disc. */
+export const RAISED_CROWN = 0.75;
+
+/** The place of a member's role: two lines, or a line and a crown. Without room for words, that of the crown. */
+export function roleRect(sizes: MemberSizes, { x, y }: Point): Rect {
+  const crown = leaderMarkRect(sizes, { x, y });
+  if (sizes.detail === 'none') return crown;
+  const line = roleLineHeight(sizes);
+  const ems = sizes.small && sizes.detail === 'role' ? SMALL_ROLE_WIDTH : WIDTHS[sizes.detail][0];
+  const [width, height] = [
+    Math.round(ems * sizes.fontSize),
+    line + (hasOneRoleLine(sizes) ? 0 : Math.max(line, RAISED_CROWN * crown.height)),
+  ];
+  return { x: x - width / 2, y: y - sizes.outer - height, width, height };
 }
 
-/**
- * The top of each row within a label. `align` is the share of a row's unused width that lies to its left, which keeps it near the
- * member.
- *
- * @param label relative to the member's centre
- * @param content without a client, its two lines are free for a candidate's votes, and for a role that has no row of its own
- */
-export function labelRows(
-  sizes: MemberSizes,
-  label: Rect,
-  content: 'client' | 'votes' | 'plain',
-): Partial<Record<LabelRow, number>> & { readonly align: number; readonly isBeside: boolean } {
-  const reserved = ROWS[sizes.detail];
-  const isFree = content !== 'client' && reserved.includes('client');
-  const rows = isFree ? [...new Set<LabelRow>([...reserved, 'role'])].filter((row) => row !== 'client') : reserved;
-  const share = -label.y / label.height;
-  const isBeside = share > 0.2 && share <= 0.6;
-  const beside = (['role', 'value', 'log', 'client'] as const).filter((row) => rows.includes(row));
-  const order = (share > 0.6 ? rows.toReversed() : isBeside ? beside : rows).flatMap((row): readonly LabelRow[] =>
-    row === 'role' && isFree && content === 'votes' ? [row, 'votes'] : [row],
-  );
-  const first = share > 0.6 ? label.height - heightOf(sizes, order) : 0;
-  const tops = order.map((row, i) => [row, first + heightOf(sizes, order.slice(0, i))]);
-  const across = -label.x / label.width;
-  return { ...Object.fromEntries(tops), isBeside, align: across < 0.25 ? 0 : across > 0.75 ? 1 : 0.5 };
+export function valueHeight({ fontSize }: MemberSizes): number {
+  return Math.round(fontSize * 1.55);
+}
+
+/** The place of a member's value and mini log; undefined if there is no room for one. */
+export function valueRect(sizes: MemberSizes, { x, y }: Point): Rect | undefined {
+  const width = Math.round(WIDTHS[sizes.detail][1] * sizes.fontSize);
+  if (width === 0) return undefined;
+  const log = sizes.detail === 'full' ? (MINI_LOG.height + 6) * sizes.scale : 0;
+  return { x: x - width / 2, y: y + sizes.outer + 1, width, height: valueHeight(sizes) + log };
+}
+
+/** The share of its place that the box of a short value takes. */
+export const MIN_VALUE_SHARE = 0.62;
+
+/** The distance from a member's centre at which a line leaves its value, or the crown or short word above it; 0 if it misses them. */
+export function labelDepth(layout: RingLayout, ux: number, uy: number): number {
+  const value = layout.hasValues ? valueRect(layout, { x: 0, y: 0 }) : undefined;
+  const [width, end] =
+    uy < 0
+      ? [2.8 * layout.smallFontSize, layout.detail === 'none' || layout.small ? 0 : layout.outer + roleLineHeight(layout)]
+      : [MIN_VALUE_SHARE * (value?.width ?? 0), value ? value.y + value.height : 0];
+  const depth = Math.min(end / Math.abs(uy), width / 2 / Math.abs(ux));
+  return depth * Math.abs(uy) > layout.radius ? depth : 0;
 }
 
 export function badgeRadius({ radius, fontSize }: MemberSizes): number {
@@ -112,9 +103,9 @@ export function reachOf(sizes: MemberSizes): number {
   return Math.max(sizes.outer + 3, sizes.radius + 1.5 * badgeRadius(sizes));
 }
 
-/** The space reserved for a member's label on the stage: one rectangle, or none. */
-export function labelRects({ x, y, label }: MemberPosition): readonly Rect[] {
-  return label === undefined ? [] : [{ ...label, x: x + label.x, y: y + label.y }];
+/** The places of a member's role and value, which are reserved whether or not it has any now. */
+export function labelRects(sizes: MemberSizes, place: Point): readonly Rect[] {
+  return [roleRect(sizes, place), valueRect(sizes, place) ?? []].flat();
 }
 
 export function leaderMarkWidth({ radius, small }: MemberSizes): number {
@@ -128,13 +119,9 @@ export function leaderMarkRect(sizes: MemberSizes, { x, y }: Point): Rect {
   return { x: x - width / 2, y: y - sizes.radius * 0.95 - height, width, height };
 }
 
-/** Whether a rectangle overlaps a member's disc, crown or label. */
-export function coversMember(sizes: MemberSizes, place: MemberPosition, rect: Rect): boolean {
-  return (
-    distanceTo(rect, place) < reachOf(sizes) ||
-    rectsOverlap(rect, leaderMarkRect(sizes, place)) ||
-    labelRects(place).some((label) => rectsOverlap(rect, label))
-  );
+/** Whether a rectangle overlaps a member's disc, role or value. */
+export function coversMember(sizes: MemberSizes, place: Point, rect: Rect): boolean {
+  return distanceTo(rect, place) < reachOf(sizes) || labelRects(sizes, place).some((label) => rectsOverlap(rect, label));
 }
 
 /** Points on a circle just outside a member's outer ring. */
@@ -145,7 +132,7 @@ export function discOutline({ outer }: MemberSizes, place: Point): readonly Poin
   });
 }
 
-/** Points whose convex hull contains a member with its crown and label. */
-export function memberOutline(sizes: MemberSizes, place: MemberPosition): readonly Point[] {
-  return [...discOutline(sizes, place), ...[leaderMarkRect(sizes, place), ...labelRects(place)].flatMap(corners)];
+/** Points whose convex hull contains a member with its role and value. */
+export function memberOutline(sizes: MemberSizes, place: Point): readonly Point[] {
+  return [...discOutline(sizes, place), ...labelRects(sizes, place).flatMap(corners)];
 }

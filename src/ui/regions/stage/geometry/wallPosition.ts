@@ -5,9 +5,8 @@ import { sidesOfWall, type WallFrame } from '../../../../view/index.ts';
 import type { WallLine } from '../../../../workers/index.ts';
 import { isObstructed, WALL_CLEARANCE } from './labelPlacer.ts';
 import { isPlaced, memberPairs, placedOrdinals, positionOf, type StageLayout } from './layout.ts';
-import { lesserDetails } from './layoutTypes.ts';
-import { discOutline, labelRects, memberOutline, memberSizes } from './memberBounds.ts';
-import { memberLabeller } from './memberLabels.ts';
+import type { RingLayout } from './layoutTypes.ts';
+import { discOutline, labelRects, leaderMarkRect, memberOutline, valueRect } from './memberBounds.ts';
 import {
   along,
   type Box,
@@ -43,10 +42,12 @@ export function placeWall(wall: Pick<WallFrame, 'line' | 'links'>, layout: Stage
     cut.size === crossed.size &&
     [...cut].every((link) => crossed.has(link)) &&
     layout.members.every((place) => distanceToSegment(drawn, place) > layout.outer + 3);
-  if (isValid && isClearOfLabels(drawn, layout)) return drawn;
+  const coversRole = layout.members.some((place) => labelRects(layout, place).some((rect) => isObstructed(rect, place, drawn, 0)));
+  const isClear = isValid && isClearOfValues(drawn, layout);
+  if (isClear && !coversRole) return drawn;
   const sides = sidesOfWall(placedOrdinals(layout), wall);
-  const separator = sides && separate(...sides, layout);
-  if (isValid && separator?.clear !== true) return drawn;
+  const separator = sides && separate(...sides, layout, [withRole, withValue, discOutline]);
+  if (isValid && (separator === undefined || separator.outline === discOutline)) return drawn;
   if (separator === undefined) return undefined;
   const line = extendToBox(separator.line, layout.box, 8);
   // Preserves the direction: the wall is animated from where the drag began.
@@ -54,37 +55,26 @@ export function placeWall(wall: Pick<WallFrame, 'line' | 'links'>, layout: Stage
   return distanceToStart(line.from) <= distanceToStart(line.to) ? line : { from: line.to, to: line.from };
 }
 
-/** Whether every member's label lies on that member's side of a wall. */
-export function isClearOfLabels(wall: Segment, { members, scale }: StageLayout): boolean {
-  // Less than the placer leaves, because a wall may be centred between the labels afterwards.
-  const clearance = (WALL_CLEARANCE - 2) * scale;
-  return members.every((place) => !labelRects(place).some((label) => isObstructed(label, place, wall, clearance)));
+/** Less than the placer leaves, because a wall may be centred between the values afterwards. */
+const VALUE_CLEARANCE = WALL_CLEARANCE - 2;
+
+/** Whether every member's value lies on that member's side of a wall. */
+export function isClearOfValues(wall: Segment, layout: RingLayout): boolean {
+  return layout.members.every((place) => {
+    const value = valueRect(layout, place);
+    return value === undefined || !isObstructed(value, place, wall, VALUE_CLEARANCE * layout.scale);
+  });
 }
 
-/**
- * Moves the members' labels out of the way of walls, and drops their last rows if they must. No member moves. If requests and
- * values would not fit, the layout stays as it is, and the walls end before them.
- */
-export function avoidWalls(layout: StageLayout, walls: readonly Pick<WallFrame, 'line' | 'links'>[]): StageLayout {
-  const segmentsIn = (stage: StageLayout) => walls.flatMap((wall) => placeWall(wall, stage) ?? []);
-  const segments = segmentsIn(layout);
-  if (segments.every((wall) => isClearOfLabels(wall, layout))) return layout;
-  const lines = WALL_TILTS.map((tilt) => segments.map((wall) => tilted(wall, tilt, layout)));
-  for (const detail of [layout.detail, ...lesserDetails(layout.detail)]) {
-    const resized = { ...layout, ...memberSizes(layout.radius, layout.scale, detail, layout.clientLines) };
-    const labelMembers = memberLabeller(resized);
-    for (const each of lines) {
-      const ring = labelMembers(each);
-      const moved = { ...resized, ...ring };
-      if (ring !== undefined && segmentsIn(moved).every((wall) => isClearOfLabels(wall, moved))) return moved;
-    }
-  }
-  return layout;
+/** Whether a straight wall fits between these members and the others, clear of all crowns and values. */
+export function hasRoomForWall(ring: RingLayout, side: readonly number[]): boolean {
+  const others = placedOrdinals(ring).filter((member) => !side.includes(member));
+  return side.length === 0 || separate(side, others, ring, [withValue]) !== undefined;
 }
 
-/** The part of a wall that crosses the ring, and continues on both sides up to the first label in its way. */
+/** The part of a wall that crosses the ring, and continues on both sides up to the first value in its way. */
 export function trimWall(wall: Segment, layout: StageLayout): Segment {
-  if (isClearOfLabels(wall, layout)) return wall;
+  if (isClearOfValues(wall, layout)) return wall;
   const crossings = memberPairs(placedOrdinals(layout)).flatMap(
     ([a, b]) => crossing(wall, { from: positionOf(layout, a), to: positionOf(layout, b) }) ?? [],
   );
@@ -92,35 +82,31 @@ export function trimWall(wall: Segment, layout: StageLayout): Segment {
   const endOf = (start: number, end: number) => {
     const from = along(wall, start);
     const ends = Array.from({ length: 30 }, (_, i) => along(wall, end + ((start - end) * i) / 30));
-    return ends.find((to) => isClearOfLabels({ from, to }, layout)) ?? from;
+    return ends.find((to) => isClearOfValues({ from, to }, layout)) ?? from;
   };
-  return { from: endOf(Math.min(...crossings), 0), to: endOf(Math.max(...crossings), 1) };
+  return { from: endOf(Math.min(...crossings) - 0.002, 0), to: endOf(Math.max(...crossings) + 0.002, 1) };
 }
 
-/** How far the two ends of a wall are moved sideways in search of room for the labels, in member radii. */
-const WALL_TILTS = [0, 1.5, -1.5].flatMap((from) => [0, 1.5, -1.5].map((to) => [from, to] as const));
+type Outline = typeof memberOutline;
 
-function tilted({ from, to }: Segment, [first, second]: readonly [number, number], { radius }: StageLayout): Segment {
-  const unit = radius / Math.hypot(to.x - from.x, to.y - from.y);
-  const [x, y] = [(from.y - to.y) * unit, (to.x - from.x) * unit];
-  return { from: { x: from.x + x * first, y: from.y + y * first }, to: { x: to.x + x * second, y: to.y + y * second } };
-}
+const withValue: Outline = (sizes, place) => {
+  const value = valueRect(sizes, place);
+  const rects = [leaderMarkRect(sizes, place), value ? grow(value, VALUE_CLEARANCE * sizes.scale) : []].flat();
+  return [...discOutline(sizes, place), ...rects.flatMap(corners)];
+};
+const withRole: Outline = (sizes, place) => [...withValue(sizes, place), ...memberOutline(sizes, place)];
 
-/** The line between two groups with the widest margin to their discs and labels (`clear`), or else to their discs. */
+/** The line between two groups with the widest margin to the first of the outlines that leaves room for one. */
 function separate(
   one: readonly number[],
   other: readonly number[],
-  layout: StageLayout,
-): { readonly line: Segment; readonly clear: boolean } | undefined {
-  const withLabel: typeof memberOutline = (sizes, place) => [
-    ...discOutline(sizes, place),
-    ...labelRects(place).flatMap((label) => corners(grow(label, (WALL_CLEARANCE - 2) * layout.scale))),
-  ];
-  const withLeaderMark: typeof memberOutline = (sizes, place) => [...withLabel(sizes, place), ...memberOutline(sizes, place)];
-  for (const outline of [withLeaderMark, withLabel, discOutline]) {
+  layout: RingLayout,
+  outlines: readonly Outline[],
+): { readonly line: Segment; readonly outline: Outline } | undefined {
+  for (const outline of outlines) {
     const pointsOf = (members: readonly number[]) => members.flatMap((member) => outline(layout, positionOf(layout, member)));
     const line = widestGap(pointsOf(one), pointsOf(other));
-    if (line !== undefined) return { line, clear: outline !== discOutline };
+    if (line !== undefined) return { line, outline };
   }
   return undefined;
 }

@@ -1,5 +1,5 @@
 /** The SVG layer of all links, with the handlers that cut and heal them. */
-import { type ReactNode, useCallback } from 'react';
+import { type CSSProperties, type ReactNode, useCallback } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { cutState, type WallFrame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -19,8 +19,6 @@ interface LinkLayerProps {
   readonly menus: Menus;
   /** The wall that is being drawn. */
   readonly draft: Segment | undefined;
-  /** Members in islands without a quorum, whose background is shaded. */
-  readonly shaded: ReadonlySet<number>;
   /** The walls that are drawn. */
   readonly walls: readonly (Pick<WallFrame, 'links'> & { readonly segment: Segment })[];
   /** The labels of walls and islands. */
@@ -29,7 +27,7 @@ interface LinkLayerProps {
   readonly children: ReactNode;
 }
 
-export function LinkLayer({ className, layout, menus, draft, shaded, walls, captions, children }: LinkLayerProps) {
+export function LinkLayer({ className, layout, menus, draft, walls, captions, children }: LinkLayerProps) {
   const { actions, selection, stageTool } = useApp();
   const all = useMessages();
   const messages = all.stage;
@@ -44,7 +42,7 @@ export function LinkLayer({ className, layout, menus, draft, shaded, walls, capt
   const views = useFrame(
     (frame) =>
       memberPairs(drawn.links ? layout.members.map((place) => place.ordinal) : []).map(([a, b]) =>
-        linkView(frame, a, b, { layout, showsControls: showsControls(a, b), hasRoles, draft, shaded, walls, messages: all }),
+        linkView(frame, a, b, { layout, showsControls: showsControls(a, b), hasRoles, draft, walls, messages: all }),
       ),
     sameViews,
   );
@@ -78,7 +76,7 @@ export function LinkLayer({ className, layout, menus, draft, shaded, walls, capt
     <>
       {/* biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset */}
       {/* biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a <g> is not interactive */}
-      <g role="group" aria-label={messages.links} className={className}>
+      <g role="group" aria-label={messages.links} className={className} style={scaleOf(layout)}>
         {views.map((view) => (
           <PeerLink
             key={`${view.a}-${view.b}`}
@@ -111,6 +109,11 @@ export function LinkLayer({ className, layout, menus, draft, shaded, walls, capt
       )}
     </>
   );
+}
+
+/** Enlarged members have thicker links. */
+function scaleOf({ radius }: StageLayout): CSSProperties {
+  return { '--link-scale': Math.max(1, radius / 56) } as CSSProperties; // the type lacks custom properties
 }
 
 function sameViews(a: readonly LinkView[], b: readonly LinkView[]): boolean {

@@ -100,7 +100,6 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
       data-walled={view.walled}
       data-offered={view.showsControls}
       data-would-cut={view.wouldCut}
-      data-shaded={view.shaded}
       onClick={(event) => {
         cancelLongPress();
         isPressed.current = false;

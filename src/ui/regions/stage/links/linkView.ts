@@ -34,7 +34,6 @@ export interface LinkView {
   readonly showsControls: boolean;
   /** The wall that is being drawn would cut it. */
   readonly wouldCut: boolean;
-  readonly shaded: boolean;
 }
 
 interface LinkViewOptions {
@@ -47,8 +46,6 @@ interface LinkViewOptions {
   readonly draft: Segment | undefined;
   /** The walls that are drawn. */
   readonly walls: readonly Pick<WallFrame, 'links'>[];
-  /** Members in islands without a quorum, whose background is shaded. */
-  readonly shaded: ReadonlySet<number>;
 }
 
 export type LinkFaults = Pick<LinkView, 'a' | 'b' | 'cut' | 'latency' | 'rules'>;
@@ -71,7 +68,7 @@ export function linkFaults(frame: Frame, a: number, b: number, messages: Message
 }
 
 export function linkView(frame: Frame, a: number, b: number, options: LinkViewOptions): LinkView {
-  const { layout, showsControls, hasRoles, draft, shaded, walls, messages } = options;
+  const { layout, showsControls, hasRoles, draft, walls, messages } = options;
   const faults = linkFaults(frame, a, b, messages);
   const { cut } = faults;
   return {
@@ -83,7 +80,6 @@ export function linkView(frame: Frame, a: number, b: number, options: LinkViewOp
       draft !== undefined &&
       crossing({ from: positionOf(layout, a), to: positionOf(layout, b) }, draft) !== undefined &&
       cut !== 'both',
-    shaded: shaded.has(a) && shaded.has(b),
   };
 }
 

@@ -42,9 +42,11 @@ export function placeFaultLabels(
       const queues = held.map((each) => along(linkSegment(layout, ...each), HOLD_POINT));
       const coversQueue = (rect: Rect) => Number(queues.some((queue) => distanceTo(rect, queue) < layout.glyph));
       const coversScissors = (rect: Rect) => Number(distanceTo(rect, scissorsPosition(layout, ...link)) < 10);
-      return FRACTIONS.map((fraction) => ({ ...rectAround(along(linkSegment(layout, ...link), fraction), size), text })).sort(
-        (a, b) => coversQueue(a) - coversQueue(b) || coversScissors(a) - coversScissors(b),
-      );
+      const onLink = FRACTIONS.map((fraction) => ({ ...rectAround(along(linkSegment(layout, ...link), fraction), size), text }));
+      return [
+        ...onLink,
+        ...(isSetting ? [] : [0.8, -0.8].flatMap((factor) => onLink.map((rect) => besideLink(rect, layout, link, factor)))),
+      ].sort((a, b) => coversQueue(a) - coversQueue(b) || coversScissors(a) - coversScissors(b));
     });
     // Messages would cover a label that lies on its link.
     const beside =

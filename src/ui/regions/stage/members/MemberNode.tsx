@@ -1,17 +1,15 @@
-/** One interactive member on the stage, with its label. Shape shows the role and hue shows the term. */
+/** One interactive member on the stage, with its role above it and its value below. Shape shows the role and hue shows the term. */
 
 import { type KeyboardEvent, memo, type Ref } from 'react';
-import { AnimatedChange } from '../../../components/AnimatedChange.tsx';
 import { termHue } from '../../../core/theme/termHue.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
-import { hasTermInside } from '../geometry/memberBounds.ts';
-import type { Rect } from '../geometry/primitives.ts';
-import { round } from '../geometry/svgPaths.ts';
-import { LeaderMark, Name } from './LeaderMarkAndName.tsx';
-import { MemberLabel } from './MemberLabel.tsx';
+import { hasTermInside, roleRect } from '../geometry/memberBounds.ts';
+import { Name } from './LeaderMarkAndName.tsx';
 import styles from './MemberNode.module.css';
+import { MemberRole } from './MemberRole.tsx';
 import { MemberShape } from './MemberShape.tsx';
+import { MemberValue } from './MemberValue.tsx';
 import { type MemberView, sameView } from './memberView.ts';
 import { NumberText } from './NumberText.tsx';
 import { SubjectCorners } from './SubjectCorners.tsx';
@@ -32,9 +30,10 @@ interface MemberNodeProps {
 
 export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
   const { view, position: place, layout, selected, hovered, tabbable, label, buttonRef, onSelect, onHover, onMove } = props;
-  const { radius, gap, small } = layout;
+  const { gap, small } = layout;
   const drawn = useDrawn();
-  const leads = view.role === 'leader' && view.health === 'up';
+  // The role and the value touch the outermost ring that is drawn.
+  const rim = drawn.timers && view.health === 'up' ? layout.outer + 1 : layout.radius - 1;
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter' || event.key === ' ') {
       event.preventDefault();
@@ -78,25 +77,23 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
       <circle className={styles.halo} r={gap} />
       <SubjectCorners member={view.ordinal} radius={gap - 2} />
       <circle className={styles.focus} r={gap + 2} />
-      <AnimatedChange value={leads} keyframes={{ y: [-radius * 0.6, 0], opacity: [0, 1] }}>
-        {leads && <LeaderMark layout={layout} />}
-      </AnimatedChange>
       <MemberShape view={drawn.notes ? view : { ...view, votes: [] }} layout={layout} />
       <Name view={view} layout={layout} isAlone={!drawn.terms && !view.showsTerm} />
       {view.showsTerm && hasTermInside(layout) && (
         <NumberText kind={view.revision === undefined ? 'term' : 'revision'} value={view.revision ?? view.term} layout={layout} />
       )}
-      {place.label !== undefined && <CentredBounds label={place.label} />}
-      {place.label !== undefined && <MemberLabel view={view} layout={layout} rect={place.label} />}
+      <CentredBounds layout={layout} />
+      <MemberRole view={view} layout={layout} rim={rim} />
+      <MemberValue view={view} layout={layout} rim={rim} />
     </g>
   );
 }, sameProps);
 
 /** Keeps the button's bounding box centred on the disc, because assistive technology and scripts click the centre of that box. */
-function CentredBounds({ label }: { readonly label: Rect }) {
-  const x = round(Math.max(-label.x, label.x + label.width));
-  const y = round(Math.max(-label.y, label.y + label.height));
-  return <rect x={-x} y={-y} width={2 * x} height={2 * y} fill="none" />;
+function CentredBounds({ layout }: { readonly layout: StageLayout }) {
+  const { x, y, width } = roleRect(layout, { x: 0, y: 0 });
+  const height = Math.max(-y, layout.outer + 3 * layout.fontSize);
+  return <rect x={x} y={-height} width={width} height={2 * height} fill="none" />;
 }
 
 function sameProps(a: MemberNodeProps, b: MemberNodeProps): boolean {

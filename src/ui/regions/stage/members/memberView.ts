@@ -47,6 +47,8 @@ export interface MemberView {
   readonly leaderMark: 'none' | 'current' | 'stale';
   /** The translated role name; '' = none. */
   readonly roleText: string;
+  /** That text names a fault. */
+  readonly isFaulty: boolean;
   readonly votes: readonly VoteMark[];
   /** Undefined in a joint configuration, where no single number of votes wins. */
   readonly needed: number | undefined;
@@ -87,6 +89,7 @@ export function memberView(frame: Frame, member: MemberFrame, options: MemberVie
     revision: options.hasRevisions ? memberRevision(frame, member) : undefined,
     leaderMark: leaderMarkOf(frame, member),
     roleText: options.roleText(roleLabelOf(frame, member)),
+    isFaulty: (member.health !== 'up' && member.hasStarted) || isPaused(frame, member.ordinal),
     votes: member.health === 'up' ? voteMarks(frame, member) : [],
     needed: frame.config.votersOutgoing.length === 0 ? frame.quorum : undefined,
     membership: membershipStatusOf(member),
@@ -132,7 +135,8 @@ export function describeMachine(frame: Frame, ordinal: number, { machine }: Stag
 }
 
 export function roleLabel(label: RoleLabel | undefined, messages: StageMessages): string {
-  if (label === undefined) return '';
+  // The crown says it.
+  if (label === undefined || label.type === 'leader') return '';
   return 'name' in label ? messages[label.type](label.name) : messages[label.type];
 }
 

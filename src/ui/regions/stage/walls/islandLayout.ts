@@ -13,7 +13,7 @@ import {
   type Segment,
   sideOf,
 } from '../geometry/primitives.ts';
-import { isClearOfLabels } from '../geometry/wallPosition.ts';
+import { isClearOfValues } from '../geometry/wallPosition.ts';
 
 export interface IslandArea {
   /** Convex, and touches no member of another island. Undefined if there is no such area, as for interleaved islands. */
@@ -43,7 +43,7 @@ export function islandArea(island: Group, islands: readonly Group[], walls: read
   let side = corners({ x: 2, y: 2, width: box.width - 4, height: box.height - 4 });
   for (const wall of walls) {
     const isClear =
-      members.every((place) => Math.abs(sideOf(wall, place)) > outer) && isClearOfLabels(extendToBox(wall, box, 8), layout);
+      members.every((place) => Math.abs(sideOf(wall, place)) > outer) && isClearOfValues(extendToBox(wall, box, 8), layout);
     if (isClear && own.every((place) => sideOf(wall, place) * sideOf(wall, first) > 0)) side = clipPolygon(side, wall, first);
   }
   if (!others.some((place) => inside(side, place))) return { polygon: side, walled: true };

@@ -1,0 +1,85 @@
+/** The lines from members to their clients' cards, and the request, response or watch event on each. */
+import { useRef } from 'react';
+import { usePainter, useRun } from '../../../core/hooks.ts';
+import { writeAttribute } from '../../../core/rendering/domWrites.ts';
+import { along, type Point, type Segment } from '../geometry/primitives.ts';
+import { round } from '../geometry/svgPaths.ts';
+import { lengthOf, linkTransform } from '../links/LinkLine.tsx';
+import styles from './Card.module.css';
+import { type ClientCard, cardKey } from './clientCards.ts';
+import type { Transit } from './clientViews.ts';
+
+/** They are drawn first, so that they pass behind roles. */
+export function CardLines({ cards }: { readonly cards: readonly ClientCard[] }) {
+  return cards.map((card) => {
+    const { line, view, font } = card;
+    if (line === undefined) return undefined;
+    const segments = line.slice(1).map((to, i): Segment => ({ from: line[i] ?? to, to }));
+    return (
+      <g key={cardKey(card)} data-client-line={view.member}>
+        <path className={styles.line} data-broken={view.isDisconnected} d={pathOf(segments, view.isDisconnected, font.fontSize)} />
+        {view.transit && !view.isDisconnected && <MovingMark transit={view.transit} segments={segments} size={font.fontSize} />}
+      </g>
+    );
+  });
+}
+
+/** A broken line has a gap between two bars, like a cut link. */
+function pathOf(segments: readonly Segment[], isBroken: boolean | undefined, size: number): string {
+  const at = ({ x, y }: Point) => `${round(x)},${round(y)}`;
+  return segments
+    .map((segment, i) => {
+      const { from, to } = segment;
+      if (!isBroken || i > 0) return `M${at(from)}L${at(to)}`;
+      const unit = size / lengthOf(segment);
+      const [dx, dy] = [(from.y - to.y) * unit * 0.45, (to.x - from.x) * unit * 0.45];
+      const halfTo = (end: Point, { x, y }: Point) =>
+        `M${at(end)}L${at({ x, y })}M${at({ x: x - dx, y: y - dy })}l${at({ x: 2 * dx, y: 2 * dy })}`;
+      return halfTo(from, along(segment, 0.6 - unit / 4)) + halfTo(to, along(segment, 0.6 + unit / 4));
+    })
+    .join('');
+}
+
+function MovingMark({
+  transit,
+  segments,
+  size,
+}: {
+  readonly transit: Transit;
+  readonly segments: readonly Segment[];
+  readonly size: number;
+}) {
+  const element = useRef<SVGGElement>(null);
+  const transformAt = (time: number) => markTransform(transit, segments, size, time);
+  usePainter((run) => writeAttribute(element.current, 'transform', transformAt(run.playhead())), 'frame');
+  return (
+    <g ref={element} transform={transformAt(useRun().playhead())}>
+      <TransitMark type={transit.type} size={size} />
+    </g>
+  );
+}
+
+/** Maps the origin onto the mark's tip at `time`. After its arrival it stays at the end of the line. */
+export function markTransform(
+  { type, sentAt, arrivesAt }: Transit,
+  segments: readonly Segment[],
+  size: number,
+  time: number,
+): string {
+  const way = type === 'request' ? segments.map(({ from, to }) => ({ from: to, to: from })).reverse() : segments;
+  const total = way.reduce((sum, segment) => sum + lengthOf(segment), 0);
+  const progress = Math.max(0, Math.min(1, (time - sentAt) / Math.max(1, arrivesAt - sentAt)));
+  let distance = size + progress * (total - size);
+  for (const segment of way) {
+    if (distance <= lengthOf(segment) || segment === way.at(-1)) return `${linkTransform(segment)} translate(${round(distance)} 0)`;
+    distance -= lengthOf(segment);
+  }
+  return '';
+}
+
+/** An arrowhead whose tip is the origin: solid for a request, hollow for a response, and double for a watch event. */
+export function TransitMark({ type, size }: { readonly type: Transit['type']; readonly size: number }) {
+  const [length, half] = [round(size * (type === 'event' ? 0.65 : 0.85)), round(size * 0.45)];
+  const head = `l${-length} ${-half}v${2 * half}z`;
+  return <path className={styles.transit} data-transit={type} d={`M0 0${head}${type === 'event' ? `M${-length} 0${head}` : ''}`} />;
+}

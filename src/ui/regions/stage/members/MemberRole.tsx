@@ -1,0 +1,84 @@
+/** The place above a member: the leader's crown, and a word for any role but follower or for a fault, with a candidate's votes. */
+import { AnimatedChange } from '../../../components/AnimatedChange.tsx';
+import { useMessages } from '../../../core/appContext.tsx';
+import { textWidth } from '../../../core/format/textWidth.ts';
+import { shorten } from '../geometry/fitText.ts';
+import type { StageLayout } from '../geometry/layout.ts';
+import { hasOneRoleLine, hasTermInside, leaderMarkRect, RAISED_CROWN, roleLineHeight, roleRect } from '../geometry/memberBounds.ts';
+import { round } from '../geometry/svgPaths.ts';
+import type { StageMessages } from '../menus/menuItems.ts';
+import { FittedText } from './FittedText.tsx';
+import { LeaderMark } from './LeaderMarkAndName.tsx';
+import styles from './MemberLabel.module.css';
+import { describeVotes, type MemberView } from './memberView.ts';
+import { ABBREVIATIONS } from './NumberText.tsx';
+
+export interface MemberPlaceProps {
+  readonly view: MemberView;
+  readonly layout: StageLayout;
+  /** The distance from the member's centre at which the place begins. */
+  readonly rim: number;
+}
+
+/** Between the text and the sides of its box, px. */
+const PADDING = 5;
+
+export function MemberRole({ view, layout, rim }: MemberPlaceProps) {
+  const messages = useMessages().stage;
+  const font = { ...layout, fontSize: layout.smallFontSize };
+  const room = roleRect(layout, { x: 0, y: 0 }).width - PADDING;
+  const leads = view.role === 'leader' && view.health === 'up';
+  const word = view.roleText || (view.health === 'up' ? '' : view.membership === 'joining' ? messages.joining : messages.down);
+  const lines =
+    layout.detail === 'none' ? [] : linesOf(view, word, leads, layout, messages).map((forms) => shorten(forms, room, font));
+  const line = roleLineHeight(layout);
+  const width = Math.min(room + 2 * PADDING, Math.max(...lines.map((text) => textWidth(text, font, 600))) + 2 * PADDING);
+  // A word lifts the crown, and a term stands above it.
+  const isRaised = leads && word !== '' && lines.length > 0;
+  const bottom = leads && !isRaised ? leaderMarkRect(layout, { x: 0, y: 0 }).y : -rim;
+  const top = bottom - lines.length * line;
+  const raised = `translate(0 ${round(top + 1)}) scale(${RAISED_CROWN}) translate(0 ${round(layout.radius * 0.95)})`;
+  return (
+    <>
+      <AnimatedChange value={leads} keyframes={{ y: [-layout.radius * 0.6, 0], opacity: [0, 1] }}>
+        {leads && (
+          <g transform={isRaised ? raised : undefined}>
+            <LeaderMark layout={layout} />
+          </g>
+        )}
+      </AnimatedChange>
+      {lines.length > 0 && (
+        <g className={styles.role} data-member-role data-tone={view.isFaulty ? 'fault' : word === '' ? 'quiet' : undefined}>
+          <rect x={round(-width / 2)} y={round(top)} width={round(width)} height={lines.length * line} rx={line / 2} />
+          {lines.map((text, i) => (
+            <FittedText
+              key={text}
+              text={text}
+              y={round(top + (i + 0.5) * line + font.fontSize * 0.35)}
+              maxWidth={room}
+              layout={font}
+            />
+          ))}
+        </g>
+      )}
+    </>
+  );
+}
+
+/** The forms of each line, from the longest. A member that is too small for its term or revision has it here. */
+function linesOf(
+  view: MemberView,
+  word: string,
+  leads: boolean,
+  layout: StageLayout,
+  messages: StageMessages,
+): readonly (readonly string[])[] {
+  const [kind, number] = view.revision === undefined ? (['term', view.term] as const) : (['revision', view.revision] as const);
+  const numbers = view.showsTerm && !hasTermInside(layout) ? [messages[kind](number), ABBREVIATIONS[kind] + number] : [];
+  const isTight = hasOneRoleLine(layout);
+  const votes = isTight ? [] : describeVotes(view, messages);
+  // Otherwise the second line is taken by the crown or the votes.
+  const hasOwnLine = word === '' || !(isTight || leads || votes.length > 0);
+  const shared = [...numbers.map((each) => word + messages.comma + each), word];
+  return (hasOwnLine ? [[word], numbers, votes] : [shared, votes]).filter(([longest = '']) => longest !== '');
+}

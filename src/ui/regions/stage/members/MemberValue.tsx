@@ -1,0 +1,87 @@
+/** The place below a member: its value of the key in question, and its mini log. */
+import { useMessages } from '../../../core/appContext.tsx';
+import { textWidth } from '../../../core/format/textWidth.ts';
+import { fits, MEMBER_WEIGHT, shorten, shorterPaths } from '../geometry/fitText.ts';
+import type { StageLayout } from '../geometry/layout.ts';
+import { MIN_VALUE_SHARE, MINI_LOG, valueHeight, valueRect } from '../geometry/memberBounds.ts';
+import { round } from '../geometry/svgPaths.ts';
+import type { StageMessages } from '../menus/menuItems.ts';
+import { FittedText } from './FittedText.tsx';
+import styles from './MemberLabel.module.css';
+import type { MemberPlaceProps } from './MemberRole.tsx';
+import { MiniLog } from './MiniLog.tsx';
+import type { MemberView } from './memberView.ts';
+
+type ValueView = Pick<MemberView, 'followedKey' | 'value' | 'isValueOld' | 'pendingValue'>;
+
+/** Between the text and the sides of its box, px. */
+const PADDING = 5;
+
+export function MemberValue({ view, layout, rim }: MemberPlaceProps) {
+  const { scale, detail } = layout;
+  const hasValue = view.followedKey !== '' && view.health === 'up';
+  const logTop = rim + (hasValue ? valueHeight(layout) : 0) + 4 * scale;
+  return (
+    <>
+      {hasValue && <ValueBox view={view} layout={layout} top={rim} />}
+      {detail === 'full' && (
+        <g transform={`translate(${round((-MINI_LOG.total * scale) / 2)} ${round(logTop)}) scale(${scale})`}>
+          <MiniLog cells={view.cells} />
+        </g>
+      )}
+    </>
+  );
+}
+
+export function ValueBox({ view, layout, top }: { readonly view: ValueView; readonly layout: StageLayout; readonly top: number }) {
+  const messages = useMessages().stage;
+  const place = valueRect(layout, { x: 0, y: 0 });
+  if (place === undefined) return undefined;
+  const room = place.width - PADDING;
+  const parts = valueParts(view, messages, room, layout);
+  const text = parts.join('');
+  const width = Math.min(place.width, Math.max(MIN_VALUE_SHARE * place.width, textWidth(text, layout, 500) + 2 * PADDING));
+  const height = valueHeight(layout);
+  return (
+    <g className={styles.value} data-member-value data-old={view.isValueOld && view.pendingValue === undefined}>
+      <rect x={round(-width / 2)} y={round(top)} width={round(width)} height={height} rx={5} />
+      <FittedText text={text} translate="no" y={round(top + height / 2 + layout.fontSize * 0.35)} maxWidth={room} layout={layout}>
+        {parts[0]}
+        <tspan className={styles.current}>{parts[1]}</tspan>
+        <tspan className={styles.note}>{parts[2]}</tspan>
+      </FittedText>
+    </g>
+  );
+}
+
+/** The share of its room that a value may fill. It is bold, and digits or repeated letters are wider than typical text. */
+const VALUE_SHARE = 0.94;
+
+/**
+ * The value in three parts, of which the second is emphasized: `key=`, the applied value and a note that it is old; or
+ * `key=applied→` and `uncommitted?`. The key is shortened first, keeping its end, which is the distinctive part.
+ */
+function valueParts(
+  view: ValueView,
+  messages: StageMessages,
+  width: number,
+  layout: StageLayout,
+): readonly [string, string, string] {
+  const { followedKey, value, isValueOld, pendingValue } = view;
+  const short = (text: string, beside: string, room = width) =>
+    shorten([text], VALUE_SHARE * (room - textWidth(beside, { ...layout, charWidth: 1 }, MEMBER_WEIGHT)), layout);
+  const note = isValueOld && value !== undefined && pendingValue === undefined ? `\u00a0${messages.oldValue}` : '';
+  // A narrow box has only the uncommitted value.
+  const hasBoth = value !== undefined && pendingValue !== undefined && layout.detail !== 'tight';
+  const newest =
+    pendingValue === undefined ? short(value ?? '', note) : `${short(pendingValue, '?', hasBoth ? width * 0.6 : width)}?`;
+  const before = hasBoth ? `${short(value, `→${newest}`)}→` : '';
+  const isMissing = value === undefined && pendingValue === undefined;
+  const chars = [...followedKey].slice(-20);
+  const endings = chars.slice(5).map((_, i) => `…${chars.slice(i + 1).join('')}`);
+  const key =
+    [followedKey, ...shorterPaths(followedKey), ...endings]
+      .map((each) => (isMissing ? messages[isValueOld ? 'missingKey' : 'noKey'](each) : `${each}=`))
+      .find((each) => fits(each + before + newest + note, width / 1.03, layout)) ?? (isMissing ? messages.noValue : '');
+  return [key + before, newest, note];
+}

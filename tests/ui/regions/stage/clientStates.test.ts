@@ -1,0 +1,113 @@
+/**
+ * What the cards and the values say after lines typed into real consoles. Client N is connected to member N; n3 leads.
+ *
+ * @module-tag long
+ */
+import { expect, onTestFinished, test } from 'vitest';
+import { freshScenario, SECOND } from '../../../../src/sim/index.ts';
+import { drawnOf } from '../../../../src/ui/core/views/drawnParts.ts';
+import { markTransform } from '../../../../src/ui/regions/stage/clients/CardLines.tsx';
+import { isKeyKnown } from '../../../../src/view/index.ts';
+import { consolesOf } from '../../inlineConsoles.ts';
+import { openInlineRun } from '../../inlineRun.ts';
+import { cardViews } from '../../stageCards.ts';
+
+function openCluster() {
+  const run = openInlineRun({ ...freshScenario(3, 7), electionTimeouts: { 1: [19], 2: [18], 3: [10] } }, [], 8 * SECOND);
+  onTestFinished(run.dispose);
+  const consoles = consolesOf(run, 3);
+  const cardOf = (client: number) => cardViews(run).find(({ ordinal }) => ordinal === client);
+  /** Returns what `read` has given in the following seconds, in order. */
+  async function type(client: number, line: string, seconds = 0.2, read = (): unknown => cardOf(client)?.result) {
+    await consoles.faultsLoaded;
+    void consoles.getState().shell(client)?.enter(line);
+    const seen: unknown[] = [];
+    for (const end = run.live() + seconds * SECOND; run.live() < end; ) {
+      await run.advanceTo(run.live() + (seconds < 1 ? 500 : SECOND / 50));
+      if (read() !== undefined && read() !== seen.at(-1)) seen.push(read());
+    }
+    return seen;
+  }
+  return { run, type, cardOf };
+}
+
+test('a card follows a put through a follower, and a linearizable get there', async () => {
+  const { type } = openCluster();
+  expect(await type(1, 'put a 1')).toEqual([
+    'waiting',
+    'forwarded to n3',
+    'waits for a majority',
+    'committed',
+    'waiting',
+    'OK · rev 2',
+  ]);
+  expect(await type(2, 'get a')).toEqual(['waiting', 'asks leader n3', 'waiting', '1']);
+});
+
+test('a request and its response travel on the line, and the response stays marked for a second', async () => {
+  const { run, type, cardOf } = openCluster();
+  expect(await type(3, 'put a 1', 0.2, () => cardOf(3)?.transit?.type)).toEqual(['request', 'response']);
+  const { transit = { type: 'request', sentAt: 0, arrivesAt: 0 } } = cardOf(3) ?? {};
+  const line = [{ from: { x: 0, y: 0 }, to: { x: 110, y: 0 } }];
+  const { sentAt, arrivesAt } = transit;
+  const tips = [sentAt, (sentAt + arrivesAt) / 2, arrivesAt, run.live()].map((time) => markTransform(transit, line, 10, time));
+  expect(tips.map((tip) => /translate\((\d+) 0\)$/.exec(tip)?.[1])).toEqual(['10', '60', '110', '110']);
+  await run.advanceTo(run.live() + SECOND);
+  expect(cardOf(3)).toMatchObject({ result: 'OK · rev 2', transit: undefined });
+});
+
+test('a card says why its request goes no further, unless that is withheld', async () => {
+  const { run, type } = openCluster();
+  await type(3, 'fault cut 1-3');
+  expect((await type(1, 'put a 1')).at(-1)).toBe('lost on its way to n3');
+  await type(3, 'fault isolate 2', 3);
+  expect((await type(2, 'put a 2')).at(-1)).toBe('waits for a leader');
+  expect(cardViews(run, { outcomes: false }).map(({ result }) => result)).toEqual(['waiting', 'waiting']);
+});
+
+test('a watch counts the events that it lacks, and marks them when they arrive', async () => {
+  const { type, cardOf } = openCluster();
+  await type(1, 'watch a');
+  for (const line of ['fault isolate 1', 'put a 1', 'put b 1', 'put a 2']) await type(3, line);
+  expect(cardOf(1)).toMatchObject({ result: '2 events behind', isLate: true, isDisconnected: false });
+  await type(3, 'fault heal', 0.5);
+  expect(cardOf(1)).toMatchObject({ result: 'PUT 2', note: 'got 2 late events', transit: { type: 'event' } });
+  await type(3, 'fault stop 1');
+  expect(cardOf(1)).toMatchObject({ result: 'n1 is down', isDisconnected: true });
+});
+
+test('a lease runs down by the leader’s clock, has no number without a leader, and starts again', async () => {
+  const { run, type, cardOf } = openCluster();
+  const bar = () => cardOf(1)?.leases?.map(({ forms, note }) => [forms[0], note].filter(Boolean).join(', '))[0];
+  await type(3, 'fault clock 3 x2');
+  expect(await type(1, 'lease grant 10', 1.5, bar)).toEqual(['lease 10 s', 'lease 9 s', 'lease 8 s', 'lease 7 s']);
+  await type(1, `put k v --lease=${run.frame().leases[0]?.id}`);
+  expect(cardViews(run, {}, drawnOf(['links']))).toMatchObject([{ name: 'lease', member: 0, leases: [{ forms: { 0: 'k 7 s' } }] }]);
+  expect(cardViews(run, { internals: false })[0]?.leases).toMatchObject([{ forms: ['lease'], share: undefined }]);
+  const [stopped, restarted] = await type(3, 'fault stop 3', 2.5, bar);
+  expect([stopped, restarted]).toEqual(['lease, not counted down', 'lease 11 s, started again']);
+  await type(3, '', 12);
+  expect(cardViews(run)).toEqual([]);
+});
+
+test('a lock has a holder and a queue, and no value that plays no part', async () => {
+  const { run, type } = openCluster();
+  for (const line of ['put a 1', 'put b 2', 'get a']) await type(1, line);
+  expect(run.frame().askedKey).toBe('a');
+  await type(1, 'del a');
+  expect(['a', 'b'].map((key) => isKeyKnown(run.frame(), key))).toEqual([false, true]);
+  for (const client of [1, 2, 3]) await type(client, 'lock job');
+  expect(cardViews(run).map(({ result, leases }) => [result, leases?.length])).toEqual([
+    ['holds the lock', 1],
+    ['1st in line', 1],
+    ['2nd in line', 1],
+  ]);
+  expect(run.frame().askedKey).toBe('');
+});
+
+test('the clients of a workload are one card', async () => {
+  const { run } = openCluster();
+  run.act({ type: 'workload', rate: 50, reads: 50, keys: 5 });
+  await run.advanceTo(run.live() + SECOND);
+  expect(cardViews(run)).toMatchObject([{ name: 'workload', note: '50 requests a second' }]);
+});
