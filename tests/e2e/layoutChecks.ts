@@ -12,6 +12,8 @@ export const MIN_PRESENTATION_FONT_SIZE = 16;
 
 interface Box {
   readonly label: string;
+  /** A member's role or value, which takes the place of a timer ring that is not drawn. */
+  readonly isAttached?: boolean;
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -106,7 +108,7 @@ function measure(page: Page, minFontSize: number): Promise<Measurements> {
         return [{ label, x: circle.x + circle.width / 2, y: circle.y + circle.height / 2, radius: circle.width / 2 - 6 }];
       });
 
-      const texts: { label: string; x: number; y: number; width: number; height: number }[] = [];
+      const texts: Box[] = [];
       const clipped: string[] = [];
       const small: string[] = [];
       const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
@@ -160,6 +162,7 @@ function measure(page: Page, minFontSize: number): Promise<Measurements> {
             clipped.push(`${text}: ${clippedSize.x.toFixed(1)} × ${clippedSize.y.toFixed(1)} px`);
           if (visible.right > visible.left && visible.bottom > visible.top)
             texts.push({
+              isAttached: element.closest('[data-member-role], [data-member-value]') !== null,
               label: text,
               x: visible.left,
               y: visible.top,
@@ -204,7 +207,7 @@ function onDiscs(discs: readonly Disc[], boxes: readonly Box[], tolerance: numbe
         Math.max(box.x - disc.x, 0, disc.x - box.x - box.width),
         Math.max(box.y - disc.y, 0, disc.y - box.y - box.height),
       );
-      return nearest < disc.radius - tolerance
+      return nearest < (box.isAttached ? 0.8 : 1) * disc.radius - tolerance
         ? [`${box.label} lies ${(disc.radius - nearest).toFixed(1)} px on ${disc.label}`]
         : [];
     }),

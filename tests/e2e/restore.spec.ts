@@ -209,6 +209,7 @@ test('a dropped snapshot', async ({ page }) => {
     expect(new Set(await hashes(page)).size).toBe(1);
     // The empty key that marks the bumped revision is not listed.
     expect(await runCommand(page, 'get "" --from-key --keys-only')).toEqual(['color', '', 'shape', '']);
+    await runCommand(page, 'get shape');
     await prompt(page).press('Escape');
     await expect(page.locator('li[data-key="shape"][data-value="ring"]')).toHaveCount(5);
     await inPage(page, (run) => run.prove());

@@ -27,12 +27,11 @@ interface RingReport {
 export function inspectRing(page: Page): Promise<RingReport> {
   return page.evaluate(async () => {
     const find = () => document.querySelector<HTMLElement>('[data-region="stage"]');
-    // A list of clients comes first, and takes a part of the height.
+    // A list of clients takes a part of the height.
     const isAdapted = () => {
-      const [first, second] = find()?.querySelectorAll('svg[role="presentation"]') ?? [];
-      const picture = second ?? first;
+      const [picture, list] = find()?.querySelectorAll('svg[role="presentation"]') ?? [];
       const spare = (find()?.clientHeight ?? 0) - (picture?.clientHeight ?? 0);
-      return picture !== undefined && picture.clientWidth === find()?.clientWidth && (second ? spare > 0 : spare === 0);
+      return picture !== undefined && picture.clientWidth === find()?.clientWidth && (list ? spare > 0 : spare === 0);
     };
     for (let stable = 0; stable < 3; stable = isAdapted() ? stable + 1 : 0) await new Promise(requestAnimationFrame);
     const stage = find();

@@ -70,7 +70,7 @@ test('a paused holder loses its lock without knowing, and a rewind shows the ear
   await type(2, 'lock job --ttl=2');
   await wait(2);
   const before = run.live() - 1;
-  const queue = ['Client 2 waits: client 1 holds lock job.', 'lock job → holds the lock', 'lock job → 1st in line'];
+  const queue = ['Client 2 waits: client 1 holds lock job.', 'lock job → holds the lock', 'lock job → waits for client 1'];
   expect([headline(), label(1), label(2)]).toEqual(queue);
   run.act({ type: 'pauseClient', client: 1 });
   await wait(6);

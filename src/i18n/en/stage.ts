@@ -197,11 +197,12 @@ export const stage = {
     full: 'The limit is nine members',
     gone: 'No longer applies',
   },
+  moreClients: (count: number) => plural(count, 'more client'),
   clientIsolated: 'cut off',
   knownKeys: {
     heading: (prefix: string) => (prefix === '' ? 'knows' : `knows ${prefix}`),
     none: 'knows no keys',
-    moreClients: (count: number) => `${plural(count, 'more client')} not shown`,
+    omittedClients: (count: number) => `${plural(count, 'more client')} not shown`,
     marks: { changed: 'out of date', deleted: 'deleted', missing: 'missing' },
     more: (count: number, marked: number) => `${count} more${marked > 0 ? `, ${marked} out of date or missing` : ''}`,
   },

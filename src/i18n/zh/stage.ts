@@ -176,9 +176,10 @@ export const stage: typeof english = {
     full: '最多支持 9 个节点',
     gone: '已不再适用',
   },
+  moreClients: (count) => `另有 ${count} 个客户端`,
   clientIsolated: '已断网',
   knownKeys: {
-    moreClients: (count) => `另有 ${count} 个客户端未显示`,
+    omittedClients: (count) => `另有 ${count} 个客户端未显示`,
     heading: (prefix) => (prefix === '' ? '已知的 key' : `已知 ${prefix}`),
     none: '没有已知的 key',
     marks: { changed: '已过时', deleted: '已删除', missing: '未收到' },

@@ -182,6 +182,8 @@ function listChanges(fold: Fold, time: number, context: FoldContext): void {
   if (state.mayClusterDiffer) {
     const { facts, changes } = compareCluster(state.cluster, instant.frame(), state.actions);
     if (fold.highestCommitIndex < state.applied) rewindReplicas(fold);
+    // Leases may be lost with their entries. The next leader starts those again that it has.
+    if (facts.generation !== state.cluster.generation || facts.loss?.since !== state.cluster.loss?.since) state.leases.clear();
     [state.cluster, first] = [facts, changes];
   }
   const changes = [

@@ -137,7 +137,6 @@ function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { re
       }}
     >
       {moves !== undefined && <MoveButtons layout={layout} moves={moves} />}
-      {listHeight > 0 && <ClientList layout={layout} walls={partitions.walls} height={listHeight} />}
       <ClientCardsProvider layout={layout} walls={partitions.walls} occupied={captions} isListed={listHeight > 0}>
         <svg className={styles.picture} width={width} height={height} viewBox={`0 0 ${width} ${height}`} role="presentation">
           <IslandShading islands={partitions.islands} />
@@ -171,6 +170,7 @@ function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { re
           }
         </StageCanvas>
       </ClientCardsProvider>
+      {listHeight > 0 && <ClientList layout={layout} walls={partitions.walls} height={listHeight} />}
       <svg className={styles.badges} width={width} height={height} aria-hidden="true">
         {layout.members.map((position) => (
           <MemberBadges

@@ -14,7 +14,7 @@ import { namedClientsAtStops } from './clients/namedClients.ts';
 import { useClientViews } from './clients/useClientViews.ts';
 import { useListFont, useWantsList } from './clients/useListedClients.ts';
 import { chooseLayout } from './geometry/chooseLayout.ts';
-import { type StageLayout, withValues } from './geometry/layout.ts';
+import { type StageLayout, withLabels } from './geometry/layout.ts';
 import type { Box } from './geometry/primitives.ts';
 import { useLayoutTransition } from './geometry/useLayoutTransition.ts';
 import { placeFaultLabels } from './links/placeFaultLabels.ts';
@@ -23,19 +23,25 @@ import { islandsKey, placePartition } from './walls/usePartitionViews.ts';
 
 export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean): StageLayout {
   const layoutIn = useLayoutOfBox(hasMiniLogs, hasRevisions);
-  const beside = useMemo(() => layoutIn(box, false), [layoutIn, box]);
+  const beside = useLabels(useMemo(() => layoutIn(box, false), [layoutIn, box]));
   const wantsList = useWantsList(hasRevisions);
   const outlines = useClientViews((views) => views.filter(({ isFinished }) => !isFinished).map(outlineOf));
   const isCrowded = useIsCrowded(beside, outlines);
   const clients = useRunState(({ annotations }) => annotations.clients?.length ?? 0);
   const font = useListFont();
   const listed = wantsList ? listHeight(box.height, clients, font) : isCrowded ? briefListHeight(box.height, outlines, font) : 0;
-  return useLayoutTransition(
-    useMemo(
-      () => (listed === 0 ? beside : layoutIn({ ...box, height: box.height - listed }, true)),
-      [beside, layoutIn, box, listed],
-    ),
+  const above = useMemo(
+    () => (listed === 0 ? undefined : layoutIn({ ...box, height: box.height - listed }, true)),
+    [layoutIn, box, listed],
   );
+  return useLayoutTransition(useLabels(above) ?? beside);
+}
+
+function useLabels<Layout extends StageLayout | undefined>(layout: Layout): StageLayout | Layout {
+  const isValueDrawn = useDrawn().values === true;
+  const hasValues = useShownKey() !== '' && isValueDrawn;
+  const down = useFrame(({ members }) => members.flatMap(({ ordinal, health }) => (health === 'up' ? [] : ordinal)), deepEqual);
+  return useMemo(() => layout && withLabels(layout, hasValues, down), [layout, hasValues, down]);
 }
 
 function useLayoutOfBox(hasMiniLogs: boolean, hasRevisions: boolean): (box: Box, hasClientList: boolean) => StageLayout {
@@ -50,7 +56,6 @@ function useLayoutOfBox(hasMiniLogs: boolean, hasRevisions: boolean): (box: Box,
   // Larger members would leave the links too short for their labels. All stops of a run have one size.
   const hasLatencies = useRunState(({ annotations }) => annotations.marks.some(({ draw }) => draw?.includes('latencies')));
   const isEnlarged = isSimplified(drawn) && !drawn.latencies && !hasLatencies;
-  const hasValues = useShownKey() !== '' && drawn.values === true;
   const tokenVersion = tokens.version();
   // biome-ignore lint/correctness/useExhaustiveDependencies: `tokenVersion` changes when the token values do
   return useMemo(() => {
@@ -64,8 +69,8 @@ function useLayoutOfBox(hasMiniLogs: boolean, hasRevisions: boolean): (box: Box,
         ),
       );
     const mayEnlarge = isEnlarged ? hasRoomForClients : undefined;
-    return (box, hasClientList) => {
-      const layout = chooseLayout({
+    return (box, hasClientList) =>
+      chooseLayout({
         ordinals,
         side,
         box,
@@ -76,9 +81,7 @@ function useLayoutOfBox(hasMiniLogs: boolean, hasRevisions: boolean): (box: Box,
         hasClientList,
         mayEnlarge,
       });
-      return hasValues ? withValues(layout) : layout;
-    };
-  }, [ordinals, side, hasMiniLogs, hasRevisions, isEnlarged, hasValues, run, tokens, tokenVersion]);
+  }, [ordinals, side, hasMiniLogs, hasRevisions, isEnlarged, run, tokens, tokenVersion]);
 }
 
 /** Whether the cards that must be shown have no room beside the members. */

@@ -12,7 +12,7 @@ import {
   linkSegment,
   memberPairs,
   type StageLayout,
-  withValues,
+  withLabels,
 } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { MIN_VALUE_SHARE, valueRect } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
 import {
@@ -44,7 +44,7 @@ test.each([
   ['a low window', 640, 410, 56],
   ['a projector', 704, 568, 70],
 ])('on %s, the cards of any two neighbours are whole, outside the ring and nearest to their members', (_, width, height, base) => {
-  const layout = withValues(layoutStage(5, { width, height }, base));
+  const layout = withLabels(layoutStage(5, { width, height }, base), true);
   for (const { ordinal } of layout.members) {
     const views = [
       { ...WATCH, member: ordinal },
@@ -115,7 +115,7 @@ function drawStage(prng: Prng) {
   }));
   const sceneIn = (box: StageLayout['box'], hasClientList: boolean) => {
     const [ordinals, side] = [Array.from({ length: count }, (_, i) => i + 1), frame.islands[0]?.members ?? []];
-    const layout = withValues(chooseLayout({ ordinals, side, box, base, charWidth: 1, hasClientList }));
+    const layout = withLabels(chooseLayout({ ordinals, side, box, base, charWidth: 1, hasClientList }), true);
     const { walls, captions } = placePartition(frame, layout, messages);
     return { layout, walls: walls.map(({ segment }) => segment), labels: captions };
   };

@@ -99,7 +99,7 @@ test('a lock has a holder and a queue, and no value that plays no part', async (
   for (const client of [1, 2, 3]) await type(client, 'lock job');
   expect(cardViews(run).map(({ result, leases }) => [result, leases?.length])).toEqual([
     ['holds the lock', 1],
-    ['1st in line', 1],
+    ['waits for client 1', 1],
     ['2nd in line', 1],
   ]);
   expect(run.frame().askedKey).toBe('');
@@ -110,4 +110,19 @@ test('the clients of a workload are one card', async () => {
   run.act({ type: 'workload', rate: 50, reads: 50, keys: 5 });
   await run.advanceTo(run.live() + SECOND);
   expect(cardViews(run)).toMatchObject([{ name: 'workload', note: '50 requests a second' }]);
+});
+
+test('a lease that a forced new cluster lacks has no bar', async () => {
+  const { run, type } = openCluster();
+  for (const line of ['lease grant 60', 'fault stop 1', 'lease grant 70', 'fault stop 2,3']) await type(3, line);
+  await type(3, 'fault start 1 --force-new-cluster', 4);
+  expect(run.frame().leases.map(({ ttl }) => ttl)).toEqual([60]);
+});
+
+test('many clients share the last card', async () => {
+  const { run } = openCluster();
+  for (let client = 1; client <= 20; client++) run.act({ type: 'pauseClient', client });
+  await run.advanceTo(run.live() + SECOND);
+  const names = cardViews(run).map(({ name }) => name);
+  expect([names.length, names[0]]).toEqual([8, '13 more clients']);
 });

@@ -1,7 +1,7 @@
 /** Finds the place of one card: beside its member, on that member's side of every wall, with a short line that crosses nothing. */
 import { EDGE, isClear, isObstructed, maximizeButtonRect, WALL_CLEARANCE } from '../geometry/labelPlacer.ts';
-import { linkSegments, type StageLayout } from '../geometry/layout.ts';
-import { labelDepth, labelRects, reachOf, roleRect, valueRect } from '../geometry/memberBounds.ts';
+import { linkSegments, type MemberPosition, type StageLayout } from '../geometry/layout.ts';
+import { labelDepth, labelRects, reachOf, roleRect } from '../geometry/memberBounds.ts';
 import {
   along,
   type Box,
@@ -104,7 +104,7 @@ export function bestPlace(
 }
 
 /** From the member's rim to the card, or from its value if the card is right below that. Undefined if it would be too short to see, or graze the value. */
-function lineTo(rect: Rect, owner: Point, layout: StageLayout): Segment | undefined {
+function lineTo(rect: Rect, owner: MemberPosition, layout: StageLayout): Segment | undefined {
   const inset = layout.smallFontSize;
   const nearest = (margin: number) => ({
     x: clamp(owner.x, rect.x + margin, rect.x + rect.width - margin),
@@ -114,10 +114,12 @@ function lineTo(rect: Rect, owner: Point, layout: StageLayout): Segment | undefi
   const [edge, inner] = [nearest(0), nearest(inset)];
   const to = Math.abs(edge.x - owner.x) > Math.abs(edge.y - owner.y) ? { x: edge.x, y: inner.y } : { x: inner.x, y: edge.y };
   const length = Math.hypot(to.x - owner.x, to.y - owner.y);
-  const value = valueRect(layout, owner);
+  const [, value] = labelRects(layout, owner);
   const isBelow = value !== undefined && rectCrossesSegment(value, { from: owner, to });
-  const start =
-    isBelow && layout.hasValues ? labelDepth(layout, (to.x - owner.x) / length, (to.y - owner.y) / length) : layout.radius;
+  const start = Math.max(
+    layout.radius,
+    isBelow ? labelDepth(layout, owner.ordinal, (to.x - owner.x) / length, (to.y - owner.y) / length) : 0,
+  );
   if ((isBelow && Math.abs(to.x - owner.x) > 0.5 * (to.y - owner.y)) || length - start < inset) return undefined;
   return { from: along({ from: owner, to }, start / length), to };
 }

@@ -62,7 +62,10 @@ const CARD_TIME = 4_000_000;
 /** How long the arrival of a response or an event stays marked, virtual µs. */
 const MARK_TIME = 1_000_000;
 
-export interface ViewOptions {
+/** Further clients share the last card. */
+const MAX_CARDS = 8;
+
+interface ViewOptions {
   readonly run: Run;
   readonly messages: Messages;
   readonly disclosure: Disclosure;
@@ -75,7 +78,9 @@ export interface ViewOptions {
 export function clientViews(frame: Frame, options: ViewOptions): readonly ClientView[] {
   const { messages, disclosure, drawn } = options;
   const leases = leaseCountdownsOf(frame);
-  const clients = drawn.clients ? singleClients(frame, options, leases) : [];
+  const all = drawn.clients ? singleClients(frame, options, leases) : [];
+  const clients =
+    all.length > MAX_CARDS ? all.toSorted((a, b) => Number(b.isNamed) - Number(a.isNamed)).slice(0, MAX_CARDS - 1) : all;
   const barsOf = (own: readonly LeaseCountdown[], namesKeys: boolean) =>
     leaseBars(own, namesKeys, disclosure, messages.stage.lease);
   const ownerOf = (lease: LeaseCountdown) => clients.find(({ ordinal }) => ordinal === lease.client);
@@ -83,6 +88,7 @@ export function clientViews(frame: Frame, options: ViewOptions): readonly Client
   const { workload } = frame.faults;
   const shared = [
     ownerless.length > 0 && { ...IDLE, name: messages.stage.lease.title(ownerless.length), leases: barsOf(ownerless, true) },
+    all.length > clients.length && { ...IDLE, name: messages.stage.moreClients(all.length - clients.length) },
     // A workload's requests change too fast to read.
     drawn.clients && workload && { ...IDLE, name: messages.stage.workload, note: messages.stage.requestRate(workload.rate) },
   ];
@@ -197,7 +203,7 @@ function callView(frame: Frame, call: CallFrame, { run, messages, disclosure, dr
     state: isUnsuccessful(result) ? 'error' : state,
     isLate: disclosure.outcomes && Boolean(isBehind),
     note: result?.type === 'txn' && isUnsuccessful(result) ? stage.compareFailed : undefined,
-    ...(position > 0 && { result: stage.inLine(position) }),
+    ...(position > 1 && { result: stage.inLine(position) }),
   };
 }
 

@@ -46,7 +46,10 @@ export function briefListHeight(stageHeight: number, cards: readonly CardOutline
   return Math.floor(Math.min(wanted, stageHeight * 0.45));
 }
 
-/** Shortens the cards until they fit the area. Failing that, it leaves out finished ones, then those without known keys, a fault or a lease, and says how many. */
+/**
+ * Shortens the cards until they fit the area.
+ * Failing that, it leaves out finished ones, then those without known keys, a fault or a lease, and says how many.
+ */
 export function stackCards(
   clients: readonly ListedClient[],
   area: Rect,
@@ -60,7 +63,7 @@ export function stackCards(
       const rows = [
         ...cardRows(view, area.width, form, font),
         ...(known ? knownRows(known, form, area.width, font, messages) : []),
-        ...(omitted > 0 && i === clients.length - 1 ? [{ kind: 'heading', text: messages.moreClients(omitted) } as const] : []),
+        ...(omitted > 0 && i === clients.length - 1 ? [{ kind: 'heading', text: messages.omittedClients(omitted) } as const] : []),
       ];
       const card = { ...area, y: bottom, height: rows.length * lineHeight(font) + PADDING, view, rows, font };
       bottom += card.height + GAP;
@@ -84,7 +87,10 @@ export function stackCards(
       );
 }
 
-/** The lowest members have the first cards and the innermost lines, so that no lines cross. A card names its member, so a line that has no free way is left out. */
+/**
+ * The lowest members have the first cards and the innermost lines, so that no lines cross.
+ * A card names its member, so a line that has no free way is left out.
+ */
 export function listCards(
   clients: readonly ListedClient[],
   layout: StageLayout,

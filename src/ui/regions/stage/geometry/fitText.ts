@@ -34,8 +34,8 @@ export function shorten(forms: readonly string[], width: number, font: TextFont,
   return `${chars.join('')}…`;
 }
 
-/** A word with its spaces, or a Chinese character with its punctuation. */
-const WORD = /（?(?:\p{Script=Han}|[^\s\p{Script=Han}（]+)[\s，。：；、）”]*|./gsu;
+/** A word with its number and spaces, or a Chinese character with its punctuation. */
+const WORD = /（?(?:\p{Script=Han}|[^\s\p{Script=Han}（]+)(?: \d+\b)?[\s，。：；、）”]*|./gsu;
 
 /** Breaks a text between words. A word that is too long breaks before a slash, or else anywhere. Lines keep their trailing spaces. */
 export function wrap(text: string, width: number, font: TextFont): readonly string[] {

@@ -32,9 +32,9 @@ export function layoutStage(
   return { ...ring, charWidth, scissors: placeScissors(ring) };
 }
 
-/** The same members with their values drawn, which shortens some links. */
-export function withValues(layout: StageLayout): StageLayout {
-  const ring = { ...layout, hasValues: true };
+/** The same members with the labels that are drawn now, which shorten some links. */
+export function withLabels(layout: StageLayout, hasValues: boolean, down: readonly number[] = []): StageLayout {
+  const ring = { ...layout, hasValues, down };
   return { ...ring, scissors: placeScissors(ring) };
 }
 
@@ -111,7 +111,7 @@ export function linkSegment(layout: RingLayout, a: number, b: number): Segment {
   const ux = (q.x - p.x) / length;
   const uy = (q.y - p.y) / length;
   const gap = Math.min(layout.gap, length / 2 - 1);
-  const [first, second] = [1, -1].map((sign) => Math.max(gap, labelDepth(layout, sign * ux, sign * uy)));
+  const [first, second] = [1, -1].map((sign) => Math.max(gap, labelDepth(layout, sign > 0 ? a : b, sign * ux, sign * uy)));
   // A short link passes behind them instead.
   const [start = gap, end = gap] = length - (first ?? 0) - (second ?? 0) >= 2 * layout.glyph ? [first, second] : [];
   return { from: { x: p.x + ux * start, y: p.y + uy * start }, to: { x: q.x - ux * end, y: q.y - uy * end } };

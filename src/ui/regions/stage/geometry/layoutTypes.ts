@@ -41,6 +41,7 @@ export interface RingLayout extends MemberSizes {
   readonly members: readonly MemberPosition[];
   /** The members that have a wider gap to the others, to make room for a wall. */
   readonly apart?: readonly number[];
-  /** Values are drawn, so a line that passes through one begins at its edge. It moves no member. */
+  /** Whether values are drawn, and the members that are down. Lines end at their labels, but no member moves for them. */
   readonly hasValues?: boolean;
+  readonly down?: readonly number[];
 }

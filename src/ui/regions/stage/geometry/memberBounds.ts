@@ -48,7 +48,7 @@ export function hasOneRoleLine({ detail }: MemberSizes): boolean {
 }
 
 /** The size of a crown that stands on a word, relative to one on the disc. */
-export const RAISED_CROWN = 0.75;
+export const RAISED_CROWN = 0.85;
 
 /** The place of a member's role: two lines, or a line and a crown. Without room for words, that of the crown. */
 export function roleRect(sizes: MemberSizes, { x, y }: Point): Rect {
@@ -78,15 +78,17 @@ export function valueRect(sizes: MemberSizes, { x, y }: Point): Rect | undefined
 /** The share of its place that the box of a short value takes. */
 export const MIN_VALUE_SHARE = 0.62;
 
-/** The distance from a member's centre at which a line leaves its value, or the crown or short word above it; 0 if it misses them. */
-export function labelDepth(layout: RingLayout, ux: number, uy: number): number {
+/** The distance from a member's centre at which a line leaves its value, or the word above one that is down; 0 if it misses them. */
+export function labelDepth(layout: RingLayout, member: number, ux: number, uy: number): number {
   const value = layout.hasValues ? valueRect(layout, { x: 0, y: 0 }) : undefined;
+  // Lost messages end at a member that is down, and would hide its word.
+  const hasWord = layout.down?.includes(member) && layout.detail !== 'none';
   const [width, end] =
     uy < 0
-      ? [2.8 * layout.smallFontSize, layout.detail === 'none' || layout.small ? 0 : layout.outer + roleLineHeight(layout)]
-      : [MIN_VALUE_SHARE * (value?.width ?? 0), value ? value.y + value.height : 0];
+      ? [4 * layout.smallFontSize + layout.glyph, hasWord ? layout.radius + roleLineHeight(layout) + layout.glyph / 2 : 0]
+      : [MIN_VALUE_SHARE * (value?.width ?? 0), value && !hasWord ? value.y + value.height : 0];
   const depth = Math.min(end / Math.abs(uy), width / 2 / Math.abs(ux));
-  return depth * Math.abs(uy) > layout.radius ? depth : 0;
+  return depth * Math.abs(uy) > 0.8 * layout.radius ? depth : 0;
 }
 
 export function badgeRadius({ radius, fontSize }: MemberSizes): number {
@@ -103,9 +105,10 @@ export function reachOf(sizes: MemberSizes): number {
   return Math.max(sizes.outer + 3, sizes.radius + 1.5 * badgeRadius(sizes));
 }
 
-/** The places of a member's role and value, which are reserved whether or not it has any now. */
-export function labelRects(sizes: MemberSizes, place: Point): readonly Rect[] {
-  return [roleRect(sizes, place), valueRect(sizes, place) ?? []].flat();
+/** The places of a member's role, which is always reserved, and of its value, unless none is drawn. */
+export function labelRects(sizes: MemberSizes & Pick<RingLayout, 'hasValues'>, place: Point): readonly Rect[] {
+  const value = sizes.hasValues === false && sizes.detail !== 'full' ? undefined : valueRect(sizes, place);
+  return [roleRect(sizes, place), value ?? []].flat();
 }
 
 export function leaderMarkWidth({ radius, small }: MemberSizes): number {

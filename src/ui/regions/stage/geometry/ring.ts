@@ -119,7 +119,7 @@ const ORIGIN: Point = { x: 0, y: 0 };
 
 function preferredRadius(count: number, box: Box, base: number): number {
   if (count <= 3) return Math.round(Math.min(Math.max(box.height / 9, base * 0.82), base * 1.07));
-  if (count <= 5) return Math.round(Math.min(Math.max(box.height / 12, base * 0.62), base * 1.07));
+  if (count <= 5) return Math.round(Math.min(Math.max(box.height / 11, base * 0.66), base * 1.07));
   return Math.round((Math.max(base, 56) * (count === 6 ? 38 : count === 7 ? 34 : 27)) / 56);
 }
 
@@ -158,7 +158,8 @@ function placeOnEllipse(
   const isNarrow = besideCards(0.8 * CARD_ROOM, sizes.smallFontSize) < Math.min(maxX, 0.9 * radiusIn(free));
   const height = free - (hasCardRoom && isNarrow && points.length > 3 ? 3.6 * lineHeight({ fontSize: sizes.smallFontSize }) : 0);
   const radiusY = Math.min(radiusIn(height), hasCardRoom && isNarrow ? maxX : Number.POSITIVE_INFINITY);
-  const wanted = hasCardRoom && !isNarrow ? Math.max(0.9 * radiusY, besideCards(CARD_ROOM, sizes.fontSize)) : maxX;
+  const wanted =
+    hasCardRoom && !isNarrow ? Math.max((points.length > 3 ? 0.9 : 1.15) * radiusY, besideCards(CARD_ROOM, sizes.fontSize)) : maxX;
   const radiusX = Math.min(maxX, wanted, radiusY * MAX_ASPECT);
   const middle = margin + top + height / 2 - ((high + low) / 2) * radiusY;
   return points.map(({ x, y }) => ({

@@ -6,7 +6,7 @@ import type { WallLine } from '../../../../workers/index.ts';
 import { isObstructed, WALL_CLEARANCE } from './labelPlacer.ts';
 import { isPlaced, memberPairs, placedOrdinals, positionOf, type StageLayout } from './layout.ts';
 import type { RingLayout } from './layoutTypes.ts';
-import { discOutline, labelRects, leaderMarkRect, memberOutline, valueRect } from './memberBounds.ts';
+import { discOutline, hasTermInside, labelRects, leaderMarkRect, memberOutline, roleRect, valueRect } from './memberBounds.ts';
 import {
   along,
   type Box,
@@ -91,7 +91,10 @@ type Outline = typeof memberOutline;
 
 const withValue: Outline = (sizes, place) => {
   const value = valueRect(sizes, place);
-  const rects = [leaderMarkRect(sizes, place), value ? grow(value, VALUE_CLEARANCE * sizes.scale) : []].flat();
+  // The crown stands on the word "leader".
+  const crown = leaderMarkRect(sizes, place);
+  const top = hasTermInside(sizes) ? Math.min(crown.y, roleRect(sizes, place).y) : crown.y;
+  const rects = [{ ...crown, y: top }, value ? grow(value, VALUE_CLEARANCE * sizes.scale) : []].flat();
   return [...discOutline(sizes, place), ...rects.flatMap(corners)];
 };
 const withRole: Outline = (sizes, place) => [...withValue(sizes, place), ...memberOutline(sizes, place)];

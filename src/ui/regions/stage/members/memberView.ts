@@ -135,8 +135,7 @@ export function describeMachine(frame: Frame, ordinal: number, { machine }: Stag
 }
 
 export function roleLabel(label: RoleLabel | undefined, messages: StageMessages): string {
-  // The crown says it.
-  if (label === undefined || label.type === 'leader') return '';
+  if (label === undefined) return '';
   return 'name' in label ? messages[label.type](label.name) : messages[label.type];
 }
 
