@@ -45,7 +45,7 @@ export interface CardPlace extends Rect {
 /** From a member to its card, em. */
 const DISTANCES = [2.5, 1.8, 3.5, 4.6, 6, 8];
 const DIRECTIONS = Array.from({ length: 24 }, (_, i) => polar(1, i * 15));
-/** Where a card may stand: outside the ring, also on its links, or without walls also nearer to another member. */
+/** Where a card may stand: outside the ring, also on its links, or also nearer to another member. */
 export const [OUTSIDE, INSIDE, ASTRAY] = [0, 1, 2];
 
 /** Undefined if there is none. @param cards those that are placed already */
@@ -92,7 +92,7 @@ export function bestPlace(
       const isAstray = members.some((other) => distanceTo(rect, other) < distance);
       const isCrossed =
         labels.some((label) => rectCrossesSegment(label, line)) || lines.some((other) => crossing(line, other) !== undefined);
-      if (isCrossed || (isAstray && (freedom < ASTRAY || walls.length > 0)) || !isLineClear(line, owner, layout, walls)) continue;
+      if (isCrossed || (isAstray && freedom < ASTRAY) || !isLineClear(line, owner, layout, walls)) continue;
       const cost =
         nearCost +
         3 * Number(rectCrossesSegment(roleRect(layout, owner), line)) +

@@ -113,7 +113,7 @@ export function linkSegment(layout: RingLayout, a: number, b: number): Segment {
   const gap = Math.min(layout.gap, length / 2 - 1);
   const [first, second] = [1, -1].map((sign) => Math.max(gap, labelDepth(layout, sign > 0 ? a : b, sign * ux, sign * uy)));
   // A short link passes behind them instead.
-  const [start = gap, end = gap] = length - (first ?? 0) - (second ?? 0) >= 2 * layout.glyph ? [first, second] : [];
+  const [start = gap, end = gap] = length - (first ?? 0) - (second ?? 0) >= layout.glyph ? [first, second] : [];
   return { from: { x: p.x + ux * start, y: p.y + uy * start }, to: { x: q.x - ux * end, y: q.y - uy * end } };
 }
 
