@@ -72,8 +72,11 @@ test('a first visit has at most 25 controls; others appear once used, stay, and 
   await page.evaluate(() => document.fonts.ready);
   const before = await boxes();
   expect(before).toHaveLength(5);
+  const { x, y } = JSON.parse(before.at(-1) ?? '');
   for (const action of ['split', 'put', 'stop', 'heal', 'start']) {
     await page.locator(`[data-cluster-action="${action}"]`).click();
+    // The welcome bar closes once the pointer has rested on no control, as after a button that disappears.
+    await page.mouse.move(x + 5, y + 5);
     await advanceBy(page, 2_500_000);
     expect(await boxes(), `after ${action}`).toEqual(before);
   }
