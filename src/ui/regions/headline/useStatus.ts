@@ -26,7 +26,7 @@ export interface HeadlineStatus {
   readonly statement: string;
   readonly reason: string;
   readonly isStepCaption?: boolean;
-  /** What the two sentences quote from users. */
+  /** The keys, values, lock names and command lines in the two sentences, which are no glossary terms. */
   readonly userTexts?: readonly string[];
   /** For screen readers, besides the statement: a step's caption, or the details of a result. */
   readonly announcement?: string;

@@ -8,7 +8,7 @@ import { describeResult } from '../../core/format/describeCall.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
 
-/** Undefined between steps. `facts` are what the text is about. */
+/** Undefined between steps. `facts` are the step's reason and result, for `userTextsOf`. */
 export function useStepCaption(): { readonly text: string; readonly facts: unknown } | undefined {
   const messages = useMessages();
   const run = useRun();

@@ -1,4 +1,4 @@
-/** Finds what users wrote among the facts of a sentence, so that it is not taken for glossary terms. */
+/** Finds the keys, values and command lines among the facts of a sentence, so that they are not taken for glossary terms. */
 
 /** The fields of `view` that hold keys, values, the names of locks and elections, and command lines. */
 const USER_FIELDS = ['key', 'value', 'names', 'name', 'write', 'command', 'typed', 'text'];

@@ -2,7 +2,7 @@
 import { useRef } from 'react';
 import { usePainter, useRun } from '../../../core/hooks.ts';
 import { writeAttribute } from '../../../core/rendering/domWrites.ts';
-import { along, type Point, type Segment } from '../geometry/primitives.ts';
+import { along, type Point, type Segment, segmentsOf } from '../geometry/primitives.ts';
 import { round } from '../geometry/svgPaths.ts';
 import { lengthOf, linkTransform } from '../links/LinkLine.tsx';
 import styles from './Card.module.css';
@@ -14,7 +14,7 @@ export function CardLines({ cards }: { readonly cards: readonly ClientCard[] }) 
   return cards.map((card) => {
     const { line, view, font } = card;
     if (line === undefined) return undefined;
-    const segments = line.slice(1).map((to, i): Segment => ({ from: line[i] ?? to, to }));
+    const segments = segmentsOf(line);
     return (
       <g key={cardKey(card)} data-client-line={view.member}>
         <path className={styles.line} data-broken={view.isDisconnected} d={pathOf(segments, view.isDisconnected, font.fontSize)} />

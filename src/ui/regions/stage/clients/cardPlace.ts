@@ -20,6 +20,7 @@ import {
   rectAround,
   rectCrossesSegment,
   type Segment,
+  segmentsOf,
 } from '../geometry/primitives.ts';
 
 export interface CardScene {
@@ -61,7 +62,7 @@ export function bestPlace(
   const owner = members.find(({ ordinal }) => ordinal === member);
   const links = linkSegments(layout);
   const labels = [maximizeButtonRect(layout), ...scene.labels, ...cards];
-  const lines = cards.flatMap(({ line: [from, to] = [] }) => (from && to ? { from, to } : []));
+  const lines = cards.flatMap(({ line = [] }) => segmentsOf(line));
   const covered = (rect: Rect, segments: readonly Segment[]) =>
     segments.filter((each) => rectCrossesSegment(grow(rect, glyph * 0.3), each)).length;
   const isFree = (rect: Rect) =>

@@ -4,7 +4,7 @@ import type { KnownKeys } from '../../../../view/index.ts';
 import type { TextFont } from '../../../core/format/textWidth.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { lineHeight, roleRect, valueRect } from '../geometry/memberBounds.ts';
-import { extendToBox, type Rect, type Segment } from '../geometry/primitives.ts';
+import { extendToBox, type Rect, type Segment, segmentsOf } from '../geometry/primitives.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
 import { isLineClear } from './cardPlace.ts';
 import { type CardForm, cardRows } from './cardRows.ts';
@@ -123,7 +123,7 @@ export function listCards(
     const end = { x: middle + (side * width) / 2, y: card.y + (lineHeight(font) + PADDING) / 2 };
     const line = [{ x: x + side * radius, y }, { x: lineX, y }, { x: lineX, y: end.y }, end];
     const isOutside = side * (lineX - x) > Math.max(outer, ((layout.hasValues && valueRect(layout, owner)?.width) || 0) / 2);
-    return isOutside && line.slice(1).every((to, i) => isLineClear({ from: line[i] ?? to, to }, owner, layout, endless))
+    return isOutside && segmentsOf(line).every((segment) => isLineClear(segment, owner, layout, endless))
       ? { ...card, line }
       : card;
   });

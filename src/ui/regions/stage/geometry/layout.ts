@@ -1,6 +1,6 @@
 /**
  * Lays out the stage: members, and the scissors on each link. Units are px, with the origin
- * at the top left. Positions depend only on the seats and the box, so members do not move on an election, a crash or a cut.
+ * at the top left. Positions depend only on the seats, the box and a wall's need for room, so members do not move on an election or a crash.
  */
 import type { MemberPosition, RingLayout } from './layoutTypes.ts';
 import { labelDepth } from './memberBounds.ts';

@@ -29,6 +29,11 @@ export function distanceTo(rect: Rect, point: Point): number {
   return Math.sqrt(x * x + y * y); // much faster than `Math.hypot`
 }
 
+/** The segments between consecutive points. */
+export function segmentsOf(points: readonly Point[]): readonly Segment[] {
+  return points.slice(1).map((to, i) => ({ from: points[i] ?? to, to }));
+}
+
 export function along(segment: Segment, fraction: number): Point {
   return {
     x: segment.from.x + (segment.to.x - segment.from.x) * fraction,

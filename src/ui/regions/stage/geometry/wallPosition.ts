@@ -43,8 +43,7 @@ export function placeWall(wall: Pick<WallFrame, 'line' | 'links'>, layout: Stage
     [...cut].every((link) => crossed.has(link)) &&
     layout.members.every((place) => distanceToSegment(drawn, place) > layout.outer + 3);
   const coversRole = layout.members.some((place) => labelRects(layout, place).some((rect) => isObstructed(rect, place, drawn, 0)));
-  const isClear = isValid && isClearOfValues(drawn, layout);
-  if (isClear && !coversRole) return drawn;
+  if (isValid && !coversRole && isClearOfValues(drawn, layout)) return drawn;
   const sides = sidesOfWall(placedOrdinals(layout), wall);
   const separator = sides && separate(...sides, layout, [withRole, withValue, discOutline]);
   if (isValid && (separator === undefined || separator.outline === discOutline)) return drawn;
