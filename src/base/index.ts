@@ -4,6 +4,7 @@ export * from './bcrypt.ts';
 export * from './binarySearch.ts';
 export * from './bytes.ts';
 export * from './chunkedList.ts';
+export * from './clamp.ts';
 export * from './comparators.ts';
 export * from './deepEqual.ts';
 export { durationText, offsetText } from './durationText.ts';

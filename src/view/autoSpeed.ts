@@ -1,6 +1,6 @@
 /** Chooses the automatic playback speed, and the size of a step, from the activity of the cluster and of the consoles. */
 
-import { formatHex } from '../base/index.ts';
+import { clamp, formatHex } from '../base/index.ts';
 import type { ClientActivity } from '../sim/index.ts';
 import {
   activeLeaders,
@@ -69,10 +69,6 @@ export function speedLimitOf(frame: Frame, cutOff: MemberFrame, shownMs: number)
   );
   const isOnlyWaiting = shownMs >= MIN_CUT_OFF_MS && hasWrite && activeLeaders(frame).length === 1;
   return isOnlyWaiting ? Number.POSITIVE_INFINITY : frame.timing.electionTimeout / 10_000_000;
-}
-
-function clamp(value: number, min: number, max: number): number {
-  return Math.max(min, Math.min(max, value));
 }
 
 /** µs; one real second in slow motion. */

@@ -1,4 +1,4 @@
-/** The stage's box: small for one member, and the same from one stop of a lesson to the next. */
+/** The stage's box: small for one member, and without a jump from one stop of a lesson to the next. */
 import { expect, type Page } from '@playwright/test';
 import { stepsOf } from '../../src/ui/learn/lessons/player/steps.ts';
 import { test } from './fixtures.ts';
@@ -24,23 +24,32 @@ test('one member leaves its room to the console and the Store, unless the user r
   await expect.poll(async () => Math.round((await regionBox(page, 'stage')).height)).toBe(264);
 });
 
-for (const [screen, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE })) {
-  test(`on a ${screen}, the log and a question do not move the stage`, async ({ page }) => {
-    await page.setViewportSize(viewport);
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await openUnseeded(page);
-    const lesson = builtInLesson('intro');
-    const question = stepsOf(lesson).findIndex(({ type }) => type === 'ask');
-    const boxes = [];
-    // A stop with the log, one without it, and a question.
-    for (const step of [question - 2, question - 1, question]) {
-      if (boxes.length === 0) await continueLessonAt(page, lesson, step);
-      else await page.locator('[data-action="nextInLesson"]').click();
-      await page.locator(`[data-lesson][data-step="${step}"][data-where="step"]`).waitFor({ state: 'attached' });
-      await expect(page.locator('[data-region="log"]')).toHaveCount(step === question - 1 ? 0 : 1);
-      boxes.push(await regionBox(page, 'stage'));
-    }
-    await expect(page.locator('[data-answer]').first()).toBeVisible();
-    expect(boxes).toEqual([boxes[0], boxes[0], boxes[0]]);
-  });
-}
+test('on a laptop, the log and a question do not move the stage', async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openUnseeded(page);
+  const lesson = builtInLesson('intro');
+  const question = stepsOf(lesson).findIndex(({ type }) => type === 'ask');
+  const boxes = [];
+  // A stop with the log, one without it, and a question.
+  for (const step of [question - 2, question - 1, question]) {
+    if (boxes.length === 0) await continueLessonAt(page, lesson, step);
+    else await page.locator('[data-action="nextInLesson"]').click();
+    await page.locator(`[data-lesson][data-step="${step}"][data-where="step"]`).waitFor({ state: 'attached' });
+    await expect(page.locator('[data-region="log"]')).toHaveCount(step === question - 1 ? 0 : 1);
+    boxes.push(await regionBox(page, 'stage'));
+  }
+  await expect(page.locator('[data-answer]').first()).toBeVisible();
+  expect(boxes).toEqual([boxes[0], boxes[0], boxes[0]]);
+});
+
+test('on a phone, the cluster takes the room that the log leaves', async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  await openUnseeded(page);
+  const lesson = builtInLesson('intro');
+  await continueLessonAt(page, lesson, stepsOf(lesson).findIndex(({ type }) => type === 'ask') - 2);
+  await expect(page.locator('[data-region="log"]')).toBeVisible();
+  const small = await regionBox(page, 'stage');
+  await page.locator('[data-action="nextInLesson"]').click();
+  await expect.poll(async () => (await regionBox(page, 'stage')).height).toBeGreaterThan(1.4 * small.height);
+});

@@ -18,6 +18,7 @@ import quickActions from '../../regions/headline/QuickActions.module.css';
 import phoneBars from '../../regions/phone/PhoneBars.module.css';
 import { linkSegment, memberPairs, positionOf } from '../../regions/stage/geometry/layout.ts';
 import type { RingLayout } from '../../regions/stage/geometry/layoutTypes.ts';
+import { crownBand } from '../../regions/stage/geometry/memberBounds.ts';
 import { fitRing } from '../../regions/stage/geometry/ring.ts';
 import { LinkLine, lengthOf, linkTransform } from '../../regions/stage/links/LinkLine.tsx';
 import link from '../../regions/stage/links/PeerLink.module.css';
@@ -199,7 +200,7 @@ function Cluster({ members, layout }: { readonly members: readonly MemberView[];
               data-leader-mark={view.leaderMark}
             >
               <circle className={member.clear} r={layout.gap} />
-              {isLeader(view.ordinal) && <LeaderMark layout={layout} />}
+              {isLeader(view.ordinal) && <LeaderMark layout={layout} band={crownBand(layout)} />}
               <MemberShape view={view} layout={layout} />
               <Name view={view} layout={layout} />
             </g>

@@ -51,8 +51,6 @@ export interface Arrangement extends Opened, Pick<Surroundings, 'isPhone' | 'isP
   readonly inlineView: Exclude<SubjectRegion, 'stage'> | undefined;
   /** There, the log is below a small cluster instead. */
   readonly hasInlineLog: boolean;
-  /** The log's place there is kept, but empty. */
-  readonly reservesInlineLog: boolean;
 }
 
 /** The lowest phone that has room for the table of keys, px. */
@@ -144,7 +142,6 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
     desktop,
     inlineView,
     hasInlineLog,
-    reservesInlineLog: isPhone && isSmall && reservesLog && !drawn.log && !hasInlineLog,
   };
 }
 

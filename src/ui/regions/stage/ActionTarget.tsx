@@ -21,9 +21,9 @@ export function ActionTarget({ layout }: { readonly layout: StageLayout }) {
   const isMember = member !== undefined && isPlaced(layout, member);
   const at = isMember ? positionOf(layout, member) : link && scissorsPosition(layout, Math.min(...link), Math.max(...link));
   if (at === undefined) return undefined;
-  // On the member's edge, clear of its name; below a cut, clear of its bars.
-  const dx = isMember ? layout.radius * 0.72 + 6 : 0;
-  const dy = !isMember && action?.type === 'heal' ? BELOW_CUT : dx;
+  // On the member's inner edge, clear of its name, its value and its client's line; below a cut, clear of its bars.
+  const dx = isMember ? (at.x < layout.box.width / 2 - 1 ? 1 : -1) * (layout.radius + 6) : 0;
+  const dy = isMember ? 0.3 * layout.radius : action?.type === 'heal' ? BELOW_CUT : 0;
   return (
     <span className={styles.target} style={{ left: at.x + dx, top: at.y + dy }} data-action-target>
       <PointerIcon />

@@ -49,10 +49,12 @@ interface StageProps {
   readonly hasMiniLogs?: boolean;
   /** The Store is beside it, so members show their revision instead of their term. */
   readonly hasRevisions?: boolean;
+  /** Its box changes from stop to stop, so members move to their new positions gradually. */
+  readonly animatesResize?: boolean;
 }
 
 /** Fills its container. Draws nothing until the container has been measured. */
-export function Stage({ hasMiniLogs = false, hasRevisions = false }: StageProps) {
+export function Stage({ hasMiniLogs = false, hasRevisions = false, animatesResize = false }: StageProps) {
   const element = useRef<HTMLElement>(null);
   const measured = useBox(element);
   const drawn = useDrawn();
@@ -66,6 +68,7 @@ export function Stage({ hasMiniLogs = false, hasRevisions = false }: StageProps)
       {box !== undefined && box.width > 40 && box.height > 40 && (
         <Cluster
           box={box}
+          animatesResize={animatesResize}
           hasMiniLogs={hasMiniLogs && drawn.log === true}
           hasRevisions={hasRevisions && drawn.storeDetails === true}
         />
@@ -79,7 +82,7 @@ export function Stage({ hasMiniLogs = false, hasRevisions = false }: StageProps)
  * Subscribes only to state that rarely changes: membership, walls and menus. Each layer subscribes to per-message state itself, so
  * that ten updates a second do not re-render the whole stage.
  */
-function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { readonly box: Box }) {
+function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<StageProps> & { readonly box: Box }) {
   const { actions } = useApp();
   const messages = useMessages().stage;
   const atLive = useRunState((state) => state.atLive);
@@ -89,7 +92,7 @@ function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { re
   const hasLabels = useArrangement((shown) => shown.labelsMessages);
   const showsLabels = useSettings((settings) => settings.showsMessageLabels) && hasLabels;
   const drawn = useDrawn();
-  const layout = useLayout(box, hasMiniLogs, hasRevisions);
+  const layout = useLayout(box, hasMiniLogs, hasRevisions, animatesResize);
   const { width, height } = layout.box;
   const listHeight = box.height - height;
   const partitions = usePartitionViews(layout);

@@ -21,7 +21,7 @@ import { placeFaultLabels } from './links/placeFaultLabels.ts';
 import { useFaultLabels } from './links/useFaultLabels.ts';
 import { islandsKey, placePartition } from './walls/usePartitionViews.ts';
 
-export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean): StageLayout {
+export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean, animatesResize: boolean): StageLayout {
   const layoutIn = useLayoutOfBox(hasMiniLogs, hasRevisions);
   const beside = useLabels(useMemo(() => layoutIn(box, false), [layoutIn, box]));
   const wantsList = useWantsList(hasRevisions);
@@ -34,7 +34,7 @@ export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean)
     () => (listed === 0 ? undefined : layoutIn({ ...box, height: box.height - listed }, true)),
     [layoutIn, box, listed],
   );
-  return useLayoutTransition(useLabels(above) ?? beside);
+  return useLayoutTransition(useLabels(above) ?? beside, animatesResize);
 }
 
 function useLabels<Layout extends StageLayout | undefined>(layout: Layout): StageLayout | Layout {

@@ -12,7 +12,7 @@ import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { type Action, freshScenario, MILLISECOND, SECOND } from '../../../../src/sim/index.ts';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
-import { WatcherCards } from '../../../../src/ui/regions/stage/clients/ClientList.tsx';
+import { WatchAndLeaseCards } from '../../../../src/ui/regions/stage/clients/ClientList.tsx';
 import { layoutStage, type StageLayout } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { MemberLayer } from '../../../../src/ui/regions/stage/members/MemberLayer.tsx';
 import { describeVotes, memberView } from '../../../../src/ui/regions/stage/members/memberView.ts';
@@ -187,7 +187,7 @@ it('draws no watcher’s card in a box without a width', async () => {
   await act(async () =>
     createTestRoot(page).render(
       <AppProvider app={app}>
-        <WatcherCards />
+        <WatchAndLeaseCards />
       </AppProvider>,
     ),
   );

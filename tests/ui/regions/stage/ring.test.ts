@@ -143,6 +143,7 @@ describe('the ring', { tags: 'long' }, () => {
     expect(layoutOn(5, [1200, 800, 84]).detail, 'presentation mode has no mini logs').toBe('value');
     const crowded = layoutOn(9, [704, 568, 70]);
     expect([crowded.detail, hasTermInside(crowded), crowded.fontSize]).toEqual(['tight', true, 16]);
+    expect(layoutOn(9, [390, 320, 42]).detail, 'a phone has the values of nine').toBe('tiny');
     expect(layoutOn(9, [420, 250, 56]).detail).toBe('role');
   });
 });

@@ -50,7 +50,11 @@ export const DesktopLayout = memo(function DesktopLayout() {
           <Texts />
           <div className={styles.stage} data-maximizable="stage">
             <StageArea>
-              <Stage hasMiniLogs={maximized === 'stage'} hasRevisions={column === 'store' || column === 'largeStore'} />
+              <Stage
+                animatesResize={isStop}
+                hasMiniLogs={maximized === 'stage'}
+                hasRevisions={column === 'store' || column === 'largeStore'}
+              />
             </StageArea>
             {layout.isLogBelowStage && (
               <Area region="log" className={styles.logBelow}>

@@ -9,7 +9,7 @@ import { ReplicatedLog } from '../../../regions/log/ReplicatedLog.tsx';
 import { LazyPanel } from '../../../regions/panels/LazyPanel.tsx';
 import { ViewChoice } from '../../../regions/panels/PhoneTabs.tsx';
 import { QuorumStatus } from '../../../regions/quorum/QuorumStatus.tsx';
-import { WatcherCards } from '../../../regions/stage/clients/ClientList.tsx';
+import { WatchAndLeaseCards } from '../../../regions/stage/clients/ClientList.tsx';
 import { LazyStore } from '../../../regions/store/LazyStore.tsx';
 import { TimelineBar } from '../../../regions/timeline/TimelineBar.tsx';
 import { Area, Console } from '../parts/areas.tsx';
@@ -73,7 +73,7 @@ function InlineStore() {
   return (
     <>
       <LazyStore />
-      <WatcherCards />
+      <WatchAndLeaseCards />
       {needsLog && <ReplicatedLog form="bare" />}
     </>
   );

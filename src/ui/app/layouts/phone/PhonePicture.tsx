@@ -14,11 +14,11 @@ const InlineView = lazyComponent(() => import('./InlineView.tsx').then((module) 
 export function PhonePicture({ hasChoice }: { readonly hasChoice: boolean }) {
   const view = useArrangement((shown) => shown.inlineView);
   const hasLog = useArrangement((shown) => shown.hasInlineLog);
-  const reservesLog = useArrangement((shown) => shown.reservesInlineLog);
+  const isStop = useArrangement((shown) => shown.isStop);
   const isAboutLog = useArrangement(({ subject }) => subject?.region === 'log');
   const cluster = (
     <StageArea>
-      <Stage hasMiniLogs={!hasLog} hasRevisions={view === 'store'} />
+      <Stage animatesResize={isStop} hasMiniLogs={!hasLog} hasRevisions={view === 'store'} />
     </StageArea>
   );
   if (view !== undefined)
@@ -28,18 +28,13 @@ export function PhonePicture({ hasChoice }: { readonly hasChoice: boolean }) {
       </ErrorBoundary>
     );
   return (
-    <div
-      className={styles.cluster}
-      data-has-log={hasLog || reservesLog || undefined}
-      data-about-log={(hasLog && isAboutLog) || undefined}
-    >
+    <div className={styles.cluster} data-about-log={(hasLog && isAboutLog) || undefined}>
       {cluster}
       {hasLog && (
         <Area region="log" className={styles.log}>
           <ReplicatedLog form="bare" />
         </Area>
       )}
-      {reservesLog && <div className={styles.log} />}
     </div>
   );
 }

@@ -22,7 +22,8 @@ interface ProviderProps extends FaultLabelsProps {
 export function ClientCardsProvider({ children, isListed, ...stage }: ProviderProps) {
   const { layout, walls, occupied } = stage;
   const faults = usePlacedFaultLabels(stage);
-  const views = useClientViews((all) => (isListed ? [] : all));
+  // Beside moving members, a card would find another place in every frame.
+  const views = useClientViews((all) => (isListed || layout.isMoving ? [] : all));
   const cut = useFrame(
     (frame) => memberPairs(placedOrdinals(layout)).filter(([a, b]) => cutState(frame, a, b) !== 'none' && !isWalled(frame, a, b)),
     deepEqual,

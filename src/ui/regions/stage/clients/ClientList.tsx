@@ -32,7 +32,7 @@ const MARGIN = 5;
 const MAX_WATCHERS_HEIGHT = 200;
 
 /** Only the leases and, where known keys are drawn, those and the clients' faults, for a phone that shows the Store in place of the stage. */
-export function WatcherCards() {
+export function WatchAndLeaseCards() {
   const element = useRef<HTMLDivElement>(null);
   const width = useBox(element)?.width ?? 0;
   const { knownKeys } = useDrawn();

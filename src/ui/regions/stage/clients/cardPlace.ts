@@ -1,4 +1,5 @@
 /** Finds the place of one card: beside its member, on that member's side of every wall, with a short line that crosses nothing. */
+import { clamp } from '../../../../base/index.ts';
 import { EDGE, isClear, isObstructed, maximizeButtonRect, WALL_CLEARANCE } from '../geometry/labelPlacer.ts';
 import { linkSegments, type MemberPosition, type StageLayout } from '../geometry/layout.ts';
 import { labelDepth, labelRects, reachOf, roleRect } from '../geometry/memberBounds.ts';
@@ -141,8 +142,4 @@ function keepInside(rect: Rect, box: Box): Rect {
     x: clamp(rect.x, EDGE.x, Math.floor(box.width - EDGE.x - rect.width)),
     y: clamp(rect.y, EDGE.y + 2, box.height - EDGE.y - 2 - rect.height),
   };
-}
-
-function clamp(value: number, min: number, max: number): number {
-  return Math.max(min, Math.min(max, value));
 }

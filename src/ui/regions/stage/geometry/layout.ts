@@ -14,6 +14,8 @@ export interface StageLayout extends RingLayout {
   readonly charWidth: number;
   /** By `a-b` with a < b. Query it with {@link scissorsFraction}. */
   readonly scissors: Readonly<Record<string, number>>;
+  /** The members are on their way to other positions. */
+  readonly isMoving?: true;
 }
 
 /**
@@ -70,13 +72,17 @@ export function scissorsPosition(layout: StageLayout, a: number, b: number): Poi
 }
 
 /**
- * Interpolates between the layouts before and after a change of membership or seats; `fraction` is 0 … 1. New members start at their final
+ * Interpolates between the layouts before and after a change of membership, seats or box; `fraction` is 0 … 1. New members start at their final
  * position.
  */
 export function interpolateLayout(from: StageLayout, to: StageLayout, fraction: number): StageLayout {
   const mix = (a: number, b: number) => a + (b - a) * fraction;
   return {
     ...to,
+    isMoving: true,
+    scale: mix(from.scale, to.scale),
+    fontSize: mix(from.fontSize, to.fontSize),
+    smallFontSize: mix(from.smallFontSize, to.smallFontSize),
     radius: mix(from.radius, to.radius),
     outer: mix(from.outer, to.outer),
     gap: mix(from.gap, to.gap),

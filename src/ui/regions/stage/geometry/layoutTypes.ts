@@ -10,9 +10,10 @@ export interface MemberPosition {
 
 /**
  * The places around a member: its role on top, and its value below. `full` has a mini log below that, `narrow` is narrower and has
- * smaller type, `tight` is narrower still and has a single line for the role, `role` is that without the value, and `none` has only the crown.
+ * smaller type, `tight` is narrower still and has a single line for the role, `tiny` shortens both, `role` has no value,
+ * and `none` has only the crown.
  */
-export type LabelDetail = 'full' | 'value' | 'narrow' | 'tight' | 'role' | 'none';
+export type LabelDetail = 'full' | 'value' | 'narrow' | 'tight' | 'tiny' | 'role' | 'none';
 
 /** Sizes shared by all members. Lengths are px. */
 export interface MemberSizes {

@@ -1,6 +1,6 @@
 /** Sizes and bounding boxes, in px, of a member's disc, crown, role and value. */
 import type { LabelDetail, MemberSizes, RingLayout } from './layoutTypes.ts';
-import { corners, distanceTo, type Point, polar, type Rect, rectsOverlap } from './primitives.ts';
+import { type Box, corners, distanceTo, type Point, polar, type Rect, rectsOverlap } from './primitives.ts';
 
 /** Six cells of 16 with gaps of 3. */
 export const MINI_LOG = { cells: 6, width: 16, height: 12, gap: 3, total: 6 * 16 + 5 * 3 } as const;
@@ -33,6 +33,7 @@ const WIDTHS: Readonly<Record<LabelDetail, readonly [role: number, value: number
   value: [9.6, 9.6],
   narrow: [8.2, 8.2],
   tight: [7.5, 6.6],
+  tiny: [5.4, 5.8],
   role: [7.2, 0],
   none: [0, 0],
 };
@@ -44,22 +45,16 @@ export function roleLineHeight({ smallFontSize }: MemberSizes): number {
 }
 
 export function hasOneRoleLine({ detail }: MemberSizes): boolean {
-  return detail === 'tight' || detail === 'role';
+  return detail === 'tight' || detail === 'tiny' || detail === 'role';
 }
 
-/** The size of a crown that stands on a word, relative to one on the disc. */
-export const RAISED_CROWN = 0.85;
-
-/** The place of a member's role: two lines, or a line and a crown. Without room for words, that of the crown. */
+/** The place of a member's role: one or two lines. Without room for words, that of the crown. */
 export function roleRect(sizes: MemberSizes, { x, y }: Point): Rect {
   const crown = leaderMarkRect(sizes, { x, y });
   if (sizes.detail === 'none') return crown;
   const line = roleLineHeight(sizes);
   const ems = sizes.small && sizes.detail === 'role' ? SMALL_ROLE_WIDTH : WIDTHS[sizes.detail][0];
-  const [width, height] = [
-    Math.round(ems * sizes.fontSize),
-    line + (hasOneRoleLine(sizes) ? 0 : Math.max(line, RAISED_CROWN * crown.height)),
-  ];
+  const [width, height] = [Math.round(ems * sizes.fontSize), (hasOneRoleLine(sizes) ? 1 : 2) * line];
   return { x: x - width / 2, y: y - sizes.outer - height, width, height };
 }
 
@@ -113,6 +108,13 @@ export function labelRects(sizes: MemberSizes & Pick<RingLayout, 'hasValues'>, p
 
 export function leaderMarkWidth({ radius, small }: MemberSizes): number {
   return small ? Math.max(14, radius * 0.7) : radius * 0.86;
+}
+
+/** The band of a crown, which holds the word "leader"; undefined if the member is too small for it. */
+export function crownBand(sizes: MemberSizes): Box | undefined {
+  const width = Math.max(4 * sizes.smallFontSize, leaderMarkWidth(sizes));
+  const fits = width <= 1.4 * sizes.radius && sizes.detail !== 'none' && !hasOneRoleLine(sizes);
+  return fits ? { width, height: roleLineHeight(sizes) + 1 } : undefined;
 }
 
 /** The space reserved for a member's crown, whether or not it is the leader now. */

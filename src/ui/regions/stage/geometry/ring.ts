@@ -35,6 +35,7 @@ const STEPS: readonly Step[] = [
   ['tight', 30, MIN_TERM_RADIUS],
   ['narrow', 20, 13],
   ['tight', 20, 10],
+  ['tiny', 16, 10],
   ['role', 30, 10],
   ['none', 34, 19],
 ];
@@ -49,7 +50,11 @@ const MIN_RADIUS = 9;
 /** Up to five members lose their labels rather than get smaller than this. */
 const MIN_LABELLED_RADIUS = 13;
 /** The width of a usual card with its line, em. */
-const CARD_ROOM = 12;
+const CARD_ROOM = 10.5;
+/** Its height, in lines. */
+const CARD_LINES = 3.6;
+/** Three members are at least this much wider than a regular triangle. */
+const TRIANGLE_ASPECT = 1.15;
 
 /** The corners of a regular polygon on the unit circle, clockwise from the top. One member is centred, and two are side by side. */
 export function ringPoints(count: number): readonly Point[] {
@@ -119,7 +124,7 @@ const ORIGIN: Point = { x: 0, y: 0 };
 
 function preferredRadius(count: number, box: Box, base: number): number {
   if (count <= 3) return Math.round(Math.min(Math.max(box.height / 9, base * 0.82), base * 1.07));
-  if (count <= 5) return Math.round(Math.min(Math.max(box.height / 11, base * 0.66), base * 1.07));
+  if (count <= 5) return Math.round(Math.min(Math.max(box.height / 10, base * 0.66), base * 1.07));
   return Math.round((Math.max(base, 56) * (count === 6 ? 38 : count === 7 ? 34 : 27)) / 56);
 }
 
@@ -155,11 +160,14 @@ function placeOnEllipse(
   const besideCards = (ems: number, fontSize: number) => (box.width / 2 - reach - EDGE.x - ems * fontSize) / lowest;
   const margin = hasCardRoom ? EDGE.x : EDGE.y;
   const free = box.height - top - bottom - 2 * margin;
-  const isNarrow = besideCards(0.8 * CARD_ROOM, sizes.smallFontSize) < Math.min(maxX, 0.9 * radiusIn(free));
-  const height = free - (hasCardRoom && isNarrow && points.length > 3 ? 3.6 * lineHeight({ fontSize: sizes.smallFontSize }) : 0);
+  const isNarrow = besideCards(0.9 * CARD_ROOM, sizes.smallFontSize) < Math.min(maxX, 0.9 * radiusIn(free));
+  const height =
+    free - (hasCardRoom && isNarrow && points.length > 3 ? CARD_LINES * lineHeight({ fontSize: sizes.smallFontSize }) : 0);
   const radiusY = Math.min(radiusIn(height), hasCardRoom && isNarrow ? maxX : Number.POSITIVE_INFINITY);
   const wanted =
-    hasCardRoom && !isNarrow ? Math.max((points.length > 3 ? 0.9 : 1.15) * radiusY, besideCards(CARD_ROOM, sizes.fontSize)) : maxX;
+    hasCardRoom && !isNarrow
+      ? Math.max((points.length > 3 ? 1 : TRIANGLE_ASPECT) * radiusY, besideCards(CARD_ROOM, sizes.fontSize))
+      : maxX;
   const radiusX = Math.min(maxX, wanted, radiusY * MAX_ASPECT);
   const middle = margin + top + height / 2 - ((high + low) / 2) * radiusY;
   return points.map(({ x, y }) => ({

@@ -1,5 +1,5 @@
 /** Builds SVG path data for arcs, crowns and polygons. */
-import { type Point, polar, towards } from './primitives.ts';
+import { type Box, type Point, polar, towards } from './primitives.ts';
 
 /** Icons in an 18-unit square, for a member's badges and menu. */
 export const DISK_PATH = 'M3.5 4.6C3.5 1.8 14.5 1.8 14.5 4.6S3.5 7.4 3.5 4.6V13.4C3.5 16.2 14.5 16.2 14.5 13.4V4.6';
@@ -17,6 +17,16 @@ export function leaderMarkPath(width: number): string {
   const h = width * 0.62;
   const k = width / 2;
   return `M${round(-k * 0.82)} 0L${round(-k)} ${round(-h * 0.72)}L${round(-k * 0.44)} ${round(-h * 0.36)}L0 ${round(-h)}L${round(k * 0.44)} ${round(-h * 0.36)}L${round(k)} ${round(-h * 0.72)}L${round(k * 0.82)} 0Z`;
+}
+
+/** A crown on a disc around the origin, with a band of this width and height for a word, and points of this height above that. */
+export function bandedCrownPath(radius: number, { width, height }: Box, points: number): string {
+  const [half, top] = [width / 2, -radius - height];
+  const foot = { x: 0.88 * half, y: -Math.sqrt(radius ** 2 - (0.88 * half) ** 2) };
+  const right = [{ x: 0.5 * half, y: top }, { x: 1.14 * half, y: top - 0.7 * points }, foot];
+  const left = right.map(({ x, y }) => ({ x: -x, y })).reverse();
+  const outline = polygonPath([...left, { x: 0, y: top - points }, ...right]).slice(0, -1);
+  return `${outline}A${radius} ${radius} 0 0 0 ${round(-foot.x)} ${round(foot.y)}Z`;
 }
 
 export function polygonPath(points: readonly Point[]): string {

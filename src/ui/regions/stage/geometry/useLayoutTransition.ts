@@ -1,10 +1,11 @@
-/** Animates members to their new positions when one is added or removed, or when they change seats. */
+/** Animates members to their new positions when one is added or removed, when they change seats, or when a stop resizes the stage. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { deepEqual } from '../../../../base/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
 import { interpolateLayout, type StageLayout } from './layout.ts';
 
-/** The layout in transition to `target`, so that everything positioned by it moves together. A resize applies without animation. */
-export function useLayoutTransition(target: StageLayout): StageLayout {
+/** The layout in transition to `target`, so that everything positioned by it moves together. */
+export function useLayoutTransition(target: StageLayout, animatesResize: boolean): StageLayout {
   const { tokens, scheduler } = useApp();
   const [transition, setTransition] = useState<Transition | undefined>(undefined);
   const shown = useRef(target);
@@ -12,10 +13,12 @@ export function useLayoutTransition(target: StageLayout): StageLayout {
     () => (transition?.to === target ? interpolateLayout(transition.from, target, transition.fraction) : target),
     [transition, target],
   );
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only a new target starts a transition
   useLayoutEffect(() => {
     const from = shown.current;
     const duration = tokens.px('--dur-wall');
-    if (from.box !== target.box || seatsKey(from) === seatsKey(target) || duration === 0) return;
+    const isReseated = from.box === target.box && (from.isMoving || seatsKey(from) !== seatsKey(target));
+    if (!(animatesResize || isReseated) || deepEqual(from.members, target.members) || duration === 0) return;
     let since: number | undefined;
     setTransition({ from, to: target, fraction: 0 });
     const stop = scheduler.register((_, nowMs) => {

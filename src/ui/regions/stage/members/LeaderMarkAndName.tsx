@@ -1,17 +1,19 @@
 /** A member's crown and name. They use no hooks, so that the first-paint placeholder can draw them before React loads. */
 import type { RingLayout } from '../geometry/layoutTypes.ts';
 import { hasTermInside, leaderMarkWidth } from '../geometry/memberBounds.ts';
-import { leaderMarkPath, round } from '../geometry/svgPaths.ts';
+import type { Box } from '../geometry/primitives.ts';
+import { bandedCrownPath, leaderMarkPath, round } from '../geometry/svgPaths.ts';
 import styles from './MemberNode.module.css';
 import type { MemberView } from './memberView.ts';
 
-export function LeaderMark({ layout }: { readonly layout: RingLayout }) {
+/** @param band room for a word in the crown */
+export function LeaderMark({ layout, band }: { readonly layout: RingLayout; readonly band?: Box | undefined }) {
   const { radius } = layout;
   return (
     <path
       className={styles.leaderMark}
-      d={leaderMarkPath(leaderMarkWidth(layout))}
-      transform={`translate(0 ${round(-radius * 0.95)})`}
+      d={band ? bandedCrownPath(radius - 1, band, Math.min(band.height, 0.3 * radius)) : leaderMarkPath(leaderMarkWidth(layout))}
+      transform={band ? undefined : `translate(0 ${round(-radius * 0.95)})`}
       strokeWidth={round(Math.max(1.6, radius * 0.05))}
     />
   );

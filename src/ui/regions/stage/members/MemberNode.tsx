@@ -33,7 +33,8 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
   const { gap, small } = layout;
   const drawn = useDrawn();
   // The role and the value touch the outermost ring that is drawn.
-  const rim = drawn.timers && view.health === 'up' ? layout.outer + 1 : layout.radius - 1;
+  const hasRing = view.health === 'up' && (view.role === 'leader' ? drawn.quorum : drawn.timers);
+  const rim = hasRing ? layout.outer + 1 : layout.radius - 1;
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter' || event.key === ' ') {
       event.preventDefault();

@@ -4,7 +4,7 @@ import { useMessages } from '../../../core/appContext.tsx';
 import { textWidth } from '../../../core/format/textWidth.ts';
 import { shorten } from '../geometry/fitText.ts';
 import type { StageLayout } from '../geometry/layout.ts';
-import { hasOneRoleLine, hasTermInside, leaderMarkRect, RAISED_CROWN, roleLineHeight, roleRect } from '../geometry/memberBounds.ts';
+import { crownBand, hasOneRoleLine, hasTermInside, leaderMarkRect, roleLineHeight, roleRect } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
 import { FittedText } from './FittedText.tsx';
@@ -33,23 +33,27 @@ export function MemberRole({ view, layout, rim }: MemberPlaceProps) {
     layout.detail === 'none' ? [] : linesOf(view, word, leads, layout, messages).map((forms) => shorten(forms, room, font));
   const line = roleLineHeight(layout);
   const width = Math.min(room + 2 * PADDING, Math.max(...lines.map((text) => textWidth(text, font, 600))) + 2 * PADDING);
-  // A word lifts the crown, and a term stands above it.
-  const isRaised = leads && word !== '' && lines.length > 0;
-  const bottom = leads && !isRaised ? leaderMarkRect(layout, { x: 0, y: 0 }).y : -rim;
+  // The word "leader" is in the crown. Any other lifts the crown into the second line, and a term stands above it.
+  const band = leads && word === messages.leader ? crownBand(layout) : undefined;
+  const isRaised = leads && word !== '' && lines.length > 0 && !band;
+  const crown = leaderMarkRect(layout, { x: 0, y: 0 });
+  const bottom = band ? -layout.radius : leads && !isRaised ? crown.y : -rim;
   const top = bottom - lines.length * line;
-  const raised = `translate(0 ${round(top + 1)}) scale(${RAISED_CROWN}) translate(0 ${round(layout.radius * 0.95)})`;
+  const raised = `translate(0 ${round(top + 1)}) scale(${Math.min(1, (line + 4) / crown.height)}) translate(0 ${round(layout.radius * 0.95)})`;
+  const isOnFill = band && view.leaderMark !== 'stale';
+  const tone = view.isFaulty ? 'fault' : isOnFill ? 'crown' : word === '' ? 'quiet' : undefined;
   return (
     <>
       <AnimatedChange value={leads} keyframes={{ y: [-layout.radius * 0.6, 0], opacity: [0, 1] }}>
         {leads && (
           <g transform={isRaised ? raised : undefined}>
-            <LeaderMark layout={layout} />
+            <LeaderMark layout={layout} band={band} />
           </g>
         )}
       </AnimatedChange>
       {lines.length > 0 && (
-        <g className={styles.role} data-member-role data-tone={view.isFaulty ? 'fault' : word === '' ? 'quiet' : undefined}>
-          <rect x={round(-width / 2)} y={round(top)} width={round(width)} height={lines.length * line} rx={line / 2} />
+        <g className={styles.role} data-member-role data-tone={tone}>
+          {!band && <rect x={round(-width / 2)} y={round(top)} width={round(width)} height={lines.length * line} rx={line / 2} />}
           {lines.map((text, i) => (
             <FittedText
               key={text}

@@ -3,7 +3,7 @@ import { useMessages } from '../../../core/appContext.tsx';
 import { textWidth } from '../../../core/format/textWidth.ts';
 import { fits, MEMBER_WEIGHT, shorten, shorterPaths } from '../geometry/fitText.ts';
 import type { StageLayout } from '../geometry/layout.ts';
-import { MIN_VALUE_SHARE, MINI_LOG, valueHeight, valueRect } from '../geometry/memberBounds.ts';
+import { hasOneRoleLine, MIN_VALUE_SHARE, MINI_LOG, valueHeight, valueRect } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
 import { FittedText } from './FittedText.tsx';
@@ -72,7 +72,7 @@ function valueParts(
     shorten([text], VALUE_SHARE * (room - textWidth(beside, { ...layout, charWidth: 1 }, MEMBER_WEIGHT)), layout);
   const note = isValueOld && value !== undefined && pendingValue === undefined ? `\u00a0${messages.oldValue}` : '';
   // A narrow box has only the uncommitted value.
-  const hasBoth = value !== undefined && pendingValue !== undefined && layout.detail !== 'tight';
+  const hasBoth = value !== undefined && pendingValue !== undefined && !hasOneRoleLine(layout);
   const newest =
     pendingValue === undefined ? short(value ?? '', note) : `${short(pendingValue, '?', hasBoth ? width * 0.6 : width)}?`;
   const before = hasBoth ? `${short(value, `→${newest}`)}→` : '';

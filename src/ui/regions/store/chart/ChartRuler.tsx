@@ -1,9 +1,11 @@
 /** The revisions with their Raft indexes, above the rows. It is also the slider that chooses an earlier revision. */
+
 import type { KeyboardEvent, PointerEvent } from 'react';
+import { clamp } from '../../../../base/index.ts';
 import type { StoreChartData } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
-import { type ChartColumns, clamp, inEm, RULER_HEIGHT, revisionAtX } from './chartLayout.ts';
+import { type ChartColumns, inEm, RULER_HEIGHT, revisionAtX } from './chartLayout.ts';
 import styles from './StoreChart.module.css';
 
 interface ChartRulerProps {

@@ -1,4 +1,5 @@
 /** The chart's geometry. All lengths are in em, so that one font size scales the whole picture. */
+import { clamp } from '../../../../base/index.ts';
 import {
   cropColumns,
   cropRows,
@@ -76,10 +77,6 @@ interface ChartBands {
   /** The empty ranges, each in a low row of its own. */
   readonly notches: readonly (ChartBand & { readonly range: RowRange; readonly text: string })[];
   readonly height: number;
-}
-
-export function clamp(value: number, min: number, max: number): number {
-  return Math.max(min, Math.min(max, value));
 }
 
 /** Room for seven revisions and for the keys. A lesson's stop is larger while it has fewer revisions, or leaves out the details. */

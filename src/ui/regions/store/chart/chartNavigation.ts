@@ -1,7 +1,8 @@
 /** Where keys and scrolling move the chart's cursor and window. */
+import { clamp } from '../../../../base/index.ts';
 import type { StoreBar, StoreChartData, StoreRow } from '../../../../view/index.ts';
 import type { SelectedBar } from '../../../core/arrangement/opened.ts';
-import { type ChartScroll, clamp } from './chartLayout.ts';
+import type { ChartScroll } from './chartLayout.ts';
 
 /** A position rather than a bar, because it may move to rows and revisions that have not been queried yet. */
 export interface ChartCursor {
