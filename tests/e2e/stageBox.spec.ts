@@ -24,32 +24,50 @@ test('one member leaves its room to the console and the Store, unless the user r
   await expect.poll(async () => Math.round((await regionBox(page, 'stage')).height)).toBe(264);
 });
 
-test('on a laptop, the log and a question do not move the stage', async ({ page }) => {
+test('on a laptop, a question does not move the stage', async ({ page }) => {
   await page.setViewportSize(LAPTOP);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openUnseeded(page);
   const lesson = builtInLesson('intro');
   const question = stepsOf(lesson).findIndex(({ type }) => type === 'ask');
   const boxes = [];
-  // A stop with the log, one without it, and a question.
+  // Two stops with the log, and a question.
   for (const step of [question - 2, question - 1, question]) {
     if (boxes.length === 0) await continueLessonAt(page, lesson, step);
     else await page.locator('[data-action="nextInLesson"]').click();
     await page.locator(`[data-lesson][data-step="${step}"][data-where="step"]`).waitFor({ state: 'attached' });
-    await expect(page.locator('[data-region="log"]')).toHaveCount(step === question - 1 ? 0 : 1);
+    await expect(page.locator('[data-region="log"]')).toBeVisible();
     boxes.push(await regionBox(page, 'stage'));
   }
   await expect(page.locator('[data-answer]').first()).toBeVisible();
   expect(boxes).toEqual([boxes[0], boxes[0], boxes[0]]);
 });
 
-test('on a phone, the cluster takes the room that the log leaves', async ({ page }) => {
+test('the members move gradually into the room that the log leaves', async ({ page }) => {
   await page.setViewportSize(PHONE);
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  // Each frame lasts 16 ms, however slow the machine is.
+  await page.addInitScript(() => {
+    const request = window.requestAnimationFrame;
+    let [real, now] = [0, performance.now()];
+    window.requestAnimationFrame = (callback) =>
+      request((time) => {
+        if (time !== real) [real, now] = [time, now + 16];
+        callback(now);
+      });
+  });
   await openUnseeded(page);
   const lesson = builtInLesson('intro');
-  await continueLessonAt(page, lesson, stepsOf(lesson).findIndex(({ type }) => type === 'ask') - 2);
+  const hasLog = stepsOf(lesson).map((step) => step.type === 'caption' && step.mark.draw?.includes('log') === true);
+  await continueLessonAt(page, lesson, hasLog.indexOf(false, hasLog.indexOf(true)) - 1);
   await expect(page.locator('[data-region="log"]')).toBeVisible();
   const small = await regionBox(page, 'stage');
+  const positions = await page.locator('[data-stage-member="2"]').evaluateHandle((member) => {
+    const seen = new Set();
+    new MutationObserver(() => seen.add(member.getAttribute('transform'))).observe(member, { attributes: true });
+    return seen;
+  });
   await page.locator('[data-action="nextInLesson"]').click();
+  await expect.poll(() => positions.evaluate(({ size }) => size)).toBeGreaterThan(4);
   await expect.poll(async () => (await regionBox(page, 'stage')).height).toBeGreaterThan(1.4 * small.height);
 });

@@ -12,11 +12,12 @@ interface AnimatedChangeProps {
 
 export function AnimatedChange({ value, keyframes, children }: AnimatedChangeProps) {
   const animates = useAnimatesChanges();
-  const [last, setLast] = useState({ value, isAnimated: false });
-  if (last.value !== value) setLast({ value, isAnimated: animates && Boolean(value) });
+  // The keyframes are kept, because those for another size would repeat the animation.
+  const [last, setLast] = useState({ value, keyframes, isAnimated: false });
+  if (last.value !== value) setLast({ value, keyframes, isAnimated: animates && Boolean(value) });
   if (!last.isAnimated) return children;
   return (
-    <m.g key={String(value)} animate={keyframes} transition={CHANGE_TRANSITION}>
+    <m.g key={String(value)} animate={last.keyframes} transition={CHANGE_TRANSITION}>
       {children}
     </m.g>
   );

@@ -91,12 +91,10 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
   const maximized = isPhone || isStale ? undefined : opened.maximized;
   const isAuthored = (stopParts ?? simpleParts) !== undefined || surroundings.notes.length > 0 || surroundings.text === 'editor';
   const hasChanges = !isAuthored && subject?.region !== 'needed' && !requests.some(({ keepsCard }) => keepsCard);
-  const reservesLog = requests.some((request) => request.reservesLog);
   const desktop = chooseLayout({
     ...surroundings,
     drawn,
     subject,
-    reservesLog,
     showsStore: opened.showsStore,
     panel: panels.at(-1),
     console: !opened.isConsoleOpen ? 'closed' : surroundings.isConsoleSplit ? 'split' : 'open',

@@ -12,8 +12,6 @@ export interface LayoutInput {
   readonly drawn: Drawn;
   readonly subject: Subject | undefined;
   readonly memberCount: number;
-  /** A nearby stop has the log below the cluster. */
-  readonly reservesLog?: boolean;
   readonly showsStore: boolean;
   /** The panel that was opened last. */
   readonly panel: PanelId | undefined;
@@ -36,8 +34,6 @@ export interface DesktopLayout {
   /** The stage has only the room that one member and its clients need. */
   readonly isStageSmall: boolean;
   readonly isLogBelowStage: boolean;
-  /** The log's place below the stage is kept, but empty. */
-  readonly isLogReserved: boolean;
   readonly isCardFolded: boolean;
   /** The view across the window. */
   readonly dockView: DockView | undefined;
@@ -108,8 +104,6 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
   const grid = chooseGrid();
   const isCardFolded = isConsoleOpen && !canStack && grid === 'columns';
   const dockView = column === 'view' || (maximized ?? 'dock') !== 'dock' ? undefined : input.dockView;
-  const hasStageOnly = column === undefined && !drawn.log && dockView === undefined && maximized === undefined;
-  const isLogReserved = hasStageOnly && input.reservesLog === true && input.memberCount <= MAX_MEMBERS_ABOVE_LOG;
   const isStacked = isHeadlineStacked(width - (text ? TEXT_WIDTH : 0), input.height);
   return {
     grid,
@@ -119,7 +113,6 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
     isHeadlineStacked: isStacked,
     isStageSmall,
     isLogBelowStage,
-    isLogReserved,
     isCardFolded,
     dockView,
   };

@@ -24,8 +24,6 @@ export interface ViewRequest {
   readonly simpleParts?: readonly PicturePart[] | undefined;
   /** The list of changes does not take the place of the quorum card. */
   readonly keepsCard?: boolean;
-  /** The log's place below the cluster is kept while it is not drawn, so that the cluster does not move. */
-  readonly reservesLog?: boolean;
   /** On a phone, the log can be chosen in place of the cluster. */
   readonly offersLog?: boolean | undefined;
 }
@@ -89,10 +87,7 @@ function activityRequest({ activity, rowSubject, hasUnsafeSwitch }: RequestInput
   return originOf(activity) === 'guided' ? request({}) : undefined;
 }
 
-function lessonRequests(
-  { key, phase, subject, isStoreNext, parts, reservesLog }: LessonView,
-  isPhone: boolean,
-): readonly ViewRequest[] {
+function lessonRequests({ key, phase, subject, isStoreNext, parts }: LessonView, isPhone: boolean): readonly ViewRequest[] {
   if (phase === 'handedOver') return [{ key: phase, opens: { ...NO_VIEWS, viewMode: 'simple' } }];
   const opens = { ...NEW_CLUSTER, ...NO_VIEWS };
   const isStore = subject?.region === 'store';
@@ -110,8 +105,7 @@ function lessonRequests(
     isSubject: isAtStop || keepsRoom,
   };
   // Until the student takes over, a quick action would look like the next step.
-  if (phase === 'stop' || phase === 'playing')
-    return [{ ...stop, reservesLog, stopParts: parts.filter((part) => part !== 'quickActions') }];
+  if (phase === 'stop' || phase === 'playing') return [{ ...stop, stopParts: parts.filter((part) => part !== 'quickActions') }];
   const student = { key: 'takenOver', isolates: true };
   if (phase === 'takenOver') return [stop, { ...student, stopParts: [...parts, 'prompt', 'quickActions'] }];
   // The views follow the student's commands, whose results the clients show.

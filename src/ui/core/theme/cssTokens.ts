@@ -6,6 +6,8 @@ export interface Tokens {
   text(name: `--${string}`): string;
   /** A token in px, e.g. `px('--member-radius')`. */
   px(name: `--${string}`): number;
+  /** A duration in ms. The minifier rewrites `220ms` as `.22s`. */
+  ms(name: `--${string}`): number;
   /** Colour of a term's markers and lines. */
   termColour(term: number): string;
   /** Colour of a term's filled areas. Text on it is `--on-fill`. */
@@ -43,6 +45,7 @@ export function createTokens(root: HTMLElement): Tokens {
   return {
     text,
     px: (name) => Number.parseFloat(text(name)) || 0,
+    ms: (name) => (Number.parseFloat(text(name)) || 0) * (text(name).endsWith('ms') ? 1 : 1000),
     termColour: (term) => (termHue(term) === 0 ? text('--text-2') : text(`--term-${termHue(term)}`)),
     termFill: (term) => text(`--term-fill-${termHue(term)}`),
     mix: mixColours,

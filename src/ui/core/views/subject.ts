@@ -54,8 +54,6 @@ export interface LessonView {
   /** The next stop's subject is the Store. */
   readonly isStoreNext: boolean;
   readonly parts: readonly PicturePart[];
-  /** The log's place below the cluster is kept, whether or not this stop draws the log. */
-  readonly reservesLog: boolean;
   /** Every caption of the lesson fits a large type. */
   readonly hasShortCaptions: boolean;
   /** The stop has answers, their explanation or the ending. */

@@ -4,7 +4,7 @@ import { deepEqual, isShortText } from '../../../base/index.ts';
 import { INTRO_ID } from '../../../lessons/index.ts';
 import { type Action, expandControls, type PicturePart, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { type LessonView, type Subject, subjectOf, viewOfSubject } from '../../core/views/subject.ts';
+import { type LessonView, type Subject, subjectOf } from '../../core/views/subject.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { isHandedOver, isInScene, type LessonState } from './player/lessonState.ts';
 import type { LessonStore } from './player/playerState.ts';
@@ -40,7 +40,6 @@ export function lessonViewOf(current: LessonState, drawnStep: number): LessonVie
     subject: subjectIn(current),
     isStoreNext: subjectAt(steps, at + 1)?.region === 'store',
     parts: [...partsAt(current, drawnStep), ...(hasHeadline ? (['headline'] as const) : [])],
-    reservesLog: (phase === 'stop' || phase === 'playing') && reservesLog(current, drawnStep),
     hasShortCaptions: phase !== 'challenge' && phase !== 'handedOver' && hasShortCaptions(current),
     isLongStep: current.where === 'step' && steps[at]?.type !== 'caption',
   };
@@ -79,24 +78,6 @@ function partsAt({ steps }: LessonState, at: number): readonly PicturePart[] {
   const step = steps[Math.min(at, steps.length - 2)];
   const stop = step?.type === 'end' ? undefined : step?.type === 'explain' ? (step.mark.reveal ?? step.mark) : step?.mark;
   return expandControls(stop?.draw);
-}
-
-/** A longer run of stops without the log is about something else, and the cluster takes the log's place. */
-const MAX_STOPS_WITHOUT_LOG = 6;
-
-/** Whether a nearby stop draws the log, and no other scene or view between the two moves the cluster anyway. */
-function reservesLog(current: LessonState, at: number): boolean {
-  const { steps } = current;
-  const kinds = steps.map((step, index) => {
-    const parts = partsAt(current, index);
-    const hasView =
-      (viewOfSubject(subjectAt(steps, index)) ?? 'log') !== 'log' || parts.includes('card') || parts.includes('prompt');
-    if (index !== at && (hasView || step.scene !== steps[at]?.scene)) return 'other';
-    return parts.includes('log') ? 'log' : 'cluster';
-  });
-  const before = kinds.findLastIndex((kind, index) => index <= at && kind !== 'cluster');
-  const after = [...kinds, 'other'].findIndex((kind, index) => index >= at && kind !== 'cluster');
-  return (kinds[before] === 'log' || kinds[after] === 'log') && after - before - 1 <= MAX_STOPS_WITHOUT_LOG;
 }
 
 /** The action that the step's button names: the first one after it. */

@@ -58,8 +58,6 @@ test.each<[string, Partial<LayoutInput>, Partial<DesktopLayout>]>([
   ['a stop with a log', { drawn: { log: true } }, { column: 'largeLog', isLogBelowStage: false }],
   ['a stop with a short log', { drawn: { log: true }, memberCount: 3 }, { grid: 'stage', isLogBelowStage: true }],
   ['a stop with the Store of one member', { drawn: {}, memberCount: 1, showsStore: true }, { column: 'largeStore' }],
-  ['a stop near one with a short log', { drawn: {}, memberCount: 3, reservesLog: true }, { grid: 'stage', isLogReserved: true }],
-  ['a stop near one with a log in the column', { drawn: {}, reservesLog: true }, { grid: 'stage', isLogReserved: false }],
   ['one member', { memberCount: 1 }, { grid: 'consoleBelowStage', column: 'log' }],
   ['one member and a panel', { memberCount: 1, panel: 'rules', console: 'open' }, { grid: 'consoleBelowStage', column: 'log' }],
   ['one member and a dock view', { memberCount: 1, dockView: 'events' }, { grid: 'columns', isStageSmall: true }],

@@ -19,7 +19,7 @@ function mount(animatesResize: boolean) {
   const run = openInlineRun(freshScenario(3, 1), [], 0);
   onTestFinished(run.dispose);
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
-  vi.spyOn(app.tokens, 'px').mockReturnValue(200);
+  vi.spyOn(app.tokens, 'ms').mockReturnValue(200);
   const register = vi.spyOn(app.scheduler, 'register').mockReturnValue(() => undefined);
   const page = document.createElement('div');
   const root = createTestRoot(page);

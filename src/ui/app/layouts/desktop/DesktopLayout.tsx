@@ -61,7 +61,6 @@ export const DesktopLayout = memo(function DesktopLayout() {
                 <ReplicatedLog form="belowStage" />
               </Area>
             )}
-            {layout.isLogReserved && <div className={styles.logBelow} />}
             <MaximizeButton region="stage" />
           </div>
           <ErrorBoundary>{column !== undefined && <Sidebar layout={layout} />}</ErrorBoundary>

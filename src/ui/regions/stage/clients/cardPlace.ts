@@ -47,7 +47,7 @@ export interface CardPlace extends Rect {
 /** From a member to its card, em. */
 const DISTANCES = [2.5, 1.8, 3.5, 4.6, 6, 8];
 const DIRECTIONS = Array.from({ length: 24 }, (_, i) => polar(1, i * 15));
-/** Where a card may stand: outside the ring, also on its links, or also nearer to another member. */
+/** Where a card may stand: outside the ring, also on its links, or also nearer to another member or over most of a link. */
 export const [OUTSIDE, INSIDE, ASTRAY] = [0, 1, 2];
 
 /** Undefined if there is none. @param cards those that are placed already */
@@ -91,7 +91,8 @@ export function bestPlace(
       if (nearCost >= least || (isInside && freedom === OUTSIDE) || !isFree(rect)) continue;
       const line = lineTo(rect, owner, layout);
       if (line === undefined) continue;
-      const isAstray = members.some((other) => distanceTo(rect, other) < distance);
+      const hidesLink = links.some((link) => [0.25, 0.75].every((at) => distanceTo(rect, along(link, at)) < glyph * 0.3));
+      const isAstray = hidesLink || members.some((other) => distanceTo(rect, other) < distance);
       const isCrossed =
         labels.some((label) => rectCrossesSegment(label, line)) || lines.some((other) => crossing(line, other) !== undefined);
       if (isCrossed || (isAstray && freedom < ASTRAY) || !isLineClear(line, owner, layout, walls)) continue;

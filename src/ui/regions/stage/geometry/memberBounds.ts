@@ -113,7 +113,7 @@ export function leaderMarkWidth({ radius, small }: MemberSizes): number {
 /** The band of a crown, which holds the word "leader"; undefined if the member is too small for it. */
 export function crownBand(sizes: MemberSizes): Box | undefined {
   const width = Math.max(4 * sizes.smallFontSize, leaderMarkWidth(sizes));
-  const fits = width <= 1.4 * sizes.radius && sizes.detail !== 'none' && !hasOneRoleLine(sizes);
+  const fits = width <= 1.5 * sizes.radius && sizes.detail !== 'none' && !hasOneRoleLine(sizes);
   return fits ? { width, height: roleLineHeight(sizes) + 1 } : undefined;
 }
 

@@ -16,7 +16,7 @@ export function useLayoutTransition(target: StageLayout, animatesResize: boolean
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a new target starts a transition
   useLayoutEffect(() => {
     const from = shown.current;
-    const duration = tokens.px('--dur-wall');
+    const duration = tokens.ms('--dur-wall');
     const isReseated = from.box === target.box && (from.isMoving || seatsKey(from) !== seatsKey(target));
     if (!(animatesResize || isReseated) || deepEqual(from.members, target.members) || duration === 0) return;
     let since: number | undefined;

@@ -37,7 +37,7 @@ export function FirstRunHint({ hintId, at }: { readonly hintId: StageHint | unde
           initial={{ opacity: 0, y: -6 }}
           animate={{ opacity: 1, y: 0 }}
           exit={{ opacity: 0 }}
-          transition={{ duration: tokens.px('--dur-hint') / 1000 }}
+          transition={{ duration: tokens.ms('--dur-hint') / 1000 }}
         >
           <span>{messages.cutHint}</span>
         </m.div>

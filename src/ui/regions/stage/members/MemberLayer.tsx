@@ -6,7 +6,7 @@ import { useShownKey } from '../../../core/followedKey.ts';
 import { useFrame, useRunState, useSelection, useSites } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { isPlaced, positionOf, type StageLayout } from '../geometry/layout.ts';
-import { crownBand, MINI_LOG } from '../geometry/memberBounds.ts';
+import { hasOneRoleLine, hasTermInside, MINI_LOG } from '../geometry/memberBounds.ts';
 import type { Menus } from '../menus/useMenus.ts';
 import { drawnMember, drawnRoleLabel } from './drawnMember.ts';
 import { MemberNode } from './MemberNode.tsx';
@@ -51,7 +51,7 @@ export function MemberLayer({ className, layout, menus, hasRevisions, shaded }: 
             const role = drawnRoleLabel(word, drawn);
             const [fault] = describeMachine(frame, member.ordinal, messages);
             // The crown names the leader too, so its word gives way to a fault, and where room is short.
-            const isOmitted = role?.type === 'leader' && (fault !== undefined || !crownBand(layout));
+            const isOmitted = role?.type === 'leader' && (fault !== undefined || hasOneRoleLine(layout) || !hasTermInside(layout));
             const state = isPaused(frame, member.ordinal) ? messages.paused : roleLabel(isOmitted ? undefined : role, messages);
             return describePendingAction(waiting, member.ordinal, messages) ?? (state || (fault ?? ''));
           },

@@ -33,7 +33,7 @@ export function MemberRole({ view, layout, rim }: MemberPlaceProps) {
     layout.detail === 'none' ? [] : linesOf(view, word, leads, layout, messages).map((forms) => shorten(forms, room, font));
   const line = roleLineHeight(layout);
   const width = Math.min(room + 2 * PADDING, Math.max(...lines.map((text) => textWidth(text, font, 600))) + 2 * PADDING);
-  // The word "leader" is in the crown. Any other lifts the crown into the second line, and a term stands above it.
+  // The word "leader" is in the crown if it fits. Otherwise a word lifts the crown into the second line, and a term stands above it.
   const band = leads && word === messages.leader ? crownBand(layout) : undefined;
   const isRaised = leads && word !== '' && lines.length > 0 && !band;
   const crown = leaderMarkRect(layout, { x: 0, y: 0 });

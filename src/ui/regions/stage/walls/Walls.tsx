@@ -42,7 +42,7 @@ export function IslandShading({ islands }: { readonly islands: readonly IslandVi
               initial={{ opacity: 0 }}
               animate={{ opacity: 1 }}
               exit={{ opacity: 0 }}
-              transition={{ duration: tokens.px('--dur-wall') / 1000 }}
+              transition={{ duration: tokens.ms('--dur-wall') / 1000 }}
             />
           ),
       )}
@@ -95,7 +95,7 @@ export interface WallView {
 export function Walls({ walls, onRemove }: { readonly walls: readonly WallView[]; readonly onRemove: (id: number) => void }) {
   const messages = useMessages().stage;
   const { tokens } = useApp();
-  const duration = tokens.px('--dur-wall') / 1000;
+  const duration = tokens.ms('--dur-wall') / 1000;
   return (
     <AnimatePresence>
       {walls.map((wall) => {
