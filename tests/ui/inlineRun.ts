@@ -91,8 +91,13 @@ export function createSceneRun(scene: Scene): Run {
   return run;
 }
 
-/** Opens any run, paused at `openAt`. */
-export function openInlineRun(scenario: Scenario, journal: readonly JournalEntry[], openAt: SimTime): Run {
+/** Opens any run, paused at `openAt`. Unless it `actsAtOnce`, an action waits for the next advance, as on the page. */
+export function openInlineRun(
+  scenario: Scenario,
+  journal: readonly JournalEntry[],
+  openAt: SimTime,
+  { actsAtOnce = true } = {},
+): Run {
   const cluster = createInlineRun(scenario, { journal });
   const advance = (until: SimTime, stop?: StopAt): Batch => {
     const { rows, ...rest } = advanceInline(cluster, until, stop);
@@ -107,7 +112,7 @@ export function openInlineRun(scenario: Scenario, journal: readonly JournalEntry
       advance: async (until, stop) => onBatch(advance(until, stop)),
       act(action) {
         actInline(cluster, action);
-        onBatch(advance(cluster.kernel.now + 1));
+        if (actsAtOnce) onBatch(advance(cluster.kernel.now + 1));
       },
       withdrawExamples() {},
       whenActionsRecorded: async () => {},

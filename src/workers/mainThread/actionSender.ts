@@ -3,6 +3,7 @@ import type { Action, Fault, JournalEntry, SimTime, TimedFault } from '../../sim
 import type { BusClient } from './busClient.ts';
 import { createPendingActions } from './pendingActions.ts';
 import { brake, type Clock, setTyping } from './playbackClock.ts';
+import type { UserInput } from './replayPlan.ts';
 import type { ActionGuard } from './run/actionsInterface.ts';
 import type { StatePublisher } from './statePublisher.ts';
 
@@ -25,8 +26,8 @@ interface ActionSender {
    * @param isAutomatic a program or the page acts, and not the user
    */
   perform(actions: readonly Action[], isAutomatic?: boolean): boolean;
-  /** When the user's latest command or fault up to `time` was executed. Those from before the run was opened are unknown. */
-  lastUserActionAt(time: SimTime): SimTime | undefined;
+  /** The user's latest input up to `time`, with the others of the same pause. Those from before the run was opened are unknown. */
+  latestInputs(time: SimTime): readonly UserInput[];
   setGuard(guard: ActionGuard): void;
   refusalCount(): number;
   /** Sends the actions that were held while paused, or behind an example put. */
@@ -59,8 +60,13 @@ export function createActionSender({ clock, publisher, bus, afterOpening, isExam
   let isScheduledNeeded: ((fault: Fault) => boolean) | undefined;
   let guard: ActionGuard | undefined;
   let refusalCount = 0;
-  const userActions = new WeakSet<Action>();
-  const userActionTimes: SimTime[] = [];
+  /** Inputs have the same `group` if the run did not play between them. */
+  const inputs: (UserInput & { readonly group: number })[] = [];
+  /** Those that are not executed yet, by their first action. */
+  const inputOf = new WeakMap<Action, Omit<(typeof inputs)[number], 'at'>>();
+  let group = 0;
+  const endGroupIfPlaying = () => state().playing && !state().isClockHeld && group++;
+  publisher.subscribe(endGroupIfPlaying);
 
   function isRefused(actions: readonly Action[]): boolean {
     if (state().limit === undefined && guard?.(actions) !== false) return false;
@@ -106,12 +112,16 @@ export function createActionSender({ clock, publisher, bus, afterOpening, isExam
       const { atLive, phase } = state();
       if (!atLive || phase === 'failed' || isRefused(actions)) return false;
       const own = actions.filter(({ type }) => !isAutomatic && type !== 'cancel' && type !== 'workload');
-      for (const action of own) userActions.add(action);
+      if (own[0] !== undefined) inputOf.set(own[0], { actions: own, group });
+      endGroupIfPlaying();
       for (const action of actions) sendOrHold(action);
       if (own.length > 0) update({ hasUserAction: true });
       return true;
     },
-    lastUserActionAt: (time) => userActionTimes.findLast((at) => at <= time),
+    latestInputs(time) {
+      const last = inputs.findLast(({ at }) => at <= time);
+      return inputs.filter((input) => input.at <= time && (input.group === last?.group || input.at === last?.at));
+    },
     setGuard(next) {
       guard = next;
     },
@@ -143,7 +153,10 @@ export function createActionSender({ clock, publisher, bus, afterOpening, isExam
       }
     },
     markExecuted(entries) {
-      for (const [action, at] of pending.markExecuted(entries)) if (userActions.has(action)) userActionTimes.push(at);
+      for (const [action, at] of pending.markExecuted(entries)) {
+        const input = inputOf.get(action);
+        if (input !== undefined) inputs.push({ ...input, at });
+      }
     },
     waiting: pending.waiting,
     unexecuted: pending.unexecuted,

@@ -23,8 +23,6 @@ const TYPING_WAIT_MS = 10_000;
 
 export interface Clock {
   speed: Speed;
-  /** Again is playing up to this virtual time (infinite: up to live), at half the automatic speed whatever `speed` is. */
-  replayUntil: number | undefined;
   /** The latest mode of the automatic speed; undefined at a fixed speed. */
   mode: SpeedMode | undefined;
   /** Current speed, in virtual seconds per real second. */
@@ -48,7 +46,6 @@ const INITIAL_SPEED = 1 / 50;
 export function createClock(): Clock {
   return {
     speed: 'auto',
-    replayUntil: undefined,
     mode: undefined,
     factor: INITIAL_SPEED,
     slowest: INITIAL_SPEED,
@@ -59,8 +56,17 @@ export function createClock(): Clock {
   };
 }
 
-function isAutomatic({ speed, replayUntil }: Clock): boolean {
-  return speed === 'auto' || replayUntil !== undefined;
+function isAutomatic({ speed }: Clock): boolean {
+  return speed === 'auto';
+}
+
+/** Real ms since the previous frame, up to a limit. */
+export function frameDuration(clock: Clock, nowMs: number): number {
+  // A frame's timestamp can be earlier than that of a `passTime` call made between frames.
+  const last = clock.lastFrame ?? nowMs;
+  clock.lastFrame = Math.max(last, nowMs);
+  clock.typingWaitMs = Math.max(0, clock.typingWaitMs - (clock.lastFrame - last));
+  return Math.min(MAX_FRAME_MS, clock.lastFrame - last);
 }
 
 /**
@@ -69,11 +75,7 @@ function isAutomatic({ speed, replayUntil }: Clock): boolean {
  * @param hasStopAhead playback will pause at an annotation, so the user needs no time to act before that
  */
 export function frameBudget(clock: Clock, nowMs: number, frame: Frame, hasStopAhead = false, waits?: Waits): number {
-  // A frame's timestamp can be earlier than that of a `passTime` call made between frames.
-  const last = clock.lastFrame ?? nowMs;
-  const elapsed = Math.max(0, Math.min(MAX_FRAME_MS, nowMs - last));
-  clock.lastFrame = Math.max(last, nowMs);
-  clock.typingWaitMs = Math.max(0, clock.typingWaitMs - (clock.lastFrame - last));
+  const elapsed = frameDuration(clock, nowMs);
   const cutOff = isAutomatic(clock) && !hasStopAhead ? cutOffLeaderOf(frame) : undefined;
   clock.cutOffMs = cutOff === undefined ? 0 : clock.cutOffMs + elapsed;
   if (clock.typingWaitMs > 0) return 0;
@@ -97,21 +99,14 @@ export function brake(clock: Clock): void {
   if (isAutomatic(clock)) clock.factor = Math.min(clock.factor, clock.slowest);
 }
 
-/** Starts or ends Again's replay. */
-export function setReplay(clock: Clock, until: number | undefined): void {
-  clock.replayUntil = until;
-  if (until !== undefined) brake(clock);
-  else if (clock.speed !== 'auto') clock.factor = clock.speed;
-}
-
 /** Starts the wait for the next keystroke, or ends it. A fixed speed never waits. */
 export function setTyping(clock: Clock, isTyping: boolean): void {
   clock.typingWaitMs = isTyping && clock.speed === 'auto' ? TYPING_WAIT_MS : 0;
 }
 
 /** The speed rounded for display, such as 1/12 or 1.5. It changes in steps even while the clock eases smoothly. */
-export function displayFactor(clock: Clock): number {
-  return clock.factor < 1 ? 1 / Math.round(1 / clock.factor) : Math.round(clock.factor * 10) / 10;
+export function displayFactor({ factor }: Pick<Clock, 'factor'>): number {
+  return factor < 1 ? 1 / Math.round(1 / factor) : Math.round(factor * 10) / 10;
 }
 
 /** Call on pause: the next frame does not count the paused time. */
@@ -122,10 +117,9 @@ export function resetFrameTiming(clock: Clock): void {
 
 function setFactor(clock: Clock, frame: Frame, elapsed: number, limit: number): void {
   clock.slowest = autoSpeedOf('decide', frame.timing);
-  if (clock.speed !== 'auto' && clock.replayUntil === undefined) clock.factor = clock.speed;
+  if (clock.speed !== 'auto') clock.factor = clock.speed;
   if (clock.mode === undefined) return;
-  const share = clock.replayUntil !== undefined && clock.mode !== 'idle' ? 1 / 2 : 1;
-  const target = Math.min(share * autoSpeedOf(clock.mode, frame.timing), limit);
+  const target = Math.min(autoSpeedOf(clock.mode, frame.timing), limit);
   if (target <= clock.factor) clock.factor = target;
   else {
     const eased = clock.factor * (target / clock.factor) ** Math.min(1, elapsed / EASE_MS);

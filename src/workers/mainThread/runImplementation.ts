@@ -228,7 +228,7 @@ export function openPageRun(
   function passTime(nowMs: number): void {
     const { atLive, playing, phase, isClockHeld } = state();
     hasSkippedFrame = playing && atLive && bus.isBusy();
-    if (!playing || isClockHeld || phase !== 'ready' || hasSkippedFrame) return;
+    if (!playing || isClockHeld || phase !== 'ready' || hasSkippedFrame || trace.continueReplay(nowMs)) return;
     if (atLive && !canAdvance()) {
       pause();
       return;
@@ -246,7 +246,10 @@ export function openPageRun(
     if (budget === 0) return;
     const goal = Math.min(stop, clampToDeadline(clock, before, before + budget, frameBuilder.frame));
     if (atLive) void advance(clampToNextWake(goal), waits.stopBefore(goal));
-    else trace.playTo(goal);
+    else {
+      seekTo(goal);
+      pauseAtMark(before);
+    }
   }
 
   async function releaseAndAdvance(goal: number, stop?: StopAt): Promise<void> {
@@ -326,7 +329,7 @@ export function openPageRun(
       trace.publisher.markJump();
       seekTo(recording.live);
     },
-    replayLastAction: () => trace.replay(actions.lastUserActionAt),
+    replayLastAction: () => trace.replay(actions.latestInputs),
     setSpeed(speed, isTemporary) {
       clock.speed = speed;
       setTyping(clock, false);

@@ -30,6 +30,8 @@ export interface StatePublisher {
   update(changes: Partial<RunState>): void;
   /** Publishes state changes immediately, and the frame at the next tick (immediately while paused or held). */
   publish(changes?: Partial<RunState>): void;
+  /** The same without throttling. */
+  publishNow(changes: Partial<RunState>): void;
   /** Withholds the frame until `work` has settled, so that a fast-forward does not render each of its steps. */
   withhold(work: () => Promise<void>): Promise<void>;
   isWithholding(): boolean;
@@ -93,6 +95,7 @@ export function createStatePublisher(
       return () => void listeners.delete(listener);
     },
     update,
+    publishNow,
     // While the run is opening, the frame is published without throttling.
     publish: (changes = {}) =>
       withholdCount > 0 || (state.playing && !state.isClockHeld && state.phase === 'ready') ? update(changes) : publishNow(changes),

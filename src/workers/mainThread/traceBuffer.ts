@@ -19,7 +19,8 @@ import {
 import type { Batch, MonitorUpdate } from '../shared/protocol.ts';
 import type { RunSetup } from '../shared/runSetup.ts';
 import { nextAnnotationTime, previousAnnotationTime } from './annotationStops.ts';
-import { type Clock, displayFactor, resetFrameTiming, setReplay, setTyping } from './playbackClock.ts';
+import { type Clock, displayFactor, frameDuration, resetFrameTiming, setTyping } from './playbackClock.ts';
+import { advanceReplay, planReplay, type Replay, type UserInput } from './replayPlan.ts';
 import type { RunLimit, RunState } from './run/playbackInterface.ts';
 import { createStatePublisher, type StatePublisher } from './statePublisher.ts';
 import { previousStepTime } from './stepTargets.ts';
@@ -36,10 +37,10 @@ export interface TraceBuffer {
   movePlayhead(time: number): void;
   /** Moves the playhead, clamped to the recorded range, and publishes the change. Ends a replay. */
   seekTo(time: number): void;
-  /** Plays forward in the past, and pauses at a mark or at the end of a replay. */
-  playTo(time: number): void;
-  /** Starts Again's replay, from the last action up to the playhead. Returns false if there is none. */
-  replay(lastActionAt: (time: number) => number | undefined): boolean;
+  /** Starts Again's replay, from the latest inputs up to the playhead. Returns false if there are none. */
+  replay(inputsUpTo: (time: number) => readonly UserInput[]): boolean;
+  /** Plays one animation frame of the replay, and pauses at a mark or at its end. Returns false if there is no replay. */
+  continueReplay(nowMs: number): boolean;
   pause(): void;
   /** Pauses, and goes to the previous decision, action or annotation. */
   stepBack(): void;
@@ -64,9 +65,10 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
   const frameBuilder = createFrameBuilder(recording, names);
   const history = createTimelineBuilder(members);
   let preview: { readonly base: Frame; readonly waiting: RunState['waiting']; readonly frame: Frame } | undefined;
-  function drawnFrameIn({ atLive, waiting }: RunState): Frame {
+  function drawnFrameIn({ atLive, waiting: held, previewed }: RunState): Frame {
     const base = frameBuilder.frame;
-    if (!atLive || waiting.length === 0) return base;
+    const waiting = atLive ? held : previewed;
+    if (!waiting?.length) return base;
     if (preview?.base !== base || preview.waiting !== waiting)
       preview = { base, waiting, frame: frameAfter(base, waiting.filter(isDrawnAtOnce)) };
     return preview.frame;
@@ -95,6 +97,7 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
   const { state } = publisher;
   let playhead = 0;
   let isStale = true;
+  let replay: Replay | undefined;
   /** The times of the violations at which playback has stopped. */
   const stops = new Set<number>();
   const openedAt = Math.min(setup.openAt, setup.place?.at ?? setup.openAt);
@@ -107,13 +110,25 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
 
   function pause(): void {
     resetFrameTiming(clock);
+    // A branch from here must have the faults that are drawn, so the playhead goes on to their instant.
+    if (replay !== undefined && state().previewed !== undefined) {
+      replay.index = replay.moments.findIndex(({ at }) => at > playhead);
+      show(playhead + 1);
+    }
     publisher.pause();
   }
 
-  function seekTo(time: number, replayUntil?: number): void {
-    if (replayUntil !== clock.replayUntil) setReplay(clock, replayUntil);
+  function seekTo(time: number): void {
+    replay = undefined;
+    show(time);
+  }
+
+  function show(time: number, { factor }: Pick<Clock, 'factor'> = clock): void {
     movePlayhead(Math.max(state().missing?.until ?? 0, Math.min(recording.live, time)));
-    publisher.publish({ atLive: playhead >= recording.live, factor: displayFactor(clock) });
+    const previewed = replay?.moments[replay.index]?.previewed;
+    const changes = { atLive: playhead >= recording.live, factor: displayFactor({ factor }), previewed };
+    if (previewed === state().previewed) publisher.publish(changes);
+    else publisher.publishNow(changes);
   }
 
   function limitOf({ isAtRowBudget, now }: Batch): RunLimit | undefined {
@@ -123,6 +138,12 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
 
   function pendingViolations(after: number): readonly number[] {
     return violationTimes(state().violations).filter((time) => time > after && !stops.has(time));
+  }
+
+  function nextStop(time: number): number {
+    const annotation = nextAnnotationTime(state().annotations.marks, time);
+    // A caption about a violation is 1 µs after it, and they share one stop.
+    return Math.min(annotation, ...pendingViolations(time).filter((violation) => violation !== annotation - 1));
   }
 
   function stopAtViolation(time: number | undefined): void {
@@ -163,25 +184,28 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
     },
     movePlayhead,
     seekTo,
-    playTo(time) {
-      const [before, until] = [playhead, clock.replayUntil];
-      if (until === undefined || time < Math.min(until, recording.live)) seekTo(time, until);
+    continueReplay(nowMs) {
+      if (replay === undefined) return false;
+      const before = playhead;
+      const step = advanceReplay(replay, frameBuilder.frame, frameDuration(clock, nowMs), nextStop(before));
+      if (step !== undefined && step.time < recording.live) show(step.time, step);
       else {
-        seekTo(until);
+        seekTo(replay.until);
         pause();
       }
       pauseAtMark(before);
+      return true;
     },
-    replay(lastActionAt) {
+    replay(inputsUpTo) {
       // An advance that is under way still moves live.
-      const until = clock.replayUntil ?? (state().atLive ? Number.POSITIVE_INFINITY : playhead);
-      const at = lastActionAt(until);
-      if (at === undefined) return false;
+      const until = state().atLive ? Number.POSITIVE_INFINITY : playhead;
+      const plan = replay ?? planReplay(inputsUpTo(until), frameBuilder.frame, until);
+      if (plan === undefined) return false;
       pause();
       setTyping(clock, false);
       publisher.markJump();
-      // The lead-in shows the cluster before the action.
-      seekTo(at - frameBuilder.frame.timing.slowestStep, until);
+      replay = { ...plan, index: 0, shownMs: 0 };
+      show(plan.moments[0]?.at ?? 0);
       publisher.update({ playing: true, isClockHeld: false });
       return true;
     },
@@ -192,11 +216,7 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
       const before = playhead - (atLive ? 1 : 0);
       seekTo(Math.max(previousAnnotationTime(annotations.marks, before), previousStepTime(history.timeline, recording, before)));
     },
-    nextStop(time) {
-      const annotation = nextAnnotationTime(state().annotations.marks, time);
-      // A caption about a violation is 1 µs after it, and they share one stop.
-      return Math.min(annotation, ...pendingViolations(time).filter((violation) => violation !== annotation - 1));
-    },
+    nextStop,
     applyFindings(update) {
       const known = violationTimes(state().violations);
       publisher.update(update);

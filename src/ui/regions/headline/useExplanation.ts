@@ -39,5 +39,5 @@ function explainRun(run: Run, isWithheld: boolean): Explanation {
 }
 
 function stampOf(run: Run): string {
-  return `${run.state().revision} ${Math.floor(run.playhead() / 100_000)}`;
+  return `${run.state().revision} ${run.state().previewed?.length} ${Math.floor(run.playhead() / 100_000)}`;
 }

@@ -42,6 +42,8 @@ export interface RunState {
   readonly hasUserAction?: boolean;
   /** Actions that were accepted while paused and run on play or step. */
   readonly waiting: readonly Action[];
+  /** During Again, the faults of the next instant that are drawn already. */
+  readonly previewed?: readonly Action[] | undefined;
   /** The time of the last fault that `schedule` has yet to perform. Undefined: there is none. */
   readonly scheduledUntil?: number | undefined;
   /** Members that threw: their message and stack. */
@@ -114,8 +116,8 @@ export interface RunPlayback {
   seek(time: number): void;
   backToLive(): void;
   /**
-   * Again: plays from just before the user's latest command or fault to the playhead, more slowly, and pauses. Until then, another call
-   * restarts the same span. Returns false if there is no such action before the playhead.
+   * Again: plays from just before the user's latest command or fault, or all of one pause, to the playhead, and pauses. Until then,
+   * another call restarts the same span. Returns false if there is no such action before the playhead.
    */
   replayLastAction(): boolean;
   /** @param isTemporary the page sets it for a while, so a branch does not inherit it */

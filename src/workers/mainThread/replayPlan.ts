@@ -1,0 +1,69 @@
+/** Times Again's replay: each action and each listed change gets at least a second, and the waits between them are shortened. */
+import type { Action, SimTime } from '../../sim/index.ts';
+import { autoSpeedOf, changeRowsOf, type Frame, speedModeOf } from '../../view/index.ts';
+
+/** The executed actions of one click or line. */
+export interface UserInput {
+  readonly at: SimTime;
+  readonly actions: readonly Action[];
+}
+
+interface Moment {
+  readonly at: SimTime;
+  /** Inputs that ran at one instant are shown one after another, as previews on the frame just before it. */
+  readonly previewed?: readonly Action[];
+}
+
+export interface Replay {
+  /** Infinite: up to live. */
+  readonly until: SimTime;
+  /** In order, from a lead-in before the first input to the end. */
+  readonly moments: readonly Moment[];
+  /** The index of the latest moment that was reached, and the real time since then. */
+  index: number;
+  shownMs: number;
+}
+
+/** The least real time from one moment to the next, and that of a wait between them. */
+const MOMENT_MS = 1_000;
+/** So many messages or fsyncs before and after a moment are not skipped: enough for an election with its pre-vote. */
+const CONTEXT_STEPS = 6;
+
+/** Undefined without inputs. @param end the frame at which the replay ends */
+export function planReplay(inputs: readonly UserInput[], end: Frame, until: SimTime): Replay | undefined {
+  const start = inputs[0]?.at;
+  if (start === undefined) return undefined;
+  const acted = inputs.map(({ at }, i): Moment => {
+    const previewed = inputs.slice(0, i + 1).flatMap((input) => (input.at === at ? input.actions : []));
+    return inputs[i + 1]?.at === at ? { at: at - 1, previewed } : { at };
+  });
+  const listed = changeRowsOf(end).rows.filter(
+    ({ type, at }) => at >= start && (type !== 'action' || !inputs.some((input) => input.at === at)),
+  );
+  const moments = [{ at: Math.max(0, start - end.timing.slowestStep) }, ...acted, ...listed, { at: end.time }];
+  return { until, moments: moments.sort((a, b) => a.at - b.at), index: 0, shownMs: 0 };
+}
+
+/** The playhead after this much real time, and the speed. Undefined at the end. @param stop a time that it does not pass */
+export function advanceReplay(
+  replay: Replay,
+  frame: Frame,
+  elapsedMs: number,
+  stop: SimTime,
+): { time: SimTime; factor: number } | undefined {
+  const [last, next] = [replay.moments[replay.index], replay.moments[replay.index + 1]];
+  if (last === undefined || next === undefined) return undefined;
+  const { time, timing } = frame;
+  const context = CONTEXT_STEPS * timing.slowestStep;
+  const isWaiting = time >= last.at + context && time < next.at - context;
+  const even = (next.at - last.at) / (1_000 * MOMENT_MS);
+  const slow = autoSpeedOf('decide', timing) / 2;
+  const factor = isWaiting ? even : speedModeOf(frame) === 'decide' ? slow : Math.max(slow, Math.min(even, 10 * slow));
+  const goal = Math.min(stop, time + Math.round(1_000 * elapsedMs * factor));
+  replay.shownMs += elapsedMs;
+  if (isWaiting) return { time: Math.min(goal, next.at - context), factor };
+  if (goal < next.at || replay.shownMs < MOMENT_MS) return { time: Math.max(time, Math.min(goal, next.at - 1)), factor };
+  replay.index++;
+  replay.shownMs = 0;
+  return { time: next.at, factor };
+}
