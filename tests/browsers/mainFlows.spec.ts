@@ -80,7 +80,7 @@ test('the main flows', async ({ tab, source }) => {
   await test.step('in a partition only the majority commits, and its value survives healing', async () => {
     await tab.click('[data-cluster-action="split"]');
     await expectInTime(tab, () => tab.texts('li[data-island]')).toHaveLength(2);
-    await tab.click('button', 'Console on each side');
+    await tab.click('button', 'Both sides');
     await expect.poll(() => tab.texts('[data-pane]')).toHaveLength(2);
     await expect.poll(() => tab.texts(`${ACTIVE_PANE} input:focus`)).toHaveLength(1);
     await tab.type('put color blue\nput color yellow\n');

@@ -1,6 +1,3 @@
-// The Store's details and the panels: their shortcuts, their past states, highlighting linked with the log, the
-// stage and the console, and accessibility in each layout.
-import { readFileSync } from 'node:fs';
 import { expect, type Page, type Route } from '@playwright/test';
 import { ZERO_ID } from '../../src/base/index.ts';
 import { defaultPut } from '../../src/console/program/defaultRequests.ts';
@@ -16,9 +13,7 @@ import {
   prompt,
   runLine,
   SECOND,
-  stageMember,
   typeLine,
-  waitForPrompt,
 } from './helpers.ts';
 import { openPanel, panel, panelButton, phoneTab, pressShortcut } from './navigation.ts';
 
@@ -243,39 +238,6 @@ test('a stopped member has no store to show, but its earlier state is available'
   await expect(panel(page, 'memberLog').getByRole('listitem').filter({ hasText: 'became leader' }).first()).toBeAttached();
   await inPage(page, (run, time) => run.seek(time - 1_000), before);
   await expect(keys.locator('[data-key="color"]')).toBeVisible();
-});
-
-test('the second demo of the teacher’s page: a watch lags with its member, and loses nothing', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await openPage(page, { firstVisit: true, presentation: true });
-  const guide = readFileSync('docs/guide/teach.md', 'utf8')
-    .split('## ')
-    .find((section) => section.startsWith('The second demo'));
-  const [watch = '', hold = '', putA = '', putB = '', release = ''] = (guide ?? '').split('`').filter((_, at) => at % 2 === 1);
-  const enter = async (line: string) => {
-    await typeLine(page, line);
-    await waitForPrompt(page);
-  };
-  const dots = (isDelivered: boolean) => store(page).locator(`[data-bar] [data-delivered="${isDelivered}"]`);
-  const printed = page.getByRole('log').first().locator('[data-kind="stdout"]');
-
-  await page.getByRole('button', { name: 'Store', exact: true }).click();
-  await typeLine(page, watch);
-  await advanceBy(page, SECOND);
-  await page.getByRole('button', { name: 'Open a second console' }).first().click();
-  await expect(page.getByRole('log')).toHaveCount(2);
-  for (const line of [hold, putA, putB]) await enter(line);
-  await advanceBy(page, 20 * SECOND); // the class discusses
-  await expect(dots(false)).toHaveCount(2);
-  const revision = Number(await store(page).locator('[data-chart]').getAttribute('data-chart'));
-  await expect(stageMember(page, 1)).toContainText(`rev ${revision - 2}`);
-  await expect(printed).toHaveCount(0);
-
-  await enter(release);
-  await advanceBy(page, SECOND);
-  await expect(dots(true)).toHaveCount(2);
-  await expect(stageMember(page, 1)).toContainText(`rev ${revision}`);
-  await expect(printed).toHaveText(['PUT', '/app/a', '1', 'PUT', '/app/b', '2']);
 });
 
 test('debug lines of Raft and the server are shown on request', async ({ page }) => {

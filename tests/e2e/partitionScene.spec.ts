@@ -28,7 +28,7 @@ for (const [name, viewport, presentation] of [
 
     await actionButton(page, 'split').click();
     await advanceBy(page, 1_000);
-    await page.getByRole('button', { name: /Console on each side|Both sides/ }).click();
+    await page.getByRole('button', { name: 'Both sides' }).click();
     await expect(page.getByRole('textbox', { name: `etcdctl, n${leader}` })).toBeFocused();
     await expect(consoles.getByRole('tab', { name: /[AB]/ })).toHaveCount(2);
 

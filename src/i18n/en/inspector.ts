@@ -153,6 +153,7 @@ export const inspector = {
     faults: {
       label: 'Faults for this message',
       drop: 'Drop',
+      isOnlyCopy: 'The other copies are lost already.',
       deliverOnly: 'Deliver only this one',
       delay: (ms: number) => `Delay ${ms} ms`,
       duplicate: 'Duplicate',

@@ -275,6 +275,7 @@ export const stage = {
   },
   lost: 'dropped',
   effects: { held: 'held', delayed: 'delayed', duplicated: 'duplicate' },
+  inspectMessage: 'Inspect',
   clickToInspect: 'Click to inspect',
   flightRoute: (from: string, to: string, term: number) => `${from} → ${to}, term ${term}`,
 };

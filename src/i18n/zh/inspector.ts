@@ -110,6 +110,7 @@ export const inspector: typeof english = {
     faults: {
       label: '对这条消息注入故障',
       drop: '丢弃',
+      isOnlyCopy: '发往其他节点的消息都已丢失。',
       deliverOnly: '只送达这一条',
       delay: (ms) => `延迟 ${ms} ms`,
       duplicate: '重复',

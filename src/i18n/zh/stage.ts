@@ -247,6 +247,7 @@ export const stage: typeof english = {
   },
   lost: '已丢弃',
   effects: { held: '被扣留', delayed: '被延迟', duplicated: '重复消息' },
+  inspectMessage: '查看详情',
   clickToInspect: '点击查看详情',
   flightRoute: (from, to, term) => `${from} → ${to}，任期 ${term}`,
 };

@@ -48,6 +48,11 @@ export function isOffered(id: string, actions: ChallengeActions | undefined): bo
   return needed.some((kind) => actions.allowed.includes(kind));
 }
 
-export function isQuickActionOffered(id: QuickAction, actions: ChallengeActions | undefined): boolean {
+export function isQuickActionOffered(
+  id: QuickAction | 'startAll' | 'resume' | 'send',
+  actions: ChallengeActions | undefined,
+): boolean {
+  // A challenge has no name by which it could hide these.
+  if (id === 'startAll' || id === 'resume' || id === 'send') return actions === undefined;
   return isOffered(id, actions) && !actions?.hiddenActions?.includes(id);
 }

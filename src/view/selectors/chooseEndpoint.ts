@@ -31,7 +31,7 @@ export function betterEndpoint(frame: Frame, member: number, need: RequestRequir
     const anyLeader = leader ?? highestTermLeader(frame);
     return anyLeader === current ? undefined : anyLeader;
   }
-  const running = frame.members.filter((one) => one.isVoter && one.health === 'up');
+  const running = frame.members.filter((one) => one.isVoter && one.health === 'up' && !frame.faults.paused.includes(one.ordinal));
   const serving = running.filter((one) => (leader === undefined ? canLead(frame, one) : reaches(frame, one, leader)));
   const acceptsAt = (one: MemberFrame) =>
     Math.max(frame.time, memberAcceptsReconfigAt(frame, one, need) ?? Number.POSITIVE_INFINITY);

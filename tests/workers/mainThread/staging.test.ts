@@ -2,14 +2,16 @@
 /** Pending faults in the drawn frame, the held clock, and Again, with the page's consoles and simulated animation frames. */
 import { describe, expect, it, vi } from 'vitest';
 import { freshScenario, MILLISECOND, SECOND } from '../../../src/sim/index.ts';
+import { sendEntry } from '../../../src/ui/core/actions/sendEntry.ts';
 import { createAppServices } from '../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
+import { changeRowsOf } from '../../../src/view/index.ts';
 import { openInlineRun } from '../../ui/inlineRun.ts';
 import { consolesOf } from '../../ui/learn/tutorial/inlineApp.ts';
 
 function open() {
   vi.stubGlobal('requestAnimationFrame', () => 0);
-  const run = openInlineRun(freshScenario(5, 1), [], 4 * SECOND);
+  const run = openInlineRun(freshScenario(5, 1), [], 4 * SECOND, { actsAtOnce: false });
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   const { submit, shell } = consolesOf(app).getState();
   let nowMs = 0;
@@ -42,6 +44,32 @@ describe('while paused', () => {
     expect(run.journal()).toEqual([]);
   });
 
+  it.each(['stop', 'pause', 'isolate'] as const)('Put a key avoids the console’s member after %s', (fault) => {
+    const { app, run, leader } = open();
+    const [member, submit] = [(leader % 5) + 1, vi.fn()];
+    app.pageState.getState().setPrompt({ focus() {}, fill() {}, activateIdle: () => member, submit });
+    app.actions[fault](member);
+    app.actions.putNext();
+    expect(run.journal()).toEqual([]);
+    expect(submit.mock.lastCall?.[0]).toMatch(`--endpoints=n${leader}:2379 put`);
+  });
+
+  it('Crash all and Start all are one step each, and skip the members that need none', () => {
+    const { app, run } = open();
+    const waiting = () =>
+      run
+        .state()
+        .waiting.map((action) => ('member' in action ? `${action.type[0]}${action.member}` : ''))
+        .join(' ');
+    app.actions.stop(2);
+    app.actions.crashAll();
+    app.actions.start(3);
+    app.actions.startAll();
+    expect(waiting()).toBe('c2 c1 c3 c4 c5 r3 r1 r2 r4 r5');
+    for (let i = 0; i < 3; i++) app.actions.undo();
+    expect(waiting()).toBe('c2');
+  });
+
   it('a start waits for Play', () => {
     const { app, run } = open();
     app.actions.stop(2);
@@ -65,7 +93,7 @@ it('a held clock stands still at a fixed speed, and runs its faults afterwards',
 });
 
 describe('Again', () => {
-  it('replays a put at half the automatic speed and the idle time at its own, pauses at live, and repeats', async () => {
+  it('replays a put at half the automatic speed, pauses at live, and repeats', async () => {
     const { run, submit, animate } = open();
     expect(run.replayLastAction()).toBe(false);
     run.setSpeed(1);
@@ -79,10 +107,62 @@ describe('Again', () => {
       run.replayLastAction();
       expect(run.playhead()).toBe(from);
       const speeds = await animate(30);
-      expect([Math.min(...speeds), Math.max(...speeds.slice(0, -1))]).toEqual([1 / 100, 1 / 10]);
+      expect(Math.min(...speeds)).toBe(1 / 100);
       expect([run.playhead(), run.live()]).toEqual([live, live]);
       expect(run.state()).toMatchObject({ playing: false, atLive: true, speed: 1, factor: 1 });
     }
+  });
+
+  /** A put, and a few steps later two faults at one instant; then a minute of playback. */
+  async function stage() {
+    const page = open();
+    const { app, run, submit, animate, leader } = page;
+    submit(1, 'put a 1');
+    await sendEntry(run);
+    app.actions.stop(leader);
+    app.actions.inject({ type: 'timeoutFirst', member: (leader % 5) + 1 });
+    run.setSpeed(10);
+    run.play();
+    await animate(6);
+    return page;
+  }
+
+  it('covers one pause, gives each row of the list a second, and shortens the waits', async () => {
+    const { run, animate } = await stage();
+    const rowsOf = () => changeRowsOf(run.publishedFrame()).rows.filter(({ at }) => at >= 4 * SECOND);
+    const times = [...new Set(rowsOf().map(({ at }) => at))];
+    expect(times.length).toBeGreaterThan(3);
+    run.replayLastAction();
+    const frames = [];
+    for (; run.state().playing; await animate(0.05))
+      frames.push({
+        actions: rowsOf().filter(({ type }) => type === 'action').length,
+        at: times.findLast((at) => at <= run.playhead()),
+      });
+    for (const count of [0, 1, 2, 3]) expect(frames.filter(({ actions }) => actions === count).length).toBeGreaterThanOrEqual(20);
+    for (const time of times) expect(frames.filter(({ at }) => at === time).length).toBeGreaterThanOrEqual(20);
+    expect(frames.length / 20).toBeLessThan(25);
+  });
+
+  it('paused between the faults of one instant, goes on to that instant', async () => {
+    const { run, animate, leader } = await stage();
+    const healths = () => [run.drawnFrame(), run.frame()].map(({ members }) => members[leader - 1]?.health);
+    run.replayLastAction();
+    while (healths()[0] === 'up') await animate(0.05);
+    expect(healths()).toEqual(['stopped', 'up']);
+    run.pause();
+    expect(healths()).toEqual(['stopped', 'stopped']);
+  });
+
+  it('leaves out an earlier pause', async () => {
+    const { app, run, animate, leader } = await stage();
+    run.pause();
+    const at = run.live();
+    app.actions.start(leader);
+    run.play();
+    await animate(0.2);
+    run.replayLastAction();
+    expect(run.playhead()).toBe(at - run.frame().timing.slowestStep);
   });
 
   it('ends where the playhead was in the past', async () => {

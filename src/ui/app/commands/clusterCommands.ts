@@ -1,8 +1,9 @@
 /** The commands that act on the current cluster, taken from the quick actions and from the menus of members and links. */
-import { frameAfter, isPresent, type MemberFrame } from '../../../view/index.ts';
+import { isPresent, type MemberFrame } from '../../../view/index.ts';
 import { isOffered, isQuickActionOffered } from '../../core/offeredActions.ts';
+import { frameAfterPending } from '../../core/run/frameAfterPending.ts';
 import { actionBarItems } from '../../regions/headline/actionBarItems.ts';
-import { labelOf, press } from '../../regions/headline/QuickActions.tsx';
+import { press, textsOf } from '../../regions/headline/QuickActions.tsx';
 import type { StageMenuItem } from '../../regions/stage/menus/MenuPopover.tsx';
 import { linkMenuItems, type MemberMenuContext, memberMenuItems } from '../../regions/stage/menus/menuItems.ts';
 import type { PageCommand, PageCommandContext } from './command.ts';
@@ -12,18 +13,18 @@ export function quickActionCommands({ app, messages }: PageCommandContext): read
   const items = actionBarItems(app.runs.getState().run.drawnFrame()).filter(({ type }) =>
     isQuickActionOffered(type, challengeActions),
   );
-  // Starting a member is one of that member's commands.
+  // Starting or resuming a member is one of that member's commands.
   return items
-    .filter((item) => item.type !== 'start' && (item.type !== 'stop' || item.member !== 0))
+    .filter((item) => item.type !== 'start' && item.type !== 'resume' && (item.type !== 'stop' || item.member !== 0))
     .map((item) => ({
       id: item.type,
-      text: labelOf(messages, item),
+      text: textsOf(messages, item)[0],
       run: () => {
         // Cutting continues on the stage.
         app.arrangement.dispatch(
           item.type === 'cut' ? { type: 'showRegion', region: 'stage' } : { type: 'set', phoneTab: 'stage' },
         );
-        press(item, app.actions, app.stageTool.getState());
+        press(item, app);
       },
     }));
 }
@@ -55,8 +56,7 @@ function menuContextOf({ app, messages }: PageCommandContext): MemberMenuContext
   const { run } = app.runs.getState();
   const { prompt, followedKey } = app.pageState.getState();
   const { actions, inspect } = app;
-  const { atLive, waiting } = run.state();
-  const frame = frameAfter(run.frame(), atLive ? waiting : []);
+  const frame = frameAfterPending(run);
   return { frame, messages: messages.stage, actions, run, prompt, followedKey, inspect, onDone: () => {} };
 }
 

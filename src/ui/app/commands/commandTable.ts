@@ -77,6 +77,7 @@ const cluster: CommandGroup = (context) => {
         { id: 'addMember', text: stage.addMember, note, run: () => actions.addMember(false) },
         ...MEMBER_CHANGES.map((id) => submenu(id, text.memberChanges[id], memberCommands(context, id))),
       ]),
+      !app.pageState.getState().challengeActions && { id: 'crashAll', text: chrome.crashAll, run: () => actions.crashAll() },
       chaos(context),
       workload(context),
       thisCopy().isSite && realClients(context),

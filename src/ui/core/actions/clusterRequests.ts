@@ -9,6 +9,7 @@ import { betterEndpoint, freeSlot, type RequestRequirement, reconfigAllowedAt } 
 import type { Action, Run } from '../../../workers/index.ts';
 import { formatClock } from '../format/formatTime.ts';
 import type { Scheduler } from '../rendering/frameScheduler.ts';
+import { frameAfterPending } from '../run/frameAfterPending.ts';
 import type { PageStateStore } from '../stores/pageState.ts';
 import type { LocalizedText } from '../stores/toasts.ts';
 import { nextPutLine } from './nextPutValue.ts';
@@ -79,7 +80,7 @@ export function createClusterRequests({
       queued?.push(() => submitToConsole(line, need, onFailed));
       return;
     }
-    const other = betterEndpoint(run().frame(), prompt.activateIdle(), need);
+    const other = betterEndpoint(frameAfterPending(run()), prompt.activateIdle(), need);
     prompt.submit(other === undefined ? line : `--endpoints=${other.name}:2379 ${line}`, onFailed);
     scheduler.wake();
   }
@@ -111,7 +112,7 @@ export function createClusterRequests({
 
   /** The endpoint to try first, regardless of the console's endpoint. */
   function bestEndpointsFor(need: RequestRequirement): readonly string[] {
-    const best = betterEndpoint(run().frame(), 0, need);
+    const best = betterEndpoint(frameAfterPending(run()), 0, need);
     return best === undefined ? [] : [`${best.name}:2379`];
   }
 

@@ -5,13 +5,16 @@ import {
   cutState,
   describeFault,
   isCut,
+  isPresent,
   linksWithRules,
+  type MemberFrame,
   type MessageDetails,
   presentOrdinals,
   singleMessageFault,
   undoFault,
 } from '../../../view/index.ts';
 import { type Fault, type Links, MIDDLE_LINE, type Run, sitesOf } from '../../../workers/index.ts';
+import { frameAfterPending } from '../run/frameAfterPending.ts';
 import { allLinks, bothWays, causesPartition, linksOf, pendingOnLink } from '../run/linkLists.ts';
 import { leaderSideOf } from '../run/partitionSides.ts';
 import { isAlone, movableSides } from '../run/seats.ts';
@@ -23,11 +26,18 @@ import type { Dispatcher, UndoCaveat } from './dispatcher.ts';
 /** Latency of a link that the user slows down, µs: far more than usual, but less than an election timeout. */
 export const SLOW_LATENCY = 200_000;
 
+export function isStartable(member: MemberFrame): boolean {
+  return member.health !== 'up' && !member.isDestroyed && isPresent(member);
+}
+
 interface MemberActions {
   /** Crashes a member's process, like `kill -9`. */
   stop(member: number): void;
   /** Restarts it from its disk. */
   start(member: number): void;
+  /** A power cut: crashes every running member at one instant. */
+  crashAll(): void;
+  startAll(): void;
   /** Suspends a member's process, like `kill -STOP`. */
   pause(member: number): void;
   /** Resumes it with its memory intact. */
@@ -108,7 +118,14 @@ export function createFaultActions(dispatcher: Dispatcher, stageTool: StageToolS
 }
 
 function memberActions({ run, name, inject, toastOf, dispatch }: Injector): MemberActions {
+  function injectEach(type: 'crash' | 'restart', isTarget: (member: MemberFrame) => boolean, caveat: UndoCaveat): void {
+    const targets = frameAfterPending(run()).members.filter(isTarget);
+    const [first, ...rest] = targets.map(({ ordinal }): Fault => ({ type, member: ordinal }));
+    if (first !== undefined) inject([first, ...rest], caveat, { text: ({ chrome }) => chrome.doneToAll[type] });
+  }
   return {
+    crashAll: () => injectEach('crash', ({ health }) => health === 'up', 'memory'),
+    startAll: () => injectEach('restart', isStartable, 'since'),
     stop(member) {
       const isLeader = run().drawnFrame().members[member - 1]?.role === 'leader';
       inject([{ type: 'crash', member }], isLeader ? 'lead' : 'memory');

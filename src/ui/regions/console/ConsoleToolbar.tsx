@@ -1,7 +1,7 @@
 /** The buttons that act on the whole console: a console on each side, Go code, split, the layout's own, and collapse. */
 
 import { Button, IconButton } from '../../components/Button.tsx';
-import { Bar, type BarItem, FullForm, ShortForm } from '../../components/bar/Bar.tsx';
+import { Bar, type BarItem, FullForm } from '../../components/bar/Bar.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useSettings } from '../../core/hooks.ts';
 import { plainItem } from '../../core/menuItem.ts';
@@ -37,14 +37,12 @@ export function ConsoleToolbar({ tools, open, isSplit, onOpenSides, hasSides, on
 
   const sides = onOpenSides && {
     id: 'sides',
-    shortenAt: 0,
     // An open console's tabs can scroll instead.
     hideAt: open ? undefined : 7,
     menuItems: () => [plainItem('sides', messages.sides, onOpenSides)],
     content: (
-      <Button kind="primary" data-action="side-consoles" onClick={onOpenSides}>
-        <FullForm>{isTouch ? messages.sidesShort : messages.sides}</FullForm>
-        <ShortForm>{messages.sidesShort}</ShortForm>
+      <Button kind="primary" data-action="side-consoles" title={messages.sides} onClick={onOpenSides}>
+        {messages.sidesShort}
       </Button>
     ),
   };

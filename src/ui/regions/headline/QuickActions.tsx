@@ -7,19 +7,18 @@ import type { Site } from '../../../workers/index.ts';
 import { Bar, type BarItem, FullForm, ShortForm } from '../../components/bar/Bar.tsx';
 import { ActionBarIcon } from '../../components/Icon.tsx';
 import { StableLabel } from '../../components/StableLabel.tsx';
-import type { AppActions } from '../../core/actions/appActions.ts';
-import { useApp, useMessages } from '../../core/appContext.tsx';
+import { pendingWriteOf, sendEntry } from '../../core/actions/sendEntry.ts';
+import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
 import { useActivity, useFrame, useIsStarting, usePageState, useRunState, useSites, useStageTool } from '../../core/hooks.ts';
 import { plainItem } from '../../core/menuItem.ts';
 import { isQuickActionOffered } from '../../core/offeredActions.ts';
-import type { StageToolState } from '../../core/stores/stageTool.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { type ActionBarItem, actionBarItems, slotOf, undoesFault } from './actionBarItems.ts';
 import { FaultsButton } from './FaultsButton.tsx';
 import styles from './QuickActions.module.css';
 
-/** The first to move into the menu. A button that undoes a fault stays. */
-const HIDING_ORDER: readonly ActionBarItem['type'][] = ['cut', 'split', 'put', 'stop'];
+/** The first to move into the menu. Heal and Start stay. */
+const HIDING_ORDER: readonly ActionBarItem['type'][] = ['cut', 'split', 'put', 'stop', 'resume', 'startAll'];
 
 interface QuickActionsProps {
   /** `start` and `end`: the edge at which the bar is anchored. Buttons come and go at the other one. `tiles` are for a finger. */
@@ -39,16 +38,17 @@ export const QuickActions = memo(function QuickActions({ form }: QuickActionsPro
   const offered = usePageState((page) => page.challengeActions);
   // In Simple, a verdict adds no button that would move another one under the pointer.
   const challenge = useRunState(({ annotations }) => (drawn.panels ? undefined : annotations.challenge));
-  const items = useFrame(actionBarItems, sameItems).filter((item) =>
+  const hasPendingWrite = useRunState(({ waiting, playing }) => !playing && pendingWriteOf(waiting) !== undefined) && atLive;
+  const items = useFrame((frame) => actionBarItems(frame, hasPendingWrite && !isInLesson), sameItems).filter((item) =>
     isQuickActionOffered(item.type, undoesFault(item) ? offered : (offered ?? challenge)),
   );
-  const isExtra = (item: ActionBarItem) => undoesFault(item) && slotOf(item) !== 'split';
+  const isExtra = (item: ActionBarItem) => item.type === 'send' || (undoesFault(item) && slotOf(item) !== 'split');
 
   function barItemOf(item: ActionBarItem): BarItem {
     const isDisabled = item.type === 'stop' && item.member === 0;
-    const [label, shortLabel] = [labelOf(messages, item), shortLabelOf(messages, item)];
+    const [label, title, shortLabel = label] = textsOf(messages, item, site);
     const rank = HIDING_ORDER.indexOf(item.type);
-    const choose = () => isDisabled || press(item, app.actions, app.stageTool.getState());
+    const choose = () => isDisabled || press(item, app);
     const disabledReason = isDisabled ? messages.chrome.noLeader : undefined;
     return {
       id: slotOf(item),
@@ -61,16 +61,16 @@ export const QuickActions = memo(function QuickActions({ form }: QuickActionsPro
           type="button"
           className={styles.button}
           data-cluster-action={item.type}
-          data-member={item.type === 'stop' || item.type === 'start' ? item.member : undefined}
+          data-member={'member' in item ? item.member : undefined}
           data-undoes-fault={undoesFault(item)}
           data-primary={(undoesFault(item) && !isInLesson) || undefined}
-          data-tone={item.type === 'put' || undoesFault(item) ? 'neutral' : 'fault'}
+          data-tone={['stop', 'cut', 'split'].includes(item.type) ? 'fault' : 'neutral'}
           aria-pressed={item.type === 'cut' ? mode === 'cut' : undefined}
           aria-disabled={isDisabled}
-          title={disabledReason ?? titleOf(messages, item, site)}
+          title={disabledReason ?? title}
           onClick={choose}
         >
-          <ActionBarIcon name={item.type} />
+          <ActionBarIcon name={item.type === 'startAll' ? 'start' : item.type} />
           {form === 'tiles' ? (
             <span>{shortLabel}</span>
           ) : (
@@ -105,53 +105,47 @@ export const QuickActions = memo(function QuickActions({ form }: QuickActionsPro
       data-past={!atLive}
       menuName="moreActions"
       menuSubject={messages.chrome.quickActions}
-      items={form === 'end' ? [...extras, ...fixed] : [...fixed, ...extras]}
+      items={form === 'end' ? [...extras.toReversed(), ...fixed] : [...fixed, ...extras]}
     />
   );
 });
 
-export function press(item: ActionBarItem, actions: AppActions, modes: StageToolState): void {
-  switch (item.type) {
-    case 'heal':
-      modes.leave();
-      actions.healAll();
-      return;
-    case 'start':
-      modes.leave();
-      actions.start(item.member);
-      return;
-    case 'stop':
-      modes.leave();
-      actions.stop(item.member);
-      return;
-    case 'put':
-      modes.leave();
-      actions.putNext();
-      return;
-    case 'cut':
-      if (modes.mode === 'cut') modes.leave();
-      else modes.enter('cut');
-      return;
-    case 'split':
-      modes.leave();
-      actions.partition();
-  }
+export function press(item: ActionBarItem, { actions, stageTool, runs }: AppServices): void {
+  const { mode, enter } = stageTool.getState();
+  enter(item.type === 'cut' && mode !== 'cut' ? 'cut' : 'none');
+  if ('member' in item) actions[item.type](item.member);
+  else if (item.type === 'send') void sendEntry(runs.getState().run);
+  else if (item.type !== 'cut') actions[ACTIONS[item.type]]();
 }
 
-export function labelOf({ chrome }: Messages, item: ActionBarItem): string {
+const ACTIONS = { heal: 'healAll', startAll: 'startAll', put: 'putNext', split: 'partition' } as const;
+
+export function textsOf(
+  { chrome, stage }: Messages,
+  item: ActionBarItem,
+  site?: Site,
+): readonly [label: string, title: string, short?: string] {
   switch (item.type) {
     case 'heal':
-      return chrome.heal[item.what];
+      return [chrome.heal[item.what], chrome.healTitle, chrome.healShort];
     case 'start':
-      return chrome.start(item.name);
-    case 'stop':
-      return item.named ? chrome.crashNamedLeader(item.name) : chrome.crashLeader;
+      return [chrome.start(item.name), chrome.startTitle];
+    case 'startAll':
+      return [chrome.startAll, chrome.startTitle];
+    case 'resume':
+      return [stage.resume(item.name), chrome.resumeTitle];
+    case 'stop': {
+      const short = item.member === 0 ? chrome.crashShort : chrome.stop(item.name);
+      return [item.named ? chrome.crashNamedLeader(item.name) : chrome.crashLeader, chrome.crashTitle, short];
+    }
     case 'cut':
-      return chrome.cutLink;
+      return [chrome.cutLink, chrome.cutTitle, chrome.cutShort];
     case 'split':
-      return chrome.partition;
+      return [chrome.partition, chrome.partitionTitle(site?.kind)];
     case 'put':
-      return chrome.putKey;
+      return [chrome.putKey, chrome.putTitle, chrome.putShort];
+    case 'send':
+      return [chrome.sendEntry, chrome.sendEntryTitle];
   }
 }
 
@@ -160,41 +154,7 @@ function slotLabelsOf(messages: Messages, item: ActionBarItem): readonly string[
   const { chrome } = messages;
   if (slotOf(item) === 'split') return [chrome.partition, chrome.heal.split];
   if (item.type === 'heal') return [chrome.heal.link, chrome.heal.links];
-  return [item.type === 'stop' ? chrome.crashLeader : labelOf(messages, item)];
-}
-
-function shortLabelOf({ chrome }: Messages, item: ActionBarItem): string {
-  switch (item.type) {
-    case 'heal':
-      return chrome.healShort;
-    case 'start':
-      return chrome.start(item.name);
-    case 'stop':
-      return item.member === 0 ? chrome.crashShort : chrome.stop(item.name);
-    case 'cut':
-      return chrome.cutShort;
-    case 'split':
-      return chrome.partition;
-    case 'put':
-      return chrome.putShort;
-  }
-}
-
-function titleOf({ chrome }: Messages, item: ActionBarItem, site: Site | undefined): string {
-  switch (item.type) {
-    case 'heal':
-      return chrome.healTitle;
-    case 'start':
-      return chrome.startTitle;
-    case 'stop':
-      return chrome.crashTitle;
-    case 'cut':
-      return chrome.cutTitle;
-    case 'split':
-      return chrome.partitionTitle(site?.kind);
-    case 'put':
-      return chrome.putTitle;
-  }
+  return [item.type === 'stop' ? chrome.crashLeader : textsOf(messages, item)[0]];
 }
 
 function sameItems(a: readonly ActionBarItem[], b: readonly ActionBarItem[]): boolean {

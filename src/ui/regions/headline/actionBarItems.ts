@@ -1,22 +1,22 @@
 /** Chooses and orders the quick actions, as a pure function of the frame. Each keeps its place, whatever the faults. */
-import { cutPairs, type Frame, isPresent, type MemberFrame, presentOrdinals } from '../../../view/index.ts';
+import { cutPairs, type Frame, presentOrdinals } from '../../../view/index.ts';
+import { isStartable } from '../../core/actions/faultActions.ts';
 
 export type ActionBarItem =
   | { readonly type: 'heal'; readonly what: 'split' | 'link' | 'links' }
-  | { readonly type: 'start'; readonly member: number; readonly name: string }
+  | { readonly type: 'start' | 'resume'; readonly member: number; readonly name: string }
   /** `named`: there are two leaders, so the label must name one. `member` is 0 if there is no leader. */
   | { readonly type: 'stop'; readonly member: number; readonly name: string; readonly named: boolean }
-  | { readonly type: 'cut' }
-  | { readonly type: 'split' }
-  | { readonly type: 'put' };
+  | { readonly type: 'cut' | 'split' | 'put' | 'startAll' | 'send' };
 
-/** Of several crashed members, the start button targets the most recent one. */
-export function actionBarItems(frame: Frame): readonly ActionBarItem[] {
+/** Of several crashed members, the start button targets the most recent one. @param hasPendingWrite one waits for Play */
+export function actionBarItems(frame: Frame, hasPendingWrite = false): readonly ActionBarItem[] {
   const count = presentOrdinals(frame).length;
   const items: ActionBarItem[] = [];
   const pairs = cutPairs(frame);
   const hasRules = frame.faults.rules.length > 0;
-  const stopped = lastStopped(frame.members);
+  const [stopped, ...others] = frame.members.filter(isStartable).sort((a, b) => b.since - a.since);
+  const paused = frame.members[(frame.faults.paused.at(-1) ?? 0) - 1];
   const leaders = frame.members.filter((member) => member.health === 'up' && member.role === 'leader');
   const leader = leaders.sort((a, b) => b.term - a.term)[0];
   items.push({ type: 'stop', member: leader?.ordinal ?? 0, name: leader?.name ?? '', named: leaders.length > 1 });
@@ -26,7 +26,10 @@ export function actionBarItems(frame: Frame): readonly ActionBarItem[] {
   else if (count > 2) items.push({ type: 'split' });
   items.push({ type: 'put' });
   if (stopped !== undefined) items.push({ type: 'start', member: stopped.ordinal, name: stopped.name });
+  if (others.length > 0) items.push({ type: 'startAll' });
+  if (paused !== undefined) items.push({ type: 'resume', member: paused.ordinal, name: paused.name });
   if (!isPartitioned && (pairs > 0 || hasRules)) items.push({ type: 'heal', what: pairs === 1 && !hasRules ? 'link' : 'links' });
+  if (hasPendingWrite && leader !== undefined && count > 1) items.push({ type: 'send' });
   return items;
 }
 
@@ -36,11 +39,5 @@ export function slotOf(item: ActionBarItem): ActionBarItem['type'] {
 }
 
 export function undoesFault(item: ActionBarItem): boolean {
-  return item.type === 'heal' || item.type === 'start';
-}
-
-function lastStopped(members: readonly MemberFrame[]): MemberFrame | undefined {
-  return members
-    .filter((member) => member.health !== 'up' && !member.isDestroyed && isPresent(member))
-    .sort((a, b) => b.since - a.since)[0];
+  return ['heal', 'start', 'startAll', 'resume'].includes(item.type);
 }

@@ -102,17 +102,18 @@ function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<St
   const { note, captions } = useSidesNote(layout, partitions.walls, partitions.captions, showsMoves);
   const isChoosing = useStageTool((state) => state.wallsBeforeMoves !== undefined);
   const wall = useWallDrag(layout, partitions.walls, moves);
-  const tip = useFlightTooltip(layout);
+  const tip = useFlightTooltip(layout, menus.setMessage);
   const pressTarget = useActionTarget();
   const { draft } = wall;
   const showsTooltip = tip.flight !== undefined || tip.clicked !== undefined;
-  const highlighted = tip.flight ?? (selected?.type === 'flight' ? selected.flight : 0);
+  const highlighted = menus.message?.flight.id ?? tip.flight ?? (selected?.type === 'flight' ? selected.flight : 0);
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: a click on the background closes menus, as Esc does
     // biome-ignore lint/a11y/noStaticElementInteractions: a drag draws a wall; the Partition button and the members' buttons do the same
     <div
       className={styles.cluster}
       data-tool={mode}
+      data-on-message={mode === 'none' && tip.flight !== undefined}
       data-past={!atLive}
       data-drawing={wall.draft !== undefined}
       title={atLive || !drawn.quickActions ? undefined : messages.past}
@@ -188,7 +189,7 @@ function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<St
       {drawn.quorum && <IslandLabels islands={partitions.islands} layout={layout} />}
       {note !== undefined && <SidesNote rect={note} fontSize={layout.fontSize} />}
       <ActionTarget layout={layout} />
-      {showsTooltip && wall.draft === undefined && (
+      {showsTooltip && menus.message === undefined && wall.draft === undefined && (
         <WithFrame>{(now) => <FlightTooltip tip={tip} frame={now} layout={layout} />}</WithFrame>
       )}
       <StageHint layout={layout} menus={menus} drawn={wall.draft} isHidden={showsTooltip || !drawn.quickActions} />

@@ -30,7 +30,7 @@ async function judgePress(id: string, action: QuickAction) {
   // Put a key types into the prompt, which is not mounted here.
   const { tabs, submit } = consolesOf(app).getState();
   if (action === 'put') submit(tabs[0]?.client ?? 1, nextPutLine(run, followedKey(run.frame()) ?? 'name'));
-  else press(item, app.actions, app.stageTool.getState());
+  else press(item, app);
   await pass(app, 3.5);
   expect(run.journal().length).toBeGreaterThan(countBefore);
   const { outcome, miss = -1 } = judgeChallenge(challenge, run.journal(), run.live());

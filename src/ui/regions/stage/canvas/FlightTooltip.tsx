@@ -1,10 +1,10 @@
-/** Pointer handling and tooltip for in-flight messages. The tooltip gives kind, sender, receiver and term; a click inspects. */
+/** Pointer handling and tooltip for in-flight messages. The tooltip gives kind, sender, receiver and term; a click inspects, or opens a menu. */
 import { type PointerEvent, useRef, useState } from 'react';
 import { type Flight, type Frame, toVoteRejection } from '../../../../view/index.ts';
 import { usePopups } from '../../../components/popups/usePopups.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useRun, useSelection } from '../../../core/hooks.ts';
-import { useHasInspector } from '../../../core/inspectorContext.ts';
+import { isSimpleView, useHasInspector } from '../../../core/inspectorContext.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { type FlightHit, hitTestFlights } from '../geometry/flightHitTest.ts';
 import { flightPosition, placeWalls } from '../geometry/flightPosition.ts';
@@ -26,33 +26,38 @@ interface FlightTooltipState {
   readonly click: () => boolean;
 }
 
-export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
+export function useFlightTooltip(layout: StageLayout, openMenu: (hit: FlightHit) => void): FlightTooltipState {
   const run = useRun();
   const drawn = useDrawn();
-  const { selection, arrangement, showDetails } = useApp();
+  const { selection, arrangement, settings, showDetails } = useApp();
   const hasInspector = useHasInspector();
   const [flight, setFlight] = useState<number | undefined>(undefined);
   const [clicked, setClicked] = useState<FlightHit | undefined>(undefined);
   const pressed = useRef<FlightHit | undefined>(undefined);
   const isSelected = useSelection(({ selected }) => selected?.type === 'flight' && selected.flight === clicked?.flight.id);
   const hitTest = (event: PointerEvent): FlightHit | undefined => {
-    if (!drawn.messageLabels || !drawn.terms) return undefined;
+    if (!(drawn.messageLabels && drawn.terms) && !isSimpleView(arrangement.getState())) return undefined;
     const rect = event.currentTarget.getBoundingClientRect();
     const hitRadius = event.pointerType === 'touch' ? Math.max(TOUCH_RADIUS, layout.glyph) : layout.glyph * 0.6;
     const point = { x: event.clientX - rect.left, y: event.clientY - rect.top };
     const { playing, factor } = run.state();
     const isInspecting = arrangement.getState().panels.includes('inspector');
     const lag = playing ? factor * 1000 * (isInspecting ? INSPECTING_LAG_MS : LAG_MS) : 0;
-    const frame = run.drawnFrame();
+    const { flights, walls } = run.drawnFrame();
+    const among = (isIncluded: (flight: Flight) => boolean) =>
+      hitTestFlights(
+        { flights: drawnFlights(flights, drawn).filter(isIncluded), walls, time: run.playhead() },
+        layout,
+        point,
+        hitRadius,
+        lag,
+      );
+    const isOn = (selector: string) => event.target instanceof Element && event.target.closest(selector) !== null;
+    if (isOn(CONTROLS_SELECTOR) || isOnScissors(event) || (playing && isOn('[data-offer]'))) return undefined;
     // Heartbeats cross every link all the time, so they would catch clicks that are meant to cut it.
-    const flights = playing && !isInspecting ? frame.flights.filter(({ kind }) => !kind.startsWith('heartbeat')) : frame.flights;
-    return hitTestFlights(
-      { flights: drawnFlights(flights, drawn), walls: frame.walls, time: run.playhead() },
-      layout,
-      point,
-      hitRadius,
-      lag,
-    );
+    const hasHeartbeats = (!playing || isInspecting) && !isOn('[data-offer]');
+    // Of messages that overlap, the one with entries is meant.
+    return among(({ kind }) => kind === 'append') ?? among(({ kind }) => hasHeartbeats || !kind.startsWith('heartbeat'));
   };
   /** During playback the scissors in the middle of a link take priority, since the user cannot avoid passing messages. */
   const isOnScissors = (event: PointerEvent): boolean => {
@@ -70,9 +75,7 @@ export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
     },
     leave: () => setFlight(undefined),
     press(event) {
-      // Members and controls take priority over messages.
-      const isOnControl = event.target instanceof Element && event.target.closest(CONTROLS_SELECTOR) !== null;
-      pressed.current = isOnControl || isOnScissors(event) ? undefined : hitTest(event);
+      pressed.current = hitTest(event);
     },
     click() {
       const hit = pressed.current;
@@ -80,8 +83,12 @@ export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
       setClicked(hit);
       if (hit === undefined) return false;
       const item = { type: 'flight', flight: hit.flight.id, sentAt: hit.flight.sentAt } as const;
-      if (hasInspector) showDetails(item);
-      else selection.getState().select(item);
+      const { viewMode, panels } = arrangement.getState();
+      const isShown = panels.includes('inspector') || panels.includes('rules');
+      if (!hasInspector) selection.getState().select(item);
+      // A panel would take the room of the log.
+      else if (!isShown && (viewMode === 'simple' || settings.getState().isPresentationMode)) openMenu(hit);
+      else showDetails(item);
       return true;
     },
   };
@@ -95,7 +102,8 @@ const LAG_MS = 200;
 const INSPECTING_LAG_MS = 500;
 /** Hit radius of the scissors in the middle of a link, px. */
 const SCISSORS_RADIUS = 16;
-const CONTROLS_SELECTOR = '[data-stage-member], [data-wall], [data-offer], button';
+/** These take priority over messages. */
+const CONTROLS_SELECTOR = '[data-stage-member], [data-wall], button';
 
 interface FlightTooltipProps {
   readonly tip: Pick<FlightTooltipState, 'flight' | 'clicked' | 'leave'>;

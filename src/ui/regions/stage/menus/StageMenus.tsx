@@ -1,15 +1,16 @@
-/** The menus of members and links. A lazy-loaded chunk, since they are not needed before the cluster is running. */
+/** The menus of members, links and messages. A lazy-loaded chunk, since they are not needed before the cluster is running. */
 
 import { useState } from 'react';
-import { type Frame, frameAfter } from '../../../../view/index.ts';
+import type { Frame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { isKeyboardFocus } from '../../../core/focusOrigin.ts';
 import { useFollowedKey } from '../../../core/followedKey.ts';
-import { useFrame, useFrameValue, usePageState, useRun, useRunState } from '../../../core/hooks.ts';
-import { useHasInspector } from '../../../core/inspectorContext.ts';
-import { useDrawn } from '../../../core/views/drawnContext.ts';
+import { useArrangement, useFrame, useFrameValue, usePageState, useRun, useRunState } from '../../../core/hooks.ts';
+import { isSimpleView, useHasInspector } from '../../../core/inspectorContext.ts';
+import { frameAfterPending } from '../../../core/run/frameAfterPending.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { MenuPopover } from './MenuPopover.tsx';
+import { MessageMenu } from './MessageMenu.tsx';
 import { linkMenuItems, membershipGateKey } from './menuItems.ts';
 import { heldRows, memberMenu, offeredItems } from './menuRows.ts';
 import type { LinkMenuTarget, Menus } from './useMenus.ts';
@@ -20,18 +21,18 @@ interface MenuProps {
 }
 
 export function StageMenus({ layout, menus }: MenuProps) {
-  const { link, selectedMember, isMemberMenuOpen, close } = menus;
+  const { link, message, setMessage, selectedMember, isMemberMenuOpen, close } = menus;
+  if (message !== undefined) return <MessageMenu key={message.flight.id} hit={message} onClose={() => setMessage(undefined)} />;
   if (link !== undefined) return <LinkMenu key={`${link.a}-${link.b}`} link={link} onClose={close} />;
   if (selectedMember === undefined || !isMemberMenuOpen) return undefined;
   return <MemberMenu key={selectedMember} ordinal={selectedMember} layout={layout} onClose={close} />;
 }
 
-/** The frame after the actions that wait for playback. They do not apply to the past. */
 function useMenuFrame(): Frame {
   const run = useRun();
   useFrame((frame) => frame);
-  const waiting = useRunState((state) => (state.atLive ? state.waiting : undefined));
-  return frameAfter(run.frame(), waiting ?? []);
+  useRunState((state) => (state.atLive ? state.waiting : undefined));
+  return frameAfterPending(run);
 }
 
 interface MemberMenuProps {
@@ -42,9 +43,9 @@ interface MemberMenuProps {
 
 function MemberMenu({ ordinal, layout, onClose }: MemberMenuProps) {
   const app = useApp();
-  const { panels } = useDrawn();
+  const mayInspect = useArrangement((shown) => shown.drawn.panels || isSimpleView(shown));
   const challenge = usePageState((page) => page.challengeActions);
-  const inspect = useHasInspector() && panels ? app.inspect : undefined;
+  const inspect = useHasInspector() && mayInspect ? app.inspect : undefined;
   const messages = useMessages().stage;
   const run = useRun();
   const followedKey = useFollowedKey();

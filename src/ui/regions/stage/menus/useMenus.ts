@@ -1,7 +1,8 @@
-/** Tracks which member or link menu is open on the stage, and restores the focus when it closes. */
+/** Tracks which menu of a member, link or message is open on the stage, and restores the focus when it closes. */
 import { useCallback, useMemo, useState } from 'react';
 import { useApp } from '../../../core/appContext.tsx';
 import { useSelection } from '../../../core/hooks.ts';
+import type { FlightHit } from '../geometry/flightHitTest.ts';
 import { isPlaced, memberPairs, type StageLayout } from '../geometry/layout.ts';
 import type { Point } from '../geometry/primitives.ts';
 import { type RovingFocus, useRovingFocus } from './useRovingFocus.ts';
@@ -17,6 +18,8 @@ export interface Menus {
   readonly links: RovingFocus;
   /** The link whose menu is open. */
   readonly link: LinkMenuTarget | undefined;
+  readonly message: FlightHit | undefined;
+  readonly setMessage: (hit: FlightHit | undefined) => void;
   /** Ordinal of the selected member. */
   readonly selectedMember: number | undefined;
   /** The selected member's menu is open. */
@@ -32,6 +35,7 @@ export function useMenus(layout: StageLayout): Menus {
   const { selection, arrangement } = useApp();
   const selected = useSelection((state) => state.selected);
   const [link, setLink] = useState<LinkMenuTarget | undefined>(undefined);
+  const [message, setMessage] = useState<FlightHit>();
   const [isMemberMenuOpen, setMemberMenuOpen] = useState(false);
   const ordinals = layout.members.map((place) => place.ordinal);
   const members = useRovingFocus(ordinals.join(' '));
@@ -77,7 +81,7 @@ export function useMenus(layout: StageLayout): Menus {
   );
   const selectedMember = selected?.type === 'member' && isPlaced(layout, selected.member) ? selected.member : undefined;
   return useMemo(
-    () => ({ members, links, link, selectedMember, isMemberMenuOpen, openMember, openLink, leaveLink, close }),
-    [members, links, link, selectedMember, isMemberMenuOpen, openMember, openLink, leaveLink, close],
+    () => ({ members, links, link, message, setMessage, selectedMember, isMemberMenuOpen, openMember, openLink, leaveLink, close }),
+    [members, links, link, message, selectedMember, isMemberMenuOpen, openMember, openLink, leaveLink, close],
   );
 }

@@ -1,0 +1,165 @@
+/** Plays the demos of the teacher's guide with its labels and commands. The page's own clock runs, and the tests only wait for what it shows. */
+import { readFileSync } from 'node:fs';
+import { expect as baseExpect, type Page } from '@playwright/test';
+import { progressOf } from '../../src/view/index.ts';
+import { test } from './fixtures.ts';
+import { advanceBy, inPage, leaderOf, openPage, prompt, ready, SECOND, stageMember, typeLine } from './helpers.ts';
+import { chooseEndpoint, chooseInMemberMenu, chooseMenuItem, menuButton, panel } from './navigation.ts';
+
+/** Slow motion on a busy machine takes long. */
+const expect = baseExpect.configure({ timeout: 120_000 });
+
+/** The bold labels and the commands in a demo's steps, in order. */
+function demo(name: string) {
+  const section =
+    readFileSync('docs/guide/teach.md', 'utf8')
+      .split('## ')
+      .find((text) => text.startsWith(`The ${name} demo`)) ?? '';
+  const words = [...section.slice(section.indexOf('\n1. ')).matchAll(/\*\*(.+?)\*\*|`(.+?)`/g)].map(
+    ([, label, line]) => label ?? line,
+  );
+  return () => words.shift() ?? 'the guide has no further step';
+}
+
+const press = (page: Page, label: string) =>
+  page
+    .getByRole('button', { name: new RegExp(`^${label}( Ctrl.*)?$`) })
+    .first()
+    .click();
+const values = (page: Page) => page.locator('[data-member-value]');
+const headline = (page: Page) => page.locator('[data-region="statement"]');
+
+/** Leaves the cluster playing, after its example put. */
+async function openForClass(page: Page, seed: number, view = 'Simple') {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openPage(page, { seed, presentation: true });
+  await advanceBy(page, SECOND);
+  await press(page, view);
+  await press(page, 'Play');
+}
+
+/** Clicks the entry on its way to this follower. */
+async function clickEntry(page: Page, follower: number) {
+  const { flights, time } = await inPage(page, (run) => ({ flights: run.frame().flights, time: run.playhead() }));
+  const flight = flights.findLast(({ kind, to }) => kind === 'append' && to === follower);
+  if (flight === undefined) throw new Error('no entry is in flight');
+  const share = flight.from < follower ? progressOf(flight, time) : 1 - progressOf(flight, time);
+  const line = page.locator(`[data-link="${[flight.from, follower].sort().join('-')}"] path`).first();
+  const { x, y } = await line.evaluate(
+    (path: SVGPathElement, at) =>
+      new DOMPoint(at * path.getBBox().width, 0).matrixTransform(path.getScreenCTM() ?? undefined).toJSON(),
+    share,
+  );
+  await page.mouse.click(x, y);
+}
+
+async function whenSent(page: Page) {
+  await expect
+    .poll(() =>
+      inPage(page, (run) =>
+        run
+          .frame()
+          .flights.some(
+            ({ kind, index, sentAt, arrivesAt }) =>
+              kind === 'append' &&
+              index === run.frame().entryOfCall.get(run.exampleCalls + 1)?.index &&
+              2 * run.live() + 1 >= sentAt + arrivesAt,
+          ),
+      ),
+    )
+    .toBe(true);
+}
+
+test('the first demo: the majority’s write overwrites the old leader’s', async ({ page }) => {
+  await openForClass(page, 3);
+  const next = demo('first');
+  for (let i = 0; i < 3; i++) await press(page, next());
+  await expect(page.getByRole('log')).toHaveCount(2);
+  for (let i = 0; i < 2; i++) await typeLine(page, next());
+  await press(page, next());
+  await expect(values(page).filter({ hasText: /=yellow$/ })).toHaveCount(3);
+  const blue = page.locator('td[data-index][aria-label*="blue"]');
+  await expect(blue).toHaveCount(2);
+  await press(page, next());
+  await expect(values(page)).toHaveText(Array(5).fill('color=yellow'));
+  await expect(blue).toHaveCount(0);
+});
+
+test('the second demo: a watch lags with its member, and loses nothing', async ({ page }) => {
+  await openForClass(page, 2, 'Detailed');
+  const next = demo('second');
+  const follower = (await leaderOf(page)).leader === 2 ? 1 : 2;
+  const dots = (isDelivered: boolean) => page.locator(`[data-bar] [data-delivered="${isDelivered}"]`);
+  const printed = page.getByRole('log').first().locator('[data-kind="stdout"]');
+  await chooseEndpoint(page, `n${follower}`);
+  await press(page, next());
+  await typeLine(page, next());
+  await press(page, next());
+  await expect(page.getByRole('log')).toHaveCount(2);
+  for (let i = 0; i < 3; i++) {
+    await typeLine(page, next().replace('FOLLOWER', `n${follower}`));
+    await expect(prompt(page)).not.toHaveAttribute('data-waiting', /./);
+  }
+  await expect(dots(false)).toHaveCount(2);
+  const revision = Number(await page.locator('[data-chart]').getAttribute('data-chart'));
+  await inPage(page, (run) => run.advanceTo(run.live() + 20e6).then(run.play)); // the class discusses
+  await expect(stageMember(page, follower)).toContainText(`rev ${revision - 2}`);
+  await expect(printed).toHaveCount(0);
+
+  await typeLine(page, next());
+  await expect(dots(true)).toHaveCount(2);
+  await expect(stageMember(page, follower)).toContainText(`rev ${revision}`);
+  await expect(printed).toHaveText(['PUT', '/app/a', '1', 'PUT', '/app/b', '2']);
+});
+
+test('the third demo: an entry on one follower survives only if that one is elected', async ({ page }) => {
+  await openForClass(page, 4);
+  async function play(offset: number) {
+    const next = demo('third');
+    for (let i = 0; i < 3; i++) await press(page, next());
+    await whenSent(page);
+    const { leader } = await leaderOf(page);
+    await clickEntry(page, (leader % 5) + 1);
+    await page.getByRole('menuitem', { name: next() }).click();
+    await expect(headline(page)).toContainText('Dropped');
+    await press(page, next());
+    await chooseInMemberMenu(page, ((leader + offset) % 5) + 1, next());
+    await expect(panel(page, 'inspector')).toHaveCount(0);
+    await press(page, next());
+    return next;
+  }
+  const next = await play(0);
+  const value = await inPage(page, (run) => run.frame().entryOfCall.get(run.exampleCalls + 1)?.value);
+  await expect(values(page)).toHaveText(Array(4).fill(`color=${value}`));
+  await press(page, next());
+  await expect(page.locator('[data-live="false"]')).toBeVisible();
+  const before = await page.evaluateHandle(() => window.etcdscope?.run());
+  await menuButton(page, 'cluster').click();
+  await page.getByRole('menuitem', { name: next().replace('Cluster → ', '') }).click();
+  await page.waitForFunction((old) => window.etcdscope?.run() !== old, before);
+  await ready(page);
+  await advanceBy(page, SECOND);
+  await press(page, 'Play');
+  await play(1);
+  await expect(page.locator('[data-region="changes"]')).toContainText('is lost');
+});
+
+test('a power cut, a paused member, and the inspector from a message’s menu', async ({ page }) => {
+  await openPage(page);
+  await press(page, 'Simple');
+  for (const label of ['Put a key', 'Send entry']) await press(page, label);
+  await whenSent(page);
+  await clickEntry(page, 2);
+  await page.getByRole('menuitem', { name: 'Inspect' }).click();
+  await expect(panel(page, 'inspector')).toContainText('AppendEntries');
+
+  await chooseInMemberMenu(page, 2, 'Pause n2');
+  await press(page, 'Resume n2');
+  await expect(stageMember(page, 2)).toHaveAttribute('data-paused', 'false');
+
+  const running = page.locator('[data-stage-member][data-health="up"]');
+  await chooseMenuItem(page, 'cluster', 'crashAll');
+  await expect(running).toHaveCount(0);
+  for (const label of ['Start all', 'Play']) await press(page, label);
+  await expect(running).toHaveCount(5);
+});
