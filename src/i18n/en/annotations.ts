@@ -3,6 +3,7 @@
 export const annotations = {
   row: 'Notes and questions',
   goTo: (clock: string, text: string) => `${clock}: ${text}`,
+  later: 'Later note',
   goTitle: 'Jump to this note (Page Up, Page Down). Drag to move it.',
   edit: 'Edit this note',
   resume: 'Continue',

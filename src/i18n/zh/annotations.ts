@@ -4,6 +4,7 @@ import type { annotations as english } from '../en/annotations.ts';
 export const annotations: typeof english = {
   row: '备注和提问',
   goTo: (clock, text) => `${clock}：${text}`,
+  later: '后面的备注',
   goTitle: '跳到这条备注（Page Up、Page Down），拖动可调整位置',
   edit: '编辑备注',
   resume: '继续',

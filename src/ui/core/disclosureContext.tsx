@@ -1,12 +1,19 @@
 /** Passes the arrangement's disclosure to the regions. An exported image and a comparison inherit it. */
 
 import { type ComponentType, createContext, type ReactNode, useContext } from 'react';
+import { type Timeline, timelineUntil } from '../../view/index.ts';
+import type { Run } from '../../workers/index.ts';
 import { type AppServices, useMessages } from './appContext.tsx';
 import { allows, type Disclosure, FULL_DISCLOSURE, type Reveals } from './arrangement/disclose.ts';
-import { useArrangement } from './hooks.ts';
+import { useArrangement, useFrameValue, useRun } from './hooks.ts';
 
 export function disclosureOf({ arrangement }: Pick<AppServices, 'arrangement'>): Disclosure {
   return arrangement.getState().disclosure;
+}
+
+/** The run's timeline, which ends at the playhead while the future is withheld. */
+export function disclosedTimeline(run: Run, { future }: Disclosure): Timeline {
+  return future ? run.timeline() : timelineUntil(run.timeline(), run.playhead());
 }
 
 /** Lasts until the cluster is replaced, so a new attempt is hidden again. */
@@ -23,6 +30,13 @@ export function PageDisclosure({ children }: { readonly children: ReactNode }) {
 
 export function useDisclosure(): Disclosure {
   return useContext(DisclosureContext);
+}
+
+/** The time up to which the run may be shown, virtual µs. */
+export function useDisclosedUntil(): number {
+  const { future } = useDisclosure();
+  const run = useRun();
+  return useFrameValue(() => (future ? Number.POSITIVE_INFINITY : run.playhead()));
 }
 
 /** For the layout only: without the internals, the page has just the console and the server logs. */

@@ -63,3 +63,13 @@ export interface Timeline {
 export function bandLeaderAt({ leader, ledUntil }: TermBand, time: number): number {
   return ledUntil !== undefined && ledUntil <= time ? 0 : leader;
 }
+
+/** The timeline as it was at `time`. A term may not have had its leader yet. */
+export function timelineUntil(timeline: Timeline, time: number): Timeline {
+  const until = <T extends LaneSegment | TermBand>(stretches: readonly T[]): readonly T[] =>
+    stretches.filter(({ from }) => from <= time).map((stretch) => ({ ...stretch, to: Math.min(stretch.to, time) }));
+  const segments = until(timeline.segments);
+  const ledTerms = new Set(segments.filter(({ role }) => role === 'leader').map(({ term }) => term));
+  const bands = until(timeline.bands).map((band) => (ledTerms.has(band.term) ? band : { ...band, leader: 0 }));
+  return { live: time, segments, bands, events: timeline.events.filter((event) => event.time <= time) };
+}

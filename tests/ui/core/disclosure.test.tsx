@@ -31,8 +31,10 @@ import { loadLessonPlayer } from '../../../src/ui/learn/lessons/openLesson.ts';
 import { Changes } from '../../../src/ui/regions/changes/Changes.tsx';
 import { LazyView } from '../../../src/ui/regions/dock/LazyView.tsx';
 import { LazyPanel } from '../../../src/ui/regions/panels/LazyPanel.tsx';
+import { TimelineBar } from '../../../src/ui/regions/timeline/TimelineBar.tsx';
 import { createBranchManager } from '../../../src/ui/session/branches/branchManager.ts';
 import { replaceRun } from '../../../src/ui/session/replaceRun.ts';
+import { timelineUntil } from '../../../src/view/index.ts';
 import type { Mark } from '../../../src/workers/index.ts';
 import { openInlineRun } from '../inlineRun.ts';
 import { consolesOf, createInlineApp, pass } from '../learn/tutorial/inlineApp.ts';
@@ -260,4 +262,31 @@ test('a question hides its answer in the render that shows it', async () => {
   expect(secrets()).toBe(3);
   flushSync(() => ask(app));
   expect(secrets()).toBe(0);
+});
+
+test.each(['timeline', 'events', 'history'] as const)('a question in the past hides what follows it (%s)', async (view) => {
+  const app = await openCluster();
+  const question = { ...ask(app), at: 1_999_000 };
+  annotate(app, { marks: [question, { type: 'caption', at: 3_000_000, text: 'The conclusion' }] });
+  runOf(app).seek(question.at);
+  app.arrangement.refresh();
+  const read = show(
+    app,
+    <AppProvider app={app}>
+      <PageDisclosure>{view === 'timeline' ? <TimelineBar /> : <LazyView view={view} />}</PageDisclosure>
+    </AppProvider>,
+  );
+  expect(await read()).not.toMatch(/put pet|The conclusion/);
+  app.pageState.getState().answer(question, 1);
+  expect(await read()).toContain('put pet');
+});
+
+test('during an election, the timeline does not name the winner', async () => {
+  const run = runOf(await openCluster());
+  const { from = 0 } = run.timeline().segments.find(({ role }) => role === 'leader') ?? {};
+  const bandAt = (time: number) => timelineUntil(run.timeline(), time).bands.at(-1);
+  expect([bandAt(from - 1), bandAt(from)]).toMatchObject([
+    { term: 1, leader: 0 },
+    { term: 1, leader: 1 },
+  ]);
 });

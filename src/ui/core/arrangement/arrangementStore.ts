@@ -122,7 +122,7 @@ function readInputs(sources: Sources, size: WindowSize, isEmbedded: boolean): Re
   const { lessonView, tutorialSubject, editedAnnotation, showsRecovery, answered, revealedClusterKey } =
     sources.pageState.getState();
   const { tree } = sources.branches.getState();
-  const { challenge } = run.state().annotations;
+  const { challenge, marks } = run.state().annotations;
   const isInLesson = activity.type === 'lesson';
   // A lesson's player shows its notes.
   const hasNotes = lessonView === undefined && (originOf(activity) !== 'guided' || activity.type === 'tutorial');
@@ -130,8 +130,9 @@ function readInputs(sources: Sources, size: WindowSize, isEmbedded: boolean): Re
   const drawsNotes = hasNotes && (tree?.present ?? ORIGINAL_BRANCH) === ORIGINAL_BRANCH && editedAnnotation === undefined;
   const hasTask = isInLesson || challenge !== undefined || showsRecovery || notes.some(({ type }) => type === 'question');
   const unrevealed = revealedClusterKey === clusterKey ? undefined : challenge;
-  const disclosure = disclose({ activity, isInAssignment, challenge: unrevealed, marks: notes, answered });
   const { opened } = sources.overlay.getState();
+  const hasComingQuestion = 'projector' in opened && marks.some(({ type, at }) => type === 'question' && at > run.playhead());
+  const disclosure = disclose({ activity, isInAssignment, challenge: unrevealed, marks: notes, hasComingQuestion, answered });
   return {
     ...size,
     width: size.width * ('lessonEditor' in opened ? SHARE_BESIDE_EDITOR : 1),

@@ -13,6 +13,8 @@ export const FULL_DISCLOSURE = {
   outcomes: true,
   /** Future events, such as a watch's pending events. */
   predictions: true,
+  /** What the run has recorded after the playhead, its later notes and its other branches. */
+  future: true,
   /** The names in the store, as suggestions. */
   names: true,
   /** Each member's role and its side of a partition. */
@@ -33,7 +35,8 @@ export type Disclosure = Readonly<typeof FULL_DISCLOSURE>;
 export type Reveals = keyof Disclosure | 'nothing';
 
 const WITHHELD = {
-  question: ['status', 'explanations', 'outcomes', 'predictions', 'names'],
+  question: ['status', 'explanations', 'outcomes', 'predictions', 'future', 'names'],
+  comingQuestion: ['future'],
   challenge: ['solution', 'explanations', 'outcomes'],
   drill: ['status', 'predictions', 'roles', 'diagnoses', 'internals'],
   mystery: ['switches'],
@@ -47,6 +50,8 @@ interface Situation {
   readonly challenge?: RunChallenge | undefined;
   /** The annotations at the paused playhead. */
   readonly marks?: readonly Mark[];
+  /** A class has yet to reach a question, and would remember what the timeline showed on the way. */
+  readonly hasComingQuestion?: boolean;
   readonly answered?: ReadonlyMap<Mark, readonly number[]>;
 }
 
@@ -56,6 +61,7 @@ export function disclose(situation: Situation): Disclosure {
   const challenge = activity.type === 'grading' ? undefined : situation.challenge;
   const withheld = [
     ...(hasOpenQuestion(situation) ? WITHHELD.question : []),
+    ...(situation.hasComingQuestion ? WITHHELD.comingQuestion : []),
     ...(challenge !== undefined ? WITHHELD.challenge : []),
     ...(challenge?.story !== undefined ? WITHHELD.drill : []),
     ...(activity.type === 'mystery' && activity.status === 'open' ? WITHHELD.mystery : []),

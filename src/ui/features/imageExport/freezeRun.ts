@@ -1,7 +1,8 @@
 /** A still copy of a run for an image, because playback may continue while it is captured. */
+
+import { timelineUntil } from '../../../view/index.ts';
 import type { Mark, Run } from '../../../workers/index.ts';
 import { plainText } from '../../regions/annotations/annotationHelpers.ts';
-import { timelineUntil } from './timelineExcerpt.ts';
 
 /** @param hasMarkup the annotations are a lesson's, whose inline markup only the lesson player renders */
 export function freezeRun(run: Run, hasMarkup: boolean): Run {

@@ -13,13 +13,6 @@ const MIN_TRAILING_TIME = 1_000;
 const LEADING_MARGIN = 0.12;
 export const TRAILING_MARGIN = 0.08;
 
-/** The timeline as it was at `time`. */
-export function timelineUntil({ segments, bands, events }: Timeline, time: number): Timeline {
-  const until = <T extends { readonly from: number; readonly to: number }>(stretches: readonly T[]): readonly T[] =>
-    stretches.filter(({ from }) => from <= time).map((stretch) => ({ ...stretch, to: Math.min(stretch.to, time) }));
-  return { live: time, segments: until(segments), bands: until(bands), events: events.filter((event) => event.time <= time) };
-}
-
 export function timelineExcerpt({ live, events }: Timeline): TimelineExcerpt {
   const isRequest = ({ kind }: TimelineEvent) => kind === 'call';
   const kinds = [events.filter(isRequest), events.filter((event) => !isRequest(event)), events.filter(({ fault }) => fault)];

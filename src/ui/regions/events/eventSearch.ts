@@ -10,6 +10,8 @@ export interface EventQuery {
   readonly member: number;
   /** A part of the sentence, in any case. */
   readonly text: string;
+  /** Later events are left out. Virtual µs. */
+  readonly until?: number;
 }
 
 export interface EventSearch {
@@ -48,6 +50,7 @@ export function continueSearch(search: EventSearch): void {
   const text = normalize(query.text.trim());
   for (let formatted = 0; search.next < index.count && formatted < SLICE_SIZE; search.next++) {
     const id = search.next;
+    if ((columns.at[id] ?? 0) > (query.until ?? Number.POSITIVE_INFINITY)) continue;
     if (!isShown[columns.kind[id] ?? 0] || (query.member > 0 && !involves(index, id, query.member))) continue;
     if (text !== '') {
       formatted++;

@@ -2,6 +2,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { sequenceOf } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { useDisclosedUntil } from '../../core/disclosureContext.tsx';
 import { usePainter, useRun } from '../../core/hooks.ts';
 import { continueSearch, countUpTo, createSearch, type EventQuery, type EventSearch, isComplete } from './eventSearch.ts';
 
@@ -9,12 +10,13 @@ import { continueSearch, countUpTo, createSearch, type EventQuery, type EventSea
 export function useEventSearch({ filter, member, text }: EventQuery): { readonly search: EventSearch; readonly current: number } {
   const run = useRun();
   const messages = useMessages();
+  const until = useDisclosedUntil();
   const index = sequenceOf(run.recording());
   const search = useMemo(() => {
-    const created = createSearch(index, { filter, member, text }, messages);
+    const created = createSearch(index, { filter, member, text, until }, messages);
     continueSearch(created);
     return created;
-  }, [index, filter, member, text, messages]);
+  }, [index, filter, member, text, until, messages]);
 
   // A summary of what the list shows, so that it renders only when that changes.
   const [, setProgress] = useState('');

@@ -2,6 +2,7 @@
 import { useMemo, useState } from 'react';
 import { utf8Encode } from '../../../base/index.ts';
 import type { HistoryConflict } from '../../../view/index.ts';
+import { useDisclosedUntil } from '../../core/disclosureContext.tsx';
 import { useFrameValue, useRun, useSequenceView } from '../../core/hooks.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
 import type { ShownHistory } from './historyController.ts';
@@ -25,7 +26,7 @@ interface HistoryState {
 export function useShownHistory(centre: number | undefined): HistoryState {
   const run = useRun();
   const key = useSequenceView((view) => view.historyKey);
-  const live = useFrameValue(() => run.live());
+  const live = Math.min(useDisclosedUntil(), useFrameValue(run.live));
   const playhead = useFrameValue((frame) => frame.time);
   const around = Math.floor(centre ?? playhead);
   const page = useHistoryQuery(`${live} ${around} ${key}`, async (history) => ({
@@ -34,8 +35,9 @@ export function useShownHistory(centre: number | undefined): HistoryState {
   }));
   const conflict = page?.conflict !== undefined && page.conflict.time <= playhead ? page.conflict : undefined;
   const [wantsAll, setWantsAll] = useState(false);
+  const isWithheld = (page?.until ?? 0) > live;
   const shown = useMemo((): ShownHistory | undefined => {
-    if (page === undefined) return undefined;
+    if (page === undefined || isWithheld) return undefined;
     const conflicting = conflict?.calls ?? [];
     if (conflict === undefined || wantsAll) {
       const { operations, earlier, later } = page;
@@ -47,6 +49,6 @@ export function useShownHistory(centre: number | undefined): HistoryState {
       .map((operation) => ({ ...operation, point: undefined }))
       .sort((a, b) => a.called - b.called);
     return { operations, until: conflict.time, conflicting, hasEarlier: false, hasLater: false, isOnlyConflict: true };
-  }, [page, conflict, wantsAll]);
+  }, [page, isWithheld, conflict, wantsAll]);
   return { shown, conflict, toggleOnlyConflict: () => setWantsAll(!wantsAll) };
 }

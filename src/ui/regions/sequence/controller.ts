@@ -12,6 +12,7 @@ import {
   type TimeRange,
 } from '../../../view/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { disclosedTimeline } from '../../core/disclosureContext.tsx';
 import type { Selectable } from '../../core/stores/selection.ts';
 import type { FollowMode } from '../../core/stores/sequence.ts';
 import { createDiagramCanvas, fontSizeOf, type Size } from './diagramCanvas.ts';
@@ -144,14 +145,14 @@ export function createController({ arrangement, runs, selection, sequence, sched
       const range = followedRange(index, width);
       const { follow, filter } = sequence.getState();
       setRange(range, follow);
-      const [live, playhead, members] = [run().live(), run().playhead(), run().frame().members.length];
+      const { live, segments } = disclosedTimeline(run(), arrangement.getState().disclosure);
+      const [playhead, members] = [run().playhead(), run().frame().members.length];
       const pxOf = (time: number) =>
         Math.max(-1, Math.min(2 * width + 1, Math.round((2 * width * (time - range.from)) / spanOf(range))));
       const times = [range.from, range.to, pxOf(live), pxOf(playhead), firstIdAfter(index, range.to)];
       if (!painter.hasChanged([index, highlight, filter, labels, members, width, height, ...times])) return;
 
       const style = painter.styleOf(fontSizeOf(tokens, width, height / (members + 1)));
-      const { segments } = run().timeline();
       const input: DiagramInput = {
         ...{ index, segments, range, filter, live, playhead, highlight, width, height, labels },
         ...style,

@@ -4,6 +4,7 @@ import { type PointerEvent, type RefObject, useEffect, useRef } from 'react';
 import type { Mark } from '../../../workers/index.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDisclosedUntil } from '../../core/disclosureContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useArrangement, useLanguage, useRun, useRunState } from '../../core/hooks.ts';
 import { seekOrPlayTo, shownTime } from '../../core/run/annotationNavigation.ts';
@@ -38,6 +39,7 @@ export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
   const run = useRun();
   const marks = useRunState((state) => state.annotations.marks);
   const currentAnnotations = useArrangement(({ notes }) => notes);
+  const until = useDisclosedUntil();
   const row = useRef<HTMLElement>(null);
   const plot = useRef<Plot>(undefined);
   const drag = useRef<Drag>(undefined);
@@ -82,7 +84,7 @@ export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
   return (
     <nav ref={row} className={styles.row} aria-label={labels.row} data-pins={asPins || undefined}>
       {marks.map((mark, i) => {
-        const text = localize(language, mark.text).slice(0, MAX_TEXT_LENGTH);
+        const text = mark.at > until ? labels.later : localize(language, mark.text).slice(0, MAX_TEXT_LENGTH);
         return (
           <button
             // biome-ignore lint/suspicious/noArrayIndexKey: annotations are sorted by time and have no unique field

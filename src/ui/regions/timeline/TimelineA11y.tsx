@@ -2,7 +2,7 @@
 import { shallow } from 'zustand/vanilla/shallow';
 import { memberState, type TimelineEvent } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { useDisclosure } from '../../core/disclosureContext.tsx';
+import { useDisclosedUntil, useDisclosure } from '../../core/disclosureContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
 import styles from './TimelineBar.module.css';
@@ -17,12 +17,13 @@ export function TimelineA11y({ seek }: { readonly seek: ((time: number) => void)
   const run = useRun();
   const lanes = useFrame((frame) => frame.members.map((member) => `${member.name} ${memberState(member)} ${member.term}`), shallow);
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
-  const count = useRunState(() => run.timeline().events.length);
+  const until = useDisclosedUntil();
+  const count = useRunState(() => run.timeline().events.findLastIndex(({ time }) => time <= until) + 1);
   const violations = violationMarkers(
     messages,
     useRunState((state) => state.violations),
     useDisclosure().switches,
-  );
+  ).filter(({ time }) => time <= until);
   const labels = timelineLabels(messages, names);
   const recent = run.timeline().events.slice(Math.max(0, count - MAX_LISTED_EVENTS), count);
   const events = [

@@ -6,7 +6,7 @@ import { bandLeaderAt } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { IconButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useDisclosure } from '../../core/disclosureContext.tsx';
+import { disclosedTimeline, useDisclosure } from '../../core/disclosureContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import {
   useActivity,
@@ -100,13 +100,14 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt, 
   const targets = useRef<readonly MarkerTarget[]>([]);
   /** The x of a press on a marker, while the gesture is still a click. */
   const pressedAt = useRef<number | undefined>(undefined);
-  const hasBranches = useBranchCount() !== undefined && form !== 'scrubber';
+  const disclosure = useDisclosure();
+  const { future, switches } = disclosure;
+  const hasBranches = useBranchCount() !== undefined && future && form !== 'scrubber';
   const hasChart = useRunState(() => run.timeline().workload !== undefined) && form !== 'lanes' && excerpt === undefined;
   const paintChart = useRef<(plot: Plot) => void>(undefined);
   const onScale = useRef<ScaleListener>(undefined);
   const labels = useMemo(() => timelineLabels(messages, names), [messages, names]);
   const found = useRunState((state) => state.violations);
-  const { switches } = useDisclosure();
   const violations = useMemo(() => violationMarkers(messages, found, switches), [messages, found, switches]);
 
   useEffect(() => {
@@ -135,8 +136,8 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt, 
     const { width, height } = size.current;
     if (element == null || ctx == null || width === 0) return;
     const playhead = shown.playhead();
-    const timeline = shown.timeline();
-    span.current = excerpt?.span ?? spanFor(playhead, timeline.live, zoom.current, span.current);
+    const { live } = shown.timeline();
+    span.current = excerpt?.span ?? spanFor(playhead, live, zoom.current, span.current);
     plot.current = { ...span.current, left: NAMES_WIDTH, right: width };
     const paintState: PaintState = { playhead, span: span.current };
     if (last.current !== undefined && movementPx(last.current, paintState, plot.current) < minMovement) return;
@@ -148,8 +149,8 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt, 
       {
         form,
         pins: form === 'scrubber' && hasAnnotations ? marks.map(({ at }) => at) : [],
-        timeline,
-        violations,
+        timeline: disclosedTimeline(shown, disclosure),
+        violations: violations.filter(({ time }) => future || time <= playhead),
         names,
         playhead,
         missing,
@@ -164,8 +165,8 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt, 
     );
     placeAnnotations.current?.(plot.current);
     paintChart.current?.(plot.current);
-    if (minMovement === 0) onScale.current?.({ ...plot.current, xOf: (time) => xOf(plot.current, time) }, timeline.live);
-    if (form !== 'lanes') updateAriaValues(slider.current, playhead, timeline.live);
+    if (minMovement === 0) onScale.current?.({ ...plot.current, xOf: (time) => xOf(plot.current, time) }, live);
+    if (form !== 'lanes') updateAriaValues(slider.current, playhead, live);
   }
 
   function seek(time: number): void {
@@ -303,10 +304,10 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt, 
   function updateAriaValues(element: HTMLElement | null, playhead: number, live: number): void {
     if (element === null) return;
     const { revision, playing } = run.state();
-    const stamp = `${revision} ${missing?.percent} ${playing ? '' : playhead} ${messages.chrome.timeline}`;
+    const stamp = `${revision} ${future} ${missing?.percent} ${playing ? '' : playhead} ${messages.chrome.timeline}`;
     if (element.dataset.stamp === stamp) return;
     element.dataset.stamp = stamp;
-    const band = run.timeline().bands.findLast((candidate) => candidate.from <= playhead);
+    const band = disclosedTimeline(run, disclosure).bands.findLast((candidate) => candidate.from <= playhead);
     const text = band === undefined ? '' : messages.chrome.band(band.term, names[bandLeaderAt(band, playhead) - 1] ?? '');
     element.setAttribute('aria-valuemin', String(Math.round((missing?.until ?? 0) / 1000)));
     element.setAttribute('aria-valuemax', String(Math.round(live / 1000)));

@@ -5,6 +5,7 @@
 import { type RefObject, useEffect, useRef } from 'react';
 import { meanLatency, type WorkloadSample, workloadSamples } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame, useRun } from '../../core/hooks.ts';
 import type { Plot } from './geometry.ts';
 import { formatLatency, paintChart } from './paintWorkloadChart.ts';
@@ -19,6 +20,7 @@ export function WorkloadChart({ onPlot }: { readonly onPlot: RefObject<((plot: P
   const messages = useMessages().workload;
   const { overlay, scheduler, tokens } = useApp();
   const run = useRun();
+  const { future } = useDisclosure();
   const canvas = useRef<HTMLCanvasElement>(null);
   const second = useFrame(({ time }) => Math.floor(time / SECOND) - 1);
 
@@ -37,7 +39,8 @@ export function WorkloadChart({ onPlot }: { readonly onPlot: RefObject<((plot: P
     observer.observe(element);
     onPlot.current = (plot) => {
       const { workload = [], live } = run.timeline();
-      const samples = workload.filter(({ second }) => (second + 1) * SECOND > plot.from && second * SECOND < plot.to);
+      const end = future ? plot.to : Math.min(plot.to, run.playhead() - SECOND);
+      const samples = workload.filter(({ second }) => (second + 1) * SECOND > plot.from && second * SECOND < end);
       const all = workloadSamples(samples, samples[0]?.second ?? 1, samples.at(-1)?.second ?? 0);
       ctx.setTransform(window.devicePixelRatio, 0, 0, window.devicePixelRatio, 0, 0);
       paintChart(ctx, { samples: all, plot, playhead: run.playhead(), live, height }, tokens);
@@ -46,7 +49,7 @@ export function WorkloadChart({ onPlot }: { readonly onPlot: RefObject<((plot: P
       observer.disconnect();
       onPlot.current = undefined;
     };
-  }, [onPlot, run, scheduler, tokens]);
+  }, [future, onPlot, run, scheduler, tokens]);
 
   const { workload = [] } = run.timeline();
   const rows = workloadSamples(workload, Math.max(workload[0]?.second ?? second + 1, second - MAX_TABLE_ROWS + 1), second);

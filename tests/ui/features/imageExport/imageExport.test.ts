@@ -12,10 +12,11 @@ import {
 } from '../../../../src/ui/components/image/displayList.ts';
 import { toSvg } from '../../../../src/ui/components/image/svg.ts';
 import { DEFAULT_DRAWN } from '../../../../src/ui/core/views/drawnParts.ts';
-import { timelineExcerpt, timelineUntil } from '../../../../src/ui/features/imageExport/timelineExcerpt.ts';
+import { timelineExcerpt } from '../../../../src/ui/features/imageExport/timelineExcerpt.ts';
 import { createPainter, type Paintable } from '../../../../src/ui/regions/stage/canvas/painter.ts';
 import { layoutStage, linkSegment } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import type { FlightKind, Timeline, TimelineEvent } from '../../../../src/view/index.ts';
+import { timelineUntil } from '../../../../src/view/index.ts';
 import { flightOf, quietFrame } from '../../../view/buildFrame.ts';
 
 const COLOR = { hex: '#1b2126', alpha: 1 };

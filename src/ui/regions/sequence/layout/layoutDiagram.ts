@@ -16,7 +16,8 @@ const MIN_EVENTS = 240;
 export function layoutDiagram(input: DiagramInput): Diagram {
   const context = createLayoutContext(input);
   const { plot, layers, frame, targets } = context;
-  const { events, folded } = detailOf(input.index, input.range, input.filter, Math.max(MIN_EVENTS, plot.width / PX_PER_EVENT));
+  const untilLive = { ...input.range, to: Math.min(input.range.to, input.live) };
+  const { events, folded } = detailOf(input.index, untilLive, input.filter, Math.max(MIN_EVENTS, plot.width / PX_PER_EVENT));
   const laneEvents = events.filter((event) => !isTransfer(event));
   layoutLanes(context);
   layoutTicks(context, folded);

@@ -165,10 +165,11 @@ export function layoutFaults(context: LayoutContext, events: readonly LaneEvent[
       { x: x - 5, y, side: 'left' },
     ]);
   const gaps = [plot.y + 0.55 * fontSize, ...context.rows.slice(1).map(({ y }) => y - pitch / 2)];
-  const lastId = firstIdAfter(index, range.to);
+  const lastId = firstIdAfter(index, Math.min(range.to, context.live));
   const bandIds = new Set<number>();
   const drawn = new Set<string>();
   for (const { id, from, to, members, description } of faultBandsIn(index, range)) {
+    if (from > context.live) continue;
     const x = clampedX(context, from);
     const width = Math.max(1, clampedX(context, Math.min(to, context.live)) - x);
     const key = `${Math.round(x)} ${Math.round(width)} ${members}`;

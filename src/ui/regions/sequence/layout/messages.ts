@@ -48,7 +48,7 @@ function arrowOf(sheet: LayoutContext, event: ArrowEvent): Arrow | undefined {
   const { index, plot, pitch, palette, live } = sheet;
   const [fromY, toY] = [sheet.yOf(index.columns.from[event.id] ?? 0), sheet.yOf(index.columns.to[event.id] ?? 0)];
   if (fromY === undefined || toY === undefined) return undefined;
-  const loss = event.type === 'response' ? undefined : event.loss;
+  const loss = event.type === 'response' || (event.loss?.at ?? 0) > live ? undefined : event.loss;
   const isHeld = loss === undefined && !Number.isFinite(event.arrivesAt);
   const endsAt = loss?.at ?? (isHeld ? live : event.arrivesAt);
   let endY = toY;
