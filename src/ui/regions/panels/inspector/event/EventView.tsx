@@ -2,6 +2,7 @@
 import { formatAction } from '../../../../../i18n/index.ts';
 import { type CausalEvent, describeAction, type EventRef, eventFields } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
+import { useDisclosedUntil } from '../../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useFrameValue, useRun } from '../../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
@@ -67,7 +68,8 @@ function Effects({ eventRef }: { readonly eventRef: EventRef }) {
   const nameOf = useMemberName();
   const follow = useFollowCause();
   const run = useRun();
-  const knownUntil = useFrameValue(() => Math.min(run.live(), eventRef.at + EFFECT_WINDOW));
+  const until = useDisclosedUntil();
+  const knownUntil = useFrameValue(() => Math.min(run.live(), until, eventRef.at + EFFECT_WINDOW));
   const effects = useHistoryQuery(String(knownUntil), (history) => history.query('eventEffects', knownUntil + 1, eventRef));
   if (effects === undefined || effects.length === 0) return undefined;
   return (
