@@ -167,6 +167,8 @@ export function placeLabels(
     const sides = label.side === 'right' ? (['right', 'left'] as const) : (['left', 'right'] as const);
     for (const text of label.texts) {
       const width = measure(text, i);
+      // Neighbouring markers with the same text share one label.
+      if (placed.some((other) => other.text === text && Math.abs((labels[other.index]?.x ?? 0) - label.x) < width)) break;
       for (const side of label.keepsSide ? [label.side] : sides) {
         const x = side === 'right' ? label.x + label.gap : label.x - label.gap - width;
         const free = busy.every(([from, to]) => x + width + LABEL_GAP <= from || x - LABEL_GAP >= to);

@@ -146,3 +146,8 @@ it('places the playhead’s time clear of pins, and of markers where it can', ()
   expect(place(200, [160, 200], [])).toBe(228);
   expect(place(490, [450], [])).toBe(406);
 });
+
+it('gives neighbouring markers with the same text one label', () => {
+  const labels = [200, 203, 500].map((x): TimelineLabelRequest => ({ x, texts: ['partition'], rank: 3, side: 'left', gap: 9 }));
+  expect(placeLabels(labels, () => 60, 0, WIDTH, []).map(({ index }) => index)).toEqual([2, 1]);
+});
