@@ -21,7 +21,7 @@ import { createUndoStack, type UndoStack } from './undoStack.ts';
 import { updatePage } from './updatePage.ts';
 
 interface AnnotationActions {
-  /** Pauses and opens the editor for the annotation at the playhead, or for a new one. */
+  /** Pauses and opens the editor for the annotation at the playhead, or for a new one after the actions that wait for Play. */
   editAnnotation(): void;
   /** Replaces the run's annotations. */
   setAnnotations(text: LocalizedText, marks: readonly Mark[]): void;
@@ -119,7 +119,7 @@ function wrapActions(
 
 function annotationActions(
   { run, showToast }: Dispatcher,
-  { runs, pageState, arrangement }: AppActionsOptions,
+  { runs, pageState, arrangement, scheduler }: AppActionsOptions,
   undoStack: UndoStack,
 ): AnnotationActions {
   return {
@@ -128,7 +128,13 @@ function annotationActions(
       run().pause();
       arrangement.dispatch({ type: 'showRegion', region: 'stage' });
       const atPlayhead = () => shownAnnotations(run()).at(-1) ?? 'new';
-      const opened = atPlayhead();
+      // The page already draws these actions, so they have to precede the annotation.
+      const hasHeldActions = run().state().atLive && run().pendingActions().length > 0;
+      if (hasHeldActions)
+        void run()
+          .advanceTo(run().live() + 1)
+          .then(scheduler.wake);
+      const opened = hasHeldActions ? 'new' : atPlayhead();
       const { setEditedAnnotation } = pageState.getState();
       setEditedAnnotation(opened);
       // A step that is under way leaves that annotation behind.

@@ -50,7 +50,7 @@ export function Annotations({ marks, statement, edited }: AnnotationsProps) {
           )}
         </div>
         {canContinue && <ContinueButton />}
-        <EditButton />
+        <EditButton mark={marks.at(-1)} />
       </div>
       {question !== undefined && <AnnotationQuestion question={question} />}
     </div>
@@ -94,9 +94,9 @@ function ContinueButton() {
   );
 }
 
-function EditButton() {
+function EditButton({ mark }: { readonly mark: Mark | undefined }) {
   const messages = useMessages().annotations;
-  const { actions } = useApp();
+  const { pageState } = useApp();
   const isProjected = useArrangement((shown) => shown.isProjected);
   if (!useRuns(canAnnotate) || isProjected) return undefined;
   return (
@@ -106,7 +106,7 @@ function EditButton() {
       data-action="editMark"
       aria-label={messages.edit}
       title={`${messages.edit} (M)`}
-      onClick={actions.editAnnotation}
+      onClick={() => pageState.getState().setEditedAnnotation(mark)}
     >
       <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" focusable="false">
         <path d="M3 13l.7-3L10.5 3.2l2.3 2.3L6 12.3z" fill="none" stroke="currentColor" strokeWidth={1.5} strokeLinejoin="round" />

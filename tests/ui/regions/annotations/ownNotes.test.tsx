@@ -19,6 +19,7 @@ import { AnnotationEditor } from '../../../../src/ui/regions/annotations/Annotat
 import { createBranchManager } from '../../../../src/ui/session/branches/branchManager.ts';
 import { replaceRun } from '../../../../src/ui/session/replaceRun.ts';
 import { type Mark, openSavedRun } from '../../../../src/workers/index.ts';
+import { WAIT_TIMEOUT_MS } from '../../../scale.ts';
 import { createInlineApp } from '../../learn/tutorial/inlineApp.ts';
 import { createTestRoot } from '../../testRoot.ts';
 
@@ -155,4 +156,17 @@ it('opens a new note if Next step is still under way', async () => {
   await stepping;
   await runOf(app).whenIdle();
   expect(app.pageState.getState().editedAnnotation).toBe('new');
+});
+
+it('adds a second note after a fault that waits for Play', async () => {
+  const app = await openPage([]);
+  addNote(app, 'before');
+  app.actions.stop(1);
+  press(app, 'm');
+  expect(app.pageState.getState().editedAnnotation).toBe('new');
+  await vi.waitUntil(() => shown(app) === '', { interval: 1, timeout: WAIT_TIMEOUT_MS });
+  addNote(app, 'after');
+  expect(runOf(app).frame().members[0]?.health).not.toBe('up');
+  press(app, 'PageUp');
+  expect([shown(app), runOf(app).frame().members[0]?.health]).toEqual(['before', 'up']);
 });
