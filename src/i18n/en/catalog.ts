@@ -26,6 +26,7 @@ export const catalog = {
   mine: {
     title: 'My lessons',
     about: 'Lessons that you wrote or received. They are stored only in this browser.',
+    none: 'No lessons yet. Those that you write with Teach → Write a lesson, or receive as a link or file, appear here.',
     kinds: { own: 'Your own', draft: 'Draft', received: 'Received', tabOnly: 'Received · only in this tab' },
     play: 'Play',
     present: 'Present',

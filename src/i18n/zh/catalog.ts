@@ -27,6 +27,7 @@ export const catalog: typeof english = {
   mine: {
     title: '我的课程',
     about: '你编写或收到的课程，只保存在当前浏览器中。',
+    none: '还没有课程。用“教学 → 编写课程”写的课程，以及通过链接或文件收到的课程，都会列在这里。',
     kinds: { own: '自编', draft: '草稿', received: '收到的课程', tabOnly: '收到的课程 · 仅限当前标签页' },
     play: '播放',
     present: '授课',

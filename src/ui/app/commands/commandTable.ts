@@ -86,7 +86,7 @@ const cluster: CommandGroup = (context) => {
 };
 
 const teach: CommandGroup = ({ app, messages }) => {
-  const { chrome, lessonEditor } = messages;
+  const { catalog, chrome, lessonEditor, persistence } = messages;
   const text = messages.commands;
   const { open } = app.overlay.getState();
   const { isPresentationMode, setPresentationMode } = app.settings.getState();
@@ -101,6 +101,7 @@ const teach: CommandGroup = ({ app, messages }) => {
     },
     !isPhone(app) &&
       !isInAssignment(app) && { id: 'class', reveals: 'nothing', text: chrome.classMode, run: () => open('startClass') },
+    canAnnotate(app.runs.getState()) && { id: 'mark', text: persistence.addAnnotation, keys: 'M', run: app.actions.editAnnotation },
     {
       id: 'rules',
       text: text.rulesPanel,
@@ -116,6 +117,7 @@ const teach: CommandGroup = ({ app, messages }) => {
         note: lessonEditor.menuNote,
         run: () => openLessonEditor(app),
       },
+    { id: 'myLessons', reveals: 'nothing', text: catalog.mine.title, run: () => open('catalog', { initialTab: 'mine' }) },
     { id: 'assignments', reveals: 'nothing', text: text.assignments, note: text.assignmentsNote, run: () => open('assignments') },
     {
       id: 'grade',
@@ -142,7 +144,6 @@ const runs: CommandGroup = ({ app, messages }) => {
     { id: 'open', reveals: 'nothing', text: persistence.openRun, run: () => openFile(app) },
     { id: 'openLink', reveals: 'nothing', text: text.openLink, run: () => open('openLink') },
     { id: 'image', text: persistence.exportImage, run: () => open('imageExport') },
-    canAnnotate(app.runs.getState()) && { id: 'mark', text: persistence.addAnnotation, keys: 'M', run: app.actions.editAnnotation },
     !isInAssignment(app) && {
       id: 'goal',
       text: run.state().annotations.challenge === undefined ? text.setGoal : text.editGoal,

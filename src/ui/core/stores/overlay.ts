@@ -54,6 +54,7 @@ export const EXHIBITS = ['lostWrites', 'majorities', 'protocols', 'transaction',
 export type ExhibitId = (typeof EXHIBITS)[number];
 
 interface OverlaysWithProps {
+  readonly catalog: { readonly initialTab?: 'mine' };
   readonly exhibit: { readonly exhibit: ExhibitId };
   /** `query` is the text of its search field. */
   readonly palette: { readonly query: string };
@@ -111,7 +112,7 @@ export interface SnapshotFile {
 
 export interface OverlayState {
   readonly opened: Partial<OverlayProps>;
-  open(id: OverlayWithoutProps): void;
+  open(id: OverlayWithoutProps | 'catalog'): void;
   /** Replaces the props if the overlay is open already. */
   open<Id extends OverlayId>(id: Id, props: OverlayProps[Id]): void;
   close(id: OverlayId): void;

@@ -35,7 +35,7 @@ type CatalogTab = TopicId | 'path' | 'mine' | 'homework';
 /** The dialog reopens on the tab that was chosen last. */
 const lastChoiceOf = perApp((): { tab?: CatalogTab } => ({}));
 
-export function CatalogDialog() {
+export function CatalogDialog({ initialTab }: { readonly initialTab?: 'mine' }) {
   const app = useApp();
   const messages = useMessages();
   const texts = messages.catalog;
@@ -46,7 +46,7 @@ export function CatalogDialog() {
   const [hasHomework] = useState(() => storedAssignments().some(({ isOwn }) => !isOwn));
   const [hasLessons] = useState(() => myLessons().length > 0);
   const [path, setPath] = useState(chosenPath);
-  const [chosenTab, setChosenTab] = useState(lastChoiceOf(app).tab);
+  const [chosenTab, setChosenTab] = useState(initialTab ?? lastChoiceOf(app).tab);
   const startButton = useRef<HTMLButtonElement>(null);
 
   const { open } = app.overlay.getState();
@@ -59,7 +59,7 @@ export function CatalogDialog() {
     TOPIC_IDS.map((id) => [id, { name: texts.topics[id], content: contentOfTopic(id) }]),
   );
   if (path !== undefined) tabs.set('path', { ...paths[path], content: contentOfPath(path) });
-  if (hasLessons) tabs.set('mine', { name: texts.mine.title, about: texts.mine.about });
+  if (hasLessons || initialTab) tabs.set('mine', { name: texts.mine.title, about: texts.mine[hasLessons ? 'about' : 'none'] });
   if (hasHomework) tabs.set('homework', { name: texts.homework });
   const tab = ([chosenTab, 'path', next && TOPIC_IDS[next.chapter - 1]] as const).find((id) => id && tabs.has(id)) ?? TOPIC_IDS[0];
   const shown = tabs.get(tab);
