@@ -7,7 +7,7 @@ import { expect, type Locator } from '@playwright/test';
 import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
 import { test } from './fixtures.ts';
 import { inPage, openUnseeded } from './helpers.ts';
-import { menuButton, openClassSetup } from './navigation.ts';
+import { chooseClusterSize, chooseMenuItem, menuButton, openClassSetup, whenAutosaving } from './navigation.ts';
 
 test('the notes window controls the presentation, which shows no controls', async ({ page }) => {
   const run = readRunFile(readFileSync(new URL('../recorded/runs/marks.etcdscope.json', import.meta.url), 'latin1'));
@@ -18,10 +18,19 @@ test('the notes window controls the presentation, which shows no controls', asyn
   await expect(page.getByRole('heading', { name: 'n3 is stopped. Does a write work?' })).toBeVisible();
   await inPage(page, (run) => run.setPace(10));
   await openClassSetup(page);
-  await page.getByRole('spinbutton', { name: 'Class length in minutes' }).fill('90');
   const opening = page.waitForEvent('popup');
-  await page.getByRole('button', { name: 'Open speaker notes' }).click();
+  await page.getByRole('button', { name: 'Start with speaker notes' }).click();
   const notes = await opening;
+  await notes.getByRole('spinbutton', { name: 'Class length in minutes' }).fill('90');
+
+  await test.step('the remote blanks the projector from the notes', async () => {
+    const blank = 'The screen is blank. Press any key to return.';
+    await notes.getByRole('button', { name: 'Reveal' }).press('b');
+    await expect(page.getByRole('dialog', { name: blank })).toBeVisible();
+    await expect(notes.getByText(blank)).toBeVisible();
+    await notes.keyboard.press('Enter');
+    await expect(page.getByRole('dialog')).toBeHidden();
+  });
 
   // Only the notes show the answer and its explanation.
   await expect(notes.getByText('Two of three are a majority.')).toBeVisible();
@@ -64,13 +73,16 @@ test('the notes window controls the presentation, which shows no controls', asyn
 });
 
 test('PageDown alone goes through a lesson, past its question and on to the next lesson', async ({ page }) => {
-  await openUnseeded(page, './?lesson=L01');
+  await openUnseeded(page, './');
+  await chooseClusterSize(page, 7);
+  await chooseMenuItem(page, 'teach', 'myLessons');
+  await expect(page.getByRole('region', { name: 'My lessons' })).toContainText('No lessons yet.');
+  await page.keyboard.press('Escape');
+  await openClassSetup(page);
+  await page.getByRole('combobox', { name: 'Present' }).selectOption('L01');
+  await page.getByRole('button', { name: 'Start class' }).click();
   const lesson = page.locator('[data-lesson][data-step]');
   await expect(lesson).toHaveAttribute('data-lesson', 'L01');
-  await openClassSetup(page);
-  const opening = page.waitForEvent('popup');
-  await page.getByRole('button', { name: 'Open speaker notes' }).click();
-  await (await opening).close();
   const advanceTo = async (target: Locator) => {
     const advance = async () => (await target.isVisible()) || page.keyboard.press('PageDown');
     await expect.poll(advance, { intervals: [100] }).toBe(true);
@@ -91,4 +103,20 @@ test('PageDown alone goes through a lesson, past its question and on to the next
   await expect(page.locator('[data-action="nextInLesson"]'), 'starts the challenge').toBeVisible();
   await page.keyboard.press('PageDown');
   await expect(lesson).not.toHaveAttribute('data-lesson', 'L01');
+
+  await test.step('F5 and Esc enter and leave full screen', async () => {
+    await page.keyboard.press('Shift+F5');
+    await expect(page.locator(':fullscreen')).toHaveCount(1);
+    await page.keyboard.press('Escape');
+    await expect(page.locator(':fullscreen')).toHaveCount(0);
+  });
+
+  await test.step('after a reload, End class returns to the teacher’s cluster', async () => {
+    await whenAutosaving(page);
+    await page.reload();
+    await expect(lesson).toBeVisible();
+    await page.getByRole('button', { name: 'End class' }).click();
+    await expect(page.locator('[data-stage-member]')).toHaveCount(7);
+    await expect(lesson).toBeHidden();
+  });
 });

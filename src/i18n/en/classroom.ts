@@ -2,17 +2,17 @@
 
 export const classroom = {
   title: 'Class mode',
-  intro:
-    'This window switches to large text without controls, for the projector. A second window has your speaker notes, the answers, and the Next, Back and Reveal buttons. With a single or mirrored screen, close that window and the buttons move here.',
-  projectorNote:
-    'The projector shows this run’s notes and questions in full. Only your window shows unrevealed answers, the next note and the remaining time.',
-  annotationsNote:
-    'Class mode pauses at each note or question of the current run. This run has none, so the 45-minute class plays, or the path that you chose in Learn.',
+  intro: 'Speaker notes open in a second window, with the answers and a timer.',
+  remoteKeys: 'Keys or remote: → next, ← back, B blank screen, F5 full screen.',
   content: 'Present',
-  openContent: 'What is open now',
-  builtIn: 'The built-in lessons',
+  thisRun: 'This run',
+  runNotes: (count: number) => `This run’s notes (${count})`,
+  paths: 'Paths',
+  path: (name: string, count: number) => `${name} · ${count} lessons`,
+  lesson: (title: string, minutes: number) => `${title} · ${minutes} min`,
   minutes: 'Class length in minutes',
-  openNotes: 'Open speaker notes',
+  start: 'Start class',
+  startWithNotes: 'Start with speaker notes',
   popupBlocked: 'The browser blocked the second window. Open it here:',
   notes: 'Speaker notes',
   notesTitle: 'etcdscope: speaker notes',
@@ -47,7 +47,6 @@ export const classroom = {
   votes: 'Show of hands',
   rounds: ['first vote', 'after discussion'],
   vote: (letter: string, counts: readonly number[]) => `${letter}: ${counts.join(', then ')}`,
-  notesClosed: 'Speaker notes are closed',
-  reopen: 'Reopen',
-  keys: 'Keys: → next, ← back, Enter reveal',
+  blank: 'The screen is blank. Press any key to return.',
+  keys: 'Keys: → next, ← back, Enter reveal, B blank',
 };

@@ -17,8 +17,10 @@ export interface KeyPress {
   readonly isKeyboardFocus: boolean;
 }
 
+type RemoteKey = 'Next' | 'Back' | 'Blank' | 'Unblank' | 'FullScreen' | 'Escape';
+
 /** The shortcuts whose handler a component supplies, with `useShortcut`. */
-export type ComponentShortcut = 'backFromCause' | 'chooseAnswer' | 'classNext' | 'classBack' | 'notesReveal';
+export type ComponentShortcut = 'backFromCause' | 'chooseAnswer' | `class${RemoteKey}` | 'notesReveal';
 
 export interface Shortcut {
   /** Matches {@link KeyPress.key}. Omitted: a widget handles the keys itself, and the row is only listed in the help. */
@@ -37,10 +39,13 @@ export interface Shortcut {
 
 const ESCAPE = /^Escape$/;
 const LETTER = /^[a-z]$/;
+const always = () => true;
 const FIELDS = 'input, textarea, select, [contenteditable="true"]';
 
 /** By priority: a key goes to the first row that matches and does not return false. */
 export const SHORTCUTS: readonly Shortcut[] = [
+  // Any key ends a class's blank screen, and does nothing else. Shift is only the first half of a remote's Shift+F5.
+  { key: /^(?!Shift$)/, when: always, capture: always, run: 'classUnblank' },
   {
     key: /^k$/,
     ctrl: true,
@@ -49,15 +54,19 @@ export const SHORTCUTS: readonly Shortcut[] = [
     help: ['Ctrl K', 'search'],
     run: openPalette,
   },
-  { key: /^(.|Enter|Escape)$/, when: (press) => !isIn(press, 'dialog'), capture: () => true, run: typeIntoLoadingPalette },
+  { key: /^(.|Enter|Escape)$/, when: isOutsideDialogs, capture: always, run: typeIntoLoadingPalette },
+  // The keys of a presentation remote, in both windows of a class.
+  { key: /^PageDown$/, when: isOutsideDialogs, capture: always, run: 'classNext' },
+  { key: /^PageUp$/, when: isOutsideDialogs, capture: always, run: 'classBack' },
+  { key: /^Arrow(Right|Down)$/, when: isRemoteArrow, capture: hasPointerFocus, run: 'classNext' },
+  { key: /^Arrow(Left|Up)$/, when: isRemoteArrow, capture: hasPointerFocus, run: 'classBack' },
+  { key: /^[b.]$/, when: (press) => !isIn(press, FIELDS), capture: always, run: 'classBlank' },
+  { key: /^F5$/, when: always, capture: always, run: 'classFullScreen' },
   { key: /^ $/, when: isSpaceFree, capture: hasPointerFocus, help: ['Space', 'play'], run: togglePlayback },
   { key: /^ $/, when: (press) => isIn(press, '[data-space-plays]'), run: playIfPaused },
   { key: /^ArrowLeft$/, when: areArrowsFree, capture: hasPointerFocus, help: ['← →', 'step'], run: stepBack },
   { key: /^ArrowRight$/, when: areArrowsFree, capture: hasPointerFocus, help: ['Shift →', 'stepEvent'], run: stepForward },
-  // In both windows of a class, the keys that a presentation clicker sends work wherever the focus is.
-  { key: /^PageDown$/, when: isOutsideDialogs, capture: () => true, run: 'classNext' },
-  { key: /^PageUp$/, when: isOutsideDialogs, capture: () => true, run: 'classBack' },
-  // So they do in a lesson or among notes, unless the user has tabbed to a list or a slider that has a use for them.
+  // A remote also works in a lesson or among notes, unless the user has tabbed to a list or a slider that has a use for them.
   {
     key: /^Page(Up|Down)$/,
     when: isOutsideDialogs,
@@ -86,6 +95,8 @@ export const SHORTCUTS: readonly Shortcut[] = [
   // The help was requested, but its chunk has not loaded yet.
   { key: ESCAPE, run: ({ overlay }) => 'help' in overlay.getState().opened && overlay.getState().close('help') },
   { key: ESCAPE, run: ({ stageTool }) => stageTool.getState().mode !== 'none' && stageTool.getState().leave() },
+  // A remote's start button sends F5 and Esc in turn, which must neither close a stop's view nor jump to the end of the run.
+  { key: ESCAPE, when: (press) => isOnPage(press) && isEscapeFree(press), capture: isInDockOrPanel, run: 'classEscape' },
   { key: ESCAPE, run: ({ selection }) => selection.getState().selected !== undefined && selection.getState().select(undefined) },
   // Before the console and a panel, which would close on Esc.
   { key: ESCAPE, when: isEscapeFree, capture: isInDockOrPanel, run: restoreLayout },
@@ -95,8 +106,6 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { key: /^\?$/, help: ['?', 'help'], run: (app) => app.overlay.getState().open('help') },
 
   // The presenter notes.
-  { key: /^ArrowRight$/, run: 'classNext' },
-  { key: /^ArrowLeft$/, run: 'classBack' },
   { key: /^Enter$/, when: (press) => !isIn(press, 'input, button'), run: 'notesReveal' },
 ];
 
@@ -130,6 +139,11 @@ function isSpaceFree(press: KeyPress): boolean {
 function areArrowsFree(press: KeyPress): boolean {
   const widgets = '[role="grid"], [role="tablist"], [role="listbox"], [role="group"][data-walk], [data-arrows="own"]';
   return isOnPage(press) && !isIn(press, widgets);
+}
+
+/** With Shift, the arrows still step through the run. */
+function isRemoteArrow(press: KeyPress): boolean {
+  return !press.shiftKey && areArrowsFree(press);
 }
 
 /** A field with text has its own undo, and a dialog would hide the effect. */

@@ -1,6 +1,7 @@
 /** Asks a multiple-choice question: a toggle button for each option, its letter key, and its verdict as an icon and in words. */
 import { type ReactNode, useRef } from 'react';
 import { useMessages } from '../../core/appContext.tsx';
+import { useArrangement } from '../../core/hooks.ts';
 import { useShortcut } from '../../core/keyboardShortcuts.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
 import { Button } from '../Button.tsx';
@@ -43,7 +44,8 @@ export function MultipleChoice(props: MultipleChoiceProps) {
   const form = useTextForm();
   const group = useRef<HTMLFieldSetElement>(null);
   const texts = options.map(({ text }) => text);
-  const [letters, keys] = [lettersOf(texts), keysOf(texts)];
+  // In class, B is a remote's blank button.
+  const [letters, keys] = [lettersOf(texts), useArrangement((shown) => shown.isProjected) ? [] : keysOf(texts)];
   const canSubmit = !isFinal && chosen.length > 0;
   const toggle = (index: number) => [...options.keys()].filter((i) => chosen.includes(i) !== (i === index));
   useShortcut('chooseAnswer', ({ key, target }) => {

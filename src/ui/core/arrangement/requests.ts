@@ -35,6 +35,7 @@ export interface RequestInput {
   readonly rowSubject: Subject | undefined;
   readonly challenge: RunChallenge | undefined;
   readonly hasUnsafeSwitch: boolean;
+  readonly isProjected?: boolean;
   readonly disclosure: Disclosure;
   /** The parts of the last note before the playhead, or else of the next one. */
   readonly noteParts: Mark['draw'];
@@ -61,6 +62,7 @@ const STORE_ACTIONS = ['write', 'lease', 'maintenance'];
 export function requestsOf(input: RequestInput): readonly ViewRequest[] {
   const { lesson, challenge, noteParts, noteView } = input;
   const requests = [
+    input.isProjected ? { key: 'class', isolates: true, opens: NEW_CLUSTER } : undefined,
     ...(lesson === undefined ? [activityRequest(input)] : lessonRequests(lesson, input.isPhone)),
     challenge && challengeRequest(challenge, input),
     noteParts && { key: 'notes', stopParts: noteParts, opens: drawnOf(noteParts).panels ? undefined : NO_DETAILS },

@@ -11,10 +11,11 @@ import { formatClock } from '../../core/format/formatTime.ts';
 import { useShortcut } from '../../core/keyboardShortcuts.ts';
 import { useLoadedMessages } from '../../core/lazy/useLoadedMessages.ts';
 import { plainText } from '../../regions/annotations/annotationHelpers.ts';
-import type { PresenterCommand, ProjectorState } from './channelProtocol.ts';
+import { FULL_SCREEN_REQUEST, type PresenterCommand, type ProjectorState } from './channelProtocol.ts';
 import styles from './PresenterNotes.module.css';
 import { TimeLeft } from './TimeLeft.tsx';
 import { type ProjectorConnection, useProjector } from './useProjector.ts';
+import { useRemote } from './useRemote.ts';
 import { VoteBars } from './VoteBars.tsx';
 import { VoteCountField } from './VoteCountField.tsx';
 
@@ -32,9 +33,6 @@ export function PresenterNotes({ name }: { readonly name: string }) {
 
 function Page({ projector: { state, hasEnded, press } }: { readonly projector: ProjectorConnection }) {
   const messages = useMessages().classroom;
-  useShortcut('classNext', () => press({ type: 'next' }));
-  useShortcut('classBack', () => press({ type: 'back' }));
-  useShortcut('notesReveal', () => press({ type: 'reveal' }));
   useEffect(() => {
     document.title = messages.notesTitle;
   }, [messages]);
@@ -54,6 +52,7 @@ function Page({ projector: { state, hasEnded, press } }: { readonly projector: P
         <TimeLeft projectorState={state} press={press} />
       </header>
       <section className={styles.current} aria-live="polite">
+        {state.isBlank && <p className={styles.state}>{messages.blank}</p>}
         <CurrentAnnotations projectorState={state} press={press} />
       </section>
       <aside className={styles.next}>
@@ -126,7 +125,7 @@ function listed({ answers }: QuestionMark, language: Language, rightAnswer?: str
 function Next({ projectorState }: Omit<PartProps, 'press'>) {
   const messages = useMessages().classroom;
   const { next, language, nextLesson, isAway } = projectorState;
-  if (isAway) return undefined;
+  if (isAway && nextLesson === undefined) return undefined;
   if (projectorState.revealsNext) return <p>{messages.answerNext}</p>;
   if (nextLesson !== undefined && nextLesson !== 'none') return <p>{messages.nextLesson(plainText(language, nextLesson))}</p>;
   if (next === undefined) return <p className={styles.muted}>{messages.nothingNext}</p>;
@@ -139,7 +138,14 @@ function Next({ projectorState }: Omit<PartProps, 'press'>) {
   );
 }
 
+/** Only Chromium delegates the key press. Elsewhere, F5 has to be pressed in the projector window. */
+function requestFullScreen(): void {
+  if (navigator.userActivation?.isActive) window.opener?.postMessage(FULL_SCREEN_REQUEST, { delegate: 'fullscreen' });
+}
+
 function Buttons({ projectorState, press }: PartProps) {
+  useRemote(press, projectorState.isBlank, requestFullScreen);
+  useShortcut('notesReveal', () => press({ type: 'reveal' }));
   const messages = useMessages().classroom;
   const isQuestionOpen = projectorState.current.some((mark) => mark.type === 'question') && !projectorState.isAnswered;
   const button = (type: 'next' | 'back' | 'reveal' | 'end', text: string, kind?: 'primary' | 'quiet') => (

@@ -1,19 +1,21 @@
 /**
- * Classroom mode in the projector window: shows the votes, and offers fallback buttons without a notes window.
+ * Classroom mode in the projector window: the votes, the blank screen, and the buttons for a teacher with one screen.
  */
 import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import type { Mark } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
+import { useModal } from '../../components/useModal.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useArrangement, useClusterKey } from '../../core/hooks.ts';
-import { useShortcut } from '../../core/keyboardShortcuts.ts';
 import { plainText } from '../../regions/annotations/annotationHelpers.ts';
+import { FULL_SCREEN_REQUEST } from './channelProtocol.ts';
 import { type ClassroomController, createClassroomController } from './classroomController.ts';
 import { openNotes } from './notesWindow.ts';
 import styles from './ProjectorView.module.css';
 import { classRecord } from './storedClass.ts';
+import { useRemote } from './useRemote.ts';
 import { VoteBars } from './VoteBars.tsx';
 import { VoteCountField } from './VoteCountField.tsx';
 
@@ -38,8 +40,12 @@ function VotesAndControls({ controller }: { readonly controller: ClassroomContro
   // Either one remounts the question.
   const clusterKey = useClusterKey();
   const isPhone = useArrangement((shown) => shown.isPhone);
-  useShortcut('classNext', () => controller.execute({ type: 'next' }));
-  useShortcut('classBack', () => controller.execute({ type: 'back' }));
+  useRemote(controller.execute, projectorState?.isBlank === true, enterFullScreen);
+  useEffect(() => {
+    const onMessage = ({ data }: MessageEvent) => data === FULL_SCREEN_REQUEST && enterFullScreen();
+    window.addEventListener('message', onMessage);
+    return () => window.removeEventListener('message', onMessage);
+  }, []);
   const question = projectorState?.current.find((mark) => mark.type === 'question');
   const isQuestionOpen = question !== undefined && projectorState?.isAnswered === false;
   return (
@@ -53,28 +59,37 @@ function VotesAndControls({ controller }: { readonly controller: ClassroomContro
           />
         </BelowQuestion>
       )}
-      {!hasNotes && (
-        <section className={styles.controls} aria-label={messages.title}>
-          <span role="status">{messages.notesClosed}</span>
-          <Button
-            kind="primary"
-            onClick={() => controller.execute({ type: projectorState?.isAway ? 'back' : isQuestionOpen ? 'reveal' : 'next' })}
-          >
-            {projectorState?.isAway
-              ? messages.backToLesson
-              : isQuestionOpen
-                ? messages.reveal
-                : projectorState?.button
-                  ? plainText(projectorState.language, projectorState.button)
-                  : messages.advance[projectorState?.forwardAction ?? 'next']}
-          </Button>
-          <Button onClick={() => openNotes(classRecord.read()?.name ?? '')}>{messages.reopen}</Button>
-          <Button onClick={() => controller.execute({ type: 'end' })}>{messages.end}</Button>
-          {isQuestionOpen && <VoteEntry controller={controller} question={question} />}
-        </section>
-      )}
+      {projectorState?.isBlank && <BlankScreen onClick={() => controller.execute({ type: 'blank' })} />}
+      <section className={styles.controls} aria-label={messages.title} data-has-notes={hasNotes}>
+        <Button
+          kind="primary"
+          onClick={() => controller.execute({ type: projectorState?.isAway ? 'back' : isQuestionOpen ? 'reveal' : 'next' })}
+        >
+          {projectorState?.isAway
+            ? messages.backToLesson
+            : isQuestionOpen
+              ? messages.reveal
+              : projectorState?.button
+                ? plainText(projectorState.language, projectorState.button)
+                : messages.advance[projectorState?.forwardAction ?? 'next']}
+        </Button>
+        <Button onClick={() => openNotes(classRecord.read()?.name ?? '')}>{messages.notes}</Button>
+        {isQuestionOpen && !hasNotes && <VoteEntry controller={controller} question={question} />}
+        <Button onClick={() => controller.execute({ type: 'end' })}>{messages.end}</Button>
+      </section>
     </>
   );
+}
+
+/** The browser may refuse, and an iPhone lacks the API. */
+function enterFullScreen(): void {
+  document.documentElement.requestFullscreen?.().catch(() => undefined);
+}
+
+/** A modal dialog, so that it covers other dialogs too. */
+function BlankScreen({ onClick }: { readonly onClick: () => void }) {
+  // biome-ignore lint/a11y/useKeyWithClickEvents: the table of shortcuts handles its keys
+  return <dialog ref={useModal()} className={styles.blank} aria-label={useMessages().classroom.blank} onClick={onClick} />;
 }
 
 /** The vote field for a teacher with only one screen. */

@@ -24,6 +24,8 @@ export function VoteCountField({ label, answers, votes, onCount }: VoteCountFiel
     const read = parseVoteCounts(text, answers);
     if (typeof read === 'string') return setError(read);
     setError(undefined);
+    // In the field, a remote's keys would be typed.
+    event.currentTarget.querySelector('button')?.focus();
     onCount(read);
   };
   return (

@@ -24,6 +24,8 @@ export interface ProjectorState {
   readonly nextLesson: MarkText | 'none' | undefined;
   /** The current run is a branch or a challenge, not the lesson. */
   readonly isAway: boolean;
+  /** The projector is black. The command 'blank' toggles this. */
+  readonly isBlank: boolean;
   /** Position and total, in annotations or lesson steps. */
   readonly position: number;
   readonly total: number;
@@ -43,7 +45,7 @@ export type PresenterCommand =
   | { readonly type: 'hello' }
   /** The notes are closing or reloading. */
   | { readonly type: 'bye' }
-  | { readonly type: 'next' | 'back' | 'reveal' | 'end' }
+  | { readonly type: 'next' | 'back' | 'reveal' | 'blank' | 'end' }
   /** A round of votes was entered or corrected. @see ProjectorState.rounds */
   | { readonly type: 'votes'; readonly round: number; readonly votes: VoteCounts }
   | { readonly type: 'minutes'; readonly minutes: number };
@@ -52,6 +54,9 @@ export type PresenterCommand =
 export type ProjectorMessage =
   | { readonly type: 'state'; readonly projectorState: ProjectorState }
   | { readonly type: 'hello' | 'ended' };
+
+/** A window message from the notes. Unlike the channel, it can pass on the key press that full screen requires. */
+export const FULL_SCREEN_REQUEST = 'etcdscope full screen';
 
 /** Each class in this browser has its own channel. */
 export function openChannel(name: string): BroadcastChannel {

@@ -9,7 +9,7 @@ import { loadLessonPlayer } from '../lessons/openLesson.ts';
 import { answersToExplain, isHandedOver } from '../lessons/player/lessonState.ts';
 import { nextOnPath } from '../lessons/storedPath.ts';
 import { openChannel, type PresenterCommand, type ProjectorMessage, type ProjectorState } from './channelProtocol.ts';
-import { DEFAULT_MINUTES } from './classDuration.ts';
+import { endClass, presentLesson, startingLessonsOf } from './classSession.ts';
 import { lessonQuestionKey, positionInLesson, positionInRun, questionKey } from './presentationPosition.ts';
 import { classRecord, type StoredClass } from './storedClass.ts';
 import { mostVotedAnswer, type VoteCounts } from './voteCounts.ts';
@@ -28,14 +28,15 @@ const RELOAD_GRACE_MS = 1_500;
 /** @param stored from `beginClass`, or from before a reload */
 export function createClassroomController(app: AppServices, stored: StoredClass): ClassroomController {
   const { pageState, runs, scheduler, settings } = app;
-  const store: ClassroomController['store'] = createStore(() => ({ projectorState: undefined, hasNotes: true }));
+  const store: ClassroomController['store'] = createStore(() => ({ projectorState: undefined, hasNotes: false }));
   const channel = openChannel(stored.name);
   const send = (message: ProjectorMessage) => channel.postMessage(message);
   let classState = stored;
   let last = '';
-  let isOpeningLesson = false;
-  /** The notes count as missing only after a delay, because they may be loading. */
-  let notesTimeout = setTimeout(() => store.setState({ hasNotes: false }), 2 * RELOAD_GRACE_MS);
+  let isBlank = false;
+  /** The ids of the lessons that Next has left, so that Back can return from one press too many. */
+  const passedLessons: string[] = [];
+  let notesTimeout: ReturnType<typeof setTimeout> | undefined;
 
   const currentRun = (): Run => runs.getState().run;
   /** Set once a lesson has been opened. */
@@ -45,8 +46,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     const playerState = player?.store.getState().current;
     // The notes would show the right answers of an assignment.
     if (playerState?.assigned !== undefined) return undefined;
-    if (playerState !== undefined && isHandedOver(playerState)) return playerState;
-    return playerState?.where === 'step' || playerState?.where === 'between' ? playerState : undefined;
+    return playerState?.where !== 'branch' || isHandedOver(playerState) ? playerState : undefined;
   };
   /** A lesson may be opened before or during the class. */
   function findPlayer(): void {
@@ -77,7 +77,8 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     const rounds = question === undefined ? [] : (classState.votes[voteKey(question)] ?? []);
     const next: ProjectorState = {
       ...moment,
-      isAway: lesson === undefined && player?.store.getState().current !== undefined,
+      isAway: lesson === undefined ? player?.store.getState().current !== undefined : lesson.where === 'challenge',
+      isBlank,
       language: settings.getState().language,
       rounds,
       begunAt: classState.begunAt,
@@ -96,18 +97,14 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     publish();
   }
 
-  /** Ignores a repeated press, which would discard the lesson that is starting and begin again. */
-  async function openNextLesson(id: string): Promise<void> {
-    if (isOpeningLesson) return;
-    isOpeningLesson = true;
-    await player?.open(id).finally(() => (isOpeningLesson = false));
-  }
-
-  /** Plays to the next annotation; a second press skips to it. */
+  /** Plays to the next annotation; a second press skips to it. A lesson's ending and its challenge lead to the next lesson. */
   function goForward(run: Run): void {
     const lesson = lessonState();
     const nextLesson = lesson?.steps[lesson.at]?.type === 'end' ? nextOnPath(lesson.lesson.id) : undefined;
-    if (nextLesson !== undefined) return void openNextLesson(nextLesson.id);
+    if (lesson !== undefined && nextLesson !== undefined) {
+      passedLessons.push(lesson.lesson.id);
+      return void presentLesson(app, nextLesson.id, 0);
+    }
     if (lesson?.where === 'step' && lesson.steps[lesson.at]?.type === 'ask' && !lesson.chosen.has(lesson.at)) return void reveal();
     if (app.pageState.getState().navigateLesson('next')) return;
     if (reveal() || clickForward(app)) return;
@@ -116,6 +113,10 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
   }
 
   function goBack(): void {
+    const lesson = lessonState();
+    const passed = lesson?.at === 0 && currentRun().playhead() <= (lesson.steps[0]?.at ?? 0) ? passedLessons.pop() : undefined;
+    if (passed !== undefined && nextOnPath(passed)?.id === lesson?.lesson.id)
+      return void presentLesson(app, passed, Number.POSITIVE_INFINITY);
     if (app.pageState.getState().navigateLesson('back')) return;
     // From a branch or a challenge, Back returns to the lesson.
     if (player?.store.getState().current !== undefined) player.returnToLesson();
@@ -149,6 +150,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
 
   function press(command: PresenterCommand): void {
     const run = currentRun();
+    const moves = { next: goForward, back: goBack, reveal };
     switch (command.type) {
       case 'hello':
         clearTimeout(notesTimeout);
@@ -160,13 +162,15 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
         notesTimeout = setTimeout(() => store.setState({ hasNotes: false }), RELOAD_GRACE_MS);
         break;
       case 'next':
-        goForward(run);
-        break;
       case 'back':
-        goBack();
-        break;
       case 'reveal':
-        reveal();
+        if (isBlank) isBlank = false;
+        else if (startingLessonsOf(app).count === 0) moves[command.type](run);
+        break;
+      case 'blank':
+        isBlank = !isBlank;
+        player?.setAutoplay(false);
+        run.pause();
         break;
       case 'votes':
         count(command.round, command.votes);
@@ -175,11 +179,8 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
         update({ minutes: command.minutes });
         break;
       case 'end':
-        classRecord.write(undefined);
         send({ type: 'ended' });
-        settings.getState().setPresentationMode(classState.wasLarge);
-        app.overlay.getState().close('projector');
-        return;
+        return void endClass(app, classState);
     }
     scheduler.wake();
     publish();
@@ -204,26 +205,4 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
       channel.close();
     },
   };
-}
-
-/** Starts a class in this tab. @returns its channel name, for the URL of the notes */
-export function beginClass(
-  { overlay, pageState, settings }: Pick<AppServices, 'overlay' | 'pageState' | 'settings'>,
-  minutes = classRecord.read()?.minutes ?? DEFAULT_MINUTES,
-): string {
-  const before = classRecord.read();
-  const { isPresentationMode, setPresentationMode } = settings.getState();
-  const stored: StoredClass = before ?? {
-    name: crypto.getRandomValues(new Uint32Array(2)).join('-'),
-    begunAt: Date.now(),
-    minutes,
-    wasLarge: isPresentationMode,
-    votes: {},
-  };
-  classRecord.write({ ...stored, minutes });
-  setPresentationMode(true);
-  // Answers from a rehearsal or from another class must not be revealed to this one.
-  if (before === undefined) pageState.setState({ answered: new Map() });
-  overlay.getState().open('projector');
-  return stored.name;
 }

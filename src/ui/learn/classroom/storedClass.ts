@@ -1,6 +1,6 @@
 /** Persists the tab's class in sessionStorage, so that it survives a reload. Read at startup, so it must stay small. */
 
-import { arrayOf, boolean, integer, number, object, objectOf, string } from '../../persistence/parsers.ts';
+import { arrayOf, boolean, integer, number, object, objectOf, optional, string } from '../../persistence/parsers.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 
 /** A round that was skipped is stored as null. */
@@ -14,6 +14,8 @@ const parseClass = objectOf({
   minutes: integer,
   /** Whether presentation mode was on before the class. */
   wasLarge: boolean,
+  /** Where the teacher was, unless in a lesson. Without `playhead`, at the live edge. Earlier releases did not store it. */
+  origin: optional(objectOf({ runId: string, branch: integer, playhead: optional(number) })),
   /** By `questionKey` or `lessonQuestionKey`. */
   votes: (json) => Object.fromEntries(Object.entries(object(json)).map(([key, rounds]) => [key, parseRounds(rounds)])),
 });

@@ -5,7 +5,7 @@ import type { Language, Messages } from '../../../i18n/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { disclosureOf } from '../../core/disclosureContext.tsx';
 import { keptLessons, ownLessons, receivedLessons } from '../../persistence/storedLessons.ts';
-import { beginClass } from '../classroom/classroomController.ts';
+import { beginClass } from '../classroom/classSession.ts';
 import { openNotes } from '../classroom/notesWindow.ts';
 import { openLesson } from '../lessons/openLesson.ts';
 import { isSameLesson, listStoredLessons, type StoredLesson } from '../lessons/ownLessons.ts';
@@ -41,19 +41,15 @@ export function actionsOf(app: AppServices, { lesson, draft }: MyLesson) {
   const { open, close } = app.overlay.getState();
   const canTeach = !isPhone && !isInAssignment;
   const canEdit = canTeach && !isProjected && hasEditorTools() && disclosureOf(app).internals;
-  function start(played: OwnLesson, step: 0 | 'stored'): void {
+  function play(played: OwnLesson): void {
     // A closing editor may open its own lesson, so that has to happen first.
     flushSync(() => close('lessonEditor'));
     // An id prefers the assignment's copy, which gives no answer away.
-    void openLesson(app, isInAssignment ? played.id : played, { step });
-  }
-  function present(played: OwnLesson): void {
-    start(played, 0);
-    openNotes(beginClass(app));
+    void openLesson(app, isInAssignment ? played.id : played, { step: 'stored' });
   }
   const actions = [
-    lesson && { id: 'play' as const, run: () => start(lesson, 'stored') },
-    lesson && canTeach && { id: 'present' as const, run: () => present(lesson) },
+    lesson && { id: 'play' as const, run: () => play(lesson) },
+    lesson && canTeach && { id: 'present' as const, run: () => void openNotes(beginClass(app, lesson)) },
     draft && canEdit && { id: 'edit' as const, run: () => open('lessonEditor', { draftId: draft.id }) },
   ];
   return actions.flatMap((action) => action || []);

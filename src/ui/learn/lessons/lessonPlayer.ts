@@ -58,7 +58,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     async open(lesson, start = {}, signal = beginOpenRequest(app)) {
       const target = await library.open(lesson, start.step);
       if (target === undefined || signal.aborted) return;
-      if (!start.isPreview) preferSimpleOnFirstVisit(app);
+      if (!start.isPreview && !app.arrangement.getState().isProjected) preferSimpleOnFirstVisit(app);
       dispatch({ type: 'open', target, start });
       await whenLoaded(store);
     },
