@@ -168,6 +168,22 @@ const SCENES: Readonly<Record<string, Scene>> = {
       await page.waitForSelector('[data-region="sceneTask"]');
     },
   },
+  class: {
+    query: '?lesson=L12',
+    viewport: { width: 1280, height: 720 },
+    async play(page) {
+      await page.waitForSelector('[data-action="nextInLesson"]');
+      await page.getByRole('button', { name: /^(Teach|教学)/ }).click();
+      await page.getByRole('menuitem', { name: /Class mode|课堂模式/ }).click();
+      await page.click('[data-action="startClass"]');
+      while (!(await page.isVisible('[data-question]'))) {
+        await page.keyboard.press('PageDown');
+        await evaluate(page, 'while (run.state().playing) await new Promise(requestAnimationFrame)');
+      }
+      await page.fill('[inputmode="numeric"]', ['9', '14', '5'].slice(0, await page.locator('[data-answer]').count()).join(' '));
+      await page.keyboard.press('Enter');
+    },
+  },
   search: {
     async play(page) {
       await advance(page, 600);
