@@ -15,7 +15,7 @@ export { formatEvent, mermaidLabels } from './formatEvent.ts';
 export { describeExercise, describeMistakes, describeOptions } from './formatExercise.ts';
 export * from './formatFigure.ts';
 export * from './formatGrades.ts';
-export { formatChangeRow, formatHeadline, formatNow } from './formatHeadline.ts';
+export { formatChangeRow, formatHeadline, formatNow, type HeadlineTexts } from './formatHeadline.ts';
 export { formatHint, formatRichHint } from './formatHint.ts';
 export { explainPick } from './formatPick.ts';
 export { formatResult, nameClients, type ResultTexts, resultNames } from './formatResult.ts';

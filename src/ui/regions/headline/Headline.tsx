@@ -1,7 +1,8 @@
 /** The headline: a large line with the consequence of the latest event, and a small one with its mechanism. A caption at the playhead replaces both. */
 
 import { m } from 'framer-motion';
-import { type ReactNode, useRef } from 'react';
+import { type CSSProperties, type ReactNode, useRef, useState } from 'react';
+import { estimateTextWidth } from '../../../base/index.ts';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { Toasts } from '../../components/Toasts.tsx';
 import { useMessages } from '../../core/appContext.tsx';
@@ -11,7 +12,7 @@ import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './Headline.module.css';
 import { BranchButton, PendingActions, ShowInStoreButton, usePendingActions, WhyButton } from './headlineLinks.tsx';
-import { useFitText } from './useFitText.ts';
+import { useFittingWording } from './useFittingWording.ts';
 import { useStatus } from './useStatus.ts';
 
 /** Lazy-loaded when a run has annotations. */
@@ -28,7 +29,7 @@ const FADE_FROM = { opacity: 0.3, y: 4 };
 
 export interface HeadlineProps {
   /**
-   * `row` has the actions beside the first line, and `stack` below the second. `compact` wraps its lines, and `brief` keeps only
+   * `row` has the actions beside the first line, and `stack` below the second. `compact` has a phone's type, and `brief` keeps only
    * the statement. These four keep their height whatever the sentences are. `column` grows with them.
    */
   readonly form: 'row' | 'stack' | 'compact' | 'brief' | 'column';
@@ -44,6 +45,8 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
   const { chrome } = useMessages();
   const status = useStatus();
   const { explanation, announcement, userTexts = [] } = status;
+  const [largeLine, setLargeLine] = useState<HTMLElement | null>(null);
+  const wording = useFittingWording(largeLine, status.wordings ?? [status]) ?? status;
   const drawn = useDrawn();
   const mode = useStageTool((tool) => tool.mode);
   const notes = useArrangement((shown) => shown.notes);
@@ -68,17 +71,15 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
   const pendingText = hasActions && atLive && !(isSmall && mode !== 'none') && pending;
   // A small headline has room for one of a tool's hint, the pending actions and the reason.
   const hasReason = showsReason && !(isSmall && pendingText) && form !== 'brief';
-  const reason = mode !== 'none' ? (isSmall ? chrome.modesByTouch : chrome.modes)[mode] : hasReason ? status.reason : '';
+  const reason = mode !== 'none' ? (isSmall ? chrome.modesByTouch : chrome.modes)[mode] : hasReason ? wording.reason : '';
 
   // A change of leadership fades in. Activity changes at once, because the stage already animates its cause.
   const leadership = JSON.stringify(explanation?.leaderStatus);
   const firstLeadership = useRef<string>(undefined);
   firstLeadership.current ??= leadership;
-  const [statementLine, reasonLine] = [useRef<HTMLHeadingElement>(null), useRef<HTMLParagraphElement>(null)];
-  const isFitted = form !== 'column';
-  const place = `${form} ${form === 'brief' && reason === ''}`;
-  useFitText(statementLine, isFitted && showsStatus ? status.statement : '', isSmall ? 0.83 : 0.7, `${place} ${leadership}`);
-  useFitText(reasonLine, isFitted && form !== 'brief' ? reason : '', 0.89, place);
+  const why = showsStatus && form !== 'brief' && hasInspector && drawn.panels && explanation && (
+    <WhyButton explanation={explanation} />
+  );
 
   return (
     <header
@@ -97,27 +98,27 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
         {hasAnnotations && !isInLesson && <LazyAnnotations marks={hasCaption ? notes : []} statement={status.statement} />}
         {showsStatus && (
           <m.h2
-            ref={statementLine}
+            ref={setLargeLine}
             key={leadership}
             className={styles.statement}
             initial={leadership === firstLeadership.current || explanation === undefined ? false : FADE_FROM}
             animate={{ opacity: 1, y: 0 }}
             transition={{ duration: 0.18, ease: 'easeOut' }}
           >
-            <Sentence text={status.statement} userTexts={userTexts} />
+            <Sentence text={wording.statement} userTexts={userTexts} />
           </m.h2>
         )}
-        {showsStatus && form !== 'brief' && hasInspector && drawn.panels && explanation && <WhyButton explanation={explanation} />}
+        {form !== 'row' && why}
       </div>
       <div className={styles.secondLine}>
         {reason !== '' && (
           <p
-            ref={reasonLine}
+            style={{ '--letters': estimateTextWidth(reason) } as CSSProperties} // the type omits custom properties
             className={styles.reason}
             data-mode={mode}
             data-step-caption={(mode === 'none' && status.isStepCaption) || undefined}
           >
-            {mode === 'none' ? <Sentence text={reason} userTexts={userTexts} /> : reason}
+            {mode === 'none' ? <Sentence text={reason} userTexts={userTexts} /> : <span>{reason}</span>}
           </p>
         )}
         {pendingText && <PendingActions {...pendingText} />}
@@ -125,6 +126,7 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
           <ShowInStoreButton call={result.call} />
         )}
         {hasLinks && hasActions && !atLive && drawn.timeline && <BranchButton />}
+        {form === 'row' && why}
         {hasToast && <Toasts className={styles.toast} />}
       </div>
       {/* With a new element, the buttons of a cluster that has started are no layout shift. */}

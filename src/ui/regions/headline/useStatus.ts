@@ -1,5 +1,5 @@
 /** The headline's two sentences: the consequence of the latest event, and its mechanism. */
-import { formatHeadline } from '../../../i18n/index.ts';
+import { formatHeadline, type HeadlineTexts } from '../../../i18n/index.ts';
 import type { Explanation } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
@@ -8,6 +8,7 @@ import { useDrawn } from '../../core/views/drawnContext.ts';
 import { useExplanation } from './useExplanation.ts';
 import { userTextsOf } from './userTexts.ts';
 import { useStepCaption } from './useStepCaption.ts';
+import { wordingsOf } from './wordings.ts';
 
 /** The reasons that a lesson's stop shows before it has introduced the quorum card. The others describe the mechanism. */
 const OUTCOMES: readonly Explanation['why']['type'][] = [
@@ -25,6 +26,8 @@ export interface HeadlineStatus {
   /** '' if the picture has no headline. */
   readonly statement: string;
   readonly reason: string;
+  /** The two lines, and shorter ones for a small box. */
+  readonly wordings?: readonly HeadlineTexts[];
   readonly isStepCaption?: boolean;
   /** The keys, values, lock names and command lines in the two sentences, which are no glossary terms. */
   readonly userTexts?: readonly string[];
@@ -52,18 +55,24 @@ export function useStatus(): HeadlineStatus {
   const texts = formatHeadline(messages, explanation, !drawn.card);
   // The small line explains the second change only if the large line has had room for it.
   const { second, ...first } = explanation;
-  const why = (second && formatHeadline(messages, first, !drawn.card).statement !== texts.statement && second.why) || first.why;
-  const statement = revealsStatus ? texts.statement : chrome.withheld;
+  const firstTexts = second ? formatHeadline(messages, first, !drawn.card) : texts;
+  const hasBoth = firstTexts.statement !== texts.statement;
+  const why = (hasBoth && second?.why) || first.why;
   const userTexts = userTextsOf([explanation, stepFacts]);
-  if (!explanations) return { explanation, statement, reason: '', userTexts };
 
-  const isShown = drawn.card || (drawn.quickActions ? !IDLE.includes(why.type) : OUTCOMES.includes(why.type));
-  const reason = isShown ? texts.reason : '';
+  const isShown = ({ type }: typeof why) => drawn.card || (drawn.quickActions ? !IDLE.includes(type) : OUTCOMES.includes(type));
+  const linesOf = (statement: string, reason: string): HeadlineTexts => ({
+    statement: revealsStatus ? statement : chrome.withheld,
+    reason: explanations ? (stepCaption ?? (isFree && isUnplayed ? chrome.pressPlay(reason) : reason)) : '',
+  });
+  const reason = isShown(why) ? texts.reason : '';
+  const lines = linesOf(texts.statement, reason);
+  const firstLines = hasBoth ? linesOf(firstTexts.statement, isShown(first.why) ? firstTexts.reason : '') : lines;
+  const wordings = [...(hasBoth ? [lines] : []), ...wordingsOf(firstLines, userTexts, messages.diagnoses.sentenceSeparator)];
+  const status = { ...lines, explanation, wordings, userTexts };
+  if (!explanations) return status;
   return {
-    explanation,
-    statement,
-    userTexts,
-    reason: stepCaption ?? (isFree && isUnplayed ? chrome.pressPlay(reason) : reason),
+    ...status,
     isStepCaption: stepCaption !== undefined,
     announcement: stepCaption ?? (why.type === 'overwrites' || why.type === 'result' ? reason : ''),
   };
