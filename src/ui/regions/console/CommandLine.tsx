@@ -65,7 +65,7 @@ export function CommandLine({
   const isWaitingForPlay = useRunState((state) => !state.playing && state.waiting.some((action) => action.type === 'call'));
   const isPaused = useFrame(({ faults }) => faults.pausedClients.includes(tab.client));
   const isClockWaiting = useRunState((state) => state.playing && state.isWaitingForTyping === true);
-  const { active, postponed } = store.getState();
+  const { active, postponed, panes } = store.getState();
   const note =
     postponed?.client === tab.client
       ? messages.console.postponed
@@ -95,6 +95,14 @@ export function CommandLine({
     return error ?? placeholderOf(messages, tab, time, example, open);
   };
 
+  // Only a short note in a wide pane leaves the command its room.
+  const hasNoteRow = open && (postponed?.client === tab.client || (!isTouch && (isPresenting || panes.length > 1)));
+  const noteText = note !== '' && (
+    <span className={styles.note} role="status">
+      {note}
+    </span>
+  );
+
   return (
     <div className={styles.prompt}>
       <div className={styles.line} data-busy={busy || undefined}>
@@ -110,11 +118,7 @@ export function CommandLine({
           onOpen={() => store.getState().setOpen(true)}
           suggestsOnTab={open}
         />
-        {note !== '' && (
-          <span className={styles.note} role="status">
-            {note}
-          </span>
-        )}
+        {!hasNoteRow && noteText}
         {children}
         {onSecondPane !== undefined && (
           <Button className={styles.second} data-action="second-console" aria-keyshortcuts="Control+\" onClick={onSecondPane}>
@@ -135,6 +139,7 @@ export function CommandLine({
           onDone={() => inputRef.current?.focus()}
         />
       </div>
+      {hasNoteRow && noteText}
       {open &&
         (isTouch ? (
           <AccessoryKeys editor={editor} />

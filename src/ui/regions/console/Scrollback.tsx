@@ -229,9 +229,11 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
           {heading.outputCount + heading.earlierCount > 0 && (
             <button type="button" className={styles.more} onClick={() => showMore(-1)}>
               ↑{' '}
-              {heading.outputCount > 0
-                ? messages.console.moreLines(heading.outputCount)
-                : messages.console.earlierLines(heading.earlierCount)}
+              <span>
+                {heading.outputCount > 0
+                  ? messages.console.moreLines(heading.outputCount)
+                  : messages.console.earlierLines(heading.earlierCount)}
+              </span>
             </button>
           )}
         </div>
