@@ -119,7 +119,7 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
           </div>
         </>
       )}
-      <div ref={footer} className={styles.footer}>
+      <div ref={footer} className={styles.footer} data-lanes-first={Boolean(drawn.prompt && data?.watches.length) || undefined}>
         {layout && request && (
           <RequestLabel
             request={request}

@@ -30,6 +30,7 @@ export function WatchLanes({ data, columns, maxLanes, nameOf }: WatchLanesProps)
       end?.cause === 'compacted' ? end : unknownFrom > 0 && pending === 0 && { from: unknownFrom, to: data.compactRevision };
     const missed = gap ? columnSpan(columns, gap.from, gap.to) : undefined;
     const fault = end === undefined && clientFault(storeChart, data, client);
+    const isRoutine = end === undefined && !fault && !gap && data.watchCount === lanes.length;
     return (
       <div key={call} className={styles.lane} data-lane={call}>
         <div className={styles.track}>
@@ -57,7 +58,7 @@ export function WatchLanes({ data, columns, maxLanes, nameOf }: WatchLanesProps)
             );
           })}
         </div>
-        <p className={styles.summary}>
+        <p className={styles.summary} data-routine={isRoutine || undefined}>
           <code translate="no">{keyEnds(lane.text, MAX_CHARS)}</code>
           {fault && <b>{messages.clientFault(fault)}</b>}
           <span>
