@@ -159,14 +159,16 @@ test(
       expect(await outputLineCount(page)).toBeGreaterThanOrEqual(3);
     }
     await page.keyboard.press('Control+\\');
-    await expect(region(page, 'log'), 'two consoles take its place').toBeHidden();
+    await expect(page.getByRole('log')).toHaveCount(2);
+    await expect(region(page, 'log').getByRole('row').last(), 'two consoles leave the log').toBeInViewport({ ratio: 1 });
     expect((await boxOf(region(page, 'stage'))).height).toBeGreaterThanOrEqual(300);
     expect(
       await page
         .getByRole('log')
         .last()
         .evaluate((log) => log.clientHeight),
-    ).toBeGreaterThanOrEqual(200);
+      'three lines of output',
+    ).toBeGreaterThanOrEqual(3 * 18);
     await expect(prompt(page)).toBeInViewport({ ratio: 0.99 });
     for (const size of [
       { width: 899, height: 559 },

@@ -28,7 +28,6 @@ import { usePlaybackItems } from '../../regions/topbar/usePlaybackItems.tsx';
 import styles from './EmbedLayout.module.css';
 import { Area, Console } from './parts/areas.tsx';
 import { PageText } from './parts/texts.tsx';
-import { useKeyboardInset } from './phone/useKeyboardInset.ts';
 
 export function EmbedLayout({ embed }: { readonly embed: EmbedOptions }) {
   const { chrome } = useMessages();
@@ -38,7 +37,6 @@ export function EmbedLayout({ embed }: { readonly embed: EmbedOptions }) {
   const isPhone = useArrangement((shown) => shown.isPhone);
   const isStacked = useArrangement(({ desktop }) => desktop.isHeadlineStacked);
   const isConsoleOpen = useArrangement((shown) => shown.isConsoleOpen) && parts.includes('console');
-  useKeyboardInset(isPhone && isConsoleOpen);
   const embedProps = useEmbedBehaviour(true);
   const { again, buttons, clock, live } = usePlaybackItems(true);
   const isLandscape = useMedia(LANDSCAPE);

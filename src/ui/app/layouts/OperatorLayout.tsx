@@ -15,7 +15,6 @@ import styles from './OperatorLayout.module.css';
 import { Area, Console } from './parts/areas.tsx';
 import { LessonHeader, LessonNavigation, TaskText } from './parts/texts.tsx';
 import areas from './phone/Phone.module.css';
-import { useKeyboardInset } from './phone/useKeyboardInset.ts';
 
 /**
  * It has the areas of the phone's grids, and a grid of its own for them on a desktop.
@@ -28,7 +27,6 @@ export function OperatorLayout({ isEmbedded }: { readonly isEmbedded: boolean })
   const isProjected = useArrangement((shown) => shown.isProjected);
   const isTyping = useArrangement((shown) => shown.isConsoleOpen) && isPhone;
   const isStarting = useIsStarting();
-  const hasKeyboard = useKeyboardInset(isTyping);
   useConsoleHandover();
   const embedProps = useEmbedBehaviour(isEmbedded);
   return (
@@ -36,7 +34,6 @@ export function OperatorLayout({ isEmbedded }: { readonly isEmbedded: boolean })
       className={isPhone ? areas.phone : styles.operator}
       data-grid={isTyping ? 'typing' : 'task'}
       data-starting={isStarting}
-      data-keyboard={hasKeyboard || undefined}
       data-region="operator"
     >
       <Area className={areas.top}>{!isEmbedded && !isTyping && !isProjected && <TopBar isCompact={isPhone} />}</Area>

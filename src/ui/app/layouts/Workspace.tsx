@@ -15,6 +15,7 @@ import type { EmbedOptions } from '../../pages/embed/embedParams.ts';
 import { DesktopLayout } from './desktop/DesktopLayout.tsx';
 import { DrawnParts } from './parts/DrawnParts.tsx';
 import { PhoneLayout } from './phone/PhoneLayout.tsx';
+import { useKeyboardInset } from './useKeyboardInset.ts';
 import styles from './Workspace.module.css';
 
 /** Lazy-loaded: few pages are embedded, or drills. */
@@ -24,6 +25,8 @@ const OperatorLayout = lazyComponent(() => import('./OperatorLayout.tsx').then((
 export function Workspace({ embed, editor }: { readonly embed: EmbedOptions | undefined; readonly editor: ReactNode }) {
   useWindowSize();
   const isPhone = useArrangement((shown) => shown.isPhone);
+  // Of a phone's grids, only the console's fits above a keyboard. The browser scrolls the others to their field.
+  const hasKeyboard = useKeyboardInset(useArrangement((shown) => !shown.isPhone || shown.isConsoleOpen));
   const hasTerms = useArrangement(({ drawn }) => drawn.terms);
   // Used as a key, so that a new cluster remounts the layout and resets all component state.
   const clusterKey = useClusterKey();
@@ -34,7 +37,7 @@ export function Workspace({ embed, editor }: { readonly embed: EmbedOptions | un
       <div className={styles.editor} hidden={isPhone}>
         {editor}
       </div>
-      <div className={styles.layout} data-one-hue={!hasTerms || undefined}>
+      <div className={styles.layout} data-one-hue={!hasTerms || undefined} data-keyboard={hasKeyboard || undefined}>
         <ErrorBoundary key={clusterKey}>
           <DrawnParts>
             <TextFormContext value={isPhone ? 'compact' : 'wide'}>

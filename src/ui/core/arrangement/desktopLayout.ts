@@ -22,7 +22,7 @@ export interface LayoutInput {
 
 export interface DesktopLayout {
   /** A grid of `src/ui/app/layouts/desktop/Desktop.module.css`. */
-  readonly grid: 'stage' | 'columns' | 'wideConsole' | 'consoleBelowStage' | 'maximized';
+  readonly grid: 'stage' | 'columns' | 'wideColumn' | 'wideConsole' | 'consoleBelowStage' | 'maximized';
   /** The content of the left column. Without one, all text is above the cluster. */
   readonly text: LayoutInput['text'];
   /** The top of the right column. `log` includes the list of changes or the quorum card, and `view` is a dock view that a step speaks of. */
@@ -48,6 +48,7 @@ export function capacityOf({ width, height, isPresentationMode }: Screen): { max
 
 /** A lower window gives height to the cluster before anything else, px. */
 const LOW_HEIGHT = 560;
+const LOW_PROJECTOR_HEIGHT = 700;
 
 /** The log of more members leaves the cluster above it too little height. */
 export const MAX_MEMBERS_ABOVE_LOG = 3;
@@ -73,8 +74,9 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
   const panels = panel && (fitsBeside ? 'beside' : 'below');
   const isColumnNarrow = (isPresentationMode && !showsStore) || panels === 'beside' || text !== undefined || width < 1200;
   const needsWidth = input.console === 'split' && isColumnNarrow;
-  // Below a low cluster, two consoles would leave it no height. They take the place of the log instead.
-  const replacesLog = needsWidth && isLow && text === undefined && panel === undefined && !isViewSubject && !maximized;
+  // Below a low cluster, two consoles would leave it no height. They stay in the column, which gets wider.
+  const isClusterLow = input.height < (isPresentationMode ? LOW_PROJECTOR_HEIGHT : LOW_HEIGHT);
+  const widensColumn = needsWidth && isClusterLow && text === undefined && panel === undefined && !isViewSubject;
   const isSingle = input.memberCount === 1 && text !== 'editor';
   const isConsoleBelowStage = isSingle && (drawn.prompt || isConsoleOpen) && !needsWidth && input.dockView === undefined;
 
@@ -89,7 +91,7 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
     if (showsStore) return input.memberCount === 1 && !drawn.clients && !drawn.prompt ? 'largeStore' : 'store';
     if (panel !== undefined) return hasLogOrCard ? 'log' : 'panel';
     if (isViewSubject) return 'view';
-    if (hasLogOrCard && !replacesLog) return isLogAlone && !isConsoleOpen ? 'largeLog' : 'log';
+    if (hasLogOrCard) return isLogAlone && !isConsoleOpen ? 'largeLog' : 'log';
     return drawn.prompt || isConsoleOpen ? 'console' : undefined;
   }
   const column = maximized === 'stage' ? undefined : chooseColumn();
@@ -99,10 +101,11 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
     if (column === undefined && maximized !== 'dock') return 'stage';
     if (maximized !== undefined) return 'maximized';
     if (isConsoleBelowStage && isStageSmall) return 'consoleBelowStage';
-    return needsWidth && !replacesLog ? 'wideConsole' : 'columns';
+    if (widensColumn) return column === 'log' ? 'wideColumn' : 'columns';
+    return needsWidth ? 'wideConsole' : 'columns';
   }
   const grid = chooseGrid();
-  const isCardFolded = isConsoleOpen && !canStack && grid === 'columns';
+  const isCardFolded = isConsoleOpen && !canStack && (grid === 'columns' || grid === 'wideColumn');
   const dockView = column === 'view' || (maximized ?? 'dock') !== 'dock' ? undefined : input.dockView;
   const isStacked = isHeadlineStacked(width - (text ? TEXT_WIDTH : 0), input.height);
   return {

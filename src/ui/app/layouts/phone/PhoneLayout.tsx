@@ -24,7 +24,6 @@ import { LessonHeader, LessonNavigation, TaskText, useHeadlineParts } from '../p
 import { ControlsButton } from './ControlsButton.tsx';
 import styles from './Phone.module.css';
 import { PhonePicture } from './PhonePicture.tsx';
-import { useKeyboardInset } from './useKeyboardInset.ts';
 
 /** `tab`: any but the first. `step`: a lesson's stop. `task`: a text with a cluster to act on. `typing`: the console is open. */
 type PhoneGrid = 'tab' | 'stage' | 'step' | 'task' | 'typing';
@@ -34,7 +33,6 @@ export const PhoneLayout = memo(function PhoneLayout() {
   const isStarting = useIsStarting();
   const { grid, hasControls } = usePhoneGrid();
   const isProjected = useArrangement((shown) => shown.isProjected);
-  const hasKeyboard = useKeyboardInset(grid === 'typing');
   const isLongStep = usePageState((page) => page.lessonView?.isLongStep === true);
   const isEditing = usePageState((page) => page.editedAnnotation !== undefined);
   const hasConsole = grid === 'step' ? hasControls && !isLongStep : grid === 'typing' || !isEditing;
@@ -45,7 +43,6 @@ export const PhoneLayout = memo(function PhoneLayout() {
       data-starting={isStarting}
       data-has-tabs={hasControls || undefined}
       data-long-step={isLongStep || undefined}
-      data-keyboard={hasKeyboard || undefined}
     >
       <Area className={styles.top}>{hasControls && grid !== 'typing' && !isProjected && <TopBar isCompact />}</Area>
       <main className={styles.contents}>

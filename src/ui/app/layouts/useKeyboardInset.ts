@@ -5,19 +5,20 @@ import { useLayoutEffect, useState } from 'react';
 const MIN_KEYBOARD_HEIGHT = 100;
 
 /** @returns whether the keyboard is open */
-export function useKeyboardInset(isTyping: boolean): boolean {
+export function useKeyboardInset(isEnabled: boolean): boolean {
   const [hasKeyboard, setHasKeyboard] = useState(false);
   useLayoutEffect(() => {
     const [viewport, page] = [window.visualViewport, document.getElementById('root')];
-    if (!isTyping || !viewport || page === null) return;
+    if (!isEnabled || !viewport || page === null) return;
     function resizePage(isOpen: boolean): void {
       setHasKeyboard(isOpen);
       // Safari scrolls the window to the focused field.
       const [height, marginTop] = isOpen ? [`${viewport?.height}px`, `${viewport?.offsetTop}px`] : ['', ''];
       Object.assign(page?.style ?? {}, { height, marginTop });
     }
-    // Pinching shrinks the visual viewport too.
-    const update = () => resizePage(window.innerHeight - viewport.height * (viewport.scale || 1) > MIN_KEYBOARD_HEIGHT);
+    // Pinching shrinks the visual viewport too, and `innerHeight` grows on a tablet while something overflows the page.
+    const update = () =>
+      resizePage(document.documentElement.clientHeight - viewport.height * (viewport.scale || 1) > MIN_KEYBOARD_HEIGHT);
     const listeners = new AbortController();
     for (const type of ['resize', 'scroll']) viewport.addEventListener(type, update, { signal: listeners.signal });
     update();
@@ -25,6 +26,6 @@ export function useKeyboardInset(isTyping: boolean): boolean {
       listeners.abort();
       resizePage(false);
     };
-  }, [isTyping]);
+  }, [isEnabled]);
   return hasKeyboard;
 }
