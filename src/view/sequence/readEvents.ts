@@ -92,10 +92,12 @@ export function faultBandsIn(index: SequenceIndex, range: TimeRange): FaultBand[
 }
 
 /** @param id 0 … `index.count` - 1 */
-export function sequenceEventAt(index: SequenceIndex, id: number): SequenceEvent {
+/** @param until a later loss is left out, virtual µs */
+export function sequenceEventAt(index: SequenceIndex, id: number, until = Number.POSITIVE_INFINITY): SequenceEvent {
   const row = rowOf(index, id);
   const kind = SEQUENCE_KINDS[index.columns.kind[id] ?? 0] ?? 'peer';
-  return Object.assign(bodyOf(index, id, row), { id, at: row.time, kind, row });
+  const event = Object.assign(bodyOf(index, id, row), { id, at: row.time, kind, row });
+  return 'loss' in event && (event.loss?.at ?? 0) > until ? { ...event, loss: undefined } : event;
 }
 
 function rowOf({ recording, columns }: SequenceIndex, id: number): Row {

@@ -111,7 +111,7 @@ export function EventRows({ search, current }: { readonly search: EventSearch; r
         }}
       >
         {ids.slice(rows.start, rows.end).map((id, i) => {
-          const event = sequenceEventAt(index, id);
+          const event = sequenceEventAt(index, id, search.query.until);
           const position = rows.start + i;
           return (
             <Row

@@ -55,7 +55,7 @@ export function continueSearch(search: EventSearch): void {
     if (text !== '') {
       formatted++;
       if ((columns.end[id] ?? 0) >= recording.live) search.inFlight ??= { id, live: recording.live };
-      if (!normalize(formatEvent(messages, sequenceEventAt(index, id))).includes(text)) continue;
+      if (!normalize(formatEvent(messages, sequenceEventAt(index, id, query.until))).includes(text)) continue;
     }
     ids.push(id);
   }

@@ -29,6 +29,14 @@ let healed: Run | undefined;
 const healedRun = () => (healed ??= createSceneRun('healed'));
 
 describe('the event list', { tags: 'long' }, () => {
+  it('does not call a message lost before it is, while the future is withheld', () => {
+    const { index, ids } = searchOf(healedRun(), { text: 'is lost' });
+    const event = ids.map((id) => sequenceEventAt(index, id)).find((each) => 'loss' in each && (each.loss?.at ?? 0) > each.at);
+    const idsAtSending = (text: string) => searchOf(healedRun(), { text, until: event?.at ?? 0 }).ids;
+    expect(idsAtSending('')).toContain(event?.id);
+    expect(idsAtSending('is lost')).not.toContain(event?.id);
+  });
+
   it('lists an election, a write, a partition and a log repair in order', () => {
     const expectedSentences = [
       'n1 becomes a pre-candidate in term 1.',
