@@ -24,23 +24,24 @@ test('one member leaves its room to the console and the Store, unless the user r
   await expect.poll(async () => Math.round((await regionBox(page, 'stage')).height)).toBe(264);
 });
 
-test('on a laptop, a question does not move the stage', async ({ page }) => {
+test('on a laptop, the stage has one box with the log, and the full height without it', async ({ page }) => {
   await page.setViewportSize(LAPTOP);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openUnseeded(page);
   const lesson = builtInLesson('intro');
   const question = stepsOf(lesson).findIndex(({ type }) => type === 'ask');
   const boxes = [];
-  // Two stops with the log, and a question.
+  // A stop with the log, one without it, and a question with it.
   for (const step of [question - 2, question - 1, question]) {
     if (boxes.length === 0) await continueLessonAt(page, lesson, step);
     else await page.locator('[data-action="nextInLesson"]').click();
     await page.locator(`[data-lesson][data-step="${step}"][data-where="step"]`).waitFor({ state: 'attached' });
-    await expect(page.locator('[data-region="log"]')).toBeVisible();
+    await expect(page.locator('[data-region="log"]')).toHaveCount(step === question - 1 ? 0 : 1);
     boxes.push(await regionBox(page, 'stage'));
   }
   await expect(page.locator('[data-answer]').first()).toBeVisible();
-  expect(boxes).toEqual([boxes[0], boxes[0], boxes[0]]);
+  expect(boxes[2]).toEqual(boxes[0]);
+  expect(boxes[1]?.height).toBeGreaterThan(600);
 });
 
 test('the members move gradually into the room that the log leaves', async ({ page }) => {

@@ -185,6 +185,7 @@ steps:
       en: "Without a majority, n2 stops leading. The others elect n3. Your put times out."
       zh: "n2 与多数派失联，只好卸任。另一边选出了 n3。你的写入超时了。"
     of: stage
+    draw: [-log]
     button: {en: "`put pet fish` on n3", zh: "向 n3 发送 `put pet fish`"}
   - do: fish = you@n3$ put pet fish
   - until: ok(fish) && kv(n1, pet) == fish
@@ -193,7 +194,7 @@ steps:
       en: "n1 and n3 commit `fish`. Once n2 is reconnected, what will `pet` be?"
       zh: "n1 和 n3 提交了 `fish`。n2 恢复连接后，`pet` 会是什么？"
     of: log
-    draw: [-clients]
+    draw: [+log, -clients]
     answers:
       - text: {en: "`dog` on all three", zh: "都是 `dog`"}
         why: {en: "`dog` came first, but never reached a majority.", zh: "`dog` 写得早，但从未到达多数派。"}
