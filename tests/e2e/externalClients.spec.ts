@@ -63,7 +63,9 @@ test('an external put is shown on the stage, waits while the run is paused, and 
   expect(await inPage(page, (run) => run.state().pace)).toBe(1);
 
   // The minority has no quorum. Tenfold speed shortens etcd's timeout of seven seconds.
+  // The pause lets the put arrive while n1 still knows a leader; a later one fails with another error.
   await inPage(page, (run) => {
+    run.pause();
     run.setPace(10);
     run.act({
       type: 'cut',
@@ -79,7 +81,10 @@ test('an external put is shown on the stage, waits while the run is paused, and 
       ),
     });
   });
-  await expect(first.unary(PUT, { 1: 'from', 2: 'nowhere' })).rejects.toThrow(/^14: etcdserver: request timed out/);
+  const timesOut = expect(first.unary(PUT, { 1: 'from', 2: 'nowhere' })).rejects.toThrow(/^14: etcdserver: request timed out/);
+  await expect(bar(page)).toContainText('1 request is waiting');
+  await playButton(page).click();
+  await timesOut;
   await (await dialMember(page, 4)).unary(PUT, { 1: 'from', 2: 'the other side' });
 
   // After a reload the run continues, on the same ports.
