@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { expect as baseExpect, type Page } from '@playwright/test';
 import { progressOf } from '../../src/view/index.ts';
 import { test } from './fixtures.ts';
-import { advanceBy, inPage, leaderOf, openPage, prompt, ready, SECOND, stageMember, typeLine } from './helpers.ts';
-import { chooseEndpoint, chooseInMemberMenu, chooseMenuItem, menuButton, panel } from './navigation.ts';
+import { inPage, leaderOf, openPage, prompt, ready, stageMember, typeLine } from './helpers.ts';
+import { chooseEndpoint, chooseInMemberMenu, chooseMenuItem, panel } from './navigation.ts';
 
 /** Slow motion on a busy machine takes long. */
 const expect = baseExpect.configure({ timeout: 120_000 });
@@ -23,19 +23,21 @@ function demo(name: string) {
 
 const press = (page: Page, label: string) =>
   page
-    .getByRole('button', { name: new RegExp(`^${label}( Ctrl.*)?$`) })
+    .getByRole('button', { name: new RegExp(`^${label}( Ctrl.*| n\\d)?$`) })
     .first()
     .click();
 const values = (page: Page) => page.locator('[data-member-value]');
 const headline = (page: Page) => page.locator('[data-region="statement"]');
 
-/** Leaves the cluster playing, after its example put. */
+/** Leaves the cluster playing. */
 async function openForClass(page: Page, seed: number, view = 'Simple') {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openPage(page, { seed, presentation: true });
-  await advanceBy(page, SECOND);
   await press(page, view);
-  await press(page, 'Play');
+  const before = await page.evaluateHandle(() => window.etcdscope?.run());
+  await chooseMenuItem(page, 'cluster', 'reset');
+  await page.waitForFunction((old) => window.etcdscope?.run() !== old, before);
+  await ready(page);
 }
 
 /** Clicks the entry on its way to this follower. */
@@ -61,9 +63,7 @@ async function whenSent(page: Page) {
           .frame()
           .flights.some(
             ({ kind, index, sentAt, arrivesAt }) =>
-              kind === 'append' &&
-              index === run.frame().entryOfCall.get(run.exampleCalls + 1)?.index &&
-              2 * run.live() + 1 >= sentAt + arrivesAt,
+              kind === 'append' && index > run.frame().highestCommitIndex && 2 * run.live() + 1 >= sentAt + arrivesAt,
           ),
       ),
     )
@@ -116,7 +116,7 @@ test('the third demo: an entry on one follower survives only if that one is elec
   await openForClass(page, 4);
   async function play(offset: number) {
     const next = demo('third');
-    for (let i = 0; i < 3; i++) await press(page, next());
+    for (let i = 0; i < 4; i++) await press(page, next());
     await whenSent(page);
     const { leader } = await leaderOf(page);
     await clickEntry(page, (leader % 5) + 1);
@@ -133,15 +133,12 @@ test('the third demo: an entry on one follower survives only if that one is elec
   await expect(values(page)).toHaveText(Array(4).fill(`color=${value}`));
   await press(page, next());
   await expect(page.locator('[data-live="false"]')).toBeVisible();
-  const before = await page.evaluateHandle(() => window.etcdscope?.run());
-  await menuButton(page, 'cluster').click();
-  await page.getByRole('menuitem', { name: next().replace('Cluster → ', '') }).click();
-  await page.waitForFunction((old) => window.etcdscope?.run() !== old, before);
-  await ready(page);
-  await advanceBy(page, SECOND);
-  await press(page, 'Play');
+  await expect(page.locator('[data-live="false"]')).toHaveCount(0);
+  for (let i = 0; i < 2; i++) await press(page, next());
+  await expect(page.locator('[data-region="changes"]')).toContainText('caught up');
   await play(1);
-  await expect(page.locator('[data-region="changes"]')).toContainText('is lost');
+  await expect(page.locator('[data-region="changes"]')).toContainText(/uncommitted write .* is lost/);
+  await expect(values(page)).toHaveText(Array(4).fill(`color=${value}`));
 });
 
 test('a power cut, a paused member, and the inspector from a message’s menu', async ({ page }) => {
