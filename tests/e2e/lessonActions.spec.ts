@@ -61,7 +61,15 @@ test('a step’s action on the stage advances the lesson, whose cluster is the u
   await expect(page.locator('[data-client-at]')).toContainText(['You', 'App']);
   await test.step('More has the rest of a member’s menu', async () => {
     await n1.press('Enter');
-    await expect(page.getByRole('menuitem')).toHaveText([/^Crash/, /^Pause/, 'Isolate', 'Times out first', /^Put/, 'More']);
+    await expect(page.getByRole('menuitem')).toHaveText([
+      /^Crash/,
+      /^Pause/,
+      'Isolate',
+      'Times out first',
+      /^Put/,
+      'Inspect n1',
+      'More',
+    ]);
     await page.getByRole('menuitem', { name: 'More' }).press('Enter');
     await expect(page.getByRole('menuitem', { name: 'Links' })).toBeVisible();
     await expect(page.getByRole('menuitem', { name: /^Shut down/ })).toBeFocused();

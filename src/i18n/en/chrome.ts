@@ -90,6 +90,7 @@ export const chrome = {
   crashAll: 'Crash all',
   startAll: 'Start all',
   doneToAll: { crash: 'All members crashed', restart: 'All members started' },
+  resumeShort: 'Resume',
   resumeTitle: 'Resume the process, with its memory intact',
   sendEntry: 'Send entry',
   sendEntryTitle: 'Advance until the leader’s entry is in flight, and stay paused',

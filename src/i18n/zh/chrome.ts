@@ -83,6 +83,7 @@ export const chrome: typeof english = {
   crashAll: '全部宕机',
   startAll: '全部启动',
   doneToAll: { crash: '所有节点已宕机', restart: '已启动所有节点' },
+  resumeShort: '恢复运行',
   resumeTitle: '让进程继续运行，内存状态不变',
   sendEntry: '发出日志',
   sendEntryTitle: '前进到 Leader 的日志正在发送的时刻，并保持暂停',

@@ -30,7 +30,7 @@ export interface StatePublisher {
   update(changes: Partial<RunState>): void;
   /** Publishes state changes immediately, and the frame at the next tick (immediately while paused or held). */
   publish(changes?: Partial<RunState>): void;
-  /** The same without throttling. */
+  /** The same without throttling. It counts as a tick, so that the painters follow. */
   publishNow(changes: Partial<RunState>): void;
   /** Withholds the frame until `work` has settled, so that a fast-forward does not render each of its steps. */
   withhold(work: () => Promise<void>): Promise<void>;
@@ -95,7 +95,10 @@ export function createStatePublisher(
       return () => void listeners.delete(listener);
     },
     update,
-    publishNow,
+    publishNow(changes) {
+      ticks++;
+      publishNow(changes);
+    },
     // While the run is opening, the frame is published without throttling.
     publish: (changes = {}) =>
       withholdCount > 0 || (state.playing && !state.isClockHeld && state.phase === 'ready') ? update(changes) : publishNow(changes),

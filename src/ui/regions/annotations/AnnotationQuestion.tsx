@@ -2,7 +2,7 @@
 import type { Mark } from '../../../workers/index.ts';
 import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useLanguage, usePageState } from '../../core/hooks.ts';
+import { useArrangement, useLanguage, usePageState } from '../../core/hooks.ts';
 import styles from './Annotations.module.css';
 import { localize } from './annotationHelpers.ts';
 
@@ -11,12 +11,14 @@ export function AnnotationQuestion({ question }: { readonly question: Extract<Ma
   const language = useLanguage();
   const { pageState } = useApp();
   const answered = usePageState((state) => state.answered);
+  // In class the right answer is revealed whatever the votes were, and "Correct" would seem to judge those.
+  const isProjected = useArrangement((shown) => shown.isProjected);
   const tried = answered.get(question) ?? [];
   const { answers } = question;
   const last = answers[tried.at(-1) ?? -1];
   const feedback = last && (
     <>
-      <b>{messages.questions.verdict(last.isRight)}</b> {localize(language, last.why)}
+      {!isProjected && <b>{messages.questions.verdict(last.isRight)}</b>} {localize(language, last.why)}
     </>
   );
   return (

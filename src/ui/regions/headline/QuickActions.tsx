@@ -133,7 +133,7 @@ export function textsOf(
     case 'startAll':
       return [chrome.startAll, chrome.startTitle];
     case 'resume':
-      return [stage.resume(item.name), chrome.resumeTitle];
+      return [stage.resume(item.name), chrome.resumeTitle, chrome.resumeShort];
     case 'stop': {
       const short = item.member === 0 ? chrome.crashShort : chrome.stop(item.name);
       return [item.named ? chrome.crashNamedLeader(item.name) : chrome.crashLeader, chrome.crashTitle, short];

@@ -22,7 +22,7 @@ async function open(id: string) {
   return { app, run, challenge, items: actionBarItems(run.frame()) };
 }
 
-async function judgePress(id: string, action: QuickAction) {
+async function judgePress(id: string, action: string) {
   const { app, run, challenge, items } = await open(id);
   const item = items.find(({ type }) => type === action);
   assert(item);
@@ -58,7 +58,7 @@ describe('quick actions', { tags: ['long'] }, () => {
     const { challenge, items } = await open(id);
     expect(challenge.draw).toBeDefined();
     expect(challenge.hiddenActions).toEqual(HIDDEN[id]?.slice(0, 1));
-    const broken: QuickAction[] = [];
+    const broken: string[] = [];
     // Cut a link only selects a tool.
     for (const { type } of items) {
       if (type === 'cut' || !isQuickActionOffered(type, challenge)) continue;

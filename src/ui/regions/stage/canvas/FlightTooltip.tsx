@@ -53,9 +53,10 @@ export function useFlightTooltip(layout: StageLayout, openMenu: (hit: FlightHit)
         lag,
       );
     const isOn = (selector: string) => event.target instanceof Element && event.target.closest(selector) !== null;
-    if (isOn(CONTROLS_SELECTOR) || isOnScissors(event) || (playing && isOn('[data-offer]'))) return undefined;
+    const isOnLabel = isOn(LABELS_SELECTOR);
+    if ((isOnLabel ? playing : isOn(CONTROLS_SELECTOR)) || isOnScissors(event)) return undefined;
     // Heartbeats cross every link all the time, so they would catch clicks that are meant to cut it.
-    const hasHeartbeats = (!playing || isInspecting) && !isOn('[data-offer]');
+    const hasHeartbeats = (!playing || isInspecting) && !isOnLabel;
     // Of messages that overlap, the one with entries is meant.
     return among(({ kind }) => kind === 'append') ?? among(({ kind }) => hasHeartbeats || !kind.startsWith('heartbeat'));
   };
@@ -104,6 +105,8 @@ const INSPECTING_LAG_MS = 500;
 const SCISSORS_RADIUS = 16;
 /** These take priority over messages. */
 const CONTROLS_SELECTOR = '[data-stage-member], [data-wall], button';
+/** A message is drawn over these, and takes their click while it stands still. */
+const LABELS_SELECTOR = '[data-offer], [data-member-role], [data-member-value]';
 
 interface FlightTooltipProps {
   readonly tip: Pick<FlightTooltipState, 'flight' | 'clicked' | 'leave'>;

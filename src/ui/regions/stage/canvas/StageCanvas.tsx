@@ -73,7 +73,8 @@ export function StageCanvas({ className, layout, shaded, highlighted, children }
       ...(isUnchanged ? {} : { options }),
       ...(delta === undefined ? {} : { delta }),
       time: run.playhead(),
-      isPlaying: run.state().playing,
+      // A preview stands still, and its dropped messages are lost at exactly the playhead.
+      isPlaying: run.state().playing && run.state().previewed === undefined,
     });
   }
   usePainter(sendUpdate, worker === undefined ? 'frame' : 'second');

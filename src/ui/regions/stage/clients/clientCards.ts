@@ -31,7 +31,7 @@ export function outlineOf({ member, leases = [] }: ClientView): CardOutline {
 }
 
 /** The least width of a card, and that of its smallest form; em. */
-const MIN_WIDTH = 8.5;
+const MIN_WIDTH = 8.75;
 /** The other forms, from the best, with the width at which they wrap or are shortened. */
 const FORMS: readonly (CardForm & { readonly ems: number; readonly isSmall?: true })[] = [
   ...[15, 12, 10].map((ems) => ({ ems, wraps: true, rows: 3 }) as const),
