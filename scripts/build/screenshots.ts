@@ -88,7 +88,8 @@ const SCENES: Readonly<Record<string, Scene>> = {
         await type(page, line);
         await advance(page, 200);
       }
-      await page.waitForSelector('[data-region="store"] [data-bar]');
+      // The Store's queries are throttled, so its chart follows the last response a moment later.
+      await page.waitForTimeout(1_000);
     },
   },
   faults: {
