@@ -123,7 +123,8 @@ export function createController({ arrangement, runs, selection, sequence, sched
     const { from, to } = rangeNow();
     const start = selectedEvent()?.id ?? (direction === 1 ? firstIdFrom(index, from) - 1 : firstIdAfter(index, to));
     const id = adjacentSequenceId(index, start, direction, sequence.getState().filter);
-    if (id !== undefined && id < firstIdAfter(index, painted?.input.live ?? run().live())) select(sequenceEventAt(index, id));
+    const { live } = disclosedTimeline(run(), arrangement.getState().disclosure);
+    if (id !== undefined && id < firstIdAfter(index, live)) select(sequenceEventAt(index, id));
   }
 
   function follow(mode: FollowMode): void {
