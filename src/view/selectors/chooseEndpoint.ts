@@ -1,7 +1,7 @@
 /** Chooses the member to which the UI sends a request, and predicts when etcd will accept a membership change. */
 import { isLinked, PEER_TIMEOUT, pairIndex } from '../../sim/index.ts';
 import { canLead, leaderWithQuorum, reaches } from '../availability/index.ts';
-import { linkDelayOf } from '../frame/faultSelectors.ts';
+import { isPaused, linkDelayOf } from '../frame/faultSelectors.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { highestTermLeader } from '../frame/lookup.ts';
 
@@ -31,7 +31,7 @@ export function betterEndpoint(frame: Frame, member: number, need: RequestRequir
     const anyLeader = leader ?? highestTermLeader(frame);
     return anyLeader === current ? undefined : anyLeader;
   }
-  const running = frame.members.filter((one) => one.isVoter && one.health === 'up' && !frame.faults.paused.includes(one.ordinal));
+  const running = frame.members.filter((one) => one.isVoter && one.health === 'up' && !isPaused(frame, one.ordinal));
   const serving = running.filter((one) => (leader === undefined ? canLead(frame, one) : reaches(frame, one, leader)));
   const acceptsAt = (one: MemberFrame) =>
     Math.max(frame.time, memberAcceptsReconfigAt(frame, one, need) ?? Number.POSITIVE_INFINITY);

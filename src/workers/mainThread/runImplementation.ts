@@ -228,7 +228,8 @@ export function openPageRun(
   function passTime(nowMs: number): void {
     const { atLive, playing, phase, isClockHeld } = state();
     hasSkippedFrame = playing && atLive && bus.isBusy();
-    if (!playing || isClockHeld || phase !== 'ready' || hasSkippedFrame || trace.continueReplay(nowMs)) return;
+    if (!playing || isClockHeld || phase !== 'ready' || hasSkippedFrame) return;
+    if (trace.continueReplay(nowMs)) return;
     if (atLive && !canAdvance()) {
       pause();
       return;

@@ -13,7 +13,7 @@ export const FULL_DISCLOSURE = {
   outcomes: true,
   /** Future events, such as a watch's pending events. */
   predictions: true,
-  /** What the run has recorded after the playhead, its later notes and its other branches. */
+  /** Trace events and notes after the playhead, and other branches. */
   future: true,
   /** The names in the store, as suggestions. */
   names: true,

@@ -13,7 +13,7 @@ export function useLayoutTransition(target: StageLayout, animatesResize: boolean
     () => (transition?.to === target ? interpolateLayout(transition.from, target, transition.fraction) : target),
     [transition, target],
   );
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only a new target starts a transition
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a change of `animatesResize` alone must not restart a transition
   useLayoutEffect(() => {
     const from = shown.current;
     const duration = tokens.ms('--dur-wall');

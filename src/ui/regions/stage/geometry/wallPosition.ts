@@ -90,7 +90,7 @@ type Outline = typeof memberOutline;
 
 const withValue: Outline = (sizes, place) => {
   const value = valueRect(sizes, place);
-  // The crown stands on the word "leader".
+  // With the word "leader", the crown is as high as the role.
   const crown = leaderMarkRect(sizes, place);
   const top = hasTermInside(sizes) ? Math.min(crown.y, roleRect(sizes, place).y) : crown.y;
   const rects = [{ ...crown, y: top }, value ? grow(value, VALUE_CLEARANCE * sizes.scale) : []].flat();

@@ -5,6 +5,7 @@ import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import { useMessageFaults } from '../../faults/useMessageFaults.ts';
 import type { FlightHit } from '../geometry/flightHitTest.ts';
 import { MenuPopover, type StageMenuItem } from './MenuPopover.tsx';
+import { chain } from './menuItems.ts';
 
 const ICONS = {
   dropMessage: 'loss',
@@ -32,13 +33,7 @@ function OpenMenu({ hit: { flight, at }, message, onClose }: MessageMenuProps & 
   const faults = useMessageFaults(message).map((item) => ({ ...item, icon: ICONS[item.id], fault: item.id !== 'release' }));
   const act = () => app.inspect({ type: 'flight', flight: flight.id, sentAt: flight.sentAt });
   const inspect: StageMenuItem = { id: 'inspect', text: stage.inspectMessage, note: route, icon: 'inspect', fault: false, act };
-  const closing = (item: StageMenuItem) => ({
-    ...item,
-    act() {
-      onClose();
-      item.act();
-    },
-  });
+  const closing = (item: StageMenuItem) => ({ ...item, act: chain(onClose, item.act) });
   // The historian does not know of a drop that waits for Play.
   const groups = [at.fate === 'dead' ? [] : faults.map(closing), [closing(inspect)]];
   return <MenuPopover label={route} groups={groups} center={at} radius={18} onClose={onClose} />;

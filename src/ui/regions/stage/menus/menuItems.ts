@@ -244,7 +244,7 @@ export function linkMenuItems(a: number, b: number, context: MenuContext): reado
   return cut === 'both' ? [list] : [list, messageFaultItems(a, b, context)];
 }
 
-function chain(first: () => void, second: () => void): () => void {
+export function chain(first: () => void, second: () => void): () => void {
   return () => {
     first();
     second();
