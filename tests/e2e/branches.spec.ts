@@ -62,6 +62,7 @@ async function openTwoBranches(page: Page, seconds = 2) {
   const old = await digests(page);
   await stopInPast(page);
   await waitUntilStored(page, 2);
+  await openTimeline(page);
   const tree = branchList(page);
   return { old, tree };
 }
@@ -99,6 +100,7 @@ test('two branches are compared side by side on one clock, and the list switches
   await advanceBy(page, 2 * SECOND);
   const at = await inPage(page, (run) => run.live() - 1_000_000);
   const old = await digests(page);
+  await openTimeline(page);
   const tree = branchList(page);
   await expect(tree).toHaveCount(0);
 

@@ -407,7 +407,7 @@ test(
   },
 );
 
-test('each region is maximized and restored, and a new branch shows its track', BUNDLED_FONTS, async ({ page }) => {
+test('each region is maximized and restored, and a new branch leaves the timeline closed', BUNDLED_FONTS, async ({ page }) => {
   await openPage(page);
   const expectMaximized = async (name: string, hidden: string) => {
     await expect(region(page, hidden)).toBeHidden();
@@ -447,8 +447,11 @@ test('each region is maximized and restored, and a new branch shows its track', 
 
   await timeline(page).press('PageUp');
   await page.locator('[data-action="goOn"]').click();
-  await expect(branchList(page).getByRole('listitem')).toHaveCount(2);
+  await expect(page.getByRole('status').getByText('(see Timeline). Press Play')).toBeVisible();
+  await expect(branchList(page)).toHaveCount(0);
+  await openTimeline(page);
   await expect(dockTab(page, 'timeline')).toContainText('2 branches');
+  await expect(branchList(page).getByRole('listitem')).toHaveCount(2);
 });
 
 test('a toast covers no control, member or timeline, and does not resize the cluster', BUNDLED_FONTS, async ({ page }) => {

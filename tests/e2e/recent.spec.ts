@@ -156,6 +156,7 @@ test('a link in the address of a reload keeps the run of the tab with its branch
   await runLine(page, 'put mine first');
   await inPage(page, (run) => run.seek(run.live() - 1));
   await replacing(page, () => actionButton(page, 'stopLeader').click());
+  await openTimeline(page);
   const branches = branchList(page).getByRole('listitem');
   await expect(branches).toHaveCount(2);
   await whenAutosaving(page);

@@ -23,7 +23,8 @@ export const persistence = {
   comparePreVote: 'With and without PreVote',
   branchHere: 'Branch from here',
   branchHereTitle: 'Start a new branch at this point. The current branch is kept.',
-  branched: (done: string) => (done === '' ? 'Started a new branch' : `${done}. Started a new branch`),
+  branched: (done: string, isPaused: boolean) =>
+    `${done && `${done}. `}Started a new branch (see Timeline)${isPaused ? '. Press Play' : ''}`,
   notBranched: 'Your action did not run: its branch was cancelled, or another run was opening',
   tookOver: 'You have taken over',
   returnedToLesson: 'Returned to the lesson',

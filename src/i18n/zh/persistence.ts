@@ -25,7 +25,7 @@ export const persistence: typeof english = {
   comparePreVote: '对比开启和关闭 PreVote',
   branchHere: '从此处新建分支',
   branchHereTitle: '从当前时刻新建分支，原分支会保留。',
-  branched: (done) => (done === '' ? '已从此处新建分支' : `${done}，已从此处新建分支`),
+  branched: (done, isPaused) => `${done && `${done}，`}已新建分支（见“时间线”）${isPaused ? '。点“播放”继续' : ''}`,
   notBranched: '操作未执行：新分支已取消，或正在切换运行记录',
   tookOver: '现在由你操作',
   returnedToLesson: '已回到课程',

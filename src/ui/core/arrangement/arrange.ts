@@ -22,7 +22,6 @@ export interface Surroundings extends Pick<LayoutInput, 'width' | 'height' | 'is
   readonly isInLesson: boolean;
   /** The user has the controls at a lesson's stop. */
   readonly isTakenOver: boolean;
-  readonly hasBranches: boolean;
   readonly isConsoleSplit: boolean;
 }
 
@@ -81,9 +80,7 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
     : !subject?.needsLog && (canStack || !(drawn.prompt && (plain.isConsoleOpen || isPresentationMode)));
   const opened = hasRoomForTable ? apply(true) : plain;
 
-  // In a lesson every action starts a branch, and on a projector the cluster needs the height.
-  const showsBranches = opened.showsBranches && surroundings.hasBranches && drawn.timeline && !isInLesson && !isPresentationMode;
-  const chosenView = showsBranches ? 'timeline' : opened.dockView;
+  const chosenView = opened.dockView;
   const dockView = !isPhone && opened.isConsoleOpen && !canStack && !isViewInColumn(chosenView, subject) ? undefined : chosenView;
   const panels = isPhone ? [] : opened.panels.slice(-maxPanels);
   const isEmpty = { dock: !opened.isConsoleOpen && dockView === undefined, panel: panels.length === 0 };

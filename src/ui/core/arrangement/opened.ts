@@ -19,8 +19,6 @@ export interface Opened {
   readonly panels: readonly PanelId[];
   readonly isConsoleOpen: boolean;
   readonly dockView: DockView | undefined;
-  /** The user has started a branch and not chosen a dock view since, so the timeline shows the branches. */
-  readonly showsBranches: boolean;
   readonly maximized: MaximizableRegion | undefined;
   readonly phoneTab: PhoneTab;
   /** The panel in a phone's `inspect` tab. */
@@ -55,7 +53,7 @@ export const NEW_CLUSTER = { ...NO_STORE_CHOICES, selected: undefined, panelMemb
 /** The views that only Detailed has buttons for. */
 export const NO_DETAILS = { storeDetails: undefined, panels: [], dockView: undefined, maximized: undefined } as const;
 
-export const NO_VIEWS = { ...NO_DETAILS, showsStore: false, showsBranches: false } as const;
+export const NO_VIEWS = { ...NO_DETAILS, showsStore: false } as const;
 
 export const NOTHING_OPENED: Opened = {
   ...NEW_CLUSTER,

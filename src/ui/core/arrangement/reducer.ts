@@ -146,22 +146,17 @@ function closePanel(panel: PanelId, { panels, maximized }: Arrangement): Partial
 
 /** Unless the window can stack them, the console and a view replace each other. */
 function showDockTab(tab: DockTab, { isPhone, canStack, maximized }: Arrangement): Partial<Opened> {
-  if (isPhone)
-    return tab === 'console'
-      ? { phoneTab: 'stage', isConsoleOpen: true }
-      : { phoneTab: 'time', dockView: tab, showsBranches: false };
+  if (isPhone) return tab === 'console' ? { phoneTab: 'stage', isConsoleOpen: true } : { phoneTab: 'time', dockView: tab };
   const restored = maximized === 'dock' ? {} : { maximized: undefined };
-  if (tab === 'console') return { ...restored, isConsoleOpen: true, ...(!canStack && NO_DOCK_VIEW) };
-  return { ...restored, dockView: tab, showsBranches: false, ...(!canStack && { isConsoleOpen: false }) };
+  if (tab === 'console') return { ...restored, isConsoleOpen: true, ...(!canStack && { dockView: undefined }) };
+  return { ...restored, dockView: tab, ...(!canStack && { isConsoleOpen: false }) };
 }
-
-const NO_DOCK_VIEW = { dockView: undefined, showsBranches: false } as const;
 
 function closeDockTab(tab: DockTab, { isPhone, isConsoleOpen, dockView }: Arrangement): Partial<Opened> {
   if (isPhone) return tab === 'console' ? { isConsoleOpen: false } : { phoneTab: 'stage' };
   if (tab === 'console' && dockView !== undefined) return { isConsoleOpen: false };
-  if (tab !== 'console' && isConsoleOpen) return NO_DOCK_VIEW;
-  return { ...NO_DOCK_VIEW, isConsoleOpen: false, maximized: undefined };
+  if (tab !== 'console' && isConsoleOpen) return { dockView: undefined };
+  return { dockView: undefined, isConsoleOpen: false, maximized: undefined };
 }
 
 /** Maximizing a closed dock opens its console. */

@@ -166,7 +166,6 @@ export function createBranchManager(app: AppServices): BranchManager {
     const branchSet = branchSetOf(old);
     const previousRun = branchSet.tree;
     makeCurrent(run, branchSet, forkBranch(previousRun, from.live));
-    app.arrangement.dispatch({ type: 'set', showsBranches: true });
     // Let React render the new run, so that its console accepts commands.
     await new Promise((resolve) => setTimeout(resolve, 0));
     if (runs.getState().run !== run) return reportNotBranched();
@@ -183,7 +182,9 @@ export function createBranchManager(app: AppServices): BranchManager {
       actionToast === undefined || actionToast === toastBefore ? '' : actionToast.text(messages);
     // A student who acts at a stop has not asked for a branch.
     const text: LocalizedText = (messages) =>
-      isReadOnly(activity) ? done(messages) || messages.persistence.tookOver : messages.persistence.branched(done(messages));
+      isReadOnly(activity)
+        ? done(messages) || messages.persistence.tookOver
+        : messages.persistence.branched(done(messages), !isPlaying);
     announce(text, branchSet, old, previousRun);
   }
 

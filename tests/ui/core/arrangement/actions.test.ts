@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { isDockTabShown, isStoreShown } from '../../../../src/ui/core/arrangement/arrange.ts';
 import { DOCK_TABS, type DockTab } from '../../../../src/ui/core/views/viewIds.ts';
-import { singleBranchTree } from '../../../../src/ui/session/branches/branchTree.ts';
 import { LAPTOP, TALL, visit, WIDE } from './page.ts';
 
 type Page = ReturnType<typeof visit>;
@@ -47,20 +46,6 @@ describe('the dock', () => {
     expect(tabsOf(visit(LAPTOP, storage))).toEqual(['timeline']);
     visit(LAPTOP, storage).dispatch({ type: 'closeAll' });
     expect(tabsOf(visit(LAPTOP, storage))).toEqual([]);
-  });
-
-  test.each([
-    [{}, ['timeline']],
-    [{ view: 'simple' }, []],
-    [{ hall: true }, []],
-  ])('with the settings %o, a new branch shows %j without storing it', (value, tabs) => {
-    const storage = { value };
-    const page = visit(LAPTOP, storage);
-    page.branches.setState({ tree: singleBranchTree() });
-    page.dispatch({ type: 'set', showsBranches: true });
-    expect([tabsOf(page), tabsOf(visit(LAPTOP, storage))]).toEqual([tabs, []]);
-    page.branches.setState({ tree: undefined });
-    expect(tabsOf(page)).toEqual([]);
   });
 
   test('starts closed from the settings of release 7237d82, which are written back whole', () => {
