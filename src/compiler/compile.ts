@@ -203,7 +203,7 @@ function toRun(
 }
 
 /** @returns the captions and questions, each at its moment */
-async function playSteps(
+export async function playSteps(
   player: ScenePlayer,
   steps: readonly SourceStep[],
   report: ReportEntry[],

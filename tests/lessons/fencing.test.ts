@@ -92,7 +92,7 @@ it.each([
 
 it.each<[string, ...string[]]>([
   ["unfinished: Alice's write was stopped", ALICE, txn(BOB_HOLDS, '', FRESH)],
-  ['unfinished: That was neither', txn('create("job/bob") = "4"', FRESH)],
+  ['unfinished: Neither guarded', txn('create("job/bob") = "4"', FRESH)],
   ['violated: You changed the keys', 'put job/alice lock', BOB, ALICE],
   ['violated: You changed the keys', 'del job/bob', BOB, ALICE],
   ['violated: That was not', BOB, 'del report', FRESH, ALICE],

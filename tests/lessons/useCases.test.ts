@@ -22,7 +22,7 @@ describe('registering a server', () => {
     ['unfinished: web1 has neither', `${PUT} --lease=$lease1`],
     ['unfinished: That is web2’s lease', `${PUT} --lease=$lease2`],
     ['unfinished: The lease is right', leased('put /services/shop/web1 10.0.0.2')],
-    ['unfinished: You put another key', leased('put /services/web1 10.0.0.1')],
+    ['unfinished: The store has another key', leased('put /services/web1 10.0.0.1')],
     ['violated: You changed web2', 'del /services/shop/web2', `${PUT} --lease=$lease2`],
   ])('%#: %s after %s', async (expected, ...commands) => expect(await attemptChallenge('L25', commands)).toContain(expected));
 });

@@ -5,9 +5,9 @@ export const challenge = {
   rules: 'Rules',
   rulesWithClock: (time: string) => `Rules · ${time} left`,
   clockRule: (limit: string) =>
-    `The limit is ${limit} in virtual time, which starts with your first action, and stands still while you pause.`,
-  startClock: 'Start clock',
-  letItRun: 'Let it run',
+    `The limit is ${limit} in virtual time, which starts with your first action, and stands still while you pause. To start it without an action, press Pause, then Play.`,
+  waiting: 'Waiting for you',
+  earlier: (feedback: string) => `*About an earlier step:* “${feedback}”`,
   allowed: (kinds: readonly string[]) => `Allowed: ${['reads', ...kinds].join(', ')}`,
   forbidden: (kinds: readonly string[]) => `Not allowed: ${kinds.join(', ')}`,
   kinds: {

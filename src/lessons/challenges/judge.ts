@@ -27,10 +27,15 @@ export class Judge {
   /** The actions up to the last moment that was evaluated. */
   readonly #executed: JournalEntry[] = [];
   #firstRow: number | undefined;
+  #doesMissHold = false;
+  /** Counted when the feedback appears, because its condition still holds while the action that ends it is in flight. */
+  #actionCountAtMiss = Number.POSITIVE_INFINITY;
   /** All moments before this time have been evaluated. */
   judgedUntil: SimTime;
   /** Index into `missed` of the latest feedback. */
   miss: number | undefined;
+  /** The user has acted since that feedback appeared, and its condition no longer holds. The verdict does not depend on it. */
+  isMissEarlier = false;
   verdict: ChallengeVerdict | undefined;
 
   /** @param recording the attempt's trace from time 0, which may grow between calls of {@link advance} */
@@ -89,14 +94,23 @@ export class Judge {
     const isTrue = (text: string) => holds(this.#conditions.get(text) as Expression, facts); // compiled by the constructor
     this.judgedUntil = at + 1;
     this.#firstRow ??= this.#frames.fold.position;
-    const miss = missed.findIndex(({ when }) => isTrue(when));
-    if (miss >= 0) this.miss = miss;
+    this.#updateFeedback(missed.findIndex(({ when }) => isTrue(when)));
 
     if (always !== undefined && !isTrue(always)) this.fail('violated', at);
     else if (isTrue(goal)) this.verdict = { outcome: 'solved', at };
     else if (impossibleAfter !== undefined && isTrue(impossibleAfter)) this.verdict = { outcome: 'impossible', at };
     else if (at === run.end + limit) this.fail('timeout', at);
     else if (this.#frames.fold.position - this.#firstRow > MAX_ATTEMPT_ROWS || this.#hasTooManyCopies()) this.fail('tooLong', at);
+  }
+
+  /** @param miss the first entry of `missed` that holds now, or -1 */
+  #updateFeedback(miss: number): void {
+    if (miss >= 0 && (miss !== this.miss || !this.#doesMissHold)) {
+      this.miss = miss;
+      this.#actionCountAtMiss = this.#executed.length;
+    }
+    this.#doesMissHold = miss >= 0;
+    this.isMissEarlier = miss < 0 && this.#executed.length > this.#actionCountAtMiss;
   }
 
   #hasTooManyCopies(): boolean {

@@ -41,7 +41,7 @@ steps:
       - text: {en: "As soon as n1 has it", zh: "n1 写完就返回"}
         why:
           en: "A single copy would be lost with n1. It takes a majority: two of three."
-          zh: "只有一份副本，n1 一坏就可能丢失；3 个节点的多数派是 2 个。"
+          zh: "只有一份副本，n1 一坏就可能丢失；3 个节点中要有 2 个才构成多数派。"
       - text: {en: "After n2 acknowledges, about 20 ms", zh: "n2 确认后，约 20 ms"}
         isRight: true
         why: {en: "10 ms to n2 and 10 ms back, plus a little for the disk and your connection. n1 does not wait for n3.", zh: "到 n2 一来一回各 10 ms，落盘和客户端通信再花几毫秒。n1 不用等 n3。"}
@@ -160,5 +160,5 @@ challenge:
   missed:
     - when: answered() > 0
       text:
-        en: "That put was faster than 160 ms. Which links did it cross, and is there a slower path?"
-        zh: "这次 put 不到 160 ms。它经过了哪些链路？有没有更慢的路径？"
+        en: "No put has taken 160 ms yet. Which links did yours cross, and is there a slower path?"
+        zh: "还没有哪次 put 耗时达到 160 ms。你的 put 经过了哪些链路？有没有更慢的路径？"

@@ -165,8 +165,8 @@ challenge:
   missed:
     - when: ver(leader(), noop) > 0
       text:
-        en: "That is not its index. How many entries did the log have before the election?"
-        zh: "索引不对。选举之前，日志里已经有几个条目？"
+        en: "The stored value of `noop` is not that index. How many entries did the log have before the election?"
+        zh: "`noop` 当前的值不是那个索引。选举之前，日志里已经有几个条目？"
     - when: leader() > 0
       text: {en: "There is a leader. Which entry is the first of its term?", zh: "已经选出 Leader。它任期内的第一个条目是哪一个？"}
     - when: count(n => true) == 1 && any(n => role(n) == preCandidate)

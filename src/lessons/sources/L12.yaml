@@ -130,5 +130,5 @@ challenge:
   missed:
     - when: parted() > 0 && leader() != n1
       text:
-        en: "The old leader is on the minority side, and the majority has elected a new one. Which side does n1 need to be on?"
-        zh: "原 Leader 落在了少数派一侧，多数派已选出新 Leader。n1 应该在哪一侧？"
+        en: "n1 lost contact with a majority, and is no longer the leader. Try again: which side does it need to be on?"
+        zh: "n1 曾与多数派失联，已不再是 Leader。请重试：它应该留在哪一侧？"

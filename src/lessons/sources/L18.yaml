@@ -141,5 +141,5 @@ challenge:
   missed:
     - when: keys(n1, '/cron/jobs/') > 1
       text:
-        en: "That key is “in the directory” too. Which key starts with /cron/jobs but has no slash right after it?"
-        zh: "这个 key 也在“目录下”。什么样的 key 以 /cron/jobs 开头，后面紧跟的却不是斜杠？"
+        en: "A key under /cron/jobs/ is “in the directory” too. Which key starts with /cron/jobs but has no slash right after it?"
+        zh: "以 /cron/jobs/ 开头的 key 都在“目录下”。什么样的 key 以 /cron/jobs 开头，后面紧跟的却不是斜杠？"

@@ -154,5 +154,5 @@ challenge:
         zh: "租约已过期，/svc/c 被删除了。倒计时由哪个节点负责？怎样才能让它重新计时？"
     - when: leader() && term(leader()) == 2 && kv(leader(), '/svc/c') == up
       text:
-        en: "The new leader has restarted the countdown at 6 s. Will that be enough?"
-        zh: "新 Leader 从 6 秒开始重新计时。这样够吗？"
+        en: "The leader change restarted the countdown at 6 s. Is one change enough?"
+        zh: "Leader 切换时，租约从 6 秒重新计时。只切换一次够吗？"

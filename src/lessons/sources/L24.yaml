@@ -211,5 +211,5 @@ challenge:
         zh: "Alice 的写入被挡住了。现在发送 `put report fresh`，条件是 `job/bob` 的 create_revision。"
     - when: applied(n1) > 6
       text:
-        en: "That was neither guarded write. Compare the writer's own key with its create_revision, and write in the success branch (Then)."
-        zh: "这还不是要求的写入。条件要比较写入者自己 key 的 create_revision，put 要放在 success 分支（“那么”）。"
+        en: "Neither guarded write has arrived yet. Compare the writer's own key with its create_revision, and write in the success branch (Then)."
+        zh: "还没有收到符合要求的事务。请比较写入方自己那个 key 的 create_revision，并把写入放在 success 分支（Then）里。"

@@ -225,8 +225,8 @@ challenge:
         zh: "租约对了，但值应该是 web1 的地址 `10.0.0.1`。"
     - when: keys(n1, '') > 1
       text:
-        en: "You put another key. web1’s is `/services/shop/web1`."
-        zh: "你写入的是别的 key，web1 的 key 是 `/services/shop/web1`。"
+        en: "The store has another key, but web1’s is still missing: `/services/shop/web1`."
+        zh: "存储里多了别的 key，但还缺 web1 的 `/services/shop/web1`。"
     - when: leases(n1) > 1
       text:
         en: "You have a lease. Now put the key, with `--lease=` and that lease’s ID."

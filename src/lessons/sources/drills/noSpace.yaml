@@ -55,8 +55,8 @@ challenge:
   missed:
     - when: keys(leader(), '/config/db') + keys(leader(), '/report') < 2 && applied(leader()) == last(leader())
       text:
-        en: "That was live data, and deleting it frees nothing: its old versions stay until a compaction. Try again."
-        zh: "删掉的是在用的数据，而且删除并不释放空间：旧版本要到 compaction 才会清理。请重试。"
+        en: "You deleted live data, which frees nothing: its old versions stay until a compaction. Try again."
+        zh: "你删除了仍在使用的数据，而且这样释放不了空间：旧版本要到压缩时才会清除。请重试。"
     - when: any(n => mod(n, '/report') > 26 || ver(n, '/config/db') > 1 && kv(n, '/config/db') != 'db1.internal')
       text:
         en: "You have overwritten live data. Try again, and test with another key, such as `/status`."

@@ -80,8 +80,8 @@ challenge:
         zh: "key 找回来了，但 revision 没有越过客户端见过的值。从 revision 31 开始的 watch 不会报错，客户端也就察觉不到数据已回滚。"
     - when: did(restore) == 0 && any(n => keys(n, '/config/') > 0)
       text:
-        en: "That is a new key, not the one in the backup."
-        zh: "这是新写入的 key，不是备份里的那个。"
+        en: "A key that you put under `/config/` is a new key, not the one in the backup."
+        zh: "手动写到 `/config/` 下的是新 key，不是备份里的那个。"
     - when: >-
         bumped() >= 28 && any(n => applied(n) > 3 &&
         (kv(n, '/config/db') != 'db1.internal' || kv(n, '/config/cache') != 'cache1.internal' || kv(n, '/config/replicas') != 3))

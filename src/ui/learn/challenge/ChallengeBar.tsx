@@ -27,7 +27,7 @@ export function ChallengeBar({ isBrief = false }: { readonly isBrief?: boolean }
   const language = useLanguage();
   const session = challengeSessionOf(app);
   const state = useSyncExternalStore(session.store.subscribe, session.store.getState);
-  const { challenge, owner, verdict, miss, hint } = state;
+  const { challenge, owner, verdict, miss, isMissEarlier, hint } = state;
   const container = useRef<HTMLElement>(null);
   // Replacing the run remounts the page, which drops the keyboard focus.
   useEffect(() => {
@@ -41,6 +41,7 @@ export function ChallengeBar({ isBrief = false }: { readonly isBrief?: boolean }
   useEffect(() => {
     if (hint >= 0) hintElement.current?.scrollIntoView({ block: 'nearest' });
   }, [hint]);
+  // The top bar offers Pause meanwhile, so that the first actions can be taken at one instant.
   const isWaiting = useRunState((run) => run.playing && run.isWaitingToStart === true);
   const form = useTextForm();
   const left = useFrameValue(({ time }) => (challenge === undefined ? 0 : timeLeft(challenge, time)));
@@ -89,13 +90,19 @@ export function ChallengeBar({ isBrief = false }: { readonly isBrief?: boolean }
           {challenge.story ? texts.reveal : texts.showExplanations}
         </Button>
       )}
-      <Button
-        kind={verdict !== undefined && !hasPassed ? 'primary' : miss === undefined || hasPassed ? 'quiet' : undefined}
-        data-action={isWaiting ? 'startClock' : 'beginAgain'}
-        onClick={isWaiting ? () => app.runs.getState().run.play() : session.tryAgain}
-      >
-        {isWaiting ? (hasClock ? texts.startClock : texts.letItRun) : texts.tryAgain}
-      </Button>
+      {isWaiting ? (
+        <span className={styles.secondary}>{texts.waiting}</span>
+      ) : (
+        <Button
+          kind={
+            verdict !== undefined && !hasPassed ? 'primary' : miss === undefined || isMissEarlier || hasPassed ? 'quiet' : undefined
+          }
+          data-action="beginAgain"
+          onClick={session.tryAgain}
+        >
+          {texts.tryAgain}
+        </Button>
+      )}
       {hasPassed && owner?.next && <ContinueButton next={owner.next} />}
       {owner?.next === undefined && (
         <CloseButton data-action="leaveChallenge" label={texts.leave} title={texts.leave} onClick={() => leave(app)} />
@@ -175,16 +182,17 @@ function Rules({ challenge, left }: { readonly challenge: Challenge; readonly le
   );
 }
 
-function Result({ challenge, verdict, miss }: ChallengeState & { readonly challenge: Challenge }) {
+function Result({ challenge, verdict, miss, isMissEarlier }: ChallengeState & { readonly challenge: Challenge }) {
   const texts = useMessages().challenge;
   const language = useLanguage();
-  const feedback = challenge.missed[(verdict === undefined ? miss : verdict.miss) ?? -1]?.text[language];
+  const text = challenge.missed[(verdict === undefined ? miss : verdict.miss) ?? -1]?.text[language];
+  const feedback = text && isMissEarlier ? texts.earlier(text) : text;
   if (verdict === undefined) return feedback && <InlineMarkup>{feedback}</InlineMarkup>;
   const { outcome, kind, at } = verdict;
   const hasPassed = isPassed(verdict);
   const details = {
     forbidden: kind && texts.notAllowed(texts.kinds[kind]),
-    violated: feedback ?? texts.didNotHold(`\`${challenge.always}\``, formatClock(at)),
+    violated: (!isMissEarlier && text) || texts.didNotHold(`\`${challenge.always}\``, formatClock(at)),
     changedStart: texts.actedBefore(formatClock(challenge.run.end)),
   };
   const explanations: Readonly<Partial<Record<typeof outcome, string | undefined>>> = details;

@@ -57,6 +57,7 @@ export interface ChallengeState {
   readonly verdict?: ChallengeVerdict | undefined;
   /** Index into `missed` of the latest feedback. */
   readonly miss?: number | undefined;
+  readonly isMissEarlier?: boolean | undefined;
   /** Index of the hint that is shown; -1 if none is. It stays across attempts. */
   readonly hint: number;
 }
@@ -141,11 +142,13 @@ function createChallengeSession(app: AppServices): ChallengeSession {
     if (now !== undefined) advance(run, now);
     if (now?.judge.verdict !== undefined) revealChallenge(app);
     const before = store.getState();
-    const [challenge, verdict, miss] = [now?.challenge, now?.judge.verdict, now?.judge.miss];
-    if (challenge === before.challenge && now?.owner === before.owner && verdict === before.verdict && miss === before.miss) return;
+    const { challenge, owner } = now ?? {};
+    const { verdict, miss, isMissEarlier } = now?.judge ?? {};
+    const hasSameResult = verdict === before.verdict && miss === before.miss && isMissEarlier === before.isMissEarlier;
+    if (challenge === before.challenge && owner === before.owner && hasSameResult) return;
     const hint = deepEqual(challenge?.hints, before.challenge?.hints) ? before.hint : -1;
     pageState.setState({ challengeActions: verdict === undefined ? challenge : undefined });
-    store.setState({ challenge, owner: now?.owner, verdict, miss, hint });
+    store.setState({ challenge, owner, verdict, miss, isMissEarlier, hint });
   }
 
   function setAttached(next: typeof attached): void {

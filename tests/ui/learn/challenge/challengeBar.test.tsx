@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** The challenge's bar shows a clock only if time matters or runs out, and can always start time. */
+/** The challenge's bar shows a clock only if time matters or runs out, and marks outdated feedback. */
 import { expect, test, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { SECOND } from '../../../../src/sim/index.ts';
@@ -32,7 +32,8 @@ async function open(goal: string) {
     );
     await until(() => expect(bar.textContent).not.toBe(''));
     return {
-      start: bar.querySelector<HTMLElement>('[data-action="startClock"]'),
+      isWaiting: bar.textContent.includes('Waiting for you'),
+      result: bar.querySelector('[role="status"]')?.textContent,
       rules: bar.querySelector('summary')?.textContent,
     };
   }
@@ -40,17 +41,31 @@ async function open(goal: string) {
 }
 
 test('a challenge about time shows its clock from the start', async () => {
-  const { start, rules } = await (await open('now() > 100s')).look();
-  expect([start?.textContent, rules]).toEqual(['Start clock', 'Rules · 00:31 left']);
+  const { isWaiting, rules } = await (await open('now() > 100s')).look();
+  expect([isWaiting, rules]).toEqual([true, 'Rules · 00:31 left']);
 });
 
 test('any other shows it when little is left, also while the user types on a phone', async () => {
   const { app, run, look } = await open('term(n1) == 9');
-  const { start, rules } = await look();
-  expect([start?.textContent, rules, (await look(true)).rules]).toEqual(['Let it run', 'Rules', undefined]);
-  start?.click();
+  const { isWaiting, rules } = await look();
+  expect([isWaiting, rules, (await look(true)).rules]).toEqual([true, 'Rules', undefined]);
+  run.play();
   run.passTime(200);
   expect(run.state().isWaitingToStart).toBe(false);
   await pass(app, 1.5);
   expect([(await look()).rules, (await look(true)).rules]).toEqual(['Rules · 00:30 left', 'Rules · 00:30 left']);
+});
+
+test('feedback is marked as earlier after the action that ends its condition', async () => {
+  const { app, look } = await open('term(n1) == 9');
+  async function resultAfter(act: () => void) {
+    act();
+    await pass(app, 0.2);
+    // Stands in for the animation frame that runs the judge.
+    for (let slice = 0; slice < 3; slice++) app.runs.setRuns({});
+    return (await look()).result;
+  }
+  const feedback = await resultAfter(() => [3, 4, 5].map(app.actions.stop));
+  expect(feedback).toMatch(/three/);
+  expect(await resultAfter(() => app.actions.start(3))).toBe(`About an earlier step: “${feedback}”`);
 });

@@ -42,10 +42,10 @@ const HIDDEN: Readonly<Record<string, readonly [QuickAction, feedback?: string]>
   L04: ['put'],
   L10: ['stop', 'already has the no-op entry'],
   L11: ['put', 'got a response'],
-  L12: ['split', 'the majority has elected a new one'],
+  L12: ['split', 'is no longer the leader'],
   L16: ['put', 'written without /req/42'],
   L18: ['put'],
-  L24: ['put', 'neither guarded write'],
+  L24: ['put', 'Neither guarded write'],
   L25: ['put', 'has no lease'],
   L26: ['put', 'has not changed'],
 };
