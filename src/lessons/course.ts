@@ -5,6 +5,15 @@ import type { BilingualText } from './types.ts';
 /** The id of the first lesson, which has no number and no challenge. */
 export const INTRO_ID = 'intro';
 
+/** The introduction's sections, by the `id` of the caption that begins each. */
+export const INTRO_SECTIONS: Readonly<Record<string, BilingualText>> = {
+  oneServer: { en: 'One server', zh: '单机读写' },
+  replication: { en: 'Replication', zh: '日志复制' },
+  elections: { en: 'Elections', zh: '选举' },
+  partitions: { en: 'Partitions', zh: '网络分区' },
+  store: { en: 'Store and watch', zh: '存储与监听' },
+};
+
 /** The titles, from chapter 1 on. */
 export const CHAPTERS: readonly BilingualText[] = [
   { en: 'Replication and majorities', zh: '日志复制与多数派' },

@@ -18,7 +18,17 @@ export { type ConditionEnvironment, describeActual, type Expression, holds, type
 export { compileGoal } from './conditions/goal.ts';
 export { countInFlight, MESSAGE_FUNCTIONS, MESSAGE_KINDS } from './conditions/messages.ts';
 export { compileCondition, type Scope, type Signature } from './conditions/typeCheck.ts';
-export { CHAPTERS, ENTRY_PATH_IDS, INTRO_ID, PATH_IDS, PATHS, type PathId, TOPIC_IDS, type TopicId } from './course.ts';
+export {
+  CHAPTERS,
+  ENTRY_PATH_IDS,
+  INTRO_ID,
+  INTRO_SECTIONS,
+  PATH_IDS,
+  PATHS,
+  type PathId,
+  TOPIC_IDS,
+  type TopicId,
+} from './course.ts';
 export type { CompiledDrill, CompiledLesson } from './load.ts';
 export type { BilingualText, Catalog, Challenge, Lesson, LessonSummary, LessonTask, SceneSummary } from './types.ts';
 

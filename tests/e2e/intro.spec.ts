@@ -17,6 +17,7 @@ test('the introduction works by keyboard, and explains each term before it shows
   const next = page.locator('[data-action="nextInLesson"]');
   const explained = new Set<string>();
   const shown = new Set<string>();
+  const sections = new Set<string>();
   let reveals = 0;
   let crashes = 0;
   await openUnseeded(page, './?lesson=intro');
@@ -25,6 +26,7 @@ test('the introduction works by keyboard, and explains each term before it shows
     await page.locator(`[data-lesson="intro"][data-step="${at}"][data-where="step"]`).waitFor();
     await page.evaluate(() => window.etcdscope?.whenIdle());
     for (const term of termsIn(await page.locator('[data-marked] h2').innerText())) explained.add(term);
+    sections.add(await page.locator('[data-lesson] b').innerText());
     const picture = page
       .locator('[data-region="stage"] text, [data-region="log"], [data-region="store"]')
       .filter({ visible: true });
@@ -81,5 +83,12 @@ test('the introduction works by keyboard, and explains each term before it shows
 
   await expect(page.locator('[data-marked="end"]').getByRole('listitem')).toHaveCount(1);
   expect(crashes).toBe(2);
+  expect([...sections]).toEqual([
+    'Part 1: One server',
+    'Part 2: Replication',
+    'Part 3: Elections',
+    'Part 4: Partitions',
+    'Part 5: Store and watch',
+  ]);
   expect([...shown]).toEqual(expect.arrayContaining(['leader', 'log', 'candidate', 'term', 'watch']));
 });

@@ -3,6 +3,7 @@
 export const lessons = {
   region: (number: number, title: string) => (number === 0 ? title : `Lesson ${number}: ${title}`),
   step: (step: number, steps: number) => `Step ${step} of ${steps}`,
+  section: (number: number, title: string) => `Part ${number}: ${title}`,
   continueAt: (step: number) => `Continue at step ${step}`,
   back: 'Back',
   next: 'Next',

@@ -2,7 +2,7 @@ title: {en: "Introduction to etcd", zh: "etcd 入门"}
 chapter: 1
 minutes: 8
 clients: {you: {en: "You", zh: "你"}, app: {en: "App", zh: "应用"}}
-summary: {en: "A write is committed once a majority has saved it, so three members survive one crash.", zh: "多数派保存后写入才算提交，所以 3 个节点里坏 1 个也不怕。"}
+summary: {en: "A write needs a majority: three members survive one crash, but after two, no put gets OK.", zh: "写入需要多数派：3 个节点宕机 1 个仍可用，宕机 2 个就收不到 OK 了。"}
 try:
   - text: {en: "Type `get pet`{prompt} at the prompt of etcdctl, etcd’s command line, and press Enter.", zh: "在 etcd 的命令行（etcdctl）里输入 `get pet`{prompt}，再按回车。"}
     done: outcome(get) == "ok"
@@ -10,13 +10,15 @@ try:
     done: did(stop) >= 2 && term(leader()) > 3
   - text: {en: "Crash a second member (not n1: the prompt uses it), then try `put pet dog`{prompt}. Do you get OK?", zh: "再让一个节点宕机（别选 n1，命令行连着它），然后试试 `put pet dog`{prompt}。还能收到 OK 吗？"}
     done: count(n => true) <= 1 && outcome(put) == "failed" && role(asked(put)) != stopped
+# Each `id` begins a section, which INTRO_SECTIONS in src/lessons/course.ts names.
 # The values are not colours, which a beginner would take for those of the terms.
 scenario: {members: 1}
 steps:
   - until: leader() == n1 && applied(n1) >= 1
   - say:
       en: "Server n1 runs etcd, a database. Press the hand to store (*put*) “my pet is a cat”."
-      zh: "服务器 n1 上运行着数据库 etcd。点一下小手，*写入*（put）一条数据：宠物（pet）是猫（cat）。"
+      zh: "服务器 n1 上运行着数据库 etcd。点击手形图标，*写入*（put）一条数据：宠物（pet）是猫（cat）。"
+    id: oneServer
     of: stage
     draw: []
     button: "`put pet cat`"
@@ -25,7 +27,7 @@ steps:
   - expect: kv(n1, pet) == cat
   - say:
       en: "Your write got OK: under the *key* `pet`, n1 stores the *value* `cat`."
-      zh: "写入成功，你收到 OK：`pet` 是名字，叫 *key*；`cat` 是它的*值*。"
+      zh: "收到 OK，写入成功：`pet` 是 *key*（键），`cat` 是它的*值*。"
     of: stage
     draw: [+values, +clients]
   - do: read = app@n1$ get pet
@@ -33,7 +35,7 @@ steps:
   - expect: prints(read) == 'pet cat'
   - say:
       en: "An app reads (*gets*) it. That is what etcd is for: programs use it to share settings and find each other."
-      zh: "应用*读取*（get）到了它。这就是 etcd 的用途：让许多程序共享配置、找到彼此。"
+      zh: "应用*读取*（get）了这条数据。etcd 就是用来让程序共享配置、互相发现的。"
     of: stage
     button: {en: "Crash n1", zh: "让 n1 宕机（停止运行）"}
   - do: [stop n1, wait 10ms]
@@ -48,7 +50,8 @@ steps:
   - until: leader() == n1 && all(n => applied(n) >= 1) && now() >= 1.3s
   - say:
       en: "Start again with three connected servers: a *cluster* of three *members*."
-      zh: "从头再来：三台服务器连成一个*集群*，每台叫一个*节点*。"
+      zh: "这次用三台服务器组成一个*集群*，每台叫一个*节点*。"
+    id: replication
     of: stage
     draw: [links]
   - expect: voters() == 3 && count(n => role(n) == follower) == 2
@@ -60,7 +63,7 @@ steps:
   - expect: all(n => last(n) == 1 && keys(n, '') == 0)
   - say:
       en: "Each member lists writes in its *log*: a row of *entries*. Every new leader first adds a blank one."
-      zh: "每个节点把写入依次记在*日志*里，每格是一个*条目*。每任 Leader 都会先添一个空白条目。"
+      zh: "每个节点把写入依次记在*日志*里，每格是一个*条目*。每任 Leader 都先追加一个空白条目。"
     of: log
     draw: [+log]
     button: "`put pet cat`"
@@ -77,7 +80,7 @@ steps:
   - expect: inFlight(MsgApp) == 2 && waits(cat)
   - say:
       en: "While you wait, the leader sends the entry to both followers."
-      zh: "你还在等待，Leader 正把这个条目发给两个 Follower。"
+      zh: "写入还没返回，Leader 正把这个条目发给两个 Follower。"
     of: stage
     draw: [+appends]
   - until: last(n2) == 2
@@ -92,7 +95,7 @@ steps:
   - expect: last(n2) == 2 && last(n3) == 1
   - say:
       en: "A *majority*, two of three, has it. n1 *commits* it: solid entries, left of the bar, are final."
-      zh: "三个节点有两个已保存，过半即*多数派*。n1 便*提交*它：竖线左边的实心格不再更改。"
+      zh: "两个节点已保存，过半即构成*多数派*。n1 于是*提交*它：竖线左边的实心格不再改变。"
     of: log
     draw: [+commit, -appends, -replies]
   - until: ok(cat) && all(n => kv(n, pet) == cat)
@@ -106,7 +109,8 @@ steps:
   - expect: inFlight(MsgHeartbeat) == 2
   - say:
       en: "The leader keeps sending small messages, *heartbeats*: “I am still here.”"
-      zh: "Leader 不断发出叫*心跳*的小消息：“我还在。”"
+      zh: "Leader 定期发送*心跳*消息：“我还在。”"
+    id: elections
     of: stage
     draw: [links, roles, heartbeats]
   - say:
@@ -119,7 +123,7 @@ steps:
   - expect: all(n => role(n) == follower) && !inFlight(MsgHeartbeat)
   - say:
       en: "No heartbeats now. Each timer has a random length; n2’s is nearly out."
-      zh: "心跳停了。倒计时的长短是随机的，n2 的快走完了。"
+      zh: "心跳停了。倒计时的长短是随机的，n2 即将超时。"
     of: stage
     draw: [-heartbeats]
   - until: role(n2) == preCandidate
@@ -127,7 +131,7 @@ steps:
   - expect: role(n3) == follower && inFlight(MsgPreVote)
   - say:
       en: "So n2 becomes a *pre-candidate*: it asks who would vote for it as leader."
-      zh: "于是 n2 成为*预候选人*（PreCandidate），先问问谁愿意选它当 Leader。"
+      zh: "于是 n2 成为*预候选人*（PreCandidate），先问谁愿意选它当 Leader。"
     of: stage
     draw: [+votes, -timers]
   - until: role(n2) == candidate
@@ -135,12 +139,12 @@ steps:
   - expect: term(n2) == 2 && term(n3) == 1 && inFlight(MsgVote)
   - say:
       en: "n3 agreed, so the real vote begins. n2, a *candidate*, needs two votes and has its own."
-      zh: "n3 愿意，正式投票开始。n2 成为*候选人*（Candidate）：需要 2 票，已有自己的 1 票。"
+      zh: "n3 同意了，正式投票开始。n2 成为*候选人*（Candidate）：需要 2 票，已有自己的 1 票。"
     of: stage
   - expect: vote(n2) == n2 && quorum() == 2
   - say:
-      en: "Each election starts a new *term* of office, drawn with its own number and colour."
-      zh: "每次选举都开启新的*任期*，图中用编号和颜色区分。"
+      en: "Each election starts a higher *term* (number and colour), so members can recognize and ignore an outdated leader."
+      zh: "每次选举，*任期*（编号和颜色）都加 1。节点靠它识别并忽略过时的 Leader。"
     of: stage
     draw: [+terms]
   - until: vote(n3) == n2
@@ -153,16 +157,16 @@ steps:
   - until: leader() == n2 && commit(n3) == 3
   - expect: all(n => kv(n, pet) == cat)
   - say:
-      en: "n2 has won, and is the new leader. `cat` has survived the crash."
-      zh: "n2 赢得选举，成为新的 Leader。`cat` 没有丢。"
+      en: "n2 is the new leader. `cat` has survived the crash."
+      zh: "n2 当选新 Leader，`cat` 没有丢。"
     of: stage
     draw: [-votes, +values]
     button: {en: "Restart n1", zh: "重启 n1"}
   - do: [start n1, wait 500ms]
   - expect: role(n1) == follower && term(n1) == 2
   - say:
-      en: "n1 is back as a follower, and has joined the new term."
-      zh: "n1 以 Follower 的身份回来了，也进入了任期 2。"
+      en: "n1 sees the higher term, and follows n2."
+      zh: "n1 发现更高的任期，于是跟随 n2。"
     of: stage
     button: {en: "Cut n2’s connections", zh: "切断 n2 的连接"}
   - do: [isolate n2, wait 50ms]
@@ -170,20 +174,21 @@ steps:
   - say:
       en: "Cut connections make a *partition*: n2, shaded, still runs but reaches no other member."
       zh: "连接一断，就形成*网络分区*：阴影里的 n2 还在运行，却与其他节点失联。"
+    id: partitions
     of: stage
     button: {en: "`put pet dog` on n2", zh: "向 n2 发送 `put pet dog`"}
   - do: [dog = you@n2$ put pet dog, wait 50ms]
   - expect: waits(dog) && last(n2) == 4 && commit(n2) == 3 && last(n1) == 3 && last(n3) == 3
   - say:
-      en: "`dog`, written in term 2, cannot cross the partition (the long red line in the log). No majority, so no commit."
-      zh: "任期 2 写入的 `dog` 过不了分区（日志中的红色长横线）。凑不够多数派，就无法提交。"
+      en: "The partition (the log’s long red line) keeps term 2’s `dog` on n2. No majority, no commit."
+      zh: "n2 在任期 2 记下了 `dog`，但隔着分区（日志中的长红线）无法复制。凑不齐多数派，就不能提交。"
     of: log
     draw: [+log, +commit, +clients]
   - until: failed(dog)
   - expect: error(dog) == "context deadline exceeded" && leader() == n3 && leaders() == 1
   - say:
       en: "Without a majority, n2 stops leading. The others elect n3. Your put times out."
-      zh: "n2 与多数派失联，只好卸任。另一边选出了 n3。你的写入超时了。"
+      zh: "n2 与多数派失联，主动退位。另一侧选出了 n3。你的写入超时了。"
     of: stage
     draw: [-log]
     button: {en: "`put pet fish` on n3", zh: "向 n3 发送 `put pet fish`"}
@@ -197,7 +202,7 @@ steps:
     draw: [+log, -clients]
     answers:
       - text: {en: "`dog` on all three", zh: "都是 `dog`"}
-        why: {en: "`dog` came first, but never reached a majority.", zh: "`dog` 写得早，但从未到达多数派。"}
+        why: {en: "`dog` came first, but never reached a majority.", zh: "`dog` 写得早，但没能复制到多数派。"}
       - text: {en: "`fish` on all three", zh: "都是 `fish`"}
         isRight: true
         why: {en: "`fish` was committed, so it stays. Leader n3 never had `dog`, and replaced it with its own entry 4.", zh: "`fish` 已提交，所以保留；Leader n3 没有 `dog`，用自己的条目 4 覆盖了它。"}
@@ -216,12 +221,13 @@ steps:
   - say:
       en: "Committed puts go into each member’s *store*, where a bar is a value. Each change gets a number, its *revision*."
       zh: "已提交的写入会进入每个节点的*存储*，图中每个色条是一个值。每次修改都有一个编号，叫 *revision*。"
+    id: store
     show: {view: store, command: fish}
     draw: [links, roles, terms]
   - expect: last(n3) == 5 && rev(n3) == 3
   - say:
       en: "An empty store is at revision 1. Blank entries change nothing, so `cat` is revision 2, and `fish`, entry 5, is 3."
-      zh: "空存储的 revision 是 1。空白条目不改数据，所以 `cat` 是 revision 2，条目 5 的 `fish` 是 3。"
+      zh: "空存储的 revision 是 1。空白条目不改数据，写入 `cat` 后是 2，写入 `fish`（条目 5）后是 3。"
     show: {view: store, command: fish}
     of: log
     draw: [+log, +commit]
@@ -238,5 +244,5 @@ steps:
   - expect: ok(bird) && prints(watcher) == "PUT pet bird"
   - say:
       en: "You put `bird`, and the app is told “PUT bird” without asking again."
-      zh: "你写入 `bird`，应用不用再问，就收到了通知“PUT bird”。"
+      zh: "你写入 `bird`，应用无需轮询就收到了通知“PUT bird”。"
     of: stage

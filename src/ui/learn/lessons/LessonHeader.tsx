@@ -1,7 +1,7 @@
 /** The lesson header: its title, the progress and the button to leave. */
 
 import { type ReactNode, useEffect, useRef, useSyncExternalStore } from 'react';
-import { lessonNumber } from '../../../lessons/index.ts';
+import { type BilingualText, INTRO_ID, INTRO_SECTIONS, lessonNumber } from '../../../lessons/index.ts';
 import { CloseButton, IconButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
@@ -41,6 +41,8 @@ function HeaderContent({ current, children }: { readonly current: LessonState; r
   const number = current.assigned?.number ?? lessonNumber(lesson.id, path);
   const title = localize(language, lesson.title);
   const hasEnding = isHandedOver(current);
+  const sections = lesson.id === INTRO_ID && !hasEnding ? sectionsReached(current) : [];
+  const section = sections.at(-1)?.[language];
   const stepText = where === 'step' || hasEnding ? stripMarkup(stepPlainText(current, allMessages, language)) : '';
   useAutoplay(current, stepText);
   const container = useRef<HTMLElement>(null);
@@ -60,7 +62,11 @@ function HeaderContent({ current, children }: { readonly current: LessonState; r
     >
       <div className={styles.position}>
         <p className={styles.title}>
-          {number > 0 && <b>{number}</b>} <span>{title}</span>
+          {number > 0 && <b>{number}</b>}{' '}
+          <span>
+            {section && form === 'compact' ? '' : `${title} `}
+            {section && <b className={styles.section}>{messages.section(sections.length, section)}</b>}
+          </span>
         </p>
         <Progress current={current} />
       </div>
@@ -83,6 +89,11 @@ function HeaderContent({ current, children }: { readonly current: LessonState; r
       </p>
     </section>
   );
+}
+
+/** The titles of the introduction's sections up to the current step. An assignment's copy of an older version has none. */
+function sectionsReached({ steps, at }: LessonState): readonly BilingualText[] {
+  return steps.slice(0, at + 1).flatMap((step) => (step.type === 'caption' && INTRO_SECTIONS[step.mark.id ?? '']) || []);
 }
 
 /** Replacing the run remounts the page and loses the focus. This moves it to the Next button for keyboard users. */
