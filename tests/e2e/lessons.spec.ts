@@ -18,7 +18,7 @@ import {
 } from './navigation.ts';
 import { SLOWEST, slowDownPlayback } from './realTime.ts';
 
-const next = (page: Page) => page.getByRole('button', { name: /^(Next|Skip)$/ });
+const next = (page: Page) => page.getByRole('button', { name: 'Next', exact: true });
 const answers = (page: Page) => page.getByRole('group', { name: 'Answers' });
 const heading = (page: Page, name: string | RegExp) => page.getByRole('heading', { name });
 const isPlaying = (page: Page) => inPage(page, (run) => run.state().playing);
@@ -29,7 +29,7 @@ const slowDown = (page: Page) => inPage(page, (run, pace) => run.setPace(pace), 
 /** Skips the playback that has just started. It must be slowed down, or it may end first. */
 async function skip(page: Page): Promise<void> {
   await expect.poll(() => isPlaying(page)).toBe(true);
-  await next(page).click();
+  await page.getByRole('button', { name: 'Skip', exact: true }).click();
 }
 
 /** Advances time until the lesson shows a text, which would take many seconds of playback. */
@@ -57,6 +57,7 @@ test('a lesson by pointer: answer, playback, explanation, a detour on a branch, 
     .getByRole('button', { name: /one missed heartbeat/ })
     .click();
   await expect(page.getByText('Your answer: About 100 ms: one missed heartbeat')).toBeVisible();
+  await expect(next(page), 'a late click there would skip the explanation').toBeDisabled();
   await skip(page);
   await expect(page.getByRole('listitem').filter({ hasText: 'networks drop packets' })).toBeVisible();
   await expect(page.getByRole('listitem').filter({ hasText: 'randomized election timeout of 1 to 2 s' })).toBeVisible();
@@ -229,9 +230,9 @@ test.describe('on a phone', () => {
     await slowDown(page);
     await choices.first().tap();
     await expect.poll(() => isPlaying(page)).toBe(true);
-    await nextButton.tap();
+    await page.getByRole('button', { name: '跳过' }).tap();
     await expect(page.locator('li[data-verdict="right"]')).toBeInViewport({ ratio: 1 });
-    await nextButton.click(); // a tap this soon would count as a double tap
+    await nextButton.tap();
     await expect(heading(page, /第一阶段/)).toBeInViewport({ ratio: 1 });
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
   });

@@ -122,7 +122,8 @@ async function walkTo({ id, at }: { id: string; at: number }): Promise<void> {
     if (where === 'step' && Number(step) >= at) return;
     if (where === 'step' || window.etcdscope?.run().state().playing)
       (
-        document.querySelector<HTMLElement>('[data-answer]') ?? document.querySelector<HTMLElement>('[data-action="nextInLesson"]')
+        document.querySelector<HTMLElement>('[data-answer], [data-action="skipToExplanation"]') ??
+        document.querySelector<HTMLElement>('[data-action="nextInLesson"]')
       )?.click();
   }
 }

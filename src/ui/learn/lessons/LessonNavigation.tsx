@@ -3,7 +3,7 @@
 import { Button, IconButton } from '../../components/Button.tsx';
 import { focusConsole } from '../../core/actions/focusConsole.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useArrangement, useLanguage } from '../../core/hooks.ts';
+import { useArrangement, useLanguage, useRunState } from '../../core/hooks.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
@@ -52,6 +52,7 @@ function StepButtons({ current }: { readonly current: LessonState }) {
   const isProjected = useArrangement((shown) => shown.isProjected);
   const { at, steps, where, isAutoplay, chosen } = current;
   const step = where === 'step' ? steps[at] : undefined;
+  const isRevealing = useIsRevealing(current);
   const needsAnswer = step?.type === 'ask' && !chosen.has(at) && !isAutoplay;
   const [ending] = step?.type === 'end' ? endingActions(current, player) : [];
   // A phone's keyboard would cover the picture.
@@ -62,14 +63,14 @@ function StepButtons({ current }: { readonly current: LessonState }) {
   const next = (
     <Button
       className={styles.next}
-      kind={needsAnswer ? undefined : 'primary'}
+      kind={needsAnswer || isRevealing ? undefined : 'primary'}
       data-action="nextInLesson"
       title={ending === undefined ? `${label} (→)` : undefined}
-      aria-disabled={needsAnswer}
-      onClick={ending?.run ?? player.next}
+      aria-disabled={needsAnswer || isRevealing}
+      onClick={isRevealing ? undefined : (ending?.run ?? player.next)}
     >
       {button !== undefined && <PointerIcon />}
-      <span>{where === 'between' ? messages.skip : label}</span>
+      <span>{where === 'between' && !isRevealing ? messages.skip : label}</span>
     </Button>
   );
   if (isProjected) return (step?.type === 'end' || button !== undefined) && next;
@@ -107,6 +108,27 @@ function StepButtons({ current }: { readonly current: LessonState }) {
       />
       {next}
     </>
+  );
+}
+
+function useIsRevealing({ where, steps, at }: LessonState): boolean {
+  return useRunState(({ playing }) => playing) && where === 'between' && steps[at + 1]?.type === 'explain';
+}
+
+/** While a question's result plays, Skip stands apart from Next, so that a late click cannot skip the explanation. */
+export function SkipToExplanation({ current }: { readonly current: LessonState }) {
+  const { skip } = useMessages().lessons;
+  const { next } = useLessonPlayer();
+  const isProjected = useArrangement((shown) => shown.isProjected);
+  return (
+    useIsRevealing(current) &&
+    !isProjected && (
+      <p>
+        <Button data-action="skipToExplanation" onClick={next}>
+          {skip}
+        </Button>
+      </p>
+    )
   );
 }
 

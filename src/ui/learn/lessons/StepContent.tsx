@@ -8,6 +8,7 @@ import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { StatusText } from '../../regions/headline/useStatus.ts';
 import { ContinueOffer } from './ContinueOffer.tsx';
 import { LessonEnd } from './LessonEnd.tsx';
+import { SkipToExplanation } from './LessonNavigation.tsx';
 import { isHandedOver, isInScene, type LessonState } from './player/lessonState.ts';
 import { AnswerChoices, AnswerExplanation } from './Question.tsx';
 import styles from './StepContent.module.css';
@@ -35,6 +36,7 @@ export function StepContent({ isBrief }: { readonly isBrief: boolean }) {
       ) : (
         current.where === 'step' && <Step current={current} />
       )}
+      <SkipToExplanation current={current} />
       {current.at === 0 && isInScene(current) && !current.isTakenOver && <ContinueOffer current={current} />}
     </div>
   );
