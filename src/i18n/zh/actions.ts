@@ -7,7 +7,7 @@ export const actions: typeof english = {
   stop: {
     active: ({ name }) => `${name} 未运行`,
     label: ({ name }) => [`${name} 宕机`, name],
-    done: ({ name }) => `${name} 已宕机`,
+    done: ({ name }) => `${name} 宕机`,
     branch: ({ name }) => `${name} 宕机`,
     branchWithout: ({ name }) => `${name} 未宕机`,
   },

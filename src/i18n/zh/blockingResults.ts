@@ -58,7 +58,7 @@ export function describeLock(status: LockStatus, client: ClientName): ResultWord
     case 'holding': {
       const { previous, waiters, isUnaware } = status;
       const [first, second] = waiters;
-      const queue = first && (second ? `另有 ${waiters.length} 个在等待。` : spaced`${ownerName(first, client)}在等待。`);
+      const queue = first && (second ? `另有 ${waiters.length} 个客户端在等待。` : spaced`${ownerName(first, client)}在等待。`);
       return [
         isUnaware ? '尚未收到通知' : isLock ? '持有锁' : '已当选',
         spaced`${subject}${holds}${isUnaware ? '，但尚未收到通知' : ''}。`,

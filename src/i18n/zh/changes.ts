@@ -12,11 +12,11 @@ export const changes: typeof english = {
   inPast: '当时',
   action: (text, isLeader) => `${text}${isLeader ? '（Leader）' : ''}`,
   heal: '恢复链路',
-  waits: (command) => `${command} 请求在等待。`,
+  waits: (command) => `${command} 请求等待中。`,
   now: {
     leads: (leader, term, isStill) => `Leader ${isStill ? '仍' : ''}是 ${leader}（任期 ${term}）`,
     tolerance: (count, isMore) =>
-      count === 0 ? `${isMore ? '再' : ''}坏一个节点就可能不可用` : `${isMore ? '还' : ''}可容忍 ${count} 个节点故障`,
+      count === 0 ? `${isMore ? '再' : ''}有 1 个节点故障就可能不可用` : `${isMore ? '还' : ''}可容忍 ${count} 个节点故障`,
     oldData: (members) => `${members.join('、')} 数据落后`,
     leasesStopped: '没有 Leader，租约不会过期',
     lock: (client, name) => spaced`${client}持有锁 ${name}`,

@@ -3,7 +3,7 @@ import type { chrome as english } from '../en/chrome.ts';
 
 export const chrome: typeof english = {
   scene: (members) => (members === 1 ? '单节点集群' : `${members} 节点集群`),
-  afterCrashing: (stopped, done) => `${stopped.join('、')} 已宕机，${done}`,
+  afterCrashing: (stopped, done) => `${stopped.join('、')} 宕机，${done}`,
   rejoined: (name) => `${name} 已恢复连接`,
   cutLinks: (count) => `已切断 ${count} 条链路`,
   nothingCut: '这条线没有穿过连通的链路，未切断任何链路',
@@ -82,7 +82,7 @@ export const chrome: typeof english = {
   stop: (name) => `让 ${name} 宕机`,
   crashAll: '全部宕机',
   startAll: '全部启动',
-  doneToAll: { crash: '所有节点已宕机', restart: '已启动所有节点' },
+  doneToAll: { crash: '所有节点宕机', restart: '已启动所有节点' },
   resumeShort: '恢复运行',
   resumeTitle: '让进程继续运行，内存状态不变',
   sendEntry: '发出日志',

@@ -44,7 +44,7 @@ function describeEndpoints({ typed, reports }: ResultOfType<'endpoints'>): Resul
     return state(
       '健康',
       '不健康',
-      passed > 0 ? '有节点健康，说明多数派仍在工作。' : silent.length > 0 ? '节点要联系到多数派才能通过检查。' : '',
+      passed > 0 ? '有节点健康，说明多数派仍在工作。' : silent.length > 0 ? '节点要连通多数派才能通过检查。' : '',
     );
   if (typed === 'move-leader') return ['失败', 'Leader 没有转移：move-leader 必须发给 Leader。', `这次发给了 ${all.join('、')}。`];
   const short = `${count}已响应`;
@@ -52,7 +52,7 @@ function describeEndpoints({ typed, reports }: ResultOfType<'endpoints'>): Resul
   const leading =
     leaders.length > 0 ? `${leaders.join('、')} 自称 Leader` : `${only ? '它' : '都'}${knowsLeader ? '不是' : '不知道谁是'} Leader`;
   const finding = typed === 'endpoint status' ? leading : hashes && HASHES[hashes];
-  return [short, `${only ?? some}已响应${finding ? `，${finding}` : ''}。`, detail('节点独自回答这条命令，不需要多数派。')];
+  return [short, `${only ?? some}已响应${finding ? `，${finding}` : ''}。`, detail('这条命令由节点在本地处理，不需要多数派。')];
 }
 
 const HASHES = { match: '哈希值一致', differ: '哈希值不一致', apart: '但 revision 不同，无法比较' };
@@ -60,14 +60,14 @@ const HASHES = { match: '哈希值一致', differ: '哈希值不一致', apart: 
 function describeMembers(result: ResultOfType<'members'>, member: string): ResultWording {
   const { request, voters, learners, changed, isLearner, awaitsStart } = result;
   const name = changed === undefined ? '一个节点' : `n${changed} `;
-  const majority = `${voters} 个中的 ${Math.floor(voters / 2) + 1} 个`;
+  const majority = `${voters} 个节点中的 ${Math.floor(voters / 2) + 1} 个`;
   const note = `${awaitsStart ? `${name}还没有启动。` : ''}${learners > 0 && !isLearner ? 'Learner 没有投票权。' : ''}`;
   if (request === 'memberList') {
     const members = `${voters + learners} 个节点`;
-    return [members, `${member} 列出 ${members}，不论是否在运行。`, `多数派是 ${majority}。${note}`];
+    return [members, `${member} 列出 ${members}，不论是否在运行。`, `多数派需要 ${majority}。${note}`];
   }
-  if (isLearner) return ['已添加', `${name}已添加为 Learner，没有投票权。`, `多数派仍是 ${majority}。${note}`];
+  if (isLearner) return ['已添加', `${name}已添加为 Learner，没有投票权。`, `多数派仍需 ${majority}。${note}`];
   const verb = request === 'memberAdd' ? '已添加' : request === 'memberRemove' ? '已移除' : '已获得投票权';
   if (request === 'memberPromote' && changed === undefined) return [verb, `${name}${verb}。`];
-  return [verb, `${name}${verb}：多数派现在是 ${majority}。`, note];
+  return [verb, `${name}${verb}：多数派现在需要 ${majority}。`, note];
 }

@@ -38,8 +38,8 @@ function electionFact(fact: ElectionObstacle): string {
       const { needed, members, reached, side, isSplit, hasLearner } = fact;
       const among = `${side === undefined ? '' : `${side === 'old' ? '旧' : '新'}配置也要凑齐多数派：`}${members} 个${hasLearner ? '有投票权的' : ''}节点`;
       const running = reached === 0 ? '没有一个在运行' : `只有 ${reached} 个在运行`;
-      const connected = reached === 1 ? '没有两个能互通' : `最多只有 ${reached} 个连通`;
-      return `${among}的多数派是 ${needed} 个，但${isSplit ? connected : running}${hasLearner ? '；Learner 没有投票权' : ''}`;
+      const connected = reached === 1 ? '节点之间互不连通' : `最多只有 ${reached} 个连通`;
+      return `${among}中要有 ${needed} 个才构成多数派，但${isSplit ? connected : running}${hasLearner ? '；Learner 没有投票权' : ''}`;
     }
     case 'unpromoted':
       return `${fact.names.join('、')} 还不知道自己已有投票权，无法发起选举${fact.oldLogs.length === 0 ? '' : `；${fact.oldLogs.join('、')} 的日志又太旧`}`;

@@ -4,7 +4,7 @@ export const flightLabels: Messages['flightLabels'] = {
   term: (term) => `任期 ${term}`,
   commit: (index) => `提交到 ${index}`,
   noEntries: '不带条目',
-  has: (index) => `已有 ${index}`,
+  has: (index) => `同步到 ${index}`,
   reply: '响应',
   rejected: '拒绝',
   heartbeat: '心跳',

@@ -17,7 +17,7 @@ export const headline: typeof english = {
   sentence: (text) => `${text}。`,
   stillLeads: (leader, term) => `Leader 仍是 ${leader}（任期 ${term}）。`,
   took: (time) => `用时 ${seconds(time)}。`,
-  weSee: (fact) => `我们能看到：${fact}`,
+  weSee: (fact) => `实际情况：${fact}`,
 };
 
 function service({ works, others }: ServiceStatus): string {
@@ -58,7 +58,7 @@ function leaderStatus(status: LeaderStatus): string {
 function activity(news: HeadlineActivity, { status, client, isSimple }: ActivityContext): string {
   switch (news.type) {
     case 'command':
-      return `${news.command} 请求${{ yes: '正在处理', no: '无法提交', uncertain: '在等待' }[news.completes]}。`;
+      return `${news.command} 请求${{ yes: '正在处理', no: '无法提交', uncertain: '等待中' }[news.completes]}。`;
     case 'lostWrite': {
       const { key, value, count } = news.write;
       const write = value === undefined ? `删除 ${key}` : `${key} = ${value}`;
@@ -79,7 +79,7 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
     case 'campaigned':
       return `${list(news.members)} 发起了任期 ${news.term} 的选举。`;
     case 'elected':
-      if (news.from !== undefined) return `${news.from} 把 Leader 交给了 ${news.leader}，无需等计时器到期。`;
+      if (news.from !== undefined) return `${news.from} 把 Leader 转移给了 ${news.leader}，无需等待超时。`;
       return `${news.leader} 当选${news.isFirst ? '首任' : '新'} Leader（任期 ${news.term}）。`;
     case 'steppedDown': {
       const cause = { laterTerm: '发现了更高的任期', noQuorum: '收不到多数派的响应', removed: '已被移出集群' };
@@ -88,7 +88,7 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
     case 'majorityLost':
       return news.running < news.needed
         ? `凑不齐多数派：${news.voters} 个节点${news.running === 0 ? '都没有' : `只有 ${news.running} 个`}在运行。`
-        : `凑不齐多数派：没有节点能连通 ${news.needed} 个（含自己）。`;
+        : `凑不齐多数派：每个节点能连通的节点都不足 ${news.needed} 个（含自己）。`;
     case 'oldLog':
       return `${list(news.members)} 因日志太旧而落选。`;
     case 'writesKept':
@@ -107,14 +107,14 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
     }
     case 'follows':
       if (news.arrival === 'otherLeader') return `${list(news.members)} 改为跟随 ${news.leader}。`;
-      return `${list(news.members)} ${news.arrival === 'joined' ? '已加入' : '回来了'}，成为 ${news.leader} 的 Follower${news.isLearner ? '，没有投票权' : ''}。`;
+      return `${list(news.members)} ${news.arrival === 'joined' ? '已加入' : '已恢复'}，成为 ${news.leader} 的 Follower${news.isLearner ? '，没有投票权' : ''}。`;
     case 'caughtUp':
-      if (news.entries !== undefined) return `${list(news.members)} 已追上进度：补了 ${news.entries} 个条目。`;
-      return `${list(news.members)} 靠${isSimple ? '完整的数据副本' : '快照'}追上了进度。`;
+      if (news.entries !== undefined) return `${list(news.members)} 已追上进度：补齐 ${news.entries} 个条目。`;
+      return `${list(news.members)} 通过${isSimple ? '完整的数据副本' : '快照'}追上了进度。`;
     case 'starting':
       return `${list(news.members)} 已在运行，还不知道谁是 Leader。`;
     case 'storedOn':
-      return `${news.count + news.members.length} 个节点中 ${news.count} 个有${news.command ? `“${news.command}”的` : '这条'}写入，${list(news.members)} 没有。`;
+      return `${news.command ? `“${news.command}”` : '这条写入'}已存到 ${news.count}/${news.count + news.members.length} 个节点，${list(news.members)} 上没有。`;
     case 'writeLost':
       return news.isHeld ? `写入 ${news.write} 再也无法提交。` : `未提交的写入 ${news.write} 丢失了。`;
     case 'tookEffect':
@@ -122,7 +122,7 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
     case 'watchEvents': {
       const [first = 0, second] = news.clients;
       const subject = second === undefined ? spaced`${client(first)}的 watch` : `${news.clients.length} 个 watch`;
-      return `${subject} 收到${news.isLate ? ` ${news.count} 个迟到的事件` : news.count === 1 ? '这次变更' : ` ${news.count} 个事件`}。`;
+      return `${subject} 收到${news.isLate ? ` ${news.count} 个延迟的事件` : news.count === 1 ? '这次变更' : ` ${news.count} 个事件`}。`;
     }
     case 'watchMissed':
       return spaced`${client(news.client)}的 watch 没有收到这次变更。`;
@@ -165,7 +165,7 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
       if (news.alarm === undefined) return '告警已解除。';
       return news.alarm === 'nospace' ? 'NOSPACE 告警，拒绝 put。' : 'CORRUPT 告警，拒绝写入。';
     case 'joint':
-      return '节点正在变更，需要新旧两个多数派都同意。';
+      return '正在进行成员变更，需要新旧两个多数派都同意。';
     case 'stopped':
       return `${list(news.members)} 未运行。`;
     case 'paused':
@@ -175,7 +175,7 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
     case 'disk':
       return `${news.member} 磁盘${news.isStalled ? '卡住' : '变慢'}${news.delaysWrites ? '，每次写入都要等慢磁盘' : ''}。`;
     case 'clockRate':
-      return `${news.member} 时钟走得${news.isFast ? '快' : '慢'}。`;
+      return `${news.member} 时钟偏${news.isFast ? '快' : '慢'}。`;
     case 'wallClock':
       return `${news.member} 系统时间${news.error > 0 ? '快' : '慢'}了 ${durationText(Math.abs(news.error))}。`;
     case 'shuttingDown':

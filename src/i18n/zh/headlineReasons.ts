@@ -41,7 +41,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = f
     case 'sawLaterTerm':
       return `${reason.old} 此前还是旧任期的 Leader，发现更高的任期后随即退位。`;
     case 'gaveUp':
-      return `${reason.member} 已进入任期 ${reason.term}，放弃了自己从条目 ${reason.index} 起的日志。`;
+      return `${reason.member} 已进入任期 ${reason.term}，丢弃了自己从条目 ${reason.index} 起的日志。`;
     case 'splitVotes':
       return splitVotes(reason);
     case 'firstEntry':
@@ -63,7 +63,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = f
     case 'lostWrite':
       return `它曾作为条目 ${reason.write.index} 提交，但 ${list(reason.write.wiped)} 的数据随后被清空。Raft 的前提是磁盘不丢数据。`;
     case 'leasesRestarted':
-      return `租约只由 Leader 计时，换了 Leader 就从头算：TTL 再加一个${term('选举超时', '选举倒计时')}。`;
+      return `租约只由 Leader 计时，换了 Leader 就重新计时：TTL 再加一个${term('选举超时', '选举倒计时')}。`;
     case 'revoked':
       return `Leader 没有按时收到续约，于是用条目 ${reason.index} 撤销了租约 ${reason.lease}。`;
     case 'watchObstacle':
@@ -72,11 +72,11 @@ export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = f
         clientIsolated: '客户端与所有节点都断开了。',
         disconnected: '客户端正在重连，连上后会补取错过的事件。',
         paused: `它连的是 ${reason.member}，而 ${reason.member} 已暂停。`,
-        cutOff: `它连的 ${reason.member} 已被断开。watch 只能收到所连节点已应用的变更。`,
+        cutOff: `它连接的 ${reason.member} 已失联。watch 只能收到所连节点已应用的变更。`,
         behind: `它连的是 ${reason.member}，只能收到该节点已应用的变更。`,
       }[reason.cause];
     case 'lateEvents':
-      return 'watch 的事件可能迟到，但不会乱序，也不会遗漏。';
+      return 'watch 的事件可能延迟，但不会乱序，也不会遗漏。';
     case 'watchResumes':
       return '客户端会自动重连。如果还没收到过事件，就从创建 watch 时的 revision 开始。';
     case 'watchNeedsLeader':
@@ -84,7 +84,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = f
     case 'timeoutIsNoFailure':
       return '客户端已不再等待，无从得知结果。没收到响应的写入仍可能生效。';
     case 'wonVotes':
-      return `${list(reason.voters)} 投票给了 ${reason.leader}：${reason.members} 个节点中得到 ${reason.voters.length} 票。`;
+      return `${list(reason.voters)} 投票给了 ${reason.leader}：共 ${reason.members} 个节点，得 ${reason.voters.length} 票。`;
     case 'resent':
       return reason.isSnapshot
         ? `缺少的条目已被 Leader 压缩，所以改为发送${term('快照', '完整的数据副本')}。`
@@ -165,7 +165,7 @@ function majorityOf(side: Reason<'hearsNoQuorum'>['side']): string {
 
 function onMajority({ index, endpoint, follows, cannotHearLeader, claims }: Reason<'onMajority'>, term: ChooseWords): string {
   const mayRespond = `，${endpoint} ${follows ? '应用后即可' : '可以'}响应客户端`;
-  const then = endpoint === undefined ? '' : cannotHearLeader ? `，但 ${endpoint} 收不到 Leader 的消息，还不知道` : mayRespond;
+  const then = endpoint === undefined ? '' : cannotHearLeader ? `，但 ${endpoint} 收不到 Leader 的消息，尚不知情` : mayRespond;
   return `条目 ${index} 已在多数派落盘${then}。${claims.length > 0 ? `${term('commit index ', '提交进度')}随后同步给 Follower。` : ''}`;
 }
 
@@ -210,14 +210,14 @@ function voters({ members, learners }: { readonly members: number; readonly lear
 
 function describeTolerance(reason: Reason<'faultTolerance'>): string {
   const { running, needed } = reason;
-  const quorum = `${voters(reason)}的多数派是 ${needed} 个`;
+  const quorum = `${voters(reason)}中要有 ${needed} 个才构成多数派`;
   if (reason.tolerated > 0) {
     return running === reason.members
       ? `${quorum}，可容忍任意 ${reason.tolerated} 个故障。`
       : `${quorum}，目前 ${running} 个在运行，还能容忍 ${reason.tolerated} 个故障。`;
   }
   return running === needed
-    ? `${quorum}，目前正好 ${running} 个在运行，再故障一个就无法提交。`
+    ? `${quorum}，目前正好 ${running} 个在运行，再有 1 个故障就无法提交。`
     : `${quorum}，${reason.critical.join('、')} ${reason.critical.length > 1 ? '中任何一个' : '一旦'}故障就凑不齐。`;
 }
 
@@ -263,8 +263,8 @@ export function describeBreach(breach: SafetyBreach): readonly [string, string] 
     return [`${breach.leaders.join('、')} 都是任期 ${breach.term} 的 Leader。`, '它们可能在同一位置写入不同的日志。'];
   if (breach.type === 'twoQuorums') return [`脑裂：${breach.leaders.join('、')} 都能提交。`, '它们各自依靠的节点没有交集。'];
   const { type, member, index, term } = breach;
-  const committed = `位置 ${index} 已提交了任期 ${term} 的日志`;
+  const committed = `索引 ${index} 处已提交了任期 ${term} 的条目`;
   return type === 'lacks'
     ? [`${member} 缺少已提交的条目 ${index}。`, `${committed}，但 ${member} 没有这个条目。`]
-    : [`位置 ${index} 上提交了不同的日志。`, `${committed}，但 ${member} 提交的是另一条。`];
+    : [`索引 ${index} 处提交了不同的条目。`, `${committed}，但 ${member} 提交的是另一条。`];
 }

@@ -20,7 +20,7 @@ export const legend: typeof english = {
     candidate: ['Candidate', '浅色圆，每个投票节点一段弧：粗线同意，细线等待，叉号拒绝，虚线失联。'],
     learner: ['Learner', '点状圆环。只同步日志，不参与投票。'],
     crashed: [
-      '已宕机或未启动',
+      '未运行的节点',
       '虚线轮廓，显示已落盘的任期。上方标注“未运行”或具体原因：已关闭、数据已删除、已退出、已 panic、启动失败。',
     ],
     removed: ['已移除', '标有“已移除”的虚线轮廓，进程退出后消失。'],
@@ -48,7 +48,7 @@ export const legend: typeof english = {
     entry: ['日志条目', '携带条目的 AppendEntries，颜色与日志格子相同。'],
     snapshot: ['快照', '较大的六边形，即 InstallSnapshot，用来代替已压缩的条目。'],
     request: ['请求', '实心，标签注明类型。“提交到 16”是只同步 commit index 的 AppendEntries。'],
-    reply: ['响应', '空心。“已有 16”表示 Follower 的日志到索引 16 为止与 Leader 一致。'],
+    reply: ['响应', '空心。“同步到 16”表示 Follower 的日志到索引 16 为止与 Leader 一致。'],
     refusal: ['拒绝', '空心，前端有一道横线。标签注明原因。'],
     heartbeat: ['心跳', '较小，只在暂停时显示标签。即论文中不带条目的 AppendEntries。'],
     heartbeatReply: ['心跳响应', '较小，空心。'],

@@ -147,7 +147,7 @@ export const quorum: typeof english = {
   readAsks: (member, leader) => `${member} 向 ${leader} 查询 commit index。`,
   readAsksWhy: 'Follower 可能落后，只有 Leader 知道最新的 commit index。',
   readConfirms: (leader) => `${leader} 先确认自己仍是 Leader。`,
-  readConfirmsWhy: (others) => `收到 ${others} 个心跳响应就够多数派，不需要写日志。`,
+  readConfirmsWhy: (others) => `收到 ${others} 个心跳响应即构成多数派，不需要写日志。`,
   readAnswers: (member, leader) => `${member} 应用到 ${leader} 返回的索引后再读。`,
   readAnswersWhy: '这就是线性一致读：读开始前已完成的写入，一定读得到。',
 
@@ -155,13 +155,13 @@ export const quorum: typeof english = {
   behind: (name) => `${name} 日志落后`,
   catchUpNote: (has, target) => `索引 ${has} / ${target}`,
   catchUpBold: (name, from, to) => `${name} 还缺已提交的条目 ${range(from, to)}。`,
-  catchUpWhy: 'AppendEntries 带有前一个条目的索引和任期，对得上 Follower 才接受。',
+  catchUpWhy: 'AppendEntries 带有前一个条目的索引和任期，两者都与本地日志匹配，Follower 才会接受。',
   snapshotBold: (leader, name, index) =>
     index === undefined ? `${name} 需要快照。` : `${leader} 正在向 ${name} 发送快照（索引 ${index}）。`,
   snapshotWhy: (leader, compacted) => `${leader} 的日志已压缩到索引 ${compacted}。快照直接传输完整的数据，不再逐条补日志。`,
   learnerWhy: 'Learner 只同步日志，不计入多数派。',
   probingBold: (leader) => `${leader} 正在探测双方日志最后一致的位置。`,
-  probingWhy: '前一个条目对不上，Follower 就拒绝 AppendEntries，并提示下次从哪里试。',
+  probingWhy: '前一个条目不匹配，Follower 就拒绝 AppendEntries，并提示下次从哪里试。',
   othersBehind: (others) => `另有 ${others} 个节点落后。`,
 
   transfer: (name) => `Leader 正在转移给 ${name}`,

@@ -2,7 +2,7 @@
 import type { recovery as english, FAILED_STARTS as englishStarts } from '../en/recovery.ts';
 
 export function describeLoss(count: number): string {
-  return count === 0 ? '已提交的条目全部保留。' : `丢失了 ${count} 条已提交的条目。`;
+  return count === 0 ? '已提交的条目全部保留。' : `丢失了 ${count} 个已提交的条目。`;
 }
 
 export const FAILED_STARTS: typeof englishStarts = {

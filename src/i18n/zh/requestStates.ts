@@ -13,7 +13,7 @@ export function describeRequest(state: RequestState, isPast = false, isSimple = 
     case 'notReady':
       return `${then}${state.member} 尚未就绪：还没应用${state.awaitsLogin ? '客户端的登录' : '自己的节点信息日志'}。`;
     case 'noLeader':
-      return `${then}${state.member} 不知道谁是 Leader，请求只能先等着。`;
+      return `${then}${state.member} 不知道谁是 Leader，请求暂时无法处理。`;
     case 'proposed':
       return `${then}${state.member} 在等${term(' fsync', '落盘')}，还没转发请求。`;
     case 'forwarded': {
@@ -34,7 +34,7 @@ export function describeRequest(state: RequestState, isPast = false, isSimple = 
     case 'committed':
       return `${then.trim()}条目 ${state.index} 已提交，但 ${state.member} 只应用到 ${state.applied}。`;
     case 'readBlocked':
-      return `${then}${state.member} ${term('阻塞在 fsync 上', '被磁盘阻塞')}，读请求只能先等着。`;
+      return `${then}${state.member} ${term('阻塞在 fsync 上', '被磁盘阻塞')}，读请求暂时无法处理。`;
     case 'readIndex':
       return state.member === state.leader
         ? `${then.trim()}多数派还没确认 ${state.leader} 仍是 Leader。`

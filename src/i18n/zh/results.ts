@@ -163,9 +163,9 @@ function describeFailure(result: ResultOfType<'failed'>, member: string): Result
     case 'applied':
       return [short, `${failure}；它已生效，但客户端无从得知。`, `实际已在 revision ${revision} 生效。`];
     case 'committed':
-      return [short, unknown, `我们能看到：条目 ${entry?.index} 已提交，没有修改任何 key。`];
+      return [short, unknown, `实际上条目 ${entry?.index} 已提交，没有修改任何 key。`];
     case 'lost':
-      return [short, unknown, '我们能看到：它已丢失。'];
+      return [short, unknown, '实际上这次写入已丢失。'];
     case 'diverged':
       return [
         `仅在 ${member} 上失败`,

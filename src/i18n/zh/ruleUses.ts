@@ -173,7 +173,7 @@ export const ruleUses: RuleUseTexts = {
       .join('；')}。`,
   ],
   appendSucceeded: ({ follower, acknowledged, before, matchIndex, nextIndex }, { self, name }) => [
-    matchIndex > acknowledged ? `matchIndex 为 ${matchIndex}` : `${name(follower)} 已有 ${matchIndex}`,
+    matchIndex > acknowledged ? `matchIndex 为 ${matchIndex}` : `${name(follower)} 已同步到 ${matchIndex}`,
     `${self} ${matchIndex > before ? `把 ${name(follower)} 的 matchIndex 从 ${before} 推进到` : `确认 ${name(follower)} 的 matchIndex 仍为`} ${matchIndex}${matchIndex > acknowledged ? `（但响应只确认到索引 ${acknowledged}）` : ''}，nextIndex 为 ${nextIndex}${nextIndex > matchIndex + 1 ? '（etcd 在发送时就推进它）' : ''}。`,
   ],
   appendFailed: ({ follower, rejectedIndex, nextIndex }, { self, name }) => [

@@ -15,7 +15,7 @@ export const stage: typeof english = {
   refused: (name) => `拒绝 ${name}`,
   ignored: (name) => `忽略 ${name}`,
   voted: (name) => `已投给 ${name}`,
-  stopped: '已宕机',
+  stopped: '未运行',
   down: '未运行',
   threw: '内部错误',
   shuttingDown: '正在关闭',

@@ -46,7 +46,7 @@ export const storeExercises: typeof english = {
     compactionDropsOldKeys: ['压缩会删除此前写入的所有数据', '每个 key 在该 revision 时的值都会保留，无论写入得多早。'],
     getIsBeforeRevision: ['--rev=N 读到的是变更 N 之前的状态', '它读到的是这次变更刚完成时的状态。'],
     getIsOnlyRevision: ['--rev=N 只返回在 N 写入的数据', '更早写入、到 N 时仍有效的值也会返回。'],
-    getIsSinceRevision: ['get --rev=N 返回从 N 起的变更', '那是 watch 的行为。get 读的是存储在 N 时的状态。'],
+    getIsSinceRevision: ['get --rev=N 返回从 N 起的变更', '那是 watch 的行为。get 读的是 revision 为 N 时的数据。'],
     getListsVersions: ['get 会一并列出 key 的旧值', '每个 key 只返回一个值，即所读 revision 时的值。'],
     deleteErasesHistory: ['删除 key 会抹掉它的历史', '旧值在被压缩之前，仍可用 --rev 读到。'],
     deleteAwaitsCompaction: [
@@ -77,7 +77,7 @@ export const storeExercises: typeof english = {
   captions: {
     keyMetadata:
       'create_revision 对应最近一次创建该 key 的 put，mod_revision 对应最后一次 put，version 是自这次创建起的 put 次数。',
-    get: 'get 读取存储在 --rev 时的状态；不加 --rev 则读取最新状态。',
+    get: 'get 读取 --rev 指定的历史版本；不加 --rev 则读取最新数据。',
     watch: 'watch 从 --rev 开始；不加 --rev 则从下一次变更开始。',
   },
   txnCaption: (position) => (position === 0 ? '先执行 T1。' : '然后执行 T2，它看到的是 T1 执行后的状态。'),

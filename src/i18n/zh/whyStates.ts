@@ -114,7 +114,7 @@ export const whyStates: SentenceTable<StateReason> = {
     `只有持有条目 ${index} 的节点当选，它才可能提交。`,
   ],
 
-  knowsNoLeader: ({ member }, { name }) => [`${name(member)} 不知道谁是 Leader，请求只能先等着。`],
+  knowsNoLeader: ({ member }, { name }) => [`${name(member)} 不知道谁是 Leader，请求暂时无法处理。`],
   held: ({ member, awaitsLogin }, { name }) => [
     `${name(member)} 还不能处理这个请求。`,
     awaitsLogin ? '它要先应用签发这个 token 的那次登录。' : '它要先通过日志发布自己的节点信息。',

@@ -45,7 +45,7 @@ steps:
         isRight: true
         why:
           en: "Four members need a quorum of three, so they survive no more crashes than three members do."
-          zh: "4 个节点的多数派是 3 个，只能容忍 1 个故障，和 3 节点集群一样。"
+          zh: "4 个节点中要有 3 个才构成多数派，只能容忍 1 个故障，和 3 节点集群一样。"
   - do: [stop n4, wait 50ms]
   - say:
       en: "n4 crashes first. The cluster still has four members, and three of them are running."

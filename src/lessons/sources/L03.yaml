@@ -86,7 +86,7 @@ steps:
   - expect: last(n2) < last(n1) && last(n3) < last(n1) && last(n4) > last(n1) && last(n5) > last(n1)
   - say:
       en: "n2 and n3 lack some of n1’s entries. n4 and n5 have extra ones; n6 and n7, different ones."
-      zh: "与 n1 相比，n2、n3 缺少条目，n4、n5 多出条目，n6、n7 的条目则对不上。"
+      zh: "与 n1 相比，n2、n3 缺少条目，n4、n5 多出条目，n6、n7 的条目则有冲突。"
     of: log
   - until: inFlight(MsgVoteResp) == 5
   - do: wait 4ms
@@ -128,13 +128,13 @@ steps:
   - expect: inFlight(MsgAppResp) == 1 && termAt(n7, 10) == 3 && termAt(n1, 10) == 6
   - say:
       en: "n7 rejects n1’s entry 11, because entry 10 differs: it has term 3 on n7, but 6 on n1."
-      zh: "n7 拒绝了 n1 的条目 11，因为条目 10 对不上：它在 n7 上属于任期 3，在 n1 上属于任期 6。"
+      zh: "n7 拒绝了 n1 的条目 11，因为条目 10 不匹配：它在 n7 上属于任期 3，在 n1 上属于任期 6。"
     of: log
     draw: [+replies, -latencies]
   - expect: termAt(n1, 4) > 3 && termAt(n1, 3) == termAt(n7, 3)
   - say:
       en: "n7’s entries have term 3 at most. n1’s entries 4 to 10 have higher terms, so none can match."
-      zh: "n7 的条目任期最大只到 3。n1 的条目 4 到 10 任期都更大，不可能对得上。"
+      zh: "n7 的条目任期最大只到 3。n1 的条目 4 到 10 任期都更大，不可能匹配。"
     of: log
   - until: inFlight(MsgApp)
   - do: wait 20ms

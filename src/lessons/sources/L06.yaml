@@ -39,7 +39,7 @@ steps:
       - text: {en: "Both: two of four are enough", zh: "都当选：4 票里得 2 票就够"}
         why:
           en: "The quorum of five is three, even while one is down. A term never has two leaders."
-          zh: "5 个节点的多数派是 3 个，宕机一个也不变。同一任期不会有两个 Leader。"
+          zh: "5 个节点中要有 3 个才构成多数派，宕机一个也不变。同一任期不会有两个 Leader。"
   - until: role(n2) == preCandidate && role(n5) == preCandidate
   - until: inFlight(MsgPreVoteResp) == 4
   - do: wait 29ms

@@ -148,7 +148,7 @@ steps:
     of: log
     draw: [-votes]
 challenge:
-  text: {en: "n5 is down and n4 is isolated. Get entry 2 committed without n3 receiving the no-op entry.", zh: "n5 已宕机，n4 被隔离。请在 n3 收不到空条目的情况下，让条目 2 提交。"}
+  text: {en: "n5 is down and n4 is isolated. Get entry 2 committed without n3 receiving the no-op entry.", zh: "n5 未运行，n4 被隔离。请在 n3 收不到空条目的情况下，让条目 2 提交。"}
   why:
     en: "The entry of term 4 reached a majority without n3, and committing it also committed entry 2."
     zh: "任期 4 的条目不经过 n3 也达到了多数派，条目 2 随它一并提交。"

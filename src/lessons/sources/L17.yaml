@@ -78,7 +78,7 @@ steps:
         isRight: true
         why:
           en: "It reads the store as it was at revision 4, along the vertical line."
-          zh: "它读到的是存储在 revision 4 时的状态，即竖线所在的那一列。"
+          zh: "它读到的是 revision 为 4 时的数据，即竖线所在的那一列。"
       - text: {en: "An error: `pet` never had version 4", zh: "报错：`pet` 没有 version 4"}
         why:
           en: "`--rev` is a revision of the store, not a version of the key."

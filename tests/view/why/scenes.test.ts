@@ -66,7 +66,7 @@ it('an election after the leader has crashed', () => {
       [
         "任期 2 为什么是 n3 当选，而不是 n2？",
         "n3 比 n2 先超时：它这次的选举超时是 1.2 s，在 00:05.054 到期。n2 的选举超时是 1.4 s，当时还剩 218 ms。 [Raft 论文 §5.2]",
-        "← 用户操作：n1 已宕机。",
+        "← 用户操作：n1 宕机。",
       ],
       [
         "Why did n3 win term 2 and not n1?",

@@ -18,7 +18,7 @@ steps:
       - heal
   - say:
       en: "x=1 was committed on n1 and n2, and the client got OK. n1 has crashed. n3 will time out first, and n2 should reject it."
-      zh: "x=1 已在 n1、n2 上提交，客户端收到了 OK。n1 已宕机。n3 会先超时，n2 本应拒绝给它投票。"
+      zh: "x=1 已在 n1、n2 上提交，客户端收到了 OK。随后 n1 宕机。n3 会先超时，n2 本应拒绝给它投票。"
     of: log
   - until: leader() == n3
   - do:

@@ -32,7 +32,7 @@ steps:
       - terms(n1) == 12 && terms(n2) == 12 && terms(n3) == 1 && terms(n4) == 1 && terms(n5) == 13
   - say:
       en: "(b) n1 is down. n3, n4 and n5 elected n5 in term 3. It appended a different entry 2, but was isolated before replicating it."
-      zh: "(b) n1 已宕机。n5 凭 n3、n4 和自己的选票当选任期 3 的 Leader，写下另一个条目 2，还没复制出去就被隔离了。"
+      zh: "(b) n1 宕机后，n5 凭 n3、n4 和自己的选票当选任期 3 的 Leader，写下另一个条目 2，还没复制出去就被隔离了。"
     of: log
   # n1 loses term 3, in which n3 and n4 have voted.
   - do: [stop n5, rejoin n5, start n1, wait 100ms, timeout n1, wait 100ms, timeout n1]
