@@ -181,7 +181,7 @@ test('a new cluster that cannot start keeps the previous one, and a failed run k
   site.missing = ['bus'];
   await chooseMenuItem(page, 'cluster', 'reset');
   await expect(failure(page)).toBeVisible();
-  await failure(page).getByRole('button', { name: 'Returned to the previous cluster' }).click();
+  await failure(page).getByRole('button', { name: 'Undo' }).click();
   await expect(failure(page)).toHaveCount(0);
   expect(await inPage(page, (run) => run.digests())).toEqual(digests);
 

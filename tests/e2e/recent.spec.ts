@@ -115,14 +115,15 @@ test('in a random sequence of replacements, undo and reload, every run that was 
       if (undo.asElement() !== null) await replacing(page, () => undo.evaluate((button) => button?.click()));
     } else if (step === 'back' && previous !== undefined) {
       await replacing(page, () => backButton(page).click());
-      expect(await commandNamesOf(page), failureContext).toEqual([previous]);
+      // It may be a cluster that was opened and not used.
+      expect([[previous], []], failureContext).toContainEqual(await commandNamesOf(page));
     } else if (step === 'work') {
       await replacing(page, () => chooseClusterSize(page, 1));
       await enterCommand(page, `run${model.length}`);
     }
     const [now] = await commandNamesOf(page);
     if (now !== undefined) model = [...model.filter((name) => name !== now), now];
-    await expect(backButton(page), failureContext).toHaveCount(model.some((name) => name !== now) ? 1 : 0);
+    if (model.some((name) => name !== now)) await expect(backButton(page), failureContext).toBeVisible();
   }
 
   await replacing(page, () => chooseClusterSize(page, 1));
@@ -136,7 +137,7 @@ test('in a random sequence of replacements, undo and reload, every run that was 
   await expect(recentRunList(page).getByRole('listitem'), failureContext).toHaveCount(model.length - 1);
 });
 
-test('"Back to my run" in the tutorial returns to the run from before the tutorial, and the exercise is kept too', async ({
+test('"Back to my cluster" in the tutorial returns to the run from before the tutorial, and the exercise is kept too', async ({
   page,
 }) => {
   await openUnseeded(page);
@@ -149,6 +150,20 @@ test('"Back to my run" in the tutorial returns to the run from before the tutori
   await expect(page.locator('[data-region="tutorial"]')).toHaveCount(0);
   await openMyRuns(page);
   await expect(recentRunList(page).getByRole('listitem')).toHaveText([/put mine exercise/]);
+});
+
+test('the way back leads to a cluster that was started by hand in the tutorial, also after reloads', async ({ page }) => {
+  await openUnseeded(page);
+  await enterCommand(page, 'older');
+  await replacing(page, () => openTutorialRow(page, 10));
+  await replacing(page, () => typeLine(page, 'nohup ./etcd &'));
+  await enterCommand(page, 'newer');
+  await whenAutosaving(page);
+  await reload(page);
+  await replacing(page, () => nextTutorialRow(page));
+  await reload(page);
+  await replacing(page, () => backButton(page).click());
+  expect(await commandNamesOf(page)).toEqual(['newer']);
 });
 
 test('a link in the address of a reload keeps the run of the tab with its branches', async ({ page }) => {
@@ -245,7 +260,7 @@ test('a seeded page starts fresh at every load, with the edited run one click aw
   for (let i = 0; i < 2; i++) {
     await reload(page);
     expect(await commandNamesOf(page)).toEqual([]);
-    await expect(backButton(page)).toHaveAccessibleName('Back to my run · Five members · put mine seeded');
+    await expect(backButton(page)).toHaveAccessibleName('Back to my cluster · Five members · put mine seeded');
   }
   await replacing(page, () => backButton(page).click());
   expect(await commandNamesOf(page)).toEqual(['seeded']);
@@ -279,7 +294,7 @@ test('work survives a simulator failure, and a database that opens only later', 
   await expect(page.getByText('Autosave resumed')).toBeVisible();
   await reload(page);
   expect(await commandNamesOf(page)).toEqual(['second']);
-  await expect(backButton(page)).toHaveAccessibleName(/^My previous run/);
+  await expect(backButton(page)).toHaveAccessibleName(/^Back to my cluster/);
   await replacing(page, () => backButton(page).click());
   expect(await commandNamesOf(page)).toEqual(['first']);
 });

@@ -123,7 +123,7 @@ test('a restored cluster has the same hashes, and the previous cluster can be br
   });
 
   await test.step('the previous cluster comes back unchanged', async () => {
-    await chooseMenuItem(page, 'runs', 'goBack');
+    await chooseMenuItem(page, 'runs', 'backToMyRun');
     await pauseWhenReady(page);
     expect(await inPage(page, (run) => run.scenario.snapshot === undefined && run.scenario.members === 5)).toBe(true);
     await prompt(page).focus();

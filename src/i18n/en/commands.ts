@@ -38,7 +38,6 @@ export const commands = {
   compareSavedNote: 'Choose it in the list, from its ⋯ menu',
   compareBranch: (name: string) => `With the branch “${name}”`,
   goBack: 'Go back',
-  previousCluster: 'Back to the previous cluster',
   onlyDetailed: 'Shown in the Detailed view',
   messageLabels: 'Message labels',
   layout: 'Layout',

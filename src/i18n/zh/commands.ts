@@ -39,7 +39,6 @@ export const commands: typeof english = {
   compareSavedNote: '在列表中点它的 ⋯ 菜单',
   compareBranch: (name) => `与分支“${name}”对比`,
   goBack: '返回',
-  previousCluster: '回到之前的集群',
   onlyDetailed: '在详细视图中显示',
   messageLabels: '消息标签',
   layout: '布局',

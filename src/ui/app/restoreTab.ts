@@ -99,7 +99,7 @@ export async function autosaveNewRun(app: AppServices, isNewTab: boolean): Promi
   }
 }
 
-/** Makes the tab's stored run, and the recent runs that preceded it, reachable through "Back to my run". */
+/** Makes the tab's stored run, and the recent runs that preceded it, reachable through "Back to my cluster". */
 async function keepStoredRun(app: AppServices, tab: string, run: TabRun): Promise<void> {
   await (await loadRecentManager(app))?.recordClosed({ tab, savedAt: run.savedAt, run }, true);
   const { info, keys } = historyOf(tab, run, false);

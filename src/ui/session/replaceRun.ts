@@ -41,7 +41,7 @@ export function replaceRun(
   const { activity: endedActivity, previousRun } = runs.getState();
   app.attachSessions({ run, sessions });
   if (run !== previousRun || info !== undefined) recent.getState().track(run, info);
-  // As a scene, the row's run is one that "Back to my run" and leaving a lesson return to.
+  // As a scene, the row's run is one that "Back to my cluster" and leaving a lesson return to.
   if (endedActivity.type === 'tutorial' && tutorialRowOf(activity) === undefined) suspendActivity(app, SCENE);
   makeCurrent(app, run, activity, { isSameCluster: false, ...options });
   if (toast !== undefined) actions.announceReplacement(toast, () => undoReplacement(app));
@@ -113,7 +113,7 @@ export function suspendActivity({ runs }: AppServices, meanwhile: Activity = GUI
   const { run, activity, setActivity } = runs.getState();
   if (activity.type !== 'lesson' && activity.type !== 'tutorial') return;
   suspended.set(run, activity);
-  setActivity(meanwhile);
+  setActivity(originOf(activity) === 'own' ? FREE : meanwhile);
 }
 
 /** The activity that Undo, Back and Forward restore with a run. */
@@ -123,7 +123,7 @@ export function activityToRestore({ runs }: AppServices, run: Run): Activity {
   return activity === undefined || (isReadOnly(activity) && run.hasActed()) ? runs.getState().activityOf(run) : activity;
 }
 
-/** Returns to the run that the first of a series of guided runs replaced. */
+/** Leaves a lesson or an assignment for the run that "Back to my cluster" opens, or else for the page's first cluster. */
 export async function leaveGuidedRuns(app: AppServices, signal = beginOpenRequest(app)): Promise<void> {
   await (await app.recent.getState().loadManager())?.returnFromGuidedRuns(signal);
 }

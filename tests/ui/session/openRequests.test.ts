@@ -49,7 +49,7 @@ const FROM_A_LESSON: Record<string, Open> = {
   ...OPENERS,
   challenge: (app) => lessonPlayerOf(app).startChallenge(),
   leaving: (app) => lessonPlayerOf(app).leave(),
-  'Back to my run': (app) => openRecentRun(app, app.recent.getState().previous?.key ?? ''),
+  'Back to my cluster': (app) => openRecentRun(app, app.recent.getState().previous?.key ?? ''),
   practice: (app) => openPractice(app, ['vote']),
   homework: (app) => openAssignment(app, ASSIGNMENT),
   'link to the log editor': (app) => openLinkedContent(app, { kind: 'logs', id: '' }, beginOpenRequest(app)),

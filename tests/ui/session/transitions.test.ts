@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 /**
  * Every transition from one activity to another, on a laptop and on a phone: nothing of the first remains, the second is in view, and
- * "Back to my run" still leads to the user's run. Every activity also survives a reload.
+ * "Back to my cluster" still leads to the user's run. Every activity also survives a reload.
  *
  * @module-tag long
  */
@@ -128,14 +128,16 @@ describe.each([
 ])('on a %s', (_, isPhone) => {
   it.each(Object.keys(ACTIVITIES))('from %s to every activity', async (from) => {
     const app = await openPage(isPhone);
-    for (const to of Object.keys(ACTIVITIES)) {
-      await open(app, from);
-      await open(app, to);
+    let own = openedIn(app);
+    for (const name of Object.keys(ACTIVITIES).flatMap((to) => [from, to])) {
+      await open(app, name);
+      if (name !== 'file' && name !== 'reset') continue;
+      await whenStarted(app.runs.getState().run);
+      own = openedIn(app);
     }
-    await until(() => expect(app.recent.getState().previous?.title).toBe('mine'));
+    await until(() => expect(app.recent.getState().previous?.id).toBe(own.id));
     await openRecentRun(app, app.recent.getState().previous?.key ?? '');
-    const { run, activity } = app.runs.getState();
-    expect([run.state().annotations.title, activity.type]).toEqual(['mine', 'free']);
+    expect(openedIn(app)).toEqual(own);
   });
 });
 
@@ -341,7 +343,7 @@ async function backToMyRun(app: AppServices): Promise<void> {
   await openRecentRun(app, app.recent.getState().previous?.key ?? '');
 }
 
-it.each(Object.keys(ACTIVITIES))('Undo after "Back to my run" restores: %s', async (name) => {
+it.each(Object.keys(ACTIVITIES))('Undo after "Back to my cluster" restores: %s', async (name) => {
   const app = await openPage(false);
   await open(app, name);
   const before = openedIn(app);

@@ -20,7 +20,7 @@ import { DOCK_TABS, MAXIMIZABLE_REGIONS, PANEL_KEYS } from '../../core/views/vie
 import { hasEditorTools } from '../../learn/editor/loadEditorTools.ts';
 import { distinctNames } from '../../session/branches/branchNames.ts';
 import { describeSettings } from '../../session/comparison/describeSettings.ts';
-import { openRecentRun, resetCluster, swapRuns } from '../../session/replaceRun.ts';
+import { openRecentRun, resetCluster } from '../../session/replaceRun.ts';
 import { openUserFiles } from '../files/openUserFiles.ts';
 import { memberCommands } from './clusterCommands.ts';
 import { type CommandGroup, type PageCommand, type PageCommandContext, revealingNothing } from './command.ts';
@@ -132,10 +132,9 @@ const runs: CommandGroup = ({ app, messages }) => {
   const { persistence } = messages;
   const text = messages.commands;
   const { open } = app.overlay.getState();
-  const { run, previousRun } = app.runs.getState();
+  const { run } = app.runs.getState();
   const { tree, loadManager } = app.branches.getState();
-  const recent = app.recent.getState();
-  const { previous } = recent;
+  const { previous } = app.recent.getState();
   const names = distinctNames(messages, tree?.branches ?? []);
   const presentName = names.get(tree?.present ?? 0) ?? '';
   return [
@@ -173,13 +172,9 @@ const runs: CommandGroup = ({ app, messages }) => {
       previous !== undefined && {
         id: 'backToMyRun',
         reveals: 'nothing',
-        text: (app.runs.getState().activity.type === 'free' && recent.infoOf(run).isEdited
-          ? persistence.toPreviousRun
-          : persistence.backToMyRun
-        ).long,
+        text: persistence.backToMyRun.long,
         run: () => openRecentRun(app, previous.key),
       },
-      previousRun !== undefined && { id: 'goBack', reveals: 'nothing', text: text.previousCluster, run: () => swapRuns(app) },
     ]),
   ];
 };

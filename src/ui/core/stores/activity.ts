@@ -7,8 +7,8 @@ export type Activity =
   /** One of the page's examples: a scene, a drill or a run of the lab. `task` is the id of a scene with a task. */
   | { readonly type: 'scene'; readonly task?: string | undefined; readonly isTaskHidden?: boolean }
   | LessonActivity
-  /** `row` counts from 1. */
-  | { readonly type: 'tutorial'; readonly row: number }
+  /** `row` counts from 1. `isOwnCluster`: the user has replaced the row's cluster, for example with `./etcd`. */
+  | { readonly type: 'tutorial'; readonly row: number; readonly isOwnCluster?: boolean }
   /** A challenge of the open assignment, or the run of a lesson that has been closed. */
   | { readonly type: 'guided' }
   | PracticeActivity
@@ -85,8 +85,8 @@ const ORIGINS: Readonly<Record<Activity['type'], RunOrigin>> = {
   grading: 'scene',
 };
 
-export function originOf({ type }: Activity): RunOrigin {
-  return ORIGINS[type];
+export function originOf(activity: Activity): RunOrigin {
+  return activity.type === 'tutorial' && activity.isOwnCluster ? 'own' : ORIGINS[activity.type];
 }
 
 export function tutorialRowOf(activity: Activity): number | undefined {
@@ -96,7 +96,7 @@ export function tutorialRowOf(activity: Activity): number | undefined {
 /** The activity of a cluster that a row of the tutorial may have asked the user to start. */
 export function tutorialOrFree(activity: Activity): Activity {
   const row = tutorialRowOf(activity);
-  return row === undefined ? FREE : { type: 'tutorial', row };
+  return row === undefined ? FREE : { type: 'tutorial', row, isOwnCluster: true };
 }
 
 /** Whether actions start a branch even at the live edge. */

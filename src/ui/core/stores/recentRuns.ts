@@ -16,7 +16,7 @@ export interface RunInfo {
 
 /**
  * 'guided': an edited run of a lesson or the tutorial. 'scene': an edited scene. 'own': any other edited run. 'untouched': not edited, and
- * kept only so that leaving a lesson can return to it. 'visited': not edited, and kept only for the browser's Back and Forward.
+ * kept only as the way back from an activity. 'visited': not edited, and kept only for the browser's Back and Forward.
  */
 export type RecentKind = RunOrigin | 'untouched' | 'visited';
 
@@ -58,7 +58,7 @@ export interface RecentActions {
 export interface Recent {
   /** Storage keys of the recent runs that left this tab. */
   readonly keys: readonly string[];
-  /** The run that "Back to my run" opens. */
+  /** The run that "Back to my cluster" opens. */
   readonly previous: RecentRun | undefined;
   /** Lazy-loads the manager. Undefined: its chunk failed to load, or this page has none (embed mode). */
   readonly loadManager: () => Promise<RecentActions | undefined>;

@@ -69,7 +69,7 @@ function RunFailure({ failure }: { readonly failure: string }) {
             {chrome.reset}
           </Button>
         )}
-        {hasPreviousRun && <Button onClick={() => swapRuns(app)}>{chrome.returnedToPrevious}</Button>}
+        {hasPreviousRun && <Button onClick={() => swapRuns(app)}>{chrome.undo}</Button>}
       </div>
       <details>
         <summary>{chrome.failureDetails}</summary>

@@ -4,9 +4,8 @@ import { LANGUAGES } from '../../../i18n/index.ts';
 import { Button, IconButton } from '../../components/Button.tsx';
 import { Bar, type BarItem, FullForm, ShortForm, spacer } from '../../components/bar/Bar.tsx';
 import { Icon } from '../../components/Icon.tsx';
-import { StableLabel } from '../../components/StableLabel.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useActivity, useFrame, useLanguage, usePageState, useRecent, useRun, useRunState, useSettings } from '../../core/hooks.ts';
+import { useActivity, useFrame, useLanguage, usePageState, useRecent, useSettings } from '../../core/hooks.ts';
 import { plainItem } from '../../core/menuItem.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { openRecentRun } from '../../session/replaceRun.ts';
@@ -83,11 +82,8 @@ function ClusterMenu() {
 function useBackToMyRun(isCompact: boolean): BarItem | false {
   const { chrome, persistence } = useMessages();
   const app = useApp();
-  const { infoOf, previous: target } = useRecent((recent) => recent);
-  const run = useRun();
-  const isFree = useActivity(({ type }) => type === 'free');
-  const isInOwnRun = useRunState(() => isFree && infoOf(run).isEdited);
-  const { long, short } = isInOwnRun ? persistence.toPreviousRun : persistence.backToMyRun;
+  const target = useRecent(({ previous }) => previous);
+  const { long, short } = persistence.backToMyRun;
   const name = target && [long, target.title || chrome.scene(target.members), target.lastCommand].filter(Boolean).join(' · ');
   const goBack = () => target && void openRecentRun(app, target.key);
   return (
@@ -107,7 +103,7 @@ function useBackToMyRun(isCompact: boolean): BarItem | false {
         >
           <FullForm>
             <Icon name="history" />
-            <StableLabel among={[persistence.toPreviousRun.long, persistence.backToMyRun.long]}>{long}</StableLabel>
+            {long}
           </FullForm>
           <ShortForm>{short}</ShortForm>
         </Button>

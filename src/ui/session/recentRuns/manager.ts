@@ -55,7 +55,7 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
 
   const ofTab = (all: readonly RecentRun[]) => all.filter(({ key }) => recent.getState().keys.includes(key));
 
-  /** Applies the limit and updates "Back to my run". */
+  /** Applies the limit and updates "Back to my cluster". */
   async function refresh(): Promise<void> {
     const all = await listRecent();
     newestAt = Math.max(newestAt, ...all.map(({ leftAt }) => leftAt));
@@ -82,12 +82,18 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     extendedToastId = toasts.getState().current?.id ?? 0;
   }
 
+  /** False for a run that an activity opened, even after the activity has been closed. */
+  let isOpenedByUser = true;
+
   function record(replaced: Run, activity: Activity, next: Activity, wasPlaying: boolean, isInHistory: boolean): void {
     const info = infoOf(replaced);
-    const kind = kindOf({ ...info, origin: originOf(activity) }, originOf(next)) ?? (isInHistory ? 'visited' : undefined);
+    const key = recentKey(tab, info.id);
+    const isInterrupted = isOpenedByUser && originOf(next) !== 'own';
+    isOpenedByUser = originOf(next) === 'own';
+    const kind = kindOf({ ...info, origin: originOf(activity) }, isInterrupted) ?? (isInHistory ? 'visited' : undefined);
     const serialized = kind && branchManager.snapshot(replaced, wasPlaying);
-    if (kind !== undefined && serialized !== undefined) {
-      const key = recentKey(tab, info.id);
+    if (kind === undefined) recent.setState(({ keys }) => ({ keys: keys.filter((other) => other !== key) }));
+    else if (serialized !== undefined) {
       newestAt = Math.max(newestAt + 1, Date.now());
       const thumbnail = hasReplayed(replaced) ? thumbnailDataOf(replaced) : undefined;
       writeRecent(

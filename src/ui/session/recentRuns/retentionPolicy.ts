@@ -9,10 +9,10 @@ export interface RunStatus extends RunInfo {
   readonly origin: RunOrigin;
 }
 
-/** Undefined: the replaced run need not be kept. @param next the origin of the run that replaced it */
-export function kindOf({ isEdited, origin }: RunStatus, next?: RunOrigin): RecentKind | undefined {
+/** Undefined: the replaced run need not be kept. @param isInterrupted the user opened it, and an activity replaces it */
+export function kindOf({ isEdited, origin }: RunStatus, isInterrupted = false): RecentKind | undefined {
   if (isEdited) return origin;
-  return next === 'guided' && origin !== 'guided' ? 'untouched' : undefined;
+  return isInterrupted && origin === 'own' ? 'untouched' : undefined;
 }
 
 export function holdsWork({ kind }: RecentRun): boolean {
@@ -30,14 +30,18 @@ export function overLimit(all: readonly RecentRun[], current: RunInfo): readonly
   return othersOf(all, current).filter(({ kind }) => ++counts[kind] > RECENT_LIMIT);
 }
 
-/** The target of "Back to my run". A lesson's run is not the user's, and is only listed. */
-export function previousRun(ofTab: readonly RecentRun[], current: RunInfo): RecentRun | undefined {
-  const others = othersOf(ofTab, current);
-  return others.find(({ kind }) => kind === 'own') ?? others.find(({ kind }) => kind === 'scene');
+/** The target of "Back to my cluster": the last run that the user opened or worked in. A lesson's run is not theirs, and is only listed. */
+export function previousRun(ofTab: readonly RecentRun[], current: RunStatus): RecentRun | undefined {
+  const runs = othersOf(ofTab, current).filter(({ kind }) => kind !== 'guided' && kind !== 'visited');
+  const oldest = runs.at(-1);
+  // The cluster that the page started with.
+  if (oldest?.kind === 'untouched' && oldest.title === '' && oldest.lastCommand === '') runs.pop();
+  // Consecutive scenes are one activity, or else two attempts at a drill would only lead to each other.
+  return runs.find(({ kind }) => kind !== 'scene' || current.origin !== 'scene') ?? runs[0];
 }
 
 /** The run to return to from a lesson or the tutorial. Undefined: the run on the page stays. */
 export function runBeforeGuidedRuns(ofTab: readonly RecentRun[], current: RunStatus): RecentRun | undefined {
   if (current.isEdited && current.origin !== 'guided') return undefined;
-  return othersOf(ofTab, current).find(({ kind }) => kind !== 'guided' && kind !== 'visited');
+  return previousRun(ofTab, current) ?? othersOf(ofTab, current).find(({ kind }) => kind === 'untouched');
 }

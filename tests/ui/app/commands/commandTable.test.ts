@@ -141,9 +141,8 @@ describe('the command table', { tags: 'long' }, () => {
     for (const { id, choose } of view()) if (id === 'black' || id === 'timeline') choose();
     expect(view().flatMap(({ id, chosen }) => (chosen === true ? id : []))).toEqual(['messageLabels', 'black', 'en', 'timeline']);
     expect(view().flatMap(({ id, heading }) => (heading === undefined ? [] : id))).toEqual(['console']);
-    expect(runIds()).not.toContain('goBack');
     resetCluster(app, 1);
-    expect(runIds()).toContain('goBack');
+    expect(runIds()).not.toContain('backToMyRun');
   });
 
   it('opens the palette with Ctrl+K, and keeps what is typed while it loads', () => {

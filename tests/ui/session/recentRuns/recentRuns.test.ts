@@ -4,7 +4,7 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
-import { type Activity, FREE, GUIDED_RUN, SCENE } from '../../../../src/ui/core/stores/activity.ts';
+import { type Activity, FREE, GUIDED_RUN, SCENE, tutorialOrFree } from '../../../../src/ui/core/stores/activity.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { endTutorial } from '../../../../src/ui/learn/tutorial/openRow.ts';
 import { readTree, writeSummary, writeTree } from '../../../../src/ui/persistence/branchDb.ts';
@@ -14,7 +14,7 @@ import { createBranchManager } from '../../../../src/ui/session/branches/branchM
 import { loadRecentManager, recordReplacedRuns } from '../../../../src/ui/session/recentRuns/loadManager.ts';
 import { deleteRecent, historyOf, listRecent } from '../../../../src/ui/session/recentRuns/records.ts';
 import { RECENT_LIMIT } from '../../../../src/ui/session/recentRuns/retentionPolicy.ts';
-import { leaveGuidedRuns, replaceRun, swapRuns } from '../../../../src/ui/session/replaceRun.ts';
+import { leaveGuidedRuns, replaceRun, suspendActivity, swapRuns } from '../../../../src/ui/session/replaceRun.ts';
 import type { Run } from '../../../../src/workers/index.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 
@@ -136,17 +136,17 @@ describe('a replaced run', { tags: 'long' }, () => {
 
 describe('work in a scene or a tutorial row', { tags: 'long' }, () => {
   it.each([
-    ['a scene', SCENE, false, 'mine'],
-    ['a row whose bar was closed', { type: 'tutorial', row: 1 }, true, 'homework'],
-    ['a row that was left for a lesson', { type: 'tutorial', row: 1 }, false, 'mine'],
-  ] as const)('in %s comes back on leaving a lesson', async (_, origin, closesBar, backLabel) => {
+    ['a scene', SCENE, false],
+    ['a row whose bar was closed', { type: 'tutorial', row: 1 }, true],
+    ['a row that was left for a lesson', { type: 'tutorial', row: 1 }, false],
+  ] as const)('in %s comes back on leaving a lesson', async (_, origin, closesBar) => {
     const { app, run, work, replace } = await openPage();
     work('mine');
     await replace(origin);
     if (closesBar) endTutorial(app);
     work('homework');
     await replace(GUIDED_RUN);
-    expect(previousTitle(app)).toBe(backLabel);
+    expect(previousTitle(app)).toBe('homework');
     await leaveGuidedRuns(app);
     expect(run().state().annotations.title).toBe('homework');
   });
@@ -157,6 +157,41 @@ describe('work in a scene or a tutorial row', { tags: 'long' }, () => {
     work('scene');
     await replace(GUIDED_RUN);
     expect(previousTitle(app)).toBe('scene');
+  });
+});
+
+describe('the way back', { tags: 'long' }, () => {
+  const ROW: Activity = { type: 'tutorial', row: 1 };
+
+  it.each([
+    ['started in a row and used', tutorialOrFree(ROW), true],
+    ['only started in a row', tutorialOrFree(ROW), false],
+    ['only opened, by Reset or from a file', FREE, false],
+  ])('leads through a chain of activities to a cluster that the user has %s', async (_, activity, isUsed) => {
+    const { app, run, work, replace } = await openPage();
+    work('older');
+    await replace(ROW);
+    await replace(activity);
+    if (isUsed) work('newer');
+    const { id } = app.recent.getState().infoOf(run());
+    for (const next of [ROW, ROW, SCENE, GUIDED_RUN]) {
+      suspendActivity(app);
+      await replace(next);
+      endTutorial(app);
+      expect(app.recent.getState().previous?.id).toBe(id);
+    }
+  });
+
+  it('is not offered to the untouched first cluster, or to an untouched one that the user has since reset', async () => {
+    const { app, work, replace } = await openPage();
+    await replace(SCENE);
+    expect(previousTitle(app)).toBeUndefined();
+    work('mine');
+    await replace();
+    await replace(GUIDED_RUN);
+    await leaveGuidedRuns(app);
+    await replace();
+    expect(previousTitle(app)).toBe('mine');
   });
 });
 
