@@ -68,7 +68,7 @@ test('the main flows', async ({ tab, source }) => {
     const opened = await tab.withRun((run) => run.live());
     await expect.poll(() => tab.withRun((run) => run.live())).toBeGreaterThan(opened);
     await tab.withRun((run) => run.advanceTo(run.live() + 1_000_000));
-    expect(await tab.texts('[aria-label="Welcome"] button')).toEqual(['Start the introduction']);
+    expect(await tab.texts('[aria-label="Welcome"] button')).toEqual(['Start the introduction', 'Article companion']);
     expect(await tab.texts('[data-stage-member]')).toHaveLength(5);
   });
 
@@ -131,7 +131,7 @@ test('the main flows', async ({ tab, source }) => {
 
   await test.step('a lesson asks a question and explains the answer', async () => {
     await tab.click('[data-action="learn"]');
-    await tab.click('[data-topic="elections"]');
+    await tab.click('[data-section="all"]');
     await tab.click('[data-item="L05"]');
     await advanceLessonTo(tab, '[data-answer]');
     await tab.click('[data-answer]');

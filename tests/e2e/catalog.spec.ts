@@ -3,18 +3,18 @@ import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
 import { resetTab, test } from './fixtures.ts';
-import { openPage } from './helpers.ts';
+import { openPage, openUnseeded } from './helpers.ts';
 import { learnButton, showAllControls, tabTo } from './navigation.ts';
 
 for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height: 600 }, phone: { width: 390, height: 664 } })) {
   test.describe(`on a ${screen}`, () => {
     test.use({ viewport });
 
-    test('three clicks start an exercise or a drill, and two keys the first lesson', async ({ page }) => {
+    test('four clicks start an exercise or a drill, and two keys the first lesson', async ({ page }) => {
       const catalog = page.getByRole('dialog', { name: 'Learn' });
       const button = (name: string | RegExp) => catalog.getByRole('button', { name });
-      async function choose(topic: RegExp, item: string): Promise<void> {
-        for (const target of [learnButton(page), button(topic), button(item)]) {
+      async function choose(kind: RegExp, item: string): Promise<void> {
+        for (const target of [learnButton(page), button(/^Practice$/), catalog.getByText(kind), button(item)]) {
           await expect(target).toBeInViewport();
           await target.click();
         }
@@ -24,6 +24,7 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
       await test.step('Start has the focus, and becomes Continue', async () => {
         await learnButton(page).press('Enter');
         await expect(button('Start: Introduction to etcd')).toBeFocused();
+        await expect(button(/^Introduction to etcd.*What is etcd/)).toBeInViewport({ ratio: 1 });
         expect(await catalog.evaluate((dialog) => dialog.scrollWidth - dialog.clientWidth)).toBe(0);
         await page.keyboard.press('Enter');
         await page.getByRole('button', { name: 'put pet cat', exact: true }).click();
@@ -34,7 +35,9 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
         await expect(button(/^Introduction to etcd/)).toContainText('in progress · 8 min');
         await expect(button('My lessons')).toHaveCount(0);
         await expectAccessible(page, { within: 'dialog' });
-        await tabTo(page, button('Partitions'));
+        await tabTo(page, button(/^Practice$/), 'Shift+Tab');
+        await page.keyboard.press('Enter');
+        await tabTo(page, catalog.getByText(/^Scenes/));
         await page.keyboard.press('Enter');
         await tabTo(page, button('A partition with two leaders'));
         await page.keyboard.press('Escape');
@@ -42,13 +45,14 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
       });
 
       await test.step('an exercise on elections, whose score the catalog shows', async () => {
-        await choose(/^Elections$/, 'Granting a vote');
+        await choose(/^Exercises/, 'Granting a vote');
         const practice = page.getByRole('dialog', { name: 'Practice' });
         await expect(practice).toContainText('Do you grant this vote?');
         await practice.getByRole('button', { name: /^A / }).click();
         await practice.getByRole('button', { name: 'Other exercises' }).click();
+        await catalog.getByText(/^Exercises/).click();
         await expect(button('Granting a vote')).toContainText('of 1 correct');
-        await expect(button('Term and role')).toHaveText('Term and role');
+        await expect(button('Term and role')).not.toContainText('correct');
       });
 
       await test.step('Esc returns the focus to Learn after one dialog has replaced another', async () => {
@@ -69,11 +73,22 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
         await showAllControls(page);
       });
 
-      await choose(/^Operations$/, 'Every write fails');
+      await choose(/^Incident drills/, 'Every write fails');
       await expect(page.locator('[data-region="operator"] [data-challenge]')).toBeVisible();
     });
   });
 }
+
+test('the first screen leads to the article, whose entries are found by topic', async ({ page }) => {
+  await openUnseeded(page);
+  await page.getByRole('button', { name: 'Article companion' }).click();
+  await expect(page.getByRole('button', { name: 'Start at entry 1' })).toBeFocused();
+  await expectAccessible(page, { within: 'dialog' });
+  await page.getByRole('searchbox').fill('zebra');
+  await expect(page.getByText('No entry matches.')).toBeVisible();
+  await page.getByRole('searchbox').fill('租约');
+  await expect(page.locator('dialog [data-item]')).toContainText([/lease/i]);
+});
 
 test('a shared lesson is in My lessons without its tab, returns with Undo, and is presented', async ({ page }) => {
   const link = readFileSync('tests/released/recorded/88d38432/lesson.txt', 'utf8').trim();

@@ -121,7 +121,8 @@ test('a lesson by keyboard only, with a reload in the middle', async ({ page }) 
   await tabTo(learnButton(page));
   await page.keyboard.press('Enter');
   await expect(page.getByRole('button', { name: /^Start:/ })).toBeFocused();
-  await tabTo(page.getByRole('button', { name: 'Partitions' }));
+  await page.keyboard.press('Shift+Tab');
+  await expect(page.getByRole('button', { name: 'All lessons' })).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(page.getByRole('button', { name: /A full power outage/ })).toBeVisible();
   await tabTo(page.getByRole('button', { name: /A full power outage/ }));

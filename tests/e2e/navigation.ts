@@ -84,23 +84,27 @@ export async function showAllControls(page: Page): Promise<void> {
   if (await toggle.isVisible()) await toggle.click();
 }
 
-/** Looks through the topics for the item. @param id of a lesson, drill, scene or switch, or tutorial, practice, mystery or lab */
-export async function openFromCatalog(page: Page, id: string): Promise<void> {
-  const item = page.locator(`dialog [data-item="${id}"]`);
-  const topics = page.locator('[data-topic]');
+async function openCatalogSection(page: Page, section: string): Promise<void> {
   await showAllControls(page);
   await learnButton(page).click();
-  await topics.first().waitFor();
-  for (const topic of await topics.all()) if ((await item.count()) === 0) await topic.click();
-  await item.click();
+  await page.locator(`dialog [data-section="${section}"]`).click();
 }
 
-export const openTutorial = (page: Page) => openFromCatalog(page, 'tutorial');
+/** @param id of a lesson, drill, scene or switch, or practice, mystery or lab */
+export async function openFromCatalog(page: Page, id: string): Promise<void> {
+  const item = page.locator(`[data-item="${id}"]`);
+  const isLesson = /^(intro|L\d+)$/.test(id);
+  await openCatalogSection(page, isLesson ? 'all' : 'practice');
+  if (!isLesson) await page.locator('dialog details', { has: item }).locator('summary').click();
+  await page.locator('dialog').locator(item).click();
+}
+
+export const openTutorial = (page: Page) => openCatalogSection(page, 'article');
 export const nextTutorialRow = (page: Page) => button(page, 'Next topic').click();
 
 export async function openTutorialRow(page: Page, row: number): Promise<void> {
   await openTutorial(page);
-  await page.locator(`[data-row="${row}"]`).click();
+  await page.locator(`[data-item="row-${row}"]`).click();
 }
 
 // The action bar and the member menu

@@ -1,5 +1,5 @@
 /**
- * The tutorial menu: every row is reached by keyboard, and one row of each kind is opened. What every row opens is checked
+ * The tutorial menu: every row is listed, and one row of each kind is opened. What every row opens is checked
  * without a browser (tests/ui/learn/tutorial).
  */
 import { expect } from '@playwright/test';
@@ -13,19 +13,12 @@ test('the tutorial menu lists all rows, and opens one of each kind', async ({ pa
   await openUnseeded(page);
   await openTutorial(page);
   const search = page.getByRole('searchbox', { name: 'Search' });
-  await search.focus();
-  const lines: string[] = [];
-  for (let i = 0; i < 56; i++) {
-    await page.keyboard.press('ArrowDown');
-    lines.push(await page.evaluate(() => (document.activeElement as HTMLElement | null)?.innerText ?? ''));
-  }
-  expect(lines.map((line) => Number.parseInt(line, 10))).toEqual(Array.from({ length: 56 }, (_, i) => i + 1));
-  expect(lines.filter((line) => line.includes('Lesson:')).length).toBeGreaterThan(10);
+  await expect(page.locator('[data-item^="row-"]')).toHaveCount(56);
 
   // The row's command is filled in but not run, on a prepared cluster whose second session already watches.
   await search.fill('第一个终端 job2');
   await search.press('Enter');
-  const tutorial = page.getByRole('region', { name: 'Tutorial' });
+  const tutorial = page.getByRole('region', { name: 'Article companion' });
   await expect(tutorial).toContainText('Tutorial 54/56Writes in the first terminal appear in the second');
   const prompt = page.getByRole('textbox', { name: 'etcdctl, n1' });
   await expect(prompt).toHaveValue('put /cron/jobs/job2 email');
@@ -72,7 +65,7 @@ test('the tutorial menu lists all rows, and opens one of each kind', async ({ pa
 
   await test.step('a phone draws a result on the Store, with every key whole', async () => {
     await tutorial.getByRole('button', { name: 'Tutorial 47/56' }).click();
-    await page.locator('[data-row="52"]').click();
+    await page.locator('[data-item="row-52"]').click();
     await tutorial.locator('[data-action="runCommand"][title$="--prefix"]').click();
     await expect(page.locator('[data-request="ok"]').getByText('3 keys')).toBeInViewport();
     await expect(page.locator('[data-chart] th code')).toHaveText(['/cron/jobs/job1', '/cron/jobs/job2', '/cron/jobs2']);

@@ -10,7 +10,7 @@ export const commands = {
     links: 'Link',
     lessons: 'Lesson',
     drills: 'Incident drill',
-    tutorial: 'Tutorial',
+    tutorial: 'Article companion',
     exhibits: 'Demonstration',
     glossary: 'Glossary',
   },

@@ -29,7 +29,7 @@ export const savedRuns = {
   exportAll: 'Export all as files',
   recent: 'Recent runs',
   recentLimit: (limit: number) =>
-    `Runs that you changed are saved automatically: the latest ${limit} of your own, ${limit} scenes, and ${limit} from lessons and the tutorial.`,
+    `Runs that you changed are saved automatically: the latest ${limit} of your own, ${limit} scenes, and ${limit} from lessons and the article companion.`,
   guided: 'Run of a lesson',
   exportRecent: (name: string) => `Export as a file: ${name}`,
   /** @param done the message that this extends, or '' */

@@ -19,5 +19,6 @@ export const topbar = {
     label: 'Welcome',
     text: 'A simulated etcd cluster. New to etcd or Raft?',
     start: 'Start the introduction',
+    article: 'Article companion',
   },
 };

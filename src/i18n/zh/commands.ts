@@ -11,7 +11,7 @@ export const commands: typeof english = {
     links: '链路',
     lessons: '课程',
     drills: '故障演练',
-    tutorial: '教程',
+    tutorial: '文章配套练习',
     exhibits: '演示',
     glossary: '术语',
   },

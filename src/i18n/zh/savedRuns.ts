@@ -29,7 +29,7 @@ export const savedRuns: typeof english = {
   mayEvict: '存储空间不足或长时间未访问时，浏览器可能会删除你的运行记录。',
   exportAll: '全部导出为文件',
   recent: '最近的运行记录',
-  recentLimit: (limit) => `操作过的运行记录会自动保留：你自己的、示例场景的、课程和教程的，各保留最近 ${limit} 条。`,
+  recentLimit: (limit) => `操作过的运行记录会自动保留：你自己的、示例场景的、课程和文章配套练习的，各保留最近 ${limit} 条。`,
   guided: '课程中的运行',
   exportRecent: (name) => `导出为文件：${name}`,
   dropped: (done, limit) => `${done === '' ? '' : `${done}。`}最近的运行记录超过 ${limit} 条，已删除最早的一条`,

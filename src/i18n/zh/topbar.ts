@@ -21,5 +21,6 @@ export const topbar: typeof english = {
     label: '欢迎',
     text: '这是一个模拟的 etcd 集群。初学 etcd 或 Raft？',
     start: '从入门课开始',
+    article: '《Etcd入门使用》配套练习',
   },
 };

@@ -27,7 +27,6 @@ const OVERLAYS: { readonly [Id in OverlayId]: () => Promise<ComponentType<Overla
   goal: () => import('../learn/challenge/editor/GoalDialog.tsx').then((m) => m.GoalDialog),
   workload: () => import('../features/workload/WorkloadDialog.tsx').then((m) => m.WorkloadDialog),
   startClass: () => import('../learn/classroom/StartClassDialog.tsx').then((m) => m.StartClassDialog),
-  tutorial: () => import('../learn/tutorial/TutorialDialog.tsx').then((m) => m.TutorialDialog),
   clusterSettings: () => import('../features/clusterSettings/ClusterSettingsDialog.tsx').then((m) => m.ClusterSettingsDialog),
   unsavedWork: () => import('../features/savedRuns/UnsavedWorkBanner.tsx').then((m) => m.UnsavedWorkBanner),
   assignments: () => import('../learn/assignments/AssignmentsDialog.tsx').then((m) => m.AssignmentsDialog),

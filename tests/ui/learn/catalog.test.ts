@@ -1,24 +1,28 @@
-/** The catalog's topics, and where Start or Continue leads. */
+// @vitest-environment happy-dom
+/** The pages of Learn, and where Start or Continue leads. */
 import { expect, test } from 'vitest';
-import { DRILLS, LESSONS, lessonNumber, lessonsOf, PATH_IDS, SCENES, TOPIC_IDS } from '../../../src/lessons/index.ts';
+import { ENGLISH } from '../../../src/i18n/index.ts';
+import { DRILLS, LESSONS, lessonNumber, lessonsOf, PATH_IDS, SCENES } from '../../../src/lessons/index.ts';
 import { EXERCISE_KINDS } from '../../../src/practice/index.ts';
 import { UNSAFE_SWITCHES } from '../../../src/sim/index.ts';
 import { EXHIBITS } from '../../../src/ui/core/stores/overlay.ts';
+import { lessonsPage, practicePage } from '../../../src/ui/learn/catalog/catalogPages.ts';
 import { nextLesson } from '../../../src/ui/learn/catalog/nextLesson.ts';
-import { contentOfTopic } from '../../../src/ui/learn/catalog/topics.ts';
+import { createInlineApp } from './tutorial/inlineApp.ts';
 
 const idsOf = (items: readonly (string | { readonly id: string })[] = []) =>
   items.map((item) => (typeof item === 'string' ? item : item.id));
 
-test.each([
-  ['lessons', LESSONS],
-  ['drills', DRILLS],
-  ['scenes', SCENES],
-  ['exercises', EXERCISE_KINDS],
-  ['exhibits', EXHIBITS],
-  ['switches', UNSAFE_SWITCHES],
-] as const)('each of the %s is in exactly one topic', (kind, all) => {
-  expect(TOPIC_IDS.flatMap((topic) => idsOf(contentOfTopic(topic)[kind])).sort()).toEqual(idsOf(all).sort());
+test('All lessons has every lesson with its question, and Practice has everything else, once', () => {
+  const context = { app: createInlineApp(false), messages: ENGLISH, language: 'en', progress: {} } as const;
+  const [lessons, practice] = [lessonsPage, practicePage].map((page) => page(context).sections?.flatMap(({ rows }) => rows));
+  expect(idsOf(lessons?.filter(({ description }) => description?.endsWith('?')))).toEqual(idsOf(LESSONS));
+  const others = idsOf([...DRILLS, ...SCENES, ...EXERCISE_KINDS, ...EXHIBITS, ...UNSAFE_SWITCHES, 'lab', 'mystery', 'practice']);
+  expect(
+    idsOf(practice)
+      .filter((id) => others.includes(id))
+      .sort(),
+  ).toEqual(others.sort());
 });
 
 test.each([undefined, ...PATH_IDS])('the lessons of the path %s count from 1, and no other has a number', (path) => {

@@ -1,5 +1,6 @@
 /** The subjects of lessons and drills that their titles do not name, by palette entry. They are searched, but never shown. */
 export const KEYWORDS: Readonly<Record<string, string>> = {
+  'learn/tutorial': 'tutorial 教程',
   'lessons/intro': 'beginner basics 新手 基础',
   'lessons/L01': 'log replication commit 日志复制 提交',
   'lessons/L02': 'quorum majority odd fault tolerance 多数派 过半 奇数 容错 高可用',

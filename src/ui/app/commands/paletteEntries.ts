@@ -83,7 +83,12 @@ async function open(app: AppServices, kind: 'scene' | 'drill', id: string): Prom
 
 const learn: CommandGroup = ({ app, language, messages }) => [
   { id: 'catalog', text: messages.commands.catalog, run: () => app.overlay.getState().open('catalog') },
-  { id: 'tutorial', text: messages.persistence.tutorial, run: () => app.overlay.getState().open('tutorial') },
+  {
+    id: 'tutorial',
+    text: messages.tutorial.title,
+    note: messages.catalog.article.about,
+    run: () => app.overlay.getState().open('catalog', { initialTab: 'article' }),
+  },
   {
     id: 'practice',
     text: messages.commands.practice,

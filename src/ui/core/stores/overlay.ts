@@ -30,7 +30,6 @@ const OVERLAY_KINDS = {
   assignments: 'exclusive',
   assignmentTasks: 'exclusive',
   startClass: 'exclusive',
-  tutorial: 'exclusive',
   clusterSettings: 'exclusive',
   help: 'exclusive',
   palette: 'exclusive',
@@ -54,7 +53,7 @@ export const EXHIBITS = ['lostWrites', 'majorities', 'protocols', 'transaction',
 export type ExhibitId = (typeof EXHIBITS)[number];
 
 interface OverlaysWithProps {
-  readonly catalog: { readonly initialTab?: 'mine' };
+  readonly catalog: { readonly initialTab?: 'article' | 'practice' | 'mine' };
   readonly exhibit: { readonly exhibit: ExhibitId };
   /** `query` is the text of its search field. */
   readonly palette: { readonly query: string };

@@ -127,11 +127,11 @@ function FirstStep() {
 
 /** Opens the tutorial checklist, for users who follow the tutorial in another tab. */
 function TutorialItem() {
-  const { persistence } = useMessages();
+  const { tutorial } = useMessages();
   const { overlay } = useApp();
   return (
     <HelpItem mark={<Icon name="check" />}>
-      <Button onClick={() => overlay.getState().open('tutorial')}>{persistence.tutorial}</Button>
+      <Button onClick={() => overlay.getState().open('catalog', { initialTab: 'article' })}>{tutorial.title}</Button>
     </HelpItem>
   );
 }

@@ -3,7 +3,7 @@ import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { CopyLinkButton } from '../lessons/CopyLinkButton.tsx';
 import { PrerequisiteLink } from '../practice/PrerequisiteLink.tsx';
-import type { CatalogRow } from './catalogSections.ts';
+import type { CatalogRow } from './catalogPages.ts';
 import styles from './RowList.module.css';
 
 interface RowListProps {

@@ -1,6 +1,6 @@
-/** The buttons for the two ways into the course, at the introduction's ending. */
+/** The buttons for the two ways into the course and for the article, at the introduction's ending. */
 import { ENTRY_PATH_IDS, type PathId } from '../../../lessons/index.ts';
-import { useMessages } from '../../core/appContext.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useTextForm } from '../../core/views/textForm.ts';
 import styles from './EntryPaths.module.css';
 
@@ -9,7 +9,8 @@ interface EntryPathsProps {
 }
 
 export function EntryPaths({ onChoose }: EntryPathsProps) {
-  const { catalog, lessons } = useMessages();
+  const { catalog, lessons, tutorial } = useMessages();
+  const { open } = useApp().overlay.getState();
   const { paths } = catalog;
   return (
     <div className={styles.paths} data-form={useTextForm()}>
@@ -19,6 +20,9 @@ export function EntryPaths({ onChoose }: EntryPathsProps) {
           <b>{paths[id].name}</b> <small>{paths[id].about}</small>
         </button>
       ))}
+      <button type="button" onClick={() => open('catalog', { initialTab: 'article' })}>
+        <b>{tutorial.title}</b> <small>{catalog.article.source}</small>
+      </button>
     </div>
   );
 }

@@ -6,11 +6,8 @@ import { oneOf } from '../../persistence/parsers.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import type { Continuation } from '../challenge/challengeSession.ts';
 
-export const PATH_CHOICES = ['all', ...PATH_IDS] as const;
-export type PathChoice = (typeof PATH_CHOICES)[number];
-
 /** Missing until the user or classroom mode has chosen. */
-export const pathChoice = WEB_STORAGE.lessonPath.open(oneOf(PATH_CHOICES));
+export const pathChoice = WEB_STORAGE.lessonPath.open(oneOf(['all', ...PATH_IDS] as const));
 
 /** Undefined: the whole course. */
 export function chosenPath(): PathId | undefined {

@@ -43,7 +43,7 @@ export function PracticeDialog() {
         )}
         <div className={styles.settings}>
           <p>{kinds.length === EXERCISE_KINDS.length ? texts.allKinds : kindNames}</p>
-          <Button onClick={() => app.overlay.getState().open('catalog')}>{texts.otherKinds}</Button>
+          <Button onClick={() => app.overlay.getState().open('catalog', { initialTab: 'practice' })}>{texts.otherKinds}</Button>
           <PrerequisiteLink kind={current.kind} onLeave={pause} />
           {results.length > 0 && <p className={styles.score}>{texts.score(...scoreOf(results))}</p>}
         </div>

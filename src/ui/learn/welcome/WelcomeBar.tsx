@@ -1,4 +1,4 @@
-/** The first visit's banner: what the page is, and a button to the introduction. The first paint reserves its height. */
+/** The first visit's banner: what the page is, and buttons to the introduction and the article. The first paint reserves its height. */
 
 import { useEffect, useState } from 'react';
 import { Banner, BannerText } from '../../components/Banner.tsx';
@@ -32,9 +32,12 @@ function OpenWelcomeBar() {
       aria-label={messages.label}
       data-region="welcome"
       buttons={
-        <Button kind="primary" onClick={() => void openLesson(app)}>
-          {messages.start}
-        </Button>
+        <>
+          <Button kind="primary" onClick={() => void openLesson(app)}>
+            {messages.start}
+          </Button>
+          <Button onClick={() => app.overlay.getState().open('catalog', { initialTab: 'article' })}>{messages.article}</Button>
+        </>
       }
     >
       <BannerText>{messages.text}</BannerText>

@@ -43,7 +43,7 @@ function BasicHelp({ isNewest }: { readonly isNewest: boolean }) {
             type="button"
             className={styles.link}
             tabIndex={isNewest ? undefined : -1}
-            onClick={() => overlay.getState().open('tutorial')}
+            onClick={() => overlay.getState().open('catalog', { initialTab: 'article' })}
           >
             {tutorial.title}
           </button>
