@@ -1,7 +1,7 @@
 /** Messages of the tutorial checklist. */
 
 export const tutorial = {
-  title: 'Tutorial',
+  title: 'Article companion',
   lead: 'Follows the beginner’s article “Etcd入门使用” point by point. Click a topic to try it.',
   search: 'Search',
   searchHint: 'lease, watch, 任期 …',

@@ -2,7 +2,7 @@
 import type { tutorial as english } from '../en/tutorial.ts';
 
 export const tutorial: typeof english = {
-  title: '配套教程',
+  title: '文章配套练习',
   lead: '逐条对照《Etcd入门使用》，点击任意一条即可动手验证。',
   search: '搜索',
   searchHint: '租约、watch、任期……',

@@ -60,7 +60,7 @@ export function TutorialBar({ isInExhibit = false }: { readonly isInExhibit?: bo
       }
       close={{ label: messages.leave, onClick: () => endTutorial(app) }}
     >
-      <Button kind="quiet" title={messages.list} onClick={() => app.overlay.getState().open('tutorial')}>
+      <Button kind="quiet" title={messages.list} onClick={() => app.overlay.getState().open('catalog', { initialTab: 'article' })}>
         {messages.at(number, ROWS.length)}
       </Button>
       <BannerText aria-live="polite">

@@ -22,12 +22,11 @@ import { saveVisit } from './storedProgress.ts';
  */
 export async function openRow(app: AppServices, number: number, title: string, target = ROWS[number - 1]?.opens): Promise<void> {
   if (target === undefined) return;
-  const { open, close } = app.overlay.getState();
+  const { open } = app.overlay.getState();
   const signal = beginOpenRequest(app);
   const endOpening = () => app.pageState.setState({ openingRow: undefined });
   signal.addEventListener('abort', endOpening);
   saveVisit(ROWS.length, number);
-  close('tutorial');
   app.pageState.setState({ openingRow: { row: number } });
   try {
     await openTarget(app, number, target, title, signal);
