@@ -156,6 +156,13 @@ const SCENES: Readonly<Record<string, Scene>> = {
       }
     },
   },
+  learn: {
+    async play(page) {
+      await advance(page, 600);
+      await page.click('[data-action="learn"]');
+      await page.waitForSelector('[data-item="intro"]');
+    },
+  },
   exercise: {
     query: '?practice=history,1',
     async play(page) {
@@ -183,6 +190,14 @@ const SCENES: Readonly<Record<string, Scene>> = {
       }
       await page.fill('[inputmode="numeric"]', ['9', '14', '5'].slice(0, await page.locator('[data-answer]').count()).join(' '));
       await page.keyboard.press('Enter');
+    },
+  },
+  editor: {
+    async play(page) {
+      await page.click('[data-menu="teach"] > button');
+      await page.click('[data-choice="writeLesson"]');
+      await page.getByRole('button', { name: /Start with an example|从示例开始/ }).click();
+      await page.waitForSelector('[data-lesson]');
     },
   },
   search: {
