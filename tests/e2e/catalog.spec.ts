@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
 import { resetTab, test } from './fixtures.ts';
-import { openPage, openUnseeded } from './helpers.ts';
+import { openPage } from './helpers.ts';
 import { learnButton, showAllControls, tabTo } from './navigation.ts';
 
 for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height: 600 }, phone: { width: 390, height: 664 } })) {
@@ -80,7 +80,7 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
 }
 
 test('the first screen leads to the article, whose entries are found by topic', async ({ page }) => {
-  await openUnseeded(page);
+  await page.goto('./');
   await page.getByRole('button', { name: 'Article companion' }).click();
   await expect(page.getByRole('button', { name: 'Start at entry 1' })).toBeFocused();
   await expectAccessible(page, { within: 'dialog' });
