@@ -14,7 +14,7 @@ const HEADERS = {
 
 const OPEN = {
   lesson: (page: Page) => openFromCatalog(page, 'L05'),
-  tutorial: (page: Page) => openTutorialRow(page, 54),
+  tutorial: (page: Page) => openTutorialRow(page, 53),
   scene: (page: Page) => openFromCatalog(page, 'fullStore'),
   file: (page: Page) => drop(page, 'a.json', Buffer.from(FILE)),
 };

@@ -251,11 +251,11 @@ test('a lesson’s question, the annotation editor and a banner leave the ring i
   await page.keyboard.press('Escape');
 
   await openTutorialRow(page, 22);
-  await expect(prompt(page), 'the row has opened and taken the focus').toBeFocused();
+  await expect(page.locator('[data-row-action]')).toBeVisible();
   await pauseWhenReady(page);
   await openConsole(page);
   await page.locator('[data-edge="console"]').press('End');
-  await expectLayoutAt(page, 'the tutorial bar and the tallest dock', [SHORT]);
+  await expectLayoutAt(page, 'the companion and the tallest dock', [SHORT]);
   await page.locator('[data-edge="console"]').press('Enter');
 
   await serveReleasedLesson(page, 'L02');

@@ -86,7 +86,7 @@ test('in a random sequence of replacements, undo and reload, every run that was 
     size: () => chooseClusterSize(page, 3),
     link: () => page.evaluate((hash) => window.location.assign(hash), smallLink()),
     file: () => drop(page, 'small.json', Buffer.from(SMALL_RUN)),
-    row: () => openTutorialRow(page, 10),
+    row: () => openTutorialRow(page, 9),
     scene: () => openFromCatalog(page, 'fullStore'),
     lesson: () => openFromCatalog(page, 'L02'),
   };
@@ -142,7 +142,7 @@ test('"Back to my cluster" in the tutorial returns to the run from before the tu
 }) => {
   await openUnseeded(page);
   await enterCommand(page, 'own');
-  await replacing(page, () => openTutorialRow(page, 10));
+  await replacing(page, () => openTutorialRow(page, 9));
   await enterCommand(page, 'exercise');
   for (let i = 0; i < 3; i++) await replacing(page, () => nextTutorialRow(page));
   await replacing(page, () => backButton(page).click());
@@ -155,7 +155,7 @@ test('"Back to my cluster" in the tutorial returns to the run from before the tu
 test('the way back leads to a cluster that was started by hand in the tutorial, also after reloads', async ({ page }) => {
   await openUnseeded(page);
   await enterCommand(page, 'older');
-  await replacing(page, () => openTutorialRow(page, 10));
+  await replacing(page, () => openTutorialRow(page, 9));
   await replacing(page, () => typeLine(page, 'nohup ./etcd &'));
   await enterCommand(page, 'newer');
   await whenAutosaving(page);

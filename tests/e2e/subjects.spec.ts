@@ -7,9 +7,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import type { Catalog, Lesson } from '../../src/lessons/types.ts';
-import { type Subject, subjectOf } from '../../src/ui/core/views/subject.ts';
-import { type PlayerStep, stepsOf, stepWithId, subjectAt } from '../../src/ui/learn/lessons/player/steps.ts';
-import { rowActionsOf, subjectOfRow } from '../../src/ui/learn/tutorial/rows/row.ts';
+import type { Subject } from '../../src/ui/core/views/subject.ts';
+import { type PlayerStep, stepsOf, subjectAt } from '../../src/ui/learn/lessons/player/steps.ts';
+import { subjectOfRow } from '../../src/ui/learn/tutorial/rows/row.ts';
 import { ROWS } from '../../src/ui/learn/tutorial/rows/table.ts';
 import { scaled } from '../scale.ts';
 import { test, whileVisible } from './fixtures.ts';
@@ -166,31 +166,18 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
     });
 
     test('tutorial rows and drills show their subjects', async ({ page }) => {
-      const rows = ROWS.map(({ opens, claim, task, correction }, at) => ({
-        opens,
-        number: at + 1,
-        name: `row-${at + 1}`,
+      const cases = ROWS.map(({ ids: [id], opens, claim, task, correction }) => ({
+        id,
+        name: `row-${id}`,
         text: [claim, task, correction],
+        kind: String(opens.commands !== undefined),
+        subject: subjectOfRow(opens),
       }));
-      const cases = rows.map(({ opens, ...row }) => {
-        const kind = `${opens.type} ${rowActionsOf(opens).commands !== undefined}`;
-        if (opens.type !== 'lesson') return { ...row, kind, subject: subjectOfRow(opens) };
-        const lesson = builtInLesson(opens.id);
-        const step = casesOf(lesson)[stepWithId(stepsOf(lesson), opens.step ?? '')];
-        return { ...row, kind: `${kind} ${step?.kind}`, subject: step?.subject ?? subjectOf({ of: 'stage' }) };
-      });
-      for (const { number, name, subject } of chosen(cases)) {
-        await openTutorialRow(page, number);
-        const bar = page.locator('[data-region="tutorial"][aria-busy="false"]').filter({ hasText: `${number}/` });
-        await bar.waitFor();
+      for (const { id, name, subject } of chosen(cases)) {
+        await openTutorialRow(page, id);
+        await page.locator(`[data-row-id="${id}"]`).waitFor();
+        await expect(page.locator('[data-row-action]')).toBeInViewport({ ratio: 1 });
         if (subject !== undefined) await expectSubject(page, name, subject);
-        else {
-          await expectInView(page, name, 'dialog > :has([data-exhibit])', 200);
-          await bar.locator('[data-to]:enabled').last().click();
-          await expect(bar).toHaveCount(0);
-          await page.locator('[data-region="tutorial"][aria-busy="false"]').waitFor();
-          await page.keyboard.press('Escape');
-        }
       }
       const drills = DRILLS.map(({ id, title }) => ({ name: id, title, subject: undefined, kind: 'drill', text: title }));
       for (const { name } of chosen(drills)) {

@@ -1,73 +1,60 @@
-/**
- * The tutorial menu: every row is listed, and one row of each kind is opened. What every row opens is checked
- * without a browser (tests/ui/learn/tutorial).
- */
-import { expect } from '@playwright/test';
-import { stepsOf, stepWithId } from '../../src/ui/learn/lessons/player/steps.ts';
+/** The article's companion in the page. What every row opens is checked without a browser (tests/ui/learn/tutorial). */
+import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, advanceUntilAnswered, inPage, openUnseeded, ready, SECOND } from './helpers.ts';
-import { builtInLesson } from './lessonFixtures.ts';
+import { inPage, openUnseeded } from './helpers.ts';
 import { nextTutorialRow, openTutorial, openTutorialRow, whenAutosaving } from './navigation.ts';
 
-test('the tutorial menu lists all rows, and opens one of each kind', async ({ page }) => {
+const primary = (page: Page, action: string) => page.locator(`[data-row-action="${action}"]`);
+
+async function runCommands(page: Page, id: number, count: number): Promise<void> {
+  await page.locator(`[data-row-id="${id}"]`).waitFor();
+  await inPage(page, (run) => run.setSpeed(1));
+  for (let at = 1; at <= count; at++)
+    await primary(page, 'run')
+      .filter({ hasText: count === 1 ? 'Run' : `${at}/` })
+      .click();
+  await expect(primary(page, 'done')).toBeVisible();
+}
+
+test('the article’s commands run from wget to the watch in one transcript, which is the way back', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 657 });
   await openUnseeded(page);
   await openTutorial(page);
   const search = page.getByRole('searchbox', { name: 'Search' });
-  await expect(page.locator('[data-item^="row-"]')).toHaveCount(56);
-
-  // The row's command is filled in but not run, on a prepared cluster whose second session already watches.
-  await search.fill('第一个终端 job2');
+  await search.fill('解压 wget');
   await search.press('Enter');
-  const tutorial = page.getByRole('region', { name: 'Article companion' });
-  await expect(tutorial).toContainText('Tutorial 54/56Writes in the first terminal appear in the second');
-  const prompt = page.getByRole('textbox', { name: 'etcdctl, n1' });
-  await expect(prompt).toHaveValue('put /cron/jobs/job2 email');
-  await ready(page);
-  await expect(prompt).toBeFocused();
-  await inPage(page, (run) => run.pause());
-  expect(await inPage(page, (run) => run.frame().calls.map((call) => call.kind))).toEqual(['watch']);
-  await page.keyboard.press('Enter');
-  await advanceUntilAnswered(page);
-  await advanceBy(page, SECOND / 5);
-  // The row opens split, with the watch beside its writer.
-  await expect(page.getByRole('log', { name: 'Console output n2' })).toContainText('email');
+  await runCommands(page, 42, 3);
+  await expect(page.getByRole('note').filter({ hasText: 'Nothing is really downloaded' })).toBeInViewport();
+  await primary(page, 'done').click();
+  await runCommands(page, 43, 1);
+  await expect(page.getByText('Started a single etcd member').first()).toBeVisible();
 
-  // The next row opens a lesson at a given step.
+  await test.step('a reload keeps the row and its marked line', async () => {
+    await openTutorialRow(page, 47);
+    const marked = page.locator('[data-panel="memberLog"] [aria-current]').filter({ hasText: 'starting local member' });
+    await expect(marked).toBeInViewport();
+    await whenAutosaving(page);
+    await page.reload();
+    await expect(marked).toBeInViewport();
+  });
+
+  await openTutorialRow(page, 53);
+  await runCommands(page, 53, 3);
+  const transcript = page.getByRole('log').filter({ hasText: 'wget' });
+  for (const line of ['PUT', 'DELETE']) await expect(transcript.getByText(line, { exact: true })).toBeInViewport();
+
   await nextTutorialRow(page);
-  const step = stepWithId(stepsOf(builtInLesson('L25')), 'configuration');
-  await expect(page.locator('[data-lesson="L25"]')).toHaveAttribute('data-step', String(step));
-  const caption = page.locator('[data-marked="caption"]').getByRole('heading');
-  await expect(caption).toBeVisible();
-  // The row after it leaves the lesson, and opens an exhibit.
-  await nextTutorialRow(page);
+  await primary(page, 'open').click();
   await expect(page.locator('[data-exhibit="goProgram"]')).toBeVisible();
-  await expect(caption).toHaveCount(0);
   await page.keyboard.press('Escape');
-  await tutorial.getByRole('button', { name: 'Tutorial 56/56' }).click();
-  await expect(page.getByText('3 of 56 visited')).toBeVisible();
-  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Leave the companion' }).click();
+  await expect(transcript).toContainText('DELETE');
+  await expect(page.locator('[data-region="tutorial"]')).toHaveCount(0);
 
-  // The server log opens at the row's line, and a reload keeps it and the bar.
-  await openTutorialRow(page, 47);
-  const marked = page.locator('[data-panel="memberLog"] [aria-current]').filter({ hasText: 'starting local member' });
-  await expect(marked).toBeInViewport();
-  await whenAutosaving(page);
-  await page.reload();
-  await expect(tutorial).toContainText('Tutorial 47/56');
-  await expect(marked).toBeInViewport();
-
-  // A phone runs the command from the bar, and opens the console for its output.
-  await page.setViewportSize({ width: 390, height: 664 });
-  await tutorial.getByRole('button', { name: 'Run', exact: true }).click();
-  await expect(page.getByRole('log')).toContainText('"MemberID" : 8e9e05c52164694d');
-  // The click fails if the console covers the bar.
-  await tutorial.getByRole('button', { name: 'Start over' }).click({ trial: true });
-
-  await test.step('a phone draws a result on the Store, with every key whole', async () => {
-    await tutorial.getByRole('button', { name: 'Tutorial 47/56' }).click();
-    await page.locator('[data-item="row-52"]').click();
-    await tutorial.locator('[data-action="runCommand"][title$="--prefix"]').click();
-    await expect(page.locator('[data-request="ok"]').getByText('3 keys')).toBeInViewport();
-    await expect(page.locator('[data-chart] th code')).toHaveText(['/cron/jobs/job1', '/cron/jobs/job2', '/cron/jobs2']);
+  await test.step('a phone shows the watch while the second console writes', async () => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    await openTutorialRow(page, 53);
+    await runCommands(page, 53, 3);
+    await expect(page.getByRole('log').getByText('DELETE', { exact: true })).toBeInViewport();
   });
 });

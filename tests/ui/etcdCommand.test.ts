@@ -25,7 +25,7 @@ test('etcd serves a restored directory, and the shell keeps its files, variables
   await enter('X=kept\nshow() { cat f; }\ncd /tmp; echo file > f\nput a old\nsnapshot save s.db\nput a new');
   await enter('etcdutl snapshot restore s.db --data-dir r --bump-revision 1000 --mark-compacted');
   expect(await enter('etcd --data-dir r --name solo &\nget a\necho $X\nshow')).toMatch(/^--name is accepted/);
-  expect(printed(app)).toBe('a\nold\nkept\nfile');
+  expect(printed(app)).toMatch(/^OK\n.*\na\nold\nkept\nfile$/s);
   expect(app.runs.getState().run.scenario.restoreOptions).toEqual({ bumpRevision: 1000, markCompacted: true });
   expect(app.overlay.getState().opened.restore).toBeUndefined();
   expect(await enter('ETCD_LOG_LEVEL=debug etcd --data-dir other')).toMatch(/^--data-dir, ETCD_LOG_LEVEL are accepted/);

@@ -13,7 +13,6 @@ export const catalog = {
     continueAt: (entry: number) => `Continue at entry ${entry}`,
     visited: (visited: number, all: number) => `${visited} of ${all} visited`,
     isVisited: 'visited',
-    hasCorrection: 'with a correction',
     search: 'Search: lease, watch, term…',
     noMatches: 'No entry matches.',
   },

@@ -14,7 +14,6 @@ export const catalog: typeof english = {
     continueAt: (entry) => `从第 ${entry} 条继续`,
     visited: (visited, all) => `共 ${all} 条，已看 ${visited} 条`,
     isVisited: '已看',
-    hasCorrection: '有更正',
     search: '搜索：租约、watch、任期……',
     noMatches: '没有匹配的内容。',
   },

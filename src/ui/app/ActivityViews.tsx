@@ -4,7 +4,6 @@ import { ChunkError } from '../components/ChunkError.tsx';
 import { ErrorBoundary } from '../components/ErrorBoundary.tsx';
 import { useActivity, useArrangement, useBranches, useHasChallenge, usePageState, useRuns } from '../core/hooks.ts';
 import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
-import { tutorialRowOf } from '../core/stores/activity.ts';
 import { useLessonViews } from '../learn/lessons/useLessonViews.ts';
 
 const GradingBar = lazyComponent(() => import('../learn/assignments/grading/GradingBar.tsx').then((m) => m.GradingBar), ChunkError);
@@ -12,7 +11,6 @@ const AssignmentBar = lazyComponent(
   () => import('../learn/assignments/AssignmentBar.tsx').then((m) => m.AssignmentBar),
   ChunkError,
 );
-const TutorialBar = lazyComponent(() => import('../learn/tutorial/TutorialBar.tsx').then((m) => m.TutorialBar), ChunkError);
 const SceneTaskBar = lazyComponent(() => import('../learn/scenes/SceneTaskBar.tsx').then((m) => m.SceneTaskBar), ChunkError);
 const PracticeBar = lazyComponent(() => import('../learn/practice/PracticeBar.tsx').then((m) => m.PracticeBar), ChunkError);
 const PausedPracticeBar = lazyComponent(
@@ -32,10 +30,8 @@ const ChallengeTitle = lazyComponent(
 export function ActivityBanners() {
   const activity = useActivity((current) => current);
   const isInAssignment = useRuns((runs) => runs.isInAssignment);
-  const opening = usePageState((page) => page.openingRow);
   const isPracticePaused = usePageState((page) => page.isPracticePaused);
   const hasBranchWithNotes = useBranches(({ marksByBranch }) => [...marksByBranch.values()].some((marks) => marks.length > 0));
-  const row = opening?.row ?? tutorialRowOf(activity);
   const views = useLessonViews();
   const hasChallenge = useHasChallenge();
   return (
@@ -58,11 +54,6 @@ export function ActivityBanners() {
       {activity.type === 'mystery' && (
         <ErrorBoundary isBanner>
           <MysteryBar mystery={activity} />
-        </ErrorBoundary>
-      )}
-      {row !== undefined && (
-        <ErrorBoundary isBanner>
-          <TutorialBar />
         </ErrorBoundary>
       )}
       {activity.type === 'scene' && activity.task !== undefined && (

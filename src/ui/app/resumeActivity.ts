@@ -22,5 +22,5 @@ export function resumeRestoredActivities(app: AppServices): void {
 
 async function resumeTutorial(app: AppServices): Promise<void> {
   const { activity } = app.runs.getState();
-  if (activity.type === 'tutorial') (await import('../learn/tutorial/openRow.ts')).resumeRow(app, activity.row);
+  if (activity.type === 'tutorial') void (await import('../learn/tutorial/openRow.ts')).showRow(app, activity.row);
 }

@@ -5,7 +5,7 @@ import { CloseButton } from './Button.tsx';
 
 interface BannerProps extends Omit<ComponentProps<'section'>, 'className'> {
   /** A class of the style sheet. Only 'challenge' stays where it is rendered; the others move to the edge of the page. */
-  readonly variant?: 'page' | 'compact' | 'welcome' | 'tutorial' | 'unsafe' | 'alert' | 'challenge';
+  readonly variant?: 'page' | 'compact' | 'welcome' | 'unsafe' | 'alert' | 'challenge';
   readonly buttons?: ReactNode;
   /** Adds a Close button after the others. */
   readonly close?: { readonly label: string; readonly onClick: () => void } | undefined;

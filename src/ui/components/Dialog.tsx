@@ -13,8 +13,6 @@ interface DialogProps {
   readonly size: keyof typeof WIDTHS | number;
   /** Keeps its top edge in place, for content that grows while it is used. */
   readonly isTopAligned?: boolean;
-  /** Stays usable at the top of the window, above the dialog. */
-  readonly banner?: ReactNode;
   /** Gets the focus when the dialog opens. The default is its first required field, or else its first control. */
   readonly initialFocus?: RefObject<HTMLElement | null>;
   readonly onKeyDown?: KeyboardEventHandler;
@@ -22,7 +20,7 @@ interface DialogProps {
   readonly children: ReactNode;
 }
 
-export function Dialog({ title, size, isTopAligned, banner, initialFocus, onKeyDown, onClose, children }: DialogProps) {
+export function Dialog({ title, size, isTopAligned, initialFocus, onKeyDown, onClose, children }: DialogProps) {
   const dialog = useModal(initialFocus);
   const titleId = useId();
   const { chrome } = useMessages();
@@ -37,7 +35,6 @@ export function Dialog({ title, size, isTopAligned, banner, initialFocus, onKeyD
       style={style}
       data-size={size}
       data-top-aligned={isTopAligned || undefined}
-      data-has-banner={Boolean(banner) || undefined}
       aria-labelledby={titleId}
       onClose={onClose}
       onKeyDown={onKeyDown}
@@ -52,7 +49,6 @@ export function Dialog({ title, size, isTopAligned, banner, initialFocus, onKeyD
         if (isBackdropClick.current && target === dialog.current) onClose();
       }}
     >
-      {banner}
       <div className={styles.body}>
         <header className={styles.header}>
           <h2 id={titleId}>{title}</h2>

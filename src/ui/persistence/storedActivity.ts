@@ -16,9 +16,8 @@ const isLessonPlace = ({ id, step, chosen }: Fields): boolean =>
 const VALIDATORS: Readonly<Record<Activity['type'], (activity: Fields) => boolean>> = {
   free: () => true,
   scene: ({ task }) => task === undefined || typeof task === 'string',
-  lesson: ({ where, tutorialRow, position }) =>
+  lesson: ({ where, position }) =>
     ['step', 'between', 'branch', 'challenge'].some((each) => each === where) &&
-    isInteger(tutorialRow ?? 1) &&
     (position === undefined || isLessonPlace(fieldsOf(position))),
   tutorial: ({ row }) => isInteger(row),
   guided: () => true,
@@ -48,6 +47,6 @@ export function migrateActivity({ isGuided, isScene, sceneTask }: ActivityFlags,
   const { step, isAway } = WEB_STORAGE.lessonPosition.read() ?? {};
   const tutorialRow = run === tabRunId ? row : undefined;
   const where = isAway ? 'branch' : step === 'challenge' ? 'challenge' : 'between';
-  const activity = step === undefined ? { type: 'tutorial', row: tutorialRow } : { type: 'lesson', where, tutorialRow };
+  const activity = step === undefined ? { type: 'tutorial', row: tutorialRow } : { type: 'lesson', where };
   return isActivity(activity) ? activity : GUIDED_RUN;
 }

@@ -5,10 +5,8 @@ import { expect, it } from 'vitest';
 import { isStoreShown } from '../../../src/ui/core/arrangement/arrange.ts';
 import { handleShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
 import { deselectAtNextCommand, showCallInStore } from '../../../src/ui/core/storeNavigation.ts';
-import { openRow } from '../../../src/ui/learn/tutorial/openRow.ts';
-import { runCommand } from '../../../src/ui/learn/tutorial/rowCommands.ts';
 import { memberRevision } from '../../../src/view/index.ts';
-import { consolesOf, createInlineApp, pass } from '../learn/tutorial/inlineApp.ts';
+import { consolesOf, createInlineApp, openRowWithId, pass } from '../learn/tutorial/inlineApp.ts';
 
 it.each([false, true])('keys 1 to 3 toggle its details, and S switches to the log (phone: %s)', (isPhone) => {
   const app = createInlineApp(isPhone);
@@ -22,9 +20,9 @@ it.each([false, true])('keys 1 to 3 toggle its details, and S switches to the lo
 /** An empty cluster of the tutorial, and a function that runs a line at its prompt. */
 async function openCluster() {
   const app = createInlineApp(false);
-  await openRow(app, 10, 'topic 10');
+  await openRowWithId(app, 10);
   const enter = async (line: string) => {
-    runCommand(app, consolesOf(app), {}, { line, client: 1 });
+    consolesOf(app).getState().submit(1, line);
     await pass(app, 0.3);
   };
   await pass(app, 0.1);

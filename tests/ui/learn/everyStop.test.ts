@@ -114,8 +114,8 @@ test('every drill', async () => {
 
 test('every row of the tutorial', async () => {
   const app = openPage();
-  for (let row = 1; row <= ROWS.length; row++) {
-    await openRow(app, row, '');
-    await expectSubmittedOnce(app, `row ${row}`);
+  for (const row of ROWS) {
+    await openRow(app, row);
+    await expectSubmittedOnce(app, `row ${row.ids}`);
   }
 });

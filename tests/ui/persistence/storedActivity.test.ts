@@ -29,11 +29,7 @@ test.each([
   [GUIDED, { 'tutorial.row': { ...ROW, row: '7' }, lesson: null }, { type: 'guided' }],
   [GUIDED, { lesson: POSITION }, { type: 'lesson', where: 'between' }],
   [GUIDED, { lesson: { ...POSITION, isAway: true } }, { type: 'lesson', where: 'branch' }],
-  [
-    GUIDED,
-    { lesson: { ...POSITION, step: 'challenge' }, 'tutorial.row': ROW },
-    { type: 'lesson', where: 'challenge', tutorialRow: 7 },
-  ],
+  [GUIDED, { lesson: { ...POSITION, step: 'challenge' }, 'tutorial.row': ROW }, { type: 'lesson', where: 'challenge' }],
 ])('the flags %j with the session %j become %j', (flags, session, activity) => {
   setSession(session);
   expect(activityOf(flags)).toEqual(activity);
@@ -52,7 +48,6 @@ test.each([
   { type: 'ofALaterRelease' },
   { type: 'scene', task: 1 },
   { type: 'lesson', where: 'nowhere' },
-  { type: 'lesson', where: 'step', tutorialRow: '1' },
   { type: 'tutorial', row: 1.5 },
   { type: 'practice', member: 1, event: null },
   { type: 'grading', submission: {}, item: 0 },

@@ -13,6 +13,7 @@ import { listDrafts, storeDraft } from '../../../src/ui/learn/editor/lessonDraft
 import { loadLessonPosition } from '../../../src/ui/learn/lessons/player/storedPosition.ts';
 import { chosenPath, pathChoice } from '../../../src/ui/learn/lessons/storedPath.ts';
 import { createPractice } from '../../../src/ui/learn/practice/practiceStore.ts';
+import { ROWS } from '../../../src/ui/learn/tutorial/rows/table.ts';
 import { readProgress as readVisits, saveVisit } from '../../../src/ui/learn/tutorial/storedProgress.ts';
 import { parseDelta } from '../../../src/ui/persistence/autosaveRecords.ts';
 import { parseWrites, serializeWrites } from '../../../src/ui/persistence/branchRecords.ts';
@@ -102,7 +103,7 @@ const CONTRACTS: Readonly<Record<Exclude<keyof typeof WEB_STORAGE, keyof typeof 
     hasEntries: true,
   },
   lessonPath: { at: local('path.1'), write: (sample) => pathChoice.write(sample === 1 ? 'class' : 'operators'), read: chosenPath },
-  tutorialProgress: { at: local('tutorial'), write: (row) => saveVisit(9, row), read: () => readVisits(9) },
+  tutorialProgress: { at: local('tutorial'), write: (row) => saveVisit(ROWS[row] ?? expect.unreachable()), read: readVisits },
   assignments: {
     at: local('assignments.1'),
     write: (sample) => storeAssignment(quiz(`Week ${sample}`), true),

@@ -17,8 +17,7 @@ import { openLesson } from '../../../src/ui/learn/lessons/openLesson.ts';
 import { whenLoaded } from '../../../src/ui/learn/lessons/player/driver.ts';
 import { openContent } from '../../../src/ui/learn/openContent.ts';
 import { openPractice } from '../../../src/ui/learn/practice/practiceStore.ts';
-import { endTutorial, openRow } from '../../../src/ui/learn/tutorial/openRow.ts';
-import { ROWS } from '../../../src/ui/learn/tutorial/rows/table.ts';
+import { endTutorial } from '../../../src/ui/learn/tutorial/openRow.ts';
 import { readProgress } from '../../../src/ui/persistence/courseProgress.ts';
 import { createBranchManager } from '../../../src/ui/session/branches/branchManager.ts';
 import { beginOpenRequest } from '../../../src/ui/session/openRequests.ts';
@@ -26,10 +25,9 @@ import { recordReplacedRuns } from '../../../src/ui/session/recentRuns/loadManag
 import { openRecentRun, resetCluster } from '../../../src/ui/session/replaceRun.ts';
 import { ASSIGNMENT } from '../../assignments/support.ts';
 import { scaled, WAIT_TIMEOUT_MS } from '../../scale.ts';
-import { createInlineApp } from '../learn/tutorial/inlineApp.ts';
+import { createInlineApp, openRowWithId } from '../learn/tutorial/inlineApp.ts';
 
 type Open = (app: AppServices) => unknown;
-const rowOf = (type: string) => 1 + ROWS.findLastIndex(({ opens }) => opens.type === type);
 const FILE = '{"format":"etcdscope run 1","title":"file","scenario":{"members":1}}';
 
 const OPENERS: Record<string, Open> = {
@@ -39,8 +37,7 @@ const OPENERS: Record<string, Open> = {
   drill: (app) => openContent(app, { kind: 'drill', id: DRILLS[0]?.id ?? '' }),
   lab: (app) => openContent(app, { kind: 'lab', id: 'answer-before-commit' }),
   mystery: (app) => openContent(app, { kind: 'lab', id: 'mystery' }),
-  row: (app) => openRow(app, rowOf('page'), 'row'),
-  'row with a lesson': (app) => openRow(app, rowOf('lesson'), ''),
+  row: (app) => openRowWithId(app, 56),
   file: (app) => openUserFiles(app, [new File([FILE], 'a.json')]),
   reset: (app) => resetCluster(app, 1),
 };
@@ -70,7 +67,7 @@ async function pageInLesson(): Promise<AppServices> {
 function shownIn(app: AppServices): string {
   const { run, activity } = app.runs.getState();
   const lesson = lessonPlayerOf(app).store.getState().current?.lesson.id;
-  return JSON.stringify([activity.type, lesson, run.state().annotations.title, app.pageState.getState().openingRow]);
+  return JSON.stringify([activity.type, lesson, run.state().annotations.title]);
 }
 
 test.each(Object.entries(FROM_A_LESSON))('%s supersedes an earlier request at once, and yields to a later one', async (_, open) => {
@@ -84,7 +81,7 @@ test.each(Object.entries(FROM_A_LESSON))('%s supersedes an earlier request at on
   const stateOf = () => [app.runs.getState().clusterKey, dialogs(), app.toasts.getState().current];
   const before = stateOf();
   await opening;
-  expect([...stateOf(), app.pageState.getState().openingRow]).toEqual([...before, undefined]);
+  expect(stateOf()).toEqual(before);
 });
 
 test('of several overlapping requests, the last one is on the page', async () => {
@@ -122,8 +119,8 @@ test('a lesson’s next scene does not supersede the user’s request', async ()
 
 test('closing the tutorial cancels the row that is opening', async () => {
   const app = createInlineApp(false);
-  const opening = openRow(app, rowOf('page'), '');
-  endTutorial(app);
+  const opening = openRowWithId(app, 56);
+  await endTutorial(app);
   await opening;
   expect(app.runs.getState().clusterKey).toBe(1);
 });

@@ -25,8 +25,6 @@ import { versionOf } from '../../../src/ui/learn/lessons/player/lessonVersion.ts
 import { loadLessonPosition } from '../../../src/ui/learn/lessons/player/storedPosition.ts';
 import { openContent } from '../../../src/ui/learn/openContent.ts';
 import { showInRun } from '../../../src/ui/learn/practice/PracticeDialog.tsx';
-import { openRow } from '../../../src/ui/learn/tutorial/openRow.ts';
-import { ROWS } from '../../../src/ui/learn/tutorial/rows/table.ts';
 import { autosave } from '../../../src/ui/persistence/autosave.ts';
 import type { AutosaveDb, RunContext } from '../../../src/ui/persistence/autosaveDb.ts';
 import { readProgress } from '../../../src/ui/persistence/courseProgress.ts';
@@ -39,9 +37,8 @@ import { loadRecentManager, recordReplacedRuns } from '../../../src/ui/session/r
 import { deleteRecent, historyOf, listRecent } from '../../../src/ui/session/recentRuns/records.ts';
 import { openRecentRun, replaceRun, resetCluster, swapRuns } from '../../../src/ui/session/replaceRun.ts';
 import { ASSIGNMENT, bytesOf, submissionIn } from '../../assignments/support.ts';
-import { consolesOf, createInlineApp, pass, printed } from '../learn/tutorial/inlineApp.ts';
+import { consolesOf, createInlineApp, openRowWithId, pass, printed } from '../learn/tutorial/inlineApp.ts';
 
-const rowOf = (type: string) => 1 + ROWS.findLastIndex(({ opens }) => opens.type === type);
 const CHALLENGE = ASSIGNMENT.items.findIndex(({ type }) => type === 'challenge');
 const submission = submissionIn(bytesOf('submission-1.json'));
 const GRADED = gradedOf(ASSIGNMENT, { submission } as never, judgeSubmission({ assignment: ASSIGNMENT, submission })); // only its submission is read
@@ -59,9 +56,8 @@ const ACTIVITIES: Readonly<Record<string, readonly [(app: AppServices) => unknow
   reset: [(app) => resetCluster(app, 1), { type: 'free' }],
   scene: [(app) => openContent(app, { kind: 'scene', id: SCENE }), { type: 'scene', task: SCENE }],
   drill: [(app) => openContent(app, { kind: 'drill', id: DRILLS[0]?.id ?? '' }), { type: 'scene' }],
-  lesson: [(app) => openContent(app, { kind: 'lesson', id: 'L01' }), { type: 'lesson', tutorialRow: undefined }],
-  row: [(app) => openRow(app, rowOf('page'), ''), { type: 'tutorial', row: rowOf('page') }],
-  'row with a lesson': [(app) => openRow(app, rowOf('lesson'), ''), { type: 'lesson', tutorialRow: rowOf('lesson') }],
+  lesson: [(app) => openContent(app, { kind: 'lesson', id: 'L01' }), { type: 'lesson' }],
+  row: [(app) => openRowWithId(app, 56), { type: 'tutorial', row: 56 }],
   'assigned challenge': [(app) => openTask(app, CHALLENGE), { type: 'guided' }],
   practice: [(app) => 'run' in EXERCISE && showInRun(app, EXERCISE, ''), { type: 'practice' }],
   attempt: [(app) => openAttempt(app, ASSIGNMENT, GRADED, CHALLENGE), { type: 'grading', item: CHALLENGE }],
@@ -169,7 +165,7 @@ describe('a reload', () => {
   const STARTS: Readonly<Record<string, (app: AppServices) => unknown>> = {
     ...Object.fromEntries(Object.keys(ACTIVITIES).map((name) => [name, (app: AppServices) => open(app, name)])),
     'run of the lab': (app) => openContent(app, { kind: 'lab', id: 'count-only-own-vote' }),
-    demonstration: (app) => openRow(app, 1 + ROWS.findIndex(({ opens }) => opens.type === 'page' && opens.exhibit), ''),
+    demonstration: (app) => openRowWithId(app, 7),
     'challenge of a lesson': (app) => lessonPlayerOf(app).open('L01', { step: Infinity }).then(lessonPlayerOf(app).startChallenge),
   };
 
@@ -195,7 +191,7 @@ describe('a reload', () => {
     const old = await openPage(false);
     await open(old, 'lesson');
     const position = { id: 'unknown', step: 0, chosen: [] };
-    old.runs.getState().setActivity({ type: 'lesson', where: 'step', tutorialRow: undefined, position });
+    old.runs.getState().setActivity({ type: 'lesson', where: 'step', position });
     WEB_STORAGE.lessonPosition.write(position);
     const app = await reload(old);
     await resumeLesson(app, 'reload');
@@ -231,7 +227,7 @@ describe('after a lesson has been rewritten', () => {
     const position = { id: 'L02', step: 91, chosen: [[90, 2]], version: { digest: '', questions: [80, 90] } } as const;
     const app = await reload(old);
     const { run, setActivity } = app.runs.getState();
-    setActivity({ type: 'lesson', where, tutorialRow: undefined, position });
+    setActivity({ type: 'lesson', where, position });
     app.recent.getState().track(run, { isEdited: true });
     WEB_STORAGE.lessonPosition.write({ ...position, step: where === 'challenge' ? where : position.step });
     await resumeLesson(app, 'reload');

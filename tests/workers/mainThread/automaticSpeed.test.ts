@@ -178,7 +178,7 @@ describe('scripts, `sleep` and leases do not change the speed', () => {
       run.setAnnotations({ ...run.state().annotations, ...part } as RunAnnotations);
 
   it.each<[string, (page: Page) => void]>([
-    ['in a lesson', ({ app }) => app.runs.getState().setActivity({ type: 'lesson', where: 'branch', tutorialRow: undefined })],
+    ['in a lesson', ({ app }) => app.runs.getState().setActivity({ type: 'lesson', where: 'branch' })],
     ['in a scene’s task', ({ app }) => app.runs.getState().setActivity({ type: 'scene', task: 'leaseEnding' })],
     ['in a challenge', annotate({ challenge: { at: 0, text: { en: '', zh: '' }, allowed: [] } })],
     ['before a note', annotate({ marks: [{ at: 60 * SECOND }] })],

@@ -10,9 +10,9 @@ import { actionsOf, myLessons, titleOf } from '../../learn/editor/myLessons.ts';
 import { openLesson } from '../../learn/lessons/openLesson.ts';
 import { chosenPath } from '../../learn/lessons/storedPath.ts';
 import { openRow } from '../../learn/tutorial/openRow.ts';
-import { rowActionsOf } from '../../learn/tutorial/rows/row.ts';
 import { ROWS } from '../../learn/tutorial/rows/table.ts';
 import { localize, plainText } from '../../regions/annotations/annotationHelpers.ts';
+import { stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { beginOpenRequest, showPractice } from '../../session/openRequests.ts';
 import { linkCommands, memberCommands, quickActionCommands } from './clusterCommands.ts';
 import { type CommandGroup, commandsOf, type PageCommand, type PageCommandContext, revealingNothing } from './command.ts';
@@ -132,12 +132,12 @@ const mine: CommandGroup = ({ app, language, messages }) =>
 const drills: CommandGroup = ({ app, language }) =>
   DRILLS.map(({ id, title }) => ({ id, text: title[language], run: () => open(app, 'drill', id) }));
 
-const tutorial: CommandGroup = ({ app, language, messages }) =>
-  ROWS.map(({ claim, task, opens }, i) => ({
-    id: String(i + 1),
-    text: `${i + 1}. ${localize(language, claim)}`,
-    note: rowActionsOf(opens).commands?.[0]?.line ?? localize(language, task),
-    run: () => openRow(app, i + 1, messages.tutorial.run(i + 1)),
+const tutorial: CommandGroup = ({ app, language }) =>
+  ROWS.map((row, i) => ({
+    id: String(row.ids[0]),
+    text: `${i + 1}. ${localize(language, row.claim)}`,
+    note: stripMarkup(localize(language, row.task)),
+    run: () => openRow(app, row),
   }));
 
 const exhibits: CommandGroup = ({ app, messages }) =>

@@ -19,6 +19,7 @@ export interface Surroundings extends Pick<LayoutInput, 'width' | 'height' | 'is
   readonly disclosure: Disclosure;
   /** The notes at the paused playhead. */
   readonly notes: readonly Mark[];
+  /** The lesson player or the article's companion has the text column. */
   readonly isInLesson: boolean;
   /** The user has the controls at a lesson's stop. */
   readonly isTakenOver: boolean;

@@ -123,7 +123,7 @@ function readInputs(sources: Sources, size: WindowSize, isEmbedded: boolean): Re
     sources.pageState.getState();
   const { tree } = sources.branches.getState();
   const { challenge, marks } = run.state().annotations;
-  const isInLesson = activity.type === 'lesson';
+  const isInLesson = activity.type === 'lesson' || activity.type === 'tutorial';
   // A lesson's player shows its notes.
   const hasNotes = lessonView === undefined && (originOf(activity) !== 'guided' || activity.type === 'tutorial');
   const notes = shownAnnotations(run);

@@ -95,11 +95,13 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
     return drawn.prompt || isConsoleOpen ? 'console' : undefined;
   }
   const column = maximized === 'stage' ? undefined : chooseColumn();
-  const isStageSmall = isSingle && column !== undefined && column !== 'largeStore' && column !== 'console';
+  const isConsoleLarge = isSingle && column === 'console' && subject?.region === 'console';
+  const isStageSmall = isConsoleLarge || (isSingle && column !== undefined && column !== 'largeStore' && column !== 'console');
 
   function chooseGrid(): DesktopLayout['grid'] {
     if (column === undefined && maximized !== 'dock') return 'stage';
     if (maximized !== undefined) return 'maximized';
+    if (isConsoleLarge) return 'columns';
     if (isConsoleBelowStage && isStageSmall) return 'consoleBelowStage';
     if (widensColumn) return column === 'log' ? 'wideColumn' : 'columns';
     return needsWidth ? 'wideConsole' : 'columns';

@@ -1,6 +1,6 @@
 /** Derives the view requests of the activity, the run's challenge and its notes. Pure. */
 
-import type { Mark, PicturePart, RunChallenge, ShownView } from '../../../workers/index.ts';
+import { type Mark, type PicturePart, type RunChallenge, type ShownView, SIMPLE_PARTS } from '../../../workers/index.ts';
 import { type Activity, originOf } from '../stores/activity.ts';
 import { drawnOf, type ViewMode } from '../views/drawnParts.ts';
 import { type LessonView, type Subject, subjectOf } from '../views/subject.ts';
@@ -72,15 +72,17 @@ export function requestsOf(input: RequestInput): readonly ViewRequest[] {
 }
 
 /** Undefined: the cluster is shown like the user's own. */
-function activityRequest({ activity, rowSubject, hasUnsafeSwitch }: RequestInput): ViewRequest | undefined {
+function activityRequest({ activity, rowSubject, hasUnsafeSwitch, isPhone }: RequestInput): ViewRequest | undefined {
   const { type } = activity;
   const request = (opens: Partial<Opened>, id?: number | string): ViewRequest => ({
     key: `${type} ${id}`,
     isolates: true,
     opens: { ...NEW_CLUSTER, ...opens },
   });
-  if (type === 'tutorial')
-    return { ...request({ ...NO_VIEWS, viewMode: 'detailed' }, activity.row), view: rowSubject, isSubject: true };
+  if (type === 'tutorial') {
+    const simpleParts = SIMPLE_PARTS.filter((part) => (part === 'log' ? rowSubject?.needsLog : part !== 'heartbeats'));
+    return { ...request({ ...NO_VIEWS, isConsoleOpen: !isPhone }, activity.row), view: rowSubject, isSubject: true, simpleParts };
+  }
   if (type === 'mystery') return request(RULES, activity.number);
   if (type === 'practice')
     return request({ ...RULES, panelMember: activity.member, selected: { type: 'event', ref: activity.event } }, activity.event.id);

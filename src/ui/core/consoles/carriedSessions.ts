@@ -1,5 +1,12 @@
 /** Continues console sessions in another run. Files stay if a restore or `etcd` has started that run; stored sessions lose them. */
-import { createSession, requeueRunningCommand, type Scripts, type SessionState, type SharedFiles } from '../../../console/index.ts';
+import {
+  createSession,
+  requeueRunningCommand,
+  type Scripts,
+  type SessionLine,
+  type SessionState,
+  type SharedFiles,
+} from '../../../console/index.ts';
 import { createScripts } from '../../../shell/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import type { ConsoleTab, Sessions } from './consoleState.ts';
@@ -16,16 +23,32 @@ export function openScripts(run: Run, client: number, sharedFiles: SharedFiles |
   return scripts;
 }
 
-/** The sessions for `next`. Their output and their running commands stay with `previous`. */
+/** The sessions for `next`. They keep their transcript, as text from before its start. Running commands stay with `previous`. */
 export function carrySessions(previous: Run, next: Run, { tabs, active, open }: Sessions): Sessions {
   carriedByRun.set(next, new Map(tabs.map(({ client }) => [client, scriptsByRun.get(previous)?.get(client)?.fork()])));
   if (open) focusRequests.add(next);
   const carry = (tab: ConsoleTab): ConsoleTab => {
     const member = tab.member <= next.scenario.members ? tab.member : 1;
-    const session = { ...createSession([], tab.session.env), history: tab.session.history };
-    return { client: tab.client, member, session, begun: '', asked: [{ fromLine: 0, member }], seen: session.nextLine };
+    const { env, history, lines, nextLine, nextCommand } = tab.session;
+    const transcript = lines.map(withoutRun);
+    const session = { ...createSession([], env), history, lines: transcript, nextLine, nextCommand };
+    return {
+      client: tab.client,
+      member,
+      session,
+      begun: '',
+      asked: [...tab.asked, { fromLine: nextLine, member }],
+      seen: nextLine,
+    };
   };
   return { tabs: tabs.map(carry), active, open };
+}
+
+/** A line's time and revision would refer to the wrong run. */
+function withoutRun(line: SessionLine): SessionLine {
+  if (!('revision' in line)) return { ...line, at: 0 };
+  const { revision: _, ...rest } = line;
+  return { ...rest, at: 0 };
 }
 
 /** True once for a run that an open console was carried into. */

@@ -7,7 +7,7 @@ export type Activity =
   /** One of the page's examples: a scene, a drill or a run of the lab. `task` is the id of a scene with a task. */
   | { readonly type: 'scene'; readonly task?: string | undefined; readonly isTaskHidden?: boolean }
   | LessonActivity
-  /** `row` counts from 1. `isOwnCluster`: the user has replaced the row's cluster, for example with `./etcd`. */
+  /** `row` is one of `TutorialRow.ids`. `isOwnCluster`: the user has replaced the row's cluster, for example with `./etcd`. */
   | { readonly type: 'tutorial'; readonly row: number; readonly isOwnCluster?: boolean }
   /** A challenge of the open assignment, or the run of a lesson that has been closed. */
   | { readonly type: 'guided' }
@@ -37,8 +37,6 @@ export interface LessonActivity {
    * 'challenge': the user is working on the lesson's challenge.
    */
   readonly where: 'step' | 'between' | 'branch' | 'challenge';
-  /** The row of the tutorial that has opened the lesson. */
-  readonly tutorialRow: number | undefined;
   /** Missing in records of release 0.4.0 and earlier, until the lesson has resumed. */
   readonly position?: LessonPlace;
 }
@@ -90,7 +88,7 @@ export function originOf(activity: Activity): RunOrigin {
 }
 
 export function tutorialRowOf(activity: Activity): number | undefined {
-  return activity.type === 'tutorial' ? activity.row : activity.type === 'lesson' ? activity.tutorialRow : undefined;
+  return activity.type === 'tutorial' ? activity.row : undefined;
 }
 
 /** The activity of a cluster that a row of the tutorial may have asked the user to start. */

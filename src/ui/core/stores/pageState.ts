@@ -74,8 +74,6 @@ export interface PageState {
   readonly txnForm: { readonly sketch: string } | undefined;
   /** The indexes of the answers chosen for each question, in order. */
   readonly answered: ReadonlyMap<Mark, readonly number[]>;
-  /** The tutorial row that the user has chosen, until its run is on the page. */
-  readonly openingRow: { readonly row: number } | undefined;
   /** The student has left an exercise for its lesson, and is offered the way back. */
   readonly isPracticePaused: boolean;
   /** Undefined: the ports are closed. */
@@ -111,7 +109,6 @@ export function createPageState(): PageStateStore {
     annotationDraft: undefined,
     txnForm: undefined,
     answered: new Map(),
-    openingRow: undefined,
     isPracticePaused: false,
     portBridge: undefined,
     isWelcomeOpen: false,

@@ -8,28 +8,24 @@ import type { CatalogContext, CatalogPage } from './catalogPages.ts';
 
 export function articlePage({ app, messages, language }: CatalogContext, search: string): CatalogPage {
   const texts = messages.catalog.article;
-  const { visited, last } = readProgress(ROWS.length);
-  const opener = (number: number) => () => void openRow(app, number, messages.tutorial.run(number));
-  const next = (last % ROWS.length) + 1;
+  const { visited, last } = readProgress();
+  const next = ROWS[last === undefined ? 0 : numberOf(last) % ROWS.length];
   const sections = SECTIONS.map(({ title, rows }) => ({
     title: localize(language, title),
     rows: rows
       .filter((row) => matchesSearch(row, search))
-      .map((row) => {
-        const number = numberOf(row);
-        return {
-          id: `row-${number}`,
-          title: `${number}. ${localize(language, row.claim)}`,
-          details: [row.correction !== undefined && texts.hasCorrection, visited.includes(number) && texts.isVisited],
-          open: opener(number),
-        };
-      }),
+      .map((row) => ({
+        id: `row-${row.ids[0]}`,
+        title: `${numberOf(row)}. ${localize(language, row.claim)}`,
+        details: [visited.includes(row) && texts.isVisited],
+        open: () => void openRow(app, row),
+      })),
   }));
   return {
     name: messages.tutorial.title,
     about: texts.about,
     summary: texts.visited(visited.length, ROWS.length),
-    next: { title: next === 1 ? texts.start : texts.continueAt(next), open: opener(next) },
+    next: next && { title: next === ROWS[0] ? texts.start : texts.continueAt(numberOf(next)), open: () => void openRow(app, next) },
     sections: sections.filter(({ rows }) => rows.length > 0),
   };
 }

@@ -5,13 +5,9 @@ import { ChunkError } from '../../components/ChunkError.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useActivity } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
-import { tutorialRowOf } from '../../core/stores/activity.ts';
 import type { ExhibitId, OverlayProps } from '../../core/stores/overlay.ts';
 import styles from './Exhibit.module.css';
-
-const TutorialBar = lazyComponent(() => import('../tutorial/TutorialBar.tsx').then((m) => m.TutorialBar), ChunkError);
 
 const BODIES: Readonly<Record<ExhibitId, ComponentType>> = {
   lostWrites: lazyComponent(() => import('./LostWrites.tsx').then((m) => m.LostWrites), ChunkError),
@@ -24,10 +20,9 @@ const BODIES: Readonly<Record<ExhibitId, ComponentType>> = {
 export function ExhibitDialog({ exhibit }: OverlayProps['exhibit']) {
   const { overlay } = useApp();
   const texts = useMessages().exhibits;
-  const isInTutorial = useActivity((activity) => tutorialRowOf(activity) !== undefined);
   const close = () => overlay.getState().close('exhibit');
   return (
-    <Dialog title={texts[exhibit].title} size="page" banner={isInTutorial && <TutorialBar isInExhibit />} onClose={close}>
+    <Dialog title={texts[exhibit].title} size="page" onClose={close}>
       <p className={content.intro}>{texts[exhibit].summary}</p>
       <div className={styles.exhibit} data-exhibit={exhibit}>
         {createElement(BODIES[exhibit])}

@@ -68,7 +68,7 @@ function HeaderContent({ current, children }: { readonly current: LessonState; r
             {section && <b className={styles.section}>{messages.section(sections.length, section)}</b>}
           </span>
         </p>
-        <Progress current={current} />
+        <Progress at={current.at} count={current.steps.length} />
       </div>
       {hasEnding && !isProjected && (
         <IconButton
@@ -122,14 +122,14 @@ function useAutoplay({ isAutoplay, where, at, steps }: LessonState, stepText: st
   }, [isAutoplay, where, at, isAtEnd, stepText, player]);
 }
 
-function Progress({ current: { at, steps } }: { readonly current: LessonState }) {
+export function Progress({ at, count }: Readonly<Record<'at' | 'count', number>>) {
   const messages = useMessages().lessons;
   return (
-    <span className={styles.progress} role="img" aria-label={messages.step(at + 1, steps.length)}>
+    <span className={styles.progress} role="img" aria-label={messages.step(at + 1, count)}>
       <span className={styles.track}>
-        <i style={{ width: `${(100 * (at + 1)) / steps.length}%` }} />
+        <i style={{ width: `${(100 * (at + 1)) / count}%` }} />
       </span>
-      {`${at + 1}/${steps.length}`}
+      {`${at + 1}/${count}`}
     </span>
   );
 }

@@ -1,5 +1,5 @@
 /** Searches the tutorial's rows: a row matches if it contains every word of the query, in either language. */
-import { rowActionsOf, type TutorialRow } from './rows/row.ts';
+import type { TutorialRow } from './rows/row.ts';
 import { ROWS, SECTIONS } from './rows/table.ts';
 
 /** The searchable text of each row, including its command and number. */
@@ -7,7 +7,7 @@ const TEXTS = new Map<TutorialRow, string>(
   SECTIONS.flatMap(({ title, rows }) =>
     rows.map((row): [TutorialRow, string] => {
       const { claim, task, correction, opens } = row;
-      const commands = rowActionsOf(opens).commands?.map(({ line }) => line) ?? [];
+      const commands = opens.commands ?? [];
       return [row, normalize([JSON.stringify([title, claim, task, correction]), ...commands, `#${numberOf(row)}`].join(' '))];
     }),
   ),

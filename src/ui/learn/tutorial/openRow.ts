@@ -1,94 +1,67 @@
-/** Opens a row of the tutorial: a lesson step, a scene or a prepared cluster, with the view that the row refers to. */
+/** Opens a row of the article's companion: its run, with the view that its text names. */
 
-import { loadLesson, loadScene } from '../../../lessons/index.ts';
+import { deepEqual } from '../../../base/index.ts';
+import { loadScene } from '../../../lessons/index.ts';
 import { loadRunFormat, openSavedRun, type SavedRun } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { FREE } from '../../core/stores/activity.ts';
+import { FREE, originOf } from '../../core/stores/activity.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
+import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { beginOpenRequest } from '../../session/openRequests.ts';
-import { replaceRun, suspendActivity } from '../../session/replaceRun.ts';
-import { openLesson } from '../lessons/openLesson.ts';
-import { stepsOf, stepWithId } from '../lessons/player/steps.ts';
+import { leaveGuidedRuns, replaceRun, suspendActivity } from '../../session/replaceRun.ts';
 import { preparedRun } from './preparedRun.ts';
-import { type PageTarget, type RowTarget, rowActionsOf, type SceneTarget, subjectOfRow } from './rows/row.ts';
-import { ROWS } from './rows/table.ts';
+import { type RowTarget, subjectOfRow, type TutorialRow } from './rows/row.ts';
+import { rowWithId } from './rows/table.ts';
 import { saveVisit } from './storedProgress.ts';
 
-/**
- * Resolves when the row is on screen, or another one has been asked for.
- *
- * @param number counted from 1 @param title the title for its run @param target if not the row's own
- */
-export async function openRow(app: AppServices, number: number, title: string, target = ROWS[number - 1]?.opens): Promise<void> {
-  if (target === undefined) return;
-  const { open } = app.overlay.getState();
+/** Resolves when the row is on screen, or something else has been opened. Opening the current row starts it over. */
+export async function openRow(app: AppServices, row: TutorialRow): Promise<void> {
   const signal = beginOpenRequest(app);
-  const endOpening = () => app.pageState.setState({ openingRow: undefined });
-  signal.addEventListener('abort', endOpening);
-  saveVisit(ROWS.length, number);
-  app.pageState.setState({ openingRow: { row: number } });
-  try {
-    await openTarget(app, number, target, title, signal);
-  } catch {
-    if (!signal.aborted) endTutorial(app);
-    return app.actions.reportChunkError();
+  const activity = { type: 'tutorial', row: row.ids[0] } as const;
+  saveVisit(row);
+  if (continuesRun(app, row)) app.runs.getState().setActivity({ ...app.runs.getState().activity, ...activity });
+  else {
+    const title = localize(app.settings.getState().language, row.claim);
+    const saved = await loadRun(row.opens, title).catch(app.actions.reportChunkError);
+    if (signal.aborted || !saved) return;
+    suspendActivity(app);
+    const sessions = importSessions({ ...saved.consoles, isOpen: false });
+    replaceRun(app, { run: openSavedRun(saved), activity, sessions, signal });
+    app.pageState.getState().followKey(row.opens.puts?.at(-1)?.[0] ?? 'name');
   }
-  if (signal.aborted) return;
-  const { exhibit, isRealTime } = rowActionsOf(target);
-  if (isRealTime === true) app.runs.getState().run.setSpeed(1);
-  endOpening();
-  if (exhibit !== undefined) open('exhibit', { exhibit });
+  app.toasts.setState({ current: undefined });
+  await showRow(app, activity.row);
 }
 
-/** Brings the row's view back with its run. */
-export function resumeRow(app: AppServices, number: number): void {
-  const target = ROWS[number - 1]?.opens;
-  if (target === undefined) return;
-  app.pageState.setState({ tutorialSubject: { row: number, subject: subjectOfRow(target) } });
-  if (rowActionsOf(target).isRealTime === true) app.runs.getState().run.setSpeed(1);
-}
-
-/** Closes the tutorial's bar. A lesson stays open; any other run of a row becomes the user's own. */
-export function endTutorial(app: AppServices): void {
-  const { activity, setActivity } = app.runs.getState();
-  if (app.pageState.getState().openingRow !== undefined) beginOpenRequest(app);
-  if (activity.type === 'lesson') setActivity({ ...activity, tutorialRow: undefined });
-  else if (activity.type === 'tutorial') setActivity(FREE);
-}
-
-async function openTarget(app: AppServices, row: number, target: RowTarget, title: string, signal: AbortSignal): Promise<void> {
-  if (target.type === 'lesson') {
-    const step = target.step === undefined ? 0 : stepWithId(stepsOf(await loadLesson(target.id)), target.step);
-    if (signal.aborted) return;
-    clearPage(app);
-    return openLesson(app, target.id, { step, tutorialRow: row }, signal);
-  }
-  const saved = await loadRun(target, title);
-  if (signal.aborted) return;
-  const run = openSavedRun(saved);
-  clearPage(app);
-  app.pageState.setState({ tutorialSubject: { row, subject: subjectOfRow(target) } });
-  replaceRun(app, {
-    run,
-    activity: { type: 'tutorial', row },
-    sessions: importSessions({ ...saved.consoles, isOpen: false }),
-    signal,
-  });
-  app.pageState.getState().followKey((target.type === 'page' ? (target.follows ?? target.puts?.at(-1)?.[0]) : undefined) ?? 'name');
+/** Requests the row's view and speed for the current run, also after a reload. */
+export async function showRow({ pageState, runs }: AppServices, id: number): Promise<void> {
+  const target = rowWithId(id)?.opens ?? {};
+  const { run } = runs.getState();
+  pageState.setState({ tutorialSubject: { row: id, subject: subjectOfRow(target) } });
   await whenStarted(run);
+  if (target.isRealTime === true) run.setSpeed(1);
 }
 
-async function loadRun(target: SceneTarget | PageTarget, title: string): Promise<SavedRun> {
-  if (target.type === 'scene') return { ...(await loadScene(target.id)), title };
+/** Returns to the user's cluster, as leaving a lesson does. That may be the one on the page, if they have started it. */
+export async function endTutorial(app: AppServices): Promise<void> {
+  const signal = beginOpenRequest(app);
+  const { activity, setActivity } = app.runs.getState();
+  if (originOf(activity) === 'own') setActivity(FREE);
+  else await leaveGuidedRuns(app, signal);
+}
+
+/** The rows about the member that the article installs share one run, and so one transcript. */
+function continuesRun({ runs }: AppServices, row: TutorialRow): boolean {
+  const { run, activity } = runs.getState();
+  const urls = row.opens.scenario?.firstMemberUrls;
+  const isOtherRow = activity.type === 'tutorial' && !row.ids.includes(activity.row);
+  return isOtherRow && urls !== undefined && deepEqual(urls, run.scenario.firstMemberUrls);
+}
+
+async function loadRun(target: RowTarget, title: string): Promise<SavedRun> {
+  if (target.scene !== undefined) return { ...(await loadScene(target.scene)), title };
   const read = (await loadRunFormat()).readRun(preparedRun(target, title));
   if (!read.ok) throw new Error(JSON.stringify(read.error));
   return read.value.run;
-}
-
-/** Closes the previous row, with its exhibit and its toast. */
-function clearPage(app: AppServices): void {
-  suspendActivity(app);
-  app.overlay.getState().close('exhibit');
-  app.toasts.setState({ current: undefined });
 }

@@ -1,6 +1,6 @@
 /** Builds the run for a tutorial row, with the keys that the row needs already written. Pure. */
 import { prefixEnd } from '../../../base/index.ts';
-import type { PageTarget } from './rows/row.ts';
+import type { RowTarget } from './rows/row.ts';
 
 /** Virtual ms, long enough for the election and for each step to take effect. */
 const FIRST_STEP = 2_050;
@@ -10,7 +10,7 @@ const STEP_INTERVAL_MS = 200;
 const TIMEOUTS = { '1': [10], '2': [14], '3': [17], '4': [15], '5': [19] };
 
 /** Returns JSON in the run file format (docs/formats.md). Its clients are the two console sessions. */
-export function preparedRun({ scenario = {}, puts = [], fault, watches, pausedAfterMs }: PageTarget, title: string) {
+export function preparedRun({ scenario = {}, puts = [], fault, watches, pausedAfterMs }: RowTarget, title: string) {
   const { members = 3 } = scenario;
   const second = Math.min(2, members);
   const watch = watches && {

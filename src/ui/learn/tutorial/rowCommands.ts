@@ -1,54 +1,34 @@
-/** Offers a row's commands at the prompt, and runs them. Progress is read from the sessions' histories, so it survives a reload. */
-import type { AppServices } from '../../core/appContext.tsx';
+/** Derives the progress through a row's commands from the consoles, so that typed commands count and a reload loses nothing. Pure. */
 import { isBlocked } from '../../core/consoles/consolePanes.ts';
-import type { ConsoleStore, Consoles } from '../../core/consoles/consoles.ts';
-import type { RowActions, RowCommand } from './rows/row.ts';
+import type { ConsoleTab } from '../../core/consoles/consoles.ts';
 
-/** How many of the commands have been entered, in their order. Other commands may come between them. */
-export function enteredCount({ tabs }: Pick<Consoles, 'tabs'>, commands: readonly RowCommand[]): number {
-  const searchFrom = new Map<number, number>();
-  for (const [count, { client, line }] of commands.entries()) {
-    const history = tabs.find((tab) => tab.client === client)?.session.history ?? [];
-    const found = history.indexOf(line, searchFrom.get(client));
-    if (found === -1) return count;
-    searchFrom.set(client, found + 1);
-  }
-  return commands.length;
+export interface RowProgress {
+  readonly lines: readonly string[];
+  /** How many lines have been entered, from the first. */
+  readonly enteredCount: number;
+  /** A command that exits by itself is still running. */
+  readonly isBusy: boolean;
 }
 
-/** Types a command into its session's empty prompt. On a phone it stays in the bar, because the console would cover the cluster. */
-export function offerCommand(
-  { arrangement }: AppServices,
-  store: ConsoleStore,
-  { commands = [] }: RowActions,
-  next: RowCommand,
-): void {
-  const shell = store.getState().shell(next.client);
-  if (arrangement.getState().isPhone || shell === undefined) return;
-  const { tabs, panes } = store.getState();
-  const usesBoth = tabs.some(isBlocked) || commands.some(({ client }) => client !== next.client);
-  if (usesBoth && panes.length === 1) store.getState().activateOtherPane();
-  store.getState().activate(next.client);
-  store.getState().setOpen(true);
-  if (shell.state().input === '') shell.edit(next.line);
+export function progressOf(tabs: readonly ConsoleTab[], commands: readonly string[] = []): RowProgress {
+  const output = tabs.flatMap(({ session }) => session.lines);
+  const leases = output.flatMap((line) => (line.kind === 'stdout' && /^lease (\w+) granted/.exec(line.text)?.[1]) || []);
+  const lines = commands.map((line) => line.replace('<ID>', leases.at(-1) ?? '<ID>'));
+  const unmatched = tabs.flatMap(({ session }) => session.history.flatMap((entry) => entry.split('\n').map(normalize)));
+  let enteredCount = 0;
+  for (const line of lines) {
+    const at = unmatched.indexOf(normalize(line));
+    if (at === -1) break;
+    unmatched.splice(at, 1);
+    enteredCount++;
+  }
+  return { lines, enteredCount, isBusy: tabs.some((tab) => tab.session.running !== undefined && !isBlocked(tab)) };
 }
 
-/** @returns false if the user has closed the command's session */
-export function runCommand(
-  app: AppServices,
-  store: ConsoleStore,
-  { readsOutput }: RowActions,
-  { client, line }: RowCommand,
-): boolean {
-  const { activate, setOpen, shell, submit } = store.getState();
-  if (shell(client) === undefined) return false;
-  activate(client);
-  // A paused cluster would only queue the request.
-  app.runs.getState().run.play();
-  if (readsOutput === true) {
-    app.arrangement.dispatch({ type: 'set', phoneTab: 'stage' });
-    setOpen(true);
-  }
-  submit(client, line);
-  return true;
+/** Ignores the program's name, quotes, spacing and the `=` of a flag. */
+function normalize(line: string): string {
+  return line
+    .replace(/^.*?etcdctl |["']/g, '')
+    .replace(/[\s=]+/g, ' ')
+    .trim();
 }

@@ -1,18 +1,19 @@
 /** Persists the visited tutorial rows in localStorage. They never leave the browser. */
 import { arrayOf, integer, objectOf } from '../../persistence/parsers.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
+import type { TutorialRow } from './rows/row.ts';
+import { ROWS, rowWithId } from './rows/table.ts';
 
-/** Rows are numbered from 1. `last` is the row visited last, or 0. */
+/** The numbers are `TutorialRow.ids`. */
 const parseProgress = objectOf({ visited: arrayOf(integer), last: integer });
 const record = WEB_STORAGE.tutorialProgress.open(parseProgress);
 
-/** @param rows the number of rows; stored numbers beyond it are ignored */
-export function readProgress(rows: number): ReturnType<typeof parseProgress> {
-  const { visited = [], last = 0 } = record.read() ?? {};
-  return { visited: visited.filter((row) => row >= 1 && row <= rows), last: last <= rows ? last : 0 };
+export function readProgress(): { readonly visited: readonly TutorialRow[]; readonly last: TutorialRow | undefined } {
+  const { visited = [], last } = record.read() ?? {};
+  return { visited: ROWS.filter(({ ids }) => ids.some((id) => visited.includes(id))), last: rowWithId(last) };
 }
 
-export function saveVisit(rows: number, row: number): void {
-  const { visited } = readProgress(rows);
-  record.write({ visited: [...new Set([...visited, row])].toSorted((a, b) => a - b), last: row });
+export function saveVisit({ ids }: TutorialRow): void {
+  const { visited = [] } = record.read() ?? {};
+  record.write({ visited: [...new Set([...visited, ...ids])].toSorted((a, b) => a - b), last: ids[0] });
 }

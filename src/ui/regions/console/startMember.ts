@@ -50,6 +50,6 @@ export function startMember(app: AppServices, { urls, restored, hint }: MemberSt
     sessions: { ...sessions, tabs: sessions.tabs.map((tab) => (tab.client === client ? resume(tab) : tab)) },
     toast: (messages) => messages.console.startedMember,
   });
-  arrangement.dispatch({ type: 'set', panels: ['memberLog'] });
+  if (arrangement.getState().subject === undefined) arrangement.dispatch({ type: 'set', panels: ['memberLog'] });
   run.play();
 }

@@ -54,7 +54,7 @@ export function visit(size = LAPTOP, storage: { value?: unknown } = {}, run = op
     goTo(lesson: Lesson, at: number, position: Partial<LessonState> = {}) {
       const state: LessonState = { ...stateAt(lesson, undefined, at, []), where: 'step', ...position };
       app.pageState.setState({ lessonView: lessonViewOf(state, state.at) });
-      app.runs.getState().setActivity(lessonActivity(state, undefined));
+      app.runs.getState().setActivity(lessonActivity(state));
     },
     leave() {
       app.runs.getState().setActivity(FREE);

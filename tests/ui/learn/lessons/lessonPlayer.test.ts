@@ -69,7 +69,7 @@ test('only a clicker or a class passes a question, and Play between steps is the
 
 test('a branch is stored as one, and the way back leads to the lesson’s own run', async () => {
   const { app, player, shown, reach, run, press } = openPage();
-  await player.open('L03', { step: FIRST_QUESTION, tutorialRow: 3 });
+  await player.open('L03', { step: FIRST_QUESTION });
   const own = run();
   app.actions.inject({ type: 'pause', member: 2 });
   await vi.waitUntil(() => app.toasts.getState().current, { interval: 1, timeout: WAIT_TIMEOUT_MS });
@@ -80,7 +80,7 @@ test('a branch is stored as one, and the way back leads to the lesson’s own ru
   await reach('step');
   expect([run() === own, app.toasts.getState().current]).toEqual([true, undefined]);
   await player.startChallenge();
-  expect(app.runs.getState().activity).toMatchObject({ where: 'challenge', tutorialRow: 3 });
+  expect(app.runs.getState().activity).toMatchObject({ where: 'challenge' });
   const { store } = challengeSessionOf(app);
   expect(store.getState().owner?.next?.id).toBe('nextLesson');
   await player.leave();
@@ -98,11 +98,11 @@ test('Reset wins over a return to the lesson’s branch that is under way', asyn
   expect(run().scenario.members).toBe(1);
 });
 
-test('a scene plays up to its first step, except for a row of the tutorial', async () => {
+test('a scene plays up to its first step, except in a preview', async () => {
   const { player, shown, run } = openPage();
   await player.open('L01');
   expect([shown()?.where, run().state().playing]).toEqual(['between', true]);
-  await player.open('L01', { step: 0, tutorialRow: 1 });
+  await player.open('L01', { step: 0, isPreview: true });
   expect([shown()?.where, run().state().playing]).toEqual(['step', false]);
 });
 

@@ -12,7 +12,7 @@ const OLD = { version: { digest: 'old', questions: [] } };
 
 function at(where: LessonState['where'], changes = {}) {
   const place = { ...position, ...changes };
-  return { position: place, activity: { type: 'lesson', where, tutorialRow: undefined, position: place } } as const;
+  return { position: place, activity: { type: 'lesson', where, position: place } } as const;
 }
 
 const OTHER_RUN = { activity: FREE, isUnmodified: false };

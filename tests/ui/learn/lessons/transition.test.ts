@@ -74,11 +74,11 @@ function actAndCheck(page: SimulatedPage, action: string, n: number): void {
   if (current === undefined) return;
 
   const { lesson, steps, at, where, chosen, assigned, isAutoplay } = current;
-  const isOpened = shown?.start !== undefined;
+  const isOpened = shown !== undefined && latest?.start !== undefined;
   assert.ok(isOpened || before?.lesson === lesson, 'only a request opens a lesson');
   for (const [step, answer] of isOpened ? [] : (before?.chosen ?? []))
     assert.ok(chosen.get(step) === answer || (action === 'choose' && step === before?.at && !assigned), 'no answer is lost');
-  if (isOpened ? shown.start.step !== undefined : at !== before?.at)
+  if (isOpened ? latest.start?.step !== undefined : at !== before?.at)
     assert.equal(page.progress.get(lesson.id), at, 'progress is saved');
   else if (isOpened) assert.deepEqual([...page.progress], progress, 'a link overwrites no progress');
   if (assigned) for (const [step, { type }] of steps.slice(0, at).entries()) assert.ok(type !== 'ask' || page.committed.has(step));
@@ -248,7 +248,7 @@ test('the first branch names the lesson’s, and returning to that loads nothing
   expect([placeOf(page), page.loads]).toEqual(['course step 2', []]);
 });
 
-test('Continue keeps the answers, and neither a row of the tutorial nor a reload overwrites the progress', () => {
+test('Continue keeps the answers, and a reload does not overwrite the progress', () => {
   const page = pageAt('course', 1);
   const target = page.state.current;
   page.choose(2);
@@ -257,9 +257,6 @@ test('Continue keeps the answers, and neither a row of the tutorial nor a reload
   page.open('course', { step: 'stored' });
   page.finishLoad();
   expect(page.state.current).toMatchObject({ at: 2, chosen: new Map([[1, 2]]) });
-  page.open('course', { step: 1, tutorialRow: 4 });
-  page.finishLoad();
-  expect(page.state.current?.chosen.size).toBe(0);
   page.send({ type: 'close' });
   if (target) page.send({ type: 'enter', target, seeks: false });
   expect([placeOf(page), page.progress.get('course')]).toEqual(['course step 1', 2]);

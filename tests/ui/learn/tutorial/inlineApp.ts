@@ -1,10 +1,13 @@
 /** The page's stores and consoles without its components. Workers run in the test's thread, and time passes only when the test says so. */
-import { onTestFinished, vi } from 'vitest';
+
+import { expect, onTestFinished, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import type { ConsoleStore } from '../../../../src/ui/core/consoles/consoles.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { PHONE } from '../../../../src/ui/core/theme/mediaQueries.ts';
+import { openRow } from '../../../../src/ui/learn/tutorial/openRow.ts';
+import { rowWithId } from '../../../../src/ui/learn/tutorial/rows/table.ts';
 import { consoleRegistryOf } from '../../../../src/ui/regions/console/appConsoles.ts';
 import { startBus } from '../../../../src/workers/bus/bus.ts';
 import { startHistorian } from '../../../../src/workers/historian/historian.ts';
@@ -46,6 +49,10 @@ export function createInlineApp(isPhone: boolean): AppServices {
   );
   onTestFinished(() => app.runs.getState().run.dispose());
   return { ...app, media: (query) => matchMedia(query) };
+}
+
+export function openRowWithId(app: AppServices, id: number): Promise<void> {
+  return openRow(app, rowWithId(id) ?? expect.unreachable());
 }
 
 export function consolesOf(app: AppServices): ConsoleStore {

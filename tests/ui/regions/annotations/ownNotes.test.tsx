@@ -141,7 +141,7 @@ it.each(['step', 'between', 'branch', 'challenge'] as const)('edits no note in a
   const app = createInlineApp(false);
   const page = render(app, <PartialLessonNote className="" />);
   expect(page.textContent).toBe('');
-  act(() => app.runs.getState().setActivity({ type: 'lesson', where, tutorialRow: undefined }));
+  act(() => app.runs.getState().setActivity({ type: 'lesson', where }));
   press(app, 'm');
   expect(app.pageState.getState().editedAnnotation).toBeUndefined();
   expect(page.textContent).toBe(where === 'challenge' ? '' : ENGLISH.share.partialLesson);

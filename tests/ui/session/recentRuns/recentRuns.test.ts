@@ -137,13 +137,13 @@ describe('a replaced run', { tags: 'long' }, () => {
 describe('work in a scene or a tutorial row', { tags: 'long' }, () => {
   it.each([
     ['a scene', SCENE, false],
-    ['a row whose bar was closed', { type: 'tutorial', row: 1 }, true],
+    ['a cluster that was started in a row, which was then closed', { type: 'tutorial', row: 1, isOwnCluster: true }, true],
     ['a row that was left for a lesson', { type: 'tutorial', row: 1 }, false],
-  ] as const)('in %s comes back on leaving a lesson', async (_, origin, closesBar) => {
+  ] as const)('in %s comes back on leaving a lesson', async (_, origin, closesRow) => {
     const { app, run, work, replace } = await openPage();
     work('mine');
     await replace(origin);
-    if (closesBar) endTutorial(app);
+    if (closesRow) await endTutorial(app);
     work('homework');
     await replace(GUIDED_RUN);
     expect(previousTitle(app)).toBe('homework');
@@ -177,7 +177,6 @@ describe('the way back', { tags: 'long' }, () => {
     for (const next of [ROW, ROW, SCENE, GUIDED_RUN]) {
       suspendActivity(app);
       await replace(next);
-      endTutorial(app);
       expect(app.recent.getState().previous?.id).toBe(id);
     }
   });

@@ -1,5 +1,6 @@
 /** The parts of a task, which the layouts place around the headline: a lesson's header, text and buttons, a challenge, and alerts. */
 import type { ReactNode } from 'react';
+import { ChunkError } from '../../../components/ChunkError.tsx';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
 import {
   useActivity,
@@ -27,20 +28,39 @@ const RecoveryNotice = lazyComponent(
   () => undefined,
 );
 
+const loadCompanion = () => import('../../../learn/tutorial/Companion.tsx');
+const COMPANION = {
+  LessonHeader: lazyComponent(
+    async () => (await loadCompanion()).CompanionHeader,
+    () => undefined,
+  ),
+  StepContent: lazyComponent(async () => (await loadCompanion()).CompanionText, ChunkError),
+  LessonNavigation: lazyComponent(
+    async () => (await loadCompanion()).CompanionNavigation,
+    () => undefined,
+  ),
+};
+
+/** The article's companion has the same parts as a lesson. */
+function useStepViews(): typeof COMPANION | ReturnType<typeof useLessonViews> {
+  const lessonViews = useLessonViews();
+  return useActivity(({ type }) => type === 'tutorial') ? COMPANION : lessonViews;
+}
+
 /** @param children buttons before the one that leaves the lesson */
 export function LessonHeader({ children }: { readonly children?: ReactNode }) {
-  const views = useLessonViews();
+  const views = useStepViews();
   return <ErrorBoundary>{!useIsStarting() && views && <views.LessonHeader>{children}</views.LessonHeader>}</ErrorBoundary>;
 }
 
 export function LessonNavigation() {
-  const views = useLessonViews();
+  const views = useStepViews();
   return <ErrorBoundary>{!useIsStarting() && views && <views.LessonNavigation />}</ErrorBoundary>;
 }
 
 /** @param isBrief only what the user needs while typing */
 export function TaskText({ isBrief = false }: { readonly isBrief?: boolean }) {
-  const views = useLessonViews();
+  const views = useStepViews();
   const hasChallenge = useHasChallenge();
   const edited = usePageState((page) => page.editedAnnotation);
   const notes = useArrangement((shown) => shown.notes);

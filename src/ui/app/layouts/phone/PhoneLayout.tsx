@@ -70,9 +70,11 @@ function usePhoneGrid(): { readonly grid: PhoneGrid; readonly hasControls: boole
   const isOnStage = useArrangement(({ phoneTab }) => phoneTab === 'stage');
   const isTyping = useArrangement(({ isConsoleOpen, inlineView }) => isConsoleOpen && inlineView !== 'console');
   const hasTask = useArrangement((shown) => shown.hasTask);
-  const isInLesson = useActivity(({ type }) => type === 'lesson');
+  const isInCompanion = useActivity(({ type }) => type === 'tutorial');
+  const isInLesson = useActivity(({ type }) => type === 'lesson') || isInCompanion;
   const isLessonShown = usePageState((page) => page.editedAnnotation === undefined) && isInLesson && isOnStage;
-  const isAtStop = usePageState(({ lessonView }) => lessonView?.phase === 'stop' || lessonView?.phase === 'playing');
+  const isAtStop =
+    usePageState(({ lessonView }) => lessonView?.phase === 'stop' || lessonView?.phase === 'playing') || isInCompanion;
   const hasControls = usePageState((page) => page.showsControls) || !isLessonShown;
   if (!isOnStage) return { grid: 'tab', hasControls };
   return { grid: isTyping ? 'typing' : isLessonShown && isAtStop ? 'step' : hasTask ? 'task' : 'stage', hasControls };
@@ -88,13 +90,13 @@ function StageTab({ grid, hasControls, hasConsole }: StageTabProps) {
   const view = useArrangement((shown) => shown.inlineView);
   const parts = useHeadlineParts();
   const isInLesson = useActivity(({ type }) => type === 'lesson');
-  // A tutorial row has its own commands, and its view needs the height. The Store's chart states each result.
-  const isTutorialView = useActivity(({ type }) => type === 'tutorial') && view !== undefined;
+  // The companion's text takes the headline's place, as a lesson's step does.
+  const isInCompanion = useActivity(({ type }) => type === 'tutorial');
   const { explanations } = useDisclosure();
   const [isStep, isTyping] = [grid === 'step', grid === 'typing'];
-  const hasActions = parts.hasActions && !isTyping && !isTutorialView;
-  const isBrief = isTyping || isTutorialView || (grid === 'task' && (isInLesson || !explanations));
-  const isOmitted = parts.sentences === 'blank' || (isTutorialView && view === 'store');
+  const hasActions = parts.hasActions && !isTyping && !isStep;
+  const isBrief = isTyping || (grid === 'task' && (isInLesson || !explanations));
+  const isOmitted = parts.sentences === 'blank' || (isInCompanion && isStep);
   const sentences = isOmitted ? 'none' : parts.sentences === 'shown' && grid === 'task' && isBrief ? 'statement' : parts.sentences;
   return (
     <>

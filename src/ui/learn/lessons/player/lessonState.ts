@@ -11,8 +11,6 @@ import { stepsOf } from './steps.ts';
 export interface LessonStart {
   /** Counted from 0. 'stored': where the user has left off in the course. Omitted: the first, with an offer to continue. */
   readonly step?: number | 'stored' | undefined;
-  /** The row of the tutorial that opens the lesson. Its bar describes the step, so the scene does not play up to it first. */
-  readonly tutorialRow?: number | undefined;
   /** For the editor: shows the step at once and paused, in the run on the page if that is its scene. It is no progress. */
   readonly isPreview?: boolean | undefined;
 }
@@ -39,8 +37,8 @@ export function placeOf({ lesson, at, chosen, doneTaskCount }: LessonState): Les
   return { id: lesson.id, step: at, chosen: [...chosen], version: versionOf(lesson), ...(doneTaskCount > 0 && { doneTaskCount }) };
 }
 
-export function lessonActivity(state: LessonState, tutorialRow: number | undefined): LessonActivity {
-  return { type: 'lesson', where: state.where, tutorialRow, position: placeOf(state) };
+export function lessonActivity(state: LessonState): LessonActivity {
+  return { type: 'lesson', where: state.where, position: placeOf(state) };
 }
 
 /** Whether the run on the page is the lesson's own, and not a branch or the challenge. */

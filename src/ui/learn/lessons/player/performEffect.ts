@@ -2,7 +2,6 @@
 import { unreachable } from '../../../../base/index.ts';
 import { openSavedRun } from '../../../../workers/index.ts';
 import type { AppServices } from '../../../core/appContext.tsx';
-import { tutorialRowOf } from '../../../core/stores/activity.ts';
 import { ORIGINAL_BRANCH } from '../../../core/stores/branches.ts';
 import { whenStarted } from '../../../core/stores/runs.ts';
 import { importSessions } from '../../../persistence/importExport/importSessions.ts';
@@ -60,7 +59,7 @@ export function performEffect(app: AppServices, effect: PlayerEffect, dispatch: 
 
 async function startRun(app: AppServices, load: Load, dispatch: Dispatch): Promise<void> {
   const signal = currentOpenRequest(app);
-  const source = runAt(load.target, load.start?.tutorialRow === undefined && !load.start?.isPreview);
+  const source = runAt(load.target, !load.start?.isPreview);
   if (source === undefined) return dispatch({ type: 'loadAborted', load });
   const run = openSavedRun(source.run, source.examples);
   const abort = () => {
@@ -79,9 +78,8 @@ async function startRun(app: AppServices, load: Load, dispatch: Dispatch): Promi
   dispatch({ type: 'loaded', load, opened: { run, sessions } });
 }
 
-function showRun(app: AppServices, { opened, state, start }: Extract<PlayerEffect, { type: 'showRun' }>): void {
-  const row = start === undefined ? tutorialRowOf(app.runs.getState().activity) : start.tutorialRow;
-  replaceRun(app, { ...opened, activity: lessonActivity(state, row), signal: currentOpenRequest(app) });
+function showRun(app: AppServices, { opened, state }: Extract<PlayerEffect, { type: 'showRun' }>): void {
+  replaceRun(app, { ...opened, activity: lessonActivity(state), signal: currentOpenRequest(app) });
   const scene = sceneOf(state);
   if (scene === undefined || !isInScene(state)) return;
   followFirstKey(app, scene);

@@ -79,7 +79,7 @@ export type PlayerEffect =
   | { readonly type: 'skip'; readonly skip: Skip }
   /** Answered by `loaded` or `loadAborted`. */
   | { readonly type: 'load'; readonly load: Load }
-  | { readonly type: 'showRun'; readonly opened: OpenedRun; readonly state: LessonState; readonly start: LessonStart | undefined }
+  | { readonly type: 'showRun'; readonly opened: OpenedRun; readonly state: LessonState }
   | { readonly type: 'discardRun'; readonly opened: OpenedRun }
   | { readonly type: 'commitAnswer'; readonly state: LessonState; readonly answer: number }
   | { readonly type: 'nameLessonBranch' | 'saveProgress'; readonly state: LessonState }

@@ -2,7 +2,7 @@
 import { runWithChallenge } from '../../../../lessons/index.ts';
 import type { Run } from '../../../../workers/index.ts';
 import type { AppServices } from '../../../core/appContext.tsx';
-import { FILE_LESSON_ID, FREE, tutorialRowOf } from '../../../core/stores/activity.ts';
+import { FILE_LESSON_ID, FREE } from '../../../core/stores/activity.ts';
 import { beginOpenRequest } from '../../../session/openRequests.ts';
 import { closeGuidedRun } from '../../../session/replaceRun.ts';
 import { lessonOfRun } from './fileLesson.ts';
@@ -52,7 +52,7 @@ async function loadState(library: LessonLibrary, { cause, position }: ResumeSour
 function carryOut(app: AppServices, decision: ResumeDecision, dispatch: Dispatch): void {
   const { run, activity, setActivity } = app.runs.getState();
   if (decision.type === 'reopen') {
-    dispatch({ type: 'open', target: decision.target, start: { tutorialRow: tutorialRowOf(activity) } });
+    dispatch({ type: 'open', target: decision.target, start: {} });
   } else if (decision.type === 'enter') {
     const { lesson, where } = decision.target;
     // A run that an earlier release has saved does not hold its challenge.

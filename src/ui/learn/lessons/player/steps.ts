@@ -83,11 +83,6 @@ export function stepBefore(steps: readonly PlayerStep[], before: number, playhea
   );
 }
 
-/** The index of the caption or question with this `id`, or -1. */
-export function stepWithId(steps: readonly PlayerStep[], id: string): number {
-  return steps.findIndex((step) => step.type !== 'end' && step.mark.id === id);
-}
-
 /** The indexes of the steps that ask a question. */
 export function questionSteps(steps: readonly PlayerStep[]): readonly number[] {
   return steps.flatMap((step, at) => (step.type === 'ask' ? [at] : []));

@@ -1,7 +1,7 @@
 /** Writes and reads the stored copies of the player's position. `../README.md` lists them. */
 
 import type { AppServices } from '../../../core/appContext.tsx';
-import { FILE_LESSON_ID, type LessonPlace, tutorialRowOf } from '../../../core/stores/activity.ts';
+import { FILE_LESSON_ID, type LessonPlace } from '../../../core/stores/activity.ts';
 import { isInProgress, readProgress, saveProgress } from '../../../persistence/courseProgress.ts';
 import { WEB_STORAGE } from '../../../persistence/storage.ts';
 import type { AssignedLesson, PlayedLesson } from './assignedLesson.ts';
@@ -24,8 +24,7 @@ export function loadLessonPosition(): LessonPosition | undefined {
 
 /** Writes the run's activity and the tab's position. @param state undefined: the tab is no longer in a lesson */
 export function saveLessonPosition({ runs }: AppServices, state: LessonState | undefined): void {
-  const { activity, setActivity } = runs.getState();
-  if (state !== undefined) setActivity(lessonActivity(state, tutorialRowOf(activity)));
+  if (state !== undefined) runs.getState().setActivity(lessonActivity(state));
   WEB_STORAGE.lessonPosition.write(
     state && {
       ...placeOf(state),

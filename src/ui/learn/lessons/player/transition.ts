@@ -18,11 +18,11 @@ export function transition(before: PlayerState, event: PlayerEvent, playback: Pl
   return current && isProgress(before, current, event) ? also(saved, { type: 'saveProgress', state: current }) : saved;
 }
 
-/** A link, a reload or a row of the tutorial must not overwrite the step that the user has reached. */
+/** A link or a reload must not overwrite the step that the user has reached. */
 function isProgress(before: PlayerState, current: LessonState, event: PlayerEvent): boolean {
   if (current.steps[current.at]?.type === 'end') return true;
   const start = event.type === 'loaded' ? event.load.start : undefined;
-  if (start !== undefined) return start.step !== undefined && start.tutorialRow === undefined && !start.isPreview;
+  if (start !== undefined) return start.step !== undefined && !start.isPreview;
   return event.type !== 'enter' && event.type !== 'open' && current.at !== before.current?.at;
 }
 
@@ -198,7 +198,7 @@ function load(state: PlayerState, target: LessonState, { nowMs }: Playback, star
 
 function showLoaded(state: PlayerState, { load, opened }: EventOf<'loaded'>): Transition {
   const current = positionAfter(state, load);
-  return to({ current }, { type: 'showRun', opened, state: current, start: load.start });
+  return to({ current }, { type: 'showRun', opened, state: current });
 }
 
 /** The user may have answered a question or stopped autoplay while the run started. */

@@ -1,0 +1,180 @@
+/** The header, text and buttons of the article's companion, which the layouts place like those of a lesson. */
+
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { LESSONS } from '../../../lessons/index.ts';
+import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
+import { Icon } from '../../components/Icon.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { isBlocked } from '../../core/consoles/consolePanes.ts';
+import { isFocusFree } from '../../core/focusRecovery.ts';
+import { useActivity, useLanguage, useRunState } from '../../core/hooks.ts';
+import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
+import { tutorialRowOf } from '../../core/stores/activity.ts';
+import { useTextForm } from '../../core/views/textForm.ts';
+import { localize } from '../../regions/annotations/annotationHelpers.ts';
+import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
+import { useConsoles } from '../../regions/console/useConsoles.ts';
+import header from '../lessons/LessonHeader.module.css';
+import { Progress } from '../lessons/LessonHeader.tsx';
+import { openLesson } from '../lessons/openLesson.ts';
+import step from '../lessons/StepContent.module.css';
+import { StepHeading } from '../lessons/StepHeading.tsx';
+import styles from './Companion.module.css';
+import { endTutorial, openRow } from './openRow.ts';
+import { progressOf } from './rowCommands.ts';
+import type { TutorialRow } from './rows/row.ts';
+import { ROWS, rowWithId, SECTIONS } from './rows/table.ts';
+
+function useRow(): TutorialRow | undefined {
+  return rowWithId(useActivity(tutorialRowOf));
+}
+
+/** @param children the layout's buttons */
+export function CompanionHeader({ children }: { readonly children: ReactNode }) {
+  const messages = useMessages().tutorial;
+  const language = useLanguage();
+  const app = useApp();
+  const form = useTextForm();
+  const row = useRow();
+  const section = SECTIONS.find(({ rows }) => rows.some((each) => each === row));
+  useTitlePart('tutorial', messages.title);
+  return (
+    <section className={header.head} aria-label={messages.title} data-form={form} data-region="tutorial" data-row-id={row?.ids[0]}>
+      <div className={header.position}>
+        <p className={header.title}>
+          <span>{section && messages.section(localize(language, section.title))}</span>
+        </p>
+        {row && <Progress at={ROWS.indexOf(row)} count={ROWS.length} />}
+      </div>
+      {children}
+      <CloseButton label={messages.leave} title={messages.leave} onClick={() => void endTutorial(app)} />
+    </section>
+  );
+}
+
+/** @param isBrief only the next command */
+export function CompanionText({ isBrief }: { readonly isBrief: boolean }) {
+  const messages = useMessages().tutorial;
+  const language = useLanguage();
+  const app = useApp();
+  const form = useTextForm();
+  const row = useRow();
+  if (row === undefined) return undefined;
+  if (isBrief) return <Commands row={row} isBrief />;
+  const related = LESSONS.find(({ id }) => id === row.related);
+  return (
+    <div className={`${step.step} ${styles.entry}`} data-form={form} data-long>
+      <div aria-live="polite">
+        <StepHeading>{localize(language, row.claim)}</StepHeading>
+        <p>
+          <InlineMarkup>{localize(language, row.task)}</InlineMarkup>
+        </p>
+      </div>
+      <Commands row={row} isBrief={form !== 'column'} />
+      {row.correction !== undefined && (
+        <p className={styles.correction} role="note">
+          <b>{messages.correction}</b> <InlineMarkup>{localize(language, row.correction)}</InlineMarkup>
+        </p>
+      )}
+      {related !== undefined && (
+        <button type="button" className={styles.related} onClick={() => void openLesson(app, related.id)}>
+          {messages.lesson(localize(language, related.title))}
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** @param isBrief only the next command, or else the last */
+function Commands({ row, isBrief }: { readonly row: TutorialRow; readonly isBrief: boolean }) {
+  const { lines, enteredCount } = progressOf(useConsoles().consoles.tabs, row.opens.commands);
+  const items = lines.map((line, at) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: a command can occur twice
+    <li key={at} aria-current={at === enteredCount && 'step'}>
+      <span>{at < enteredCount ? <Icon name="check" /> : at + 1}</span>
+      <code translate="no">{line}</code>
+    </li>
+  ));
+  return items.length > 0 && <ol className={styles.commands}>{isBrief ? (items[enteredCount] ?? items.at(-1)) : items}</ol>;
+}
+
+export function CompanionNavigation() {
+  const messages = useMessages().tutorial;
+  const app = useApp();
+  const form = useTextForm();
+  const row = useRow();
+  if (row === undefined) return undefined;
+  const showList = () => app.overlay.getState().open('catalog', { initialTab: 'article' });
+  const go = (to: TutorialRow | undefined) => (to === undefined ? showList() : void openRow(app, to));
+  const [previous, next] = [-1, 1].map((by) => ROWS[ROWS.indexOf(row) + by]);
+  const arrow = (icon: 'previous' | 'next', to: TutorialRow | undefined) => (
+    <IconButton
+      className={header.back}
+      icon={icon}
+      label={messages[icon]}
+      title={messages[icon]}
+      aria-disabled={to === undefined}
+      onClick={() => to && go(to)}
+    />
+  );
+  return (
+    <div className={header.navigation} data-form={form}>
+      <Button className={header.takeOver} kind="quiet" onClick={showList}>
+        {messages.list}
+      </Button>
+      {form === 'column' && (
+        <Button kind="quiet" onClick={() => go(row)}>
+          {messages.restart}
+        </Button>
+      )}
+      {arrow('previous', previous)}
+      <PrimaryButton key={row.ids[0]} row={row} doneLabel={next ? messages.continue : messages.finish} onDone={() => go(next)} />
+      {arrow('next', next)}
+    </div>
+  );
+}
+
+interface PrimaryButtonProps {
+  readonly row: TutorialRow;
+  readonly doneLabel: string;
+  readonly onDone: () => void;
+}
+
+/** Does what the row needs next. It waits for a running command, so that quick clicks neither reorder commands nor skip a result. */
+function PrimaryButton({ row: { opens }, doneLabel, onDone }: PrimaryButtonProps) {
+  const messages = useMessages().tutorial;
+  const { arrangement, overlay, pageState, runs } = useApp();
+  const { store, consoles } = useConsoles();
+  const { lines, enteredCount, isBusy } = progressOf(consoles.tabs, opens.commands);
+  const isPlaying = useRunState(({ playing }) => playing);
+  const [exhibit, setExhibit] = useState(opens.exhibit);
+  const button = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (button.current && isFocusFree(button.current.ownerDocument)) button.current.focus({ preventScroll: true });
+  }, []);
+  const line = isBusy ? undefined : lines[enteredCount];
+  const action = exhibit ? 'open' : line ? 'run' : !isPlaying ? 'play' : isBusy ? 'wait' : 'done';
+  const labels = { ...messages.actions, run: messages.run(enteredCount + 1, lines.length), done: doneLabel };
+  function perform(): void {
+    if (action === 'done') onDone();
+    else runs.getState().run.play();
+    if (line) pageState.getState().prompt?.submit(line);
+    // A phone shows one console, and the result is in that of the watch.
+    const watch = consoles.tabs.find(isBlocked);
+    if (line && watch && arrangement.getState().inlineView === 'console') store.getState().activate(watch.client);
+    if (exhibit) overlay.getState().open('exhibit', { exhibit });
+    setExhibit(undefined);
+  }
+  return (
+    <Button
+      ref={button}
+      className={header.next}
+      kind="primary"
+      data-row-action={action}
+      aria-disabled={action === 'wait'}
+      onClick={perform}
+    >
+      {labels[action]}
+    </Button>
+  );
+}
