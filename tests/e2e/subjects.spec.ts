@@ -21,11 +21,12 @@ import { expectStepFits, expectTaskFits } from './phoneChecks.ts';
 const { lessons: LESSONS, drills: DRILLS }: Catalog = JSON.parse(readFileSync('src/lessons/compiled/heads.json', 'utf8'));
 const SCREENS = { laptop: { width: 1366, height: 657 }, phone: { width: 390, height: 664 } };
 const SELECTORS: Readonly<Record<string, string>> = {
+  quorumCard: '[data-region="needed"]',
   console: '[data-region="prompt"]',
   timeline: '[data-region="lanes"], [data-form="tall"]',
 };
 /** In px. Other regions need 100. The whole log of a single member is lower than that. */
-const MIN_HEIGHTS: Readonly<Record<string, number>> = { sequence: 260, history: 200, log: 90, console: 80, needed: 80 };
+const MIN_HEIGHTS: Readonly<Record<string, number>> = { sequence: 260, history: 200, log: 90, console: 80, quorumCard: 80 };
 
 interface Case {
   readonly name: string;

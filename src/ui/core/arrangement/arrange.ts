@@ -39,7 +39,7 @@ export interface Arrangement extends Opened, Pick<Surroundings, 'isPhone' | 'isP
   /** The subject's region, if an outline marks it. */
   readonly outlined: SubjectRegion | undefined;
   readonly drawn: Drawn;
-  /** A stop chooses the parts, and not the view. */
+  /** A lesson's stop or a note lists the parts to draw, so Simple and Detailed look the same. */
   readonly isStop: boolean;
   readonly labelsMessages: boolean;
   /** The list of changes takes the place of the quorum card. Stops, notes and challenges keep the picture that their author saw. */
@@ -88,7 +88,7 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
   const isStale = (opened.maximized === 'dock' || opened.maximized === 'panel') && isEmpty[opened.maximized];
   const maximized = isPhone || isStale ? undefined : opened.maximized;
   const isAuthored = (stopParts ?? simpleParts) !== undefined || surroundings.notes.length > 0 || surroundings.text === 'editor';
-  const hasChanges = !isAuthored && subject?.region !== 'needed' && !requests.some(({ keepsCard }) => keepsCard);
+  const hasChanges = !isAuthored && subject?.region !== 'quorumCard' && !requests.some(({ keepsCard }) => keepsCard);
   const desktop = chooseLayout({
     ...surroundings,
     drawn,

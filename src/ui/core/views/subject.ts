@@ -2,8 +2,7 @@
 import type { Mark, PicturePart, ShownView } from '../../../workers/index.ts';
 import { type DockView, isStoreDetails, type StoreDetailsId } from './viewIds.ts';
 
-/** `needed` is the quorum card. */
-export type SubjectRegion = Exclude<ShownView['view'], StoreDetailsId> | 'stage' | 'log' | 'needed';
+export type SubjectRegion = Exclude<ShownView['view'], StoreDetailsId> | 'stage' | 'log' | 'quorumCard';
 
 export interface Subject {
   readonly region: SubjectRegion;
@@ -19,7 +18,8 @@ export interface Subject {
 
 /** The view in `show` comes before a region in `of`. Undefined if there is neither. */
 export function subjectOf({ of, show }: { readonly of?: Mark['of']; readonly show?: ShownView | undefined }): Subject | undefined {
-  const name = show?.view ?? (isMember(of) ? 'stage' : of);
+  // The run format calls the quorum card `needed`.
+  const name = show?.view ?? (isMember(of) ? 'stage' : of === 'needed' ? ('quorumCard' as const) : of);
   if (name === undefined) return undefined;
   const place = isStoreDetails(name) ? { region: 'store' as const, details: name } : { region: name };
   return { ...place, member: isMember(of) ? Number(of.slice(1)) : undefined, needsLog: of === 'log', show };

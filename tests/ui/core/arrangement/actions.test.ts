@@ -3,6 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { isDockTabShown, isStoreShown } from '../../../../src/ui/core/arrangement/arrange.ts';
+import { NOTHING_OPENED } from '../../../../src/ui/core/arrangement/opened.ts';
+import { followRequests } from '../../../../src/ui/core/arrangement/reducer.ts';
 import { DOCK_TABS, type DockTab } from '../../../../src/ui/core/views/viewIds.ts';
 import { LAPTOP, TALL, visit, WIDE } from './page.ts';
 
@@ -14,6 +16,13 @@ function toggle(page: Page, tab: DockTab) {
   page.dispatch({ type: 'toggleDockTab', tab });
   return tabsOf(page);
 }
+
+test('the selection ends with the user’s run, but outlasts an activity', () => {
+  const own = { ...NOTHING_OPENED, selected: { type: 'member', member: 2 }, panelMember: 2 } as const;
+  const inLesson = followRequests({ own, overrides: {}, runId: 'mine' }, [{ key: 'stop', isolates: true }], 'lesson');
+  expect(followRequests(inLesson, [], 'mine').own).toEqual(own);
+  expect(followRequests(inLesson, [], 'other')).toEqual({ own: NOTHING_OPENED, overrides: {}, runId: 'other' });
+});
 
 describe('the dock', () => {
   test('shows one tab at a time in a short window, and closes with its last tab', () => {

@@ -63,7 +63,7 @@ export function Sidebar({ layout }: { readonly layout: DesktopLayout }) {
           </Area>
         )}
         {hasLog && card !== 'none' && place !== 'below' && (
-          <Area region="needed" className={styles.quorum} data-maximizable="quorum">
+          <Area region="quorumCard" className={styles.quorum} data-maximizable="quorum">
             {!hasChanges && <QuorumStatus />}
             <div className={styles.legend}>{!isSimplified(drawn) && <Legend />}</div>
             {hasChanges && <Changes />}

@@ -35,7 +35,7 @@ export function InlineView({ view, cluster, hasChoice }: InlineViewProps) {
     ...workbench.tabs,
     log: log.title,
     store: workbench.store,
-    needed: workbench.quorumCard,
+    quorumCard: workbench.quorumCard,
   };
   return (
     <ViewChoice
@@ -61,7 +61,7 @@ export function InlineView({ view, cluster, hasChoice }: InlineViewProps) {
 function contentOf(view: InlineViewId): ReactNode {
   if (view === 'log') return <ReplicatedLog form="bare" />;
   if (view === 'store') return <InlineStore />;
-  if (view === 'needed') return <QuorumStatus />;
+  if (view === 'quorumCard') return <QuorumStatus />;
   if (view === 'console') return <Console form="touch" />;
   if (isPanel(view)) return <LazyPanel panel={view} />;
   return view === 'timeline' ? <TimelineBar form="tall" /> : <LazyView view={view} />;
