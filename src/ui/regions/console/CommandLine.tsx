@@ -115,7 +115,7 @@ export function CommandLine({
           label={messages.console.input(name)}
           above={open && tab.begun !== '' ? pendingLinesId : undefined}
           placeholder={placeholder()}
-          onOpen={() => store.getState().setOpen(true)}
+          onOpen={() => open || store.getState().setOpen(true)}
           suggestsOnTab={open}
         />
         {!hasNoteRow && noteText}

@@ -110,7 +110,9 @@ export function useLineEditor(options: LineEditorOptions): LineEditor {
   }, [input]);
 
   function trackSelection(next: EditableLine): void {
-    setSelection(next.from < next.text.length ? next : undefined);
+    if (next.from < next.text.length) setSelection(next);
+    // React may render once more to find that a state is unchanged.
+    else if (selection !== undefined) setSelection(undefined);
   }
 
   function write(next: EditableLine): void {
