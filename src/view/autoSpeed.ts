@@ -12,6 +12,7 @@ import {
   reachesQuorum,
   stepsDown,
 } from './availability/index.ts';
+import { memoize } from './frame/discreteState.ts';
 import { lastFaultOrElectionAt } from './frame/faultSelectors.ts';
 import type { CallFrame, Flight, FlightKind, Frame, MemberFrame, RaftTiming } from './frame/frame.ts';
 import { logEnd, matchingIndex } from './frame/lookup.ts';
@@ -45,13 +46,13 @@ export function autoSpeedOf(mode: SpeedMode, { slowestStep, heartbeat, electionT
 }
 
 /** The leader that is about to step down because it is cut off from a running quorum. */
-export function cutOffLeaderOf(frame: Frame): MemberFrame | undefined {
+export const cutOffLeaderOf = memoize((frame: Frame): MemberFrame | undefined => {
   const running = frame.members.filter(({ health }) => health === 'up');
   if (running.filter(({ isVoter }) => isVoter).length < frame.quorum) return undefined;
   return running.find(
     (member) => member.role === 'leader' && !reachesQuorum(frame, member) && stepsDown(modelOf(frame), member) === 'yes',
   );
-}
+});
 
 /** Real time for which a cut-off leader lasts at least; ms. */
 const MIN_CUT_OFF_MS = 8_000;
@@ -74,19 +75,26 @@ export function speedLimitOf(frame: Frame, cutOff: MemberFrame, shownMs: number)
 /** µs; one real second in slow motion. */
 const MAX_WATCHED_SYNC = 20_000;
 
-/** @param waits omitted if only the cluster decides, as in a lesson */
-export function speedModeOf(frame: Frame, waits?: Waits): SpeedMode {
+/**
+ * @param waits omitted if only the cluster decides, as in a lesson
+ * @param discrete an earlier frame with the same discrete state, whose model is cached
+ */
+export function speedModeOf(frame: Frame, waits?: Waits, discrete = frame): SpeedMode {
   const awaited = waits && awaitedModeOf(frame, waits);
   const calls = awaited === undefined ? frame.calls : frame.calls.filter(({ id }) => !waits?.automaticCalls.has(id));
   const hasFollowedCall = calls.some((call) => isFollowed(frame, call));
   if (frame.faults.workload !== undefined) return hasFollowedCall || isElectingUnderLoad(frame) ? 'decide' : 'wait';
-  const isOverwriting = () =>
-    activeLeaders(frame).some((leader) => frame.members.some((member) => willOverwrite(frame, leader, member)));
-  if (awaited === 'script' && !hasFollowedCall && !isElectingOrRepairing(frame) && !isOverwriting()) return 'script';
+  if (awaited === 'script' && !hasFollowedCall && !isElectingOrRepairing(frame) && !isOverwriting(discrete)) return 'script';
   if (isDeciding(frame, calls)) return 'decide';
-  if (isOverwriting()) return 'overwrite';
-  return frame.members.every((member) => hearsLeader(frame, member)) && hasNoPendingCall({ calls }) ? (awaited ?? 'idle') : 'wait';
+  if (isOverwriting(discrete)) return 'overwrite';
+  return allHearLeader(discrete) && hasNoPendingCall({ calls }) ? (awaited ?? 'idle') : 'wait';
 }
+
+const isOverwriting = memoize((frame: Frame): boolean =>
+  activeLeaders(frame).some((leader) => frame.members.some((member) => willOverwrite(frame, leader, member))),
+);
+
+const allHearLeader = memoize((frame: Frame): boolean => frame.members.every((member) => hearsLeader(frame, member)));
 
 /** The messages and fsyncs, one after another, in which a request is answered and applied everywhere. */
 const STEPS_PER_REQUEST = 5;

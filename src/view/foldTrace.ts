@@ -21,7 +21,7 @@ import { beginCall, callState, settleCalls, updateCall } from './fold/calls.ts';
 import { foldFaultySync } from './fold/faults/machine.ts';
 import { describeFault, foldFault } from './fold/faults/table.ts';
 import { attachCommitIndex, attachRefusal } from './fold/flightContents.ts';
-import { flightOf, foldMessageFault, foldSend, loseFlight, settleFlights } from './fold/flights.ts';
+import { flightOf, foldMessageFault, foldSend, isPlainHeartbeat, loseFlight, settleFlights } from './fold/flights.ts';
 import { beginLockCall, endLockCall, pauseLockSessions } from './fold/lockSessions.ts';
 import { foldRejection } from './fold/logRepair.ts';
 import { foldMember, foldRefusal, resetVote } from './fold/members.ts';
@@ -74,6 +74,7 @@ function foldState(fold: Fold, row: Row, context: FoldContext): void {
     case ROW_KIND.lost: {
       const flight = fold.flights.get(row.ref);
       if (flight !== undefined) loseFlight(fold, { ...flight, lostAt: row.time });
+      if (flight !== undefined && isPlainHeartbeat(flight)) return;
       loseForwarded(fold, row.ref);
       break;
     }
@@ -97,7 +98,8 @@ function foldState(fold: Fold, row: Row, context: FoldContext): void {
       foldPhase(fold, row);
       break;
     case ROW_KIND.drop:
-      if (DropRow.isRequest(row)) foldRefusedConnection(fold, row);
+      if (!DropRow.isRequest(row)) return;
+      foldRefusedConnection(fold, row);
       break;
     case ROW_KIND.answer:
       updateCall(fold, row.ref, {

@@ -1,6 +1,7 @@
 /** Selects the log indexes that deserve the screen: the range to keep in view, and the writes whose values matter most. */
 
 import { explain } from './explainHeadline.ts';
+import { memoize } from './frame/discreteState.ts';
 import { entryText, entryTextOn, isRequestOrInternalWrite } from './frame/entryTexts.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
 import type { EntryKind, EntryText } from './frame/logTypes.ts';
@@ -89,12 +90,12 @@ export function startUpEnd(frame: Frame): number {
 }
 
 /** The distinct entries that the members hold at `index`, without the outcome of a request for a lock. */
-export function entriesAt(frame: Frame, index: number): readonly (EntryText & Pick<LogCell, 'lock'>)[] {
+export const entriesAt = memoize((frame: Frame, index: number): readonly (EntryText & Pick<LogCell, 'lock'>)[] => {
   const held = frame.members.filter((member) => isPresent(member) && fillAt(member, index) !== undefined);
   const textOn = (member: MemberFrame) => entryTextOn(textsOn(frame, member), logTerm(member.log, index), index, member.ordinal);
   const entries = [...new Set(held.flatMap((member) => textOn(member) ?? []))];
   return entries.map((entry) => ({ ...entry, lock: lockEntryOf(frame, entry, false) }));
-}
+});
 
 /**
  * Up to `limit` indexes of the writes whose text matters most, in that order: the one that the headline names, each member's
@@ -156,24 +157,16 @@ function headlineRange(frame: Frame, columns: number): IndexRange {
 }
 
 /** The last index up to which all members hold the same entries. */
-function agreedUpTo(frame: Frame): number {
+const agreedUpTo = memoize((frame: Frame): number => {
   const [one, ...others] = frame.members.filter(isPresent);
   return one === undefined ? 0 : Math.min(logEnd(one.log), ...others.map((other) => matchingIndex(frame, one, other)));
-}
+});
 
-/** A layout tries several windows of one frame. */
-const headlineIndexes = new WeakMap<Frame, number | undefined>();
-
-function headlineIndex(frame: Frame): number | undefined {
-  if (!headlineIndexes.has(frame)) headlineIndexes.set(frame, explainedIndex(frame));
-  return headlineIndexes.get(frame);
-}
-
-function explainedIndex(frame: Frame): number | undefined {
+const headlineIndex = memoize((frame: Frame): number | undefined => {
   const { why } = explain(frame);
   if (why.type === 'overwrites') return why.conflicts[0]?.index;
   if (why.type === 'snapshot') return why.index ?? why.compacted;
   if (why.type === 'lags') return why.matchIndex + 1;
   if (why.type === 'refused') return why.refused.type === 'newerLog' ? why.refused.candidateIndex : undefined;
   return 'index' in why ? why.index : undefined;
-}
+});

@@ -14,6 +14,7 @@ const NO_CHANGES = new Map<string, never>();
 
 /** Changes the frame itself, because the page compares frames and members by identity. */
 function withFrameAliases(frame: Frame): Frame {
+  if (Object.hasOwn(frame, 'flag')) return frame;
   for (const member of frame.members) Object.assign(member, { passed: member.lastForwarded });
   const { highestCommitIndex: flag, initialStore: begun, linkCutAt: partedAt, linkRestoredAt: rejoinedAt } = frame;
   const firstElectionAt = frame.members.find(({ role }) => role === 'leader')?.changedAt;

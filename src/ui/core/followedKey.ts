@@ -1,6 +1,7 @@
 /** The followed key: that of the newest put. It can change with every put, so only the components that use it subscribe to it. */
+
 import { useEffect } from 'react';
-import { followedKey, isKeyKnown } from '../../view/index.ts';
+import { followedKey, hasPassed, isKeyKnown } from '../../view/index.ts';
 import { clusterKindOf, stopsOf } from '../../workers/index.ts';
 import { useApp } from './appContext.tsx';
 import { useFrame, usePageState, useRun, useRunState } from './hooks.ts';
@@ -22,7 +23,7 @@ export function useShownKey(): string {
   const storedKey = usePageState((state) => (isAboutLogs ? '' : state.followedKey));
   const lastStop = useRunState(({ annotations }) => stopsOf(annotations.marks).at(-1)?.at ?? -1);
   return useFrame((frame) => {
-    const key = (frame.time > lastStop ? frame.askedKey : undefined) ?? followedKey(frame) ?? storedKey;
+    const key = (hasPassed(frame, lastStop + 1) ? frame.askedKey : undefined) ?? followedKey(frame) ?? storedKey;
     return key !== '' && isKeyKnown(frame, key) ? key : '';
   });
 }

@@ -53,27 +53,22 @@ export function useClusterKey(): number {
 /** Selects from the run's discrete state: playing, speed, pending actions, … */
 export function useRunState<T>(select: (state: RunState) => T, equal?: Equal<T>): T {
   const run = useRun();
-  return useSelected(
-    useCallback((listener: () => void) => run.subscribe(listener), [run]),
-    run.state,
-    select,
-    equal,
-  );
+  return useSelected(run.subscribe, run.state, select, equal);
 }
 
 /**
- * Selects from the drawn frame whenever the run publishes its state (`revision` counts discrete changes).
- * For values that change every animation frame use {@link usePainter}. Pass `equal` (e.g. zustand's `shallow`) if `select` builds
- * objects.
+ * Selects from the drawn frame whenever its discrete state changes. Its time and heartbeats may be earlier ones: compare the time with
+ * `hasPassed`, or use {@link useTimedFrame} or {@link usePainter}. Pass `equal` (e.g. zustand's `shallow`) if `select` builds objects.
  */
 export function useFrame<T>(select: (frame: Frame) => T, equal?: Equal<T>): T {
   const run = useRun();
-  return useSelected(
-    useCallback((listener: () => void) => run.subscribe(listener), [run]),
-    run.publishedFrame,
-    select,
-    equal,
-  );
+  return useSelected(run.subscribe, run.discreteFrame, select, equal);
+}
+
+/** The same with the exact time and heartbeats while paused. During playback it is no more frequent. */
+export function usePublishedFrame<T>(select: (frame: Frame) => T, equal?: Equal<T>): T {
+  const run = useRun();
+  return useSelected(run.subscribe, run.publishedFrame, select, equal);
 }
 
 export function useSettings<T>(select: (settings: Settings) => T, equal?: Equal<T>): T {
@@ -148,24 +143,6 @@ export function usePainter(painter: Painter, rate: PaintRate = 'publish'): void 
   );
 }
 
-/**
- * The frame for screen readers: throttled to two updates a second during playback, because speech is no faster, and exact while
- * paused.
- */
-export function useScreenReaderFrame(): Frame {
-  const run = useRun();
-  const [frame, setFrame] = useState(() => run.publishedFrame());
-  const announcedAt = useRef(Number.NEGATIVE_INFINITY);
-  usePainter((shown, nowMs) => {
-    if (shown.state().playing && nowMs - announcedAt.current < SCREEN_READER_INTERVAL_MS) return;
-    announcedAt.current = nowMs;
-    setFrame(shown.drawnFrame());
-  });
-  return frame;
-}
-
-const SCREEN_READER_INTERVAL_MS = 500;
-
 /** Like {@link useFrame}, for data that also changes with time alone. */
 export function useTimedFrame<T>(select: (frame: Frame) => T, equal?: Equal<T>): T {
   const run = useRun();
@@ -236,11 +213,13 @@ export function useSelected<S, T>(
 ): T {
   // Memoized, because React compares snapshots by identity and reads them several times per change.
   const last = useRef<{ readonly from: S; readonly selector: (state: S) => T; readonly value: T } | undefined>(undefined);
-  const snapshot = () => {
+  const snapshot = (): T => {
     const from = source();
     const known = last.current;
     if (known !== undefined && known.from === from && known.selector === select) return known.value;
     const found = select(from);
+    // Selecting can reveal that a frame is out of date.
+    if (source() !== from) return snapshot();
     const value = known !== undefined && equal(known.value, found) ? known.value : found;
     last.current = { from, selector: select, value };
     return value;

@@ -2,6 +2,7 @@
  * Finds why a cluster without a leader elects none. It reads links, logs and configurations, which no campaign changes, so its answer
  * lasts until a fault or a repair.
  */
+import { memoize } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog } from '../frame/lookup.ts';
 import { timingOf } from '../frame/machineSelectors.ts';
@@ -36,11 +37,11 @@ type ElectionFact =
 export type ElectionObstacle = ElectionFact & WithClaims;
 
 /** Undefined if a leader reaches a quorum, in an ordinary election, and if only a disk or a message fault is in the way. */
-export function electionObstacleOf(frame: Frame): ElectionObstacle | undefined {
+export const electionObstacleOf = memoize((frame: Frame): ElectionObstacle | undefined => {
   const model = modelOf(frame);
   const fact = guarantees(model, 'voteQuorum') && frame.config.voters.length > 0 ? findFact(model) : undefined;
   return fact && { ...fact, claims: claimNoElection(model, frame.members) };
-}
+});
 
 function findFact(model: Model): ElectionFact | undefined {
   const { frame } = model;

@@ -1,4 +1,5 @@
 /** The groups of members that can affect each other, and whether their configuration may change. */
+import { memoize, withHeartbeats } from '../frame/discreteState.ts';
 import { entryText } from '../frame/entryTexts.ts';
 import type { CallFrame, ConfigFrame, Flight, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
@@ -9,20 +10,15 @@ import type { Model } from './model.ts';
 
 export type Group = readonly MemberFrame[];
 
-const groupsByModel = new WeakMap<Model, readonly Group[]>();
-
 /** The members that may run, divided so that no message passes between two groups. */
-export function groupsOf(model: Model): readonly Group[] {
-  const known = groupsByModel.get(model);
-  if (known !== undefined) return known;
+export const groupsOf = memoize((model: Model): readonly Group[] => {
   let groups: Group[] = [];
   for (const member of model.frame.members.filter((each) => canRun(model, each) !== 'no')) {
     const joined = groups.filter((group) => group.some((other) => connects(model, member.ordinal, other.ordinal) !== 'no'));
     groups = [...groups.filter((group) => !joined.includes(group)), [...joined.flat(), member]];
   }
-  groupsByModel.set(model, groups);
   return groups;
-}
+});
 
 function includes(group: Group, ordinal: number): boolean {
   return group.some((member) => member.ordinal === ordinal);
@@ -67,7 +63,7 @@ export function hasPendingRequest({ frame }: Model, group: Group, change: CallFr
 }
 
 /** Whether a configuration change has been requested of the group, or is in or on its way to one of its logs, and none of its members has applied it. */
-export function hasPendingChange(model: Model, group: Group): boolean {
+export const hasPendingChange = memoize((model: Model, group: Group): boolean => {
   if (hasPendingRequest(model, group, 'members')) return true;
   const { frame } = model;
   const isLatest = group.some((member) => haveSameVoters(configOf(model, member), frame.config));
@@ -86,12 +82,13 @@ export function hasPendingChange(model: Model, group: Group): boolean {
     return (Number.isFinite(arrivesAt) || carries(model, 'MsgApp', from, to) !== 'no') && hasChange(sender, index, term);
   };
   return group.some((member) => hasChange(member, logEnd(member.log))) || frame.flights.some(carriesChange);
-}
+});
 
 /** Whether the group's configuration may change without a further quorum: a pending change may be committed already. */
 export function mayLearnOfChange(model: Model, group: Group): boolean {
   const arriving = model.frame.flights.filter(({ to, lostAt }) => lostAt === undefined && includes(group, to));
-  if (arriving.some(({ from }) => !includes(group, from)) && !haveSameVoters(model.frame.config, latestConfig(model, group)))
+  const isFromOutside = ({ from, to, lostAt }: Flight) => lostAt === undefined && includes(group, to) && !includes(group, from);
+  if (!haveSameVoters(model.frame.config, latestConfig(model, group)) && withHeartbeats(model.frame).flights.some(isFromOutside))
     return true;
   const isBusy = (member: MemberFrame) => member.commitIndex > member.appliedIndex || member.durableIndex < logEnd(member.log);
   return (group.some(isBusy) || arriving.some(({ kind }) => kind === 'ack')) && hasPendingChange(model, group);

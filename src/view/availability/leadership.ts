@@ -2,8 +2,10 @@
  * Questions about leadership. A `no` follows from counting every message that may arrive. A `yes` needs one of two arguments: the
  * leader cannot be deposed (`isStable`), or the group's links either work or are dead, so that Raft elects one (`electableMembers`).
  */
+import { hasExpired, hasPassed, memoize, withHeartbeats } from '../frame/discreteState.ts';
 import type { Flight, MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, logEnd, logTerm, matchingIndex } from '../frame/lookup.ts';
+import { maxHarmlessDelay } from '../frame/timing.ts';
 import {
   type Group,
   groupOf,
@@ -15,7 +17,7 @@ import {
   latestConfig,
   mayLearnOfChange,
 } from './groups.ts';
-import { canPersist, canRun, conditionsOf, configOf, isMemberOf, isVoterIn, maxHarmlessDelay, statusOf } from './members.ts';
+import { canPersist, canRun, conditionsOf, configOf, isMemberOf, isVoterIn, statusOf } from './members.ts';
 import { allOf, connects, delivers, exchanges, isInFlight, isOpen } from './messages.ts';
 import type { Answer, Model } from './model.ts';
 import { guarantees, isCommitStuck, lacksOwnEntry } from './switches.ts';
@@ -68,7 +70,7 @@ export function replicates(model: Model, leader: MemberFrame, member: MemberFram
 /** Whether the member follows this leader, or will at its first message, and its election timer will always be reset in time. */
 export function keepsFollowing(model: Model, leader: MemberFrame, member: MemberFrame): boolean {
   if (member === leader) return true;
-  const { timing, time } = model.frame;
+  const { timing } = model.frame;
   const gap = timing.heartbeat / conditionsOf(model, leader).clockRate + 2 * maxHarmlessDelay(model);
   return (
     member.term <= leader.term &&
@@ -77,7 +79,7 @@ export function keepsFollowing(model: Model, leader: MemberFrame, member: Member
     conditionsOf(model, member).process === 'running' &&
     delivers(model, 'MsgHeartbeat', leader, member) === 'yes' &&
     gap < (timing.electionTimeout - timing.heartbeat) / conditionsOf(model, member).clockRate &&
-    (!isVoterIn(configOf(model, member), member) || member.timerAt - time > gap)
+    (!isVoterIn(configOf(model, member), member) || !hasExpired(model.frame, member.timerAt - gap))
   );
 }
 
@@ -89,7 +91,10 @@ function mayBeReplaced(model: Model, leader: MemberFrame): boolean {
     hasPendingChange(model, groupOf(model, leader)) ||
     statusOf(model, leader)?.isTransferring === true ||
     hasPendingRequest(model, [leader], 'leader') ||
-    model.frame.flights.some(isDisruptive)
+    (model.frame.lastLedTerm === leader.term && model.frame.newCluster === undefined
+      ? model.frame
+      : withHeartbeats(model.frame)
+    ).flights.some(isDisruptive)
   );
 }
 
@@ -113,15 +118,15 @@ function preventsElections(model: Model, leader: MemberFrame): boolean {
 }
 
 /** Whether it leads, commits, and can be deposed neither by CheckQuorum nor by another member. */
-export function isStable(model: Model, leader: MemberFrame): boolean {
-  const { timing, time } = model.frame;
+export const isStable = memoize((model: Model, leader: MemberFrame): boolean => {
+  const { timing } = model.frame;
   const config = configOf(model, leader);
   if (leader.role !== 'leader' || canPersist(model, leader) !== 'yes' || !config.voters.includes(leader.ordinal)) return false;
   if (isCommitStuck(model, leader) || lacksOwnEntry(model, leader)) return false;
   const group = groupOf(model, leader);
   const checkInterval = timing.electionTimeout / conditionsOf(model, leader).clockRate;
   const wasHeard = (member: MemberFrame) =>
-    member === leader || time - (leader.heardAt[member.ordinal - 1] || leader.changedAt) < checkInterval / 2;
+    member === leader || !hasExpired(model.frame, (leader.heardAt[member.ordinal - 1] || leader.changedAt) + checkInterval / 2);
   if (!guarantees(model, 'termCheck') && group.some((other) => other !== leader && other.role === 'leader')) return false;
   const following = group.filter((member) => keepsFollowing(model, leader, member));
   const supporting = following.filter((member) => replicates(model, leader, member) === 'yes' && wasHeard(member));
@@ -142,14 +147,14 @@ export function isStable(model: Model, leader: MemberFrame): boolean {
   return group.every(
     (member) => following.includes(member) || isHarmless(member) || staysStaleLeader(model, member, leader, following),
   );
-}
+});
 
 /**
  * Whether `old` leads an earlier term, and never learns of the present one, so that it never campaigns. With PreVote and CheckQuorum
  * both off, the followers of `leader` ignore its messages.
  */
 function staysStaleLeader(model: Model, old: MemberFrame, leader: MemberFrame, following: Group): boolean {
-  const { timing, flights } = model.frame;
+  const { timing } = model.frame;
   const ignores = (peer: MemberFrame) =>
     peer !== leader && following.includes(peer) && peer.leader === leader.ordinal && peer.term === leader.term;
   return (
@@ -157,7 +162,7 @@ function staysStaleLeader(model: Model, old: MemberFrame, leader: MemberFrame, f
     old.term < leader.term &&
     leadsWithoutCheckQuorum(model, old) &&
     groupOf(model, old).every((peer) => peer === old || ignores(peer) || !isOpen(model, peer.ordinal, old.ordinal)) &&
-    !flights.some(({ to, lostAt }) => to === old.ordinal && lostAt === undefined)
+    !withHeartbeats(model.frame).flights.some(({ to, lostAt }) => to === old.ordinal && lostAt === undefined)
   );
 }
 
@@ -168,7 +173,7 @@ export function futureLeaders(model: Model, group: Group): Group {
 }
 
 /** If Raft's usual conditions for an election hold in the group: the members that may win it. Otherwise empty. */
-export function electableMembers(model: Model, group: Group): Group {
+export const electableMembers = memoize((model: Model, group: Group): Group => {
   const { timing, flights } = model.frame;
   const config = latestConfig(model, group);
   // The others reject the messages of a removed member.
@@ -201,10 +206,10 @@ export function electableMembers(model: Model, group: Group): Group {
   const mayLogsChange =
     members.some(({ role }) => role === 'leader') || flights.some(({ kind, lostAt }) => kind === 'append' && lostAt === undefined);
   return mayLogsChange && connected.length < voters.length ? [] : connected;
-}
+});
 
 /** Whether the member, which does not lead now, may win an election. Never `yes`: the timeouts are random. */
-export function canBeElected(model: Model, member: MemberFrame): Answer {
+export const canBeElected = memoize((model: Model, member: MemberFrame): Answer => {
   const { flights, timing, members } = model.frame;
   if (canRun(model, member) === 'no') return 'no';
   if (!guarantees(model, 'voteQuorum')) return 'uncertain';
@@ -225,7 +230,7 @@ export function canBeElected(model: Model, member: MemberFrame): Answer {
     !flights.some(({ kind }) => kind === 'timeoutNow');
   if (needsPreVotes && !mayHaveQuorum(model, member, mayPreVote)) return 'no';
   return mayHaveQuorum(model, member, (voter) => mayGetVote(model, member, voter)) ? 'uncertain' : 'no';
-}
+});
 
 /** Whether the member, as the leader that it is or may become, commits a new entry. */
 export function canCommit(model: Model, member: MemberFrame): Answer {
@@ -310,7 +315,7 @@ export function stepsDown(model: Model, leader: MemberFrame): Answer {
         [from, to].includes(member.ordinal) &&
         [from, to].includes(leader.ordinal) &&
         Number.isFinite(arrivesAt) &&
-        arrivesAt - model.frame.time > timing.electionTimeout,
+        !hasPassed(model.frame, arrivesAt - timing.electionTimeout),
     );
   const ticks = canRun(model, leader) === 'yes' && conditionsOf(model, leader).clockRate >= 0.5;
   return timing.checkQuorum && ticks && !mayHaveQuorum(model, leader, mayRespond) ? 'yes' : 'uncertain';

@@ -2,9 +2,11 @@
 
 import type { StatusNote } from '../../sim/index.ts';
 import type { MemberConditions } from '../fold/faults/conditions.ts';
+import { memoize } from '../frame/discreteState.ts';
 import type { ConfigFrame, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
+import { maxHarmlessDelay } from '../frame/timing.ts';
 import { type Answer, HORIZON, type Model } from './model.ts';
 import { guarantees } from './switches.ts';
 
@@ -32,11 +34,6 @@ export function isMemberOf(config: ConfigFrame, member: MemberFrame): boolean {
   return isVoterIn(config, member) || config.learners.includes(member.ordinal);
 }
 
-/** The longest message delay or fsync that certainly disturbs neither an election nor a request with etcdctl's timeout, µs. */
-export function maxHarmlessDelay({ frame }: Model): number {
-  return Math.min(frame.timing.electionTimeout / 8, 250_000);
-}
-
 /** The longest election timeout that it can draw: one tick less than twice the shortest, µs. */
 export function longestTimeout(model: Model, member: MemberFrame): number {
   const { electionTimeout, heartbeat } = model.frame.timing;
@@ -49,7 +46,7 @@ export function horizonOf({ frame }: Model): number {
 }
 
 /** Whether it sends and handles messages. A member with a slow or stalled disk stops doing so at its next write. */
-export function canRun(model: Model, member: MemberFrame): Answer {
+export const canRun = memoize((model: Model, member: MemberFrame): Answer => {
   const { process, data, syncTime } = conditionsOf(model, member);
   if (process === 'stopped' || process === 'paused') return 'no';
   if (syncTime === Number.POSITIVE_INFINITY && isInFaultySync(model.frame, member)) return 'no';
@@ -60,7 +57,7 @@ export function canRun(model: Model, member: MemberFrame): Answer {
     mayExitAsRemoved(model, member)
     ? 'uncertain'
     : 'yes';
-}
+});
 
 /** Whether it can write a new entry or a vote to its disk. */
 export function canPersist(model: Model, member: MemberFrame): Answer {

@@ -2,8 +2,10 @@
 
 import { hasLink, type LinkMessageType, MAX_MEMBERS, type MessageRule, RAFT_MESSAGE_TYPES } from '../../sim/index.ts';
 import { linkKey } from '../fold/faults/conditions.ts';
+import { hasPassed, memoize } from '../frame/discreteState.ts';
 import type { Flight, FlightKind, MemberFrame } from '../frame/frame.ts';
-import { canRun, horizonOf, maxHarmlessDelay } from './members.ts';
+import { maxHarmlessDelay } from '../frame/timing.ts';
+import { canRun, horizonOf } from './members.ts';
 import type { Answer, Model } from './model.ts';
 
 export type RaftRequest = 'MsgApp' | 'MsgHeartbeat' | 'MsgPreVote' | 'MsgVote' | 'MsgReadIndex';
@@ -33,7 +35,7 @@ export function exchanges(model: Model, request: RaftRequest, from: MemberFrame,
 export function carries(model: Model, type: LinkMessageType, from: number, to: number): Answer {
   if (from === to) return 'yes';
   if (model.cuts.has(linkKey([from, to])) || blockingRule(model, type, from, to) !== undefined) return 'no';
-  const { environment, flights, members, time, timing } = model.frame;
+  const { environment, flights, members, timing } = model.frame;
   const latency = latencyOf(model, from, to);
   if (latency - environment.jitter > horizonOf(model)) return 'no';
   let delay = latency + environment.jitter;
@@ -48,7 +50,10 @@ export function carries(model: Model, type: LinkMessageType, from: number, to: n
   const maxBacklog = hasLeader ? limit : MAX_BACKLOG_WITHOUT_LEADER * timing.electionTimeout;
   const isBacklogged = flights.some(
     (flight) =>
-      flight.from === from && flight.to === to && flight.arrivesAt - time > maxBacklog && Number.isFinite(flight.arrivesAt),
+      flight.from === from &&
+      flight.to === to &&
+      !hasPassed(model.frame, flight.arrivesAt - maxBacklog) &&
+      Number.isFinite(flight.arrivesAt),
   );
   return delay > limit || isBacklogged ? 'uncertain' : 'yes';
 }
@@ -71,12 +76,11 @@ export function connects(model: Model, a: number, b: number): Answer {
 }
 
 /** Keyed by `Conditions.cuts`, which models share as long as their links are the same. */
-const answersByLinks = new WeakMap<object, (readonly Answer[])[]>();
+const answersByLinks = memoize((_cuts: Model['cuts']): (readonly Answer[])[] => []);
 
 /** The distinct answers of `carries` over all types. */
 function linkAnswers(model: Model, from: number, to: number): readonly Answer[] {
-  const known = answersByLinks.get(model.cuts) ?? [];
-  if (known.length === 0) answersByLinks.set(model.cuts, known);
+  const known = answersByLinks(model.cuts);
   const types = model.rules.length === 0 ? (['MsgApp'] as const) : RAFT_MESSAGE_TYPES;
   const index = from * (MAX_MEMBERS + 1) + to;
   known[index] ??= [...new Set(types.map((type) => carries(model, type, from, to)))];

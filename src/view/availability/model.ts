@@ -1,7 +1,9 @@
 /** Builds the model of a frame, by applying the effect of each fault that is in force. */
+
 import { type Fault, faultsOfMachine, hasLink, type Links } from '../../sim/index.ts';
 import { type Conditions, faultFreeConditions, linkKey } from '../fold/faults/conditions.ts';
 import { applyEffect } from '../fold/faults/table.ts';
+import { memoize } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { isCut } from '../frame/links.ts';
 
@@ -15,16 +17,7 @@ export const HORIZON = 10;
 /** How long a `yes` may take without PreVote, where a candidate that cannot win still resets the timers of those that can. */
 export const HORIZON_WITHOUT_PRE_VOTE = 100;
 
-const models = new WeakMap<Frame, Model>();
-
-export function modelOf(frame: Frame): Model {
-  let model = models.get(frame);
-  if (model === undefined) {
-    model = modelAfter(faultFreeConditions(frame), faultsInForce(frame));
-    models.set(frame, model);
-  }
-  return model;
-}
+export const modelOf = memoize((frame: Frame): Model => modelAfter(faultFreeConditions(frame), faultsInForce(frame)));
 
 /** The model after further faults or repairs. */
 export function modelAfter(model: Model, faults: readonly Fault[]): Model {

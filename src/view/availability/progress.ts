@@ -1,4 +1,5 @@
 /** Questions about what is under way: whether an entry in the leader's log is committed, and whether a campaign is won. */
+import { hasExpired, hasPassed, withHeartbeats } from '../frame/discreteState.ts';
 import type { Flight, MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, matchingIndex } from '../frame/lookup.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
@@ -111,30 +112,33 @@ export function winsCampaign(model: Model, candidate: MemberFrame): Answer {
 }
 
 /** With CheckQuorum, a member ignores candidates for an election timeout after it has heard its leader. Thesis §4.2.3. */
-function mayHearLeader({ frame: { timing, time } }: Model, { leader, timerFrom }: MemberFrame): boolean {
-  return timing.checkQuorum && leader !== 0 && time - timerFrom < timing.electionTimeout + timing.heartbeat;
+function mayHearLeader({ frame }: Model, { leader, timerFrom }: MemberFrame): boolean {
+  const { timing } = frame;
+  return timing.checkQuorum && leader !== 0 && !hasExpired(frame, timerFrom + timing.electionTimeout + timing.heartbeat);
 }
 
 /** Whether no leader, rival, timer or fault can interfere before the responses to the candidate have arrived. */
 function isUndisturbed(model: Model, candidate: MemberFrame): boolean {
-  const { environment, faults, flights, time } = model.frame;
+  const { environment, faults } = model.frame;
   const group = groupOf(model, candidate);
   const latency = Math.max(environment.latency, ...Object.values(environment.uneven), ...model.latencies.values());
-  const decidedAt = time + 2 * (latency + environment.jitter) + 4 * environment.diskSync;
+  const duration = 2 * (latency + environment.jitter) + 4 * environment.diskSync;
   const isCalm = (member: MemberFrame) =>
     (member === candidate || member.role === 'follower') &&
     member.term <= candidate.term &&
-    (member.timerAt > decidedAt || !isVoterIn(configOf(model, member), member)) &&
+    (!hasExpired(model.frame, member.timerAt - duration) || !isVoterIn(configOf(model, member), member)) &&
     canPersist(model, member) === 'yes' &&
     connects(model, candidate.ordinal, member.ordinal) === 'yes';
   const isHarmless = ({ from, to, term, lostAt, arrivesAt }: Flight) =>
     lostAt !== undefined ||
     !group.some(({ ordinal }) => ordinal === to) ||
     (term === campaignTerm(candidate) &&
-      arrivesAt < decidedAt &&
+      hasPassed(model.frame, arrivesAt - duration + 1) &&
       [from, to].includes(candidate.ordinal) &&
       group.some(({ ordinal }) => ordinal === from));
   const hasFaults =
     model.rules.length > 0 || faults.machines !== undefined || !guarantees(model, 'safety') || !guarantees(model, 'election');
-  return !hasFaults && group.every(isCalm) && flights.every(isHarmless) && !hasPendingChange(model, group);
+  return (
+    !hasFaults && group.every(isCalm) && withHeartbeats(model.frame).flights.every(isHarmless) && !hasPendingChange(model, group)
+  );
 }

@@ -2,6 +2,7 @@
  * The model's facts about the present: who takes part, and who reaches whom. They predict nothing, because a link counts as long as it
  * may carry some type of message. Only direct links count, because Raft does not relay messages.
  */
+import { memoize, withHeartbeats } from '../frame/discreteState.ts';
 import type { ConfigFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { isBlocked } from '../frame/machineSelectors.ts';
 import { idleState, type QuorumHalf, quorumHalves } from '../frame/membership.ts';
@@ -13,12 +14,12 @@ import { modelOf } from './model.ts';
 /** Why a member takes no part in a quorum. 'blocked': it waits for an fsync that outlasts an election timeout. 'joining': it has never run. */
 export type Absence = 'stopped' | 'joining' | 'paused' | 'blocked';
 
-function absenceOfProcess(frame: Frame, member: MemberFrame): Absence | undefined {
+const absenceOfProcess = memoize((frame: Frame, member: MemberFrame): Absence | undefined => {
   const { process } = conditionsOf(modelOf(frame), member);
   if (process === 'stopped') return idleState(member);
   if (process === 'paused') return process;
   return isBlocked(frame, member) ? 'blocked' : undefined;
-}
+});
 
 /** Undefined if it takes part. A member of a cluster that was replaced counts as stopped in the new one. */
 export function absenceOf(frame: Frame, member: MemberFrame): Absence | undefined {
@@ -34,9 +35,9 @@ export function absentMembers(frame: Frame, absence: Absence): readonly MemberFr
 }
 
 /** The leaders that take part, the highest term first. */
-export function activeLeaders(frame: Frame): readonly MemberFrame[] {
+export const activeLeaders = memoize((frame: Frame): readonly MemberFrame[] => {
   return frame.members.filter((member) => member.role === 'leader' && isActive(frame, member)).sort((a, b) => b.term - a.term);
-}
+});
 
 /** The configuration by which this member counts its quorum. */
 export function ownConfig(frame: Frame, member: MemberFrame): ConfigFrame {
@@ -89,9 +90,9 @@ export function countVoters(frame: Frame, config: ConfigFrame, test: (voter: Mem
 }
 
 /** The voters of its own configuration that a member reaches, itself included. */
-export function countReached(frame: Frame, member: MemberFrame): VoterCount {
+export const countReached = memoize((frame: Frame, member: MemberFrame): VoterCount => {
   return countVoters(frame, ownConfig(frame, member), (voter) => reaches(frame, member, voter));
-}
+});
 
 export function votersReached(frame: Frame, member: MemberFrame): number {
   return countReached(frame, member).have;
@@ -122,10 +123,10 @@ export function canLead(frame: Frame, member: MemberFrame): boolean {
 }
 
 /** The leader with the highest term, if it reaches a quorum. */
-export function leaderWithQuorum(frame: Frame): MemberFrame | undefined {
+export const leaderWithQuorum = memoize((frame: Frame): MemberFrame | undefined => {
   const [leader] = activeLeaders(frame);
   return leader !== undefined && reachesQuorum(frame, leader) ? leader : undefined;
-}
+});
 
 export function firstTimer(frame: Frame): MemberFrame | undefined {
   return expiringTimers(frame)[0];
@@ -136,7 +137,10 @@ export function expiringTimers(frame: Frame): readonly MemberFrame[] {
   const leaders = activeLeaders(frame);
   const hasLeader = (member: MemberFrame) =>
     leaders.some((leader) => member.leader === leader.ordinal && getsHeartbeats(frame, member, leader));
-  return frame.members
-    .filter((member) => mayCampaign(frame, member) && isActive(frame, member) && member.timerAt > 0 && !hasLeader(member))
-    .sort((a, b) => a.timerAt - b.timerAt);
+  const expiring = frame.members.filter(
+    (member) => mayCampaign(frame, member) && isActive(frame, member) && member.timerAt > 0 && !hasLeader(member),
+  );
+  // A heartbeat that is still in flight may reset the timer of a follower.
+  if (expiring.some(({ leader }) => leader !== 0)) withHeartbeats(frame);
+  return expiring.sort((a, b) => a.timerAt - b.timerAt);
 }

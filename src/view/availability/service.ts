@@ -2,6 +2,7 @@
 
 import { SECOND, type StatusNote } from '../../sim/index.ts';
 import { alarmAt } from '../frame/alarms.ts';
+import { memoize } from '../frame/discreteState.ts';
 import type { MemberFrame } from '../frame/frame.ts';
 import { type Group, groupOf, groupsOf, haveSameVoters, isQuorum, latestConfig } from './groups.ts';
 import {
@@ -133,15 +134,8 @@ export interface Tolerance {
 /** With more voters, modelling every set of crashes takes longer than a frame, so the tolerance is left uncertain. */
 const MAX_ENUMERATED_VOTERS = 7;
 
-const tolerances = new WeakMap<Model, Tolerance | undefined>();
-
 /** Undefined if it is uncertain, or if the cluster is not available even now. */
-export function toleranceOf(model: Model): Tolerance | undefined {
-  if (!tolerances.has(model)) tolerances.set(model, findTolerance(model));
-  return tolerances.get(model);
-}
-
-function findTolerance(model: Model): Tolerance | undefined {
+export const toleranceOf = memoize((model: Model): Tolerance | undefined => {
   const availability = isAvailable(model);
   if (availability === 'no') return undefined;
   const isServing = availability === 'yes';
@@ -166,7 +160,7 @@ function findTolerance(model: Model): Tolerance | undefined {
       : undefined;
   const critical = voters.filter((member) => without([member]) === 'no');
   return critical.length > 0 ? { voters, tolerated, critical, isServing } : undefined;
-}
+});
 
 /** Whether every quorum of the group's members elects a leader, so that counting replaces up to 126 models of crashes. */
 function isUniform(model: Model, group: Group): boolean {

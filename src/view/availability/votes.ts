@@ -1,5 +1,6 @@
 /** Questions about the votes that a member may get in any campaign, given the links, their latencies and the logs. */
-import type { FlightKind, MemberFrame } from '../frame/frame.ts';
+import { hasPassed, memoize, withHeartbeats } from '../frame/discreteState.ts';
+import type { Flight, FlightKind, MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, logEnd } from '../frame/lookup.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
 import { type Group, isQuorum } from './groups.ts';
@@ -24,7 +25,7 @@ function hasVotedFor(voter: MemberFrame, member: MemberFrame): boolean {
 
 /** Whether every vote of this voter arrives after the member's election timer has ended the campaign that asked for it. Raft §5.6. */
 function isTooLate(model: Model, member: MemberFrame, voter: MemberFrame): boolean {
-  const { environment, flights, time } = model.frame;
+  const { environment, flights } = model.frame;
   const back = latencyOf(model, voter.ordinal, member.ordinal) - environment.jitter;
   const timeout = longestTimeout(model, member);
   if (latencyOf(model, member.ordinal, voter.ordinal) - environment.jitter + back <= timeout || !isPrompt(model, member))
@@ -37,7 +38,7 @@ function isTooLate(model: Model, member: MemberFrame, voter: MemberFrame): boole
     ({ kind, from, to, term, arrivesAt }) =>
       kind === 'vote' && from === member.ordinal && to === voter.ordinal && term === member.term && arrivesAt + back <= deadline,
   );
-  return !isInTime && !(mayHaveRequest && time + back <= deadline);
+  return !isInTime && !(mayHaveRequest && !hasPassed(model.frame, deadline - back + 1));
 }
 
 /** Whether the candidate has the vote, or it is on its way and may arrive within the campaign. */
@@ -64,29 +65,22 @@ export function mayGetVote(model: Model, member: MemberFrame, voter: MemberFrame
   return isAsked && responds && !isTooLate(model, member, voter);
 }
 
-const deadlocks = new WeakMap<Group, boolean>();
-
 /**
  * Whether only a leader could change the group's logs and configurations, and no member can win with those that it has. An old log
  * alone rules out no member, because another may win first and bring it up to date. Raft §5.4.1.
  */
-export function isDeadlocked(model: Model, group: Group): boolean {
-  const known = deadlocks.get(group);
-  if (known !== undefined) return known;
-  const { flights, members } = model.frame;
+export const isDeadlocked = memoize((model: Model, group: Group): boolean => {
+  if (!guarantees(model, 'safety') || group.some(({ role }) => role === 'leader')) return false;
+  const { members } = model.frame;
   const isSettled = (member: MemberFrame) =>
-    member.role !== 'leader' &&
-    isPrompt(model, member) &&
-    member.appliedIndex >= member.commitIndex &&
-    member.durableIndex >= logEnd(member.log) &&
-    !flights.some(({ kind, to, lostAt }) => to === member.ordinal && lostAt === undefined && FROM_LEADER.includes(kind));
+    isPrompt(model, member) && member.appliedIndex >= member.commitIndex && member.durableIndex >= logEnd(member.log);
+  const isArriving = ({ kind, to, lostAt }: Flight) =>
+    lostAt === undefined && FROM_LEADER.includes(kind) && group.some(({ ordinal }) => ordinal === to);
   const mayWin = (member: MemberFrame) => {
     const grants = (voter: MemberFrame) =>
       hasVote(model, member, voter) ||
       (mayGetVote(model, member, voter) && (hasVotedFor(voter, member) || !hasNewerLog(voter, member)));
     return isVoterIn(configOf(model, member), member) && isQuorum(configOf(model, member), members.filter(grants));
   };
-  const result = guarantees(model, 'safety') && group.every(isSettled) && !group.some(mayWin);
-  deadlocks.set(group, result);
-  return result;
-}
+  return group.every(isSettled) && !group.some(mayWin) && !withHeartbeats(model.frame).flights.some(isArriving);
+});

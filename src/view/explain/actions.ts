@@ -1,5 +1,7 @@
 /** Explains a fault or a repair that has changed no fact: by the state of what it names, or else in the words of its toast. */
+
 import type { ActionChange, Change } from '../frame/changeTypes.ts';
+import { hasPassed } from '../frame/discreteState.ts';
 import type { Frame } from '../frame/frame.ts';
 import { MESSAGE_TYPE_OF } from '../frame/messageTypes.ts';
 import { explainTriggeredCampaign } from './election.ts';
@@ -39,8 +41,10 @@ function explainClient(
 }
 
 /** The messages that a fault of this instant has dropped. */
-function explainDropped({ time, flights }: Frame, at: number): Finding | undefined {
-  const dropped = at === time ? flights.filter(({ fault, lostAt }) => fault === 'dropped' && lostAt === time) : [];
+function explainDropped(frame: Frame, at: number): Finding | undefined {
+  const dropped = !hasPassed(frame, at + 1)
+    ? frame.flights.filter(({ fault, lostAt }) => fault === 'dropped' && lostAt === at)
+    : [];
   const [first] = dropped;
   if (first === undefined) return undefined;
   const message = MESSAGE_TYPE_OF[first.kind];

@@ -21,6 +21,7 @@ import {
   servesImmediately,
 } from '../availability/index.ts';
 import { activeFaultsOf } from '../fold/faults/table.ts';
+import { hasPassed } from '../frame/discreteState.ts';
 import { entryText } from '../frame/entryTexts.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { isAutomaticCall } from '../frame/keepAlives.ts';
@@ -66,9 +67,9 @@ export function explainCommand(first: number, situation: Situation): Finding | u
     call.answer === undefined &&
     (situation.leader === undefined || (!isComposite && (phase === 'waits' || activeFaultsOf(frame).length > 0))) &&
     // A renewal and a TTL go to the leader without Raft, and so have no state.
-    (requestStateOf(frame, call) !== undefined || (command.startsWith('lease') && frame.time > call.arrivesAt)) &&
+    (requestStateOf(frame, call) !== undefined || (command.startsWith('lease') && hasPassed(frame, call.arrivesAt + 1))) &&
     !(endpoint !== undefined && servesImmediately(model, endpoint, call.kind === 'get' ? 'read' : 'write')) &&
-    (endpoint !== undefined || frame.time > call.begunAt);
+    (endpoint !== undefined || hasPassed(frame, call.begunAt + 1));
   const isLost = phase === 'waits' && pendingWriteOutcomeOf(frame, call) === 'lost';
   const prospect =
     entry?.completes === 'no'
@@ -101,7 +102,7 @@ function progressOf(
       'answered',
       isCommitted && leader ? explainCommitted(frame, leader, call) : { type: 'responded', member: endpoint?.name ?? '' },
     ];
-  if (endpoint !== undefined && frame.time < call.arrivesAt) return ['asked', { type: 'sent', member: endpoint.name }];
+  if (endpoint !== undefined && !hasPassed(frame, call.arrivesAt)) return ['asked', { type: 'sent', member: endpoint.name }];
   const state = requestStateOf(frame, call);
   if (leader === undefined) return ['waits', state?.type.startsWith('not') ? { type: 'request', state } : undefined];
   if (isCommitted && call.index <= leader.commitIndex) {

@@ -1,6 +1,7 @@
 /** Explains an election in progress: PreVote, vote requests, split votes and rejections. */
 
 import { canBeElected, hears, isActive, isInFlight, modelOf, ownConfig, reachesQuorum, stepsDown } from '../availability/index.ts';
+import { hasPassed } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { quorumOf } from '../frame/quorum.ts';
 import { canSucceed, frontRunner, isCampaigning, splitVote, voteLossesOf } from '../selectors/election.ts';
@@ -103,9 +104,7 @@ function explainLostVotes(frame: Frame, candidate: MemberFrame): Rationale | und
 
 /** A leader of an earlier term has learned of the present one within the last heartbeat interval. Raft §5.1. */
 export function explainStepDown(frame: Frame, leader: MemberFrame): Rationale | undefined {
-  const since = Math.max(leader.changedAt, frame.time - frame.timing.heartbeat);
-  const old = frame.members.find(
-    (member) => (member.deposedAt ?? 0) > since && member.term === leader.term && isActive(frame, member),
-  );
+  const isRecent = (at = 0) => at > leader.changedAt && !hasPassed(frame, at + frame.timing.heartbeat);
+  const old = frame.members.find((member) => isRecent(member.deposedAt) && member.term === leader.term && isActive(frame, member));
   return old && { type: 'sawLaterTerm', old: old.name };
 }

@@ -1,4 +1,5 @@
 /** Explains who leads, and what is wrong if no single leader reaches a quorum. */
+
 import {
   absenceOf,
   absentMembers,
@@ -20,6 +21,7 @@ import {
   reachesQuorum,
   sourceOfNewerTerm,
 } from '../availability/index.ts';
+import { memoize } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { timingOf } from '../frame/machineSelectors.ts';
 import { oldClusterLeader } from '../selectors/safetyBreach.ts';
@@ -33,14 +35,14 @@ import { mainVoteRejection } from './voteRejections.ts';
 /** After this share of an election timeout without hearing a majority, a leader is about to step down. Thesis §6.2. */
 const STEP_DOWN_WARNING = 0.7;
 
-export function situationOf(frame: Frame, isWithheld: boolean): Situation {
+export const situationOf = memoize((frame: Frame, isWithheld: boolean): Situation => {
   const [first, second] = activeLeaders(frame);
   const leader = first !== undefined && second === undefined && reachesQuorum(frame, first) ? first : undefined;
   const { leaderStatus: status, why } = explainLeadership(frame, leader);
   const isClaim = isWithheld && (status.type === 'twoLeaders' || status.type === 'cutOffLeader');
   const leaderStatus = isClaim ? { ...status, canCommit: undefined, claims: [] } : status;
   return { frame, leader, leadership: { leaderStatus, why }, isWithheld };
-}
+});
 
 function explainLeadership(frame: Frame, leader: MemberFrame | undefined): Explanation {
   const old = oldClusterLeader(frame);

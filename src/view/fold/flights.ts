@@ -18,7 +18,7 @@ export function foldSend(fold: Fold, row: Row): void {
   }
   if (flight.lostAt === undefined) fold.flights.set(flight.id, flight);
   else loseFlight(fold, flight);
-  if (!HEARTBEAT_KINDS.has(flight.kind) || flight.carriesRead) fold.revision++;
+  if (!isPlainHeartbeat(flight)) fold.revision++;
 }
 
 /** A candidate keeps its lost requests and votes, because nothing sends them again in that campaign. */
@@ -82,7 +82,7 @@ export function settleFlights(fold: Fold, time: number): void {
   for (const flight of fold.flights.values()) {
     if (flight.lostAt !== undefined ? time < flight.lostAt + LOSS_FADE_TIME : time < flight.arrivesAt) continue;
     fold.flights.delete(flight.id);
-    if (!HEARTBEAT_KINDS.has(flight.kind) || flight.carriesRead) fold.revision++;
+    if (!isPlainHeartbeat(flight)) fold.revision++;
     if (flight.lostAt === undefined && RESPONSE_KINDS.has(flight.kind)) recordHeard(fold, flight);
   }
 }
@@ -95,7 +95,11 @@ function recordHeard(fold: Fold, flight: Flight): void {
   leader.version++;
 }
 
-const HEARTBEAT_KINDS: ReadonlySet<FlightKind> = new Set(['heartbeat', 'heartbeatAck']);
+/** These are no part of the discrete state, which `Fold.revision` counts. */
+export function isPlainHeartbeat({ kind, carriesRead, fault }: Flight): boolean {
+  return (kind === 'heartbeat' || kind === 'heartbeatAck') && !carriesRead && fault === undefined;
+}
+
 const RESPONSE_KINDS: ReadonlySet<FlightKind> = new Set(['heartbeatAck', 'ack', 'reject']);
 
 const KINDS: readonly FlightKind[] = (() => {

@@ -1,5 +1,7 @@
 /** Selectors for disk and clock faults. */
+
 import { machineOf, wallClockError } from '../../sim/index.ts';
+import { exactTime } from './discreteState.ts';
 import type { Frame, MemberFrame, RaftTiming } from './frame.ts';
 
 /** Duration of an fsync on a member's faulty disk, µs; Infinity if it is stalled. Undefined for a healthy disk. */
@@ -13,8 +15,9 @@ export function clockRateOf({ faults }: Frame, ordinal: number): number {
 }
 
 /** How far a member's wall clock is ahead, µs; negative if it is behind. */
-export function wallClockErrorOf({ faults, time }: Frame, ordinal: number): number {
-  return wallClockError(machineOf(faults.machines, ordinal).clock, time);
+export function wallClockErrorOf(frame: Frame, ordinal: number): number {
+  const { clock } = machineOf(frame.faults.machines, ordinal);
+  return wallClockError(clock, clock.rate === 1 ? frame.time : exactTime(frame));
 }
 
 /** A member's Raft timers in virtual time, to the nearest millisecond if its clock has a wrong rate. */

@@ -1,4 +1,5 @@
 /** Selects the vote refusals that are recent enough to be shown. */
+import { hasPassed } from './discreteState.ts';
 import type { Frame, MemberFrame } from './frame.ts';
 import { logEnd, logTerm } from './lookup.ts';
 import type { Refusal } from './missingVotes.ts';
@@ -25,6 +26,6 @@ export function hasRecentRefusal(frame: Pick<Frame, 'time' | 'members'>): boolea
   return frame.members.some(({ health, refusals }) => health === 'up' && refusals.some((refusal) => isRecent(frame, refusal)));
 }
 
-function isRecent({ time }: Pick<Frame, 'time'>, { at }: Refusal): boolean {
-  return time - at < DISPLAY_TIME;
+function isRecent(frame: Pick<Frame, 'time'>, { at }: Refusal): boolean {
+  return !hasPassed(frame, at + DISPLAY_TIME);
 }

@@ -15,3 +15,8 @@ export interface RaftTiming {
 
 /** The scenario's network, disks and quota, without faults. */
 export type Environment = Pick<Scenario, 'latency' | 'jitter' | 'uneven' | 'diskSync' | 'bandwidth' | 'quotaBytes'>;
+
+/** The longest message delay or fsync that certainly disturbs neither an election nor a request with etcdctl's timeout, µs. */
+export function maxHarmlessDelay({ frame }: { readonly frame: { readonly timing: RaftTiming } }): number {
+  return Math.min(frame.timing.electionTimeout / 8, 250_000);
+}

@@ -1,5 +1,7 @@
 /** The view state of the background workload: its results per second, and which log entries are its routine traffic. */
+
 import { EndRow, isWorkloadCall, OUTCOME_CODE, ROW_KIND, type Row, SECOND, workloadCallStart } from '../../sim/index.ts';
+import { hasPassed } from './discreteState.ts';
 import { entryText } from './entryTexts.ts';
 import type { Frame, MemberFrame } from './frame.ts';
 import { logTerm } from './lookup.ts';
@@ -51,7 +53,7 @@ const ROUTINE_AGE = 250_000;
 export function isRoutineTraffic(frame: Frame, leader: MemberFrame, first: number, last: number): boolean {
   for (let index = first; index <= last; index++) {
     const call = entryText(frame.texts, logTerm(leader.log, index), index)?.call ?? 0;
-    if (!isWorkloadCall(call) || frame.time - workloadCallStart(call) > ROUTINE_AGE) return false;
+    if (!isWorkloadCall(call) || hasPassed(frame, workloadCallStart(call) + ROUTINE_AGE + 1)) return false;
   }
   return true;
 }

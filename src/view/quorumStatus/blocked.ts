@@ -20,6 +20,7 @@ import {
 } from '../availability/index.ts';
 import { diagnoseRequest } from '../diagnosis/index.ts';
 import type { RequestState } from '../frame/callPhase.ts';
+import { hasPassed } from '../frame/discreteState.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
 import { logTerm } from '../frame/lookup.ts';
 import { votersOf } from '../frame/membership.ts';
@@ -56,7 +57,7 @@ function waitsForQuorum(frame: Frame, call: CallFrame): boolean {
 export function blockedCallStatus(frame: Frame): QuorumStatusData | undefined {
   const model = modelOf(frame);
   for (const call of frame.calls) {
-    if (call.state !== 'open' || call.answer !== undefined || call.kind === 'watch' || frame.time < call.arrivesAt) continue;
+    if (call.state !== 'open' || call.answer !== undefined || call.kind === 'watch' || !hasPassed(frame, call.arrivesAt)) continue;
     const [member, state] = [frame.members[call.member - 1], requestStateOf(frame, call)];
     if (member === undefined || state === undefined || state.type === 'notConnected') continue;
     // A member that knows of the commit responds after applying it, regardless of its links.

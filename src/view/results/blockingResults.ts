@@ -1,6 +1,8 @@
 /** The results of commands that keep running, which change with the playhead: `lock`, `elect` and `watch`. */
+
 import { utf8Decode } from '../../base/index.ts';
 import type { CommandResult, ResultContext } from '../frame/commandResult.ts';
+import { exactTime, hasPassed } from '../frame/discreteState.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
 import { type LockSession, observedElection } from '../frame/lockContenders.ts';
 import { holderOf, lockStatusOf } from '../selectors/lockStatus.ts';
@@ -37,7 +39,7 @@ function lockResult(frame: Frame, session: LockSession, call: number): CommandRe
   const generation = frame.newCluster?.generation ?? 0;
   const leftAt = status.state === 'left' ? timeOf(frame.callIndex.log.appliedAt, generation, status.departure.index) : 0;
   const { client, member, request, begunAt, range, revision, entry } = first;
-  const at = Math.max((endOf(call) ?? first).at, Math.min(leftAt, frame.time));
+  const at = Math.max((endOf(call) ?? first).at, hasPassed(frame, leftAt) ? leftAt : exactTime(frame));
   return { type: 'lock', status, call, client, member, request, begunAt, at, range, revision, entry };
 }
 

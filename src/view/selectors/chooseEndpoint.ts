@@ -1,6 +1,8 @@
 /** Chooses the member to which the UI sends a request, and predicts when etcd will accept a membership change. */
+
 import { isLinked, PEER_TIMEOUT, pairIndex } from '../../sim/index.ts';
 import { canLead, leaderWithQuorum, reaches } from '../availability/index.ts';
+import { exactTime, hasPassed } from '../frame/discreteState.ts';
 import { isPaused, linkDelayOf } from '../frame/faultSelectors.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { highestTermLeader } from '../frame/lookup.ts';
@@ -34,7 +36,7 @@ export function betterEndpoint(frame: Frame, member: number, need: RequestRequir
   const running = frame.members.filter((one) => one.isVoter && one.health === 'up' && !isPaused(frame, one.ordinal));
   const serving = running.filter((one) => (leader === undefined ? canLead(frame, one) : reaches(frame, one, leader)));
   const acceptsAt = (one: MemberFrame) =>
-    Math.max(frame.time, memberAcceptsReconfigAt(frame, one, need) ?? Number.POSITIVE_INFINITY);
+    Math.max(exactTime(frame), memberAcceptsReconfigAt(frame, one, need) ?? Number.POSITIVE_INFINITY);
   const best = [...(serving.length > 0 ? serving : running)].sort(
     (a, b) => acceptsAt(a) - acceptsAt(b) || Number(b === leader) - Number(a === leader),
   )[0];
@@ -49,7 +51,7 @@ export function reconfigAllowedAt(frame: Frame, need: RequestRequirement): numbe
   if (leader === undefined || hasUnnoticedRestart(frame) || hasSlowLink(frame)) return undefined;
   const serving = frame.members.filter((one) => one.isVoter && reaches(frame, one, leader));
   const allowedAt = Math.min(...serving.map((one) => memberAcceptsReconfigAt(frame, one, need) ?? Number.POSITIVE_INFINITY));
-  return allowedAt > frame.time && Number.isFinite(allowedAt) ? allowedAt : undefined;
+  return !hasPassed(frame, allowedAt) && Number.isFinite(allowedAt) ? allowedAt : undefined;
 }
 
 /** On a slow link the handshake takes longer than `MIN_CONNECTED_TIME` allows for. */
@@ -61,11 +63,14 @@ function hasSlowLink(frame: Frame): boolean {
  * Whether a process recently started or stopped behind a cut that its peer had not noticed yet. The peer may then still count the old
  * connection, which the frame does not record.
  */
-function hasUnnoticedRestart({ members, linkCutAt, time }: Frame): boolean {
+function hasUnnoticedRestart(frame: Frame): boolean {
+  const { members, linkCutAt } = frame;
   return members.some(({ ordinal, since }) =>
     members.some((peer) => {
       const cutAt = peer.ordinal === ordinal ? 0 : (linkCutAt[pairIndex(ordinal, peer.ordinal)] ?? 0);
-      return cutAt > 0 && since >= cutAt && since < cutAt + PEER_TIMEOUT && time < cutAt + PEER_TIMEOUT + MIN_CONNECTED_TIME;
+      return (
+        cutAt > 0 && since >= cutAt && since < cutAt + PEER_TIMEOUT && !hasPassed(frame, cutAt + PEER_TIMEOUT + MIN_CONNECTED_TIME)
+      );
     }),
   );
 }
@@ -100,5 +105,5 @@ function connectedSince(frame: Frame, one: MemberFrame, other: MemberFrame | und
   if (isLinked(frame.cut, one.ordinal, other.ordinal)) return since;
   // The link is cut, but the members only notice after a timeout.
   const linkCutAt = frame.linkCutAt[pair] ?? 0;
-  return since <= linkCutAt && frame.time - linkCutAt < PEER_TIMEOUT ? since : undefined;
+  return since <= linkCutAt && !hasPassed(frame, linkCutAt + PEER_TIMEOUT) ? since : undefined;
 }

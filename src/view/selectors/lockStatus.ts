@@ -2,7 +2,9 @@
  * Derives who holds a lock or has won an election, and how it changed hands. Of the keys below `NAME/`, the oldest holds it. The
  * store decides this, so a client may not know yet.
  */
+
 import { formatHex, readableKey, replaceControlChars, utf8Decode } from '../../base/index.ts';
+import { hasPassed } from '../frame/discreteState.ts';
 import { entryText, isLeaseRevoke } from '../frame/entryTexts.ts';
 import type { Frame } from '../frame/frame.ts';
 import { keepAliveDeadline, type LockContender, type LockSession } from '../frame/lockContenders.ts';
@@ -95,10 +97,12 @@ function departureOf(frame: Frame, lifetime: KeyLifetime): LockDeparture {
  * Whether the command certainly still runs. It ends on a response that lacks its key or lease, or one TTL after the last response
  * to a keep-alive. A paused process notices neither.
  */
-function isRunning({ time, faults, callIndex }: Frame, session: LockSession): boolean {
+function isRunning(frame: Frame, session: LockSession): boolean {
+  const { time, faults, callIndex } = frame;
   const { client, step, calls, pausedAt } = session;
   const now = faults.pausedClients.includes(client) ? pausedAt : time;
-  if (step === 'release' || now >= keepAliveDeadline(session)) return false;
+  const deadline = keepAliveDeadline(session);
+  if (step === 'release' || (hasPassed(frame, deadline) && now >= deadline)) return false;
   return !callIndex.commands.some(({ result }) => {
     if (result.client !== client || result.at > now) return false;
     if (result.type === 'leaseMissing') return result.lease === formatHex(session.lease);

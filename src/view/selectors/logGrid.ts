@@ -172,7 +172,7 @@ export function logGrid(frame: Frame, window: LogWindow): LogGrid {
     last,
     highestCommitIndex: frame.highestCommitIndex,
     entriesAfter: Math.max(0, newest - last),
-    groups: groupMembers(frame).map((group) => ({ ...group, rows: group.members.map(row) })),
+    groups: groupMembers(frame).map(({ members, ...group }) => ({ ...group, rows: members.map(row) })),
   };
 }
 

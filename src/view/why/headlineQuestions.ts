@@ -1,8 +1,10 @@
 /** Chooses the questions about a headline. Each concerns something that it states, and has an answer that it does not give. */
+
 import { actionRef, isFault, type JournalEntry } from '../../sim/index.ts';
 import { activeLeaders, firstTimer, isActive, isCounted, leaderWithQuorum } from '../availability/index.ts';
 import type { ClusterActivity, Explanation, Rationale } from '../explain/explanation.ts';
 import { activeFaultsOf } from '../fold/faults/table.ts';
+import { hasPassed } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import type { WhySubject } from './subject.ts';
@@ -182,7 +184,12 @@ const REASON_TOPICS: Readonly<Partial<Record<Rationale['type'], readonly Topic[]
 export function headlineQuestions(frame: Frame, explanation: Explanation, journal: readonly JournalEntry[]): WhySubject[] {
   const { lastFault } = frame;
   // The answers come from the run, which does not have a fault that waits for Play.
-  if (lastFault?.at === frame.time && !journal.some(({ at, action }) => at === lastFault.at && isFault(action))) return [];
+  if (
+    lastFault !== undefined &&
+    !hasPassed(frame, lastFault.at + 1) &&
+    !journal.some(({ at, action }) => at === lastFault.at && isFault(action))
+  )
+    return [];
   const { second, leaderStatus } = explanation;
   const stated = second === undefined ? [explanation] : [explanation, { leaderStatus, ...second, why: second.why ?? NO_REASON }];
   const leaders = activeLeaders(frame);

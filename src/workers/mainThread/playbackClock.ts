@@ -74,13 +74,25 @@ export function frameDuration(clock: Clock, nowMs: number): number {
  *
  * @param hasStopAhead playback will pause at an annotation, so the user needs no time to act before that
  */
-export function frameBudget(clock: Clock, nowMs: number, frame: Frame, hasStopAhead = false, waits?: Waits): number {
+export function frameBudget(
+  clock: Clock,
+  nowMs: number,
+  frame: Frame,
+  hasStopAhead = false,
+  waits?: Waits,
+  discrete = frame,
+): number {
   const elapsed = frameDuration(clock, nowMs);
-  const cutOff = isAutomatic(clock) && !hasStopAhead ? cutOffLeaderOf(frame) : undefined;
+  const cutOff = isAutomatic(clock) && !hasStopAhead ? cutOffLeaderOf(discrete) : undefined;
   clock.cutOffMs = cutOff === undefined ? 0 : clock.cutOffMs + elapsed;
   if (clock.typingWaitMs > 0) return 0;
-  clock.mode = isAutomatic(clock) ? speedModeOf(frame, waits) : undefined;
-  setFactor(clock, frame, elapsed, cutOff === undefined ? Number.POSITIVE_INFINITY : speedLimitOf(frame, cutOff, clock.cutOffMs));
+  clock.mode = isAutomatic(clock) ? speedModeOf(frame, waits, discrete) : undefined;
+  setFactor(
+    clock,
+    frame,
+    elapsed,
+    cutOff === undefined ? Number.POSITIVE_INFINITY : speedLimitOf(discrete, cutOff, clock.cutOffMs),
+  );
   const exact = elapsed * 1_000 * clock.factor + clock.remainder;
   const whole = Math.floor(exact);
   clock.remainder = exact - whole;

@@ -242,7 +242,14 @@ export function openPageRun(
     if (state().isWaitingToStart) return;
     const before = trace.playhead();
     const stop = trace.nextStop(before);
-    const budget = frameBudget(clock, nowMs, frameBuilder.frame, Number.isFinite(stop), waits.poll());
+    const budget = frameBudget(
+      clock,
+      nowMs,
+      frameBuilder.frame,
+      Number.isFinite(stop),
+      waits.poll(),
+      trace.publisher.reuse(frameBuilder.frame),
+    );
     update({ factor: displayFactor(clock), isWaitingForTyping: clock.typingWaitMs > 0, isScriptSpedUp: clock.mode === 'script' });
     if (budget === 0) return;
     const goal = Math.min(stop, clampToDeadline(clock, before, before + budget, frameBuilder.frame));
@@ -294,6 +301,7 @@ export function openPageRun(
     frame: () => frameBuilder.frame,
     drawnFrame: trace.drawnFrame,
     publishedFrame: trace.publisher.publishedFrame,
+    discreteFrame: trace.publisher.discreteFrame,
     publishTicks: trace.publisher.tickCount,
     timeline: () => history.timeline,
     animate(nowMs) {

@@ -2,7 +2,7 @@
  * Publishes run state to subscribers, throttled to 10 Hz during playback, and to 4 Hz while the run changes constantly.
  * `src/workers/README.md` has a timing diagram.
  */
-import type { Frame } from '../../view/index.ts';
+import { type Frame, hasSameState, isValidAt } from '../../view/index.ts';
 import type { RunState } from './runInterface.ts';
 
 /** Limits the publish ticks during playback. Animation still runs every frame. */
@@ -25,6 +25,9 @@ export interface StatePublisher {
   state(): RunState;
   /** The frame last published to subscribers. */
   publishedFrame(): Frame;
+  discreteFrame(): Frame;
+  /** The discrete frame if it is equivalent to this current one, or else `frame` itself. */
+  reuse(frame: Frame): Frame;
   subscribe(listener: () => void): () => void;
   /** Publishes state changes immediately, without the frame. */
   update(changes: Partial<RunState>): void;
@@ -55,6 +58,7 @@ export function createStatePublisher(
   const listeners = new Set<() => void>();
   let state = initial;
   let published = current(state).frame;
+  let discrete = published;
   /** Browser timestamp of the latest tick, the number of ticks, and the interval until the next one. */
   let lastTickMs = Number.NEGATIVE_INFINITY;
   let ticks = 0;
@@ -76,20 +80,29 @@ export function createStatePublisher(
     for (const listener of listeners) listener();
   }
 
+  function isChange({ frame, revision }: ReturnType<typeof current>): boolean {
+    return revision !== state.revision || !isValidAt(discrete, frame) || (frame !== published && !hasSameState(discrete, frame));
+  }
+
   function publishNow(changes: Partial<RunState>): void {
     const { frame, revision } = current({ ...state, ...changes });
     const [before, hasMoved] = [state, frame.time !== published.time];
     const isJump = isJumpMarked || frame.time < published.time || state.phase !== 'ready';
     isJumpMarked = false;
+    const hasChanged = isChange({ frame, revision });
     published = frame;
+    if (hasChanged) discrete = frame;
     update({ ...changes, revision, hasJumped: hasMoved ? isJump : state.hasJumped });
     // The revision ignores time and heartbeats, but an idle page must still redraw its clock.
-    if (hasMoved && state === before) notify();
+    if ((hasMoved || hasChanged) && state === before) notify();
   }
 
   return {
     state: () => state,
     publishedFrame: () => published,
+    // A new selector may have read a predicate that had flipped already.
+    discreteFrame: () => (isValidAt(discrete, published) ? discrete : published),
+    reuse: (frame) => (isChange({ ...current(state), frame }) ? frame : discrete),
     subscribe(listener) {
       listeners.add(listener);
       return () => void listeners.delete(listener);
@@ -130,7 +143,7 @@ export function createStatePublisher(
       lastTickMs = nowMs;
       ticks++;
       isFirstFrameAfterTick = true;
-      const hasChanged = current(state).revision !== state.revision;
+      const hasChanged = isChange(current(state));
       changedTickCount = hasChanged ? changedTickCount + 1 : 0;
       if (hasChanged) publishNow({});
     },

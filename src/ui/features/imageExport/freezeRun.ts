@@ -21,6 +21,7 @@ export function freezeRun(run: Run, hasMarkup: boolean): Run {
     frame: () => frame,
     drawnFrame: () => frame,
     publishedFrame: () => frame,
+    discreteFrame: () => frame,
     timeline: () => timeline,
     animate: () => false,
     play: () => undefined,

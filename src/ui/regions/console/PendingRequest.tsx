@@ -1,9 +1,10 @@
 /**
  * The oldest pending request, with its progress towards a quorum and its elapsed virtual time. The clock is updated outside React.
  */
+
 import { useRef } from 'react';
 import { deepEqual } from '../../../base/index.ts';
-import { cannotBeCommitted, countedDisks, type Frame, formatCallFrame, replacedBy } from '../../../view/index.ts';
+import { cannotBeCommitted, countedDisks, type Frame, formatCallFrame, hasPassed, replacedBy } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame, usePainter } from '../../core/hooks.ts';
@@ -104,7 +105,7 @@ function oldestWait(frame: Frame, client: number, ownOnly: boolean, mayPredict: 
     needed: isEntry ? frame.quorum : 0,
     isLost,
     isDoomed: cannotCommit,
-    isLong: frame.time - call.begunAt >= MIN_SHOWN_WAIT,
+    isLong: hasPassed(frame, call.begunAt + MIN_SHOWN_WAIT),
     term: call.term,
     startedAt: call.begunAt,
     deadline: call.deadline,

@@ -5,7 +5,7 @@ import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useFrame, useRun } from '../../core/hooks.ts';
+import { usePublishedFrame, useRun } from '../../core/hooks.ts';
 import { shortcutKeyOf } from '../../core/keyEvents.ts';
 import { CommandLine } from './CommandLine.tsx';
 import styles from './ConsolePane.module.css';
@@ -52,7 +52,7 @@ export function SessionPane({
   const messages = useMessages().console;
   const run = useRun();
   const isTouch = useIsTouchForm();
-  const until = useFrame((frame) => (run.state().atLive ? Number.POSITIVE_INFINITY : frame.time));
+  const until = usePublishedFrame((frame) => (run.state().atLive ? Number.POSITIVE_INFINITY : frame.time));
   const summaries = useMemberSummaries();
   const { roles, diagnoses } = useDisclosure();
   const input = useRef<HTMLInputElement>(null);

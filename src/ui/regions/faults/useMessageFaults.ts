@@ -3,7 +3,7 @@ import { canDuplicate, type MessageDetails, singleMessageFault, timeOfBroadcast,
 import type { Fault } from '../../../workers/index.ts';
 import { SLOW_LATENCY } from '../../core/actions/faultActions.ts';
 import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
-import { useFrame, usePageState } from '../../core/hooks.ts';
+import { usePageState, usePublishedFrame } from '../../core/hooks.ts';
 import { isOffered } from '../../core/offeredActions.ts';
 import { isReadOnly } from '../../core/stores/activity.ts';
 
@@ -18,7 +18,7 @@ export function useMessageFaults(message: MessageDetails): readonly MessageFault
   const texts = useMessages().inspector.message.faults;
   const app = useApp();
   const { fate, otherCopies } = message;
-  const isOnlyCopy = useFrame(({ flights }) =>
+  const isOnlyCopy = usePublishedFrame(({ flights }) =>
     otherCopies.every(({ flight }) => flights.some(({ id, lostAt }) => id === flight && lostAt !== undefined)),
   );
   const mayDrop = usePageState((page) => isOffered('drop', page.challengeActions));

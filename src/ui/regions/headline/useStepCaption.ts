@@ -6,14 +6,14 @@ import { currentStep } from '../../../workers/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { describeResult } from '../../core/format/describeCall.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
-import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
+import { usePublishedFrame, useRun, useRunState } from '../../core/hooks.ts';
 
 /** Undefined between steps. `facts` are the step's reason and result, for `userTextsOf`. */
 export function useStepCaption(): { readonly text: string; readonly facts: unknown } | undefined {
   const messages = useMessages();
   const run = useRun();
   const hasStepped = useRunState((state) => state.step !== undefined);
-  const time = useFrame((frame) => (hasStepped && !run.state().playing ? frame.time : -1));
+  const time = usePublishedFrame((frame) => (hasStepped && !run.state().playing ? frame.time : -1));
   const step = useRunState((state) => currentStep(state, time));
   const nameOf = (member: number) => run.publishedFrame().members[member - 1]?.name ?? `n${member}`;
   if (step === undefined) return undefined;

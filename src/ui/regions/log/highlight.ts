@@ -4,7 +4,7 @@
  */
 
 import { deepEqual } from '../../../base/index.ts';
-import { entryOfRevision, entryText, type Frame, logTerm, revisionOfEntry } from '../../../view/index.ts';
+import { entryOfRevision, entryText, type Frame, logTerm, revisionOfEntry, withHeartbeats } from '../../../view/index.ts';
 import { useFrame, useSelection } from '../../core/hooks.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 
@@ -81,7 +81,7 @@ function highlightEntries(frame: Frame, ids: readonly EntryId[]): Highlight {
 
 /** The entries that a MsgApp carries, or the one that an acknowledgement confirms, as in the sender's log. */
 function entriesOf(frame: Frame, id: number): readonly EntryId[] {
-  const flight = frame.flights.find((each) => each.id === id);
+  const flight = withHeartbeats(frame).flights.find((each) => each.id === id);
   const sender = frame.members[(flight?.from ?? 0) - 1];
   if (flight === undefined || sender === undefined) return [];
   if (flight.kind !== 'append' && flight.kind !== 'ack') return [];

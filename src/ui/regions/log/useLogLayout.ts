@@ -128,13 +128,14 @@ function useBusySample(): Frame | undefined {
   const sampledAt = useRef(Number.NEGATIVE_INFINITY);
   const paint = useCallback<Painter>(
     (run, nowMs) => {
-      if (!isSampling) startTransition(() => setSample(undefined));
-      else if (nowMs - sampledAt.current >= BUSY_INTERVAL_MS) {
+      if (!isSampling) {
+        if (sample !== undefined) startTransition(() => setSample(undefined));
+      } else if (nowMs - sampledAt.current >= BUSY_INTERVAL_MS) {
         sampledAt.current = nowMs;
-        setSample(run.publishedFrame());
+        setSample(run.discreteFrame());
       }
     },
-    [isSampling],
+    [isSampling, sample],
   );
   usePainter(paint);
   return isBusy ? sample : undefined;

@@ -1,14 +1,16 @@
 /** The cluster diagram at the playhead: composes members, links, in-flight messages, walls and islands. See README.md. */
 
-import { memo, type ReactNode, useMemo, useRef } from 'react';
+import { memo, type ReactNode, useMemo, useRef, useState } from 'react';
 import { cutState, type Frame } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { FollowNewestPut, useShownKey } from '../../core/followedKey.ts';
 import {
   useArrangement,
   useFrame,
+  usePainter,
+  usePublishedFrame,
+  useRun,
   useRunState,
-  useScreenReaderFrame,
   useSelection,
   useSettings,
   useSites,
@@ -202,11 +204,24 @@ function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<St
 
 /** Re-renders only its children on every new frame, so that the rest of the stage need not subscribe. */
 function WithFrame({ children }: { readonly children: (frame: Frame) => ReactNode }) {
-  return children(useFrame((current) => current));
+  return children(usePublishedFrame((current) => current));
 }
 
+/** Speech is no faster than this. */
+const SCREEN_READER_INTERVAL_MS = 500;
+
 const A11yDescription = memo(function A11yDescription({ past }: { readonly past: boolean }) {
-  const frame = useScreenReaderFrame();
+  const run = useRun();
+  const [frame, setFrame] = useState(run.publishedFrame);
+  const described = useRef({ state: frame, atMs: Number.NEGATIVE_INFINITY });
+  usePainter((shown, nowMs) => {
+    const [state, next, { playing }] = [shown.discreteFrame(), shown.drawnFrame(), shown.state()];
+    if (playing && nowMs - described.current.atMs < SCREEN_READER_INTERVAL_MS) return;
+    // Besides the discrete state, it has the leases' countdowns and the number of messages.
+    if (state === described.current.state && next.leases.length === 0 && next.flights.length === frame.flights.length) return;
+    described.current = { state, atMs: nowMs };
+    setFrame(next);
+  });
   return (
     <StageA11y
       frame={frame}

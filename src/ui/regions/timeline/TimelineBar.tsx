@@ -61,7 +61,7 @@ const LazyWorkloadChart = lazyComponent(
 const NAMES_WIDTH = 36;
 const SECOND = 1_000_000;
 /** Smaller movements do not trigger a repaint, px. */
-const MIN_REPAINT_PX = 0.5;
+const MIN_REPAINT_PX = 1;
 /** Hit radius of a marker for mouse and touch, px. The first is also how far the pointer may move during a click. */
 const MOUSE_RADIUS = 4;
 const TOUCH_RADIUS = 12;
@@ -126,11 +126,9 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt, 
     return () => observer.disconnect();
   }, [scheduler]);
 
-  // Repaints with every UI update, and in between whenever playback is fast enough to move the playhead visibly.
-  usePainter((shown) => draw(shown, 0));
-  usePainter((shown) => draw(shown, MIN_REPAINT_PX), 'second');
+  usePainter(draw, 'second');
 
-  function draw(shown: Run, minMovement: number): void {
+  function draw(shown: Run): void {
     const element = canvas.current;
     const ctx = element?.getContext('2d');
     const { width, height } = size.current;
@@ -139,10 +137,16 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt, 
     const { live } = shown.timeline();
     span.current = excerpt?.span ?? spanFor(playhead, live, zoom.current, span.current);
     plot.current = { ...span.current, left: NAMES_WIDTH, right: width };
-    const paintState: PaintState = { playhead, span: span.current };
-    if (last.current !== undefined && movementPx(last.current, paintState, plot.current) < minMovement) return;
-    last.current = paintState;
     const ratio = window.devicePixelRatio;
+    const { playing } = shown.state();
+    const timeText = formatPlayhead(playhead, playing ? 1 : 3);
+    // Each render has its own `draw`. The rows that share the scale are lazy-loaded.
+    const rows = [placeAnnotations.current, paintChart.current, onScale.current];
+    const inputs = [draw, shown.discreteFrame(), timeText, playing || live, size.current, ratio, tokens.version(), ...rows];
+    const paintState: PaintState = { playhead, span: span.current, inputs };
+    const before = last.current;
+    if (before && shallow(before.inputs, inputs) && movementPx(before, paintState, plot.current) < MIN_REPAINT_PX) return;
+    last.current = paintState;
     ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
     targets.current = paintTimeline(
       ctx,
@@ -153,6 +157,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt, 
         violations: violations.filter(({ time }) => future || time <= playhead),
         names,
         playhead,
+        timeText,
         missing,
         request: excerpt?.request,
         plot: plot.current,
@@ -165,7 +170,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt, 
     );
     placeAnnotations.current?.(plot.current);
     paintChart.current?.(plot.current);
-    if (minMovement === 0) onScale.current?.({ ...plot.current, xOf: (time) => xOf(plot.current, time) }, live);
+    onScale.current?.({ ...plot.current, xOf: (time) => xOf(plot.current, time) }, live);
     if (form !== 'lanes') updateAriaValues(slider.current, playhead, live);
   }
 
@@ -320,6 +325,13 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt, 
 interface PaintState {
   readonly playhead: number;
   readonly span: Span;
+  /** Everything else that the picture depends on. */
+  readonly inputs: readonly unknown[];
+}
+
+/** Seconds, rounded down. */
+function formatPlayhead(time: number, digits: number): string {
+  return (Math.floor(time / 10 ** (6 - digits)) / 10 ** digits).toFixed(digits);
 }
 
 /** The largest movement of the playhead or either end of the span between two paints, px. */

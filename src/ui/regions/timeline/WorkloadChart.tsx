@@ -6,7 +6,7 @@ import { type RefObject, useEffect, useRef } from 'react';
 import { meanLatency, type WorkloadSample, workloadSamples } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useFrame, useRun } from '../../core/hooks.ts';
+import { usePublishedFrame, useRun } from '../../core/hooks.ts';
 import type { Plot } from './geometry.ts';
 import { formatLatency, paintChart } from './paintWorkloadChart.ts';
 import styles from './WorkloadChart.module.css';
@@ -22,22 +22,23 @@ export function WorkloadChart({ onPlot }: { readonly onPlot: RefObject<((plot: P
   const run = useRun();
   const { future } = useDisclosure();
   const canvas = useRef<HTMLCanvasElement>(null);
-  const second = useFrame(({ time }) => Math.floor(time / SECOND) - 1);
+  const second = usePublishedFrame(({ time }) => Math.floor(time / SECOND) - 1);
 
   useEffect(() => {
     const element = canvas.current;
     const ctx = element?.getContext('2d');
     if (element == null || ctx == null) return;
-    let height = 0;
     const observer = new ResizeObserver(([entry]) => {
       if (entry === undefined) return;
-      height = entry.contentRect.height;
+      const { height } = entry.contentRect;
       element.width = Math.round(entry.contentRect.width * window.devicePixelRatio);
       element.height = Math.round(height * window.devicePixelRatio);
+      // The timeline repaints for a new listener.
+      onPlot.current = (plot) => paint(plot, height);
       scheduler.invalidate();
     });
     observer.observe(element);
-    onPlot.current = (plot) => {
+    const paint = (plot: Plot, height: number) => {
       const { workload = [], live } = run.timeline();
       const end = future ? plot.to : Math.min(plot.to, run.playhead() - SECOND);
       const samples = workload.filter(({ second }) => (second + 1) * SECOND > plot.from && second * SECOND < end);

@@ -109,7 +109,7 @@ export function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, to
   thinMarkers(markers);
   const fontOf = (bold: boolean) => `${bold ? 600 : 400} ${tokens.text('--fs-0')} ${tokens.text('--font-ui')}`;
   const head = xOf(plot, view.playhead);
-  const timeWidth = widthOf(ctx, timeFont(tokens), playheadText(view).replace(/\d/g, '0'), view.widths); // digits are tabular
+  const timeWidth = widthOf(ctx, timeFont(tokens), view.timeText.replace(/\d/g, '0'), view.widths); // digits are tabular
   const pins = view.pins.map((time) => [xOf(plot, time), xOf(plot, time) + PIN_WIDTH] as const);
   const hasLabels = view.form !== 'lanes';
   const timeX = placeTime(
@@ -206,7 +206,7 @@ export function drawPlayhead(ctx: Context2D, view: TimelineView, lanes: Lanes, x
   ctx.closePath();
   ctx.fill();
   ctx.font = timeFont(tokens);
-  const text = playheadText(view);
+  const text = view.timeText;
   const width = widthOf(ctx, timeFont(tokens), text.replace(/\d/g, '0'), view.widths);
   ctx.fillStyle = tokens.text('--panel');
   ctx.fillRect(timeX - 3, 4, width + 6, 17);
@@ -229,10 +229,6 @@ function widthOf(ctx: Context2D, font: string, text: string, widths: Map<string,
 }
 
 /** Seconds with three decimals, rounded down like the clock. */
-function playheadText(view: TimelineView): string {
-  return (Math.floor(view.playhead / 1000) / 1000).toFixed(3);
-}
-
 function timeFont(tokens: Tokens): string {
   return `600 ${tokens.text('--fs-0')} ${tokens.text('--font-mono')}`;
 }

@@ -31,6 +31,8 @@ export interface TimelineView {
   readonly violations: readonly ViolationMarker[];
   readonly names: readonly string[];
   readonly playhead: number;
+  /** The playhead's label. */
+  readonly timeText: string;
   readonly missing?: RunState['missing'];
   /** This event is labelled in preference to other requests. */
   readonly request?: TimelineEvent | undefined;

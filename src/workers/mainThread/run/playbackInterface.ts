@@ -86,6 +86,8 @@ export interface RunPlayback {
   drawnFrame(): Frame;
   /** The drawn frame last published to subscribers. Text is rendered from it, so that it is stable between two publishes. */
   publishedFrame(): Frame;
+  /** That frame, or an earlier one that differs only in time and heartbeats (`src/view/frame/discreteState.ts`). */
+  discreteFrame(): Frame;
   /** Counts publish ticks: several per second during playback, one per animation frame while paused. */
   publishTicks(): number;
   /** The whole run up to live; the same object until it grows. */

@@ -4,7 +4,7 @@ import { leaseClock } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import type { ConsoleTab } from '../../../core/consoles/consoles.ts';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
-import { useFrame, useRun } from '../../../core/hooks.ts';
+import { usePublishedFrame, useRun } from '../../../core/hooks.ts';
 import type { NameSource } from './useLineEditor.ts';
 
 const SECOND = 1_000_000;
@@ -14,7 +14,7 @@ export function useClusterNames({ client, member, session }: ConsoleTab, known: 
   const run = useRun();
   const messages = useMessages().storeChart;
   const { names: revealsNames, internals } = useDisclosure();
-  const version = useFrame(({ members, time }) =>
+  const version = usePublishedFrame(({ members, time }) =>
     session.input === '' ? '' : `${members[member - 1]?.appliedIndex} ${Math.floor(time / SECOND)}`,
   );
 

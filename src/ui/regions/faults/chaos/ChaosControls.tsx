@@ -4,7 +4,7 @@ import { Button } from '../../../components/Button.tsx';
 import controls from '../../../components/controls.module.css';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { parseWholeNumber } from '../../../core/format/parseWholeNumber.ts';
-import { useFrame, useRun, useRunState } from '../../../core/hooks.ts';
+import { useFrame, usePublishedFrame, useRun, useRunState } from '../../../core/hooks.ts';
 import styles from './ChaosControls.module.css';
 import { repairsOf, startChaos } from './startChaos.ts';
 
@@ -20,7 +20,7 @@ export function ChaosControls({ close }: { readonly close: () => void }) {
   const id = useId();
   const form = useRef<HTMLFormElement>(null);
   const until = useRunState(({ scheduledUntil }) => scheduledUntil);
-  const secondsLeft = useFrame(() => Math.ceil(((run.state().scheduledUntil ?? 0) - run.live()) / 1_000_000));
+  const secondsLeft = usePublishedFrame(() => Math.ceil(((run.state().scheduledUntil ?? 0) - run.live()) / 1_000_000));
   const canHeal = useFrame((frame) => repairsOf(frame).length > 0);
   const [wasStopped, setWasStopped] = useState(false);
   const [texts, setTexts] = useState({ seed: '1', duration: '30' });

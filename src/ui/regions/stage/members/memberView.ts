@@ -124,8 +124,10 @@ export function diskFaultOf(frame: Frame, ordinal: number): MemberView['disk'] {
 
 /** `×1.5` or `+5 s`; undefined for a correct clock. */
 export function clockTextOf(frame: Frame, ordinal: number): string | undefined {
-  const [rate, error] = [clockRateOf(frame, ordinal), wallClockErrorOf(frame, ordinal)];
-  return rate !== 1 ? `×${rate}` : error === 0 ? undefined : offsetText(error);
+  const rate = clockRateOf(frame, ordinal);
+  if (rate !== 1) return `×${rate}`;
+  const error = wallClockErrorOf(frame, ordinal);
+  return error === 0 ? undefined : offsetText(error);
 }
 
 /** The faults of a member's disk and clock, in a few words each. */

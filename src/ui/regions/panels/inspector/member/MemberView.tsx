@@ -13,7 +13,7 @@ import {
   wallClockErrorOf,
 } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
-import { useFrame } from '../../../../core/hooks.ts';
+import { useFrame, usePublishedFrame } from '../../../../core/hooks.ts';
 import { Pending } from '../parts/Pending.tsx';
 import { Field, Fields, Note, Section, ViewHeader } from '../parts/parts.tsx';
 import { formatMs, useInspectorTexts } from '../parts/useInspectorTexts.ts';
@@ -26,7 +26,7 @@ import { ProgressTable } from './ProgressTable.tsx';
 export function MemberView({ member }: { readonly member: number }) {
   const texts = useInspectorTexts().member;
   const { stage } = useMessages();
-  const shown = useFrame((frame) => frame.members[member - 1]);
+  const shown = usePublishedFrame((frame) => frame.members[member - 1]);
   const answer = useQueryAtPlayhead((run, time) => run.query('raftState', time, member));
   if (shown === undefined || answer === undefined) return <Pending isMissing={shown === undefined} />;
   const state = answer.result;
@@ -84,7 +84,7 @@ function Timers({ state, playhead }: { readonly state: MemberRaftState; readonly
   const until = (time: number) => formatMs(Math.max(0, time - playhead));
   const isLeader = state.role === 'StateLeader';
   const rate = useFrame((frame) => clockRateOf(frame, state.member));
-  const error = useFrame((frame) => wallClockErrorOf(frame, state.member));
+  const error = usePublishedFrame((frame) => wallClockErrorOf(frame, state.member));
   const whenDue = (time: number) => (Number.isFinite(time) ? texts.inMs(until(time)) : texts.afterStall);
   return (
     <Section title={texts.timers}>

@@ -9,7 +9,7 @@ import {
   termValue,
 } from '../../../../../view/index.ts';
 import { formatClock } from '../../../../core/format/formatTime.ts';
-import { useFrame } from '../../../../core/hooks.ts';
+import { usePublishedFrame } from '../../../../core/hooks.ts';
 import { Pending } from '../parts/Pending.tsx';
 import { Code, Fields, Note, Section, Table, ViewHeader } from '../parts/parts.tsx';
 import { formatMs, useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
@@ -26,7 +26,7 @@ export function MessageView({ flight, sentAt }: { readonly flight: number; reado
   const nameOf = useMemberName();
   const answer = useQueryAtPlayhead((run, time) => run.query('message', time, flight, sentAt));
   // The historian does not know the pending faults.
-  const isLost = useFrame(({ flights, time }) => flights.some(({ id, lostAt }) => id === flight && lostAt === time));
+  const isLost = usePublishedFrame(({ flights, time }) => flights.some(({ id, lostAt }) => id === flight && lostAt === time));
   if (answer?.result === undefined) return <Pending isMissing={answer !== undefined} />;
   const message: MessageDetails = isLost ? { ...answer.result, fate: { type: 'lost' } } : answer.result;
   const { type, from, to, fate } = message;

@@ -12,7 +12,7 @@ import {
 import { Button } from '../../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../../core/appContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
-import { useFrame, useRun } from '../../../../core/hooks.ts';
+import { useFrame, usePublishedFrame, useRun } from '../../../../core/hooks.ts';
 import { RoleGlyph, roleName } from '../../../console/endpoint/RoleGlyph.tsx';
 import { useMemberSummaries } from '../../../console/endpoint/useMemberSummaries.ts';
 import { describeFlight } from '../../../stage/canvas/FlightTooltip.tsx';
@@ -36,7 +36,7 @@ export function Overview() {
       <Faults />
       <OpenRequests />
       <Section title={texts.messages}>
-        <FlightList flights={useFrame((frame) => frame.flights)} />
+        <FlightList flights={usePublishedFrame((frame) => frame.flights)} />
       </Section>
     </>
   );
@@ -75,7 +75,7 @@ function Elections() {
   const nameOf = useMemberName();
   const follow = useFollowCause();
   const run = useRun();
-  const time = useFrame((frame) => frame.time);
+  const time = usePublishedFrame((frame) => frame.time);
   const leaderships = run.timeline().segments.filter(({ role, from }) => role === 'leader' && from <= time);
   if (leaderships.length === 0) return undefined;
   const latest = leaderships.toSorted((a, b) => b.from - a.from).slice(0, MAX_ITEMS);
@@ -96,7 +96,7 @@ function Faults() {
   const texts = useInspectorTexts();
   const { stage } = useMessages();
   const nameOf = useMemberName();
-  const frame = useFrame((current) => current);
+  const frame = usePublishedFrame((current) => current);
   const links = memberPairs(presentOrdinals(frame)).filter(
     ([a, b]) => (!isLinked(frame, a, b) && !isWalled(frame, a, b)) || linkDelayOf(frame, a, b) !== undefined,
   );

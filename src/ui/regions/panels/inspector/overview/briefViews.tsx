@@ -14,7 +14,7 @@ import {
 } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
-import { useFrame, useRun } from '../../../../core/hooks.ts';
+import { usePublishedFrame, useRun } from '../../../../core/hooks.ts';
 import { Code, Field, Fields, InspectLink, LinkButton, Note, Section, ViewHeader } from '../parts/parts.tsx';
 import { formatMs, useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import { ValueField } from '../parts/Value.tsx';
@@ -28,7 +28,7 @@ export function LinkView({ a, b }: { readonly a: number; readonly b: number }) {
   const messages = useMessages();
   const { stage } = messages;
   const nameOf = useMemberName();
-  const frame = useFrame((current) => current);
+  const frame = usePublishedFrame((current) => current);
   const faults = linkFaultsAt(useRun().journal(), frame.time, [[a, b]]);
   const direction = (from: number, to: number) => {
     const latency = frame.faults.latencies[`${from}>${to}`];
@@ -68,7 +68,7 @@ export function WallView({ wall: id }: { readonly wall: number }) {
   const texts = useInspectorTexts().wall;
   const { stage } = useMessages();
   const nameOf = useMemberName();
-  const frame = useFrame((current) => current);
+  const frame = usePublishedFrame((current) => current);
   const journal = useRun().journal();
   const wall = frame.walls.find((each) => each.id === id);
   if (wall === undefined) return <p className={styles.note}>{texts.inactive}</p>;
@@ -136,7 +136,7 @@ function Causes({ question, faults }: { readonly question: string; readonly faul
 export function RevisionView({ revision }: { readonly revision: number }) {
   const { revision: texts, fields } = useInspectorTexts();
   const origin = entryOfRevision(
-    useFrame((frame) => frame),
+    usePublishedFrame((frame) => frame),
     revision,
   );
   return (

@@ -7,7 +7,7 @@ import { callLabel } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { useDisclosure } from '../../../../core/disclosureContext.tsx';
 import { describeResult } from '../../../../core/format/describeCall.ts';
-import { useFrame, useRun } from '../../../../core/hooks.ts';
+import { useFrame, usePublishedFrame, useRun } from '../../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
 import { QueryPending } from '../../shared/QueryPending.tsx';
 import { Code, Field, Fields, InspectLink, ViewHeader } from '../parts/parts.tsx';
@@ -27,7 +27,7 @@ export function RequestView({ call }: { readonly call: number }) {
   const run = useRun();
   /** When the call ended, once that is known. Later, only its entry's fate can change the report. */
   const endedAt = useRef(Number.POSITIVE_INFINITY);
-  const key = useFrame(({ time, highestCommitIndex }) => `${Math.min(time, endedAt.current)} ${highestCommitIndex}`);
+  const key = usePublishedFrame(({ time, highestCommitIndex }) => `${Math.min(time, endedAt.current)} ${highestCommitIndex}`);
   const result = useHistoryQuery(key, async (history, time) => {
     const report = await history.query('request', time, call);
     const isSettled =
