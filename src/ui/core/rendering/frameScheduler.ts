@@ -38,9 +38,9 @@ const LINGER_MS = 800;
 
 /** From the start of one tick to the next. Some browsers run a frame requested this late at once, others at the next refresh. */
 const SLEEP_MS = 30;
-/** The same at speeds so low that little happens in four frames. */
+/** The same at speeds so low that little happens in four frames, such as that of an idle cluster. */
 const LONG_SLEEP_MS = 62;
-const SLOW_SPEED = 1 / 20;
+const SLOW_SPEED = 1 / 10;
 
 /** The browser's frame and timer APIs, faked in tests. */
 export interface FrameSource {
@@ -109,7 +109,7 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
       }
     }
     if (!dirty && !hasPublished && run.state().playing && maySleep())
-      sleepFor(run.state().factor < SLOW_SPEED ? LONG_SLEEP_MS : SLEEP_MS);
+      sleepFor(run.state().factor <= SLOW_SPEED ? LONG_SLEEP_MS : SLEEP_MS);
     else if (dirty || run.state().playing || nowMs - awakeSince < LINGER_MS) requestTick();
   }
 

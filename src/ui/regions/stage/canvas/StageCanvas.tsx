@@ -33,6 +33,7 @@ interface SentState {
   options?: PaintOptions;
   colours?: { readonly version: number; readonly colours: StageColours };
   frame?: Frame;
+  isPlaying?: boolean;
 }
 
 export function StageCanvas({ className, layout, shaded, highlighted, children }: StageCanvasProps) {
@@ -67,14 +68,17 @@ export function StageCanvas({ className, layout, shaded, highlighted, children }
     const isUnchanged = shallow(options, before);
     const frame = run.drawnFrame();
     const delta = canvasDelta(last, frame);
+    // A preview stands still, and its dropped messages are lost at exactly the playhead.
+    const isPlaying = run.state().playing && run.state().previewed === undefined;
+    if (isUnchanged && frame === last && !isPlaying && !current.isPlaying) return;
+    current.isPlaying = isPlaying;
     current.options = options;
     current.frame = frame;
     client.send({
       ...(isUnchanged ? {} : { options }),
       ...(delta === undefined ? {} : { delta }),
       time: run.playhead(),
-      // A preview stands still, and its dropped messages are lost at exactly the playhead.
-      isPlaying: run.state().playing && run.state().previewed === undefined,
+      isPlaying,
     });
   }
   usePainter(sendUpdate, worker === undefined ? 'frame' : 'second');

@@ -34,6 +34,8 @@ const scope = self as unknown as PainterScope; // the DOM library types `self` a
 const interpolator = createPlayheadInterpolator();
 let painter: StagePainter | undefined;
 let fontsLoaded: Promise<void> | undefined;
+/** Ids of the messages that the latest update has removed. */
+let arrived: readonly number[] = [];
 let isScheduled = false;
 /** The virtual time last painted; undefined after an update that needs a repaint. */
 let paintedTime: number | undefined;
@@ -47,7 +49,13 @@ scope.addEventListener('message', ({ data }) => {
     painter?.setOptions(data.options);
     optionsReceived++;
   }
-  if (data.delta !== undefined) painter?.update(data.delta);
+  if (data.time !== undefined) {
+    // The interpolated playhead lags by one update, so messages that have arrived stay for that long.
+    const { changed = [], removed = [] } = data.delta?.flights ?? {};
+    const isLagging = data.isPlaying === true && data.options === undefined;
+    painter?.update({ ...data.delta, flights: { changed, removed: isLagging ? arrived : [...arrived, ...removed] } });
+    arrived = isLagging ? removed : [];
+  }
   if (data.fonts !== undefined) fontsLoaded = loadWorkerFonts(data.fonts);
   if (data.labels !== undefined) void showLabels(data.labels);
   if (data.time !== undefined) interpolator.update(data.time, performance.now(), data.isPlaying ?? false);

@@ -71,7 +71,14 @@ export function placeFlightLabel(
 ): PlacedFlightLabel | undefined {
   const { layout, walls, occupied } = scene;
   const mode = scene.isPlaying ? 'playing' : 'paused';
-  const forms = formsOf(group, layout);
+  const candidateAt = (offset: Point, size: Pick<Rect, 'width' | 'height'>) => ({
+    offset,
+    distance: distanceTo(rectAround(offset, size), { x: 0, y: 0 }) / layout.glyph,
+  });
+  const forms = formsOf(group, layout).map(({ cost, ...form }) => {
+    const offsets = DISTANCES[mode].flatMap((distance) => DIRECTIONS.map((each) => offsetOf(form, each, distance * layout.glyph)));
+    return { form, formCost: cost, near: offsets.map((offset) => candidateAt(offset, form)) };
+  });
   const middle = meanOf(layout.members);
   // On another link of the same member, the label would be read as a message on that link.
   const otherLinks = memberPairs(placedOrdinals(layout))
@@ -84,13 +91,13 @@ export function placeFlightLabel(
     const samples = samplesOf(flight, scene, others);
     const entryTerm = flight.kind === 'append' ? flight.entryTerm : undefined;
     const halfway = samples[Math.floor(samples.length / 2)]?.mark ?? middle;
-    for (const [formIndex, { cost: formCost, ...form }] of forms.entries()) {
-      const near = DISTANCES[mode].flatMap((distance) => DIRECTIONS.map((each) => offsetOf(form, each, distance * layout.glyph)));
+    for (const [formIndex, { form, formCost, near }] of forms.entries()) {
       // The middle of the ring is the last resort on a small stage.
-      for (const [offsetIndex, offset] of [...near, { x: middle.x - halfway.x, y: middle.y - halfway.y }].entries()) {
+      const inMiddle = candidateAt({ x: middle.x - halfway.x, y: middle.y - halfway.y }, form);
+      for (const [offsetIndex, { offset, distance }] of [...near, inMiddle].entries()) {
         const choice = `${flight.id} ${formIndex} ${offsetIndex}`;
         let cost = formCost + (flight.lostAt === undefined ? 0 : COST.lostCopy) + (choice === previous?.choice ? 0 : COST.change);
-        if (cost + distanceTo(rectAround(offset, form), { x: 0, y: 0 }) / layout.glyph >= bestCost) continue;
+        if (cost + distance >= bestCost) continue;
         const stops = samples.map(({ time, mark, labels }) => {
           const rect = rectAround({ x: mark.x + offset.x, y: mark.y + offset.y }, form);
           const spaced = grow(rect, MARGIN[mode]);
