@@ -14,6 +14,7 @@ import { serve } from '../../src/cli/page/staticServer.ts';
 import { DEFAULT_WORKLOAD } from '../../src/sim/index.ts';
 import { BUDGETS, measureVisit, sum } from '../checks/checkSize.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
+import { countCallsOfScenes } from './callCounts.ts';
 import { type DrawTimesScope, recordDrawTimes } from './drawTimes.ts';
 import { TRACE_OPTIONS, workPerFrame } from './frameWork.ts';
 import { measureInputLatency } from './inputLatency.ts';
@@ -70,6 +71,7 @@ const PARTS: Readonly<Record<string, (browser: Browser, url: string) => BenchFig
   load: (browser) => measurePageLoad(browser, log),
   start: measureStartTimes,
   answer: answers,
+  calls,
   frames,
   seek: tenMinutes,
   inspection,
@@ -102,6 +104,16 @@ async function main(names: readonly string[]): Promise<void> {
 function firstView(): BenchFigure[] {
   const bytes = sum(measureVisit('dist', BUDGETS['the first view with fonts']));
   return [{ id: 'ui/first-view', value: bytes / 1_000, unit: 'kB' }];
+}
+
+async function calls(browser: Browser, url: string): Promise<BenchFigure[]> {
+  const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, locale: 'en-GB', bypassCSP: true });
+  const counts = await countCallsOfScenes(page, async () => {
+    await page.goto(`${url}?seed=1&view=detailed`);
+    await page.waitForFunction("window.etcdscope?.run().state().phase === 'ready'");
+  });
+  await page.close();
+  return Object.entries(counts).map(([scene, value]) => ({ id: `ui/calls-${scene}`, value, unit: 'calls' }));
 }
 
 /** Startup times with a cold cache. */

@@ -1,6 +1,7 @@
 // Bounds the work that a click or key causes on a paused page, in counts that do not depend on the machine's speed.
 // `scripts/bench/inputLatency.ts` measures the times.
 import { expect, type Page } from '@playwright/test';
+import { countCallsOfScenes } from '../../scripts/bench/callCounts.ts';
 import { test } from './fixtures.ts';
 import { openPage, ready } from './helpers.ts';
 
@@ -73,6 +74,15 @@ async function measure(page: Page, act: () => Promise<void>): Promise<Work> {
     forcedLayouts: events.filter(({ name, args }) => name === 'Layout' && args.beginData?.stackTrace !== undefined).length,
   };
 }
+
+test('heartbeats, an election, a put and typing make a bounded number of calls', async ({ page }) => {
+  const counts = await countCallsOfScenes(page, () => openPage(page));
+  const limits = { heartbeats: 450_000, election: 700_000, keys: 130_000, put: 1_200_000 };
+  for (const scene of ['heartbeats', 'election', 'keys', 'put'] as const) {
+    expect(counts[scene], `${scene}: the counter works`).toBeGreaterThan(1_000);
+    expect.soft(counts[scene], scene).toBeLessThan(limits[scene]);
+  }
+});
 
 test('a click or key renders, restyles and measures only a bounded part of the page', async ({ page }) => {
   await page.addInitScript(countRenders);
