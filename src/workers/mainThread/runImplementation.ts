@@ -240,19 +240,12 @@ export function openPageRun(
     }
     update({ isWaitingToStart: isWaitingToStart() });
     if (state().isWaitingToStart) return;
-    const before = trace.playhead();
+    const [before, { frame }] = [trace.playhead(), frameBuilder];
     const stop = trace.nextStop(before);
-    const budget = frameBudget(
-      clock,
-      nowMs,
-      frameBuilder.frame,
-      Number.isFinite(stop),
-      waits.poll(),
-      trace.publisher.reuse(frameBuilder.frame),
-    );
+    const budget = frameBudget(clock, nowMs, frame, Number.isFinite(stop), waits.poll(), trace.publisher.reuse(frame));
     update({ factor: displayFactor(clock), isWaitingForTyping: clock.typingWaitMs > 0, isScriptSpedUp: clock.mode === 'script' });
     if (budget === 0) return;
-    const goal = Math.min(stop, clampToDeadline(clock, before, before + budget, frameBuilder.frame));
+    const goal = Math.min(stop, clampToDeadline(clock, before, before + budget, frame));
     if (atLive) void advance(clampToNextWake(goal), waits.stopBefore(goal));
     else {
       seekTo(goal);

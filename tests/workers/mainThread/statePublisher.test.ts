@@ -1,12 +1,13 @@
 /** Run state is published in throttled ticks during playback, and immediately while paused. */
+
 import { describe, expect, test } from 'vitest';
-import type { Frame } from '../../../src/view/index.ts';
 import type { RunState } from '../../../src/workers/index.ts';
 import { createStatePublisher } from '../../../src/workers/mainThread/statePublisher.ts';
+import { frameOf } from '../../view/buildFrame.ts';
 
 /** A fake run whose frame changes on demand, and whose page takes `busy` ms to render each tick. */
 function fakeRun(playing: boolean, busy = 17) {
-  const current = { frame: { time: 0 } as Frame, revision: 0 };
+  const current = { frame: { ...frameOf([]), time: 0 }, revision: 0 };
   const first = { phase: 'ready', playing, revision: 0 } as RunState;
   const publisher = createStatePublisher(first, () => ({ ...current }));
   const notifiedAt: number[] = [];
@@ -15,7 +16,7 @@ function fakeRun(playing: boolean, busy = 17) {
   publisher.subscribe(() => notifiedAt.push(now));
   const change = () => {
     current.revision++;
-    current.frame = { time: current.revision } as Frame;
+    current.frame = { ...current.frame, time: current.revision };
     publisher.publish();
   };
   /** Runs animation frames until then, with a change in each. */
@@ -111,7 +112,7 @@ test('a fast-forward publishes only its final frame', async () => {
 test('a fast-forward in which only time passes is published once', async () => {
   const { publisher, notifiedAt, current } = fakeRun(false);
   await publisher.withhold(async () => {
-    current.frame = { time: 9_000_000 } as Frame;
+    current.frame = { ...current.frame, time: current.frame.time + 9_000_000 };
   });
   expect(notifiedAt).toHaveLength(1);
   publisher.publish();
