@@ -1,7 +1,7 @@
 /** The article's companion in the page. What every row opens is checked without a browser (tests/ui/learn/tutorial). */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { inPage, openUnseeded } from './helpers.ts';
+import { inPage, openUnseeded, typeLine } from './helpers.ts';
 import { nextTutorialRow, openTutorial, openTutorialRow, whenAutosaving } from './navigation.ts';
 
 const primary = (page: Page, action: string) => page.locator(`[data-row-action="${action}"]`);
@@ -23,11 +23,15 @@ test('the article’s commands run from wget to the watch in one transcript, whi
   const search = page.getByRole('searchbox', { name: 'Search' });
   await search.fill('解压 wget');
   await search.press('Enter');
-  await runCommands(page, 42, 3);
+  await runCommands(page, 42, 4);
   await expect(page.getByRole('note').filter({ hasText: 'Nothing is really downloaded' })).toBeInViewport();
   await primary(page, 'done').click();
   await runCommands(page, 43, 1);
   await expect(page.getByText('Started a single etcd member').first()).toBeVisible();
+
+  await typeLine(page, 'less nohup.out');
+  await page.getByRole('log').getByRole('button', { name: 'Server log' }).click();
+  await expect(page.locator('[data-region="panel"][data-panel="memberLog"]')).toBeVisible();
 
   await test.step('a reload keeps the row and its marked line', async () => {
     await openTutorialRow(page, 47);
@@ -42,6 +46,12 @@ test('the article’s commands run from wget to the watch in one transcript, whi
   await runCommands(page, 53, 3);
   const transcript = page.getByRole('log').filter({ hasText: 'wget' });
   for (const line of ['PUT', 'DELETE']) await expect(transcript.getByText(line, { exact: true })).toBeInViewport();
+
+  await test.step('a related lesson returns to the row', async () => {
+    await page.getByRole('button', { name: /^Lesson: / }).click();
+    await page.getByRole('button', { name: 'Leave the lesson' }).click();
+    await expect(page.locator('[data-row-id="53"]')).toBeVisible();
+  });
 
   await nextTutorialRow(page);
   await primary(page, 'open').click();

@@ -64,7 +64,7 @@ function describeMembers(result: ResultOfType<'members'>, member: string): Resul
   const note = `${awaitsStart ? `${name}还没有启动。` : ''}${learners > 0 && !isLearner ? 'Learner 没有投票权。' : ''}`;
   if (request === 'memberList') {
     const members = `${voters + learners} 个节点`;
-    return [members, `${member} 列出 ${members}，不论是否在运行。`, `多数派需要 ${majority}。${note}`];
+    return [members, `${member} 列出了 ${members}（未运行的也算）。`, `多数派需要 ${majority}。${note}`];
   }
   if (isLearner) return ['已添加', `${name}已添加为 Learner，没有投票权。`, `多数派仍需 ${majority}。${note}`];
   const verb = request === 'memberAdd' ? '已添加' : request === 'memberRemove' ? '已移除' : '已获得投票权';

@@ -266,5 +266,5 @@ export function describeBreach(breach: SafetyBreach): readonly [string, string] 
   const committed = `索引 ${index} 处已提交了任期 ${term} 的条目`;
   return type === 'lacks'
     ? [`${member} 缺少已提交的条目 ${index}。`, `${committed}，但 ${member} 没有这个条目。`]
-    : [`索引 ${index} 处提交了不同的条目。`, `${committed}，但 ${member} 提交的是另一条。`];
+    : [`各节点提交的条目 ${index} 不一致。`, `${committed}，但 ${member} 提交的是另一条。`];
 }

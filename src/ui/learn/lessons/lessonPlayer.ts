@@ -19,6 +19,7 @@ import { createLessonStore, type LessonStore } from './player/playerState.ts';
 import type { ResumeCause } from './player/resumeDecision.ts';
 import { resumePlayer } from './player/resumePlayer.ts';
 import { stepAfter } from './player/steps.ts';
+import { preferSimpleOnFirstVisit } from './preferSimple.ts';
 import { publishLessonView } from './publishLessonView.ts';
 import { speedUpLongWaits } from './speedUp.ts';
 
@@ -52,6 +53,8 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   const store = createLessonStore();
   const library = createLessonLibrary(actions.reportChunkError);
   const dispatch = drivePlayer(app, store);
+  /** The id of the run of the article's companion, if the lesson was opened from there. */
+  let companionId: string | undefined;
 
   const player: LessonPlayer = {
     store,
@@ -59,6 +62,8 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
       const target = await library.open(lesson, start.step);
       if (target === undefined || signal.aborted) return;
       if (!start.isPreview && !app.arrangement.getState().isProjected) preferSimpleOnFirstVisit(app);
+      const { run, activity } = runs.getState();
+      if (activity.type !== 'lesson') companionId = activity.type === 'tutorial' ? recent.getState().infoOf(run).id : undefined;
       dispatch({ type: 'open', target, start });
       await whenLoaded(store);
     },
@@ -95,7 +100,10 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
       const { current } = store.getState();
       if (current && (isHandedOver(current) || current.lesson.id === FILE_LESSON_ID)) return handOver(app, current.lesson);
       suspendActivity(app);
-      return leaveGuidedRuns(app, signal);
+      const toOwnRun = () => leaveGuidedRuns(app, signal);
+      return companionId === undefined
+        ? toOwnRun()
+        : (await recent.getState().loadManager())?.revisit(companionId, signal, toOwnRun);
     },
   };
 
@@ -127,14 +135,6 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     return current?.where === 'between' ? current.steps[stepAfter(current.steps, current.at, run.playhead())] : undefined;
   });
   return player;
-}
-
-/** A user who begins with a lesson is a beginner, unless they have chosen a view. */
-function preferSimpleOnFirstVisit({ arrangement, settings }: AppServices): void {
-  const { visits, hasChosenView, linkedViewMode, setViewMode } = settings.getState();
-  if (visits > 1 || hasChosenView || linkedViewMode !== undefined) return;
-  setViewMode('simple');
-  arrangement.dispatch({ type: 'preferSimple' });
 }
 
 /** The run becomes the user's, and stays in Simple until they choose a view or reload. Only a file keeps its notes. */

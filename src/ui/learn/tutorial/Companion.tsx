@@ -7,7 +7,7 @@ import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isBlocked } from '../../core/consoles/consolePanes.ts';
 import { isFocusFree } from '../../core/focusRecovery.ts';
-import { useActivity, useLanguage, useRunState } from '../../core/hooks.ts';
+import { useActivity, useFrame, useLanguage, useRunState } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { tutorialRowOf } from '../../core/stores/activity.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
@@ -21,7 +21,7 @@ import step from '../lessons/StepContent.module.css';
 import { StepHeading } from '../lessons/StepHeading.tsx';
 import styles from './Companion.module.css';
 import { endTutorial, openRow } from './openRow.ts';
-import { progressOf } from './rowCommands.ts';
+import { isSettled, progressOf } from './rowCommands.ts';
 import type { TutorialRow } from './rows/row.ts';
 import { ROWS, rowWithId, SECTIONS } from './rows/table.ts';
 
@@ -105,7 +105,8 @@ export function CompanionNavigation() {
   const row = useRow();
   if (row === undefined) return undefined;
   const showList = () => app.overlay.getState().open('catalog', { initialTab: 'article' });
-  const go = (to: TutorialRow | undefined) => (to === undefined ? showList() : void openRow(app, to));
+  const go = (to: TutorialRow | undefined) =>
+    to === undefined ? void endTutorial(app).then(() => app.overlay.getState().open('catalog', {})) : void openRow(app, to);
   const [previous, next] = [-1, 1].map((by) => ROWS[ROWS.indexOf(row) + by]);
   const arrow = (icon: 'previous' | 'next', to: TutorialRow | undefined) => (
     <IconButton
@@ -140,20 +141,21 @@ interface PrimaryButtonProps {
   readonly onDone: () => void;
 }
 
-/** Does what the row needs next. It waits for a running command, so that quick clicks neither reorder commands nor skip a result. */
+/** Does what the row needs next. It waits for a running command and its effects, so that quick clicks neither reorder commands nor skip a result. */
 function PrimaryButton({ row: { opens }, doneLabel, onDone }: PrimaryButtonProps) {
   const messages = useMessages().tutorial;
   const { arrangement, overlay, pageState, runs } = useApp();
   const { store, consoles } = useConsoles();
   const { lines, enteredCount, isBusy } = progressOf(consoles.tabs, opens.commands);
   const isPlaying = useRunState(({ playing }) => playing);
+  const hasResult = useFrame(isSettled) && !isBusy;
   const [exhibit, setExhibit] = useState(opens.exhibit);
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     if (button.current && isFocusFree(button.current.ownerDocument)) button.current.focus({ preventScroll: true });
   }, []);
   const line = isBusy ? undefined : lines[enteredCount];
-  const action = exhibit ? 'open' : line ? 'run' : !isPlaying ? 'play' : isBusy ? 'wait' : 'done';
+  const action = exhibit ? 'open' : line ? 'run' : !isPlaying ? 'play' : hasResult ? 'done' : 'wait';
   const labels = { ...messages.actions, run: messages.run(enteredCount + 1, lines.length), done: doneLabel };
   function perform(): void {
     if (action === 'done') onDone();

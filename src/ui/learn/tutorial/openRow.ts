@@ -10,6 +10,7 @@ import { importSessions } from '../../persistence/importExport/importSessions.ts
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { beginOpenRequest } from '../../session/openRequests.ts';
 import { leaveGuidedRuns, replaceRun, suspendActivity } from '../../session/replaceRun.ts';
+import { preferSimpleOnFirstVisit } from '../lessons/preferSimple.ts';
 import { preparedRun } from './preparedRun.ts';
 import { type RowTarget, subjectOfRow, type TutorialRow } from './rows/row.ts';
 import { rowWithId } from './rows/table.ts';
@@ -25,6 +26,7 @@ export async function openRow(app: AppServices, row: TutorialRow): Promise<void>
     const title = localize(app.settings.getState().language, row.claim);
     const saved = await loadRun(row.opens, title).catch(app.actions.reportChunkError);
     if (signal.aborted || !saved) return;
+    preferSimpleOnFirstVisit(app);
     suspendActivity(app);
     const sessions = importSessions({ ...saved.consoles, isOpen: false });
     replaceRun(app, { run: openSavedRun(saved), activity, sessions, signal });

@@ -248,7 +248,7 @@ test('the first branch names the lesson’s, and returning to that loads nothing
   expect([placeOf(page), page.loads]).toEqual(['course step 2', []]);
 });
 
-test('Continue keeps the answers, and a reload does not overwrite the progress', () => {
+test('Continue keeps the answers, and neither a preview nor a reload overwrites the progress', () => {
   const page = pageAt('course', 1);
   const target = page.state.current;
   page.choose(2);
@@ -257,6 +257,8 @@ test('Continue keeps the answers, and a reload does not overwrite the progress',
   page.open('course', { step: 'stored' });
   page.finishLoad();
   expect(page.state.current).toMatchObject({ at: 2, chosen: new Map([[1, 2]]) });
+  page.open('course', { step: 1, isPreview: true });
+  page.finishLoad();
   page.send({ type: 'close' });
   if (target) page.send({ type: 'enter', target, seeks: false });
   expect([placeOf(page), page.progress.get('course')]).toEqual(['course step 1', 2]);

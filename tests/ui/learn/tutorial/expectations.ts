@@ -79,7 +79,7 @@ export const EXPECTATIONS: Readonly<Record<number, Expectation>> = {
   37: playing(HAS_LEADER),
   38: playing(EMPTY, { ends: EMPTY, prints: /\nOK\nlease \w+ keepalived with TTL\(30\)$/, seconds: 31 }),
   39: playing(THREE_VERSIONS, { view: 'store', prints: /^name\nbob$/ }),
-  40: playing(THREE_VERSIONS, { prints: /^PUT\nname\nalice\nPUT\nname\nbob\nPUT\nname\ncarol$/ }),
+  40: playing(THREE_VERSIONS, { prints: /^PUT\nname\nbob\nPUT\nname\ncarol$/ }),
   42: single({ prints: /^(?:etcd-v3.5.15-linux-amd64\/etcd\w*\n?){3}$/ }),
   43: single({ prints: /etcdutl\n\[1\] \d+$/ }),
   44: single({ prints: /\n8e9e05c52164694d, started, n1, http:\/\/localhost:2380, http:\/\/0.0.0.0:2379, false$/ }),

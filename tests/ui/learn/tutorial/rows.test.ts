@@ -12,7 +12,7 @@ import { compileGoal, environmentOf, holds } from '../../../../src/lessons/index
 import { readRun, writeRun } from '../../../../src/runs/index.ts';
 import type { AppServices } from '../../../../src/ui/core/appContext.tsx';
 import { tutorialRowOf } from '../../../../src/ui/core/stores/activity.ts';
-import { progressOf } from '../../../../src/ui/learn/tutorial/rowCommands.ts';
+import { isSettled, progressOf } from '../../../../src/ui/learn/tutorial/rowCommands.ts';
 import { ROWS, rowWithId } from '../../../../src/ui/learn/tutorial/rows/table.ts';
 import { exportWholeRun } from '../../../../src/ui/persistence/importExport/exportRun.ts';
 import { isActivity } from '../../../../src/ui/persistence/storedActivity.ts';
@@ -79,6 +79,7 @@ test.each(['simple', 'detailed'] as const)(
   'in %s, every row keeps the view, opens what it says, and its commands do what it says',
   async (viewMode) => {
     const app = createInlineApp(false);
+    app.settings.setState({ hasChosenView: true });
     app.arrangement.dispatch({ type: 'set', viewMode });
     for (const { ids, opens } of ROWS) {
       const row = `row ${ids[0]}`;
@@ -106,7 +107,10 @@ test.each(['simple', 'detailed'] as const)(
         do await pass(app, 0.3);
         while (progress().isBusy);
       }
+      const hasResult = () => isSettled(app.runs.getState().run.frame());
+      if (ends !== undefined && !isTrue(app, ends)) expect.soft(hasResult(), `${row} waits for its result`).toBe(false);
       if ((ends ?? prints) !== undefined) await pass(app, seconds);
+      expect.soft(hasResult(), `${row} goes on`).toBe(true);
       if (ends !== undefined) expect.soft(isTrue(app, ends), `${row}: ${ends}`).toBe(true);
       if (prints !== undefined) expect.soft(printed(app), row).toMatch(prints);
       changePageState(app);

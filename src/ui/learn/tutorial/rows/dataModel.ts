@@ -84,10 +84,10 @@ export const DATA_MODEL: readonly Section[] = [
       ids: [40],
       claim: bilingual('A watch can start from a past revision', 'watch 可以从历史版本开始'),
       task: bilingual(
-        'Run the watch: it replays all three writes, then waits for more.',
-        '执行 watch：它先推送 3 次历史写入，再等待新事件。',
+        'Run the watch: it replays the two writes from revision 3 on, then waits for more.',
+        '执行 watch：它先推送从 revision 3 开始的 2 次历史写入，再等待新事件。',
       ),
-      opens: { puts: THREE_VERSIONS, commands: ['watch name --rev=2'], readsOutput: true },
+      opens: { puts: THREE_VERSIONS, commands: ['watch name --rev=3'], readsOutput: true },
     },
   ]),
 ];

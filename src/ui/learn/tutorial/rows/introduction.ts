@@ -44,8 +44,8 @@ export const INTRODUCTION: readonly Section[] = [
       ids: [4],
       claim: bilingual('A network partition: two of three nodes are disconnected', '网络分区：三个节点，其中两个断网'),
       task: bilingual(
-        'n3 is isolated, and n1 and n2 can still write. The second command isolates n2 too, so the next write times out.',
-        'n3 已被隔离，n1 和 n2 仍能写入。第 2 条命令把 n2 也隔离，之后的写入就会超时。',
+        'n3 is isolated, and n1 and n2 can still write. Once n2 is isolated too, the next write times out.',
+        'n3 已被隔离，n1 和 n2 仍能写入。再把 n2 也隔离，之后的写入就会超时。',
       ),
       correction: bilingual(
         'Only a group with a quorum stays available. If two of three members are each isolated, none does.',
@@ -83,11 +83,11 @@ export const INTRODUCTION: readonly Section[] = [
       claim: bilingual('Cloud Foundry', 'Cloud Foundry'),
       task: bilingual(
         'Service discovery: a shop registers its address, and a router looks up all addresses.',
-        '服务发现：shop 服务先注册自己的地址，路由器再查出所有服务的地址。',
+        '服务发现：shop 服务先注册自己的地址，调用方再查出所有服务的地址。',
       ),
       correction: bilingual(
         'It used etcd for years, but now stores its state elsewhere.',
-        '它曾使用 etcd 多年，现在已改用其他存储。',
+        'Cloud Foundry 曾使用 etcd 多年，现在已改用其他存储。',
       ),
       opens: {
         puts: [['/routes/blog', '10.0.0.5']],

@@ -47,10 +47,10 @@ export const RAFT: readonly Section[] = [
     },
     {
       ids: [19],
-      claim: bilingual('Once a majority has the entry, the leader commits it and responds', '复制到多数节点后，Leader 提交并响应'),
+      claim: bilingual('Once a majority has the entry, the leader commits it and responds', '复制到多数派后，Leader 提交并响应'),
       task: bilingual(
-        'The same put, a little later: n1 and n2 have the entry, so n1 has committed it and responds without waiting for n3.',
-        '同一次写入，稍后一刻：n1 和 n2 已有这个条目，n1 随即提交并响应，不等 n3。',
+        'Paused at the commit: n1 and n2 have the entry, so n1 has committed it and responds without waiting for n3.',
+        '暂停在提交的一刻：n1 和 n2 已有这个条目，n1 随即提交并响应，不等 n3。',
       ),
       correction: bilingual(
         'This holds for entries of the leader’s own term. Older ones are committed along with those.',
@@ -116,8 +116,8 @@ export const RAFT: readonly Section[] = [
       ids: [25],
       claim: bilingual('Index: the position in the log', '日志索引：在日志中的位置'),
       task: bilingual(
-        'The put gets index 9 in the Raft log, because the cluster wrote eight entries when it started.',
-        '这次 put 在 Raft 日志中的索引是 9，因为集群启动时已经写了 8 个条目。',
+        'The put gets index 9 in the Raft log, because a real cluster writes eight entries at start-up. Earlier topics left those out.',
+        '这次 put 在 Raft 日志中的索引是 9，因为真实的集群启动时会先写 8 个条目（前面几条省略了它们）。',
       ),
       correction: bilingual(
         'The index is not the revision, which counts only changes of keys. This put has revision 2.',
@@ -142,21 +142,21 @@ export const RAFT: readonly Section[] = [
       ids: [27],
       claim: bilingual('Electing a leader needs more than half of the nodes', '选举 Leader 需要半数以上节点参与'),
       task: bilingual(
-        'n2 and n3 have two of five votes each, so neither is elected. Press Play to see the next election.',
-        '共 5 票，n2 和 n3 各得 2 票，都无法当选。点“播放”看下一轮选举。',
+        'n2 and n3 each have two of the three votes that they need, so neither is elected. Press Play to see the next election.',
+        '当选需要 3 票，而 n2 和 n3 各得 2 票，都无法当选。点“播放”看下一轮选举。',
       ),
       opens: { scene: 'splitVote' },
     },
     {
       ids: [28, 29],
-      claim: bilingual('The node with the most committed entries can be elected', 'commit 日志最多的节点可以当选'),
+      claim: bilingual('Which node can be elected?', '什么样的节点才能当选？'),
       task: bilingual(
         'n3 is isolated and misses a write. Then the leader crashes and n3 returns. Only n2 can win, because its Raft log is ahead.',
         'n3 已被隔离，会错过一次写入。随后 Leader 宕机，n3 恢复连接。n2 的 Raft 日志比 n3 的新，所以只有 n2 能当选。',
       ),
       correction: bilingual(
-        'Voters compare only the last entry: its term, then its index. Whether it is committed plays no part.',
-        '投票时只看最后一个条目：先比任期，再比索引，与它是否已提交无关。',
+        'The article says: the one with the most committed entries. In fact, voters compare only the last entry: its term, then its index.',
+        '原文说 commit 日志最多的节点当选。实际上投票时只看最后一个条目：先比任期，再比索引。',
       ),
       opens: { scenario: LEAN, fault: N3_ISOLATED, commands: ['put name etcd', 'fault crash 1', 'fault rejoin 3'], showsLog: true },
       related: 'L08',
@@ -185,8 +185,8 @@ export const RAFT: readonly Section[] = [
       ids: [31],
       claim: bilingual('A committed request is never lost', '提交成功的请求一定不会丢'),
       task: bilingual(
-        'The put of name was committed by the leader n1. n1 crashes, and after the election n2 still returns etcd.',
-        'Leader n1 已提交对 name 的写入。n1 宕机，重新选举后从 n2 仍能读到 etcd。',
+        'The put of name was committed by the leader n1. n1 crashes, and after the election n2 still returns its value.',
+        'Leader n1 已提交对 name 的写入。n1 宕机，重新选举后从 n2 仍能读到 name=etcd。',
       ),
       correction: bilingual(
         'Without a response the outcome is unknown: the write may or may not be committed.',

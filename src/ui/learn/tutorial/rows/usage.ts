@@ -20,15 +20,16 @@ export const USAGE: readonly Section[] = [
         '从这里开始，可以照着文章在终端里输入或粘贴命令。`etcd` 是服务端，`etcdctl` 是客户端。',
       ),
       correction: bilingual(
-        'Nothing is really downloaded: this page has version 3.6.14 built in.',
-        '这里不会真的下载：页面已内置 3.6.14 版。',
+        'Nothing is really downloaded: this page has etcd 3.6.14 built in, and one member is running already.',
+        '这里不会真的下载：页面已内置 etcd 3.6.14，并预先启动了一个节点。',
       ),
       opens: {
         ...TERMINAL,
         commands: [
           `wget https://github.com/etcd-io/etcd/releases/download/v3.5.15/${RELEASE}.tar.gz`,
           `tar zxvf ${RELEASE}.tar.gz`,
-          `cd ${RELEASE}`,
+          `ln -s ${RELEASE} etcd`,
+          'cd etcd',
         ],
       },
     },
@@ -41,7 +42,7 @@ export const USAGE: readonly Section[] = [
       ),
       correction: bilingual(
         '0.0.0.0 works as a listen address, but the advertised address must be reachable by clients.',
-        '0.0.0.0 可以用作监听地址，但 advertise 地址必须是客户端能访问的。',
+        '0.0.0.0 可以用作 listen 地址，但 advertise 地址必须是客户端能访问的。',
       ),
       opens: { ...TERMINAL, commands: [START] },
     },
@@ -98,14 +99,14 @@ export const USAGE: readonly Section[] = [
     },
     {
       ids: [48],
-      claim: bilingual('It listens on every interface', '监听所有网络接口'),
+      claim: bilingual('It listens on every interface', '绑定所有网络接口'),
       task: bilingual(
         'The marked line of the server log warns that clients are served on 0.0.0.0 without TLS.',
-        '服务日志中标出的这一行是警告：etcd 正在 0.0.0.0 上提供服务，而且没有加密。',
+        '服务日志中标出的这一行提示：etcd 正在 0.0.0.0 上提供服务，而且没有加密。',
       ),
       correction: bilingual(
         'Without authentication, anyone who can reach the machine can write. In production, listen only where your clients are.',
-        '未启用认证时，能访问这台机器的人都能写入。生产环境中应只监听必要的地址。',
+        '未启用认证时，能访问这台机器的人都能写入。生产环境中应只绑定必要的地址。',
       ),
       opens: { scenario: INSTALLED, show: { view: 'memberLog', line: 'serving client traffic insecurely' } },
     },

@@ -17,15 +17,48 @@ interface HintTextProps {
 /** Memoized, because the scrollback renders with each line of output. */
 export const HintText = memo(function HintText({ hint, typed, isNewest }: HintTextProps) {
   const messages = useMessages();
+  const { arrangement } = useApp();
   if (hint.code === 'basicHelp') return <BasicHelp isNewest={isNewest} />;
-  return <TextWithProposals text={formatRichHint(messages, hint, correctedLines(typed, hint))} tabStopCount={isNewest ? 1 : 0} />;
+  return (
+    <>
+      <TextWithProposals text={formatRichHint(messages, hint, correctedLines(typed, hint))} tabStopCount={isNewest ? 1 : 0} />
+      {'shownBy' in hint && hint.shownBy === 'log' && (
+        <PageLink
+          label={messages.panels.names.memberLog}
+          isNewest={isNewest}
+          onClick={() => arrangement.dispatch({ type: 'showPanel', panel: 'memberLog' })}
+        />
+      )}
+    </>
+  );
 });
+
+/** Opens something that only the full page has. */
+function PageLink({
+  label,
+  isNewest,
+  onClick,
+}: {
+  readonly label: string;
+  readonly isNewest: boolean;
+  readonly onClick: () => void;
+}) {
+  return (
+    useHasInspector() && (
+      <>
+        {' · '}
+        <button type="button" className={styles.link} tabIndex={isNewest ? undefined : -1} onClick={onClick}>
+          {label}
+        </button>
+      </>
+    )
+  );
+}
 
 function BasicHelp({ isNewest }: { readonly isNewest: boolean }) {
   const { consoleHints, tutorial } = useMessages();
   const { examples, more } = consoleHints.basicHelp;
   const { overlay } = useApp();
-  const isFullPage = useHasInspector();
   return (
     <>
       <div className={styles.examples}>
@@ -36,19 +69,11 @@ function BasicHelp({ isNewest }: { readonly isNewest: boolean }) {
         ))}
       </div>
       <TextWithProposals text={more} tabStopCount={0} />
-      {isFullPage && (
-        <>
-          {' · '}
-          <button
-            type="button"
-            className={styles.link}
-            tabIndex={isNewest ? undefined : -1}
-            onClick={() => overlay.getState().open('catalog', { initialTab: 'article' })}
-          >
-            {tutorial.title}
-          </button>
-        </>
-      )}
+      <PageLink
+        label={tutorial.title}
+        isNewest={isNewest}
+        onClick={() => overlay.getState().open('catalog', { initialTab: 'article' })}
+      />
     </>
   );
 }
