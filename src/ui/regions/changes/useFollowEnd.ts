@@ -1,4 +1,4 @@
-/** Keeps a scrolling box at its end, unless the user has scrolled up or points at it. While it follows, it forces no layout. */
+/** Keeps a scrolling box at its end, unless the user has scrolled up or points at it. */
 import { useCallback, useEffect, useRef } from 'react';
 
 /** The box has one child, its content. `follow` resumes with the next change of size. */
@@ -10,10 +10,13 @@ export function useFollowEnd() {
     if (box === null) return;
     const isFollowing = () => state.isAtEnd && !state.isPointedAt;
     const scroll = () => isFollowing() && box.scrollTo({ top: box.scrollHeight });
-    // When rows are dropped at the top, scroll anchoring moves the box up, which must not count as the user's scrolling.
+    // Dropped rows move the box up, which must not count as the user's scrolling. Its scroll event precedes the animation frame.
     const mutations = new MutationObserver(() => {
       box.style.overflowAnchor = isFollowing() ? 'none' : 'auto';
-      if (!isFollowing()) state.top = box.scrollTop;
+      state.top = 0;
+      requestAnimationFrame(() => {
+        state.top = box.scrollTop;
+      });
     });
     mutations.observe(box, { childList: true, subtree: true });
     const observer = new ResizeObserver(scroll);
