@@ -79,15 +79,16 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
   });
 }
 
-test('the first screen leads to the article, whose entries are found by topic', async ({ page }) => {
+test('the first screen in Chinese leads to the article, whose topics can be searched', async ({ page }) => {
   await page.goto('./');
-  await page.getByRole('button', { name: 'Article companion' }).click();
-  await expect(page.getByRole('button', { name: 'Start at entry 1' })).toBeFocused();
+  await page.locator('[data-action="language"]').click();
+  await page.getByRole('button', { name: /配套练习/ }).click();
+  await expect(page.getByRole('button', { name: '从第 1 条开始' })).toBeFocused();
   await expectAccessible(page, { within: 'dialog' });
   await page.getByRole('searchbox').fill('zebra');
-  await expect(page.getByText('No entry matches.')).toBeVisible();
+  await expect(page.getByText(/没有匹配/)).toBeVisible();
   await page.getByRole('searchbox').fill('租约');
-  await expect(page.locator('dialog [data-item]')).toContainText([/lease/i]);
+  await expect(page.locator('dialog [data-item]')).toContainText([/租约/]);
 });
 
 test('a shared lesson is in My lessons without its tab, returns with Undo, and is presented', async ({ page }) => {

@@ -62,8 +62,9 @@ test('the article’s commands run from wget to the watch in one transcript, whi
   await expect(page.locator('[data-region="tutorial"]')).toHaveCount(0);
 
   await test.step('a phone shows the watch while the second console writes', async () => {
-    await page.setViewportSize({ width: 390, height: 664 });
     await openTutorialRow(page, 53);
+    await page.setViewportSize({ width: 390, height: 664 });
+    await page.locator('[data-action="allControls"]').waitFor();
     await runCommands(page, 53, 3);
     await expect(page.getByRole('log').getByText('DELETE', { exact: true })).toBeInViewport();
   });

@@ -9,12 +9,12 @@ export const catalog = {
   article: {
     source: '“Etcd入门使用”',
     about: 'Try each point of “Etcd入门使用”, a Chinese article for beginners.',
-    start: 'Start at entry 1',
-    continueAt: (entry: number) => `Continue at entry ${entry}`,
+    start: 'Start at topic 1',
+    continueAt: (topic: number) => `Continue at topic ${topic}`,
     visited: (visited: number, all: number) => `${visited} of ${all} visited`,
     isVisited: 'visited',
     search: 'Search: lease, watch, term…',
-    noMatches: 'No entry matches.',
+    noMatches: 'No topic matches.',
   },
   paths: {
     beginners: { name: 'Use etcd', about: 'Find servers, share settings, take turns' },

@@ -58,6 +58,7 @@ const ACTIVITIES: Readonly<Record<string, readonly [(app: AppServices) => unknow
   drill: [(app) => openContent(app, { kind: 'drill', id: DRILLS[0]?.id ?? '' }), { type: 'scene' }],
   lesson: [(app) => openContent(app, { kind: 'lesson', id: 'L01' }), { type: 'lesson' }],
   row: [(app) => openRowWithId(app, 56), { type: 'tutorial', row: 56 }],
+  'another row': [(app) => openRowWithId(app, 26), { type: 'tutorial', row: 26 }],
   'assigned challenge': [(app) => openTask(app, CHALLENGE), { type: 'guided' }],
   practice: [(app) => 'run' in EXERCISE && showInRun(app, EXERCISE, ''), { type: 'practice' }],
   attempt: [(app) => openAttempt(app, ASSIGNMENT, GRADED, CHALLENGE), { type: 'grading', item: CHALLENGE }],
@@ -435,17 +436,7 @@ describe('Back and Forward', () => {
   it('restore every activity with its run, and list only the edited run', async () => {
     const { app, entries, goTo } = await openWithHistory();
     const visited = [openedIn(app)];
-    for (const name of [
-      'scene',
-      'lesson',
-      'row',
-      'drill',
-      'row with a lesson',
-      'attempt',
-      'file',
-      'practice',
-      'assigned challenge',
-    ]) {
+    for (const name of ['scene', 'lesson', 'row', 'drill', 'another row', 'attempt', 'file', 'practice', 'assigned challenge']) {
       await open(app, name);
       await whenRestored(app);
       visited.push(openedIn(app));
@@ -483,7 +474,7 @@ describe('Back and Forward', () => {
     const { app, entries } = await openWithHistory();
     for (const name of ['reset', 'file', 'lesson']) await open(app, name);
     await lessonPlayerOf(app).startChallenge();
-    for (const name of ['row', 'row with a lesson', 'row']) await open(app, name);
+    for (const name of ['row', 'another row', 'row']) await open(app, name);
     expect(entries).toHaveLength(3);
   });
 });

@@ -25,6 +25,8 @@ function OpenWelcomeBar() {
     return hasActed ? whenPointerRests(close) : undefined;
   }, [app, isFirstRun, hasActed]);
   const isPresentationMode = useSettings((settings) => settings.isPresentationMode);
+  // The article is in Chinese.
+  const isChinese = useSettings(({ language }) => language === 'zh');
   if (!isFirstRun || isPresentationMode) return undefined;
   return (
     <Banner
@@ -36,7 +38,9 @@ function OpenWelcomeBar() {
           <Button kind="primary" onClick={() => void openLesson(app)}>
             {messages.start}
           </Button>
-          <Button onClick={() => app.overlay.getState().open('catalog', { initialTab: 'article' })}>{messages.article}</Button>
+          {isChinese && (
+            <Button onClick={() => app.overlay.getState().open('catalog', { initialTab: 'article' })}>{messages.article}</Button>
+          )}
         </>
       }
     >

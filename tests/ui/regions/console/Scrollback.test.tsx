@@ -20,7 +20,7 @@ it('shows the outcome of a write as of the playhead', { tags: 'long' }, async ()
     listeners.add(listener);
     return () => listeners.delete(listener);
   };
-  const run = { ...createSceneRun('open'), publishedFrame: () => frame, subscribe };
+  const run = { ...createSceneRun('open'), discreteFrame: () => frame, subscribe };
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   const hint = { code: 'refused', error: 'timeout', outcome: 'open', open: { call: 7 } } as const;
   const session = { ...createSession([]), lines: [{ number: 0, command: 0, at: 0, kind: 'hint', hint } as const] };
