@@ -58,8 +58,8 @@ export function topicOf({ kind, carriesRead }: Flight): FlightTopic {
 
 /** First the messages about what the cluster is waiting for, and last idle heartbeats. */
 export function summarizeFlights(frame: Frame, flights: readonly Flight[]): readonly FlightSummary[] {
-  if (flights.length === 0) return [];
-  const subject = SUBJECTS[quorumStatusOf(frame).type];
+  const topics = new Set(flights.map(topicOf).filter((topic) => topic !== 'idle'));
+  const subject = topics.size > 1 ? SUBJECTS[quorumStatusOf(frame).type] : undefined;
   const tier = (flight: Flight) => (topicOf(flight) === subject ? 0 : topicOf(flight) === 'idle' ? 2 : 1);
   return flights
     .toSorted((a, b) => tier(a) - tier(b) || KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))

@@ -13,7 +13,7 @@ test('a first visit offers a start, and links open a scene or lesson that a relo
   // The run plays by itself, in the workers.
   const started = await inPage(page, (run) => run.live());
   await expect.poll(() => inPage(page, (run) => run.live())).toBeGreaterThan(started);
-  await expect(welcome.getByRole('button')).toHaveText(['Start the introduction', 'Article companion']);
+  await expect(welcome.getByRole('button')).toHaveText(['Start the introduction']);
   await page.locator('[data-region="stage"]').click({ position: { x: 4, y: 4 } });
   await expect(welcome).toBeHidden();
   await page.mouse.move(0, 0);

@@ -126,7 +126,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt, 
     return () => observer.disconnect();
   }, [scheduler]);
 
-  usePainter(draw, 'second');
+  usePainter(draw);
 
   function draw(shown: Run): void {
     const element = canvas.current;

@@ -228,7 +228,6 @@ function widthOf(ctx: Context2D, font: string, text: string, widths: Map<string,
   return width;
 }
 
-/** Seconds with three decimals, rounded down like the clock. */
 function timeFont(tokens: Tokens): string {
   return `600 ${tokens.text('--fs-0')} ${tokens.text('--font-mono')}`;
 }
