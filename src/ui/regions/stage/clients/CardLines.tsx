@@ -1,7 +1,10 @@
 /** The lines from members to their clients' cards, and the request, response or watch event on each. */
+
 import { useRef } from 'react';
-import { usePainter, useRun } from '../../../core/hooks.ts';
+import { hasPassed } from '../../../../view/index.ts';
+import { useFrame, usePainter, useRun } from '../../../core/hooks.ts';
 import { writeAttribute } from '../../../core/rendering/domWrites.ts';
+import { hasBusyClients } from '../../../core/useAnimatesChanges.ts';
 import { along, type Point, type Segment, segmentsOf } from '../geometry/primitives.ts';
 import { round } from '../geometry/svgPaths.ts';
 import { lengthOf, linkTransform } from '../links/LinkLine.tsx';
@@ -51,7 +54,9 @@ function MovingMark({
 }) {
   const element = useRef<SVGGElement>(null);
   const transformAt = (time: number) => markTransform(transit, segments, size, time);
-  usePainter((run) => writeAttribute(element.current, 'transform', transformAt(run.playhead())), 'frame');
+  // A painter for every frame keeps the loop from sleeping.
+  const isMoving = useFrame((frame) => !hasBusyClients(frame) && !hasPassed(frame, transit.arrivesAt));
+  usePainter((run) => writeAttribute(element.current, 'transform', transformAt(run.playhead())), isMoving ? 'frame' : 'second');
   return (
     <g ref={element} transform={transformAt(useRun().playhead())}>
       <TransitMark type={transit.type} size={size} />
