@@ -21,6 +21,9 @@ import { placeFaultLabels } from './links/placeFaultLabels.ts';
 import { useFaultLabels } from './links/useFaultLabels.ts';
 import { islandsKey, placePartition } from './walls/usePartitionViews.ts';
 
+/** With less, the members would overlap; px. */
+const MIN_HEIGHT_ABOVE_LIST = 90;
+
 export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean, animatesResize: boolean): StageLayout {
   const layoutIn = useLayoutOfBox(hasMiniLogs, hasRevisions);
   const beside = useLabels(useMemo(() => layoutIn(box, false), [layoutIn, box]));
@@ -31,7 +34,10 @@ export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean,
   const font = useListFont();
   const listed = wantsList ? listHeight(box.height, clients, font) : isCrowded ? briefListHeight(box.height, outlines, font) : 0;
   const above = useMemo(
-    () => (listed === 0 ? undefined : layoutIn({ ...box, height: box.height - listed }, true)),
+    () =>
+      listed === 0 || box.height - listed < MIN_HEIGHT_ABOVE_LIST
+        ? undefined
+        : layoutIn({ ...box, height: box.height - listed }, true),
     [layoutIn, box, listed],
   );
   return useLayoutTransition(useLabels(above) ?? beside, animatesResize);
