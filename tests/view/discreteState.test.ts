@@ -12,6 +12,7 @@ import { actInline, advanceInline, createInlineRun, isAtRowBudget, SECOND } from
 import { memberView } from '../../src/ui/regions/stage/members/memberView.ts';
 import { cutOffLeaderOf } from '../../src/view/autoSpeed.ts';
 import { canServe, modelOf, toleranceOf } from '../../src/view/availability/index.ts';
+import { hasExpired, withHeartbeats } from '../../src/view/frame/discreteState.ts';
 import {
   explain,
   type Frame,
@@ -90,4 +91,18 @@ test.each(Object.entries(SELECTORS).map((entry, i) => [...entry, i] as const))('
     run.dispose();
   }
   expect(reused / steps).toBeGreaterThan(0.5);
+});
+
+test.each<[string, (frame: Frame) => unknown]>([
+  ['the heartbeats in flight', (frame) => withHeartbeats(frame).flights.length],
+  ['a deadline that they postpone', (frame) => hasExpired(frame, (frame.members[1]?.timerFrom ?? 0) + 50_000)],
+])('a selector can follow %s', (_, select) => {
+  const run = createSceneRun('open');
+  const values = new Set<unknown>();
+  for (let time = 2 * SECOND; time < 2.3 * SECOND; time += 3_000) {
+    run.seek(time);
+    expect(select(run.discreteFrame()), `at ${time}`).toBe(select({ ...run.frame() }));
+    values.add(select(run.discreteFrame()));
+  }
+  expect(values.size).toBeGreaterThan(1);
 });
