@@ -1,12 +1,12 @@
 /** The place of the button that moves a member to the other side of a partition. */
 import type { StageLayout } from '../geometry/layout.ts';
-import { badgeOffset, badgeRadius, leaderMarkRect, valueRect } from '../geometry/memberBounds.ts';
+import { badgeOffset, badgeRadius, leaderMarkRect, roleRect, valueRect } from '../geometry/memberBounds.ts';
 import { distanceTo, meanOf, type Point, type Rect, rectAround } from '../geometry/primitives.ts';
 
 /** At scale 1, px. A button is never larger than its member, and is smaller on a tight ring. */
 const MOVE_BUTTON_SIZE = 28;
 
-/** On the member's rim, clear of its crown, its value and its letter. It faces the middle, because clients are outside the ring. */
+/** On the member's rim, clear of its crown, its value, its letter and, if possible, its role. It faces the middle, because clients are outside the ring. */
 export function moveButtonRect(layout: StageLayout, place: Point): Rect {
   const toNeighbour = Math.min(
     ...layout.members.map(({ x, y }) => Math.hypot(x - place.x, y - place.y) || Number.POSITIVE_INFINITY),
@@ -30,6 +30,8 @@ export function moveButtonRect(layout: StageLayout, place: Point): Rect {
       Math.hypot(point.x - letter.x, point.y - letter.y) - badgeRadius(layout) - 0.1 * size,
     ) >=
     0.45 * size;
-  const centre = [0.55, 0.7, 0.85].flatMap((share) => turns.map((turn) => at(turn, share))).find(isClear) ?? at(0, 0.7);
+  const candidates = [0.55, 0.7, 0.85].flatMap((share) => turns.map((turn) => at(turn, share))).filter(isClear);
+  const missesRole = (point: Point) => distanceTo(roleRect(layout, place), point) >= 0.45 * size;
+  const centre = candidates.find(missesRole) ?? candidates[0] ?? at(0, 0.7);
   return rectAround(centre, { width: size, height: size });
 }
