@@ -68,7 +68,7 @@ test('the main flows', async ({ tab, source }) => {
     const opened = await tab.withRun((run) => run.live());
     await expect.poll(() => tab.withRun((run) => run.live())).toBeGreaterThan(opened);
     await tab.withRun((run) => run.advanceTo(run.live() + 1_000_000));
-    expect(await tab.texts('[aria-label="Welcome"] button')).toEqual(['Start the introduction', 'Article companion']);
+    expect(await tab.texts('[aria-label="Welcome"] button')).toEqual(['Start the introduction']);
     expect(await tab.texts('[data-stage-member]')).toHaveLength(5);
   });
 
