@@ -51,8 +51,17 @@ async function expectSavedFile(page: Page, path: string): Promise<void> {
   expect(JSON.parse(readFileSync(await download.path(), 'utf8'))).toMatchObject(jsonOf(path));
 }
 
-/** @param lesson the id of the lesson in `storage-in-lesson.json` */
-function testStoredRuns(release: string, lesson = 'L02'): void {
+/** Each key names a file `storage-in-KEY.json`. Its function checks that the activity has continued, and leaves it. */
+type StoredActivities = Readonly<Record<string, (page: Page) => Promise<void>>>;
+
+const inLesson = (id: string): StoredActivities => ({
+  async lesson(page) {
+    await expect(page.locator(`section[data-lesson="${id}"]`)).toBeVisible();
+    await leaveLessonButton(page).click();
+  },
+});
+
+function testStoredRuns(release: string, activities = inLesson('L02')): void {
   const { hash, current, otherBranch } = jsonOf(`${release}/run.json`);
 
   async function expectRun(page: Page, expected: object): Promise<void> {
@@ -96,17 +105,31 @@ function testStoredRuns(release: string, lesson = 'L02'): void {
     await expectBothBranches(page);
   });
 
-  test('a tab that was in a lesson continues it, and returns to the run before it', async ({ page }) => {
-    await openWithStorage(page, `${release}/storage-in-lesson.json`, true);
-    await expect(page.locator(`section[data-lesson="${lesson}"]`)).toBeVisible();
-    await leaveLessonButton(page).click();
-    await expectBothBranches(page);
-  });
+  for (const [name, checkAndLeave] of Object.entries(activities)) {
+    test(`a tab that was in a ${name} continues it, and returns to the run before it`, async ({ page }) => {
+      await openWithStorage(page, `${release}/storage-in-${name}.json`, true);
+      await checkAndLeave(page);
+      await expectBothBranches(page);
+    });
+  }
 }
 
 for (const release of ['7237d82', '4eb0599c', 'ba615d7e', '2a0f1a36']) test.describe(release, () => testStoredRuns(release));
-test.describe('e565cf13', () => testStoredRuns('e565cf13', 'intro'));
-test.describe('1fda3903', () => testStoredRuns('1fda3903', 'own:successor'));
+test.describe('e565cf13', () => testStoredRuns('e565cf13', inLesson('intro')));
+test.describe('1fda3903', () => testStoredRuns('1fda3903', inLesson('own:successor')));
+test.describe('c8514528', () =>
+  testStoredRuns('c8514528', {
+    async class(page) {
+      await expect(page.locator('[data-lesson="L01"][data-step]')).toBeVisible();
+      await expect(page.getByRole('figure', { name: 'Show of hands' }).getByRole('listitem')).toContainText([/5$/, /12$/]);
+      await page.getByRole('button', { name: 'End class' }).click();
+    },
+    async companion(page) {
+      await expect(page.locator('[data-row-id="53"]')).toBeVisible();
+      await expect(page.getByRole('log').getByText('DELETE', { exact: true })).toBeVisible();
+      await page.getByRole('button', { name: 'Leave the companion' }).click();
+    },
+  }));
 
 test('4eb0599c: an assignment continues with its answers and its attempt; the draft and the path are kept', async ({ page }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true });
