@@ -74,7 +74,7 @@ export {
 export { formatCallFrame } from './formatCall.ts';
 export { alarmAt, nextSpaceRecoveryStep } from './frame/alarms.ts';
 export type { CallPhase } from './frame/callPhase.ts';
-export type { Change, WatchObstacle } from './frame/changeTypes.ts';
+export type { Change, VoterShortage, WatchObstacle } from './frame/changeTypes.ts';
 export { hasPassed, hasSameState, isValidAt, memoize, withHeartbeats } from './frame/discreteState.ts';
 export { entryText, isLeaseRevoke, isRequestOrInternalWrite } from './frame/entryTexts.ts';
 export { isPaused, lastFaultOrElectionAt, linkDelayOf } from './frame/faultSelectors.ts';

@@ -8,7 +8,7 @@ import { createPrng } from '../../src/base/index.ts';
 import { testClaim } from '../../src/cli/sim/claims/experiments.ts';
 import { diagnoseHint } from '../../src/console/index.ts';
 import { ENGLISH, formatHint } from '../../src/i18n/index.ts';
-import { electionObstacle as inChinese } from '../../src/i18n/zh/diagnoses.ts';
+import { electionObstacle as inChinese, noMajority } from '../../src/i18n/zh/diagnoses.ts';
 import {
   type Action,
   actInline,
@@ -113,7 +113,7 @@ test('an ordinary election has no obstacle', () => {
 
 test('too few members run, or are connected', () => {
   const { play } = scene(3);
-  expect(verdict(play(3000, CRASH, cut([2, 3])))).toBe('certain: A majority is 2 of 3, but no two are connected.');
+  expect(verdict(play(3000, CRASH, cut([2, 3])))).toBe('certain: A majority is 2 of 3, but no member reaches another.');
   const frame = play(10, { type: 'crash', member: 2 });
   expect(verdict(frame)).toBe('certain: A majority is 2 of 3, but only 1 is running.');
   const obstacle = electionObstacleOf(frame);
@@ -202,3 +202,34 @@ function hintAt(frame: Frame, request: 'put' | 'memberPromote') {
     diagnoseHint(frame, { code: 'deadline', request, endpoints: ['n2:2379'], timeout: 5 * SECOND }, undefined, 1),
   );
 }
+
+const disk = (member: number, syncTime: number | 'stall'): Fault => ({ type: 'disk', member, syncTime });
+
+test.each<[string, string, string, readonly Fault[]]>([
+  ['n2’s disk is stalled', 'n2’s disk is stalled', 'n2 的磁盘卡住', [disk(2, 'stall')]],
+  ['n2 waits for a slow disk', 'n2 waits for a slow disk', 'n2 在等慢速磁盘', [disk(2, 9 * SECOND)]],
+  ['1 of 3 is running, and 1 is paused', 'only 1 is running, and 1 is paused', '1 个已暂停', [{ type: 'pause', member: 2 }]],
+])('the list, the headline and Why? agree that %s', (short, long, chinese, faults) => {
+  const cluster = scene(3);
+  cluster.play(100, { type: 'crash', member: 3 }, ...faults);
+  const frame = cluster.play(4000, putAt(1, 9, 'b', '1'));
+  const { shortage } = frame.clusterFacts;
+  expect(pageSentences(frame).join(' ')).toContain(`No majority: ${short}.`);
+  expect(why(cluster, { type: 'role', member: 1 }).join(' ')).toContain(`A majority is 2 of 3, but ${long}.`);
+  expect(frame.changeList.findLast(({ type }) => type === 'majorityLost')).toMatchObject({ ...shortage });
+  expect(shortage && noMajority(shortage, false, false)).toContain(chinese);
+});
+
+test('a lost majority counts voters while a learner runs, and has a form for the past', () => {
+  const { shortage } = withLearner().play(100, CRASH).clusterFacts;
+  const say = (isPast: boolean, isSimple: boolean) => shortage && ENGLISH.diagnoses.noMajority(shortage, isPast, isSimple);
+  expect(say(false, false)).toBe('No majority: 1 of 2 voters is running.');
+  expect(say(true, true)).toBe('The majority was lost: 1 of 2 voting members was running.');
+});
+
+test('a lost majority is listed again when its cause changes', () => {
+  const { play } = scene(3);
+  play(3000, { type: 'crash', member: 3 }, disk(2, 'stall'), putAt(1, 9, 'b', '1'));
+  const losses = play(3000, cut([1, 2])).changeList.filter(({ type }) => type === 'majorityLost');
+  expect(losses).toMatchObject([{ cause: 'stalledDisk' }, { cause: 'links' }]);
+});

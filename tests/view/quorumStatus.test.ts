@@ -175,7 +175,7 @@ describe('votes', () => {
     const frame = frameOf(members, { islands: [islandOf('A', [2, 3], 5, 0)], calls: [call(2)] });
     expect(quorumStatusOf(frame)).toMatchObject({
       type: 'noQuorum',
-      obstacle: { type: 'tooFew', reached: 2, needed: 3, isSplit: false },
+      obstacle: { type: 'tooFew', have: 2, needed: 3, cause: 'processes' },
       remedies: [{ starts: [{ members: ['n1', 'n4', 'n5'], count: 1, verb: 'start' }], faults: [] }],
       call: { key: 'color' },
       endpoint: 'n2',

@@ -1,6 +1,6 @@
 /** Messages that explain why a request gets no response, and say what helps. `isPast`: for the scrollback. */
 import { durationText } from '../../base/index.ts';
-import type { ActionDescription, ElectionObstacle, Obstacle, Starts } from '../../view/index.ts';
+import type { ActionDescription, ElectionObstacle, Obstacle, Starts, VoterShortage } from '../../view/index.ts';
 import { list, listWithVerb } from './lists.ts';
 import { describeRequest } from './requestStates.ts';
 
@@ -39,20 +39,42 @@ function obstacle(member: string, fact: Obstacle, isPast: boolean): string {
   }
 }
 
-/** Why no leader is elected, in the terms that the introduction teaches. */
+/** This is the short form of the obstacle `tooFew`. With `isPast` it is worded as an event, for the list of changes. */
+export function noMajority(shortage: VoterShortage, isPast: boolean, isSimple: boolean): string {
+  const { voters, side, hasLearner } = shortage;
+  const noun = (hasLearner || side) && `${isSimple ? 'voting member' : 'voter'}${voters === 1 ? '' : 's'}`;
+  const total = [voters, side, noun].filter(Boolean).join(' ');
+  return `${isPast ? 'The majority was lost' : 'No majority'}: ${shortageCause(shortage, isPast, total)}.`;
+}
+
+/** `total` names all voters. It is omitted if the sentence has named them already. */
+function shortageCause({ cause, names, have, needed, hasLearner }: VoterShortage, isPast: boolean, total?: string): string {
+  const be = (count: number) => (count === 1 ? (isPast ? 'was' : 'is') : isPast ? 'were' : 'are');
+  const paused = names.length === 0 ? '' : `, and ${names.length} ${be(names.length)} paused`;
+  const ofThem = hasLearner ? ' of them' : '';
+  switch (cause) {
+    case 'processes':
+      return `${have === 0 ? 'none' : total ? have : `only ${have}`}${total ? ` of ${total}` : ofThem} ${be(have || 1)} running${paused}`;
+    case 'links':
+      return `no ${hasLearner ? 'voting ' : ''}member ${isPast ? 'reached' : 'reaches'} ${total ? `${needed} of ${total}` : have === 1 ? 'another' : `more than ${have}`}${paused}`;
+    case 'stalledDisk':
+      return `${names.length === 1 ? `${names[0]}’s disk` : `the disks of ${list(names)}`} ${be(names.length)} stalled`;
+    case 'slowDisk':
+      return `${isPast ? `${list(names)} waited` : listWithVerb(names, 'waits', 'wait')} for a slow disk`;
+  }
+}
+
+/** Says why no leader is elected, in the terms that the introduction teaches. */
 export function electionObstacle(fact: ElectionObstacle, isPast: boolean): string {
   const verb = (count: number, one: string, many: string, past: string) => (isPast ? past : count === 1 ? one : many);
   const be = (count: number) => verb(count, 'is', 'are', count === 1 ? 'was' : 'were');
   const tooOld = ({ length }: readonly string[]) => `${length === 1 ? 'log' : 'logs'} ${be(length)} too old`;
   switch (fact.type) {
     case 'tooFew': {
-      const { needed, members, reached, side, isSplit, hasLearner } = fact;
+      const { needed, voters, side, hasLearner } = fact;
       const majority = side === undefined ? 'A majority is' : `The ${side} members need a majority too,`;
-      const among = hasLearner ? `the ${members} that can vote` : members;
-      const ofThem = hasLearner ? ' of them' : '';
-      const running = `${reached === 0 ? 'none' : `only ${reached}`}${ofThem} ${be(reached || 1)} running`;
-      const connected = `${reached === 1 ? 'no two' : `at most ${reached}`}${ofThem} ${be(2)} connected`;
-      return `${majority} ${needed} of ${among}, but ${isSplit ? connected : running}.${hasLearner ? ' A learner has no vote.' : ''}`;
+      const among = hasLearner ? `the ${voters} that can vote` : voters;
+      return `${majority} ${needed} of ${among}, but ${shortageCause(fact, isPast)}.${hasLearner ? ' A learner has no vote.' : ''}`;
     }
     case 'unpromoted': {
       const { names, oldLogs } = fact;
@@ -103,6 +125,7 @@ export const diagnoses = {
   request: describeRequest,
   obstacle,
   electionObstacle,
+  noMajority,
   faults: (descriptions: readonly string[], more: number, isPast: boolean) =>
     `Active faults${isPast ? ' at that point' : ''}: ${descriptions.join('; ')}${more > 0 ? `; and ${more} more` : ''}.`,
   repair,

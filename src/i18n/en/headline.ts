@@ -3,6 +3,7 @@
 import { durationText, unreachable } from '../../base/index.ts';
 import type { ClusterActivity, LeaderStatus, ServiceStatus } from '../../view/explainHeadline.ts';
 import type { ClientName } from './clientName.ts';
+import { noMajority } from './diagnoses.ts';
 import { describeBreach, refused, seconds, why } from './headlineReasons.ts';
 import { list, listWithVerb, plural } from './lists.ts';
 import { describeLoss, FAILED_STARTS } from './recovery.ts';
@@ -124,9 +125,7 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
       return `${news.member} ${isSimple ? 'stopped leading' : 'stepped down'}${news.cause ? `: ${cause[news.cause]}` : ''}.`;
     }
     case 'majorityLost':
-      return news.running < news.needed
-        ? `No majority: ${news.running} of ${news.voters} ${news.running === 1 ? 'is' : 'are'} running.`
-        : `No majority: no member reaches ${news.needed} of ${news.voters}.`;
+      return noMajority(news, false, isSimple);
     case 'oldLog':
       return `${list(news.members)} lost the election: ${news.members.length === 1 ? 'its log is' : 'their logs are'} too old.`;
     case 'writesKept':

@@ -1,8 +1,11 @@
 /** Chinese messages that explain why a request gets no response. */
 import { durationText } from '../../base/index.ts';
-import type { ActionDescription, ElectionObstacle, Obstacle, Starts } from '../../view/index.ts';
+import type { ActionDescription, ElectionObstacle, Obstacle, Starts, VoterShortage } from '../../view/index.ts';
 import type { diagnoses as english } from '../en/diagnoses.ts';
+import { spaced } from './clientName.ts';
 import { describeRequest } from './requestStates.ts';
+
+const SIDES = { old: '旧配置', new: '新配置' };
 
 function obstacle(member: string, fact: Obstacle): string {
   switch (fact.type) {
@@ -32,14 +35,33 @@ function obstacle(member: string, fact: Obstacle): string {
   }
 }
 
+export function noMajority(shortage: VoterShortage, isPast: boolean, isSimple: boolean): string {
+  const { voters, side, hasLearner } = shortage;
+  const total = `${side === undefined ? '' : `${SIDES[side]}的 `}${voters} 个${hasLearner ? (isSimple ? '有投票权的' : '投票') : ''}节点`;
+  return `${isPast ? '集群失去了多数派' : '凑不齐多数派'}：${sentence(shortageCause(shortage, total), isPast)}`;
+}
+
+function shortageCause({ cause, names, have, needed, hasLearner }: VoterShortage, total = ''): string {
+  const paused = names.length === 0 ? '' : `，另有 ${names.length} 个已暂停`;
+  const noun = hasLearner ? '投票节点' : '节点';
+  switch (cause) {
+    case 'processes':
+      return `${total}${have === 0 ? '没有一个' : `只有 ${have} 个`}在运行${paused}`;
+    case 'links':
+      return `每个${noun}能连通的${noun}${total ? `都不足 ${needed}` : `最多只有 ${have}`} 个（含自己）${paused}`;
+    case 'stalledDisk':
+      return `${names.join('、')} 的磁盘卡住了`;
+    case 'slowDisk':
+      return `${names.join('、')} 在等慢速磁盘写入`;
+  }
+}
+
 function electionFact(fact: ElectionObstacle): string {
   switch (fact.type) {
     case 'tooFew': {
-      const { needed, members, reached, side, isSplit, hasLearner } = fact;
-      const among = `${side === undefined ? '' : `${side === 'old' ? '旧' : '新'}配置也要凑齐多数派：`}${members} 个${hasLearner ? '有投票权的' : ''}节点`;
-      const running = reached === 0 ? '没有一个在运行' : `只有 ${reached} 个在运行`;
-      const connected = reached === 1 ? '节点之间互不连通' : `最多只有 ${reached} 个连通`;
-      return `${among}中要有 ${needed} 个才构成多数派，但${isSplit ? connected : running}${hasLearner ? '；Learner 没有投票权' : ''}`;
+      const { needed, voters, side, hasLearner } = fact;
+      const among = `${side === undefined ? '' : `${SIDES[side]}也要凑齐多数派：`}${voters} 个${hasLearner ? '有投票权的' : ''}节点`;
+      return `${among}中要有 ${needed} 个才构成多数派，${spaced`但${shortageCause(fact)}`}${hasLearner ? '；Learner 没有投票权' : ''}`;
     }
     case 'unpromoted':
       return `${fact.names.join('、')} 还不知道自己已有投票权，无法发起选举${fact.oldLogs.length === 0 ? '' : `；${fact.oldLogs.join('、')} 的日志又太旧`}`;
@@ -86,6 +108,7 @@ export const diagnoses: typeof english = {
   request: describeRequest,
   obstacle: (member, fact, isPast) => sentence(obstacle(member, fact), isPast),
   electionObstacle,
+  noMajority,
   faults: (named, more, isPast) => `${isPast ? '当时' : '当前'}的故障：${named.join('；')}${more > 0 ? `；另有 ${more} 项` : ''}。`,
   repair,
   starts,

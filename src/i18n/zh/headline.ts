@@ -4,6 +4,7 @@ import { durationText, unreachable } from '../../base/index.ts';
 import type { LeaderStatus, ServiceStatus } from '../../view/explainHeadline.ts';
 import type { ActivityContext, headline as english, HeadlineActivity } from '../en/headline.ts';
 import { spaced } from './clientName.ts';
+import { noMajority } from './diagnoses.ts';
 import { describeBreach, list, refused, seconds, why } from './headlineReasons.ts';
 import { describeLoss, FAILED_STARTS } from './recovery.ts';
 import { describeChanges, describeCompaction } from './results.ts';
@@ -86,9 +87,7 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
       return `${news.member} ${news.cause ? `${cause[news.cause]}，` : ''}不再是 Leader。`;
     }
     case 'majorityLost':
-      return news.running < news.needed
-        ? `凑不齐多数派：${news.voters} 个节点${news.running === 0 ? '都没有' : `只有 ${news.running} 个`}在运行。`
-        : `凑不齐多数派：每个节点能连通的节点都不足 ${news.needed} 个（含自己）。`;
+      return noMajority(news, false, isSimple);
     case 'oldLog':
       return `${list(news.members)} 因日志太旧而落选。`;
     case 'writesKept':

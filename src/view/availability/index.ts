@@ -1,6 +1,6 @@
 /** Public API of the availability model. */
 export * from './claim.ts';
-export { type ElectionObstacle, electionObstacleOf, voterShortageOf } from './electionObstacle.ts';
+export { type ElectionObstacle, electionObstacleOf, quorumObstacleOf } from './electionObstacle.ts';
 export { groupOf, isQuorum } from './groups.ts';
 export {
   canAnyCommit,
@@ -27,4 +27,5 @@ export {
   servesImmediately,
   toleranceOf,
 } from './service.ts';
+export { voterShortageOf } from './shortage.ts';
 export { guarantees, isCommitStuck, lacksOwnEntry } from './switches.ts';

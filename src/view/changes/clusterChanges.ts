@@ -1,6 +1,6 @@
 /** Compares a frame's members, leadership, majority and configuration with the facts from before. It does not ask what caused a difference. */
 import { isFailedStart } from '../../sim/index.ts';
-import { absenceOf, canLead, countVoters, hears, leaderWithQuorum, reaches, reachesQuorum } from '../availability/index.ts';
+import { absenceOf, countVoters, hears, leaderWithQuorum, reaches, reachesQuorum, voterShortageOf } from '../availability/index.ts';
 import { activeFaultsOf } from '../fold/faults/table.ts';
 import type { ActionChange, ChangeData, ClusterFacts, MemberFacts, Presence, VoterShortage } from '../frame/changeTypes.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
@@ -18,7 +18,7 @@ export function compareCluster(
   actions: readonly ActionChange[],
 ): { readonly facts: ClusterFacts; readonly changes: readonly ChangeData[] } {
   const { config, newCluster } = frame;
-  const shortage = voterShortageIn(frame);
+  const shortage = voterShortageOf(frame);
   const leader = leaderWithQuorum(frame);
   const breach = safetyBreachOf(frame);
   const isJoint = config.votersOutgoing.length > 0;
@@ -53,7 +53,8 @@ export function compareCluster(
     membershipChange(before, facts, frame),
     ...pairs.map(({ member, old, now }) => leadershipEnd(frame, member, old, now)),
     ...pairs.map(({ member, old, now }) => presenceChange(frame, member, old, now, leader)),
-    shortage?.running !== before.shortage?.running && (shortage ? { type: 'majorityLost', ...shortage } : { type: 'majorityBack' }),
+    shortageKey(shortage) !== shortageKey(before.shortage) &&
+      (shortage ? { type: 'majorityLost', ...shortage } : { type: 'majorityBack' }),
     winner && splitVoteBefore(frame, winner.term, before),
     winner && rejectedCandidates(frame, winner, before),
     ...pairs.map(({ member, old, now }) => electionChange(frame, member, old, now, before)),
@@ -63,17 +64,9 @@ export function compareCluster(
   return { facts, changes: changes.flatMap((change) => change || []) };
 }
 
-/** Undefined if some member reaches a majority. */
-function voterShortageIn(frame: Frame): VoterShortage | undefined {
-  if (
-    frame.members.some(
-      (member) => canLead(frame, member) || (member.isVoter && reachesQuorum(frame, member) && member.former === undefined),
-    )
-  )
-    return undefined;
-  const isRunning = (member: MemberFrame) => [undefined, 'blocked'].includes(absenceOf(frame, member));
-  const { have: running, needed, voters } = countVoters(frame, frame.config, isRunning);
-  return { running, needed, voters };
+/** A lost majority is listed again when its sentence changes, and that counts only the running voters. */
+function shortageKey(shortage: VoterShortage | undefined): string | undefined {
+  return shortage && `${shortage.cause} ${shortage.names} ${shortage.voters} ${shortage.cause === 'processes' && shortage.have}`;
 }
 
 function factsOf(

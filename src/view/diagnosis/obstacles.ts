@@ -3,12 +3,12 @@ import {
   canCommit,
   configOf,
   countVoters,
-  electionObstacleOf,
   hasCut,
   hears,
   isHeardByQuorum,
   type Model,
   modelOf,
+  quorumObstacleOf,
   reaches,
   reachesQuorum,
   reachesUnlessBlocked,
@@ -38,7 +38,7 @@ export function obstacleOf(
   if (leader !== undefined && handler === leader.name && !reaches(frame, member, leader))
     return { type: 'link', leader: leader.name, lost: hears(frame, leader, member) ? 'from' : 'to' };
   const quorum = missingQuorum(model, member);
-  const cause = electionObstacleOf(frame);
+  const cause = quorumObstacleOf(frame);
   // Where a leader may yet be elected, the member's own lack of a quorum is the surer reason.
   if (cause !== undefined && (cause.claims.length > 0 || quorum === undefined)) return { type: 'election', cause, isChange };
   if (quorum !== undefined) return quorum;

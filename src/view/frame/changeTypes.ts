@@ -142,9 +142,16 @@ export type StatedChange =
   | { readonly type: 'alarm'; readonly alarm: StoreNote['alarm'] }
   | { readonly type: 'autoCompacted'; readonly revision: number };
 
-/** `running` can be a majority, if links or disks are at fault. */
+/** No member reaches a majority. During joint consensus, the numbers are those of the `side` that lacks it. */
 export interface VoterShortage {
-  readonly running: number;
+  readonly cause: 'processes' | 'links' | 'stalledDisk' | 'slowDisk';
+  /** These voters have the disks that are the cause. With any other cause, they are the paused voters. */
+  readonly names: readonly string[];
+  /** A learner is running, and does not count. */
+  readonly hasLearner: boolean;
+  readonly side: 'old' | 'new' | undefined;
+  /** This many voters are running if the cause is `processes`. Otherwise no member reaches more than this many. */
+  readonly have: number;
   readonly needed: number;
   readonly voters: number;
 }

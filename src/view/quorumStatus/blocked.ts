@@ -7,7 +7,6 @@ import {
   claimFailure,
   claimNoCommit,
   claimStepDown,
-  type ElectionObstacle,
   firstTimer,
   guarantees,
   isAvailable,
@@ -15,8 +14,8 @@ import {
   memberFaultsOf,
   modelOf,
   prospectOfEntry,
+  quorumObstacleOf,
   remediesOf,
-  voterShortageOf,
 } from '../availability/index.ts';
 import { diagnoseRequest } from '../diagnosis/index.ts';
 import type { RequestState } from '../frame/callPhase.ts';
@@ -29,10 +28,10 @@ import { pendingWriteOutcomeOf, requestStateOf } from '../selectors/requestState
 import type { QuorumStatusData, StuckCall } from './types.ts';
 
 /** No member reaches a quorum, or none can be elected. */
-export function noQuorumStatus(frame: Frame, election: ElectionObstacle | undefined): QuorumStatusData | undefined {
-  const mayElect = frame.members.some((member) => canLead(frame, member)) && !election?.claims.length;
-  if (mayElect || votersOf(frame).length === 0) return undefined;
-  const obstacle = election ?? voterShortageOf(frame);
+export function noQuorumStatus(frame: Frame): QuorumStatusData | undefined {
+  const obstacle = quorumObstacleOf(frame);
+  if (obstacle === undefined || votersOf(frame).length === 0) return undefined;
+  if (obstacle.claims.length === 0 && frame.members.some((member) => canLead(frame, member))) return undefined;
   const call = obstacle.type === 'tooFew' ? frame.calls.find((each) => waitsForQuorum(frame, each)) : undefined;
   const model = modelOf(frame);
   const remedies = remediesOf(model);

@@ -18,7 +18,7 @@ type Status = (frame: Frame, leader: MemberFrame | undefined) => QuorumStatusDat
 
 const STATUSES: Readonly<Partial<Record<ChangeKind, Status>>> = {
   lostData: overwrittenCallStatus,
-  majority: (frame) => blockingSyncStatus(frame) ?? noQuorumStatus(frame, electionObstacleOf(frame)),
+  majority: (frame) => blockingSyncStatus(frame) ?? noQuorumStatus(frame),
   result: (frame, leader) => blockedCallStatus(frame) ?? (leader && readIndexStatus(frame, leader)),
   leader: (frame) => leaderlessStatus(frame) ?? oneWayLeaderStatus(frame),
   member: (frame, leader) =>

@@ -5,13 +5,13 @@ import {
   type Answer,
   canPersist,
   canRun,
-  electionObstacleOf,
   exchanges,
   guarantees,
   hears,
   type Model,
   mayCommitInTerm,
   membersIgnoring,
+  quorumObstacleOf,
   type RaftRequest,
   reaches,
   reachesUnlessBlocked,
@@ -133,7 +133,7 @@ export function missingQuorum(
 
 /** Why the cluster elects no leader, with the repairs; empty if nothing is in the way. */
 export function noElection({ model }: ClusterState): readonly ReasonOf<'noElection'>[] {
-  const obstacle = electionObstacleOf(model.frame);
+  const obstacle = quorumObstacleOf(model.frame);
   return obstacle === undefined ? [] : [{ type: 'noElection', obstacle, remedies: remediesOf(model) }];
 }
 

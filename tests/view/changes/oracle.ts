@@ -188,13 +188,14 @@ const TRUTHS: {
   dropped: (_, { released }) => released.rows.some(({ kind }) => kind === ROW_KIND.messageFault),
   transfer: ({ to }, { before, after }) =>
     [...before.members, ...after.members].some(({ transferee }) => transferee === memberIn(after, to)?.id),
-  majorityLost: ({ running, needed, voters }, { after, past }) =>
+  majorityLost: ({ cause, have, needed, voters }, { after, past }) =>
     !after.isPlain ||
     !past.isSafe ||
     (!after.hasMajority &&
       voters === after.voters.length &&
       needed === (voters >> 1) + 1 &&
-      running === after.running.filter(({ ordinal }) => after.voters.includes(ordinal)).length),
+      (cause === 'processes' ? have : needed) ===
+        Math.min(needed, after.running.filter(({ ordinal }) => after.voters.includes(ordinal)).length)),
   majorityBack: (_, { after, past }) => !after.isPlain || !past.isSafe || after.hasMajority,
   membership: ({ added, learners, removed, voters }, { after, past }) => {
     const [isVoter, isLearner] = [after.voters, after.learners].map(

@@ -236,11 +236,11 @@ function NoQuorumCard({ fact, messages }: FactProps<'noQuorum'>) {
         <CardText bold={cause}>{why}</CardText>
       </QuorumCard>
     );
-  const { reached, needed } = obstacle;
+  const { have, needed } = obstacle;
   return (
     <QuorumCard
       title={messages.noQuorum}
-      dots={<QuorumDots have={reached} needed={needed} term={0} label={messages.dots(reached, needed)} />}
+      dots={<QuorumDots have={have} needed={needed} term={0} label={messages.dots(have, needed)} />}
     >
       <CardText bold={fact.claims.length > 0 ? messages.nothingCommits : messages.tooFew}>{why}</CardText>
     </QuorumCard>

@@ -88,7 +88,7 @@ describe('explain', () => {
   it('says that no quorum is left', () => {
     const { leaderStatus, why } = explain(createSceneRun('noquorum').frame());
     expect(leaderStatus).toMatchObject({ type: 'noQuorum' });
-    expect(why).toMatchObject({ type: 'noElection', obstacle: { type: 'tooFew', reached: 2, members: 5, needed: 3 } });
+    expect(why).toMatchObject({ type: 'noElection', obstacle: { type: 'tooFew', have: 2, voters: 5, needed: 3 } });
   });
 
   it('counts how many more members may fail', () => {
