@@ -73,7 +73,7 @@ export {
 } from './fold/traceRecording.ts';
 export { formatCallFrame } from './formatCall.ts';
 export { alarmAt, nextSpaceRecoveryStep } from './frame/alarms.ts';
-export type { CallPhase } from './frame/callPhase.ts';
+export type { CallPhase, RequestState } from './frame/callPhase.ts';
 export type { Change, VoterShortage, WatchObstacle } from './frame/changeTypes.ts';
 export { hasPassed, hasSameState, isValidAt, memoize, withHeartbeats } from './frame/discreteState.ts';
 export { entryText, isLeaseRevoke, isRequestOrInternalWrite } from './frame/entryTexts.ts';

@@ -97,7 +97,7 @@ it('counts both majorities of a joint configuration, and advises what is enough'
   wait(0.018);
   fault('stop 2');
   wait(0.1);
-  expect(page()).toContain('n1 reaches 1 of the 2 new voters it needs');
+  expect(page()).toContain('n1 reaches 1 of the 3 new voters');
   wait(4);
   expect(page()).toContain('The new members need a majority too, 2 of 3, but only 1 is running.');
   expect(page()).not.toMatch(/Heal|2 of 4/);
@@ -216,7 +216,7 @@ it('measures a leader’s silence from the change that took its majority', () =>
   const { run, wait, page } = cluster(1);
   actInline(run, askAt(1, 1, { type: 'memberAdd', peerUrls: ['http://n2:2380'], isLearner: false }));
   wait(0.35);
-  expect(page()).toMatch(/has not heard from a majority for 0\.3.s/);
+  expect(page()).toMatch(/No majority has replied for 0\.3.s/);
 });
 
 it('counts a learner’s disk among those of a conflicting entry', () => {

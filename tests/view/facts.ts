@@ -107,8 +107,8 @@ const QUORUM_STATUS: Checks<QuorumStatusData> = {
     ),
   noQuorum: ({ remedies }, { isDown, isPaused }) =>
     remedies.flatMap(({ starts }) => starts).every(({ members }) => members.every((name) => isDown(name) || isPaused(name))),
-  catchUp: ({ leader, target, compacted }, { has }) =>
-    has(leader, (raft) => raft.log.committed === target && raftFirstIndex(raft) === compacted + 1),
+  catchUp: ({ leader, target, snapshot }, { has }) =>
+    has(leader, (raft) => raft.log.committed === target && (!snapshot || raftFirstIndex(raft) === snapshot.compacted + 1)),
   logConflict: ({ index, entries }, { has, isDown }) =>
     entries.every(({ entry, holders }) =>
       holders.every(

@@ -13,10 +13,10 @@ function diagnosisAt(frame: Frame, member: number): string {
 
 it('distinguishes lost responses from messages that do not arrive', () => {
   const notHearing = quietFrame(3, 3, { cut: cutLinks([1, 3], [2, 3]) });
-  expect(whyOf(notHearing)).toMatch(/^A majority hears n3, but responses are lost: it has 1 of the 2 voters it needs/);
+  expect(whyOf(notHearing)).toMatch(/^n3 can send, but gets responses from 1 of 3 voters/);
   expect(diagnosisAt(notHearing, 3)).toMatch(/^n3 can send, but gets responses from 1 of 3 voters/);
 
   const alone = quietFrame(3, 3, { cut: cutBetween([1, 2], [3]) });
-  expect(whyOf(alone)).toMatch(/^n3 reaches 1 of the 2 voters it needs/);
+  expect(whyOf(alone)).toMatch(/^n3 reaches 1 of 3 voters, including itself; quorum is 2/);
   expect(diagnosisAt(alone, 3)).toMatch(/^n3 reaches 1 of 3 voters/);
 });

@@ -59,7 +59,7 @@ describe('a snapshot', () => {
     expect(textOf(frameWith(late), 'statement')).toContain('n1 has compacted its log up to entry 4, so n3 needs a snapshot.');
     const sent = frameWith(late, [flightOf({ kind: 'snapshot', index: 8 })]);
     expect(textOf(sent, 'statement')).toContain('so it sends n3 a snapshot at entry 8.');
-    expect(textOf(sent, 'needed')).toContain('n1 sends n3 a snapshot at index 8.');
+    expect(textOf(sent, 'needed')).toContain('so it sends n3 a snapshot at entry 8.');
     expect(textOf(frameWith(compactedMember(3, 8)), 'statement')).not.toMatch(/snapshot|catching up/);
   });
 

@@ -45,7 +45,7 @@ test('a read at a member that is blocked in fsync is not said to wait for other 
   play(100, askAt(2, 2, rangeRequest('a', '')));
   expect(page()).toContain('at n2, which');
   expect(page()).not.toContain('its ReadIndex request');
-  expect(why({ type: 'call', call: 2 })?.statements.map(({ reason }) => reason.type)).not.toContain('confirmingRead');
+  expect(why({ type: 'call', call: 2 })?.statements[0]?.reason).toMatchObject({ state: { type: 'readBlocked' } });
 });
 
 test('a new leader does not know the log of a member that it has not heard from', () => {

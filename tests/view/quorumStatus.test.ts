@@ -2,15 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { withMachineFault } from '../../src/sim/index.ts';
-import {
-  countedDisks,
-  explain,
-  type Flight,
-  type MemberFrame,
-  NO_FAULTS,
-  quorumStatusOf,
-  replacedBy,
-} from '../../src/view/index.ts';
+import { countedDisks, explain, type Flight, type MemberFrame, NO_FAULTS, quorumStatusOf } from '../../src/view/index.ts';
 import { callOf as call, cutBetween, cutLinks, frameOf, islandOf, memberOf, quietFrame, withChangeList } from './buildFrame.ts';
 
 const follower = (match: number) => ({ match, next: match + 1, state: 'replicate' as const });
@@ -253,13 +245,10 @@ describe('otherwise', () => {
     const replaced = [memberOf(1, '1 2', 2), leaderOf2(), memberOf(3, '1 2', 2)];
     expect(quorumStatusOf(frameOf(replaced, { calls: [staleWrite] }))).toMatchObject({
       type: 'overwritten',
-      index: 2,
-      term: 1,
-      replacingTerm: 2,
+      state: { type: 'lost', index: 2, term: 1 },
     });
     const conflicting = [memberOf(1, '1 1', 1), leaderOf2(), memberOf(3, '1 2', 2)];
     expect(quorumStatusOf(frameOf(conflicting, { calls: [staleWrite] }))).toMatchObject({ type: 'logConflict', index: 2 });
-    expect(replacedBy(frameOf(conflicting), staleWrite)).toBe(0);
   });
 
   it('a read asks, has its leader confirmed, and is answered; lost messages do none of it', () => {

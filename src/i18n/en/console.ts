@@ -77,9 +77,6 @@ export const console = {
   stopLabel: 'Stop the command (Ctrl-C)',
   endInput: 'Ctrl-D',
   endInputLabel: 'End the input (Ctrl-D)',
-  overwritten: 'overwritten, still waiting',
-  /** Another entry was committed at its index, but the member that holds it does not know yet. */
-  cannotBeCommitted: 'can no longer commit',
   waiting: 'waiting',
   inspect: 'Inspect',
   why: 'Why?',

@@ -1,8 +1,8 @@
 /** Messages that explain why a request gets no response, and say what helps. `isPast`: for the scrollback. */
 import { durationText } from '../../base/index.ts';
-import type { ActionDescription, ElectionObstacle, Obstacle, Starts, VoterShortage } from '../../view/index.ts';
+import type { ActionDescription, ElectionObstacle, MemberShortage, Obstacle, Starts, VoterShortage } from '../../view/index.ts';
 import { list, listWithVerb } from './lists.ts';
-import { describeRequest } from './requestStates.ts';
+import { describeRequest, wordRequest } from './requestStates.ts';
 
 function obstacle(member: string, fact: Obstacle, isPast: boolean): string {
   const tense = (now: string, past: string) => (isPast ? past : now);
@@ -26,17 +26,21 @@ function obstacle(member: string, fact: Obstacle, isPast: boolean): string {
       const verdict = cause.type !== 'tooFew' && cause.claims.length > 0 ? `No leader ${tense('can', 'could')} be elected. ` : '';
       return `${verdict}${electionObstacle(cause, isPast)}${isChange ? ' Promoting, adding or removing a member is a write, which needs a majority too.' : ''}`;
     }
-    case 'quorum': {
-      const { half, reached, includesItself, voters, needed, isHeard } = fact;
-      const verb = isHeard
-        ? tense('can send, but gets responses from', 'could send, but got responses from')
-        : tense('reaches', 'reached');
-      const among = half === undefined ? `${voters} voters` : `the ${voters} ${half} voters`;
-      const rule =
-        half === undefined ? `quorum is ${needed}` : 'joint consensus needs a majority of both the old and the new voters';
-      return `${member} ${verb} ${reached} of ${among}${includesItself ? ', including itself' : ''}; ${rule}.`;
-    }
+    case 'quorum':
+      return tooFewReached(member, fact, isPast);
   }
+}
+
+export function tooFewReached(member: string, shortage: MemberShortage, isPast: boolean, isSimple = false): string {
+  const { side, have, includesItself, voters, needed, isHeard } = shortage;
+  const [now, past] = isHeard
+    ? ['can send, but gets responses from', 'could send, but got responses from']
+    : ['reaches', 'reached'];
+  const noun = isSimple ? 'voting members' : 'voters';
+  const among = side === undefined ? `${voters} ${noun}` : `the ${voters} ${side} ${noun}`;
+  const rule =
+    side === undefined ? `${isSimple ? 'a majority' : 'quorum'} is ${needed}` : 'it needs a majority of both the old and the new';
+  return `${member} ${isPast ? past : now} ${have} of ${among}${includesItself ? ', including itself' : ''}; ${rule}.`;
 }
 
 /** This is the short form of the obstacle `tooFew`. With `isPast` it is worded as an event, for the list of changes. */
@@ -123,6 +127,7 @@ export const diagnoses = {
   /** Separator between two sentences. */
   sentenceSeparator: ' ',
   request: describeRequest,
+  wordRequest,
   obstacle,
   electionObstacle,
   noMajority,

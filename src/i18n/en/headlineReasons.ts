@@ -2,7 +2,7 @@
 import { unreachable } from '../../base/index.ts';
 import type { Rationale, SafetyBreach, VoteRejection } from '../../view/explainHeadline.ts';
 import { describeFaults } from './activeFaults.ts';
-import { electionObstacle } from './diagnoses.ts';
+import { electionObstacle, tooFewReached } from './diagnoses.ts';
 import { machineReason } from './headlineMachines.ts';
 import { list, listWithVerb, plural } from './lists.ts';
 import { describeRequest } from './requestStates.ts';
@@ -104,13 +104,8 @@ export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = f
     case 'learnsNewTerm':
       return `${reason.old} ${term('steps down', 'stops leading')} when the next message from ${reason.from} brings term ${reason.term}.`;
     case 'hearsNoQuorum': {
-      const reachedOfNeeded = `${reason.reached} of the ${reason.needed} ${reason.side === undefined ? '' : `${reason.side} `}${term('voters', 'members')} it needs`;
-      const reach = reason.isHeard
-        ? `A majority hears ${reason.leader}, but responses are lost: it has ${reachedOfNeeded}`
-        : `${reason.leader} reaches ${reachedOfNeeded}`;
-      return reason.sinceQuorumContact === 0
-        ? `${reach}.`
-        : `${reach} and has not heard from a majority for ${seconds(reason.sinceQuorumContact)}.`;
+      const silent = reason.sinceQuorumContact === 0 ? '' : ` No majority has replied for ${seconds(reason.sinceQuorumContact)}.`;
+      return `${tooFewReached(reason.leader, reason, false, isSimple)}${silent}`;
     }
     case 'overwrites': {
       const ranges = reason.conflicts.map(
@@ -124,13 +119,8 @@ export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = f
       return `The request’s entry ${reason.index} of term ${reason.term} is not committed, and ${reason.leader} does not have it.`;
     case 'lags':
       return `${reason.member}’s log matches up to entry ${reason.matchIndex} of ${reason.last}. ${reason.leader} sends it the rest.`;
-    case 'snapshot': {
-      const snapshot = term('a snapshot', 'a copy of the store');
-      const compacted = `${reason.leader} has compacted its log up to entry ${reason.compacted}`;
-      return reason.index === undefined
-        ? `${compacted}, so ${reason.member} needs ${snapshot}.`
-        : `${compacted}, so it sends ${reason.member} ${snapshot} at entry ${reason.index}.`;
-    }
+    case 'snapshot':
+      return snapshotNeed(reason, isSimple);
     case 'transfer':
       return `${reason.to} has the whole log, so it starts the election for term ${reason.term + 1} without waiting for its timer.`;
     case 'transferTimeout':
@@ -162,6 +152,14 @@ export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = f
     default:
       return unreachable(reason);
   }
+}
+
+export function snapshotNeed(need: Omit<Reason<'snapshot'>, 'type'>, isSimple = false): string {
+  const snapshot = termsFor(isSimple)('a snapshot', 'a copy of the store');
+  const compacted = `${need.leader} has compacted its log up to entry ${need.compacted}`;
+  return need.index === undefined
+    ? `${compacted}, so ${need.member} needs ${snapshot}.`
+    : `${compacted}, so it sends ${need.member} ${snapshot} at entry ${need.index}.`;
 }
 
 function onMajority({ index, endpoint, follows, cannotHearLeader, claims }: Reason<'onMajority'>, term: ChooseWords): string {
@@ -241,7 +239,7 @@ function votesLost({ losses: { candidate, isPreVote, grants, requests } }: Reaso
   ].join(' ');
 }
 
-function splitVotes({ candidates, needed, isOver, next }: Reason<'splitVotes'>): string {
+export function splitVotes({ candidates, needed, isOver, next }: Reason<'splitVotes'>): string {
   const given = candidates.every(({ votes }) => votes === 1)
     ? `${list(candidates.map(({ name }) => name))} voted for themselves`
     : `Votes: ${list(candidates.map(({ name, votes }) => `${name} has ${votes}`))}`;

@@ -1,5 +1,7 @@
 /** Messages of the quorum card. A card's title is complete by itself, because the card folds to that line where height is short. */
+
 import { describeFaults } from './activeFaults.ts';
+import { snapshotNeed, splitVotes } from './headlineReasons.ts';
 import { list, listWithVerb, plural } from './lists.ts';
 
 const entries = (from: number, to: number) => (from === to ? `entry ${from}` : `entries ${from} to ${to}`);
@@ -102,8 +104,7 @@ export const quorum = {
   splitVote: (term: number, isOver: boolean) => `${isOver ? 'Split vote' : 'Candidates tied'} in term ${term}`,
   splitVoteBold: 'No candidate is ahead.',
   splitVoteOver: (term: number) => `No candidate can win term ${term}.`,
-  splitVoteWhy: (needed: number, best: number) =>
-    `A leader needs ${needed} votes, and no candidate has more than ${best}. A member votes once per term.`,
+  splitVoteWhy: (tally: Parameters<typeof splitVotes>[0]) => `A member votes once per term. ${splitVotes(tally)}`,
   votedFor: { itself: 'own vote', other: (name: string) => `for ${name}`, none: 'no vote', ...OFFLINE },
 
   noLeader: 'No leader',
@@ -158,10 +159,7 @@ export const quorum = {
   stuckBold: (name: string) => `${name} cannot commit it.`,
   stuckRead: (name: string) => `${name} cannot respond.`,
 
-  overwritten: (call: string) => `${call} is lost`,
-  overwrittenBold: (index: number) => `Its entry ${index} was overwritten.`,
-  overwrittenWhy: (term: number, by: number) =>
-    `A committed entry of term ${by} replaced this one of term ${term}. The client only sees a timeout.`,
+  lost: (call: string) => `${call} is lost`,
 
   read: (call: string) => `${call} waits for ReadIndex`,
   readAsks: (member: string, leader: string) => `${member} asks ${leader} for the commit index.`,
@@ -176,10 +174,8 @@ export const quorum = {
   catchUpNote: (has: number, target: number) => `index ${has} of ${target}`,
   catchUpBold: (name: string, from: number, to: number) => `${name} lacks committed ${entries(from, to)}.`,
   catchUpWhy: 'AppendEntries names the preceding entry, and a follower accepts it only if that entry matches.',
-  snapshotBold: (leader: string, name: string, index: number | undefined) =>
-    index === undefined ? `${name} needs a snapshot.` : `${leader} sends ${name} a snapshot at index ${index}.`,
-  snapshotWhy: (leader: string, compacted: number) =>
-    `${leader} has compacted its log up to index ${compacted}. A snapshot carries the whole store instead of entries.`,
+  snapshotBold: snapshotNeed,
+  snapshotWhy: 'A snapshot carries the whole store instead of entries.',
   learnerWhy: 'A learner receives the log, but does not count towards the quorum.',
   probingBold: (leader: string) => `${leader} probes for the last matching entry.`,
   probingWhy: 'A follower rejects AppendEntries if it lacks the preceding entry, and hints where to try next.',

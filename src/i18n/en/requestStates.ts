@@ -1,49 +1,76 @@
-/** Where a request without a response is, in one or two sentences. The headline, the quorum card and the console's hints share them. */
+/** Says where a request without a response is. The headline, the clients' cards, the quorum card, the hints and Why? share these words. */
 import type { RequestState } from '../../view/explainHeadline.ts';
 import { termsFor } from './simpleTerms.ts';
 
-/** @param isPast for the scrollback, which must stay true after the cluster changes */
+/** A client's card shows the `label`, and Why? adds the `detail` to the `sentence`. */
+export type RequestWording = readonly [label: string, sentence: string, detail?: string];
+
+/** @param isPast is for the scrollback, which must stay true after the cluster changes */
 export function describeRequest(state: RequestState, isPast = false, isSimple = false): string {
+  return wordRequest(state, isPast, isSimple)[1];
+}
+
+export function wordRequest(state: RequestState, isPast = false, isSimple = false): RequestWording {
   const term = termsFor(isSimple);
   const tense = (now: string, past: string) => (isPast ? past : now);
-  const is = tense('is', 'was');
+  const [is, has, waits] = [tense('is', 'was'), tense('has', 'had'), tense('waits', 'waited')];
+  if (state.type === 'notConnected')
+    return ['not connected', `The client ${is} ${state.isCutOff ? 'cut off from all members' : 'waiting to reconnect'}.`];
+  const { member } = state;
   switch (state.type) {
-    case 'notConnected':
-      return `The client ${is} ${state.isCutOff ? 'cut off from all members' : 'waiting to reconnect'}.`;
-    case 'notRunning':
-      return `${state.member} ${is} ${state.isPaused ? 'paused' : 'not running'}${tense(', so it cannot respond', '')}.`;
-    case 'notReady':
-      return `${state.member} ${is} not ready: it ${tense('has', 'had')} yet to apply ${state.awaitsLogin ? 'the client’s login' : 'its own start-up entry'}.`;
+    case 'notRunning': {
+      const absent = `${member} ${is} ${state.isPaused ? 'paused' : 'down'}`;
+      return [absent, `${absent}${tense(', so it cannot respond', '')}.`];
+    }
+    case 'notReady': {
+      const entry = state.awaitsLogin ? 'the client’s login' : 'its own start-up entry';
+      return [`${member} is not ready`, `${member} ${is} not ready: it ${has} yet to apply ${entry}.`];
+    }
     case 'noLeader':
-      return `${state.member} ${tense('knows', 'knew')} no leader, so the request ${tense('waits', 'waited')} there.`;
+      return ['waits for a leader', `${member} ${tense('knows', 'knew')} no leader, so the request ${waits} there.`];
     case 'proposed':
-      return `${state.member} ${is} waiting for ${term('an fsync', 'its disk')}, and ${tense('has', 'had')} not forwarded the request.`;
+      return ['waiting', `${member} ${is} waiting for ${term('an fsync', 'its disk')}, and ${has} not forwarded the request.`];
     case 'forwarded': {
       const ending = {
         inFlight: `, and the message ${is} still in flight.`,
         held: `, but the network ${tense('holds', 'held')} the message.`,
         lost: `, but the message ${is} lost. It is not sent again.`,
         dropped: ', which dropped it. It is not sent again.',
-        paused: `, which ${is} paused. ${state.member} does not send it again.`,
-        unread: `, which ${tense('has', 'had')} not acted on it.`,
+        paused: `, which ${is} paused. ${member} does not send it again.`,
+        unread: `, which ${has} not acted on it.`,
       };
-      return `${state.member} forwarded the request to ${state.to}${ending[state.status]}`;
+      const label = state.status === 'lost' || state.status === 'dropped' ? 'lost on its way' : 'forwarded';
+      return [`${label} to ${state.to}`, `${member} forwarded the request to ${state.to}${ending[state.status]}`];
     }
-    case 'appended':
-      return state.member === state.leader
-        ? `${state.leader} appended the write as the leader, but no majority ${tense('has ', '')}acknowledged it.`
-        : `${state.member} forwarded the write. ${state.leader} appended it as the leader, but no majority ${tense('has ', '')}acknowledged it.`;
+    case 'appended': {
+      const { leader } = state;
+      const appended = member === leader ? `${leader} appended the write` : `${member} forwarded the write. ${leader} appended it`;
+      return ['waits for a majority', `${appended} as the leader, but no majority ${tense('has ', '')}acknowledged it.`];
+    }
     case 'uncommitted':
-      return `${state.leader} appended the write as the leader, but ${tense('has', 'had')} not committed it.`;
+      return ['waiting', `${state.leader} appended the write as the leader, but ${has} not committed it.`];
+    case 'lost':
+      return [
+        'lost, will time out',
+        `The write ${is} lost, and its client ${waits} for its timeout.`,
+        `Its entry ${state.index} of term ${state.term} can never be committed. etcd does not tell the client this.`,
+      ];
     case 'committed':
-      return `Entry ${state.index} ${is} committed, but ${state.member} ${tense('has', 'had')} applied only up to ${state.applied}.`;
+      return ['committed', `Entry ${state.index} ${is} committed, but ${member} ${has} applied only up to ${state.applied}.`];
     case 'readBlocked':
-      return `The read ${tense('waits', 'waited')} at ${state.member}, which ${is} blocked ${term('in fsync', 'by its disk')}.`;
-    case 'readIndex':
-      return state.member === state.leader
-        ? `No majority ${tense('has', 'had')} confirmed that ${state.leader} ${is} still the leader.`
-        : `${state.member} ${tense('has', 'had')} no response from ${state.leader}${term(' to its ReadIndex request', ', which must confirm the read')}.`;
+      return ['waits for a disk', `The read ${waits} at ${member}, which ${is} blocked ${term('in fsync', 'by its disk')}.`];
+    case 'readIndex': {
+      const { leader } = state;
+      const detail = `The read could be stale unless ${leader} confirms with a quorum that it still leads.`;
+      const question = term(' to its ReadIndex request', ', which must confirm the read');
+      return member === leader
+        ? ['waits for a majority', `No majority ${has} confirmed that ${leader} ${is} still the leader.`, detail]
+        : [`asks leader ${leader}`, `${member} ${has} no response from ${leader}${question}.`, detail];
+    }
     case 'readApply':
-      return `${term(`ReadIndex ${is} done. `, '')}The read ${tense('waits', 'waited')} for ${state.member} to apply entry ${state.index}; it ${tense('has', 'had')} applied up to ${state.applied}.`;
+      return [
+        `waits for ${member} to catch up`,
+        `${term(`ReadIndex ${is} done. `, '')}The read ${waits} for ${member} to apply entry ${state.index}; it ${has} applied up to ${state.applied}.`,
+      ];
   }
 }

@@ -90,18 +90,6 @@ export const stage = {
   flights: (count: number) => (count === 1 ? '1 message in flight' : `${count} messages in flight`),
   call: (text: string, name: string, state: string) => `${text}, at ${name}: ${state}`,
   callState: { open: 'waiting', ended: 'ended' },
-  /** Where a request without a response is. */
-  requestState: {
-    notConnected: 'not connected',
-    notRunning: (name: string, isPaused: boolean) => `${name} is ${isPaused ? 'paused' : 'down'}`,
-    noLeader: 'waits for a leader',
-    forwarded: (name: string) => `forwarded to ${name}`,
-    lost: (name: string) => `lost on its way to ${name}`,
-    majority: 'waits for a majority',
-    asksLeader: (name: string) => `asks leader ${name}`,
-    committed: 'committed',
-    behind: (name: string) => `waits for ${name} to catch up`,
-  },
   eventsBehind: (count: number) => `${plural(count, 'event')} behind`,
   lateEvents: (count: number) => `got ${plural(count, 'late event')}`,
   compareFailed: 'a compare was false',

@@ -2,7 +2,9 @@
 import type { StateReason } from '../../view/index.ts';
 import { foundByCompare } from './compareResults.ts';
 import { electionObstacle } from './diagnoses.ts';
+import { snapshotNeed } from './headlineReasons.ts';
 import { listWithVerb } from './lists.ts';
+import { wordRequest } from './requestStates.ts';
 import { counted, duration, position, quorum, type SentenceTable, voteNoun } from './whyWording.ts';
 
 export const whyStates: SentenceTable<StateReason> = {
@@ -60,10 +62,7 @@ export const whyStates: SentenceTable<StateReason> = {
     `${name(leader)}’s log ends at index ${last}, and ${match === 0 ? `in this term it has not learned how much of it ${name(member)} has` : `${name(member)} has acknowledged it up to index ${match}`}.`,
     'A commit needs only a quorum, so a leader does not wait for every member.',
   ],
-  needsSnapshot: ({ leader, member, compacted }, { name }) => [
-    `${name(leader)} has compacted its log up to index ${compacted}, so it no longer has the next entry that ${name(member)} needs.`,
-    'Only a snapshot can replace those entries.',
-  ],
+  needsSnapshot: (need) => [snapshotNeed(need), 'The leader no longer has the entries that the member lacks.'],
   alarm: ({ alarm }) => [
     alarm === 'nospace'
       ? 'The NOSPACE alarm was raised. A member raises it when a write would take its database past the quota.'
@@ -125,27 +124,13 @@ export const whyStates: SentenceTable<StateReason> = {
     `Entry ${index} can be committed only if a member that has it is elected.`,
   ],
 
-  knowsNoLeader: ({ member }, { name }) => [`${name(member)} knows no leader, so the request waits there.`],
-  held: ({ member, awaitsLogin }, { name }) => [
-    `${name(member)} is not ready for this request yet.`,
-    `It must first ${awaitsLogin ? 'apply the login that issued the request’s token' : 'publish its own attributes through the log'}.`,
-  ],
-  forwarding: ({ member, leader }, { name }) => [
-    `${name(member)} is not the leader, and has forwarded the write to ${name(leader)}.`,
-  ],
+  waits({ state }) {
+    const [, ...sentences] = wordRequest(state);
+    return sentences;
+  },
   notResent: ({ member }, { name }) => [`${name(member)} does not send a proposal again, so the request waits until it times out.`],
-  awaitsCommitIndex: ({ member, index, commit }, { name }) => [
-    `Entry ${index} is committed, but ${name(member)}’s commit index is still ${commit}.`,
-    `It responds once it has learned of the commit from the leader and applied the entry.`,
-  ],
-  awaitsApply: ({ member, index, applied }, { name }) => [
-    `${name(member)} responds once it has applied entry ${index}, and has applied up to ${applied}.`,
-  ],
-  confirmingRead: ({ member, leader }, { name }) => [
-    member === leader
-      ? `${name(leader)} must confirm with a quorum that it is still the leader.`
-      : `${name(member)} waits for a read index from ${name(leader)}, which must confirm with a quorum that it is still the leader.`,
-    'Otherwise the read could be stale.',
+  awaitsCommitIndex: ({ member, commit }, { name }) => [
+    `${name(member)}’s commit index is still ${commit}: it must first learn of the commit from the leader.`,
   ],
   readPostponed: ({ leader, term }, { name }) => [
     `Leader ${name(leader)} has not committed an entry of its term ${term} yet.`,

@@ -72,8 +72,6 @@ export const console: typeof english = {
   stopLabel: '结束命令（Ctrl-C）',
   endInput: 'Ctrl-D',
   endInputLabel: '结束输入（Ctrl-D）',
-  overwritten: '已被覆盖，仍在等待',
-  cannotBeCommitted: '已无法提交',
   waiting: '等待中',
   inspect: '详情',
   why: '为什么？',

@@ -1,9 +1,9 @@
 /** Chinese messages that explain why a request gets no response. */
 import { durationText } from '../../base/index.ts';
-import type { ActionDescription, ElectionObstacle, Obstacle, Starts, VoterShortage } from '../../view/index.ts';
+import type { ActionDescription, ElectionObstacle, MemberShortage, Obstacle, Starts, VoterShortage } from '../../view/index.ts';
 import type { diagnoses as english } from '../en/diagnoses.ts';
 import { spaced } from './clientName.ts';
-import { describeRequest } from './requestStates.ts';
+import { describeRequest, wordRequest } from './requestStates.ts';
 
 const SIDES = { old: '旧配置', new: '新配置' };
 
@@ -26,13 +26,15 @@ function obstacle(member: string, fact: Obstacle): string {
       const verdict = cause.type !== 'tooFew' && cause.claims.length > 0 ? '集群选不出 Leader：' : '';
       return `${verdict}${electionFact(cause)}${isChange ? '。提升、添加或移除节点也是写入，同样需要多数派' : ''}`;
     }
-    case 'quorum': {
-      const { half, reached, includesItself, voters, needed, isHeard } = fact;
-      const among = `${half === undefined ? ' ' : `${half === 'old' ? '旧' : '新'}配置 `}${voters} 个投票节点中的 ${reached} 个${includesItself ? '（含自己）' : ''}`;
-      const rule = half === undefined ? `多数派需要 ${needed} 个` : '联合共识需要新旧配置各自的多数派';
-      return `${member} ${isHeard ? `的消息能发出，但只能收到${among}的响应` : `只能连通${among}`}，${rule}`;
-    }
+    case 'quorum':
+      return tooFewReached(member, fact);
   }
+}
+
+export function tooFewReached(member: string, { side, have, includesItself, voters, needed, isHeard }: MemberShortage): string {
+  const among = `${side === undefined ? '' : SIDES[side]} ${voters} 个投票节点中的 ${have} 个${includesItself ? '（含自己）' : ''}`;
+  const rule = side === undefined ? `多数派需要 ${needed} 个` : '而新旧配置都要凑齐多数派';
+  return `${member} ${isHeard ? `的消息能发出，但只能收到${among}的响应` : `只能连通${among}`}，${rule}`;
 }
 
 export function noMajority(shortage: VoterShortage, isPast: boolean, isSimple: boolean): string {
@@ -106,6 +108,7 @@ function repair(fault: ActionDescription['is'], names: readonly string[], active
 export const diagnoses: typeof english = {
   sentenceSeparator: '',
   request: describeRequest,
+  wordRequest,
   obstacle: (member, fact, isPast) => sentence(obstacle(member, fact), isPast),
   electionObstacle,
   noMajority,

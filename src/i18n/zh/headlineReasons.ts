@@ -3,7 +3,7 @@ import { unreachable } from '../../base/index.ts';
 import type { Rationale, SafetyBreach, VoteRejection } from '../../view/explainHeadline.ts';
 import { type ChooseWords, termsFor } from '../en/simpleTerms.ts';
 import { describeFaults } from './activeFaults.ts';
-import { electionObstacle } from './diagnoses.ts';
+import { electionObstacle, tooFewReached } from './diagnoses.ts';
 import { machineReason } from './headlineMachines.ts';
 import { describeRequest } from './requestStates.ts';
 
@@ -103,12 +103,8 @@ export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = f
     case 'learnsNewTerm':
       return `${reason.old} 一收到 ${reason.from} 的消息就会发现任期 ${reason.term}，随即退为 Follower。`;
     case 'hearsNoQuorum': {
-      const count = `只有 ${reason.reached} 个（含自己），多数派需要 ${reason.needed} 个`;
-      const reach = reason.isHeard
-        ? `${reason.leader} 的消息发得出去，响应却回不来：双向连通的节点${count}`
-        : `${reason.leader} 能连通的节点${count}`;
       const silent = reason.sinceQuorumContact === 0 ? '' : `；已有 ${seconds(reason.sinceQuorumContact)}没收到多数派的响应`;
-      return `${majorityOf(reason.side)}${reach}${silent}。`;
+      return `${tooFewReached(reason.leader, reason)}${silent}。`;
     }
     case 'overwrites': {
       const ranges = reason.conflicts.map(({ members, index }) => `${list(members)} 从条目 ${index} 起`);
@@ -119,13 +115,8 @@ export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = f
       return `请求对应的条目 ${reason.index}（任期 ${reason.term}）没有提交，${reason.leader} 上也没有这一条。`;
     case 'lags':
       return `${reason.member} 的日志同步到条目 ${reason.matchIndex}，${reason.leader} 已到 ${reason.last}，正在补发。`;
-    case 'snapshot': {
-      const snapshot = term('快照', '完整的数据副本');
-      const compacted = `${reason.leader} 的日志已压缩到条目 ${reason.compacted}`;
-      return reason.index === undefined
-        ? `${compacted}，${reason.member} 只能靠${snapshot}追上。`
-        : `${compacted}，因此改向 ${reason.member} 发送${snapshot}（到条目 ${reason.index}）。`;
-    }
+    case 'snapshot':
+      return snapshotNeed(reason, isSimple);
     case 'transfer':
       return `${reason.to} 的日志已追平，不等计时结束，直接发起任期 ${reason.term + 1} 的选举。`;
     case 'transferTimeout':
@@ -159,8 +150,12 @@ export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = f
   }
 }
 
-function majorityOf(side: Reason<'hearsNoQuorum'>['side']): string {
-  return side === undefined ? '' : `${side === 'old' ? '旧' : '新'}配置中 `;
+export function snapshotNeed(need: Omit<Reason<'snapshot'>, 'type'>, isSimple = false): string {
+  const snapshot = termsFor(isSimple)('快照', '完整的数据副本');
+  const compacted = `${need.leader} 的日志已压缩到条目 ${need.compacted}`;
+  return need.index === undefined
+    ? `${compacted}，${need.member} 只能靠${snapshot}追上。`
+    : `${compacted}，因此改向 ${need.member} 发送${snapshot}（到条目 ${need.index}）。`;
 }
 
 function onMajority({ index, endpoint, follows, cannotHearLeader, claims }: Reason<'onMajority'>, term: ChooseWords): string {
@@ -238,7 +233,7 @@ function votesLost({ losses: { candidate, isPreVote, grants, requests } }: Reaso
   return lostGrants + lostRequests;
 }
 
-function splitVotes({ candidates, needed, isOver, next }: Reason<'splitVotes'>): string {
+export function splitVotes({ candidates, needed, isOver, next }: Reason<'splitVotes'>): string {
   const given = candidates.every(({ votes }) => votes === 1)
     ? `${list(candidates.map(({ name }) => name))} 都投给了自己`
     : candidates.map(({ name, votes }) => `${name} 得 ${votes} 票`).join('，');

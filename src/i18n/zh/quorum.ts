@@ -2,6 +2,7 @@
 
 import type { quorum as english } from '../en/quorum.ts';
 import { describeFaults } from './activeFaults.ts';
+import { snapshotNeed, splitVotes } from './headlineReasons.ts';
 
 const list = (names: readonly string[]) => names.join('、');
 const range = (from: number, to: number) => (from === to ? String(from) : `${from}–${to}`);
@@ -86,7 +87,7 @@ export const quorum: typeof english = {
   splitVote: (term, isOver) => `任期 ${term}：${isOver ? '选票被瓜分' : '暂时平票'}`,
   splitVoteBold: '没有 Candidate 领先。',
   splitVoteOver: (term) => `任期 ${term} 选不出 Leader。`,
-  splitVoteWhy: (needed, best) => `当选需要 ${needed} 票，目前最多的只有 ${best} 票。每个节点每个任期只投一票。`,
+  splitVoteWhy: (tally) => `每个节点每个任期只投一票。${splitVotes(tally)}`,
   votedFor: { itself: '投自己', other: (name) => `投 ${name}`, none: '未投票', ...OFFLINE },
 
   noLeader: '当前没有 Leader',
@@ -139,9 +140,7 @@ export const quorum: typeof english = {
   stuckBold: (name) => `${name} 无法提交这次写入。`,
   stuckRead: (name) => `${name} 无法响应。`,
 
-  overwritten: (call) => `${call} 已丢失`,
-  overwrittenBold: (index) => `对应的条目 ${index} 已被覆盖。`,
-  overwrittenWhy: (term, by) => `它写于任期 ${term}，被任期 ${by} 已提交的条目取代。客户端只会看到超时。`,
+  lost: (call) => `${call} 已丢失`,
 
   read: (call) => `${call} 在等 ReadIndex`,
   readAsks: (member, leader) => `${member} 向 ${leader} 查询 commit index。`,
@@ -156,9 +155,8 @@ export const quorum: typeof english = {
   catchUpNote: (has, target) => `索引 ${has} / ${target}`,
   catchUpBold: (name, from, to) => `${name} 还缺已提交的条目 ${range(from, to)}。`,
   catchUpWhy: 'AppendEntries 带有前一个条目的索引和任期，两者都与本地日志匹配，Follower 才会接受。',
-  snapshotBold: (leader, name, index) =>
-    index === undefined ? `${name} 需要快照。` : `${leader} 正在向 ${name} 发送快照（索引 ${index}）。`,
-  snapshotWhy: (leader, compacted) => `${leader} 的日志已压缩到索引 ${compacted}。快照直接传输完整的数据，不再逐条补日志。`,
+  snapshotBold: snapshotNeed,
+  snapshotWhy: '快照直接传输完整的数据，不再逐条补日志。',
   learnerWhy: 'Learner 只同步日志，不计入多数派。',
   probingBold: (leader) => `${leader} 正在探测双方日志最后一致的位置。`,
   probingWhy: '前一个条目不匹配，Follower 就拒绝 AppendEntries，并提示下次从哪里试。',

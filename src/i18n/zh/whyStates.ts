@@ -3,6 +3,8 @@ import type { StateReason } from '../../view/index.ts';
 import { duration, type SentenceTable } from '../en/whyWording.ts';
 import { foundByCompare } from './compareResults.ts';
 import { electionObstacle } from './diagnoses.ts';
+import { snapshotNeed } from './headlineReasons.ts';
+import { wordRequest } from './requestStates.ts';
 import { counted, names, position, quorum, voteNoun } from './whyWording.ts';
 
 export const whyStates: SentenceTable<StateReason> = {
@@ -50,10 +52,7 @@ export const whyStates: SentenceTable<StateReason> = {
     `${name(leader)} 的日志到索引 ${last}，${match === 0 ? `本任期内它还不知道 ${name(member)} 的日志匹配到哪里` : `${name(member)} 只确认到索引 ${match}`}。`,
     '提交只需要多数派，Leader 不会等所有节点。',
   ],
-  needsSnapshot: ({ leader, member, compacted }, { name }) => [
-    `${name(leader)} 已把日志压缩到索引 ${compacted}，${name(member)} 需要的下一个条目已经不在了。`,
-    '这些日志只能用快照代替。',
-  ],
+  needsSnapshot: (need) => [snapshotNeed(need), '该节点缺少的条目，Leader 上已经没有了。'],
   alarm: ({ alarm }) => [
     alarm === 'nospace'
       ? '集群触发了 NOSPACE 告警：写入会让数据库超出配额时，节点就会触发它。'
@@ -114,22 +113,12 @@ export const whyStates: SentenceTable<StateReason> = {
     `只有持有条目 ${index} 的节点当选，它才可能提交。`,
   ],
 
-  knowsNoLeader: ({ member }, { name }) => [`${name(member)} 不知道谁是 Leader，请求暂时无法处理。`],
-  held: ({ member, awaitsLogin }, { name }) => [
-    `${name(member)} 还不能处理这个请求。`,
-    awaitsLogin ? '它要先应用签发这个 token 的那次登录。' : '它要先通过日志发布自己的节点信息。',
-  ],
-  forwarding: ({ member, leader }, { name }) => [`${name(member)} 不是 Leader，已把写入转发给 ${name(leader)}。`],
+  waits({ state }) {
+    const [, ...sentences] = wordRequest(state);
+    return sentences;
+  },
   notResent: ({ member }, { name }) => [`${name(member)} 不会重发提案，请求只能等到超时。`],
-  awaitsCommitIndex: ({ member, index, commit }, { name }) => [
-    `条目 ${index} 已提交，但 ${name(member)} 的 commit index 还是 ${commit}。`,
-    '它要从 Leader 得知提交并应用这个条目后，才能响应。',
-  ],
-  awaitsApply: ({ member, index, applied }, { name }) => [`${name(member)} 应用条目 ${index} 后才能响应，目前应用到 ${applied}。`],
-  confirmingRead: ({ member, leader }, { name }) => [
-    `${member === leader ? '' : `${name(member)} 在等 ${name(leader)} 返回 read index，`}${name(leader)} 要先向多数派确认自己仍是 Leader。`,
-    '否则可能读到旧数据。',
-  ],
+  awaitsCommitIndex: ({ member, commit }, { name }) => [`${name(member)} 的 commit index 还是 ${commit}，要先从 Leader 得知提交。`],
   readPostponed: ({ leader, term }, { name }) => [
     `Leader ${name(leader)} 还没有提交过本任期（${term}）的日志。`,
     '在此之前它不知道最新的 commit index，只能推迟读请求。',

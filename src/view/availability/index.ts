@@ -27,5 +27,5 @@ export {
   servesImmediately,
   toleranceOf,
 } from './service.ts';
-export { voterShortageOf } from './shortage.ts';
+export { type MemberShortage, memberShortageOf, voterShortageOf } from './shortage.ts';
 export { guarantees, isCommitStuck, lacksOwnEntry } from './switches.ts';

@@ -3,7 +3,15 @@ import type { VoterShortage } from '../frame/changeTypes.ts';
 import { memoize } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { isBlocked, syncTimeOf } from '../frame/machineSelectors.ts';
-import { absentMembers, countVoters, mayCampaign, ownConfig, reachesUnlessBlocked, type VoterCount } from './reach.ts';
+import {
+  absentMembers,
+  countVoters,
+  isHeardByQuorum,
+  mayCampaign,
+  ownConfig,
+  reachesUnlessBlocked,
+  type VoterCount,
+} from './reach.ts';
 
 /**
  * Returns undefined if some member reaches a majority. Otherwise the cause is the first of these that costs the majority: stopped or
@@ -36,6 +44,20 @@ export const voterShortageOf = memoize((frame: Frame): VoterShortage | undefined
   const paused = absentMembers(frame, 'paused');
   return isMet(all) ? shortage('links', connected, paused) : shortage('processes', all, paused);
 });
+
+/** One member reaches too few of the voters of its own configuration, even once none is blocked in fsync. */
+export interface MemberShortage extends VoterCount {
+  readonly includesItself: boolean;
+  /** Its messages arrive at a majority, and only the responses are lost. */
+  readonly isHeard: boolean;
+}
+
+export function memberShortageOf(frame: Frame, member: MemberFrame): MemberShortage | undefined {
+  const config = ownConfig(frame, member);
+  const count = countVoters(frame, config, (voter) => reachesUnlessBlocked(frame, member, voter));
+  const includesItself = (count.side === 'old' ? config.votersOutgoing : config.voters).includes(member.ordinal);
+  return count.have < count.needed ? { ...count, includesItself, isHeard: isHeardByQuorum(frame, member) } : undefined;
+}
 
 /** A member that is blocked in fsync counts as running, and a paused one does not. */
 export function runningMembers(frame: Frame): readonly MemberFrame[] {

@@ -2,16 +2,14 @@
 import {
   canCommit,
   configOf,
-  countVoters,
   hasCut,
   hears,
-  isHeardByQuorum,
   type Model,
+  memberShortageOf,
   modelOf,
   quorumObstacleOf,
   reaches,
   reachesQuorum,
-  reachesUnlessBlocked,
 } from '../availability/index.ts';
 import type { RequestState } from '../frame/callPhase.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
@@ -37,24 +35,14 @@ export function obstacleOf(
   const handler = request !== undefined && 'leader' in request ? request.leader : leader?.name;
   if (leader !== undefined && handler === leader.name && !reaches(frame, member, leader))
     return { type: 'link', leader: leader.name, lost: hears(frame, leader, member) ? 'from' : 'to' };
-  const quorum = missingQuorum(model, member);
+  const quorum = memberShortageOf(frame, member);
   const cause = quorumObstacleOf(frame);
   // Where a leader may yet be elected, the member's own lack of a quorum is the surer reason.
   if (cause !== undefined && (cause.claims.length > 0 || quorum === undefined)) return { type: 'election', cause, isChange };
-  if (quorum !== undefined) return quorum;
+  if (quorum !== undefined) return { type: 'quorum', ...quorum };
   if (!reachesQuorum(frame, member)) return { type: 'fsync', blocked };
   const followed = frame.members[member.leader - 1]?.name ?? '';
   return blocked.includes(followed) ? { type: 'fsync', blocked: [followed] } : undefined;
-}
-
-/** Undefined if the member reaches a quorum of its own configuration, at least once no voter is blocked in fsync. */
-function missingQuorum(model: Model, member: MemberFrame): Obstacle | undefined {
-  const { frame } = model;
-  const config = configOf(model, member);
-  const { have, needed, voters, side } = countVoters(frame, config, (voter) => reachesUnlessBlocked(frame, member, voter));
-  if (have >= needed) return undefined;
-  const includesItself = (side === 'old' ? config.votersOutgoing : config.voters).includes(member.ordinal);
-  return { type: 'quorum', half: side, reached: have, includesItself, voters, needed, isHeard: isHeardByQuorum(frame, member) };
 }
 
 /** Its sentence says that a link is cut, so message rules do not count. */

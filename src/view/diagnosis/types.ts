@@ -1,5 +1,5 @@
 /** The diagnosis of a request that gets no response, for the quorum card and the console's hints. Members are identified by name. */
-import type { ElectionObstacle, Remedy, WithClaims } from '../availability/index.ts';
+import type { ElectionObstacle, MemberShortage, Remedy, WithClaims } from '../availability/index.ts';
 import type { RequestState } from '../frame/callPhase.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 
@@ -24,18 +24,7 @@ export type Obstacle =
   | { readonly type: 'link'; readonly leader: string; readonly lost: 'to' | 'from' }
   /** The whole cluster lacks a leader that reaches a quorum. `isChange`: the request is a membership change. */
   | { readonly type: 'election'; readonly cause: ElectionObstacle; readonly isChange: boolean }
-  /** It reaches too few of the voters of its own configuration. */
-  | {
-      readonly type: 'quorum';
-      /** During joint consensus: the half that the numbers are of. */
-      readonly half: 'old' | 'new' | undefined;
-      readonly reached: number;
-      readonly includesItself: boolean;
-      readonly voters: number;
-      readonly needed: number;
-      /** Its messages arrive at a quorum; only the responses are lost. */
-      readonly isHeard: boolean;
-    };
+  | ({ readonly type: 'quorum' } & MemberShortage);
 
 /** Apply the remedy if there is one, then send the request again: to `retryAt`, or else to the same member. */
 export interface Advice extends WithClaims {

@@ -4,7 +4,7 @@ import { canBeElected, hears, isActive, isInFlight, modelOf, ownConfig, reachesQ
 import { hasPassed } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { quorumOf } from '../frame/quorum.ts';
-import { canSucceed, frontRunner, isCampaigning, splitVote, voteLossesOf } from '../selectors/election.ts';
+import { canSucceed, frontRunner, isCampaigning, splitVote, tallyOf, voteLossesOf } from '../selectors/election.ts';
 import type { Finding, Rationale } from './explanation.ts';
 import { explainObstacle } from './faults.ts';
 import type { Situation } from './situation.ts';
@@ -67,8 +67,7 @@ function explainSplit(frame: Frame): ElectionFinding | undefined {
   const split = splitVote(frame);
   if (split === undefined) return undefined;
   const { term, isOver } = split;
-  const candidates = split.candidates.map(({ member, votes }) => ({ name: member.name, votes }));
-  const why: Rationale = { type: 'splitVotes', candidates, needed: frame.quorum, isOver, next: split.next?.name };
+  const why = tallyOf(frame, split);
   if (isOver) return { activity: { type: 'noWinner', term }, why };
   // A member that voted for itself may have crashed or become a follower since.
   const names = split.candidates.filter(({ member }) => isCampaigning(frame, member)).map(({ member }) => member.name);

@@ -4,7 +4,7 @@
  */
 
 import type { UnsafeSwitch } from '../../sim/index.ts';
-import type { Claim, ElectionObstacle, Prospect, VoterCount, WithClaims } from '../availability/index.ts';
+import type { Claim, ElectionObstacle, MemberShortage, Prospect, WithClaims } from '../availability/index.ts';
 import type { Alarm } from '../frame/alarms.ts';
 import type { RequestState } from '../frame/callPhase.ts';
 import type { StatedChange, WatchAt, WatchObstacle } from '../frame/changeTypes.ts';
@@ -12,6 +12,7 @@ import type { CommandResult } from '../frame/commandResult.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { LockStatus } from '../frame/lockTypes.ts';
 import type { SafetyBreach } from '../frame/logTypes.ts';
+import type { SnapshotNeed } from '../selectors/catchUp.ts';
 import type { VoteLosses } from '../selectors/election.ts';
 import type { LostWrite } from '../selectors/lostWrite.ts';
 
@@ -237,16 +238,7 @@ export type Rationale =
       readonly term: number;
       readonly claims: readonly Claim[];
     }
-  /** `isHeard`: the leader's messages reach a majority, but the responses are lost. During joint consensus, the numbers are of one `side`. */
-  | {
-      readonly type: 'hearsNoQuorum';
-      readonly leader: string;
-      readonly isHeard: boolean;
-      readonly side: VoterCount['side'];
-      readonly reached: number;
-      readonly needed: number;
-      readonly sinceQuorumContact: number;
-    }
+  | ({ readonly type: 'hearsNoQuorum'; readonly leader: string; readonly sinceQuorumContact: number } & MemberShortage)
   /** `request`: where it stopped, if it got no response. */
   | { readonly type: 'result'; readonly result: CommandResult; readonly request: RequestState | undefined }
   | { readonly type: 'lostWrite'; readonly write: LostWrite }
@@ -271,14 +263,7 @@ export type Rationale =
   /** A request's entry was appended by an earlier leader, and is missing from the current leader's log. */
   | { readonly type: 'neverCommitted'; readonly leader: string; readonly index: number; readonly term: number }
   | { readonly type: 'lags'; readonly leader: string; readonly member: string; readonly matchIndex: number; readonly last: number }
-  /** The leader's log is compacted up to `compacted`. `index`: that of the snapshot, once it is in flight. Raft §7. */
-  | {
-      readonly type: 'snapshot';
-      readonly leader: string;
-      readonly member: string;
-      readonly compacted: number;
-      readonly index: number | undefined;
-    }
+  | ({ readonly type: 'snapshot' } & SnapshotNeed)
   | { readonly type: 'transfer'; readonly leader: string; readonly to: string; readonly term: number }
   | { readonly type: 'transferTimeout' }
   | { readonly type: 'leaderRemoved' }

@@ -9,13 +9,12 @@ import {
   claimNoCommit,
   claimNoElection,
   claimStepDown,
-  countReached,
   electionObstacleOf,
   firstTimer,
   groupOf,
   isActive,
-  isHeardByQuorum,
   mayCommitInTerm,
+  memberShortageOf,
   membersIgnoring,
   modelOf,
   reachesQuorum,
@@ -81,7 +80,7 @@ function explainNoLeader(frame: Frame): Explanation {
   return { leaderStatus: { type: 'noLeader', stopped: absence && former?.name, isPaused: absence === 'paused' }, why };
 }
 
-/** The state of an election that neither links nor logs rule out. */
+/** Describes an election that neither links nor logs rule out. */
 function explainVacancy(frame: Frame): Rationale {
   const rejected = frame.members.find((member) => isActive(frame, member) && member.refusals.some(({ isAnswered }) => isAnswered));
   const refused = rejected && mainVoteRejection(frame, rejected);
@@ -137,9 +136,9 @@ function explainCutOffLeader(frame: Frame, leader: MemberFrame): Explanation {
   const election = explainElection(frame);
   if (election !== undefined) return { leaderStatus, why: election.why };
   const sinceQuorumContact = timeSinceQuorumContact(frame, leader);
-  const { have: reached, needed, side } = countReached(frame, leader);
-  const isHeard = isHeardByQuorum(frame, leader);
+  const shortage = memberShortageOf(frame, leader);
   const obstacle = explainSyncingVoters(frame, absentMembers(frame, 'blocked')) ?? explainCommitDelay(frame, leader);
-  const why: Rationale = obstacle ?? { type: 'hearsNoQuorum', leader: name, isHeard, reached, needed, side, sinceQuorumContact };
+  const why: Rationale =
+    obstacle ?? (shortage ? { type: 'hearsNoQuorum', leader: name, ...shortage, sinceQuorumContact } : { type: 'none' });
   return { leaderStatus, why };
 }

@@ -19,8 +19,8 @@ import {
 } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm, matchingIndex } from '../frame/lookup.ts';
-import { isPresent, membershipStatusOf, quorumHalves, snapshotInFlight, transferOf, votersOf } from '../frame/membership.ts';
-import { isSnapshotArriving, laggingMembers, needsSnapshot } from '../selectors/catchUp.ts';
+import { isPresent, membershipStatusOf, quorumHalves, transferOf, votersOf } from '../frame/membership.ts';
+import { isSnapshotArriving, laggingMembers, snapshotNeedOf } from '../selectors/catchUp.ts';
 import { fateOf } from '../selectors/entryFate.ts';
 import { explainElection, explainViableCampaign } from './election.ts';
 import type { Finding, Rationale } from './explanation.ts';
@@ -117,17 +117,14 @@ export function explainCutOff(situation: Situation, leader: MemberFrame): Findin
 export function explainLag(frame: Frame, leader: MemberFrame, members = frame.members): Finding | undefined {
   const lagging = laggingMembers(frame, leader).find((member) => members.includes(member));
   if (lagging === undefined) return undefined;
-  const isCompacted = needsSnapshot(frame, leader, lagging);
+  const snapshot = snapshotNeedOf(frame, leader, lagging);
   const claims = claimCatchUp(modelOf(frame), leader, lagging);
   const names = { leader: leader.name, member: lagging.name };
-  const why: Rationale = isCompacted
-    ? { type: 'snapshot', ...names, compacted: leader.firstIndex - 1, index: snapshotInFlight(frame, leader, lagging) }
+  const why: Rationale = snapshot
+    ? { type: 'snapshot', ...snapshot }
     : { type: 'lags', ...names, matchIndex: matchingIndex(frame, lagging, leader), last: logEnd(leader.log) };
   if (claims.length === 0) {
-    const obstacle = explainObstacle(
-      frame,
-      (model) => delivers(model, isCompacted ? 'MsgSnap' : 'MsgApp', leader, lagging) !== 'no',
-    );
+    const obstacle = explainObstacle(frame, (model) => delivers(model, snapshot ? 'MsgSnap' : 'MsgApp', leader, lagging) !== 'no');
     return {
       activity: { type: 'fallsBehind', members: [lagging.name] },
       why: isSnapshotArriving(frame, leader, lagging)

@@ -6,10 +6,10 @@ import type { Refusal } from '../frame/missingVotes.ts';
 import { refusalsOf } from '../frame/recentVoteRefusals.ts';
 import type { VoteRejection } from './explanation.ts';
 
-/** Most informative first: a newer log or a cast vote explains more than a voter that still hears a leader. */
+/** The most informative type comes first: a newer log or a cast vote explains more than a voter that still hears a leader. */
 const PRIORITY: readonly Refusal['type'][] = ['newerLog', 'voted', 'laterTerm', 'hearsLeader'];
 
-/** The most informative reason why voters did not vote for the candidate; undefined if none refused. */
+/** Returns the most informative reason why voters did not vote for the candidate, or undefined if none refused. */
 export function mainVoteRejection(frame: Frame, candidate: MemberFrame): VoteRejection | undefined {
   const refusals = [...refusalsOf(frame, candidate)].sort(
     (a, b) => PRIORITY.indexOf(a.type) - PRIORITY.indexOf(b.type) || a.voter - b.voter,
@@ -22,57 +22,42 @@ export function mainVoteRejection(frame: Frame, candidate: MemberFrame): VoteRej
   const all = sameLeaderRefusals.filter((other) => other.voter !== first.leader);
   const overdue = all.filter((other) => overdueCause(frame, other) !== undefined);
   const followers = overdue.length > 0 ? overdue : all;
-  if (followers.length === 0) return toVoteRejection(frame, candidate, first);
-  return {
-    type: 'hearsLeader',
-    voters: followers.map((other) => nameOf(frame, other.voter)),
-    leader: nameOf(frame, first.leader),
-    candidate: candidate.name,
-    ago: Math.max(...followers.map((other) => (other.type === 'hearsLeader' ? other.ago : 0))),
-    overdue:
-      overdue.length === 0 ? undefined : overdue.every((other) => overdueCause(frame, other) === 'fsync') ? 'fsync' : 'ticks',
-    isAnswered: first.isAnswered,
-  };
+  return toVoteRejection(frame, candidate, followers[0] ?? first, followers);
 }
 
-/** Why the voter followed its leader beyond the election timeout: it counts ticks, and misses them in fsync, in a pause or with a slow clock. */
+/** A voter can follow its leader beyond the election timeout, because it counts ticks, and misses them in fsync, in a pause or with a slow clock. */
 function overdueCause({ timing }: Frame, refusal: Refusal): 'fsync' | 'ticks' | undefined {
   if (refusal.type !== 'hearsLeader' || refusal.ago <= timing.electionTimeout) return undefined;
   return refusal.wasBlocked === true ? 'fsync' : 'ticks';
 }
 
-/** Converts one voter's refusal, replacing ordinals with names. */
-export function toVoteRejection(frame: Frame, candidate: MemberFrame, refusal: Refusal): VoteRejection {
-  const voter = nameOf(frame, refusal.voter);
-  switch (refusal.type) {
-    case 'newerLog': {
-      const { term, index, candidateTerm, candidateIndex } = refusal;
-      const type = guarantees({ frame }, 'logComparison') ? 'newerLog' : 'comparedLogs';
-      return { type, voter, term, index, candidate: candidate.name, candidateTerm, candidateIndex };
-    }
+/** Replaces ordinals with names. `group` has all refusals that the sentence covers, if several voters follow the same leader. */
+export function toVoteRejection(frame: Frame, candidate: MemberFrame, refusal: Refusal, group = [refusal]): VoteRejection {
+  const { at: _, voter, isAnswered, ...facts } = refusal;
+  const names = { voter: nameOf(frame, voter), candidate: candidate.name };
+  switch (facts.type) {
+    case 'newerLog':
+      return { ...facts, ...names, type: guarantees({ frame }, 'logComparison') ? 'newerLog' : 'comparedLogs' };
     case 'voted':
       return {
+        ...facts,
+        ...names,
         type: guarantees({ frame }, 'voteReset') ? 'voted' : 'hasVote',
-        voter,
-        term: refusal.term,
-        vote: nameOf(frame, refusal.vote),
-        candidate: candidate.name,
+        vote: nameOf(frame, facts.vote),
       };
     case 'laterTerm':
-      return { type: 'laterTerm', voter, term: refusal.term, candidate: candidate.name, asked: refusal.asked };
-    case 'hearsLeader': {
-      if (refusal.leader === refusal.voter) return { type: 'leads', voter, candidate: candidate.name };
-      const { ago, isAnswered } = refusal;
+      return { ...facts, ...names };
+    case 'hearsLeader':
+      if (facts.leader === voter) return { type: 'leads', ...names };
       return {
         type: 'hearsLeader',
-        voters: [voter],
-        leader: nameOf(frame, refusal.leader),
+        voters: group.map((each) => nameOf(frame, each.voter)),
+        leader: nameOf(frame, facts.leader),
         candidate: candidate.name,
-        ago,
-        overdue: overdueCause(frame, refusal),
+        ago: Math.max(...group.map((each) => (each.type === 'hearsLeader' ? each.ago : 0))),
+        overdue: group.some((each) => overdueCause(frame, each) === 'ticks') ? 'ticks' : overdueCause(frame, refusal),
         isAnswered,
       };
-    }
   }
 }
 

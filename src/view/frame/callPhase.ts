@@ -37,6 +37,8 @@ export type RequestState =
     }
   /** `leader` has appended it, and it is not committed. `uncommitted`: with a switch, a quorum may have acknowledged it. */
   | { readonly type: 'appended' | 'uncommitted'; readonly member: string; readonly leader: string }
+  /** The entry that `leader` has appended can never be committed, and the client still waits. */
+  | { readonly type: 'lost'; readonly member: string; readonly leader: string; readonly index: number; readonly term: number }
   /** The member has not applied the write's committed entry, or the index that ReadIndex gave the read. */
   | { readonly type: 'committed' | 'readApply'; readonly member: string; readonly index: number; readonly applied: number }
   | { readonly type: 'readIndex'; readonly member: string; readonly leader: string };

@@ -20,10 +20,10 @@ import {
 import { diagnoseRequest } from '../diagnosis/index.ts';
 import type { RequestState } from '../frame/callPhase.ts';
 import { hasPassed } from '../frame/discreteState.ts';
-import type { CallFrame, Frame } from '../frame/frame.ts';
+import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { logTerm } from '../frame/lookup.ts';
 import { votersOf } from '../frame/membership.ts';
-import { type CallEntry, callFateOf, committedTerm, isOnEveryElectable } from '../selectors/entryFate.ts';
+import { isOnEveryElectable } from '../selectors/entryFate.ts';
 import { pendingWriteOutcomeOf, requestStateOf } from '../selectors/requestState.ts';
 import type { QuorumStatusData, StuckCall } from './types.ts';
 
@@ -46,13 +46,15 @@ export function noQuorumStatus(frame: Frame): QuorumStatusData | undefined {
   };
 }
 
-/** A quorum does not help a write that is lost already. */
+/** A quorum does not help a write that is lost already, a request that no member has, or a read of the local store. */
 function waitsForQuorum(frame: Frame, call: CallFrame): boolean {
   const isWaiting = call.state === 'open' && call.answer === undefined && call.kind !== 'watch' && call.member > 0;
-  return isWaiting && pendingWriteOutcomeOf(frame, call) !== 'lost';
+  const state = requestStateOf(frame, call)?.type;
+  const needsQuorum = state === undefined ? call.kind !== 'get' : state !== 'notRunning' && state !== 'notConnected';
+  return isWaiting && needsQuorum && pendingWriteOutcomeOf(frame, call) !== 'lost';
 }
 
-/** A call at a member that cannot serve it, or one whose record shows that it does not advance. */
+/** Finds a call at a member that cannot serve it, or one whose record shows that it does not advance. */
 export function blockedCallStatus(frame: Frame): QuorumStatusData | undefined {
   const model = modelOf(frame);
   for (const call of frame.calls) {
@@ -102,21 +104,11 @@ function isUndelivered(state: RequestState): boolean {
 
 export function overwrittenCallStatus(frame: Frame): QuorumStatusData | undefined {
   for (const call of frame.calls) {
-    const replacingTerm = call.state === 'open' && call.answer === undefined ? replacedBy(frame, call) : 0;
-    if (replacingTerm !== 0)
-      return { type: 'overwritten', call: stuckCall(call), index: call.index, term: call.term, replacingTerm };
+    const state = call.answer === undefined ? requestStateOf(frame, call) : undefined;
+    const holds = ({ health, log }: MemberFrame) => health === 'up' && logTerm(log, call.index) === call.term;
+    if (state?.type === 'lost' && !frame.members.some(holds)) return { type: 'overwritten', call: stuckCall(call), state };
   }
   return undefined;
-}
-
-/**
- * Term of the committed entry that has overwritten a call's entry; 0 if there is none, or while a running member still holds the
- * call's entry.
- */
-export function replacedBy(frame: Frame, call: CallEntry): number {
-  if (call.index === 0 || callFateOf(frame, call) !== 'replaced') return 0;
-  const isInSomeLog = frame.members.some((member) => member.health === 'up' && logTerm(member.log, call.index) === call.term);
-  return isInSomeLog ? 0 : committedTerm(frame, call.index);
 }
 
 export function stuckCall({ kind, key, value, deadline }: CallFrame): StuckCall {

@@ -14,7 +14,15 @@ import {
 import { mainVoteRejection } from '../explain/voteRejections.ts';
 import type { Frame } from '../frame/frame.ts';
 import { votersOf } from '../frame/membership.ts';
-import { type BallotState, ballotState, frontRunner, isCampaigning, splitVote, voteLossesOf } from '../selectors/election.ts';
+import {
+  type BallotState,
+  ballotState,
+  frontRunner,
+  isCampaigning,
+  splitVote,
+  tallyOf,
+  voteLossesOf,
+} from '../selectors/election.ts';
 import { limitingHalf } from './nextCommit.ts';
 import type { QuorumStatusData } from './types.ts';
 import { halvesOf } from './voterLists.ts';
@@ -81,15 +89,12 @@ export function splitVoteStatus(frame: Frame): QuorumStatusData | undefined {
   return {
     type: 'splitVote',
     term,
-    isOver,
-    needed: frame.quorum,
-    best: Math.max(...candidates.map(({ votes }) => votes)),
+    tally: tallyOf(frame, split),
     voters: votersOf(frame).map((voter) => {
       const vote = voter.term === term ? frame.members[voter.vote - 1] : undefined;
       const state = vote === undefined ? (absenceOf(frame, voter) ?? 'none') : vote === voter ? 'itself' : 'other';
       return { member: voter.ordinal, name: voter.name, state, vote: vote?.name ?? '' };
     }),
-    next: split.next?.name ?? '',
     claims: candidates.flatMap(({ member }) =>
       isOver && isCampaigning(frame, member) ? prospectOfCampaign(modelOf(frame), member).claims : [],
     ),

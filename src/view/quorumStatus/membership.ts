@@ -3,8 +3,8 @@
 import { absenceOf, catchesUp, claimCatchUp, memberFaultsOf, modelOf, reaches } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { matchingIndex } from '../frame/lookup.ts';
-import { snapshotInFlight, transferOf } from '../frame/membership.ts';
-import { laggingMembers, needsSnapshot } from '../selectors/catchUp.ts';
+import { transferOf } from '../frame/membership.ts';
+import { laggingMembers, snapshotNeedOf } from '../selectors/catchUp.ts';
 import type { QuorumStatusData, ReachState } from './types.ts';
 import { halvesOf } from './voterLists.ts';
 
@@ -20,11 +20,10 @@ export function catchUpStatus(frame: Frame, leader: MemberFrame): QuorumStatusDa
     member: slowest.name,
     matchIndex: matchingIndex(frame, slowest, leader),
     target: leader.commitIndex,
-    state: needsSnapshot(frame, leader, slowest) ? 'snapshot' : progress.state === 'probe' ? 'probe' : 'replicate',
+    isProbing: progress.state === 'probe',
     others: lagging.length - 1,
     isLearner: slowest.isLearner,
-    snapshot: snapshotInFlight(frame, leader, slowest),
-    compacted: leader.firstIndex - 1,
+    snapshot: snapshotNeedOf(frame, leader, slowest),
     claims: claimCatchUp(modelOf(frame), leader, slowest),
     faults: memberFaultsOf(modelOf(frame), (model) => catchesUp(model, leader, slowest)),
   };

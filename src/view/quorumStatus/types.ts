@@ -2,11 +2,13 @@
 
 import type { Absence, Answer, Claim, ElectionObstacle, Remedy } from '../availability/index.ts';
 import type { Diagnosis } from '../diagnosis/index.ts';
-import type { VoteRejection } from '../explain/explanation.ts';
+import type { Rationale, VoteRejection } from '../explain/explanation.ts';
+import type { RequestState } from '../frame/callPhase.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { CallFrame, Fill } from '../frame/frame.ts';
 import type { EntryText } from '../frame/logTypes.ts';
 import type { QuorumHalf } from '../frame/membership.ts';
+import type { SnapshotNeed } from '../selectors/catchUp.ts';
 import type { BallotState, VoteLosses } from '../selectors/election.ts';
 import type { EntryFate } from '../selectors/entryFate.ts';
 import type { WriteOutcome } from '../selectors/requestState.ts';
@@ -124,17 +126,13 @@ export type QuorumStatusData =
       /** Names of the other current candidates. */
       readonly otherCandidates: readonly string[];
     }
-  /** A split vote: no candidate is ahead, or (`isOver`) none can win. `next`: whose timer expires first; '' = unknown. */
+  /** The votes are split: no candidate is ahead, or none can win. */
   | {
       readonly type: 'splitVote';
       readonly term: number;
-      readonly isOver: boolean;
-      readonly needed: number;
-      /** The highest vote count of any candidate. */
-      readonly best: number;
+      readonly tally: Extract<Rationale, { type: 'splitVotes' }>;
       /** `vote`: the candidate that each voted for; '' = none. */
       readonly voters: readonly (Voter<'itself' | 'other' | 'none' | Absence> & { readonly vote: string })[];
-      readonly next: string;
       readonly claims: readonly Claim[];
     }
   /** No leader and no candidate yet; `first` will time out first. `stale`: a leader without a quorum; '' = none. */
@@ -198,14 +196,8 @@ export type QuorumStatusData =
       readonly remedies: readonly Remedy[];
       readonly claims: readonly Claim[];
     }
-  /** An open call's entry has been overwritten by a committed one, so the call will get no response. Raft §5.3. */
-  | {
-      readonly type: 'overwritten';
-      readonly call: StuckCall;
-      readonly index: number;
-      readonly term: number;
-      readonly replacingTerm: number;
-    }
+  /** An open call's entry can never be committed, and no running member holds it any more. Raft §5.3. */
+  | { readonly type: 'overwritten'; readonly call: StuckCall; readonly state: RequestState }
   | {
       readonly type: 'catchUp';
       readonly leader: string;
@@ -213,13 +205,10 @@ export type QuorumStatusData =
       /** Its log matches the leader's up to this index, though the leader may not know yet. */
       readonly matchIndex: number;
       readonly target: number;
-      readonly state: 'probe' | 'replicate' | 'snapshot';
+      readonly isProbing: boolean;
       readonly others: number;
       readonly isLearner: boolean;
-      /** Index of the snapshot in flight, if there is one. */
-      readonly snapshot: number | undefined;
-      /** The last index that the leader has compacted. */
-      readonly compacted: number;
+      readonly snapshot: SnapshotNeed | undefined;
       /** Empty if it is not certain that the member catches up. */
       readonly claims: readonly Claim[];
       readonly faults: readonly ActionDescription[];

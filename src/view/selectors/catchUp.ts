@@ -14,7 +14,7 @@ export function catchUp(frame: Frame, member: MemberFrame): 'snapshot' | 'log' |
   if (leader === undefined || leader === member || !reaches(frame, leader, member)) return undefined;
   if (isSnapshotArriving(frame, leader, member)) return 'snapshot';
   const isFar = leader.commitIndex - matchingIndex(frame, member, leader) >= CATCH_UP_LAG;
-  const method = needsSnapshot(frame, leader, member) ? 'snapshot' : isFar ? 'log' : undefined;
+  const method = snapshotNeedOf(frame, leader, member) ? 'snapshot' : isFar ? 'log' : undefined;
   return method !== undefined && catchesUp(modelOf(frame), leader, member) === 'yes' ? method : undefined;
 }
 
@@ -23,9 +23,19 @@ export function isSnapshotArriving(frame: Frame, leader: MemberFrame, member: Me
   return isInFlight(modelOf(frame), 'snapshot', leader, member);
 }
 
-/** Whether the leader has compacted the entries that the member lacks, or a snapshot is in flight. */
-export function needsSnapshot(frame: Frame, leader: MemberFrame, member: MemberFrame): boolean {
-  return matchingIndex(frame, member, leader) + 1 < leader.firstIndex || snapshotInFlight(frame, leader, member) !== undefined;
+/** The leader's log is compacted up to `compacted`. `index` is that of the snapshot, once it is in flight. Raft §7. */
+export interface SnapshotNeed {
+  readonly leader: string;
+  readonly member: string;
+  readonly compacted: number;
+  readonly index: number | undefined;
+}
+
+/** Returns undefined unless the leader has compacted the entries that the member lacks, or a snapshot is in flight. */
+export function snapshotNeedOf(frame: Frame, leader: MemberFrame, member: MemberFrame): SnapshotNeed | undefined {
+  const [compacted, index] = [leader.firstIndex - 1, snapshotInFlight(frame, leader, member)];
+  const isNeeded = matchingIndex(frame, member, leader) < compacted || index !== undefined;
+  return isNeeded ? { leader: leader.name, member: member.name, compacted, index } : undefined;
 }
 
 /** The reachable members that lack committed entries, the furthest behind first. */

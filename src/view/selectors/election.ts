@@ -168,3 +168,9 @@ export function splitVote(frame: Frame): SplitVote | undefined {
   const next = running.some((member) => isCampaigning(frame, member)) ? undefined : firstTimer(frame);
   return isOver || candidates.every(({ votes }) => votes === 1) ? { term, candidates, isOver, next } : undefined;
 }
+
+/** The headline and the quorum card word a split vote from these names and numbers. */
+export function tallyOf({ quorum: needed }: Frame, split: SplitVote) {
+  const candidates = split.candidates.map(({ member, votes }) => ({ name: member.name, votes }));
+  return { type: 'splitVotes', candidates, needed, isOver: split.isOver, next: split.next?.name } as const;
+}

@@ -85,7 +85,8 @@ export function callFateOf(frame: Frame, { member, term, index }: CallEntry): En
 
 /** Whether a call's entry can no longer be committed. */
 export function cannotBeCommitted(frame: Frame, call: CallEntry): boolean {
-  return call.index > 0 && guarantees({ frame }, 'safety') && ['replaced', 'lost'].includes(callFateOf(frame, call));
+  if (call.index === 0 || !guarantees({ frame }, 'safety') || frame.members[call.member - 1]?.former !== undefined) return false;
+  return finalFateOf(frame, call.term, call.index) === 'lost' || callFateOf(frame, call) === 'lost';
 }
 
 /**

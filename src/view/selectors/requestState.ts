@@ -1,4 +1,4 @@
-/** Where a request without a response is, and what has become of a write. Both are read from its recorded phase. */
+/** Finds where a request without a response is, and what has become of a write. Both are read from its recorded phase. */
 
 import { unreachable } from '../../base/index.ts';
 import { guarantees, modelOf, statusOf } from '../availability/index.ts';
@@ -8,16 +8,19 @@ import { isInFaultySync } from '../frame/machineSelectors.ts';
 import { membershipStatusOf } from '../frame/membership.ts';
 import { callFateOf, cannotBeCommitted } from './entryFate.ts';
 
-/** Undefined if the request is on its way, or its member serves it without Raft. */
+/** A request has no state while it is on its way, or if its member serves it without Raft. */
 export function requestStateOf(frame: Frame, call: CallFrame): RequestState | undefined {
   const { phase } = call;
   const endpoint = frame.members[call.member - 1];
   const isCutOff = frame.faults.isolatedClients.includes(call.client);
   if (endpoint === undefined || isCutOff) return { type: 'notConnected', isCutOff };
   const { name: member, appliedIndex: applied } = endpoint;
+  const nameOf = (ordinal: number) => frame.members[ordinal - 1]?.name ?? '';
+  // Once the call has ended, its result reports the loss, and this state says where the write had stopped.
+  if (phase.type === 'appended' && call.state === 'open' && !hasStopped(endpoint) && cannotBeCommitted(frame, call))
+    return { type: 'lost', member, leader: nameOf(phase.leader), index: call.index, term: call.term };
   const isPaused = frame.faults.paused.includes(endpoint.ordinal);
   if (isPaused || hasStopped(endpoint)) return { type: 'notRunning', member, isPaused };
-  const nameOf = (ordinal: number) => frame.members[ordinal - 1]?.name ?? '';
   // A process that has booted since the request arrived does not have it.
   if (endpoint.since > call.arrivesAt && call.index === 0) return { type: 'notConnected', isCutOff };
   switch (phase.type) {
@@ -58,7 +61,7 @@ export function requestStateOf(frame: Frame, call: CallFrame): RequestState | un
   }
 }
 
-function deliveryOf(frame: Frame, { to, flight }: { readonly to: number; readonly flight: number }) {
+export function deliveryOf(frame: Frame, { to, flight }: { readonly to: number; readonly flight: number }) {
   const message = frame.flights.find(({ id }) => id === flight);
   if (message !== undefined) return message.arrivesAt === Number.POSITIVE_INFINITY ? 'held' : 'inFlight';
   return frame.faults.paused.includes(to) ? 'paused' : 'unread';
@@ -68,7 +71,7 @@ function hasStopped({ health }: MemberFrame): boolean {
   return health === 'stopped' || health === 'threw';
 }
 
-/** The state of a write when its client stops waiting; `none` if it is not a write, or if no member has read it. */
+/** A write has this outcome when its client stops waiting. It is `none` if the request is not a write, or if no member has read it. */
 export type WriteOutcome = 'committed' | 'lost' | 'open' | 'none';
 
 export function writeOutcomeOf(frame: Frame, call: CallFrame): WriteOutcome {
@@ -99,7 +102,7 @@ export function writeOutcomeOf(frame: Frame, call: CallFrame): WriteOutcome {
   }
 }
 
-/** The state of a write whose client still waits. Its member proposes it once it is ready and knows a leader, unless it is removed. */
+/** While the client still waits, its member proposes the write once it is ready and knows a leader, unless it is removed. */
 export function pendingWriteOutcomeOf(frame: Frame, call: CallFrame): WriteOutcome {
   const outcome = writeOutcomeOf(frame, call);
   const state = requestStateOf(frame, call)?.type;

@@ -2,7 +2,7 @@
 
 import type { CausalEvent, EventLog, EventOf, MemberRaftState } from '../../sim/index.ts';
 import { compareReport } from '../requests/txnReport.ts';
-import { requestStateOf } from '../selectors/requestState.ts';
+import { deliveryOf, requestStateOf } from '../selectors/requestState.ts';
 import { type ClusterState, clusterStateAt, type StatusReasons, termAt, type WhyContext } from './clusterState.ts';
 import { firstCommit, superseded, uncommittedStatus } from './entry.ts';
 import { causeOf, reasonOf } from './eventReasons.ts';
@@ -10,15 +10,8 @@ import { inactivity, missingQuorum, requestFaults, unreachableLeader, withNoElec
 import type { Reason } from './reasons.ts';
 import type { PartialAnswer } from './subject.ts';
 
-/** The reasons for waiting that may be due to the lack of a leader. */
-const LEADERLESS: readonly Reason['type'][] = [
-  'knowsNoLeader',
-  'held',
-  'noQuorum',
-  'leaderUnreachable',
-  'noLeaderForEntry',
-  'notResent',
-];
+/** These reasons for waiting may be due to the lack of a leader. */
+const LEADERLESS: readonly Reason['type'][] = ['noQuorum', 'leaderUnreachable', 'noLeaderForEntry', 'notResent'];
 
 /** Undefined if the call has not begun yet. */
 export function explainCall(context: WhyContext, call: number): PartialAnswer | undefined {
@@ -93,7 +86,9 @@ function waitingStatus(log: EventLog, cluster: ClusterState, call: number, event
   const status = pendingStep(log, cluster, call, events);
   const last = events.findLast(({ kind }) => ['request', 'arrival', 'response', 'failure'].includes(kind));
   if (last?.kind !== 'arrival' || status.reasons.some(({ type }) => type === 'watching' || type === 'paused')) return status;
-  const lacksLeader = status.reasons.some(({ type }) => LEADERLESS.includes(type));
+  const lacksLeader = status.reasons.some((reason) =>
+    reason.type === 'waits' ? ['noLeader', 'notReady'].includes(reason.state.type) : LEADERLESS.includes(reason.type),
+  );
   const reasons = lacksLeader ? withNoElection(cluster, status.reasons) : status.reasons;
   return withSlowDisk(cluster, [last.member, cluster.members.get(last.member)?.lead ?? 0], { ...status, reasons });
 }
@@ -126,14 +121,6 @@ function pendingStep(log: EventLog, cluster: ClusterState, call: number, events:
     reasons: [reason, ...(obstacle?.reasons ?? [])],
     cause: obstacle?.cause ?? cause,
   });
-  const lagging = (index: number, cause: CausalEvent | undefined): StatusReasons =>
-    state.commit < index
-      ? orObstacle(
-          { type: 'awaitsCommitIndex', member, index, commit: state.commit },
-          leaderObstacle(cluster, state) ?? requestFaults(cluster, 'MsgApp', state.lead, [member]),
-          cause,
-        )
-      : orObstacle({ type: 'awaitsApply', member, index, applied: state.applied }, undefined, cause);
   const { frame } = cluster.model;
   const open = frame.calls.find(({ id }) => id === call);
   const waits = open && requestStateOf(frame, open);
@@ -141,39 +128,47 @@ function pendingStep(log: EventLog, cluster: ClusterState, call: number, events:
   const history = entry === undefined ? [] : log.eventsOfEntry(entry.term, entry.index, cluster.time, entry);
   // The frame has no calls of the workload, and no state for a request that bypasses Raft.
   const ofWrite = open === undefined && !firstCommit(history) ? (entry ? 'appended' : proposal && 'forwarded') : undefined;
-  if (waits?.type === 'notReady')
-    return orObstacle({ type: 'held', member, awaitsLogin: waits.awaitsLogin }, missingQuorum(cluster, state));
-  if (waits !== undefined && 'index' in waits) return lagging(waits.index, firstCommit(history) ?? find('readConfirmed'));
+  const reason: Reason = { type: 'waits', state: waits ?? { type: 'noLeader', member: `n${member}` } };
+  if (waits?.type === 'committed' || waits?.type === 'readApply') {
+    const cause = firstCommit(history) ?? find('readConfirmed');
+    if (state.commit >= waits.index) return orObstacle(reason, undefined, cause);
+    const obstacle = leaderObstacle(cluster, state) ?? requestFaults(cluster, 'MsgApp', state.lead, [member]);
+    return orObstacle(reason, orObstacle({ type: 'awaitsCommitIndex', member, commit: state.commit }, obstacle, cause));
+  }
   switch (waits?.type ?? ofWrite ?? (state.lead === 0 && 'noLeader')) {
+    case 'notReady':
+    case 'readBlocked':
+      return orObstacle(reason, missingQuorum(cluster, state));
     case 'noLeader':
-      return orObstacle(
-        { type: 'knowsNoLeader', member },
-        missingQuorum(cluster, state),
-        log.lastRoleChange(member, cluster.time, 'any'),
-      );
+      return orObstacle(reason, missingQuorum(cluster, state), log.lastRoleChange(member, cluster.time, 'any'));
     case 'proposed':
     case 'forwarded':
       if (proposal === undefined) break;
       return forwardStatus(log, cluster, proposal, attempt);
+    case 'lost':
     case 'appended':
     case 'uncommitted': {
       if (entry === undefined) break;
       const { reasons, cause } = uncommittedStatus(log, cluster, entry, history);
       const lost = lostWrite(cluster, entry);
-      return { reasons: lost === undefined ? reasons : [lost], cause };
+      return { reasons: lost ? [lost] : waits?.type === 'lost' ? [reason, ...reasons] : reasons, cause };
     }
     case 'readIndex':
-      return orObstacle(...unconfirmedRead(cluster, state), find('readIndex'));
+      return orObstacle(...unconfirmedRead(cluster, state, reason), find('readIndex'));
   }
   return orObstacle({ type: 'inProgress', member }, leaderObstacle(cluster, state));
 }
 
-function unconfirmedRead(cluster: ClusterState, state: MemberRaftState): readonly [Reason, StatusReasons | undefined] {
+function unconfirmedRead(
+  cluster: ClusterState,
+  state: MemberRaftState,
+  waits: Reason,
+): readonly [Reason, StatusReasons | undefined] {
   const { member, lead } = state;
   const leader = cluster.members.get(lead);
   const isPostponed = leader?.role === 'StateLeader' && termAt(cluster, lead, leader.commit) !== leader.term;
   return [
-    isPostponed ? { type: 'readPostponed', leader: lead, term: leader.term } : { type: 'confirmingRead', member, leader: lead },
+    isPostponed ? { type: 'readPostponed', leader: lead, term: leader.term } : waits,
     leaderObstacle(cluster, state, isPostponed ? 'MsgApp' : 'MsgHeartbeat') ??
       requestFaults(cluster, 'MsgReadIndex', member, [lead]),
   ];
@@ -208,6 +203,10 @@ function forwardStatus(
   const fault = faults.findLast(({ at }) => at < cluster.time);
   if (fault?.effect === 'held') return { reasons: [reasonOf(log, fault)], cause: fault.cause };
   const inactive = inactivity(cluster, forward.to);
-  const forwarding: Reason = { type: 'forwarding', member: forward.from, leader: forward.to };
+  const status = deliveryOf(cluster.model.frame, forward);
+  const forwarding: Reason = {
+    type: 'waits',
+    state: { type: 'forwarded', member: `n${forward.from}`, to: `n${forward.to}`, status },
+  };
   return { reasons: [forwarding, ...(inactive?.reasons ?? [])], cause: inactive?.cause ?? forward };
 }

@@ -1,7 +1,7 @@
 /** Explains states of the cluster that the headline reports: a quorum, a lagging member, an alarm, and the active faults. */
 import { replicates } from '../availability/index.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
-import { needsSnapshot } from '../selectors/catchUp.ts';
+import { snapshotNeedOf } from '../selectors/catchUp.ts';
 import { clusterStateAt, type WhyContext } from './clusterState.ts';
 import { faultStatus, faultsAffecting, faultsInEffect } from './faultsInEffect.ts';
 import { countAmong, missingQuorum, noElection, peersOf, requestFaults, withSlowDisk } from './obstacles.ts';
@@ -33,8 +33,8 @@ export function explainLag({ source, log, time }: WhyContext, leader: number, me
   const [from, to] = [leader, member].map((ordinal) => cluster.model.frame.members[ordinal - 1]);
   if (state === undefined || match === undefined || match >= state.lastIndex || !from || !to) return undefined;
   const reasons: Reason[] = [{ type: 'behind', leader, member, match, last: state.lastIndex }];
-  if (needsSnapshot(cluster.model.frame, from, to))
-    reasons.push({ type: 'needsSnapshot', leader, member, compacted: from.firstIndex - 1 });
+  const snapshot = snapshotNeedOf(cluster.model.frame, from, to);
+  if (snapshot !== undefined) reasons.push({ type: 'needsSnapshot', ...snapshot });
   const faults = faultStatus(faultsAffecting(cluster, (model) => [replicates(model, from, to)]));
   // Without an active fault, the cause is what kept the first missing entry away when it was appended.
   const missing = logEnd(to.log) + 1;

@@ -5,9 +5,11 @@ import type { ApiErrorCode } from '../../engine/server/index.ts';
 import type { EventOf, LogPosition, StopReason } from '../../sim/index.ts';
 import type { ElectionObstacle, Remedy } from '../availability/index.ts';
 import type { Alarm } from '../frame/alarms.ts';
+import type { RequestState } from '../frame/callPhase.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { CompareReport } from '../requests/types.ts';
 import type { RuleUse } from '../rules/decision.ts';
+import type { SnapshotNeed } from '../selectors/catchUp.ts';
 
 /** Some voters, and the majority that they are compared with. */
 export interface QuorumCount {
@@ -124,7 +126,7 @@ interface StateFacts {
   /** `term` and `lastTerm`: the member's term at its first and last timeout. */
   repeatedTimeouts: { member: number; count: number; until: number; term: number; lastTerm: number };
   behind: { leader: number; member: number; match: number; last: number };
-  needsSnapshot: { leader: number; member: number; compacted: number };
+  needsSnapshot: SnapshotNeed;
   alarm: { alarm: Alarm };
   leaderUnreachable: { member: number; leader: number; isRunning: boolean };
 
@@ -146,13 +148,9 @@ interface StateFacts {
   superseded: { index: number; term: number; byTerm: number; isOfCall: boolean; isFinal: boolean };
   noLeaderForEntry: { index: number; term: number };
 
-  knowsNoLeader: { member: number };
-  held: { member: number; awaitsLogin: boolean };
-  forwarding: { member: number; leader: number };
+  waits: { state: RequestState };
   notResent: { member: number };
-  awaitsCommitIndex: { member: number; index: number; commit: number };
-  awaitsApply: { member: number; index: number; applied: number };
-  confirmingRead: { member: number; leader: number };
+  awaitsCommitIndex: { member: number; commit: number };
   readPostponed: { leader: number; term: number };
   watching: { member: number };
   inProgress: { member: number };

@@ -1,6 +1,6 @@
 /** The rule or topic behind each reason. The rule table has their citations. */
 import { type AnyRule, CITATIONS, type Citation, type CitedTopic } from '../rules/ruleTable.ts';
-import type { Reason } from './reasons.ts';
+import type { Reason, ReasonOf } from './reasons.ts';
 
 /** The reasons that are absent, such as a user's action, involve no rule. */
 const RULES: Readonly<Partial<Record<Reason['type'], AnyRule | CitedTopic>>> = {
@@ -47,18 +47,21 @@ const RULES: Readonly<Partial<Record<Reason['type'], AnyRule | CitedTopic>>> = {
   notOnLeader: 'appendConflict',
   superseded: 'leaderCompleteness',
   noLeaderForEntry: 'leaderCompleteness',
-  knowsNoLeader: 'etcd',
-  held: 'etcd',
-  forwarding: 'forwarding',
   notResent: 'etcd',
   awaitsCommitIndex: 'appendCommit',
-  awaitsApply: 'apply',
-  confirmingRead: 'readIndex',
   readPostponed: 'readIndex',
   watching: 'etcd',
   reconnecting: 'etcd',
   mayStillCommit: 'retries',
   committedAnyway: 'retries',
+};
+
+const WAIT_RULES: Readonly<Partial<Record<ReasonOf<'waits'>['state']['type'], AnyRule | CitedTopic>>> = {
+  forwarded: 'forwarding',
+  lost: 'leaderCompleteness',
+  committed: 'apply',
+  readApply: 'apply',
+  readIndex: 'readIndex',
 };
 
 export function citationOf(reason: Reason): Citation | undefined {
@@ -71,6 +74,8 @@ function ruleOf(reason: Reason): AnyRule | CitedTopic | undefined {
   switch (reason.type) {
     case 'lost':
       return reason.how === 'stopped' || reason.how === 'absent' ? 'crashes' : 'majority';
+    case 'waits':
+      return WAIT_RULES[reason.state.type] ?? 'etcd';
     case 'laterTerm':
       return reason.isUnanswered ? 'etcd' : 'appendTerm';
     case 'noElection':

@@ -260,10 +260,13 @@ export const CLAIMS: ClaimTable = {
     statesOf(run).some((state) => state.commit >= index && state.termAt(index) === byTerm),
   ],
   noLeaderForEntry: ({ term }, { run }) => statesOf(run).map((state) => state.role !== 'StateLeader' || state.term < term),
-  knowsNoLeader: ({ member }, { before }) => [before(member).lead === 0],
-  awaitsCommitIndex: ({ member, index, commit }, { before }) => [before(member).commit === commit, commit < index],
-  awaitsApply: ({ member, index, applied }, { before }) => [before(member).applied === applied, applied < index],
-  confirmingRead: ({ member, leader }, { before }) => [before(member).lead === leader],
+  waits({ state }, { before }) {
+    if (state.type === 'notConnected' || state.type === 'forwarded') return [];
+    const { lead, applied } = before(Number(state.member.slice(1)));
+    if ('applied' in state) return [applied === state.applied, applied < state.index];
+    return [state.type !== 'noLeader' || lead === 0, state.type !== 'readIndex' || `n${lead}` === state.leader];
+  },
+  awaitsCommitIndex: ({ member, commit }, { before }) => [before(member).commit === commit],
   readPostponed: ({ leader, term }, { before }) => [
     before(leader).term === term,
     before(leader).termAt(before(leader).commit) !== term,

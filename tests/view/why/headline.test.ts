@@ -220,7 +220,7 @@ it('asks nothing when the user has crashed every member', () => {
 
 it('mentions no login for a request that waits for its member to start', () => {
   const cluster = play(3, { boot: 'etcd' }, crash(1), crash(2), crash(3), 0.5, { type: 'restart', member: 1 }, 0.3, get('a'), 1);
-  expectAnswer(cluster, /The get is waiting/, /It must first publish its own attributes through the log\./, /发布自己的节点信息。/);
+  expectAnswer(cluster, /The get is waiting/, /yet to apply its own start-up entry/, /应用自己的节点信息日志。/);
 });
 
 it('asks nothing about a crash that waits for Play, which the run cannot explain yet', () => {

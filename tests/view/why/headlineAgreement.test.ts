@@ -19,8 +19,8 @@ function isRepetition({ why }: Explanation, { question }: WhyAnswer, { type }: R
   if (question.type === 'role') return type === 'notRunning' || type === 'paused' || type === 'learner';
   const repeated: Partial<Record<typeof why.type, Reason['type']>> = {
     sent: 'request',
-    forwarded: 'forwarding',
-    readChecks: 'confirmingRead',
+    forwarded: 'waits',
+    readChecks: 'waits',
   };
   return repeated[why.type] === type;
 }
@@ -55,13 +55,12 @@ function reasonAgrees({ why }: Explanation, reason: Reason): boolean {
     case 'noQuorum':
       if (why.type === 'hearsNoQuorum' && why.leader !== `n${reason.member}`) return true;
       return (
-        !('reached' in why) ||
+        !('have' in why) ||
         why.side !== undefined ||
-        (reason.reached.members.length === why.reached && reason.reached.needed === why.needed)
+        (reason.reached.members.length === why.have && reason.reached.needed === why.needed)
       );
-    case 'held':
-    case 'knowsNoLeader':
-      return why.type !== 'request' || why.state.type === (reason.type === 'held' ? 'notReady' : 'noLeader');
+    case 'waits':
+      return why.type !== 'request' || why.state.type === reason.state.type;
     case 'awaitsAcks':
       return why.type !== 'counting' || reason.stored.outgoing !== undefined || reason.stored.members.length === why.counted;
     case 'campaigning': {

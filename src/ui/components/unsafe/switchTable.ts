@@ -152,7 +152,7 @@ export const SWITCH_TABLE: Readonly<Record<UnsafeSwitch, SwitchPresentation>> = 
     listing: { group: 'leaders', topic: 'replication', position: 1, mystery: undefined },
     code: ['append(entry); waitUntilApplied(entry); respond()', 'append(entry); respond()'],
     strikesOutRule: true,
-    invalidSentences: ['nextAckWhy', 'overwrittenWhy', 'readAnswersWhy'],
+    invalidSentences: ['nextAckWhy', 'readAnswersWhy'],
   },
   'match-from-log-length': {
     listing: { group: 'leaders', topic: 'replication', position: 5, mystery: 3 },

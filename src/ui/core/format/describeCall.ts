@@ -30,30 +30,15 @@ export function describeCallState(
   if (!isWaiting) return result?.short ?? stage.callState.ended;
   const isWatching = call.kind === 'watch' && !call.watch?.isBroken && frame.members[call.member - 1]?.health === 'up';
   if (isWatching) return stage.watching;
-  return (!hidesOutcomes && describeWait(frame, call, stage.requestState, drawn)) || stage.callState.open;
+  return (!hidesOutcomes && describeWait(frame, call, messages, drawn)) || stage.callState.open;
 }
 
-/** Undefined while the request or its response is on its way, and where the words would name a part that is not drawn. */
-function describeWait(frame: Frame, call: CallFrame, texts: Messages['stage']['requestState'], drawn: Drawn): string | undefined {
+/** There are no words while the request or its response is on its way, or where they would name a part that is not drawn. */
+function describeWait(frame: Frame, call: CallFrame, { diagnoses }: Messages, drawn: Drawn): string | undefined {
   const state = call.answer === undefined || call.kind === 'watch' ? requestStateOf(frame, call) : undefined;
-  switch (state?.type) {
-    case 'notConnected':
-      return call.begunAt < frame.time ? texts.notConnected : undefined;
-    case 'notRunning':
-      return texts.notRunning(state.member, state.isPaused);
-    case 'noLeader':
-      return drawn.roles && texts.noLeader;
-    case 'forwarded':
-      return drawn.roles && texts[state.status === 'lost' || state.status === 'dropped' ? 'lost' : 'forwarded'](state.to);
-    case 'readIndex':
-      return state.leader === state.member ? drawn.commit && texts.majority : drawn.roles && texts.asksLeader(state.leader);
-    case 'appended':
-      return drawn.commit && texts.majority;
-    case 'committed':
-      return drawn.commit && texts.committed;
-    case 'readApply':
-      return drawn.commit && texts.behind(state.member);
-    default:
-      return undefined;
-  }
+  if (state === undefined || (state.type === 'notConnected' && call.begunAt >= frame.time)) return undefined;
+  const [label] = diagnoses.wordRequest(state);
+  if (state.type === 'notConnected' || state.type === 'notRunning') return label;
+  const asksLeader = state.type === 'readIndex' && state.leader !== state.member;
+  return (asksLeader || state.type === 'noLeader' || state.type === 'forwarded' ? drawn.roles : drawn.commit) && label;
 }

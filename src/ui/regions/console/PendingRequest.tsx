@@ -4,7 +4,7 @@
 
 import { useRef } from 'react';
 import { deepEqual } from '../../../base/index.ts';
-import { cannotBeCommitted, countedDisks, type Frame, formatCallFrame, hasPassed, replacedBy } from '../../../view/index.ts';
+import { countedDisks, type Frame, formatCallFrame, hasPassed, type RequestState, requestStateOf } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame, usePainter } from '../../core/hooks.ts';
@@ -22,10 +22,8 @@ interface Wait {
   readonly client: number;
   readonly have: number;
   readonly needed: number;
-  /** Its entry has been overwritten, so no response will come. */
-  readonly isLost: boolean;
-  /** Its entry will be overwritten as soon as its holder hears from the leader. */
-  readonly isDoomed: boolean;
+  /** This is set if its entry can never be committed. */
+  readonly loss: RequestState | undefined;
   /** It has waited for longer than a healthy cluster needs. */
   readonly isLong: boolean;
   readonly term: number;
@@ -41,7 +39,7 @@ interface PendingRequestProps {
 }
 
 export function PendingRequest({ client, ownOnly = false }: PendingRequestProps) {
-  const messages = useMessages().console;
+  const { console: messages, diagnoses } = useMessages();
   const { selection } = useApp();
   const { predictions } = useDisclosure();
   const wait = useFrame((frame) => oldestWait(frame, client, ownOnly, predictions), deepEqual);
@@ -56,7 +54,7 @@ export function PendingRequest({ client, ownOnly = false }: PendingRequestProps)
       data-call={wait.call}
       data-have={wait.have}
       data-needed={wait.needed}
-      data-lost={wait.isLost || undefined}
+      data-lost={wait.loss && true}
       onPointerEnter={() => selection.getState().hover({ type: 'call', call: wait.call })}
       onPointerLeave={() => selection.getState().hover(undefined)}
     >
@@ -66,7 +64,7 @@ export function PendingRequest({ client, ownOnly = false }: PendingRequestProps)
           {wait.text}
         </span>
       )}
-      <span>{wait.isLost ? messages.overwritten : wait.isDoomed ? messages.cannotBeCommitted : messages.waiting}</span>
+      <span>{wait.loss ? diagnoses.wordRequest(wait.loss)[0] : messages.waiting}</span>
       {wait.needed > 0 && (
         <QuorumDots small have={wait.have} needed={wait.needed} term={wait.term} label={messages.dots(wait.have, wait.needed)} />
       )}
@@ -94,17 +92,16 @@ function oldestWait(frame: Frame, client: number, ownOnly: boolean, mayPredict: 
   const open = frame.calls.filter((call) => call.state === 'open' && call.kind !== 'watch' && call.answer === undefined);
   const call = open.find((each) => each.client === client) ?? (ownOnly ? undefined : open[0]);
   if (call === undefined) return undefined;
-  const isLost = mayPredict && replacedBy(frame, call) !== 0;
-  const cannotCommit = mayPredict && cannotBeCommitted(frame, call);
-  const isEntry = mayPredict && call.index > 0 && !cannotCommit;
+  const state = requestStateOf(frame, call);
+  const loss = mayPredict && state?.type === 'lost' ? state : undefined;
+  const isEntry = mayPredict && call.index > 0 && loss === undefined;
   return {
     call: call.id,
     client: call.client,
     text: formatCallFrame(call, Number.POSITIVE_INFINITY),
     have: isEntry ? countedDisks(frame, call.term, call.index) : 0,
     needed: isEntry ? frame.quorum : 0,
-    isLost,
-    isDoomed: cannotCommit,
+    loss,
     isLong: hasPassed(frame, call.begunAt + MIN_SHOWN_WAIT),
     term: call.term,
     startedAt: call.begunAt,

@@ -59,7 +59,9 @@ export function ElectionCard({ fact, messages }: FactProps<'votes'>) {
 
 /** Several candidates in one term: shows whom each member has voted for. */
 export function SplitVoteCard({ fact, messages }: FactProps<'splitVote'>) {
-  const { term, isOver, needed, best, next } = fact;
+  const { term, tally } = fact;
+  const { isOver, needed } = tally;
+  const best = Math.max(...tally.candidates.map(({ votes }) => votes));
   return (
     <QuorumCard
       title={messages.splitVote(term, isOver)}
@@ -74,10 +76,7 @@ export function SplitVoteCard({ fact, messages }: FactProps<'splitVote'>) {
           appearance: SPLIT_VOTE_STYLES[voter.state],
         }))}
       />
-      <CardText bold={isOver ? messages.splitVoteOver(term) : messages.splitVoteBold}>
-        {messages.splitVoteWhy(needed, best)}
-        {isOver && next !== '' && ` ${messages.timesOutFirst(next)}`}
-      </CardText>
+      <CardText bold={isOver ? messages.splitVoteOver(term) : messages.splitVoteBold}>{messages.splitVoteWhy(tally)}</CardText>
     </QuorumCard>
   );
 }

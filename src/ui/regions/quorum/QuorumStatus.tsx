@@ -86,11 +86,7 @@ export function FactCard({ fact, messages }: FactProps<QuorumStatusData['type']>
     case 'read':
       return <ReadIndexCard fact={fact} messages={messages} />;
     case 'overwritten':
-      return (
-        <QuorumCard title={messages.overwritten(describeCall(fact.call, messages))}>
-          <CardText bold={messages.overwrittenBold(fact.index)}>{messages.overwrittenWhy(fact.term, fact.replacingTerm)}</CardText>
-        </QuorumCard>
-      );
+      return <LostCallCard fact={fact} messages={messages} />;
     case 'transfer':
       return (
         <QuorumCard title={messages.transfer(fact.to)}>
@@ -179,24 +175,24 @@ function CommitPropagationCard({ fact, messages }: FactProps<'commitPropagation'
 }
 
 function CatchUpCard({ fact, messages }: FactProps<'catchUp'>) {
-  const { leader, member, matchIndex, target, snapshot, compacted } = fact;
+  const { leader, member, matchIndex, target, snapshot } = fact;
   if (fact.claims.length === 0)
     return (
       <QuorumCard title={messages.behind(member)} note={messages.catchUpNote(matchIndex, target)}>
         <CardText bold={messages.catchUpBold(member, matchIndex + 1, target)}>{messages.faults(fact.faults)}</CardText>
       </QuorumCard>
     );
-  const [bold, why] = {
-    probe: [messages.probingBold(leader), messages.probingWhy],
-    replicate: [messages.catchUpBold(member, matchIndex + 1, target), messages.catchUpWhy],
-    snapshot: [messages.snapshotBold(leader, member, snapshot), messages.snapshotWhy(leader, compacted)],
-  }[fact.state];
+  const [bold, why] = snapshot
+    ? [messages.snapshotBold(snapshot), messages.snapshotWhy]
+    : fact.isProbing
+      ? [messages.probingBold(leader), messages.probingWhy]
+      : [messages.catchUpBold(member, matchIndex + 1, target), messages.catchUpWhy];
   return (
     <QuorumCard title={messages.catchUp(fact.member)} note={messages.catchUpNote(matchIndex, target)}>
-      {fact.state !== 'snapshot' && (
+      {snapshot === undefined && (
         <progress className={styles.progress} value={matchIndex} max={target} aria-label={messages.catchUp(fact.member)} />
       )}
-      <CardText bold={bold ?? ''}>
+      <CardText bold={bold}>
         {why}
         {fact.isLearner && ` ${messages.learnerWhy}`}
         {fact.others > 0 && ` ${messages.othersBehind(fact.others)}`}
@@ -247,6 +243,15 @@ function NoQuorumCard({ fact, messages }: FactProps<'noQuorum'>) {
   );
 }
 
+function LostCallCard({ fact, messages }: FactProps<'overwritten'>) {
+  const [, sentence, detail] = useMessages().diagnoses.wordRequest(fact.state);
+  return (
+    <QuorumCard title={messages.lost(describeCall(fact.call, messages))}>
+      <CardText bold={sentence}>{detail}</CardText>
+    </QuorumCard>
+  );
+}
+
 function StuckCallCard({ fact, messages }: FactProps<'stuck'>) {
   const all = useMessages();
   const { call, diagnosis, fails, outcome } = fact;
@@ -263,10 +268,10 @@ function StuckCallCard({ fact, messages }: FactProps<'stuck'>) {
       dots={
         obstacle?.type === 'quorum' && (
           <QuorumDots
-            have={obstacle.reached}
+            have={obstacle.have}
             needed={obstacle.needed}
             term={0}
-            label={messages.dots(obstacle.reached, obstacle.needed)}
+            label={messages.dots(obstacle.have, obstacle.needed)}
           />
         )
       }

@@ -71,7 +71,7 @@ describe('explain', () => {
     run.seek(2_250_000);
     const { leaderStatus, why } = explain(run.frame());
     expect(leaderStatus).toMatchObject({ type: 'cutOffLeader', leader: 'n1', term: 2 });
-    expect(why).toMatchObject({ type: 'hearsNoQuorum', leader: 'n1', reached: 2, needed: 3 });
+    expect(why).toMatchObject({ type: 'hearsNoQuorum', leader: 'n1', have: 2, needed: 3 });
   });
 
   it('reports the entries that are overwritten after a heal', { tags: 'long' }, () => {

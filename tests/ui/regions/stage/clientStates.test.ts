@@ -8,6 +8,7 @@ import { freshScenario, SECOND } from '../../../../src/sim/index.ts';
 import { drawnOf } from '../../../../src/ui/core/views/drawnParts.ts';
 import { markTransform } from '../../../../src/ui/regions/stage/clients/CardLines.tsx';
 import { isKeyKnown } from '../../../../src/view/index.ts';
+import { pageSentences } from '../../../view/pageSentences.tsx';
 import { consolesOf } from '../../inlineConsoles.ts';
 import { openInlineRun } from '../../inlineRun.ts';
 import { cardViews } from '../../stageCards.ts';
@@ -125,4 +126,21 @@ test('many clients share the last card', async () => {
   await run.advanceTo(run.live() + SECOND);
   const names = cardViews(run).map(({ name }) => name);
   expect([names.length, names[0]]).toEqual([8, '13 more clients']);
+});
+
+test('every write of a replaced leader is lost while its client waits', async () => {
+  const { run, type, cardOf } = openCluster();
+  await type(3, 'fault isolate 3');
+  await type(3, 'put a 1');
+  await type(2, 'put a 2 --endpoints=n3:2379', 3);
+  expect([3, 2].map((client) => cardOf(client)?.result)).toEqual(['lost, will time out', 'lost, will time out']);
+  await type(1, 'fault heal', 0.3);
+  expect(pageSentences(run.frame(), ['needed']).join(' ')).toContain('The write is lost, and its client waits for its timeout.');
+});
+
+test('a read at a member that is down does not wait for a majority', async () => {
+  const { run, type } = openCluster();
+  await type(3, 'fault stop 1,2', 3);
+  expect(await type(1, 'get a --consistency=s', 3)).toEqual(['n1 is down']);
+  expect(pageSentences(run.frame(), ['needed']).join(' ')).not.toContain('waits until');
 });
