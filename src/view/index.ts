@@ -53,7 +53,6 @@ export * from './diagnosis/index.ts';
 export * from './electionTimers.ts';
 export { type ChangeRow, type ChangeRows, changeRowsOf } from './explain/changeRows.ts';
 export { type Now, nowOf } from './explain/now.ts';
-export { mainVoteRejection, toVoteRejection } from './explain/voteRejections.ts';
 export type { ClusterActivity, Explanation, LeaderStatus, Rationale } from './explainHeadline.ts';
 export { explain, type HeadlineOptions } from './explainHeadline.ts';
 export { type FlightSummary, summarizeFlights, topicOf } from './flightSummaries.ts';
@@ -151,6 +150,7 @@ export { fillAt, leaderMarkOf, logGrid, logWindow, newestIndex, type TermRun, te
 export { type LostWrite, lostWriteOf } from './selectors/lostWrite.ts';
 export { requestStateOf, type WriteOutcome, writeOutcomeOf } from './selectors/requestState.ts';
 export { memberRevision, type StoreLag, storeLagOf } from './selectors/storeLag.ts';
+export { mainVoteRejection, toVoteRejection } from './selectors/voteRejections.ts';
 export * from './sequence/index.ts';
 export * from './serverLogPanelData.ts';
 export * from './stageSelectors.ts';

@@ -9,7 +9,7 @@ import { groupLabelOf } from './groupLabels.ts';
 import { quorumStatusOf } from './quorumStatus/index.ts';
 
 export function claimsOf(frame: Frame): readonly Claim[] {
-  const { leaderStatus, activity, service, why, second } = explain(frame);
+  const { leaderStatus, activity, why } = explain(frame);
   const card = quorumStatusOf(frame);
   const labels = frame.islands.length < 2 ? [] : frame.islands.map((island) => groupLabelOf(frame, island));
   const hints = frame.members.flatMap((member) => (['write', 'read'] as const).map((kind) => diagnoseRequest(frame, member, kind)));
@@ -18,10 +18,7 @@ export function claimsOf(frame: Frame): readonly Claim[] {
   const parts = [
     leaderStatus,
     activity,
-    service,
     why,
-    second?.activity,
-    second?.why,
     nowOf(frame).tolerance,
     card,
     electionObstacleOf(frame),

@@ -52,10 +52,11 @@ export interface ViewCheckpoint {
 export interface ViewCheckpointContext extends FoldContext {
   /** One version, with the latest text of each term and index. */
   readonly textVersions: readonly [readonly [TextVersion]];
+  readonly statuses: StatusNote[];
 }
 
 export function createViewCheckpointContext(
-  { entries, changes, stores }: ViewCheckpoint,
+  { entries, changes, stores, statuses: earlier }: ViewCheckpoint,
   scenario: Scenario,
   actionAt: (order: number) => Action | undefined,
 ): ViewCheckpointContext {
@@ -63,7 +64,8 @@ export function createViewCheckpointContext(
   addEntryTexts(texts, chunkSlice(entries, entries.start, entries.end));
   const { timing, environment, unsafe, notes } = createRecording(scenario.members, scenario);
   addAppliedNotes(notes, chunkSlice(changes, changes.start, changes.end), chunkSlice(stores, stores.start, stores.end));
-  return { timing, environment, unsafe, notes, actions: { get: actionAt }, textVersions: [[{ since: 0, texts }]] };
+  const statuses = chunkSlice(earlier, earlier.start, earlier.end);
+  return { timing, environment, unsafe, notes, statuses, actions: { get: actionAt }, textVersions: [[{ since: 0, texts }]] };
 }
 
 /** The view checkpoint at time 0. */
@@ -121,6 +123,7 @@ export function updateViewCheckpoint(checkpoint: ViewCheckpoint, released: Relea
   checkpoint.mayDiverge ||= changes.some(({ applied }) => applied !== undefined);
   for (const store of stores) chunkPush(checkpoint.stores, store);
   for (const status of statuses) chunkPush(checkpoint.statuses, status);
+  context.statuses.push(...statuses);
   for (const row of rows) {
     foldRow(fold, row, context);
     sampleWorkload(checkpoint.workload, row);

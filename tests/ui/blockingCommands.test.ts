@@ -74,9 +74,7 @@ test('a paused holder loses its lock without knowing, and a rewind shows the ear
   expect([headline(), label(1), label(2)]).toEqual(queue);
   run.act({ type: 'pauseClient', client: 1 });
   await wait(6);
-  expect(headline()).toBe(
-    'Client 1 lost lock job, unaware. Client 2 holds lock job. Client 1’s lease expired (entry 6), and client 1 does not know.',
-  );
+  expect(headline()).toBe('Client 2 holds lock job. Client 1’s lease expired (entry 6), and client 1 does not know.');
   expect(headline(CHINESE)).toContain('客户端 2 持有锁 job。客户端 1 的租约已过期（条目 6），客户端 1 还不知道。');
   for (const hidesOutcomes of [false, true])
     expect([1, 2].map((member) => label(member, hidesOutcomes))).toEqual([
@@ -137,15 +135,15 @@ test('an election passes to the next candidate that still waits', async () => {
 test.each([
   ['lease was revoked', (key: string) => `lease revoke ${key.slice('job/'.length)}`, 'lost it', false],
   ['key was deleted', (key: string) => `del ${key}`, 'lost it, unaware', true],
-])('a holder whose %s learns only what a keep-alive tells it', async (cause, command, later, staysRunning) => {
+])('a holder whose %s learns only what a keep-alive tells it', async (_, command, later, staysRunning) => {
   const { type, wait, headline, label, firstKey, isRunning } = openConsoles();
   await type(1, 'lock job');
   await type(2, 'lock job');
   await type(3, command(firstKey()));
-  expect(headline()).toContain(`. Client 2 holds lock job. Client 1’s ${cause} (entry 6), and client 1 does not know.`);
+  expect(headline()).toMatch(/^Client 3\b/);
+  expect([label(1), label(2)]).toEqual(['lock job → lost it, unaware', 'lock job → holds the lock']);
   await wait(4);
   expect([label(1), isRunning(1)]).toEqual([`lock job → ${later}`, staysRunning]);
-  expect(headline()).toContain(`${cause} (entry 6)`);
 });
 
 test('a waiter whose key is deleted with the holder’s loses only its place', async () => {
@@ -165,7 +163,7 @@ test('results name clients, but leave keys and values alone', async () => {
   await type(1, 'put owner "客户端 1"');
   expect(named(CHINESE, 'Alice')).toContain('客户端 1');
   await type(1, 'watch a');
-  expect(named(CHINESE, '你')).toMatch(/^你正在监听/);
+  expect(named(CHINESE, '你')).toMatch(/^你开始监听/);
   expect(named(CHINESE, 'Alice')).toMatch(/^Alice 正在监听/);
   for (const client of [2, 3]) await type(client, 'lock job');
   expect(named(ENGLISH, 'Alice', 'You')).toBe('Client 3 waits: your client holds lock job.');
@@ -198,7 +196,10 @@ test('a lock speaks as typed from its first request on, also without a quorum', 
 test('an observer of an election stays one through keep-alives and a new winner, until it is interrupted', async () => {
   const { type, wait, label, headline } = openConsoles();
   await type(1, 'elect -l db');
-  expect([label(1), headline()]).toEqual(['elect -l db → observing', `Client 1 observes application election “db”. ${NOT_RAFT}`]);
+  expect([label(1), headline()]).toEqual([
+    'elect -l db → observing',
+    `Client 1 began to observe application election “db”. ${NOT_RAFT}`,
+  ]);
   await type(2, 'elect db v');
   expect(headline()).toBe(`Client 2 has won application election “db”. ${NOT_RAFT}`);
   await type(3, 'elect --listen db');
@@ -234,7 +235,7 @@ test('the client history names the lock, and does not call a blocked client succ
 test('a lock around a command is released when that ends', async () => {
   const { type, headline } = openConsoles();
   await type(1, 'lock job etcdctl put a 1');
-  expect(headline()).toBe('Stored: a = 1. Client 1 released lock job.');
+  expect(headline()).toBe('Client 1 released lock job.');
 });
 
 test('a watch says that its member is behind, also after an earlier event, but not for an entry without a revision', async () => {
@@ -257,7 +258,7 @@ test('a new watch ends the previous result, and says if its member is behind', a
   run.act({ type: 'hold', message: 'MsgApp', links: [[3, 1]] });
   await type(2, 'put a 1');
   await type(2, 'watch a');
-  expect(headline()).toBe('Client 2 watches for changes from revision 3 on.');
+  expect(headline()).toBe('Client 2 began to watch for changes from revision 3 on.');
   await type(1, 'watch a');
   expect(headline()).toBe('This watch may be late, because n1 is behind. It is at revision 1, the cluster at 2.');
 });
@@ -291,7 +292,7 @@ test('a watch counts the events that it has replayed, and names the fault of its
   expect(headline()).toBe('Client 1 is isolated, so no new events reach its watch.');
   await type(1, '^C');
   run.seek(time);
-  expect(headline()).toBe('The watch replayed 2 past events, and stays open. It started at revision 3.');
+  expect(headline()).toBe('Client 1’s watch replayed 2 past events. It started at revision 3, and stays open.');
 });
 
 test('every typed keep-alive has a result, and its repetitions displace none', async () => {
@@ -305,6 +306,6 @@ test('every typed keep-alive has a result, and its repetitions displace none', a
   }
   for (let i = 0; i < 200; i++) {
     await wait(0.02);
-    expect(headline()).toMatch(/^Stored: a = 1/);
+    expect(headline()).toMatch(/^Client 2 stored a = 1/);
   }
 });

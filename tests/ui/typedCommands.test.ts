@@ -38,7 +38,7 @@ function openConsole(settings: Partial<Scenario> = {}) {
       do {
         await wait(run.live() - since < SECOND / 5 ? 0.002 : 0.1);
         if (run.live() - since > interruptAfter * SECOND) store.getState().shell(1)?.interrupt();
-        seen.add(said()?.replace(/ n4 has not started yet\.$/, ''));
+        seen.add(said()?.replace(/ n4 had not started yet\.$/, ''));
       } while (session()?.running !== undefined);
       await wait(0.01);
       expect(
@@ -73,11 +73,11 @@ function openConsole(settings: Partial<Scenario> = {}) {
 
 test('endpoint health counts the healthy members, and its result leads to the request that failed', async () => {
   const { run, type, wait, cards, marks, hints } = openConsole();
-  expect(await type('endpoint health')).toMatch(/^n1 is healthy\./);
+  expect(await type('endpoint health')).toMatch(/^n1 was healthy\./);
   run.act({ type: 'crash', member: 2 });
   await wait(1);
   expect(await type('endpoint health --cluster')).toBe(
-    '2 of 3 members are healthy. No answer from n2. A healthy member reached a majority, so the cluster works.',
+    '2 of 3 members were healthy. No answer from n2. A healthy member reached a majority, so the cluster worked.',
   );
   const frame = run.frame();
   const failed = frame.calls.find(({ id }) => id === latestResult(frame)?.call);
@@ -88,30 +88,30 @@ test('endpoint health counts the healthy members, and its result leads to the re
   const entry = [...frame.texts.values()].at(-1);
   expect(entry && cellText(ENGLISH, entry, 8)).toBe('alarm');
   expect(await type('endpoint health --cluster', 1)).toBe('“endpoint health” was cancelled.');
-  expect(await type('endpoint health --endpoints=n1:2379,n9:2379')).toMatch(/^1 of 2 endpoints is healthy/);
+  expect(await type('endpoint health --endpoints=n1:2379,n9:2379')).toMatch(/^1 of 2 endpoints was healthy/);
 });
 
 test('a command that asks the endpoints in turn has one result and one mark', async () => {
   const { run, type, wait, marks } = openConsole();
-  expect(await type('endpoint status')).toMatch(/^n1 answered; it is not the leader\./);
+  expect(await type('endpoint status')).toMatch(/^n1 answered; it was not the leader\./);
   expect(await type('endpoint status --cluster')).toMatch(/^3 of 3 members answered; n3 says it leads\./);
-  expect(await type('endpoint hashkv --cluster')).toMatch(/^3 of 3 members answered; their hashes match\./);
-  expect(await type('alarm disarm')).toBe('No alarm is active.');
+  expect(await type('endpoint hashkv --cluster')).toMatch(/^3 of 3 members answered; their hashes matched\./);
+  expect(await type('alarm disarm')).toBe('No alarm was active.');
   expect(await type('snapshot save a.db')).toBe('“snapshot save” succeeded.');
   run.act({ type: 'crash', member: 2 });
   await wait(1);
-  expect(await type('defrag --cluster')).toMatch(/^2 of 3 members are defragmented\. No answer from n2\./);
+  expect(await type('defrag --cluster')).toMatch(/^2 of 3 members were defragmented\. No answer from n2\./);
   expect(marks()).toEqual(['endpoint status', 'endpoint status', 'endpoint hashkv', 'alarm disarm', 'snapshot save', 'defrag']);
 });
 
 test('a change of leader or members names the member, and the new majority', async () => {
   const { run, type, wait, idOf, hints } = openConsole();
-  expect(await type('member list')).toBe('n1 lists 3 members, running or not. A majority is 2 of 3.');
+  expect(await type('member list')).toBe('n1 listed 3 members, running or not. A majority is 2 of 3.');
   expect(await type(`move-leader ${idOf('n1')}`)).toMatch(/^The leader did not change/);
-  expect(await type(`move-leader ${idOf('n1')} --endpoints=n1:2379,n3:2379,n2:2379`)).toBe('n1 is now the leader.');
-  expect(await type(`member remove ${idOf('n2')}`)).toBe('n2 is removed: a majority is now 2 of 2.');
+  expect(await type(`move-leader ${idOf('n1')} --endpoints=n1:2379,n3:2379,n2:2379`)).toBe('n1 became the leader.');
+  expect(await type(`member remove ${idOf('n2')}`)).toBe('n2 was removed, which made the majority 2 of 2.');
   await wait(6);
-  expect(await type('member add n4 --peer-urls=http://n4:2380 --learner')).toMatch(/^n4 is added as a learner, which has no vote/);
+  expect(await type('member add n4 --peer-urls=http://n4:2380 --learner')).toMatch(/^n4 was added as a learner, which has no vote/);
   await type('member list');
   run.act({ type: 'crash', member: 3 });
   await wait(4);
@@ -121,7 +121,7 @@ test('a change of leader or members names the member, and the new majority', asy
 
 test('an added member counts before it starts', async () => {
   const { run, type, said } = openConsole();
-  expect(await type('member add n4 --peer-urls=http://n4:2380')).toMatch(/^n4 is added: a majority is now 3 of 4\./);
+  expect(await type('member add n4 --peer-urls=http://n4:2380')).toMatch(/^n4 was added, which made the majority 3 of 4\./);
   run.seek(latestResult(run.frame())?.at ?? 0);
   expect(said()).toContain('n4 has not started yet.');
 });
@@ -132,13 +132,13 @@ test('a login is part of its command', async () => {
   expect(await type('auth enable')).toBe('“auth enable” succeeded.');
   expect(await type('put a b --user root:pw')).toContain('a = b');
   expect(await type('put a b --user root:no')).toMatch(/^“put” failed: authentication failed/);
-  expect(await type('endpoint health --cluster --user root:pw')).toMatch(/^3 of 3 members are healthy/);
+  expect(await type('endpoint health --cluster --user root:pw')).toMatch(/^3 of 3 members were healthy/);
 });
 
 test('an alarm makes every member unhealthy until it is cleared', async () => {
   const { type } = openConsole({ quotaBytes: 1 });
   expect(await type('put a b')).toContain('space exceeded');
-  expect(await type('alarm list')).toBe('The NOSPACE alarm is active.');
-  expect(await type('endpoint health --cluster')).toBe('0 of 3 members are healthy. n1, n2 and n3 reported: NOSPACE.');
-  expect(await type('alarm disarm')).toBe('The NOSPACE alarm is cleared.');
+  expect(await type('alarm list')).toBe('The NOSPACE alarm was active.');
+  expect(await type('endpoint health --cluster')).toBe('0 of 3 members were healthy. n1, n2 and n3 reported: NOSPACE.');
+  expect(await type('alarm disarm')).toBe('The NOSPACE alarm was cleared.');
 });

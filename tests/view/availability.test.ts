@@ -70,7 +70,7 @@ it('promises no message to a member that loses them all', () => {
     wait(0.05);
     expect(page()).not.toMatch(/next message from|catching up/);
   }
-  expect(page()).toContain('n2 is the new leader, in term 3. n3 stepped down.');
+  expect(page()).toContain('n3 stepped down: it heard from no majority.');
   expect(frame().members.map((member) => canServe(modelOf(frame()), member, 'write'))).toEqual(['yes', 'yes', 'no']);
 });
 
@@ -296,7 +296,7 @@ it('promises no leadership transfer on shutdown, which may fail', () => {
   const { fault, wait, page, frame } = cluster();
   fault('drop MsgTimeoutNow all', 'shutdown 3');
   wait(0.5);
-  expect(page()).toContain('The leader tries to hand over');
+  expect(page()).toContain('The leader began to hand over');
   wait(7);
   expect(frame().members.map(({ term }) => term)).toEqual([2, 2, 2]);
   expect(frame().members[2]?.health).toBe('stopped');
@@ -360,7 +360,7 @@ it('says that a leader has removed itself', () => {
   wait(5);
   actInline(run, askAt(1, 1, { type: 'memberRemove', id: memberOf(run.kernel, 1).id }));
   wait(0.3);
-  expect(page()).toContain('The leader has been removed from the cluster. A removed leader accepts no writes');
+  expect(page()).toContain('n1 was removed, which made the majority 2 of 2.');
 });
 
 it('calls a write lost that waits for a leader at a removed member', () => {

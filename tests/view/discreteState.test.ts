@@ -30,7 +30,7 @@ import { pageSentences } from './pageSentences.tsx';
 const SELECTORS: Record<string, (frame: Frame) => unknown> = {
   headline: (frame) => explain(frame, { resultsAfter: 0 }),
   quorumCard: quorumStatusOf,
-  now: (frame) => [nowOf(frame, 0), recoveryOf(frame)],
+  now: (frame) => [nowOf(frame), recoveryOf(frame)],
   log: (frame) => [logGrid(frame, { columns: 4, last: undefined }), followedRange(frame, 3)],
   stage: (frame) => [
     frame.members.map((member) => memberView(frame, member, { key: 'x', window: [], shaded: false, roleText: String })),

@@ -45,7 +45,7 @@ test('the headline reports a paused member, whether it is the leader or not', ()
       explain(withChangeList(quietFrame(3, 1, { time: 1_000_000, faults: { ...NO_FAULTS, paused: [member] } }))),
     ).statement;
   expect(headline(1)).toContain('Leader n1 is paused:');
-  expect(headline(2)).toBe('n2 is paused. The other two work.');
+  expect(headline(2)).toBe('n2 is paused.');
 });
 
 test('a member is paused until it resumes or crashes, also after seeking back', () => {

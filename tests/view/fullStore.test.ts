@@ -7,12 +7,11 @@ import { expect, it } from 'vitest';
 import { diagnoseHint } from '../../src/console/index.ts';
 import { ENGLISH, formatHeadline, formatHint } from '../../src/i18n/index.ts';
 import { type Action, actInline, createInlineRun, freshScenario, MILLISECOND, SECOND } from '../../src/sim/index.ts';
-import { explain, type Frame } from '../../src/view/index.ts';
+import { explain, type Frame, nowOf } from '../../src/view/index.ts';
 import { wrongFacts } from './facts.ts';
 import { askAt, observe, putAt } from './observedRun.ts';
-import { pageSentences } from './pageSentences.tsx';
 
-const FULL = 'NOSPACE alarm: puts are rejected.';
+const FULL = 'The store is over its quota';
 const BIG = 'x'.repeat(4_096);
 
 /** Three members with a small quota. */
@@ -41,17 +40,17 @@ function openRun() {
   return { run, pass, ask, put };
 }
 
-const statementOf = (frame: Frame) => formatHeadline(ENGLISH, explain(frame)).statement;
+const reasonOf = (frame: Frame) => formatHeadline(ENGLISH, explain(frame)).reason;
 /** The hint next to a put that was rejected for lack of space. */
 const hintIn = (frame: Frame) => formatHint(ENGLISH, diagnoseHint(frame, { code: 'refused', error: 'noSpace' }, undefined, 1));
 
 it('the headline reports rejected puts until the alarm clears, and the hint names the next step', () => {
   const { run, pass, ask, put } = openRun();
   let frame = pass(3 * SECOND);
-  expect(statementOf(frame)).not.toContain('NOSPACE');
+  expect(reasonOf(frame)).not.toContain(FULL);
   for (let i = 0; i < 8; i++) frame = put();
   expect(frame.calls.at(-1)?.state).toBe('error');
-  expect(statementOf(frame)).toContain(FULL);
+  expect(reasonOf(frame)).toContain(FULL);
   expect(hintIn(frame)).toContain('Run in order: compaction REVISION, defrag --cluster, alarm disarm.');
 
   const revision = Math.max(...frame.revisions.keys());
@@ -64,14 +63,14 @@ it('the headline reports rejected puts until the alarm clears, and the hint name
   for (const member of [2, 3]) ask(member, { type: 'defragment' });
   frame = put();
   expect(frame.calls.at(-1)?.state).toBe('error');
-  expect(statementOf(frame)).toContain(FULL);
+  expect(reasonOf(frame)).toContain(FULL);
   expect(hintIn(frame)).toBe('Space has been freed, but the NOSPACE alarm is still active. Run alarm disarm.');
 
   const { alarms } = run.hosts.get(1)?.member ?? { alarms: [] };
   for (const { memberId, alarm } of alarms) ask(1, { type: 'alarm', action: 'deactivate', memberId, alarm });
   frame = put();
   expect(frame.calls.at(-1)?.state).toBe('ok');
-  expect(pageSentences(frame, ['statement']).flat()).not.toContain(FULL);
+  expect(reasonOf(frame)).not.toContain(FULL);
 });
 
 it('a restarted member reports its store’s current state', () => {
@@ -82,5 +81,5 @@ it('a restarted member reports its store’s current state', () => {
     for (const member of [1, 2, 3]) actInline(run, { type, member });
     pass(50 * MILLISECOND);
   }
-  expect(pageSentences(pass(4 * SECOND), ['statement']).flat()).toContain(FULL);
+  expect(nowOf(pass(4 * SECOND)).alarm).toBe('nospace');
 });

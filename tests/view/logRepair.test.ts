@@ -23,7 +23,7 @@ describe('Figure 7', () => {
   it('names each conflicting follower with its own index', () => {
     const leader = memberOf(1, '1 1 1 4 4 5 5 6 6 6 8', 3, { role: 'leader' });
     expect(textOf(frameOf([leader, ...followers]), 'statement')).toBe(
-      'The leader overwrites entries of n4, n5, n6 and n7. n1 overwrites uncommitted entries: on n7 from index 4, on n6 from 6, on n4 and n5 from 11.',
+      'Entries of n4, n5, n6 and n7 conflict with the leader’s. n1 overwrites uncommitted entries: on n7 from index 4, on n6 from 6, on n4 and n5 from 11.',
     );
   });
 

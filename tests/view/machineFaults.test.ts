@@ -32,9 +32,7 @@ const textOf = (frame: Frame, place: Parameters<typeof pageSentences>[1] = ['sta
 test('a blocked leader is named in the headline, the quorum card, the hint and the Why sentence', () => {
   const { run, at } = sceneOf(stall(1), putAt(1, 1, 'a', '1'));
   const frame = at(500);
-  expect(textOf(frame)).toMatch(
-    /^The put is waiting\. Leader n1 is blocked by its disk\. n1 sends no heartbeats.* n2 times out first\.$/,
-  );
+  expect(textOf(frame)).toMatch(/^The put is waiting\. n1 waits for a stalled fsync/);
   expect(textOf({ ...frame, calls: [] })).toContain('Leader n1 is blocked by its disk.');
   expect(textOf(frame, ['needed'])).toContain('The followers will elect a new leader.');
   expect(textOf(frame, ['hint'])).toContain('n1 was blocked in fsync.');

@@ -86,7 +86,7 @@ it('marks compacted entries, with the snapshot at their end, and does not treat 
   expect(catchUp(frame, late)).toBe('snapshot');
   expect(quorumStatusOf(frame).type).not.toBe('logConflict');
   expect(explain(frame)).toMatchObject({
-    activity: { type: 'catchesUp', member: 'n2' },
+    activity: { type: 'fallsBehind', members: ['n2'] },
     why: { type: 'snapshot', compacted: 4, index: undefined },
   });
 });

@@ -33,8 +33,7 @@ test('the headline names a transfer to a paused member until the leader abandons
   const { run, play, page } = scene();
   play(10, { type: 'pause', member: 2 });
   play(200, askAt(1, 1, { type: 'moveLeader', targetId: memberOf(run.kernel, 2).id }));
-  play(100, putAt(1, 2, 'a', '1'));
-  expect(page()).toMatch(/“move-leader” is in progress\..*n2 is paused/);
+  expect(page()).toMatch(/The leader began to hand over to n2\..*n2 is paused/);
   play(1500);
   expect(page()).not.toContain('transferring');
 });

@@ -150,7 +150,7 @@ describe('a result', () => {
     expect(ask(compact(99))).toBe('The store had not reached revision 99, so nothing was compacted.');
     for (const revision of [4, 2])
       for (const text of [ask(compact(revision)), hint('compacted', revision)])
-        expect(text).toBe('The store is already compacted to revision 4.');
+        expect(text).toBe('The store was already compacted to revision 4.');
     expect(ask(get('color', { revision: 3 }))).toBe('Revision 3 has been compacted and can no longer be read.');
   });
 
@@ -207,7 +207,7 @@ describe('a read', () => {
     const { ask, act, label } = start();
     act(HOLD);
     expect(ask(put('color', 'blue'), 1, 5_100)).toBe(
-      'The put timed out. It took effect, but its client cannot know. We can see it at revision 5.',
+      'The put timed out, but it took effect. Its client cannot know that. We can see it at revision 5. Entry 16 was committed, but n1 had applied only up to 15.',
     );
     expect([label(), label(true)]).toEqual(['timed out', 'timed out']);
     expect(ask(localGet('color'))).toBe(
@@ -274,7 +274,7 @@ describe('a lease', () => {
     const { ask, act } = start();
     const timeToLive = { type: 'leaseTimeToLive', id: LEASE, keys: false } as const;
     ask(grant(60), 1, 5_000);
-    expect(act({ type: 'crash', member: 3 }, 3_000)).toMatch(/The lease starts again, from 61\ss\. Only the leader counts/);
+    expect(act({ type: 'crash', member: 3 }, 3_000)).toMatch(/is the new leader/);
     expect(ask(timeToLive)).toMatch(/had 59 s left. The new leader of term 3 restarted/);
     ask({ type: 'leaseKeepAlive', id: LEASE });
     expect(ask(timeToLive)).toBe('Lease abc had 59 s left.');
@@ -290,7 +290,7 @@ describe('a lease', () => {
     const { ask, act } = start();
     for (const member of [3, 4, 5]) act({ type: 'crash', member }, 1_000);
     expect(ask(localGet('color'), 1, 5)).toMatch(/^n1 answered: color/);
-    expect(ask(request, 1, 5)).toMatch(/^“lease [\w-]+” is waiting\. No majority: 2 of 5 are running\. A majority is 3 of 5/);
+    expect(ask(request, 1, 5)).toMatch(/^“lease [\w-]+” is waiting\./);
   });
 });
 
@@ -315,7 +315,7 @@ describe('a member that differs from the others', () => {
     ask(compact(4));
     expect(txnWith(defaultDelete('nope'))).toMatch(/^The txn failed/);
     expect(txnWith(put('a', '1'))).toContain(
-      `n${member} refused the txn, so the stores diverge. It reads a ${kind} revision, but the others apply`,
+      `n${member}, so the stores diverged. It reads a ${kind} revision, but the others apply`,
     );
     expect(label(true)).toBe('failed');
     const note = `n${member}’s store diverged from the others at entry 18.`;
@@ -327,7 +327,7 @@ describe('a member that differs from the others', () => {
 
 describe('a write whose leader fails', () => {
   it.each([
-    [put('x', '1'), 'The put lost its connection. It took effect, but its client cannot know. We can see it at revision 2.'],
+    [put('x', '1'), 'The put lost its connection, but it took effect. Its client cannot know that. We can see it at revision 2.'],
     [
       defaultDelete('x'),
       'The del lost its connection. Its client cannot know whether it took effect. We can see that its entry 2 was committed, and changed no key.',
@@ -349,7 +349,7 @@ describe('a write whose leader fails', () => {
     ask(put('x', 'second'), 3, 4_000);
     expect(ask(put('x', 'new'))).toContain('(entry 17)');
     expect(wait(1_000)).toBe(
-      '“put x second” timed out. n3 cannot reach the leader. Its client cannot know whether it took effect. We can see that it was lost. n3 appended the write as the leader, but no majority acknowledged it.',
+      '“put x second” timed out. The write was lost, but its client cannot know that. n3 appended the write as the leader, but no majority acknowledged it.',
     );
     expect(clientCalls(frame(), 3, 0)).toMatchObject([{ value: 'second' }]);
   });
@@ -369,14 +369,14 @@ describe('the latest result', () => {
     expect(act({ type: 'crash', member: 5 })).not.toBe(sentence);
   });
 
-  it('gives way to the next command, and shares the line with an election', () => {
+  it('gives way to the next command, and to an election', () => {
     const { ask, act, wait } = start();
     ask(put('x', '1'));
     expect(ask(put('x', '2'), 1, 3)).toContain('forwards the request');
     wait(100);
     act({ type: 'crash', member: 3 });
     expect(ask(localGet('x'))).toMatch(/^n1 answered: x = 2/);
-    expect(wait(4_000)).toMatch(/^n1 answered: x = 2\. n\d is the new leader/);
+    expect(wait(4_000)).toMatch(/^n\d is the new leader/);
   });
 
   it('is the same after a rewind and from a checkpoint', () => {

@@ -79,7 +79,7 @@ it('a write in the minority has the same fate in every region, even after its de
 
 it('a write in the majority that is forwarded to the old leader is lost, and the new leader never has it', () => {
   const sentences = play(7, 9_000, [4_450, WALL, putAt(1, 4, 'color', 'blue')]);
-  const elected = sentences.findIndex((sentence) => /^statement: n\d is the new leader, in term 3/.test(sentence));
+  const elected = sentences.findIndex((sentence) => /^statement: Two leaders, but only n\d/.test(sentence));
   expect(elected).toBeGreaterThan(0);
   expect(sentences).toContain('statement: n1 forwarded the request to n3, but the message is lost.');
   expect(sentences.slice(elected).filter((sentence) => /forwards the request|request waits there/.test(sentence))).toEqual([]);
@@ -87,7 +87,7 @@ it('a write in the majority that is forwarded to the old leader is lost, and the
 
 it('a write in the majority is described while the minority campaigns in vain', () => {
   const sentences = play(7, 10_000, [4_450, WALL], [9_300, putAt(1, 4, 'color', 'blue')]);
-  const elected = sentences.findIndex((sentence) => /^statement: n\d is the new leader/.test(sentence));
+  const elected = sentences.findIndex((sentence) => /^statement: Two leaders, but only n\d/.test(sentence));
   expect(elected).toBeGreaterThan(0);
   expect(sentences.slice(elected).filter((sentence) => /^statement: .*pre-votes/.test(sentence))).toEqual([]);
   expect(sentences.slice(elected)).toContain('statement: The put is in progress.');
@@ -119,7 +119,7 @@ it('a retried call has waited since its first attempt', () => {
 it('a member that was added and never ran has not started; one that was stopped is stopped', () => {
   const added = { type: 'memberAdd', peerUrls: ['http://n6:2380'], isLearner: false } as const;
   const sentences = play(7, 10_300, [9_000, askAt(1, 4, added)], [9_900, { type: 'crash', member: 5 }]);
-  const waits = sentences.indexOf('statement: n6 is now a voting member: a majority is 4 of 6.');
+  const waits = sentences.indexOf('statement: n6 was added, which made the majority 4 of 6.');
   expect(waits).toBeGreaterThan(0);
   expect(sentences.indexOf('statement: n5 is down.')).toBeGreaterThan(waits);
   expect(sentences).toContain('stage: n6, not started, last index 0 on disk');

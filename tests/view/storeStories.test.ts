@@ -47,6 +47,6 @@ it('reports an automatic compaction, and the scenario’s own heartbeat interval
     electionTimeout: 500_000,
     autoCompaction: { mode: 'periodic', period: 1_000_000 },
   });
-  expect(texts.join()).toMatch(/Revisions before 4 /);
+  expect(texts.join()).toMatch(/discarded the revisions before 4\./);
   expect(texts.join()).toContain('a heartbeat every 50\u00a0ms');
 });

@@ -20,7 +20,7 @@ export function describeBlocking(result: BlockingResult, names: Names): Wording 
     }
     case 'observer': {
       const { winner, name } = result;
-      if (winner === undefined) return ['observing', `${subject} observes ${election(name)}.`, NOT_RAFT];
+      if (winner === undefined) return ['observing', `${subject} began to observe ${election(name)}.`, NOT_RAFT];
       return [
         'observing',
         `${ownerName(winner, names.client, 'start')} has won ${election(name)}.`,
@@ -31,11 +31,11 @@ export function describeBlocking(result: BlockingResult, names: Names): Wording 
       const { clientFault, replayed, revision } = result;
       if (clientFault === 'paused') return ['paused', `${subject} is paused, and reads no watch events until it resumes.`];
       if (clientFault === 'isolated') return ['isolated', `${subject} is isolated, so no new events reach its watch.`];
-      if (replayed === 0) return ['watching', `${subject} watches for changes from revision ${revision} on.`];
+      if (replayed === 0) return ['watching', `${subject} began to watch for changes from revision ${revision} on.`];
       return [
         `${replayed} replayed`,
-        `The watch replayed ${plural(replayed, 'past event')}, and stays open.`,
-        `It started at revision ${revision}.`,
+        `${subject}’s watch replayed ${plural(replayed, 'past event')}.`,
+        `It started at revision ${revision}, and stays open.`,
       ];
     }
     case 'watchBehind':
@@ -53,15 +53,19 @@ export function describeBlocking(result: BlockingResult, names: Names): Wording 
   }
 }
 
-export function describeLock(status: LockStatus, client: ClientName): Wording {
+export function describeLock(status: LockStatus, client: ClientName, isPast = false): Wording {
   const isLock = status.kind === 'lock';
   const [subject, target] = [client(status.client, 'start'), isLock ? `lock ${status.name}` : election(status.name)];
-  const holds = isLock ? 'holds' : 'has won';
+  const holds = isPast ? (isLock ? 'got' : 'won') : isLock ? 'holds' : 'has won';
   switch (status.state) {
     case 'waiting': {
       const holder = ownerName(status.holder, client, 'within');
       const place = status.position > 1 ? `It is waiter ${status.position}.` : '';
-      return [`waits for ${holder}`, `${subject} waits: ${holder} ${holds} ${target}.`, place];
+      return [
+        `waits for ${holder}`,
+        isPast ? `${subject} queued behind ${holder} for ${target}.` : `${subject} waits: ${holder} ${holds} ${target}.`,
+        place,
+      ];
     }
     case 'holding': {
       const { previous, waiters, isUnaware } = status;

@@ -12,7 +12,6 @@ export const changes = {
   action: (text: string, isLeader: boolean) =>
     `${text.replace(/^(?!n\d)./, (first) => first.toUpperCase())}${isLeader ? ' (the leader)' : ''}`,
   heal: 'Heal links',
-  waits: (command: string) => `“${command}” is waiting.`,
   now: {
     leads: (leader: string, term: number, isStill: boolean) => `${leader} ${isStill ? 'still ' : ''}leads term ${term}`,
     tolerance: (count: number, isMore: boolean) =>

@@ -15,11 +15,11 @@ export function describeCluster(result: ClusterResult, member: string): ResultWo
     case 'members':
       return describeMembers(result, member);
     case 'leaderMoved':
-      return ['OK', result.leader === undefined ? 'The leadership has moved.' : `n${result.leader} is now the leader.`];
+      return ['OK', result.leader === undefined ? 'The leadership has moved.' : `n${result.leader} became the leader.`];
     case 'alarms': {
       const { alarms, isCleared } = result;
-      if (alarms.length === 0) return ['no alarm', 'No alarm is active.'];
-      const subject = `The ${listWithVerb(alarms, 'alarm is', 'alarms are')}`;
+      if (alarms.length === 0) return ['no alarm', 'No alarm was active.'];
+      const subject = `The ${listWithVerb(alarms, 'alarm was', 'alarms were')}`;
       return isCleared ? ['cleared', `${subject} cleared.`] : [list(alarms), `${subject} active.`];
     }
     case 'ok':
@@ -65,15 +65,15 @@ function describeEndpoints({ typed, reports }: ResultOfType<'endpoints'>): Resul
       .join(' ');
   const state = (adjective: string, note?: string): ResultWording => {
     const own = passed === 0 ? `not ${adjective}` : adjective;
-    if (only !== undefined) return [own, `${only} is ${own}.`, detail(note)];
-    return [`${passed} of ${reports.length} ${adjective}`, `${some} ${passed === 1 ? 'is' : 'are'} ${adjective}.`, detail(note)];
+    if (only !== undefined) return [own, `${only} was ${own}.`, detail(note)];
+    return [`${passed} of ${reports.length} ${adjective}`, `${some} ${passed === 1 ? 'was' : 'were'} ${adjective}.`, detail(note)];
   };
   if (typed === 'defrag') return state('defragmented', passed > 0 ? 'It shrinks a member’s own file, and changes no key.' : '');
   if (typed === 'endpoint health')
     return state(
       'healthy',
       passed > 0
-        ? 'A healthy member reached a majority, so the cluster works.'
+        ? 'A healthy member reached a majority, so the cluster worked.'
         : silent.length > 0
           ? 'To pass, a member must reach a majority.'
           : '',
@@ -84,10 +84,10 @@ function describeEndpoints({ typed, reports }: ResultOfType<'endpoints'>): Resul
   if (passed === 0) return [short, `“${typed}” failed.`, detail()];
   const leading =
     leaders.length > 0
-      ? listWithVerb(leaders, 'says it leads', 'each say they lead')
+      ? listWithVerb(leaders, 'said it led', 'each said they led')
       : only === undefined
-        ? `none ${knowsLeader ? 'is the' : 'knows a'} leader`
-        : `it ${knowsLeader ? 'is not the' : 'knows no'} leader`;
+        ? `none ${knowsLeader ? 'was the' : 'knew a'} leader`
+        : `it ${knowsLeader ? 'was not the' : 'knew no'} leader`;
   const finding = typed === 'endpoint status' ? leading : hashes && HASHES[hashes];
   return [
     short,
@@ -96,19 +96,19 @@ function describeEndpoints({ typed, reports }: ResultOfType<'endpoints'>): Resul
   ];
 }
 
-const HASHES = { match: 'their hashes match', differ: 'their hashes differ', apart: 'they hashed different revisions' };
+const HASHES = { match: 'their hashes matched', differ: 'their hashes differed', apart: 'they hashed different revisions' };
 
 function describeMembers(result: ResultOfType<'members'>, member: string): ResultWording {
   const { request, voters, learners, changed, isLearner, awaitsStart } = result;
   const name = changed === undefined ? 'A member' : `n${changed}`;
   const majority = `${Math.floor(voters / 2) + 1} of ${voters}`;
-  const note = `${awaitsStart ? `${name} has not started yet. ` : ''}${learners > 0 && !isLearner ? 'A learner has no vote.' : ''}`;
+  const note = `${awaitsStart ? `${name} had not started yet. ` : ''}${learners > 0 && !isLearner ? 'A learner has no vote.' : ''}`;
   if (request === 'memberList') {
     const members = plural(voters + learners, 'member');
-    return [members, `${member} lists ${members}, running or not.`, `A majority is ${majority}. ${note}`];
+    return [members, `${member} listed ${members}, running or not.`, `A majority is ${majority}. ${note}`];
   }
-  if (isLearner) return ['added', `${name} is added as a learner, which has no vote.`, `A majority is still ${majority}. ${note}`];
+  if (isLearner) return ['added', `${name} was added as a learner, which has no vote.`, `A majority is still ${majority}. ${note}`];
   const verb = request === 'memberAdd' ? 'added' : request === 'memberRemove' ? 'removed' : 'promoted';
-  if (verb === 'promoted' && changed === undefined) return [verb, 'A learner is promoted.'];
-  return [verb, `${name} is ${verb}: a majority is now ${majority}.`, note];
+  if (verb === 'promoted' && changed === undefined) return [verb, 'A learner was promoted.'];
+  return [verb, `${name} was ${verb}, which made the majority ${majority}.`, note];
 }

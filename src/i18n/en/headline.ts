@@ -1,33 +1,34 @@
 /** The sentences of the headline's large line and of the list of changes. They are read aloud, and use the terms of Raft that the introduction teaches. */
 
 import { durationText, unreachable } from '../../base/index.ts';
-import type { ClusterActivity, LeaderStatus, ServiceStatus } from '../../view/explainHeadline.ts';
+import type { ClusterActivity, LeaderStatus } from '../../view/explainHeadline.ts';
 import type { ClientName } from './clientName.ts';
 import { noMajority } from './diagnoses.ts';
 import { describeBreach, refused, seconds, why } from './headlineReasons.ts';
-import { list, listWithVerb, plural } from './lists.ts';
-import { describeLoss, FAILED_STARTS } from './recovery.ts';
-import { describeChanges, describeCompaction } from './results.ts';
+import { list, listWithVerb, plural, uncapitalized } from './lists.ts';
+import { FAILED_STARTS } from './recovery.ts';
+import { describeChanges } from './results.ts';
 
 /** Results and faults have their own messages. */
-export type HeadlineActivity = Exclude<ClusterActivity, { type: 'result' | 'lock' | 'fault' | 'waits' | 'breach' }>;
+export type HeadlineActivity = Exclude<ClusterActivity, { type: 'result' | 'lock' | 'fault' }>;
 
-export interface ActivityContext {
-  /** Undefined in the list of changes. */
-  readonly status: LeaderStatus | undefined;
-  readonly client: ClientName;
+export interface ActivityStyle {
+  /** The sentence names this client as the one whose request it is about. */
+  readonly owner?: number | undefined;
   readonly isSimple: boolean;
+  /** The list of changes words the start of a condition as an event, so that the row stays true. */
+  readonly isPast?: boolean;
+  /** Now uses a client's condition as a phrase `within` its line. */
+  readonly place?: 'start' | 'within';
 }
 
 export const headline = {
   leaderStatus,
   activity,
-  service,
   why,
   refused,
   /** Makes a sentence of a toast's text. */
   sentence: (text: string) => `${text}.`,
-  stillLeads: (leader: string, term: number) => `${leader} still leads term ${term}.`,
   took: (time: number) => `It took ${seconds(time)}.`,
   /** Introduces what a client cannot know. */
   weSee: (fact: string) => `We can see: ${fact}`,
@@ -35,7 +36,7 @@ export const headline = {
 
 const NUMBERS = ['', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight'];
 
-/** For the start of a sentence, where digits would join the number that ends the one before. */
+/** A sentence does not begin with a digit. */
 function counted(count: number): string {
   return NUMBERS[count]?.replace(/^./, (first) => first.toUpperCase()) ?? `In all, ${count}`;
 }
@@ -43,11 +44,6 @@ function counted(count: number): string {
 /** A put is named by its key and value, and any other write by its command, in quotes. */
 function nameWrite(write: string): string {
   return write.startsWith('“') ? write : `write ${write}`;
-}
-
-function service({ works, others }: ServiceStatus): string {
-  if (!works) return 'Nothing can be committed.';
-  return others === undefined ? 'The cluster works.' : `The other ${NUMBERS[others]} work.`;
 }
 
 function leaderStatus(status: LeaderStatus): string {
@@ -84,18 +80,36 @@ function leaderStatus(status: LeaderStatus): string {
   }
 }
 
-function activity(news: HeadlineActivity, { status, client, isSimple }: ActivityContext): string {
+const CAMPAIGN_FAILURES = {
+  newerLog: 'its log was too old',
+  comparedLogs: 'its log was rejected',
+  voted: 'votes had gone to another member',
+  hasVote: 'votes had gone to another member',
+  laterTerm: 'its term was too old',
+  leads: 'the leader ignored it',
+  hearsLeader: 'others still followed a leader',
+  noQuorum: 'it reached no majority',
+};
+
+function activity(news: HeadlineActivity, client: ClientName, style: ActivityStyle): string {
+  const { owner, isSimple, isPast = false, place = 'start' } = style;
+  const whose = owner === undefined ? { start: 'The', within: 'the' }[place] : `${client(owner, place)}’s`;
+  const command = (name: string) =>
+    ['put', 'get', 'del', 'txn'].includes(name) ? `${whose} ${name}` : `${owner ? `${whose} ` : ''}“${name}”`;
+  const members = 'members' in news ? news.members : [];
+  const are = isPast ? listWithVerb(members, 'was', 'were') : listWithVerb(members, 'is', 'are');
+  const tense = (condition: string, event: string) => (isPast ? event : condition);
   switch (news.type) {
-    case 'command': {
-      const command = /^(put|get|del|txn)$/.test(news.command) ? `The ${news.command}` : `“${news.command}”`;
-      if (news.completes !== 'uncertain')
-        return `${command} ${news.completes === 'yes' ? 'is in progress' : 'cannot be committed'}.`;
-      return `${command} is waiting.`;
-    }
+    case 'command':
+      return `${command(news.command)} ${{ yes: 'is in progress', no: 'cannot be committed', uncertain: 'is waiting' }[news.completes]}.`;
+    case 'waits':
+      return `${command(news.command)} had to wait.`;
+    case 'breach':
+      return `Safety was violated at this point: ${uncapitalized(describeBreach(news.breach)[0])}`;
     case 'lostWrite': {
       const { key, value, count } = news.write;
       const write = value === undefined ? `the deletion of ${key}` : `${key} = ${value}`;
-      return count === 1 ? `A committed write is lost: ${write}.` : `${count} committed writes are lost, the last ${write}.`;
+      return count === 1 ? `A committed write was lost: ${write}.` : `${count} committed writes were lost, the last ${write}.`;
     }
     case 'dropped': {
       const others = news.others === 0 ? '' : `, and ${plural(news.others, 'other message')}`;
@@ -107,82 +121,78 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
       return `The votes are split: no one wins term ${news.term}.`;
     case 'splitVote':
       return `The votes of term ${news.term} were split: no one won.`;
-    case 'notElected': {
-      const leads = status?.type === 'leads' ? `: ${status.leader} still leads` : '';
-      return `${news.candidate} was not elected${news.refusal === 'newerLog' ? ': its log is too old' : leads}.`;
-    }
+    case 'notElected':
+      return `${news.candidate} was not elected${news.cause ? `: ${CAMPAIGN_FAILURES[news.cause]}` : ''}.`;
     case 'campaigned':
       return `${list(news.members)} started an election, for term ${news.term}.`;
     case 'elected':
       if (news.from !== undefined) return `${news.from} handed over to ${news.leader}, so no timer had to run out.`;
-      return `${news.leader} is the ${news.isFirst ? 'first' : 'new'} leader, in term ${news.term}.`;
+      return `${news.leader} ${tense('is the new leader,', 'was elected')} in term ${news.term}.`;
     case 'steppedDown': {
       const cause = {
         laterTerm: 'it saw a later term',
         noQuorum: 'it heard from no majority',
-        removed: 'it is no longer a member',
+        removed: 'it was removed',
       };
-      return `${news.member} ${isSimple ? 'stopped leading' : 'stepped down'}${news.cause ? `: ${cause[news.cause]}` : ''}.`;
+      return `${news.member} ${isSimple ? 'stopped leading' : 'stepped down'}: ${cause[news.cause]}.`;
     }
     case 'majorityLost':
-      return noMajority(news, false, isSimple);
+      return noMajority(news, isPast, isSimple);
     case 'oldLog':
-      return `${list(news.members)} lost the election: ${news.members.length === 1 ? 'its log is' : 'their logs are'} too old.`;
-    case 'writesKept':
-      return 'No acknowledged write is lost.';
-    case 'leasesStopped':
-      return 'No lease expires without a leader.';
+      return `${list(news.members)} lost the election: ${news.members.length === 1 ? 'its log was' : 'their logs were'} too old.`;
     case 'majorityBack':
-      return 'There is a majority again.';
+      return tense('There is a majority again.', 'The majority came back.');
     case 'membership': {
       const parts = [
-        news.added.length > 0 && listWithVerb(news.added, 'is now a voting member', 'are now voting members'),
-        news.learners.length > 0 && listWithVerb(news.learners, 'is a learner', 'are learners'),
-        news.removed.length > 0 && listWithVerb(news.removed, 'is removed', 'are removed'),
+        news.added.length > 0 && listWithVerb(news.added, 'became a voting member', 'became voting members'),
+        news.learners.length > 0 && listWithVerb(news.learners, 'became a learner', 'became learners'),
+        news.removed.length > 0 && listWithVerb(news.removed, 'was removed', 'were removed'),
       ];
-      return `${parts.filter(Boolean).join(', and ')}: a majority is ${news.needed} of ${news.voters}.`;
+      return `${parts.filter(Boolean).join(', and ')}, which made the majority ${news.needed} of ${news.voters}.`;
     }
     case 'follows': {
-      if (news.arrival === 'otherLeader') return `${listWithVerb(news.members, 'follows', 'follow')} ${news.leader}.`;
-      const verb =
-        news.arrival === 'joined'
-          ? listWithVerb(news.members, 'has joined', 'have joined')
-          : listWithVerb(news.members, 'is back', 'are back');
-      return `${verb}, as ${news.members.length === 1 ? 'a follower' : 'followers'} of ${news.leader}${news.isLearner ? ' without a vote' : ''}.`;
+      if (news.arrival === 'otherLeader') return `${list(members)} began to follow ${news.leader}.`;
+      const arrival = news.arrival === 'joined' ? `${list(members)} joined` : tense(`${are} back`, `${list(members)} came back`);
+      return `${arrival}, as ${members.length === 1 ? 'a follower' : 'followers'} of ${news.leader}${news.isLearner ? ' without a vote' : ''}.`;
     }
     case 'caughtUp':
       if (news.entries !== undefined) return `${list(news.members)} caught up: ${plural(news.entries, 'entry', 'entries')}.`;
       return `${list(news.members)} caught up, by ${isSimple ? 'a copy of the whole store' : 'a snapshot'}.`;
     case 'starting':
-      return `${listWithVerb(news.members, 'is running, and knows', 'are running, and know')} no leader yet.`;
+      return tense(
+        `${listWithVerb(members, 'is running, and knows', 'are running, and know')} no leader yet.`,
+        `${list(members)} started.`,
+      );
     case 'storedOn':
-      return `${news.command ? `“${news.command}”` : 'The write'} is on ${news.count} of ${news.count + news.members.length}, without ${list(news.members)}.`;
+      return `${whose} ${nameWrite(news.write)} was stored on ${news.count} of ${news.count + members.length}, without ${list(members)}.`;
     case 'writeLost':
       return news.isHeld
-        ? `The ${nameWrite(news.write)} can never be committed.`
-        : `The uncommitted ${nameWrite(news.write)} is lost.`;
+        ? `${whose} ${nameWrite(news.write)} can never be committed.`
+        : `${whose} uncommitted ${nameWrite(news.write)} was lost.`;
     case 'tookEffect':
-      return `The ${nameWrite(news.write)} was committed after all.`;
+      return `${whose} ${nameWrite(news.write)} was committed after all.`;
     case 'watchEvents': {
       const [first = 0, second] = news.clients;
       const subject = second === undefined ? `${client(first, 'start')}’s watch` : `${counted(news.clients.length)} watches`;
       if (news.isLate) return `${subject} got ${plural(news.count, 'late event')}.`;
-      return `${subject} ${second === undefined ? 'gets' : 'get'} ${news.count === 1 ? 'the change' : `${news.count} events`}.`;
+      return `${subject} got ${news.count === 1 ? 'the change' : `${news.count} events`}.`;
     }
     case 'watchMissed':
-      return `${client(news.client, 'start')}’s watch does not get the change.`;
+      return `${client(news.client, 'start')}’s watch fell behind.`;
+    case 'watchBehind':
+      return `${client(news.client, place)}’s watch is ${plural(news.count, 'event')} behind.`;
     case 'watchBroken':
       return `${client(news.client, 'start')}’s watch lost its connection to ${news.member}.`;
     case 'watchResumed':
       return `${client(news.client, 'start')}’s watch resumed at ${news.member}, from revision ${news.revision}.`;
     case 'watchCanceled':
-      return `${client(news.client, 'start')}’s watch was cancelled: ${news.member} has no leader.`;
+      return `${client(news.client, 'start')}’s watch was cancelled: ${news.member} had no leader.`;
     case 'leasesRestarted': {
       const left = news.seconds === undefined ? '' : `, from ${durationText(news.seconds * 1_000_000)}`;
-      return `${news.count === 1 ? 'The lease starts' : `${counted(news.count)} leases start`} again${left}.`;
+      return `${news.count === 1 ? 'The lease' : `${counted(news.count)} leases`} started again${left}.`;
     }
     case 'newCluster':
-      return `${news.member} forced a new cluster. ${describeLoss(news.lost)}`;
+      return `${news.member} forced a new cluster, which ${news.lost === 0 ? 'kept every committed entry' : `lost ${plural(news.lost, 'committed entry', 'committed entries')}`}.`;
     case 'exited':
       return news.cause && news.members.length === 1
         ? FAILED_STARTS[news.cause]({ name: list(news.members) })
@@ -190,47 +200,45 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
     case 'leaseExpired':
       return `${news.count === 1 ? 'A lease' : `${counted(news.count)} leases`} expired${news.fastClock ? ` by ${news.fastClock}’s fast clock` : ''}, which ${describeChanges(news.changes)}.`;
     case 'autoCompacted':
-      return `Automatic compaction ran. ${describeCompaction(news.revision)[0]}`;
+      return `Automatic compaction discarded the revisions before ${news.revision}.`;
     case 'replaces':
-      if (news.write !== undefined) return `The uncommitted ${nameWrite(news.write)} is discarded on ${list(news.members)}.`;
-      return news.isCertain
-        ? `The leader overwrites entries of ${list(news.members)}.`
-        : `Entries of ${list(news.members)} conflict with the leader’s.`;
-    case 'catchesUp':
-      return `${news.member} is catching up.`;
+      return `The leader overwrote entries of ${list(members)}.`;
+    case 'writeDiscarded':
+      return `${whose} uncommitted ${nameWrite(news.write)} was discarded on ${list(members)}.`;
+    case 'conflicts':
+      return `Entries of ${list(members)} conflict with the leader’s.`;
     case 'fallsBehind':
-      return `${listWithVerb(news.members, 'is', 'are')} behind.`;
+      return tense(`${are} behind.`, `${list(members)} fell behind.`);
     case 'transfer':
-      return `The leader starts to hand over to ${news.to}.`;
-    case 'transferPending':
-      return 'The leader tries to hand over, and drops new writes.';
+      return `The leader began to hand over to ${news.to}.`;
     case 'transferFailed':
-      return `“move-leader” timed out: ${news.leader} is still the leader.`;
+      return `${command('move-leader')} timed out: ${news.leader} is still the leader.`;
     case 'leaderRemoved':
       return 'The leader has been removed from the cluster.';
     case 'alarm':
-      if (news.alarm === undefined) return 'The alarm is cleared.';
+      if (news.alarm === undefined) return 'The alarm was cleared.';
+      if (isPast) return `The ${news.alarm.toUpperCase()} alarm was raised.`;
       return news.alarm === 'nospace' ? 'NOSPACE alarm: puts are rejected.' : 'CORRUPT alarm: writes are rejected.';
     case 'joint':
-      return 'The members are changing, so two majorities decide.';
+      return tense('The members are changing, so two majorities decide.', 'A change of members began that needs two majorities.');
     case 'stopped':
-      return `${listWithVerb(news.members, 'is', 'are')} down.`;
+      return tense(`${are} down.`, `${list(members)} went down.`);
     case 'paused':
-      return `${listWithVerb(news.members, 'is', 'are')} paused.`;
+      return `${are} paused.`;
     case 'blocked':
-      return `${listWithVerb(news.members, 'is blocked by its disk', 'are blocked by their disks')}.`;
+      return `${are} blocked by ${members.length === 1 ? 'its disk' : 'their disks'}.`;
     case 'disk':
-      return `${news.member}’s disk is ${news.isStalled ? 'stalled' : 'slow'}.${news.delaysWrites ? ' Every write now waits for a slow disk.' : ''}`;
+      return `${news.member}’s disk is ${news.isStalled ? 'stalled' : 'slow'}${news.delaysWrites ? ', so every write now waits for a slow disk' : ''}.`;
     case 'clockRate':
       return `${news.member}’s clock runs ${news.isFast ? 'fast' : 'slow'}.`;
     case 'wallClock':
       return `${news.member}’s clock is ${durationText(Math.abs(news.error))} ${news.error > 0 ? 'ahead' : 'behind'}.`;
     case 'shuttingDown':
-      return `${listWithVerb(news.members, 'is', 'are')} shutting down.`;
+      return tense(`${are} shutting down.`, `${list(members)} began to shut down.`);
     case 'threw':
       return `${list(news.members)} threw an error.`;
     case 'cutOff':
-      return `${list(news.members)} cannot ${news.lost === 'from' ? 'hear' : 'reach'} ${news.lost === 'majority' ? 'a majority' : 'the leader'}.`;
+      return `${list(news.members)} ${tense('cannot', 'could no longer')} ${news.lost === 'from' ? 'hear' : 'reach'} ${news.lost === 'majority' ? 'a majority' : 'the leader'}.`;
     default:
       return unreachable(news);
   }

@@ -10,7 +10,7 @@ import { type ChooseWords, termsFor } from './simpleTerms.ts';
 
 type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
 
-export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = false): string {
+export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' }>, isSimple = false): string {
   const term = termsFor(isSimple);
   switch (reason.type) {
     case 'idle':
@@ -40,9 +40,11 @@ export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = f
     case 'votesLost':
       return votesLost(reason, term);
     case 'sawLaterTerm':
-      return `${reason.old} still led an older term, and became a follower when it saw a later one.`;
+      return `${reason.old} still led an older term, and became a follower when it saw term ${reason.term}.`;
+    case 'checkQuorum':
+      return `A leader gives up its role if no majority responds within an election ${term('timeout', 'timer')}.`;
     case 'gaveUp':
-      return `${reason.member} follows term ${reason.term}, and gave up its own entries from ${reason.index} on.`;
+      return `The leader of term ${reason.term} had a different entry ${reason.index}, and a follower takes its leader’s log.`;
     case 'splitVotes':
       return splitVotes(reason);
     case 'firstEntry':
@@ -81,7 +83,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = f
     case 'watchResumes':
       return 'Its client connects again by itself. Before its first event, it starts at the revision at which it was created.';
     case 'watchNeedsLeader':
-      return `After three election ${term('timeouts', 'timers')} without a leader, a member cancels its watches, as their data may be old.`;
+      return `After three election ${term('timeouts', 'timers')} without a leader, a member cancels the watches that require one, as etcdctl’s do.`;
     case 'timeoutIsNoFailure':
       return 'Its client had stopped waiting, and cannot know. A write without a response can still take effect.';
     case 'wonVotes':

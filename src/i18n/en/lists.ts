@@ -14,3 +14,8 @@ export function listWithVerb(names: readonly string[], one: string, many: string
 export function plural(count: number, one: string, many = `${one}s`): string {
   return `${count} ${count === 1 ? one : many}`;
 }
+
+/** Lets a sentence continue another one. */
+export function uncapitalized(sentence: string): string {
+  return sentence.charAt(0).toLowerCase() + sentence.slice(1);
+}

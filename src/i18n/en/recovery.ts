@@ -4,9 +4,9 @@ import type { Recovery } from '../../view/index.ts';
 type Texts = Readonly<Record<Recovery['problem'], (recovery: Recovery) => string>>;
 
 export const FAILED_STARTS = {
-  alreadyBootstrapped: ({ name }) => `${name} exited with status 1: it has run before, but its data is gone.`,
+  alreadyBootstrapped: ({ name }) => `${name} exited with status 1: it had run before, but its data was gone.`,
   noPeers: ({ name }) => `${name} exited with status 1: no peer responded with the member list.`,
-  notListed: ({ name }) => `${name} exited with status 1: it is not in the member list.`,
+  notListed: ({ name }) => `${name} exited with status 1: it was not in the member list.`,
 } satisfies Record<string, (member: Pick<Recovery, 'name'>) => string>;
 
 const problems: Texts = {
@@ -18,7 +18,7 @@ const problems: Texts = {
   rejected: ({ name }) => `${name} exited: the new cluster has removed it, so its old data is of no use.`,
 };
 
-export function describeLoss(count: number): string {
+function describeLoss(count: number): string {
   return count === 0 ? 'It kept every committed entry.' : `It lost ${count} committed ${count === 1 ? 'entry' : 'entries'}.`;
 }
 

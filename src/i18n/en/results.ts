@@ -5,12 +5,12 @@ import { describeBlocking, describeLock } from './blockingResults.ts';
 import type { Names } from './clientName.ts';
 import { describeCluster } from './clusterResults.ts';
 import { consoleHints } from './consoleHints.ts';
-import { list, plural } from './lists.ts';
+import { list, plural, uncapitalized } from './lists.ts';
 
 export type ResultWording = readonly [short: string, statement: string, detail?: string];
 export type ResultOfType<Type extends CommandResult['type']> = Extract<CommandResult, { type: Type }>;
 
-export const results = { describe, describeLock };
+export const results = { describe, describeLock, withClient };
 
 /** As typed at the prompt. */
 export const RESULT_COMMANDS: Readonly<Partial<Record<CommandResult['request'], string>>> = {
@@ -30,6 +30,26 @@ export const RESULT_COMMANDS: Readonly<Partial<Record<CommandResult['request'], 
 function describe(result: CommandResult, names: Names): ResultWording {
   const [short, statement, detail = ''] = describeOutcome(result, names);
   return [short, statement, (detail + describeNote(result, names.member(result.member))).trim()];
+}
+
+/** Returns the result's statement with the name of its client. */
+function withClient(result: CommandResult, names: Names): string {
+  const [client, member] = [names.client(result.client, 'start'), names.member(result.member)];
+  const [, statement] = describe(result, names);
+  if (namesItsClient(result)) return statement;
+  if ('stale' in result && result.stale !== undefined) return `${client}’s read was ${uncapitalized(statement)}`;
+  if (result.type === 'put' && result.value !== undefined) return `${client} stored ${result.key} = ${result.value}.`;
+  if (result.type === 'get' && result.pair !== undefined && result.count === 1 && !result.isPast)
+    return `${client} read ${result.pair.key} = ${result.pair.value} from ${member}.`;
+  if (result.type === 'ok' && result.typed !== undefined) return `${client}’s ${statement}`;
+  if (result.type === 'delete' && result.count > 0) return `${client} ${uncapitalized(statement)}`;
+  if (result.type === 'failed') return describeFailure(result, member, `${client}’s`)[1];
+  return `${client}’s ${result.typed ?? RESULT_COMMANDS[result.request] ?? 'request'}: ${uncapitalized(statement)}`;
+}
+
+/** The statements about locks, elections and open watches always have their client as their subject. */
+export function namesItsClient({ type, command }: CommandResult): boolean {
+  return type === 'lock' || type === 'observer' || type === 'watching' || (type === 'leaseGranted' && command !== undefined);
 }
 
 /** A further sentence, about a cause or a side effect that the response does not show. */
@@ -83,7 +103,7 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
       if (result.command !== undefined)
         return [
           'starting',
-          `${names.client(result.client, 'start')} starts “${result.command}” with a lease of ${result.ttl} s.`,
+          `${names.client(result.client, 'start')} started “${result.command}” with a lease of ${result.ttl} s.`,
           logged,
         ];
       return [`TTL ${result.ttl} s`, `A lease of ${result.ttl} s was granted.`, `Its id is ${result.lease}${entry}.`];
@@ -104,7 +124,7 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
     }
     case 'compacted':
       return result.request === 'compaction'
-        ? ['already compacted', `The store is already compacted to revision ${result.compactedTo ?? `${revision} or later`}.`]
+        ? ['already compacted', `The store was already compacted to revision ${result.compactedTo ?? `${revision} or later`}.`]
         : ['compacted', `Revision ${revision} has been compacted and can no longer be read.`];
     case 'futureRevision':
       if (result.isBehind) return [`no rev ${revision} yet`, `Revision ${revision} exists, but was not yet on ${member}.`];
@@ -179,28 +199,31 @@ function describeLeaseList({ count, stale }: ResultOfType<'leaseList'>, member: 
   ];
 }
 
-function describeFailure(result: ResultOfType<'failed'>, member: string): ResultWording {
+function describeFailure(result: ResultOfType<'failed'>, member: string, whose?: string): ResultWording {
   const { request, command, cause, error, effect, revision, entry, refusedRead } = result;
   const [short, verb] = FAILURES[cause];
   const within = command === undefined ? '' : ` of “${command}”`;
-  const subject = result.typed === undefined ? `The ${RESULT_COMMANDS[request] ?? 'request'}${within}` : `“${result.typed}”`;
-  const failure = `${subject} ${verb}${cause === 'error' ? `: ${error}` : ''}.`;
-  const unknown = `${failure} Its client cannot know whether it took effect.`;
+  const subject =
+    result.typed === undefined
+      ? `${whose ?? 'The'} ${RESULT_COMMANDS[request] ?? 'request'}${within}`
+      : `${whose ?? ''} “${result.typed}”`.trimStart();
+  const failure = `${subject} ${verb}${cause === 'error' ? `: ${error}` : ''}`;
+  const unknown = 'Its client cannot know whether it took effect.';
   switch (effect) {
     case 'none':
-      return [short, failure];
+      return [short, `${failure}.`];
     case 'unknown':
-      return [short, unknown];
+      return [short, `${failure}.`, unknown];
     case 'applied':
-      return [short, `${failure} It took effect, but its client cannot know.`, `We can see it at revision ${revision}.`];
+      return [short, `${failure}, but it took effect.`, `Its client cannot know that. We can see it at revision ${revision}.`];
     case 'committed':
-      return [short, unknown, `We can see that its entry ${entry?.index} was committed, and changed no key.`];
+      return [short, `${failure}.`, `${unknown} We can see that its entry ${entry?.index} was committed, and changed no key.`];
     case 'lost':
-      return [short, unknown, 'We can see that it was lost.'];
+      return [short, `${failure}.`, 'The write was lost, but its client cannot know that.'];
     case 'diverged':
       return [
         `failed only on ${member}`,
-        `Only ${member} refused the txn, so the stores diverge.`,
+        `${whose ?? 'The'} txn was refused only by ${member}, so the stores diverged.`,
         `It reads ${REFUSED_READS[refusedRead ?? 'futureRevision']}, but the others apply its writes (an etcd 3.6 bug).`,
       ];
   }
@@ -234,6 +257,6 @@ export function describeChanges(changes: KeyChanges): string {
   return parts.join(', and ') || 'changed no key';
 }
 
-export function describeCompaction(revision: number): readonly [string, string] {
+function describeCompaction(revision: number): readonly [string, string] {
   return [`Revisions before ${revision} can no longer be read or watched.`, 'Current values are unaffected.'];
 }

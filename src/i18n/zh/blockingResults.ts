@@ -19,7 +19,7 @@ export function describeBlocking(result: BlockingResult, names: Names): ResultWo
     }
     case 'observer': {
       const { winner, name } = result;
-      const observes = spaced`${subject}正在监听${election(name)}。`;
+      const observes = spaced`${subject}开始监听${election(name)}。`;
       if (winner === undefined) return ['监听中', observes, NOT_RAFT];
       return ['监听中', spaced`${ownerName(winner, names.client)}已在${election(name)}中当选。`, observes + NOT_RAFT];
     }
@@ -27,8 +27,12 @@ export function describeBlocking(result: BlockingResult, names: Names): ResultWo
       const { clientFault, replayed, revision } = result;
       if (clientFault === 'paused') return ['已暂停', spaced`${subject}已暂停，恢复之前不会读取 watch 事件。`];
       if (clientFault === 'isolated') return ['已隔离', spaced`${subject}已被隔离，watch 收不到新事件。`];
-      if (replayed === 0) return ['监听中', spaced`${subject}正在监听从 revision ${revision} 起的变更。`];
-      return [`已重放 ${replayed} 个`, `watch 重放了 ${replayed} 个历史事件，并继续监听。`, `起点是 revision ${revision}。`];
+      if (replayed === 0) return ['监听中', spaced`${subject}开始监听从 revision ${revision} 起的变更。`];
+      return [
+        `已重放 ${replayed} 个`,
+        spaced`${subject}的 watch 重放了 ${replayed} 个历史事件。`,
+        `起点是 revision ${revision}，之后继续监听。`,
+      ];
     }
     case 'watchBehind':
       return [
@@ -45,15 +49,19 @@ export function describeBlocking(result: BlockingResult, names: Names): ResultWo
   }
 }
 
-export function describeLock(status: LockStatus, client: ClientName): ResultWording {
+export function describeLock(status: LockStatus, client: ClientName, isPast = false): ResultWording {
   const isLock = status.kind === 'lock';
   const [subject, target] = [client(status.client), isLock ? `锁 ${status.name}` : election(status.name)];
-  const holds = isLock ? `持有${target}` : `已在${target}中当选`;
+  const holds = isLock ? `${isPast ? '获得了' : '持有'}${target}` : `已在${target}中当选`;
   switch (status.state) {
     case 'waiting': {
       const holder = ownerName(status.holder, client);
       const place = status.position > 1 ? `排在第 ${status.position} 位。` : '';
-      return [spaced`等待${holder}`, spaced`${subject}正在等待：${holder}${holds}。`, place];
+      return [
+        spaced`等待${holder}`,
+        isPast ? spaced`${subject}排在${holder}之后等待${target}。` : spaced`${subject}正在等待：${holder}${holds}。`,
+        place,
+      ];
     }
     case 'holding': {
       const { previous, waiters, isUnaware } = status;
@@ -77,7 +85,7 @@ export function describeLock(status: LockStatus, client: ClientName): ResultWord
       const role = !wasHolder ? '的排队位置' : isLock ? '' : '的当选身份';
       return [
         !wasHolder ? '失去排队位置' : isUnaware ? '已失效，未察觉' : '已失效',
-        spaced`${subject}已失去${target}${role}${isUnaware ? '，但自己还不知道' : ''}。`,
+        spaced`${subject}已失去${target}${role}${isUnaware ? `，但${isPast ? '当时' : '自己'}还不知道` : ''}。`,
         spaced`${subject}${LOSSES[cause]}（条目 ${index}）。${next}`,
       ];
     }

@@ -12,7 +12,6 @@ export const changes: typeof english = {
   inPast: '当时',
   action: (text, isLeader) => `${text}${isLeader ? '（Leader）' : ''}`,
   heal: '恢复链路',
-  waits: (command) => `${command} 请求等待中。`,
   now: {
     leads: (leader, term, isStill) => `Leader ${isStill ? '仍' : ''}是 ${leader}（任期 ${term}）`,
     tolerance: (count, isMore) =>

@@ -11,11 +11,11 @@ export function describeCluster(result: ClusterResult, member: string): ResultWo
     case 'members':
       return describeMembers(result, member);
     case 'leaderMoved':
-      return ['OK', result.leader === undefined ? 'Leader 已转移。' : `现在 n${result.leader} 是 Leader。`];
+      return ['OK', result.leader === undefined ? 'Leader 已转移。' : `n${result.leader} 成为 Leader。`];
     case 'alarms': {
       const alarms = result.alarms.join('、');
-      if (alarms === '') return ['无告警', '当前没有告警。'];
-      return result.isCleared ? ['已解除', `${alarms} 告警已解除。`] : [alarms, `当前有 ${alarms} 告警。`];
+      if (alarms === '') return ['无告警', '查询时没有告警。'];
+      return result.isCleared ? ['已解除', `${alarms} 告警已解除。`] : [alarms, `查询时有 ${alarms} 告警。`];
     }
     case 'ok':
       return ['OK', result.typed === undefined ? '请求成功。' : `“${result.typed}”执行成功。`];
@@ -36,7 +36,7 @@ function describeEndpoints({ typed, reports }: ResultOfType<'endpoints'>): Resul
     note;
   const state = (yes: string, no: string, note: string): ResultWording => {
     const own = passed === 0 ? no : yes;
-    return only === undefined ? [count + yes, `${some}${yes}。`, detail(note)] : [own, `${only}${own}。`, detail(note)];
+    return only === undefined ? [count + yes, `当时 ${some}${yes}。`, detail(note)] : [own, `${only}当时${own}。`, detail(note)];
   };
   if (typed === 'defrag')
     return state('完成碎片整理', '未完成碎片整理', passed > 0 ? '它只缩小节点自己的文件，不改变任何 key。' : '');
@@ -61,7 +61,7 @@ function describeMembers(result: ResultOfType<'members'>, member: string): Resul
   const { request, voters, learners, changed, isLearner, awaitsStart } = result;
   const name = changed === undefined ? '一个节点' : `n${changed} `;
   const majority = `${voters} 个节点中的 ${Math.floor(voters / 2) + 1} 个`;
-  const note = `${awaitsStart ? `${name}还没有启动。` : ''}${learners > 0 && !isLearner ? 'Learner 没有投票权。' : ''}`;
+  const note = `${awaitsStart ? `${name}当时还没有启动。` : ''}${learners > 0 && !isLearner ? 'Learner 没有投票权。' : ''}`;
   if (request === 'memberList') {
     const members = `${voters + learners} 个节点`;
     return [members, `${member} 列出了 ${members}（未运行的也算）。`, `多数派需要 ${majority}。${note}`];
@@ -69,5 +69,5 @@ function describeMembers(result: ResultOfType<'members'>, member: string): Resul
   if (isLearner) return ['已添加', `${name}已添加为 Learner，没有投票权。`, `多数派仍需 ${majority}。${note}`];
   const verb = request === 'memberAdd' ? '已添加' : request === 'memberRemove' ? '已移除' : '已获得投票权';
   if (request === 'memberPromote' && changed === undefined) return [verb, `${name}${verb}。`];
-  return [verb, `${name}${verb}：多数派现在需要 ${majority}。`, note];
+  return [verb, `${name}${verb}：多数派变为 ${majority}。`, note];
 }

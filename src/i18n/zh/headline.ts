@@ -1,8 +1,9 @@
 /** The sentences of the headline's large line and of the list of changes, in Chinese. */
 
 import { durationText, unreachable } from '../../base/index.ts';
-import type { LeaderStatus, ServiceStatus } from '../../view/explainHeadline.ts';
-import type { ActivityContext, headline as english, HeadlineActivity } from '../en/headline.ts';
+import type { LeaderStatus } from '../../view/explainHeadline.ts';
+import type { ClientName } from '../en/clientName.ts';
+import type { ActivityStyle, headline as english, HeadlineActivity } from '../en/headline.ts';
 import { spaced } from './clientName.ts';
 import { noMajority } from './diagnoses.ts';
 import { describeBreach, list, refused, seconds, why } from './headlineReasons.ts';
@@ -12,19 +13,12 @@ import { describeChanges, describeCompaction } from './results.ts';
 export const headline: typeof english = {
   leaderStatus,
   activity,
-  service,
   why,
   refused,
   sentence: (text) => `${text}。`,
-  stillLeads: (leader, term) => `Leader 仍是 ${leader}（任期 ${term}）。`,
   took: (time) => `用时 ${seconds(time)}。`,
   weSee: (fact) => `实际情况：${fact}`,
 };
-
-function service({ works, others }: ServiceStatus): string {
-  if (!works) return '任何写入都无法提交。';
-  return others === undefined ? '集群仍可用。' : `其余 ${others} 个节点正常。`;
-}
 
 function leaderStatus(status: LeaderStatus): string {
   switch (status.type) {
@@ -56,10 +50,28 @@ function leaderStatus(status: LeaderStatus): string {
   }
 }
 
-function activity(news: HeadlineActivity, { status, client, isSimple }: ActivityContext): string {
+const CAMPAIGN_FAILURES = {
+  newerLog: '当时它的日志太旧',
+  comparedLogs: '日志没有通过比较',
+  voted: '选票已投给别的节点',
+  hasVote: '选票已投给别的节点',
+  laterTerm: '当时它的任期太旧',
+  leads: 'Leader 忽略了它的请求',
+  hearsLeader: '当时其他节点仍在跟随 Leader',
+  noQuorum: '当时它连不上多数派',
+};
+
+function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple, isPast = false }: ActivityStyle): string {
+  const who = owner === undefined ? '' : client(owner);
+  const whose = who && spaced`${who}的`;
+  const tense = (condition: string, event: string) => (isPast ? event : condition);
   switch (news.type) {
     case 'command':
-      return `${news.command} 请求${{ yes: '正在处理', no: '无法提交', uncertain: '等待中' }[news.completes]}。`;
+      return spaced`${whose}${news.command} 请求${{ yes: '正在处理', no: '无法提交', uncertain: '等待中' }[news.completes]}。`;
+    case 'waits':
+      return spaced`${whose}${news.command} 请求进入等待。`;
+    case 'breach':
+      return `此时安全性被破坏：${describeBreach(news.breach)[0]}`;
     case 'lostWrite': {
       const { key, value, count } = news.write;
       const write = value === undefined ? `删除 ${key}` : `${key} = ${value}`;
@@ -73,10 +85,8 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
       return `选票被瓜分：任期 ${news.term} 无人当选。`;
     case 'splitVote':
       return `任期 ${news.term} 的选票被瓜分，无人当选。`;
-    case 'notElected': {
-      const leads = status?.type === 'leads' ? `：Leader 仍是 ${status.leader}` : '';
-      return `${news.candidate} 竞选失败${news.refusal === 'newerLog' ? '：它的日志太旧' : leads}。`;
-    }
+    case 'notElected':
+      return `${news.candidate} 竞选失败${news.cause ? `：${CAMPAIGN_FAILURES[news.cause]}` : ''}。`;
     case 'campaigned':
       return `${list(news.members)} 发起了任期 ${news.term} 的选举。`;
     case 'elected':
@@ -84,16 +94,12 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
       return `${news.leader} 当选${news.isFirst ? '首任' : '新'} Leader（任期 ${news.term}）。`;
     case 'steppedDown': {
       const cause = { laterTerm: '发现了更高的任期', noQuorum: '收不到多数派的响应', removed: '已被移出集群' };
-      return `${news.member} ${news.cause ? `${cause[news.cause]}，` : ''}不再是 Leader。`;
+      return `${news.member} ${cause[news.cause]}，不再担任 Leader。`;
     }
     case 'majorityLost':
-      return noMajority(news, false, isSimple);
+      return noMajority(news, isPast, isSimple);
     case 'oldLog':
       return `${list(news.members)} 因日志太旧而落选。`;
-    case 'writesKept':
-      return '已确认的写入都没有丢。';
-    case 'leasesStopped':
-      return '没有 Leader，租约不会过期。';
     case 'majorityBack':
       return '多数派已恢复。';
     case 'membership': {
@@ -102,7 +108,7 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
         news.learners.length > 0 && `${list(news.learners)} 成为 Learner`,
         news.removed.length > 0 && `${list(news.removed)} 被移除`,
       ];
-      return `${parts.filter(Boolean).join('，')}：多数派需要 ${news.voters} 个节点中的 ${news.needed} 个。`;
+      return `${parts.filter(Boolean).join('，')}：多数派变为 ${news.voters} 个节点中的 ${news.needed} 个。`;
     }
     case 'follows':
       if (news.arrival === 'otherLeader') return `${list(news.members)} 改为跟随 ${news.leader}。`;
@@ -111,26 +117,28 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
       if (news.entries !== undefined) return `${list(news.members)} 已追上进度：补齐 ${news.entries} 个条目。`;
       return `${list(news.members)} 通过${isSimple ? '完整的数据副本' : '快照'}追上了进度。`;
     case 'starting':
-      return `${list(news.members)} 已在运行，还不知道谁是 Leader。`;
+      return `${list(news.members)} ${tense('已在运行，还不知道谁是 Leader', '启动了')}。`;
     case 'storedOn':
-      return `${news.command ? `“${news.command}”` : '这条写入'}已存到 ${news.count}/${news.count + news.members.length} 个节点，${list(news.members)} 上没有。`;
+      return `${whose}写入 ${news.write} 当时存到了 ${news.count}/${news.count + news.members.length} 个节点，不含 ${list(news.members)}。`;
     case 'writeLost':
-      return news.isHeld ? `写入 ${news.write} 再也无法提交。` : `未提交的写入 ${news.write} 丢失了。`;
+      return news.isHeld ? `${whose}写入 ${news.write} 再也无法提交。` : spaced`${who}未提交的写入 ${news.write} 丢失了。`;
     case 'tookEffect':
-      return `写入 ${news.write} 最终还是提交了。`;
+      return `${whose}写入 ${news.write} 最终还是提交了。`;
     case 'watchEvents': {
       const [first = 0, second] = news.clients;
       const subject = second === undefined ? spaced`${client(first)}的 watch` : `${news.clients.length} 个 watch`;
       return `${subject} 收到${news.isLate ? ` ${news.count} 个延迟的事件` : news.count === 1 ? '这次变更' : ` ${news.count} 个事件`}。`;
     }
     case 'watchMissed':
-      return spaced`${client(news.client)}的 watch 没有收到这次变更。`;
+      return spaced`${client(news.client)}的 watch 开始落后。`;
+    case 'watchBehind':
+      return spaced`${client(news.client)}的 watch 落后 ${news.count} 个事件。`;
     case 'watchBroken':
       return spaced`${client(news.client)}的 watch 与 ${news.member} 断开了。`;
     case 'watchResumed':
       return spaced`${client(news.client)}的 watch 已连上 ${news.member}，从 revision ${news.revision} 继续。`;
     case 'watchCanceled':
-      return spaced`${client(news.client)}的 watch 被取消：${news.member} 没有 Leader。`;
+      return spaced`${client(news.client)}的 watch 被取消：${news.member} 当时没有 Leader。`;
     case 'leasesRestarted': {
       const left = news.seconds === undefined ? '' : `从 ${durationText(news.seconds * 1_000_000)} `;
       return `${news.count === 1 ? '' : `${news.count} 个`}租约${left}重新计时。`;
@@ -146,31 +154,31 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
     case 'autoCompacted':
       return `已自动压缩：${describeCompaction(news.revision)[0]}`;
     case 'replaces':
-      if (news.write !== undefined) return `${list(news.members)} 上未提交的写入 ${news.write} 被丢弃。`;
-      return `${list(news.members)} 的${news.isCertain ? '部分条目被 Leader 覆盖' : '日志与 Leader 冲突'}。`;
-    case 'catchesUp':
-      return `${news.member} 正在追日志。`;
+      return `${list(news.members)} 的部分条目被 Leader 覆盖。`;
+    case 'writeDiscarded':
+      return spaced`${who}未提交的写入 ${news.write} 在 ${list(news.members)} 上被丢弃。`;
+    case 'conflicts':
+      return `${list(news.members)} 的日志与 Leader 冲突。`;
     case 'fallsBehind':
-      return `${list(news.members)} 落后了。`;
+      return `${list(news.members)} ${tense('落后了', '开始落后')}。`;
     case 'transfer':
-      return `正在把 Leader 转移给 ${news.to}。`;
-    case 'transferPending':
-      return '正在转移 Leader，新的写入会被丢弃。';
+      return `开始把 Leader 转移给 ${news.to}。`;
     case 'transferFailed':
-      return `move-leader 超时：Leader 仍是 ${news.leader}。`;
+      return spaced`${whose}move-leader 超时：Leader 仍是 ${news.leader}。`;
     case 'leaderRemoved':
       return 'Leader 已被移出集群。';
     case 'alarm':
       if (news.alarm === undefined) return '告警已解除。';
+      if (isPast) return `触发了 ${news.alarm.toUpperCase()} 告警。`;
       return news.alarm === 'nospace' ? 'NOSPACE 告警，拒绝 put。' : 'CORRUPT 告警，拒绝写入。';
     case 'joint':
-      return '正在进行成员变更，需要新旧两个多数派都同意。';
+      return `${tense('正在进行', '开始')}成员变更，需要新旧两个多数派都同意。`;
     case 'stopped':
-      return `${list(news.members)} 未运行。`;
+      return `${list(news.members)} ${tense('未运行', '停止了运行')}。`;
     case 'paused':
-      return `${list(news.members)} 已暂停。`;
+      return `${list(news.members)} ${tense('已', '被')}暂停。`;
     case 'blocked':
-      return `${list(news.members)} 卡在磁盘 I/O 上。`;
+      return `${list(news.members)} ${tense('', '当时')}卡在磁盘 I/O 上。`;
     case 'disk':
       return `${news.member} 磁盘${news.isStalled ? '卡住' : '变慢'}${news.delaysWrites ? '，每次写入都要等慢磁盘' : ''}。`;
     case 'clockRate':
@@ -178,11 +186,11 @@ function activity(news: HeadlineActivity, { status, client, isSimple }: Activity
     case 'wallClock':
       return `${news.member} 系统时间${news.error > 0 ? '快' : '慢'}了 ${durationText(Math.abs(news.error))}。`;
     case 'shuttingDown':
-      return `${list(news.members)} 正在关闭。`;
+      return `${list(news.members)} ${tense('正在', '开始')}关闭。`;
     case 'threw':
       return `${list(news.members)} 异常退出。`;
     case 'cutOff':
-      return `${list(news.members)} ${{ to: '连不上 Leader', from: '收不到 Leader 的消息', majority: '连不上多数派' }[news.lost]}。`;
+      return `${list(news.members)} ${tense('', '当时')}${{ to: '连不上 Leader', from: '收不到 Leader 的消息', majority: '连不上多数派' }[news.lost]}。`;
     default:
       return unreachable(news);
   }

@@ -9,7 +9,7 @@ import { describeRequest } from './requestStates.ts';
 
 type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
 
-export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = false): string {
+export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' }>, isSimple = false): string {
   const term = termsFor(isSimple);
   switch (reason.type) {
     case 'idle':
@@ -39,9 +39,11 @@ export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = f
     case 'votesLost':
       return votesLost(reason, term);
     case 'sawLaterTerm':
-      return `${reason.old} 此前还是旧任期的 Leader，发现更高的任期后随即退位。`;
+      return `${reason.old} 此前还是旧任期的 Leader，发现任期 ${reason.term} 后随即退位。`;
+    case 'checkQuorum':
+      return `Leader 在一个${term('选举超时', '选举倒计时')}内收不到多数派的响应，就会主动退位。`;
     case 'gaveUp':
-      return `${reason.member} 已进入任期 ${reason.term}，丢弃了自己从条目 ${reason.index} 起的日志。`;
+      return `从条目 ${reason.index} 起与任期 ${reason.term} 的 Leader 不一致，以 Leader 的日志为准。`;
     case 'splitVotes':
       return splitVotes(reason);
     case 'firstEntry':
@@ -80,7 +82,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' }>, isSimple = f
     case 'watchResumes':
       return '客户端会自动重连。如果还没收到过事件，就从创建 watch 时的 revision 开始。';
     case 'watchNeedsLeader':
-      return `连续三个${term('选举超时', '选举倒计时')}都没有 Leader，节点的数据可能已过时，就会取消它的 watch。`;
+      return `连续三个${term('选举超时', '选举倒计时')}都没有 Leader，节点就会取消要求有 Leader 的 watch，etcdctl 的 watch 正是如此。`;
     case 'timeoutIsNoFailure':
       return '客户端已不再等待，无从得知结果。没收到响应的写入仍可能生效。';
     case 'wonVotes':

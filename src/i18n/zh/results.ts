@@ -5,6 +5,7 @@ import type { Names } from '../en/clientName.ts';
 import {
   type results as english,
   isRefusedChange,
+  namesItsClient,
   RESULT_COMMANDS,
   type ResultOfType,
   type ResultWording,
@@ -15,11 +16,19 @@ import { spaced } from './clientName.ts';
 import { describeCluster } from './clusterResults.ts';
 import { consoleHints } from './consoleHints.ts';
 
-export const results: typeof english = { describe, describeLock };
+export const results: typeof english = { describe, describeLock, withClient };
 
 function describe(result: CommandResult, names: Names): ResultWording {
   const [short, statement, detail = ''] = describeOutcome(result, names);
   return [short, statement, detail + describeNote(result, names.member(result.member))];
+}
+
+function withClient(result: CommandResult, names: Names): string {
+  const [client, [, statement]] = [names.client(result.client), describe(result, names)];
+  if (namesItsClient(result)) return statement;
+  if (result.type === 'put' || ('stale' in result && result.stale !== undefined)) return spaced`${client}${statement}`;
+  if (result.type === 'failed' && result.effect !== 'diverged') return spaced`${client}的${statement}`;
+  return spaced`${client}的${result.typed ?? RESULT_COMMANDS[result.request] ?? '请求'}：${statement}`;
 }
 
 /** A further sentence, about a cause or a side effect that the response does not show. */
@@ -154,18 +163,18 @@ function describeFailure(result: ResultOfType<'failed'>, member: string): Result
   const within = command === undefined ? '' : `“${command}”的 `;
   const subject = result.typed === undefined ? `${within}${RESULT_COMMANDS[request] ?? ''} 请求` : `“${result.typed}”`;
   const failure = `${subject}${verb}${cause === 'error' ? `：${error}` : ''}`.trimStart();
-  const unknown = `${failure}，客户端无法知道是否生效。`;
+  const unknown = '客户端无法知道是否生效。';
   switch (effect) {
     case 'none':
       return [short, `${failure}。`];
     case 'unknown':
-      return [short, unknown];
+      return [short, `${failure}。`, unknown];
     case 'applied':
-      return [short, `${failure}；它已生效，但客户端无从得知。`, `实际已在 revision ${revision} 生效。`];
+      return [short, `${failure}，但它已生效。`, `实际已在 revision ${revision} 生效，客户端无从得知。`];
     case 'committed':
-      return [short, unknown, `实际上条目 ${entry?.index} 已提交，没有修改任何 key。`];
+      return [short, `${failure}。`, `${unknown}实际上条目 ${entry?.index} 已提交，没有修改任何 key。`];
     case 'lost':
-      return [short, unknown, '实际上这次写入已丢失。'];
+      return [short, `${failure}。`, '这次写入已丢失，但客户端无从得知。'];
     case 'diverged':
       return [
         `仅在 ${member} 上失败`,

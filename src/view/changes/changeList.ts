@@ -48,13 +48,14 @@ function merge(earlier: Change, later: ChangeData, elapsed: number, { electionTi
     const { id: _, at: __, ...before } = earlier;
     if (isTogether && deepEqual({ ...before, members: later.members }, later))
       return { ...later, members: union(earlier.members, later.members) };
-    const isState = later.type !== 'replaces' && later.type !== 'dropped';
+    const isState = !('index' in later || 'call' in later || later.type === 'dropped');
     return isState && earlier.members.every((name) => later.members.includes(name)) ? later : undefined;
   }
   if (!isTogether) return undefined;
   // A watch that fails at once has never watched.
   if (earlier.type === 'watching' && later.type === 'result' && later.call === earlier.call) return later;
-  if (earlier.type === 'majorityLost' && later.type.startsWith('majority') && elapsed < ONE_ACTION) return later;
+  if (earlier.type === 'majorityLost' && (later.type === 'majorityLost' || later.type === 'majorityBack') && elapsed < ONE_ACTION)
+    return later;
   if (earlier.type === 'watchEvents' && later.type === 'watchEvents' && earlier.isLate === later.isLate) {
     if (deepEqual(earlier.clients, later.clients)) return { ...later, count: earlier.count + later.count };
     return earlier.count === later.count ? { ...later, clients: union(earlier.clients, later.clients) } : undefined;
@@ -77,8 +78,8 @@ function isSettledBy(earlier: Change, later: ChangeData): boolean {
       return later.type === 'transfer' || (later.type === 'elected' && later.from !== undefined);
     case 'starting':
       return (later.type === 'follows' || later.type === 'exited') && earlier.members.some((name) => later.members.includes(name));
-    case 'replaces':
-      return later.type === 'writeLost' && later.write === earlier.write;
+    case 'writeDiscarded':
+      return later.type === 'writeLost' && later.call === earlier.call;
     case 'result':
     case 'watching':
       return later.type === earlier.type && later.call === earlier.call;

@@ -75,8 +75,8 @@ function factsOf(
   presence: Presence,
   mayBeRepaired: boolean,
 ): MemberFacts {
-  const hasLeftCut = old.presence === 'cutOff' && !mayBeRepaired && since === old.since;
-  const isOtherLeader = presence !== 'cutOff' && (hasLeftCut || (old.presence === 'returning' && old.arrival === 'otherLeader'));
+  const hasStayed = (old.presence === 'blocked' || (old.presence === 'cutOff' && !mayBeRepaired)) && since === old.since;
+  const isOtherLeader = presence !== 'cutOff' && (hasStayed || (old.presence === 'returning' && old.arrival === 'otherLeader'));
   const isNew = presence === 'absent' || (old.arrival === 'joined' && old.presence !== 'present');
   return {
     presence,
@@ -130,6 +130,8 @@ function presenceChange(
     case 'returning':
       return isOtherProcess && { type: 'starting', members };
     case 'present':
+      // A member that has only waited for its disk has never left its leader.
+      if (old.presence === 'blocked' && !isOtherProcess) return undefined;
       return leader && leader !== member && { type: 'follows', members, leader: leader.name, arrival, isLearner: member.isLearner };
     case 'cutOff':
       return { type: presence, members, lost: leader === undefined ? 'majority' : hears(frame, leader, member) ? 'from' : 'to' };
@@ -145,6 +147,7 @@ function leadershipEnd(frame: Frame, member: MemberFrame, old: MemberFacts, now:
   return {
     type: 'steppedDown',
     member: member.name,
+    term: member.term,
     cause: member.term > old.leads ? 'laterTerm' : isVoter ? 'noQuorum' : 'removed',
   };
 }
@@ -161,8 +164,10 @@ function electionChange(
   if (now.campaigns > old.campaigns) return { type: 'campaigned', members: [name], term };
   const { transfer } = before;
   const voters = frame.members.filter((each) => each.term === term && each.vote === ordinal).map((each) => each.name);
+  const electorate =
+    frame.members.filter(({ name: each, isVoter }) => isVoter || voters.includes(each)).length + frame.config.unplacedVoters;
   const from = transfer?.to === name && transfer.term + 1 === term ? transfer.from : undefined;
-  return now.leads > 0 && old.leads === 0 && { type: 'elected', leader: name, term, voters, from, isFirst };
+  return now.leads > 0 && old.leads === 0 && { type: 'elected', leader: name, term, voters, electorate, from, isFirst };
 }
 
 function splitVoteBefore({ members }: Frame, wonTerm: number, { campaigns }: ClusterFacts): ChangeData | false {

@@ -36,6 +36,8 @@ export function beginCommandCall({ changeState: state, calls }: Fold, action: Ca
     listsResult: isAutomatic ? 'never' : blocking === undefined || observedElection(blocking) ? 'always' : 'ifFailed',
   });
   if (isPart) return;
+  const { clients } = state.cluster;
+  if (clients.length < 2 && !clients.includes(client)) state.cluster = { ...state.cluster, clients: [...clients, client] };
   const argument = request.type === 'leaseGrant' ? ` ${request.ttl}` : request.type === 'compaction' ? ` ${request.revision}` : '';
   const description = { is: 'call', members: [], text: blocking ?? part?.name ?? `${callLabel(action)}${argument}` } as const;
   state.actions = [...state.actions, { type: 'action', action: description, call: id, client }];
@@ -53,7 +55,13 @@ export function endCommandCall(fold: Fold, call: CallFrame, { time }: Row, conte
     state.commands.set(own.key, { ...command, ...nextCallTime(fold, own, call, time, context) });
   const hasFailed = call.state === 'error' || call.state === 'timeout';
   if (own.listsResult === 'always' || (own.listsResult === 'ifFailed' && hasFailed))
-    addChange(fold, { type: 'result', call: own.first, ended: call.id, isLost: false });
+    addChange(fold, {
+      type: 'result',
+      call: own.first,
+      ended: call.id,
+      isLost: false,
+      state: call.state === 'timeout' ? own.firstWait : undefined,
+    });
 }
 
 /** The client library sends the next keep-alive a third of the TTL after a response. A console sends its next request at once. */
@@ -71,11 +79,14 @@ function nextCallTime(
   return { from, until: from + MAX_KEEP_ALIVE_DELAY };
 }
 
-/** A write that has timed out without an entry is lost if no member or message has it any more. */
-export function withWriteOutcome({ fold, frame }: Instant, change: ChangeData): ChangeData {
+/** Records where a request had waited when it timed out. It also records whether a write was certainly lost by then. */
+export function withTimeoutCause({ fold, frame }: Instant, change: ChangeData): ChangeData {
   const call = change.type === 'result' ? fold.calls.get(change.ended) : undefined;
-  if (change.type !== 'result' || call?.state !== 'timeout' || call.index > 0 || fold.changeState.hasCopies) return change;
-  return { ...change, isLost: writeOutcomeOf(frame(), call) === 'lost' };
+  if (change.type !== 'result' || call?.state !== 'timeout') return change;
+  const last = requestStateOf(frame(), call);
+  // A read that no majority has confirmed goes on waiting after its member has lost its leader, which is not the cause.
+  const state = last?.type === 'noLeader' && change.state?.type === 'readIndex' ? change.state : last;
+  return { ...change, state, isLost: !fold.changeState.hasCopies && writeOutcomeOf(frame(), call) === 'lost' };
 }
 
 export function waitingRequests({ fold, frame, isLate }: Instant): readonly ChangeData[] {
@@ -83,11 +94,9 @@ export function waitingRequests({ fold, frame, isLate }: Instant): readonly Chan
   for (const [id, own] of fold.changeState.calls) {
     const call = fold.calls.get(id);
     if (call === undefined || call.watch !== undefined || own.awaitedSince === undefined || !isLate(own.awaitedSince)) continue;
-    fold.changeState.calls.set(id, { ...own, awaitedSince: undefined });
     const state = requestStateOf(frame(), call);
-    // The fold does not know why a member is not ready.
-    if (call.answer === undefined)
-      changes.push({ type: 'waits', call: own.first, command: own.name, state: state?.type === 'notReady' ? undefined : state });
+    fold.changeState.calls.set(id, { ...own, awaitedSince: undefined, firstWait: state });
+    if (call.answer === undefined) changes.push({ type: 'waits', call: own.first, command: own.name, state });
   }
   return changes;
 }

@@ -27,10 +27,12 @@ import type { ChangeData } from '../frame/changeTypes.ts';
 import type { Frame } from '../frame/frame.ts';
 import { logTerm } from '../frame/lookup.ts';
 import { MESSAGE_TYPE_OF } from '../frame/messageTypes.ts';
+import { lateAfter } from '../frame/timing.ts';
 import { withChanges } from './changeList.ts';
 import { compareCluster } from './clusterChanges.ts';
-import { beginCommandCall, endCommandCall, waitingRequests, withWriteOutcome } from './commandChanges.ts';
+import { beginCommandCall, endCommandCall, waitingRequests, withTimeoutCause } from './commandChanges.ts';
 import { addChange, type Instant } from './instant.ts';
+import { failedCampaigns, followCampaigns, stageCampaigns } from './stagedCampaigns.ts';
 import { applyEntries, replicaChanges, rewindReplicas, startLeaseTimer } from './storeChanges.ts';
 import { noteConnection, receiveOnWatch, watchChanges } from './watchChanges.ts';
 import { endWriteCall, noteOverwrite, trackWrites, writeChanges } from './writeChanges.ts';
@@ -75,10 +77,13 @@ export function afterRow(fold: Fold, row: Row, context: FoldContext): void {
   const member = fold.members[row.a - 1];
   const call = row.kind === ROW_KIND.end || row.kind === ROW_KIND.receive ? fold.calls.get(row.ref) : undefined;
   let isMarked = false;
+  if (followCampaigns(fold, row)) state.instant = row.time;
   switch (row.kind) {
     case ROW_KIND.action: {
       const action = context.actions.get(row.ref);
       if (action?.type === 'call') beginCommandCall(fold, action, row.time);
+      if (action?.type === 'timeoutFirst') stageCampaigns(fold, [action.member]);
+      if (action?.type === 'electionTimeout') stageCampaigns(fold, action.members);
       if (action !== undefined && isFault(action)) {
         state.actions = [...state.actions, { type: 'action', action: describeFault(action) }];
         state.mayClusterDiffer = true;
@@ -155,7 +160,7 @@ export function settleChanges(fold: Fold, time: number, context: FoldContext): v
 
 function listChanges(fold: Fold, time: number, context: FoldContext): void {
   const state = fold.changeState;
-  const { heartbeat, slowestStep } = context.timing;
+  const { timing } = context;
   let frame: Frame | undefined;
   const instant: Instant = {
     fold,
@@ -169,8 +174,8 @@ function listChanges(fold: Fold, time: number, context: FoldContext): void {
       return frame;
     },
     isLate(since, isObstructed = false) {
-      // A write through a follower takes four messages and two fsyncs. An obstructed one gets the time of those that are under way.
-      const allowance = isObstructed ? 4 * slowestStep : Math.max(2 * heartbeat, 8 * slowestStep);
+      // Behind a known obstacle, only the messages that are under way can still arrive.
+      const allowance = isObstructed ? 4 * timing.slowestStep : lateAfter(timing);
       // The first instant past it. A stop may be exactly that long after an action, and the run pauses before the instant of a stop.
       const deadline = since + allowance + 1;
       if (deadline > time) state.deadline = Math.min(state.deadline, deadline);
@@ -188,7 +193,8 @@ function listChanges(fold: Fold, time: number, context: FoldContext): void {
   }
   const changes = [
     ...first,
-    ...state.found.map((change) => withWriteOutcome(instant, change)),
+    ...state.found.map((change) => withTimeoutCause(instant, change)),
+    ...failedCampaigns(instant),
     ...replicaChanges(instant),
     ...writeChanges(instant),
     ...watchChanges(instant),

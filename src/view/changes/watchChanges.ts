@@ -3,7 +3,8 @@ import { rangeContains } from '../../engine/kv/index.ts';
 import { type ChangeNote, ReceiveRow, type Row } from '../../sim/index.ts';
 import { updateCall } from '../fold/calls.ts';
 import type { Fold } from '../fold/state.ts';
-import type { ChangeData, WatchObstacle, WatchProgress } from '../frame/changeTypes.ts';
+import type { ChangeData, ClusterFacts, WatchObstacle, WatchProgress } from '../frame/changeTypes.ts';
+import type { ActiveFaults } from '../frame/faultTypes.ts';
 import type { CallFrame } from '../frame/frame.ts';
 import { addChange, type Instant } from './instant.ts';
 
@@ -64,7 +65,7 @@ export function watchChanges({ fold, isLate }: Instant): readonly ChangeData[] {
     const call = fold.calls.get(id);
     if (call?.watch === undefined) continue;
     const { client, watch } = call;
-    const cause = obstacleOf(fold, call);
+    const cause = watchObstacleOf(fold.faults, fold.changeState.cluster, call);
     if (watch.unread > 0 && cause !== 'clientPaused') {
       const isComplete = watch.nextRevision > watch.latestChange;
       update(fold, call, { unread: 0, ...(isComplete && { awaitedSince: undefined, isBehind: false }) });
@@ -77,10 +78,10 @@ export function watchChanges({ fold, isLate }: Instant): readonly ChangeData[] {
   return changes;
 }
 
-function obstacleOf({ faults, changeState }: Fold, { client, member, watch }: CallFrame): WatchObstacle {
+export function watchObstacleOf(faults: ActiveFaults, cluster: ClusterFacts, { client, member, watch }: CallFrame): WatchObstacle {
   if (faults.pausedClients.includes(client)) return 'clientPaused';
   if (faults.isolatedClients.includes(client)) return 'clientIsolated';
   if (watch?.isBroken) return 'disconnected';
-  const presence = changeState.cluster.members[member - 1]?.presence;
+  const presence = cluster.members[member - 1]?.presence;
   return presence === 'paused' || presence === 'cutOff' ? presence : 'behind';
 }

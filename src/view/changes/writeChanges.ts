@@ -49,13 +49,16 @@ export function endWriteCall({ changeState: state }: Fold, { id, state: outcome 
 /** Call before a truncate row is folded. */
 export function noteOverwrite(fold: Fold, member: FoldedMember, row: Row, context: FoldContext): void {
   const texts = textsOf(context, member.generation, row.time);
-  let write: string | undefined;
+  const overwrite = { members: [`n${row.a}`], index: row.index, term: member.term };
+  let change: ChangeData | undefined;
   // With a switch or after a wipe, an overwritten entry may have been committed.
   const isUncommitted = context.unsafe.length === 0 && fold.losses.length === 0;
-  for (let index = row.index; isUncommitted && write === undefined && index <= logEnd(member.log); index++) {
-    write = commandWriteLabel(entryText(texts, logTerm(member.log, index), index));
+  for (let index = row.index; isUncommitted && change === undefined && index <= logEnd(member.log); index++) {
+    const entry = entryText(texts, logTerm(member.log, index), index);
+    const write = commandWriteLabel(entry);
+    if (entry !== undefined && write !== undefined) change = { type: 'writeDiscarded', ...overwrite, call: entry.call, write };
   }
-  addChange(fold, { type: 'replaces', members: [`n${row.a}`], isCertain: true, write });
+  addChange(fold, change ?? { type: 'replaces', ...overwrite });
 }
 
 export function writeChanges(instant: Instant): readonly ChangeData[] {
@@ -80,7 +83,11 @@ export function writeChanges(instant: Instant): readonly ChangeData[] {
 }
 
 /** Undefined if every member has the entry. */
-function replicasOf({ fold, isLate }: Instant, { call, term, index }: OpenWrite, since: number): ChangeData | 'open' | undefined {
+function replicasOf(
+  { fold, isLate }: Instant,
+  { call, write, term, index }: OpenWrite,
+  since: number,
+): ChangeData | 'open' | undefined {
   const members = fold.changeState.cluster.members.flatMap(({ presence }, i) => (presence === 'absent' ? [] : i + 1));
   const lacking = members.filter((ordinal) => {
     const member = fold.members[ordinal - 1];
@@ -94,5 +101,11 @@ function replicasOf({ fold, isLate }: Instant, { call, term, index }: OpenWrite,
     )
   )
     return 'open';
-  return { type: 'storedOn', call, count: members.length - lacking.length, members: lacking.map((ordinal) => `n${ordinal}`) };
+  return {
+    type: 'storedOn',
+    call,
+    write,
+    count: members.length - lacking.length,
+    members: lacking.map((ordinal) => `n${ordinal}`),
+  };
 }

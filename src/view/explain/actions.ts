@@ -4,9 +4,10 @@ import type { ActionChange, Change } from '../frame/changeTypes.ts';
 import { hasPassed } from '../frame/discreteState.ts';
 import type { Frame } from '../frame/frame.ts';
 import { MESSAGE_TYPE_OF } from '../frame/messageTypes.ts';
-import { explainTriggeredCampaign } from './election.ts';
+import { canSucceed } from '../selectors/election.ts';
+import { explainElection } from './election.ts';
 import type { Finding } from './explanation.ts';
-import { serviceOf } from './faults.ts';
+import { explainTolerance } from './faultTolerance.ts';
 import { explainMachine } from './machines.ts';
 import { explainLogConflict } from './members.ts';
 import { explainLock, explainWatch } from './results.ts';
@@ -17,15 +18,22 @@ export function explainAction({ action, at, isActive = false }: Change & ActionC
   const members = frame.members.filter(({ ordinal }) => action.members.includes(ordinal));
   if (action.is === 'start' && members.every(({ health, since }) => health === 'up' && since < at)) return undefined;
   const isOfClient = ({ client }: { readonly client: number }) => action.is.endsWith('Client') && `${client}` === action.text;
-  const state =
+  const isCampaign = action.is === 'timeout' || action.is === 'first';
+  const effect =
     explainDropped(frame, at) ??
-    (leader && !isActive ? explainLogConflict(frame, leader) : undefined) ??
-    (action.is === 'timeout' || action.is === 'first' ? explainTriggeredCampaign(situation, members, at, action.is) : undefined) ??
-    (isActive && members[0] !== undefined ? explainMachine(situation, members[0], action.is) : undefined) ??
+    (isCampaign
+      ? explainElection(
+          frame,
+          members.filter((member) => canSucceed(frame, member) || member.changedAt >= at),
+        )
+      : undefined) ??
     (situation.isWithheld ? undefined : explainClient(frame, isOfClient, isActive));
-  const finding = state ?? { activity: { type: 'fault', fault: action, isActive }, service: serviceOf(situation) };
-  const isAboutLeader = leader !== undefined && members.includes(leader) && leader.changedAt < at;
-  return isAboutLeader && finding.activity?.type !== 'notElected' ? { ...finding, stillLeads: true } : finding;
+  // The lack of a working leader matters more than a fault without an effect.
+  if (effect !== undefined || leader === undefined) return effect;
+  const state = isActive ? members[0] && explainMachine(situation, members[0], action.is) : explainLogConflict(frame, leader);
+  const why = explainTolerance(frame, leader);
+  const addsNothing = why.type === 'heartbeats' || (why.type === 'faults' && why.faults.every(({ is }) => is === action.is));
+  return state ?? { activity: { type: 'fault', fault: action, isActive }, why: addsNothing ? { type: 'none' } : why };
 }
 
 /** A client's watch while a fault holds it up, or the lock that the client has lost. */
@@ -34,7 +42,7 @@ function explainClient(
   test: (subject: { readonly client: number }) => boolean,
   isActive: boolean,
 ): Finding | undefined {
-  const lock = explainLock(frame, test);
+  const lock = explainLock(frame, frame.lockSessions?.findLast(test));
   const result = lock?.why?.type === 'result' ? lock.why.result : undefined;
   const isLost = result?.type === 'lock' && result.status.state === 'left' && result.status.departure.cause !== 'released';
   return isActive ? explainWatch(frame, test) : isLost ? lock : undefined;

@@ -15,7 +15,12 @@ export type ChangeRow = Pick<Change, 'id' | 'at'> &
   (
     | ActionChange
     /** `delay`: the time since the latest action; undefined before the first. */
-    | { readonly type: 'change'; readonly activity: ClusterActivity; readonly delay: number | undefined }
+    | {
+        readonly type: 'change';
+        readonly activity: ClusterActivity;
+        readonly owner: number | undefined;
+        readonly delay: number | undefined;
+      }
   );
 
 export interface ChangeRows {
@@ -38,12 +43,33 @@ export function changeRowsOf(frame: Frame, exampleCalls = 0): ChangeRows {
     }
     const activity = activities[i];
     if (activity === undefined || repeatsAction(change, action) || stating.some((each) => isStatedBy(change, each))) return [];
-    return { type: 'change', id: change.id, at: change.at, activity, delay: action && change.at - action.at };
+    return {
+      type: 'change',
+      id: change.id,
+      at: change.at,
+      activity,
+      owner: ownerOf(frame, activity),
+      delay: action && change.at - action.at,
+    };
   });
   return { rows, isTruncated: frame.changeList.length === MAX_CHANGES };
 }
 
-export function isOfCallsUpTo(change: Change, last: number): boolean {
+/** Whether a change has a sentence, and is not about one of the initial calls that the page made itself. */
+export function isNews(frame: Frame, change: Change, exampleCalls: number): boolean {
+  return !isOfCallsUpTo(change, exampleCalls) && (change.type === 'action' || activityOf(frame, change) !== undefined);
+}
+
+/** Returns the client whose request an activity is about, once two clients have acted. Until then, sentences do not name it. */
+export function ownerOf({ clusterFacts, callIndex }: Frame, activity: ClusterActivity): number | undefined {
+  if (clusterFacts.clients.length < 2) return undefined;
+  if (activity.type === 'result') return activity.result.client;
+  return 'call' in activity
+    ? (callIndex.log.open.get(activity.call) ?? callIndex.byCall.get(activity.call)?.result)?.client
+    : undefined;
+}
+
+function isOfCallsUpTo(change: Change, last: number): boolean {
   return 'call' in change && change.call !== undefined && change.call <= last;
 }
 
@@ -70,7 +96,7 @@ const STATED_BY_RESULT: Readonly<Partial<Record<CommandResult['type'], Change['t
 };
 
 /** Whether the change happened during a command whose result says the same. */
-export function isStatedBy({ type, at }: Change, activity: ClusterActivity | undefined): boolean {
+function isStatedBy({ type, at }: Change, activity: ClusterActivity | undefined): boolean {
   const result = activity?.type === 'result' ? activity.result : undefined;
   return (
     result !== undefined &&
@@ -87,6 +113,7 @@ export function activityOf(frame: Frame, change: Exclude<Change, ActionChange>):
   switch (change.type) {
     case 'result': {
       const result = resultOf(then(), change.ended);
+      if (result?.type === 'running') return undefined;
       // A later frame knows of a later winner, and of an entry that was lost afterwards.
       if (result?.type === 'observer') return resultActivity({ ...result, winner: undefined }, frame);
       if (result?.type !== 'failed' || !['lost', 'unknown'].includes(result.effect)) return result && resultActivity(result, frame);
@@ -104,10 +131,6 @@ export function activityOf(frame: Frame, change: Exclude<Change, ActionChange>):
       if (status.state === 'left')
         return { type: 'lock', status: { ...status, departure: { ...status.departure, isUnaware: change.isPaused } } };
       return { type: 'lock', status: status.state === 'holding' ? { ...status, isUnaware: false } : status };
-    }
-    case 'storedOn': {
-      const { id: _, at, ...activity } = change;
-      return { ...activity, command: overtakenCommand(frame, change.call, at) };
     }
     case 'committedLoss': {
       const write = frame.unsafe.length === 0 ? describeLoss(frame, change.loss) : undefined;
@@ -133,7 +156,7 @@ function overtakenCommand({ changeList }: Frame, call: number, time: number): st
   return commands.slice(0, -1).findLast((each) => each.call === call)?.action.text;
 }
 
-export function resultActivity(result: CommandResult, frame: Frame): ClusterActivity {
+function resultActivity(result: CommandResult, frame: Frame): ClusterActivity {
   const { timing, callIndex } = frame;
   const { type, request, client, member, call } = result;
   if (type === 'failed' && request === 'watch' && result.error === 'no leader' && callIndex.byCall.get(call)?.watch !== undefined)

@@ -26,12 +26,13 @@ import { entryText } from '../frame/entryTexts.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { isAutomaticCall } from '../frame/keepAlives.ts';
 import { observedElection } from '../frame/lockContenders.ts';
-import { typedCommandOf } from '../results/index.ts';
+import { resultOf, typedCommandOf } from '../results/index.ts';
 import { callFateOf } from '../selectors/entryFate.ts';
 import { pendingWriteOutcomeOf, requestStateOf } from '../selectors/requestState.ts';
 import type { CommandPhase, Finding, Rationale } from './explanation.ts';
 import { explainCommitDelay, explainObstacle } from './faults.ts';
 import { explainSyncing } from './machines.ts';
+import { explainTransfer } from './members.ts';
 import type { Situation } from './situation.ts';
 
 /** These make several requests, whose normal progress says nothing about the command. */
@@ -46,13 +47,14 @@ export function explainCommand(first: number, situation: Situation): Finding | u
   const client = (log.open.get(first) ?? ended)?.client;
   const call = frame.calls.findLast((each) => each.id >= first && each.client === client && isAwaited(frame, each));
   if (call === undefined) {
-    // The lease of `lock` or `elect` is only its first request.
+    // The command may be between two of its requests, as `lock` is after its lease is granted.
     const isLatest = frame.calls.findLast((each) => each.client === client)?.id === first;
+    if (resultOf(frame, first)?.type === 'running') return inProgress(ended?.typed ?? '', first);
     const command = ended?.type === 'leaseGranted' && isLatest && ended.command;
     return command ? inProgress(command.split(' ')[0] ?? '', first) : undefined;
   }
-  // It keeps the large line, and leaves the small one to the transfer and its election.
-  if (call.changes === 'leader') return inProgress('move-leader', call.id);
+  if (call.changes === 'leader')
+    return { ...inProgress('move-leader', call.id), why: situation.leader && explainTransfer(frame, situation.leader) };
   const model = modelOf(frame);
   const endpoint = frame.members[call.member - 1];
   // The leader of a forced new cluster has no part in a request to the old one.
@@ -76,11 +78,14 @@ export function explainCommand(first: number, situation: Situation): Finding | u
       ? entry
       : ({ completes: isHeldUp || isLost ? 'uncertain' : 'yes', claims: entry?.claims ?? [] } as const);
   const isInner = why !== undefined && isComposite && PROGRESS.includes(why.type);
-  return { activity: { type: 'command', command, call: call.id, phase, ...prospect }, why: isInner ? undefined : why };
+  return {
+    activity: { type: 'command', command, call: call.id, phase, ...prospect },
+    why: (isInner ? undefined : why) ?? { type: 'none' },
+  };
 }
 
 function inProgress(command: string, call: number): Finding {
-  return { activity: { type: 'command', command, call, phase: 'asked', completes: 'yes', claims: [] } };
+  return { activity: { type: 'command', command, call, phase: 'asked', completes: 'yes', claims: [] }, why: { type: 'none' } };
 }
 
 function isAwaited(frame: Frame, call: CallFrame): boolean {
@@ -89,7 +94,7 @@ function isAwaited(frame: Frame, call: CallFrame): boolean {
   return partOf === undefined ? !isAutomaticCall(frame, call) : partOf.step === 'enqueue' || partOf.step === 'release';
 }
 
-/** Without a reason, the state of the cluster is the reason. */
+/** The reason is always about this request, because not every request needs what the cluster lacks. */
 function progressOf(
   frame: Frame,
   call: CallFrame,
@@ -104,7 +109,7 @@ function progressOf(
     ];
   if (endpoint !== undefined && !hasPassed(frame, call.arrivesAt)) return ['asked', { type: 'sent', member: endpoint.name }];
   const state = requestStateOf(frame, call);
-  if (leader === undefined) return ['waits', state?.type.startsWith('not') ? { type: 'request', state } : undefined];
+  if (leader === undefined) return ['waits', state && (explainSyncing(frame, [endpoint]) ?? { type: 'request', state })];
   if (isCommitted && call.index <= leader.commitIndex) {
     const mayLearn = (model: Model) =>
       endpoint === undefined || endpoint.commitIndex >= call.index || delivers(model, 'MsgApp', leader, endpoint) !== 'no';

@@ -1,54 +1,27 @@
 /** Explains an election in progress: PreVote, vote requests, split votes and rejections. */
 
-import { canBeElected, hears, isActive, isInFlight, modelOf, ownConfig, reachesQuorum, stepsDown } from '../availability/index.ts';
+import { canBeElected, hears, isActive, isInFlight, modelOf, ownConfig } from '../availability/index.ts';
 import { hasPassed } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { quorumOf } from '../frame/quorum.ts';
-import { canSucceed, frontRunner, isCampaigning, splitVote, tallyOf, voteLossesOf } from '../selectors/election.ts';
+import {
+  canSucceed,
+  frontRunner,
+  hasFailedEarlier,
+  isCampaigning,
+  splitVote,
+  tallyOf,
+  voteLossesOf,
+} from '../selectors/election.ts';
+import { mainVoteRejection } from '../selectors/voteRejections.ts';
 import type { Finding, Rationale } from './explanation.ts';
 import { explainObstacle } from './faults.ts';
-import type { Situation } from './situation.ts';
-import { mainVoteRejection } from './voteRejections.ts';
 
 type ElectionFinding = Finding & { readonly why: Rationale };
 
-/** The campaign of members whose timers the user has just ended, whether or not they can win. */
-export function explainTriggeredCampaign(
-  { frame, isWithheld }: Situation,
-  named: readonly MemberFrame[],
-  at: number,
-  fault: 'timeout' | 'first',
-): Finding | undefined {
-  const members = named.filter((member) => isActive(frame, member));
-  const candidates = members.filter((member) => isCampaigning(frame, member));
-  const split = explainSplit(frame);
-  if (split !== undefined) return split;
-  if (candidates.some((member) => canSucceed(frame, member))) return explainElection(frame, candidates);
-  const loser = members.find(
-    ({ refusals, role, changedAt }) =>
-      refusals.some((each) => each.at >= at) || (role === 'follower' && changedAt > at && fault === 'timeout'),
-  );
-  if (loser === undefined) return explainElection(frame, candidates);
-  const refused = mainVoteRejection(frame, loser);
-  const activity = { type: 'notElected', candidate: loser.name, refusal: isWithheld ? undefined : refused?.type } as const;
-  // Without that reason the sentence says that the leader is the same as before.
-  const hasNewLeader = frame.members.some(({ role, changedAt }) => role === 'leader' && changedAt > at);
-  if (hasNewLeader && activity.refusal !== 'newerLog') return undefined;
-  return { activity, why: refused && { type: 'refused', refused } };
-}
-
-/** A campaign that may depose a working leader. */
-export function explainViableCampaign(frame: Frame, leader: MemberFrame): Finding | undefined {
-  const candidates = frame.members.filter((member) => isCampaigning(frame, member) && reachesQuorum(frame, member));
-  const viable = candidates.filter(
-    (member) => member.changedAt > leader.changedAt && member.role === 'candidate' && canSucceed(frame, member),
-  );
-  return viable.length === 0 || stepsDown(modelOf(frame), leader) === 'no' ? undefined : explainElection(frame, viable);
-}
-
 /** Describes the election from the front runner's point of view; undefined if there is no candidate and no split vote. */
 export function explainElection(frame: Frame, members = frame.members): ElectionFinding | undefined {
-  const candidates = members.filter((member) => isCampaigning(frame, member));
+  const candidates = members.filter((member) => isCampaigning(frame, member) && !hasFailedEarlier(frame, member));
   const topCandidate = frontRunner(frame, candidates);
   const split = explainSplit(frame);
   if (split !== undefined || topCandidate === undefined) return split;
@@ -105,5 +78,5 @@ function explainLostVotes(frame: Frame, candidate: MemberFrame): Rationale | und
 export function explainStepDown(frame: Frame, leader: MemberFrame): Rationale | undefined {
   const isRecent = (at = 0) => at > leader.changedAt && !hasPassed(frame, at + frame.timing.heartbeat);
   const old = frame.members.find((member) => isRecent(member.deposedAt) && member.term === leader.term && isActive(frame, member));
-  return old && { type: 'sawLaterTerm', old: old.name };
+  return old && { type: 'sawLaterTerm', old: old.name, term: leader.term };
 }

@@ -1,14 +1,16 @@
-/** Explains one change of the list at the playhead: its sentence, and its reason. A change that no longer holds has no explanation. */
-import { alarmAt } from '../frame/alarms.ts';
+/**
+ * Gives the headline's two lines for one change. An event is explained only by what the fold has recorded with it, so both lines stay
+ * true. For a change that begins a condition, both lines are read from the frame, and there are none once the condition is over.
+ */
+import { unreachable } from '../../base/index.ts';
 import type { Change } from '../frame/changeTypes.ts';
-import type { MemberFrame } from '../frame/frame.ts';
-import { lostWriteOf } from '../selectors/lostWrite.ts';
+import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { explainAction } from './actions.ts';
 import { activityOf } from './changeRows.ts';
 import { explainCommand, explainFirstEntry } from './clientRequests.ts';
-import { explainElection, explainStepDown, explainViableCampaign } from './election.ts';
+import { explainAlarm, explainLateWatches, explainShortage, mainCondition } from './conditions.ts';
+import { explainStepDown } from './election.ts';
 import type { Finding, Rationale } from './explanation.ts';
-import { serviceOf } from './faults.ts';
 import { explainBlocked } from './machines.ts';
 import {
   explainAbsent,
@@ -23,143 +25,123 @@ import {
 import { explainLock, explainResult, explainWatch } from './results.ts';
 import type { Situation } from './situation.ts';
 
+const NO_REASON: Rationale = { type: 'none' };
+
 export function explainChange(change: Change, situation: Situation): Finding | undefined {
   const { frame, leader, leadership, isWithheld } = situation;
   if (change.type === 'action')
     return change.call === undefined ? explainAction(change, situation) : explainCommand(change.call, situation);
-  const stated = (why?: Rationale): Finding | undefined => {
-    const activity = activityOf(frame, change);
-    return activity && { activity, why };
-  };
+  const activity = activityOf(frame, change);
+  const event = (why: Rationale = NO_REASON): Finding => ({ activity, why });
   const named = 'members' in change ? frame.members.filter(({ name }) => change.members.includes(name)) : [];
   switch (change.type) {
-    case 'committedLoss': {
-      const write = lostWriteOf(frame);
-      return write && { activity: { type: 'lostWrite', write }, why: { type: 'lostWrite', write } };
-    }
-    case 'writeLost':
-      return stated({ type: 'superseded', index: change.index, term: change.term });
-    case 'replaces':
-      return { ...stated(gaveUp(named[0])), ...(isWithheld && { activity: { ...change, write: undefined } }) };
-    case 'majorityLost': {
-      const { shortage } = frame.clusterFacts;
-      return shortage && { activity: { type: 'majorityLost', ...shortage }, service: serviceOf(situation), why: leadership.why };
-    }
-    case 'majorityBack':
-      // A leader that was elected since then implies it.
-      return frame.clusterFacts.shortage || (leader?.changedAt ?? 0) > change.at ? undefined : stated();
-    case 'alarm': {
-      const alarm = leader && alarmAt(frame, leader);
-      return alarm === change.alarm ? stated(alarm && { type: 'alarm', alarm }) : undefined;
-    }
+    // These changes are events.
     case 'result':
-      return explainCommand(change.call, situation) ?? explainResult(change.ended, situation);
+      return activity && explainResult(change, activity, situation);
+    case 'committedLoss':
+      return event(activity?.type === 'lostWrite' ? activity : undefined);
+    case 'writeLost':
+      return event({ type: 'superseded', index: change.index, term: change.term });
+    case 'writeDiscarded':
+    case 'replaces':
+      return event({ type: 'gaveUp', index: change.index, term: change.term });
     case 'tookEffect':
-      return stated({ type: 'timeoutIsNoFailure' });
-    case 'watching':
-      return explainWatch(frame, ({ id }) => id === change.call);
+      return event({ type: 'timeoutIsNoFailure' });
+    case 'steppedDown':
+      return isStuck(situation) ? undefined : event(stepDownReason(change));
+    case 'notElected':
+      return {
+        activity: isWithheld ? { ...change, cause: undefined } : activity,
+        why: change.refused ? { type: 'refused', refused: change.refused } : NO_REASON,
+      };
+    case 'transfer':
+      return event(leader ? explainTransfer(frame, leader) : leadership.why);
+    case 'caughtUp':
+      // A distant member catches up all the time, which is no news in an undisturbed cluster.
+      return frame.lastFault && event({ type: 'resent', isSnapshot: change.entries === undefined });
+    case 'watchEvents':
+      return event(change.isLate ? { type: 'lateEvents' } : undefined);
+    case 'watchBroken':
+      return event({ type: 'watchObstacle', member: change.member, cause: 'disconnected' });
+    case 'watchResumed':
+      return event({ type: 'watchResumes' });
+    case 'leasesRestarted':
+      return event({ type: 'leasesRestarted' });
+    case 'leaseExpired':
+      return event({ type: 'revoked', lease: change.lease, index: change.index });
+    case 'membership':
+      return leader && (explainRemovedLeader(leader) ?? event());
+    case 'newCluster':
+    case 'autoCompacted':
+    case 'exited':
+    case 'threw':
+    case 'dropped':
+    case 'storedOn':
+    case 'campaigned':
+    case 'splitVote':
+    case 'oldLog':
+      return event();
+
+    // These changes begin a condition.
+    case 'majorityLost':
+      return explainShortage(frame);
+    case 'majorityBack':
+      return isStuck(situation) ? undefined : { activity };
+    case 'elected': {
+      if (change.isFirst || change.leader !== leader?.name || change.term !== leader.term) return mainCondition(situation);
+      const votes = { type: 'wonVotes', leader: change.leader, voters: change.voters, members: change.electorate } as const;
+      return { activity, why: explainFirstEntry(frame, leader) ?? explainStepDown(frame, leader) ?? votes };
+    }
+    case 'alarm':
+      return change.alarm === undefined ? event() : explainAlarm(situation);
     case 'waits':
       return explainCommand(change.call, situation);
-    case 'lock':
-      return change.isNext && stated() === undefined ? undefined : explainLock(frame, ({ key }) => key === change.contender.key);
+    case 'watching':
+      return explainWatch(frame, ({ id }) => id === change.call);
     case 'watchMissed':
-    case 'watchBroken':
-      return frame.calls.some(
-        ({ client, state, watch }) => client === change.client && state === 'open' && (watch?.isBehind || watch?.isBroken),
-      )
-        ? stated({
-            type: 'watchObstacle',
-            member: change.member,
-            cause: change.type === 'watchMissed' ? change.cause : 'disconnected',
-          })
-        : undefined;
-    case 'watchEvents':
-      return stated(change.isLate ? { type: 'lateEvents' } : undefined);
-    case 'watchResumed':
-      return frame.calls.some(({ client, state, watch }) => client === change.client && state === 'open' && watch)
-        ? stated({ type: 'watchResumes' })
-        : undefined;
-    case 'leasesRestarted':
-      return change.leader === leader?.name ? stated({ type: 'leasesRestarted' }) : undefined;
-    case 'leaseExpired':
-      return stated({ type: 'revoked', lease: change.lease, index: change.index });
-    case 'campaigned': {
-      const election = leader === undefined ? explainElection(frame) : explainViableCampaign(frame, leader);
-      return leader !== undefined || election?.activity?.type === 'noWinner' ? election : undefined;
+      return explainLateWatches(frame, change.client)[0];
+    case 'lock': {
+      // The command is in progress until its client hears of the change.
+      const session = frame.lockSessions?.findLast(({ key }) => key === change.contender.key);
+      return explainLock(frame, session) ?? explainCommand(session?.calls[0] ?? 0, situation);
     }
     case 'shuttingDown':
       return explainShutdown(frame);
-    case 'threw':
-      return stated({ type: 'operational' });
-    case 'newCluster':
-    case 'autoCompacted':
-    case 'storedOn':
-    case 'exited':
-    case 'dropped':
-      return stated();
-    // `withUnsafeSwitches` states a breach for as long as it lasts.
     case 'breach':
-      return undefined;
-    default:
-      // Without a working leader, the leadership says more than a change of one member does.
-      return leader && explainUnderLeader(change, situation, leader, named, stated);
-  }
-}
+      return undefined; // `withUnsafeSwitches` states a breach for as long as it lasts.
 
-function explainUnderLeader(
-  change: Change,
-  situation: Situation,
-  leader: MemberFrame,
-  named: readonly MemberFrame[],
-  stated: (why?: Rationale) => Finding | undefined,
-): Finding | undefined {
-  const { frame } = situation;
-  const isBack = ({ ordinal }: MemberFrame) => frame.clusterFacts.members[ordinal - 1]?.presence === 'present';
-  switch (change.type) {
-    case 'elected': {
-      if (change.isFirst || change.leader !== leader.name || change.term !== leader.term) return undefined;
-      const votes = { type: 'wonVotes', leader: leader.name, voters: change.voters, members: frame.config.voters.length } as const;
-      return stated(explainFirstEntry(frame, leader) ?? explainStepDown(frame, leader) ?? votes);
-    }
-    case 'steppedDown': {
-      const { member, cause } = change;
-      const { transfer } = frame.clusterFacts;
-      if (member === leader.name || (transfer?.from === member && transfer.term + 1 === leader.term)) return undefined;
-      return stated(
-        explainLogConflict(frame, leader)?.why ?? (cause === 'laterTerm' ? { type: 'sawLaterTerm', old: member } : undefined),
-      );
-    }
-    case 'oldLog':
-    case 'splitVote':
-      return stated();
-    case 'transfer':
-      return explainTransfer(frame, leader);
-    case 'membership':
-      return explainRemovedLeader(leader) ?? stated();
+    // These conditions of members give way to the lack of a working leader.
     case 'joint':
-      return explainJoint(frame);
+      return leader && explainJoint(frame);
     case 'stopped':
     case 'paused':
-      return explainAbsent(change.type, situation);
+      return leader ? explainAbsent(frame, change.type) : mainCondition(situation);
     case 'blocked':
-      return explainBlocked(situation);
+      return leader ? explainBlocked(frame) : mainCondition(situation);
     case 'cutOff':
-      return explainCutOff(situation, leader);
-    case 'starting':
-      return named.some(({ health, leader: own }) => health === 'up' && own !== leader.ordinal) ? stated() : undefined;
+      return leader ? explainCutOff(frame, leader) : mainCondition(situation);
     case 'fallsBehind':
-      return explainLag(frame, leader, named);
-    case 'follows': {
-      if (change.leader !== leader.name || !named.every(isBack)) return undefined;
-      return stated((explainLogConflict(frame, leader, named) ?? explainLag(frame, leader, named))?.why);
-    }
-    case 'caughtUp':
-      return named.every(isBack) ? stated({ type: 'resent', isSnapshot: change.entries === undefined }) : undefined;
+      return leader && explainLag(frame, leader, named);
+    case 'starting':
+      return leader && named.every((each) => each.health === 'up' && each.leader === 0) ? { activity } : undefined;
+    case 'follows':
+      if (change.leader !== leader?.name || !named.every((each) => follows(frame, each, leader))) return undefined;
+      return { activity, why: (explainLogConflict(frame, leader, named) ?? explainLag(frame, leader, named))?.why };
     default:
-      return undefined;
+      return unreachable(change);
   }
 }
 
-function gaveUp(member: MemberFrame | undefined): Rationale | undefined {
-  return member?.truncation && { type: 'gaveUp', member: member.name, term: member.term, index: member.truncation.index };
+/** No leader can be elected, which says more than how the last one ended. */
+function isStuck({ frame, leadership }: Situation): boolean {
+  return frame.clusterFacts.shortage !== undefined || leadership.leaderStatus.type === 'noElection';
+}
+
+function stepDownReason({ member, cause, term }: Change & { readonly type: 'steppedDown' }): Rationale {
+  if (cause === 'laterTerm') return { type: 'sawLaterTerm', old: member, term };
+  return { type: cause === 'removed' ? 'leaderRemoved' : 'checkQuorum' };
+}
+
+function follows({ clusterFacts }: Frame, member: MemberFrame, leader: MemberFrame): boolean {
+  return member.leader === leader.ordinal && clusterFacts.members[member.ordinal - 1]?.presence === 'present';
 }

@@ -12,48 +12,12 @@ import type { CommandResult } from '../frame/commandResult.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { LockStatus } from '../frame/lockTypes.ts';
 import type { SafetyBreach } from '../frame/logTypes.ts';
+import type { VoteRejection } from '../frame/missingVotes.ts';
 import type { SnapshotNeed } from '../selectors/catchUp.ts';
 import type { VoteLosses } from '../selectors/election.ts';
 import type { LostWrite } from '../selectors/lostWrite.ts';
 
-/** Why a voter did not vote for a candidate. `ago`: virtual µs before the request arrived. */
-export type VoteRejection =
-  | {
-      /** The voter's last entry is newer than the candidate's, by term and index. `comparedLogs`: a switch has changed that test. */
-      readonly type: 'newerLog' | 'comparedLogs';
-      readonly voter: string;
-      readonly term: number;
-      readonly index: number;
-      readonly candidate: string;
-      readonly candidateTerm: number;
-      readonly candidateIndex: number;
-    }
-  | {
-      /** `hasVote`: with a switch, the vote may be from an earlier term. */
-      readonly type: 'voted' | 'hasVote';
-      readonly voter: string;
-      readonly term: number;
-      readonly vote: string;
-      readonly candidate: string;
-    }
-  | {
-      readonly type: 'laterTerm';
-      readonly voter: string;
-      readonly term: number;
-      readonly candidate: string;
-      readonly asked: number;
-    }
-  | { readonly type: 'leads'; readonly voter: string; readonly candidate: string }
-  | {
-      readonly type: 'hearsLeader';
-      readonly voters: readonly string[];
-      readonly leader: string;
-      readonly candidate: string;
-      readonly ago: number;
-      /** `ago` exceeds the election timeout, because they were blocked in fsync, or missed ticks for another reason. */
-      readonly overdue: 'fsync' | 'ticks' | undefined;
-      readonly isAnswered: boolean;
-    };
+export type { VoteRejection };
 
 /** Who leads. It is the large line where there is no activity. */
 export type LeaderStatus =
@@ -102,12 +66,10 @@ export type ClusterActivity =
   | { readonly type: 'campaigns'; readonly candidates: readonly string[] }
   /** The votes of that term are cast, and no candidate has a majority. */
   | { readonly type: 'noWinner'; readonly term: number }
-  | { readonly type: 'notElected'; readonly candidate: string; readonly refusal: VoteRejection['type'] | undefined }
-  | { readonly type: 'catchesUp'; readonly member: string; readonly claims: readonly Claim[] }
-  /** The acknowledged writes have survived an election, or the lease timers are stopped without a majority. */
-  | { readonly type: 'writesKept' | 'leasesStopped' }
-  | { readonly type: 'transferPending' }
-  | { readonly type: 'transferFailed'; readonly leader: string }
+  /** These members have entries that differ from the leader's. */
+  | { readonly type: 'conflicts'; readonly members: readonly string[] }
+  | { readonly type: 'watchBehind'; readonly client: number; readonly count: number }
+  | { readonly type: 'transferFailed'; readonly call: number; readonly leader: string }
   /** The leader has applied its own removal, and has not exited yet. */
   | { readonly type: 'leaderRemoved' }
   /** `delaysWrites`: the voters with healthy disks are no quorum. */
@@ -115,12 +77,6 @@ export type ClusterActivity =
   | { readonly type: 'clockRate'; readonly member: string; readonly isFast: boolean }
   /** `error`: how far the wall clock is ahead; negative if it is behind. */
   | { readonly type: 'wallClock'; readonly member: string; readonly error: number };
-
-/** The end of a large line about a fault: whether writes still succeed. `others`: at all of this many voters that it does not name. */
-export interface ServiceStatus extends WithClaims {
-  readonly works: boolean;
-  readonly others?: number;
-}
 
 /** The small line, which gives the mechanism. */
 export type Rationale =
@@ -188,9 +144,9 @@ export type Rationale =
     }
   | { readonly type: 'refused'; readonly refused: VoteRejection }
   | { readonly type: 'votesLost'; readonly losses: VoteLosses }
-  | { readonly type: 'sawLaterTerm'; readonly old: string }
-  /** The leader of `term` has overwritten the member's entries from `index` on. */
-  | { readonly type: 'gaveUp'; readonly member: string; readonly term: number; readonly index: number }
+  | { readonly type: 'sawLaterTerm'; readonly old: string; readonly term: number }
+  /** The leader of `term` has overwritten entries from `index` on. */
+  | { readonly type: 'gaveUp'; readonly term: number; readonly index: number }
   /** `isOver`: no candidate can win any more. `next`: the member whose timer will start the next term, if known. */
   | {
       readonly type: 'splitVotes';
@@ -243,7 +199,9 @@ export type Rationale =
   | { readonly type: 'result'; readonly result: CommandResult; readonly request: RequestState | undefined }
   | { readonly type: 'lostWrite'; readonly write: LostWrite }
   /** General rules, which explain a change of the same subject. */
-  | { readonly type: 'leasesRestarted' | 'lateEvents' | 'watchResumes' | 'watchNeedsLeader' | 'timeoutIsNoFailure' }
+  | { readonly type: 'leasesRestarted' | 'lateEvents' | 'watchResumes' | 'watchNeedsLeader' | 'timeoutIsNoFailure' | 'checkQuorum' }
+  /** This is no reason, but another condition that the page would not state otherwise. */
+  | { readonly type: 'condition'; readonly condition: ClusterActivity }
   | { readonly type: 'watchObstacle'; readonly member: string; readonly cause: WatchObstacle }
   /** The entry has revoked an expired lease. */
   | { readonly type: 'revoked'; readonly lease: string; readonly index: number }
@@ -262,8 +220,14 @@ export type Rationale =
     }
   /** A request's entry was appended by an earlier leader, and is missing from the current leader's log. */
   | { readonly type: 'neverCommitted'; readonly leader: string; readonly index: number; readonly term: number }
-  | { readonly type: 'lags'; readonly leader: string; readonly member: string; readonly matchIndex: number; readonly last: number }
-  | ({ readonly type: 'snapshot' } & SnapshotNeed)
+  | ({
+      readonly type: 'lags';
+      readonly leader: string;
+      readonly member: string;
+      readonly matchIndex: number;
+      readonly last: number;
+    } & WithClaims)
+  | ({ readonly type: 'snapshot' } & SnapshotNeed & WithClaims)
   | { readonly type: 'transfer'; readonly leader: string; readonly to: string; readonly term: number }
   | { readonly type: 'transferTimeout' }
   | { readonly type: 'leaderRemoved' }
@@ -286,18 +250,15 @@ export type Rationale =
   | { readonly type: 'shuttingDown'; readonly member: string; readonly isLeader: boolean }
   | { readonly type: 'operational' | 'none' };
 
-/** The explanation of one change. Without an activity, the sentence says who leads. */
+/** The data of the two lines. Without an activity, the large line says who leads. Without a reason, the small line gives the state of the quorum. */
 export interface Finding {
   readonly activity?: ClusterActivity | undefined;
-  readonly service?: ServiceStatus | undefined;
-  /** The user's latest action might have deposed the leader, and has not. */
-  readonly stillLeads?: boolean;
   readonly why?: Rationale | undefined;
 }
 
 export interface Explanation extends Finding {
   readonly leaderStatus: LeaderStatus;
   readonly why: Rationale;
-  /** The second change of the large line, if it fits. Its reason then takes the place of the first's. `isEarlier`: it is read first. */
-  readonly second?: (Pick<Finding, 'activity' | 'why'> & { readonly isEarlier: boolean; readonly isMinor: boolean }) | undefined;
+  /** The activity is about a request of this client, which the sentence must name. */
+  readonly owner?: number | undefined;
 }

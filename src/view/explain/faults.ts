@@ -3,8 +3,6 @@ import {
   type Answer,
   canAnyCommit,
   canCommit,
-  claimNoCommit,
-  claimSuccess,
   commitsEntry,
   isActive,
   isAvailable,
@@ -16,9 +14,8 @@ import {
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { isInFaultySync, syncTimeOf } from '../frame/machineSelectors.ts';
-import { canDecide, isPresent } from '../frame/membership.ts';
-import type { Rationale, ServiceStatus } from './explanation.ts';
-import type { Situation } from './situation.ts';
+import { canDecide } from '../frame/membership.ts';
+import type { Rationale } from './explanation.ts';
 
 /** Those in the way of `question` come first. Undefined if there is none. */
 export function explainActiveFaults(frame: Frame, question: (model: Model) => Answer = isAvailable): Rationale | undefined {
@@ -61,16 +58,4 @@ export function explainCommitDelay(frame: Frame, leader: MemberFrame, index?: nu
     frame,
     (model) => (index === undefined ? canCommit(model, leader) : commitsEntry(model, leader, index)) !== 'no',
   );
-}
-
-/** Whether writes succeed at all voters but the `named` ones, or at some member, or at none. Undefined if that is uncertain. */
-export function serviceOf({ frame, isWithheld }: Situation, named: readonly MemberFrame[] = []): ServiceStatus | undefined {
-  if (isWithheld) return undefined;
-  const model = modelOf(frame);
-  const others = named.length === 0 ? [] : frame.members.filter((member) => isPresent(member) && !named.includes(member));
-  const each = others.flatMap((member) => claimSuccess(model, member, 'write'));
-  if (others.length > 1 && each.length === others.length) return { works: true, others: others.length, claims: each };
-  const some = claimSuccess(model, undefined, 'write');
-  const claims = some.length > 0 ? some : claimNoCommit(model, frame.members);
-  return claims.length === 0 ? undefined : { works: some.length > 0, claims };
 }

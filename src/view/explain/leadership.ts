@@ -23,13 +23,14 @@ import {
 import { memoize } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { timingOf } from '../frame/machineSelectors.ts';
+import { hasFailedEarlier } from '../selectors/election.ts';
 import { oldClusterLeader } from '../selectors/safetyBreach.ts';
+import { mainVoteRejection } from '../selectors/voteRejections.ts';
 import { explainElection, explainUnelectable } from './election.ts';
 import type { Explanation, LeaderStatus, Rationale } from './explanation.ts';
 import { explainCommitDelay, explainObstacle, explainSyncingVoters } from './faults.ts';
 import { timeSinceQuorumContact } from './quorumContact.ts';
 import type { Situation } from './situation.ts';
-import { mainVoteRejection } from './voteRejections.ts';
 
 /** After this share of an election timeout without hearing a majority, a leader is about to step down. Thesis §6.2. */
 const STEP_DOWN_WARNING = 0.7;
@@ -82,7 +83,9 @@ function explainNoLeader(frame: Frame): Explanation {
 
 /** Describes an election that neither links nor logs rule out. */
 function explainVacancy(frame: Frame): Rationale {
-  const rejected = frame.members.find((member) => isActive(frame, member) && member.refusals.some(({ isAnswered }) => isAnswered));
+  const rejected = frame.members.find(
+    (member) => isActive(frame, member) && !hasFailedEarlier(frame, member) && member.refusals.some(({ isAnswered }) => isAnswered),
+  );
   const refused = rejected && mainVoteRejection(frame, rejected);
   const first = firstTimer(frame);
   const isStuck = canAnyCommit(modelOf(frame)) === 'no';
@@ -133,7 +136,7 @@ function explainCutOffLeader(frame: Frame, leader: MemberFrame): Explanation {
   const { name, term } = leader;
   const claims = claimNoCommit(modelOf(frame), [leader]);
   const leaderStatus: LeaderStatus = { type: 'cutOffLeader', leader: name, term, claims };
-  const election = explainElection(frame);
+  const election = frame.clusterFacts.shortage ? undefined : explainElection(frame);
   if (election !== undefined) return { leaderStatus, why: election.why };
   const sinceQuorumContact = timeSinceQuorumContact(frame, leader);
   const shortage = memberShortageOf(frame, leader);

@@ -6,7 +6,7 @@ import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { clockRateOf, isInFaultySync, syncTimeOf, timingOf, wallClockErrorOf } from '../frame/machineSelectors.ts';
 import { canDecide, votersOf } from '../frame/membership.ts';
 import type { Finding, Rationale } from './explanation.ts';
-import { serviceOf, waitsForSync } from './faults.ts';
+import { waitsForSync } from './faults.ts';
 import type { Situation } from './situation.ts';
 
 const ordinalOf = ({ ordinal }: MemberFrame): number => ordinal;
@@ -29,12 +29,11 @@ function diskReason({ name, durableIndex, log }: MemberFrame, syncTime: number):
   return { type: 'disk', member: name, syncTime, isIdle: durableIndex >= log.end - 1 };
 }
 
-export function explainBlocked(situation: Situation): Finding | undefined {
-  const { frame } = situation;
+export function explainBlocked(frame: Frame): Finding | undefined {
   const blocked = absentMembers(frame, 'blocked');
   if (blocked.length === 0) return undefined;
   const activity = { type: 'blocked', members: blocked.map(({ name }) => name) } as const;
-  return { activity, service: serviceOf(situation, blocked), why: waitsForSync(frame, blocked) };
+  return { activity, why: waitsForSync(frame, blocked) };
 }
 
 /** A running member's disk or clock, if it has that fault and blocks nothing at the moment. */
@@ -46,12 +45,12 @@ export function explainMachine(situation: Situation, member: MemberFrame, fault:
   if (fault.startsWith('disk') && syncTime !== undefined) return explainDisk(situation, member, syncTime);
   if (fault === 'clockJump') {
     const activity = { type: 'wallClock', member: name, error: wallClockErrorOf(frame, ordinal) } as const;
-    return { activity, service: serviceOf(situation), why: { type: 'wallClock' } };
+    return { activity, why: { type: 'wallClock' } };
   }
   if (fault !== 'clockRate') return undefined;
   const isFast = clockRateOf(frame, ordinal) > 1;
   const why = { type: 'clockRate', member: name, isFast, isLeader: member === leader, ...timingOf(frame, ordinal) } as const;
-  return { activity: { type: 'clockRate', member: name, isFast }, service: serviceOf(situation), why };
+  return { activity: { type: 'clockRate', member: name, isFast }, why };
 }
 
 function explainDisk(situation: Situation, member: MemberFrame, syncTime: number): Finding {
@@ -61,5 +60,5 @@ function explainDisk(situation: Situation, member: MemberFrame, syncTime: number
   const isNeeded = !canDecide(frame, healthy.map(ordinalOf));
   const delaysWrites = isNeeded && !isStalled && !situation.isWithheld && frame.unsafe.length === 0;
   const activity = { type: 'disk', member: member.name, isStalled, delaysWrites } as const;
-  return { activity, service: delaysWrites ? undefined : serviceOf(situation), why: diskReason(member, syncTime) };
+  return { activity, why: diskReason(member, syncTime) };
 }

@@ -22,11 +22,9 @@ import { logEnd, logTerm, matchingIndex } from '../frame/lookup.ts';
 import { isPresent, membershipStatusOf, quorumHalves, transferOf, votersOf } from '../frame/membership.ts';
 import { isSnapshotArriving, laggingMembers, snapshotNeedOf } from '../selectors/catchUp.ts';
 import { fateOf } from '../selectors/entryFate.ts';
-import { explainElection, explainViableCampaign } from './election.ts';
+import { explainElection } from './election.ts';
 import type { Finding, Rationale } from './explanation.ts';
-import { explainActiveFaults, explainObstacle, serviceOf } from './faults.ts';
-import { explainTolerance } from './faultTolerance.ts';
-import type { Situation } from './situation.ts';
+import { explainActiveFaults, explainObstacle } from './faults.ts';
 
 /** Reachable members have entries that conflict with the leader's, each from its own index on. Raft §5.3. */
 export function explainLogConflict(frame: Frame, leader: MemberFrame, members = frame.members): Finding | undefined {
@@ -42,26 +40,21 @@ export function explainLogConflict(frame: Frame, leader: MemberFrame, members = 
   }));
   const claims = claimOverwrites(modelOf(frame), leader, found);
   return {
-    activity: { type: 'replaces', members: found.map(({ member }) => member.name), isCertain: claims.length > 0 },
+    activity: { type: 'conflicts', members: found.map(({ member }) => member.name) },
     why: { type: 'overwrites', leader: leader.name, conflicts, claims },
   };
 }
 
-/** A leadership transfer: while its MsgTimeoutNow is in flight to a member that can act on it, and while the leader waits. Thesis §3.10. */
-export function explainTransfer(frame: Frame, leader: MemberFrame): Finding | undefined {
+/** Explains a leadership transfer while its MsgTimeoutNow is in flight, and while the leader waits for its target. Thesis §3.10. */
+export function explainTransfer(frame: Frame, leader: MemberFrame): Rationale | undefined {
   const transfer = transferOf(frame);
   const target = transfer?.from === leader.ordinal ? frame.members[transfer.to - 1] : undefined;
-  if (target === undefined || !isActive(frame, target)) return explainPendingTransfer(frame, leader);
-  const to = target.name;
+  if (target === undefined || !isActive(frame, target)) {
+    if (statusOf(modelOf(frame), leader)?.isTransferring !== true) return undefined;
+    return explainElection(frame)?.why ?? explainActiveFaults(frame) ?? { type: 'transferTimeout' };
+  }
   const obstacle = explainObstacle(frame, (model) => carries(model, 'MsgTimeoutNow', leader.ordinal, target.ordinal) !== 'no');
-  return { activity: { type: 'transfer', to }, why: obstacle ?? { type: 'transfer', leader: leader.name, to, term: leader.term } };
-}
-
-function explainPendingTransfer(frame: Frame, leader: MemberFrame): Finding | undefined {
-  if (statusOf(modelOf(frame), leader)?.isTransferring !== true) return undefined;
-  const campaign = explainViableCampaign(frame, leader)?.why;
-  const why: Rationale = campaign ?? explainActiveFaults(frame) ?? { type: 'transferTimeout' };
-  return { activity: { type: 'transferPending' }, why };
+  return obstacle ?? { type: 'transfer', leader: leader.name, to: target.name, term: leader.term };
 }
 
 export function explainRemovedLeader(leader: MemberFrame): Finding | undefined {
@@ -93,22 +86,20 @@ function membersWhere(frame: Frame, test: (member: MemberFrame) => boolean): rea
   return frame.members.filter((member) => isPresent(member) && membershipStatusOf(member) !== 'removed' && test(member));
 }
 
-export function explainAbsent(type: 'stopped' | 'paused', situation: Situation): Finding | undefined {
-  const members = membersWhere(situation.frame, (member) => absenceOf(situation.frame, member) === type);
+export function explainAbsent(frame: Frame, type: 'stopped' | 'paused'): Finding | undefined {
+  const members = membersWhere(frame, (member) => absenceOf(frame, member) === type);
   if (members.length === 0) return undefined;
-  return { activity: { type, members: namesOf(members) }, service: serviceOf(situation, members) };
+  return { activity: { type, members: namesOf(members) } };
 }
 
 /** The members without a link to the leader, whose campaign is the reason. */
-export function explainCutOff(situation: Situation, leader: MemberFrame): Finding | undefined {
-  const { frame } = situation;
+export function explainCutOff(frame: Frame, leader: MemberFrame): Finding | undefined {
   const members = membersWhere(frame, (member) => isActive(frame, member) && !reaches(frame, leader, member));
   if (members.length === 0) return undefined;
   const unheard = members.filter((member) => !hears(frame, leader, member));
   const named = unheard.length > 0 ? unheard : members;
   return {
     activity: { type: 'cutOff', members: namesOf(named), lost: unheard.length > 0 ? 'to' : 'from' },
-    service: serviceOf(situation, named),
     why: explainElection(frame, named)?.why,
   };
 }
@@ -116,23 +107,23 @@ export function explainCutOff(situation: Situation, leader: MemberFrame): Findin
 /** Of the reachable members that lack committed entries, describes the one that is furthest behind. */
 export function explainLag(frame: Frame, leader: MemberFrame, members = frame.members): Finding | undefined {
   const lagging = laggingMembers(frame, leader).find((member) => members.includes(member));
-  if (lagging === undefined) return undefined;
+  if (lagging === undefined) {
+    // A member can have every entry, and still be late in applying them.
+    const late = members.filter((member) => frame.oldData.includes(member.ordinal) && reaches(frame, leader, member));
+    return late.length === 0
+      ? undefined
+      : { activity: { type: 'fallsBehind', members: namesOf(late) }, why: explainActiveFaults(frame) };
+  }
   const snapshot = snapshotNeedOf(frame, leader, lagging);
   const claims = claimCatchUp(modelOf(frame), leader, lagging);
-  const names = { leader: leader.name, member: lagging.name };
+  const names = { leader: leader.name, member: lagging.name, claims };
   const why: Rationale = snapshot
-    ? { type: 'snapshot', ...snapshot }
+    ? { type: 'snapshot', ...snapshot, claims }
     : { type: 'lags', ...names, matchIndex: matchingIndex(frame, lagging, leader), last: logEnd(leader.log) };
-  if (claims.length === 0) {
-    const obstacle = explainObstacle(frame, (model) => delivers(model, snapshot ? 'MsgSnap' : 'MsgApp', leader, lagging) !== 'no');
-    return {
-      activity: { type: 'fallsBehind', members: [lagging.name] },
-      why: isSnapshotArriving(frame, leader, lagging)
-        ? why
-        : (obstacle ?? explainActiveFaults(frame, (model) => catchesUp(model, leader, lagging)) ?? explainTolerance(frame, leader)),
-    };
-  }
-  return { activity: { type: 'catchesUp', member: lagging.name, claims }, why };
+  const activity = { type: 'fallsBehind', members: [lagging.name] } as const;
+  if (claims.length > 0 || isSnapshotArriving(frame, leader, lagging)) return { activity, why: why };
+  const obstacle = explainObstacle(frame, (model) => delivers(model, snapshot ? 'MsgSnap' : 'MsgApp', leader, lagging) !== 'no');
+  return { activity, why: obstacle ?? explainActiveFaults(frame, (model) => catchesUp(model, leader, lagging)) };
 }
 
 /** The first index at which a member that the leader reaches has a conflicting entry; undefined if there is none. */

@@ -1,44 +1,52 @@
-/** Now, the last row of the list of changes: the cluster's state at the playhead. */
+/** Now stands below the list of changes, and states the conditions that hold at the playhead. */
+import { isWorkloadCall } from '../../sim/index.ts';
 import { claimTolerance, modelOf, toleranceOf, type WithClaims } from '../availability/index.ts';
 import { type Alarm, alarmAt } from '../frame/alarms.ts';
 import type { VoterShortage } from '../frame/changeTypes.ts';
 import type { Frame } from '../frame/frame.ts';
 import { lockStatusOf } from '../selectors/lockStatus.ts';
 import { lostWriteOf } from '../selectors/lostWrite.ts';
-import type { LeaderStatus } from './explanation.ts';
+import { ownerOf } from './changeRows.ts';
+import { explainCommand } from './clientRequests.ts';
+import { explainLateWatches } from './conditions.ts';
+import type { ClusterActivity, LeaderStatus } from './explanation.ts';
 import { situationOf } from './leadership.ts';
+import type { Situation } from './situation.ts';
 import { withUnsafeSwitches } from './unsafeRuns.ts';
 
 export interface Now {
   readonly leaderStatus: LeaderStatus;
-  /** It has led since before the user's latest action. */
+  /** The leader has led since before the latest fault or repair. */
   readonly stillLeads: boolean;
   readonly shortage: VoterShortage | undefined;
-  /** How many members may fail; `isMore`: besides the faults in force. Undefined if that is uncertain. */
+  /** This many members may fail, with `isMore` besides those that have failed. It is undefined if the number is uncertain. */
   readonly tolerance: (WithClaims & { readonly count: number; readonly isMore: boolean }) | undefined;
   readonly oldData: readonly string[];
-  /** Of the committed writes, after a loss of the leader or the majority. Undefined if that is not known, or not in question. */
+  /** These are the latest request that waits, and the first watch that is behind. The stage has a card for each of the others. */
+  readonly clients: readonly { readonly activity: ClusterActivity; readonly owner: number | undefined }[];
+  /** The fate of the acknowledged writes is stated only if there are some, and a lost leader has put it in question. */
   readonly writes: 'kept' | 'lost' | undefined;
   /** There are leases, and no leader to count them down. */
   readonly areLeasesStopped: boolean;
-  /** Of the latest `lock` command that goes on. */
+  /** This client holds the lock that the latest running `lock` command names. */
   readonly lock: { readonly name: string; readonly client: number } | undefined;
   readonly alarm: Alarm | undefined;
 }
 
-/** @param exampleCalls the number of initial calls that the page made itself */
-export function nowOf(frame: Frame, exampleCalls = 0): Now {
-  const { leader, leadership } = situationOf(frame, false);
+export function nowOf(frame: Frame): Now {
+  const situation = situationOf(frame, false);
+  const { leader, leadership } = situation;
   const { leaderStatus } = withUnsafeSwitches(frame, leadership);
-  const { changeList, config, leadershipChangedAt = -1 } = frame;
-  const action = changeList.findLast(
-    (change) => change.type === 'action' && (change.call ?? Number.POSITIVE_INFINITY) > exampleCalls,
-  );
+  const { config, lastFault, leadershipChangedAt = -1 } = frame;
   const tolerance = leaderStatus.type === 'leads' ? toleranceOf(modelOf(frame)) : undefined;
-  const isInQuestion = frame.highestCommitIndex > 0 && (leader === undefined || leadershipChangedAt >= (action?.at ?? 0));
+  const isSafe = frame.unsafe.length === 0 && frame.newCluster === undefined && !frame.losses?.length;
+  const writtenAt = lastWriteAt(frame);
+  const isInQuestion =
+    writtenAt !== undefined && (leader === undefined || leadershipChangedAt > Math.max(writtenAt, (lastFault?.at ?? 0) - 1));
+  const clients = [waitingCommand(situation), explainLateWatches(frame)[0]?.activity];
   return {
     leaderStatus,
-    stillLeads: leader !== undefined && action !== undefined && leader.changedAt < action.at,
+    stillLeads: leader !== undefined && lastFault !== undefined && leader.changedAt < lastFault.at,
     shortage: frame.clusterFacts.shortage,
     tolerance: tolerance?.isServing
       ? {
@@ -48,21 +56,24 @@ export function nowOf(frame: Frame, exampleCalls = 0): Now {
         }
       : undefined,
     oldData: frame.oldData.map((ordinal) => `n${ordinal}`),
-    writes:
-      lostWriteOf(frame) !== undefined ? 'lost' : isInQuestion && keepsWrites(frame) && frame.lastLedTerm > 0 ? 'kept' : undefined,
-    areLeasesStopped: areLeasesStopped(frame),
+    clients: clients.flatMap((activity) => (activity ? { activity, owner: ownerOf(frame, activity) } : [])),
+    writes: lostWriteOf(frame) !== undefined ? 'lost' : isInQuestion && isSafe ? 'kept' : undefined,
+    areLeasesStopped: frame.leases.length > 0 && isSafe && frame.members.every(({ role }) => role !== 'leader'),
     lock: heldLock(frame),
     alarm: leader && alarmAt(frame, leader),
   };
 }
 
-/** Whether Raft's guarantees have held, so that no committed entry is lost. */
-export function keepsWrites({ unsafe, newCluster, losses }: Frame): boolean {
-  return unsafe.length === 0 && newCluster === undefined && !losses?.length;
+function lastWriteAt({ callIndex, time }: Frame): number | undefined {
+  return callIndex.commands.findLast(({ result }) => result.at <= time && (result.type === 'put' || result.type === 'delete'))
+    ?.result.at;
 }
 
-export function areLeasesStopped(frame: Frame): boolean {
-  return frame.leases.length > 0 && keepsWrites(frame) && frame.members.every(({ role }) => role !== 'leader');
+function waitingCommand(situation: Situation): ClusterActivity | undefined {
+  return situation.frame.calls
+    .filter(({ id, state }) => state === 'open' && !isWorkloadCall(id))
+    .map(({ id }) => explainCommand(id, situation)?.activity)
+    .findLast((activity) => activity?.type === 'command' && activity.completes !== 'yes');
 }
 
 function heldLock(frame: Frame): Now['lock'] {

@@ -15,9 +15,6 @@ export function withUnsafeSwitches(frame: Frame, explanation: Explanation): Expl
   const breach = safetyBreachOf(frame);
   if (breach !== undefined && ('leaders' in breach || leaderStatus.type === 'leads' || leaderStatus.type === 'twoLeaders'))
     return { leaderStatus: { type: 'breach', breach }, why: { type: 'breach', breach } };
-  const secondReason = explanation.second?.why?.type;
-  if (secondReason !== undefined && frame.unsafe.some((each) => invalidReasons(each).includes(secondReason)))
-    return withUnsafeSwitches(frame, { ...explanation, second: explanation.second && { ...explanation.second, why: undefined } });
   const invalidating = frame.unsafe.filter((each) => invalidReasons(each).includes(why.type));
   const [leader] = activeLeaders(frame);
   if (leader !== undefined) {

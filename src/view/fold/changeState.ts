@@ -1,5 +1,6 @@
 /** The fold's state for the list of changes. The values in it are immutable, so keyframes and frames share them. */
 import { ordinalsUpTo, type StoreNote } from '../../sim/index.ts';
+import type { RequestState } from '../frame/callPhase.ts';
 import type { ActionChange, Change, ChangeData, ClusterFacts, LeaseTimer, WriteEntry } from '../frame/changeTypes.ts';
 
 export interface ChangeState {
@@ -29,6 +30,8 @@ export interface ChangeState {
   hasCopies: boolean;
   /** By id. */
   readonly leases: Map<string, LeaseTimer>;
+  /** The user has staged a campaign of the members with these ordinals, and it has no outcome yet. */
+  readonly staged: Map<number, 'pending' | 'begun'>;
   alarm: StoreNote['alarm'];
 }
 
@@ -46,6 +49,8 @@ export interface CommandCall {
   readonly name: string;
   /** Since when it may count as waiting; undefined if it waits by design, or was listed as waiting. */
   readonly awaitedSince: number | undefined;
+  /** The request waited here when it became late. */
+  readonly firstWait?: RequestState | undefined;
   readonly listsResult: 'always' | 'ifFailed' | 'never';
 }
 
@@ -77,6 +82,7 @@ export function createChangeState(members: number): ChangeState {
       members: voters.map(() => ({ presence: 'present', since: 0, arrival: 'back', leads: 0, campaigns: 0 })),
       shortage: undefined,
       hasHadLeader: false,
+      clients: [],
       voters,
       learners: [],
       isJoint: false,
@@ -95,6 +101,7 @@ export function createChangeState(members: number): ChangeState {
     writes: new Map(),
     hasCopies: false,
     leases: new Map(),
+    staged: new Map(),
     alarm: undefined,
   };
 }
@@ -102,5 +109,5 @@ export function createChangeState(members: number): ChangeState {
 export function cloneChangeState(state: ChangeState): ChangeState {
   const { replicas, calls, commands, writes, leases } = state;
   const maps = { calls: new Map(calls), commands: new Map(commands), writes: new Map(writes), leases: new Map(leases) };
-  return { ...state, replicas: replicas.slice(), ...maps };
+  return { ...state, replicas: replicas.slice(), staged: new Map(state.staged), ...maps };
 }

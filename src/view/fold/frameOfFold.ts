@@ -15,7 +15,6 @@ const NO_TABLES = {
   changesAt: NO_ENTRIES,
   entryOfCall: NO_ENTRIES,
   stores: [],
-  statuses: [],
   islands: [],
   leases: [],
   callIndex: createCallIndex(createHistories()),
@@ -43,6 +42,7 @@ export function frameOfFold(fold: Fold, time: number, context: FoldContext): Fra
     timing: context.timing,
     environment: context.environment,
     unsafe: context.unsafe,
+    statuses: context.statuses,
     internalWrites: fold.internalWrites,
   };
 }

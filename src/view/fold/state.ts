@@ -123,7 +123,7 @@ export interface Fold {
 }
 
 /** Data that the fold looks up besides the rows. */
-export interface FoldContext extends Pick<Frame, 'timing' | 'environment' | 'unsafe'> {
+export interface FoldContext extends Pick<Frame, 'timing' | 'environment' | 'unsafe' | 'statuses'> {
   readonly notes: AppliedNotes;
   readonly actions: Pick<ReadonlyMap<number, Action>, 'get'>;
   /** As `Histories.texts`. A generation that is missing reads the first. */

@@ -6,6 +6,7 @@ import type { KeyChanges } from './commandResult.ts';
 import type { ActionDescription } from './faultTypes.ts';
 import type { LockContender } from './lockContenders.ts';
 import type { CommittedLoss, NewCluster, SafetyBreach } from './logTypes.ts';
+import type { VoteRejection } from './missingVotes.ts';
 
 /** A user's action, or a fact that became different. Ids ascend along the list. */
 export type Change = { readonly id: number; readonly at: number; readonly history?: CommittedHistory } & ChangeData;
@@ -34,7 +35,14 @@ export interface ActionChange {
 /** The fold has no responses and no tables of keys, so these point at them. */
 export type ReferenceChange =
   /** A call of the command that began with `call` has ended. `isLost`: a write without an entry, which no member has any more. */
-  | { readonly type: 'result'; readonly call: number; readonly ended: number; readonly isLost: boolean }
+  | {
+      readonly type: 'result';
+      readonly call: number;
+      readonly ended: number;
+      readonly isLost: boolean;
+      /** A request that timed out had waited here. */
+      readonly state?: RequestState | undefined;
+    }
   /** A watch was created, or has replayed past events. */
   | { readonly type: 'watching'; readonly call: number; readonly client: number; readonly member: number }
   /** The entry at `index` has changed the queue of a lock or election. `isNext`: it has removed a key that may be the only one ahead.
@@ -52,6 +60,12 @@ interface OfMembers {
   readonly members: readonly string[];
 }
 
+/** The leader of `term` overwrote these members' entries from `index` on. */
+interface Overwrite extends OfMembers {
+  readonly term: number;
+  readonly index: number;
+}
+
 /** The changes that have all the data of their sentence. */
 export type StatedChange =
   /** `from`: the leader that handed over. `isFirst`: the first election of an undisturbed cluster. */
@@ -60,10 +74,25 @@ export type StatedChange =
       readonly leader: string;
       readonly term: number;
       readonly voters: readonly string[];
+      /** The cluster had this many voters. */
+      readonly electorate: number;
       readonly from: string | undefined;
       readonly isFirst: boolean;
     }
-  | { readonly type: 'steppedDown'; readonly member: string; readonly cause?: 'laterTerm' | 'noQuorum' | 'removed' }
+  /** A leader became a follower in `term`. */
+  | {
+      readonly type: 'steppedDown';
+      readonly member: string;
+      readonly term: number;
+      readonly cause: 'laterTerm' | 'noQuorum' | 'removed';
+    }
+  /** A campaign that the user had staged failed. `refused` is the most informative answer of a voter. */
+  | {
+      readonly type: 'notElected';
+      readonly candidate: string;
+      readonly cause: VoteRejection['type'] | 'noQuorum' | undefined;
+      readonly refused?: VoteRejection | undefined;
+    }
   /** Too many voters rejected their logs. It is listed with the election of another member. Raft §5.4.1. */
   | ({ readonly type: 'oldLog' } & OfMembers)
   /** They have raised the term. The election of a leader in that term replaces this. */
@@ -103,15 +132,11 @@ export type StatedChange =
   | ({ readonly type: 'fallsBehind' } & OfMembers)
   /** `entries` is undefined if a snapshot has brought them. */
   | ({ readonly type: 'caughtUp'; readonly entries: number | undefined } & OfMembers)
-  /** An acknowledged write is in the logs of `count` members, and not in those of `members`. `command` names it, if needed. */
-  | ({
-      readonly type: 'storedOn';
-      readonly call: number;
-      readonly count: number;
-      readonly command?: string | undefined;
-    } & OfMembers)
-  /** A leader has overwritten their entries. `write` is the first of those that a client requested. `isCertain` is false only in a prediction. */
-  | ({ readonly type: 'replaces'; readonly isCertain: boolean; readonly write?: string | undefined } & OfMembers)
+  /** An acknowledged write was in the logs of `count` members, and not in those of `members`. */
+  | ({ readonly type: 'storedOn'; readonly call: number; readonly write: string; readonly count: number } & OfMembers)
+  | ({ readonly type: 'replaces' } & Overwrite)
+  /** The overwritten entries included writes of commands, of which `write` is the first. */
+  | ({ readonly type: 'writeDiscarded'; readonly call: number; readonly write: string } & Overwrite)
   /** A later term has committed entries without this one. `isHeld`: a running member still has it. */
   | ({ readonly type: 'writeLost'; readonly isHeld: boolean } & WriteEntry)
   /** The entry of a failed call was committed afterwards. */
@@ -231,6 +256,8 @@ export interface ClusterFacts {
   /** Undefined while there is a majority. */
   readonly shortage: VoterShortage | undefined;
   readonly hasHadLeader: boolean;
+  /** These are the first two clients that have sent a command. */
+  readonly clients: readonly number[];
   /** Of the latest configuration that was not joint. */
   readonly voters: readonly number[];
   readonly learners: readonly number[];

@@ -20,3 +20,8 @@ export type Environment = Pick<Scenario, 'latency' | 'jitter' | 'uneven' | 'disk
 export function maxHarmlessDelay({ frame }: { readonly frame: { readonly timing: RaftTiming } }): number {
   return Math.min(frame.timing.electionTimeout / 8, 250_000);
 }
+
+/** A request, watch or member is late after this long, µs. A write through a follower takes four messages and two fsyncs. */
+export function lateAfter({ heartbeat, slowestStep }: RaftTiming): number {
+  return Math.max(2 * heartbeat, 8 * slowestStep);
+}

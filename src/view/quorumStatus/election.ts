@@ -11,18 +11,19 @@ import {
   prospectOfCampaign,
   winsCampaign,
 } from '../availability/index.ts';
-import { mainVoteRejection } from '../explain/voteRejections.ts';
 import type { Frame } from '../frame/frame.ts';
 import { votersOf } from '../frame/membership.ts';
 import {
   type BallotState,
   ballotState,
   frontRunner,
+  hasFailedEarlier,
   isCampaigning,
   splitVote,
   tallyOf,
   voteLossesOf,
 } from '../selectors/election.ts';
+import { mainVoteRejection } from '../selectors/voteRejections.ts';
 import { limitingHalf } from './nextCommit.ts';
 import type { QuorumStatusData } from './types.ts';
 import { halvesOf } from './voterLists.ts';
@@ -43,7 +44,7 @@ const BALLOT_ORDER: readonly BallotState[] = [
 ];
 
 export function electionStatus(frame: Frame): QuorumStatusData | undefined {
-  const campaigning = frame.members.filter((member) => isCampaigning(frame, member));
+  const campaigning = frame.members.filter((member) => isCampaigning(frame, member) && !hasFailedEarlier(frame, member));
   // Skip candidates that cannot reach a quorum or oppose a leader that can commit: they campaign forever without effect.
   const leader = leaderWithQuorum(frame);
   const viable = campaigning.filter((member) => canLead(frame, member) && (leader === undefined || leader.term < member.term));

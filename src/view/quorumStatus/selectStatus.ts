@@ -1,7 +1,6 @@
-/** Selects the quorum status of a frame: a decision in progress, or else the state that ranks highest among the kinds of change. */
+/** Selects the quorum status of a frame: a decision in progress, or else the most serious condition. */
 
 import { electionObstacleOf, leaderWithQuorum } from '../availability/index.ts';
-import { type ChangeKind, RANKING } from '../explain/ranking.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { oldClusterLeader, safetyBreachOf } from '../selectors/safetyBreach.ts';
 import { blockedCallStatus, leaderlessStatus, noQuorumStatus, oneWayLeaderStatus, overwrittenCallStatus } from './blocked.ts';
@@ -14,33 +13,33 @@ import { nextCommitStatus } from './nextCommit.ts';
 import { readIndexStatus } from './readIndex.ts';
 import type { QuorumStatusData } from './types.ts';
 
-type Status = (frame: Frame, leader: MemberFrame | undefined) => QuorumStatusData | undefined;
-
-const STATUSES: Readonly<Partial<Record<ChangeKind, Status>>> = {
-  lostData: overwrittenCallStatus,
-  majority: (frame) => blockingSyncStatus(frame) ?? noQuorumStatus(frame),
-  result: (frame, leader) => blockedCallStatus(frame) ?? (leader && readIndexStatus(frame, leader)),
-  leader: (frame) => leaderlessStatus(frame) ?? oneWayLeaderStatus(frame),
-  member: (frame, leader) =>
-    leader &&
-    (jointStatus(frame, leader) ??
-      catchUpStatus(frame, leader) ??
-      propagationStatus(frame, leader) ??
-      logConflictStatus(frame, false) ??
-      toleratedSyncStatus(frame)),
-};
-
 export function quorumStatusOf(frame: Frame): QuorumStatusData {
   if (oldClusterLeader(frame) !== undefined) return { type: 'splitBrain' };
   const leader = leaderWithQuorum(frame);
-  let status =
+  const status =
     openElection(frame) ??
     (safetyBreachOf(frame) && { type: 'breach' }) ??
     transferStatus(frame) ??
     logConflictStatus(frame, true) ??
-    (leader && nextCommitStatus(frame, leader));
-  for (const kind of RANKING) status ??= STATUSES[kind]?.(frame, leader);
-  return status ?? (leader && healthyStatus(frame, leader)) ?? { type: 'starting' };
+    (leader && nextCommitStatus(frame, leader)) ??
+    overwrittenCallStatus(frame) ??
+    blockingSyncStatus(frame) ??
+    noQuorumStatus(frame) ??
+    blockedCallStatus(frame) ??
+    (leader ? statusUnder(frame, leader) : (leaderlessStatus(frame) ?? oneWayLeaderStatus(frame)));
+  return status ?? { type: 'starting' };
+}
+
+function statusUnder(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
+  return (
+    readIndexStatus(frame, leader) ??
+    jointStatus(frame, leader) ??
+    catchUpStatus(frame, leader) ??
+    propagationStatus(frame, leader) ??
+    logConflictStatus(frame, false) ??
+    toleratedSyncStatus(frame) ??
+    healthyStatus(frame, leader)
+  );
 }
 
 /** The count of an open election or of the next entry to commit, which is the last row of the list of changes. */

@@ -102,6 +102,14 @@ export function isCampaigning(frame: Frame, member: MemberFrame): boolean {
   return (member.role === 'candidate' || member.role === 'preCandidate') && isActive(frame, member);
 }
 
+/** Whether the member's campaign had failed before the latest heal or change of leadership. Its failure does not explain the present. */
+export function hasFailedEarlier(frame: Frame, member: MemberFrame): boolean {
+  const { lastFault, leadershipChangedAt = 0 } = frame;
+  const since = Math.max(leadershipChangedAt, lastFault?.description.is === 'heal' ? lastFault.at : 0);
+  const setbacks = [...member.refusals.map(({ at }) => at), ...(member.lostVotes ?? []).map(({ sentAt }) => sentAt)];
+  return setbacks.length > 0 && Math.max(...setbacks) < since && !(isCampaigning(frame, member) && canSucceed(frame, member));
+}
+
 /** Whether a voter's response to a candidate is obsolete: it has since voted for a rival, or refused one with a newer term. */
 export function isResponseObsolete(frame: Frame, voter: MemberFrame, candidate: MemberFrame): boolean {
   return frame.members.some((other) => {

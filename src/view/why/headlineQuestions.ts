@@ -9,7 +9,6 @@ import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import type { WhySubject } from './subject.ts';
 
-/** One of the headline's changes, with its reason. */
 interface Headline extends Explanation {
   readonly frame: Frame;
   readonly journal: readonly JournalEntry[];
@@ -22,16 +21,14 @@ interface Headline extends Explanation {
 
 type Topic = (headline: Headline) => WhySubject | readonly WhySubject[] | false | undefined;
 
-const NO_REASON: Rationale = { type: 'none' };
-
 const roleOf = ({ ordinal }: MemberFrame): WhySubject => ({ type: 'role', member: ordinal });
 const entryOf = ({ log }: MemberFrame, index: number): WhySubject => ({ type: 'entry', term: logTerm(log, index), index });
 
 const faults: Topic = ({ frame }) => activeFaultsOf(frame).length > 0 && { type: 'faults' };
 
 /** How the leaders were elected, or why the previous one no longer leads, unless the user crashed or paused it. */
-const leadership: Topic = ({ frame, leader, why, namedLeader, activity, stillLeads, mentioned }) => {
-  if (activity !== undefined && !stillLeads && leader !== undefined && !mentioned.includes(namedLeader ?? leader)) return undefined;
+const leadership: Topic = ({ frame, leader, why, namedLeader, activity, mentioned }) => {
+  if (activity !== undefined && leader !== undefined && !mentioned.includes(namedLeader ?? leader)) return undefined;
   const former = frame.members[frame.lastLeader - 1];
   // The role of a leader without a quorum would repeat the answer about its quorum.
   const isAsked = (each: MemberFrame) => each !== namedLeader || !['hearsNoQuorum', 'stepsDown'].includes(why.type);
@@ -63,9 +60,9 @@ const request: Topic = ({ frame, activity, why }) => {
   return [...(activity.phase === 'committed' ? entry : []), { type: 'call', call: id }];
 };
 
-const result: Topic = ({ why }) => {
-  if (why.type !== 'result' || why.result.type === 'watching') return undefined;
-  const { type, call, entry } = why.result;
+const result: Topic = ({ activity }) => {
+  if (activity?.type !== 'result' || activity.result.type === 'watching') return undefined;
+  const { type, call, entry } = activity.result;
   const entries: WhySubject[] = entry === undefined ? [] : [{ type: 'entry', ...entry }];
   return [{ type: ['failed', 'endpoints', 'running'].includes(type) ? 'call' : 'response', call }, ...entries];
 };
@@ -124,14 +121,15 @@ const transferAction = action((each) => each.type === 'shutdown' || (each.type =
 
 const ACTIVITY_TOPICS: Readonly<Partial<Record<ClusterActivity['type'], readonly Topic[]>>> = {
   command: [request],
+  result: [result],
+  fault: [quorum],
   steppedDown: [({ frame, mentioned }) => mentioned.filter((member) => isActive(frame, member)).map(roleOf)],
   membership: [configEntry],
   fallsBehind: [lag],
-  storedOn: [lag],
   writeLost: [statedEntry],
   tookEffect: [statedEntry],
   watchEvents: [watchEvent],
-  watchMissed: [lag],
+  watchBehind: [lag],
   watchCanceled: [canceledWatch],
   leaseExpired: [expiry],
 };
@@ -139,7 +137,6 @@ const ACTIVITY_TOPICS: Readonly<Partial<Record<ClusterActivity['type'], readonly
 const REASON_TOPICS: Readonly<Partial<Record<Rationale['type'], readonly Topic[]>>> = {
   idle: [leadership, quorum],
   operational: [faults],
-  none: [quorum],
   lags: [lag],
   snapshot: [lag],
   faultTolerance: [quorum],
@@ -163,7 +160,6 @@ const REASON_TOPICS: Readonly<Partial<Record<Rationale['type'], readonly Topic[]
   transfer: [transferAction],
   transferTimeout: [transferAction],
 
-  result: [result],
   overwrites: [conflict],
   alarm: [alarm],
 
@@ -190,20 +186,15 @@ export function headlineQuestions(frame: Frame, explanation: Explanation, journa
     !journal.some(({ at, action }) => at === lastFault.at && isFault(action))
   )
     return [];
-  const { second, leaderStatus } = explanation;
-  const stated = second === undefined ? [explanation] : [explanation, { leaderStatus, ...second, why: second.why ?? NO_REASON }];
+  const { why, activity } = explanation;
   const leaders = activeLeaders(frame);
-  const subjects = stated.flatMap((each) => {
-    const { why, activity } = each;
-    const mentioned = [...new Set(stringsIn([why, activity]))].flatMap(
-      (name) => frame.members.find((one) => one.name === name) ?? [],
-    );
-    const namedLeader = mentioned.find((member) => leaders.includes(member)) ?? leaders[0];
-    const headline = { ...each, frame, journal, mentioned, leader: leaders[0], namedLeader };
-    const ofReason = why === NO_REASON ? [] : (REASON_TOPICS[why.type] ?? []);
-    const topics = [...((activity && ACTIVITY_TOPICS[activity.type]) ?? []), ...ofReason, leadership];
-    return topics.flatMap((topic) => topic(headline) || []);
-  });
+  const mentioned = [...new Set(stringsIn([why, activity]))].flatMap(
+    (name) => frame.members.find((one) => one.name === name) ?? [],
+  );
+  const namedLeader = mentioned.find((member) => leaders.includes(member)) ?? leaders[0];
+  const headline = { ...explanation, frame, journal, mentioned, leader: leaders[0], namedLeader };
+  const topics = [...((activity && ACTIVITY_TOPICS[activity.type]) ?? []), ...(REASON_TOPICS[why.type] ?? []), leadership];
+  const subjects = topics.flatMap((topic) => topic(headline) || []);
   return [...new Map(subjects.map((subject) => [JSON.stringify(subject), subject])).values()];
 }
 

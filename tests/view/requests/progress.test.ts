@@ -182,7 +182,7 @@ it.each([
   wait(0.5);
   expect(page()).toContain(sentence);
   wait(5);
-  expect(page()).toContain(`No majority: n1’s disk is stalled. Nothing can be committed. ${sentence}`);
+  expect(page()).toContain(`No majority: n1’s disk is stalled. ${sentence}`);
 });
 
 describe('a member that is not ready', () => {

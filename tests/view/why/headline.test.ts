@@ -232,7 +232,7 @@ it('asks nothing about a crash that waits for Play, which the run cannot explain
   expect(headlineQuestions(frame, explanation, journal)).toEqual([]);
 });
 
-it('asks about both changes of the large line, and not about a leader that it does not name', () => {
+it('asks about the change of the large line, and not about a leader that it does not name', () => {
   const cluster = ledByN1();
   const questions = () => headlineOf(cluster).answers.map(([question]) => question);
   const watch = { type: 'watch', key: 'a', rangeEnd: '', startRevision: 0, prevKv: false, noPut: false, noDelete: false };
@@ -252,12 +252,11 @@ it('asks about both changes of the large line, and not about a leader that it do
   pass(cluster, 100 * MILLISECOND);
   ask(cluster, put('a', '1'), [1]);
   pass(cluster, 500 * MILLISECOND);
-  expect(headlineOf(cluster).text).toMatch(/Stored.*watch/);
+  expect(headlineOf(cluster).text).toMatch(/^Client 1 stored/);
   expect(questions()).toMatchInlineSnapshot(`
     [
       "Why did this request succeed?",
       "Why is this entry committed?",
-      "Why is n3 behind?",
     ]
   `);
   healAll(cluster);

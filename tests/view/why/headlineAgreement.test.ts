@@ -89,13 +89,6 @@ function problemsOf(explanation: Explanation, answer: WhyAnswer | undefined): st
   ];
 }
 
-/** A question is about either change of the large line. */
-function problemsWithBoth(explanation: Explanation, answer: WhyAnswer | undefined): string[] {
-  const { second, leaderStatus } = explanation;
-  const other = second && { leaderStatus, activity: second.activity, why: second.why ?? explanation.why };
-  return other !== undefined && problemsOf(other, answer).length === 0 ? [] : problemsOf(explanation, answer);
-}
-
 it('answers each question about a headline, in agreement with it and with more than it says', { timeout: scaled(60_000) }, () => {
   const problems: string[] = [];
   const asked = new Set<string>();
@@ -107,7 +100,7 @@ it('answers each question about a headline, in agreement with it and with more t
       const headline = headlineText(explanation);
       for (const subject of headlineQuestions(frame, explanation, journal)) {
         asked.add(subject.type);
-        for (const problem of problemsWithBoth(explanation, answerWhy(sourceOf({ run }), now, subject, false)))
+        for (const problem of problemsOf(explanation, answerWhy(sourceOf({ run }), now, subject, false)))
           problems.push(`seed ${seed} at ${now}, “${headline}”, ${JSON.stringify(subject)}: ${problem}`);
       }
     }

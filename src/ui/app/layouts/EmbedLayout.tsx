@@ -42,7 +42,9 @@ export function EmbedLayout({ embed }: { readonly embed: EmbedOptions }) {
   const isLandscape = useMedia(LANDSCAPE);
   const phoneForm = isConsoleOpen ? 'brief' : isLandscape ? 'row' : 'compact';
   const contents: Readonly<Record<Exclude<EmbedPart, 'console'>, ReactNode>> = {
-    statement: <PageText form={isPhone ? phoneForm : isStacked || isConsoleOpen ? 'stack' : 'row'} />,
+    statement: (
+      <PageText form={isPhone ? phoneForm : isStacked || isConsoleOpen ? 'stack' : 'row'} hasList={parts.includes('changes')} />
+    ),
     stage: <Stage hasMiniLogs={!parts.includes('log')} hasRevisions={parts.includes('store')} />,
     store: <LazyStore />,
     log: <ReplicatedLog form={isPhone ? 'touch' : parts.includes('changes') ? 'compact' : undefined} />,

@@ -6,6 +6,7 @@ import { useLanguage } from '../../core/hooks.ts';
 import { afterFirstPaint } from '../../core/lazy/afterFirstPaint.ts';
 import { useLazyValue } from '../../core/lazy/useLazyValue.ts';
 import { usePopups } from '../popups/usePopups.ts';
+import { UserText } from '../UserText.tsx';
 import styles from './GlossaryText.module.css';
 import type { GlossaryTerm } from './glossary.ts';
 import type { TermFinder } from './termFinder.ts';
@@ -21,10 +22,11 @@ interface GlossaryTextProps {
 
 export function GlossaryText({ children: text, userTexts }: GlossaryTextProps): ReactNode {
   const find = useFinder();
-  if (find === undefined) return text;
-  return find(text, userTexts).map(({ text, term, before, after }) =>
+  if (find === undefined) return <UserText text={text} quoted={userTexts} />;
+  return find(text, userTexts).map(({ text, term, before, after }, i) =>
     term === undefined ? (
-      text
+      // biome-ignore lint/suspicious/noArrayIndexKey: plain segments have no other identity
+      <UserText key={i} text={text} quoted={userTexts} />
     ) : (
       <span key={term.title} className={styles.segment}>
         {before}

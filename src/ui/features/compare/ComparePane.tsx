@@ -6,7 +6,7 @@ import { explain } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { AppProvider, createAppServices, useApp, useMessages } from '../../core/appContext.tsx';
-import { useShownSwitches } from '../../core/disclosureContext.tsx';
+import { useDisclosure, useShownSwitches } from '../../core/disclosureContext.tsx';
 import { useArrangement, useFrame, useRun } from '../../core/hooks.ts';
 import { Stage } from '../../regions/stage/Stage.tsx';
 import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
@@ -47,7 +47,9 @@ export function ComparePane({ name, run, playback }: ComparePaneProps) {
 
 function PaneContent({ name, phone }: { readonly name: string; readonly phone: boolean }) {
   const messages = useMessages();
-  const sentence = useFrame((frame) => formatHeadline(messages, explain(frame)).statement);
+  const { exampleCalls: resultsAfter } = useRun();
+  const isWithheld = !useDisclosure().outcomes;
+  const sentence = useFrame((frame) => formatHeadline(messages, explain(frame, { resultsAfter, isWithheld })).statement);
   const unsafe = useShownSwitches(useRun().scenario.unsafe);
   const committed = useFrame((frame) => frame.highestCommitIndex);
   return (

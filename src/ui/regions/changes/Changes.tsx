@@ -1,8 +1,9 @@
 /** The list of changes: the user's actions and what changed after each, newest last. Below it, Now says what holds at the playhead. */
 import { type KeyboardEvent, memo, useEffect, useId, useMemo, useState } from 'react';
-import { offsetText } from '../../../base/index.ts';
+import { deepEqual, offsetText } from '../../../base/index.ts';
 import { formatChangeRow, formatNow } from '../../../i18n/index.ts';
 import { changeRowsOf, nowOf } from '../../../view/index.ts';
+import { UserText, userTextsOf } from '../../components/UserText.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
@@ -104,6 +105,8 @@ function useRows(isSimple: boolean) {
       type: row.type,
       label: row.type === 'change' && labels[i] === labels[i - 1] ? '' : labels[i],
       text: formatChangeRow(messages, row, isSimple),
+      // A string lets `memo` compare them, and a user's text has no line break in a sentence.
+      quoted: row.type === 'change' ? userTextsOf(row.activity).join('\n') : '',
       isCommand: row.type === 'action' && row.call !== undefined,
       client: namesClients && row.type === 'action' && row.client !== undefined && messages.clientName(row.client),
     }));
@@ -119,11 +122,14 @@ function delayText(delay = 0): string {
 
 type RowProps = Omit<ReturnType<typeof useRows>['rows'][number], 'id' | 'at'> & { readonly id: string; readonly isActive: boolean };
 
-const Row = memo(function Row({ id, isActive, type, label, text, isCommand, client }: RowProps) {
+const Row = memo(function Row({ id, isActive, type, label, text, quoted, isCommand, client }: RowProps) {
   return (
     // biome-ignore lint/a11y/useFocusableInteractive: the listbox has the focus, and names its option with aria-activedescendant
     <div id={id} role="option" aria-selected={isActive} className={styles.row} data-row={type}>
-      <span className={styles.label}>{label}</span> <span translate={isCommand ? 'no' : undefined}>{text}</span>{' '}
+      <span className={styles.label}>{label}</span>{' '}
+      <span translate={isCommand ? 'no' : undefined}>
+        <UserText text={text} quoted={quoted.split('\n')} />
+      </span>{' '}
       {client && <small>{client}</small>}
     </div>
   );
@@ -131,12 +137,15 @@ const Row = memo(function Row({ id, isActive, type, label, text, isCommand, clie
 
 function Now() {
   const messages = useMessages();
-  const { exampleCalls } = useRun();
+  const { card } = useDrawn();
   const atLive = useRunState((state) => state.atLive);
-  const text = useFrame((frame) => formatNow(messages, nowOf(frame, exampleCalls)).join('\u00a0· '));
+  const now = useFrame(nowOf, deepEqual);
   return (
     <p className={styles.now} data-now>
-      <span className={styles.label}>{messages.changes[atLive ? 'atLive' : 'inPast']}</span> <span>{text}</span>
+      <span className={styles.label}>{messages.changes[atLive ? 'atLive' : 'inPast']}</span>{' '}
+      <span>
+        <UserText text={formatNow(messages, now, !card).join('\u00a0· ')} quoted={userTextsOf(now)} />
+      </span>
     </p>
   );
 }

@@ -12,7 +12,7 @@ import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './Headline.module.css';
 import { BranchButton, PendingActions, ShowInStoreButton, usePendingActions, WhyButton } from './headlineLinks.tsx';
-import { useFittingWording } from './useFittingWording.ts';
+import { useIsCutOff } from './useIsCutOff.ts';
 import { useStatus } from './useStatus.ts';
 
 /** Lazy-loaded when a run has annotations. */
@@ -39,14 +39,17 @@ export interface HeadlineProps {
   /** The layout has quick actions, here or elsewhere. */
   readonly hasActions?: boolean;
   readonly hasToast?: boolean;
+  /** The list of changes is in view together with the headline. */
+  readonly hasList?: boolean;
 }
 
-export function Headline({ form, sentences, actions, hasActions = false, hasToast = false }: HeadlineProps) {
-  const { chrome } = useMessages();
-  const status = useStatus();
+export function Headline({ form, sentences, actions, hasActions = false, hasToast = false, hasList = false }: HeadlineProps) {
+  const { chrome, diagnoses } = useMessages();
+  const status = useStatus(!hasList);
   const { explanation, announcement, userTexts = [] } = status;
   const [largeLine, setLargeLine] = useState<HTMLElement | null>(null);
-  const wording = useFittingWording(largeLine, status.wordings ?? [status]) ?? status;
+  // The small line repeats a large line that does not fit its box.
+  const repeated = useIsCutOff(largeLine, status.statement) ? status.statement + diagnoses.sentenceSeparator : '';
   const drawn = useDrawn();
   const mode = useStageTool((tool) => tool.mode);
   const notes = useArrangement((shown) => shown.notes);
@@ -71,7 +74,7 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
   const pendingText = hasActions && atLive && !(isSmall && mode !== 'none') && pending;
   // A small headline has room for one of a tool's hint, the pending actions and the reason.
   const hasReason = showsReason && !(isSmall && pendingText) && form !== 'brief';
-  const reason = mode !== 'none' ? (isSmall ? chrome.modesByTouch : chrome.modes)[mode] : hasReason ? wording.reason : '';
+  const reason = mode !== 'none' ? (isSmall ? chrome.modesByTouch : chrome.modes)[mode] : hasReason ? repeated + status.reason : '';
 
   // A change of leadership fades in. Activity changes at once, because the stage already animates its cause.
   const leadership = JSON.stringify(explanation?.leaderStatus);
@@ -105,7 +108,7 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
             animate={{ opacity: 1, y: 0 }}
             transition={{ duration: 0.18, ease: 'easeOut' }}
           >
-            <Sentence text={wording.statement} userTexts={userTexts} />
+            <Sentence text={status.statement} userTexts={userTexts} />
           </m.h2>
         )}
         {form !== 'row' && why}

@@ -5,12 +5,12 @@ import { type Explanation, explain, type Frame } from '../../../view/index.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame, useRun } from '../../core/hooks.ts';
 
-export function useExplanation(): Explanation {
+export function useExplanation(standsAlone = false): Explanation {
   const { exampleCalls } = useRun();
   const isWithheld = !useDisclosure().outcomes;
   const select = useCallback(
-    (frame: Frame) => explain(frame, isWithheld ? { isWithheld } : { resultsAfter: exampleCalls }),
-    [isWithheld, exampleCalls],
+    (frame: Frame) => explain(frame, { isWithheld, standsAlone, resultsAfter: exampleCalls }),
+    [isWithheld, standsAlone, exampleCalls],
   );
   return useFrame(select, deepEqual);
 }

@@ -1,19 +1,18 @@
 /** The headline's two sentences: the consequence of the latest event, and its mechanism. */
-import { formatHeadline, type HeadlineTexts } from '../../../i18n/index.ts';
+import { formatHeadline } from '../../../i18n/index.ts';
 import type { Explanation } from '../../../view/index.ts';
+import { userTextsOf } from '../../components/UserText.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useActivity, useIsStarting, useRun, useRunState } from '../../core/hooks.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { useExplanation } from './useExplanation.ts';
-import { userTextsOf } from './userTexts.ts';
 import { useStepCaption } from './useStepCaption.ts';
-import { wordingsOf } from './wordings.ts';
 
 /** The reasons that a lesson's stop shows before it has introduced the quorum card. The others describe the mechanism. */
 const OUTCOMES: readonly Explanation['why']['type'][] = [
   ...(['result', 'neverCommitted', 'revoked', 'leasesRestarted', 'breach', 'splitBrain', 'lostWrite'] as const),
-  ...(['request', 'noElection', 'hearsNoQuorum', 'stepsDown', 'waitsForSync', 'alarm', 'faults'] as const),
+  ...(['request', 'noElection', 'hearsNoQuorum', 'stepsDown', 'waitsForSync', 'alarm', 'faults', 'condition'] as const),
   ...(['superseded', 'lateEvents', 'watchResumes', 'watchNeedsLeader', 'watchObstacle', 'timeoutIsNoFailure'] as const),
 ];
 
@@ -26,8 +25,6 @@ export interface HeadlineStatus {
   /** '' if the picture has no headline. */
   readonly statement: string;
   readonly reason: string;
-  /** The two lines, and shorter ones for a small box. */
-  readonly wordings?: readonly HeadlineTexts[];
   readonly isStepCaption?: boolean;
   /** The keys, values, lock names and command lines in the two sentences, which are no glossary terms. */
   readonly userTexts?: readonly string[];
@@ -35,10 +32,10 @@ export interface HeadlineStatus {
   readonly announcement?: string;
 }
 
-export function useStatus(): HeadlineStatus {
+export function useStatus(standsAlone = false): HeadlineStatus {
   const messages = useMessages();
   const { chrome } = messages;
-  const explanation = useExplanation();
+  const explanation = useExplanation(standsAlone);
   const run = useRun();
   const drawn = useDrawn();
   const { status: revealsStatus, explanations } = useDisclosure();
@@ -53,23 +50,15 @@ export function useStatus(): HeadlineStatus {
   if (!drawn.headline) return { explanation, statement: '', reason: '' };
 
   const texts = formatHeadline(messages, explanation, !drawn.card);
-  // The small line explains the second change only if the large line has had room for it.
-  const { second, ...first } = explanation;
-  const firstTexts = second ? formatHeadline(messages, first, !drawn.card) : texts;
-  const hasBoth = firstTexts.statement !== texts.statement;
-  const why = (hasBoth && second?.why) || first.why;
-  const userTexts = userTextsOf([explanation, stepFacts]);
-
-  const isShown = ({ type }: typeof why) => drawn.card || (drawn.quickActions ? !IDLE.includes(type) : OUTCOMES.includes(type));
-  const linesOf = (statement: string, reason: string): HeadlineTexts => ({
-    statement: revealsStatus ? statement : chrome.withheld,
+  const { why } = explanation;
+  const hasReason = drawn.card || (drawn.quickActions ? !IDLE.includes(why.type) : OUTCOMES.includes(why.type));
+  const reason = hasReason ? texts.reason : '';
+  const status = {
+    explanation,
+    statement: revealsStatus ? texts.statement : chrome.withheld,
     reason: explanations ? (stepCaption ?? (isFree && isUnplayed ? chrome.pressPlay(reason) : reason)) : '',
-  });
-  const reason = isShown(why) ? texts.reason : '';
-  const lines = linesOf(texts.statement, reason);
-  const firstLines = hasBoth ? linesOf(firstTexts.statement, isShown(first.why) ? firstTexts.reason : '') : lines;
-  const wordings = [...(hasBoth ? [lines] : []), ...wordingsOf(firstLines, userTexts, messages.diagnoses.sentenceSeparator)];
-  const status = { ...lines, explanation, wordings, userTexts };
+    userTexts: userTextsOf([explanation, stepFacts]),
+  };
   if (!explanations) return status;
   return {
     ...status,

@@ -89,3 +89,9 @@ test('a note keeps the quorum card', async () => {
   run.setAnnotations({ ...run.state().annotations, marks: [{ type: 'caption', at: run.live() - 1, text: 'Look.' }] });
   expect(app.arrangement.getState().hasChanges).toBe(false);
 });
+
+test('a translator leaves the keys and values of a result alone', async () => {
+  const app = await openCluster();
+  await enter(app, 'put dog c.t*', 0.2);
+  expect(show(app)('[data-row="change"] [translate="no"]')).toEqual(['dog', 'c.t*']);
+});

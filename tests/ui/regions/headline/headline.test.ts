@@ -80,9 +80,9 @@ describe('explain', () => {
     for (let time = 3_550_000; time < 3_800_000; time += 500) {
       run.seek(time);
       const { why } = explain(run.frame());
-      if (why.type === 'overwrites') seen.add(ENGLISH.headline.why(why));
+      if (why.type === 'gaveUp') seen.add(ENGLISH.headline.why(why));
     }
-    expect([...seen]).toContain('n4 overwrites uncommitted entries: on n1 and n2 from index 14.');
+    expect([...seen]).toContain('The leader of term 3 had a different entry 14, and a follower takes its leader’s log.');
   });
 
   it('says that no quorum is left', () => {
@@ -102,7 +102,9 @@ describe('explain', () => {
   it('reports a member that threw', () => {
     const frame = quietFrame(5, 1);
     const members = frame.members.with(4, memberOf(5, '1 1 1', 0, { health: 'threw', ending: 'threw', since: 1 }));
-    expect(explain(withChangeList({ ...frame, members })).activity).toEqual({ type: 'threw', members: ['n5'] });
+    const listed = withChangeList({ ...frame, members });
+    const changeList = listed.changeList.filter(({ type }) => type !== 'elected');
+    expect(explain({ ...listed, changeList }).activity).toEqual({ type: 'threw', members: ['n5'] });
   });
 
   it('reports no leader before the first election', () => {

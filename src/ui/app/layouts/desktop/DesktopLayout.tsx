@@ -24,7 +24,7 @@ export const DesktopLayout = memo(function DesktopLayout() {
   const isProjected = useArrangement((shown) => shown.isProjected);
   const isConsoleOpen = useArrangement((shown) => shown.isConsoleOpen);
   const layout = useArrangement((shown) => shown.desktop);
-  const hasChanges = useArrangement((shown) => shown.hasChanges);
+  const hasList = useArrangement(({ hasChanges, desktop }) => hasChanges && desktop.column === 'log' && desktop.panels !== 'below');
   const isStop = useArrangement((shown) => shown.isStop);
   const drawn = useDrawn();
   const memberCount = useFrame(({ members }) => members.length);
@@ -42,12 +42,12 @@ export const DesktopLayout = memo(function DesktopLayout() {
           data-column={column}
           data-panels={layout.panels}
           data-small-stage={layout.isStageSmall || undefined}
-          data-changes={(hasChanges && column === 'log' && layout.panels !== 'below') || undefined}
+          data-changes={hasList || undefined}
           data-stop={(isStop && !drawn.prompt) || undefined}
           data-console={isConsoleOpen || undefined}
           data-view={view}
         >
-          <Texts />
+          <Texts hasList={hasList} />
           <div className={styles.stage} data-maximizable="stage">
             <StageArea>
               <Stage
@@ -78,11 +78,11 @@ export const DesktopLayout = memo(function DesktopLayout() {
 });
 
 /** The task is above the headline, or in a column of its own. Without quick actions, the headline joins it there. */
-function Texts() {
+function Texts({ hasList }: { readonly hasList: boolean }) {
   const { text, grid, isHeadlineStacked } = useArrangement((shown) => shown.desktop);
   const hasTask = useArrangement((shown) => shown.hasTask);
   const isShort = usePageState((page) => page.lessonView?.hasShortCaptions);
-  const parts = useHeadlineParts();
+  const parts = { ...useHeadlineParts(), hasList };
   const hasSentences = useDrawn().headline && parts.sentences !== 'none';
   const isCovered = grid === 'maximized';
   const isColumn = text !== undefined;

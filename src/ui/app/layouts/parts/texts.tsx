@@ -109,7 +109,7 @@ export function useHeadlineParts(): Pick<HeadlineProps, 'sentences'> & Readonly<
 const ACTIONS_FORMS = { row: 'end', stack: 'start', compact: 'tiles', brief: undefined, column: undefined } as const;
 
 /** The task above the headline, without a toast. @param form omitted: for an exported image, without the quick actions */
-export function PageText({ form }: { readonly form?: HeadlineProps['form'] }) {
+export function PageText({ form, hasList = false }: Partial<Pick<HeadlineProps, 'form' | 'hasList'>>) {
   const { sentences, hasActions } = useHeadlineParts();
   const actionsForm = form && ACTIONS_FORMS[form];
   const actions = hasActions && actionsForm && <QuickActions form={actionsForm} />;
@@ -121,7 +121,7 @@ export function PageText({ form }: { readonly form?: HeadlineProps['form'] }) {
         </LessonHeader>
         <TaskText isBrief={form === 'brief'} />
       </div>
-      <Headline form={form ?? 'stack'} sentences={sentences} hasActions={Boolean(actions)} actions={actions} />
+      <Headline form={form ?? 'stack'} sentences={sentences} hasActions={Boolean(actions)} actions={actions} hasList={hasList} />
     </>
   );
 }

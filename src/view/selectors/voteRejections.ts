@@ -2,9 +2,8 @@
 
 import { guarantees } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import type { Refusal } from '../frame/missingVotes.ts';
+import type { Refusal, VoteRejection } from '../frame/missingVotes.ts';
 import { refusalsOf } from '../frame/recentVoteRefusals.ts';
-import type { VoteRejection } from './explanation.ts';
 
 /** The most informative type comes first: a newer log or a cast vote explains more than a voter that still hears a leader. */
 const PRIORITY: readonly Refusal['type'][] = ['newerLog', 'voted', 'laterTerm', 'hearsLeader'];

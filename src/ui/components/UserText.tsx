@@ -1,0 +1,33 @@
+/** Finds the keys, values and command lines that a sentence quotes, so that neither the glossary nor a browser's translator takes them for words. */
+import type { ReactNode } from 'react';
+
+/** The fields of `view` that hold keys, values, the names of locks and elections, and command lines. */
+const USER_FIELDS = ['key', 'value', 'names', 'name', 'write', 'command', 'typed', 'text'];
+
+export function userTextsOf(facts: unknown, field = ''): readonly string[] {
+  if (typeof facts === 'string') return USER_FIELDS.includes(field) ? [facts] : [];
+  if (typeof facts !== 'object' || facts === null) return [];
+  return Object.entries(facts).flatMap(([name, fact]) => userTextsOf(fact, Array.isArray(facts) ? field : name));
+}
+
+export function UserText({
+  text,
+  quoted = [],
+}: {
+  readonly text: string;
+  readonly quoted?: readonly string[] | undefined;
+}): ReactNode {
+  const found = quoted.filter((each) => each !== '' && text.includes(each)).sort((a, b) => b.length - a.length);
+  if (found.length === 0) return text;
+  const parts = text.split(new RegExp(`(?<!\\w)(${found.map((each) => each.replace(/[^\w\s]/g, '\\$&')).join('|')})(?!\\w)`));
+  return parts.map((part, i) =>
+    i % 2 === 1 ? (
+      // biome-ignore lint/suspicious/noArrayIndexKey: the parts have no other identity
+      <span key={i} translate="no">
+        {part}
+      </span>
+    ) : (
+      part
+    ),
+  );
+}

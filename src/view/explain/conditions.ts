@@ -1,0 +1,61 @@
+/** Reads conditions from the frame, for the headline and for Now. A condition holds at the playhead, and is never looked up in the list of changes. */
+import { watchObstacleOf } from '../changes/watchChanges.ts';
+import { alarmAt } from '../frame/alarms.ts';
+import type { Frame } from '../frame/frame.ts';
+import { isStale } from '../results/index.ts';
+import { explainCommand, explainFirstEntry } from './clientRequests.ts';
+import { explainElection } from './election.ts';
+import type { ClusterActivity, Finding, Rationale } from './explanation.ts';
+import { explainBlocked } from './machines.ts';
+import { explainAbsent, explainCutOff, explainJoint, explainLag, explainLogConflict } from './members.ts';
+import type { Situation } from './situation.ts';
+
+/** The large line states this when it has no change to follow. The page's own example request gets only the small line. */
+export function mainCondition(situation: Situation, exampleCalls = 0): Finding {
+  const { frame, leader } = situation;
+  if (leader === undefined) {
+    const election = explainElection(frame);
+    return explainShortage(frame) ?? (election?.activity?.type === 'noWinner' ? election : {});
+  }
+  const example = frame.calls.findLast(({ id, state }) => id <= exampleCalls && state === 'open');
+  if (example !== undefined) return { why: explainCommand(example.id, situation)?.why };
+  return (
+    explainAlarm(situation) ??
+    explainJoint(frame) ??
+    explainLogConflict(frame, leader) ??
+    explainLag(frame, leader) ??
+    explainBlocked(frame) ??
+    explainCutOff(frame, leader) ??
+    explainAbsent(frame, 'paused') ??
+    explainAbsent(frame, 'stopped') ?? { why: explainFirstEntry(frame, leader) }
+  );
+}
+
+/** A command's success can suggest that all is well. Its details then give way to the most important condition that says otherwise. */
+export function otherCondition(situation: Situation, stated: ClusterActivity | undefined): Rationale | undefined {
+  if (stated?.type !== 'result' || stated.result.type === 'failed' || isStale(stated.result)) return undefined;
+  const { frame } = situation;
+  const condition = (explainShortage(frame) ?? explainAlarm(situation) ?? explainLateWatches(frame)[0])?.activity;
+  return condition && { type: 'condition', condition };
+}
+
+export function explainShortage({ clusterFacts: { shortage } }: Frame): Finding | undefined {
+  return shortage && { activity: { type: 'majorityLost', ...shortage } };
+}
+
+export function explainAlarm({ frame, leader }: Situation): Finding | undefined {
+  const alarm = leader && alarmAt(frame, leader);
+  return alarm && { activity: { type: 'alarm', alarm }, why: { type: 'alarm', alarm } };
+}
+
+/** Explains the open watches that lack events, either those of one client or all of them. */
+export function explainLateWatches(frame: Frame, only?: number): readonly Finding[] {
+  return frame.calls.flatMap((call): Finding | [] => {
+    const { client, member, state, watch } = call;
+    if (state !== 'open' || !watch?.isBehind || client !== (only ?? client)) return [];
+    return {
+      activity: { type: 'watchBehind', client, count: watch.awaited + watch.unread },
+      why: { type: 'watchObstacle', member: `n${member}`, cause: watchObstacleOf(frame.faults, frame.clusterFacts, call) },
+    };
+  });
+}
