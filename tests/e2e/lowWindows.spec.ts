@@ -34,7 +34,7 @@ test('two consoles leave the log, the cluster and the commands, and the large li
   expect(await isWhole(command)).toBe(true);
   await page.getByRole('button', { name: /^Heal/ }).first().click();
   await advanceBy(page, 300_000);
-  await expect(largeLine(page)).toContainText('The uncommitted write color = blue is discarded');
+  await expect(largeLine(page)).toContainText('uncommitted write color = blue was discarded');
   expect(await sizes()).toEqual(before);
 
   for (const size of [LOWEST, LOW, { width: 1024, height: 600 }, { width: 1280, height: 720 }]) {

@@ -49,7 +49,7 @@ for (const [name, viewport, presentation] of [
     expect(await inPage(page, (run) => run.frame().calls.filter(({ state }) => state === 'open').length)).toBe(1);
 
     if (presentation) {
-      await expect(page.locator('[data-row]', { hasText: 'Stored: color = yellow' })).toBeInViewport({ ratio: 0.95 });
+      await expect(page.locator('[data-row]', { hasText: 'Client 2 stored color = yellow' })).toBeInViewport({ ratio: 0.95 });
       await advanceUntilAnswered(page, 6 * SECOND);
       await expect(consoles.locator('[data-kind="echo"]').first()).toBeInViewport({ ratio: 0.9 });
       await expect(consoles.getByRole('button', { name: /Go code|Inspect/ })).toHaveCount(0);

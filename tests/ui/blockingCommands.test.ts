@@ -164,7 +164,7 @@ test('results name clients, but leave keys and values alone', async () => {
   expect(named(CHINESE, 'Alice')).toContain('客户端 1');
   await type(1, 'watch a');
   expect(named(CHINESE, '你')).toMatch(/^你开始监听/);
-  expect(named(CHINESE, 'Alice')).toMatch(/^Alice 正在监听/);
+  expect(named(CHINESE, 'Alice')).toMatch(/^Alice 开始监听/);
   for (const client of [2, 3]) await type(client, 'lock job');
   expect(named(ENGLISH, 'Alice', 'You')).toBe('Client 3 waits: your client holds lock job.');
   expect(named(CHINESE, 'Alice', '你', 'Bob')).toBe('Bob 正在等待：你持有锁 job。');

@@ -94,7 +94,7 @@ test('endpoint health counts the healthy members, and its result leads to the re
 test('a command that asks the endpoints in turn has one result and one mark', async () => {
   const { run, type, wait, marks } = openConsole();
   expect(await type('endpoint status')).toMatch(/^n1 answered; it was not the leader\./);
-  expect(await type('endpoint status --cluster')).toMatch(/^3 of 3 members answered; n3 says it leads\./);
+  expect(await type('endpoint status --cluster')).toMatch(/^3 of 3 members answered; n3 said it led\./);
   expect(await type('endpoint hashkv --cluster')).toMatch(/^3 of 3 members answered; their hashes matched\./);
   expect(await type('alarm disarm')).toBe('No alarm was active.');
   expect(await type('snapshot save a.db')).toBe('“snapshot save” succeeded.');
@@ -123,7 +123,7 @@ test('an added member counts before it starts', async () => {
   const { run, type, said } = openConsole();
   expect(await type('member add n4 --peer-urls=http://n4:2380')).toMatch(/^n4 was added, which made the majority 3 of 4\./);
   run.seek(latestResult(run.frame())?.at ?? 0);
-  expect(said()).toContain('n4 has not started yet.');
+  expect(said()).toContain('n4 had not started yet.');
 });
 
 test('a login is part of its command', async () => {

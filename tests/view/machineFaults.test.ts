@@ -41,7 +41,7 @@ test('a blocked leader is named in the headline, the quorum card, the hint and t
   const why = answerWhy(sourceOf({ run }), run.kernel.now, { type: 'call', call: 1 }, false);
   expect(JSON.stringify(why)).toContain('"type":"slowDisk","member":1');
   const later = at(8000);
-  expect(textOf(later)).toMatch(/^n2 is the new leader, in term \d\. n1 stepped down/);
+  expect(textOf(later)).toMatch(/^The put timed out, but it took effect\./);
   expect(speedModeOf(later)).toBe('idle');
 });
 

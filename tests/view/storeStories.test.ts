@@ -21,7 +21,7 @@ function play(until: number, timedActions: readonly TimedActions[], options: Ser
   observeActions({ seed: 7, until, timedActions, options, stride: 4 }, ({ frame, run }) => {
     const sentences = pageSentences(frame, ['statement']).map(([, sentence]) => sentence);
     expect(wrongFacts({ frame, run })).toEqual([]);
-    headlines.add(sentences.slice(1).join(' '));
+    headlines.add(sentences.join(' '));
     frames[0] = frame;
   });
   return { texts: [...headlines], frame: frames[0] as Frame }; // there is at least one sample
@@ -34,8 +34,8 @@ it('reports an expiry with the deleted keys, but not a client’s revocation', (
     [4_500, ...['x', 'y', 'z'].map((key, i) => askAt(1, 6 + i, defaultPut(key, 'v', LEASE)))],
     [4_700, askAt(1, 9, { type: 'leaseRevoke', id: other })],
   ]);
-  expect(texts.filter((headline) => headline.includes('lease'))).toEqual([
-    'No keep-alive reached the leader in time, so it revoked lease abc with entry 22.',
+  expect(texts.filter((headline) => headline.includes('expired'))).toEqual([
+    'A lease expired, which deleted key x and 2 more. No keep-alive reached the leader in time, so it revoked lease abc with entry 22.',
   ]);
   expect(expiredLeases(frame)).toMatchObject([{ id: 'abc', index: 22, keys: ['x', 'y', 'z'] }]);
   expect(expiredLeases({ ...frame, time: frame.time + 60_000_000 })).toEqual([]);

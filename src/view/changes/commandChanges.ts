@@ -33,7 +33,11 @@ export function beginCommandCall({ changeState: state, calls }: Fold, action: Ca
     first: command.firstCall,
     name: blocking?.split(' ')[0] ?? name,
     awaitedSince: isAutomatic || waitsByDesign ? undefined : time,
-    listsResult: isAutomatic ? 'never' : blocking === undefined || observedElection(blocking) ? 'always' : 'ifFailed',
+    listsResult: isAutomatic
+      ? 'never'
+      : blocking === undefined || (observedElection(blocking) && request.type === 'range')
+        ? 'always'
+        : 'ifFailed',
   });
   if (isPart) return;
   const { clients } = state.cluster;

@@ -18,7 +18,10 @@ export function explainResult(
   if (activity.type !== 'result') return { activity, why: { type: 'watchNeedsLeader' } };
   const { result } = activity;
   // An observer keeps running, so its winner is a condition.
-  if (result.type === 'observer') return findingOf(resultOf(frame, change.ended));
+  if (result.type === 'observer')
+    return findingOf(
+      resultOf(frame, frame.calls.findLast(({ client, isBackground }) => client === result.client && !isBackground)?.id ?? 0),
+    );
   if (
     result.type === 'failed' &&
     result.error === 'mvcc: database space exceeded' &&

@@ -31,7 +31,7 @@ test('a serializable read waits for its own member, and not for a majority', asy
   const { type, headline } = openCluster(5);
   await type('fault stop 1,2,4');
   expect((await type('get color --consistency=s', 0.5)).at(-1)).toBe('The get is waiting.');
-  expect(headline().reason).toMatch(/^n1 is not running/);
+  expect(headline().reason).toMatch(/^n1 is down/);
 });
 
 test('a staged campaign is listed with its outcome', async () => {

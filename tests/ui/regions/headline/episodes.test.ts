@@ -141,7 +141,7 @@ test('the list has the effect of a command on a watch or a lock of another clien
   expect(latest()).toContain('Client 1’s watch got the change.');
   await type('lock m', 0.5, 3);
   expect((await type('del m/ --prefix', 0.2, 2)).at(-1)).toBe('Client 2 deleted 1 key.');
-  expect(latest()).toContain('Client 3 lost lock m, unaware.');
+  expect(latest()).toContain('Client 3 lost lock m.');
 });
 
 test('a fault without an effect is stated, and a refused change of members has a reason', async () => {
