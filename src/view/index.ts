@@ -143,7 +143,7 @@ export * from './results/index.ts';
 export * from './rules/index.ts';
 export { catchUp } from './selectors/catchUp.ts';
 export { betterEndpoint, type RequestRequirement, reconfigAllowedAt } from './selectors/chooseEndpoint.ts';
-export { cannotBeCommitted, committedTerm, finalFateOf } from './selectors/entryFate.ts';
+export { committedTerm, finalFateOf } from './selectors/entryFate.ts';
 export { type LeaseCountdown, leaseCountdownsOf } from './selectors/leaseCountdowns.ts';
 export type { LeaderMarkStyle, LogCell, LogGrid, LogRow } from './selectors/logGrid.ts';
 export { fillAt, leaderMarkOf, logGrid, logWindow, newestIndex, type TermRun, termRuns } from './selectors/logGrid.ts';

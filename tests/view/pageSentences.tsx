@@ -91,7 +91,7 @@ export function pageSentences(
 /** Caches the sentences of each status, because most last for many moments and rendering dominates the test's time. */
 const QUORUM_CARD_TEXTS = new Map<string, readonly string[]>();
 
-function QuorumCard({ fact, messages }: { readonly fact: ReturnType<typeof quorumStatusOf>; readonly messages: Messages }) {
+export function QuorumCard({ fact, messages }: { readonly fact: ReturnType<typeof quorumStatusOf>; readonly messages: Messages }) {
   return (
     <AppProvider app={app}>
       <MessagesProvider messages={messages}>

@@ -40,7 +40,7 @@ export function describeBlocking(result: BlockingResult, names: Names): Wording 
     }
     case 'watchBehind':
       return [
-        `behind: ${result.revision} of ${result.clusterRevision}`,
+        `${names.member(result.member)} is behind`,
         `This watch may be late, because ${names.member(result.member)} is behind.`,
         `It is at revision ${result.revision}, the cluster at ${result.clusterRevision}.`,
       ];

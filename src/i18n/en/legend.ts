@@ -44,7 +44,7 @@ export const legend = {
       'Client',
       'A card on a line to its member. A solid arrow is its request, a hollow one the response, a double one a watch event. A broken line: it is cut off, or its member is down.',
     ),
-    lease: row('Lease', 'The seconds that are left, by the leader’s clock. Without a leader the bar is empty and has no number.'),
+    lease: row('Lease', 'The seconds that are left, by the leader’s clock. Without a leader the bar is striped and has no number.'),
     oldValue: row(
       'Old value',
       'A member shows the value that it has applied. Another member has applied a later write of this key.',

@@ -110,6 +110,12 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
     case 'leaseRenewed':
       return [`renewed, ${result.ttl} s`, `Lease ${result.lease} was renewed for ${result.ttl} s.`];
     case 'leaseRemaining':
+      if (result.ttl < 0)
+        return [
+          `ran out ${-result.ttl} s ago`,
+          `Lease ${result.lease} had run out ${-result.ttl} s earlier.`,
+          'A lease and its keys stay until its revoke is committed.',
+        ];
       return [`${result.ttl} s left`, `Lease ${result.lease} had ${result.ttl} s left.`];
     case 'leaseRevoked': {
       const changes = result.changes === undefined ? '' : `, which ${describeChanges(result.changes)}`;

@@ -98,6 +98,7 @@ export const stage = {
     name: 'lease',
     title: (count: number): string => (count === 1 ? 'lease' : 'leases'),
     left: (seconds: string) => `${seconds} s`,
+    ranOut: 'ran out',
     restarted: 'started again',
     stopped: 'not counted down',
     more: (count: number) => `${count} more`,

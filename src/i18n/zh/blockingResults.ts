@@ -36,7 +36,7 @@ export function describeBlocking(result: BlockingResult, names: Names): ResultWo
     }
     case 'watchBehind':
       return [
-        `落后：${result.revision}/${result.clusterRevision}`,
+        `${names.member(result.member)} 落后了`,
         `${names.member(result.member)} 落后了，这个 watch 可能有延迟。`,
         `它还在 revision ${result.revision}，集群已到 ${result.clusterRevision}。`,
       ];

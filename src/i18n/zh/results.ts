@@ -80,6 +80,12 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
     case 'leaseRenewed':
       return [`已续约 ${result.ttl} 秒`, `租约 ${result.lease} 已续约，TTL 重置为 ${result.ttl} 秒。`];
     case 'leaseRemaining':
+      if (result.ttl < 0)
+        return [
+          `${-result.ttl} 秒前到期`,
+          `查询时租约 ${result.lease} 已到期 ${-result.ttl} 秒。`,
+          '撤销操作提交之前，租约和它的 key 都还在。',
+        ];
       return [`剩余 ${result.ttl} 秒`, `查询时租约 ${result.lease} 还剩 ${result.ttl} 秒。`];
     case 'leaseRevoked': {
       const changes = result.changes === undefined ? '' : `，${describeChanges(result.changes)}`;

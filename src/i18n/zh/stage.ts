@@ -83,6 +83,7 @@ export const stage: typeof english = {
     name: '租约',
     title: () => '租约',
     left: (seconds) => `${seconds} 秒`,
+    ranOut: '已到期',
     restarted: '重新计时',
     stopped: '计时已停止',
     more: (count) => `另有 ${count} 个`,

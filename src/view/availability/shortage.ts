@@ -7,6 +7,7 @@ import {
   absentMembers,
   countVoters,
   isHeardByQuorum,
+  leaderWithQuorum,
   mayCampaign,
   ownConfig,
   reachesUnlessBlocked,
@@ -18,6 +19,7 @@ import {
  * paused processes, links, stalled disks, slow disks. So a disk is blamed only if its repair would bring the majority back.
  */
 export const voterShortageOf = memoize((frame: Frame): VoterShortage | undefined => {
+  if (leaderWithQuorum(frame) !== undefined) return undefined;
   const running = runningMembers(frame);
   const blocked = running.filter((member) => isBlocked(frame, member));
   const bestWithout = (absent: readonly MemberFrame[]) =>

@@ -28,7 +28,8 @@ export function receiveOnWatch(fold: Fold, call: CallFrame, row: Row): void {
   const isComplete = nextRevision > watch.latestChange && !isPaused;
   const unread = watch.unread + (isPaused ? count : 0);
   const awaited = nextRevision > watch.latestChange ? 0 : Math.max(1, watch.awaited - count);
-  update(fold, call, { nextRevision, awaited, unread, ...(isComplete && { awaitedSince: undefined, isBehind: false }) });
+  const late = watch.isBehind || count === 0 ? (watch.late ?? 0) + (isPaused ? 0 : count) : 0;
+  update(fold, call, { nextRevision, awaited, unread, late, ...(isComplete && { awaitedSince: undefined, isBehind: false }) });
   if (count === 0 || isPaused) return;
   // A change that another member had applied before the watch was created is not awaited, and may be the workload's.
   if (isAwaited || (nextRevision > watch.createdAt + 1 && fold.faults.workload === undefined))
@@ -68,14 +69,18 @@ export function watchChanges({ fold, isLate }: Instant): readonly ChangeData[] {
     const cause = watchObstacleOf(fold.faults, fold.changeState.cluster, call);
     if (watch.unread > 0 && cause !== 'clientPaused') {
       const isComplete = watch.nextRevision > watch.latestChange;
-      update(fold, call, { unread: 0, ...(isComplete && { awaitedSince: undefined, isBehind: false }) });
+      update(fold, call, { unread: 0, late: watch.unread, ...(isComplete && { awaitedSince: undefined, isBehind: false }) });
       changes.push({ type: 'watchEvents', clients: [client], count: watch.unread, isLate: true });
-    } else if (watch.awaitedSince !== undefined && isLate(watch.awaitedSince, cause !== 'behind')) {
-      update(fold, call, { awaitedSince: undefined, isBehind: true });
+    } else if (watch.awaitedSince !== undefined && isLate(watch.awaitedSince, cause !== 'behind' || lacksAppends(fold, call))) {
+      update(fold, call, { awaitedSince: undefined, isBehind: true, ...(!watch.isBehind && { late: 0 }) });
       changes.push({ type: 'watchMissed', client, member: `n${call.member}`, cause });
     }
   }
   return changes;
+}
+
+function lacksAppends({ faults }: Fold, { member }: CallFrame): boolean {
+  return faults.rules.some((rule) => 'message' in rule && rule.message === 'MsgApp' && rule.links.some(([, to]) => to === member));
 }
 
 export function watchObstacleOf(faults: ActiveFaults, cluster: ClusterFacts, { client, member, watch }: CallFrame): WatchObstacle {

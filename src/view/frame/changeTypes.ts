@@ -211,6 +211,8 @@ export interface WatchProgress {
   readonly awaited: number;
   /** The events that a paused client has not read. */
   readonly unread: number;
+  /** This many of the latest events arrived while it was behind. */
+  readonly late?: number;
   /** Its client is opening it again. */
   readonly isBroken: boolean;
 }

@@ -64,7 +64,7 @@ export type ResultFacts =
     }
   | { readonly type: 'compaction' }
   | { readonly type: 'leaseGranted' | 'leaseRenewed'; readonly lease: string; readonly ttl: number }
-  /** `restartedIn`: the term whose leader has restarted its TTL since it was granted or renewed. */
+  /** `ttl` is negative if the lease has run out and is not revoked yet. The leader of term `restartedIn` has restarted its TTL. */
   | { readonly type: 'leaseRemaining'; readonly lease: string; readonly ttl: number; readonly restartedIn?: number | undefined }
   | { readonly type: 'leaseRevoked'; readonly lease: string; readonly changes?: KeyChanges | undefined }
   | { readonly type: 'leaseList'; readonly count: number; readonly stale?: MissedLeaseChange | undefined }

@@ -68,7 +68,7 @@ export function requestReport(history: History, time: SimTime, call: number): Re
     workloadCall: start.kind === 'timer' ? start.action : undefined,
     begunAt: start.at,
     total: until - start.at,
-    state: outcome?.type ?? (finish === undefined ? 'waiting' : 'streaming'),
+    state: isDownloaded(events) ? 'ok' : (outcome?.type ?? (finish === undefined ? 'waiting' : 'streaming')),
     error: outcome?.type === 'error' ? outcome.error : undefined,
     endpoints: start.action.endpoints.flatMap((member) =>
       member === 0 ? [] : addressOf(history.run.kernel.scenario, member).clientUrls,
@@ -151,4 +151,11 @@ function replicationSteps(log: EventLog, attempt: readonly CausalEvent[], member
   steps.push(['apply', member, member, apply]);
   // A physical compaction, or a write that raises an alarm, is answered later.
   return apply === undefined || apply.at === response?.at ? steps : [...steps, ['serve', member, member, response]];
+}
+
+/** A call has succeeded if a snapshot has arrived in full, although its stream then ends as if canceled. */
+export function isDownloaded(events: readonly CausalEvent[]): boolean {
+  return events.some(
+    (event) => event.kind === 'delivery' && event.response.type === 'snapshot' && event.response.remainingBytes === 0,
+  );
 }

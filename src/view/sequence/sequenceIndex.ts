@@ -86,6 +86,8 @@ export interface SequenceIndex {
   /** The id of each call's latest request, and the journal order of its action. */
   readonly requestOfCall: Map<number, number>;
   readonly orderOfCall: Map<number, number>;
+  /** These calls download a snapshot, and no client has canceled them. Their streams end as if canceled when they are complete. */
+  readonly downloads: Set<number>;
   readonly members: Map<number, MemberState>;
   /** The journal orders of the actions whose message was not in flight. */
   readonly ineffective: Set<number>;
@@ -131,6 +133,7 @@ function createIndex(recording: Recording): SequenceIndex {
     previousRole: new Map(),
     requestOfCall: new Map(),
     orderOfCall,
+    downloads: new Set(),
     members: new Map(),
     ineffective: new Set(),
     retimedFrom: Number.POSITIVE_INFINITY,
@@ -243,12 +246,17 @@ function addRow(index: SequenceIndex, row: Row): void {
       if (DropRow.isRequest(row)) markLost(index, index.requestOfCall.get(ref), time, FATE.stopped);
       return;
     case ROW_KIND.end:
-      if (EndRow.outcomeCode(row) === OUTCOME_CODE.timeout || EndRow.outcomeCode(row) === OUTCOME_CODE.canceled)
+      if (
+        EndRow.outcomeCode(row) === OUTCOME_CODE.timeout ||
+        (EndRow.outcomeCode(row) === OUTCOME_CODE.canceled && !index.downloads.has(ref))
+      )
         addEvent(index, kindCode('client'), time, -a, 0, time);
       return;
     case ROW_KIND.action: {
       const action = index.recording.actions.get(ref);
       if (action?.type === 'call') index.orderOfCall.set(action.call, ref);
+      if (action?.type === 'call' && action.request.type === 'snapshot') index.downloads.add(action.call);
+      if (action?.type === 'cancel') index.downloads.delete(action.call);
       if (action === undefined || !isFault(action)) return;
       addFault(
         index.faults,

@@ -1,6 +1,7 @@
 /** Explains why a client's request is waiting, or how it ended. */
 
 import type { CausalEvent, EventLog, EventOf, MemberRaftState } from '../../sim/index.ts';
+import { isDownloaded } from '../requests/requestReport.ts';
 import { compareReport } from '../requests/txnReport.ts';
 import { deliveryOf, requestStateOf } from '../selectors/requestState.ts';
 import { type ClusterState, clusterStateAt, type StatusReasons, termAt, type WhyContext } from './clusterState.ts';
@@ -24,10 +25,10 @@ export function explainCall(context: WhyContext, call: number): PartialAnswer | 
     const status = waitingStatus(log, clusterStateAt(source, time), call, events);
     return { question: { type: 'call', state: status.reasons[0]?.type === 'watching' ? 'open' : 'waiting' }, ...status };
   }
-  const question = { type: 'call', state: end.outcome.type } as const;
+  const question = { type: 'call', state: isDownloaded(events) ? 'ok' : end.outcome.type } as const;
   const decisive = decisiveEvent(log, end);
   const reasons: PartialAnswer['reasons'][number][] = [reasonOf(log, decisive)];
-  if (end.outcome.type === 'ok') return explainResponse(log, decisive) ?? { question, reasons, cause: decisive.cause };
+  if (question.state === 'ok') return explainResponse(log, decisive) ?? { question, reasons, cause: decisive.cause };
   const trigger = decisive.kind === 'response' ? causeOf(log, decisive) : decisive;
   let cause = decisive.cause ?? begin;
   if (trigger?.kind === 'timer') {

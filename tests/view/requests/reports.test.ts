@@ -21,6 +21,7 @@ import {
   put,
   watch,
 } from '../../sim/support.ts';
+import { why } from '../why/answerLines.ts';
 
 function historyOf({ run: { kernel } }: Cluster): History {
   const history = createHistory(kernel.scenario);
@@ -216,4 +217,12 @@ it('sums the parts to the latency and takes the response’s branches, in runs w
     }
   }
   expect([...kinds]).toEqual(expect.arrayContaining(['retry', 'noLeader', 'forward', 'fsync', 'readIndex']));
+});
+
+it('reports a complete download of a snapshot as a success', () => {
+  const cluster = createLedCluster(3);
+  const call = ask(cluster, { type: 'snapshot' }, [1]);
+  pass(cluster, SECOND);
+  expect(reportOf(historyOf(cluster), call).state).toBe('ok');
+  expect(why(cluster, { type: 'call', call }).join(' ')).not.toMatch(/cancel/i);
 });

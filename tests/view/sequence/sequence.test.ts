@@ -20,6 +20,7 @@ import {
 } from '../../../src/view/index.ts';
 import { addFault } from '../../../src/view/sequence/faultBands.ts';
 import { createSceneRun } from '../../ui/inlineRun.ts';
+import { askAt } from '../observedRun.ts';
 
 const ALL = { hidden: [] };
 const WHOLE = { from: 0, to: 10_000_000 };
@@ -171,3 +172,15 @@ function earliestReach(index: SequenceIndex, id: number): Map<number, number> {
     reach.set(to[next.id] ?? 0, next.arrivesAt);
   }
 }
+
+it('marks the download of a snapshot as canceled only if its client has canceled it', async () => {
+  const run = createSceneRun('healed');
+  run.act({ type: 'pause', member: 2 });
+  for (const member of [1, 2]) run.act(askAt(member, 100 + member, { type: 'snapshot' }));
+  await run.advanceTo(run.live() + 100_000);
+  run.act({ type: 'cancel', call: 102 });
+  await run.advanceTo(run.live() + 100_000);
+  expect(sequenceEvents(sequenceOf(run.recording()), WHOLE, ALL).filter(({ type }) => type === 'abort')).toMatchObject([
+    { call: 102 },
+  ]);
+});

@@ -34,6 +34,7 @@ function ConflictRow({ version, overwritten, needed, leader, messages }: Conflic
   const { selection } = useApp();
   return (
     <li
+      translate="no"
       className={styles.claim}
       data-fate={fate}
       data-term={entry.term}
@@ -50,7 +51,9 @@ function ConflictRow({ version, overwritten, needed, leader, messages }: Conflic
       <CardText
         bold={`${messages.conflictEntry(entryName, entry.term)} ${fate === 'committed' ? messages.conflictCommitted : messages.conflictDisks(version.disks)}`}
       >
-        <span className={styles.fate}>{describeFate(version, overwritten, leader, messages)}</span>
+        <span className={styles.fate} translate="yes">
+          {describeFate(version, overwritten, leader, messages)}
+        </span>
       </CardText>
     </li>
   );

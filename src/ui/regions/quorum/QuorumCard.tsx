@@ -8,11 +8,14 @@ export const IsOneLine = createContext(false);
 
 export function QuorumCard({
   title,
+  hasUserData,
   dots,
   note,
   children,
 }: {
   readonly title: string;
+  /** The title quotes a key or value, which a browser must not translate. */
+  readonly hasUserData?: boolean;
   readonly dots?: ReactNode;
   readonly note?: string;
   readonly children: ReactNode;
@@ -21,7 +24,9 @@ export function QuorumCard({
   return (
     <div className={styles.card}>
       <div className={styles.head}>
-        <h2 className={styles.title}>{title}</h2>
+        <h2 className={styles.title} translate={hasUserData ? 'no' : undefined}>
+          {title}
+        </h2>
         {dots}
         {note !== undefined && <small className={styles.note}>{note}</small>}
       </div>

@@ -211,7 +211,7 @@ function ReadIndexCard({ fact, messages }: FactProps<'read'>) {
   } as const;
   const [bold, why] = texts[phase];
   return (
-    <QuorumCard title={messages.read(describeCall(fact.call, messages))}>
+    <QuorumCard hasUserData title={messages.read(describeCall(fact.call, messages))}>
       <CardText bold={bold}>{why}</CardText>
     </QuorumCard>
   );
@@ -221,11 +221,7 @@ function NoQuorumCard({ fact, messages }: FactProps<'noQuorum'>) {
   const all = useMessages();
   const { obstacle, remedies, faults, call, endpoint } = fact;
   const cause = all.diagnoses.electionObstacle(obstacle, false);
-  const why = useSentences(
-    obstacle.type === 'tooFew' && cause,
-    formatRemedies(all, remedies) || messages.faults(faults),
-    call !== undefined && messages.callWaits(describeCall(call, messages), endpoint, call.deadline > 0),
-  );
+  const why = useSentences(obstacle.type === 'tooFew' && cause, formatRemedies(all, remedies) || messages.faults(faults));
   if (obstacle.type !== 'tooFew')
     return (
       <QuorumCard title={obstacle.claims.length > 0 ? messages.noElection : messages.noQuorum}>
@@ -238,7 +234,15 @@ function NoQuorumCard({ fact, messages }: FactProps<'noQuorum'>) {
       title={messages.noQuorum}
       dots={<QuorumDots have={have} needed={needed} term={0} label={messages.dots(have, needed)} />}
     >
-      <CardText bold={fact.claims.length > 0 ? messages.nothingCommits : messages.tooFew}>{why}</CardText>
+      <CardText bold={fact.claims.length > 0 ? messages.nothingCommits : messages.tooFew}>
+        {why}
+        {call && (
+          <span translate="no">
+            {all.diagnoses.sentenceSeparator}
+            {messages.callWaits(describeCall(call, messages), endpoint, call.deadline > 0)}
+          </span>
+        )}
+      </CardText>
     </QuorumCard>
   );
 }
@@ -246,7 +250,7 @@ function NoQuorumCard({ fact, messages }: FactProps<'noQuorum'>) {
 function LostCallCard({ fact, messages }: FactProps<'overwritten'>) {
   const [, sentence, detail] = useMessages().diagnoses.wordRequest(fact.state);
   return (
-    <QuorumCard title={messages.lost(describeCall(fact.call, messages))}>
+    <QuorumCard hasUserData title={messages.lost(describeCall(fact.call, messages))}>
       <CardText bold={sentence}>{detail}</CardText>
     </QuorumCard>
   );
@@ -264,6 +268,7 @@ function StuckCallCard({ fact, messages }: FactProps<'stuck'>) {
   const after = writes ? diagnoses.pendingWrite[outcome] : call.kind === 'get' ? diagnoses.afterRead : '';
   return (
     <QuorumCard
+      hasUserData
       title={messages.stuck(describeCall(call, messages))}
       dots={
         obstacle?.type === 'quorum' && (

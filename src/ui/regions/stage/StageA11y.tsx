@@ -108,7 +108,7 @@ export function StageA11y({ frame, past, followedKey, clients, sites = [] }: Sta
         {calls.length > MAX_CALLS && <li>{messages.earlierCalls(calls.length - MAX_CALLS)}</li>}
         {calls.slice(-MAX_CALLS).map((call, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: under load calls change constantly, so elements are reused by position
-          <li key={at} data-call={call.id} data-state={call.state} data-at={call.member}>
+          <li key={at} data-call={call.id} data-state={call.state} data-at={call.member} translate="no">
             {clients?.some(({ client }) => client === call.client) && allMessages.clientName(call.client) + messages.comma}
             {messages.call(describeRequest(call), name(call.member), describeCallState(frame, call, allMessages, !outcomes, drawn))}
           </li>

@@ -3,10 +3,13 @@
  *
  * @module-tag long
  */
+import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, onTestFinished, test } from 'vitest';
 import { freshScenario, SECOND } from '../../../../src/sim/index.ts';
 import { drawnOf } from '../../../../src/ui/core/views/drawnParts.ts';
+import { LeaseBar } from '../../../../src/ui/regions/stage/clients/Card.tsx';
 import { markTransform } from '../../../../src/ui/regions/stage/clients/CardLines.tsx';
+import { cardRows } from '../../../../src/ui/regions/stage/clients/cardRows.ts';
 import { isKeyKnown } from '../../../../src/view/index.ts';
 import { pageSentences } from '../../../view/pageSentences.tsx';
 import { consolesOf } from '../../inlineConsoles.ts';
@@ -143,4 +146,47 @@ test('a read at a member that is down does not wait for a majority', async () =>
   await type(3, 'fault stop 1,2', 3);
   expect(await type(1, 'get a --consistency=s', 3)).toEqual(['n1 is down']);
   expect(pageSentences(run.frame(), ['needed']).join(' ')).not.toContain('waits until');
+});
+
+test('a watch whose member’s entries are held counts events, not revisions', async () => {
+  const { run, type, cardOf } = openCluster();
+  await type(1, 'watch a');
+  for (const line of ['fault hold MsgApp 3>1', 'put b 1']) await type(3, line);
+  expect(cardOf(1)?.result).toBe('n1 is behind');
+  for (const line of ['put a 1', 'put a 2']) await type(3, line, 0.06);
+  expect(cardOf(1)?.result).toBe('2 events behind');
+  expect(run.frame().calls[0]?.watch).toMatchObject({ isBehind: true, awaited: 2 });
+});
+
+test('late events are counted without the list of changes, until an event comes in time', async () => {
+  const { run, type, cardOf } = openCluster();
+  await type(1, 'watch a');
+  for (const line of ['fault isolate 1', 'put a 1', 'put a 2', 'fault heal']) await type(3, line, 0.25);
+  expect(cardViews({ ...run, frame: () => ({ ...run.frame(), changeList: [] }) })[0]?.note).toBe('got 2 late events');
+  await type(3, 'put a 3');
+  expect(cardOf(1)).toMatchObject({ result: 'PUT 3', note: undefined });
+});
+
+test('a lease whose revoke cannot commit ran out some time ago', async () => {
+  const { run, type, cardOf } = openCluster();
+  await type(3, 'lease grant 5');
+  await type(3, 'fault hold MsgAppResp all', 9);
+  await type(3, `lease timetolive ${run.frame().leases[0]?.id}`);
+  expect(cardOf(3)).toMatchObject({ result: 'ran out 4 s ago', leases: [{ forms: { 0: 'lease ran out' } }] });
+});
+
+test('a small card keeps its name beside another client', async () => {
+  const { run, type } = openCluster();
+  for (const client of [1, 2]) await type(client, 'lock job');
+  const titles = (width: number) =>
+    cardViews(run)
+      .map((view) => cardRows(view, width, { wraps: false, rows: 2 }, { fontSize: 16, charWidth: 1 })[0])
+      .map((row) => `${row?.name}${row?.text}`);
+  expect(titles(192)).toEqual(['client 1: lock job', 'client 2: lock job']);
+  expect(titles(120)).toEqual(['client 1', 'client 2']);
+});
+
+test('the bar of a lease that is not counted down is striped, unlike one that has run out', () => {
+  const isStriped = (share?: number) => renderToStaticMarkup(LeaseBar({ width: 3, share, size: 16 })).includes('<path');
+  expect([isStriped(), isStriped(0)]).toEqual([true, false]);
 });

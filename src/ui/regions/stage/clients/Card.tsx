@@ -83,13 +83,17 @@ export function Card({ card }: { readonly card: ClientCard }) {
   );
 }
 
-/** Centred on the x axis. Without a share it is a dashed outline. */
+/** The bar is centred on the x axis. Without a share it is striped, because an empty bar means that the lease has run out. */
 export function LeaseBar({ width, share, size }: NonNullable<CardRow['bar']> & { readonly size: number }) {
   const bar = { y: round(-0.3 * size), height: round(0.6 * size), rx: round(0.3 * size) };
   return (
     <g className={styles.bar} data-lease-bar={share ?? 'none'}>
       <rect {...bar} width={round(width * size)} />
-      {share !== undefined && <rect {...bar} width={round(share * width * size)} />}
+      {share === undefined ? (
+        <path d={`M${bar.rx} 0H${round(width * size - bar.rx)}`} strokeWidth={bar.height} />
+      ) : (
+        <rect {...bar} width={round(share * width * size)} />
+      )}
     </g>
   );
 }

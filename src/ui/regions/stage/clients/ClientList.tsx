@@ -73,7 +73,7 @@ function Cards({ clients, cards, width }: CardsProps) {
         if (known === undefined) return undefined;
         const rows = knownRows(known, { limit: known.count }, Number.POSITIVE_INFINITY, font, knownKeys);
         return (
-          <p key={known.client} className="visually-hidden" data-known-keys>
+          <p key={known.client} className="visually-hidden" data-known-keys translate="no">
             {[view.name, view.fault, ...rows.map(({ text, tag = '' }) => `${text} ${tag}`.trim())].filter(Boolean).join(comma)}
           </p>
         );

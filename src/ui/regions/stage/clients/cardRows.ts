@@ -78,7 +78,8 @@ export function cardRows(view: ClientView, width: number, { wraps, rows }: CardF
       : requestForms(request);
   const rest = [...(rows === 1 ? [] : result), ...bars];
   const named = { kind: 'request', name: `${name}: `, tag } as const;
-  if (!wraps && rowWidth({ ...named, text: 'watch …/key' }, font) <= width) return [fillRow(named, command, width, font), ...rest];
+  const fits = (text: string) => rowWidth({ ...named, text }, font) <= width;
+  if (!wraps && ['watch …/key', ...command].some(fits)) return [fillRow(named, command, width, font), ...rest];
   return [...(view.isNamed ? title : rowsOf({ kind: 'request' }, command)), ...rest];
 }
 

@@ -43,7 +43,7 @@ export interface ClientView {
   readonly note?: string | undefined;
   /** Its watch is behind, or its response was stale. */
   readonly isLate?: boolean;
-  /** The run names it, or it has a fault or known keys. */
+  /** Even its smallest card has its name: there are other clients, the run names it, or it has a fault or known keys. */
   readonly isNamed?: boolean;
   readonly fault?: string | undefined;
   /** Names its member, where the card is far from it. */
@@ -94,7 +94,8 @@ export function clientViews(frame: Frame, options: ViewOptions): readonly Client
   ];
   const withLeases = clients.map((view) => {
     const own = leases.filter((lease) => ownerOf(lease) === view);
-    return own.length === 0 ? view : { ...view, isFinished: false, leases: barsOf(own, own.length > 1) };
+    const bars = own.length > 0 && { isFinished: false, leases: barsOf(own, own.length > 1) };
+    return { ...view, ...bars, isNamed: view.isNamed || clients.length > 1 };
   });
   withLeases.sort((a, b) => Number(a.isFinished) - Number(b.isFinished) || a.ordinal - b.ordinal);
   return [...shared.flatMap((view) => view || []), ...withLeases];
@@ -186,14 +187,8 @@ function callView(frame: Frame, call: CallFrame, { run, messages, disclosure, dr
       ? watchResultAt(run.recording().watches.get(id) ?? [], frame.time)
       : undefined;
   if (event !== undefined) {
-    const change = frame.changeList.findLast((each) => each.type === 'watchEvents' && each.clients.includes(call.client));
-    const isLate = disclosure.outcomes && change?.type === 'watchEvents' && change.isLate && change.at >= event.time;
-    return {
-      ...view,
-      state: 'event',
-      result: describeWatchEvent(event, call.key),
-      note: isLate ? stage.lateEvents(change.count) : undefined,
-    };
+    const note = disclosure.outcomes && watch?.late ? stage.lateEvents(watch.late) : undefined;
+    return { ...view, state: 'event', result: describeWatchEvent(event, call.key), note };
   }
   const isBehind =
     (state === 'open' && watch?.isBehind) || result?.type === 'watchBehind' || (result && 'stale' in result && result.stale);

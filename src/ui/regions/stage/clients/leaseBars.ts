@@ -29,10 +29,7 @@ export function leaseBars(
 ): readonly LeaseBar[] {
   return leases.slice(0, MAX_BARS).map(({ id, key, ttl, left, isRestarted }, i, shown) => {
     const name = (namesKeys && key) || texts.name;
-    const time =
-      internals && left !== undefined
-        ? texts.left(left < PRECISE_TIME ? (Math.floor(10 * left) / 10).toFixed(1) : left.toFixed(0))
-        : undefined;
+    const time = internals && left !== undefined ? describeTime(left, texts) : undefined;
     const state = left === undefined ? texts.stopped : isRestarted ? texts.restarted : undefined;
     const more = leases.length - shown.length;
     return {
@@ -42,4 +39,8 @@ export function leaseBars(
       note: i < shown.length - 1 ? undefined : more > 0 ? texts.more(more) : predictions ? state : undefined,
     };
   });
+}
+
+function describeTime(left: number, texts: StageMessages['lease']): string {
+  return left === 0 ? texts.ranOut : texts.left(left < PRECISE_TIME ? (Math.floor(10 * left) / 10).toFixed(1) : left.toFixed(0));
 }
