@@ -186,7 +186,8 @@ function watch(request: WatchRequest): readonly string[] {
     noDelete && 'WithFilterDelete()',
   );
   return [
-    '// Without a leader the watch ends instead of waiting for ever.',
+    '// A member that has no leader cancels this watch, as it does for etcdctl.',
+    '// Without WithRequireLeader, the watch stays open and silent.',
     'ctx := clientv3.WithRequireLeader(context.Background())',
     `for resp := range cli.Watch(ctx, ${options}) {`,
     '\tif err := resp.Err(); err != nil {',

@@ -10,7 +10,7 @@ function obstacle(member: string, fact: Obstacle, isPast: boolean): string {
     case 'removed':
       return `${member} ${tense('has', 'had')} been removed from the cluster.`;
     case 'learner':
-      return `${member} ${tense('is', 'was')} a learner, which refuses writes and linearizable reads.`;
+      return `${member} ${tense('is', 'was')} a learner, which refuses nearly all requests except serializable reads and endpoint status.`;
     case 'stopped':
       return `${member} ${tense('is', 'was')} not running.`;
     case 'paused':

@@ -12,7 +12,7 @@ function obstacle(member: string, fact: Obstacle): string {
     case 'removed':
       return `${member} 已从集群中移除`;
     case 'learner':
-      return `${member} 是 Learner，不处理写入和线性一致读`;
+      return `${member} 是 Learner，只处理 get --consistency=s、endpoint status 等少数请求`;
     case 'stopped':
       return `${member} 未运行`;
     case 'paused':

@@ -148,3 +148,7 @@ test('a nested transaction with ranges, as only the gateway sends', () => {
 test('a request without a simple library call has no program', () => {
   expect(goProgram({ type: 'defragment' } as ApiRequest)).toBeUndefined(); // all that matters of it
 });
+
+test('a watch says that only WithRequireLeader makes a member cancel it', () => {
+  expect(goProgram(requestOf(['watch', 'a']))).toContain('Without WithRequireLeader, the watch stays open');
+});

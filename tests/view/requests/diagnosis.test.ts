@@ -131,7 +131,7 @@ it('a learner refuses a put, and is not counted as a voter', () => {
   put(4);
   wait(0.01);
   expect(hintOf({ code: 'refused', error: 'learnerNotSupported', endpoints: ['n4:2379'] })).toBe(
-    'n4 was a learner, which refuses writes and linearizable reads. To recover from this, start n1 or n2 and connect to n3.',
+    'n4 was a learner, which refuses nearly all requests except serializable reads and endpoint status. To recover from this, start n1 or n2 and connect to n3.',
   );
 });
 
