@@ -3,6 +3,7 @@
  * §5.2.
  */
 import { hears, reaches } from './availability/index.ts';
+import { hasExpired } from './frame/discreteState.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
 import { hasNewerLog } from './frame/lookup.ts';
 import { timingOf } from './frame/machineSelectors.ts';
@@ -44,7 +45,8 @@ export function leaderHeardByOthers(frame: Frame, member: MemberFrame): MemberFr
   const others = frame.members.filter((other) => other.isVoter && other !== member && reaches(frame, member, other));
   const leader = frame.members.find(({ ordinal }) => ordinal === others[0]?.leader);
   if (leader === undefined || leader === member) return undefined;
-  const hasJustHeard = ({ ordinal, timerFrom }: MemberFrame) => frame.time - timerFrom < timingOf(frame, ordinal).electionTimeout;
+  const hasJustHeard = ({ ordinal, timerFrom }: MemberFrame) =>
+    !hasExpired(frame, timerFrom + timingOf(frame, ordinal).electionTimeout);
   const followsLeader = (other: MemberFrame) =>
     other === leader || (other.leader === leader.ordinal && (hears(frame, other, leader) || hasJustHeard(other)));
   return others.every(followsLeader) ? leader : undefined;

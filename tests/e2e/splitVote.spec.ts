@@ -1,7 +1,7 @@
 // Causing a split vote at the first try, by pointer, keyboard and touch.
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, advanceUntil, leaderOf, openPage, stageMember } from './helpers.ts';
+import { advanceBy, advanceUntil, inPage, leaderOf, openPage, stageMember } from './helpers.ts';
 import { chooseInMemberMenu, menuItem } from './navigation.ts';
 
 const confirmButton = (page: Page) => page.getByRole('button', { name: /^Crash n\d and trigger timeouts$/ });
@@ -75,6 +75,24 @@ test('by keyboard; a single election timeout is ignored', async ({ page }) => {
   await expect(confirmButton(page)).toBeFocused();
   await page.keyboard.press('Enter');
   await expectSplitVote(page, term, 4);
+});
+
+test('an open menu stops saying that a timeout is ignored, one election timeout after the leader has crashed', async ({ page }) => {
+  await openPage(page, { seed: 7 });
+  await page.evaluate(async () => {
+    const electionTimeouts = { 1: [10], 2: [19, 19, 19], 3: [19, 19, 19] };
+    window.etcdscope?.open({ scenario: { members: 3, seed: 1, electionTimeouts } }).pause();
+    await window.etcdscope?.whenIdle();
+  });
+  await advanceBy(page, 3_000_000);
+  await inPage(page, (run) => run.act({ type: 'crash', member: 1 }));
+  await advanceBy(page, 800_000);
+  await stageMember(page, 2).press('Enter');
+  await menuItem(page, 'stop').press('End');
+  await page.keyboard.press('ArrowRight');
+  await expect(menuItem(page, 'timeout')).toContainText('just heard');
+  await advanceBy(page, 220_000);
+  await expect(menuItem(page, 'timeout')).not.toContainText('just heard');
 });
 
 test.describe('on a phone', () => {

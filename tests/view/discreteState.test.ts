@@ -18,6 +18,7 @@ import {
   type Frame,
   followedRange,
   islandAbility,
+  leaderHeardByOthers,
   logGrid,
   nowOf,
   quorumStatusOf,
@@ -42,6 +43,7 @@ const SELECTORS: Record<string, (frame: Frame) => unknown> = {
     toleranceOf(modelOf(frame))?.tolerated,
     cutOffLeaderOf(frame)?.ordinal,
   ],
+  heardLeader: (frame) => frame.members.map((member) => leaderHeardByOthers(frame, member)?.ordinal),
 };
 
 function openRandomRun(seed: number) {

@@ -11,7 +11,7 @@ import { frameAfterPending } from '../../../core/run/frameAfterPending.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { MenuPopover } from './MenuPopover.tsx';
 import { MessageMenu } from './MessageMenu.tsx';
-import { linkMenuItems, membershipGateKey } from './menuItems.ts';
+import { linkMenuItems } from './menuItems.ts';
 import { heldRows, memberMenu, offeredItems } from './menuRows.ts';
 import type { LinkMenuTarget, Menus } from './useMenus.ts';
 
@@ -31,6 +31,8 @@ export function StageMenus({ layout, menus }: MenuProps) {
 function useMenuFrame(): Frame {
   const run = useRun();
   useFrame((frame) => frame);
+  // The items read the exact frame, so their deadlines do not replace the discrete one.
+  useFrameValue((frame) => frame.time);
   useRunState((state) => (state.atLive ? state.waiting : undefined));
   return frameAfterPending(run);
 }
@@ -52,8 +54,6 @@ function MemberMenu({ ordinal, layout, onClose }: MemberMenuProps) {
   const prompt = usePageState((state) => state.prompt);
   const frame = useMenuFrame();
   const member = frame.members[ordinal - 1];
-  // Time alone can make etcd accept a membership change, so re-render when that happens.
-  useFrameValue((now) => membershipGateKey(now, ordinal));
   const onDone = () => onClose(isKeyboardFocus());
   const context = { frame, messages, actions: app.actions, run, prompt, followedKey, inspect, onDone };
   const groups = member === undefined ? [] : memberMenu(member, context, challenge);

@@ -2,7 +2,6 @@
 
 import {
   cutState,
-  type Frame,
   freeSlot,
   highestTermLeader,
   isElectionUnderWay,
@@ -136,12 +135,6 @@ function electionItems(
 }
 
 const MEMBERSHIP_ICONS = { transferLeadership: 'leader', promote: 'promote', replace: 'replace', remove: 'remove' } as const;
-
-/** The times from which etcd accepts each kind of membership change, joined into a string for change detection. */
-export function membershipGateKey(frame: Frame, member: number): string {
-  const changes: readonly RequestRequirement[] = [{ type: 'add' }, { type: 'remove', member }, { type: 'replace', member }];
-  return changes.map((change) => reconfigAllowedAt(frame, change) ?? '').join();
-}
 
 /** Leadership transfer and membership changes. Items that do not apply now are disabled and give the reason. */
 function membershipItems(member: MemberFrame, { frame, messages, actions, onDone }: MenuContext): readonly StageMenuItem[] {

@@ -6,6 +6,7 @@ import type { Messages } from '../../../../i18n/index.ts';
 import {
   type DetachedWatch,
   entryOfRevision,
+  hasPassed,
   type MemberWatch,
   type PastEndedWatch,
   type PastWatch,
@@ -42,7 +43,7 @@ export function WatchList() {
   const receiving = useFrame(
     (frame) =>
       frame.calls
-        .filter((call) => call.kind === 'watch' && call.answer !== undefined && call.answer.arrivesAt > frame.time)
+        .filter((call) => call.kind === 'watch' && call.answer !== undefined && !hasPassed(frame, call.answer.arrivesAt))
         .map((call) => call.id),
     deepEqual,
   );
