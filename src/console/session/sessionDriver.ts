@@ -41,7 +41,7 @@ export interface Shell {
   clearQueue(): void;
   interrupt(): void;
   endOfInput(): void;
-  setEndpoints(endpoints: readonly string[]): void;
+  setEndpoints(endpoints: readonly string[], env?: SessionState['env']): void;
   /** Runs the queue of a restored session. */
   resume(): void;
   /** Drops the lines after `at` (virtual µs), where a new branch starts. */
@@ -303,7 +303,7 @@ export function createShell(
     clear: () => dispatch({ type: 'clear' }),
     interrupt: () => dispatch({ type: 'interrupt', at: target.now() }),
     endOfInput: () => dispatch({ type: 'endOfInput' }),
-    setEndpoints: (next) => dispatch({ type: 'setEndpoints', endpoints: next }),
+    setEndpoints: (next, env = state.env) => dispatch({ type: 'setEndpoints', endpoints: next, env }),
     resume: () => dispatch({ type: 'resume', at: target.now() }),
     cut: (at) => {
       dispatch({ type: 'cut', at });

@@ -98,7 +98,7 @@ export type SessionAction =
   | { readonly type: 'interrupt'; readonly at: number }
   /** Ctrl-D: closes the running command's standard input. */
   | { readonly type: 'endOfInput' }
-  | { readonly type: 'setEndpoints'; readonly endpoints: readonly string[] }
+  | { readonly type: 'setEndpoints'; readonly endpoints: readonly string[]; readonly env?: SessionState['env'] }
   | { readonly type: 'setEnv'; readonly env: Readonly<Record<string, string>> }
   /** Runs the queue of a restored session. */
   | { readonly type: 'resume'; readonly at: number }
@@ -176,7 +176,7 @@ export function stepSession(state: SessionState, action: SessionAction): Session
     case 'endOfInput':
       return { state, commands: state.running === undefined ? [] : [{ type: 'closeInput' }] };
     case 'setEndpoints':
-      return withoutCommands({ ...state, endpoints: action.endpoints });
+      return withoutCommands({ ...state, endpoints: action.endpoints, env: action.env ?? state.env });
     case 'setEnv':
       return withoutCommands({ ...state, env: action.env });
     case 'cut':

@@ -14,6 +14,7 @@ import {
   keyOfLine,
   type MemberStart,
   type MultilineShell,
+  memberAt,
   type ShellOptions,
   wantsInput,
   withMultilineInput,
@@ -185,6 +186,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
           // An error does not expand a collapsed console: its tab becomes active and keeps its unread marker.
           if (!options.isOpen() && tab !== undefined && unreadError(tab) !== undefined) reveal(client);
           else if (visibleClients().includes(client)) markSeen(client);
+          if (tab !== undefined) get().setMember(client, exportedMember(run, tab) ?? tab.member);
         },
       );
       const input = withMultilineInput(baseShell, {
@@ -242,7 +244,11 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
         const tab = tabOf(client);
         if (tab === undefined || tab.member === member) return;
         change(client, { member, asked: [...tab.asked, { fromLine: tab.session.nextLine, member }] });
-        shells.get(client)?.setEndpoints(endpointsOf(run, member));
+        // The variable would override the chosen member, so it is unset if it names another one.
+        const { ETCDCTL_ENDPOINTS: _, ...unset } = tab.session.env;
+        shells
+          .get(client)
+          ?.setEndpoints(endpointsOf(run, member), (exportedMember(run, tab) ?? member) === member ? undefined : unset);
       },
       activateIdle: (member) => {
         const { tabs, active, panes } = get();
@@ -369,6 +375,12 @@ function otherMember(run: Run, taken: number, preferred: number | undefined): nu
     .filter(({ ordinal, health }) => ordinal !== taken && health === 'up' && !isOnSameSide(frame, ordinal, taken))
     .sort((a, b) => Number(b.ordinal === preferred) - Number(a.ordinal === preferred));
   return (others.find((member) => canServe(modelOf(frame), member, 'write') === 'yes') ?? others[0])?.ordinal ?? taken;
+}
+
+/** Returns the member that ETCDCTL_ENDPOINTS names first, which is the one that a request tries first. */
+function exportedMember(run: Run, { session }: ConsoleTab): number | undefined {
+  const names = run.frame().members.map(({ name }) => name);
+  return memberAt(session.env.ETCDCTL_ENDPOINTS?.split(',')[0] ?? '', names) || undefined;
 }
 
 /** A session has exactly one endpoint. */
