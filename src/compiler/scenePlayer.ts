@@ -23,6 +23,7 @@ import {
   MAX_MEMBERS,
   MILLISECOND,
   type Monitor,
+  PAGE_CLIENT,
   packRows,
   type Scenario,
   SECOND,
@@ -46,7 +47,6 @@ import {
 import { CommandRunner } from './commandRunner.ts';
 import { type ActionLine, actionsOf, type InstantLine, type LessonFault, membersIn, type ReplaceLine } from './parseDoLines.ts';
 import type { Condition } from './readSteps.ts';
-import { MENU_CLIENT } from './starts/observeRun.ts';
 import type { YamlNode } from './yaml.ts';
 
 const NAMES = Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`);
@@ -229,7 +229,7 @@ export class ScenePlayer {
       peerUrls: addressOf(scenario, added).peerUrls,
     } as const;
     const call = { endpoints: [`n${leader}:2379`], request, timeout: undefined, token: undefined };
-    this.#callers.of(MENU_CLIENT).request(call, (outcome) => {
+    this.#callers.of(PAGE_CLIENT).request(call, (outcome) => {
       if (!outcome.ok) node.fail(`cannot replace n${removed}: ${describeApiError(outcome.error).text}`);
     });
   }

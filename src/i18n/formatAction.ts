@@ -1,5 +1,5 @@
 /** Formats an `ActionDescription` for each place that names an action. */
-import type { ActionDescription } from '../view/index.ts';
+import type { ActionDescription, ChangeRow } from '../view/index.ts';
 import { type ActionTexts, subjectOf } from './en/actionTexts.ts';
 import type { Messages } from './en/messages.ts';
 
@@ -22,4 +22,17 @@ export function formatAction(
     branch: texts.branch?.(subject) ?? done,
     branchWithout: texts.branchWithout(subject),
   };
+}
+
+/** The labels of these faults leave out a part of them, so their rows have the text of the list of active faults. */
+const PARTIAL_LABELS: readonly ActionDescription['is'][] = ['split', 'first', 'diskSlow', 'clockRate', 'clockJump', 'workload'];
+
+/** Words an action for the list of changes. */
+export function formatActionRow(messages: Messages, row: Extract<ChangeRow, { type: 'action' }>): string {
+  const { action, member, memberRequest: request, isActive, isLeader = false } = row;
+  if (request && member) return messages.changes.memberRequests(member, request.added)[request.type];
+  if (action.is === 'call') return action.text;
+  const { done, active, pending } = formatAction(messages, action, (ordinal) => `n${ordinal}`);
+  if (action.links === undefined && !PARTIAL_LABELS.includes(action.is)) return messages.changes.action(pending, isLeader);
+  return messages.changes.action(isActive && action.links === undefined ? active : done, false);
 }

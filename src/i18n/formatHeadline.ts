@@ -2,7 +2,7 @@
 import type { ChangeRow, ClusterActivity, Explanation, Now, Rationale } from '../view/index.ts';
 import type { ActivityStyle } from './en/headline.ts';
 import type { Messages } from './en/messages.ts';
-import { formatAction } from './formatAction.ts';
+import { formatAction, formatActionRow } from './formatAction.ts';
 import { resultNames } from './formatResult.ts';
 
 export interface HeadlineTexts {
@@ -11,9 +11,6 @@ export interface HeadlineTexts {
   /** The small line; '' if there is nothing to add. */
   readonly reason: string;
 }
-
-/** The actions whose short label says all there is to them. */
-const WHOLE_LABELS = /^(?:stop|start|shutdown|wipe|force|restore|pause|resume|isolate|rejoin|diskStall|diskOk|clockOk|timeout)/;
 
 function join(messages: Messages, ...sentences: readonly (string | false | undefined)[]): string {
   return sentences.filter(Boolean).join(messages.diagnoses.sentenceSeparator);
@@ -70,12 +67,7 @@ export function formatChangeRow(messages: Messages, row: ChangeRow, isSimple = f
         messages.results.describe(activity.result, resultNames(messages))[2],
     );
   }
-  const { action, isActive, isLeader = false } = row;
-  const texts = formatAction(messages, action, resultNames(messages).member);
-  if (action.is === 'call') return texts.done;
-  if (WHOLE_LABELS.test(action.is)) return messages.changes.action(texts.pending, isLeader);
-  if (action.is === 'heal' && action.members.length === 0) return messages.changes.heal;
-  return messages.changes.action(texts[isActive ? 'active' : 'done'], false);
+  return formatActionRow(messages, row);
 }
 
 /** The phrases of the row Now. */

@@ -55,7 +55,7 @@ export function frameAfter(frame: Frame, actions: readonly Action[]): Frame {
     islands: islandsOf(members, cut, frame.config),
     lastFault: { at: time, description: describeFault(last) },
   };
-  const pending = faults.map((fault) => ({ type: 'action', action: describeFault(fault) }) as const);
+  const pending = faults.map((fault) => ({ type: 'action', action: describeFault(fault), sources: [fault] }) as const);
   const { facts, changes } = compareCluster(frame.clusterFacts, after, pending);
   return { ...after, clusterFacts: facts, changeList: withChanges(frame.changeList, changes, time, frame.timing) };
 }

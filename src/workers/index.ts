@@ -74,6 +74,7 @@ export {
   isUnsafeSwitch,
   MIDDLE_LINE,
   needsPaperCluster,
+  PAGE_CLIENT,
   PRESET_FIELDS,
   type SwitchVerdict,
   switchesOf,

@@ -52,7 +52,7 @@ test('the list has actions, changes and Now, and goes to their moments', async (
     const count = await rows(page).count();
     await rows(page).nth(-3).click();
     await expect(rows(page)).toHaveCount(count - 2);
-    await expect(rows(page).last()).toHaveText(new RegExp(`^You Crash n${follower}`));
+    await expect(rows(page).last()).toHaveText(new RegExp(`^Script Crash n${follower}`));
     await expect(now(page)).toContainText(/^Then .*any 1 more may fail/);
     await page.keyboard.press('ArrowUp');
     await page.keyboard.press('Enter');

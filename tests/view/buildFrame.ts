@@ -194,7 +194,7 @@ export function callOf(member: number, more: Partial<CallFrame> = {}): CallFrame
 /** The frame with a list of changes: its open calls as commands, and all that differs from a healthy cluster. */
 export function withChangeList(frame: Frame): Frame {
   const commands = frame.calls.map(
-    ({ id, client }) => ({ type: 'action', action: { is: 'call', members: [], text: '' }, call: id, client }) as const,
+    ({ id, client }) => ({ type: 'action', sources: [], action: { is: 'call', members: [], text: '' }, call: id, client }) as const,
   );
   for (const { id, client, member } of frame.calls)
     frame.callIndex.log.open.set(id, { call: id, client, member, begunAt: 0, generation: 0, request: plainPut('color', 'red') });

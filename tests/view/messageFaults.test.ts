@@ -260,5 +260,5 @@ it('Why names the direction of a slow link', () => {
   act(cluster, { type: 'slow', links: [[1, 3]], latency: 3 * SECOND });
   const call = ask(cluster, put('a', '1'), [3]);
   pass(cluster, 300 * MILLISECOND);
-  expect(why(cluster, { type: 'call', call }).join(' ')).toContain('Latency changed on n1 → n3');
+  expect(why(cluster, { type: 'call', call }).join(' ')).toMatch(/Latency set to \d+ ms on n1 → n3/);
 });

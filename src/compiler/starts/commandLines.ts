@@ -2,9 +2,9 @@
 import { formatHex } from '../../base/index.ts';
 import { etcdctlCommand, shellWord } from '../../console/index.ts';
 import type { SavedConsoleTab, SavedRun } from '../../runs/index.ts';
-import { type CallAction, isFault, SECOND, type SimTime } from '../../sim/index.ts';
+import { type CallAction, isFault, isPageLookUp, SECOND, type SimTime } from '../../sim/index.ts';
 import { clientName, durationText } from './faultLines.ts';
-import { GENERATED_ID, isMenuLookUp, type ObservedRun } from './observeRun.ts';
+import { GENERATED_ID, type ObservedRun } from './observeRun.ts';
 import type { ConvertedActions, LineEvent, LineSource } from './runEvent.ts';
 import type { StartTexts } from './texts.ts';
 
@@ -36,7 +36,7 @@ export function convertCommands(
   texts: StartTexts,
 ): ConvertedActions {
   const calls = run.journal.flatMap(({ at, action }) =>
-    action.type === 'call' && !isMenuLookUp(action) ? [{ ...action, at, source: action }] : [],
+    action.type === 'call' && !isPageLookUp(action) ? [{ ...action, at, source: action }] : [],
   );
   const cancels = new Map(run.journal.flatMap(({ at, action }) => (action.type === 'cancel' ? [[action.call, at] as const] : [])));
   const events: LineEvent[] = [];

@@ -10,6 +10,7 @@ import {
   isAtRowBudget,
   leaderInline,
   MILLISECOND,
+  PAGE_CLIENT,
   type SimTime,
 } from '../../sim/index.ts';
 
@@ -30,18 +31,11 @@ export interface ObservedRun {
   readonly leaseIds: ReadonlyMap<number, string>;
 }
 
-/** The client that the page uses for its menus, and a lesson for its `replace` lines. */
-export const MENU_CLIENT = 90;
 /** The id of a lease or a member. */
 export const GENERATED_ID = /\b[0-9a-f]{14,16}\b/g;
 const SAMPLE_INTERVAL = 100 * MILLISECOND;
 /** The fields of a result that are compared. The others may depend on the time. */
 const RESULT_FIELDS = ['type', 'response', 'error', 'code', 'kvs', 'events', 'kv', 'key', 'value', 'succeeded', 'deleted'];
-
-/** A member's menu asks for its id before it runs a command. */
-export function isMenuLookUp({ client, request }: CallAction): boolean {
-  return client === MENU_CLIENT && request.type === 'memberList';
-}
 
 /** @param moments in ascending order */
 export function observeRun(
@@ -71,7 +65,7 @@ export function observeRun(
   function sample(at: SimTime): readonly string[] {
     const { actions, notifications } = advanceInline(run, at + 1);
     for (const { action } of actions)
-      if (action.type === 'call' && action.client !== MENU_CLIENT) openCalls.set(action.call, action);
+      if (action.type === 'call' && action.client !== PAGE_CLIENT) openCalls.set(action.call, action);
     const results = notifications.flatMap(resultsOf);
     const before = state;
     state = stateOf(run);

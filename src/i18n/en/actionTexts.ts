@@ -3,11 +3,13 @@ import type { ActionDescription } from '../../view/index.ts';
 import type { NamePlace, Names } from './clientName.ts';
 
 /** An `ActionDescription` with the members' names. `name` is the first name; '' if there is none. */
-export interface ActionSubject extends Pick<ActionDescription, 'text' | 'variant'> {
+export interface ActionSubject extends Pick<ActionDescription, 'text' | 'variant' | 'links'> {
   readonly names: readonly string[];
   readonly name: string;
   /** `n1–n2`; '' unless there are exactly two members. */
   readonly link: string;
+  /** This names the links with their direction, as in `n1 – n2; n3 → n4, n5`. It is empty if they are unknown, or all links. */
+  readonly path: string;
   /** The name of the client of a client fault. */
   client(place: NamePlace): string;
 }
@@ -35,8 +37,26 @@ export function subjectOf({ is: _, members, ...rest }: ActionDescription, { memb
     names,
     name: rest.variant === 'each' ? names.join(', ') : (names[0] ?? ''),
     link: ends.map(nameOf).join('–'),
+    path:
+      typeof rest.links === 'object'
+        ? groupLinks(rest.links, nameOf).join('; ')
+        : names.join(rest.variant === 'oneWay' ? ' → ' : ' – '),
     client: (place) => client(Number(rest.text), place),
   };
+}
+
+/** Takes the member with the most links, and all members that have the same ones, and then groups the rest. Two-way links come first. */
+function groupLinks(links: readonly (readonly [number, number])[], nameOf: Names['member']): readonly string[] {
+  const twoWay = links.filter(([from, to]) => links.some(([a, b]) => a === to && b === from));
+  const [chosen, sign] = twoWay.length > 0 ? [twoWay, '–'] : [links, '→'];
+  const members = [...new Set(chosen.flat())].sort();
+  const targetsOf = (from: number) => members.filter((to) => chosen.some(([a, b]) => a === from && b === to));
+  const [targets] = members.map(targetsOf).sort((a, b) => b.length - a.length);
+  if (targets === undefined) return [];
+  const sources = members.filter((from) => `${targetsOf(from)}` === `${targets}`);
+  const isNamed = (from: number, to: number) => sources.includes(from) && targets.includes(to);
+  const rest = links.filter(([from, to]) => !isNamed(from, to) && !isNamed(to, from));
+  return [`${sources.map(nameOf).join(', ')} ${sign} ${targets.map(nameOf).join(', ')}`, ...groupLinks(rest, nameOf)];
 }
 
 /** A sentence names this many active faults, and counts the rest. */

@@ -1,7 +1,9 @@
 /** The texts of each kind of action, for the timeline, toasts and branch names. */
 import type { ActionDescription } from '../../view/index.ts';
-import type { ActionTexts } from './actionTexts.ts';
+import type { ActionSubject, ActionTexts } from './actionTexts.ts';
 import { messageActions } from './messageActions.ts';
+
+const linksOf = ({ path, links }: ActionSubject) => (links === 'all' ? 'all links' : path || 'links');
 
 export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
   stop: {
@@ -105,9 +107,9 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
     branchWithout: ({ name }) => `${name}’s clock not corrected`,
   },
   cut: {
-    active: ({ names, variant }) => `Link ${names.join(variant === 'oneWay' ? ' → ' : ' – ')} is cut`,
+    active: (subject) => (subject.link === '' ? `Cut ${linksOf(subject)}` : `Link ${subject.path} is cut`),
     label: ({ link }) => (link === '' ? ['cut'] : [`cut ${link}`, 'cut']),
-    done: ({ names, variant }) => `Cut ${names.join(variant === 'oneWay' ? ' → ' : ' – ') || 'links'}`,
+    done: (subject) => `Cut ${linksOf(subject)}`,
     branch: ({ link }) => `${link || 'links'} cut`,
     branchWithout: ({ link }) => `${link || 'links'} not cut`,
   },
@@ -121,23 +123,20 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
   split: {
     active: ({ names }) => `Partition: ${names.join(', ')} cut off from the others`,
     label: () => ['partition'],
-    done: () => 'Network partitioned',
+    done: (subject) => (subject.links ? `Cut ${linksOf(subject)}` : 'Network partitioned'),
     branch: () => 'partitioned',
     branchWithout: () => 'not partitioned',
   },
   heal: {
     label: ({ variant }) => (variant === 'split' ? ['heal partition', 'heal'] : ['heal']),
-    done: ({ names, variant }) => (variant === 'split' ? 'Partition healed' : `Healed ${names.join(' – ') || 'links'}`),
+    done: (subject) => (subject.variant === 'split' && !subject.links ? 'Partition healed' : `Healed ${linksOf(subject)}`),
     branch: ({ link }) => `${link} healed`.trim(),
     branchWithout: ({ link }) => `${link} not healed`.trim(),
   },
   slow: {
-    active: ({ names, text, variant }) => `${text} latency on ${names.join(variant === 'oneWay' ? ' → ' : ' – ') || 'all links'}`,
+    active: ({ path, text }) => `${text} latency on ${path || 'all links'}`,
     label: () => ['new latency'],
-    done({ names, variant }) {
-      const link = names.join(variant === 'oneWay' ? ' → ' : ' – ');
-      return variant === 'reset' ? `Latency reset on ${link || 'links'}` : `Latency changed on ${link || 'links'}`;
-    },
+    done: (subject) => `Latency ${subject.variant === 'reset' ? 'reset' : `set to ${subject.text}`} on ${linksOf(subject)}`,
     branch: ({ link }) => `new latency ${link}`.trim(),
     branchWithout: ({ link }) => `old latency ${link}`.trim(),
   },

@@ -6,12 +6,19 @@ export const changes = {
   empty: 'Your actions will be listed here, with what changed after each.',
   truncated: 'Older changes are no longer listed. Rewind to see them.',
   goTo: 'Go to a moment',
-  you: 'You',
+  actors: { user: 'You', script: 'Script', chaos: 'Chaos' },
   atLive: 'Now',
   inPast: 'Then',
   action: (text: string, isLeader: boolean) =>
     `${text.replace(/^(?!n\d)./, (first) => first.toUpperCase())}${isLeader ? ' (the leader)' : ''}`,
-  heal: 'Heal links',
+  memberRequests: (member: string, added?: string) => ({
+    moveLeader: `Transfer leadership to ${member}`,
+    memberAdd: `Add ${member}`,
+    learnerAdd: `Add ${member} as a learner`,
+    memberPromote: `Promote ${member} to voter`,
+    memberRemove: `Remove ${member} from the cluster`,
+    memberReplace: `Replace ${member} with ${added}`,
+  }),
   now: {
     leads: (leader: string, term: number, isStill: boolean) => `${leader} ${isStill ? 'still ' : ''}leads term ${term}`,
     tolerance: (count: number, isMore: boolean) =>

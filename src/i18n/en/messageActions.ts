@@ -3,7 +3,8 @@ import type { MessageActionName } from '../../view/index.ts';
 import type { ActionSubject, ActionTexts } from './actionTexts.ts';
 import { list } from './lists.ts';
 
-function describeLinks({ names, name, link, variant }: ActionSubject): string {
+function describeLinks({ names, name, link, links, path, variant }: ActionSubject): string {
+  if (links !== undefined && link === '') return links === 'all' ? 'on all links' : `on ${path}`;
   if (variant === 'all') return names.length === 0 ? 'on all links' : `on all links among ${list(names)}`;
   if (variant === 'oneWay' || variant === 'absent') return `on ${names.join(' → ')}`;
   if (variant === 'inbound' || variant === 'outbound') return `on links ${variant === 'inbound' ? 'to' : 'from'} ${name}`;

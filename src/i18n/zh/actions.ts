@@ -1,7 +1,10 @@
 /** Chinese texts of each kind of action. */
 import type { actions as english } from '../en/actions.ts';
+import type { ActionSubject } from '../en/actionTexts.ts';
 import { spaced } from './clientName.ts';
 import { messageActions } from './messageActions.ts';
+
+const linksOf = ({ path, links }: ActionSubject) => (links === 'all' ? '全部链路' : path || '链路');
 
 export const actions: typeof english = {
   stop: {
@@ -108,10 +111,10 @@ export const actions: typeof english = {
     branchWithout: ({ name }) => `${name} 时钟未校正`,
   },
   cut: {
-    active: ({ names, variant }) => `链路 ${names.join(variant === 'oneWay' ? ' → ' : ' – ')} 已切断`,
+    active: ({ path }) => (path === '' ? '全部链路已切断' : `链路 ${path} 已切断`),
     label: ({ link }) => (link === '' ? ['切断'] : [`切断 ${link}`, '切断']),
     pending: () => '切断链路',
-    done: ({ names, link, variant }) => (link === '' ? '已切断链路' : `已切断 ${names.join(variant === 'oneWay' ? ' → ' : ' – ')}`),
+    done: (subject) => spaced`已切断${linksOf(subject)}`,
     branch: ({ link }) => (link === '' ? '切断链路' : `切断 ${link}`),
     branchWithout: ({ link }) => (link === '' ? '未切断链路' : `未切断 ${link}`),
   },
@@ -125,27 +128,23 @@ export const actions: typeof english = {
   split: {
     active: ({ names }) => `网络分区：${names.join('、')} 与其他节点断开`,
     label: () => ['分区'],
-    done: () => '网络已分区',
+    done: (subject) => (subject.links ? spaced`已切断${linksOf(subject)}` : '网络已分区'),
     branch: () => '网络分区',
     branchWithout: () => '未分区',
   },
   heal: {
     label: ({ variant }) => (variant === 'split' ? ['修复分区', '修复'] : ['修复']),
-    done({ names, link, variant }) {
-      if (variant === 'split') return '分区已修复';
-      return link === '' ? '已修复链路' : `已修复 ${names.join(' – ')}`;
-    },
+    done: (subject) => (subject.variant === 'split' && !subject.links ? '分区已修复' : spaced`已修复${linksOf(subject)}`),
     branch: ({ link }) => (link === '' ? '修复链路' : `修复 ${link}`),
     branchWithout: ({ link }) => (link === '' ? '未修复链路' : `未修复 ${link}`),
   },
   slow: {
-    active: ({ names, text, variant }) =>
-      `${names.length === 0 ? '所有链路' : `${names.join(variant === 'oneWay' ? ' → ' : ' – ')} `}延迟 ${text}`,
+    active: ({ path, text }) => spaced`${path || '所有链路'}延迟 ${text}`,
     label: () => ['更改延迟'],
-    done({ names, link, variant }) {
-      if (link === '') return variant === 'reset' ? '已重置链路延迟' : '已更改链路延迟';
-      return `${variant === 'reset' ? '已重置' : '已更改'} ${names.join(variant === 'oneWay' ? ' → ' : ' – ')} 的延迟`;
-    },
+    done: (subject) =>
+      subject.variant === 'reset'
+        ? spaced`已重置${linksOf(subject)}的延迟`
+        : spaced`已将${linksOf(subject)}的延迟设为 ${subject.text}`,
     branch: ({ link }) => (link === '' ? '更改延迟' : `更改 ${link} 的延迟`),
     branchWithout: ({ link }) => (link === '' ? '未更改延迟' : `未更改 ${link} 的延迟`),
   },

@@ -7,11 +7,18 @@ export const changes: typeof english = {
   empty: '你的操作和随后的变化会列在这里。',
   truncated: '更早的变化已不再列出，回退后可以查看。',
   goTo: '跳转到对应时刻',
-  you: '你',
+  actors: { user: '你', script: '脚本', chaos: '混沌测试' },
   atLive: '现在',
   inPast: '当时',
   action: (text, isLeader) => `${text}${isLeader ? '（Leader）' : ''}`,
-  heal: '恢复链路',
+  memberRequests: (member, added) => ({
+    moveLeader: `将 Leader 转移到 ${member}`,
+    memberAdd: `添加节点 ${member}`,
+    learnerAdd: `添加 Learner ${member}`,
+    memberPromote: `将 ${member} 提升为投票节点`,
+    memberRemove: `将 ${member} 移出集群`,
+    memberReplace: `将 ${member} 替换为 ${added}`,
+  }),
   now: {
     leads: (leader, term, isStill) => `Leader ${isStill ? '仍' : ''}是 ${leader}（任期 ${term}）`,
     tolerance: (count, isMore) =>

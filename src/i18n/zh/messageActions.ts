@@ -3,7 +3,8 @@ import type { ActionSubject, ActionTexts } from '../en/actionTexts.ts';
 import type { messageActions as english } from '../en/messageActions.ts';
 
 /** Follows a Chinese character, so a name brings its own space. */
-function on({ names, name, link, variant }: ActionSubject): string {
+function on({ names, name, link, links, path, variant }: ActionSubject): string {
+  if (links !== undefined && link === '') return links === 'all' ? '全部链路上' : ` ${path} 上`;
   if (variant === 'all') return names.length === 0 ? '全部链路上' : ` ${names.join('、')} 之间的全部链路上`;
   if (variant === 'oneWay' || variant === 'absent') return ` ${names.join(' → ')} 上`;
   if (variant === 'inbound' || variant === 'outbound') return ` ${name} 的${variant === 'inbound' ? '入站' : '出站'}链路上`;

@@ -156,6 +156,14 @@ export function chosenTimeoutTicks(electionTicks: number, isFirst: boolean): num
 
 export type CallAction = Extract<Action, { readonly type: 'call' }>;
 
+/** The page uses this client for requests that bypass the consoles, and a lesson for its `replace` lines. */
+export const PAGE_CLIENT = 90;
+
+/** Whether the page makes the call for itself, as when a member's menu asks for the id that its command needs. */
+export function isPageLookUp({ client, request }: Pick<CallAction, 'client' | 'request'>): boolean {
+  return client === PAGE_CLIENT && (request.type === 'memberList' || request.type === 'snapshot');
+}
+
 export function isFault(action: Action): action is Fault {
   return action.type !== 'call' && action.type !== 'cancel';
 }

@@ -8,8 +8,8 @@ export const MAX_CHANGES = 200;
 /** The faults of one line or click take effect within this time, µs. */
 export const ONE_ACTION = 1_000;
 
-/** The faults whose `members` are not the ends of a link. */
-const OF_ONE_MEMBER = /^(?:stop|start|pause$|resume$|shutdown|wipe|isolate$|disk|clock)/;
+/** A repeat of these is an action of its own. So is a fault of links or of a client. */
+const NOT_MERGED: readonly ActionDescription['is'][] = ['first', 'timeout'];
 
 export function withChanges(
   list: readonly Change[],
@@ -90,11 +90,12 @@ function isSettledBy(earlier: Change, later: ChangeData): boolean {
   }
 }
 
-function mergeActions(earlier: Change & ActionChange, { action: other }: ActionChange): Change | undefined {
+function mergeActions(earlier: Change & ActionChange, { action: other, sources }: ActionChange): Change | undefined {
   const { id, at, action: one } = earlier;
-  if (one.is !== other.is || one.text !== other.text || !OF_ONE_MEMBER.test(one.is)) return undefined;
+  if (one.is !== other.is || one.text !== other.text || one.links || one.members.length === 0 || NOT_MERGED.includes(one.is))
+    return undefined;
   const action: ActionDescription = { ...other, members: union(one.members, other.members), variant: 'each' };
-  return { type: 'action', id, at, action };
+  return { type: 'action', id, at, action, sources: [...earlier.sources, ...sources] };
 }
 
 function union<Item extends string | number>(one: readonly Item[], other: readonly Item[]): readonly Item[] {

@@ -1,11 +1,12 @@
 /** Compares a frame's members, leadership, majority and configuration with the facts from before. It does not ask what caused a difference. */
-import { isFailedStart } from '../../sim/index.ts';
+import { hasLink, isFailedStart } from '../../sim/index.ts';
 import { absenceOf, countVoters, hears, leaderWithQuorum, reaches, reachesQuorum, voterShortageOf } from '../availability/index.ts';
 import { activeFaultsOf } from '../fold/faults/table.ts';
 import type { ActionChange, ChangeData, ClusterFacts, MemberFacts, Presence, VoterShortage } from '../frame/changeTypes.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog } from '../frame/lookup.ts';
-import { membershipStatusOf } from '../frame/membership.ts';
+import { membershipStatusOf, presentOrdinals } from '../frame/membership.ts';
+import { existingLinks } from '../frame/messageRules.ts';
 import { safetyBreachOf } from '../selectors/safetyBreach.ts';
 
 const NO_REPAIRS: readonly string[] = ['cut', 'isolate', 'stop', 'pause', 'shutdown', 'call'];
@@ -205,16 +206,19 @@ function membershipChange(before: ClusterFacts, after: ClusterFacts, { quorum, c
   );
 }
 
-/** Describes a fault as the list of active faults does, which knows the sides of a partition and the latency of a link. */
+/** Adds what only the frame knows of a fault: whether it lasts, the sides of a partition, and which of its links exist. */
 function withEffect(change: ActionChange, before: ClusterFacts, frame: Frame): ActionChange {
-  const { is, text, members, variant } = change.action;
+  const { action: described, sources } = change;
+  const links = sources.flatMap((source) => ('links' in source ? source.links : []));
+  const { is, text, members } = described;
   if (is === 'call') return change;
-  const alike = activeFaultsOf(frame)
-    .map(({ description }) => description)
-    .filter((each) => each.is === is && variant !== 'reset' && (is === 'slow' || each.text === text));
-  const isVague = members.length === 0 && (alike.length === 1 || is === 'split');
-  const active = alike.find((each) => `${each.members}` === `${members}`) ?? (isVague ? alike.at(-1) : undefined);
+  const active = activeFaultsOf(frame).findLast(({ description: each, undo: [undo] }) => {
+    const hasSameLinks = undo !== undefined && 'links' in undo && undo.links.every((link) => hasLink(links, ...link));
+    return each.is === is && each.text === text && (`${each.members}` === `${members}` || (members.length === 0 && hasSameLinks));
+  })?.description;
+  const named = is === 'isolate' ? described : is === 'split' ? active : undefined;
+  const action = named ?? (links.length > 0 ? { ...described, links: existingLinks(links, presentOrdinals(frame)) } : described);
   const leads = members.length === 1 ? (before.members[(members[0] ?? 0) - 1]?.leads ?? 0) : 0;
   const isLeader = leads > 0 && before.members.every((other) => other.leads <= leads);
-  return { ...change, action: active ?? change.action, isActive: active !== undefined, isLeader };
+  return { ...change, action, isActive: active !== undefined, isLeader };
 }

@@ -7,6 +7,7 @@ import type { ChangeData } from '../frame/changeTypes.ts';
 import type { CallFrame } from '../frame/frame.ts';
 import { MAX_KEEP_ALIVE_DELAY } from '../frame/keepAlives.ts';
 import { observedElection } from '../frame/lockContenders.ts';
+import { memberRequestOf } from '../frame/memberRequests.ts';
 import { requestStateOf, writeOutcomeOf } from '../selectors/requestState.ts';
 import { addChange, type Instant } from './instant.ts';
 
@@ -39,12 +40,18 @@ export function beginCommandCall({ changeState: state, calls }: Fold, action: Ca
         ? 'always'
         : 'ifFailed',
   });
+  // `move-leader` first asks for the leader, and names its member only in a later request.
+  const memberRequest = memberRequestOf(request);
+  if (isPart && memberRequest !== undefined)
+    state.list = state.list.map((each) =>
+      each.type === 'action' && each.call === command.firstCall ? { ...each, memberRequest } : each,
+    );
   if (isPart) return;
   const { clients } = state.cluster;
   if (clients.length < 2 && !clients.includes(client)) state.cluster = { ...state.cluster, clients: [...clients, client] };
   const argument = request.type === 'leaseGrant' ? ` ${request.ttl}` : request.type === 'compaction' ? ` ${request.revision}` : '';
   const description = { is: 'call', members: [], text: blocking ?? part?.name ?? `${callLabel(action)}${argument}` } as const;
-  state.actions = [...state.actions, { type: 'action', action: description, call: id, client }];
+  state.actions = [...state.actions, { type: 'action', action: description, sources: [action], memberRequest, call: id, client }];
 }
 
 export function endCommandCall(fold: Fold, call: CallFrame, { time }: Row, context: FoldContext): void {

@@ -85,7 +85,7 @@ export function afterRow(fold: Fold, row: Row, context: FoldContext): void {
       if (action?.type === 'timeoutFirst') stageCampaigns(fold, [action.member]);
       if (action?.type === 'electionTimeout') stageCampaigns(fold, action.members);
       if (action !== undefined && isFault(action)) {
-        state.actions = [...state.actions, { type: 'action', action: describeFault(action) }];
+        state.actions = [...state.actions, { type: 'action', action: describeFault(action), sources: [action] }];
         state.mayClusterDiffer = true;
       }
       isMarked = true;

@@ -12,8 +12,9 @@ import { describeLoss } from '../selectors/lostWrite.ts';
 import type { ClusterActivity } from './explanation.ts';
 
 export type ChangeRow = Pick<Change, 'id' | 'at'> &
+  /** `member` names the member that its `memberRequest` is about, if that is known. */
   (
-    | ActionChange
+    | (ActionChange & { readonly member?: string | undefined })
     /** `delay`: the time since the latest action; undefined before the first. */
     | {
         readonly type: 'change';
@@ -39,7 +40,8 @@ export function changeRowsOf(frame: Frame, exampleCalls = 0): ChangeRows {
     if (change.type === 'action') {
       if (isStartAfterAdd(change, changes, frame.timing.electionTimeout)) return [];
       action = change;
-      return change;
+      const { id, added } = change.memberRequest ?? {};
+      return { ...change, member: id === undefined ? added : frame.callIndex.log.memberNames.get(id) };
     }
     const activity = activities[i];
     if (activity === undefined || repeatsAction(change, action) || stating.some((each) => isStatedBy(change, each))) return [];
@@ -75,11 +77,11 @@ function isOfCallsUpTo(change: Change, last: number): boolean {
 
 /** The page starts an added member by itself, which the journal does not mark. */
 function isStartAfterAdd({ action, at }: Change & ActionChange, changes: readonly Change[], within: number): boolean {
-  const isAdded = (change: Change) =>
-    change.type === 'membership' &&
-    at - change.at < within &&
-    at >= change.at &&
-    [...change.added, ...change.learners].includes(`n${action.members}`);
+  const addedBy = (change: Change) => {
+    if (change.type === 'membership') return [...change.added, ...change.learners];
+    return change.type === 'action' && change.memberRequest?.type === 'memberReplace' ? [change.memberRequest.added] : [];
+  };
+  const isAdded = (change: Change) => at - change.at < within && at >= change.at && addedBy(change).includes(`n${action.members}`);
   return action.is === 'start' && changes.some(isAdded);
 }
 

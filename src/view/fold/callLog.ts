@@ -19,6 +19,7 @@ import type { BegunCall, CallIndex, CallLog } from '../frame/callIndex.ts';
 import { isAutomaticKeepAlive } from '../frame/keepAlives.ts';
 import { contenderOf } from '../frame/lockContenders.ts';
 import type { Histories } from '../frame/logTypes.ts';
+import { hostOf } from '../frame/memberRequests.ts';
 import { isComplete } from './commandSteps.ts';
 import { endCall } from './endedCall.ts';
 import { append } from './logTables.ts';
@@ -29,6 +30,7 @@ export function createCallLog(): CallLog {
     ended: createChunks(),
     generations: [],
     applied: [],
+    memberNames: new Map(),
     terms: [],
     configs: [],
     committedAt: [],
@@ -36,12 +38,14 @@ export function createCallLog(): CallLog {
   };
 }
 
-export function cloneCallLog({ open, ended, generations, applied, terms, configs, committedAt, appliedAt }: CallLog): CallLog {
+export function cloneCallLog(log: CallLog): CallLog {
+  const { open, ended, generations, applied, terms, configs, committedAt, appliedAt } = log;
   return {
     open: new Map(open),
     ended: cloneChunks(ended),
     generations: generations.slice(),
     applied: applied.slice(),
+    memberNames: new Map(log.memberNames),
     terms: terms.slice(),
     configs: configs.slice(),
     committedAt: committedAt.map(cloneChunks),
@@ -77,6 +81,9 @@ export function logCalls(
       open.set(each.call, { ...call, isDownloaded: each.response.remainingBytes === 0 });
     if (each.type !== 'end' || call === undefined) continue;
     open.delete(each.call);
+    const response = 'response' in each.outcome ? each.outcome.response : undefined;
+    if (response?.type === 'status') log.memberNames.set(response.header.memberId, `n${call.member}`);
+    if (response && 'members' in response) for (const member of response.members) log.memberNames.set(member.id, hostOf(member));
     chunkPush(log.ended, endCall(call, each.outcome, each.time));
   }
 }

@@ -6,6 +6,7 @@ import {
   callFlags,
   commandPartOf,
   enclosingCommand,
+  isPageLookUp,
   isWorkloadCall,
   OUTCOME_CODE,
   type Row,
@@ -37,8 +38,9 @@ export function beginCall(
   const command = enclosingCommand({ request, text });
   const typed = commandPartOf({ request, text })?.name;
   const isBackground =
-    request.type === 'leaseKeepAlive' &&
-    [...fold.calls.values()].some((each) => each.client === client && each.command !== undefined && each.state === 'open');
+    isPageLookUp({ client, request }) ||
+    (request.type === 'leaseKeepAlive' &&
+      [...fold.calls.values()].some((each) => each.client === client && each.command !== undefined && each.state === 'open'));
   if (!isWorkloadCall(call) && typed === undefined) fold.askedKey = askedKeyAfter(fold.askedKey, request, command, timeout);
   fold.calls.set(call, {
     id: call,

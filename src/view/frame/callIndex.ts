@@ -1,5 +1,5 @@
 /** The records from which results are derived. `src/view/fold/callLog.ts` writes them. */
-import type { Chunks } from '../../base/index.ts';
+import type { Chunks, Id64 } from '../../base/index.ts';
 import type { KeyRange } from '../../engine/kv/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 import type { CommandPart, EntryRecord } from '../../sim/index.ts';
@@ -76,6 +76,8 @@ export interface CallLog {
   /** Of each member, by ordinal - 1. */
   readonly generations: number[];
   readonly applied: number[];
+  /** A request names a member by its id, which the client has from an earlier response. These are the names behind those ids. */
+  readonly memberNames: Map<Id64, string>;
   readonly terms: TermStart[];
   readonly configs: LoggedConfig[];
   /** By generation, then by log index. */

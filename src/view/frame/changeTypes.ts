@@ -1,11 +1,12 @@
 /** The types of the list of changes. `../changes` computes it. Members are identified by name, and times are virtual µs. */
 import type { Chunks } from '../../base/index.ts';
-import type { FailedStart, StoreNote } from '../../sim/index.ts';
+import type { Action, FailedStart, StoreNote } from '../../sim/index.ts';
 import type { RequestState } from './callPhase.ts';
 import type { KeyChanges } from './commandResult.ts';
 import type { ActionDescription } from './faultTypes.ts';
 import type { LockContender } from './lockContenders.ts';
 import type { CommittedLoss, NewCluster, SafetyBreach } from './logTypes.ts';
+import type { MembershipRequest } from './memberRequests.ts';
 import type { VoteRejection } from './missingVotes.ts';
 
 /** A user's action, or a fact that became different. Ids ascend along the list. */
@@ -24,6 +25,9 @@ export interface ActionChange {
   readonly type: 'action';
   /** Equal faults of one line or click are one action, which names all their members. */
   readonly action: ActionDescription;
+  /** The change stands for these actions of the journal, or for pending ones. */
+  readonly sources: readonly Action[];
+  readonly memberRequest?: MembershipRequest | undefined;
   /** Of a fault: it is in the list of active faults; it names only the member that led. */
   readonly isActive?: boolean;
   readonly isLeader?: boolean;

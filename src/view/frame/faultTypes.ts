@@ -1,5 +1,5 @@
 /** The types for faults in frames and on the timeline. `../fold/faults/table.ts` computes them. */
-import type { ClientFault, Fault, FaultOf, Machines, MessageFault, MessageRule, Workload } from '../../sim/index.ts';
+import type { ClientFault, Fault, FaultOf, Links, Machines, MessageFault, MessageRule, Workload } from '../../sim/index.ts';
 
 /** Immutable: frames, keyframes and checkpoints share it. */
 export interface ActiveFaults {
@@ -49,6 +49,8 @@ export interface ActionDescription {
     | 'call';
   /** The members that it names, or the two ends of its link. Empty if it affects several links. */
   readonly members: readonly number[];
+  /** Only the list of changes sets this, so that its rows can name every link. */
+  readonly links?: Links | 'all';
   /** The command line of a call, or a fault's argument if its texts show it; otherwise ''. */
   readonly text: string;
   /** `oneWay`: from the first member to the second. `absent`: the message that it names was not in flight.

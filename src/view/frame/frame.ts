@@ -228,7 +228,7 @@ export interface CallFrame {
   readonly command?: string;
   /** The name of any other command that makes it, if that is not the request's own: `endpoint health` for its get. */
   readonly typed?: string;
-  /** A keep-alive that `lock` or `elect` sends by itself. No label shows it. */
+  /** It is a keep-alive of `lock` or `elect`, or a look-up of the page. No label shows it. */
   readonly isBackground?: boolean;
   /** When the client started the call; `sentAt` is that of the latest attempt. */
   readonly begunAt: number;

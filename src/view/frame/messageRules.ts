@@ -16,6 +16,12 @@ export function describeActiveRule(rule: MessageRule, present: readonly number[]
   return { ...describeMessageFault(rule), ...(covers(rule.links, present) && { members: [], variant: 'all' }) };
 }
 
+/** A fault may also list the links of unused slots. They are left out, unless it has no others. */
+export function existingLinks(links: Links, present: readonly number[]): Links | 'all' {
+  const existing = links.filter((link) => link.every((end) => present.includes(end)));
+  return covers(links, present) ? 'all' : existing.length > 0 ? existing : links;
+}
+
 const covers = (links: Links, group: readonly number[]) =>
   group.length > 2 && linksAmong(group).every((link) => hasLink(links, ...link));
 

@@ -4,7 +4,7 @@ import type { BusClient } from './busClient.ts';
 import { createPendingActions } from './pendingActions.ts';
 import { brake, type Clock, setTyping } from './playbackClock.ts';
 import type { UserInput } from './replayPlan.ts';
-import type { ActionGuard } from './run/actionsInterface.ts';
+import type { ActionGuard, Actor, RunActions } from './run/actionsInterface.ts';
 import type { StatePublisher } from './statePublisher.ts';
 
 interface Dependencies {
@@ -25,7 +25,10 @@ interface ActionSender {
    *
    * @param isAutomatic a program or the page acts, and not the user
    */
-  perform(actions: readonly Action[], isAutomatic?: boolean): boolean;
+  perform(actions: readonly Action[], actor?: Actor, isAutomatic?: boolean): boolean;
+  actorOf(action: Action): Actor | undefined;
+  /** Wraps `targetOf`, so that a request counts as made by the actor who last asked for its client. */
+  trackActors(targetOf: RunActions['target']): RunActions['target'];
   /** The user's latest input up to `time`, with the others of the same pause. Those from before the run was opened are unknown. */
   latestInputs(time: SimTime): readonly UserInput[];
   setGuard(guard: ActionGuard): void;
@@ -64,6 +67,8 @@ export function createActionSender({ clock, publisher, bus, afterOpening, isExam
   const inputs: (UserInput & { readonly group: number })[] = [];
   /** Those that are not executed yet, by their first action. */
   const inputOf = new WeakMap<Action, Omit<(typeof inputs)[number], 'at'>>();
+  const actors = new WeakMap<Action, Actor | undefined>();
+  const clientActors = new Map<number, Actor | undefined>();
   let group = 0;
   const endGroupIfPlaying = () => state().playing && !state().isClockHeld && group++;
   publisher.subscribe(endGroupIfPlaying);
@@ -108,15 +113,22 @@ export function createActionSender({ clock, publisher, bus, afterOpening, isExam
   }
 
   return {
-    perform(actions, isAutomatic = false) {
+    perform(actions, actor, isAutomatic = false) {
       const { atLive, phase } = state();
       if (!atLive || phase === 'failed' || isRefused(actions)) return false;
       const own = actions.filter(({ type }) => !isAutomatic && type !== 'cancel' && type !== 'workload');
       if (own[0] !== undefined) inputOf.set(own[0], { actions: own, group });
       endGroupIfPlaying();
+      for (const action of actions)
+        actors.set(action, actor ?? (action.type === 'call' ? clientActors.get(action.client) : undefined));
       for (const action of actions) sendOrHold(action);
       if (own.length > 0) update({ hasUserAction: true });
       return true;
+    },
+    actorOf: (action) => actors.get(action),
+    trackActors: (targetOf) => (client, actor) => {
+      clientActors.set(client, actor);
+      return targetOf(client);
     },
     latestInputs(time) {
       const last = inputs.findLast(({ at }) => at <= time);
@@ -148,12 +160,14 @@ export function createActionSender({ clock, publisher, bus, afterOpening, isExam
         scheduled.shift();
         if (scheduled.length === 0) update({ scheduledUntil: undefined });
         if (isScheduledNeeded?.(next.action) === false) continue;
+        actors.set(next.action, 'chaos');
         pending.trackSent(next.action);
         send(next.action);
       }
     },
     markExecuted(entries) {
-      for (const [action, at] of pending.markExecuted(entries)) {
+      for (const [action, { at, action: recorded }] of pending.markExecuted(entries)) {
+        actors.set(recorded, actors.get(action));
         const input = inputOf.get(action);
         if (input !== undefined) inputs.push({ ...input, at });
       }

@@ -2,7 +2,7 @@
  * Tracks user actions that the simulation has not executed yet. Actions made while paused are held, and can be undone, until
  * playback resumes.
  */
-import type { Action, JournalEntry, SimTime } from '../../sim/index.ts';
+import type { Action, JournalEntry } from '../../sim/index.ts';
 
 export interface PendingActions {
   /** Actions that were held and have not been executed yet, in order. */
@@ -16,8 +16,8 @@ export interface PendingActions {
   release(): readonly Action[];
   /** Removes held actions. Returns false, and removes none, if any of them has been released. */
   withdraw(actions: readonly Action[]): boolean;
-  /** Removes the actions that these journal entries record as executed, and returns them with their times. */
-  markExecuted(entries: readonly JournalEntry[]): ReadonlyMap<Action, SimTime>;
+  /** Removes the actions that these journal entries record as executed, and returns them with their entries. */
+  markExecuted(entries: readonly JournalEntry[]): ReadonlyMap<Action, JournalEntry>;
 }
 
 export function createPendingActions(): PendingActions {
@@ -44,10 +44,10 @@ export function createPendingActions(): PendingActions {
       return true;
     },
     markExecuted(entries) {
-      const executed = new Map<Action, SimTime>();
-      for (const { action, at } of entries) {
-        const match = unexecuted.find((other) => !executed.has(other) && isSame(other, action));
-        if (match !== undefined) executed.set(match, at);
+      const executed = new Map<Action, JournalEntry>();
+      for (const entry of entries) {
+        const match = unexecuted.find((other) => !executed.has(other) && isSame(other, entry.action));
+        if (match !== undefined) executed.set(match, entry);
       }
       if (executed.size === 0) return executed;
       unexecuted = unexecuted.filter((action) => !executed.has(action));

@@ -4,7 +4,7 @@
  */
 
 import { memberAt } from '../../console/index.ts';
-import type { Action, InitialStore, JournalEntry, StopAt } from '../../sim/index.ts';
+import type { InitialStore, JournalEntry, StopAt } from '../../sim/index.ts';
 import { addressOf, createCallers, MAX_MEMBERS, MAX_RUN_TIME } from '../../sim/index.ts';
 import { countRunRows, stepLimitOf } from '../../view/index.ts';
 import { type Batch, FROM_PREBUILT, type WorkerFailure, type WorkerRole } from '../shared/protocol.ts';
@@ -70,12 +70,12 @@ export function openPageRun(
     firstCall: setup.nextCall,
     resumed: setup.resumed,
     live: () => recording.live,
-    act: (action, isAutomatic) => perform(action, isAutomatic),
+    act: (action, isAutomatic) => perform([action], undefined, isAutomatic),
     ordinalOf: (endpoint) => memberAt(endpoint, names),
     memberAdded({ peerUrls }) {
       // Start the new member immediately if its peer URL belongs to a simulated machine.
       const ordinal = 1 + addresses.findIndex((address) => address.peerUrls.some((url) => peerUrls.includes(url)));
-      if (ordinal > 0 && !state().annotations.challenge?.manual) perform({ type: 'restart', member: ordinal }, true);
+      if (ordinal > 0 && !state().annotations.challenge?.manual) perform([{ type: 'restart', member: ordinal }], undefined, true);
     },
   });
   const whenStarted = async (): Promise<void> => (state().phase === 'starting' ? settled(opened) : undefined);
@@ -91,8 +91,7 @@ export function openPageRun(
   const afterOpening = (act: () => void): void => void opened.then(act);
   const actions = createActionSender({ clock, bus, publisher: trace.publisher, afterOpening, isExampleOpen, keepsSpeed });
   const { release } = actions;
-  const actAll = (all: readonly Action[], isAutomatic?: boolean) => !isDisposed && actions.perform(all, isAutomatic);
-  const perform = (action: Action, isAutomatic?: boolean) => actAll([action], isAutomatic);
+  const perform: typeof actions.perform = (...args) => !isDisposed && actions.perform(...args);
   const advance = (until: number, stop?: StopAt) => bus.advance(Math.min(until, MAX_RUN_TIME), stop);
   const canAdvance = () => state().phase !== 'failed' && state().limit === undefined;
   const steps = createStepQueue({ trace, query: historian.query, canAdvance, releaseAndAdvance, step, stepBack, settleIdle });
@@ -109,7 +108,7 @@ export function openPageRun(
     // Reset the playhead, which the user may have moved while the run was opening.
     if (setup.place !== undefined) seekTo(setup.openAt);
     update({ phase: 'ready' });
-    for (const action of setup.pendingActions ?? []) perform(action);
+    for (const action of setup.pendingActions ?? []) perform([action]);
     if (setup.place !== undefined && setup.place.at < setup.openAt) seekTo(setup.place.at);
     pauseAtMark(-1);
     settleIdle();
@@ -345,8 +344,9 @@ export function openPageRun(
       if (isTyping && playing && phase === 'ready' && hasExamples) actions.cancelExamples();
     },
     setHasTask: waits.setHasTask,
-    act: (action) => perform(action),
-    actAll: (all) => actAll(all),
+    act: (action) => perform([action], 'script'),
+    actAll: (all, actor = 'script') => perform(all, actor),
+    actorOf: actions.actorOf,
     setGuard: actions.setGuard,
     refusalCount: actions.refusalCount,
     takeBack: actions.takeBack,
@@ -355,7 +355,7 @@ export function openPageRun(
       actions.sendDue(recording.live);
       return isAccepted;
     },
-    target: callers.of,
+    target: actions.trackActors(callers.of),
     resume(client, calls, begin) {
       const first = journal.find(({ action }) => action.type === 'call' && action.call === calls[0]);
       return callers.resume(client, calls, first?.at ?? recording.live, begin);

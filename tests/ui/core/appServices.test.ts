@@ -225,7 +225,7 @@ describe('actions', () => {
       [3, 2],
     ];
     app.actions.slowLink(2, 3);
-    expect(app.toasts.getState().current?.text(ENGLISH)).toBe('Latency changed on n2 – n3');
+    expect(app.toasts.getState().current?.text(ENGLISH)).toBe('Latency set to 200 ms on n2 – n3');
     app.toasts.getState().current?.undo?.();
     expect(acted).toEqual([
       { type: 'slow', links, latency: 200_000 },

@@ -6,7 +6,7 @@
 import { formatHex, type Id64 } from '../../../base/index.ts';
 import type { CallOutcome, UnaryRequest } from '../../../console/index.ts';
 import { betterEndpoint, freeSlot, type RequestRequirement, reconfigAllowedAt } from '../../../view/index.ts';
-import type { Action, Run } from '../../../workers/index.ts';
+import { type Action, PAGE_CLIENT, type Run } from '../../../workers/index.ts';
 import { formatClock } from '../format/formatTime.ts';
 import type { Scheduler } from '../rendering/frameScheduler.ts';
 import { frameAfterPending } from '../run/frameAfterPending.ts';
@@ -51,8 +51,6 @@ interface RequestDependencies {
   readonly announce: (before: readonly Action[], text: LocalizedText, undo: undefined) => void;
 }
 
-/** Client number for requests that bypass the console, whose sessions count from 1. */
-const LOOK_UP_CLIENT = 90;
 /** µs */
 const LOOK_UP_TIMEOUT = 5_000_000;
 
@@ -127,7 +125,7 @@ export function createClusterRequests({
     const up = currentRun.frame().members.filter((each) => each.health === 'up' && (each.isVoter || each.isLearner));
     const endpoints = [...bestEndpointsFor({ type: 'any' }), ...up.map((each) => `${each.name}:2379`)];
     currentRun
-      .target(LOOK_UP_CLIENT)
+      .target(PAGE_CLIENT, 'user')
       .request(
         { endpoints, request: { type: 'memberList', linearizable: true }, timeout: LOOK_UP_TIMEOUT, token: undefined },
         (outcome) => {
@@ -151,7 +149,9 @@ export function createClusterRequests({
     runCommand: (line) => submitToConsole(line, { type: 'any' }),
     send(client, request, onSent, onReply) {
       const endpoints = [...bestEndpointsFor({ type: 'any' }), `${name(1)}:2379`];
-      const { id } = run().target(client).request({ endpoints, request, timeout: LOOK_UP_TIMEOUT, token: undefined }, onReply);
+      const { id } = run()
+        .target(client, 'user')
+        .request({ endpoints, request, timeout: LOOK_UP_TIMEOUT, token: undefined }, onReply);
       if (id !== undefined) onSent(run(), id);
       scheduler.wake();
     },
@@ -186,7 +186,7 @@ export function createClusterRequests({
         const isForbidden = watchGuard();
         const request = { type: 'memberReplace' as const, id, peerUrls: [`http://n${slot}:2380`] };
         run()
-          .target(LOOK_UP_CLIENT)
+          .target(PAGE_CLIENT, 'user')
           .request({ endpoints, request, timeout: LOOK_UP_TIMEOUT, token: undefined }, async (outcome) => {
             if (outcome.ok || isForbidden()) return;
             // etcd's error texts are in the console's chunk, which is not part of the first view.

@@ -100,11 +100,12 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack,
     const lines = isManual(run()) ? actions.flatMap((action) => startLineOf(action) ?? []) : [];
     if (lines.length > 0) {
       // The prompt checks the data directory, and reports the outcome.
-      if (run().actAll(actions.filter((action) => startLineOf(action) === undefined))) submit(lines.join('\n'));
+      const others = actions.filter((action) => startLineOf(action) === undefined);
+      if (run().actAll(others, 'user')) submit(lines.join('\n'));
       scheduler.wake();
       return false;
     }
-    const done = run().actAll(actions);
+    const done = run().actAll(actions, 'user');
     scheduler.wake();
     return done;
   }

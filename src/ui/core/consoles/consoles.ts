@@ -158,7 +158,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       const backup = backupOf(run);
       if (backup !== undefined && manual === undefined) scripts.save(BACKUP_FILE, backup);
       const baseShell = createShell(
-        run.target(client),
+        run.target(client, 'user'),
         endpointsOf(run, member),
         {
           helpTexts: options.helpText,

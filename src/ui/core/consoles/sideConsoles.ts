@@ -52,7 +52,7 @@ function postpone(run: Run, store: ConsoleStore, client: number, text: string): 
   const check = (): void => {
     const state = store.getState();
     if (state.postponed !== postponed) return;
-    if (awaitsElection(run.drawnFrame(), tabIn(state)?.member ?? 0)) run.target(client).sleep(POLL_INTERVAL, check);
+    if (awaitsElection(run.drawnFrame(), tabIn(state)?.member ?? 0)) run.target(client, 'user').sleep(POLL_INTERVAL, check);
     else submitTyped(run, store, client, text);
   };
   check();

@@ -44,7 +44,8 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
     // Only the cluster knows when a process exits after SIGTERM.
     if (exit !== 0) return { output, exit, isPending: () => run.pendingActions().some(({ type }) => type === 'shutdown') };
     const injected =
-      manual?.inject(typed) ?? (typed.length === 0 || run.actAll(typed) ? ok({ faults: typed, hint: undefined }) : fail(undefined));
+      manual?.inject(typed) ??
+      (typed.length === 0 || run.actAll(typed, 'user') ? ok({ faults: typed, hint: undefined }) : fail(undefined));
     if (!injected.ok) {
       if (injected.error !== undefined)
         return { output: `fault: ${messages.console.faultNotStarted}\n`, exit: 1, hint: injected.error };

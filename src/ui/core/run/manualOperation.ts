@@ -11,5 +11,8 @@ export function manualOperationOf(
 ): ManualOperation | undefined {
   if (!isManual(run)) return undefined;
   const frame = () => frameAfter(run.frame(), run.pendingActions());
-  return createManualOperation({ scenario: run.scenario, frame, now: run.live, act: run.actAll, onChange }, stored);
+  return createManualOperation(
+    { scenario: run.scenario, frame, now: run.live, act: (all) => run.actAll(all, 'user'), onChange },
+    stored,
+  );
 }

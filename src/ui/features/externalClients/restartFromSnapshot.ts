@@ -1,13 +1,10 @@
 /** Replaces a run that has used up its request budget with one restored from its snapshot (keys, leases, users). Undoable. */
 
-import type { Run } from '../../../workers/index.ts';
+import { PAGE_CLIENT, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { tutorialOrFree } from '../../core/stores/activity.ts';
 import { beginOpenRequest } from '../../session/openRequests.ts';
 import { replaceRun } from '../../session/replaceRun.ts';
-
-/** An unused client ID: consoles count from 1 and external clients from 100. */
-const SNAPSHOT_CLIENT_ID = 99;
 
 export async function restartFromSnapshot(app: AppServices): Promise<void> {
   const { runs, toasts } = app;
@@ -41,7 +38,7 @@ function takeSnapshot(run: Run): Promise<string | undefined> {
   } as const;
   const parts: string[] = [];
   return new Promise((resolve) => {
-    run.target(SNAPSHOT_CLIENT_ID).openStream(stream, (event) => {
+    run.target(PAGE_CLIENT).openStream(stream, (event) => {
       if (event.type === 'message') parts.push('blob' in event.response ? event.response.blob : '');
       else resolve(event.error === undefined ? parts.join('') : undefined);
     });

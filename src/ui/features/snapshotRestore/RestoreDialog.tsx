@@ -90,7 +90,7 @@ function RestoreForm({
         const restore = { snapshot: store.file, members: listedMembers, bumpRevision: options.value.bumpRevision };
         if (isWithinRun)
           app.actions.scheduleFaults(
-            (target) => target.actAll(restoreFaults(target.frame(), target.scenario, restore)),
+            (target) => target.actAll(restoreFaults(target.frame(), target.scenario, restore), 'user'),
             ({ snapshotRestore }) => snapshotRestore.doneWithinRun(snapshotFile.name),
           );
         else {

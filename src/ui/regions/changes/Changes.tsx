@@ -3,6 +3,7 @@ import { type KeyboardEvent, memo, useEffect, useId, useMemo, useState } from 'r
 import { deepEqual, offsetText } from '../../../base/index.ts';
 import { formatChangeRow, formatNow } from '../../../i18n/index.ts';
 import { changeRowsOf, nowOf } from '../../../view/index.ts';
+import { PAGE_CLIENT } from '../../../workers/index.ts';
 import { UserText, userTextsOf } from '../../components/UserText.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
@@ -90,15 +91,19 @@ function Contents() {
 /** The rows' texts, which are computed only when the list of changes is another one. */
 function useRows(isSimple: boolean) {
   const messages = useMessages();
-  const { exampleCalls } = useRun();
+  const { exampleCalls, actorOf } = useRun();
   const frame = useFrame(
     (each) => each,
     (one, other) => one.changeList === other.changeList,
   );
   return useMemo(() => {
     const { rows: all, isTruncated } = changeRowsOf(frame, exampleCalls);
-    const namesClients = all.some((row) => row.type === 'action' && (row.client ?? 1) !== 1);
-    const labels = all.map((row) => (row.type === 'action' ? messages.changes.you : delayText(row.delay)));
+    const namesClients = all.some((row) => row.type === 'action' && ![undefined, 1, PAGE_CLIENT].includes(row.client));
+    const labels = all.map((row) => {
+      if (row.type === 'change') return delayText(row.delay);
+      const [actor, ...others] = new Set(row.sources.map(actorOf));
+      return actor === undefined || others.length > 0 ? '' : messages.changes.actors[actor];
+    });
     const rows = all.map((row, i) => ({
       id: row.id,
       at: row.at,
@@ -107,11 +112,16 @@ function useRows(isSimple: boolean) {
       text: formatChangeRow(messages, row, isSimple),
       // A string lets `memo` compare them, and a user's text has no line break in a sentence.
       quoted: row.type === 'change' ? userTextsOf(row.activity).join('\n') : '',
-      isCommand: row.type === 'action' && row.call !== undefined,
-      client: namesClients && row.type === 'action' && row.client !== undefined && messages.clientName(row.client),
+      isCommand: row.type === 'action' && row.call !== undefined && !row.member,
+      client:
+        namesClients &&
+        row.type === 'action' &&
+        row.client !== undefined &&
+        row.client !== PAGE_CLIENT &&
+        messages.clientName(row.client),
     }));
     return { rows, isTruncated };
-  }, [frame, exampleCalls, messages, isSimple]);
+  }, [frame, exampleCalls, actorOf, messages, isSimple]);
 }
 
 /** At most three digits. Empty before the first action, and for its direct effects. @param delay µs */

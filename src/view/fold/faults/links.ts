@@ -1,6 +1,6 @@
 /** The views of cuts, partitions and latency. */
 
-import { type FaultOf, hasLink, type Links, MIDDLE_LINE } from '../../../sim/index.ts';
+import { type FaultOf, hasLink, type Links, MIDDLE_LINE, MILLISECOND } from '../../../sim/index.ts';
 import type { ActionDescription } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
 import { isCut, sidesOfWall } from '../../frame/links.ts';
@@ -62,7 +62,7 @@ export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
   slow: {
     describe({ links, latency }) {
       if (latency === undefined) return { is: 'slow', members: endsOf(links), variant: 'reset' };
-      return { is: 'slow', ...directedEndsOf(links) };
+      return { is: 'slow', ...directedEndsOf(links), text: `${latency / MILLISECOND} ms` };
     },
     effect({ latencies }, { links, latency }) {
       for (const key of links.map(linkKey)) {

@@ -5,11 +5,15 @@ import type { Action, Fault, JournalEntry, TimedFault } from '../../../sim/index
 /** Returns false to refuse the actions, and tells the user why. */
 export type ActionGuard = (actions: readonly Action[]) => boolean;
 
+export type Actor = 'user' | 'script' | 'chaos';
+
 export interface RunActions {
   /** Performs an action at live. Returns false, and does nothing, while the playhead is in the past or if the guard refuses it. */
   act(action: Action): boolean;
-  /** Like `act`, for several actions: performs all of them or none. */
-  actAll(actions: readonly Action[]): boolean;
+  /** Like `act`, for several actions: performs all of them or none. The actor is a script unless the caller names another. */
+  actAll(actions: readonly Action[], actor?: Actor): boolean;
+  /** Returns who performed an action. The journal does not record that, so it is unknown for actions from before the run was opened. */
+  actorOf(action: Action): Actor | undefined;
   /** Sets the check that every later action, request and schedule must pass. */
   setGuard(guard: ActionGuard): void;
   /** How often the guard has refused. */
@@ -25,8 +29,8 @@ export interface RunActions {
    * @returns false if the guard refuses the faults, in which case the earlier schedule stays
    */
   schedule(faults: readonly TimedFault[], isNeeded?: (fault: Fault) => boolean): boolean;
-  /** The target through which a console session sends its requests; one per client. */
-  target(client: number): ConsoleTarget;
+  /** The target through which a console session sends its requests; one per client. The client's later requests count as `actor`'s. */
+  target(client: number, actor?: Actor): ConsoleTarget;
   /**
    * Resumes a console command that was running when the run was saved.
    *

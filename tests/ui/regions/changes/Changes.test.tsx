@@ -2,12 +2,14 @@
 /** The list of changes over a running cluster: when the page has it, and what its rows say. */
 import { flushSync } from 'react-dom';
 import { expect, test } from 'vitest';
+import { formatChangeRow, loadMessages } from '../../../../src/i18n/index.ts';
 import { freshScenario } from '../../../../src/sim/index.ts';
 import { AppProvider, type AppServices } from '../../../../src/ui/core/appContext.tsx';
 import { DrawnContext } from '../../../../src/ui/core/views/drawnContext.ts';
 import { drawnIn, type ViewMode } from '../../../../src/ui/core/views/drawnParts.ts';
 import { Changes } from '../../../../src/ui/regions/changes/Changes.tsx';
 import { replaceRun } from '../../../../src/ui/session/replaceRun.ts';
+import { changeRowsOf } from '../../../../src/view/index.ts';
 import { openInlineRun } from '../../inlineRun.ts';
 import { consolesOf, createInlineApp, pass } from '../../learn/tutorial/inlineApp.ts';
 import { createTestRoot } from '../../testRoot.ts';
@@ -15,9 +17,10 @@ import { createTestRoot } from '../../testRoot.ts';
 const runOf = (app: AppServices) => app.runs.getState().run;
 
 /** n1 leads. */
-async function openCluster(): Promise<AppServices> {
+async function openCluster(members = 3): Promise<AppServices> {
   const app = createInlineApp(false);
-  const scenario = { ...freshScenario(3, 1), jitter: 0, electionTimeouts: { 1: [10], 2: [19], 3: [19] } };
+  const electionTimeouts = Object.fromEntries(Array.from({ length: members }, (_, i) => [i + 1, [i === 0 ? 10 : 19]]));
+  const scenario = { ...freshScenario(members, 1), jitter: 0, electionTimeouts };
   replaceRun(app, { run: openInlineRun(scenario, [], 2_000_000), activity: { type: 'free' } });
   await pass(app, 0.1);
   return app;
@@ -54,6 +57,84 @@ test('names the clients of commands once there are several', async () => {
   expect(read('[data-row="action"]')).toEqual(['You watch pet']);
   await enter(app, 'put pet cat', 0.2);
   expect(read('[data-row="action"]')).toEqual(['You watch pet client 1', 'You put pet cat client 2']);
+});
+
+async function lastActionInChinese(app: AppServices): Promise<string | undefined> {
+  const row = changeRowsOf(runOf(app).frame()).rows.findLast(({ type }) => type === 'action');
+  return row && formatChangeRow(await loadMessages('zh'), row).replace(/\s/g, ' ');
+}
+
+test.each<[string, string, (actions: AppServices['actions']) => void]>([
+  ['Transfer leadership to n3', '将 Leader 转移到 n3', (actions) => actions.transferLeadership(3)],
+  ['Remove n2 from the cluster', '将 n2 移出集群', (actions) => actions.remove(2)],
+  ['Replace n2 with n4', '将 n2 替换为 n4', (actions) => actions.replace(2)],
+  ['Add n4', '添加节点 n4', (actions) => actions.addMember(false)],
+  ['Add n4 as a learner', '添加 Learner n4', (actions) => actions.addMember(true)],
+  ['Promote n2 to voter', '将 n2 提升为投票节点', (actions) => actions.promote(2)],
+])('a menu’s action is one row: %s', async (english, chinese, act) => {
+  const app = await openCluster();
+  const prompt = { activateIdle: () => 1, submit: (line: string) => consolesOf(app).getState().submit(1, line) };
+  app.pageState.getState().setPrompt(prompt as never); // the actions use no other method
+  await pass(app, 6);
+  act(app.actions);
+  await pass(app, 0.9);
+  expect(show(app)('[data-row="action"]')).toEqual([`You ${english}`]);
+  expect(await lastActionInChinese(app)).toBe(chinese);
+});
+
+test.each([
+  ['slow 3 400ms', 'Latency set to 400 ms on n3 – n1, n2, n4, n5', '已将 n3 – n1, n2, n4, n5 的延迟设为 400 ms'],
+  ['slow all 40ms', 'Latency set to 40 ms on all links', '已将全部链路的延迟设为 40 ms'],
+  ['slow 1-3 40ms; slow 3>1', 'Latency reset on n3 → n1', '已重置 n3 → n1 的延迟'],
+  ['isolate 1; rejoin 1', 'Healed n1 – n2, n3, n4, n5', '已修复 n1 – n2, n3, n4, n5'],
+  ['cut 2>1,3,4,5', 'Cut n2 → n1, n3, n4, n5', '已切断 n2 → n1, n3, n4, n5'],
+  ['cut 1,3>2', 'Cut n1, n3 → n2', '已切断 n1, n3 → n2'],
+  ['cut 1-2; cut 4>3; heal all', 'Healed n1 – n2; n4 → n3', '已修复 n1 – n2; n4 → n3'],
+  ['split 1,2 | 3,4,5', 'Partition: n1, n2 cut off from the others', '网络分区：n1、n2 与其他节点断开'],
+  ['hold MsgApp 1>2,3', 'Holding every MsgApp on n1 → n2, n3', ' n1 → n2, n3 上'],
+  ['hold MsgApp all; release all', 'Released messages on all links', '全部链路上'],
+  ['stop 2,3', 'Crash n2, n3', 'n2, n3'],
+])('the row of `fault %s` names its members, direction and time', async (lines, english, chinese) => {
+  const app = await openCluster(5);
+  for (const line of lines.split('; ')) await enter(app, `fault ${line}`, 0.1);
+  expect(show(app)('[data-row="action"]').at(-1)).toBe(`You ${english}`);
+  expect(await lastActionInChinese(app)).toContain(chinese);
+});
+
+test('a row says who acted, and names nobody if that is unknown', async () => {
+  const app = await openCluster(5);
+  const run = runOf(app);
+  const request = { type: 'memberList', linearizable: false } as const;
+  const steps = [
+    () => app.actions.inject({ type: 'crash', member: 2 }),
+    () => run.act({ type: 'restart', member: 2 }),
+    () => run.schedule([{ at: run.live(), action: { type: 'pause', member: 3 } }]),
+    () => run.target(7).request({ endpoints: ['n1:2379'], request, timeout: undefined, token: undefined }, () => {}),
+    () => [app.actions.inject({ type: 'crash', member: 4 }), run.actAll([{ type: 'crash', member: 5 }])],
+  ];
+  for (const step of steps) {
+    step();
+    await pass(app, 0.1);
+  }
+  const unknown = ['member list client 7', 'Crash n4, n5'];
+  expect(show(app)('[data-row="action"]')).toEqual(['You Crash n2', 'Script Start n2', 'Chaos Pause n3', ...unknown]);
+  replaceRun(app, { run: openInlineRun(run.scenario, run.journal(), run.live()), activity: { type: 'free' } });
+  await pass(app, 0.1);
+  expect(show(app)('[data-row="action"]')).toEqual(['Crash n2', 'Start n2', 'Pause n3', ...unknown]);
+});
+
+test('a fault that waits for Play has its actor and its links', async () => {
+  const app = await openCluster();
+  app.actions.inject({
+    type: 'slow',
+    links: [
+      [1, 2],
+      [1, 3],
+    ],
+    latency: 5_000,
+  });
+  expect(runOf(app).state().waiting).toHaveLength(1);
+  expect(show(app)('[data-row="action"]')).toEqual(['You Latency set to 5 ms on n1 → n2, n3']);
 });
 
 test('Detailed counts an open entry, and keeps that line until a row takes its place', async () => {

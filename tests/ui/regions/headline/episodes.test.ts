@@ -157,7 +157,11 @@ test('a heal says who is back, and that the leader and the term are the same', a
   const { type, latest } = openCluster(5);
   await type('fault isolate 2', 8);
   expect((await type('fault heal', 12)).at(-1)).toBe('n2 is back, as a follower of n3.');
-  expect(latest()).toEqual(['Heal links', 'n2 came back, as a follower of n3.', 'n3 still leads term 1 · any 2 may fail']);
+  expect(latest()).toEqual([
+    'Healed n2 – n1, n3, n4, n5',
+    'n2 came back, as a follower of n3.',
+    'n3 still leads term 1 · any 2 may fail',
+  ]);
 });
 
 test('a watch on a member that is cut off misses a put and a del, and gets them late', async () => {
@@ -278,7 +282,7 @@ test('a watch of compacted revisions and the start of an added member have no ro
   for (const line of ['put a 1', 'put a 2', 'compaction 3', 'watch a --rev=2']) await type(line, 1);
   expect(latest().slice(0, -1)).toEqual(['watch a --rev=2', 'The watch has ended: its revisions are compacted.']);
   await type('member add n4 --peer-urls=http://n4:2380', 2);
-  expect(latest()[0]).toBe('member add');
+  expect(latest()[0]).toBe('Add n4');
   expect(latest()).toContain('n4 joined, as a follower of n3.');
 });
 
