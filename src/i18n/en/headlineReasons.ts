@@ -156,7 +156,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' }>
   }
 }
 
-export function snapshotNeed(need: Omit<Reason<'snapshot'>, 'type'>, isSimple = false): string {
+export function snapshotNeed(need: Omit<Reason<'snapshot'>, 'type' | 'claims'>, isSimple = false): string {
   const snapshot = termsFor(isSimple)('a snapshot', 'a copy of the store');
   const compacted = `${need.leader} has compacted its log up to entry ${need.compacted}`;
   return need.index === undefined

@@ -152,7 +152,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' }>
   }
 }
 
-export function snapshotNeed(need: Omit<Reason<'snapshot'>, 'type'>, isSimple = false): string {
+export function snapshotNeed(need: Omit<Reason<'snapshot'>, 'type' | 'claims'>, isSimple = false): string {
   const snapshot = termsFor(isSimple)('快照', '完整的数据副本');
   const compacted = `${need.leader} 的日志已压缩到条目 ${need.compacted}`;
   return need.index === undefined
