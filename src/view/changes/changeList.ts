@@ -40,7 +40,7 @@ export function withChanges(
   return changes.slice(-MAX_CHANGES);
 }
 
-/** The change that stands for both; undefined if both stay. */
+/** Returns the change that stands for both, or undefined if both stay in the list. */
 function merge(earlier: Change, later: ChangeData, elapsed: number, { electionTimeout }: RaftTiming): ChangeData | undefined {
   if (isSettledBy(earlier, later)) return later;
   const isTogether = elapsed < electionTimeout / 2;

@@ -12,7 +12,7 @@ import { safetyBreachOf } from '../selectors/safetyBreach.ts';
 const NO_REPAIRS: readonly string[] = ['cut', 'isolate', 'stop', 'pause', 'shutdown', 'call'];
 const NEW_MEMBER: MemberFacts = { presence: 'absent', since: 0, arrival: 'joined', leads: 0, campaigns: 0 };
 
-/** @param actions those of the frame's instant, which come first in the result */
+/** `actions` are those of the frame's instant, and come first among the changes. */
 export function compareCluster(
   before: ClusterFacts,
   frame: Frame,
@@ -178,7 +178,7 @@ function splitVoteBefore({ members }: Frame, wonTerm: number, { campaigns }: Clu
   return isOver && campaigns.filter((each) => each === term).length > 1 && { type: 'splitVote', term };
 }
 
-/** The candidates whose logs were too old to win, even with every vote that was not rejected. */
+/** Finds the candidates whose logs were too old to win, even with every vote that was not rejected. */
 function rejectedCandidates(frame: Frame, winner: MemberFrame, { rejections }: ClusterFacts): ChangeData | false {
   const couldWin = (member: MemberFrame) => {
     const hasRejected = (voter: MemberFrame) =>

@@ -1,6 +1,15 @@
 /** Lists a command once, although it may make many calls: its start, a request that waits, and its result. The journal has only the calls. */
 import { formatHex } from '../../base/index.ts';
-import { type CallAction, COMMAND_NAMES, callLabel, commandPartOf, isWorkloadCall, type Row, SECOND } from '../../sim/index.ts';
+import {
+  type CallAction,
+  COMMAND_NAMES,
+  callLabel,
+  commandPartOf,
+  isWorkloadCall,
+  PAGE_CLIENT,
+  type Row,
+  SECOND,
+} from '../../sim/index.ts';
 import type { CommandCall, TypedCommand } from '../fold/changeState.ts';
 import type { Fold, FoldContext } from '../fold/state.ts';
 import type { ChangeData } from '../frame/changeTypes.ts';
@@ -48,7 +57,8 @@ export function beginCommandCall({ changeState: state, calls }: Fold, action: Ca
     );
   if (isPart) return;
   const { clients } = state.cluster;
-  if (clients.length < 2 && !clients.includes(client)) state.cluster = { ...state.cluster, clients: [...clients, client] };
+  if (clients.length < 2 && client !== PAGE_CLIENT && !clients.includes(client))
+    state.cluster = { ...state.cluster, clients: [...clients, client] };
   const argument = request.type === 'leaseGrant' ? ` ${request.ttl}` : request.type === 'compaction' ? ` ${request.revision}` : '';
   const description = { is: 'call', members: [], text: blocking ?? part?.name ?? `${callLabel(action)}${argument}` } as const;
   state.actions = [...state.actions, { type: 'action', action: description, sources: [action], memberRequest, call: id, client }];

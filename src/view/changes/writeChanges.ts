@@ -13,7 +13,7 @@ import { logEnd, logTerm } from '../frame/lookup.ts';
 import { finalFateOf } from '../selectors/entryFate.ts';
 import { addChange, type Instant, isAway } from './instant.ts';
 
-/** Undefined unless the entry is the write of a command, and not of the workload or of etcd itself. */
+/** Only the write of a command has a label. The entries of the workload and of etcd itself have none. */
 function commandWriteLabel(entry: EntryText | undefined): string | undefined {
   return entry && entry.call > 0 && !isWorkloadCall(entry.call) ? writeLabel(entry) : undefined;
 }
@@ -82,7 +82,7 @@ export function writeChanges(instant: Instant): readonly ChangeData[] {
   return changes;
 }
 
-/** Undefined if every member has the entry. */
+/** Lists the members that lack an acknowledged write, once they are late. */
 function replicasOf(
   { fold, isLate }: Instant,
   { call, write, term, index }: OpenWrite,

@@ -36,7 +36,7 @@ export function explainAction({ action, at, isActive = false }: Change & ActionC
   return state ?? { activity: { type: 'fault', fault: action, isActive }, why: addsNothing ? { type: 'none' } : why };
 }
 
-/** A client's watch while a fault holds it up, or the lock that the client has lost. */
+/** Explains a client's watch while a fault holds it up, or after the repair the lock that the client has lost. */
 function explainClient(
   frame: Frame,
   test: (subject: { readonly client: number }) => boolean,
@@ -48,7 +48,7 @@ function explainClient(
   return isActive ? explainWatch(frame, test) : isLost ? lock : undefined;
 }
 
-/** The messages that a fault of this instant has dropped. */
+/** Names the messages that a fault of this instant has dropped. */
 function explainDropped(frame: Frame, at: number): Finding | undefined {
   const dropped = !hasPassed(frame, at + 1)
     ? frame.flights.filter(({ fault, lostAt }) => fault === 'dropped' && lostAt === at)

@@ -1,4 +1,5 @@
 /** The list of changes as the page shows it. Each row says what was true at its time. */
+import { PAGE_CLIENT } from '../../sim/index.ts';
 import { MAX_CHANGES, ONE_ACTION } from '../changes/changeList.ts';
 import { textsOf } from '../fold/state.ts';
 import type { ActionChange, Change } from '../frame/changeTypes.ts';
@@ -15,7 +16,7 @@ export type ChangeRow = Pick<Change, 'id' | 'at'> &
   /** `member` names the member that its `memberRequest` is about, if that is known. */
   (
     | (ActionChange & { readonly member?: string | undefined })
-    /** `delay`: the time since the latest action; undefined before the first. */
+    /** `delay` is the time since the latest action, and is undefined before the first. */
     | {
         readonly type: 'change';
         readonly activity: ClusterActivity;
@@ -30,7 +31,7 @@ export interface ChangeRows {
   readonly isTruncated: boolean;
 }
 
-/** It changes only with `frame.changeList`. @param exampleCalls the number of initial calls that the page made itself */
+/** The rows change only with `frame.changeList`. They leave out the first `exampleCalls` calls, which the page made itself. */
 export function changeRowsOf(frame: Frame, exampleCalls = 0): ChangeRows {
   const changes = frame.changeList.filter((change) => !isOfCallsUpTo(change, exampleCalls));
   const activities = changes.map((change) => (change.type === 'action' ? undefined : activityOf(frame, change)));
@@ -64,11 +65,10 @@ export function isNews(frame: Frame, change: Change, exampleCalls: number): bool
 
 /** Returns the client whose request an activity is about, once two clients have acted. Until then, sentences do not name it. */
 export function ownerOf({ clusterFacts, callIndex }: Frame, activity: ClusterActivity): number | undefined {
-  if (clusterFacts.clients.length < 2) return undefined;
-  if (activity.type === 'result') return activity.result.client;
-  return 'call' in activity
-    ? (callIndex.log.open.get(activity.call) ?? callIndex.byCall.get(activity.call)?.result)?.client
-    : undefined;
+  const { log, byCall } = callIndex;
+  const call = 'call' in activity ? (log.open.get(activity.call) ?? byCall.get(activity.call)?.result) : undefined;
+  const client = (activity.type === 'result' ? activity.result : call)?.client;
+  return clusterFacts.clients.length < 2 || client === PAGE_CLIENT ? undefined : client;
 }
 
 function isOfCallsUpTo(change: Change, last: number): boolean {
@@ -109,7 +109,7 @@ function isStatedBy({ type, at }: Change, activity: ClusterActivity | undefined)
   );
 }
 
-/** The data of a change's sentence, as of its time. Undefined if it turns out to be none, such as the end of one request among several. */
+/** Returns the data of a change's sentence, as of its time. Some changes have none, such as the end of one request among several. */
 export function activityOf(frame: Frame, change: Exclude<Change, ActionChange>): ClusterActivity | undefined {
   const then = (): Frame => ({ ...frameAt(frame, change), calls: [], lockSessions: [] });
   switch (change.type) {
@@ -152,7 +152,7 @@ function frameAt(frame: Frame, { at: time, history }: Change): Frame {
   return { ...frame, ...history, time, changes, revisionAt, texts };
 }
 
-/** The text of a command after which another was typed by `time`. "The put" would be read as the later one. */
+/** Returns the text of a command if another was typed after it by `time`, because "the put" would be read as the later one. */
 function overtakenCommand({ changeList }: Frame, call: number, time: number): string | undefined {
   const commands = changeList.flatMap((each) => (each.type === 'action' && each.call !== undefined && each.at <= time ? each : []));
   return commands.slice(0, -1).findLast((each) => each.call === call)?.action.text;

@@ -35,11 +35,11 @@ import { explainSyncing } from './machines.ts';
 import { explainTransfer } from './members.ts';
 import type { Situation } from './situation.ts';
 
-/** These make several requests, whose normal progress says nothing about the command. */
+/** These commands make several requests, whose normal progress says nothing about the command. */
 const COMPOSITE_COMMAND = /^(?:endpoint|defrag|move-leader)/;
 const PROGRESS: readonly Rationale['type'][] = ['sent', 'forwarded', 'counting', 'readChecks', 'onMajority', 'responded'];
 
-/** The open request of the command that began with the call `first`, unless it waits for other clients by design. */
+/** Explains the open request of the command that began with the call `first`, unless it waits for other clients by design. */
 export function explainCommand(first: number, situation: Situation): Finding | undefined {
   const { frame, isWithheld } = situation;
   const { log, byCall } = frame.callIndex;
@@ -166,7 +166,7 @@ export function explainFirstEntry(frame: Frame, leader: MemberFrame): Rationale 
   return explainCommitDelay(frame, leader, noOp) ?? { type: 'firstEntry', ...acksOf(frame, leader, noOp) };
 }
 
-/** During joint consensus, in the half that is further from its majority. Raft §6. */
+/** During joint consensus, the acknowledgements are counted in the half that is further from its majority. Raft §6. */
 function acksOf(frame: Frame, leader: MemberFrame, index: number): { leader: string; counted: number; needed: number } {
   const { have, needed } = countVoters(frame, ownConfig(frame, leader), (voter) => isCounted(leader, voter, index));
   return { leader: leader.name, counted: have, needed };

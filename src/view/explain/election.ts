@@ -63,12 +63,12 @@ function countVotes(frame: Frame, candidate: MemberFrame): Rationale {
   };
 }
 
-/** The faults that keep all of these members from being elected; undefined if there are none. */
+/** Names the faults that keep all of these members from being elected. */
 export function explainUnelectable(frame: Frame, members: readonly MemberFrame[]): Rationale | undefined {
   return explainObstacle(frame, (model) => members.some((member) => canBeElected(model, member) !== 'no'));
 }
 
-/** The lost messages of a candidate that cannot win its campaign. */
+/** Names the lost messages of a candidate that cannot win its campaign. */
 function explainLostVotes(frame: Frame, candidate: MemberFrame): Rationale | undefined {
   const losses = canSucceed(frame, candidate) ? undefined : voteLossesOf(frame, candidate);
   return losses && { type: 'votesLost', losses };

@@ -19,10 +19,10 @@ import type { LostWrite } from '../selectors/lostWrite.ts';
 
 export type { VoteRejection };
 
-/** Who leads. It is the large line where there is no activity. */
+/** The status says who leads. It is the large line where there is no activity. */
 export type LeaderStatus =
   | { readonly type: 'leads'; readonly leader: string; readonly term: number }
-  /** Several members consider themselves leader. `canCommit`: only the one with the highest term can; false: none can; undefined: it is uncertain. */
+  /** Several members consider themselves leader. `canCommit` is true if only `current` can commit, false if none can, and undefined if that is uncertain. */
   | {
       readonly type: 'twoLeaders';
       readonly leaders: number;
@@ -39,30 +39,30 @@ export type LeaderStatus =
   | { readonly type: 'blockedLeader'; readonly leader: string }
   /** No leader has been elected yet. */
   | { readonly type: 'noLeaderYet' }
-  /** No current leader. `stopped`: the previous leader, if it was stopped or paused. */
+  /** There is no leader. `stopped` names the previous one, if it was stopped or paused. */
   | { readonly type: 'noLeader'; readonly stopped: string | undefined; readonly isPaused: boolean }
   /** Too few voters are running or connected to elect a leader or to commit. */
   | { readonly type: 'noQuorum'; readonly claims: readonly Claim[] }
   /** No member can be elected. Without an obstacle, message or disk faults are the cause. */
   | { readonly type: 'noElection'; readonly obstacle: ElectionObstacle | undefined; readonly claims: readonly Claim[] };
 
-/** How far a command's request has got. */
+/** The phase says how far a command's request has got. */
 export type CommandPhase = 'asked' | 'replicating' | 'confirmingRead' | 'committed' | 'answered' | 'waits';
 
-/** The data of a sentence of the large line, or of a row of the list of changes. Each stays the same through its episode. */
+/** An activity is the data of one sentence about a change or a condition, in the large line, the list or Now. */
 export type ClusterActivity =
   | StatedChange
-  /** `duration`: of a request that succeeded, but took several heartbeat intervals. */
+  /** A command has a result. It has a `duration` if it succeeded, but took several heartbeat intervals. */
   | { readonly type: 'result'; readonly result: CommandResult; readonly duration?: number | undefined }
   | { readonly type: 'lock'; readonly status: LockStatus }
-  /** Its member has had no leader for three election timeouts. */
+  /** The watch's member had no leader for three election timeouts. */
   | ({ readonly type: 'watchCanceled' } & WatchAt)
   | { readonly type: 'lostWrite'; readonly write: LostWrite }
-  /** An open command, by the name that was typed. `completes` is `uncertain` while a fault or an election holds it up. */
+  /** A command is open. `completes` is `uncertain` while a fault or an election holds it up. */
   | ({ readonly type: 'command'; readonly command: string; readonly call: number; readonly phase: CommandPhase } & Prospect)
-  /** A fault or repair that has no activity of its own. `isActive`: it is in the list of active faults. */
+  /** A fault or repair has changed no fact. With `isActive`, it is in the list of active faults. */
   | { readonly type: 'fault'; readonly fault: ActionDescription; readonly isActive: boolean }
-  /** They ask for pre-votes or votes. */
+  /** These members ask for pre-votes or votes. */
   | { readonly type: 'campaigns'; readonly candidates: readonly string[] }
   /** The votes of that term are cast, and no candidate has a majority. */
   | { readonly type: 'noWinner'; readonly term: number }
@@ -78,7 +78,7 @@ export type ClusterActivity =
   /** `error`: how far the wall clock is ahead; negative if it is behind. */
   | { readonly type: 'wallClock'; readonly member: string; readonly error: number };
 
-/** The small line, which gives the mechanism. */
+/** A rationale is the data of the small line, which gives the reason for the large one. */
 export type Rationale =
   /** All members are running and hear the leader. Any `tolerated` of the `members` voters may fail; learners do not count. */
   | {
@@ -92,18 +92,18 @@ export type Rationale =
   /** The fault tolerance is uncertain, although no fault is active. */
   | { readonly type: 'heartbeats'; readonly heartbeat: number }
   | { readonly type: 'singleMember' }
-  /** The leader is blocked in fsync. `first`: the follower whose election timer expires first. */
+  /** The leader is blocked in fsync. The election timer of `first` expires first. */
   | { readonly type: 'noHeartbeats'; readonly leader: string; readonly first: string | undefined }
-  /** `syncTime`: Infinity for a stall; undefined if their disks differ. `others`: the faults with which they block a quorum. */
+  /** These members wait for their disks, which with the faults `others` block a quorum. `syncTime` is Infinity for a stall, and undefined if the disks differ. */
   | {
       readonly type: 'waitsForSync';
       readonly members: readonly string[];
       readonly syncTime: number | undefined;
       readonly others: readonly ActionDescription[];
     }
-  /** `isIdle`: its whole log is on disk. */
+  /** The member's disk is slow or stalled. With `isIdle`, its whole log is on disk. */
   | { readonly type: 'disk'; readonly member: string; readonly syncTime: number; readonly isIdle: boolean }
-  /** The member's timers, in virtual time. */
+  /** The member's clock runs at another rate, which gives its timers these lengths in virtual time. */
   | {
       readonly type: 'clockRate';
       readonly member: string;
@@ -113,7 +113,7 @@ export type Rationale =
       readonly electionTimeout: number;
     }
   | { readonly type: 'wallClock' }
-  /** Fault tolerance while there is a fault. `critical`: if `tolerated` is 0, the members whose loss would prevent any leader. */
+  /** A fault is active, and `tolerated` more members may fail. If none may, the loss of any of `critical` would prevent a leader. */
   | {
       readonly type: 'faultTolerance';
       readonly running: number;
@@ -133,7 +133,7 @@ export type Rationale =
       readonly granted: number;
       readonly needed: number;
     }
-  /** `votesInFlight`: voters whose vote is in flight; `unaware`: running members that have not heard of the term. */
+  /** The candidate collects votes. Those of `votesInFlight` are on their way, and the members `unaware` have not heard of the term. */
   | {
       readonly type: 'votes';
       readonly candidate: string;
@@ -147,7 +147,7 @@ export type Rationale =
   | { readonly type: 'sawLaterTerm'; readonly old: string; readonly term: number }
   /** The leader of `term` has overwritten entries from `index` on. */
   | { readonly type: 'gaveUp'; readonly term: number; readonly index: number }
-  /** `isOver`: no candidate can win any more. `next`: the member whose timer will start the next term, if known. */
+  /** The votes are split, and with `isOver` no candidate can win any more. The timer of `next` will start the next term. */
   | {
       readonly type: 'splitVotes';
       readonly candidates: readonly { readonly name: string; readonly votes: number }[];
@@ -159,7 +159,7 @@ export type Rationale =
   | { readonly type: 'sent' | 'responded'; readonly member: string }
   /** A follower forwards the request to the leader. */
   | { readonly type: 'forwarded'; readonly member: string; readonly leader: string }
-  /** Where a request waits. */
+  /** The request waits in this state. */
   | { readonly type: 'request'; readonly state: RequestState }
   | { readonly type: 'counting'; readonly leader: string; readonly counted: number; readonly needed: number }
   | { readonly type: 'readChecks'; readonly leader: string; readonly claims: readonly Claim[] }
@@ -181,7 +181,7 @@ export type Rationale =
       readonly old: string;
       readonly sinceQuorumContact: number;
       readonly isImminent: boolean;
-      /** See `membersIgnoring`. */
+      /** These members ignore the old leader's messages (`membersIgnoring`). */
       readonly ignoredBy: readonly string[];
       readonly claims: readonly Claim[];
       readonly current: string;
@@ -195,10 +195,10 @@ export type Rationale =
       readonly claims: readonly Claim[];
     }
   | ({ readonly type: 'hearsNoQuorum'; readonly leader: string; readonly sinceQuorumContact: number } & MemberShortage)
-  /** `request`: where it stopped, if it got no response. */
+  /** The small line gives the result's details. If the request got no response, it had stopped in the state `request`. */
   | { readonly type: 'result'; readonly result: CommandResult; readonly request: RequestState | undefined }
   | { readonly type: 'lostWrite'; readonly write: LostWrite }
-  /** General rules, which explain a change of the same subject. */
+  /** These are general rules, each of which explains one type of change. */
   | { readonly type: 'leasesRestarted' | 'lateEvents' | 'watchResumes' | 'watchNeedsLeader' | 'timeoutIsNoFailure' | 'checkQuorum' }
   /** This is no reason, but another condition that the page would not state otherwise. */
   | { readonly type: 'condition'; readonly condition: ClusterActivity }
@@ -206,16 +206,16 @@ export type Rationale =
   /** The entry has revoked an expired lease. */
   | { readonly type: 'revoked'; readonly lease: string; readonly index: number }
   | { readonly type: 'wonVotes'; readonly leader: string; readonly voters: readonly string[]; readonly members: number }
-  /** How a member has caught up. */
+  /** A member has caught up from the leader's log, or by a snapshot. */
   | { readonly type: 'resent'; readonly isSnapshot: boolean }
   /** A later term has committed entries without this one. */
   | { readonly type: 'superseded'; readonly index: number; readonly term: number }
-  /** The members with conflicting entries, grouped by the first index that the leader overwrites, ascending. */
+  /** These members have conflicting entries. They are grouped by the first index that the leader overwrites, in ascending order. */
   | {
       readonly type: 'overwrites';
       readonly leader: string;
       readonly conflicts: readonly { readonly index: number; readonly members: readonly string[] }[];
-      /** Empty unless all of them are certainly overwritten. */
+      /** There are claims only if all of the entries are certain to be overwritten. */
       readonly claims: readonly Claim[];
     }
   /** A request's entry was appended by an earlier leader, and is missing from the current leader's log. */
@@ -233,20 +233,20 @@ export type Rationale =
   | { readonly type: 'leaderRemoved' }
   /** Majorities of both the old and the new voters are needed. */
   | { readonly type: 'joint'; readonly old: number; readonly new: number }
-  /** Explains what still works during the alarm, and how to clear it. */
+  /** The sentence says what still works during the alarm, and how to clear it. */
   | { readonly type: 'alarm'; readonly alarm: Alarm }
-  /** `isBlocking`: they stop what the headline describes. Otherwise these are all active faults, and nothing is predicted. */
+  /** With `isBlocking`, these faults stop what the headline describes. Otherwise they are all active faults, and nothing is predicted. */
   | { readonly type: 'faults'; readonly faults: readonly ActionDescription[]; readonly isBlocking: boolean }
   /** `old` leads the original cluster; `forced` was started with `--force-new-cluster`. */
   | { readonly type: 'splitBrain'; readonly old: string; readonly forced: string }
   | { readonly type: 'breach'; readonly breach: SafetyBreach }
   /** A switch keeps the leader's commit index at `index`. */
   | { readonly type: 'commitStuck'; readonly leader: string; readonly index: number }
-  /** Only the leader's commit index, where a switch makes the usual reason untrue. */
+  /** A switch makes the usual reason untrue, so the sentence states only the leader's commit index. */
   | { readonly type: 'commitIndex'; readonly leader: string; readonly index: number }
   /** The rule that would explain this step is off. */
   | { readonly type: 'unsafe'; readonly name: UnsafeSwitch }
-  /** It has received SIGTERM. */
+  /** The member has received SIGTERM. */
   | { readonly type: 'shuttingDown'; readonly member: string; readonly isLeader: boolean }
   | { readonly type: 'operational' | 'none' };
 

@@ -17,13 +17,13 @@ import { isInFaultySync, syncTimeOf } from '../frame/machineSelectors.ts';
 import { canDecide } from '../frame/membership.ts';
 import type { Rationale } from './explanation.ts';
 
-/** Those in the way of `question` come first. Undefined if there is none. */
+/** Names the active faults, beginning with those that are in the way of `question`. */
 export function explainActiveFaults(frame: Frame, question: (model: Model) => Answer = isAvailable): Rationale | undefined {
   const faults = memberFaultsOf(modelOf(frame), question);
   return faults.length === 0 ? undefined : { type: 'faults', faults, isBlocking: false };
 }
 
-/** The message or disk faults that rule something out; undefined if none does. */
+/** Names the message or disk faults that rule something out, if there are any. */
 export function explainObstacle(frame: Frame, isPossible: (model: Model) => boolean): Rationale | undefined {
   const faults = obstaclesTo(modelOf(frame), isPossible);
   if (faults.length === 0) return undefined;
@@ -33,7 +33,7 @@ export function explainObstacle(frame: Frame, isPossible: (model: Model) => bool
   return syncing.length === faults.length ? waitsForSync(frame, syncing) : { type: 'faults', faults, isBlocking: true };
 }
 
-/** These members are missing from a quorum. If the rest would be one, other faults share the blame. Undefined if there are none. */
+/** The members `syncing` are missing from a quorum. If the rest would be one, other faults share the blame. */
 export function explainSyncingVoters(frame: Frame, syncing: readonly MemberFrame[]): Rationale | undefined {
   if (syncing.length === 0) return undefined;
   const rest = frame.members.filter((member) => member.hasStarted && !syncing.includes(member)).map(({ ordinal }) => ordinal);
@@ -47,7 +47,7 @@ export function waitsForSync(frame: Frame, members: readonly MemberFrame[], othe
   return { type: 'waitsForSync', members: names, syncTime: differing.length === 0 ? syncTime : undefined, others };
 }
 
-/** The fault that keeps a leader from committing the entry at `index`, or else a new one; undefined if it only waits for messages. */
+/** Names the fault that keeps a leader from committing the entry at `index`, or else a new entry. There is none if it only waits for messages. */
 export function explainCommitDelay(frame: Frame, leader: MemberFrame, index?: number): Rationale | undefined {
   const syncing = frame.members.filter((member) => isInFaultySync(frame, member));
   const others = frame.members

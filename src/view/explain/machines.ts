@@ -11,7 +11,7 @@ import type { Situation } from './situation.ts';
 
 const ordinalOf = ({ ordinal }: MemberFrame): number => ordinal;
 
-/** A running voter whose next fsync will not return. */
+/** Names a running voter whose next fsync will not return. */
 export function explainStalledVoter(frame: Frame): Rationale | undefined {
   const stalled = votersOf(frame).find(
     (voter) => isActive(frame, voter) && syncTimeOf(frame, voter.ordinal) === Number.POSITIVE_INFINITY,
@@ -19,7 +19,7 @@ export function explainStalledVoter(frame: Frame): Rationale | undefined {
   return stalled && diskReason(stalled, Number.POSITIVE_INFINITY);
 }
 
-/** Those of these members that wait for an fsync on a faulty disk; undefined if none does. */
+/** Names those of the members that wait for an fsync on a faulty disk. */
 export function explainSyncing(frame: Frame, members: readonly (MemberFrame | undefined)[]): Rationale | undefined {
   const syncing = frame.members.filter((member) => members.includes(member) && isInFaultySync(frame, member));
   return syncing.length === 0 ? undefined : waitsForSync(frame, syncing);

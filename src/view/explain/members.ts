@@ -92,7 +92,7 @@ export function explainAbsent(frame: Frame, type: 'stopped' | 'paused'): Finding
   return { activity: { type, members: namesOf(members) } };
 }
 
-/** The members without a link to the leader, whose campaign is the reason. */
+/** Names the members that have no link to the leader. The small line follows their campaign. */
 export function explainCutOff(frame: Frame, leader: MemberFrame): Finding | undefined {
   const members = membersWhere(frame, (member) => isActive(frame, member) && !reaches(frame, leader, member));
   if (members.length === 0) return undefined;
@@ -126,7 +126,7 @@ export function explainLag(frame: Frame, leader: MemberFrame, members = frame.me
   return { activity, why: obstacle ?? explainActiveFaults(frame, (model) => catchesUp(model, leader, lagging)) };
 }
 
-/** The first index at which a member that the leader reaches has a conflicting entry; undefined if there is none. */
+/** Returns the first index at which a member that the leader reaches has a conflicting entry. */
 function conflictAt(frame: Frame, member: MemberFrame, leader: MemberFrame): number | undefined {
   // The leader sends nothing to a removed member, and a member of a later term rejects what it sends.
   if (!(member.isVoter || member.isLearner) || member.term > leader.term || !reaches(frame, leader, member)) return undefined;

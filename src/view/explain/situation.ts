@@ -4,7 +4,7 @@ import type { Explanation } from './explanation.ts';
 
 export interface Situation {
   readonly frame: Frame;
-  /** Undefined unless there is one leader, and it reaches a quorum. */
+  /** The leader is undefined unless there is only one, and it reaches a quorum. */
   readonly leader: MemberFrame | undefined;
   readonly leadership: Explanation;
   readonly isWithheld: boolean;

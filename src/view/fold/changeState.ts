@@ -5,30 +5,30 @@ import type { ActionChange, Change, ChangeData, ClusterFacts, LeaseTimer, WriteE
 
 export interface ChangeState {
   list: readonly Change[];
-  /** The instant of the rows whose changes are not in the list yet. Infinity: there are none. */
+  /** The changes of this instant's rows are not in the list yet. It is Infinity if there are no such rows. */
   instant: number;
-  /** The earliest time at which a request, watch or member that is still waiting becomes late. */
+  /** The next request, watch or member that is still waiting becomes late at this time. */
   deadline: number;
-  /** Found in the rows of `instant`. */
+  /** These actions and changes were found in the rows of `instant`. */
   actions: readonly ActionChange[];
   found: readonly ChangeData[];
   mayClusterDiffer: boolean;
   cluster: ClusterFacts;
-  /** The highest index that any member has applied, and the highest of those that changed a key. */
+  /** No member has applied more than `applied`. Of those entries, `lastWrite` is the last that changed a key. */
   applied: number;
   lastWrite: number;
-  /** By ordinal - 1. */
+  /** A member's position is its ordinal - 1. */
   readonly replicas: Replica[];
   oldData: readonly number[];
-  /** The open calls of commands, by id. */
+  /** This maps the id of each open call to its command. */
   readonly calls: Map<number, CommandCall>;
-  /** The latest command of each client, and of each lease that a client keeps alive. */
+  /** This holds the latest command of each client, and of each lease that a client keeps alive. */
   readonly commands: Map<string, TypedCommand>;
-  /** The writes of commands whose outcome is still to be listed, by call. */
+  /** The outcome of these calls' writes is still to be listed. */
   readonly writes: Map<number, OpenWrite>;
   /** The network has copied a message, so a write may have a second entry. */
   hasCopies: boolean;
-  /** By id. */
+  /** This maps a lease's id to its countdown. */
   readonly leases: Map<string, LeaseTimer>;
   /** The user has staged a campaign of the members with these ordinals, and it has no outcome yet. */
   readonly staged: Map<number, 'pending' | 'begun'>;
@@ -36,18 +36,18 @@ export interface ChangeState {
 }
 
 export interface Replica {
-  /** The highest index that it has applied, also in an earlier process. */
+  /** The member has applied up to this index, perhaps in an earlier process. */
   readonly applied: number;
-  /** Since when it has lacked an entry, with its applied index and its number of snapshots then. `isLate`: for longer than replication takes. */
+  /** The member began to lack an entry at `since`, when it had applied up to `from` and installed that many snapshots. */
   readonly lag?: { readonly since: number; readonly from: number; readonly snapshots: number; readonly isLate: boolean };
 }
 
 export interface CommandCall {
-  /** The key of its command, and that command's first call and name. */
+  /** The call's command has this key in `commands`, this first call and this name. */
   readonly key: string;
   readonly first: number;
   readonly name: string;
-  /** Since when it may count as waiting; undefined if it waits by design, or was listed as waiting. */
+  /** The call may count as waiting from this time on. It is undefined if the call waits by design, or was listed as waiting. */
   readonly awaitedSince: number | undefined;
   /** The request waited here when it became late. */
   readonly firstWait?: RequestState | undefined;
@@ -57,15 +57,15 @@ export interface CommandCall {
 export interface TypedCommand {
   readonly name: string;
   readonly firstCall: number;
-  /** The text of its first call. */
+  /** The command's first call has this text. */
   readonly text: string;
-  /** A later call is a part of it only if it begins in this interval. */
+  /** A later call is a part of the command only if it begins in this interval. */
   readonly from: number;
   readonly until: number;
 }
 
 export interface OpenWrite extends WriteEntry {
-  /** Undefined while its call is open. */
+  /** The outcome is undefined while the call is open. */
   readonly outcome?: { readonly at: number; readonly isOk: boolean };
 }
 

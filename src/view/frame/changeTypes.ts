@@ -9,10 +9,10 @@ import type { CommittedLoss, NewCluster, SafetyBreach } from './logTypes.ts';
 import type { MembershipRequest } from './memberRequests.ts';
 import type { VoteRejection } from './missingVotes.ts';
 
-/** A user's action, or a fact that became different. Ids ascend along the list. */
+/** A change is a user's action, or a fact that became different. Ids ascend along the list. */
 export type Change = { readonly id: number; readonly at: number; readonly history?: CommittedHistory } & ChangeData;
 
-/** The committed log that a change refers to, once a new cluster or a wipe may have replaced it. */
+/** A change keeps the committed log of its time, once a new cluster or a wipe may replace that log. */
 export interface CommittedHistory {
   readonly committed: Chunks<number>;
   readonly newCluster: NewCluster | undefined;
@@ -28,17 +28,17 @@ export interface ActionChange {
   /** The change stands for these actions of the journal, or for pending ones. */
   readonly sources: readonly Action[];
   readonly memberRequest?: MembershipRequest | undefined;
-  /** Of a fault: it is in the list of active faults; it names only the member that led. */
+  /** A fault is active if it joined the list of active faults. With `isLeader`, it names only the member that led. */
   readonly isActive?: boolean;
   readonly isLeader?: boolean;
-  /** Of a command: its first call. */
+  /** A command began with this call. */
   readonly call?: number;
   readonly client?: number;
 }
 
-/** The fold has no responses and no tables of keys, so these point at them. */
+/** The fold has no responses and no tables of keys, so these changes only point at them. */
 export type ReferenceChange =
-  /** A call of the command that began with `call` has ended. `isLost`: a write without an entry, which no member has any more. */
+  /** The call `ended` of the command that began with `call` has ended. With `isLost`, its write could no longer take effect. */
   | {
       readonly type: 'result';
       readonly call: number;
@@ -70,9 +70,9 @@ interface Overwrite extends OfMembers {
   readonly index: number;
 }
 
-/** The changes that have all the data of their sentence. */
+/** These changes have all the data of their sentence. */
 export type StatedChange =
-  /** `from`: the leader that handed over. `isFirst`: the first election of an undisturbed cluster. */
+  /** A member won an election. `from` had handed over to it. `isFirst` marks the first election of an undisturbed cluster. */
   | {
       readonly type: 'elected';
       readonly leader: string;
@@ -97,13 +97,13 @@ export type StatedChange =
       readonly cause: VoteRejection['type'] | 'noQuorum' | undefined;
       readonly refused?: VoteRejection | undefined;
     }
-  /** Too many voters rejected their logs. It is listed with the election of another member. Raft §5.4.1. */
+  /** Too many voters rejected these members' logs. The change is listed with the election of another member. Raft §5.4.1. */
   | ({ readonly type: 'oldLog' } & OfMembers)
-  /** They have raised the term. The election of a leader in that term replaces this. */
+  /** These members raised the term. The election of a leader in that term replaces this change. */
   | ({ readonly type: 'campaigned'; readonly term: number } & OfMembers)
   /** Several members were candidates in `term`, and none won. It is listed with the next election. Raft §5.2. */
   | { readonly type: 'splitVote'; readonly term: number }
-  /** Thesis §3.10. */
+  /** The leader sent MsgTimeoutNow to its successor. Thesis §3.10. */
   | { readonly type: 'transfer'; readonly to: string }
   | ({ readonly type: 'majorityLost' } & VoterShortage)
   | { readonly type: 'majorityBack' }
@@ -116,58 +116,58 @@ export type StatedChange =
       readonly needed: number;
       readonly voters: number;
     }
-  /** Joint consensus. Raft §6. */
+  /** The cluster entered joint consensus. Raft §6. */
   | { readonly type: 'joint' }
-  /** `blocked`: they wait for an fsync that outlasts an election timeout. `starting`: they have not heard from a leader yet. */
+  /** A `blocked` member waits for an fsync that outlasts an election timeout. A `starting` one has not heard from a leader yet. */
   | ({ readonly type: 'stopped' | 'paused' | 'blocked' | 'shuttingDown' | 'threw' | 'starting' } & OfMembers)
   | ({ readonly type: 'exited'; readonly cause?: FailedStart | undefined } & OfMembers)
-  /** Messages of one type to `members`, and `others` further ones. `message` is '' for a peer call. */
+  /** Messages of one type ('' for a peer call) to `members` were dropped. `others` counts the other messages dropped with them. */
   | ({ readonly type: 'dropped'; readonly message: string; readonly from: string; readonly others: number } & OfMembers)
-  /** Their messages `to` the leader are lost, or only those `from` it. Without a working leader, they reach no `majority`. */
+  /** These members' messages `to` the leader are lost, or only those `from` it. Without a working leader, they reach no `majority`. */
   | ({ readonly type: 'cutOff'; readonly lost: 'to' | 'from' | 'majority' } & OfMembers)
-  /** After a start, a pause or a cut. */
+  /** These members began to follow the leader after a start, a pause or a cut. */
   | ({
       readonly type: 'follows';
       readonly leader: string;
       readonly arrival: MemberArrival;
       readonly isLearner: boolean;
     } & OfMembers)
-  /** They reach the leader, but have not applied entries that another member has. */
+  /** These members reached the leader, but were late in applying entries that another member had applied. */
   | ({ readonly type: 'fallsBehind' } & OfMembers)
-  /** `entries` is undefined if a snapshot has brought them. */
+  /** These members applied the entries that they lacked. `entries` is undefined if a snapshot brought them. */
   | ({ readonly type: 'caughtUp'; readonly entries: number | undefined } & OfMembers)
   /** An acknowledged write was in the logs of `count` members, and not in those of `members`. */
   | ({ readonly type: 'storedOn'; readonly call: number; readonly write: string; readonly count: number } & OfMembers)
   | ({ readonly type: 'replaces' } & Overwrite)
   /** The overwritten entries included writes of commands, of which `write` is the first. */
   | ({ readonly type: 'writeDiscarded'; readonly call: number; readonly write: string } & Overwrite)
-  /** A later term has committed entries without this one. `isHeld`: a running member still has it. */
+  /** A later term committed entries without this write. With `isHeld`, a running member still had it. */
   | ({ readonly type: 'writeLost'; readonly isHeld: boolean } & WriteEntry)
   /** The entry of a failed call was committed afterwards. */
   | ({ readonly type: 'tookEffect' } & WriteEntry)
-  /** `lost` counts the committed entries that it lacks. */
+  /** The member forced a new cluster, which lacks `lost` committed entries. */
   | { readonly type: 'newCluster'; readonly member: string; readonly lost: number }
   | { readonly type: 'breach'; readonly breach: SafetyBreach }
   /** A request has had no response for longer than a healthy cluster takes. */
   | { readonly type: 'waits'; readonly call: number; readonly command: string; readonly state: RequestState | undefined }
   | { readonly type: 'watchEvents'; readonly clients: readonly number[]; readonly count: number; readonly isLate: boolean }
-  /** A change in its range has not arrived. */
+  /** A change in the watch's range did not arrive in time. */
   | ({ readonly type: 'watchMissed'; readonly cause: WatchObstacle } & WatchAt)
   | ({ readonly type: 'watchBroken' } & WatchAt)
   | ({ readonly type: 'watchResumed'; readonly revision: number } & WatchAt)
-  /** `seconds`: the time that is left, if it is the same for all. */
+  /** A new leader restarted the leases. `seconds` is the time that was left, if it was the same for all. */
   | { readonly type: 'leasesRestarted'; readonly leader: string; readonly count: number; readonly seconds: number | undefined }
-  /** `lease` and `index` are the latest one's. */
+  /** `count` leases expired together. `lease` and `index` belong to the latest one. */
   | {
       readonly type: 'leaseExpired';
       readonly count: number;
       readonly lease: string;
       readonly index: number;
       readonly changes: KeyChanges;
-      /** The leader that counted it down, if its clock runs fast. */
+      /** This leader counted the lease down with a clock that ran fast. */
       readonly fastClock?: string;
     }
-  /** Undefined: it is cleared. */
+  /** An alarm was raised, or cleared if `alarm` is undefined. */
   | { readonly type: 'alarm'; readonly alarm: StoreNote['alarm'] }
   | { readonly type: 'autoCompacted'; readonly revision: number };
 
@@ -187,7 +187,7 @@ export interface VoterShortage {
 
 export interface WriteEntry {
   readonly call: number;
-  /** Such as `color = blue` or `del color`. */
+  /** The write is named as in `color = blue` or `del color`. */
   readonly write: string;
   readonly term: number;
   readonly index: number;
@@ -200,81 +200,81 @@ export interface WatchAt {
 
 export type WatchObstacle = 'clientPaused' | 'clientIsolated' | 'disconnected' | 'paused' | 'cutOff' | 'behind';
 
-/** The progress of a typed watch, once its member has created it. */
+/** A typed watch has a progress once its member has created it. */
 export interface WatchProgress {
-  /** Its member's revision at that time. */
+  /** The member had this revision when it created the watch. */
   readonly createdAt: number;
-  /** The revision from which its client would resume it. */
+  /** The client would resume the watch from this revision. */
   readonly nextRevision: number;
-  /** The revision of the latest change in its range, except the workload's. */
+  /** The latest change in the watch's range has this revision. The workload's changes do not count. */
   readonly latestChange: number;
-  /** When the oldest such change that is neither received nor reported as missed was first applied. */
+  /** The oldest change that is neither received nor reported as missed was first applied at this time. */
   readonly awaitedSince: number | undefined;
   readonly isBehind: boolean;
-  /** The changes in its range that have not arrived, except the workload's. */
+  /** This many changes in the watch's range have not arrived, apart from the workload's. */
   readonly awaited: number;
-  /** The events that a paused client has not read. */
+  /** A paused client has not read this many events. */
   readonly unread: number;
   /** This many of the latest events arrived while it was behind. */
   readonly late?: number;
-  /** Its client is opening it again. */
+  /** The client is opening the watch again. */
   readonly isBroken: boolean;
 }
 
-/** The countdown of a lease, on the latest leader that has started it. It runs only while that member leads `term`. */
+/** The latest leader that has started a lease counts it down, but only while it leads `term`. */
 export interface LeaseTimer {
-  /** In hex. */
+  /** The id is in hex. */
   readonly id: string;
-  /** Seconds. */
+  /** The TTL is in seconds. */
   readonly ttl: number;
   readonly leader: number;
   readonly term: number;
-  /** A reading of that member's monotonic clock. */
+  /** The lease ends at this reading of the leader's monotonic clock. */
   readonly endsAt: number;
-  /** That member has started it on becoming the leader. */
+  /** The leader started the countdown when it was elected. */
   readonly isInherited: boolean;
-  /** The client that asked for it, and the first key that was attached to it. */
+  /** This client asked for the lease, and `key` was the first key attached to it. */
   readonly client?: number | undefined;
   readonly key?: string | undefined;
 }
 
-/** `returning`: it could follow a leader again, and does not yet. `absent`: it is no member, or has never run. */
+/** A `returning` member could follow a leader again, but does not yet. An `absent` one is no member, or has never run. */
 export type Presence = 'present' | 'returning' | 'cutOff' | 'stopped' | 'paused' | 'blocked' | 'shuttingDown' | 'absent';
 
-/** `otherLeader`: no fault was repaired, but the leader that it could not reach no longer leads. */
+/** With `otherLeader`, no fault was repaired, but the leader that the member could not reach no longer leads. */
 export type MemberArrival = 'joined' | 'back' | 'otherLeader';
 
 export interface MemberFacts {
   readonly presence: Presence;
-  /** When its process last booted or stopped. */
+  /** The member's process last booted or stopped at this time. */
   readonly since: number;
-  /** How it has come, or will come, to follow a leader. */
+  /** The member has come, or will come, to follow a leader in this way. */
   readonly arrival: MemberArrival;
-  /** The term that it leads, and the one in which it is a candidate; 0 = none. */
+  /** The member leads the term `leads`, or is a candidate in the term `campaigns`. Otherwise they are 0. */
   readonly leads: number;
   readonly campaigns: number;
 }
 
-/** The facts about members, leadership and the majority, with which the next ones are compared. */
+/** The fold keeps these facts about members, leadership and the majority, to compare the next ones with them. */
 export interface ClusterFacts {
-  /** By ordinal - 1. */
+  /** A member's position is its ordinal - 1. */
   readonly members: readonly MemberFacts[];
-  /** Undefined while there is a majority. */
+  /** The shortage is undefined while there is a majority. */
   readonly shortage: VoterShortage | undefined;
   readonly hasHadLeader: boolean;
   /** These are the first two clients that have sent a command. */
   readonly clients: readonly number[];
-  /** Of the latest configuration that was not joint. */
+  /** The voters and learners are those of the latest configuration that was not joint. */
   readonly voters: readonly number[];
   readonly learners: readonly number[];
   readonly isJoint: boolean;
   readonly generation: number;
   readonly loss: CommittedLoss | undefined;
   readonly breach: SafetyBreach['type'] | undefined;
-  /** The votes and pre-votes that were rejected for an old log, since the last election. */
+  /** These votes and pre-votes were rejected for an old log since the last election. */
   readonly rejections: readonly { readonly voter: number; readonly candidate: number }[];
-  /** The term of each campaign since the last election. Only those of the latest two terms are kept. */
+  /** Each campaign since the last election adds its term. Only those of the latest two terms are kept. */
   readonly campaigns: readonly number[];
-  /** The latest MsgTimeoutNow. */
+  /** The latest MsgTimeoutNow began this transfer. */
   readonly transfer?: { readonly from: string; readonly to: string; readonly term: number };
 }
