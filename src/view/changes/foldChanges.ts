@@ -35,7 +35,7 @@ import { addChange, type Instant } from './instant.ts';
 import { failedCampaigns, followCampaigns, stageCampaigns } from './stagedCampaigns.ts';
 import { applyEntries, replicaChanges, rewindReplicas, startLeaseTimer } from './storeChanges.ts';
 import { noteConnection, receiveOnWatch, watchChanges } from './watchChanges.ts';
-import { endWriteCall, noteOverwrite, trackWrites, writeChanges } from './writeChanges.ts';
+import { endWriteCall, noteOverwrite, trackWrites, withLeaderTerm, writeChanges } from './writeChanges.ts';
 
 /** Call before a row is folded, for the changes that need the earlier state. */
 export function beforeRow(fold: Fold, row: Row, context: FoldContext): void {
@@ -193,7 +193,7 @@ function listChanges(fold: Fold, time: number, context: FoldContext): void {
   }
   const changes = [
     ...first,
-    ...state.found.map((change) => withTimeoutCause(instant, change)),
+    ...state.found.map((change) => withLeaderTerm(instant, withTimeoutCause(instant, change))),
     ...failedCampaigns(instant),
     ...replicaChanges(instant),
     ...writeChanges(instant),

@@ -49,16 +49,25 @@ export function endWriteCall({ changeState: state }: Fold, { id, state: outcome 
 /** Call before a truncate row is folded. */
 export function noteOverwrite(fold: Fold, member: FoldedMember, row: Row, context: FoldContext): void {
   const texts = textsOf(context, member.generation, row.time);
-  const overwrite = { members: [`n${row.a}`], index: row.index, term: member.term };
   let change: ChangeData | undefined;
   // With a switch or after a wipe, an overwritten entry may have been committed.
   const isUncommitted = context.unsafe.length === 0 && fold.losses.length === 0;
-  for (let index = row.index; isUncommitted && change === undefined && index <= logEnd(member.log); index++) {
+  // A snapshot truncates the log too, but the committed entries live on in it.
+  let first = row.index;
+  while (isUncommitted && logTerm(member.log, first) === logTerm(fold.committed, first)) if (++first > logEnd(member.log)) return;
+  const overwrite = { members: [`n${row.a}`], index: first, term: member.term };
+  for (let index = first; isUncommitted && change === undefined && index <= logEnd(member.log); index++) {
     const entry = entryText(texts, logTerm(member.log, index), index);
     const write = commandWriteLabel(entry);
     if (entry !== undefined && write !== undefined) change = { type: 'writeDiscarded', ...overwrite, call: entry.call, write };
   }
   addChange(fold, change ?? { type: 'replaces', ...overwrite });
+}
+
+/** The message that overwrites a member's entries may also raise its term, and the row for that comes later in the instant. */
+export function withLeaderTerm({ frame }: Instant, change: ChangeData): ChangeData {
+  if (change.type !== 'replaces' && change.type !== 'writeDiscarded') return change;
+  return { ...change, term: frame().members.find(({ name }) => name === change.members[0])?.term ?? change.term };
 }
 
 export function writeChanges(instant: Instant): readonly ChangeData[] {
