@@ -123,10 +123,11 @@ const CHECKS = { leaderStatus: LEADER_STATUS, activity: ACTIVITY, why: RATIONALE
 export const FACT_CHECKS = Object.entries(CHECKS).flatMap(([part, checks]) => Object.keys(checks).map((type) => `${part}.${type}`));
 
 /** The checks that apply to the moment, each with its data and result. */
-export function checkFacts({
-  run,
-  frame,
-}: Moment): readonly { readonly name: string; readonly data: object; readonly holds: boolean }[] {
+export function checkFacts(
+  { run, frame }: Moment,
+  { leaderStatus, activity, why } = explain(frame),
+  hasCard = true,
+): readonly { readonly name: string; readonly data: object; readonly holds: boolean }[] {
   const cluster = clusterOf(run);
   const check = <Data extends { readonly type: string }>(
     part: keyof typeof CHECKS,
@@ -137,12 +138,11 @@ export function checkFacts({
     const test = type === undefined ? undefined : checks[type];
     return data === undefined || test === undefined ? [] : [{ name: `${part}.${type}`, data, holds: test(data, cluster) }];
   };
-  const { leaderStatus, activity, why } = explain(frame);
   return [
     ...check('leaderStatus', LEADER_STATUS, leaderStatus),
     ...check('activity', ACTIVITY, activity),
     ...check('why', RATIONALE, why),
-    ...check('card', QUORUM_STATUS, quorumStatusOf(frame)),
+    ...check('card', QUORUM_STATUS, hasCard ? quorumStatusOf(frame) : undefined),
   ];
 }
 

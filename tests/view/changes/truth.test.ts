@@ -1,27 +1,42 @@
 /**
- * In random runs with all faults, each change is true of the real cluster before and after it, and none is missing. For 400 other runs:
+ * In random runs with all faults, each field of each change is true of the real cluster, and no change is missing. At every discrete state,
+ * the headline, Now and the clients' cards are true too. For 40 other runs of each kind:
  *
- *     FIRST_SEED=500 TEST_SCALE=400 npm run test:unit -- tests/view/changes/truth.test.ts
+ *     FIRST_SEED=500 TEST_SCALE=40 npm run test:unit -- tests/view/changes/truth.test.ts
  *
  * @module-tag long
  */
 import { expect, test } from 'vitest';
-import { CHANGE_TYPES, checkChanges, type Verdict } from './oracle.ts';
+import { ENGLISH, loadMessages } from '../../../src/i18n/index.ts';
+import { checkRun, type Verdict } from './checkRun.ts';
+import { CHANGE_CHECKS } from './oracle.ts';
 import { randomRun, seedsOf } from './randomRuns.ts';
+import { stagedRun } from './stagedRuns.ts';
 
-const SEEDS = seedsOf(1, [2, 4, 20, 22, 23, 31, 37, 41, 77, 84, 99]);
-const verdicts = new Map<number, Verdict>();
+const RUNS = [
+  ...seedsOf(1, [4, 31, 537]).map((seed) => ({ kind: 'random', seed, play: randomRun, part: 'page' })),
+  // These reach the rare types of change.
+  ...[2, 20, 22, 23, 37, 41, 77, 84, 99].map((seed) => ({ kind: 'random', seed, play: randomRun, part: 'list' })),
+  ...seedsOf(1, [1, 2]).map((seed) => ({ kind: 'staged', seed, play: stagedRun, part: 'page' })),
+];
+const verdicts = new Map<object, Verdict>();
 
-function verdictOf(seed: number): Verdict {
-  const verdict = verdicts.get(seed) ?? checkChanges(randomRun(seed));
-  verdicts.set(seed, verdict);
+async function verdictOf(run: (typeof RUNS)[number]): Promise<Verdict> {
+  const verdict =
+    verdicts.get(run) ?? checkRun(run.play(run.seed), run.part === 'page' ? [ENGLISH, await loadMessages('zh')] : undefined);
+  verdicts.set(run, verdict);
   return verdict;
 }
 
-test.each(SEEDS)('the list of seed %i has the real changes', (seed) => {
-  expect(verdictOf(seed).problems.slice(0, 5)).toEqual([]);
+test.each(RUNS)('the $part tells the truth in the $kind run of seed $seed', async (run) => {
+  expect((await verdictOf(run)).problems).toEqual([]);
 });
 
-test('every kind of change is reached, except the exception of a bug in the engine', () => {
-  expect(CHANGE_TYPES.filter((type) => !SEEDS.some((seed) => verdictOf(seed).reached.has(type)))).toEqual(['threw']);
+test('every type of change and the main conditions are reached, except the exception of a bug in the engine', async () => {
+  const all = await Promise.all(RUNS.map(verdictOf));
+  const subjects = [
+    ...Object.keys(CHANGE_CHECKS).map((type) => `change ${type}`),
+    ...['clockRate', 'cutOff', 'majorityLost', 'command', 'elected', 'leaseExpired'].map((type) => `headline ${type}`),
+  ];
+  expect(subjects.filter((subject) => !all.some(({ reached }) => reached.has(subject)))).toEqual(['change threw']);
 });
