@@ -87,7 +87,8 @@ function membersWhere(frame: Frame, test: (member: MemberFrame) => boolean): rea
 }
 
 export function explainAbsent(frame: Frame, type: 'stopped' | 'paused'): Finding | undefined {
-  const members = membersWhere(frame, (member) => absenceOf(frame, member) === type);
+  // A member of a replaced cluster counts as stopped in the new one, although it may be running.
+  const members = membersWhere(frame, (member) => member.former === undefined && absenceOf(frame, member) === type);
   if (members.length === 0) return undefined;
   return { activity: { type, members: namesOf(members) } };
 }
