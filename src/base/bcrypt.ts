@@ -3,7 +3,7 @@
  * package cannot replace it: it takes only text and encodes it as UTF-8, while etcd hashes arbitrary bytes.
  */
 import { assert } from './assert.ts';
-import type { Bytes } from './bytes.ts';
+import { type Bytes, bigEndian32 } from './bytes.ts';
 
 /** Maximum password length in bytes. As in Go's library, longer passwords are rejected. */
 export const BCRYPT_MAX_PASSWORD = 72;
@@ -49,7 +49,7 @@ export function bcryptHash(password: Bytes, cost: number, salt: Bytes): Bytes {
     cipher.block[0] = TEXT[i] ?? 0;
     cipher.block[1] = TEXT[i + 1] ?? 0;
     for (let n = 0; n < 64; n++) encipher(cipher);
-    digest += bytesOf(cipher.block[0] ?? 0) + bytesOf(cipher.block[1] ?? 0);
+    digest += bigEndian32(cipher.block[0] ?? 0) + bigEndian32(cipher.block[1] ?? 0);
   }
   const encoded = encodeBase64(salt) + encodeBase64(digest.slice(0, DIGEST_SIZE));
   return `${PREFIX}${String(cost).padStart(2, '0')}$${encoded}`;
@@ -123,10 +123,6 @@ function wordsOf(bytes: Bytes, count: number): number[] {
     words.push(word);
   }
   return words;
-}
-
-function bytesOf(word: number): Bytes {
-  return String.fromCharCode(word >>> 24, (word >>> 16) & 0xff, (word >>> 8) & 0xff, word & 0xff);
 }
 
 /** Base64 with bcrypt's alphabet and no padding. */

@@ -178,3 +178,11 @@ export function bytesOfOctets(octets: Uint8Array): Bytes {
     parts.push(String.fromCharCode.apply(undefined, octets.subarray(at, at + size) as unknown as number[]));
   return parts.join('');
 }
+
+export function toBase64Url(bytes: Bytes): string {
+  return base64Encode(bytes).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
+}
+
+export function bigEndian32(word: number): Bytes {
+  return String.fromCharCode(word >>> 24, (word >>> 16) & 0xff, (word >>> 8) & 0xff, word & 0xff);
+}

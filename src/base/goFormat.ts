@@ -46,11 +46,11 @@ export function goTime(epochMs: number, micros: number): string {
   const days = Math.floor(total / 86_400_000);
   const ms = total - days * 86_400_000;
   const { year, month, day } = civilDate(days);
-  const date = `${pad(year, 4)}-${pad(month)}-${pad(day)}`;
+  const date = `${zeroPad(year, 4)}-${zeroPad(month)}-${zeroPad(day)}`;
   const clock = [Math.floor(ms / 3_600_000), Math.floor(ms / 60_000) % 60, Math.floor(ms / 1000) % 60]
-    .map((part) => pad(part))
+    .map((part) => zeroPad(part))
     .join(':');
-  return `${date}T${clock}.${pad((ms % 1000) * 1000 + (Math.floor(micros) % 1000), 6)}Z`;
+  return `${date}T${clock}.${zeroPad((ms % 1000) * 1000 + (Math.floor(micros) % 1000), 6)}Z`;
 }
 
 /**
@@ -71,6 +71,6 @@ export function civilDate(days: number): { readonly year: number; readonly month
   return { year: yearOfEra + era * 400 + (month <= 2 ? 1 : 0), month, day };
 }
 
-function pad(value: number, width = 2): string {
+export function zeroPad(value: number, width = 2): string {
   return String(value).padStart(width, '0');
 }

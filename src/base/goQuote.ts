@@ -24,13 +24,13 @@ export function quoteGo(bytes: Bytes, quote: '"' | "'" = '"'): string {
   let out = quote as string; // widened from the literal type
   for (let at = 0; at < bytes.length; ) {
     const { code, size } = decodeRune(bytes, at);
-    if (code < 0) out += `\\x${hex(bytes.charCodeAt(at), 2)}`;
+    if (code < 0) out += `\\x${paddedHex(bytes.charCodeAt(at), 2)}`;
     else if (code === quote.charCodeAt(0)) out += `\\${quote}`;
     else if (ESCAPES[code] !== undefined) out += ESCAPES[code];
     else if (PRINTABLE.test(String.fromCodePoint(code))) out += String.fromCodePoint(code);
-    else if (code < 0x80) out += `\\x${hex(code, 2)}`;
-    else if (code < 0x10000) out += `\\u${hex(code, 4)}`;
-    else out += `\\U${hex(code, 8)}`;
+    else if (code < 0x80) out += `\\x${paddedHex(code, 2)}`;
+    else if (code < 0x10000) out += `\\u${paddedHex(code, 4)}`;
+    else out += `\\U${paddedHex(code, 8)}`;
     at += size;
   }
   return out + quote;
@@ -52,6 +52,6 @@ export function readableBytes(bytes: Bytes, maxSize = 200): string {
   return end === bytes.length ? quoteGo(bytes) : `${quoteGo(bytes.slice(0, end))}… (${bytes.length} B)`;
 }
 
-function hex(value: number, width: number): string {
+export function paddedHex(value: number, width: number): string {
   return value.toString(16).padStart(width, '0');
 }

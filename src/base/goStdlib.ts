@@ -1,5 +1,6 @@
 /** Ports from Go's standard library that several layers need: JSON string encoding and duration parsing. */
 import { type Bytes, decodeRune } from './bytes.ts';
+import { paddedHex } from './goQuote.ts';
 import { fail, ok, type Result } from './result.ts';
 
 /** Control characters for which encoding/json has a short escape. */
@@ -18,7 +19,7 @@ export function goJsonString(text: Bytes): Bytes {
     else if (code === 0x22 || code === 0x5c) out += `\\${text.charAt(i)}`;
     else if (JSON_ESCAPES[code] !== undefined) out += JSON_ESCAPES[code];
     else if (code < 0x20 || code === 0x3c || code === 0x3e || code === 0x26 || code === 0x2028 || code === 0x2029)
-      out += `\\u${hex(code, 4)}`;
+      out += `\\u${paddedHex(code, 4)}`;
     else out += text.slice(i, i + size);
     i += size;
   }
@@ -70,12 +71,12 @@ function quoteForTime(text: Bytes): Bytes {
   for (let i = 0; i < text.length; i++) {
     const char = text.charAt(i);
     const code = text.charCodeAt(i);
-    if (code >= 0x80 || code < 0x20) out += `\\x${hex(code, 2)}`;
+    if (code >= 0x80 || code < 0x20) out += `\\x${paddedHex(code, 2)}`;
     else out += char === '"' || char === '\\' ? `\\${char}` : char;
   }
   return `${out}"`;
 }
 
-function hex(value: number, digits: number): string {
-  return value.toString(16).padStart(digits, '0');
+export function withoutScheme(url = ''): string {
+  return url.replace(/^https?:\/\//, '');
 }

@@ -6,12 +6,6 @@ import { assert } from './assert.ts';
 import type { Bytes } from './bytes.ts';
 import { type Id64, toId64, ZERO_ID } from './id64.ts';
 
-/** Encodes a field with a non-negative safe integer or a 64-bit id. Omitted for 0. */
-export function varintField(field: number, value: number | Id64): Bytes {
-  if (value === 0 || value === ZERO_ID) return '';
-  return varint(field * 8) + (typeof value === 'number' ? varint(value) : varint64(value));
-}
-
 /** Encodes a field with bytes, UTF-8 text or a nested message. Omitted if empty. */
 export function bytesField(field: number, value: Bytes): Bytes {
   return value === '' ? '' : messageField(field, value);

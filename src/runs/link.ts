@@ -5,13 +5,13 @@
 import {
   type Bytes,
   base64Decode,
-  base64Encode,
   createHash,
   fail,
   hashDigest,
   hashText,
   ok,
   type Result,
+  toBase64Url,
   utf8Decode,
   utf8Encode,
 } from '../base/index.ts';
@@ -71,10 +71,6 @@ function checksum(payload: string): string {
     rest = Math.floor(rest / ALPHABET.length);
   }
   return encoded;
-}
-
-function toBase64Url(bytes: Bytes): string {
-  return base64Encode(bytes).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }
 
 function fromBase64Url(encoded: string): Bytes | undefined {

@@ -12,6 +12,7 @@ export type {
   Invariant,
   InvariantReport,
   InvariantStatus,
+  LogPosition,
   LostEntries,
   ResponseDetail,
   StoreSummary,
@@ -51,7 +52,7 @@ export * from './availability/index.ts';
 export * from './clientHistory/index.ts';
 export * from './diagnosis/index.ts';
 export * from './electionTimers.ts';
-export { type ChangeRow, type ChangeRows, changeRowsOf } from './explain/changeRows.ts';
+export { type ChangeRow, changeRowsOf } from './explain/changeRows.ts';
 export { type Now, nowOf } from './explain/now.ts';
 export type { ClusterActivity, Explanation, LeaderStatus, Rationale } from './explainHeadline.ts';
 export { explain, type HeadlineOptions } from './explainHeadline.ts';
@@ -73,8 +74,8 @@ export {
 export { formatCallFrame } from './formatCall.ts';
 export { alarmAt, nextSpaceRecoveryStep } from './frame/alarms.ts';
 export type { CallPhase, RequestState } from './frame/callPhase.ts';
-export type { Change, VoterShortage, WatchObstacle } from './frame/changeTypes.ts';
-export { hasPassed, hasSameState, isValidAt, memoize, withHeartbeats } from './frame/discreteState.ts';
+export type { Change, VoterShortage } from './frame/changeTypes.ts';
+export { hasPassed, hasSameState, isValidAt, withHeartbeats } from './frame/discreteState.ts';
 export { entryText, isLeaseRevoke, isRequestOrInternalWrite } from './frame/entryTexts.ts';
 export { isPaused, lastFaultOrElectionAt, linkDelayOf } from './frame/faultSelectors.ts';
 export type { MessageActionName } from './frame/faultTypes.ts';
@@ -147,7 +148,7 @@ export { committedTerm, finalFateOf } from './selectors/entryFate.ts';
 export { type LeaseCountdown, leaseCountdownsOf } from './selectors/leaseCountdowns.ts';
 export type { LeaderMarkStyle, LogCell, LogGrid, LogRow } from './selectors/logGrid.ts';
 export { fillAt, leaderMarkOf, logGrid, logWindow, newestIndex, type TermRun, termRuns } from './selectors/logGrid.ts';
-export { type LostWrite, lostWriteOf } from './selectors/lostWrite.ts';
+export { lostWriteOf } from './selectors/lostWrite.ts';
 export { requestStateOf, type WriteOutcome, writeOutcomeOf } from './selectors/requestState.ts';
 export { memberRevision, type StoreLag, storeLagOf } from './selectors/storeLag.ts';
 export { mainVoteRejection, toVoteRejection } from './selectors/voteRejections.ts';

@@ -1,7 +1,8 @@
 /** Tests the sizes and round trips of protobuf varints. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readFields, toId64, varint64Size, varintField, varintSize } from '../../src/base/index.ts';
+import { readFields, toId64, varint64Size, varintSize } from '../../src/base/index.ts';
+import { varintField } from './varintField.ts';
 
 test.each([
   [0, 1],

@@ -34,10 +34,10 @@ import {
   islandAbility,
   project,
   record,
-  sequenceEvents,
   sequenceOf,
 } from '../../src/view/index.ts';
 import { act, ask, type Cluster, createLedCluster, endOf, pass, put } from '../sim/support.ts';
+import { sequenceEvents } from './sequence/sequenceEvents.ts';
 import { why } from './why/answerLines.ts';
 
 const TO_N3 = [[1, 3]] as const;

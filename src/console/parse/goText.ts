@@ -6,6 +6,7 @@ import {
   goDuration,
   type Id64,
   ok,
+  paddedHex,
   quoteGoBytes,
   type Result,
   utf8Encode,
@@ -83,7 +84,7 @@ export function readGoQuoted(text: Bytes): { readonly value: Bytes; readonly res
 /** Hex of each byte as `\x66\x6f`, as `--hex` shows keys and values. */
 export function hexBytes(bytes: Bytes): string {
   let out = '';
-  for (let i = 0; i < bytes.length; i++) out += `\\x${hex(bytes.charCodeAt(i), 2)}`;
+  for (let i = 0; i < bytes.length; i++) out += `\\x${paddedHex(bytes.charCodeAt(i), 2)}`;
   return out;
 }
 
@@ -146,10 +147,6 @@ function unescapeGo(text: Bytes): Bytes | undefined {
     i += whole.length;
   }
   return out;
-}
-
-function hex(value: number, digits: number): string {
-  return value.toString(16).padStart(digits, '0');
 }
 
 /** Formats a lease ID with `%016x`. Go treats it as a signed integer. */

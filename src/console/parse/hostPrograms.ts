@@ -148,6 +148,6 @@ export function hintForFailedProgram(
   return replacement === undefined ? undefined : { code: 'keysInstead', today: replacement };
 }
 
-function baseName(name: string): string {
+export function baseName(name: string): string {
   return name.slice(name.lastIndexOf('/') + 1);
 }

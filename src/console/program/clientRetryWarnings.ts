@@ -1,5 +1,5 @@
 /** Formats the retry warnings that etcd's client library logs to standard error. */
-import { type Bytes, goJsonString, utf8Encode } from '../../base/index.ts';
+import { type Bytes, goJsonString, utf8Encode, withoutScheme } from '../../base/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/api/errors.ts';
 import { type ApiRequest, GRPC_METHODS } from '../../engine/server/api/index.ts';
 
@@ -52,8 +52,8 @@ export function formatAttemptLog(call: LoggedCall, failed: RetryWarning, ts: str
   const peer =
     failed.peer === undefined
       ? 'Peer{Addr: <nil>, LocalAddr: <nil>, AuthInfo: <nil>}'
-      : `Peer{Addr: '${bareAddress(failed.peer)}', LocalAddr: '127.0.0.1:${local}', AuthInfo: 'insecure'}`;
-  const target = `etcd-endpoints://0xc${hash.toString(16).padStart(7, '0')}00/${bareAddress(first)}`;
+      : `Peer{Addr: '${withoutScheme(failed.peer)}', LocalAddr: '127.0.0.1:${local}', AuthInfo: 'insecure'}`;
+  const target = `etcd-endpoints://0xc${hash.toString(16).padStart(7, '0')}00/${withoutScheme(first)}`;
   const head = (level: string, line: number, msg: string) =>
     [
       ['level', level],
@@ -84,7 +84,7 @@ export function wireError(error: ApiError, endpoint: string): string {
   if (error.code === 'connectionRefused') {
     const reason = endpoint.startsWith('https://')
       ? 'transport: authentication handshake failed: EOF'
-      : `transport: Error while dialing: dial tcp ${bareAddress(endpoint)}: connect: connection refused`;
+      : `transport: Error while dialing: dial tcp ${withoutScheme(endpoint)}: connect: connection refused`;
     return `rpc error: code = DeadlineExceeded desc = latest balancer error: connection error: desc = "${reason}"`;
   }
   const { grpc, text } = describeApiError(error);
@@ -94,10 +94,6 @@ export function wireError(error: ApiError, endpoint: string): string {
 /** Quotes a string as zap does: like encoding/json, except that `<`, `>` and `&` are not escaped. */
 function logString(text: string): Bytes {
   return goJsonString(utf8Encode(text)).replaceAll('\\u003c', '<').replaceAll('\\u003e', '>').replaceAll('\\u0026', '&');
-}
-
-function bareAddress(endpoint: string): string {
-  return endpoint.replace(/^https?:\/\//, '');
 }
 
 /** Returns the gRPC method of a request; undefined for streams and stream messages. */

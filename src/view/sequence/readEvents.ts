@@ -66,11 +66,6 @@ export function sequenceIds(
   return ids;
 }
 
-/** The first `limit` events that begin in the range, in time order. */
-export function sequenceEvents(index: SequenceIndex, range: TimeRange, filter: SequenceFilter, limit?: number): SequenceEvent[] {
-  return sequenceIds(index, range, filter, limit).map((id) => sequenceEventAt(index, id));
-}
-
 /** The nearest shown event after (1) or before (-1) an id. */
 export function adjacentSequenceId(
   index: SequenceIndex,

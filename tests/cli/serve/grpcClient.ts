@@ -1,6 +1,7 @@
 // A minimal gRPC client for tests, over node:http2. It knows only the field numbers of etcd's messages.
 import { type ClientHttp2Session, type ClientHttp2Stream, connect, type IncomingHttpHeaders } from 'node:http2';
-import { bytesField, type ProtobufField, readFields, varintField } from '../../../src/base/index.ts';
+import { bytesField, type ProtobufField, readFields } from '../../../src/base/index.ts';
+import { varintField } from '../../base/varintField.ts';
 
 /** Fields by number: texts as bytes, numbers as varints. */
 export type Fields = Readonly<Record<number, string | number>>;

@@ -2,8 +2,9 @@
 // the wall clock, so no test asserts a duration.
 // @module-tag long
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { varintField, ZERO_ID } from '../../../src/base/index.ts';
+import { ZERO_ID } from '../../../src/base/index.ts';
 import { type Server, startServer } from '../../../src/cli/serve/server.ts';
+import { varintField } from '../../base/varintField.ts';
 import { dial, fieldsOf, frame, type GrpcClient, message } from './grpcClient.ts';
 
 const PUT = '/etcdserverpb.KV/Put';

@@ -15,12 +15,12 @@ import {
   type SequenceIndex,
   sampleEvents,
   sequenceEventAt,
-  sequenceEvents,
   sequenceOf,
 } from '../../../src/view/index.ts';
 import { addFault } from '../../../src/view/sequence/faultBands.ts';
 import { createSceneRun } from '../../ui/inlineRun.ts';
 import { askAt } from '../observedRun.ts';
+import { sequenceEvents } from './sequenceEvents.ts';
 
 const ALL = { hidden: [] };
 const WHOLE = { from: 0, to: 10_000_000 };

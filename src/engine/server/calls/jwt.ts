@@ -2,12 +2,12 @@
 import {
   type Bytes,
   base64Decode,
-  base64Encode,
   fail,
   goJsonString,
   hmac,
   ok,
   type Result,
+  toBase64Url,
   utf8Decode,
   utf8Encode,
 } from '../../../base/index.ts';
@@ -29,8 +29,8 @@ export function signJwt(provider: JwtProvider, { user, revision }: AuthInfo, wal
   const header = `{"alg":"${provider.method}","typ":"JWT"}`;
   const expiresAt = Math.floor((wallTime + provider.ttl) / SECOND);
   const claims = `{"exp":${expiresAt},"revision":${revision},"username":${goJsonString(user)}}`;
-  const text = `${encodeSegment(header)}.${encodeSegment(claims)}`;
-  return `${text}.${encodeSegment(signatureOf(provider, text))}`;
+  const text = `${toBase64Url(header)}.${toBase64Url(claims)}`;
+  return `${text}.${toBase64Url(signatureOf(provider, text))}`;
 }
 
 /** Verifies a token and returns its user and the auth revision at which it was issued. @param wallTime µs since 1970 */
@@ -116,10 +116,6 @@ function jsonError(text: string): string {
   const first = text.trimStart().charAt(0);
   if (first === '' || /[[{"\dtfn-]/.test(first)) return 'unexpected end of JSON input';
   return `invalid character '${first}' looking for beginning of value`;
-}
-
-function encodeSegment(bytes: Bytes): Bytes {
-  return base64Encode(bytes).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }
 
 /** Decodes unpadded base64url (RFC 4648 section 5). */

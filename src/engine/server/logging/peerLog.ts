@@ -1,5 +1,5 @@
 /** Log lines about peer connections (etcd-io/etcd:server/etcdserver/api/rafthttp). */
-import { formatHex, goDuration, type Id64 } from '../../../base/index.ts';
+import { formatHex, goDuration, type Id64, withoutScheme } from '../../../base/index.ts';
 import type { MemberInfo } from '../api/index.ts';
 import type { LineField } from '../process/serverLogLine.ts';
 import type { Member } from '../state/memberState.ts';
@@ -152,16 +152,12 @@ export function logUnknownVersion(member: Member, peer: MemberInfo, cause: Reque
 
 function requestErrorText(url: string | undefined, error: RequestError): string {
   if (error === 'noResponse') return 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
-  return `dial tcp ${hostAndPort(url)}: ${error === 'refused' ? 'connect: connection refused' : 'i/o timeout'}`;
-}
-
-function hostAndPort(url = ''): string {
-  return url.replace(/^https?:\/\//, '');
+  return `dial tcp ${withoutScheme(url)}: ${error === 'refused' ? 'connect: connection refused' : 'i/o timeout'}`;
 }
 
 /** Where a member listens for peers. */
 function serverAddress({ membership, config }: Member, id: Id64): string {
-  return hostAndPort((findMember(membership, id) ?? config.cluster.members.find((each) => each.id === id))?.peerUrls[0]);
+  return withoutScheme((findMember(membership, id) ?? config.cluster.members.find((each) => each.id === id))?.peerUrls[0]);
 }
 
 /** Where a member connects from. Its id stands in for the operating system's choice of a port. */

@@ -3,7 +3,7 @@
  * A member has no files or sockets: paths are those that etcd would use in a data directory named after the member, durations are
  * zero, and machine-dependent fields are omitted.
  */
-import { goDuration } from '../../../base/index.ts';
+import { goDuration, withoutScheme } from '../../../base/index.ts';
 import { currentRevision } from '../../kv/index.ts';
 import { shortVersion } from '../codec/clusterVersions.ts';
 import type { MemberConfig } from '../process/memberConfig.ts';
@@ -143,8 +143,8 @@ export function logStartupAfterRaft(member: Member): void {
     ['listen-metrics-urls', []],
   ]);
   for (const url of ownPeerUrls(config)) {
-    writeServerLine(member, 'info', 'serving peer traffic', [['address', addressOf(url)]]);
-    writeServerLine(member, 'info', 'cmux::serve', [['address', addressOf(url)]]);
+    writeServerLine(member, 'info', 'serving peer traffic', [['address', withoutScheme(url)]]);
+    writeServerLine(member, 'info', 'cmux::serve', [['address', withoutScheme(url)]]);
   }
   for (const [folder, suffix] of [
     ['snap', 'snap.db'],
@@ -173,7 +173,7 @@ export function logReadyToServe(member: Member): void {
   for (const url of member.config.attributes.clientUrls) {
     writeServerLine(member, 'info', 'serving client traffic insecurely; this is strongly discouraged!', [
       ['traffic', 'grpc+http'],
-      ['address', addressOf(url)],
+      ['address', withoutScheme(url)],
     ]);
   }
 }
@@ -346,9 +346,4 @@ function ownPeerUrls({ attributes }: MemberConfig): readonly string[] {
 function initialCluster({ cluster, isJoining, attributes }: MemberConfig): string {
   const members = isJoining ? [...cluster.members.filter(({ name }) => name !== attributes.name), attributes] : cluster.members;
   return members.map(({ name, peerUrls }) => `${name}=${peerUrls.join(',')}`).join(',');
-}
-
-/** Host and port. */
-function addressOf(url: string): string {
-  return url.replace(/^https?:\/\//, '');
 }

@@ -7,7 +7,7 @@
  *     JSON in UTF-8               the {@link StateSnapshot}; bytes of keys, values and names as code points U+0000 … U+00FF
  *     32 bytes                    SHA-256 of everything before, as at the end of etcd's
  */
-import { type Bytes, fail, hexEncode, ok, type Result, sha256, utf8Decode, utf8Encode } from '../../../base/index.ts';
+import { type Bytes, bigEndian32, fail, hexEncode, ok, type Result, sha256, utf8Decode, utf8Encode } from '../../../base/index.ts';
 import type { StateSnapshot } from '../stateMachine/stateSnapshot.ts';
 import { findInvalidPath } from './validateSnapshot.ts';
 
@@ -40,7 +40,7 @@ export function encodeSnapshotFile(state: StateSnapshot, padToPages = false): By
   const text = utf8Encode(JSON.stringify(state));
   const missing = padToPages ? (PAGE_SIZE - ((BODY_AT + text.length) % PAGE_SIZE)) % PAGE_SIZE : 0;
   const body = text + ' '.repeat(missing);
-  const content = MAGIC + uint32(body.length) + body;
+  const content = MAGIC + bigEndian32(body.length) + body;
   return content + sha256(content);
 }
 
@@ -63,10 +63,6 @@ export function decodeSnapshotFile(file: Bytes): Result<StateSnapshot, SnapshotF
 /** A short id for a file: the last 8 hex digits of its checksum. */
 export function snapshotFileId(file: Bytes): string {
   return hexEncode(file.slice(-4));
-}
-
-function uint32(value: number): Bytes {
-  return String.fromCharCode(value >>> 24, (value >>> 16) & 0xff, (value >>> 8) & 0xff, value & 0xff);
 }
 
 function readUint32(bytes: Bytes): number {

@@ -1,10 +1,11 @@
 /** Formats virtual time and playback speed. */
+import { zeroPad } from '../../../base/index.ts';
 
 /** Formats a virtual time in µs as mm:ss.mmm. Minutes continue past 59. */
 export function formatClock(time: number): string {
   const ms = Math.floor(time / 1000);
   const minutes = Math.floor(ms / 60_000);
-  return `${pad(minutes, 2)}:${pad(Math.floor(ms / 1000) % 60, 2)}.${pad(ms % 1000, 3)}`;
+  return `${zeroPad(minutes, 2)}:${zeroPad(Math.floor(ms / 1000) % 60, 2)}.${zeroPad(ms % 1000, 3)}`;
 }
 
 /** Formats virtual seconds per real second as 1/50, 1/2, 1 or 10. Large divisors, seen while easing, get two significant digits. */
@@ -13,8 +14,4 @@ export function formatSpeed(factor: number): string {
   if (factor >= 1) return String(Math.round(factor));
   const slower = 1 / factor;
   return `1/${slower < 100 ? Math.round(slower) : Number(slower.toPrecision(2))}`;
-}
-
-function pad(value: number, digits: number): string {
-  return String(value).padStart(digits, '0');
 }

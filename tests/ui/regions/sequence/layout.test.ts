@@ -9,7 +9,8 @@ import { PRINT_PALETTE } from '../../../../src/ui/regions/sequence/paint.ts';
 import { highlightOf, idOfSelectable, selectableOf } from '../../../../src/ui/regions/sequence/selection.ts';
 import { toDisplayList } from '../../../../src/ui/regions/sequence/toDisplayList.ts';
 import { followPlayhead, panRange, spanOf, zoomRange } from '../../../../src/ui/regions/sequence/viewport.ts';
-import { sequenceEventAt, sequenceEvents, sequenceOf } from '../../../../src/view/index.ts';
+import { sequenceEventAt, sequenceOf } from '../../../../src/view/index.ts';
+import { sequenceEvents } from '../../../view/sequence/sequenceEvents.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 
 const WRITE = { from: 1_497_000, to: 1_550_000 };

@@ -1,7 +1,8 @@
 /** The diagram's highlight against the causal event log, whose events the inspector's links select. */
 import { expect, it } from 'vitest';
 import { highlightOf, idOfSelectable } from '../../../../src/ui/regions/sequence/selection.ts';
-import { eventRefOfRow, sequenceEvents, sequenceOf } from '../../../../src/view/index.ts';
+import { eventRefOfRow, sequenceOf } from '../../../../src/view/index.ts';
+import { sequenceEvents } from '../../../view/sequence/sequenceEvents.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 
 it('highlights every event of the log, with its cause in its causal past', { tags: 'long' }, async () => {

@@ -10,6 +10,9 @@ import type {
   SequenceIndex,
   TimeRange,
 } from '../../../../view/index.ts';
+import { type Rect as DiagramBox, type Point as DiagramPoint } from '../../stage/geometry/primitives.ts';
+
+export type { DiagramBox, DiagramPoint };
 
 export type GlyphKind = FlightKind | 'readHeartbeat' | 'request' | 'answer' | 'error' | 'watch';
 
@@ -73,16 +76,6 @@ export type FontStyle = 'plain' | 'bold' | 'mono';
 
 /** The first four are filled like an entry in the log: in memory, on disk, committed, applied. */
 export type MarkShape = 'append' | 'fsync' | 'commit' | 'apply' | 'truncate' | 'snapshot' | 'refusal' | 'cross' | 'dot' | 'ring';
-
-export interface DiagramPoint {
-  readonly x: number;
-  readonly y: number;
-}
-
-export interface DiagramBox extends DiagramPoint {
-  readonly width: number;
-  readonly height: number;
-}
 
 export type Primitive = { readonly colour: string; readonly alpha?: number } & (
   | (DiagramBox & { readonly type: 'box' })

@@ -3,7 +3,14 @@
 import { deepEqual, truncate } from '../../../../../base/index.ts';
 import { describeApiError } from '../../../../../console/index.ts';
 import type { Messages } from '../../../../../i18n/index.ts';
-import { callLabel, type EntryContent, type EntryReport, entryText, isWorkloadCall } from '../../../../../view/index.ts';
+import {
+  callLabel,
+  type EntryContent,
+  type EntryReport,
+  entryText,
+  isWorkloadCall,
+  type LogPosition,
+} from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { formatSize } from '../../../../core/format/formatSize.ts';
 import { useFrame, useRun } from '../../../../core/hooks.ts';
@@ -14,7 +21,7 @@ import { Code, Field, Fields, InspectLink, Note, Section, ViewHeader } from '../
 import { RevisionLink } from '../parts/RevisionLink.tsx';
 import { TxnSection } from '../txn/TxnSection.tsx';
 import { Why } from '../why/Why.tsx';
-import { conflictingTerms, type EntryId, type EntryStatus, entryStatus } from './entryStatus.ts';
+import { conflictingTerms, type EntryStatus, entryStatus } from './entryStatus.ts';
 import { Holders } from './Holders.tsx';
 
 type EntryMessages = Messages['requestInspector']['entry'];
@@ -22,7 +29,7 @@ type EntryMessages = Messages['requestInspector']['entry'];
 /** Characters of a command that a link shows. */
 const MAX_LINK_LENGTH = 80;
 
-export function EntryView({ term, index }: EntryId) {
+export function EntryView({ term, index }: LogPosition) {
   const messages = useMessages().requestInspector;
   const status = useFrame((frame) => entryStatus(frame, { term, index }), deepEqual);
   const conflicts = useFrame((frame) => conflictingTerms(frame, { term, index }), deepEqual);
@@ -113,7 +120,7 @@ function explain(content: EntryContent, { kinds, changes }: EntryMessages): stri
   return [...sentences, ...(content.isBootstrap ? [kinds.bootstrap] : [])].join(' ');
 }
 
-function OtherEntry({ term, index }: EntryId) {
+function OtherEntry({ term, index }: LogPosition) {
   const messages = useMessages();
   const { entry } = messages.requestInspector;
   const state = useFrame((frame) => entryStatus(frame, { term, index }).state);

@@ -6,13 +6,9 @@ import {
   type Frame,
   finalFateOf,
   highestTerm,
+  type LogPosition,
   revisionOfEntry,
 } from '../../../../../view/index.ts';
-
-export interface EntryId {
-  readonly term: number;
-  readonly index: number;
-}
 
 export interface EntryStatus {
   /** 'doomed': a member still holds it, but it can never be committed. 'gone': every copy was lost in a crash or truncated. */
@@ -26,7 +22,7 @@ export interface EntryStatus {
   readonly call: number;
 }
 
-export function entryStatus(frame: Frame, { term, index }: EntryId): EntryStatus {
+export function entryStatus(frame: Frame, { term, index }: LogPosition): EntryStatus {
   const holders = entryHolders(frame, term, index);
   const has = (type: EntryHolder['holding']['type']) => holders.some(({ holding }) => holding.type === type);
   const fate = has('snapshot') ? 'committed' : finalFateOf(frame, term, index);
@@ -38,7 +34,7 @@ export function entryStatus(frame: Frame, { term, index }: EntryId): EntryStatus
 }
 
 /** The other terms with an entry at this index. The texts reach up to live, so some may lie after the playhead. */
-export function conflictingTerms(frame: Frame, { term, index }: EntryId): readonly number[] {
+export function conflictingTerms(frame: Frame, { term, index }: LogPosition): readonly number[] {
   const terms = Array.from({ length: highestTerm(frame) }, (_, at) => at + 1);
   return terms.filter((other) => other !== term && entryText(frame.texts, other, index) !== undefined);
 }
