@@ -2,6 +2,7 @@
 import type { ActionDescription, Advice, Diagnosis, Remedy } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
 import { formatAction } from './formatAction.ts';
+import { resultNames } from './formatResult.ts';
 
 /** Further faults are only counted. */
 const MAX_NAMED_FAULTS = 4;
@@ -48,14 +49,12 @@ export function formatRemedies(messages: Messages, remedies: readonly Remedy[]):
 function describeSteps(messages: Messages, remedy: Remedy | undefined, retryAt: string | undefined): string {
   const { diagnoses } = messages;
   const { starts = [], faults = [], isMinimal = true } = remedy ?? {};
-  const repairs = faults.map((fault) => diagnoses.repair(fault.is, fault.members.map(nameOf), describeFault(messages, fault)));
+  const repairs = faults.map((fault) =>
+    diagnoses.repair(fault.is, fault.members.map(resultNames(messages).member), describeFault(messages, fault)),
+  );
   return diagnoses.allSteps([...starts.map(diagnoses.starts), ...new Set(repairs)], isMinimal, retryAt);
 }
 
 function describeFault(messages: Messages, fault: ActionDescription): string {
-  return formatAction(messages, fault, nameOf).active;
-}
-
-function nameOf(ordinal: number): string {
-  return `n${ordinal}`;
+  return formatAction(messages, fault, resultNames(messages).member).active;
 }

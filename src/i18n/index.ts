@@ -3,7 +3,7 @@ import type { Messages } from './en/messages.ts';
 
 export type Language = 'en' | 'zh';
 export { describeHelp } from './describeHelp.ts';
-export type { ClientName, Names } from './en/clientName.ts';
+export type { ClientName } from './en/clientName.ts';
 /** For the command line. A chunk of the page that imports it loads English in any language. */
 export { en as ENGLISH } from './en/index.ts';
 export { plural } from './en/lists.ts';
@@ -15,7 +15,7 @@ export { formatEvent, mermaidLabels } from './formatEvent.ts';
 export { describeExercise, describeMistakes, describeOptions } from './formatExercise.ts';
 export * from './formatFigure.ts';
 export * from './formatGrades.ts';
-export { formatChangeRow, formatHeadline, formatNow, type HeadlineTexts } from './formatHeadline.ts';
+export { formatChangeRow, formatHeadline, formatNow } from './formatHeadline.ts';
 export { formatHint, formatRichHint } from './formatHint.ts';
 export { explainPick } from './formatPick.ts';
 export { formatResult, nameClients, type ResultTexts, resultNames } from './formatResult.ts';

@@ -18,9 +18,10 @@ import type { Change } from './frame/changeTypes.ts';
 import type { Frame } from './frame/frame.ts';
 import { lateAfter } from './frame/timing.ts';
 
-export type { ClusterActivity, Explanation, LeaderStatus, Rationale, VoteRejection } from './explain/explanation.ts';
+export type { ClusterActivity, Explanation, LeaderStatus, Rationale } from './explain/explanation.ts';
 export type { RequestState } from './frame/callPhase.ts';
 export type { SafetyBreach } from './frame/logTypes.ts';
+export type { VoteRejection } from './frame/missingVotes.ts';
 
 export interface HeadlineOptions {
   /** The page has made the calls up to this one by itself, so the large line leaves them out. */

@@ -49,7 +49,6 @@ export {
 export { DEFAULT_PARTS, expandControls, HANDS_ON_PARTS, SIMPLE_PARTS } from '../runs/model/pictureParts.ts';
 export type {
   Action,
-  ClusterKind,
   ClusterPreset,
   CrashOutcome,
   Exchange,

@@ -60,7 +60,7 @@ test('a member that is blocked in fsync ignores a request long after it last hea
     const refused = mainVoteRejection(frame, frame.members[other - 1] as Frame['members'][number]);
     return refused && ENGLISH.headline.why({ type: 'refused', refused });
   };
-  const reason = `n${blocked} ignored n${other}: it still followed n${leader}, because a member blocked in fsync does not tick.`;
+  const reason = `n${blocked} ignored n${other}: it still followed n${leader}, because an fsync had held up the ticks.`;
   expect(shown()).toBe(reason);
   // The refusal keeps its cause after the repair.
   act(cluster, { type: 'disk', member: blocked });
@@ -85,7 +85,7 @@ test('a log that is behind is refused by its last entry', () => {
     pass(cluster, 10 * MILLISECOND);
     if (step % 20 === 19) act(cluster, { type: 'electionTimeout', members: [behind] });
   }
-  expect(why(cluster)).toBe(`n${other} rejected n${behind}: its last log index is ${last}, n${behind}’s only ${last - 1}.`);
+  expect(why(cluster)).toBe(`n${other} rejected n${behind}: its last log index was ${last}, n${behind}’s only ${last - 1}.`);
 });
 
 test('one vote per term: a rival candidate has voted for itself', () => {

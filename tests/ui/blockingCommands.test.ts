@@ -260,7 +260,7 @@ test('a new watch ends the previous result, and says if its member is behind', a
   await type(2, 'watch a');
   expect(headline()).toBe('Client 2 began to watch for changes from revision 3 on.');
   await type(1, 'watch a');
-  expect(headline()).toBe('This watch may be late, because n1 is behind. It is at revision 1, the cluster at 2.');
+  expect(headline()).toBe('Client 1’s watch may be late, because n1 is behind. It is at revision 1, the cluster at 2.');
 });
 
 test('a compaction may cost a watch events, at its start or when it reconnects', async () => {

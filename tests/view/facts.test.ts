@@ -13,12 +13,15 @@ import { scaled } from '../scale.ts';
 import { checkFacts, FACT_CHECKS, wrongFacts } from './facts.ts';
 import { pageSentences } from './pageSentences.tsx';
 
+/** Together, these seeds reach every check. */
+const COVERING_SEEDS = [1, 4, 5, 6, 7, 8, 20, 31, 33, 37, 49];
+
 it('the facts are true, and no sentence has a missing value', async () => {
   const languages = [ENGLISH, await loadMessages('zh')];
   /** The first failure of each kind. */
   const failures = new Map<string, string>();
   const unreached = new Set(FACT_CHECKS);
-  for (let seed = 1; seed <= scaled(25); seed++) {
+  for (const seed of new Set([...Array.from({ length: scaled(25) }, (_, i) => i + 1), ...COVERING_SEEDS])) {
     const formatted = new Set<string>();
     for (const moment of momentsOf(drawPlan(seed), 200)) {
       const fail = (kind: string, detail: string) =>

@@ -67,7 +67,6 @@ const ACTIVITY: Checks<ClusterActivity> = {
   paused: ({ members }, { isPaused }) => members.every(isPaused),
   shuttingDown: ({ members }, { slotOf }) => members.every((name) => slotOf(name)?.isShuttingDown === true),
   disk: ({ member, isStalled }, { machineOf }) => isStalled === (machineOf(member).syncTime === 'stall'),
-  clockRate: ({ member, isFast }, { machineOf }) => isFast === machineOf(member).clock.rate > 1,
 };
 
 const RATIONALE: Checks<Rationale> = {
@@ -78,9 +77,9 @@ const RATIONALE: Checks<Rationale> = {
     config === undefined || config.votersOutgoing.length > 0 || (members === config.voters.length && needed === (members >> 1) + 1),
   preVote: ({ candidate, granted }, { votesOf }) => granted === votesOf(candidate),
   votes: ({ candidate, granted }, { votesOf }) => granted === votesOf(candidate),
+  clockRate: ({ member, isFast }, { machineOf }) => isFast === machineOf(member).clock.rate > 1,
   lags: ({ leader, last }, { has }) => has(leader, (raft) => raftLastIndex(raft) === last),
   snapshot: ({ leader, compacted }, { has }) => has(leader, (raft) => raftFirstIndex(raft) === compacted + 1),
-  neverCommitted: ({ leader, index, term }, { has }) => has(leader, (raft) => raftTermAt(raft, index) !== term),
 };
 
 const QUORUM_STATUS: Checks<QuorumStatusData> = {
@@ -101,7 +100,7 @@ const QUORUM_STATUS: Checks<QuorumStatusData> = {
     voters.every(({ name, state }) => state !== 'applied' || appliedIndexOf(name) >= entry.index),
   votes: ({ candidate, term, isPreVote, have, joint }, { campaigns, votesOf }) =>
     (isPreVote || campaigns(candidate, term)) && (joint.length > 0 || have === votesOf(candidate)),
-  splitVote: ({ term, voters }, { has, slotOf }) =>
+  splitVote: ({ tally: { term }, voters }, { has, slotOf }) =>
     voters.every(
       ({ name, state, vote }) => state !== 'other' || has(name, (raft) => raft.term > term || raft.vote === slotOf(vote)?.id),
     ),

@@ -63,7 +63,7 @@ test.each<readonly [Action, string, string]>([
   [stall(2), 'n2 works normally until its next write', 'n2’s disk stalled'],
   [{ type: 'disk', member: 2, syncTime: 200_000 }, 'Each fsync takes 200 ms', 'n2’s disk is slow: 200\u00a0ms per fsync'],
   [{ type: 'clock', member: 1, rate: 2 }, 'a heartbeat every 50 ms', 'n1’s clock runs at ×2'],
-  [{ type: 'clock', member: 2, jump: -5 * SECOND }, 'n2’s clock is 5 s behind', 'n2’s wall clock is off by −5\u00a0s'],
+  [{ type: 'clock', member: 2, jump: -5 * SECOND }, 'n2’s wall clock jumped by −5 s', 'n2’s wall clock is off by −5\u00a0s'],
 ])('an idle cluster explains and lists %j until it is undone', (fault, sentence, entry) => {
   const { run, at } = sceneOf();
   const undo = fault.type === 'disk' || fault.type === 'clock' ? undoFault(fault, at(1)) : [];

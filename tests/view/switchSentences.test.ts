@@ -36,9 +36,9 @@ it.each<readonly [UnsafeSwitch, RegExp, RegExp]>([
   ['match-from-log-length', /has committed up to entry/, /majority has (entry \d+|it) on disk/],
   ['obey-old-leader', /conflicts with an entry that is committed/, /ignores? its entries|never be committed/],
   ['append-clears-vote', /lead the same term/, /once per term/],
-  ['strictly-newer-log', /its log ends at (entry \d+ \(term \d+\)), n\d’s at \1/, /’s only|may fail|becomes leader/],
-  ['term-and-length', /its log ends at/, /’s only|may fail/],
-  ['keep-vote', /its votedFor is/, /already voted|votes are split/],
+  ['strictly-newer-log', /its log ended at (entry \d+ \(term \d+\)), n\d’s at \1/, /’s only|may fail|becomes leader/],
+  ['term-and-length', /its log ended at/, /’s only|may fail/],
+  ['keep-vote', /its votedFor was/, /already voted|were split/],
   ['commit-scan-stops', /its first uncommitted entry/, /also commits|needs (0|-\d) more/],
   ['ignore-rejection-hint', /nextIndex from \d+ to \d+ and retries/, /hint saves nothing/],
 ])('%s', async (name, stated, untrue) => {

@@ -41,7 +41,7 @@ export function describeBlocking(result: BlockingResult, names: Names): Wording 
     case 'watchBehind':
       return [
         `${names.member(result.member)} is behind`,
-        `This watch may be late, because ${names.member(result.member)} is behind.`,
+        `${subject}’s watch may be late, because ${names.member(result.member)} is behind.`,
         `It is at revision ${result.revision}, the cluster at ${result.clusterRevision}.`,
       ];
     case 'watchCompacted':

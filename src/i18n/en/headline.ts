@@ -69,8 +69,6 @@ function leaderStatus(status: LeaderStatus): string {
       return status.stopped === undefined
         ? 'No leader: the members must elect one.'
         : `Leader ${status.stopped} is ${status.isPaused ? 'paused' : 'down'}: the others must elect a new one.`;
-    case 'noQuorum':
-      return 'No majority, so no leader and no commits.';
     case 'noElection': {
       const cause = { oldLogs: ': the logs are too old', slow: ': messages are too slow', tooFew: '', unpromoted: '' };
       return `No one can win an election${cause[status.obstacle?.type ?? 'tooFew']}.`;
@@ -117,8 +115,6 @@ function activity(news: HeadlineActivity, client: ClientName, style: ActivitySty
     }
     case 'campaigns':
       return `${listWithVerb(news.candidates, 'asks', 'ask')} to be elected.`;
-    case 'noWinner':
-      return `The votes are split: no one wins term ${news.term}.`;
     case 'splitVote':
       return `The votes of term ${news.term} were split: no one won.`;
     case 'notElected':
@@ -211,10 +207,6 @@ function activity(news: HeadlineActivity, client: ClientName, style: ActivitySty
       return tense(`${are} behind.`, `${list(members)} fell behind.`);
     case 'transfer':
       return `The leader began to hand over to ${news.to}.`;
-    case 'transferFailed':
-      return `${command('move-leader')} timed out: ${news.leader} is still the leader.`;
-    case 'leaderRemoved':
-      return 'The leader has been removed from the cluster.';
     case 'alarm':
       if (news.alarm === undefined) return 'The alarm was cleared.';
       if (isPast) return `The ${news.alarm.toUpperCase()} alarm was raised.`;
@@ -229,10 +221,6 @@ function activity(news: HeadlineActivity, client: ClientName, style: ActivitySty
       return `${are} blocked by ${members.length === 1 ? 'its disk' : 'their disks'}.`;
     case 'disk':
       return `${news.member}’s disk is ${news.isStalled ? 'stalled' : 'slow'}${news.delaysWrites ? ', so every write now waits for a slow disk' : ''}.`;
-    case 'clockRate':
-      return `${news.member}’s clock runs ${news.isFast ? 'fast' : 'slow'}.`;
-    case 'wallClock':
-      return `${news.member}’s clock is ${durationText(Math.abs(news.error))} ${news.error > 0 ? 'ahead' : 'behind'}.`;
     case 'shuttingDown':
       return tense(`${are} shutting down.`, `${list(members)} began to shut down.`);
     case 'threw':

@@ -1,28 +1,50 @@
 /** The headline's small line: the mechanism behind its large line. */
-import { unreachable } from '../../base/index.ts';
+import { durationText, unreachable } from '../../base/index.ts';
 import type { Rationale, SafetyBreach, VoteRejection } from '../../view/explainHeadline.ts';
-import { describeFaults } from './activeFaults.ts';
+import { describeFaults, faultClause } from './activeFaults.ts';
 import { electionObstacle, tooFewReached } from './diagnoses.ts';
-import { machineReason } from './headlineMachines.ts';
 import { list, listWithVerb, plural } from './lists.ts';
 import { describeRequest } from './requestStates.ts';
 import { type ChooseWords, termsFor } from './simpleTerms.ts';
 
-type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
+type Reason<Type extends Rationale['type']> = Rationale & { readonly type: Type };
 
 export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' }>, isSimple = false): string {
   const term = termsFor(isSimple);
+  const fsync = term('fsync', 'disk write');
   switch (reason.type) {
     case 'idle':
       return `The leader sends a heartbeat every ${reason.heartbeat / 1000}\u00a0ms. Any ${reason.tolerated} of ${voters(reason)} may fail.`;
     case 'heartbeats':
       return `The leader sends a heartbeat every ${reason.heartbeat / 1000}\u00a0ms.`;
-    case 'noHeartbeats':
-    case 'waitsForSync':
+    case 'noHeartbeats': {
+      const then = reason.first === undefined ? '' : ` ${reason.first} times out first.`;
+      return `${reason.leader} sends no heartbeats and applies nothing until its write is on disk.${then}`;
+    }
+    case 'waitsForSync': {
+      const { members, syncTime, others } = reason;
+      const kind =
+        syncTime === undefined
+          ? `a slow ${fsync}`
+          : Number.isFinite(syncTime)
+            ? `a ${durationText(syncTime)} ${fsync}`
+            : `a stalled ${fsync}`;
+      const waits = `${listWithVerb(members, 'waits', 'wait')} for ${kind}`;
+      if (others.length > 0) return `${waits}; ${faultClause(others)}.`;
+      return `${waits}. Until it returns, etcd sends no Raft messages and applies nothing.`;
+    }
     case 'disk':
+      if (Number.isFinite(reason.syncTime))
+        return `Each ${fsync} takes ${durationText(reason.syncTime)}, and ${reason.member} counts towards a commit only afterwards.`;
+      return reason.isIdle
+        ? `${reason.member} works normally until its next write, whose ${fsync} will not return.`
+        : `${reason.member}’s ${fsync} does not return, so it does not count towards any commit.`;
     case 'clockRate':
+      return reason.isLeader
+        ? `It sends a heartbeat every ${durationText(reason.heartbeat)}, and expires leases too ${reason.isFast ? 'early' : 'late'}.`
+        : `${reason.member}’s election ${term('timeout', 'timer')} is now ${durationText(reason.electionTimeout)} to ${durationText(2 * reason.electionTimeout)}. Raft’s safety does not depend on clocks.`;
     case 'wallClock':
-      return machineReason(reason, term);
+      return 'Timers and leases use the monotonic clock, so they are unaffected. Log timestamps are wrong.';
     case 'singleMember':
       return 'Only one member votes, so an entry is committed once it is on that member’s disk.';
     case 'faultTolerance':
@@ -53,8 +75,6 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' }>
       return `The client has sent the request to ${reason.member}.`;
     case 'responded':
       return `${reason.member} has sent its response.`;
-    case 'forwarded':
-      return `${reason.member} is not the leader, so it forwards the request to ${reason.leader}.`;
     case 'request':
       return describeRequest(reason.state, false, isSimple);
     case 'counting':
@@ -117,8 +137,6 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' }>
         reason.claims.length > 0 ? `${reason.leader} overwrites uncommitted entries` : `Entries differ from ${reason.leader}’s`;
       return `${lead}: on ${ranges.join(', on ')}.`;
     }
-    case 'neverCommitted':
-      return `The request’s entry ${reason.index} of term ${reason.term} is not committed, and ${reason.leader} does not have it.`;
     case 'lags':
       return `${reason.member}’s log matches up to entry ${reason.matchIndex} of ${reason.last}. ${reason.leader} sends it the rest.`;
     case 'snapshot':
@@ -149,8 +167,6 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' }>
       return `${reason.leader} commits nothing after entry ${reason.index}, however many ${term('acks', 'replies')} arrive.`;
     case 'unsafe':
       return `The usual rule does not apply here: ${reason.name} is on.`;
-    case 'operational':
-      return 'The other members keep running.';
     default:
       return unreachable(reason);
   }
@@ -178,17 +194,17 @@ export function refused(reason: VoteRejection, isSimple = false): string {
     case 'newerLog': {
       const { voter, index, candidate, candidateTerm, candidateIndex } = reason;
       return reason.term === candidateTerm
-        ? `${voter} rejected ${candidate}: its ${term('last log index', 'last entry')} is ${index}, ${candidate}’s only ${candidateIndex}.`
-        : `${voter} rejected ${candidate}: its ${term('last log term', 'last entry’s term')} is ${reason.term}, ${candidate}’s only ${candidateTerm}.`;
+        ? `${voter} rejected ${candidate}: its ${term('last log index', 'last entry')} was ${index}, ${candidate}’s only ${candidateIndex}.`
+        : `${voter} rejected ${candidate}: its ${term('last log term', 'last entry’s term')} was ${reason.term}, ${candidate}’s only ${candidateTerm}.`;
     }
     case 'comparedLogs':
-      return `${reason.voter} rejected ${reason.candidate}: its log ends at entry ${reason.index} (term ${reason.term}), ${reason.candidate}’s at entry ${reason.candidateIndex} (term ${reason.candidateTerm}).`;
+      return `${reason.voter} rejected ${reason.candidate}: its log ended at entry ${reason.index} (term ${reason.term}), ${reason.candidate}’s at entry ${reason.candidateIndex} (term ${reason.candidateTerm}).`;
     case 'hasVote':
-      return `${reason.voter} rejected ${reason.candidate}: its ${term('votedFor', 'saved vote')} is ${reason.vote}.`;
+      return `${reason.voter} rejected ${reason.candidate}: its ${term('votedFor', 'saved vote')} was ${reason.vote}.`;
     case 'voted':
-      return `${reason.voter} rejected ${reason.candidate}: it already voted for ${reason.vote === reason.voter ? 'itself' : reason.vote} in term ${reason.term}.`;
+      return `${reason.voter} rejected ${reason.candidate}: it had already voted for ${reason.vote === reason.voter ? 'itself' : reason.vote} in term ${reason.term}.`;
     case 'laterTerm':
-      return `${reason.voter} rejected ${reason.candidate}: it is in term ${reason.term}, and the request was for term ${reason.asked}.`;
+      return `${reason.voter} rejected ${reason.candidate}: it was in term ${reason.term}, and the request was for term ${reason.asked}.`;
     case 'leads':
       return `${reason.voter} ignored ${reason.candidate}: it was the leader itself.`;
     case 'hearsLeader': {
@@ -197,7 +213,7 @@ export function refused(reason: VoteRejection, isSimple = false): string {
       if (reason.overdue === 'ticks')
         return `${rejection} still followed ${leader}, ${term('having counted too few ticks for an election timeout', 'as no timer had run out')}.`;
       if (reason.overdue === 'fsync')
-        return `${rejection} still followed ${leader}, because ${term('a member blocked in fsync does not tick', 'a timer stands still while a disk blocks')}.`;
+        return `${rejection} still followed ${leader}, because ${term('an fsync had held up the ticks', 'a disk had held up the timer')}.`;
       return `${rejection} had heard from leader ${leader} within the last ${seconds(Math.max(1, Math.ceil(ago / 100_000)) * 100_000)}.`;
     }
     default:

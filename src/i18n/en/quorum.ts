@@ -216,14 +216,5 @@ export const quorum = {
   startingBold: 'The members are booting.',
   startingWhy: 'Each reads its log from disk and starts as a follower.',
 
-  /** A client request, as it would be typed. */
-  call: {
-    put: (key: string, value: string) => `put ${key} ${value}`,
-    get: (key: string) => `get ${key}`,
-    delete: (key: string) => `del ${key}`,
-    txn: 'txn',
-    other: 'A request',
-  },
-  /** Describes an entry inside a sentence. */
-  put: (key: string, value: string) => `${key}=${value}`,
+  otherRequest: 'A request',
 };

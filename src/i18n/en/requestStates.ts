@@ -32,7 +32,7 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
       return ['waiting', `${member} ${is} waiting for ${term('an fsync', 'its disk')}, and ${has} not forwarded the request.`];
     case 'forwarded': {
       const ending = {
-        inFlight: `, and the message ${is} still in flight.`,
+        inFlight: `, because only a leader appends. The message ${is} still in flight.`,
         held: `, but the network ${tense('holds', 'held')} the message.`,
         lost: `, but the message ${is} lost. It is not sent again.`,
         dropped: ', which dropped it. It is not sent again.',

@@ -1,5 +1,5 @@
 /** The wording of each command result: a short label, a statement that can be read aloud, and its details. */
-import { shortHex, unreachable } from '../../base/index.ts';
+import { shortHex } from '../../base/index.ts';
 import type { CommandResult, KeyChanges } from '../../view/index.ts';
 import { describeBlocking, describeLock } from './blockingResults.ts';
 import type { Names } from './clientName.ts';
@@ -49,7 +49,7 @@ function withClient(result: CommandResult, names: Names): string {
 
 /** The statements about locks, elections and open watches always have their client as their subject. */
 export function namesItsClient({ type, command }: CommandResult): boolean {
-  return type === 'lock' || type === 'observer' || type === 'watching' || (type === 'leaseGranted' && command !== undefined);
+  return ['lock', 'observer', 'watching', 'watchBehind'].includes(type) || (type === 'leaseGranted' && command !== undefined);
 }
 
 /** A further sentence, about a cause or a side effect that the response does not show. */
@@ -98,7 +98,11 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
       return orStale([short, statement, describeEffect(result.changes, revision, entry) ?? at], result, member);
     }
     case 'compaction':
-      return [`compacted to ${revision}`, ...describeCompaction(revision)];
+      return [
+        `compacted to ${revision}`,
+        `Revisions before ${revision} can no longer be read or watched.`,
+        'Current values are unaffected.',
+      ];
     case 'leaseGranted':
       if (result.command !== undefined)
         return [
@@ -146,15 +150,8 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
     case 'watchBehind':
     case 'watchCompacted':
       return describeBlocking(result, names);
-    case 'running':
-    case 'endpoints':
-    case 'members':
-    case 'leaderMoved':
-    case 'alarms':
-    case 'ok':
-      return describeCluster(result, member);
     default:
-      return unreachable(result);
+      return describeCluster(result, member);
   }
 }
 
@@ -261,8 +258,4 @@ export function describeChanges(changes: KeyChanges): string {
     return names.length === 0 ? [] : `${verb} ${noun} ${list(more === 0 ? names : [...names, `${more} more`])}`;
   });
   return parts.join(', and ') || 'changed no key';
-}
-
-function describeCompaction(revision: number): readonly [string, string] {
-  return [`Revisions before ${revision} can no longer be read or watched.`, 'Current values are unaffected.'];
 }

@@ -37,7 +37,7 @@ export function describeBlocking(result: BlockingResult, names: Names): ResultWo
     case 'watchBehind':
       return [
         `${names.member(result.member)} 落后了`,
-        `${names.member(result.member)} 落后了，这个 watch 可能有延迟。`,
+        spaced`${subject}的 watch 可能有延迟，因为 ${names.member(result.member)} 落后了。`,
         `它还在 revision ${result.revision}，集群已到 ${result.clusterRevision}。`,
       ];
     case 'watchCompacted':

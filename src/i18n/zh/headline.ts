@@ -39,8 +39,6 @@ function leaderStatus(status: LeaderStatus): string {
       return '尚未选出 Leader。';
     case 'noLeader':
       return `${status.stopped === undefined ? '当前没有 Leader' : `Leader ${status.stopped} ${status.isPaused ? '已暂停' : '未运行'}`}，需要重新选举。`;
-    case 'noQuorum':
-      return '凑不齐多数派，选不出 Leader，也无法提交。';
     case 'noElection': {
       const cause = { oldLogs: '：日志太旧', slow: '：消息太慢', tooFew: '', unpromoted: '' };
       return `没有节点能赢得选举${cause[status.obstacle?.type ?? 'tooFew']}。`;
@@ -81,8 +79,6 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
       return `已丢弃 ${news.from} 发往 ${list(news.members)} 的${news.message ? ` ${news.message}` : '消息'}${news.others === 0 ? '' : `，以及另外 ${news.others} 条消息`}。`;
     case 'campaigns':
       return `${list(news.candidates)} 正在竞选 Leader。`;
-    case 'noWinner':
-      return `选票被瓜分：任期 ${news.term} 无人当选。`;
     case 'splitVote':
       return `任期 ${news.term} 的选票被瓜分，无人当选。`;
     case 'notElected':
@@ -163,10 +159,6 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
       return `${list(news.members)} ${tense('落后了', '开始落后')}。`;
     case 'transfer':
       return `开始把 Leader 转移给 ${news.to}。`;
-    case 'transferFailed':
-      return spaced`${whose}move-leader 超时：Leader 仍是 ${news.leader}。`;
-    case 'leaderRemoved':
-      return 'Leader 已被移出集群。';
     case 'alarm':
       if (news.alarm === undefined) return '告警已解除。';
       if (isPast) return `触发了 ${news.alarm.toUpperCase()} 告警。`;
@@ -181,10 +173,6 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
       return `${list(news.members)} ${tense('', '当时')}卡在磁盘 I/O 上。`;
     case 'disk':
       return `${news.member} 磁盘${news.isStalled ? '卡住' : '变慢'}${news.delaysWrites ? '，每次写入都要等慢磁盘' : ''}。`;
-    case 'clockRate':
-      return `${news.member} 时钟偏${news.isFast ? '快' : '慢'}。`;
-    case 'wallClock':
-      return `${news.member} 系统时间${news.error > 0 ? '快' : '慢'}了 ${durationText(Math.abs(news.error))}。`;
     case 'shuttingDown':
       return `${list(news.members)} ${tense('正在', '开始')}关闭。`;
     case 'threw':

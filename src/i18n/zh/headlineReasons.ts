@@ -1,27 +1,41 @@
 /** The headline's small line, in Chinese. */
-import { unreachable } from '../../base/index.ts';
+import { durationText, unreachable } from '../../base/index.ts';
 import type { Rationale, SafetyBreach, VoteRejection } from '../../view/explainHeadline.ts';
 import { type ChooseWords, termsFor } from '../en/simpleTerms.ts';
-import { describeFaults } from './activeFaults.ts';
+import { describeFaults, faultClause } from './activeFaults.ts';
 import { electionObstacle, tooFewReached } from './diagnoses.ts';
-import { machineReason } from './headlineMachines.ts';
 import { describeRequest } from './requestStates.ts';
 
-type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
+type Reason<Type extends Rationale['type']> = Rationale & { readonly type: Type };
 
 export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' }>, isSimple = false): string {
   const term = termsFor(isSimple);
+  const fsync = term(' fsync', '落盘');
   switch (reason.type) {
     case 'idle':
       return `Leader 每 ${reason.heartbeat / 1000}\u00a0ms 发一次心跳。${voters(reason)}可容忍任意 ${reason.tolerated} 个故障。`;
     case 'heartbeats':
       return `Leader 每 ${reason.heartbeat / 1000}\u00a0ms 发一次心跳。`;
     case 'noHeartbeats':
-    case 'waitsForSync':
+      return `落盘完成之前，${reason.leader} 发不出心跳，也不应用日志。${reason.first === undefined ? '' : `${reason.first} 将最先超时。`}`;
+    case 'waitsForSync': {
+      const { members, syncTime, others } = reason;
+      const kind = syncTime === undefined ? '' : Number.isFinite(syncTime) ? `耗时 ${durationText(syncTime)} 的` : '卡住的';
+      if (others.length > 0) return `${members.join('、')} 在等${kind}${fsync}；${faultClause(others)}。`;
+      return `${members.join('、')} 在等${kind}${fsync}。返回之前，etcd 既不发送 Raft 消息，也不应用日志。`;
+    }
     case 'disk':
+      if (Number.isFinite(reason.syncTime))
+        return `每次${term(' fsync ', '落盘')}耗时 ${durationText(reason.syncTime)}，${reason.member} 落盘之后才计入多数派。`;
+      return reason.isIdle
+        ? `${reason.member} 暂时一切正常，到下一次写入时才会卡住。`
+        : `${reason.member} 的${term(' fsync ', '落盘操作')}不返回，提交日志时不计入多数派。`;
     case 'clockRate':
+      return reason.isLeader
+        ? `Leader 每 ${durationText(reason.heartbeat)} 发一次心跳，租约会${reason.isFast ? '提前' : '推迟'}过期。`
+        : `${reason.member} 的${term('选举超时', '倒计时')}变为 ${durationText(reason.electionTimeout)} 到 ${durationText(2 * reason.electionTimeout)}。Raft 的安全性不依赖时钟。`;
     case 'wallClock':
-      return machineReason(reason, term);
+      return '计时器和租约用的是单调时钟，不受影响；服务日志的时间戳会不准。';
     case 'singleMember':
       return '只有一个投票节点，日志在本机落盘即提交。';
     case 'faultTolerance':
@@ -52,8 +66,6 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' }>
       return `客户端已把请求发往 ${reason.member}。`;
     case 'responded':
       return `${reason.member} 已发出响应。`;
-    case 'forwarded':
-      return `${reason.member} 不是 Leader，把请求转发给 ${reason.leader}。`;
     case 'request':
       return describeRequest(reason.state, false, isSimple);
     case 'counting':
@@ -113,8 +125,6 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' }>
       const lead = reason.claims.length > 0 ? `${reason.leader} 会覆盖这些未提交的条目` : `这些条目与 ${reason.leader} 的不一致`;
       return `${lead}：${ranges.join('，')}。`;
     }
-    case 'neverCommitted':
-      return `请求对应的条目 ${reason.index}（任期 ${reason.term}）没有提交，${reason.leader} 上也没有这一条。`;
     case 'lags':
       return `${reason.member} 的日志同步到条目 ${reason.matchIndex}，${reason.leader} 已到 ${reason.last}，正在补发。`;
     case 'snapshot':
@@ -145,8 +155,6 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' }>
       return `无论收到多少确认，${reason.leader} 都只提交到条目 ${reason.index}。`;
     case 'unsafe':
       return `已打开 ${reason.name}，通常的规则在这里不适用。`;
-    case 'operational':
-      return '其余节点继续运行。';
     default:
       return unreachable(reason);
   }
@@ -173,26 +181,26 @@ export function refused(reason: VoteRejection, isSimple = false): string {
     case 'newerLog': {
       const { voter, index, candidate, candidateTerm, candidateIndex } = reason;
       return reason.term === candidateTerm
-        ? `${voter} 拒绝投给 ${candidate}：自己的日志已到条目 ${index}，${candidate} 只到 ${candidateIndex}。`
-        : `${voter} 拒绝投给 ${candidate}：自己最后一个条目的任期是 ${reason.term}，${candidate} 的只有 ${candidateTerm}。`;
+        ? `${voter} 拒绝投给 ${candidate}：当时自己的日志已到条目 ${index}，${candidate} 只到 ${candidateIndex}。`
+        : `${voter} 拒绝投给 ${candidate}：当时自己最后一个条目的任期是 ${reason.term}，${candidate} 的只有 ${candidateTerm}。`;
     }
     case 'comparedLogs':
-      return `${reason.voter} 拒绝投给 ${reason.candidate}：自己的日志到条目 ${reason.index}（任期 ${reason.term}），${reason.candidate} 的到条目 ${reason.candidateIndex}（任期 ${reason.candidateTerm}）。`;
+      return `${reason.voter} 拒绝投给 ${reason.candidate}：当时自己的日志到条目 ${reason.index}（任期 ${reason.term}），${reason.candidate} 的到条目 ${reason.candidateIndex}（任期 ${reason.candidateTerm}）。`;
     case 'hasVote':
-      return `${reason.voter} 拒绝投给 ${reason.candidate}：自己${term('的 votedFor 是', '记录的选票投给了')} ${reason.vote}。`;
+      return `${reason.voter} 拒绝投给 ${reason.candidate}：当时自己${term('的 votedFor 是', '记录的选票投给了')} ${reason.vote}。`;
     case 'voted':
-      return `${reason.voter} 拒绝投给 ${reason.candidate}：任期 ${reason.term} 的票已投给${reason.vote === reason.voter ? '自己' : ` ${reason.vote}`}。`;
+      return `${reason.voter} 拒绝投给 ${reason.candidate}：当时任期 ${reason.term} 的票已投给${reason.vote === reason.voter ? '自己' : ` ${reason.vote}`}。`;
     case 'laterTerm':
-      return `${reason.voter} 拒绝投给 ${reason.candidate}：自己已在任期 ${reason.term}，而请求的任期是 ${reason.asked}。`;
+      return `${reason.voter} 拒绝投给 ${reason.candidate}：当时自己已在任期 ${reason.term}，而请求的任期是 ${reason.asked}。`;
     case 'leads':
       return `${reason.voter} 忽略了 ${reason.candidate} 的请求：当时它自己就是 Leader。`;
     case 'hearsLeader': {
       const { voters, leader, candidate, ago, isAnswered } = reason;
       const heard = seconds(Math.max(1, Math.ceil(ago / 100_000)) * 100_000);
       const cause = {
-        fsync: `${term('阻塞在 fsync 上时不会 tick', '磁盘阻塞时倒计时不走')}，所以仍认为 ${leader} 是 Leader`,
-        ticks: `${term('累计的 tick 数还不够一个选举超时', '倒计时还没走完')}，所以仍认为 ${leader} 是 Leader`,
-        none: `${heard}内刚收到过 Leader ${leader} 的消息`,
+        fsync: `${term('阻塞在 fsync 上时不会 tick', '磁盘阻塞时倒计时不走')}，所以当时仍认为 ${leader} 是 Leader`,
+        ticks: `${term('累计的 tick 数还不够一个选举超时', '倒计时还没走完')}，所以当时仍认为 ${leader} 是 Leader`,
+        none: `此前 ${heard}内刚收到过 Leader ${leader} 的消息`,
       }[reason.overdue ?? 'none'];
       return `${list(voters)} ${isAnswered ? '拒绝' : '忽略'}了 ${candidate} 的请求：${cause}。`;
     }

@@ -2,9 +2,8 @@
 
 import type { quorum as english } from '../en/quorum.ts';
 import { describeFaults } from './activeFaults.ts';
-import { snapshotNeed, splitVotes } from './headlineReasons.ts';
+import { list, snapshotNeed, splitVotes } from './headlineReasons.ts';
 
-const list = (names: readonly string[]) => names.join('、');
 const range = (from: number, to: number) => (from === to ? String(from) : `${from}–${to}`);
 const nodes = (hasLearners: boolean) => (hasLearners ? '投票节点' : '节点');
 const OFFLINE = { unreachable: '失联', blocked: '等待 fsync', paused: '已暂停', stopped: '未运行', joining: '未启动' };
@@ -194,12 +193,5 @@ export const quorum: typeof english = {
   startingBold: '各节点正在启动。',
   startingWhy: '它们从磁盘加载日志，以 Follower 身份开始运行。',
 
-  call: {
-    put: (key, value) => `put ${key} ${value}`,
-    get: (key) => `get ${key}`,
-    delete: (key) => `del ${key}`,
-    txn: 'txn',
-    other: '请求',
-  },
-  put: (key, value) => `${key}=${value}`,
+  otherRequest: '请求',
 };

@@ -28,7 +28,7 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
       return ['等待中', `${then}${state.member} 在等${term(' fsync', '落盘')}，还没转发请求。`];
     case 'forwarded': {
       const ending = {
-        inFlight: `，消息${then.trim()}还在路上`,
+        inFlight: `（只有 Leader 能追加日志），消息${then.trim()}还在路上`,
         held: '，但消息被网络扣留',
         lost: '，但消息在途中丢失，不会重发',
         dropped: `，但被 ${state.to} 丢弃，不会重发`,

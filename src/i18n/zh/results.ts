@@ -1,5 +1,5 @@
 /** Chinese wording of what a command did. */
-import { shortHex, unreachable } from '../../base/index.ts';
+import { shortHex } from '../../base/index.ts';
 import type { CommandResult, KeyChanges } from '../../view/index.ts';
 import type { Names } from '../en/clientName.ts';
 import {
@@ -112,15 +112,8 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
     case 'watchBehind':
     case 'watchCompacted':
       return describeBlocking(result, names);
-    case 'running':
-    case 'endpoints':
-    case 'members':
-    case 'leaderMoved':
-    case 'alarms':
-    case 'ok':
-      return describeCluster(result, member);
     default:
-      return unreachable(result);
+      return describeCluster(result, member);
   }
 }
 

@@ -1,7 +1,7 @@
 /** Public API of the availability model. */
 export * from './claim.ts';
 export { type ElectionObstacle, electionObstacleOf, quorumObstacleOf } from './electionObstacle.ts';
-export { groupOf, isQuorum } from './groups.ts';
+export { groupOf } from './groups.ts';
 export {
   canAnyCommit,
   canBeElected,

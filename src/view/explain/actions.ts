@@ -30,7 +30,7 @@ export function explainAction({ action, at, isActive = false }: Change & ActionC
     (situation.isWithheld ? undefined : explainClient(frame, isOfClient, isActive));
   // The lack of a working leader matters more than a fault without an effect.
   if (effect !== undefined || leader === undefined) return effect;
-  const state = isActive ? members[0] && explainMachine(situation, members[0], action.is) : explainLogConflict(frame, leader);
+  const state = isActive ? members[0] && explainMachine(situation, members[0], action) : explainLogConflict(frame, leader);
   const why = explainTolerance(frame, leader);
   const addsNothing = why.type === 'heartbeats' || (why.type === 'faults' && why.faults.every(({ is }) => is === action.is));
   return state ?? { activity: { type: 'fault', fault: action, isActive }, why: addsNothing ? { type: 'none' } : why };

@@ -37,7 +37,7 @@ import type { Situation } from './situation.ts';
 
 /** These commands make several requests, whose normal progress says nothing about the command. */
 const COMPOSITE_COMMAND = /^(?:endpoint|defrag|move-leader)/;
-const PROGRESS: readonly Rationale['type'][] = ['sent', 'forwarded', 'counting', 'readChecks', 'onMajority', 'responded'];
+const PROGRESS: readonly Rationale['type'][] = ['counting', 'readChecks', 'onMajority', 'responded'];
 
 /** Explains the open request of the command that began with the call `first`, unless it waits for other clients by design. */
 export function explainCommand(first: number, situation: Situation): Finding | undefined {
@@ -60,7 +60,7 @@ export function explainCommand(first: number, situation: Situation): Finding | u
   // The leader of a forced new cluster has no part in a request to the old one.
   const leaders = endpoint?.former === undefined ? activeLeaders(frame) : [];
   const leader = leaders.find(({ term }) => term === call.term) ?? leaders[0];
-  const [phase, why] = progressOf(frame, call, leader);
+  const [phase, why] = progressOf(situation, call, leader);
   const entry =
     phase === 'replicating' && leader !== undefined && !isWithheld ? prospectOfEntry(model, leader, call.index) : undefined;
   const command = typedCommandOf(frame, call);
@@ -77,7 +77,7 @@ export function explainCommand(first: number, situation: Situation): Finding | u
     entry?.completes === 'no'
       ? entry
       : ({ completes: isHeldUp || isLost ? 'uncertain' : 'yes', claims: entry?.claims ?? [] } as const);
-  const isInner = why !== undefined && isComposite && PROGRESS.includes(why.type);
+  const isInner = why !== undefined && isComposite && (phase === 'asked' || PROGRESS.includes(why.type));
   return {
     activity: { type: 'command', command, call: call.id, phase, ...prospect },
     why: (isInner ? undefined : why) ?? { type: 'none' },
@@ -96,7 +96,7 @@ function isAwaited(frame: Frame, call: CallFrame): boolean {
 
 /** The reason is always about this request, because not every request needs what the cluster lacks. */
 function progressOf(
-  frame: Frame,
+  { frame, isWithheld }: Situation,
   call: CallFrame,
   leader: MemberFrame | undefined,
 ): readonly [CommandPhase, (Rationale | undefined)?] {
@@ -108,7 +108,7 @@ function progressOf(
       isCommitted && leader ? explainCommitted(frame, leader, call) : { type: 'responded', member: endpoint?.name ?? '' },
     ];
   if (endpoint !== undefined && !hasPassed(frame, call.arrivesAt)) return ['asked', { type: 'sent', member: endpoint.name }];
-  const state = requestStateOf(frame, call);
+  const state = requestStateOf(frame, call, isWithheld);
   if (leader === undefined) return ['waits', state && (explainSyncing(frame, [endpoint]) ?? { type: 'request', state })];
   if (isCommitted && call.index <= leader.commitIndex) {
     const mayLearn = (model: Model) =>
@@ -125,11 +125,8 @@ function progressOf(
     ];
   }
   if (state === undefined) return ['waits'];
-  // A leader that has since been deposed appended the entry, and no member forwards the request again.
-  if (state.type === 'appended' || state.type === 'uncommitted')
-    return ['waits', { type: 'neverCommitted', leader: leader.name, index: call.index, term: call.term }];
   if (state.type === 'forwarded' && state.status === 'inFlight' && state.to === leader.name)
-    return ['asked', { type: 'forwarded', member: state.member, leader: leader.name }];
+    return ['asked', { type: 'request', state }];
   if (state.type !== 'readIndex') return ['waits', { type: 'request', state }];
   const isAsked =
     state.leader === leader.name && endpoint !== undefined && exchanges(modelOf(frame), 'MsgReadIndex', endpoint, leader) === 'yes';

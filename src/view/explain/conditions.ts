@@ -6,7 +6,6 @@ import { isStale } from '../results/index.ts';
 import { explainCommand, explainFirstEntry } from './clientRequests.ts';
 import { explainElection } from './election.ts';
 import type { ClusterActivity, Finding, Rationale } from './explanation.ts';
-import { explainBlocked } from './machines.ts';
 import { explainAbsent, explainCutOff, explainJoint, explainLag, explainLogConflict } from './members.ts';
 import type { Situation } from './situation.ts';
 
@@ -15,7 +14,7 @@ export function mainCondition(situation: Situation, exampleCalls = 0): Finding {
   const { frame, leader } = situation;
   if (leader === undefined) {
     const election = explainElection(frame);
-    return explainShortage(frame) ?? (election?.activity?.type === 'noWinner' ? election : {});
+    return explainShortage(frame) ?? (election?.activity?.type === 'splitVote' ? election : {});
   }
   const example = frame.calls.findLast(({ id, state }) => id <= exampleCalls && state === 'open');
   if (example !== undefined) return { why: explainCommand(example.id, situation)?.why };
@@ -24,7 +23,7 @@ export function mainCondition(situation: Situation, exampleCalls = 0): Finding {
     explainJoint(frame) ??
     explainLogConflict(frame, leader) ??
     explainLag(frame, leader) ??
-    explainBlocked(frame) ??
+    explainAbsent(frame, 'blocked') ??
     explainCutOff(frame, leader) ??
     explainAbsent(frame, 'paused') ??
     explainAbsent(frame, 'stopped') ?? { why: explainFirstEntry(frame, leader) }

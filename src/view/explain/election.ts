@@ -1,7 +1,6 @@
 /** Explains an election in progress: PreVote, vote requests, split votes and rejections. */
 
-import { canBeElected, hears, isActive, isInFlight, modelOf, ownConfig } from '../availability/index.ts';
-import { hasPassed } from '../frame/discreteState.ts';
+import { canBeElected, hears, isInFlight, modelOf, ownConfig } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { quorumOf } from '../frame/quorum.ts';
 import {
@@ -9,8 +8,8 @@ import {
   frontRunner,
   hasFailedEarlier,
   isCampaigning,
+  remainingCandidates,
   splitVote,
-  tallyOf,
   voteLossesOf,
 } from '../selectors/election.ts';
 import { mainVoteRejection } from '../selectors/voteRejections.ts';
@@ -37,14 +36,9 @@ export function explainElection(frame: Frame, members = frame.members): Election
 
 /** Several candidates have voted for themselves, and none is ahead or none can win. */
 function explainSplit(frame: Frame): ElectionFinding | undefined {
-  const split = splitVote(frame);
-  if (split === undefined) return undefined;
-  const { term, isOver } = split;
-  const why = tallyOf(frame, split);
-  if (isOver) return { activity: { type: 'noWinner', term }, why };
-  // A member that voted for itself may have crashed or become a follower since.
-  const names = split.candidates.filter(({ member }) => isCampaigning(frame, member)).map(({ member }) => member.name);
-  return { activity: { type: 'campaigns', candidates: names }, why };
+  const why = splitVote(frame);
+  if (why?.isOver) return { activity: { type: 'splitVote', term: why.term }, why };
+  return why && { activity: { type: 'campaigns', candidates: remainingCandidates(frame, why).map(({ name }) => name) }, why };
 }
 
 function countVotes(frame: Frame, candidate: MemberFrame): Rationale {
@@ -72,11 +66,4 @@ export function explainUnelectable(frame: Frame, members: readonly MemberFrame[]
 function explainLostVotes(frame: Frame, candidate: MemberFrame): Rationale | undefined {
   const losses = canSucceed(frame, candidate) ? undefined : voteLossesOf(frame, candidate);
   return losses && { type: 'votesLost', losses };
-}
-
-/** A leader of an earlier term has learned of the present one within the last heartbeat interval. Raft §5.1. */
-export function explainStepDown(frame: Frame, leader: MemberFrame): Rationale | undefined {
-  const isRecent = (at = 0) => at > leader.changedAt && !hasPassed(frame, at + frame.timing.heartbeat);
-  const old = frame.members.find((member) => isRecent(member.deposedAt) && member.term === leader.term && isActive(frame, member));
-  return old && { type: 'sawLaterTerm', old: old.name, term: leader.term };
 }

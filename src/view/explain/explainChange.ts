@@ -9,16 +9,13 @@ import { explainAction } from './actions.ts';
 import { activityOf } from './changeRows.ts';
 import { explainCommand, explainFirstEntry } from './clientRequests.ts';
 import { explainAlarm, explainLateWatches, explainShortage, mainCondition } from './conditions.ts';
-import { explainStepDown } from './election.ts';
 import type { Finding, Rationale } from './explanation.ts';
-import { explainBlocked } from './machines.ts';
 import {
   explainAbsent,
   explainCutOff,
   explainJoint,
   explainLag,
   explainLogConflict,
-  explainRemovedLeader,
   explainShutdown,
   explainTransfer,
 } from './members.ts';
@@ -70,7 +67,7 @@ export function explainChange(change: Change, situation: Situation): Finding | u
     case 'leaseExpired':
       return event({ type: 'revoked', lease: change.lease, index: change.index });
     case 'membership':
-      return leader && (explainRemovedLeader(leader) ?? event());
+      return leader && event(change.removed.includes(leader.name) ? { type: 'leaderRemoved' } : undefined);
     case 'newCluster':
     case 'autoCompacted':
     case 'exited':
@@ -90,7 +87,7 @@ export function explainChange(change: Change, situation: Situation): Finding | u
     case 'elected': {
       if (change.isFirst || change.leader !== leader?.name || change.term !== leader.term) return mainCondition(situation);
       const votes = { type: 'wonVotes', leader: change.leader, voters: change.voters, members: change.electorate } as const;
-      return { activity, why: explainFirstEntry(frame, leader) ?? explainStepDown(frame, leader) ?? votes };
+      return { activity, why: explainFirstEntry(frame, leader) ?? votes };
     }
     case 'alarm':
       return change.alarm === undefined ? event() : explainAlarm(situation);
@@ -115,9 +112,8 @@ export function explainChange(change: Change, situation: Situation): Finding | u
       return leader && explainJoint(frame);
     case 'stopped':
     case 'paused':
-      return leader ? explainAbsent(frame, change.type) : mainCondition(situation);
     case 'blocked':
-      return leader ? explainBlocked(frame) : mainCondition(situation);
+      return leader ? explainAbsent(frame, change.type) : mainCondition(situation);
     case 'cutOff':
       return leader ? explainCutOff(frame, leader) : mainCondition(situation);
     case 'fallsBehind':

@@ -14,10 +14,8 @@ import type { LockStatus } from '../frame/lockTypes.ts';
 import type { SafetyBreach } from '../frame/logTypes.ts';
 import type { VoteRejection } from '../frame/missingVotes.ts';
 import type { SnapshotNeed } from '../selectors/catchUp.ts';
-import type { VoteLosses } from '../selectors/election.ts';
+import type { SplitTally, VoteLosses } from '../selectors/election.ts';
 import type { LostWrite } from '../selectors/lostWrite.ts';
-
-export type { VoteRejection };
 
 /** The status says who leads. It is the large line where there is no activity. */
 export type LeaderStatus =
@@ -41,8 +39,6 @@ export type LeaderStatus =
   | { readonly type: 'noLeaderYet' }
   /** There is no leader. `stopped` names the previous one, if it was stopped or paused. */
   | { readonly type: 'noLeader'; readonly stopped: string | undefined; readonly isPaused: boolean }
-  /** Too few voters are running or connected to elect a leader or to commit. */
-  | { readonly type: 'noQuorum'; readonly claims: readonly Claim[] }
   /** No member can be elected. Without an obstacle, message or disk faults are the cause. */
   | { readonly type: 'noElection'; readonly obstacle: ElectionObstacle | undefined; readonly claims: readonly Claim[] };
 
@@ -64,31 +60,30 @@ export type ClusterActivity =
   | { readonly type: 'fault'; readonly fault: ActionDescription; readonly isActive: boolean }
   /** These members ask for pre-votes or votes. */
   | { readonly type: 'campaigns'; readonly candidates: readonly string[] }
-  /** The votes of that term are cast, and no candidate has a majority. */
-  | { readonly type: 'noWinner'; readonly term: number }
   /** These members have entries that differ from the leader's. */
   | { readonly type: 'conflicts'; readonly members: readonly string[] }
   | { readonly type: 'watchBehind'; readonly client: number; readonly count: number }
-  | { readonly type: 'transferFailed'; readonly call: number; readonly leader: string }
-  /** The leader has applied its own removal, and has not exited yet. */
-  | { readonly type: 'leaderRemoved' }
   /** `delaysWrites`: the voters with healthy disks are no quorum. */
-  | { readonly type: 'disk'; readonly member: string; readonly isStalled: boolean; readonly delaysWrites: boolean }
-  | { readonly type: 'clockRate'; readonly member: string; readonly isFast: boolean }
-  /** `error`: how far the wall clock is ahead; negative if it is behind. */
-  | { readonly type: 'wallClock'; readonly member: string; readonly error: number };
+  | { readonly type: 'disk'; readonly member: string; readonly isStalled: boolean; readonly delaysWrites: boolean };
+
+interface VoteCount {
+  readonly candidate: string;
+  readonly granted: number;
+  readonly needed: number;
+}
+
+/** Any `tolerated` of the `members` voters may fail. If none may, the loss of any of `critical` would prevent a leader. */
+export interface ToleranceCount extends WithClaims {
+  readonly members: number;
+  readonly learners: number;
+  readonly tolerated: number;
+  readonly critical: readonly string[];
+}
 
 /** A rationale is the data of the small line, which gives the reason for the large one. */
 export type Rationale =
-  /** All members are running and hear the leader. Any `tolerated` of the `members` voters may fail; learners do not count. */
-  | {
-      readonly type: 'idle';
-      readonly heartbeat: number;
-      readonly members: number;
-      readonly learners: number;
-      readonly tolerated: number;
-      readonly claims: readonly Claim[];
-    }
+  /** All members are running and hear the leader. */
+  | ({ readonly type: 'idle'; readonly heartbeat: number } & ToleranceCount)
   /** The fault tolerance is uncertain, although no fault is active. */
   | { readonly type: 'heartbeats'; readonly heartbeat: number }
   | { readonly type: 'singleMember' }
@@ -113,55 +108,23 @@ export type Rationale =
       readonly electionTimeout: number;
     }
   | { readonly type: 'wallClock' }
-  /** A fault is active, and `tolerated` more members may fail. If none may, the loss of any of `critical` would prevent a leader. */
-  | {
-      readonly type: 'faultTolerance';
-      readonly running: number;
-      readonly members: number;
-      readonly learners: number;
-      readonly needed: number;
-      readonly tolerated: number;
-      readonly claims: readonly Claim[];
-      readonly critical: readonly string[];
-    }
+  /** A fault is active, or no member may fail. */
+  | ({ readonly type: 'faultTolerance'; readonly running: number; readonly needed: number } & ToleranceCount)
   | { readonly type: 'noElection'; readonly obstacle: ElectionObstacle }
   | { readonly type: 'firstTimer'; readonly member: string }
-  | {
-      readonly type: 'preVote';
-      readonly candidate: string;
-      readonly term: number;
-      readonly granted: number;
-      readonly needed: number;
-    }
+  | ({ readonly type: 'preVote'; readonly term: number } & VoteCount)
   /** The candidate collects votes. Those of `votesInFlight` are on their way, and the members `unaware` have not heard of the term. */
-  | {
-      readonly type: 'votes';
-      readonly candidate: string;
-      readonly granted: number;
-      readonly needed: number;
-      readonly votesInFlight: readonly string[];
-      readonly unaware: readonly string[];
-    }
+  | ({ readonly type: 'votes'; readonly votesInFlight: readonly string[]; readonly unaware: readonly string[] } & VoteCount)
   | { readonly type: 'refused'; readonly refused: VoteRejection }
   | { readonly type: 'votesLost'; readonly losses: VoteLosses }
   | { readonly type: 'sawLaterTerm'; readonly old: string; readonly term: number }
   /** The leader of `term` has overwritten entries from `index` on. */
   | { readonly type: 'gaveUp'; readonly term: number; readonly index: number }
-  /** The votes are split, and with `isOver` no candidate can win any more. The timer of `next` will start the next term. */
-  | {
-      readonly type: 'splitVotes';
-      readonly candidates: readonly { readonly name: string; readonly votes: number }[];
-      readonly needed: number;
-      readonly isOver: boolean;
-      readonly next: string | undefined;
-    }
-  | { readonly type: 'firstEntry'; readonly leader: string; readonly counted: number; readonly needed: number }
+  | SplitTally
+  | { readonly type: 'firstEntry' | 'counting'; readonly leader: string; readonly counted: number; readonly needed: number }
   | { readonly type: 'sent' | 'responded'; readonly member: string }
-  /** A follower forwards the request to the leader. */
-  | { readonly type: 'forwarded'; readonly member: string; readonly leader: string }
   /** The request waits in this state. */
   | { readonly type: 'request'; readonly state: RequestState }
-  | { readonly type: 'counting'; readonly leader: string; readonly counted: number; readonly needed: number }
   | { readonly type: 'readChecks'; readonly leader: string; readonly claims: readonly Claim[] }
   /**
    * The entry is committed. `claims`: the reachable members that do not know yet learn of it. `asked`: the member that will respond; undefined if
@@ -218,8 +181,6 @@ export type Rationale =
       /** There are claims only if all of the entries are certain to be overwritten. */
       readonly claims: readonly Claim[];
     }
-  /** A request's entry was appended by an earlier leader, and is missing from the current leader's log. */
-  | { readonly type: 'neverCommitted'; readonly leader: string; readonly index: number; readonly term: number }
   | ({
       readonly type: 'lags';
       readonly leader: string;
@@ -248,7 +209,7 @@ export type Rationale =
   | { readonly type: 'unsafe'; readonly name: UnsafeSwitch }
   /** The member has received SIGTERM. */
   | { readonly type: 'shuttingDown'; readonly member: string; readonly isLeader: boolean }
-  | { readonly type: 'operational' | 'none' };
+  | { readonly type: 'none' };
 
 /** The data of the two lines. Without an activity, the large line says who leads. Without a reason, the small line gives the state of the quorum. */
 export interface Finding {

@@ -17,11 +17,11 @@ export function explainTolerance(frame: Frame, leader: MemberFrame): Rationale {
   // Nothing else on the page explains a stalled disk or a message rule, so they take precedence over a count.
   const named = explainStalledVoter(frame) ?? (frame.faults.rules.length > 0 ? explainActiveFaults(frame) : undefined);
   if (named !== undefined || !tolerance?.isServing) return named ?? explainActiveFaults(frame) ?? { type: 'heartbeats', heartbeat };
-  const { tolerated, critical } = tolerance;
+  const [tolerated, critical] = [tolerance.tolerated, tolerance.critical.map(({ name }) => name)];
   const running = tolerance.voters.length;
   const learners = frame.members.filter((member) => member.isLearner);
-  const counts = { members: voters.length, learners: learners.length, tolerated, claims: claimTolerance(tolerance) };
+  const counts = { members: voters.length, learners: learners.length, tolerated, critical, claims: claimTolerance(tolerance) };
   return tolerated > 0 && [...voters, ...learners].every((member) => hears(frame, member, leader))
     ? { type: 'idle', heartbeat, ...counts }
-    : { type: 'faultTolerance', ...counts, running, needed: frame.quorum, critical: critical.map(({ name }) => name) };
+    : { type: 'faultTolerance', ...counts, running, needed: frame.quorum };
 }

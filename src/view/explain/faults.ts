@@ -13,6 +13,7 @@ import {
 } from '../availability/index.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { namesOf } from '../frame/lookup.ts';
 import { isInFaultySync, syncTimeOf } from '../frame/machineSelectors.ts';
 import { canDecide } from '../frame/membership.ts';
 import type { Rationale } from './explanation.ts';
@@ -43,8 +44,7 @@ export function explainSyncingVoters(frame: Frame, syncing: readonly MemberFrame
 
 export function waitsForSync(frame: Frame, members: readonly MemberFrame[], others: readonly ActionDescription[] = []): Rationale {
   const [syncTime, ...differing] = new Set(members.map(({ ordinal }) => syncTimeOf(frame, ordinal)));
-  const names = members.map(({ name }) => name);
-  return { type: 'waitsForSync', members: names, syncTime: differing.length === 0 ? syncTime : undefined, others };
+  return { type: 'waitsForSync', members: namesOf(members), syncTime: differing.length === 0 ? syncTime : undefined, others };
 }
 
 /** Names the fault that keeps a leader from committing the entry at `index`, or else a new entry. There is none if it only waits for messages. */

@@ -28,7 +28,7 @@ import { oldClusterLeader } from '../selectors/safetyBreach.ts';
 import { mainVoteRejection } from '../selectors/voteRejections.ts';
 import { explainElection, explainUnelectable } from './election.ts';
 import type { Explanation, LeaderStatus, Rationale } from './explanation.ts';
-import { explainCommitDelay, explainObstacle, explainSyncingVoters } from './faults.ts';
+import { explainActiveFaults, explainCommitDelay, explainObstacle, explainSyncingVoters } from './faults.ts';
 import { timeSinceQuorumContact } from './quorumContact.ts';
 import type { Situation } from './situation.ts';
 
@@ -50,7 +50,7 @@ function explainLeadership(frame: Frame, leader: MemberFrame | undefined): Expla
   if (old !== undefined && forced !== undefined)
     return { leaderStatus: { type: 'splitBrain' }, why: { type: 'splitBrain', old: old.name, forced: forced.name } };
   if (leader !== undefined)
-    return { leaderStatus: { type: 'leads', leader: leader.name, term: leader.term }, why: { type: 'operational' } };
+    return { leaderStatus: { type: 'leads', leader: leader.name, term: leader.term }, why: { type: 'none' } };
   const leaders = activeLeaders(frame);
   const [current, older] = leaders;
   if (current === undefined) return explainNoLeader(frame);
@@ -68,15 +68,8 @@ function explainNoLeader(frame: Frame): Explanation {
   }
   const obstacle = electionObstacleOf(frame);
   const why: Rationale = obstacle === undefined ? explainVacancy(frame) : { type: 'noElection', obstacle };
-  const model = modelOf(frame);
-  const claims = claimNoElection(model, frame.members);
-  const noCommit = obstacle?.type === 'tooFew' && suspended === undefined ? claimNoCommit(model, frame.members) : [];
-  if (claims.length > 0)
-    return {
-      leaderStatus:
-        noCommit.length > 0 ? { type: 'noQuorum', claims: [...claims, ...noCommit] } : { type: 'noElection', obstacle, claims },
-      why,
-    };
+  const claims = claimNoElection(modelOf(frame), frame.members);
+  if (claims.length > 0) return { leaderStatus: { type: 'noElection', obstacle, claims }, why };
   if (former === undefined && frame.lastLedTerm === 0) return { leaderStatus: { type: 'noLeaderYet' }, why };
   return { leaderStatus: { type: 'noLeader', stopped: absence && former?.name, isPaused: absence === 'paused' }, why };
 }
@@ -95,7 +88,7 @@ function explainVacancy(frame: Frame): Rationale {
     (refused && { type: 'refused', refused }) ??
     explainUnelectable(frame, frame.members) ??
     explainObstacle(frame, (model) => canAnyCommit(model) !== 'no') ??
-    (first === undefined ? { type: 'operational' } : { type: 'firstTimer', member: first.name })
+    (first === undefined ? (explainActiveFaults(frame) ?? { type: 'none' }) : { type: 'firstTimer', member: first.name })
   );
 }
 

@@ -1,9 +1,9 @@
 /** Explains disk and clock faults: as the reason for what the headline reports, or by themselves. */
 
-import { absentMembers, isActive } from '../availability/index.ts';
+import { isActive } from '../availability/index.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { clockRateOf, isInFaultySync, syncTimeOf, timingOf, wallClockErrorOf } from '../frame/machineSelectors.ts';
+import { clockRateOf, isInFaultySync, syncTimeOf, timingOf } from '../frame/machineSelectors.ts';
 import { canDecide, votersOf } from '../frame/membership.ts';
 import type { Finding, Rationale } from './explanation.ts';
 import { waitsForSync } from './faults.ts';
@@ -29,28 +29,20 @@ function diskReason({ name, durableIndex, log }: MemberFrame, syncTime: number):
   return { type: 'disk', member: name, syncTime, isIdle: durableIndex >= log.end - 1 };
 }
 
-export function explainBlocked(frame: Frame): Finding | undefined {
-  const blocked = absentMembers(frame, 'blocked');
-  if (blocked.length === 0) return undefined;
-  const activity = { type: 'blocked', members: blocked.map(({ name }) => name) } as const;
-  return { activity, why: waitsForSync(frame, blocked) };
-}
-
 /** A running member's disk or clock, if it has that fault and blocks nothing at the moment. */
-export function explainMachine(situation: Situation, member: MemberFrame, fault: ActionDescription['is']): Finding | undefined {
+export function explainMachine(situation: Situation, member: MemberFrame, fault: ActionDescription): Finding | undefined {
   const { frame, leader } = situation;
   const { name, ordinal } = member;
   if (!isActive(frame, member)) return undefined;
   const syncTime = syncTimeOf(frame, ordinal);
-  if (fault.startsWith('disk') && syncTime !== undefined) return explainDisk(situation, member, syncTime);
-  if (fault === 'clockJump') {
-    const activity = { type: 'wallClock', member: name, error: wallClockErrorOf(frame, ordinal) } as const;
-    return { activity, why: { type: 'wallClock' } };
-  }
-  if (fault !== 'clockRate') return undefined;
+  if (fault.is.startsWith('disk') && syncTime !== undefined) return explainDisk(situation, member, syncTime);
+  // Jumps add up, so the sentence states this one and not the clock's error.
+  const activity = { type: 'fault', fault, isActive: false } as const;
+  if (fault.is === 'clockJump') return { activity, why: { type: 'wallClock' } };
+  if (fault.is !== 'clockRate') return undefined;
   const isFast = clockRateOf(frame, ordinal) > 1;
   const why = { type: 'clockRate', member: name, isFast, isLeader: member === leader, ...timingOf(frame, ordinal) } as const;
-  return { activity: { type: 'clockRate', member: name, isFast }, why };
+  return { activity, why };
 }
 
 function explainDisk(situation: Situation, member: MemberFrame, syncTime: number): Finding {

@@ -18,7 +18,7 @@ import {
   statusOf,
 } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { logEnd, logTerm, matchingIndex } from '../frame/lookup.ts';
+import { logEnd, logTerm, matchingIndex, namesOf } from '../frame/lookup.ts';
 import { isPresent, membershipStatusOf, quorumHalves, transferOf, votersOf } from '../frame/membership.ts';
 import { isSnapshotArriving, laggingMembers, snapshotNeedOf } from '../selectors/catchUp.ts';
 import { fateOf } from '../selectors/entryFate.ts';
@@ -57,11 +57,6 @@ export function explainTransfer(frame: Frame, leader: MemberFrame): Rationale | 
   return obstacle ?? { type: 'transfer', leader: leader.name, to: target.name, term: leader.term };
 }
 
-export function explainRemovedLeader(leader: MemberFrame): Finding | undefined {
-  if (membershipStatusOf(leader) !== 'removed') return undefined;
-  return { activity: { type: 'leaderRemoved' }, why: { type: 'leaderRemoved' } };
-}
-
 export function explainShutdown(frame: Frame): Finding | undefined {
   const member = frame.members.find(({ health, ending }) => health === 'up' && ending === 'shuttingDown');
   if (member === undefined) return undefined;
@@ -78,15 +73,11 @@ export function explainJoint(frame: Frame): Finding | undefined {
   return { activity: { type: 'joint' }, why: { type: 'joint', old: old.needed, new: incoming.needed } };
 }
 
-function namesOf(members: readonly MemberFrame[]): readonly string[] {
-  return members.map(({ name }) => name);
-}
-
 function membersWhere(frame: Frame, test: (member: MemberFrame) => boolean): readonly MemberFrame[] {
   return frame.members.filter((member) => isPresent(member) && membershipStatusOf(member) !== 'removed' && test(member));
 }
 
-export function explainAbsent(frame: Frame, type: 'stopped' | 'paused'): Finding | undefined {
+export function explainAbsent(frame: Frame, type: 'stopped' | 'paused' | 'blocked'): Finding | undefined {
   // A member of a replaced cluster counts as stopped in the new one, although it may be running.
   const members = membersWhere(frame, (member) => member.former === undefined && absenceOf(frame, member) === type);
   if (members.length === 0) return undefined;
@@ -122,7 +113,7 @@ export function explainLag(frame: Frame, leader: MemberFrame, members = frame.me
     ? { type: 'snapshot', ...snapshot, claims }
     : { type: 'lags', ...names, matchIndex: matchingIndex(frame, lagging, leader), last: logEnd(leader.log) };
   const activity = { type: 'fallsBehind', members: [lagging.name] } as const;
-  if (claims.length > 0 || isSnapshotArriving(frame, leader, lagging)) return { activity, why: why };
+  if (claims.length > 0 || isSnapshotArriving(frame, leader, lagging)) return { activity, why };
   const obstacle = explainObstacle(frame, (model) => delivers(model, snapshot ? 'MsgSnap' : 'MsgApp', leader, lagging) !== 'no');
   return { activity, why: obstacle ?? explainActiveFaults(frame, (model) => catchesUp(model, leader, lagging)) };
 }

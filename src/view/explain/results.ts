@@ -31,10 +31,7 @@ export function explainResult(
     return { activity, why: { type: 'alarm', alarm: 'nospace' } };
   const hasTransferFailed = result.type === 'failed' && result.request === 'moveLeader' && result.cause === 'timeout';
   if (hasTransferFailed && result.member === leader?.ordinal && leader.changedAt <= result.begunAt)
-    return {
-      activity: { type: 'transferFailed', call: result.call, leader: leader.name },
-      why: explainActiveFaults(frame) ?? { type: 'transferTimeout' },
-    };
+    return { activity, why: explainActiveFaults(frame) ?? { type: 'transferTimeout' } };
   return { activity, why: { type: 'result', result, request: result.type === 'failed' ? change.state : undefined } };
 }
 

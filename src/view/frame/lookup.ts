@@ -55,3 +55,7 @@ export function extendCommitted(committed: Chunks<number>, log: Chunks<number>, 
   const last = Math.min(commitIndex, logEnd(log));
   while (committed.end <= last) chunkPush(committed, logTerm(log, committed.end));
 }
+
+export function namesOf(members: readonly MemberFrame[]): readonly string[] {
+  return members.map(({ name }) => name);
+}

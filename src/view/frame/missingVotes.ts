@@ -32,41 +32,22 @@ export interface LostVote {
   readonly isPreVote: boolean;
 }
 
-/** A `Refusal` with the members' names, for a sentence. `ago` counts the virtual µs before the request arrived. */
-export type VoteRejection =
-  | {
-      /** The voter's last entry is newer than the candidate's, by term and index. `comparedLogs`: a switch has changed that test. */
-      readonly type: 'newerLog' | 'comparedLogs';
-      readonly voter: string;
-      readonly term: number;
-      readonly index: number;
-      readonly candidate: string;
-      readonly candidateTerm: number;
-      readonly candidateIndex: number;
-    }
-  | {
-      /** `hasVote`: with a switch, the vote may be from an earlier term. */
-      readonly type: 'voted' | 'hasVote';
-      readonly voter: string;
-      readonly term: number;
-      readonly vote: string;
-      readonly candidate: string;
-    }
-  | {
-      readonly type: 'laterTerm';
-      readonly voter: string;
-      readonly term: number;
-      readonly candidate: string;
-      readonly asked: number;
-    }
-  | { readonly type: 'leads'; readonly voter: string; readonly candidate: string }
-  | {
+type FactsOf<Type> = Omit<Extract<Refusal, { type: Type }>, keyof Refusal | 'vote' | 'leader'>;
+
+/** A `Refusal` with the members' names, for a sentence. */
+export type VoteRejection = { readonly voter: string; readonly candidate: string } & (
+  | ({ readonly type: 'laterTerm' } & FactsOf<'laterTerm'>)
+  /** The type is `comparedLogs` if a switch has changed the comparison. */
+  | ({ readonly type: 'newerLog' | 'comparedLogs' } & FactsOf<'newerLog'>)
+  /** The type is `hasVote` if a switch may have kept the vote from an earlier term. */
+  | ({ readonly type: 'voted' | 'hasVote'; readonly vote: string } & FactsOf<'voted'>)
+  | { readonly type: 'leads' }
+  | ({
       readonly type: 'hearsLeader';
       readonly voters: readonly string[];
       readonly leader: string;
-      readonly candidate: string;
-      readonly ago: number;
       /** `ago` exceeds the election timeout, because they were blocked in fsync, or missed ticks for another reason. */
       readonly overdue: 'fsync' | 'ticks' | undefined;
       readonly isAnswered: boolean;
-    };
+    } & FactsOf<'hearsLeader'>)
+);

@@ -19,14 +19,13 @@ import {
   frontRunner,
   hasFailedEarlier,
   isCampaigning,
+  remainingCandidates,
   splitVote,
-  tallyOf,
   voteLossesOf,
 } from '../selectors/election.ts';
 import { mainVoteRejection } from '../selectors/voteRejections.ts';
-import { limitingHalf } from './nextCommit.ts';
 import type { QuorumStatusData } from './types.ts';
-import { halvesOf } from './voterLists.ts';
+import { halvesOf, tallyOf } from './voterLists.ts';
 
 const BALLOT_ORDER: readonly BallotState[] = [
   'itself',
@@ -58,7 +57,6 @@ export function electionStatus(frame: Frame): QuorumStatusData | undefined {
     (state) => state === 'itself' || state === 'granted',
     BALLOT_ORDER,
   );
-  const { needed, have, voters } = limitingHalf(halves);
   const model = modelOf(frame);
   const prospect = prospectOfCampaign(model, candidate);
   const isLost = prospect.completes === 'no';
@@ -67,10 +65,7 @@ export function electionStatus(frame: Frame): QuorumStatusData | undefined {
     candidate: candidate.name,
     term: campaignTerm(candidate),
     isPreVote,
-    needed,
-    have,
-    voters,
-    joint: halves.length > 1 ? halves : [],
+    ...tallyOf(halves),
     ...prospect,
     newer: isLost ? newerVoters(model, candidate).map(({ name }) => name) : [],
     faults: obstaclesTo(model, (repaired) => winsCampaign(repaired, candidate) !== 'no'),
@@ -86,18 +81,15 @@ export function electionStatus(frame: Frame): QuorumStatusData | undefined {
 export function splitVoteStatus(frame: Frame): QuorumStatusData | undefined {
   const split = splitVote(frame);
   if (split === undefined) return undefined;
-  const { term, isOver, candidates } = split;
+  const { term, isOver } = split;
   return {
     type: 'splitVote',
-    term,
-    tally: tallyOf(frame, split),
+    tally: split,
     voters: votersOf(frame).map((voter) => {
       const vote = voter.term === term ? frame.members[voter.vote - 1] : undefined;
       const state = vote === undefined ? (absenceOf(frame, voter) ?? 'none') : vote === voter ? 'itself' : 'other';
       return { member: voter.ordinal, name: voter.name, state, vote: vote?.name ?? '' };
     }),
-    claims: candidates.flatMap(({ member }) =>
-      isOver && isCampaigning(frame, member) ? prospectOfCampaign(modelOf(frame), member).claims : [],
-    ),
+    claims: isOver ? remainingCandidates(frame, split).flatMap((member) => prospectOfCampaign(modelOf(frame), member).claims) : [],
   };
 }

@@ -1,6 +1,7 @@
 /** Quorum status while members are blocked in fsync. */
 import { absentMembers, claimCommit, leaderWithQuorum, modelOf, remediesOf, voterShortageOf } from '../availability/index.ts';
-import type { Frame, MemberFrame } from '../frame/frame.ts';
+import type { Frame } from '../frame/frame.ts';
+import { namesOf } from '../frame/lookup.ts';
 import type { QuorumStatusData } from './types.ts';
 
 /** The leader is blocked and has no successor yet, or no quorum is left beside the blocked members. */
@@ -33,8 +34,4 @@ export function toleratedSyncStatus(frame: Frame): QuorumStatusData | undefined 
   const blocked = absentMembers(frame, 'blocked');
   const claims = blocked.length === 0 ? [] : claimCommit(modelOf(frame), frame.members);
   return claims.length === 0 ? undefined : { type: 'fsync', members: namesOf(blocked), effect: 'tolerated', remedies: [], claims };
-}
-
-function namesOf(members: readonly MemberFrame[]): readonly string[] {
-  return members.map(({ name }) => name);
 }

@@ -16,8 +16,8 @@ import type { Flight, Frame, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import { votersOf } from '../frame/membership.ts';
 import { isRoutineTraffic } from '../frame/workload.ts';
-import type { DiskState, Half, QuorumStatusData } from './types.ts';
-import { halvesOf, nameEntry } from './voterLists.ts';
+import type { DiskState, QuorumStatusData } from './types.ts';
+import { halvesOf, nameEntry, tallyOf } from './voterLists.ts';
 
 const DISK_ORDER: readonly DiskState[] = [
   'ownDisk',
@@ -46,20 +46,16 @@ export function nextCommitStatus(frame: Frame, leader: MemberFrame): QuorumStatu
   if (nextAck !== 0) states[nextAck - 1] = 'ackNext';
   const stateOf = (member: MemberFrame) => states[member.ordinal - 1] as DiskState; // one state per member
   const halves = halvesOf(frame, leader, stateOf, countsForQuorum, DISK_ORDER);
-  const { needed, have, voters } = limitingHalf(halves);
   const model = modelOf(frame);
   return {
     type: 'commit',
     leader: leader.name,
     term: leader.term,
     entry: nameEntry(frame, logTerm(leader.log, index), index),
-    needed,
-    have,
-    voters,
+    ...tallyOf(halves),
     learners: frame.members
       .filter((member) => member.isLearner)
       .map((member) => ({ member: member.ordinal, name: member.name, state: stateOf(member) })),
-    joint: halves.length > 1 ? halves : [],
     olderEntries: index - leader.commitIndex - 1,
     endpoint: respondingMember(frame, logTerm(leader.log, index), index),
     ...prospectOfEntry(model, leader, index),
@@ -72,13 +68,6 @@ function respondingMember(frame: Frame, term: number, index: number): string {
   const call = calls.find((each) => each.index === index && each.term === term && each.state === 'open');
   const endpoint = call === undefined ? undefined : members[call.member - 1];
   return endpoint !== undefined && isActive(frame, endpoint) ? endpoint.name : '';
-}
-
-/** The half of the configuration that is further from its majority. */
-export function limitingHalf<State>(halves: readonly Half<State>[]): Half<State> {
-  const [first, second] = halves;
-  if (first === undefined) return { side: 'new', needed: 1, have: 0, voters: [] };
-  return second !== undefined && second.needed - second.have >= first.needed - first.have ? second : first;
 }
 
 export function countsForQuorum(state: DiskState): boolean {

@@ -1,15 +1,16 @@
 /** The data types of the quorum status: the one thing that the cluster is waiting for in a frame. */
 
-import type { Absence, Answer, Claim, ElectionObstacle, Remedy } from '../availability/index.ts';
+import type { Absence, Claim, ElectionObstacle, Prospect, Remedy } from '../availability/index.ts';
 import type { Diagnosis } from '../diagnosis/index.ts';
-import type { Rationale, VoteRejection } from '../explain/explanation.ts';
+import type { ToleranceCount } from '../explain/explanation.ts';
 import type { RequestState } from '../frame/callPhase.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { CallFrame, Fill } from '../frame/frame.ts';
 import type { EntryText } from '../frame/logTypes.ts';
 import type { QuorumHalf } from '../frame/membership.ts';
+import type { VoteRejection } from '../frame/missingVotes.ts';
 import type { SnapshotNeed } from '../selectors/catchUp.ts';
-import type { BallotState, VoteLosses } from '../selectors/election.ts';
+import type { BallotState, SplitTally, VoteLosses } from '../selectors/election.ts';
 import type { EntryFate } from '../selectors/entryFate.ts';
 import type { WriteOutcome } from '../selectors/requestState.ts';
 
@@ -59,6 +60,14 @@ export interface Half<State> {
   readonly voters: readonly Voter<State>[];
 }
 
+/** A commit or a campaign has this count. In a joint configuration, it is that of the half that is further from its majority. */
+export interface Tally<State> extends Omit<Half<State>, 'side'>, Prospect {
+  /** Both halves of a joint configuration; empty otherwise. */
+  readonly joint: readonly Half<State>[];
+  /** The faults that block it. */
+  readonly faults: readonly ActionDescription[];
+}
+
 /** One of several conflicting entries at the same index. */
 export interface ConflictingEntry {
   readonly entry: EntryText;
@@ -80,57 +89,36 @@ export interface ConflictingEntry {
 }
 
 export type QuorumStatusData =
-  | {
+  | ({
       readonly type: 'commit';
       readonly leader: string;
       readonly term: number;
       readonly entry: EntryText;
-      readonly needed: number;
-      readonly have: number;
-      /** Most advanced first. In a joint configuration, the voters of the half that is further from its majority. */
-      readonly voters: readonly Voter<DiskState>[];
       /** They receive the entry too, but do not count. */
       readonly learners: readonly Voter<DiskState>[];
-      /** Both halves of a joint configuration; empty otherwise. */
-      readonly joint: readonly Half<DiskState>[];
       /** Number of older-term entries that can only commit together with this one. Raft §5.4.2. */
       readonly olderEntries: number;
       /** The member that will respond to the client after applying it; '' = no client is waiting, or the member has stopped. */
       readonly endpoint: string;
-      /** Whether this leader commits it. */
-      readonly completes: Answer;
-      readonly claims: readonly Claim[];
-      /** The faults that block it. */
-      readonly faults: readonly ActionDescription[];
-    }
-  | {
+    } & Tally<DiskState>)
+  | ({
       readonly type: 'votes';
       readonly candidate: string;
       readonly term: number;
       /** PreVote: no term changes yet. Thesis §9.6. */
       readonly isPreVote: boolean;
-      readonly needed: number;
-      readonly have: number;
-      readonly voters: readonly Voter<BallotState>[];
-      /** Both halves of a joint configuration; empty otherwise. */
-      readonly joint: readonly Half<BallotState>[];
-      /** Whether it wins this campaign. */
-      readonly completes: Answer;
-      readonly claims: readonly Claim[];
-      /** If it cannot win: the voters with a more up-to-date log, and the faults that block it. */
+      /** If it cannot win, these voters have a more up-to-date log. */
       readonly newer: readonly string[];
-      readonly faults: readonly ActionDescription[];
       readonly losses: VoteLosses | undefined;
       /** The main reason for refusals, if the candidate cannot win. */
       readonly refused: VoteRejection | undefined;
       /** Names of the other current candidates. */
       readonly otherCandidates: readonly string[];
-    }
+    } & Tally<BallotState>)
   /** The votes are split: no candidate is ahead, or none can win. */
   | {
       readonly type: 'splitVote';
-      readonly term: number;
-      readonly tally: Extract<Rationale, { type: 'splitVotes' }>;
+      readonly tally: SplitTally;
       /** `vote`: the candidate that each voted for; '' = none. */
       readonly voters: readonly (Voter<'itself' | 'other' | 'none' | Absence> & { readonly vote: string })[];
       readonly claims: readonly Claim[];
@@ -225,34 +213,23 @@ export type QuorumStatusData =
       readonly voters: readonly Voter<PropagationState>[];
       readonly needed: number;
     }
-  | {
+  | ({
       readonly type: 'idle';
       readonly leader: string;
       readonly term: number;
       readonly index: number;
       /** Number of voters that have applied everything up to `index`. */
       readonly upToDate: number;
-      readonly members: number;
-      readonly learners: number;
       /** Any this many voters may fail and another can still lead; undefined if that is uncertain. */
       readonly tolerated: number | undefined;
-      /** If `tolerated` is 0, the members whose loss would prevent any leader. */
-      readonly critical: readonly string[];
       /** No member can commit a new entry. */
       readonly isBlocked: boolean;
       readonly faults: readonly ActionDescription[];
-      readonly claims: readonly Claim[];
-    }
+    } & Omit<ToleranceCount, 'tolerated'>)
   /** Safety is lost in an unsafe run, so a quorum's decision can be overturned. */
   | { readonly type: 'breach' }
   /** A cluster that `--force-new-cluster` was to replace has a leader too, so no single quorum describes the members. */
   | { readonly type: 'splitBrain' }
   | { readonly type: 'starting' };
 
-export interface StuckCall {
-  readonly kind: CallFrame['kind'];
-  readonly key: string;
-  readonly value: string;
-  /** Virtual µs; 0 = no deadline. */
-  readonly deadline: number;
-}
+export type StuckCall = Pick<CallFrame, 'kind' | 'key' | 'value' | 'deadline'>;

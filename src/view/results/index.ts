@@ -1,13 +1,6 @@
 /** The result of each command, which every view renders. */
 
-export type {
-  CommandResult,
-  EndpointReport,
-  KeyChanges,
-  MissedChange,
-  ResultContext,
-  ResultFacts,
-} from '../frame/commandResult.ts';
+export type { CommandResult, EndpointReport, KeyChanges } from '../frame/commandResult.ts';
 export { settledFateOf } from './entryEffects.ts';
 export { asSeenByClient, isStale, latestResult, operationResult, resultOf } from './selectResult.ts';
 export { typedCommandOf } from './typedCommands.ts';

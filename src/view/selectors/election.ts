@@ -145,18 +145,20 @@ export function votesCastFor(frame: Frame, { term, ordinal, votes }: MemberFrame
 }
 
 /** Several candidates in one term, none of them ahead. */
-export interface SplitVote {
+export interface SplitTally {
+  readonly type: 'splitVotes';
+  readonly needed: number;
   readonly term: number;
   /** The candidates of that term in order of ordinals, with the votes cast for each. */
-  readonly candidates: readonly { readonly member: MemberFrame; readonly votes: number }[];
+  readonly candidates: readonly { readonly name: string; readonly votes: number }[];
   /** None of them can win any more. */
   readonly isOver: boolean;
   /** The member whose timer will start the next term; undefined while candidates remain, because they draw new timeouts. */
-  readonly next: MemberFrame | undefined;
+  readonly next: string | undefined;
 }
 
 /** The split vote of the latest term, if it has no leader and several candidates, none of which is approaching a majority. */
-export function splitVote(frame: Frame): SplitVote | undefined {
+export function splitVote(frame: Frame): SplitTally | undefined {
   if (!guarantees({ frame }, 'voteReset')) return undefined;
   const voters = votersOf(frame);
   const running = voters.filter((member) => isActive(frame, member));
@@ -170,15 +172,16 @@ export function splitVote(frame: Frame): SplitVote | undefined {
   const ofTerm = voters.filter((member) => member.term === term);
   const candidates = ofTerm
     .filter((member) => member.vote === member.ordinal)
-    .map((member) => ({ member, votes: votesCastFor(frame, member).length }));
+    .map((member) => ({ name: member.name, votes: votesCastFor(frame, member).length }));
   if (candidates.length < 2 || candidates.some(({ votes }) => votes >= frame.quorum)) return undefined;
   const isOver = !running.some((member) => member.role === 'candidate' && canSucceed(frame, member));
-  const next = running.some((member) => isCampaigning(frame, member)) ? undefined : firstTimer(frame);
-  return isOver || candidates.every(({ votes }) => votes === 1) ? { term, candidates, isOver, next } : undefined;
+  const next = running.some((member) => isCampaigning(frame, member)) ? undefined : firstTimer(frame)?.name;
+  return isOver || candidates.every(({ votes }) => votes === 1)
+    ? { type: 'splitVotes', needed: frame.quorum, term, candidates, isOver, next }
+    : undefined;
 }
 
-/** The headline and the quorum card word a split vote from these names and numbers. */
-export function tallyOf({ quorum: needed }: Frame, split: SplitVote) {
-  const candidates = split.candidates.map(({ member, votes }) => ({ name: member.name, votes }));
-  return { type: 'splitVotes', candidates, needed, isOver: split.isOver, next: split.next?.name } as const;
+/** A member that voted for itself may have crashed or become a follower since. */
+export function remainingCandidates(frame: Frame, { candidates }: SplitTally): readonly MemberFrame[] {
+  return frame.members.filter((member) => isCampaigning(frame, member) && candidates.some(({ name }) => name === member.name));
 }

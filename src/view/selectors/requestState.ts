@@ -8,8 +8,8 @@ import { isInFaultySync } from '../frame/machineSelectors.ts';
 import { membershipStatusOf } from '../frame/membership.ts';
 import { callFateOf, cannotBeCommitted } from './entryFate.ts';
 
-/** A request has no state while it is on its way, or if its member serves it without Raft. */
-export function requestStateOf(frame: Frame, call: CallFrame): RequestState | undefined {
+/** A request has no state while it is on its way, or if its member serves it without Raft. With `isWithheld` it is never `lost`. */
+export function requestStateOf(frame: Frame, call: CallFrame, isWithheld = false): RequestState | undefined {
   const { phase } = call;
   const endpoint = frame.members[call.member - 1];
   const isCutOff = frame.faults.isolatedClients.includes(call.client);
@@ -17,7 +17,7 @@ export function requestStateOf(frame: Frame, call: CallFrame): RequestState | un
   const { name: member, appliedIndex: applied } = endpoint;
   const nameOf = (ordinal: number) => frame.members[ordinal - 1]?.name ?? '';
   // Once the call has ended, its result reports the loss, and this state says where the write had stopped.
-  if (phase.type === 'appended' && call.state === 'open' && !hasStopped(endpoint) && cannotBeCommitted(frame, call))
+  if (!isWithheld && phase.type === 'appended' && call.state === 'open' && !hasStopped(endpoint) && cannotBeCommitted(frame, call))
     return { type: 'lost', member, leader: nameOf(phase.leader), index: call.index, term: call.term };
   const isPaused = frame.faults.paused.includes(endpoint.ordinal);
   if (isPaused || hasStopped(endpoint)) return { type: 'notRunning', member, isPaused };

@@ -3,7 +3,7 @@
 import { isActive, reaches, reachesQuorum } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import type { SafetyBreach } from '../frame/logTypes.ts';
-import { logEnd, logTerm } from '../frame/lookup.ts';
+import { logEnd, logTerm, namesOf } from '../frame/lookup.ts';
 
 /** Undefined in every run without unsafe switches. */
 export function safetyBreachOf(frame: Frame): SafetyBreach | undefined {
@@ -35,10 +35,6 @@ export function safetyBreachOf(frame: Frame): SafetyBreach | undefined {
 /** Whether two different leaders share a member, through which the older one learns of the newer term. */
 function areLinked(frame: Frame, one: MemberFrame, via: MemberFrame, other: MemberFrame): boolean {
   return one !== other && [one, other].every((leader) => leader === via || reaches(frame, leader, via));
-}
-
-function namesOf(members: readonly MemberFrame[]): string[] {
-  return members.map(({ name }) => name);
 }
 
 /** The leader of a cluster that a forced new one was to replace. */

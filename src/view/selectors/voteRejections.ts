@@ -52,7 +52,7 @@ export function toVoteRejection(frame: Frame, candidate: MemberFrame, refusal: R
         type: 'hearsLeader',
         voters: group.map((each) => nameOf(frame, each.voter)),
         leader: nameOf(frame, facts.leader),
-        candidate: candidate.name,
+        ...names,
         ago: Math.max(...group.map((each) => (each.type === 'hearsLeader' ? each.ago : 0))),
         overdue: group.some((each) => overdueCause(frame, each) === 'ticks') ? 'ticks' : overdueCause(frame, refusal),
         isAnswered,

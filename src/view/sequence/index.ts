@@ -5,7 +5,7 @@ export { activityAt, messagesSince, type TrafficSpan } from './activity.ts';
 export { type CausalCone, causalCone, coneOfEvent } from './causalCone.ts';
 export * from './events.ts';
 export { findAppend, findEventAt, findEventOfRef, findRequest, pointOfRef } from './findEvents.ts';
-export { detailOf, sampleEvents, sequenceClients } from './levelOfDetail.ts';
+export { detailOf, positionOfId, sampleEvents, sequenceClients } from './levelOfDetail.ts';
 export { MERMAID_MAX_TEXT_SIZE, type MermaidLabels, mermaidLines, mermaidText } from './mermaid.ts';
 export { adjacentSequenceId, faultBandsIn, firstIdAfter, firstIdFrom, sequenceEventAt } from './readEvents.ts';
 export { type SequenceIndex, sequenceOf } from './sequenceIndex.ts';

@@ -16,7 +16,7 @@ export function detailOf(index: SequenceIndex, range: TimeRange, filter: Sequenc
   const [firstId, endId] = [firstIdFrom(index, range.from), firstIdAfter(index, range.to)];
   const kinds = shownKinds(filter).map((kind) => {
     const { ids, latestEnd } = kindIndexOf(index, kind);
-    const [first, end] = [slotOf(ids, firstId), slotOf(ids, endId)];
+    const [first, end] = [positionOfId(ids, firstId), positionOfId(ids, endId)];
     const firstInFlight = firstWhere(first, (i) => (latestEnd[i] ?? 0) >= range.from);
     const inFlight = ids.slice(firstInFlight, first).filter((id) => (index.columns.end[id] ?? 0) >= range.from);
     return { kind, count: inFlight.length + end - first, list: () => [...inFlight, ...ids.slice(first, end)] };
@@ -67,6 +67,6 @@ export function sequenceClients(index: SequenceIndex): number[] {
 }
 
 /** The position in a sorted list of its first id that is at least `id`. */
-function slotOf(ids: readonly number[], id: number): number {
+export function positionOfId(ids: readonly number[], id: number): number {
   return firstWhere(ids.length, (i) => (ids[i] ?? 0) >= id);
 }

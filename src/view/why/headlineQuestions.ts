@@ -52,8 +52,9 @@ const quorum: Topic = ({ namedLeader }) => namedLeader && { type: 'quorum', memb
 const request: Topic = ({ frame, activity, why }) => {
   if (activity?.type !== 'command') return undefined;
   const call = frame.calls.find(({ id }) => id === activity.call);
+  const isOnItsWay = activity.phase === 'asked' && (why.type === 'sent' || why.type === 'request');
   // These lines already say all that is known of the request.
-  if (call === undefined || ['sent', 'forwarded', 'readChecks'].includes(why.type)) return undefined;
+  if (call === undefined || isOnItsWay || why.type === 'readChecks') return undefined;
   const { id, term, index } = call;
   const entry: WhySubject[] = index > 0 ? [{ type: 'entry', term, index }] : [];
   if (activity.phase === 'answered') return [{ type: 'response', call: id }, ...entry];
@@ -122,7 +123,7 @@ const transferAction = action((each) => each.type === 'shutdown' || (each.type =
 const ACTIVITY_TOPICS: Readonly<Partial<Record<ClusterActivity['type'], readonly Topic[]>>> = {
   command: [request],
   result: [result],
-  fault: [quorum],
+  fault: [(headline) => !['clockRate', 'wallClock'].includes(headline.why.type) && quorum(headline)],
   steppedDown: [({ frame, mentioned }) => mentioned.filter((member) => isActive(frame, member)).map(roleOf)],
   membership: [configEntry],
   fallsBehind: [lag],
@@ -136,7 +137,6 @@ const ACTIVITY_TOPICS: Readonly<Partial<Record<ClusterActivity['type'], readonly
 
 const REASON_TOPICS: Readonly<Partial<Record<Rationale['type'], readonly Topic[]>>> = {
   idle: [leadership, quorum],
-  operational: [faults],
   lags: [lag],
   snapshot: [lag],
   faultTolerance: [quorum],

@@ -11,7 +11,7 @@ import { stateOf } from './realCluster.ts';
 import { createPast, type Instant, remember } from './realHistory.ts';
 
 export interface Verdict {
-  /** These subjects were checked, such as `change elected` or `headline clockRate`. */
+  /** These subjects were checked, such as `change elected` or `headline cutOff`. */
   readonly reached: ReadonlySet<string>;
   /** This has the first failure of each check. */
   readonly problems: readonly string[];

@@ -1,5 +1,3 @@
-/** Judges what the large line and Now say in the present tense, by the real cluster at the moment at which they say it. */
-import { wallClockError } from '../../../src/sim/index.ts';
 import type { ClusterActivity, LeaderStatus, Now } from '../../../src/view/index.ts';
 import { isResult, isWatchBehind } from './clientOracle.ts';
 import { checkShortage, isBreach, isCountable, isCutOff } from './clusterOracle.ts';
@@ -46,22 +44,14 @@ export function checkActivity(activity: ClusterActivity, instant: Instant): Hold
       return (
         leader !== undefined && all(({ terms, first }) => terms.some((term, i) => (termAt(leader, first + i) ?? term) !== term))
       );
-    case 'noWinner':
+    case 'splitVote':
       return () => !past.isSafe || past.winners.every(({ term }) => term !== activity.term);
     case 'joint':
       return after.members.some(({ isJoint }) => isJoint);
     case 'alarm':
       return activity.alarm === undefined ? 'event' : leader?.alarms.includes(activity.alarm) === true;
-    case 'transferFailed':
-      return activity.leader === leader?.name;
-    case 'leaderRemoved':
-      return leader?.isListed === false;
     case 'disk':
       return member?.syncTime !== undefined;
-    case 'clockRate':
-      return member?.clock.rate !== 1;
-    case 'wallClock':
-      return member !== undefined && activity.error === wallClockError(member.clock, time);
     case 'campaigns':
       return activity.candidates.length > 0;
     case 'elected':
@@ -99,8 +89,6 @@ export function isLeaderStatus(status: LeaderStatus, instant: Instant): boolean 
       return isBreach(status.breach, instant);
     case 'noLeaderYet':
       return past.isSafe ? past.winners.length === 0 : leaders.length === 0;
-    case 'noQuorum':
-      return leaders.length === 0 && (!isCountable(instant) || !after.hasMajority);
     case 'noLeader':
     case 'noElection':
       return leaders.length === 0;

@@ -36,7 +36,8 @@ test('every type of change and the main conditions are reached, except the excep
   const all = await Promise.all(RUNS.map(verdictOf));
   const subjects = [
     ...Object.keys(CHANGE_CHECKS).map((type) => `change ${type}`),
-    ...['clockRate', 'cutOff', 'majorityLost', 'command', 'elected', 'leaseExpired'].map((type) => `headline ${type}`),
+    'why.clockRate',
+    ...['cutOff', 'majorityLost', 'command', 'elected', 'leaseExpired'].map((type) => `headline ${type}`),
   ];
   expect(subjects.filter((subject) => !all.some(({ reached }) => reached.has(subject)))).toEqual(['change threw']);
 });

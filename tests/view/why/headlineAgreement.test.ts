@@ -19,7 +19,6 @@ function isRepetition({ why }: Explanation, { question }: WhyAnswer, { type }: R
   if (question.type === 'role') return type === 'notRunning' || type === 'paused' || type === 'learner';
   const repeated: Partial<Record<typeof why.type, Reason['type']>> = {
     sent: 'request',
-    forwarded: 'waits',
     readChecks: 'waits',
   };
   return repeated[why.type] === type;

@@ -3,7 +3,7 @@
  * invalid.
  */
 
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { utf8Decode } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import { membersToRestore, restoreFaults } from '../../../view/index.ts';
@@ -23,6 +23,7 @@ import { isDrill } from '../../core/run/drill.ts';
 import { useSlots } from '../../core/slots.ts';
 import type { OverlayProps, SnapshotFile, SnapshotOpenError } from '../../core/stores/overlay.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
+import { Field } from '../../regions/panels/inspector/parts/parts.tsx';
 import { replaceRun } from '../../session/replaceRun.ts';
 import styles from './RestoreDialog.module.css';
 
@@ -108,13 +109,13 @@ function RestoreForm({
         {isWithinRun ? labels.leadWithinRun(listedMembers.map((ordinal) => `n${ordinal}`)) : labels.lead}
       </p>
       <dl className={styles.facts}>
-        <Fact name={labels.revision}>
+        <Field name={labels.revision}>
           {store.revision}
           {store.compactRevision > 0 && <small> {labels.compacted(store.compactRevision)}</small>}
-        </Fact>
-        <Fact name={labels.keys}>{store.keyCount}</Fact>
-        <Fact name={labels.leases}>{store.leaseCount}</Fact>
-        <Fact name={labels.size}>{labels.bytes(snapshotFile.size)}</Fact>
+        </Field>
+        <Field name={labels.keys}>{store.keyCount}</Field>
+        <Field name={labels.leases}>{store.leaseCount}</Field>
+        <Field name={labels.size}>{labels.bytes(snapshotFile.size)}</Field>
       </dl>
       {internals && <LostWrites fileId={store.fileId} />}
       {store.hasAuth && <p className={notice.note}>{labels.auth}</p>}
@@ -190,15 +191,6 @@ function LostWrites({ fileId }: Pick<SnapshotSummary, 'fileId'>) {
     <p className={notice.note} data-lost-writes>
       {answer === undefined ? '\u00a0' : describe(answer)}
     </p>
-  );
-}
-
-function Fact({ name, children }: { readonly name: string; readonly children: ReactNode }) {
-  return (
-    <div>
-      <dt>{name}</dt>
-      <dd>{children}</dd>
-    </div>
   );
 }
 

@@ -1,7 +1,7 @@
 /** The rows of the event list, as a listbox that follows the playhead and shares the page's selection. */
 import { type KeyboardEvent, memo, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { formatEvent } from '../../../i18n/index.ts';
-import { type SequenceEvent, sequenceEventAt } from '../../../view/index.ts';
+import { positionOfId, type SequenceEvent, sequenceEventAt } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
@@ -9,7 +9,7 @@ import { useRun, useSelection } from '../../core/hooks.ts';
 import { termHue } from '../../core/theme/termHue.ts';
 import { idOfSelectable, selectableOf } from '../sequence/selection.ts';
 import styles from './EventList.module.css';
-import { type EventSearch, positionOf } from './eventSearch.ts';
+import { type EventSearch } from './eventSearch.ts';
 import { useRowWindow } from './useRowWindow.ts';
 
 const PAGE_SIZE = 10;
@@ -31,7 +31,7 @@ export function EventRows({ search, current }: { readonly search: EventSearch; r
   const selected = useSelection((state) => state.selected);
   const foundId = useMemo(() => (selected === undefined ? undefined : idOfSelectable(index, selected)), [index, selected]);
   const selectedId = selected !== undefined && chosenId?.item === selected ? chosenId.id : foundId;
-  const selectedAt = selectedId === undefined ? -1 : positionOf(search, selectedId);
+  const selectedAt = selectedId === undefined ? -1 : positionOfId(search, selectedId);
   const active = selectedId !== undefined && ids[selectedAt] === selectedId ? selectedAt : -1;
 
   // During playback the list stays where the user has scrolled it; a seek, a step or a new filter brings it back.

@@ -1,7 +1,12 @@
-/** Finds the events that the list shows. The search is incremental: it resumes as the run grows, and a text search runs in slices. */
-import { firstWhere } from '../../../base/index.ts';
 import { formatEvent, type Messages } from '../../../i18n/index.ts';
-import { firstIdAfter, SEQUENCE_KINDS, type SequenceFilter, type SequenceIndex, sequenceEventAt } from '../../../view/index.ts';
+import {
+  firstIdAfter,
+  positionOfId,
+  SEQUENCE_KINDS,
+  type SequenceFilter,
+  type SequenceIndex,
+  sequenceEventAt,
+} from '../../../view/index.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 
 export interface EventQuery {
@@ -42,7 +47,7 @@ export function continueSearch(search: EventSearch): void {
   const { index, query, messages, ids, inFlight } = search;
   const { columns, recording } = index;
   if (inFlight !== undefined && inFlight.live !== recording.live) {
-    ids.length = positionOf(search, inFlight.id);
+    ids.length = positionOfId(search, inFlight.id);
     search.next = inFlight.id;
     search.inFlight = undefined;
   }
@@ -61,14 +66,9 @@ export function continueSearch(search: EventSearch): void {
   }
 }
 
-/** The position of the first match with this or a later id. */
-export function positionOf({ ids }: EventSearch, id: number): number {
-  return firstWhere(ids.length, (i) => (ids[i] ?? 0) >= id);
-}
-
 /** The number of matches at or before `time`. */
 export function countUpTo(search: EventSearch, time: number): number {
-  return positionOf(search, firstIdAfter(search.index, time));
+  return positionOfId(search, firstIdAfter(search.index, time));
 }
 
 /** A line for each match: its time, a tab and its sentence. */

@@ -11,7 +11,7 @@ import { useStepCaption } from './useStepCaption.ts';
 
 /** The reasons that a lesson's stop shows before it has introduced the quorum card. The others describe the mechanism. */
 const OUTCOMES: readonly Explanation['why']['type'][] = [
-  ...(['result', 'neverCommitted', 'revoked', 'leasesRestarted', 'breach', 'splitBrain', 'lostWrite'] as const),
+  ...(['result', 'revoked', 'leasesRestarted', 'breach', 'splitBrain', 'lostWrite'] as const),
   ...(['request', 'noElection', 'hearsNoQuorum', 'stepsDown', 'waitsForSync', 'alarm', 'faults', 'condition'] as const),
   ...(['superseded', 'lateEvents', 'watchResumes', 'watchNeedsLeader', 'watchObstacle', 'timeoutIsNoFailure'] as const),
 ];

@@ -1,13 +1,13 @@
 /** The quorum card for the next commit: which voters have persisted and acknowledged the entry, and how many more are needed. */
 import type { DiskState } from '../../../view/index.ts';
-import { QuorumDots } from '../log/icons.tsx';
 import type { FactProps, QuorumMessages, QuorumStatusOf } from './cardProps.ts';
-import { JointBars, type VoterAppearance } from './JointBars.tsx';
+import { MajorityBars, type VoterAppearance } from './MajorityBars.tsx';
 import { CardText, QuorumCard } from './QuorumCard.tsx';
-import { OFFLINE_STYLES, VotersBar } from './VotersBar.tsx';
+import { OFFLINE_STYLES } from './VotersBar.tsx';
 
 export function CommitCard({ fact, messages }: FactProps<'commit'>) {
-  const { index } = fact.entry;
+  const { index, term } = fact.entry;
+  const learners = fact.learners.map((each) => ({ ...each, ...diskAppearance(each.state, messages), label: messages.learner }));
   const { bold, why } = describeCommit(fact, messages);
   return (
     <QuorumCard
@@ -16,78 +16,55 @@ export function CommitCard({ fact, messages }: FactProps<'commit'>) {
           ? messages.commitJoint(index)
           : messages.commit(index, fact.needed, fact.voters.length, fact.learners.length > 0)
       }
-      dots={
-        <QuorumDots have={fact.have} needed={fact.needed} term={fact.entry.term} label={messages.dots(fact.have, fact.needed)} />
-      }
+      count={{ ...fact, term }}
     >
-      {fact.joint.length > 0 ? (
-        <JointBars halves={fact.joint} term={fact.entry.term} messages={messages} appearanceOf={diskAppearance} />
-      ) : (
-        <VotersBar
-          term={fact.entry.term}
-          needed={fact.needed}
-          mark={messages.mark(fact.needed)}
-          voters={fact.voters.map((voter) => ({ ...voter, ...diskAppearance(voter.state, messages) }))}
-          learners={fact.learners.map((learner) => ({
-            ...learner,
-            ...diskAppearance(learner.state, messages),
-            label: messages.learner,
-          }))}
-        />
-      )}
+      <MajorityBars count={fact} term={term} messages={messages} appearanceOf={diskAppearance} learners={learners} />
       <CardText bold={bold}>{why}</CardText>
     </QuorumCard>
   );
 }
 
 /** The conclusion and explanation for the state of the next commit. Exported for tests. */
-export function describeCommit(
-  fact: QuorumStatusOf<'commit'>,
-  messages: QuorumMessages,
-): { readonly bold: string; readonly why: string } {
+export function describeCommit(fact: QuorumStatusOf<'commit'>, messages: QuorumMessages) {
+  const { entry, olderEntries, term } = fact;
+  const { bold, why } = describeNextStep(fact, messages);
+  const note = olderEntries === 0 ? '' : ` ${messages.commitsOlderEntries(entry.index - olderEntries, entry.index - 1, term)}`;
+  return { bold, why: why + note };
+}
+
+function describeNextStep(fact: QuorumStatusOf<'commit'>, messages: QuorumMessages): Record<'bold' | 'why', string> {
   const { leader, needed, have, voters } = fact;
   const { index } = fact.entry;
   const missing = needed - have;
   const withState = (...states: readonly DiskState[]) =>
     voters.filter((voter) => states.includes(voter.state)).map((voter) => voter.name);
-  const olderEntriesNote =
-    fact.olderEntries === 0 ? '' : ` ${messages.commitsOlderEntries(index - fact.olderEntries, index - 1, fact.term)}`;
   if (fact.completes === 'no')
-    return {
-      bold: messages.stuckBold(leader),
-      why: (messages.faults(fact.faults, true) || messages.tooFewWhy(leader, needed)) + olderEntriesNote,
-    };
+    return { bold: messages.stuckBold(leader), why: messages.faults(fact.faults, true) || messages.tooFewWhy(leader, needed) };
   const [nextToSync] = withState('ackNext');
   const onDisk = withState('ownDisk', 'counted', 'ackNext', 'ackSent', 'onDisk', 'ackHeld', 'ackLost').length;
   // During joint consensus the next ack may complete only one of the two majorities.
   const isLastMissing = missing === 1 && fact.joint.filter((half) => half.have < half.needed).length < 2;
   if (isLastMissing && nextToSync !== undefined) {
     const acksNote = onDisk > have + 1 ? `${messages.onlyReceivedAcks(leader, onDisk, index)} ` : '';
-    return {
-      bold: messages.nextAck,
-      why: acksNote + messages.nextAckWhy(leader, nextToSync, index, fact.endpoint) + olderEntriesNote,
-    };
+    return { bold: messages.nextAck, why: acksNote + messages.nextAckWhy(leader, nextToSync, index, fact.endpoint) };
   }
   const leaderWrites = voters.some((voter) => voter.name === leader && voter.state === 'inMemory');
   if (missing === 1 && leaderWrites)
-    return {
-      bold: messages.ownDisk(leader),
-      why: (voters.length === 1 ? messages.ownDiskAlone : messages.ownDiskWhy) + olderEntriesNote,
-    };
+    return { bold: messages.ownDisk(leader), why: voters.length === 1 ? messages.ownDiskAlone : messages.ownDiskWhy };
   // Persisted and acknowledged are counted separately: a copy counts only once the leader has received the acknowledgement.
   const bold = messages.moreDisks(needed - onDisk, onDisk);
   const writing = withState('inMemory').filter((name) => name !== leader);
   const acksInFlight = withState('ackNext', 'ackSent');
   const sent = withState('appendSent');
   if (onDisk >= needed) {
-    return { bold: messages.moreAcks(missing), why: messages.onlyReceivedAcks(leader, onDisk, index) + olderEntriesNote };
+    return { bold: messages.moreAcks(missing), why: messages.onlyReceivedAcks(leader, onDisk, index) };
   }
-  if (acksInFlight.length > 0) return { bold, why: messages.acksInFlightWhy(acksInFlight) + olderEntriesNote };
-  if (writing.length > 0) return { bold, why: messages.writingWhy(writing) + olderEntriesNote };
-  if (sent.length > 0) return { bold, why: messages.sentWhy(leader, sent) + olderEntriesNote };
+  if (acksInFlight.length > 0) return { bold, why: messages.acksInFlightWhy(acksInFlight) };
+  if (writing.length > 0) return { bold, why: messages.writingWhy(writing) };
+  if (sent.length > 0) return { bold, why: messages.sentWhy(leader, sent) };
   const stopped = withState('appendHeld', 'appendDropped');
-  if (stopped.length > 0) return { bold, why: messages.stoppedOnLinkWhy(leader, stopped) + olderEntriesNote };
-  return { bold, why: messages.waitingWhy(leader) + olderEntriesNote };
+  if (stopped.length > 0) return { bold, why: messages.stoppedOnLinkWhy(leader, stopped) };
+  return { bold, why: messages.waitingWhy(leader) };
 }
 
 const DISK_STYLES = {

@@ -95,9 +95,9 @@ function describeFate(
 }
 
 function useEntryName(entry: EntryText): string {
-  const { log, quorum } = useMessages();
+  const { log } = useMessages();
   if (isPlaceholder(entry)) return log.entry.other;
-  if (entry.kind === 'put') return quorum.put(entry.key, entry.value);
+  if (entry.kind === 'put') return `${entry.key}=${entry.value}`;
   if (entry.kind === 'delete') return log.entry.delete(entry.key);
   return log.short[entry.kind] === '' ? log.entry.other : log.short[entry.kind];
 }

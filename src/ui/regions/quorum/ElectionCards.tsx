@@ -1,8 +1,7 @@
 /** The quorum cards for elections: the votes or pre-votes that a candidate still needs, and a split vote. */
 import { useMessages } from '../../core/appContext.tsx';
-import { QuorumDots } from '../log/icons.tsx';
 import type { FactProps, QuorumMessages } from './cardProps.ts';
-import { JointBars, type VoterAppearance } from './JointBars.tsx';
+import { MajorityBars, type VoterAppearance } from './MajorityBars.tsx';
 import { CardText, QuorumCard } from './QuorumCard.tsx';
 import { OFFLINE_STYLES, VotersBar } from './VotersBar.tsx';
 
@@ -27,27 +26,9 @@ export function ElectionCard({ fact, messages }: FactProps<'votes'>) {
   return (
     <QuorumCard
       title={isPreVote ? messages.preVote(candidate, quorumSize) : messages.election(candidate, quorumSize, term)}
-      dots={<QuorumDots have={have} needed={needed} term={term} label={messages.dots(have, needed)} />}
+      count={fact}
     >
-      {fact.joint.length > 0 ? (
-        <JointBars
-          halves={fact.joint}
-          term={term}
-          messages={messages}
-          hollow={isPreVote}
-          isElection
-          appearanceOf={ballotAppearance}
-        />
-      ) : (
-        <VotersBar
-          term={term}
-          needed={needed}
-          mark={messages.mark(needed)}
-          hollow={isPreVote}
-          isElection
-          voters={fact.voters.map((voter) => ({ ...voter, ...ballotAppearance(voter.state, messages) }))}
-        />
-      )}
+      <MajorityBars count={fact} term={term} messages={messages} hollow={isPreVote} isElection appearanceOf={ballotAppearance} />
       <CardText bold={bold}>
         {why}
         {otherCandidates.length > 0 &&
@@ -59,14 +40,11 @@ export function ElectionCard({ fact, messages }: FactProps<'votes'>) {
 
 /** Several candidates in one term: shows whom each member has voted for. */
 export function SplitVoteCard({ fact, messages }: FactProps<'splitVote'>) {
-  const { term, tally } = fact;
-  const { isOver, needed } = tally;
+  const { tally } = fact;
+  const { term, isOver, needed } = tally;
   const best = Math.max(...tally.candidates.map(({ votes }) => votes));
   return (
-    <QuorumCard
-      title={messages.splitVote(term, isOver)}
-      dots={<QuorumDots have={best} needed={needed} term={term} label={messages.dots(best, needed)} />}
-    >
+    <QuorumCard title={messages.splitVote(term, isOver)} count={{ have: best, needed, term }}>
       <VotersBar
         term={term}
         isElection

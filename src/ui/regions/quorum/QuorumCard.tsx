@@ -1,6 +1,8 @@
 /** The layout shared by all quorum cards: a title with quorum dots, a diagram, and a bold sentence with its explanation. */
 import { Children, createContext, type ReactNode, use } from 'react';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
+import { useMessages } from '../../core/appContext.tsx';
+import { QuorumDots } from '../log/icons.tsx';
 import styles from './QuorumCard.module.css';
 
 /** True in the list of changes, where a card is only its title and dots. */
@@ -9,17 +11,19 @@ export const IsOneLine = createContext(false);
 export function QuorumCard({
   title,
   hasUserData,
-  dots,
+  count,
   note,
   children,
 }: {
   readonly title: string;
   /** The title quotes a key or value, which a browser must not translate. */
   readonly hasUserData?: boolean;
-  readonly dots?: ReactNode;
+  readonly count?: { readonly have: number; readonly needed: number; readonly term?: number } | undefined;
   readonly note?: string;
   readonly children: ReactNode;
 }) {
+  const { quorum } = useMessages();
+  const dots = count && <QuorumDots term={0} {...count} label={quorum.dots(count.have, count.needed)} />;
   if (use(IsOneLine)) return [<span key="title">{title}</span>, <span key="dots">{dots}</span>];
   return (
     <div className={styles.card}>

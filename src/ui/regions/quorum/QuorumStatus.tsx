@@ -7,12 +7,11 @@ import { openTallyOf, type QuorumStatusData, quorumStatusOf, type StuckCall } fr
 import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useArrangement, useFrame } from '../../core/hooks.ts';
-import { QuorumDots } from '../log/icons.tsx';
 import { CommitCard } from './CommitCard.tsx';
 import { ConflictCard } from './ConflictCard.tsx';
 import type { FactProps, QuorumMessages } from './cardProps.ts';
 import { ElectionCard, SplitVoteCard } from './ElectionCards.tsx';
-import { JointBars, type VoterAppearance } from './JointBars.tsx';
+import { MajorityBars, type VoterAppearance } from './MajorityBars.tsx';
 import { CardText, IsOneLine, QuorumCard } from './QuorumCard.tsx';
 import styles from './QuorumStatus.module.css';
 import { quorumMessagesFor } from './unsafeMessages.ts';
@@ -96,7 +95,7 @@ export function FactCard({ fact, messages }: FactProps<QuorumStatusData['type']>
     case 'joint':
       return (
         <QuorumCard title={messages.joint}>
-          <JointBars halves={fact.joint} term={fact.term} messages={messages} appearanceOf={reachAppearance} />
+          <MajorityBars count={fact} term={fact.term} messages={messages} appearanceOf={reachAppearance} />
           <CardText bold={messages.jointBold}>{messages.jointWhy}</CardText>
         </QuorumCard>
       );
@@ -152,14 +151,7 @@ function CommitPropagationCard({ fact, messages }: FactProps<'commitPropagation'
   return (
     <QuorumCard
       title={messages.commitPropagation(fact.entry.index)}
-      dots={
-        <QuorumDots
-          have={fact.needed}
-          needed={fact.needed}
-          term={fact.entry.term}
-          label={messages.dots(fact.needed, fact.needed)}
-        />
-      }
+      count={{ have: fact.needed, needed: fact.needed, term: fact.entry.term }}
     >
       <VotersBar
         term={fact.entry.term}
@@ -228,12 +220,8 @@ function NoQuorumCard({ fact, messages }: FactProps<'noQuorum'>) {
         <CardText bold={cause}>{why}</CardText>
       </QuorumCard>
     );
-  const { have, needed } = obstacle;
   return (
-    <QuorumCard
-      title={messages.noQuorum}
-      dots={<QuorumDots have={have} needed={needed} term={0} label={messages.dots(have, needed)} />}
-    >
+    <QuorumCard title={messages.noQuorum} count={obstacle}>
       <CardText bold={fact.claims.length > 0 ? messages.nothingCommits : messages.tooFew}>
         {why}
         {call && (
@@ -266,26 +254,14 @@ function StuckCallCard({ fact, messages }: FactProps<'stuck'>) {
   const isStateFirst = request !== undefined && (!fails || request.type === 'committed');
   const isResponding = obstacle?.type !== 'stopped' && obstacle?.type !== 'paused' && obstacle?.type !== 'fsync';
   const after = writes ? diagnoses.pendingWrite[outcome] : call.kind === 'get' ? diagnoses.afterRead : '';
+  const why = useSentences(formatDiagnosis(all, { ...diagnosis, request: undefined }, false), isResponding && after);
   return (
     <QuorumCard
       hasUserData
       title={messages.stuck(describeCall(call, messages))}
-      dots={
-        obstacle?.type === 'quorum' && (
-          <QuorumDots
-            have={obstacle.have}
-            needed={obstacle.needed}
-            term={0}
-            label={messages.dots(obstacle.have, obstacle.needed)}
-          />
-        )
-      }
+      count={obstacle?.type === 'quorum' ? obstacle : undefined}
     >
-      <CardText bold={isStateFirst ? diagnoses.request(request, false) : failure}>
-        {[formatDiagnosis(all, { ...diagnosis, request: undefined }, false), isResponding ? after : '']
-          .filter((sentence) => sentence !== '')
-          .join(diagnoses.sentenceSeparator)}
-      </CardText>
+      <CardText bold={isStateFirst ? diagnoses.request(request, false) : failure}>{why}</CardText>
     </QuorumCard>
   );
 }
@@ -308,17 +284,13 @@ function IdleCard({ fact, messages }: FactProps<'idle'>) {
   );
 }
 
-function describeCall(call: StuckCall, messages: QuorumMessages): string {
-  switch (call.kind) {
-    case 'put':
-      return messages.call.put(call.key, call.value);
-    case 'get':
-      return messages.call.get(call.key);
-    case 'delete':
-      return messages.call.delete(call.key);
-    case 'txn':
-      return messages.call.txn;
-    default:
-      return messages.call.other;
-  }
+/** Names a request as it would be typed, which is the same in every language. */
+function describeCall({ kind, key, value }: StuckCall, messages: QuorumMessages): string {
+  const typed: Partial<Record<typeof kind, string>> = {
+    put: `put ${key} ${value}`,
+    get: `get ${key}`,
+    delete: `del ${key}`,
+    txn: 'txn',
+  };
+  return typed[kind] ?? messages.otherRequest;
 }

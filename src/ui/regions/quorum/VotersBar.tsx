@@ -15,7 +15,7 @@ export interface BarVoter {
 
 export const OFFLINE_STYLES = { unreachable: 'off', blocked: 'off', paused: 'off', stopped: 'off', joining: 'off' } as const;
 
-interface VotersBarProps {
+export interface VotersBarProps {
   readonly voters: readonly BarVoter[];
   /** Drawn dotted after the voters; they do not count towards the quorum. */
   readonly learners?: readonly BarVoter[];

@@ -78,7 +78,7 @@ test('move-leader follows the handover, and says who leads after a timeout', asy
   expect(await type(`move-leader ${idOf('n2')}`, 6, 3)).toEqual([
     running,
     'The leader began to hand over to n2.',
-    'Client 3’s “move-leader” timed out: n3 is still the leader.',
+    'Client 3’s “move-leader” timed out.',
   ]);
   expect(headline().reason).toBe('Active fault: n2 is down.');
   expect(await type(`move-leader ${idOf('n1')}`, 1, 3)).toEqual([
@@ -240,6 +240,17 @@ test('a challenge does not say which of two leaders can commit', async () => {
   const { type, headline } = openCluster(5, { checkQuorum: false });
   expect((await type('fault isolate 3', 4)).at(-1)).toBe('Two leaders, but only n5 can commit.');
   expect(headline({ isWithheld: true }).statement).toBe('Two leaders; n5 has the newest term.');
+});
+
+test('a challenge does not say that a waiting write is lost', async () => {
+  const { type, headline } = openCluster(5, { checkQuorum: false });
+  await type('fault isolate 3', 4);
+  await type('put color blue', 1, 3);
+  expect(headline().statement).toContain('can never be committed');
+  expect(headline({ isWithheld: true })).toEqual({
+    statement: 'The put is waiting.',
+    reason: 'n3 appended the write as the leader, but no majority has acknowledged it.',
+  });
 });
 
 test('a lease does not expire without a leader, and starts again with the next', async () => {

@@ -87,7 +87,7 @@ describe('explain', () => {
 
   it('says that no quorum is left', () => {
     const { leaderStatus, why } = explain(createSceneRun('noquorum').frame());
-    expect(leaderStatus).toMatchObject({ type: 'noQuorum' });
+    expect(leaderStatus).toMatchObject({ type: 'noElection' });
     expect(why).toMatchObject({ type: 'noElection', obstacle: { type: 'tooFew', have: 2, voters: 5, needed: 3 } });
   });
 
