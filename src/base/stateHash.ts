@@ -1,4 +1,6 @@
 /** A fast non-cryptographic 64-bit hash of plain data, used to compare states and traces. */
+import { hex8 } from './protobuf.ts';
+
 /** Incremental hash state in two 32-bit lanes, with the mixing of MurmurHash3 (Austin Appleby, public domain). */
 export interface Hash {
   low: number;
@@ -25,7 +27,7 @@ export function hashText(hash: Hash, text: string): void {
 
 /** The digest of the input so far, as 16 hex digits. */
 export function hashDigest(hash: Hash): string {
-  return hex(finish(hash.low ^ hash.high)) + hex(finish(hash.high + Math.imul(hash.low, 0x9e3779b1)));
+  return hex8(finish(hash.low ^ hash.high)) + hex8(finish(hash.high + Math.imul(hash.low, 0x9e3779b1)));
 }
 
 /**
@@ -101,8 +103,4 @@ function finish(value: number): number {
   v = Math.imul(v ^ (v >>> 16), 0x85ebca6b);
   v = Math.imul(v ^ (v >>> 13), 0xc2b2ae35);
   return (v ^ (v >>> 16)) >>> 0;
-}
-
-function hex(value: number): string {
-  return (value >>> 0).toString(16).padStart(8, '0');
 }

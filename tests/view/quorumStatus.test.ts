@@ -234,10 +234,13 @@ describe('otherwise', () => {
         cut: cutBetween([1], [2, 3]),
         calls: [call(1, { index: 2, term: 2 })],
       });
+    // A built frame has its election at the instant of the command, which the election would outrank.
+    const reasonOfCall = (frame: Parameters<typeof explain>[0]) =>
+      explain({ ...frame, changeList: withChangeList(frame).changeList.filter(({ type }) => type === 'action') }).why;
     expect(quorumStatusOf(cutOff(1))).toMatchObject({ type: 'stuck', diagnosis: { request: { type: 'committed', index: 2 } } });
-    expect(explain(withChangeList(cutOff(1))).why).toMatchObject({ type: 'onMajority', endpoint: 'n1', cannotHearLeader: true });
+    expect(reasonOfCall(cutOff(1))).toMatchObject({ type: 'onMajority', endpoint: 'n1', cannotHearLeader: true });
     expect(quorumStatusOf(cutOff(2))).toMatchObject({ type: 'idle' });
-    expect(explain(withChangeList(cutOff(2))).why).toMatchObject({ type: 'onMajority', endpoint: 'n1', cannotHearLeader: false });
+    expect(reasonOfCall(cutOff(2))).toMatchObject({ type: 'onMajority', endpoint: 'n1', cannotHearLeader: false });
   });
 
   it('a call is overwritten once its entry is replaced everywhere, but not while a running member still holds it', () => {

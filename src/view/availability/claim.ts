@@ -4,7 +4,7 @@
  */
 import type { Fault } from '../../sim/index.ts';
 import type { MemberFrame } from '../frame/frame.ts';
-import { logTerm } from '../frame/lookup.ts';
+import { logTerm, ordinalsOf } from '../frame/lookup.ts';
 import type { Group } from './groups.ts';
 import { canAnyCommit, canBeElected, catchesUp, isLeader, overwrites, stepsDown } from './leadership.ts';
 import { type Answer, type Model, modelAfter } from './model.ts';
@@ -67,10 +67,6 @@ export interface WithClaims {
 
 function claimIf(isCertain: boolean, claim: Claim): readonly Claim[] {
   return isCertain ? [claim] : [];
-}
-
-function ordinalsOf(members: Group): readonly number[] {
-  return members.map(({ ordinal }) => ordinal);
 }
 
 /** @param member undefined: some member serves a write */

@@ -13,7 +13,7 @@ import {
 } from '../availability/index.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { namesOf } from '../frame/lookup.ts';
+import { namesOf, ordinalsOf } from '../frame/lookup.ts';
 import { isInFaultySync, syncTimeOf } from '../frame/machineSelectors.ts';
 import { canDecide } from '../frame/membership.ts';
 import type { Rationale } from './explanation.ts';
@@ -50,10 +50,8 @@ export function waitsForSync(frame: Frame, members: readonly MemberFrame[], othe
 /** Names the fault that keeps a leader from committing the entry at `index`, or else a new entry. There is none if it only waits for messages. */
 export function explainCommitDelay(frame: Frame, leader: MemberFrame, index?: number): Rationale | undefined {
   const syncing = frame.members.filter((member) => isInFaultySync(frame, member));
-  const others = frame.members
-    .filter((member) => isActive(frame, member) && !syncing.includes(member))
-    .map(({ ordinal }) => ordinal);
-  if (syncing.length > 0 && !canDecide(frame, others)) return explainSyncingVoters(frame, syncing);
+  const others = frame.members.filter((member) => isActive(frame, member) && !syncing.includes(member));
+  if (syncing.length > 0 && !canDecide(frame, ordinalsOf(others))) return explainSyncingVoters(frame, syncing);
   return explainObstacle(
     frame,
     (model) => (index === undefined ? canCommit(model, leader) : commitsEntry(model, leader, index)) !== 'no',

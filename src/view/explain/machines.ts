@@ -3,13 +3,12 @@
 import { isActive } from '../availability/index.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { ordinalsOf } from '../frame/lookup.ts';
 import { clockRateOf, isInFaultySync, syncTimeOf, timingOf } from '../frame/machineSelectors.ts';
 import { canDecide, votersOf } from '../frame/membership.ts';
 import type { Finding, Rationale } from './explanation.ts';
 import { waitsForSync } from './faults.ts';
 import type { Situation } from './situation.ts';
-
-const ordinalOf = ({ ordinal }: MemberFrame): number => ordinal;
 
 /** Names a running voter whose next fsync will not return. */
 export function explainStalledVoter(frame: Frame): Rationale | undefined {
@@ -49,7 +48,7 @@ function explainDisk(situation: Situation, member: MemberFrame, syncTime: number
   const { frame } = situation;
   const isStalled = syncTime === Number.POSITIVE_INFINITY;
   const healthy = votersOf(frame).filter((voter) => isActive(frame, voter) && syncTimeOf(frame, voter.ordinal) === undefined);
-  const isNeeded = !canDecide(frame, healthy.map(ordinalOf));
+  const isNeeded = !canDecide(frame, ordinalsOf(healthy));
   const delaysWrites = isNeeded && !isStalled && !situation.isWithheld && frame.unsafe.length === 0;
   const activity = { type: 'disk', member: member.name, isStalled, delaysWrites } as const;
   return { activity, why: diskReason(member, syncTime) };

@@ -59,3 +59,7 @@ export function extendCommitted(committed: Chunks<number>, log: Chunks<number>, 
 export function namesOf(members: readonly MemberFrame[]): readonly string[] {
   return members.map(({ name }) => name);
 }
+
+export function ordinalsOf(members: readonly MemberFrame[]): readonly number[] {
+  return members.map(({ ordinal }) => ordinal);
+}

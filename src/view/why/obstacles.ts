@@ -18,6 +18,7 @@ import {
   remediesOf,
 } from '../availability/index.ts';
 import type { MemberFrame } from '../frame/frame.ts';
+import { ordinalsOf } from '../frame/lookup.ts';
 import { isBlocked, syncTimeOf } from '../frame/machineSelectors.ts';
 import { type ClusterState, countQuorum, type StatusReasons } from './clusterState.ts';
 import { faultStatus, faultsAffecting, faultsInEffect } from './faultsInEffect.ts';
@@ -51,10 +52,7 @@ export function peersOf({ model: { frame } }: ClusterState, member: number, rela
 
 /** The voters among these members, in the configuration of `state`. */
 export function countAmong({ config }: MemberRaftState, members: readonly MemberFrame[]): QuorumCount {
-  return countQuorum(
-    config,
-    members.map(({ ordinal }) => ordinal),
-  );
+  return countQuorum(config, ordinalsOf(members));
 }
 
 function isRemoved({ run: { kernel } }: ClusterState, member: number): boolean {

@@ -7,7 +7,7 @@ import { highestApplied, type Instant } from './realHistory.ts';
 
 /** Returns `event` for a sentence in the past tense, which is true if it is that of a listed change. */
 export function checkActivity(activity: ClusterActivity, instant: Instant): Holds | 'event' {
-  const { after, past, time } = instant;
+  const { after, past } = instant;
   const all = (test: (member: RealMember) => boolean) =>
     'members' in activity &&
     activity.members.length > 0 &&

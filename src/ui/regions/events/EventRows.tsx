@@ -31,7 +31,7 @@ export function EventRows({ search, current }: { readonly search: EventSearch; r
   const selected = useSelection((state) => state.selected);
   const foundId = useMemo(() => (selected === undefined ? undefined : idOfSelectable(index, selected)), [index, selected]);
   const selectedId = selected !== undefined && chosenId?.item === selected ? chosenId.id : foundId;
-  const selectedAt = selectedId === undefined ? -1 : positionOfId(search, selectedId);
+  const selectedAt = selectedId === undefined ? -1 : positionOfId(search.ids, selectedId);
   const active = selectedId !== undefined && ids[selectedAt] === selectedId ? selectedAt : -1;
 
   // During playback the list stays where the user has scrolled it; a seek, a step or a new filter brings it back.

@@ -47,7 +47,7 @@ export function continueSearch(search: EventSearch): void {
   const { index, query, messages, ids, inFlight } = search;
   const { columns, recording } = index;
   if (inFlight !== undefined && inFlight.live !== recording.live) {
-    ids.length = positionOfId(search, inFlight.id);
+    ids.length = positionOfId(search.ids, inFlight.id);
     search.next = inFlight.id;
     search.inFlight = undefined;
   }
@@ -68,7 +68,7 @@ export function continueSearch(search: EventSearch): void {
 
 /** The number of matches at or before `time`. */
 export function countUpTo(search: EventSearch, time: number): number {
-  return positionOfId(search, firstIdAfter(search.index, time));
+  return positionOfId(search.ids, firstIdAfter(search.index, time));
 }
 
 /** A line for each match: its time, a tab and its sentence. */

@@ -4,6 +4,8 @@
  * @module-tag long
  */
 import { expect, test } from 'vitest';
+import { explainCommand } from '../../../../src/view/explain/clientRequests.ts';
+import { situationOf } from '../../../../src/view/explain/leadership.ts';
 import { openCluster } from './typedCluster.ts';
 
 test('a crash of the leader has two large lines, and its return says that it catches up', async () => {
@@ -243,14 +245,13 @@ test('a challenge does not say which of two leaders can commit', async () => {
 });
 
 test('a challenge does not say that a waiting write is lost', async () => {
-  const { type, headline } = openCluster(5, { checkQuorum: false });
-  await type('fault isolate 3', 4);
-  await type('put color blue', 1, 3);
-  expect(headline().statement).toContain('can never be committed');
-  expect(headline({ isWithheld: true })).toEqual({
-    statement: 'The put is waiting.',
-    reason: 'n3 appended the write as the leader, but no majority has acknowledged it.',
-  });
+  const { type, run } = openCluster(5);
+  await type('fault isolate 3', 0.1);
+  await type('put color blue', 3.5, 3);
+  const reasonWith = (isWithheld: boolean) =>
+    explainCommand(run.frame().calls.at(-1)?.id ?? 0, situationOf(run.frame(), isWithheld))?.why;
+  expect(reasonWith(false)).toMatchObject({ state: { type: 'lost' } });
+  expect(reasonWith(true)).toMatchObject({ state: { type: 'appended' } });
 });
 
 test('a lease does not expire without a leader, and starts again with the next', async () => {
