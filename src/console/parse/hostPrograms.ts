@@ -2,6 +2,7 @@
 
 import { isUnsimulatedPort } from '../program/endpointAddress.ts';
 import type { Hint, HostFeature } from '../program/hints.ts';
+import { baseName } from '../program/interpretEffects.ts';
 import { faultLinesOf, MANAGERS } from './hostFaults.ts';
 import { replacementCommand } from './legacyCommands.ts';
 import { membersIn } from './memberNames.ts';
@@ -146,8 +147,4 @@ export function hintForFailedProgram(
   }
   const replacement = /^(?:ls|rm|rmdir)$/.test(name) ? replacementCommand([name, ...args]) : undefined;
   return replacement === undefined ? undefined : { code: 'keysInstead', today: replacement };
-}
-
-export function baseName(name: string): string {
-  return name.slice(name.lastIndexOf('/') + 1);
 }

@@ -1,7 +1,6 @@
 /** Interprets a program's effects against a target: calls, streams, timers, standard input, files and interrupts. */
 import { assert, type Bytes, unreachable } from '../../base/index.ts';
 import type { ApiRequest, CallOutcome } from '../../engine/server/api/index.ts';
-import { baseName } from '../parse/hostPrograms.ts';
 import { formatAttemptLog, NO_TIME, type RetryWarning } from './clientRetryWarnings.ts';
 import type { ConsoleTarget, TargetHandle } from './consoleTarget.ts';
 import type { CallNumber, Connection, Effect, ExitCode, Program, Reply, StreamNumber } from './effects.ts';
@@ -17,6 +16,10 @@ export function runProgram(program: Program, target: ConsoleTarget, io: ProgramI
   const runner = new Runner(program, target, io);
   runner.advance({ type: 'done' });
   return runner;
+}
+
+export function baseName(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1);
 }
 
 /** etcdctl exits with -1 when a password prompt is interrupted (github.com/bgentry/speakeasy). */

@@ -61,7 +61,7 @@ export interface Half<State> {
 }
 
 /** A commit or a campaign has this count. In a joint configuration, it is that of the half that is further from its majority. */
-export interface Tally<State> extends Omit<Half<State>, 'side'>, Prospect {
+export interface VoterTally<State> extends Omit<Half<State>, 'side'>, Prospect {
   /** Both halves of a joint configuration; empty otherwise. */
   readonly joint: readonly Half<State>[];
   /** The faults that block it. */
@@ -100,7 +100,7 @@ export type QuorumStatusData =
       readonly olderEntries: number;
       /** The member that will respond to the client after applying it; '' = no client is waiting, or the member has stopped. */
       readonly endpoint: string;
-    } & Tally<DiskState>)
+    } & VoterTally<DiskState>)
   | ({
       readonly type: 'votes';
       readonly candidate: string;
@@ -114,7 +114,7 @@ export type QuorumStatusData =
       readonly refused: VoteRejection | undefined;
       /** Names of the other current candidates. */
       readonly otherCandidates: readonly string[];
-    } & Tally<BallotState>)
+    } & VoterTally<BallotState>)
   /** The votes are split: no candidate is ahead, or none can win. */
   | {
       readonly type: 'splitVote';

@@ -5,7 +5,7 @@ import { entryText } from '../frame/entryTexts.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import type { EntryText } from '../frame/logTypes.ts';
 import { quorumHalves } from '../frame/membership.ts';
-import type { Half, Tally, Voter } from './types.ts';
+import type { Half, Voter, VoterTally } from './types.ts';
 
 export function nameEntry(frame: Frame, term: number, index: number): EntryText {
   return entryText(frame.texts, term, index) ?? { index, term, kind: 'other', key: '', value: '', call: 0 };
@@ -28,7 +28,7 @@ export function halvesOf<State>(
 }
 
 /** Counts in the half of the configuration that is further from its majority. */
-export function tallyOf<State>(halves: readonly Half<State>[]): Pick<Tally<State>, 'needed' | 'have' | 'voters' | 'joint'> {
+export function tallyOf<State>(halves: readonly Half<State>[]): Pick<VoterTally<State>, 'needed' | 'have' | 'voters' | 'joint'> {
   const [first = { needed: 1, have: 0, voters: [] }, second] = halves;
   const { needed, have, voters } = second && second.needed - second.have >= first.needed - first.have ? second : first;
   return { needed, have, voters, joint: second ? halves : [] };

@@ -9,7 +9,7 @@ import { useRun, useSelection } from '../../core/hooks.ts';
 import { termHue } from '../../core/theme/termHue.ts';
 import { idOfSelectable, selectableOf } from '../sequence/selection.ts';
 import styles from './EventList.module.css';
-import { type EventSearch } from './eventSearch.ts';
+import type { EventSearch } from './eventSearch.ts';
 import { useRowWindow } from './useRowWindow.ts';
 
 const PAGE_SIZE = 10;

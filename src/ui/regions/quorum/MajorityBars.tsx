@@ -1,5 +1,5 @@
 /** Draws one bar for each majority that a decision needs. A joint configuration has two. Raft §6. */
-import type { Half, Tally } from '../../../view/index.ts';
+import type { Half, VoterTally } from '../../../view/index.ts';
 import type { QuorumMessages } from './cardProps.ts';
 import styles from './MajorityBars.module.css';
 import { type BarVoter, VotersBar, type VotersBarProps } from './VotersBar.tsx';
@@ -8,7 +8,7 @@ import { type BarVoter, VotersBar, type VotersBarProps } from './VotersBar.tsx';
 export type VoterAppearance = Pick<BarVoter, 'label' | 'appearance'>;
 
 interface BarsProps<State> extends Pick<VotersBarProps, 'term' | 'hollow' | 'isElection' | 'learners'> {
-  readonly count: Pick<Tally<State>, 'joint'> & Partial<Tally<State>>;
+  readonly count: Pick<VoterTally<State>, 'joint'> & Partial<VoterTally<State>>;
   readonly messages: QuorumMessages;
   readonly appearanceOf: (state: State, messages: QuorumMessages) => VoterAppearance;
 }

@@ -31,5 +31,5 @@ export function openCluster(members: number, settings: Partial<Scenario> = {}) {
     const texts = rows.slice(rows.findLastIndex((row) => row.type === 'action')).map((row) => formatChangeRow(ENGLISH, row));
     return [...texts, formatNow(ENGLISH, nowOf(run.frame())).join(' · ')];
   }
-  return { type, headline, idOf, latest };
+  return { run, type, headline, idOf, latest };
 }

@@ -10,7 +10,7 @@ import type {
   SequenceIndex,
   TimeRange,
 } from '../../../../view/index.ts';
-import { type Rect as DiagramBox, type Point as DiagramPoint } from '../../stage/geometry/primitives.ts';
+import type { Rect as DiagramBox, Point as DiagramPoint } from '../../stage/geometry/primitives.ts';
 
 export type { DiagramBox, DiagramPoint };
 
