@@ -79,12 +79,14 @@ export function formatNow(messages: Messages, now: Now, isSimple = false): reado
     : messages.headline.leaderStatus(status);
   return [
     status.type === 'leads' ? texts.leads(status.leader, status.term, now.stillLeads) : sentence,
+    now.isRemoved && texts.removed,
     alarm && texts.alarm(alarm.toUpperCase()),
     ...now.clients.map(({ activity, owner }) => formatActivity(messages, activity, { owner, isSimple, place: 'within' })),
-    tolerance && texts.tolerance(tolerance.count, tolerance.isMore),
+    // A client's condition takes the place of what is only reassuring, so that Now leaves the list its rows.
+    now.clients.length === 0 && tolerance && texts.tolerance(tolerance.count, tolerance.isMore),
     oldData.length > 0 && texts.oldData(oldData),
     now.lock && texts.lock(messages.clientName(now.lock.client, 'within'), now.lock.name),
     now.areLeasesStopped && texts.leasesStopped,
-    writes && texts.writes[writes],
+    (now.clients.length === 0 || writes === 'lost') && writes && texts.writes[writes],
   ].flatMap((phrase) => (phrase ? phrase.replace(/[.。]$/, '') : []));
 }

@@ -224,7 +224,7 @@ test('a lost majority counts voters while a learner runs, and has a form for the
   const { shortage } = withLearner().play(100, CRASH).clusterFacts;
   const say = (isPast: boolean, isSimple: boolean) => shortage && ENGLISH.diagnoses.noMajority(shortage, isPast, isSimple);
   expect(say(false, false)).toBe('No majority: 1 of 2 voters is running.');
-  expect(say(true, true)).toBe('The majority was lost: 1 of 2 voting members was running.');
+  expect(say(true, true)).toBe('No majority was left: 1 of 2 voting members was running.');
 });
 
 test('a lost majority is listed again when its cause changes', () => {

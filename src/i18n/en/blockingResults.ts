@@ -47,7 +47,7 @@ export function describeBlocking(result: BlockingResult, names: Names): Wording 
     case 'watchCompacted':
       return [
         'ended: compacted',
-        'The watch has ended: its revisions are compacted.',
+        `${subject}’s watch ended: its revisions were compacted.`,
         `It may have lost events before revision ${result.compactedTo}. Read again, and watch from after that read.`,
       ];
   }

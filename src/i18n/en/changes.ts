@@ -24,6 +24,7 @@ export const changes = {
     tolerance: (count: number, isMore: boolean) =>
       count === 0 ? `one ${isMore ? 'more ' : ''}failure can stop it` : `any ${count} ${isMore ? 'more ' : ''}may fail`,
     oldData: (members: readonly string[]) => `${listWithVerb(members, 'has', 'have')} old data`,
+    removed: 'it is removed, and accepts no writes',
     leasesStopped: 'no lease expires without a leader',
     lock: (client: string, name: string) => `${client} holds lock ${name}`,
     writes: { kept: 'no acknowledged write is lost', lost: 'a committed write is lost' },

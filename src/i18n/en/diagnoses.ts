@@ -48,7 +48,7 @@ export function noMajority(shortage: VoterShortage, isPast: boolean, isSimple: b
   const { voters, side, hasLearner } = shortage;
   const noun = (hasLearner || side) && `${isSimple ? 'voting member' : 'voter'}${voters === 1 ? '' : 's'}`;
   const total = [voters, side, noun].filter(Boolean).join(' ');
-  return `${isPast ? 'The majority was lost' : 'No majority'}: ${shortageCause(shortage, isPast, total)}.`;
+  return `${isPast ? 'No majority was left' : 'No majority'}: ${shortageCause(shortage, isPast, total)}.`;
 }
 
 /** `total` names all voters. It is omitted if the sentence has named them already. */

@@ -85,7 +85,7 @@ const CAMPAIGN_FAILURES = {
   hasVote: 'votes had gone to another member',
   laterTerm: 'its term was too old',
   leads: 'the leader ignored it',
-  hearsLeader: 'others still followed a leader',
+  hearsLeader: 'others had not given up on their leader',
   noQuorum: 'it reached no majority',
 };
 
@@ -99,7 +99,8 @@ function activity(news: HeadlineActivity, client: ClientName, style: ActivitySty
   const tense = (condition: string, event: string) => (isPast ? event : condition);
   switch (news.type) {
     case 'command':
-      return `${command(news.command)} ${{ yes: 'is in progress', no: 'cannot be committed', uncertain: 'is waiting' }[news.completes]}.`;
+      if (news.isLost) return `${command(news.command)} is lost, and will time out.`;
+      return `${command(news.command)} ${{ yes: 'is in progress', no: 'cannot be committed for now', uncertain: 'is waiting' }[news.completes]}.`;
     case 'waits':
       return `${command(news.command)} had to wait.`;
     case 'breach':

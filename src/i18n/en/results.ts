@@ -37,7 +37,8 @@ function withClient(result: CommandResult, names: Names): string {
   const [client, member] = [names.client(result.client, 'start'), names.member(result.member)];
   const [, statement] = describe(result, names);
   if (namesItsClient(result)) return statement;
-  if ('stale' in result && result.stale !== undefined) return `${client}’s read was ${uncapitalized(statement)}`;
+  if ((result.type === 'get' || result.type === 'txn') && result.stale !== undefined)
+    return orStale(['', ''], result, member, names.client(result.client, 'within'))[1];
   if (result.type === 'put' && result.value !== undefined) return `${client} stored ${result.key} = ${result.value}.`;
   if (result.type === 'get' && result.pair !== undefined && result.count === 1 && !result.isPast)
     return `${client} read ${result.pair.key} = ${result.pair.value} from ${member}.`;
@@ -47,9 +48,12 @@ function withClient(result: CommandResult, names: Names): string {
   return `${client}’s ${result.typed ?? RESULT_COMMANDS[result.request] ?? 'request'}: ${uncapitalized(statement)}`;
 }
 
-/** The statements about locks, elections and open watches always have their client as their subject. */
+/** The statements about locks, elections and watches always have their client as their subject. */
 export function namesItsClient({ type, command }: CommandResult): boolean {
-  return ['lock', 'observer', 'watching', 'watchBehind'].includes(type) || (type === 'leaseGranted' && command !== undefined);
+  return (
+    ['lock', 'observer', 'watching', 'watchBehind', 'watchCompacted'].includes(type) ||
+    (type === 'leaseGranted' && command !== undefined)
+  );
 }
 
 /** A further sentence, about a cause or a side effect that the response does not show. */
@@ -169,16 +173,16 @@ function describeGet({ count, returned, pair, range, revision, isPast }: ResultO
   ];
 }
 
-function orStale(wording: ResultWording, result: ResultOfType<'get' | 'txn'>, member: string): ResultWording {
+function orStale(wording: ResultWording, result: ResultOfType<'get' | 'txn'>, member: string, reader?: string): ResultWording {
   if (result.stale === undefined) return wording;
   const { key, value, revision } = result.stale;
   const answer = staleAnswer(result);
-  const answered = answer === null ? `found no ${key}` : `answered ${answer}`;
+  const answered = answer === null ? `found no ${key}` : `${reader ? 'read' : 'answered'} ${answer}`;
   return [
     `${wording[0]} (stale)`,
     answer === undefined
-      ? `Stale: ${member} missed a change of ${key}.`
-      : `Stale: ${member} ${answered}, but ${answer === null ? 'it' : key} was already ${value ?? 'deleted'}.`,
+      ? `Stale: ${reader ?? member} missed a change of ${key}.`
+      : `Stale: ${reader ?? member} ${answered}, but ${answer === null ? 'it' : key} was already ${value ?? 'deleted'}.`,
     `${member} answered from its own store, at revision ${result.revision}; ${key} changed at revision ${revision}.`,
   ];
 }

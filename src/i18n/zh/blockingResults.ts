@@ -43,7 +43,7 @@ export function describeBlocking(result: BlockingResult, names: Names): ResultWo
     case 'watchCompacted':
       return [
         '已终止：历史已压缩',
-        'watch 已终止：所需的历史已被压缩。',
+        spaced`${subject}的 watch 已终止：所需的历史已被压缩。`,
         `revision ${result.compactedTo} 之前的事件可能已漏掉。请重新读取，再从该次读取之后开始 watch。`,
       ];
   }

@@ -24,6 +24,7 @@ export const changes: typeof english = {
     tolerance: (count, isMore) =>
       count === 0 ? `${isMore ? '再' : ''}有 1 个节点故障就可能不可用` : `${isMore ? '还' : ''}可容忍 ${count} 个节点故障`,
     oldData: (members) => `${members.join('、')} 数据落后`,
+    removed: '它已被移除，不再接受写入',
     leasesStopped: '没有 Leader，租约不会过期',
     lock: (client, name) => spaced`${client}持有锁 ${name}`,
     writes: { kept: '已确认的写入都没有丢', lost: '有已提交的写入丢失' },

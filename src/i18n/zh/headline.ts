@@ -55,7 +55,7 @@ const CAMPAIGN_FAILURES = {
   hasVote: '选票已投给别的节点',
   laterTerm: '当时它的任期太旧',
   leads: 'Leader 忽略了它的请求',
-  hearsLeader: '当时其他节点仍在跟随 Leader',
+  hearsLeader: '当时其他节点还没有放弃原来的 Leader',
   noQuorum: '当时它连不上多数派',
 };
 
@@ -65,7 +65,8 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
   const tense = (condition: string, event: string) => (isPast ? event : condition);
   switch (news.type) {
     case 'command':
-      return spaced`${whose}${news.command} 请求${{ yes: '正在处理', no: '无法提交', uncertain: '等待中' }[news.completes]}。`;
+      if (news.isLost) return spaced`${whose}${news.command} 请求已丢失，只能等到超时。`;
+      return spaced`${whose}${news.command} 请求${{ yes: '正在处理', no: '暂时无法提交', uncertain: '等待中' }[news.completes]}。`;
     case 'waits':
       return spaced`${whose}${news.command} 请求进入等待。`;
     case 'breach':
@@ -115,7 +116,7 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
     case 'starting':
       return `${list(news.members)} ${tense('已在运行，还不知道谁是 Leader', '启动了')}。`;
     case 'storedOn':
-      return `${whose}写入 ${news.write} 当时存到了 ${news.count}/${news.count + news.members.length} 个节点，不含 ${list(news.members)}。`;
+      return spaced`${who}写入的 ${news.write} 当时存到了 ${news.count}/${news.count + news.members.length} 个节点，不含 ${list(news.members)}。`;
     case 'writeLost':
       return news.isHeld ? `${whose}写入 ${news.write} 再也无法提交。` : spaced`${who}未提交的写入 ${news.write} 丢失了。`;
     case 'tookEffect':

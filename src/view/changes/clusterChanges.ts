@@ -12,7 +12,7 @@ import { safetyBreachOf } from '../selectors/safetyBreach.ts';
 const NO_REPAIRS: readonly string[] = ['cut', 'isolate', 'stop', 'pause', 'shutdown', 'call'];
 const NEW_MEMBER: MemberFacts = { presence: 'absent', since: 0, arrival: 'joined', leads: 0, campaigns: 0 };
 
-/** `actions` are those of the frame's instant, and come first among the changes. */
+/** `actions` are those of the frame's instant, and are among the changes. */
 export function compareCluster(
   before: ClusterFacts,
   frame: Frame,
@@ -47,8 +47,10 @@ export function compareCluster(
   // A restore, or a bootstrap after wipes, also begins a generation.
   const forced =
     facts.generation > before.generation && actions.some(({ action }) => action.is === 'forceNewCluster') && newCluster;
+  // A command that follows the faults of its instant is listed after their effects, which it has not caused.
+  const faultsEnd = actions.findLastIndex(({ call }) => call === undefined) + 1;
   const changes: readonly (ChangeData | false | undefined)[] = [
-    ...actions.map((action) => withEffect(action, before, frame)),
+    ...actions.slice(0, faultsEnd).map((action) => withEffect(action, before, frame)),
     forced && { type: 'newCluster', member: `n${forced.member}`, lost: forced.lost },
     isJoint && !before.isJoint && { type: 'joint' },
     membershipChange(before, facts, frame),
@@ -61,6 +63,7 @@ export function compareCluster(
     ...pairs.map(({ member, old, now }) => electionChange(frame, member, old, now, before)),
     facts.loss && facts.loss.since !== before.loss?.since && { type: 'committedLoss', loss: facts.loss },
     breach && breach.type !== before.breach && { type: 'breach', breach },
+    ...actions.slice(faultsEnd),
   ];
   return { facts, changes: changes.flatMap((change) => change || []) };
 }

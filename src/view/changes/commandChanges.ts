@@ -75,7 +75,9 @@ export function endCommandCall(fold: Fold, call: CallFrame, { time }: Row, conte
   if (command?.until === FOREVER && !isRunning)
     state.commands.set(own.key, { ...command, ...nextCallTime(fold, own, call, time, context) });
   const hasFailed = call.state === 'error' || call.state === 'timeout';
-  if (own.listsResult === 'always' || (own.listsResult === 'ifFailed' && hasFailed))
+  // The repetition of a keep-alive that finds no lease ends its command.
+  const isLast = own.listsResult === 'never' && call.state === 'ok' && !state.leases.has(own.key.split(' ')[1] ?? '');
+  if (isLast || own.listsResult === 'always' || (own.listsResult === 'ifFailed' && hasFailed))
     addChange(fold, {
       type: 'result',
       call: own.first,

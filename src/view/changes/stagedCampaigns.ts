@@ -35,6 +35,8 @@ export function failedCampaigns({ fold, frame: frameOf }: Instant): readonly Cha
     if (splitVote(frame) !== undefined) return [];
     if (!reachesQuorum(frame, member)) return { type: 'notElected', candidate: member.name, cause: 'noQuorum' };
     const refused = mainVoteRejection(frame, member);
+    // It has given its vote to a rival, whose election is the outcome.
+    if (refused === undefined && member.role === 'follower' && member.leader === 0) return [];
     return { type: 'notElected', candidate: member.name, cause: refused?.type, refused };
   });
 }

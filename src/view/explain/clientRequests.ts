@@ -79,7 +79,14 @@ export function explainCommand(first: number, situation: Situation): Finding | u
       : ({ completes: isHeldUp || isLost ? 'uncertain' : 'yes', claims: entry?.claims ?? [] } as const);
   const isInner = why !== undefined && isComposite && (phase === 'asked' || PROGRESS.includes(why.type));
   return {
-    activity: { type: 'command', command, call: call.id, phase, ...prospect },
+    activity: {
+      type: 'command',
+      command,
+      call: call.id,
+      phase,
+      isLost: !isWithheld && requestStateOf(frame, call)?.type === 'lost',
+      ...prospect,
+    },
     why: (isInner ? undefined : why) ?? { type: 'none' },
   };
 }

@@ -55,7 +55,13 @@ export type ClusterActivity =
   | ({ readonly type: 'watchCanceled' } & WatchAt)
   | { readonly type: 'lostWrite'; readonly write: LostWrite }
   /** A command is open. `completes` is `uncertain` while a fault or an election holds it up. */
-  | ({ readonly type: 'command'; readonly command: string; readonly call: number; readonly phase: CommandPhase } & Prospect)
+  | ({
+      readonly type: 'command';
+      readonly command: string;
+      readonly call: number;
+      readonly phase: CommandPhase;
+      readonly isLost?: boolean;
+    } & Prospect)
   /** A fault or repair has changed no fact. With `isActive`, it is in the list of active faults. */
   | { readonly type: 'fault'; readonly fault: ActionDescription; readonly isActive: boolean }
   /** These members ask for pre-votes or votes. */

@@ -4,6 +4,7 @@ import { claimTolerance, modelOf, toleranceOf, type WithClaims } from '../availa
 import { type Alarm, alarmAt } from '../frame/alarms.ts';
 import type { VoterShortage } from '../frame/changeTypes.ts';
 import type { Frame } from '../frame/frame.ts';
+import { membershipStatusOf } from '../frame/membership.ts';
 import { lockStatusOf } from '../selectors/lockStatus.ts';
 import { lostWriteOf } from '../selectors/lostWrite.ts';
 import { ownerOf } from './changeRows.ts';
@@ -18,6 +19,8 @@ export interface Now {
   readonly leaderStatus: LeaderStatus;
   /** The leader has led since before the latest fault or repair. */
   readonly stillLeads: boolean;
+  /** The leader has been removed from the cluster, and has not exited yet. */
+  readonly isRemoved: boolean;
   readonly shortage: VoterShortage | undefined;
   /** This many members may fail, with `isMore` besides those that have failed. It is undefined if the number is uncertain. */
   readonly tolerance: (WithClaims & { readonly count: number; readonly isMore: boolean }) | undefined;
@@ -38,7 +41,8 @@ export function nowOf(frame: Frame): Now {
   const { leader, leadership } = situation;
   const { leaderStatus } = withUnsafeSwitches(frame, leadership);
   const { config, lastFault, leadershipChangedAt = -1 } = frame;
-  const tolerance = leaderStatus.type === 'leads' ? toleranceOf(modelOf(frame)) : undefined;
+  const isRemoved = leader !== undefined && membershipStatusOf(leader) === 'removed';
+  const tolerance = leaderStatus.type === 'leads' && !isRemoved ? toleranceOf(modelOf(frame)) : undefined;
   const isSafe = frame.unsafe.length === 0 && frame.newCluster === undefined && !frame.losses?.length;
   const writtenAt = lastWriteAt(frame);
   const isInQuestion =
@@ -47,6 +51,7 @@ export function nowOf(frame: Frame): Now {
   return {
     leaderStatus,
     stillLeads: leader !== undefined && lastFault !== undefined && leader.changedAt < lastFault.at,
+    isRemoved,
     shortage: frame.clusterFacts.shortage,
     tolerance: tolerance?.isServing
       ? {

@@ -105,15 +105,15 @@ describe('an entry', () => {
     scene.put(2);
     scene.wait(1);
     expect(scene.page()).toMatch(
-      /The put cannot be committed\. Blocked by faults: dropping every MsgSnap on n2 → n3; n1 is down\..*n2 cannot commit it\./,
+      /The put cannot be committed for now\. Blocked by faults: dropping every MsgSnap on n2 → n3; n1 is down\..*n2 cannot commit it\./,
     );
-    expect(scene.page(chinese)).toContain('put 请求无法提交');
+    expect(scene.page(chinese)).toContain('put 请求暂时无法提交');
     expectTrueClaim(scene, 'entryBlocked');
   });
 
   it.each([
-    ['drop MsgAppResp all', 'The put cannot be committed. Blocked by a fault: dropping every MsgAppResp on all links.'],
-    ['hold MsgApp all', 'The put cannot be committed. Blocked by a fault: holding every MsgApp on all links.'],
+    ['drop MsgAppResp all', 'The put cannot be committed for now. Blocked by a fault: dropping every MsgAppResp on all links.'],
+    ['hold MsgApp all', 'The put cannot be committed for now. Blocked by a fault: holding every MsgApp on all links.'],
     ['slow all 400ms', 'The put is waiting.'],
   ])('under “%s”: %s', (line, sentences) => {
     const { fault, put, wait, page } = cluster();

@@ -75,3 +75,29 @@ test('a waiting put does not hide an election, and stays in Now', async () => {
   expect((await type('put a 1', 3)).slice(-2)).toEqual(['The put is waiting.', 'n5 is the new leader, in term 2.']);
   expect(latest().at(-1)).toContain('the put is waiting');
 });
+
+test('a command in the same pause as a fault follows the effects of that fault', async () => {
+  const { type, latest } = openCluster(5);
+  await type('fault stop 1,2,4', 0, 2);
+  expect((await type('get color --consistency=s', 0.5)).at(-1)).toBe('The get is waiting.');
+  expect(latest().slice(1, -1)).toEqual(['The get had to wait. n1 was down.']);
+});
+
+test('Now says that a write is lost, and that a leader is removed', async () => {
+  const { type, latest, idOf } = openCluster(5);
+  for (const line of ['member list', 'fault isolate 3']) await type(line, 0.1, 1);
+  await type('put a 1', 3.5, 3);
+  expect(latest().at(-1)).toContain('client 3’s put is lost, and will time out');
+  await type('fault heal', 7);
+  await type(`member remove ${idOf('n5')}`);
+  expect(latest().at(-1)).toMatch(/^n5 .* · it is removed, and accepts no writes$/);
+});
+
+test('the end of a keep-alive is listed', async () => {
+  const { type, latest, headline } = openCluster(3);
+  await type('lease grant 6');
+  const lease = /id is (\w+)/.exec(headline().reason)?.[1];
+  await type(`lease keep-alive ${lease}`);
+  await type(`lease revoke ${lease}`, 3, 2);
+  expect(latest().at(-2)).toBe(`Client 1’s keep-alive: lease ${lease} has been revoked.`);
+});

@@ -22,9 +22,7 @@ test('a stale read stays while the minority campaigns, and a challenge withholds
   await type('put color green');
   await type('fault split 1,2 | 3,4,5');
   expect(await type('put color yellow', 0.2, 3)).toEqual(['Client 3’s put is in progress.', 'Client 3 stored color = yellow.']);
-  expect(await type('get color --consistency=s', 4)).toEqual([
-    'Client 1’s read was stale: n1 answered green, but color was already yellow.',
-  ]);
+  expect(await type('get color --consistency=s', 4)).toEqual(['Stale: client 1 read green, but color was already yellow.']);
   expect(headline({ isWithheld: true }).statement).toBe('n1 and n2 cannot reach the leader.');
 });
 
@@ -40,13 +38,13 @@ test('a cut link is news, but not the campaign that it causes', async () => {
 
 test('a campaign that the user triggers is news, although it cannot win', async () => {
   const { type } = openCluster(3);
-  expect((await type('fault timeout 1', 2)).at(-1)).toBe('n1 was not elected: others still followed a leader.');
+  expect((await type('fault timeout 1', 2)).at(-1)).toBe('n1 was not elected: others had not given up on their leader.');
 });
 
 test('a heal names the entries that it overwrites', async () => {
   const { type, headline } = openCluster(3);
   await type('fault isolate 3');
-  expect((await type('put x 1', 6, 3))[0]).toMatch(/^The put cannot be committed\./);
+  expect((await type('put x 1', 6, 3))[0]).toMatch(/^The put cannot be committed for now\./);
   expect((await type('fault heal', 1)).at(-1)).toBe('The uncommitted write x = 1 was discarded on n3.');
   expect(headline().reason).toBe('The leader of term 2 had a different entry 2, and a follower takes its leader’s log.');
 });
@@ -160,7 +158,7 @@ test('a heal says who is back, and that the leader and the term are the same', a
   await type('fault isolate 2', 8);
   expect((await type('fault heal', 12)).at(-1)).toBe('n2 is back, as a follower of n3.');
   expect(latest()).toEqual([
-    'Healed n2 – n1, n3, n4, n5',
+    'Healed n2 ↔ n1, n3, n4, n5',
     'n2 came back, as a follower of n3.',
     'n3 still leads term 1 · any 2 may fail',
   ]);
@@ -172,9 +170,7 @@ test('a watch on a member that is cut off misses a put and a del, and gets them 
   await type('fault isolate 2');
   expect((await type('put k v')).at(-1)).toBe('Client 1 stored k = v.');
   expect(headline({ standsAlone: true }).reason).toBe('Client 2’s watch is 1 event behind.');
-  expect(latest().at(-1)).toBe(
-    'n3 still leads term 1 · client 2’s watch is 1 event behind · any 1 more may fail · n2 has old data',
-  );
+  expect(latest().at(-1)).toBe('n3 still leads term 1 · client 2’s watch is 1 event behind · n2 has old data');
   expect((await type('del k')).at(-1)).toBe('Client 1 deleted 1 key.');
   expect((await type('fault heal', 1)).at(-1)).toBe('Client 2’s watch got 2 late events.');
   expect((await type('fault isolate 2', 7)).at(-1)).toBe('Client 2’s watch was cancelled: n2 had no leader.');
@@ -216,7 +212,7 @@ test('a lost entry stays in the large line until the next action', async () => {
 test('a lost majority stays in Now after a later command', async () => {
   const { type, latest } = openCluster(5);
   expect(await type('fault stop 3,4,5', 3)).toEqual(['No majority: 2 of 5 are running.']);
-  expect(latest().slice(0, -1)).toEqual(['Crash n3, n4, n5', 'The majority was lost: 2 of 5 were running.']);
+  expect(latest().slice(0, -1)).toEqual(['Crash n3, n4, n5', 'No majority was left: 2 of 5 were running.']);
   expect((await type('put a b', 6)).at(-1)).toBe('The put timed out.');
   expect(latest().at(-1)).toBe('No majority: 2 of 5 are running');
 });
@@ -292,7 +288,7 @@ test('Now names the holder of a lock, and the list a paused one that has lost it
 test('a watch of compacted revisions and the start of an added member have no rows of their own', async () => {
   const { type, latest } = openCluster(3);
   for (const line of ['put a 1', 'put a 2', 'compaction 3', 'watch a --rev=2']) await type(line, 1);
-  expect(latest().slice(0, -1)).toEqual(['watch a --rev=2', 'The watch has ended: its revisions are compacted.']);
+  expect(latest().slice(0, -1)).toEqual(['watch a --rev=2', 'Client 1’s watch ended: its revisions were compacted.']);
   await type('member add n4 --peer-urls=http://n4:2380', 2);
   expect(latest()[0]).toBe('Add n4');
   expect(latest()).toContain('n4 joined, as a follower of n3.');

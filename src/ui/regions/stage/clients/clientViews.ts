@@ -95,7 +95,7 @@ export function clientViews(frame: Frame, options: ViewOptions): readonly Client
   const withLeases = clients.map((view) => {
     const own = leases.filter((lease) => ownerOf(lease) === view);
     const bars = own.length > 0 && { isFinished: false, leases: barsOf(own, own.length > 1) };
-    return { ...view, ...bars, isNamed: view.isNamed || clients.length > 1 };
+    return { ...view, ...bars, isNamed: view.isNamed || clients.length > 1 || frame.clusterFacts.clients.length > 1 };
   });
   withLeases.sort((a, b) => Number(a.isFinished) - Number(b.isFinished) || a.ordinal - b.ordinal);
   return [...shared.flatMap((view) => view || []), ...withLeases];
