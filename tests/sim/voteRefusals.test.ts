@@ -24,7 +24,11 @@ import { act, ask, type Cluster, createLedCluster, followersOf, healAll, isolate
 function frameOf({ run, rows, entries }: Cluster): Frame {
   const count = run.kernel.members.length;
   const recording = createRecording(count);
-  record(recording, { rows: packRows(rows), actions: [], entries, changes: [], stores: [], statuses: [] }, run.kernel.now);
+  record(
+    recording,
+    { rows: packRows(rows), actions: run.kernel.journal, entries, changes: [], stores: [], statuses: [] },
+    run.kernel.now,
+  );
   const names = run.kernel.members.map(({ ordinal }) => `n${ordinal}`);
   return project(createFrameBuilder(recording, names), run.kernel.now - 1);
 }
@@ -121,5 +125,8 @@ test('a failed vote request stays visible, even if the leader is heard again imm
   });
   expect(speedModeOf(frame)).toBe('decide');
   pass(cluster, 100 * MILLISECOND);
-  expect(why(cluster)).not.toMatch(/ignored n/);
+  // The label goes, but the outcome of a staged campaign stays in the headline.
+  const later = frameOf(cluster);
+  expect(later.members.map((member) => roleLabelOf(later, member)?.type)).not.toContain('ignored');
+  expect(why(cluster)).toMatch(/ignored n/);
 });

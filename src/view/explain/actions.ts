@@ -2,7 +2,7 @@
 
 import type { ActionChange, Change } from '../frame/changeTypes.ts';
 import { hasPassed } from '../frame/discreteState.ts';
-import type { Frame } from '../frame/frame.ts';
+import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { MESSAGE_TYPE_OF } from '../frame/messageTypes.ts';
 import { canSucceed } from '../selectors/election.ts';
 import { explainElection } from './election.ts';
@@ -19,14 +19,11 @@ export function explainAction({ action, at, isActive = false }: Change & ActionC
   if (action.is === 'start' && members.every(({ health, since }) => health === 'up' && since < at)) return undefined;
   const isOfClient = ({ client }: { readonly client: number }) => action.is.endsWith('Client') && `${client}` === action.text;
   const isCampaign = action.is === 'timeout' || action.is === 'first';
+  // A member may still be in an earlier campaign that has failed.
+  const isStaged = (member: MemberFrame) => canSucceed(frame, member) || member.changedAt >= at;
   const effect =
     explainDropped(frame, at) ??
-    (isCampaign
-      ? explainElection(
-          frame,
-          members.filter((member) => canSucceed(frame, member) || member.changedAt >= at),
-        )
-      : undefined) ??
+    (isCampaign ? explainElection(frame, members.filter(isStaged)) : undefined) ??
     (situation.isWithheld ? undefined : explainClient(frame, isOfClient, isActive));
   // The lack of a working leader matters more than a fault without an effect.
   if (effect !== undefined || leader === undefined) return effect;

@@ -118,6 +118,7 @@ export function checkNow(now: Now, text: string, instant: Instant): Results & Re
       alarm === undefined
         ? now.leaderStatus.type !== 'leads' || !memberIn(after, now.leaderStatus.leader)?.hasAlarm
         : after.active.some(({ leads, alarms }) => leads && alarms.includes(alarm)),
+    isRemoved: !now.isRemoved || !past.isSafe || after.active.some(({ leads, isListed }) => leads && !isListed),
     stillLeads: !now.stillLeads || after.active.some(({ name, leads }) => leads && memberIn(instant.before, name)?.leads),
   };
 }
