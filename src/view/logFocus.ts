@@ -48,9 +48,12 @@ function unsettledRange(frame: Frame, exampleCalls: number): IndexRange {
  * The `columns` indexes shown unless the user scrolls: those at the highest commit index, or around an index that the headline names.
  *
  * @param marked the leader whose progress markers take precedence: all of them if they fit, or else those of the latest repair
+ * @param named the indexes that a text names, which come before all others
  */
-export function followedRange(frame: Frame, columns: number, marked?: MemberFrame): IndexRange {
+export function followedRange(frame: Frame, columns: number, marked?: MemberFrame, named: readonly number[] = []): IndexRange {
   const range = headlineRange(frame, columns);
+  if (named.length > 0)
+    return logWindow(frame, { columns, last: Math.min(Math.max(range.last, ...named), Math.min(...named) + columns - 1) });
   const indexes = markedIndexes(marked);
   if (marked === undefined || indexes.length === 0) return range;
   let [first, last] = [Math.min(...indexes), Math.max(...indexes)];

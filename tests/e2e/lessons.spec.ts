@@ -194,7 +194,7 @@ test('a lesson exposes its name, progress and text to screen readers', async ({ 
   );
   await expect(lesson.getByRole('img', { name: 'Step 3 of 7' })).toBeVisible();
   await next(page).click();
-  await expect(page.locator('[data-outlined] > [data-region="log"]')).toBeVisible();
+  await expect(page.locator('[data-region="log"] [data-mentioned]').first()).toBeVisible();
   await test.step('a step opens the view that it speaks of, and going back closes it', async () => {
     await page.keyboard.press('ArrowRight');
     await skip(page);

@@ -30,7 +30,9 @@ function stepProblems(): string[] {
   if (!picture || !text || !button) return ['a part is missing'];
   const isPortrait = innerHeight > innerWidth;
   const share = document.querySelector('[data-marked="caption"]') ? 0.5 : 0.25;
-  const log = document.querySelector('[data-picture] [data-outlined] > [data-region="log"]')?.getBoundingClientRect();
+  const log = document
+    .querySelector('[data-picture] :is([data-about-log], [data-outlined]) [data-region="log"]')
+    ?.getBoundingClientRect();
   const rules = {
     'a caption’s log has a quarter of the height': !log || !isPortrait || share < 0.5 || log.height >= innerHeight / 4 - 1,
     'the picture has its share of the height': picture.height >= innerHeight * share - 1,

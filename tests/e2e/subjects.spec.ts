@@ -1,5 +1,5 @@
 /**
- * The subjects and texts of lesson steps, challenges, drills and tutorial rows are outlined and unclipped, on a laptop and a phone.
+ * The subjects and texts of lesson steps, challenges, drills and tutorial rows are marked or outlined, and unclipped, on a laptop and a phone.
  * That each subject is shown is a property of the arrangement (tests/ui/core/arrangement). Here the longest text of each kind and of
  * each region is measured; with TEST_SCALE, all are. SUBJECT_SHOTS=DIR saves a picture of each.
  */
@@ -88,7 +88,9 @@ function problemsOf({ selector, minHeight, isOutlined }: { selector: string; min
   }
   const outlined = element.closest('[data-outlined]');
   const hasOutline = outlined !== null && getComputedStyle(outlined, '::after').borderStyle === 'solid';
-  if (isOutlined && !element.matches('[data-region="stage"]') && !hasOutline) problems.push('no outline');
+  const hasMarks = (outlined ?? element.parentElement)?.querySelector('[data-mentioned]') != null;
+  if (isOutlined && !element.matches('[data-region="stage"]') && hasOutline === hasMarks)
+    problems.push(hasMarks ? 'an outline around marks' : 'neither an outline nor marks');
   if ((document.querySelector('[data-region="prompt"]')?.getBoundingClientRect().bottom ?? 0) > innerHeight + 1)
     problems.push('the console is cut off');
   if (document.querySelector('[data-tone="done"]') !== null) problems.push('a toast');
@@ -109,7 +111,7 @@ async function expectInView(page: Page, name: string, selector: string, minHeigh
 
 function expectSubject(page: Page, name: string, { region, member }: Subject): Promise<void> {
   if (region === 'stage' && member !== undefined)
-    return expectInView(page, name, `[data-stage-member="${member}"] [data-subject-corners]`, 30);
+    return expectInView(page, name, `[data-stage-member="${member}"][data-mentioned] > [data-halo]`, 30);
   const selector = SELECTORS[region] ?? `[data-region="${region}"], [data-region="panel"][data-panel="${region}"]`;
   return expectInView(page, name, selector, MIN_HEIGHTS[region] ?? 100, true);
 }

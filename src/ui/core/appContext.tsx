@@ -11,6 +11,7 @@ import type { Sessions } from './consoles/consoles.ts';
 import { createScheduler, type Scheduler } from './rendering/frameScheduler.ts';
 import { hasTask } from './stores/activity.ts';
 import { type BranchStore, createBranches } from './stores/branches.ts';
+import { createMentions, type MentionStore } from './stores/mentions.ts';
 import { createOverlayStore, type OverlayStore } from './stores/overlay.ts';
 import { createPageState, type PageStateStore } from './stores/pageState.ts';
 import { createRecent, type RecentStore } from './stores/recentRuns.ts';
@@ -27,6 +28,7 @@ export interface AppServices {
   readonly root: HTMLElement;
   readonly settings: SettingsStore;
   readonly selection: SelectionStore;
+  readonly mentions: MentionStore;
   readonly toasts: ToastStore;
   readonly stageTool: StageToolStore;
   readonly pageState: PageStateStore;
@@ -145,6 +147,7 @@ export function createAppServices(
     root,
     settings,
     selection,
+    mentions: createMentions(),
     toasts,
     stageTool,
     pageState,

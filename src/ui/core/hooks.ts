@@ -10,6 +10,7 @@ import type { Arrangement } from './arrangement/arrange.ts';
 import type { Painter, PaintRate } from './rendering/frameScheduler.ts';
 import type { Activity } from './stores/activity.ts';
 import { type Branches, ORIGINAL_BRANCH } from './stores/branches.ts';
+import type { Mentions } from './stores/mentions.ts';
 import type { OverlayState } from './stores/overlay.ts';
 import type { PageState } from './stores/pageState.ts';
 import type { Recent } from './stores/recentRuns.ts';
@@ -81,6 +82,10 @@ export function useLanguage(): Language {
 
 export function useSelection<T>(select: (selection: Selection) => T, equal?: Equal<T>): T {
   return useStore(useApp().selection, select, equal);
+}
+
+export function useMentions<T>(select: (mentions: Mentions) => T, equal?: Equal<T>): T {
+  return useStore(useApp().mentions, select, equal);
 }
 
 export function useToasts<T>(select: (toasts: Toasts) => T, equal?: Equal<T>): T {

@@ -90,7 +90,7 @@ function positionsFrom(start: number | undefined, length: number): readonly numb
 /** The most important first. */
 function wantedRevisions(
   kv: Kv,
-  { reveal }: StoreWindow,
+  { reveal, named }: StoreWindow,
   request: DrawnRequest | undefined,
   lanes: readonly PlacedWatch['lane'][],
 ): readonly number[] {
@@ -100,6 +100,7 @@ function wantedRevisions(
   const read = [...operations, ...compares].map(({ revision }) => revision);
   return [
     reveal?.revision ?? 0,
+    ...(named?.revisions ?? []),
     // The column before shows what was replaced, deleted or compacted.
     ...[writeRevision, compactedTo].flatMap((revision) => [revision, revision - 1]),
     ...read,
@@ -114,7 +115,7 @@ function wantedRevisions(
 function wantedRows(
   kv: Kv,
   keys: readonly Bytes[],
-  { reveal, rows }: StoreWindow,
+  { reveal, named, rows }: StoreWindow,
   relatedKeys: readonly Bytes[] | undefined,
   request: PlacedRequest | undefined,
   lanes: readonly PlacedWatch['lane'][],
@@ -131,6 +132,7 @@ function wantedRows(
   const ranges = [...compares, ...operations, ...ownLanes].map(({ range }) => range);
   return [
     ...(reveal === undefined ? [] : reveal.key === undefined ? changedAt(reveal.revision) : rowsOf([reveal.key])),
+    ...rowsOf(named?.keys),
     ...changedAt(writeRevision),
     ...compares.flatMap(({ found }) => (typeof found === 'object' ? found.row : [])),
     ...rowsOf(request?.returnedKeys),

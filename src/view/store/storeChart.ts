@@ -14,6 +14,8 @@ export interface StoreWindow {
   readonly columns: number;
   readonly firstRow?: number | undefined;
   readonly firstRevision?: number | undefined;
+  /** A text names these keys and revisions, so they are kept in view rather than the request. */
+  readonly named?: { readonly keys: readonly Bytes[]; readonly revisions: readonly number[] };
   /** Is kept in view rather than the request: a revision, with a key or else the first key that it changed. */
   readonly reveal?: { readonly revision: number; readonly key?: Bytes | undefined } | undefined;
 }

@@ -39,11 +39,12 @@ export interface SubjectRequest extends Pick<DrawnRequest, 'call' | 'state'> {
 /**
  * @param chosenMember 0 = the default
  * @param selectedCall undefined = the latest; 0 = none
+ * @param since the latest call is left out if it has neither begun nor ended since this time
  */
-export function storeSubject(frame: Frame, chosenMember: number, selectedCall: number | undefined): StoreSubject {
+export function storeSubject(frame: Frame, chosenMember: number, selectedCall: number | undefined, since = 0): StoreSubject {
   const member = frame.members[chosenMember - 1] === undefined ? defaultStoreMember(frame) : chosenMember;
   const isDrawable = (call: number) => frame.members[member - 1]?.former === undefined && isOfCurrentCluster(frame, call);
-  const call = selectedCall ?? latestCall(frame);
+  const call = selectedCall ?? callSince(frame, latestCall(frame), since);
   const request =
     call !== 0 && isDrawable(call) && sharesRevisions(frame, call, member)
       ? subjectRequest(frame, call, selectedCall !== undefined)
@@ -116,6 +117,12 @@ export function withoutPredictions(chart: StoreChartData): StoreChartData {
     })),
     rows: chart.rows.map((row) => ({ ...row, bars: row.bars.map((bar) => ({ ...bar, dots: bar.dots.filter(isReceived) })) })),
   };
+}
+
+function callSince({ callIndex: { byCall, log }, time }: Frame, call: number, since: number): number {
+  const ended = byCall.get(call)?.result;
+  const at = ended !== undefined && ended.at <= time ? ended.at : (ended ?? log.open.get(call))?.begunAt;
+  return at === undefined || at >= since ? call : 0;
 }
 
 /** The command that began or ended last; 0 = none, or a lease's expiry or the workload has changed the store since. */

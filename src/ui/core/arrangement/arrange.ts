@@ -10,7 +10,8 @@ import { NO_STORE_CHOICES, type Opened, type OpenedState } from './opened.ts';
 import type { ViewRequest } from './requests.ts';
 
 /** The window, and the facts about the run that take room in it. */
-export interface Surroundings extends Pick<LayoutInput, 'width' | 'height' | 'isPresentationMode' | 'text' | 'memberCount'> {
+export interface Surroundings
+  extends Pick<LayoutInput, 'width' | 'height' | 'isPresentationMode' | 'text' | 'memberCount' | 'storeLines'> {
   readonly isPhone: boolean;
   /** An embed has no panels or dock. */
   readonly isEmbedded: boolean;
@@ -36,7 +37,7 @@ export interface Arrangement extends Opened, Pick<Surroundings, 'isPhone' | 'isP
   /** A request isolates the user's changes: they are discarded when the activity or its stop ends. */
   readonly isIsolated: boolean;
   readonly subject: Subject | undefined;
-  /** The subject's region, if an outline marks it. */
+  /** The subject's region, if it has an outline while nothing in it is marked. */
   readonly outlined: SubjectRegion | undefined;
   readonly drawn: Drawn;
   /** A lesson's stop or a note lists the parts to draw, so Simple and Detailed look the same. */
@@ -111,7 +112,7 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
   const fillsColumn = desktop.column === 'console' && drawn.prompt === true && !drawn.log && !drawn.card && dockView === undefined;
   const fillsRoom = fillsColumn || (desktop.grid === 'consoleBelowStage' && drawn.prompt === true && !surroundings.isProjected);
   const isConsoleFixed = isPhone ? inlineView === 'console' : !disclosure.internals || (fillsRoom && !isEmbedded);
-  // A member has corners instead, and a simplified stage needs no outline to be found.
+  // A member is marked instead, and a simplified stage needs no outline to be found.
   const needsOutline = subject?.region !== 'stage' || (subject.member === undefined && drawn.panels);
   return {
     ...opened,

@@ -13,6 +13,8 @@ export interface LayoutInput {
   readonly subject: Subject | undefined;
   readonly memberCount: number;
   readonly showsStore: boolean;
+  /** A lesson's scene knows how many lines its Store will have. */
+  readonly storeLines?: number | undefined;
   /** The panel that was opened last. */
   readonly panel: PanelId | undefined;
   readonly console: 'closed' | 'open' | 'split';
@@ -22,7 +24,7 @@ export interface LayoutInput {
 
 export interface DesktopLayout {
   /** A grid of `src/ui/app/layouts/desktop/Desktop.module.css`. */
-  readonly grid: 'stage' | 'columns' | 'wideColumn' | 'wideConsole' | 'consoleBelowStage' | 'maximized';
+  readonly grid: 'stage' | 'columns' | 'wideColumn' | 'wideConsole' | 'consoleBelowStage' | 'storeBelowStage' | 'maximized';
   /** The content of the left column. Without one, all text is above the cluster. */
   readonly text: LayoutInput['text'];
   /** The top of the right column. `log` includes the list of changes or the quorum card, and `view` is a dock view that a step speaks of. */
@@ -34,6 +36,8 @@ export interface DesktopLayout {
   /** The stage has only the room that one member and its clients need. */
   readonly isStageSmall: boolean;
   readonly isLogBelowStage: boolean;
+  /** The Store has this height while it stands below the cluster, px. */
+  readonly storeHeight: number | undefined;
   readonly isCardFolded: boolean;
   /** The view across the window. */
   readonly dockView: DockView | undefined;
@@ -98,9 +102,13 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
   const isConsoleLarge = isSingle && column === 'console' && subject?.region === 'console';
   const isStageSmall = isConsoleLarge || (isSingle && column !== undefined && column !== 'largeStore' && column !== 'console');
 
+  const isStoreAlone = column === 'store' && text === 'task' && !(drawn.prompt || isConsoleOpen || panel || input.dockView);
+  const storeHeight = isStoreAlone ? storeHeightBelowStage(input) : undefined;
+
   function chooseGrid(): DesktopLayout['grid'] {
     if (column === undefined && maximized !== 'dock') return 'stage';
     if (maximized !== undefined) return 'maximized';
+    if (storeHeight !== undefined) return 'storeBelowStage';
     if (isConsoleLarge) return 'columns';
     if (isConsoleBelowStage && isStageSmall) return 'consoleBelowStage';
     if (widensColumn) return column === 'log' ? 'wideColumn' : 'columns';
@@ -116,9 +124,28 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
     column,
     panels,
     isHeadlineStacked: isStacked,
-    isStageSmall,
+    isStageSmall: isStageSmall && storeHeight === undefined,
     isLogBelowStage,
+    storeHeight,
     isCardFolded,
     dockView,
   };
+}
+
+/** The Store has a header, px. Its chart needs room for the ruler, a prefix and a request, and for each line, em. */
+const STORE_HEADER = 40;
+const CHART_HEIGHT = { fixed: 7.5, line: 1.6 };
+/** Below the cluster, the Store takes at most this share of the window's height. */
+const MAX_STORE_SHARE = 0.46;
+/** A narrower window has no room for the clients beside a low cluster, em. */
+const MIN_WIDTH_FOR_STORE_BELOW = 72;
+const MAX_MEMBERS_ABOVE_STORE = 5;
+
+/** The Store stands below the cluster if all its lines fit there in the smallest type. It takes more height for a larger type if it may. */
+function storeHeightBelowStage({ storeLines, width, height, isPresentationMode, memberCount }: LayoutInput): number | undefined {
+  if (storeLines === undefined || memberCount > MAX_MEMBERS_ABOVE_STORE) return undefined;
+  const heightWith = (font: number) => STORE_HEADER + font * (CHART_HEIGHT.fixed + CHART_HEIGHT.line * Math.max(2, storeLines));
+  const [smallestFont, limit] = [isPresentationMode ? 16 : 12, MAX_STORE_SHARE * height];
+  const fits = heightWith(smallestFont) <= limit && width >= MIN_WIDTH_FOR_STORE_BELOW * smallestFont;
+  return fits ? Math.round(Math.min(limit, heightWith(Math.max(smallestFont, height / 36)))) : undefined;
 }

@@ -8,7 +8,7 @@ export interface Subject {
   readonly region: SubjectRegion;
   /** The table of the Store that the text names. */
   readonly details?: StoreDetailsId;
-  /** Ordinal of the member that is outlined on the stage. */
+  /** Ordinal of the member that is marked on the stage. */
   readonly member: number | undefined;
   /** The text also speaks of the Raft log, so a panel must not take its place. */
   readonly needsLog: boolean;
@@ -53,6 +53,10 @@ export interface LessonView {
   readonly subject: Subject | undefined;
   /** The next stop's subject is the Store. */
   readonly isStoreNext: boolean;
+  /** The Store has at most this many lines in this scene. It is undefined if the Store needs the full height. */
+  readonly storeLines?: number | undefined;
+  /** The Store leaves out a request from before this time, unless `show` names it. */
+  readonly requestsFrom?: number;
   readonly parts: readonly PicturePart[];
   /** Every caption of the lesson fits a large type. */
   readonly hasShortCaptions: boolean;

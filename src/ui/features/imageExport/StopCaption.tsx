@@ -5,12 +5,15 @@ import { useLanguage } from '../../core/hooks.ts';
 import type { LessonStop } from '../../core/stores/pageState.ts';
 import { localize, plainText } from '../../regions/annotations/annotationHelpers.ts';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
+import { MarkedText } from '../../regions/annotations/MarkedText.tsx';
 import styles from './StopLayout.module.css';
 
 export function StopCaption({ stop: { type, mark } }: { readonly stop: LessonStop }) {
   const language = useLanguage();
   // A proposed command is a button, which an image would hide.
-  const markup = (text: typeof mark.text) => <InlineMarkup>{localize(language, text).replaceAll('`{prompt}', '`')}</InlineMarkup>;
+  const markup = (text: typeof mark.text, Text = MarkedText) => (
+    <Text>{localize(language, text).replaceAll('`{prompt}', '`')}</Text>
+  );
   const answers = (mark.type === 'question' ? mark.answers : []).map((answer) => ({
     ...answer,
     text: plainText(language, answer.text),
@@ -24,7 +27,7 @@ export function StopCaption({ stop: { type, mark } }: { readonly stop: LessonSto
           .map((answer) => ({ ...answer, why: localize(language, answer.why) && markup(answer.why) }));
   return (
     <header className={styles.caption} data-step={type}>
-      <h2>{markup(mark.text)}</h2>
+      <h2>{markup(mark.text, type === 'explain' ? InlineMarkup : MarkedText)}</h2>
       {listed.length > 0 && <AnswerList answers={listed} />}
     </header>
   );

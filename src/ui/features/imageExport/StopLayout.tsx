@@ -1,7 +1,7 @@
 /** The picture of a lesson's stop, with the regions that the page would choose for it in a window of the image's size. */
 import type { CSSProperties } from 'react';
 import { chooseLayout } from '../../core/arrangement/desktopLayout.ts';
-import { useArrangement, useFrame } from '../../core/hooks.ts';
+import { useArrangement, useFrame, usePageState } from '../../core/hooks.ts';
 import { HasInspector } from '../../core/inspectorContext.ts';
 import { useSlots } from '../../core/slots.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
@@ -22,15 +22,16 @@ export function StopLayout({ size }: { readonly size: Box }) {
     subject: shown.subject,
     memberCount,
     showsStore: shown.showsStore,
+    storeLines: usePageState((page) => page.lessonView?.storeLines),
     panel: shown.panels.at(-1),
     console: 'closed',
     dockView: shown.desktop.column === 'view' ? shown.dockView : undefined,
     maximized: undefined,
   });
   const { column, panels, isLogBelowStage } = layout;
-  const style = { '--rows': memberCount } as CSSProperties; // the type omits custom properties
+  const style = { '--rows': memberCount, '--store-height': `${layout.storeHeight ?? 0}px` } as CSSProperties; // the type omits custom properties
   return (
-    <div className={styles.picture} style={style} data-column={column} data-panels={panels}>
+    <div className={styles.picture} style={style} data-grid={layout.grid} data-column={column} data-panels={panels}>
       <div className={styles.stage}>
         <Stage hasRevisions={column === 'store' || column === 'largeStore'} />
         {isLogBelowStage && <ReplicatedLog form="belowStage" />}

@@ -11,6 +11,7 @@ import { useLanguage } from '../../core/hooks.ts';
 import styles from '../../regions/annotations/Annotations.module.css';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
+import { MarkedText } from '../../regions/annotations/MarkedText.tsx';
 import { answerAt, answersToExplain, type LessonState } from './player/lessonState.ts';
 import { useLessonPlayer } from './useLessonPlayer.ts';
 
@@ -57,7 +58,10 @@ export function AnswerExplanation({ current, question }: QuestionProps) {
   return (
     <div style={style}>
       <AnswerList
-        answers={answers.map((answer) => ({ ...answer, why: answer.why && <InlineMarkup>{answer.why}</InlineMarkup> }))}
+        answers={answers.map((answer) => {
+          const Text = answer.isRight ? MarkedText : InlineMarkup;
+          return { ...answer, why: answer.why && <Text>{answer.why}</Text> };
+        })}
       />
     </div>
   );

@@ -2,7 +2,7 @@
 
 import { unreachable } from '../../../base/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { useLanguage, usePageState } from '../../core/hooks.ts';
+import { useFrameValue, useLanguage, usePageState } from '../../core/hooks.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { StatusText } from '../../regions/headline/useStatus.ts';
@@ -33,11 +33,32 @@ export function StepContent({ isBrief }: { readonly isBrief: boolean }) {
         <LessonEnd current={current} isBrief={isBrief} />
       ) : current.where === 'branch' ? (
         <p className={styles.note}>{messages.experimenting}</p>
+      ) : current.where === 'between' ? (
+        <EarlierText current={current} />
       ) : (
         current.where === 'step' && <Step current={current} />
       )}
       <SkipToExplanation current={current} />
       {current.at === 0 && isInScene(current) && !current.isTakenOver && <ContinueOffer current={current} />}
+    </div>
+  );
+}
+
+/** While the lesson plays on, the last sentence stays. Before the first stop, the lesson's title takes its place. */
+function EarlierText({ current: { lesson, steps, at } }: { readonly current: LessonState }) {
+  const language = useLanguage();
+  const scene = steps[at]?.scene ?? 0;
+  const step =
+    steps[
+      useFrameValue(({ time }) =>
+        steps.findLastIndex((each, i) => i <= at && each.type !== 'end' && (each.scene < scene || each.at <= time + 1)),
+      )
+    ];
+  const mark = step?.type === 'end' ? undefined : step?.mark;
+  const explanation = step?.type === 'explain' && localize(language, step.mark.answers.find(({ isRight }) => isRight)?.why ?? '');
+  return (
+    <div data-earlier={step?.type ?? 'caption'}>
+      <StepHeading>{explanation || localize(language, mark?.text ?? lesson.title)}</StepHeading>
     </div>
   );
 }
@@ -52,14 +73,14 @@ function Step({ current }: { readonly current: LessonState }) {
     case 'caption':
       return (
         <div data-marked="caption">
-          <StepHeading>{localize(language, step.mark.text)}</StepHeading>
+          <StepHeading isMarked>{localize(language, step.mark.text)}</StepHeading>
           <p className={styles.note}>{lookHint ?? <StatusText />}</p>
         </div>
       );
     case 'ask':
       return (
         <div data-marked="question">
-          <StepHeading>{localize(language, step.mark.text)}</StepHeading>
+          <StepHeading isMarked>{localize(language, step.mark.text)}</StepHeading>
           {lookHint !== undefined && <p className={styles.note}>{lookHint}</p>}
           <AnswerChoices key={current.at} current={current} question={step.mark} />
         </div>

@@ -9,6 +9,7 @@ import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { isHandedOver, isInScene, type LessonState } from './player/lessonState.ts';
 import type { LessonStore } from './player/playerState.ts';
 import { buttonOf, stepAfter, stepAt, subjectAt, usesStore } from './player/steps.ts';
+import { storeLinesOf } from './storeNeeds.ts';
 
 export function publishLessonView({ pageState, runs, scheduler }: AppServices, store: LessonStore): void {
   function update(): void {
@@ -39,10 +40,21 @@ export function lessonViewOf(current: LessonState, drawnStep: number): LessonVie
     phase,
     subject: subjectIn(current),
     isStoreNext: subjectAt(steps, at + 1)?.region === 'store',
+    storeLines: storeLinesOf(current, steps[at]?.scene),
+    requestsFrom: phase === 'stop' || phase === 'playing' ? previousStopTime(steps, drawnStep) : 0,
     parts: [...partsAt(current, drawnStep), ...(hasHeadline ? (['headline'] as const) : [])],
     hasShortCaptions: phase !== 'challenge' && phase !== 'handedOver' && hasShortCaptions(current),
     isLongStep: current.where === 'step' && steps[at]?.type !== 'caption',
   };
+}
+
+/** A scene's first stop shows a request only of its last second, since the earlier ones set the scene up; µs. */
+const FIRST_STOP_SPAN = 1_000_000;
+
+/** Stops at one instant have the same picture, so they count as one. */
+function previousStopTime(steps: LessonState['steps'], index: number): number {
+  const { scene, at = 0 } = steps[index] ?? {};
+  return steps.findLast((step) => step.scene === scene && step.at < at)?.at ?? at - FIRST_STOP_SPAN;
 }
 
 /** Decided for the whole lesson and by its English text, so that the type and the button do not change from step to step. */

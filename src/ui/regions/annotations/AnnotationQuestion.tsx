@@ -5,6 +5,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useArrangement, useLanguage, usePageState } from '../../core/hooks.ts';
 import styles from './Annotations.module.css';
 import { localize } from './annotationHelpers.ts';
+import { MarkedText } from './MarkedText.tsx';
 
 export function AnnotationQuestion({ question }: { readonly question: Extract<Mark, { readonly type: 'question' }> }) {
   const messages = useMessages();
@@ -16,9 +17,11 @@ export function AnnotationQuestion({ question }: { readonly question: Extract<Ma
   const tried = answered.get(question) ?? [];
   const { answers } = question;
   const last = answers[tried.at(-1) ?? -1];
+  const why = localize(language, last?.why ?? '');
   const feedback = last && (
     <>
-      {!isProjected && <b>{messages.questions.verdict(last.isRight)}</b>} {localize(language, last.why)}
+      {!isProjected && <b>{messages.questions.verdict(last.isRight)}</b>}{' '}
+      {last.isRight ? <MarkedText isPlain>{why}</MarkedText> : why}
     </>
   );
   return (

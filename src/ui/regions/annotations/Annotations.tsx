@@ -12,6 +12,7 @@ import { AnnotationEditor } from './AnnotationEditor.tsx';
 import { AnnotationQuestion } from './AnnotationQuestion.tsx';
 import styles from './Annotations.module.css';
 import { localize } from './annotationHelpers.ts';
+import { MarkedText } from './MarkedText.tsx';
 
 /** Longer texts are truncated, because a run file may contain any length. */
 const MAX_TEXT_LENGTH = 4_000;
@@ -63,7 +64,7 @@ function AnnotationText({ mark }: { readonly mark: Mark }) {
   const size = { '--letters': Math.max(1, estimateTextWidth(text)) } as React.CSSProperties; // the type lacks custom properties
   return (
     <h2 className={styles.text} style={size}>
-      {text}
+      <MarkedText isPlain>{text}</MarkedText>
     </h2>
   );
 }

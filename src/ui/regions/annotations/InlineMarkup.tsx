@@ -1,33 +1,38 @@
 /** Renders the inline markup of lesson text: glossary terms, `code`, *emphasis* and `a proposed command`{prompt}. */
 
+import { Fragment, type ReactNode } from 'react';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { closingPunctuation, ProposedCommand, Punctuated } from '../../components/proposal/ProposedCommand.tsx';
 
 /** Splitting on this puts the marked-up spans at odd indexes. */
 const MARKUP = /(`[^`]+`(?:\{prompt\})?|\*[^*]+\*)/;
 
-export function InlineMarkup({ children: text }: { readonly children: string }) {
+interface InlineMarkupProps {
+  readonly children: string;
+  /** Renders the text between two positions, and may split it to wrap some parts. */
+  readonly decorate?: (from: number, to: number, render: (part: string) => ReactNode) => ReactNode;
+}
+
+export function InlineMarkup({ children: text, decorate = (from, to, render) => render(text.slice(from, to)) }: InlineMarkupProps) {
+  let end = 0;
   return text.split(MARKUP).map((piece, i, pieces) => {
-    const key = `${i} ${piece}`;
-    if (piece === '') return undefined;
+    const [key, start] = [`${i} ${piece}`, end];
+    end += piece.length;
     const taken = pieces[i - 1]?.endsWith('}') ? closingPunctuation(piece) : '';
-    if (i % 2 === 0) return <GlossaryText key={key}>{piece.slice(taken.length)}</GlossaryText>;
-    const inner = contentOf(piece);
+    if (i % 2 === 0) return <Fragment key={key}>{decorate(start + taken.length, end, prose)}</Fragment>;
     if (piece.endsWith('}'))
       return (
         <Punctuated key={key} punctuation={closingPunctuation(pieces[i + 1])}>
-          <ProposedCommand line={inner} />
+          <ProposedCommand line={contentOf(piece)} />
         </Punctuated>
       );
-    return piece.startsWith('`') ? (
-      <code translate="no" key={key}>
-        {inner}
-      </code>
-    ) : (
-      <em key={key}>{inner}</em>
-    );
+    if (piece.startsWith('`')) return <Fragment key={key}>{decorate(start, end, code)}</Fragment>;
+    return <em key={key}>{decorate(start + 1, end - 1, String)}</em>;
   });
 }
+
+const prose = (part: string): ReactNode => part && <GlossaryText>{part}</GlossaryText>;
+const code = (span: string): ReactNode => span && <code translate="no">{contentOf(span)}</code>;
 
 /** The text without markup, for screen readers and buttons. */
 export function stripMarkup(text: string): string {

@@ -32,6 +32,8 @@ interface LogCellProps {
   /** Highlighted because this entry, or something related to it, is selected or hovered anywhere on the page. */
   readonly highlighted: boolean;
   readonly selected: boolean;
+  /** The text of a stop names this entry. */
+  readonly isMarked?: boolean;
   /** This cell is the grid's tab stop. */
   readonly tabbable: boolean;
   readonly motion: CellMotion | undefined;
@@ -54,6 +56,7 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
       tabIndex={foldsEntries ? undefined : tabIndex}
       aria-selected={selected}
       data-member={member}
+      data-mentioned={props.isMarked || undefined}
       data-related={highlighted || undefined}
       {...(!isStreaming && {
         'aria-colindex': cell.index,

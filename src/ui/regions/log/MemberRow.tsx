@@ -3,7 +3,9 @@ import type { ReactNode } from 'react';
 import type { LogRow } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useSelection } from '../../core/hooks.ts';
+import type { TargetId } from '../../core/stores/mentions.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
+import { useMarks, useMention, useNamed } from '../../core/useMention.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { CommitMarker } from './CommitMarker.tsx';
 import type { CellPosition } from './gridNavigation.ts';
@@ -22,6 +24,14 @@ export function MemberRow(props: MemberRowProps) {
   const isMemberHighlighted = useSelection((state) => isThisMember(state.hovered ?? state.selected));
   const drawn = useDrawn();
   const motion = useRowMotion(row, layout, animates);
+  const members = useNamed('member');
+  const isMarked = useMention(`member ${row.member}`);
+  // An entry that is named with members is marked in their rows only, even where one lacks it.
+  const targetsOf = ({ index, fill, compacted, kind, key, value }: LogRow['cells'][number]): readonly TargetId[] => {
+    if (!isMarked && (members.length > 0 || (fill === undefined && compacted === 'no'))) return [];
+    return kind === 'put' ? [`entry ${index}`, `value ${key}=${value}`] : [`entry ${index}`];
+  };
+  const marks = useMarks(() => row.cells.flatMap(targetsOf));
   const markerX = !drawn.commit || row.commitIndex === undefined ? undefined : commitX(row.commitIndex, layout);
   const role = drawn.roles ? roleOf(row, messages.log) : '';
   return (
@@ -48,7 +58,7 @@ export function MemberRow(props: MemberRowProps) {
           }}
           onPointerEnter={() => selection.getState().hover({ type: 'member', member: row.member })}
         >
-          <b>{row.name}</b>
+          <b data-mentioned={isMarked}>{row.name}</b>
           <LeaderIcon leaderMark={row.leaderMark} term={row.term} />
           {row.leaderMark !== 'none' && <span className="visually-hidden">{messages.log.leaderMark[row.leaderMark]}</span>}
           {row.membership === 'learner' && row.health === 'up' && <LearnerIcon />}
@@ -70,6 +80,7 @@ export function MemberRow(props: MemberRowProps) {
               column={column}
               tabbable={tabbable?.member === row.member && tabbable.index === cell.index}
               highlighted={isHighlighted(highlighted, cell, column.isStartUp)}
+              isMarked={marks.some((mark) => targetsOf(cell).includes(mark))}
               selected={isSelected(selected, cell)}
               motion={motion.cells.find(({ index }) => index === cell.index)}
             />

@@ -28,16 +28,18 @@ import { useArrangement, useFrame, usePageState, useRun, useSelection } from '..
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
 import { useIsUsed } from '../../core/useIsUsed.ts';
+import { useNamed } from '../../core/useMention.ts';
 import { DrawnContext, useDrawn } from '../../core/views/drawnContext.ts';
 import { isSimplified } from '../../core/views/drawnParts.ts';
+import { Axis } from './Axis.tsx';
 import { BackToStore } from './BackToStore.tsx';
 import { EntryTooltip, type TooltipAnchor, tooltipBoxOf } from './EntryTooltip.tsx';
 import { activeCell, type CellPosition, moveCell } from './gridNavigation.ts';
 import { useHighlight } from './highlight.ts';
 import { ZoomIcon } from './icons.tsx';
 import { LogScrollbar } from './LogScrollbar.tsx';
-import { boundaryAfter, GAP, labelStep } from './layout.ts';
-import { MemberRow, type MemberRowProps } from './MemberRow.tsx';
+import { boundaryAfter, GAP } from './layout.ts';
+import { MemberRow } from './MemberRow.tsx';
 import { ProgressCaption } from './ProgressCaption.tsx';
 import { ProgressMarkers } from './ProgressMarkers.tsx';
 import styles from './ReplicatedLog.module.css';
@@ -67,6 +69,9 @@ export function ReplicatedLog({ range, regionSwitch, isEnlarged = false, form }:
   const phone = form === 'touch' || form === 'bare';
   const body = useRef<HTMLDivElement>(null);
   const [scroll, setScroll] = useState<LogScroll | undefined>(undefined);
+  const namedEntries = useNamed('entry');
+  // A text that names entries takes the log back from wherever the user has scrolled it.
+  useEffect(() => setScroll((own) => (namedEntries.length > 0 ? undefined : own)), [namedEntries]);
   const hasUsedPanels = useIsUsed('panels');
   const [isZoomed, setZoomed] = useState(false);
   const selected = useSelection((state) => (state.selected?.type === 'entry' ? state.selected : undefined));
@@ -351,40 +356,6 @@ function useOffersProgress(showsProgress: boolean): boolean {
   const isUseful = useFrame((frame) => panels && needsRepair(frame)) || showsProgress;
   if (isUseful && offeredIn !== run) setOfferedIn(run);
   return offeredIn === run;
-}
-
-/** The header row of indexes. */
-function Axis({ layout, keyOffset, isStreaming }: Pick<MemberRowProps, 'layout' | 'keyOffset' | 'isStreaming'>) {
-  const messages = useMessages();
-  const drawn = useDrawn();
-  return (
-    <thead>
-      <tr className={styles.axis}>
-        <th scope="col" className={styles.corner} style={{ width: layout.cellsAt }}>
-          <span className="visually-hidden">{messages.log.member}</span>
-          <span aria-hidden="true">{drawn.notes && messages.log.indexLabel}</span>
-        </th>
-        {layout.columns.map((column, at) => {
-          const index = layout.first + at;
-          return (
-            <th
-              key={index - keyOffset}
-              scope="col"
-              aria-colindex={isStreaming ? undefined : index}
-              aria-label={isStreaming || column.isStartUp ? undefined : messages.log.index(index)}
-              className={styles.index}
-              style={{ width: column.width - GAP }}
-            >
-              {column.isStartUp ? `1–${index}` : index % labelStep(layout, column) === 0 && index}
-            </th>
-          );
-        })}
-        <th scope="col" className={styles.commit}>
-          {drawn.commit && drawn.notes && messages.log.commitLabel}
-        </th>
-      </tr>
-    </thead>
-  );
 }
 
 function CellTooltip({ tip, rows }: { readonly tip: TooltipAnchor; readonly rows: readonly LogRow[] }) {

@@ -19,6 +19,7 @@ import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useActivity, useArrangement, useFrame, useHasChallenge, usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import type { Painter } from '../../core/rendering/frameScheduler.ts';
 import { hasBusyClients } from '../../core/useAnimatesChanges.ts';
+import { useNamed } from '../../core/useMention.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { drawnGrid } from './drawnGrid.ts';
 import { covers, type LogLayout, layoutEnlargedLog, layoutLog, ROW_LABEL, ROW_LABEL_WITH_ROLE, scaleOf } from './layout.ts';
@@ -79,15 +80,18 @@ export function useLogLayout(
   const drawn = useDrawn();
   const { outcomes } = useDisclosure();
   const { exampleCalls } = useRun();
+  const namedEntries = useNamed('entry');
   // A new selector would lay out the same frame again in the render that its result causes.
   const select = useCallback(
     (frame: Frame): LogLayoutState => {
       const scale = exact === undefined && !isEnlarged ? scaleOf(size) : 1;
       const box = { width: size.width, font: size.font * scale, label: phone ? ROW_LABEL_WITH_ROLE : ROW_LABEL };
       const marked = markedLeaderOf(frame);
-      const range = exact ?? relevantRange(frame, exampleCalls, marked);
+      const named = namedEntries.map(Number);
+      const relevant = relevantRange(frame, exampleCalls, marked);
+      const range = exact ?? { ...relevant, first: Math.min(relevant.first, ...named) };
       const windowOf = (columns: number) => {
-        if (scroll === undefined) return exact ?? followedRange(frame, columns, marked);
+        if (scroll === undefined) return exact ?? followedRange(frame, columns, marked, named);
         return logWindow(frame, {
           columns,
           last: Math.min(range.last, scroll.index + (scroll.edge === 'first' ? columns - 1 : 0)),
@@ -108,7 +112,21 @@ export function useLogLayout(
       const hidesRelevant = !covers(layout, { ...range, first: Math.max(folded, range.first) });
       return { layout, grid, scale, end: range.last, folded, hidesRelevant, runs: termRuns(frame, MAX_TERM_RUNS) };
     },
-    [size, phone, exact, scroll, isZoomed, isEnlarged, foldsBefore, markedLeaderOf, exampleCalls, messages, drawn, outcomes],
+    [
+      size,
+      phone,
+      exact,
+      scroll,
+      isZoomed,
+      isEnlarged,
+      foldsBefore,
+      markedLeaderOf,
+      exampleCalls,
+      messages,
+      drawn,
+      outcomes,
+      namedEntries,
+    ],
   );
   const sample = useBusySample();
   const sampled = useMemo(() => sample && select(sample), [sample, select]);

@@ -94,9 +94,10 @@ function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<St
   const hasLabels = useArrangement((shown) => shown.labelsMessages);
   const showsLabels = useSettings((settings) => settings.showsMessageLabels) && hasLabels;
   const drawn = useDrawn();
-  const layout = useLayout(box, hasMiniLogs, hasRevisions, animatesResize);
+  const { layout, hasSideList } = useLayout(box, hasMiniLogs, hasRevisions, animatesResize);
   const { width, height } = layout.box;
   const listHeight = box.height - height;
+  const isListed = hasSideList || listHeight > 0;
   const partitions = usePartitionViews(layout);
   const menus = useMenus(layout);
   const moves = useSideMoves();
@@ -143,7 +144,7 @@ function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<St
       }}
     >
       {moves !== undefined && <MoveButtons layout={layout} moves={moves} />}
-      <ClientCardsProvider layout={layout} walls={partitions.walls} occupied={captions} isListed={listHeight > 0}>
+      <ClientCardsProvider layout={layout} walls={partitions.walls} occupied={captions} isListed={isListed}>
         <svg className={styles.picture} width={width} height={height} viewBox={`0 0 ${width} ${height}`} role="presentation">
           <IslandShading islands={partitions.islands} />
           <ClientLines />
@@ -176,7 +177,7 @@ function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<St
           }
         </StageCanvas>
       </ClientCardsProvider>
-      {listHeight > 0 && <ClientList layout={layout} walls={partitions.walls} height={listHeight} />}
+      {isListed && <ClientList layout={layout} walls={partitions.walls} height={listHeight} />}
       <svg className={styles.badges} width={width} height={height} aria-hidden="true">
         {layout.members.map((position) => (
           <MemberBadges

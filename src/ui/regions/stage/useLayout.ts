@@ -1,4 +1,4 @@
-/** Computes the stage's layout. Where the clients are listed, its box leaves room for them below it. */
+/** Computes the stage's layout. Where the clients are listed, it leaves room for them on both sides of the members, or else below its box. */
 import { useMemo } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { presentOrdinals } from '../../../view/index.ts';
@@ -9,7 +9,7 @@ import { seatingOf } from '../../core/run/seats.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { isSimplified } from '../../core/views/drawnParts.ts';
 import { type CardOutline, fitsAll, outlineOf } from './clients/clientCards.ts';
-import { briefListHeight, listHeight } from './clients/listCards.ts';
+import { briefListHeight, listHeight, sideWidth } from './clients/listCards.ts';
 import { namedClientsAtStops } from './clients/namedClients.ts';
 import { useClientViews } from './clients/useClientViews.ts';
 import { useListFont, useWantsList } from './clients/useListedClients.ts';
@@ -24,7 +24,12 @@ import { islandsKey, placePartition } from './walls/usePartitionViews.ts';
 /** With less, the members would overlap; px. */
 const MIN_HEIGHT_ABOVE_LIST = 90;
 
-export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean, animatesResize: boolean): StageLayout {
+export function useLayout(
+  box: Box,
+  hasMiniLogs: boolean,
+  hasRevisions: boolean,
+  animatesResize: boolean,
+): { readonly layout: StageLayout; readonly hasSideList: boolean } {
   const layoutIn = useLayoutOfBox(hasMiniLogs, hasRevisions);
   const beside = useLabels(useMemo(() => layoutIn(box, false), [layoutIn, box]));
   const wantsList = useWantsList(hasRevisions);
@@ -32,15 +37,17 @@ export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean,
   const isCrowded = useIsCrowded(beside, outlines);
   const clients = useRunState(({ annotations }) => annotations.clients?.length ?? 0);
   const font = useListFont();
+  const side = wantsList && box.width > 1.5 * box.height ? sideWidth(box, font) : 0;
   const listed = wantsList ? listHeight(box.height, clients, font) : isCrowded ? briefListHeight(box.height, outlines, font) : 0;
-  const above = useMemo(
-    () =>
-      listed === 0 || box.height - listed < MIN_HEIGHT_ABOVE_LIST
-        ? undefined
-        : layoutIn({ ...box, height: box.height - listed }, true),
-    [layoutIn, box, listed],
-  );
-  return useLayoutTransition(useLabels(above) ?? beside, animatesResize);
+  const withList = useMemo(() => {
+    if (side > 0) {
+      const ring = layoutIn({ ...box, width: box.width - 2 * side }, true);
+      return { ...ring, box, members: ring.members.map((member) => ({ ...member, x: member.x + side })) };
+    }
+    const height = box.height - listed;
+    return listed === 0 || height < MIN_HEIGHT_ABOVE_LIST ? undefined : layoutIn({ ...box, height }, true);
+  }, [layoutIn, box, listed, side]);
+  return { layout: useLayoutTransition(useLabels(withList) ?? beside, animatesResize), hasSideList: side > 0 };
 }
 
 function useLabels<Layout extends StageLayout | undefined>(layout: Layout): StageLayout | Layout {

@@ -1,5 +1,6 @@
 /** Connects the chart to the run: queries the window that fits, and follows the request and the selection. */
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { utf8Encode } from '../../../base/index.ts';
 import { entryOfRevision, leaseClock, type StoreWindow } from '../../../view/index.ts';
 import { useApp, useClientName } from '../../core/appContext.tsx';
 import type { SelectedBar } from '../../core/arrangement/opened.ts';
@@ -7,6 +8,7 @@ import { useActivity, useArrangement, useFrameValue, useRun, useRunState, useSel
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { deselectAtNextCommand } from '../../core/storeNavigation.ts';
 import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
+import { useNamed } from '../../core/useMention.ts';
 import { useHighlight } from '../log/highlight.ts';
 import type { ChartCapacity } from './chart/chartLayout.ts';
 import { StoreChart } from './chart/StoreChart.tsx';
@@ -26,7 +28,10 @@ export function LiveStoreChart() {
   const takesFocus = useArrangement((shown) => shown.focusTarget === 'bar');
   const [capacity, setCapacity] = useState<ChartCapacity>({ rows: 6, columns: 7 });
   const [position, setPosition] = useState<Omit<StoreWindow, keyof ChartCapacity>>(FOLLOW_REQUEST);
-  const data = useStoreChart({ ...capacity, ...position });
+  const [keys, revisions] = [useNamed('key'), useNamed('revision')];
+  const data = useStoreChart({ ...capacity, ...position, named: { keys: keys.map(utf8Encode), revisions: revisions.map(Number) } });
+  useEffect(() => setPosition((own) => (keys.length + revisions.length > 0 ? FOLLOW_REQUEST : own)), [keys, revisions]);
+  const isEmpty = useFrameValue(({ changes, initialStore }) => changes.size + initialStore.values.size) === 0;
 
   const call = data && (data.request?.call ?? 0);
   const previousCall = useRef(call);
@@ -75,6 +80,7 @@ export function LiveStoreChart() {
   return (
     <StoreChart
       data={data}
+      isEmpty={isEmpty}
       scroll={position}
       now={now}
       selectedBar={selectedBar}

@@ -12,7 +12,7 @@ import {
   withTraceFacts,
 } from '../../../view/index.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useArrangement, useRun, useRunState, useSelection } from '../../core/hooks.ts';
+import { useArrangement, usePageState, useRun, useRunState, useSelection } from '../../core/hooks.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
 
@@ -24,6 +24,7 @@ export function useStoreChart(window: StoreWindow): StoreChartData | undefined {
   const run = useRun();
   const member = useArrangement((shown) => shown.storeMember);
   const selected = useSelection((selection) => selection.selected);
+  const since = usePageState((page) => page.lessonView?.requestsFrom);
   const { outcomes, predictions } = useDisclosure();
   // Changes when a resumed run has been backfilled.
   const replayCheck = useRunState((state) => state.replayCheck);
@@ -32,7 +33,7 @@ export function useStoreChart(window: StoreWindow): StoreChartData | undefined {
     (nowMs: number) => {
       const frame = run.frame();
       if (run.state().playing && frame.faults.workload !== undefined) return `${Math.floor(nowMs / WORKLOAD_INTERVAL_MS)}`;
-      const subject = storeSubject(frame, member, callOf(frame, selected));
+      const subject = storeSubject(frame, member, callOf(frame, selected), since);
       const stores = frame.members.map(({ health, since, appliedIndex }) => [health, since, appliedIndex]);
       // The frame does not record lease renewals, the arrival of watch events, or the workload's responses.
       const dependsOnTime = hasLeases.current || subject.watches.length > 0 || subject.request?.state === 'waiting';
@@ -44,12 +45,12 @@ export function useStoreChart(window: StoreWindow): StoreChartData | undefined {
         dependsOnTime && frame.time,
       ]);
     },
-    [run, member, selected],
+    [run, member, selected, since],
   );
 
   async function query(_: unknown, time: number): Promise<StoreChartData> {
     const frame = run.frame();
-    const subject = storeSubject(frame, member, callOf(frame, selected));
+    const subject = storeSubject(frame, member, callOf(frame, selected), since);
     const revision = selected?.type === 'entry' ? revisionOfEntry(frame, selected.term, selected.index) : 0;
     const reveal = window.reveal ?? (revision > 0 ? { revision } : undefined);
     // Following the workload's newest change would scroll the rows several times a second.
@@ -59,7 +60,7 @@ export function useStoreChart(window: StoreWindow): StoreChartData | undefined {
     hasLeases.current = chart.leases.length > 0;
     return withTraceFacts(frame, chart);
   }
-  const data = useHistoryQuery(JSON.stringify([member, window, selected, replayCheck]), query, frameKey);
+  const data = useHistoryQuery(JSON.stringify([member, window, selected, since, replayCheck]), query, frameKey);
   // Filtered here, because a query's result would arrive some frames after the question.
   return useMemo(() => {
     const known = data && !outcomes ? withoutOutcomes(run.frame(), data) : data;

@@ -19,10 +19,15 @@ const LAPTOP: LayoutInput = {
   dockView: undefined,
   maximized: undefined,
 };
+const STORE_STOP = { text: 'task', showsStore: true, drawn: {}, memberCount: 3, storeLines: 5 } as const;
 const show = { view: 'inspector' } as const;
 
 test.each<[string, Partial<LayoutInput>, Partial<DesktopLayout>]>([
   ['at rest', {}, { grid: 'columns', column: 'log', isCardFolded: false }],
+  ['a stop with a few keys', STORE_STOP, { grid: 'storeBelowStage', column: 'store' }],
+  ['a stop with many keys', { ...STORE_STOP, storeLines: 12 }, { grid: 'columns', column: 'store' }],
+  ['a stop with a few keys and the prompt', { ...STORE_STOP, drawn: { prompt: true } }, { grid: 'columns' }],
+  ['a stop with a few keys on a low projector', { ...STORE_STOP, height: 551, isPresentationMode: true }, { grid: 'columns' }],
   ['the open console', { console: 'open' }, { grid: 'columns', column: 'log', isCardFolded: true }],
   ['two consoles', { console: 'split' }, { grid: 'columns' }],
   ['two consoles on a projector', { console: 'split', isPresentationMode: true }, { grid: 'wideColumn' }],

@@ -29,7 +29,7 @@ export const DesktopLayout = memo(function DesktopLayout() {
   const drawn = useDrawn();
   const memberCount = useFrame(({ members }) => members.length);
   const { column, dockView: view } = layout;
-  const style = { '--rows': memberCount } as CSSProperties; // the type omits custom properties
+  const style = { '--rows': memberCount, '--store-height': `${layout.storeHeight ?? 0}px` } as CSSProperties; // the type omits custom properties
   return (
     <SharedTimelineScale>
       <div className={styles.desktop} data-starting={isStarting} data-maximized={maximized}>

@@ -2,8 +2,9 @@
 import type { ComponentProps, ReactNode } from 'react';
 import { ChunkError } from '../../../components/ChunkError.tsx';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
-import { useActivity, useArrangement, useIsStarting, useRun, useRunState } from '../../../core/hooks.ts';
+import { useActivity, useArrangement, useIsStarting, useMentions, useRun, useRunState } from '../../../core/hooks.ts';
 import { lazyComponent } from '../../../core/lazy/lazyComponent.tsx';
+import { RegionContext } from '../../../core/useMention.ts';
 import type { SubjectRegion } from '../../../core/views/subject.ts';
 import styles from './areas.module.css';
 
@@ -19,16 +20,19 @@ const LazyKindLabel = lazyComponent(
 );
 
 interface AreaProps extends ComponentProps<'div'> {
-  /** It is outlined while a text speaks of this region. */
+  /** It is outlined while a text speaks of this region, and marks nothing in it. */
   readonly region?: SubjectRegion | undefined;
 }
 
 /** A region's box. It confines the region's errors. */
 export function Area({ region, children, ...props }: AreaProps) {
   const isOutlined = useArrangement(({ outlined }) => region !== undefined && outlined === region);
+  const hasMarks = useMentions(({ marked }) => marked.some((each) => each.region === region));
   return (
-    <div data-outlined={isOutlined || undefined} {...props}>
-      <ErrorBoundary>{children}</ErrorBoundary>
+    <div data-outlined={(isOutlined && !hasMarks) || undefined} {...props}>
+      <RegionContext value={region}>
+        <ErrorBoundary>{children}</ErrorBoundary>
+      </RegionContext>
     </div>
   );
 }

@@ -4,6 +4,7 @@
  */
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
+import { useMention } from '../../../core/useMention.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
@@ -25,6 +26,7 @@ export function Card({ card }: { readonly card: ClientCard }) {
   const [line, size] = [lineHeight(font), font.fontSize];
   const topOf = (row: number) => (card.height - rows.length * line) / 2 + row * line;
   const keysRow = rows.findIndex(({ kind }) => kind === 'heading');
+  const isMarked = useMention(`client ${view.ordinal}`);
   const open = () => inspect({ type: 'call', call: view.id });
   const button = {
     role: 'button',
@@ -42,12 +44,14 @@ export function Card({ card }: { readonly card: ClientCard }) {
       className={styles.client}
       transform={`translate(${round(card.x + CARD_PADDING)} ${round(card.y)})`}
       data-client-at={view.member}
+      data-mentioned={isMarked}
       data-state={view.state}
       data-has-fault={view.fault && true}
       data-late={view.isLate || undefined}
       data-event={view.transit?.type === 'event' || undefined}
       {...(hasInspector && view.id !== 0 ? button : { 'aria-hidden': true })}
     >
+      {isMarked && <rect data-halo x={-CARD_PADDING - 5} y={-5} width={round(card.width + 10)} height={card.height + 10} rx={11} />}
       <rect className={styles.card} x={-CARD_PADDING} width={round(card.width)} height={card.height} rx={7} />
       {rows[0]?.name !== undefined && (
         <path d={PERSON_PATH} transform={`translate(0 ${round(topOf(0) + size * 0.08)}) scale(${round(size / 16)})`} />

@@ -10,20 +10,18 @@ import { Card } from './Card.tsx';
 import { CardLines } from './CardLines.tsx';
 import { type ClientCard, cardKey } from './clientCards.ts';
 import { knownRows } from './knownRows.ts';
-import { type ListedClient, listCards, stackCards } from './listCards.ts';
+import { type ListedClient, listCards, sideCards, stackCards } from './listCards.ts';
 import { useListedClients, useListFont } from './useListedClients.ts';
 
-/** Below the members. */
+/** The list has this height below the members. Without a height, it stands on both sides of them. */
 export function ClientList({ layout, walls, height }: Pick<FaultLabelsProps, 'layout' | 'walls'> & { readonly height: number }) {
   const clients = useListedClients();
-  const cards = listCards(
-    clients,
-    layout,
-    walls.map(({ segment }) => segment),
-    height,
-    useListFont(),
-    useMessages().stage.knownKeys,
-  );
+  const [font, { knownKeys }] = [useListFont(), useMessages().stage];
+  const segments = walls.map(({ segment }) => segment);
+  const cards =
+    height > 0
+      ? listCards(clients, layout, segments, height, font, knownKeys)
+      : sideCards(clients, layout, segments, font, knownKeys);
   return <Cards clients={clients} cards={cards} width={layout.box.width} />;
 }
 

@@ -33,6 +33,12 @@ export function indentOf({ kind, name, bar }: CardRow, { fontSize }: TextFont): 
   return name !== undefined || kind === 'value' ? ICON_WIDTH * fontSize : 0;
 }
 
+/** A lease's bar takes the room that its text leaves, em. */
+function barWidth(text: string, width: number, font: TextFont): number {
+  const spare = (width - rowWidth({ kind: 'lease', text: text.replace(/[\d.]+(?=\D*$)/, '00.0') }, font)) / font.fontSize - 1;
+  return width < 10 * font.fontSize ? 1.8 : Math.max(3.6, Math.min(9, Math.floor(spare)));
+}
+
 /** With the card's padding. */
 export function rowWidth(row: CardRow, font: TextFont): number {
   const text = `${row.name ?? ''}${row.text.trimEnd()}${row.tag === undefined ? '' : `  ${row.tag}`}`;
@@ -61,7 +67,7 @@ export function cardRows(view: ClientView, width: number, { wraps, rows }: CardF
   if (isTagBelow) title.push({ kind: 'title', text: '', tag });
   const note = view.note !== undefined && (rows === 3 || view.state === 'idle') ? rowsOf({ kind: 'note' }, [view.note]) : [];
   const bars = leases.flatMap(({ forms, share, note: below }) => [
-    fillRow({ kind: 'lease', bar: { width: width < 10 * font.fontSize ? 1.8 : 3.6, share } }, forms, width, font),
+    fillRow({ kind: 'lease', bar: { width: barWidth(forms[0] ?? '', width, font), share } }, forms, width, font),
     ...(below !== undefined && rows === 3 ? rowsOf({ kind: 'note' }, [below]) : []),
   ]);
   if (view.state === 'idle') return [...title, ...note, ...bars];

@@ -1,10 +1,11 @@
-/** Lays out clients' cards as a list below the members. A line runs from each card along a margin to its member. */
+/** Lays out clients' cards as a list below the members, or on both sides of them in a wide stage. A line runs from each card to its member. */
 
+import { clamp } from '../../../../base/index.ts';
 import type { KnownKeys } from '../../../../view/index.ts';
 import type { TextFont } from '../../../core/format/textWidth.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { lineHeight, roleRect, valueRect } from '../geometry/memberBounds.ts';
-import { extendToBox, type Rect, type Segment, segmentsOf } from '../geometry/primitives.ts';
+import { along, type Box, extendToBox, type Rect, type Segment, segmentsOf } from '../geometry/primitives.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
 import { isLineClear } from './cardPlace.ts';
 import { type CardForm, cardRows } from './cardRows.ts';
@@ -24,6 +25,9 @@ const LINE_SPACING = 7;
 /** em */
 const MAX_CARD_WIDTH = 32;
 const MIN_RING_HEIGHT = 9.5;
+const MIN_RING_WIDTH = 13;
+/** The list beside the members has this width. Its cards keep these distances from the ring's box and from the stage's edge; em. */
+const SIDE = { minWidth: 13, maxWidth: 24, distance: 1.2, margin: 0.6 };
 
 /** From the tallest. */
 const FORMS: readonly (CardForm & KeysForm)[] = [
@@ -126,5 +130,42 @@ export function listCards(
     return isOutside && segmentsOf(line).every((segment) => isLineClear(segment, owner, layout, endless))
       ? { ...card, line }
       : card;
+  });
+}
+
+/** Returns the width that the list takes on each side of the members, or 0 if the stage is too narrow for that. */
+export function sideWidth({ width }: Box, { fontSize }: TextFont): number {
+  const side = Math.floor(Math.min(0.35 * width, SIDE.maxWidth * fontSize, (width - MIN_RING_WIDTH * fontSize) / 2));
+  return side < SIDE.minWidth * fontSize ? 0 : side;
+}
+
+/** Each card stands on its member's side, and level with it as far as the other cards allow. */
+export function sideCards(
+  clients: readonly ListedClient[],
+  layout: StageLayout,
+  walls: readonly Segment[],
+  font: TextFont,
+  messages: StageMessages['knownKeys'],
+): readonly ClientCard[] {
+  const ownerOf = ({ view }: ListedClient) => layout.members.find(({ ordinal }) => ordinal === view.member);
+  const ordered = clients.toSorted((a, b) => (ownerOf(a)?.y ?? 0) - (ownerOf(b)?.y ?? 0));
+  const { box } = layout;
+  const margin = SIDE.margin * font.fontSize;
+  const width = sideWidth(box, font) - margin - SIDE.distance * font.fontSize;
+  return [margin, box.width - margin - width].flatMap((x, side) => {
+    const area = { x, y: margin, width, height: box.height - margin };
+    const own = ordered.filter((client) => Number((ownerOf(client)?.x ?? 0) > box.width / 2 - 1) === side);
+    const cards = stackCards(own, area, font, messages);
+    const spare = Math.max(0, area.height - Math.max(...cards.map(({ y, height }) => y + height)));
+    let shift = 0;
+    return cards.map((card) => {
+      const owner = ownerOf(card);
+      if (owner === undefined) return card;
+      shift = clamp(owner.y - card.y - card.height / 2, shift, spare);
+      const y = card.y + shift;
+      const to = { x: card.x + (side === 0 ? card.width : 0), y: clamp(owner.y, y + GAP, y + card.height - GAP) };
+      const from = along({ from: owner, to }, layout.radius / Math.hypot(to.x - owner.x, to.y - owner.y));
+      return { ...card, y, line: isLineClear({ from, to }, owner, layout, walls) ? [from, to] : undefined };
+    });
   });
 }

@@ -1,7 +1,9 @@
 /** One interactive member on the stage, with its role above it and its value below. Shape shows the role and hue shows the term. */
 
 import { type KeyboardEvent, memo, type Ref } from 'react';
+import { useArrangement } from '../../../core/hooks.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
+import { useMention } from '../../../core/useMention.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
 import { hasTermInside, roleRect } from '../geometry/memberBounds.ts';
@@ -12,7 +14,6 @@ import { MemberShape } from './MemberShape.tsx';
 import { MemberValue } from './MemberValue.tsx';
 import { type MemberView, sameView } from './memberView.ts';
 import { NumberText } from './NumberText.tsx';
-import { SubjectCorners } from './SubjectCorners.tsx';
 
 interface MemberNodeProps {
   readonly view: MemberView;
@@ -35,6 +36,8 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
   // The role and the value touch the outermost ring that is drawn.
   const hasRing = view.health === 'up' && (view.role === 'leader' ? drawn.quorum : drawn.timers);
   const rim = hasRing ? layout.outer + 1 : layout.radius - 1;
+  const isSubject = useArrangement(({ subject }) => subject?.member === view.ordinal);
+  const isMarked = useMention(`member ${view.ordinal}`) || isSubject;
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter' || event.key === ' ') {
       event.preventDefault();
@@ -66,6 +69,7 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
       data-shaded={view.shaded}
       data-selected={selected}
       data-hovered={hovered}
+      data-mentioned={isMarked || undefined}
       data-small={small}
       onClick={() => onSelect(view.ordinal)}
       onKeyDown={onKeyDown}
@@ -76,7 +80,7 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
     >
       <circle className={styles.clear} r={gap} />
       <circle className={styles.halo} r={gap} />
-      <SubjectCorners member={view.ordinal} radius={gap - 2} />
+      {isMarked && <circle data-halo r={rim + Math.max(7, layout.radius / 4)} />}
       <circle className={styles.focus} r={gap + 2} />
       <MemberShape view={drawn.notes ? view : { ...view, votes: [] }} layout={layout} />
       <Name view={view} layout={layout} isAlone={!drawn.terms && !view.showsTerm} />

@@ -1,6 +1,7 @@
 /** The place below a member: its value of the key in question, and its mini log. */
 import { useMessages } from '../../../core/appContext.tsx';
 import { textWidth } from '../../../core/format/textWidth.ts';
+import { useMarks } from '../../../core/useMention.ts';
 import { fits, MEMBER_WEIGHT, shorten, shorterPaths } from '../geometry/fitText.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { hasOneRoleLine, MIN_VALUE_SHARE, MINI_LOG, valueHeight, valueRect } from '../geometry/memberBounds.ts';
@@ -20,10 +21,13 @@ const PADDING = 5;
 export function MemberValue({ view, layout, rim }: MemberPlaceProps) {
   const { scale, detail } = layout;
   const hasValue = view.followedKey !== '' && view.health === 'up';
+  const key = `value ${view.followedKey}` as const;
+  const isDrawn = hasValue && valueRect(layout, { x: 0, y: 0 }) !== undefined;
+  const marks = useMarks(() => (isDrawn ? [key, `${key}=${view.value}`, `${key}=${view.pendingValue}`] : []));
   const logTop = rim + (hasValue ? valueHeight(layout) : 0) + 4 * scale;
   return (
     <>
-      {hasValue && <ValueBox view={view} layout={layout} top={rim} />}
+      {hasValue && <ValueBox view={view} layout={layout} top={rim} isMarked={marks.length > 0} />}
       {detail === 'full' && (
         <g transform={`translate(${round((-MINI_LOG.total * scale) / 2)} ${round(logTop)}) scale(${scale})`}>
           <MiniLog cells={view.cells} />
@@ -33,7 +37,9 @@ export function MemberValue({ view, layout, rim }: MemberPlaceProps) {
   );
 }
 
-export function ValueBox({ view, layout, top }: { readonly view: ValueView; readonly layout: StageLayout; readonly top: number }) {
+type ValueBoxProps = Readonly<{ view: ValueView; layout: StageLayout; top: number; isMarked?: boolean }>;
+
+export function ValueBox({ view, layout, top, isMarked }: ValueBoxProps) {
   const messages = useMessages().stage;
   const place = valueRect(layout, { x: 0, y: 0 });
   if (place === undefined) return undefined;
@@ -43,7 +49,15 @@ export function ValueBox({ view, layout, top }: { readonly view: ValueView; read
   const width = Math.min(place.width, Math.max(MIN_VALUE_SHARE * place.width, textWidth(text, layout, 500) + 2 * PADDING));
   const height = valueHeight(layout);
   return (
-    <g className={styles.value} data-member-value data-old={view.isValueOld && view.pendingValue === undefined}>
+    <g
+      className={styles.value}
+      data-member-value
+      data-mentioned={isMarked || undefined}
+      data-old={view.isValueOld && view.pendingValue === undefined}
+    >
+      {isMarked && (
+        <rect data-halo x={round(-width / 2 - 4)} y={round(top - 4)} width={round(width + 8)} height={height + 8} rx={8} />
+      )}
       <rect x={round(-width / 2)} y={round(top)} width={round(width)} height={height} rx={5} />
       <FittedText text={text} translate="no" y={round(top + height / 2 + layout.fontSize * 0.35)} maxWidth={room} layout={layout}>
         {parts[0]}

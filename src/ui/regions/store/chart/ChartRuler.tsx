@@ -4,6 +4,7 @@ import type { KeyboardEvent, PointerEvent } from 'react';
 import { clamp } from '../../../../base/index.ts';
 import type { StoreChartData } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
+import { useMarks } from '../../../core/useMention.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { type ChartColumns, inEm, RULER_HEIGHT, revisionAtX } from './chartLayout.ts';
 import styles from './StoreChart.module.css';
@@ -22,6 +23,7 @@ interface ChartRulerProps {
 export function ChartRuler({ data, columns, font, marked, chosen, onChoose }: ChartRulerProps) {
   const messages = useMessages().storeChart;
   const drawn = useDrawn();
+  const marks = useMarks(() => data.columns.map(({ revision }) => `revision ${revision}` as const));
   const newest = data.revision;
   const oldest = Math.min(newest, Math.max(data.minRevision, data.compactRevision));
   const value = clamp(chosen ?? newest, oldest, newest);
@@ -66,7 +68,11 @@ export function ChartRuler({ data, columns, font, marked, chosen, onChoose }: Ch
       </div>
       {data.columns.map(({ revision, entry }, at) => (
         <div key={revision} className={styles.tick} style={inEm({ width: columns.widths[at] ?? 0 })} data-column={revision}>
-          <b data-marked={revision === marked || undefined} data-chosen={revision === chosen || undefined}>
+          <b
+            data-mentioned={marks.includes(`revision ${revision}`) || undefined}
+            data-marked={revision === marked || undefined}
+            data-chosen={revision === chosen || undefined}
+          >
             {revision}
             {revision === newest && fitsNow && <small> {messages.now}</small>}
           </b>

@@ -31,6 +31,8 @@ import { WatchLanes } from './WatchLanes.tsx';
 interface StoreChartProps extends VersionGridOptions {
   /** Undefined while it is being queried. */
   readonly data: StoreChartData | undefined;
+  /** The store is known to be empty before its data has arrived. */
+  readonly isEmpty?: boolean;
   /** The last position passed to `onScroll`, which the data may not have reached yet. */
   readonly scroll?: ChartScroll;
   /** The revision chosen on the ruler; undefined is the latest. */
@@ -133,7 +135,7 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
         {data?.lag && <p className={styles.lag}>{messages.behind(nameOf(data.member), data.lag)}</p>}
         {data && layout && <WatchLanes data={data} columns={layout} maxLanes={space.maxLanes} nameOf={nameOf} />}
       </div>
-      {data?.isUp && data.rowCount === 0 && data.lag === undefined && (
+      {(data ? data.isUp && data.rowCount === 0 && data.lag === undefined : props.isEmpty) && (
         <p className={styles.empty}>
           {props.suggestsCommand ? (
             <>

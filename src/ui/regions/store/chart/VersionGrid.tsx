@@ -1,10 +1,11 @@
 /** The keys and their bars. It is a table for screen readers, and one tab stop whose arrow keys select bars. */
 import { type KeyboardEvent, type Ref, useEffect, useId, useState } from 'react';
-import { deepEqual } from '../../../../base/index.ts';
+import { deepEqual, utf8Decode } from '../../../../base/index.ts';
 import { leaseClock, type StoreChartData, type StoreColumn } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import type { SelectedBar } from '../../../core/arrangement/opened.ts';
 import { textWidth } from '../../../core/format/textWidth.ts';
+import { useMarks } from '../../../core/useMention.ts';
 import { type ChartScroll, hasRow, inEm, type StoreChartLayout } from './chartLayout.ts';
 import { barNear, type ChartCursor, clampCursor, initialCursor, moveCursor, scrollBy, scrollToCursor } from './chartNavigation.ts';
 import { keyCaption, markedRevision, pastReads } from './chartTexts.ts';
@@ -40,6 +41,7 @@ export function VersionGrid(props: VersionGridProps) {
   const [cursor, moveTo] = useCursor(props);
   const activeRow = data.rows[cursor.row - data.firstRow];
   const activeBar = barNear(activeRow, cursor.revision);
+  const marks = useMarks(() => data.rows.map(({ bytes }) => `key ${utf8Decode(bytes)}` as const));
   const newAfter = useAnimatedRevisions(data.revision, animates);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Escape' && selectedBar !== undefined) {
@@ -75,6 +77,7 @@ export function VersionGrid(props: VersionGridProps) {
               className={styles.row}
               style={inEm({ top, height })}
               aria-rowindex={index + 1}
+              data-mentioned={marks.includes(`key ${utf8Decode(row.bytes)}`) || undefined}
               data-one-line={layout.isOneLine || undefined}
               data-high={height >= HIGH_ROW || undefined}
             >

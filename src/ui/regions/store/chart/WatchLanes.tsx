@@ -2,6 +2,7 @@
 import type { Messages } from '../../../../i18n/index.ts';
 import type { StoreChartData, WatchLane } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
+import { useMarks } from '../../../core/useMention.ts';
 import { keyEnds } from '../../log/cellText.ts';
 import styles from './ChartFooter.module.css';
 import { type ChartColumns, columnSpan, inEm } from './chartLayout.ts';
@@ -22,6 +23,7 @@ export function WatchLanes({ data, columns, maxLanes, nameOf }: WatchLanesProps)
   const messages = storeChart.watch;
   const isDrawn = (lane: WatchLane) => Number(lane.call === data.request?.call);
   const lanes = [...data.watches].sort((a, b) => isDrawn(b) - isDrawn(a)).slice(0, maxLanes);
+  const marks = useMarks(() => lanes.map(({ client }) => `client ${client}` as const));
   return lanes.map((lane) => {
     const { call, client, member, from, end, pending, unknownFrom, lag } = lane;
     const solidEnd =
@@ -30,11 +32,14 @@ export function WatchLanes({ data, columns, maxLanes, nameOf }: WatchLanesProps)
       end?.cause === 'compacted' ? end : unknownFrom > 0 && pending === 0 && { from: unknownFrom, to: data.compactRevision };
     const missed = gap ? columnSpan(columns, gap.from, gap.to) : undefined;
     const fault = end === undefined && clientFault(storeChart, data, client);
+    const name = client > 0 && data.member > 0 ? clientName(client) : 'watch';
     const isRoutine = end === undefined && !fault && !gap && data.watchCount === lanes.length;
     return (
       <div key={call} className={styles.lane} data-lane={call}>
         <div className={styles.track}>
-          <b style={inEm({ width: columns.keyWidth - 1.5 })}>{client > 0 && data.member > 0 ? clientName(client) : 'watch'}</b>
+          <b style={inEm({ width: columns.keyWidth - 1.5 })}>
+            {marks.includes(`client ${client}`) ? <b data-mentioned>{name}</b> : name}
+          </b>
           {from > 0 && <i className={styles.delivered} style={inEm(columnSpan(columns, from, solidEnd))} />}
           {pending > 0 && <i className={styles.pending} style={inEm(columnSpan(columns, solidEnd, columns.end))} />}
           {missed !== undefined && missed.width > 0 && (

@@ -81,14 +81,16 @@ interface ChartBands {
 
 /** Room for seven revisions and for the keys. A lesson's stop is larger while it has fewer revisions, or leaves out the details. */
 export function chartScaling({ storeDetails, prompt }: Drawn, data: Partial<StoreChartData> = {}): ChartScaling {
-  const { revision = 1, rowCount = 0, watches = [] } = data;
+  const { revision = 1, rowCount = 0, watches = [], request } = data;
+  // A compare has a line of its own, and is long enough to wrap.
+  const requestHeight = REQUEST_HEIGHT * (request?.compares.length ? 2.5 : 1);
   const rowsHeight = Math.max(Math.min(rowCount, MAX_TWO_LINE_KEYS) * ROW_HEIGHT.min, rowCount * ONE_LINE_HEIGHT.min);
-  const content = RULER_HEIGHT + PREFIX_HEIGHT + STRIP_HEIGHT + REQUEST_HEIGHT + rowsHeight + watches.length * LANE_HEIGHT;
+  const content = RULER_HEIGHT + PREFIX_HEIGHT + STRIP_HEIGHT + requestHeight + rowsHeight + watches.length * LANE_HEIGHT;
   const widthFor = (columns: number) => MIN_KEY_WIDTH + columns * COLUMN_WIDTH.changed + 0.5;
   if (!storeDetails)
-    return { width: widthFor(clamp(revision - 1, 3, 6)), height: Math.max(content, prompt ? 17 : 13), maxScale: 2.4 };
+    return { width: widthFor(clamp(revision - 1, 3, 6)), height: Math.max(content, prompt ? 17 : 11), maxScale: 2.4 };
   if (prompt || revision > 7) return { width: 54, height: Math.max(content, 22), maxScale: 1.4 };
-  return { width: widthFor(Math.max(5, revision - 1)), height: Math.max(content, 16), maxScale: 1.8 };
+  return { width: widthFor(Math.max(3, revision - 1)), height: Math.max(content, 11), maxScale: 1.8 };
 }
 
 /** The font size for a box: the page's smallest, or more where enough revisions and keys still fit. All in px. */
