@@ -1,8 +1,7 @@
 /** A stop marks what its text names, in the text and in the picture. The lesson is written as a teacher would write it. */
-import { readFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { compile, readSource } from '../../src/compiler/index.ts';
-import { writeRun } from '../../src/runs/index.ts';
 import { test } from './fixtures.ts';
 import { boxOf, inPage, logCell, openPage, stageMember } from './helpers.ts';
 import { serveLesson } from './lessonFixtures.ts';
@@ -28,9 +27,12 @@ steps:
 `;
 
 test('a lesson points at what it says', async ({ page }) => {
-  const { scenes } = await compile(readSource(SOURCE, 'marks.yaml'), true);
+  const file = test.info().outputPath('marks.yaml');
+  writeFileSync(file, SOURCE);
+  execFileSync('npm', ['run', '-s', 'lesson', '--', file]);
+  const scene = JSON.parse(readFileSync(file.replace(/yaml$/, 'etcdscope.json'), 'utf8'));
   const host = JSON.parse(readFileSync('src/lessons/compiled/lessons/L01.json', 'utf8'));
-  await serveLesson(page, { ...host, scenes: scenes.map((scene) => writeRun(scene)) });
+  await serveLesson(page, { ...host, scenes: [scene] });
   await page.setViewportSize({ width: 1366, height: 657 });
   await page.goto('./?lesson=L01');
   const words = page.locator('mark[data-mention]');

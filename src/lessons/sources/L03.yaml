@@ -85,8 +85,8 @@ steps:
     draw: [-appends, +internalEntries]
   - expect: last(n2) < last(n1) && last(n3) < last(n1) && last(n4) > last(n1) && last(n5) > last(n1)
   - say:
-      en: "n2 and n3 lack some of n1’s entries. n4 and n5 have extra ones; n6 and n7, different ones."
-      zh: "与 n1 相比，n2、n3 缺少条目，n4、n5 多出条目，n6、n7 的条目则有冲突。"
+      en: "Compare each log with the top one: n3 lacks entries, n5 has extra ones, and n7 has different ones."
+      zh: "和最上面的日志比一比：n3 缺少条目，n5 多出条目，n7 的条目不一样。"
     of: log
   - until: inFlight(MsgVoteResp) == 5
   - do: wait 4ms

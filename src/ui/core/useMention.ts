@@ -9,11 +9,7 @@ import type { SubjectRegion } from './views/subject.ts';
 /** A region loses its frame while something inside it is marked. */
 export const RegionContext = createContext<SubjectRegion | undefined>(undefined);
 
-/**
- * Returns those of the targets that the text names. The caller must draw them with `data-mentioned`.
- *
- * @param drawnTargets lists what the caller draws, and is called only while a text names something
- */
+/** Returns those of the targets that the text names. The caller must draw them with `data-mentioned`. */
 export function useMarks(drawnTargets: () => readonly TargetId[]): readonly TargetId[] {
   const { mentions } = useApp();
   const region = useContext(RegionContext);

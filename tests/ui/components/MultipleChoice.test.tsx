@@ -14,17 +14,18 @@ import { QuestionTask } from '../../../src/ui/learn/assignments/QuestionTask.tsx
 import { VoteBars } from '../../../src/ui/learn/classroom/VoteBars.tsx';
 import type { LessonState } from '../../../src/ui/learn/lessons/player/lessonState.ts';
 import { AnswerExplanation } from '../../../src/ui/learn/lessons/Question.tsx';
+import { createInlineApp } from '../learn/tutorial/inlineApp.ts';
 import { createTestRoot } from '../testRoot.ts';
 
 // A question reads only these stores.
 const APP = { settings: createStore(() => ({ language: 'en' })), arrangement: createStore(() => ({})) } as unknown as AppServices;
 
-function render(children: ReactNode) {
+function render(children: ReactNode, app = APP) {
   const page = document.body.appendChild(document.createElement('div'));
   const root = createTestRoot(page);
   act(() =>
     root.render(
-      <AppProvider app={APP}>
+      <AppProvider app={app}>
         <MessagesProvider messages={ENGLISH}>{children}</MessagesProvider>
       </AppProvider>,
     ),
@@ -121,7 +122,7 @@ it('explains every right answer, with a colon only before a reason', () => {
   ];
   const question = { type: 'question', at: 0, text: 'How many?', answers } as const;
   const current = { steps: [{ type: 'ask' }, { type: 'explain' }], at: 1, chosen: new Map([[0, 1]]) } as unknown as LessonState; // only these are read
-  render(<AnswerExplanation current={current} question={question} />);
+  render(<AnswerExplanation current={current} question={question} />, createInlineApp(false));
   expect(textsOf('li')).toEqual(['4 (wrong answer)', '3: (right answer) A majority.', '5 (right answer)']);
 });
 

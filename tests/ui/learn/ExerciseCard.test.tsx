@@ -14,6 +14,7 @@ import {
   mistakesOf,
 } from '../../../src/practice/index.ts';
 import { AppProvider, type AppServices, MessagesProvider } from '../../../src/ui/core/appContext.tsx';
+import { createMentions } from '../../../src/ui/core/stores/mentions.ts';
 import { ExerciseCard } from '../../../src/ui/learn/practice/ExerciseCard.tsx';
 
 const CASES = EXERCISE_KINDS.flatMap((kind) =>
@@ -21,7 +22,11 @@ const CASES = EXERCISE_KINDS.flatMap((kind) =>
 );
 
 // A card reads only these stores.
-const APP = { settings: createStore(() => ({ language: 'en' })), arrangement: createStore(() => ({})) } as unknown as AppServices;
+const APP = {
+  settings: createStore(() => ({ language: 'en' })),
+  arrangement: createStore(() => ({})),
+  mentions: createMentions(),
+} as unknown as AppServices;
 
 function render(messages: Messages, exercise: Exercise, choice?: Choice): string {
   return renderToStaticMarkup(

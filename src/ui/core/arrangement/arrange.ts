@@ -11,7 +11,7 @@ import type { ViewRequest } from './requests.ts';
 
 /** The window, and the facts about the run that take room in it. */
 export interface Surroundings
-  extends Pick<LayoutInput, 'width' | 'height' | 'isPresentationMode' | 'text' | 'memberCount' | 'storeLines'> {
+  extends Pick<LayoutInput, 'width' | 'height' | 'isPresentationMode' | 'text' | 'memberCount' | 'storeNeeds'> {
   readonly isPhone: boolean;
   /** An embed has no panels or dock. */
   readonly isEmbedded: boolean;

@@ -144,7 +144,7 @@ function readInputs(sources: Sources, size: WindowSize, isEmbedded: boolean): Re
     text: editedAnnotation !== undefined ? 'editor' : hasTask ? 'task' : undefined,
     // A cluster that loses members keeps its room.
     memberCount: Math.max(run.scenario.members, run.publishedFrame().members.length),
-    storeLines: lessonView?.storeLines,
+    storeNeeds: lessonView?.storeNeeds,
     isInLesson,
     isTakenOver: lessonView?.phase === 'takenOver' || lessonView?.phase === 'branch',
     isConsoleSplit: (sources.sessions(run)?.panes?.length ?? 1) > 1,

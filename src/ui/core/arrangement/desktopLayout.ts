@@ -1,6 +1,6 @@
 /** Chooses the desktop's grid and the place of each region, from the window, the activity and what is open. Pure. */
 import type { Drawn } from '../views/drawnParts.ts';
-import { isViewInColumn, type Subject } from '../views/subject.ts';
+import { isViewInColumn, type LessonView, type Subject } from '../views/subject.ts';
 import type { DockView, MaximizableRegion, PanelId } from '../views/viewIds.ts';
 
 export interface LayoutInput {
@@ -13,8 +13,7 @@ export interface LayoutInput {
   readonly subject: Subject | undefined;
   readonly memberCount: number;
   readonly showsStore: boolean;
-  /** A lesson's scene knows how many lines its Store will have. */
-  readonly storeLines?: number | undefined;
+  readonly storeNeeds?: LessonView['storeNeeds'];
   /** The panel that was opened last. */
   readonly panel: PanelId | undefined;
   readonly console: 'closed' | 'open' | 'split';
@@ -142,9 +141,12 @@ const MIN_WIDTH_FOR_STORE_BELOW = 72;
 const MAX_MEMBERS_ABOVE_STORE = 5;
 
 /** The Store stands below the cluster if all its lines fit there in the smallest type. It takes more height for a larger type if it may. */
-function storeHeightBelowStage({ storeLines, width, height, isPresentationMode, memberCount }: LayoutInput): number | undefined {
-  if (storeLines === undefined || memberCount > MAX_MEMBERS_ABOVE_STORE) return undefined;
-  const heightWith = (font: number) => STORE_HEADER + font * (CHART_HEIGHT.fixed + CHART_HEIGHT.line * Math.max(2, storeLines));
+function storeHeightBelowStage({ storeNeeds, width, height, isPresentationMode, memberCount }: LayoutInput): number | undefined {
+  if (storeNeeds === undefined || memberCount > MAX_MEMBERS_ABOVE_STORE) return undefined;
+  // In a low window, only clients are worth the smaller members.
+  if (height < LOW_HEIGHT && !storeNeeds.hasClients) return undefined;
+  const heightWith = (font: number) =>
+    STORE_HEADER + font * (CHART_HEIGHT.fixed + CHART_HEIGHT.line * Math.max(2, storeNeeds.lines));
   const [smallestFont, limit] = [isPresentationMode ? 16 : 12, MAX_STORE_SHARE * height];
   const fits = heightWith(smallestFont) <= limit && width >= MIN_WIDTH_FOR_STORE_BELOW * smallestFont;
   return fits ? Math.round(Math.min(limit, heightWith(Math.max(smallestFont, height / 36)))) : undefined;

@@ -22,7 +22,7 @@ export function StopLayout({ size }: { readonly size: Box }) {
     subject: shown.subject,
     memberCount,
     showsStore: shown.showsStore,
-    storeLines: usePageState((page) => page.lessonView?.storeLines),
+    storeNeeds: usePageState((page) => page.lessonView?.storeNeeds),
     panel: shown.panels.at(-1),
     console: 'closed',
     dockView: shown.desktop.column === 'view' ? shown.dockView : undefined,

@@ -9,7 +9,7 @@ import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { isHandedOver, isInScene, type LessonState } from './player/lessonState.ts';
 import type { LessonStore } from './player/playerState.ts';
 import { buttonOf, stepAfter, stepAt, subjectAt, usesStore } from './player/steps.ts';
-import { storeLinesOf } from './storeNeeds.ts';
+import { storeNeedsOf } from './storeNeeds.ts';
 
 export function publishLessonView({ pageState, runs, scheduler }: AppServices, store: LessonStore): void {
   function update(): void {
@@ -40,7 +40,7 @@ export function lessonViewOf(current: LessonState, drawnStep: number): LessonVie
     phase,
     subject: subjectIn(current),
     isStoreNext: subjectAt(steps, at + 1)?.region === 'store',
-    storeLines: storeLinesOf(current, steps[at]?.scene),
+    storeNeeds: storeNeedsOf(current, steps[at]?.scene),
     requestsFrom: phase === 'stop' || phase === 'playing' ? previousStopTime(steps, drawnStep) : 0,
     parts: [...partsAt(current, drawnStep), ...(hasHeadline ? (['headline'] as const) : [])],
     hasShortCaptions: phase !== 'challenge' && phase !== 'handedOver' && hasShortCaptions(current),

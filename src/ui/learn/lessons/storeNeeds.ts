@@ -1,13 +1,14 @@
 /** Reads from a scene's journal and stops how much room its Store needs, so that the Store has one place throughout the scene. */
 import type { Action } from '../../../workers/index.ts';
 import { MAX_MEMBERS_ABOVE_LOG } from '../../core/arrangement/desktopLayout.ts';
+import type { LessonView } from '../../core/views/subject.ts';
 import type { LessonState } from './player/lessonState.ts';
 import { subjectAt } from './player/steps.ts';
 
 type Request = Extract<Action, { readonly type: 'call' }>['request'];
 
 /** Counts a line for each key, and two for each watch and for a txn's compares. The result is undefined if the Store needs the full height. */
-export function storeLinesOf({ lesson, steps }: LessonState, sceneIndex = 0): number | undefined {
+export function storeNeedsOf({ lesson, steps }: LessonState, sceneIndex = 0): LessonView['storeNeeds'] {
   const scene = lesson.scenes[sceneIndex];
   if (scene === undefined || scene.scenario.snapshot !== undefined) return undefined;
   const hasLongLog = scene.scenario.members > MAX_MEMBERS_ABOVE_LOG;
@@ -20,7 +21,8 @@ export function storeLinesOf({ lesson, steps }: LessonState, sceneIndex = 0): nu
   const keys = new Set(calls.flatMap(({ request }) => keysPutBy(request)));
   // The watch of a `lock` or `elect` command has no lane.
   const watchers = new Set(calls.flatMap(({ text, client }) => (text.startsWith('watch') ? client : [])));
-  return keys.size + 2 * watchers.size + 2 * Number(calls.some(({ request }) => request.type === 'txn'));
+  const lines = keys.size + 2 * watchers.size + 2 * Number(calls.some(({ request }) => request.type === 'txn'));
+  return { lines, hasClients: scene.marks.some(({ draw }) => draw?.includes('clients') ?? true) };
 }
 
 function keysPutBy(request: Request | Extract<Request, { readonly type: 'txn' }>['success'][number]): readonly string[] {

@@ -19,15 +19,23 @@ const LAPTOP: LayoutInput = {
   dockView: undefined,
   maximized: undefined,
 };
-const STORE_STOP = { text: 'task', showsStore: true, drawn: {}, memberCount: 3, storeLines: 5 } as const;
+const STORE_STOP = {
+  text: 'task',
+  showsStore: true,
+  drawn: {},
+  memberCount: 3,
+  storeNeeds: { lines: 5, hasClients: true },
+} as const;
 const show = { view: 'inspector' } as const;
 
 test.each<[string, Partial<LayoutInput>, Partial<DesktopLayout>]>([
   ['at rest', {}, { grid: 'columns', column: 'log', isCardFolded: false }],
   ['a stop with a few keys', STORE_STOP, { grid: 'storeBelowStage', column: 'store' }],
-  ['a stop with many keys', { ...STORE_STOP, storeLines: 12 }, { grid: 'columns', column: 'store' }],
+  ['a stop with many keys', { ...STORE_STOP, storeNeeds: { lines: 12, hasClients: true } }, { grid: 'columns', column: 'store' }],
   ['a stop with a few keys and the prompt', { ...STORE_STOP, drawn: { prompt: true } }, { grid: 'columns' }],
   ['a stop with a few keys on a low projector', { ...STORE_STOP, height: 551, isPresentationMode: true }, { grid: 'columns' }],
+  ['a low stop with clients', { ...STORE_STOP, height: 551 }, { grid: 'storeBelowStage' }],
+  ['a low stop without clients', { ...STORE_STOP, height: 551, storeNeeds: { lines: 5, hasClients: false } }, { grid: 'columns' }],
   ['the open console', { console: 'open' }, { grid: 'columns', column: 'log', isCardFolded: true }],
   ['two consoles', { console: 'split' }, { grid: 'columns' }],
   ['two consoles on a projector', { console: 'split', isPresentationMode: true }, { grid: 'wideColumn' }],

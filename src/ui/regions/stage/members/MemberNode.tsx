@@ -80,7 +80,7 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
     >
       <circle className={styles.clear} r={gap} />
       <circle className={styles.halo} r={gap} />
-      {isMarked && <circle data-halo r={rim + Math.max(7, layout.radius / 4)} />}
+      {isMarked && <circle data-halo r={rim + Math.max(7, layout.radius / 4)} opacity={view.health === 'up' ? 1 : 0.6} />}
       <circle className={styles.focus} r={gap + 2} />
       <MemberShape view={drawn.notes ? view : { ...view, votes: [] }} layout={layout} />
       <Name view={view} layout={layout} isAlone={!drawn.terms && !view.showsTerm} />

@@ -23,7 +23,8 @@ interface ChartRulerProps {
 export function ChartRuler({ data, columns, font, marked, chosen, onChoose }: ChartRulerProps) {
   const messages = useMessages().storeChart;
   const drawn = useDrawn();
-  const marks = useMarks(() => data.columns.map(({ revision }) => `revision ${revision}` as const));
+  // The chart of an exercise has no member, and a lesson behind it does not speak of it.
+  const marks = useMarks(() => (data.member === 0 ? [] : data.columns.map(({ revision }) => `revision ${revision}` as const)));
   const newest = data.revision;
   const oldest = Math.min(newest, Math.max(data.minRevision, data.compactRevision));
   const value = clamp(chosen ?? newest, oldest, newest);

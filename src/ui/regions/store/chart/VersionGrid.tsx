@@ -41,7 +41,7 @@ export function VersionGrid(props: VersionGridProps) {
   const [cursor, moveTo] = useCursor(props);
   const activeRow = data.rows[cursor.row - data.firstRow];
   const activeBar = barNear(activeRow, cursor.revision);
-  const marks = useMarks(() => data.rows.map(({ bytes }) => `key ${utf8Decode(bytes)}` as const));
+  const marks = useMarks(() => (data.member === 0 ? [] : data.rows.map(({ bytes }) => `key ${utf8Decode(bytes)}` as const)));
   const newAfter = useAnimatedRevisions(data.revision, animates);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Escape' && selectedBar !== undefined) {
