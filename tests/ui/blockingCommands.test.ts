@@ -270,7 +270,7 @@ test('a compaction may cost a watch events, at its start or when it reconnects',
   for (const line of ['put a 1', 'put a 2', 'put a 3', 'compaction 4']) await type(2, line);
   await type(1, 'watch a --rev=2');
   expect(label(1)).toBe('watch a --rev=2 → ended: compacted');
-  expect(headline()).toMatch(/its revisions are compacted. It may have lost events before revision 4/);
+  expect(headline()).toMatch(/its revisions were compacted. It may have lost events before revision 4/);
   run.act({ type: 'rejoinClient', client: 3 });
   await wait(20);
   run.seek(run.frame().lastCalls?.[3]?.endedAt ?? 0);

@@ -372,7 +372,7 @@ describe('the latest result', () => {
   it('gives way to the next command, and to an election', () => {
     const { ask, act, wait } = start();
     ask(put('x', '1'));
-    expect(ask(put('x', '2'), 1, 3)).toContain('forwards the request');
+    expect(ask(put('x', '2'), 1, 3)).toContain('forwarded the request');
     wait(100);
     act({ type: 'crash', member: 3 });
     expect(ask(localGet('x'))).toMatch(/^n1 answered: x = 2/);

@@ -82,7 +82,7 @@ it('a write in the majority that is forwarded to the old leader is lost, and the
   const elected = sentences.findIndex((sentence) => /^statement: Two leaders, but only n\d/.test(sentence));
   expect(elected).toBeGreaterThan(0);
   expect(sentences).toContain('statement: n1 forwarded the request to n3, but the message is lost.');
-  expect(sentences.slice(elected).filter((sentence) => /forwards the request|request waits there/.test(sentence))).toEqual([]);
+  expect(sentences.slice(elected).filter((sentence) => /still in flight|request waits there/.test(sentence))).toEqual([]);
 });
 
 it('a write in the majority is described while the minority campaigns in vain', () => {

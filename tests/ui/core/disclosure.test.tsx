@@ -129,11 +129,11 @@ const ACTIVITIES: [name: string, steps: ((app: AppServices) => unknown)[], withh
 
 /** By the name of the surface in `readSurfaces`. */
 const SECRETS: [surface: string, secret: string | RegExp, ...facts: Fact[]][] = [
-  ['page', /Stale: n3 answered|Client 1 is cut off\./, 'status'],
-  ['page', 'Stale: n3 answered', 'explanations'],
-  ['page', /one more failure can stop it|No fault tolerance/, 'explanations'],
-  ['changes', 'one more failure can stop it', 'explanations'],
-  ['changes', 'Stale: n3 answered', 'outcomes'],
+  ['page', /Stale: client 2 read|n3 cannot reach the leader\./, 'status'],
+  ['page', 'Stale: client 2 read', 'explanations'],
+  ['page', /n3 has old data|No fault tolerance/, 'explanations'],
+  ['changes', 'n3 has old data', 'explanations'],
+  ['changes', 'Stale: client 2 read', 'outcomes'],
   ['page', 'B cannot commit', 'explanations'],
   ['page', 'quorum is 2, cannot commit', 'explanations'],
   ['page', 'cat (stale)', 'outcomes'],
@@ -145,7 +145,7 @@ const SECRETS: [surface: string, secret: string | RegExp, ...facts: Fact[]][] = 
   ['Store', /still to come|data-delivered="false"/, 'predictions'],
   ['console', 'n3 could not reach the leader', 'diagnoses'],
   ['suggestions', 'unprinted', 'names'],
-  ['inspector', 'Stale: n3 answered', 'explanations'],
+  ['inspector', 'Stale: client 2 read', 'explanations'],
   ['inspector on a member', 'won the election', 'explanations'],
   ['panels', 'Up-to-date check', 'internals'],
   ['panels', SWITCH, 'switches', 'internals'],

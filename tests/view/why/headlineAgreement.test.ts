@@ -25,7 +25,7 @@ function isRepetition({ why }: Explanation, { question }: WhyAnswer, { type }: R
 }
 
 function questionAgrees({ leaderStatus, activity, why }: Explanation, { question }: WhyAnswer): boolean {
-  const result = why.type === 'result' ? why.result : undefined;
+  const result = activity?.type === 'result' ? activity.result : undefined;
   const phase = activity?.type === 'command' ? activity.phase : undefined;
   switch (question.type) {
     case 'call':
