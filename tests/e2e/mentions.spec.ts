@@ -5,6 +5,7 @@ import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { boxOf, inPage, logCell, openPage, stageMember } from './helpers.ts';
 import { serveLesson } from './lessonFixtures.ts';
+import { slowDownPlayback } from './realTime.ts';
 
 const SOURCE = `
 title: Marks
@@ -12,8 +13,9 @@ clients: {app: App}
 scenario: {electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:
   - until: leader() == n1
+  - do: [wait 1s]
   - {say: "The store of <b>n2</b> lacks entry 1.", show: store, draw: [links, roles, clients]}
-  - do: [app@n1$ put /jobs/job1 a, wait 100ms]
+  - do: [app@n1$ put /jobs/job1 a, wait 1s]
   - {say: "The app wrote *job1* at revision 2.", show: store}
   - do: [${'n1$ put pet cat, wait 50ms, '.repeat(60)}wait 1s]
   - {say: "n3 has entry 2.", of: log, draw: [+log]}
@@ -34,11 +36,16 @@ test('a lesson points at what it says', async ({ page }) => {
   const host = JSON.parse(readFileSync('src/lessons/compiled/lessons/L01.json', 'utf8'));
   await serveLesson(page, { ...host, scenes: [scene] });
   await page.setViewportSize({ width: 1366, height: 657 });
+  await slowDownPlayback(page);
   await page.goto('./?lesson=L01');
   const words = page.locator('mark[data-mention]');
   const store = page.locator('[data-region="store"]');
   const frame = page.locator('[data-outlined]');
   const next = () => page.locator('[data-action="nextInLesson"]').click();
+  const skip = () => page.getByRole('button', { name: 'Skip', exact: true }).click();
+
+  await expect(page.locator('[data-earlier]')).toHaveText(host.title.en);
+  await skip();
 
   await test.step('what is not drawn stays plain, and the frame stays around a region without marks', async () => {
     await expect(words).toHaveText(['n2']);
@@ -51,6 +58,7 @@ test('a lesson points at what it says', async ({ page }) => {
 
   await test.step('the marks replace the frame', async () => {
     await next();
+    await skip();
     await expect(words).toHaveText(['app', 'job1', 'revision 2']);
     await expect(page.locator('[data-mentioned]')).toHaveText([/App/, /^2/, /job1/]);
     await expect(store.locator('[data-request]')).toContainText('put /jobs/job1');
@@ -59,17 +67,16 @@ test('a lesson points at what it says', async ({ page }) => {
 
   await test.step('the log scrolls to an entry, which is marked only in the row of its member', async () => {
     await next();
-    await inPage(page, (run) => run.pause());
     await expect(page.locator('[data-earlier]')).toHaveText('The app wrote job1 at revision 2.');
     await expect(page.locator('[data-mention], [data-mentioned]')).toHaveCount(0);
-    await inPage(page, (run) => run.play());
-    await next();
+    await skip();
     await expect(logCell(page, 3, 2)).toHaveAttribute('data-mentioned');
     await expect(page.locator('td[data-mentioned]')).toHaveCount(1);
   });
 
   await test.step('the Store scrolls to a revision without the earlier request, and only the right answer marks', async () => {
     await next();
+    await skip();
     await expect(words).toHaveText(['revision 3']);
     await expect(page.locator('[data-mentioned]')).toHaveText(['3']);
     await expect(store.locator('[data-request]')).toHaveCount(0);

@@ -135,7 +135,7 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
 const STORE_HEADER = 40;
 const CHART_HEIGHT = { fixed: 7.5, line: 1.6 };
 /** Below the cluster, the Store takes at most this share of the window's height. */
-const MAX_STORE_SHARE = 0.46;
+const MAX_STORE_SHARE = 0.47;
 /** A narrower window has no room for the clients beside a low cluster, em. */
 const MIN_WIDTH_FOR_STORE_BELOW = 72;
 const MAX_MEMBERS_ABOVE_STORE = 5;

@@ -7,7 +7,7 @@ import { subjectAt } from './player/steps.ts';
 
 type Request = Extract<Action, { readonly type: 'call' }>['request'];
 
-/** Counts a line for each key, and two for each watch and for a txn's compares. The result is undefined if the Store needs the full height. */
+/** Counts a line for each key, two for each watch, and room for a txn's compare. The result is undefined if the Store needs the full height. */
 export function storeNeedsOf({ lesson, steps }: LessonState, sceneIndex = 0): LessonView['storeNeeds'] {
   const scene = lesson.scenes[sceneIndex];
   if (scene === undefined || scene.scenario.snapshot !== undefined) return undefined;
@@ -21,7 +21,7 @@ export function storeNeedsOf({ lesson, steps }: LessonState, sceneIndex = 0): Le
   const keys = new Set(calls.flatMap(({ request }) => keysPutBy(request)));
   // The watch of a `lock` or `elect` command has no lane.
   const watchers = new Set(calls.flatMap(({ text, client }) => (text.startsWith('watch') ? client : [])));
-  const lines = keys.size + 2 * watchers.size + 2 * Number(calls.some(({ request }) => request.type === 'txn'));
+  const lines = keys.size + 2 * watchers.size + 1.5 * Number(calls.some(({ request }) => request.type === 'txn'));
   return { lines, hasClients: scene.marks.some(({ draw }) => draw?.includes('clients') ?? true) };
 }
 

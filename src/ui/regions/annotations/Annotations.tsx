@@ -4,7 +4,7 @@ import { estimateTextWidth } from '../../../base/index.ts';
 import { type Mark, switchesOf } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useActivity, useArrangement, useLanguage, useRun, useRunState, useRuns } from '../../core/hooks.ts';
+import { useActivity, useArrangement, useLanguage, usePageState, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { canAnnotate } from '../../core/stores/runs.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
@@ -61,10 +61,12 @@ export function Annotations({ marks, statement, edited }: AnnotationsProps) {
 /** Uses the largest font that fits two lines, so that it is legible on a projector. */
 function AnnotationText({ mark }: { readonly mark: Mark }) {
   const text = localize(useLanguage(), mark.text).slice(0, MAX_TEXT_LENGTH);
+  const answer = usePageState(({ answered }) => answered.get(mark)?.at(-1));
+  const isExplained = mark.type === 'question' && mark.answers[answer ?? -1]?.isRight;
   const size = { '--letters': Math.max(1, estimateTextWidth(text)) } as React.CSSProperties; // the type lacks custom properties
   return (
     <h2 className={styles.text} style={size}>
-      <MarkedText isPlain>{text}</MarkedText>
+      {isExplained ? text : <MarkedText isPlain>{text}</MarkedText>}
     </h2>
   );
 }

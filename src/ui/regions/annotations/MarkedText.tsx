@@ -9,13 +9,7 @@ import { findMentions, type RunContents } from './findMentions.ts';
 import { InlineMarkup } from './InlineMarkup.tsx';
 
 /** A note is shown as it was typed, so it `isPlain`. A lesson's text has inline markup. */
-export function MarkedText({
-  children: text,
-  isPlain = false,
-}: {
-  readonly children: string;
-  readonly isPlain?: boolean;
-}): ReactNode {
+export function MarkedText({ children: text, isPlain }: Readonly<{ children: string; isPlain?: boolean }>): ReactNode {
   const { mentions: store } = useApp();
   const nameOf = useClientName();
   const clients = useRunState(({ annotations }) => annotations.clients)?.map(({ client }) => ({ client, name: nameOf(client) }));
@@ -33,21 +27,17 @@ export function MarkedText({
     const inside = shown.filter(({ start, end }) => start >= from && end <= to);
     const cuts = [from, ...inside.flatMap(({ start, end }) => [start, end])];
     return cuts.map((cut, i) => {
-      const content = render(text.slice(cut, cuts[i + 1] ?? to));
-      return i % 2 === 0 ? (
-        <Fragment key={cut}>{content}</Fragment>
-      ) : (
-        <mark key={`mark ${cut}`} data-mention>
-          {content}
-        </mark>
-      );
+      const Part = i % 2 === 0 ? Fragment : Mark;
+      return <Part key={`${cut} ${cuts[i + 1]}`}>{render(text.slice(cut, cuts[i + 1] ?? to))}</Part>;
     });
   }
   return isPlain ? decorate(0, text.length, String) : <InlineMarkup decorate={decorate}>{text}</InlineMarkup>;
 }
 
+const Mark = ({ children }: { readonly children: ReactNode }): ReactNode => <mark data-mention>{children}</mark>;
+
 /** The table of changes also has the keys that are written after the playhead, which are left out. */
-export function contentsOf(frame: Frame, clients: RunContents['clients'] = []): RunContents {
+function contentsOf(frame: Frame, clients: RunContents['clients'] = []): RunContents {
   const { members, changes, initialStore, lastPutKey } = frame;
   const lastIndex = Math.max(...members.map(({ log }) => log.end - 1));
   const written = [...changes].flatMap(([key, [first]]) => (first && first.index <= frame.highestCommitIndex ? key : []));

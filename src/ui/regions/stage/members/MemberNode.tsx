@@ -38,6 +38,9 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
   const rim = hasRing ? layout.outer + 1 : layout.radius - 1;
   const isSubject = useArrangement(({ subject }) => subject?.member === view.ordinal);
   const isMarked = useMention(`member ${view.ordinal}`) || isSubject;
+  const reach = rim + Math.max(7, layout.radius / 4);
+  // A round mark would look like one more election timer.
+  const plate = { x: -reach, y: -reach, width: 2 * reach, height: 2 * reach, rx: drawn.timers ? reach / 2 : reach };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter' || event.key === ' ') {
       event.preventDefault();
@@ -80,7 +83,7 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
     >
       <circle className={styles.clear} r={gap} />
       <circle className={styles.halo} r={gap} />
-      {isMarked && <circle data-halo r={rim + Math.max(7, layout.radius / 4)} opacity={view.health === 'up' ? 1 : 0.6} />}
+      {isMarked && <rect data-halo {...plate} opacity={view.health === 'up' ? 1 : 0.6} />}
       <circle className={styles.focus} r={gap + 2} />
       <MemberShape view={drawn.notes ? view : { ...view, votes: [] }} layout={layout} />
       <Name view={view} layout={layout} isAlone={!drawn.terms && !view.showsTerm} />
