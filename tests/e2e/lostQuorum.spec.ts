@@ -18,7 +18,7 @@ test('a lost quorum is recovered with --force-new-cluster, and an old member joi
   await advanceBy(page, SECOND / 5);
   await chooseInMemberMenu(page, 1, 'Data and start flags', 'Start as a new cluster');
   await advanceBy(page, 2 * SECOND);
-  await expect(headline).toContainText('n1 forced a new cluster. It kept every committed entry.');
+  await expect(headline).toContainText('n1 forced a new cluster, which kept every committed entry.');
   const notice = page.getByRole('region', { name: 'Recovery' });
   await expect(notice).toContainText('n1 forced a new cluster and removed the other members. It kept every committed entry.');
 

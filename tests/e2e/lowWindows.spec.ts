@@ -46,7 +46,7 @@ test('two consoles leave the log, the cluster and the commands, and the large li
   }
 });
 
-test('a low Store keeps a watch’s lane, and a large line that is too long says less', async ({ page }) => {
+test('a low Store keeps a watch’s lane, and the small line says that the watch is behind', async ({ page }) => {
   await page.setViewportSize(LOW);
   await openPage(page, { presentation: true });
   await pressShortcut(page, 's');
@@ -66,12 +66,9 @@ test('a low Store keeps a watch’s lane, and a large line that is too long says
   await waitForPrompt(page);
   await runLine(page, 'put /app/settings/color dark-green');
   await advanceBy(page, 300_000);
-  const wholeText = region(page, 'statement').locator('p[aria-live]').first();
-  await expect(wholeText).toHaveText(/^Stored.*watch does not get/);
-  await expect(largeLine(page)).not.toHaveText(/^Stored.*watch does not get/);
+  await expect(largeLine(page)).toHaveText('Client 2 stored /app/settings/color = dark-green.');
+  await expect(region(page, 'statement')).toContainText('Client 1’s watch is 1 event behind.');
   expect(await isWhole(largeLine(page))).toBe(true);
-  await page.setViewportSize({ width: 1500, height: 551 });
-  await expect(largeLine(page)).toHaveText(/^Stored.*watch does not get/);
 });
 
 test.describe('on a tablet', () => {

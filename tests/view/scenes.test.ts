@@ -62,7 +62,7 @@ it('the loser of a PreVote is not mentioned while another candidate collects the
 
 it('a split vote: no winner, the reason, and what comes next', () => {
   const sentences = play(11, 5_500, [4_300, { type: 'crash', member: 1 }, { type: 'electionTimeout', members: [2, 3, 4, 5] }]);
-  expect(sentences).toContain('statement: The votes of term 3 were split: no one won.');
+  expect(sentences).toContain('statement: The votes are split: no one wins term 3.');
   expect(sentences).toContain('statement: n2, n3, n4 and n5 voted for themselves, but a leader needs 3.');
   expect(sentences).toContain('statement: n2 times out first.');
   expect(sentences).toContain('needed: No candidate can win term 3.');

@@ -38,7 +38,7 @@ it.each<readonly [UnsafeSwitch, RegExp, RegExp]>([
   ['append-clears-vote', /lead the same term/, /once per term/],
   ['strictly-newer-log', /its log ended at (entry \d+ \(term \d+\)), n\d’s at \1/, /’s only|may fail|becomes leader/],
   ['term-and-length', /its log ended at/, /’s only|may fail/],
-  ['keep-vote', /its votedFor was/, /already voted|were split/],
+  ['keep-vote', /its votedFor was/, /already voted|are split/],
   ['commit-scan-stops', /its first uncommitted entry/, /also commits|needs (0|-\d) more/],
   ['ignore-rejection-hint', /nextIndex from \d+ to \d+ and retries/, /hint saves nothing/],
 ])('%s', async (name, stated, untrue) => {

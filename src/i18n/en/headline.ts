@@ -117,7 +117,7 @@ function activity(news: HeadlineActivity, client: ClientName, style: ActivitySty
     case 'campaigns':
       return `${listWithVerb(news.candidates, 'asks', 'ask')} to be elected.`;
     case 'splitVote':
-      return `The votes of term ${news.term} were split: no one won.`;
+      return tense(`The votes are split: no one wins term ${news.term}.`, `The votes of term ${news.term} were split: no one won.`);
     case 'notElected':
       return `${news.candidate} was not elected${news.cause ? `: ${CAMPAIGN_FAILURES[news.cause]}` : ''}.`;
     case 'campaigned':

@@ -43,7 +43,7 @@ export interface ClientView {
   readonly note?: string | undefined;
   /** Its watch is behind, or its response was stale. */
   readonly isLate?: boolean;
-  /** Even its smallest card has its name: there are other clients, the run names it, or it has a fault or known keys. */
+  /** The smallest card has the name instead of the command: if the run names the client, or if its state implies the command. */
   readonly isNamed?: boolean;
   readonly fault?: string | undefined;
   /** Names its member, where the card is far from it. */
@@ -95,7 +95,8 @@ export function clientViews(frame: Frame, options: ViewOptions): readonly Client
   const withLeases = clients.map((view) => {
     const own = leases.filter((lease) => ownerOf(lease) === view);
     const bars = own.length > 0 && { isFinished: false, leases: barsOf(own, own.length > 1) };
-    return { ...view, ...bars, isNamed: view.isNamed || clients.length > 1 || frame.clusterFacts.clients.length > 1 };
+    const needsName = frame.clusterFacts.clients.length > 1 && /^(?:lock|elect|watch) /.test(view.request);
+    return { ...view, ...bars, isNamed: view.isNamed || needsName };
   });
   withLeases.sort((a, b) => Number(a.isFinished) - Number(b.isFinished) || a.ordinal - b.ordinal);
   return [...shared.flatMap((view) => view || []), ...withLeases];
