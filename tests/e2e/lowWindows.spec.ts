@@ -68,7 +68,11 @@ test('a low Store keeps a watch’s lane, and the small line says that the watch
   await advanceBy(page, 300_000);
   await expect(largeLine(page)).toHaveText('Client 2 stored /app/settings/color = dark-green.');
   await expect(region(page, 'statement')).toContainText('Client 1’s watch is 1 event behind.');
-  expect(await isWhole(largeLine(page))).toBe(true);
+  const isRepeated = () => region(page, 'statement').locator('p[data-mode]', { hasText: 'dark-green' }).isVisible();
+  // The small line repeats the large one exactly if that is cut off, which depends on the font.
+  await expect.poll(async () => (await isRepeated()) !== (await isWhole(largeLine(page)))).toBe(true);
+  await page.setViewportSize(LOW);
+  await expect.poll(async () => [await isWhole(largeLine(page)), await isRepeated()]).toEqual([true, false]);
 });
 
 test.describe('on a tablet', () => {
