@@ -8,6 +8,7 @@ export * from './clamp.ts';
 export * from './comparators.ts';
 export * from './deepEqual.ts';
 export { durationText, offsetText } from './durationText.ts';
+export * from './escapeRegExp.ts';
 export * from './estimateTextWidth.ts';
 export * from './fullWidthPunctuation.ts';
 export * from './goFormat.ts';

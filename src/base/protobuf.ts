@@ -4,6 +4,7 @@
  */
 import { assert } from './assert.ts';
 import type { Bytes } from './bytes.ts';
+import { paddedHex } from './goQuote.ts';
 import { type Id64, toId64, ZERO_ID } from './id64.ts';
 
 /** Encodes a field with bytes, UTF-8 text or a nested message. Omitted if empty. */
@@ -85,7 +86,7 @@ export function varint64Size(id: Id64): number {
 
 /** Formats a 32-bit word as 8 hex digits. */
 export function hex8(word: number): string {
-  return word.toString(16).padStart(8, '0');
+  return paddedHex(word, 8);
 }
 
 /** Encodes a non-negative safe integer as a varint. */

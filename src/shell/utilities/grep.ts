@@ -3,6 +3,7 @@
  * the first alternative to the longest. just-bash still selects the lines; the matches within them are extracted here.
  */
 import type { ExecResult } from 'just-bash/browser';
+import { escapeRegExp } from '../../base/index.ts';
 import { exitWith, failed } from '../system/commandResult.ts';
 import { parseOptions, unsupported } from './options.ts';
 import type { ReadText, RunOriginal } from './wrapped.ts';
@@ -104,7 +105,7 @@ const CLASSES: Readonly<Record<string, string>> = {
 /** A grep pattern in JavaScript's syntax. */
 function translate(pattern: string, syntax: 'fixed' | 'basic' | 'extended' | 'perl'): string {
   const expandClasses = (text: string) => text.replace(/\[:(\w+):\]/g, (whole, name: string) => CLASSES[name] ?? whole);
-  if (syntax === 'fixed') return pattern.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  if (syntax === 'fixed') return escapeRegExp(pattern);
   if (syntax === 'perl')
     return expandClasses(pattern.replace(/^\(\?i\)/, ''))
       .replaceAll('(?P<', '(?<')

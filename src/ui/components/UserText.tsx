@@ -1,5 +1,6 @@
 /** Finds the keys, values and command lines that a sentence quotes, so that neither the glossary nor a browser's translator takes them for words. */
 import type { ReactNode } from 'react';
+import { escapeRegExp } from '../../base/index.ts';
 
 /** The fields of `view` that hold keys, values, the names of locks and elections, and command lines. */
 const USER_FIELDS = ['key', 'value', 'names', 'name', 'write', 'command', 'typed', 'text'];
@@ -19,10 +20,10 @@ export function UserText({
 }): ReactNode {
   const found = quoted.filter((each) => each !== '' && text.includes(each)).sort((a, b) => b.length - a.length);
   if (found.length === 0) return text;
-  const parts = text.split(new RegExp(`(?<!\\w)(${found.map((each) => each.replace(/[^\w\s]/g, '\\$&')).join('|')})(?!\\w)`));
+  const parts = text.split(new RegExp(`(?<!\\w)(${found.map(escapeRegExp).join('|')})(?!\\w)`));
   return parts.map((part, i) =>
     i % 2 === 1 ? (
-      // biome-ignore lint/suspicious/noArrayIndexKey: the parts have no other identity
+      // biome-ignore lint/suspicious/noArrayIndexKey: a sentence can quote the same text twice, and the spans hold no state
       <span key={i} translate="no">
         {part}
       </span>

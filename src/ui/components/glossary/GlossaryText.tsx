@@ -25,7 +25,7 @@ export function GlossaryText({ children: text, userTexts }: GlossaryTextProps): 
   if (find === undefined) return <UserText text={text} quoted={userTexts} />;
   return find(text, userTexts).map(({ text, term, before, after }, i) =>
     term === undefined ? (
-      // biome-ignore lint/suspicious/noArrayIndexKey: plain segments have no other identity
+      // biome-ignore lint/suspicious/noArrayIndexKey: two plain segments can have the same text, and they hold no state
       <UserText key={i} text={text} quoted={userTexts} />
     ) : (
       <span key={term.title} className={styles.segment}>

@@ -1,5 +1,6 @@
 /** Parses GLOSSARY.md, the only source of definitions, and finds its terms in a text. Lazy-loaded after the first paint. */
 import source from '../../../../GLOSSARY.md?raw';
+import { escapeRegExp } from '../../../base/index.ts';
 import type { Language } from '../../../i18n/index.ts';
 
 export interface GlossaryTerm {
@@ -56,7 +57,7 @@ export function createTermFinder(language: Language): (text: string, userTexts?:
   const byName = new Map<string, GlossaryTerm>();
   for (const term of terms) for (const name of term.names) if (!byName.has(name)) byName.set(name, term);
   if (language === 'en') for (const [name, term] of [...byName]) byName.set(name.replace(/y$/, 'ies'), term);
-  const names = [...byName.keys()].sort((a, b) => b.length - a.length).map((name) => name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
+  const names = [...byName.keys()].sort((a, b) => b.length - a.length).map(escapeRegExp);
   const plural = language === 'en' ? '(?:e?s)?' : '';
   const termPattern = new RegExp(`${NOT_INSIDE_WORD}(${[...OTHER_SENSES, ...names].join('|')})${plural}${NOT_INSIDE_WORD}`, 'giu');
   return (text, userTexts = []) => {

@@ -1,4 +1,6 @@
 /** Finds the members, entries, revisions, keys and clients that a text names, in English and in Chinese. The function is pure. */
+
+import { escapeRegExp } from '../../../base/index.ts';
 import type { TargetId } from '../../core/stores/mentions.ts';
 
 /** A text can mention only what its run contains. */
@@ -97,7 +99,7 @@ function keyTargets(code: string, { keys }: RunContents): readonly TargetId[] | 
 function wordPattern(name: string): RegExp {
   const before = /^\p{sc=Han}/u.test(name) ? '(?<![已未])' : "(?<![\\w\\p{sc=Latin}]|\\w[’'])";
   const after = /\p{sc=Han}$/u.test(name) ? '' : '(?![\\w\\p{sc=Latin}])';
-  return new RegExp(before + name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&') + after, 'giu');
+  return new RegExp(before + escapeRegExp(name) + after, 'giu');
 }
 
 function numbersIn(list: string): readonly number[] {
