@@ -121,7 +121,8 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
     case 'clusterSetting':
       return hints.clusterSetting(hint.flag);
     case 'builtIn':
-      return hints.builtIn;
+    case 'noPager':
+      return hints[hint.code];
     case 'singleMember':
       return hints.singleMember;
     case 'without':

@@ -97,7 +97,7 @@ test('programs and files of a real machine get a hint to their equivalent', asyn
     ['tar xzvf etcd.tar.gz', 'bash: tar: command not found\n', /nothing to install/],
     ['cd /tmp && ./etcd', 'bash: ./etcd: No such file or directory\n', /fault start N$/],
     ['kill -9 4711', 'bash: kill: (4711) - No such process\n', /fault stop N$/],
-    ['less nohup.out', 'bash: less: command not found\n', /“Server log”/],
+    ['less nohup.out', 'less: nohup.out: No such file or directory\n', /“Server log”/],
     ['systemctl status etcd', 'bash: systemctl: command not found\n', /“Server log”/],
     ['sudo systemctl stop etcd', 'bash: systemctl: command not found\n', /fault shutdown N$/],
     ['journalctl -u etcd', 'bash: journalctl: command not found\n', /“Server log”/],
@@ -108,6 +108,14 @@ test('programs and files of a real machine get a hint to their equivalent', asyn
     ['curl -L https://example.com', 'curl: (6) Could not resolve host: example.com\n', /Only the members/],
   ] as const)
     expect(await enter(line), line).toMatchObject({ err, hint: expect.stringMatching(hint) });
+});
+
+test.each(['less', 'more'])('%s prints a file or a pipe, and says that it does not page', async (pager) => {
+  const enter = openPrompt();
+  await enter('seq 2 > a.txt');
+  for (const line of [`${pager} a.txt`, `${pager} +G a.txt`, `seq 2 | ${pager}`])
+    expect(await enter(line), line).toMatchObject({ out: '1\n2\n', err: '', hint: expect.stringContaining('does not page') });
+  expect((await enter(`${pager} b.txt`)).err).toBe(`${pager}: b.txt: No such file or directory\n`);
 });
 
 test('obsolete etcdctl commands and flags get a hint to the current ones', async () => {

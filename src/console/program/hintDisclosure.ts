@@ -56,6 +56,7 @@ const REVEALS: Readonly<Record<Hint['code'], HintReveals>> = {
   peerPort: 'nothing',
   clusterSize: 'nothing',
   clusterSetting: 'nothing',
+  noPager: 'nothing',
   builtIn: 'nothing',
   singleMember: 'nothing',
   without: 'nothing',

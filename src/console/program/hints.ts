@@ -100,6 +100,8 @@ export type Hint =
   | { readonly code: 'clusterSetting'; readonly flag: string }
   /** An etcd release was downloaded or unpacked, which creates only empty files. */
   | { readonly code: 'builtIn' }
+  /** `less` or `more` has printed all of its input. */
+  | { readonly code: 'noPager' }
   /** `etcd` got a flag or an address that its single simulated member does not support. */
   | { readonly code: 'singleMember' }
   /** A host program such as ssh wraps a command that can be run directly here. */

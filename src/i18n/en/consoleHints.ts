@@ -63,6 +63,7 @@ export const consoleHints = {
     `It was interrupted with Ctrl-C after ${seconds < 120 ? `${seconds} seconds` : `${Math.round(seconds / 60)} minutes`} of virtual time${count === 0 ? '. --wait SECONDS gives it longer.' : `, and the remaining ${count === 1 ? 'command' : `${count} commands`} did not run. Append & to run it in the background.`}`,
   nothingRan: 'None of the pasted commands ran.',
   unread: 'The previous command exited before reading this line. To run it, prefix it with etcdctl.',
+  noPager: 'This console does not page: it prints everything at once, as cat does.',
   builtIn: 'etcd 3.6.14 is built into etcdscope, so nothing is downloaded: these files are empty placeholders.',
   singleMember:
     'Here etcd starts one member. It takes only --name, --data-dir, --listen-client-urls and --advertise-client-urls, with http and port 2379.',

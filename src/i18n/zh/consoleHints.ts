@@ -60,6 +60,7 @@ export const consoleHints: typeof english = {
   leftOut: (count) => `shell 已在此处退出，其后的 ${count} 条命令未执行。终端仍可继续使用。`,
   nothingRan: '粘贴的命令均未执行。',
   unread: '上一条命令没读到这一行就退出了。要单独执行，请在前面加 etcdctl。',
+  noPager: '这个终端不支持分页，会像 cat 一样一次输出全部内容。',
   builtIn: 'etcdscope 已内置 etcd 3.6.14，不会真的下载，这些只是空的占位文件。',
   singleMember:
     '这里的 etcd 命令只启动单个节点，仅支持 --name、--data-dir、--listen-client-urls 和 --advertise-client-urls（http，端口 2379）。',
@@ -149,13 +150,13 @@ export const consoleHints: typeof english = {
   noFolder: (folder) => rich`目录不存在，请先创建：${propose(`mkdir -p ${folder}`)}`,
   online: (command) => rich`这里无法直接访问节点的数据目录，请改用在线命令：${propose(command)}`,
   noSnapshot: rich`先用 ${propose('etcdctl snapshot save FILE')} 保存快照，etcdutl 才有文件可读。`,
-  noSuchKey: (key) => `key ${key} 不存在，此时 etcdctl 没有输出并正常退出。按前缀查询请加 --prefix。`,
+  noSuchKey: (key) => `${key} 这个 key 不存在，此时 etcdctl 没有输出并正常退出。按前缀查询请加 --prefix。`,
   nothingFound: {
     all: (revision) => (revision === 0 ? '存储为空。' : `在 revision ${revision} 时存储为空。`),
     key: (key, revision, isThereNow) =>
       revision === 0
-        ? `key ${key} 不存在。`
-        : `在 revision ${revision} 时 key ${key} 不存在${isThereNow === undefined ? '。去掉 --rev 可读取最新值。' : isThereNow ? '，现在存在。' : '，现在也不存在。'}`,
+        ? `${key} 这个 key 不存在。`
+        : `在 revision ${revision} 时，${key} 这个 key 不存在${isThereNow === undefined ? '。去掉 --rev 可读取最新值。' : isThereNow ? '，现在存在。' : '，现在也不存在。'}`,
     prefix: (prefix, revision) => `${revision === 0 ? '' : `在 revision ${revision} 时`}没有以 ${prefix} 开头的 key。`,
     from: (key, revision) => `${revision === 0 ? '' : `在 revision ${revision} 时`}从 ${key} 起没有 key。`,
     range: (key, end, revision) =>
@@ -177,7 +178,7 @@ export const consoleHints: typeof english = {
   outcome: {
     committed: '这次写入其实已经提交，只是客户端没有收到响应。',
     lost: '这次写入已丢失，不会再提交。',
-    open: '当时还无法确定这次写入是否会生效。',
+    open: '报错时还无法确定这次写入是否会生效。',
     none: '',
   },
   since: {

@@ -39,7 +39,7 @@ import { runPrintf } from '../utilities/printf.ts';
 import { adaptFilter } from '../utilities/rewriteSedJqAwk.ts';
 import { runSort } from '../utilities/sort.ts';
 import type { Tool } from '../utilities/utilityInterface.ts';
-import { negativeHead, TOOLS } from '../utilities/utilityTable.ts';
+import { negativeHead, PAGERS, TOOLS } from '../utilities/utilityTable.ts';
 import { runXargs } from '../utilities/xargs.ts';
 import { checkArithmetic, isRounded, printArithmetic, runLet, runTest } from './arithmetic.ts';
 import { runConsoleProgram } from './etcdCommands.ts';
@@ -91,7 +91,9 @@ export function commandsOf(
       now: () => clock.now(),
       random: clock.random(),
     });
-    return host.show(result, streams, BUNDLED.has(name) ? hintForFailedProgram(name, args, result) : undefined);
+    const isPager = PAGERS.includes(name);
+    if (isPager && result.exitCode === 0) return host.show(result, streams, { code: 'noPager' });
+    return host.show(result, streams, isPager || BUNDLED.has(name) ? hintForFailedProgram(name, args, result) : undefined);
   };
   let iterations = 0;
   let outputStream: OutputStream | undefined;

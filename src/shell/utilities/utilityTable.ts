@@ -15,6 +15,9 @@ import { unsupported } from './options.ts';
 import { GENERATORS } from './randomAndSystemInfo.ts';
 import type { Tool, ToolInput } from './utilityInterface.ts';
 
+/** These print everything at once, like `cat`. */
+export const PAGERS: readonly string[] = ['less', 'more'];
+
 export const TOOLS: ReadonlyMap<string, Tool> = new Map<string, Tool>([
   ['xxd', (args, input) => dump('xxd', args, input, xxd)],
   ['hexdump', (args, input) => dump('hexdump', args, input, hexdump)],
@@ -33,8 +36,7 @@ export const TOOLS: ReadonlyMap<string, Tool> = new Map<string, Tool>([
   ['mktemp', makeTempFile],
   ['whoami', async () => successWith('root\n')],
   ['id', async (args) => successWith(args.some((arg) => /^-\w*u/.test(arg)) ? '0\n' : 'uid=0(root) gid=0(root) groups=0(root)\n')],
-  ['less', runPager],
-  ['more', runPager],
+  ...PAGERS.map((name): [string, Tool] => [name, (args, input) => runPager(name, args, input)]),
   [
     'bc',
     async (args, input) => {
@@ -84,8 +86,10 @@ async function dump(
   return shown === undefined ? failed(`${name}: ${flags.join(' ')}: not known here`) : successWith(shown);
 }
 
-async function runPager(args: readonly string[], input: ToolInput): Promise<ExecResult> {
-  const data = await readAll('less', withoutFlags(args), input);
+async function runPager(name: string, args: readonly string[], input: ToolInput): Promise<ExecResult> {
+  // `+G` and `+F` are commands for the pager.
+  const paths = withoutFlags(args).filter((arg) => !arg.startsWith('+'));
+  const data = await readAll(name, paths, input);
   return typeof data === 'string' ? successWith(data) : data;
 }
 
