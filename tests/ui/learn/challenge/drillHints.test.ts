@@ -4,6 +4,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { DRILLS, judgeChallenge, loadDrill } from '../../../../src/lessons/index.ts';
 import { SCENE } from '../../../../src/ui/core/stores/activity.ts';
 import { openChallenge } from '../../../../src/ui/learn/challenge/openChallenge.ts';
+import { groupTables, summarizeStatus } from '../../../../src/ui/regions/console/output/outputTables.ts';
 import { consolesOf, createInlineApp, pass, printed } from '../tutorial/inlineApp.ts';
 
 const idOf = (name: string) => `$(etcdctl member list | grep ${name}:2380 | cut -d, -f1)`;
@@ -46,6 +47,21 @@ describe.each(DRILLS)('the hints of $id', async ({ id }) => {
       const revision = LAST_REVISIONS[id] ?? 0;
       expect(line).toContain(`--initial-cluster-token restore-${revision} `);
       expect(line).toContain(`--bump-revision ${revision + 1_000_000_000} `);
+    }
+  });
+
+  it('name only columns that the summary of the status table shows', async () => {
+    for (const { en } of challenge.hints) {
+      const [line] = /endpoint status[^`]*-w table/.exec(en) ?? [];
+      const named = en.match(/\b[A-Z]{2,}(?: [A-Z]{2,})*\b/g)?.filter((name) => name !== 'ID') ?? [];
+      if (line === undefined || named.length === 0) continue;
+      const app = createInlineApp(false);
+      openChallenge(app, { ...challenge, story }, { activity: SCENE });
+      await pass(app, 0.1);
+      consolesOf(app).getState().submit(1, line);
+      await pass(app, 0.6);
+      const table = groupTables(consolesOf(app).getState().tabs[0]?.session.lines ?? []).find((group) => Array.isArray(group));
+      expect(summarizeStatus(table ?? [])?.columns).toEqual(expect.arrayContaining(named));
     }
   });
 

@@ -1,14 +1,7 @@
 /** A table in the scrollback. If it is too wide, a status table shows its main columns, and any other scrolls and counts the hidden ones. */
 import { Fragment, type ReactNode, type RefObject, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { useMessages } from '../../../core/appContext.tsx';
-import {
-  columnsOutside,
-  ERRORS_COLUMN,
-  STATUS_COLUMNS,
-  type StatusSummary,
-  summarizeStatus,
-  type TableLine,
-} from './outputTables.ts';
+import { columnsOutside, ERRORS_COLUMN, type StatusSummary, summarizeStatus, type TableLine } from './outputTables.ts';
 import styles from './Scrollback.module.css';
 
 /** In a narrower console, errors stand under their member's row; characters. */
@@ -99,7 +92,7 @@ function StatusTable({ summary, hasErrorColumn }: { readonly summary: StatusSumm
     <table className={styles.status} translate="no">
       <thead>
         <tr data-line={summary.headingLine}>
-          {STATUS_COLUMNS.map((name) => (
+          {summary.columns.map((name) => (
             <th key={name}>{name}</th>
           ))}
           {hasErrorColumn && <th>{ERRORS_COLUMN}</th>}
@@ -110,7 +103,7 @@ function StatusTable({ summary, hasErrorColumn }: { readonly summary: StatusSumm
           <Fragment key={line}>
             <tr data-line={line} data-leader={isLeader || undefined}>
               {cells.map((cell, at) => (
-                <td key={STATUS_COLUMNS[at]}>{cell}</td>
+                <td key={summary.columns[at]}>{cell}</td>
               ))}
               {hasErrorColumn && <td className={styles.errors}>{errors}</td>}
             </tr>

@@ -4,13 +4,18 @@ import { lineFormat } from './ScrollbackLine.tsx';
 
 export type TableLine = Extract<SessionLine, { readonly kind: 'stdout' | 'stderr' }>;
 
-export const STATUS_COLUMNS: readonly string[] = ['ENDPOINT', 'IS LEADER', 'RAFT TERM', 'RAFT INDEX', 'DB SIZE'];
+const STATUS_COLUMNS: readonly string[] = ['ENDPOINT', 'IS LEADER', 'RAFT TERM', 'RAFT INDEX', 'DB SIZE'];
 export const ERRORS_COLUMN = 'ERRORS';
+/** The column that an operator needs after an error. It takes the place of RAFT TERM, so that the summary still fits a phone. */
+const COLUMNS_BY_ERROR = [
+  ['NOSPACE', 'QUOTA'],
+  ['no leader', 'RAFT APPLIED INDEX'],
+] as const;
 
 export interface StatusRow {
   /** Number of its first line. */
   readonly line: number;
-  /** In the order of `STATUS_COLUMNS`. */
+  /** In the order of the summary's `columns`. */
   readonly cells: readonly string[];
   readonly isLeader: boolean;
   readonly errors: string;
@@ -18,6 +23,7 @@ export interface StatusRow {
 
 export interface StatusSummary {
   readonly headingLine: number;
+  readonly columns: readonly string[];
   readonly rows: readonly StatusRow[];
   readonly hasErrors: boolean;
   readonly omittedColumnCount: number;
@@ -43,6 +49,9 @@ export function summarizeStatus(lines: readonly TableLine[]): StatusSummary | un
   if (head === undefined) return undefined;
   const headings = cellsOf(head);
   if (!STATUS_COLUMNS.every((name) => headings.includes(name))) return undefined;
+  const allErrors = body.map((line) => cellsOf(line)[headings.indexOf(ERRORS_COLUMN)]).join(' ');
+  const [, needed] = COLUMNS_BY_ERROR.find(([error, name]) => allErrors.includes(error) && headings.includes(name)) ?? [];
+  const columns = needed === undefined ? STATUS_COLUMNS : [...STATUS_COLUMNS.filter((name) => name !== 'RAFT TERM'), needed];
   const rows: StatusRow[] = [];
   for (const line of body) {
     const cells = cellsOf(line);
@@ -51,14 +60,15 @@ export function summarizeStatus(lines: readonly TableLine[]): StatusSummary | un
     // etcdctl wraps a long error onto lines without an endpoint.
     const continued = cell('ENDPOINT') === '' ? rows.pop() : undefined;
     if (continued) rows.push({ ...continued, errors: `${continued.errors} ${errors}`.trim() });
-    else rows.push({ line: line.number, cells: STATUS_COLUMNS.map(cell), isLeader: cell('IS LEADER') === 'true', errors });
+    else rows.push({ line: line.number, cells: columns.map(cell), isLeader: cell('IS LEADER') === 'true', errors });
   }
   const hasErrors = rows.some(({ errors }) => errors !== '');
   return {
     headingLine: head.number,
+    columns,
     rows,
     hasErrors,
-    omittedColumnCount: headings.length - STATUS_COLUMNS.length - Number(hasErrors),
+    omittedColumnCount: headings.length - columns.length - Number(hasErrors),
   };
 }
 
