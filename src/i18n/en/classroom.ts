@@ -40,6 +40,7 @@ export const classroom = {
   advance: { next: 'Next', skip: 'Skip ahead', play: 'Play', pause: 'Pause' },
   back: 'Back',
   reveal: 'Reveal',
+  playOn: 'See what happens',
   end: 'End class',
   remaining: (minutes: number) => (minutes < 0 ? `${-minutes} min over` : `${minutes} min left`),
   elapsed: (minutes: number) => `${minutes} min elapsed`,
@@ -48,5 +49,5 @@ export const classroom = {
   rounds: ['first vote', 'after discussion'],
   vote: (letter: string, counts: readonly number[]) => `${letter}: ${counts.join(', then ')}`,
   blank: 'The screen is blank. Press any key to return.',
-  keys: 'Keys: → next, ← back, Enter reveal, B blank',
+  keys: 'Keys: → next, ← back, Enter close the question, B blank',
 };

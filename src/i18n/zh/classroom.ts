@@ -40,6 +40,7 @@ export const classroom: typeof english = {
   advance: { next: '下一步', skip: '跳过播放', play: '播放', pause: '暂停' },
   back: '后退',
   reveal: '揭晓',
+  playOn: '看看会怎样',
   end: '结束课堂',
   remaining: (minutes) => (minutes < 0 ? `超时 ${-minutes} 分钟` : `还剩 ${minutes} 分钟`),
   elapsed: (minutes) => `已用 ${minutes} 分钟`,
@@ -48,5 +49,5 @@ export const classroom: typeof english = {
   rounds: ['第一轮', '讨论后'],
   vote: (letter, counts) => `${letter}：${counts.join('，之后 ')}`,
   blank: '已黑屏，按任意键恢复。',
-  keys: '快捷键：→ 下一步，← 后退，Enter 揭晓，B 黑屏',
+  keys: '快捷键：→ 下一步，← 后退，Enter 结束作答，B 黑屏',
 };

@@ -11,7 +11,7 @@ import { formatClock } from '../../core/format/formatTime.ts';
 import { useShortcut } from '../../core/keyboardShortcuts.ts';
 import { useLoadedMessages } from '../../core/lazy/useLoadedMessages.ts';
 import { plainText } from '../../regions/annotations/annotationHelpers.ts';
-import { FULL_SCREEN_REQUEST, type PresenterCommand, type ProjectorState } from './channelProtocol.ts';
+import { closingLabel, FULL_SCREEN_REQUEST, type PresenterCommand, type ProjectorState } from './channelProtocol.ts';
 import styles from './PresenterNotes.module.css';
 import { TimeLeft } from './TimeLeft.tsx';
 import { type ProjectorConnection, useProjector } from './useProjector.ts';
@@ -167,7 +167,7 @@ function Buttons({ projectorState, press }: PartProps) {
         plainText(projectorState.language, projectorState.button ?? messages.advance[projectorState.forwardAction]),
         isQuestionOpen || projectorState.isAway ? undefined : 'primary',
       )}
-      {button('reveal', messages.reveal, isQuestionOpen ? 'primary' : undefined)}
+      {button('reveal', messages[isQuestionOpen ? closingLabel(projectorState) : 'reveal'], isQuestionOpen ? 'primary' : undefined)}
       <span className={styles.keys}>{messages.keys}</span>
       {button('end', messages.end, 'quiet')}
     </footer>

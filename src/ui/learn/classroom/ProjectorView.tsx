@@ -10,7 +10,7 @@ import { useModal } from '../../components/useModal.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useArrangement, useClusterKey } from '../../core/hooks.ts';
 import { plainText } from '../../regions/annotations/annotationHelpers.ts';
-import { FULL_SCREEN_REQUEST } from './channelProtocol.ts';
+import { closingLabel, FULL_SCREEN_REQUEST } from './channelProtocol.ts';
 import { type ClassroomController, createClassroomController } from './classroomController.ts';
 import { openNotes } from './notesWindow.ts';
 import styles from './ProjectorView.module.css';
@@ -68,7 +68,7 @@ function VotesAndControls({ controller }: { readonly controller: ClassroomContro
           {projectorState?.isAway
             ? messages.backToLesson
             : isQuestionOpen
-              ? messages.reveal
+              ? messages[closingLabel(projectorState)]
               : projectorState?.button
                 ? plainText(projectorState.language, projectorState.button)
                 : messages.advance[projectorState?.forwardAction ?? 'next']}

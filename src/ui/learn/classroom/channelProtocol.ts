@@ -62,3 +62,8 @@ export const FULL_SCREEN_REQUEST = 'etcdscope full screen';
 export function openChannel(name: string): BroadcastChannel {
   return new BroadcastChannel(`etcdscope class ${name}`);
 }
+
+/** The label of the button that closes a question. A lesson may have further stops before the answer. */
+export function closingLabel({ revealsNext }: Pick<ProjectorState, 'revealsNext'>): 'reveal' | 'playOn' {
+  return revealsNext === false ? 'playOn' : 'reveal';
+}

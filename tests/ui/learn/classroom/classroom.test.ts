@@ -1,6 +1,7 @@
 /** Classroom logic: parsing votes, the remaining time, and the position shown in the presenter notes. */
 import { describe, expect, it, test } from 'vitest';
 import { LESSONS } from '../../../../src/lessons/index.ts';
+import { closingLabel } from '../../../../src/ui/learn/classroom/channelProtocol.ts';
 import { minutesOf, parseMinutes } from '../../../../src/ui/learn/classroom/classDuration.ts';
 import { positionInLesson, positionInRun, questionKey } from '../../../../src/ui/learn/classroom/presentationPosition.ts';
 import { mostVotedAnswer, parseVoteCounts, shareOf } from '../../../../src/ui/learn/classroom/voteCounts.ts';
@@ -102,6 +103,11 @@ describe('the position in the presenter notes', () => {
     });
     expect(inLesson(2)).toMatchObject({ isAnswered: true, next: marks[2] });
     expect([0, 1, 2].map((step) => inLesson(step).revealsNext)).toEqual([false, true, false]);
+    const delayed = positionInLesson(
+      { lesson: { id: 'L01' }, steps: steps.toSpliced(2, 0, ...steps.slice(0, 1)), at: 1, where: 'step' },
+      false,
+    );
+    expect([inLesson(1), delayed, {}].map(closingLabel)).toEqual(['reveal', 'playOn', 'reveal']);
     expect(inLesson(1, 'between').current).toEqual([]);
     expect(inLesson(4)).toMatchObject({ current: [], next: undefined, nextLesson: LESSONS[2]?.title });
     expect(positionInLesson({ lesson: { id: LESSONS.at(-1)?.id ?? '' }, steps, at: 4, where: 'step' }, false).nextLesson).toBe(
