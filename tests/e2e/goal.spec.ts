@@ -23,7 +23,7 @@ test('set a goal from a template, open its link, miss it, try again and reach it
   await expect(bar.getByRole('status')).toHaveText('Time is up.');
   await bar.getByRole('button', { name: 'Hint' }).click();
 
-  await bar.getByRole('button', { name: 'Try again' }).click();
+  await bar.getByRole('button', { name: 'Start over' }).click();
   await pauseWhenReady(page);
   await expect(bar).toHaveAttribute('data-challenge', 'open');
   await expect(bar).toContainText('A new election begins a new term.');

@@ -56,7 +56,7 @@ export const challenge = {
     copied: 'Copied',
     guide: 'Guide:',
   },
-  tryAgain: 'Try again',
+  startOver: 'Start over',
   leave: 'Leave the challenge',
   left: 'Left the challenge.',
   outcomes: {

@@ -56,7 +56,7 @@ export const challenge: typeof english = {
     copied: '已复制',
     guide: '参考文档：',
   },
-  tryAgain: '再试一次',
+  startOver: '重新开始',
   leave: '退出挑战',
   left: '已退出挑战。',
   outcomes: {

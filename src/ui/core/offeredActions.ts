@@ -21,7 +21,8 @@ const KINDS: Readonly<Record<string, readonly ActionKind[]>> = {
   'split-vote': ['timeout'],
   transferLeadership: ['moveLeader'],
   promote: ['member'],
-  replace: ['member'],
+  // No challenge offers joint consensus, which etcdctl lacks. It still counts as a `member` action.
+  replace: [],
   remove: ['member'],
   addLearner: ['member'],
   addMember: ['member'],

@@ -55,12 +55,12 @@ challenge:
   missed:
     - when: keys(leader(), '/config/db') + keys(leader(), '/report') < 2 && applied(leader()) == last(leader())
       text:
-        en: "You deleted live data, which frees nothing: its old versions stay until a compaction. Try again."
-        zh: "你删除了仍在使用的数据，而且这样释放不了空间：旧版本要到压缩时才会清除。请重试。"
+        en: "You deleted live data, which frees nothing: its old versions stay until a compaction. Start over."
+        zh: "你删除了仍在使用的数据，而且这样释放不了空间：旧版本要到压缩时才会清除。请重新开始。"
     - when: any(n => mod(n, '/report') > 26 || ver(n, '/config/db') > 1 && kv(n, '/config/db') != 'db1.internal')
       text:
-        en: "You have overwritten live data. Try again, and test with another key, such as `/status`."
-        zh: "在用的数据被覆盖了。请重试，并用别的 key 测试，例如 `/status`。"
+        en: "You have overwritten live data. Start over, and test with another key, such as `/status`."
+        zh: "在用的数据被覆盖了。请重新开始，并用别的 key 测试，例如 `/status`。"
     - when: sinceAlarm() > 0s
       text:
         en: "You cleared the alarm. It stays off only if the file of every member is below the quota."

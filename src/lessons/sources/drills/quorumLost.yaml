@@ -85,14 +85,14 @@ challenge:
   missed:
     - when: applied(leader()) == last(leader()) && keys(leader(), '/orders/') < 3
       text:
-        en: "There is a leader, but it lacks an order that was acknowledged. Try again, and compare the survivors first."
-        zh: "有 Leader 了，但它缺少一条已确认的订单。请重试，先对比一下幸存的节点。"
+        en: "There is a leader, but it lacks an order that was acknowledged. Start over, and compare the survivors first."
+        zh: "有 Leader 了，但它缺少一条已确认的订单。请重新开始，先对比一下幸存的节点。"
     - when: >-
         applied(leader()) == last(leader()) &&
         !(inherited(leader(), '/orders/1') && inherited(leader(), '/orders/2') && inherited(leader(), '/orders/3'))
       text:
-        en: "An order was written by hand, so it is not the recovered one. Try again, and test with `/status`."
-        zh: "有订单是手工写入的，不是恢复出来的数据。请重试，并用 `/status` 测试。"
+        en: "An order was written by hand, so it is not the recovered one. Start over, and test with `/status`."
+        zh: "有订单是手工写入的，不是恢复出来的数据。请重新开始，并用 `/status` 测试。"
     - when: wrongPeerUrl()
       text:
         en: "No machine listens at the peer URL that you added: n6’s is `http://n6:2380`. Remove that member and add it again; here, `member update` cannot mend it. If it has cost the quorum, try again with `--learner`."

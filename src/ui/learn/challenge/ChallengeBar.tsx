@@ -100,7 +100,7 @@ export function ChallengeBar({ isBrief = false }: { readonly isBrief?: boolean }
           data-action="beginAgain"
           onClick={session.tryAgain}
         >
-          {texts.tryAgain}
+          {texts.startOver}
         </Button>
       )}
       {hasPassed && owner?.next && <ContinueButton next={owner.next} />}

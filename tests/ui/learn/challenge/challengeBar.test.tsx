@@ -34,6 +34,7 @@ async function open(goal: string) {
     return {
       isWaiting: bar.textContent.includes('Waiting for you'),
       result: bar.querySelector('[role="status"]')?.textContent,
+      reset: bar.querySelector('[data-action="beginAgain"]')?.textContent,
       rules: bar.querySelector('summary')?.textContent,
     };
   }
@@ -67,5 +68,6 @@ test('feedback is marked as earlier after the action that ends its condition', a
   }
   const feedback = await resultAfter(() => [3, 4, 5].map(app.actions.stop));
   expect(feedback).toMatch(/three/);
+  expect((await look()).reset, 'the reset is no verdict').toBe('Start over');
   expect(await resultAfter(() => app.actions.start(3))).toBe(`About an earlier step: “${feedback}”`);
 });

@@ -29,7 +29,7 @@ const menuOfN2 = (context: MemberMenuContext, allowed?: readonly ActionKind[]) =
   memberMenu(context.frame.members[1] as MemberFrame, context, allowed && { allowed }); // there are three
 const idsOf = (groups: readonly (readonly StageMenuItem[])[] = []) => groups.flat().map(({ id }) => id);
 
-test('every item is in one of at most eight rows, or under More', () => {
+test('every item is in one of at most eight rows, or under More, but a challenge leaves out Replace', () => {
   const { running, crashed } = open();
   for (const context of [running, crashed])
     for (const member of context.frame.members)
@@ -37,7 +37,7 @@ test('every item is in one of at most eight rows, or under More', () => {
         const menu = memberMenu(member, context, challenge);
         expect(menu.flat().length).toBeLessThanOrEqual(8);
         expect([...idsOf(menu), ...idsOf(menu.flat().at(-1)?.submenu)].sort()).toEqual(
-          [...idsOf(memberMenuItems(member, context)), 'links', 'more'].sort(),
+          [...idsOf(memberMenuItems(member, context)), 'links', 'more'].filter((id) => !challenge || id !== 'replace').sort(),
         );
       }
 });
