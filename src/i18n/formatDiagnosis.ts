@@ -19,14 +19,13 @@ export function formatDiagnosis(
 ): string {
   const { diagnoses } = messages;
   const named = faults.slice(0, MAX_NAMED_FAULTS).map((fault) => describeFault(messages, fault));
-  return [
+  const sentences = [
     request && diagnoses.request(request, isPast),
     obstacle && diagnoses.obstacle(member, obstacle, isPast),
     named.length === 0 ? undefined : diagnoses.faults(named, faults.length - named.length, isPast),
     formatAdvice(messages, member, advice, isPast),
-  ]
-    .filter((sentence) => sentence !== undefined)
-    .join(diagnoses.sentenceSeparator);
+  ];
+  return diagnoses.paragraph(sentences.filter((sentence) => sentence !== undefined));
 }
 
 function formatAdvice(messages: Messages, member: string, advice: readonly Advice[], isPast: boolean): string | undefined {

@@ -105,7 +105,8 @@ function describeMembers(result: ResultOfType<'members'>, member: string): Resul
   const note = `${awaitsStart ? `${name} had not started yet. ` : ''}${learners > 0 && !isLearner ? 'A learner has no vote.' : ''}`;
   if (request === 'memberList') {
     const members = plural(voters + learners, 'member');
-    return [members, `${member} listed ${members}, running or not.`, `A majority is ${majority}. ${note}`];
+    const rule = voters === 1 ? 'A single voter is a majority by itself' : `A majority is ${majority}`;
+    return [members, `${member} listed ${members}, running or not.`, `${rule}. ${note}`];
   }
   if (isLearner) return ['added', `${name} was added as a learner, which has no vote.`, `A majority is still ${majority}. ${note}`];
   const verb = request === 'memberAdd' ? 'added' : request === 'memberRemove' ? 'removed' : 'promoted';

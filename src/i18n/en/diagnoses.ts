@@ -126,6 +126,7 @@ function repair(fault: ActionDescription['is'], names: readonly string[], active
 export const diagnoses = {
   /** Separator between two sentences. */
   sentenceSeparator: ' ',
+  paragraph: (sentences: readonly string[]) => sentences.join(' '),
   request: describeRequest,
   wordRequest,
   obstacle,

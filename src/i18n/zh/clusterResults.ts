@@ -64,7 +64,8 @@ function describeMembers(result: ResultOfType<'members'>, member: string): Resul
   const note = `${awaitsStart ? `${name}当时还没有启动。` : ''}${learners > 0 && !isLearner ? 'Learner 没有投票权。' : ''}`;
   if (request === 'memberList') {
     const members = `${voters + learners} 个节点`;
-    return [members, `${member} 列出了 ${members}（未运行的也算）。`, `多数派需要 ${majority}。${note}`];
+    const rule = voters === 1 ? '只有 1 个投票节点，它自己就构成多数派' : `${majority}即构成多数派`;
+    return [members, `${member} 列出了 ${members}（未运行的也算）。`, `${rule}。${note}`];
   }
   if (isLearner) return ['已添加', `${name}已添加为 Learner，没有投票权。`, `多数派仍需 ${majority}。${note}`];
   const verb = request === 'memberAdd' ? '已添加' : request === 'memberRemove' ? '已移除' : '已获得投票权';

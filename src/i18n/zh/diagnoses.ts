@@ -50,7 +50,7 @@ function shortageCause({ cause, names, have, needed, hasLearner }: VoterShortage
     case 'processes':
       return `${total}${have === 0 ? '没有一个' : `只有 ${have} 个`}在运行${paused}`;
     case 'links':
-      return `每个${noun}能连通的${noun}${total ? `都不足 ${needed}` : `最多只有 ${have}`} 个（含自己）${paused}`;
+      return `${total ? `没有哪个${noun}能连通 ${needed}` : `每个${noun}最多只能连通 ${have}`} 个${noun}（含自己）${paused}`;
     case 'stalledDisk':
       return `${names.join('、')} 的磁盘卡住了`;
     case 'slowDisk':
@@ -107,6 +107,9 @@ function repair(fault: ActionDescription['is'], names: readonly string[], active
 
 export const diagnoses: typeof english = {
   sentenceSeparator: '',
+  // The first 当时 sets the tense of the sentences after it.
+  paragraph: (sentences) =>
+    sentences.reduce((text, next) => text + (text.includes('当时') ? next.replace(/^当时[的 ]?/, '') : next), ''),
   request: describeRequest,
   wordRequest,
   obstacle: (member, fact, isPast) => sentence(obstacle(member, fact), isPast),

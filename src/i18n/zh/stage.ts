@@ -191,7 +191,7 @@ export const stage: typeof english = {
   requestRate: (rate) => `每秒 ${rate} 个请求`,
   watching: '监听中',
   oldValue: '旧值',
-  noKey: (key) => `没有 key ${key}`,
+  noKey: (key) => `${key} 不存在`,
   missingKey: (key) => `缺少 ${key}`,
   noValue: '无此 key',
   timeouts: (ms, seconds) => `心跳间隔 ${ms} ms · 选举超时 ${seconds} 秒`,

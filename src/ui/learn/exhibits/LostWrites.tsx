@@ -1,7 +1,6 @@
 /** A single server, asynchronous replication and etcd after the same crash, whose moment the user chooses. */
 import { useMemo, useState } from 'react';
 import { type CrashOutcome, WRITE_PLAN, type WriteDurability } from '../../../workers/index.ts';
-import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import shared from './Exhibit.module.css';
 import styles from './LostWrites.module.css';
@@ -53,15 +52,13 @@ export function LostWrites() {
   );
 }
 
-function Store({ outcome: { kind, members, unsafe, fates, meanLatency } }: { readonly outcome: CrashOutcome }) {
+function Store({ outcome: { kind, members, fates, meanLatency } }: { readonly outcome: CrashOutcome }) {
   const texts = useMessages().exhibits.lostWrites;
   const count = (wanted: WriteDurability) => fates.filter((fate) => fate === wanted).length;
   return (
     <section className={styles.store} data-store={kind} aria-label={texts.stores[kind].name}>
       <h3>{texts.stores[kind].name}</h3>
-      <p className={shared.note}>
-        {texts.stores[kind].rule(members)} <UnsafeLabel names={unsafe} />
-      </p>
+      <p className={shared.note}>{texts.stores[kind].rule(members)}</p>
       <ol className={styles.writes}>
         {fates.map((fate, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a write is identified by its position
