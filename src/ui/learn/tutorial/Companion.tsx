@@ -24,6 +24,7 @@ import { endTutorial, openRow } from './openRow.ts';
 import { isSettled, progressOf } from './rowCommands.ts';
 import type { TutorialRow } from './rows/row.ts';
 import { ROWS, rowWithId, SECTIONS } from './rows/table.ts';
+import { useFastForward } from './useFastForward.ts';
 
 function useRow(): TutorialRow | undefined {
   return rowWithId(useActivity(tutorialRowOf));
@@ -87,15 +88,23 @@ export function CompanionText({ isBrief }: { readonly isBrief: boolean }) {
 
 /** @param isBrief only the next command, or else the last */
 function Commands({ row, isBrief }: { readonly row: TutorialRow; readonly isBrief: boolean }) {
-  const { lines, enteredCount } = progressOf(useConsoles().consoles.tabs, row.opens.commands);
+  const messages = useMessages().tutorial;
+  const { lines, enteredCount, failed, isBusy } = progressOf(useConsoles().consoles.tabs, row.opens.commands);
+  const current = Math.max(0, enteredCount - Number(isBusy));
   const items = lines.map((line, at) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: a command can occur twice
-    <li key={at} aria-current={at === enteredCount && 'step'}>
-      <span>{at < enteredCount ? <Icon name="check" /> : at + 1}</span>
+    <li key={at} aria-current={at === current && 'step'}>
+      {at < current && failed.includes(line) ? (
+        <span role="img" aria-label={messages.failed}>
+          <Icon name="close" />
+        </span>
+      ) : (
+        <span>{at < current ? <Icon name="check" /> : at + 1}</span>
+      )}
       <code translate="no">{line}</code>
     </li>
   ));
-  return items.length > 0 && <ol className={styles.commands}>{isBrief ? (items[enteredCount] ?? items.at(-1)) : items}</ol>;
+  return items.length > 0 && <ol className={styles.commands}>{isBrief ? (items[current] ?? items.at(-1)) : items}</ol>;
 }
 
 export function CompanionNavigation() {
@@ -155,7 +164,9 @@ function PrimaryButton({ row: { opens }, doneLabel, onDone }: PrimaryButtonProps
     if (button.current && isFocusFree(button.current.ownerDocument)) button.current.focus({ preventScroll: true });
   }, []);
   const line = isBusy ? undefined : lines[enteredCount];
-  const action = exhibit ? 'open' : line ? 'run' : !isPlaying ? 'play' : hasResult ? 'done' : 'wait';
+  const needed = exhibit ? 'open' : line ? 'run' : !isPlaying ? 'play' : hasResult ? 'done' : 'wait';
+  const fastForward = useFastForward(needed === 'wait');
+  const action = fastForward === undefined ? needed : needed === 'wait' ? 'skip' : 'wait';
   const labels = { ...messages.actions, run: messages.run(enteredCount + 1, lines.length), done: doneLabel };
   function perform(): void {
     if (action === 'done') onDone();
@@ -174,7 +185,7 @@ function PrimaryButton({ row: { opens }, doneLabel, onDone }: PrimaryButtonProps
       kind="primary"
       data-row-action={action}
       aria-disabled={action === 'wait'}
-      onClick={perform}
+      onClick={fastForward ?? perform}
     >
       {labels[action]}
     </Button>

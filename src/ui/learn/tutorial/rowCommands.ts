@@ -7,6 +7,8 @@ export interface RowProgress {
   readonly lines: readonly string[];
   /** How many lines have been entered, from the first. */
   readonly enteredCount: number;
+  /** The lines whose latest run ended with an error. */
+  readonly failed: readonly string[];
   /** A command that exits by itself is still running. */
   readonly isBusy: boolean;
 }
@@ -23,7 +25,9 @@ export function progressOf(tabs: readonly ConsoleTab[], commands: readonly strin
     unmatched.splice(at, 1);
     enteredCount++;
   }
-  return { lines, enteredCount, isBusy: tabs.some((tab) => tab.session.running !== undefined && !isBlocked(tab)) };
+  const finished = tabs.flatMap(({ session }) => session.finished).toSorted((a, b) => a.until - b.until);
+  const failed = lines.filter((line) => finished.findLast((each) => normalize(each.line) === normalize(line))?.exit.code);
+  return { lines, enteredCount, failed, isBusy: tabs.some((tab) => tab.session.running !== undefined && !isBlocked(tab)) };
 }
 
 /** Whether nothing is left to watch: no lease runs down, and the leader's entries are applied wherever they can be, or none can be elected. */

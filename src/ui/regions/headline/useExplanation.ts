@@ -3,14 +3,14 @@ import { useCallback } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { type Explanation, explain, type Frame } from '../../../view/index.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useFrame, useRun } from '../../core/hooks.ts';
+import { useEarlierCalls, useFrame } from '../../core/hooks.ts';
 
 export function useExplanation(standsAlone = false): Explanation {
-  const { exampleCalls } = useRun();
+  const resultsAfter = useEarlierCalls();
   const isWithheld = !useDisclosure().outcomes;
   const select = useCallback(
-    (frame: Frame) => explain(frame, { isWithheld, standsAlone, resultsAfter: exampleCalls }),
-    [isWithheld, standsAlone, exampleCalls],
+    (frame: Frame) => explain(frame, { isWithheld, standsAlone, resultsAfter }),
+    [isWithheld, standsAlone, resultsAfter],
   );
   return useFrame(select, deepEqual);
 }

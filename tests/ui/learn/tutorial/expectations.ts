@@ -78,7 +78,7 @@ export const EXPECTATIONS: Readonly<Record<number, Expectation>> = {
   35: playing(JOBS, { prints: /^\S+job10\nbackup\n\S+job2\nreport$/ }),
   37: playing(HAS_LEADER),
   38: playing(EMPTY, { ends: EMPTY, prints: /\nOK\nlease \w+ keepalived with TTL\(30\)$/, seconds: 31 }),
-  39: playing(THREE_VERSIONS, { view: 'store', prints: /^name\nbob$/ }),
+  39: playing(EMPTY, { view: 'store', prints: /^OK\nOK\nname\nalice$/ }),
   40: playing(THREE_VERSIONS, { prints: /^PUT\nname\nbob\nPUT\nname\ncarol$/ }),
   42: single({ prints: /^(?:etcd-v3.5.15-linux-amd64\/etcd\w*\n?){3}$/ }),
   43: single({ prints: /etcdutl\n\[1\] \d+$/ }),

@@ -107,6 +107,7 @@ test.each(['simple', 'detailed'] as const)(
         do await pass(app, 0.3);
         while (progress().isBusy);
       }
+      expect.soft(progress().failed, row).toEqual({ 4: ['put name paxos'], 30: ['put name etcd'] }[ids[0]] ?? []);
       const hasResult = () => isSettled(app.runs.getState().run.frame());
       if (ends !== undefined && !isTrue(app, ends)) expect.soft(hasResult(), `${row} waits for its result`).toBe(false);
       if ((ends ?? prints) !== undefined) await pass(app, seconds);

@@ -70,12 +70,11 @@ export const DATA_MODEL: readonly Section[] = [
       ids: [39],
       claim: bilingual('Revisions only increase, and old versions stay readable (MVCC)', 'revision 单调递增，旧版本仍可读（MVCC）'),
       task: bilingual(
-        'The Store shows three versions of `name`. Read the one that it had at revision 3.',
-        '“存储”视图中，`name` 有 3 个版本。试着读取 revision 为 3 时的值。',
+        'Write `name` twice: the Store keeps both versions. Then read the old one, at revision 2.',
+        '给 `name` 写入两次，“存储”视图中会保留两个版本。再指定 revision 2，读出旧值。',
       ),
       opens: {
-        puts: THREE_VERSIONS,
-        commands: ['get name --rev=3'],
+        commands: ['put name alice', 'put name bob', 'get name --rev=2'],
         show: { view: 'store' },
       },
       related: 'L17',

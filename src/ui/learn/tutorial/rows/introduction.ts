@@ -49,7 +49,7 @@ export const INTRODUCTION: readonly Section[] = [
       ),
       correction: bilingual(
         'Only a group with a quorum stays available. If two of three members are each isolated, none does.',
-        '只有构成多数派的一组可用。3 个节点中有 2 个各自断网时，整个集群都不可用。',
+        '只有多数派所在的分区可用。3 个节点中有 2 个各自断网时，整个集群都不可用。',
       ),
       opens: {
         puts: NAME,
@@ -65,7 +65,7 @@ export const INTRODUCTION: readonly Section[] = [
       claim: bilingual('Kubernetes', 'Kubernetes'),
       task: bilingual(
         'Each pod is a key, and a controller watches them. Delete a pod: the watch reports it. Then do the controller’s job, and create it again.',
-        '在 k8s 中，每个 Pod 对应一个 key，由控制器 watch。删除一个 Pod，watch 会收到通知；再由你代替控制器把它重建。',
+        '在 k8s 中，每个 Pod 对应一个 key，控制器会 watch 这些 key。先删除一个 Pod，看 watch 收到通知；再扮演控制器，重建这个 Pod。',
       ),
       correction: bilingual(
         'Real controllers go through the API server, and give the new pod a new name.',
@@ -115,7 +115,7 @@ export const INTRODUCTION: readonly Section[] = [
       claim: bilingual('Any two majorities have a member in common', '任意两个多数派必有交集'),
       task: bilingual(
         'Try to pick two majorities that share no member. Then try it with half of the members.',
-        '试着选出两个没有交集的多数派，再换成“一半”试试。',
+        '试着选出两个没有交集的多数派，再试试每组只选一半节点。',
       ),
       opens: { scenario: { members: 5 }, exhibit: 'majorities' },
       related: 'L02',

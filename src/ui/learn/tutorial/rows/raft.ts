@@ -1,8 +1,8 @@
 /** The article's sections on quorums, the log, elections and Raft's guarantees. */
 import { bilingual, LEAN, N3_ISOLATED, NAME, type Section, section } from './row.ts';
 
-/** n2 acknowledges a put 23 ms after the client sent it, long before it reaches n3. */
-const SLOW_N3 = { ...LEAN, jitter: 0, uneven: { '1-3': 0.08 } };
+/** n2 acknowledges a put 23 ms after the client sent it, before it reaches n3. The rows pause when no message covers a member's value. */
+const SLOW_N3 = { ...LEAN, jitter: 0, uneven: { '1-3': 0.035 } };
 
 export const RAFT: readonly Section[] = [
   section('Quorums', 'quorum 大多数模型', [
@@ -41,7 +41,7 @@ export const RAFT: readonly Section[] = [
       claim: bilingual('Phase one: the leader replicates the entry before it responds', '第一阶段：Leader 先复制日志，再响应'),
       task: bilingual(
         'Paused in the middle of a put: only n1 has the entry, and the client is still waiting.',
-        '写入进行到一半时暂停：只有 n1 有这个条目，客户端还在等待。',
+        '画面停在写入途中：只有 n1 有这个条目，客户端还在等待。',
       ),
       opens: { scenario: SLOW_N3, puts: NAME, pausedAfterMs: 8, showsLog: true },
     },
@@ -49,14 +49,14 @@ export const RAFT: readonly Section[] = [
       ids: [19],
       claim: bilingual('Once a majority has the entry, the leader commits it and responds', '复制到多数派后，Leader 提交并响应'),
       task: bilingual(
-        'Paused at the commit: n1 and n2 have the entry, so n1 has committed it and responds without waiting for n3.',
-        '暂停在提交的一刻：n1 和 n2 已有这个条目，n1 随即提交并响应，不等 n3。',
+        'Paused just after the commit: n1 and n2 have the entry, so n1 has committed it and responded without waiting for n3.',
+        '画面停在刚提交之后：n1 和 n2 都有了这个条目，所以 n1 没有等 n3，就提交并响应了客户端。',
       ),
       correction: bilingual(
         'This holds for entries of the leader’s own term. Older ones are committed along with those.',
-        '这只适用于 Leader 当前任期的条目；更早的条目要随它们一起提交。',
+        '这只适用于 Leader 当前任期的条目；之前任期的条目只能随当前任期的条目一起提交。',
       ),
-      opens: { scenario: SLOW_N3, puts: NAME, pausedAfterMs: 23.5, showsLog: true },
+      opens: { scenario: SLOW_N3, puts: NAME, pausedAfterMs: 29, showsLog: true },
       related: 'L10',
     },
     {
@@ -67,13 +67,13 @@ export const RAFT: readonly Section[] = [
       ),
       task: bilingual(
         'The client has its OK, but only n1 has applied the write. Press Play: n2 and then n3 learn that it is committed, and apply it.',
-        '客户端已收到 OK，但只有 n1 应用了这次写入。点“播放”：n2、n3 先后得知它已提交并应用。',
+        '客户端已收到 OK，但只有 n1 应用了这次写入。点“播放”：n2、n3 会先后得知它已提交，再各自应用。',
       ),
       correction: bilingual(
         'This is not two-phase commit (2PC): followers cannot veto. They learn of the commit from the leader’s next messages.',
         '这不是两阶段提交（2PC）：Follower 无权否决，只是从 Leader 的后续消息中得知条目已提交。',
       ),
-      opens: { scenario: SLOW_N3, puts: NAME, pausedAfterMs: 28 },
+      opens: { scenario: SLOW_N3, puts: NAME, pausedAfterMs: 30 },
     },
   ]),
   section('Log format', '日志格式', [
@@ -117,7 +117,7 @@ export const RAFT: readonly Section[] = [
       claim: bilingual('Index: the position in the log', '日志索引：在日志中的位置'),
       task: bilingual(
         'The put gets index 9 in the Raft log, because a real cluster writes eight entries at start-up. Earlier topics left those out.',
-        '这次 put 在 Raft 日志中的索引是 9，因为真实的集群启动时会先写 8 个条目（前面几条省略了它们）。',
+        '这次 put 在 Raft 日志中的索引是 9，因为真实的集群启动时会先写 8 个条目（之前的练习省略了这些条目）。',
       ),
       correction: bilingual(
         'The index is not the revision, which counts only changes of keys. This put has revision 2.',
@@ -132,7 +132,7 @@ export const RAFT: readonly Section[] = [
       claim: bilingual('Followers may have missing or extra entries', 'Follower 的日志可能缺少或多出条目'),
       task: bilingual(
         'Compare each log with n1’s: shorter, longer, or with other terms. Press Play: n1 is elected and makes them match.',
-        '对比各节点与 n1 的日志：有的缺，有的多，有的任期不同。点“播放”，n1 当选后会让它们一致。',
+        '对比各节点与 n1 的日志：有的缺，有的多，有的任期不同。点“播放”，n1 当选后，各节点的日志都会与它对齐。',
       ),
       opens: { scene: 'figure7', showsLog: true },
     },

@@ -114,7 +114,7 @@ export const USAGE: readonly Section[] = [
   section('Usage', '使用', [
     {
       ids: [49],
-      claim: bilingual('Put a key, get it, delete it', '设置一个 key 并获取、删除'),
+      claim: bilingual('Put a key, get it, delete it', '写入、读取和删除一个 key'),
       task: bilingual(
         '`del` prints how many keys it deleted, and the last `get` finds nothing.',
         '`del` 输出删除的 key 数量；最后一次 `get` 什么也查不到。',

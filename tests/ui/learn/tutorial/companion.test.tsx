@@ -1,0 +1,66 @@
+// @vitest-environment happy-dom
+/** The companion's headline and its wait for a result. */
+import { act, type ComponentType } from 'react';
+import { expect, test, vi } from 'vitest';
+import { AppProvider, type AppServices } from '../../../../src/ui/core/appContext.tsx';
+import { useFastForward } from '../../../../src/ui/learn/tutorial/useFastForward.ts';
+import { useExplanation } from '../../../../src/ui/regions/headline/useExplanation.ts';
+import { createTestRoot } from '../../testRoot.ts';
+import { consolesOf, createInlineApp, openRowWithId, pass } from './inlineApp.ts';
+
+function mount(app: AppServices, Part: ComponentType) {
+  const element = document.createElement('div');
+  const root = createTestRoot(element);
+  const render = () =>
+    act(() =>
+      root.render(
+        <AppProvider app={app}>
+          <Part />
+        </AppProvider>,
+      ),
+    );
+  render();
+  return { element, render, unmount: () => act(root.unmount) };
+}
+
+test('the headline has the results of this topic, and not of the one before', async () => {
+  const app = createInlineApp(false);
+  const Activity = () => useExplanation().activity?.type;
+  function headline() {
+    const { element, unmount } = mount(app, Activity);
+    const { textContent } = element;
+    unmount();
+    return textContent;
+  }
+  for (const id of [44, 45]) {
+    await openRowWithId(app, id);
+    await pass(app, 0);
+    expect(headline()).not.toBe('result');
+    consolesOf(app).getState().submit(1, 'member list');
+    await pass(app, 0.3);
+    expect(headline()).toBe('result');
+  }
+});
+
+test('a long wait can be fast-forwarded, and its end restores the speed', async () => {
+  const app = createInlineApp(false);
+  await openRowWithId(app, 38);
+  const { run } = app.runs.getState();
+  vi.useFakeTimers();
+  let isWaiting = true;
+  let fastForward: (() => void) | undefined;
+  const { render } = mount(app, function Probe() {
+    fastForward = useFastForward(isWaiting);
+    return undefined;
+  });
+  expect(fastForward).toBeUndefined();
+  act(() => void vi.advanceTimersByTime(4_000));
+  act(() => fastForward?.());
+  expect(run.state().speed).toBe(10);
+  isWaiting = false;
+  render();
+  expect(fastForward, 'a late click is absorbed').toBeDefined();
+  fastForward?.();
+  act(() => void vi.advanceTimersByTime(1_000));
+  expect([run.state().speed, fastForward]).toEqual([1, undefined]);
+});
