@@ -10,8 +10,8 @@ steps:
   - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
   - do: ["cut 1>2,3", wait 1ms]
   - say:
-      en: "Alice is about to write through n1, whose outgoing links have just been cut."
-      zh: "Alice 准备向 n1 写入，而 n1 的出向链路刚刚断了。"
+      en: "Alice is about to write through n1, whose outgoing links are cut. Red lines mark the cut."
+      zh: "Alice 准备向 n1 写入，而 n1 发出的消息都送不出去。红线表示链路断开。"
     of: stage
     draw: [links, roles, terms, clients, log, internalEntries, commit]
     button: {en: "Alice: `put pet cat`", zh: "Alice：`put pet cat`"}
@@ -31,15 +31,15 @@ steps:
   - until: leader() == n3 && commit(n2) == 2
   - expect: terms(n1) == 11 && terms(n3) == 12
   - say:
-      en: "The new leader, n3, never received `pet=cat`. Its own entry 2 is an empty one, a *no-op*."
-      zh: "新 Leader n3 从未收到 `pet=cat`，它的条目 2 是*空条目*（no-op）。"
+      en: "The new leader, n3, never received her write. Its own entry 2 is an empty one, a *no-op*."
+      zh: "新 Leader n3 从未收到这条写入，它的条目 2 是*空条目*（no-op）。"
     of: log
     button: {en: "Restart n1", zh: "重启 n1"}
   - do: [start n1, wait 500ms]
   - expect: all(n => terms(n) == 12 && kv(n, pet) == '')
   - say:
-      en: "The no-op has overwritten `pet=cat` on n1. Losing this write is allowed: it was never committed."
-      zh: "n1 上的 `pet=cat` 被空条目覆盖，写入丢了。这不违反保证：它从未提交。"
+      en: "The no-op has overwritten entry 2 on n1. Losing Alice’s write is allowed: it was never committed."
+      zh: "n1 的条目 2 被空条目覆盖，Alice 的写入丢了。这不违反保证：它从未提交。"
     of: log
 
   - scene: {}
@@ -55,24 +55,24 @@ steps:
   - do: wait 5ms
   - expect: waits(second) && commit(n1) == 1 && last(n3) == 1
   - say:
-      en: "n2 saves `pet=cat` too. Its reply, “saved”, is lost, so n1 cannot commit."
-      zh: "n2 也保存了 `pet=cat`，但它的确认在途中丢失，n1 无法提交。"
+      en: "n2 saves `pet=cat` too. Its reply, “saved”, is lost, so the leader cannot commit."
+      zh: "n2 也保存了 `pet=cat`，但它的确认在途中丢失，Leader 无法提交。"
     of: stage
     draw: [+replies]
     button: {en: "Crash n1, heal the links", zh: "让 n1 宕机，修复链路"}
   - do: [stop n1, heal all, wait 900ms]
   - expect: failed(second) && role(n3) == follower && last(n2) == 2 && last(n3) == 1
   - ask:
-      en: "Alice gets the same error. n3’s election timer will run out first. What will `pet` be?"
-      zh: "Alice 收到同样的报错。n3 会先选举超时，`pet` 最终是什么？"
+      en: "After the same error, n2 has `pet=cat`, but n3’s election timer will run out first. What will the key’s value be?"
+      zh: "报错和上次一样。n2 存有 `pet=cat`，但 n3 会先选举超时。这个 key 最终的值是什么？"
     of: log
     draw: [-replies, +timers]
     answers:
       - text: {en: "`cat`: the write is committed after all", zh: "`cat`：写入最终提交了"}
         isRight: true
         why:
-          en: "n2 committed `pet=cat` together with its no-op."
-          zh: "n2 提交空条目时，一并提交了 `pet=cat`。"
+          en: "The new leader committed `pet=cat` together with its no-op."
+          zh: "新 Leader 提交空条目时，一并提交了 `pet=cat`。"
       - text: {en: "Not set: n2 deletes it after the error", zh: "不存在：报错后 n2 会删掉它"}
         why:
           en: "n2 does not know about Alice’s error."
@@ -85,22 +85,22 @@ steps:
   - do: wait 5ms
   - expect: role(n3) == preCandidate && role(n2) == follower
   - say:
-      en: "n3 asks for pre-votes first, but n2 rejects it: n3’s log lacks entry 2."
-      zh: "n3 先发出 PreVote，但它缺少条目 2，被 n2 拒绝。"
+      en: "n3 asks both others for a pre-vote. One is down, and n2 rejects it: n3’s log lacks entry 2."
+      zh: "n3 向另外两个节点发出 PreVote：一个已宕机，n2 则拒绝了它，因为 n3 缺少条目 2。"
     of: stage
-    draw: [-timers, +votes]
+    draw: [-timers, -clients, +votes]
   - until: leader() == n2
   - do: wait 3ms
   - expect: terms(n2) == 112 && commit(n2) == 1
   - say:
-      en: "n2 is elected instead. It keeps `pet=cat`, and appends its no-op after it."
-      zh: "当选的是 n2。它保留 `pet=cat`，在后面追加自己的空条目。"
+      en: "n2 is elected instead. It keeps `pet=cat`, and appends its no-op as entry 3."
+      zh: "当选的是 n2。它保留 `pet=cat`，再追加一个空条目，即条目 3。"
     of: log
     draw: [-votes]
   - until: all(n => kv(n, pet) == cat)
   - reveal:
     of: log
-    draw: [+values]
+    draw: [+values, +clients]
     button: {en: "Alice: `get pet`", zh: "Alice：`get pet`"}
   - do: read = alice@n2$ get pet
   - until: ok(read)

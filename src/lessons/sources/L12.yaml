@@ -11,10 +11,10 @@ steps:
   - do: [alice@n1$ put pet cat, wait 300ms]
   - expect: all(n => kv(n, pet) == cat)
   - say:
-      en: "n1 leads five members, and all have committed `pet=cat`."
-      zh: "n1 是 5 节点集群的 Leader，所有节点都已提交 `pet=cat`。"
+      en: "This cluster has five members and two clients. Every member has committed `pet=cat`."
+      zh: "这个集群有 5 个节点、2 个客户端。所有节点都已提交 `pet=cat`。"
     of: log
-    draw: [links, roles, terms, log, internalEntries, commit]
+    draw: [links, roles, terms, clients, log, internalEntries, commit]
     button: {en: "Partition the network", zh: "制造网络分区"}
   - do: ["split 1,2 | 3,4,5", wait 50ms]
   - expect: leader() == n1
@@ -41,29 +41,29 @@ steps:
   - expect: waits(dog) && commit(n1) == 2 && count(n => last(n) == 3) == 2
   - reveal:
     of: log
-    draw: [+clients]
   - until: inFlight(MsgVoteResp) == 2
   - do: wait 5ms
   - expect: vote(n3) == n4 && vote(n5) == n4
   - say:
-      en: "The other three no longer hear n1, so they hold an election. n3 and n5 vote for n4."
-      zh: "另外 3 个节点收不到 n1 的心跳，于是发起选举。n3 和 n5 投票给 n4。"
+      en: "The other three no longer hear the leader, so they hold an election. Two votes are on their way to n4."
+      zh: "另外 3 个节点收不到 Leader 的心跳，于是发起选举。两张选票正发往 n4。"
     of: stage
     draw: [+votes]
-  - until: commit(n4) == 3
+  - until: leader() == n4 && last(n4) == 3
+  - do: wait 3ms
   - expect: leaders() == 2 && term(n1) == 1 && term(n4) == 2
   - say:
-      en: "Now there are two leaders, in different terms: n1 has not heard of term 2."
-      zh: "现在有两个 Leader，但任期不同：n1 还不知道任期 2。"
+      en: "Now there are two leaders. n4 leads term 2, and n1 is *stale*: it has not heard of that term."
+      zh: "现在有两个 Leader：n4 在任期 2 当选；n1 是*旧 Leader*，还不知道这个任期。"
     of: stage
     draw: [-votes]
     button: {en: "Bob: `put pet fish` on n4", zh: "Bob：向 n4 发送 `put pet fish`"}
   - do: fish = bob@n4$ put pet fish
-  - until: ok(fish)
+  - until: ok(fish) && count(n => commit(n) == 4) == 3
   - expect: waits(dog) && commit(n1) == 2
   - say:
-      en: "Bob gets OK, because three of five are a quorum. Alice, on the smaller side, still waits."
-      zh: "Bob 收到 OK：5 个节点中的 3 个构成多数派。少数派一侧的 Alice 还在等。"
+      en: "Bob’s `pet=fish` is on three of five, a quorum, so he gets OK. The minority’s write is lost."
+      zh: "Bob 的 `pet=fish` 存到了 3 个节点上，达到多数派，他收到 OK。少数派一侧的写入注定丢失。"
     of: stage
   - until: role(n1) != leader
   - expect: term(n1) == 1
@@ -74,29 +74,28 @@ steps:
   - until: failed(dog)
   - expect: termAt(n1, 3) == 1 && termAt(n2, 3) == 1 && termAt(n4, 3) == 2
   - say:
-      en: "Alice’s put times out: n1 could never commit it."
-      zh: "Alice 的 put 超时了：n1 始终没能提交它。"
+      en: "Alice’s put times out: `pet=dog` never reached a quorum."
+      zh: "Alice 的 put 超时了：`pet=dog` 始终没能复制到多数派。"
     of: stage
   - say:
-      en: "Her `pet=dog` is still entry 3 on n1 and n2. It conflicts with the new leader’s entry 3."
-      zh: "她的 `pet=dog` 还留在 n1 和 n2 的索引 3，与新 Leader 的条目 3 冲突。"
+      en: "The two sides conflict at entry 3: the minority has her write, and the majority has a committed no-op."
+      zh: "两侧的条目 3 有冲突：少数派存的是她的写入，多数派存的是已提交的空条目。"
     of: log
-    draw: [+notes]
     button: {en: "Heal the partition", zh: "修复分区"}
   - do: heal all
   - until: term(n1) == 2 && inFlight(MsgApp) == 2
   - do: wait 5ms
   - expect: termAt(n1, 3) == 1 && termAt(n2, 3) == 1
   - say:
-      en: "No manual repair is needed: n4 sends its own entries to n1 and n2."
-      zh: "无需人工修复：n4 把自己的条目发给 n1 和 n2。"
+      en: "No manual repair is needed: n4 sends its entries 3 and 4 to the two members that lack them."
+      zh: "无需人工修复：n4 把自己的条目 3、4 发给缺少它们的两个节点。"
     of: stage
     draw: [+appends, +messageLabels]
   - do: wait 500ms
   - expect: all(n => kv(n, pet) == fish && termAt(n, 3) == 2) && leaders() == 1
   - say:
-      en: "All logs agree, and `pet=dog` is gone. That violates no guarantee: it was never committed."
-      zh: "日志恢复一致，`pet=dog` 被覆盖了。这不违反任何保证：它从未提交。"
+      en: "All logs now agree on entry 3. Losing Alice’s write violates no guarantee: it was never committed."
+      zh: "各节点的条目 3 恢复一致，Alice 的写入被覆盖了。这不违反保证：它从未提交。"
     of: log
     draw: [-appends]
 challenge:

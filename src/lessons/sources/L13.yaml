@@ -11,16 +11,16 @@ steps:
   - do: [cat = alice@n1$ put pet cat, wait 300ms]
   - expect: ok(cat) && all(n => commit(n) == 2)
   - say:
-      en: "Alice’s `pet=cat` is committed, and she has her OK. Then the power starts to fail."
-      zh: "Alice 写入的 `pet=cat` 已提交，她收到了 OK。接下来，节点陆续断电。"
+      en: "Of two clients, Alice writes first: `pet=cat` is committed, and she gets OK. Next, the power will fail."
+      zh: "两个客户端中，Alice 先写入：`pet=cat` 已提交，她收到了 OK。接下来，节点陆续断电。"
     of: log
     draw: [links, roles, terms, clients, log, internalEntries, commit]
     button: {en: "Crash n2 and n3", zh: "让 n2 和 n3 宕机"}
   - do: ["stop n2,n3", wait 20ms]
   - expect: leader() == n1 && count(n => true) == 1
   - say:
-      en: "n2 and n3 are down. n1 has not noticed, and Bob is about to write."
-      zh: "n2 和 n3 宕机了。n1 还没察觉，Bob 正准备写入。"
+      en: "n2 and n3 are down. The leader has not noticed, and Bob is about to write."
+      zh: "n2 和 n3 宕机了。Leader 还没察觉，Bob 正准备写入。"
     of: stage
     button: {en: "Bob: `put pet dog`", zh: "Bob：`put pet dog`"}
   - do: [dog = bob@n1$ put pet dog, wait 50ms]
@@ -33,15 +33,15 @@ steps:
   - do: [stop n1, wait 20ms]
   - expect: failed(dog)
   - ask:
-      en: "Alice got OK, and Bob an error. Once all three restart, what can `pet` be?"
-      zh: "Alice 收到了 OK，Bob 收到了报错。3 个节点全部重启后，`pet` 可能是什么？"
+      en: "`pet=cat` got OK, and `pet=dog` an error. Once all three members restart, what can the key’s value be?"
+      zh: "写入 `pet=cat` 返回了 OK，写入 `pet=dog` 却报了错。3 个节点全部重启后，这个 key 的值可能是什么？"
     of: log
     answers:
       - text: {en: "`cat`, or `dog` if n1 is elected", zh: "`cat`；若 n1 当选则是 `dog`"}
         isRight: true
         why:
-          en: "Here n1 was elected, and committed `dog` together with its no-op."
-          zh: "这次 n1 当选，`dog` 随它的空条目一并提交了。"
+          en: "Here n1 was elected, and committed `pet=dog` together with its no-op."
+          zh: "这次 n1 当选，`pet=dog` 随它的空条目一并提交了。"
       - text: {en: "Not set: everything in memory is lost", zh: "不存在：内存数据都丢了"}
         why:
           en: "A member persists its term, vote and log before it responds."
@@ -53,15 +53,16 @@ steps:
   - do: ["start n1,n2,n3", wait 50ms]
   - expect: all(n => role(n) == follower && term(n) == 1) && last(n1) == 3
   - say:
-      en: "All three restart as followers, with the term and log from their disks."
-      zh: "3 个节点都以 Follower 身份重启，从磁盘恢复了任期和日志。"
+      en: "n1, n2 and n3 restart as followers, each with the term and log from its disk."
+      zh: "n1、n2、n3 都以 Follower 身份重启，从各自的磁盘恢复了任期和日志。"
     of: stage
+    draw: [-clients]
   - until: leader() == n1
   - do: wait 6ms
   - expect: terms(n1) == 1112 && last(n2) == 2
   - say:
-      en: "n1 happens to win. It keeps its whole log, `pet=dog` included, and appends a no-op."
-      zh: "这次碰巧是 n1 当选。它保留包括 `pet=dog` 在内的全部日志，并追加一个空条目。"
+      en: "n1 happens to win the election. It keeps `pet=dog`, and appends a no-op as entry 4."
+      zh: "这次碰巧是 n1 当选。它保留 `pet=dog`，再追加一个空条目，即条目 4。"
     of: log
   - until: all(n => kv(n, pet) == dog)
   - reveal:
@@ -83,21 +84,21 @@ steps:
       en: "We *rewind* to the outage, with `pet=dog` on n1 alone. This time n1 will restart last."
       zh: "现在*倒回*断电的那一刻，`pet=dog` 只在 n1 上。这次让 n1 最后重启。"
     of: log
-    draw: [-values]
+    draw: [-values, +clients]
     button: {en: "Restart n2 and n3", zh: "重启 n2 和 n3"}
   - do: start n2,n3
   - until: leader() == n2 && commit(n3) == 3
   - expect: terms(n2) == 112 && terms(n1) == 111
   - say:
-      en: "n2 is elected without `pet=dog`, and commits a no-op at index 3."
-      zh: "没有 `pet=dog` 的 n2 当选，在索引 3 提交了空条目。"
+      en: "n2 is elected without the uncommitted write. It commits its own no-op as entry 3."
+      zh: "n2 当选。它没有那条未提交的写入，它提交的条目 3 是自己的空条目。"
     of: log
     button: {en: "Restart n1", zh: "重启 n1"}
   - do: [start n1, wait 500ms]
   - expect: all(n => terms(n) == 112 && kv(n, pet) == cat)
   - say:
-      en: "Bob’s entry is overwritten. Alice’s was committed, so it stays in the log under any leader."
-      zh: "Bob 的条目被覆盖了。Alice 的条目已经提交，无论谁当选都会留在日志里。"
+      en: "On n1, the no-op has overwritten entry 3. But `pet=cat` was committed, so it survives under any leader."
+      zh: "n1 的条目 3 被空条目覆盖了。而 `pet=cat` 已经提交，无论谁当选都会留在日志里。"
     of: log
     draw: [+values]
 challenge:

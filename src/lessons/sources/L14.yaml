@@ -20,22 +20,22 @@ steps:
   - until: ok(write)
   - expect: commit(n1) == 3 && last(n2) == 3
   - say:
-      en: "`x=new` is in the logs of n1 and n2, a majority. n1 commits it, and Alice gets OK."
-      zh: "`x=new` 已写入 n1 和 n2 的日志，达到多数派。n1 提交它，Alice 收到 OK。"
+      en: "`x=new` is in two of three logs, a majority. The leader commits it, and Alice gets OK."
+      zh: "`x=new` 已写入 2 个节点的日志，达到多数派。Leader 提交它，Alice 收到 OK。"
     of: stage
     draw: [+clients]
   - do: wait 4ms
   - expect: kv(n1, x) == new && kv(n2, x) == old && inFlight(MsgApp)
   - say:
-      en: "n2 has the entry, but its store keeps `old` until it learns of the commit."
-      zh: "n2 的日志里已有这个条目，但在得知提交之前，它存储的值仍是 `old`。"
+      en: "n2 has entry 3, but its store keeps `old` until this message tells it of the commit."
+      zh: "n2 已有条目 3，但在收到这条提交通知之前，它存储的值仍是 `old`。"
     of: stage
     draw: [-clients, +appends, +messageLabels]
   - do: wait 70ms
   - expect: kv(n2, x) == new && kv(n3, x) == old
   - say:
-      en: "A moment later, n2’s store has `new` too. n3 hears nothing, and keeps `old`."
-      zh: "片刻之后，n2 存储的值也变成 `new`。n3 收不到消息，还是 `old`。"
+      en: "A moment later, two stores have `new`. n3 hears nothing, and keeps `x=old`."
+      zh: "片刻之后，两个节点存储的值都是 `new` 了。n3 收不到消息，还是 `x=old`。"
     of: stage
     draw: [-appends]
     button: {en: "Bob and Carol: read from n3", zh: "Bob 和 Carol：从 n3 读取"}
@@ -45,7 +45,7 @@ steps:
       en: "Bob sends n3 a default `get x`. Carol adds `--consistency=s`, for a *serializable* read. What do they get?"
       zh: "Bob 向 n3 发送默认的 `get x`；Carol 加上了 `--consistency=s`，即*串行化读*。两人各读到什么？"
     of: n3
-    draw: [+clients, -log]
+    draw: [+clients]
     answers:
       - text: {en: "Bob gets `new`, Carol `old`", zh: "Bob 读到 `new`，Carol 读到 `old`"}
         why:
@@ -84,35 +84,35 @@ steps:
   - do: wait 5ms
   - expect: waits(plain) && kv(n3, x) == new && inFlight(MsgReadIndex)
   - say:
-      en: "For a linearizable read, n3 must ask the leader for its commit index: a *ReadIndex* request."
-      zh: "处理线性一致读时，n3 必须向 Leader 询问 commit index，这个请求叫 *ReadIndex*。"
+      en: "For Bob’s read, n3 must ask the leader for its commit index: a *ReadIndex* request."
+      zh: "为了响应 Bob，n3 必须向 Leader 询问 commit index，这个请求叫 *ReadIndex*。"
     of: stage
     draw: [+heartbeats]
   - until: inFlight(MsgReadIndexResp)
   - do: wait 5ms
   - expect: commit(n1) == 3 && applied(n3) == 3 && inFlight(MsgReadIndexResp)
   - say:
-      en: "The leader, whose commit index is 3, replies. n3 has applied entry 3, so it may read its store."
-      zh: "Leader 的 commit index 是 3，它发回了响应。n3 已应用条目 3，可以读本地存储了。"
+      en: "The leader replies that it has committed up to entry 3. n3 has applied that entry, so it may answer Bob."
+      zh: "Leader 回复：已提交到条目 3。n3 已应用这个条目，可以响应 Bob 了。"
     of: stage
-    draw: [+log, -clients, +replies]
+    draw: [+replies]
   - until: ok(plain)
   - expect: prints(plain) == 'x new'
   - say:
       en: "Bob gets `new`. A linearizable read may wait or fail, but is never stale."
       zh: "Bob 读到了 `new`。线性一致读可能等待，也可能失败，但不会读到旧值。"
     of: stage
-    draw: [-heartbeats, -replies, -log, +clients]
+    draw: [-heartbeats, -replies]
 
   - scene: {}
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - do: [alice@n1$ put x old, wait 1050ms]
   - expect: all(n => kv(n, x) == old)
   - say:
-      en: "Start again on a new cluster, with `x=old`. Can the leader, at least, answer without asking anyone?"
-      zh: "换一个新集群，从 `x=old` 重新开始。Leader 总可以不问别人，直接读本地数据吧？"
+      en: "Start again with `x=old`. Can n1, the leader of term 1, answer a get without asking anyone?"
+      zh: "从 `x=old` 重新开始。n1 是任期 1 的 Leader，它总可以不问别人，直接读本地数据吧？"
     of: n1
-    draw: [+terms, -clients]
+    draw: [+terms, -clients, -log]
     button: {en: "Isolate n1", zh: "隔离 n1"}
   - do: isolate n1
   - until: leaders() == 2
@@ -126,16 +126,16 @@ steps:
   - until: ok(write) && kv(n3, x) == new
   - expect: role(n1) == leader && term(n1) == 1
   - ask:
-      en: "Alice got OK for `new`. If n1 answered a get without asking anyone, what would it return?"
-      zh: "Alice 写入 `new`，收到了 OK。如果 n1 直接读本地数据，get 会返回什么？"
+      en: "Alice got OK for `new`. If n1 answered its two readers without asking anyone, what would they get?"
+      zh: "Alice 写入 `new`，收到了 OK。如果 n1 直接读本地数据，连着它的两个客户端会读到什么？"
     of: n1
     draw: [+clients, -values]
     answers:
       - text: {en: "`old`: the previous value", zh: "`old`：之前的值"}
         isRight: true
         why:
-          en: "Carol tries it with `--consistency=s`, and gets `old` after Alice’s OK."
-          zh: "Carol 用 `--consistency=s` 试了一下：Alice 已收到 OK，她却读到 `old`。"
+          en: "Carol tries it with `--consistency=s`, and reads `x=old`, although the newer write has finished."
+          zh: "Carol 用 `--consistency=s` 试了一下：新值已经写入成功，她却读到 `x=old`。"
       - text: {en: "An error: it is no longer the leader", zh: "报错：它已不是 Leader"}
         why:
           en: "n1 has not seen the new term yet."
@@ -146,6 +146,8 @@ steps:
           zh: "n1 收不到另一侧的任何消息。"
   - do: local = carol@n1$ get x --consistency=s
   - until: ok(local)
+  # Lets n2's heartbeats pass, so that only those for Bob's read are drawn.
+  - do: wait 25ms
   - expect: prints(local) == 'x old' && role(n1) == leader
   - reveal:
     of: stage
@@ -154,8 +156,8 @@ steps:
   - do: [plain = bob@n1$ get x, wait 4ms]
   - expect: waits(plain) && role(n1) == leader
   - say:
-      en: "So for a default get, even leader n1 first sends heartbeats: does a majority still follow it?"
-      zh: "所以处理默认的 get 时，n1 即使是 Leader 也要先发一轮心跳，确认多数派仍然认可自己。"
+      en: "So for Bob’s default get, n1 first sends heartbeats: does a majority still follow it?"
+      zh: "所以处理 Bob 的默认 get 时，n1 要先发一轮心跳，确认多数派仍然认可自己。"
     of: stage
     draw: [+heartbeats]
   - do: wait 30ms
@@ -170,8 +172,8 @@ steps:
   - until: ok(plain)
   - expect: prints(plain) == 'x new' && leader() == n2
   - say:
-      en: "n1 follows n2 and catches up. Only now does Bob get his answer: `new`."
-      zh: "n1 成为 n2 的 Follower 并追上进度，Bob 这才得到结果：`new`。"
+      en: "n1 follows the new leader and catches up. Only now does Bob get his answer: `new`."
+      zh: "n1 成为 Follower 并追上进度，Bob 这才得到结果：`new`。"
     of: stage
 challenge:
   text:

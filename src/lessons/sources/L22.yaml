@@ -1,7 +1,7 @@
 title: {en: "Replacing a member: remove it first", zh: "替换故障节点：先移除，再添加"}
 chapter: 6
 minutes: 7
-clients: {you: {en: "You", zh: "你"}}
+clients: {alice: Alice}
 summary:
   en: "Remove the failed member, add a learner, then promote it. A new voter can raise the quorum even before it runs; a learner never does."
   zh: "先移除故障节点，再添加 Learner，最后提升。新的投票节点还没运行就可能抬高多数派的门槛，Learner 则不会。"
@@ -11,42 +11,41 @@ steps:
   - until: leader() == n1 && since() >= 6500ms
   - do: [stop n3, wait 300ms]
   - say:
-      en: "n3 has crashed. It seems safest to add a replacement before you remove n3."
-      zh: "n3 宕机了。先添加新节点再移除 n3，似乎最保险。"
+      en: "n3 has crashed. Alice, who runs this cluster, thinks it safest to add a replacement first."
+      zh: "n3 宕机了。负责运维的 Alice 觉得，先添加新节点、再移除 n3 最保险。"
     of: stage
-    draw: [links, roles]
+    draw: [links, roles, clients]
     button: "`member add n4`"
-  - do: early = you@n1$ member add n4 --peer-urls=http://n4:2380
+  - do: early = alice@n1$ member add n4 --peer-urls=http://n4:2380
   - until: failed(early)
   - do: wait 100ms
   - expect: 'error(early) == "etcdserver: unhealthy cluster" && voters() == 3'
   - say:
-      en: "etcd refuses: “unhealthy cluster”. To see what this check prevents, restart n3 and try again."
-      zh: "etcd 拒绝了：unhealthy cluster。这项检查在防什么？我们重启 n3 再试。"
-    show: {view: memberLog, member: n1, line: rejecting member add}
-    draw: [+clients]
+      en: "Alice’s request fails: with n3 down, etcd considers the cluster unhealthy. Let us see what this check prevents."
+      zh: "Alice 的请求失败了：n3 宕机，etcd 认为集群不健康（unhealthy cluster）。我们来看看这项检查在防什么。"
+    of: stage
     button: {en: "Restart n3", zh: "重启 n3"}
   - do: [start n3, wait 6s]
   - say:
-      en: "n3 is running again. etcd counts it as healthy once it has been connected for 5 s."
-      zh: "n3 已恢复运行。连通满 5 秒后，etcd 才认为它是健康的。"
+      en: "n3 has been back for more than 5 s, so etcd considers the cluster healthy again."
+      zh: "n3 恢复连接已超过 5 秒，etcd 认为集群又健康了。"
     of: stage
     draw: [-clients, +elapsed]
     button: "`member add n4`"
   - do:
-      - add = you@n1$ member add n4 --peer-urls=http://n4:2380
+      - add = alice@n1$ member add n4 --peer-urls=http://n4:2380
       - wait 300ms
-  - expect: ok(add) && voters() == 4 && isVoter(n4) && role(n4) == stopped
+  - expect: ok(add) && commit(n1) == 2 && voters() == 4 && isVoter(n4) && role(n4) == stopped
   - say:
-      en: "This time n4 is added. But suppose that it is misconfigured: it never starts."
-      zh: "这次 n4 添加成功。但假设它配置有误，一直没能启动。"
+      en: "This time n4 is added, by a *config* entry in the log. But suppose that it never starts."
+      zh: "这次 n4 添加成功，日志里多了一个*成员变更*条目。但假设它一直没能启动。"
     of: n4
-    draw: [+clients, -elapsed]
+    draw: [+clients, -elapsed, +log, +commit, +internalEntries]
     button: {en: "Crash n3", zh: "让 n3 宕机"}
   - do: [stop n3, wait 20ms]
   - ask:
-      en: "n3 has crashed again, and n4 never started. Can n1 and n2 still commit?"
-      zh: "n3 再次宕机，n4 从未启动。n1 和 n2 还能提交吗？"
+      en: "n3 has crashed again, and n4 never started. Can the other two still commit?"
+      zh: "n3 再次宕机，n4 从未启动。剩下的两个节点还能提交吗？"
     of: stage
     answers:
       - text: {en: "Yes, after we remove n3", zh: "能，移除 n3 就行"}
@@ -55,45 +54,43 @@ steps:
         why: {en: "A voter counts as soon as the change is applied, whether it runs or not.", zh: "成员变更一经应用，新节点就计入总数，与是否启动无关。"}
       - text: {en: "No: four voters need three", zh: "不能：4 个节点需要 3 票"}
         isRight: true
-        why: {en: "A new member is a voter by default, even before it starts. So n4 raised the quorum from two to three.", zh: "新节点默认是投票节点，没启动也算数。所以加入 n4 后，多数派从 2 个变成了 3 个。"}
-  - do: [w1 = you@n1$ put pet cat, wait 200ms]
+        why: {en: "A new member is a voter by default, even before it starts. `pet=cat` has only two copies, so Alice waits.", zh: "新节点默认是投票节点，没启动也算数。`pet=cat` 只有 2 份副本，Alice 只能等待。"}
+  - do: [w1 = alice@n1$ put pet cat, wait 200ms]
   - expect: waits(w1) && quorum() == 3 && last(n2) == 3 && commit(n1) == 2
   - reveal:
-    of: needed
-    draw: [+log, +commit, +internalEntries, +card]
+    of: log
     button: {en: "Remove n3", zh: "移除 n3"}
-  - do: [remove = you@n1$ member remove $n3, wait 200ms]
+  - do: [remove = alice@n1$ member remove $n3, wait 200ms]
   - expect: waits(remove) && last(n2) == 4 && commit(n1) == 2
   - say:
-      en: "The removal is a log entry too: config entry 4. With only two copies, it cannot be committed either."
-      zh: "移除节点也要写日志，就是条目 4。它只有 2 份副本，同样无法提交。"
+      en: "Alice’s `member remove` goes into the log too, as entry 4. With only two copies, it cannot be committed either."
+      zh: "Alice 的 `member remove` 也要写日志，就是条目 4。它只有 2 份副本，同样无法提交。"
     of: log
   - until: failed(w1) && failed(remove)
   - expect: leader() == 0 && voters() == 4 && quorum() == 3
   - say:
-      en: "The removal times out. Unless n3 or n4 starts, this cluster can never commit again."
-      zh: "移除请求超时了。除非 n3 或 n4 能启动，否则这个集群再也无法提交。"
+      en: "The leader steps down, and Alice’s request times out. Nothing can be committed until n3 or n4 starts."
+      zh: "Leader 退位，Alice 的请求也超时了。除非 n3 或 n4 能启动，否则集群再也无法提交。"
     of: stage
 
   - scene: {}
   - until: leader() == n1 && since() >= 6500ms
   - do: [stop n3, wait 300ms]
   - say:
-      en: "We start again with three members, and n3 has crashed. This time, remove it first."
-      zh: "从头再来：还是 3 个节点，n3 宕机了。这次先移除它。"
+      en: "We start again with three members, and n3 has crashed. This time, Alice removes it first."
+      zh: "从头再来：还是 3 个节点，n3 宕机了。这次 Alice 先移除它。"
     of: stage
-    draw: [-clients, -log, -card]
+    draw: [-log]
     button: {en: "Remove n3", zh: "移除 n3"}
-  - do: [removed = you@n1$ member remove $n3, wait 200ms]
+  - do: [removed = alice@n1$ member remove $n3, wait 200ms]
   - expect: ok(removed) && voters() == 2 && !isVoter(n3)
   - say:
       en: "n1 and n2 commit the removal. They are now the only voters."
       zh: "n1 和 n2 提交了这次移除。现在只有它们是投票节点。"
     of: stage
-    draw: [+clients]
     button: "`member add n4 --learner`"
   - do:
-      - learner = you@n1$ member add n4 --peer-urls=http://n4:2380 --learner
+      - learner = alice@n1$ member add n4 --peer-urls=http://n4:2380 --learner
       - wait 200ms
   - expect: ok(learner) && voters() == 2 && isLearner(n4) && role(n4) == stopped
   - ask:
@@ -103,38 +100,38 @@ steps:
     answers:
       - text: {en: "Yes: n1 and n2 are the quorum", zh: "能：n1 和 n2 就是多数派"}
         isRight: true
-        why: {en: "A learner only receives the log. It is not a voter, so the quorum is still two.", zh: "Learner 只同步日志，不是投票节点，所以多数派仍是 2 个。"}
+        why: {en: "As a learner, n4 will copy the data but not vote. The quorum is still two, so Alice gets OK.", zh: "n4 是 Learner，只同步数据，不参与投票。多数派仍是 2 个，所以 Alice 收到 OK。"}
       - text: {en: "No: a cluster needs three voters", zh: "不能：至少要 3 个投票节点"}
         why: {en: "Two voters can commit. They just tolerate no failure.", zh: "2 个投票节点也能提交，只是不能容忍任何故障。"}
       - text: {en: "No: n4 must catch up first", zh: "不能：要等 n4 追上日志"}
         why: {en: "A commit never waits for a learner.", zh: "提交从不等待 Learner。"}
-  - do: [v1 = you@n1$ put pet cat, wait 200ms]
+  - do: [v1 = alice@n1$ put pet cat, wait 200ms]
   - expect: ok(v1) && quorum() == 2
   - reveal:
-    of: log
-    draw: [+log, +card]
+    of: stage
+    draw: [+values]
     button: {en: "Start n4", zh: "启动 n4"}
   - do: start n4
   - until: kv(n4, pet) == cat && match(n1, n4) == last(n1)
   - do: wait 100ms
   - say:
-      en: "n4 has caught up with the leader. Only now does etcd let you promote it to a voter."
-      zh: "n4 已追上日志，这时 etcd 才允许你把它提升为投票节点。"
-    of: log
+      en: "n4 has caught up: it has `pet=cat` too. Only now can it be promoted to a voter."
+      zh: "n4 已追上进度，也有了 `pet=cat`。这时 etcd 才允许把它提升为投票节点。"
+    of: n4
     button: {en: "Promote n4", zh: "提升 n4"}
-  - do: [promote = you@n1$ member promote $n4, wait 200ms]
+  - do: [promote = alice@n1$ member promote $n4, wait 200ms]
   - expect: ok(promote) && voters() == 3 && isVoter(n4) && quorum() == 2
   - say:
-      en: "After `member promote`, three voters are running again. Any one of them may fail."
-      zh: "执行 `member promote` 后，又有 3 个投票节点在运行，可以容忍任意 1 个故障。"
-    of: needed
+      en: "Alice has promoted n4. Three voters are running again, so any one of them may fail."
+      zh: "Alice 提升了 n4。现在又有 3 个投票节点在运行，可以容忍任意 1 个故障。"
+    of: n4
     button: {en: "Crash n2, then put", zh: "让 n2 宕机，再写入"}
-  - do: [stop n2, v2 = you@n1$ put pet dog, wait 200ms]
+  - do: [stop n2, v2 = alice@n1$ put pet dog, wait 200ms]
   - expect: ok(v2) && all(n => kv(n, pet) == dog)
   - say:
-      en: "n1 and n4 commit `dog` without n2. The cluster has survived a second failure."
-      zh: "没有 n2，n1 和 n4 照样提交了 `dog`：集群挺过了第二次故障。"
-    of: log
+      en: "n1 and n4 are a quorum, and commit `pet=dog`. The cluster has survived a second failure."
+      zh: "n1 和 n4 构成多数派，照样提交了 `pet=dog`：集群挺过了第二次故障。"
+    of: stage
 challenge:
   text:
     en: "Grow to five running voters, using the members' menus. At every moment, the cluster must be able to lose one voter."

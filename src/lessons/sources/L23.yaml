@@ -1,50 +1,51 @@
 title: {en: "Too far behind: a snapshot", zh: "落后太多：发送快照"}
 chapter: 6
 minutes: 4
-clients: {you: {en: "You", zh: "你"}}
+clients: {alice: Alice}
 summary:
   en: "A follower gets a snapshot if the leader has discarded the entries that it needs. By default, etcd keeps 5,000 entries for slow followers."
   zh: "Follower 需要的条目如果已被 Leader 丢弃，就改发快照。etcd 默认为慢节点保留 5000 个条目。"
-scenario: {snapshotCount: 5, catchUpEntries: 2, electionTimeouts: {1: [10], 2: [15], 3: [19]}}
+scenario: {snapshotCount: 4, catchUpEntries: 2, electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
   - expect: all(n => last(n) == 1)
   - say:
-      en: "Each log has one entry. Let us isolate n3, and then write more."
-      zh: "每份日志现在只有 1 个条目。我们把 n3 隔离，再继续写入。"
+      en: "Each log has one entry. We will isolate n3, and then Alice will write more."
+      zh: "每份日志现在只有 1 个条目。我们把 n3 隔离，再让 Alice 写入。"
     of: log
-    draw: [links, roles, log, commit]
-    button: {en: "Isolate n3, put 4 times", zh: "隔离 n3，写入 4 次"}
-  - do: [isolate n3, "w = you@n1$ for pet in cat dog fox hen; do etcdctl put pet $pet; done"]
-  - until: ok(w) && applied(n2) == 5
+    draw: [links, roles, clients, log, internalEntries, commit]
+    button: {en: "Isolate n3, put 3 times", zh: "隔离 n3，写入 3 次"}
+  - do: [isolate n3, "w = alice@n1$ for pet in cat dog hen; do etcdctl put pet $pet; done"]
+  - until: ok(w) && applied(n2) == 4
   - expect: first(n1) == 1 && last(n3) == 1
   - say:
-      en: "The logs of n1 and n2 grow with every write. They cannot grow forever."
-      zh: "每写入一次，n1 和 n2 的日志就长一格。日志不能无限增长。"
+      en: "Three puts have added entries 2 to 4 on n1 and n2. A log cannot grow like this forever."
+      zh: "3 次写入后，n1 和 n2 多了条目 2 到 4。日志不能这样无限增长。"
     of: log
     draw: [+values]
-    button: "`put pet owl`"
-  - do: [you@n1$ put pet owl, wait 100ms]
-  - expect: first(n1) == 5 && first(n2) == 5 && last(n1) == 6
+  - expect: kv(n1, pet) == hen && kv(n2, pet) == hen
   - say:
-      en: "n1 and n2 have applied their entries: the result, `pet=owl`, is in their stores."
-      zh: "n1 和 n2 已经应用了这些条目，结果 `pet=owl` 保存在各自的存储里。"
+      en: "Both have applied these entries. The result, `pet=hen`, is in their stores, so they no longer need the entries."
+      zh: "两个节点都已应用这些条目，结果 `pet=hen` 就在存储里，它们不再需要这些条目了。"
     of: log
+    button: "`put pet owl`"
+  - do: [alice@n1$ put pet owl, wait 100ms]
+  - expect: first(n1) == 4 && first(n2) == 4 && last(n1) == 5
   - say:
-      en: "So each *compacts* its log: the hatched entries, 1 to 4, are discarded."
-      zh: "所以它们各自*压缩*日志：画斜线的条目 1 到 4 已被丢弃。"
+      en: "One put later, n1 and n2 *compact* their logs: entries 1 to 3, up to the hexagon, are discarded."
+      zh: "再写入一次后，n1 和 n2 *压缩*了日志：条目 1 到 3 被丢弃，六边形标出了压缩到的位置。"
     of: log
   - expect: last(n3) == 1 && kv(n1, pet) == owl
   - ask:
-      en: "n3 needs entry 2 next, but the leader has discarded it. How will n3 catch up once we reconnect it?"
-      zh: "n3 接下来需要条目 2，但 Leader 已经把它丢弃了。恢复连接后，n3 怎样追上？"
+      en: "n3 needs entry 2 next, but n1 has discarded it. How will n3 catch up once we reconnect it?"
+      zh: "n3 接下来需要条目 2，但 n1 已经把它丢弃了。恢复连接后，n3 怎样追上？"
     of: log
     answers:
       - text: {en: "It must be removed and added again", zh: "只能移除后重新添加"}
         why: {en: "A new member would need the discarded entries just as much.", zh: "新节点同样缺少这些已丢弃的条目。"}
       - text: {en: "The leader sends its whole store", zh: "Leader 发送整个存储"}
         isRight: true
-        why: {en: "n3 is connected again, and n1 sends it this copy, a *snapshot*. It stands for all entries up to its index, here 6.", zh: "连接恢复后，n1 给 n3 发送存储的副本，即*快照*，它代替了索引 6 及之前的全部条目。"}
+        why: {en: "n1 sends n3 this copy, a *snapshot*. It stands for the whole log up to index 5.", zh: "n1 给 n3 发送存储的副本，即*快照*，它代替了索引 5 及之前的全部日志。"}
       - text: {en: "The leader rebuilds the entry", zh: "Leader 从数据库还原该条目"}
         why: {en: "The database holds the results of entries, not the entries themselves.", zh: "数据库里存的是条目执行的结果，不是条目本身。"}
   - do: rejoin n3
@@ -54,27 +55,27 @@ steps:
   - reveal:
     of: stage
     draw: [+appends, +messageLabels]
-  - until: snaps(n3) == 1 && applied(n3) == 6
+  - until: snaps(n3) == 1 && applied(n3) == 5
   - do: wait 50ms
-  - expect: first(n3) == 7 && all(n => kv(n, pet) == owl && term(n) == 1)
+  - expect: first(n3) == 6 && all(n => kv(n, pet) == owl && term(n) == 1)
   - say:
-      en: "n3 replaces its store and log with the snapshot. It has `pet=owl`, without receiving entries 2 to 6."
-      zh: "n3 用快照替换了自己的存储和日志。它没收到过条目 2 到 6，却已经有了 `pet=owl`。"
+      en: "n3 replaces its store and log with the snapshot. It has `pet=owl` too, without receiving the entries that it missed."
+      zh: "n3 用快照替换了自己的存储和日志。它没收到错过的那些条目，却也有了 `pet=owl`。"
     of: stage
     button: "`put pet bee`"
-  - do: you@n1$ put pet bee
-  - until: last(n1) == 7
+  - do: alice@n1$ put pet bee
+  - until: last(n1) == 6
   - do: wait 5ms
-  - expect: inFlight(MsgApp) >= 2 && last(n3) == 6
+  - expect: inFlight(MsgApp) >= 2 && last(n3) == 5
   - say:
-      en: "From entry 7 on, n1 sends n3 ordinary entries again."
-      zh: "从条目 7 起，n1 照常给 n3 发送条目。"
+      en: "From entry 6 on, n1 sends n3 ordinary entries again."
+      zh: "从条目 6 起，n1 照常给 n3 发送条目。"
     of: stage
   - until: all(n => kv(n, pet) == bee)
   - expect: create(n3, pet) == 2
   - ask:
-      en: "No log has the first put any more: `cat`, at revision 2. What does `get pet --rev=2` return at n3?"
-      zh: "第一次写入的 `cat`（revision 2）已不在任何日志里。在 n3 上执行 `get pet --rev=2` 会得到什么？"
+      en: "Entry 2, which wrote `cat`, is gone. What does n3 return if we ask for that write’s revision: `get pet --rev=2`?"
+      zh: "写入 `cat` 的条目 2 已被丢弃。在 n3 上按那次写入的 revision 读取，`get pet --rev=2` 会得到什么？"
     of: log
     draw: [-appends]
     answers:
@@ -82,21 +83,21 @@ steps:
         why: {en: "Only the Raft log was compacted, not the history of the keys.", zh: "被压缩的只是 Raft 日志，不是 key 的历史版本。"}
       - text: {en: "The old value, `cat`", zh: "旧值 `cat`"}
         isRight: true
-        why: {en: "The snapshot holds the whole store, with the history of its keys. (Revisions equal indexes here only by coincidence.)", zh: "快照包含整个存储，也包括 key 的历史版本。（这里 revision 与索引相等只是巧合。）"}
+        why: {en: "The snapshot held the whole store with its history, so Alice can read revision 2. (Revisions equal indexes here only by coincidence.)", zh: "快照包含整个存储及其历史版本，所以 Alice 能读到 revision 2。（这里 revision 与索引相等只是巧合。）"}
       - text: {en: "The latest value, `bee`", zh: "最新的值 `bee`"}
         why: {en: "A read at a revision returns the value of that revision, or an error.", zh: "指定 revision 的读取要么返回当时的值，要么报错。"}
-  - do: old = you@n3$ get pet --rev=2
+  - do: old = alice@n3$ get pet --rev=2
   - until: ok(old)
   - expect: prints(old) == "pet cat"
   - reveal:
-    show: {view: store, member: n3}
-    draw: [+clients, +storeDetails]
-  - expect: compacted(n3) == 0 && first(n3) == 7
-  - say:
-      en: "n3’s log is compacted, but its store has every revision. Discarding those is a separate operation (`etcdctl compaction`)."
-      zh: "n3 的日志压缩了，存储里的 revision 却都还在。丢弃它们是另一种操作（`etcdctl compaction`）。"
     of: log
     show: {view: store, member: n3}
+  - expect: compacted(n3) == 0 && first(n3) == 6
+  - say:
+      en: "n3’s log lacks entry 2, but its store keeps revision 2. Discarding revisions is a separate operation, `etcdctl compaction`."
+      zh: "n3 的日志里没有条目 2，存储里却还有 revision 2。丢弃 revision 是另一种操作：`etcdctl compaction`。"
+    of: log
+    show: {view: store, member: n3, command: old}
 challenge:
   text:
     en: "n1 has discarded the entry that n3 needs next. Bring n3 up to date without a snapshot. A member's menu can make it the leader."
