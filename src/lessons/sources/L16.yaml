@@ -10,37 +10,41 @@ steps:
   - until: leader() == n1 && all(n => applied(n) >= 8)
   - expect: keys(n1, '') == 0
   - say:
-      en: "Alice and Bob both want a lock: the first to create the key `/lock` has it."
-      zh: "Alice 和 Bob 争同一把锁：谁创建了 `/lock` 这个 key，锁就归谁。"
-    show: store
-    draw: [links, roles, clients, storeDetails]
+      en: "Alice and Bob both want the same lock. It goes to whoever creates its key first."
+      zh: "Alice 和 Bob 争同一把锁：谁先创建它的 key，锁就归谁。"
+    of: stage
+    draw: [links, roles, clients]
     button: {en: "Both try at once", zh: "两人同时抢锁"}
   - do: |
       la = alice@n2$ txn <<EOF
-      create("/lock") = "0"
+      create("lock") = "0"
 
-      put /lock Alice
+      put lock Alice
 
-      get /lock
+      get lock
 
       EOF
       lb = bob@n3$ txn <<EOF
-      create("/lock") = "0"
+      create("lock") = "0"
 
-      put /lock Bob
+      put lock Bob
 
-      get /lock
+      get lock
 
       EOF
       wait 3ms
-  - expect: waits(la) && waits(lb)
+  - expect: waits(la) && waits(lb) && rev(n1) == 1
   - say:
-      en: "Each sends a *transaction* (txn): a condition, what to do if it holds, and what otherwise."
-      zh: "两人各发一个*事务*（txn）：先判断条件（if），成立就执行 then，否则执行 else。"
+      en: "Alice and Bob each send a *transaction* (txn). The store numbers its changes, and is still at revision 1."
+      zh: "Alice 和 Bob 各发一个*事务*（txn）。存储会给每次修改编号，目前还在 revision 1。"
     show: {view: store, command: la}
   - say:
-      en: "The condition is called a *compare*. `create(\"/lock\") = \"0\"` means “this key does not exist”."
-      zh: "这里的*条件*（compare）是 `create(\"/lock\") = \"0\"`，意思是“这个 key 不存在”。"
+      en: "Alice’s txn has three parts: *if* a condition holds, *then* put her name, *else* get the key."
+      zh: "Alice 的事务分三部分：条件（*if*）成立就写入她的名字（*then*），否则读取这个 key（*else*）。"
+    show: {view: store, command: la}
+  - say:
+      en: "Alice’s condition is called a *compare*. `create(\"lock\") = \"0\"` means “this key does not exist”."
+      zh: "Alice 的*条件*（compare）是 `create(\"lock\") = \"0\"`，意思是“这个 key 不存在”。"
     show: {view: store, command: la}
   - ask:
       en: "Bob’s txn has the same compare, and both are under way at once. Who gets the lock?"
@@ -51,32 +55,31 @@ steps:
         why:
           en: "Transactions are applied one at a time, so the first in the log finds no key."
           zh: "事务是逐条应用的，日志里靠前的那个一定看不到这个 key。"
-      - text: {en: "Both get the lock: neither txn sees /lock", zh: "都拿到锁：两个事务都看不到 /lock"}
+      - text: {en: "Both get the lock: neither txn sees the key", zh: "都拿到锁：两个事务都看不到这个 key"}
         why:
           en: "The compare is checked when the entry is applied, not when the request arrives."
           zh: "条件是在应用条目时判断的，而不是在收到请求时。"
       - text: {en: "Exactly one gets it", zh: "恰好一个拿到锁"}
         isRight: true
         why:
-          en: "Txns run one at a time. Alice's was first, so only her *success branch* (then) ran. FAILURE is no error: it means “else”."
-          zh: "事务是逐个执行的。Alice 的在前，所以只有她执行了 *success 分支*（then）。FAILURE 不是报错，只表示走了 else。"
+          en: "Txns run one at a time. Alice’s was first, and created `lock`. SUCCESS means that “then” ran, FAILURE that “else” ran."
+          zh: "事务是逐个执行的。Alice 的在前，创建了 `lock`。SUCCESS 表示走了 then，FAILURE 表示走了 else。"
   - until: ok(la) && ok(lb)
   - do: wait 20ms
   - expect:
       - prints(la) == 'SUCCESS OK'
-      - prints(lb) == 'FAILURE /lock Alice'
-      - all(n => kv(n, '/lock') == Alice && rev(n) == 2)
+      - prints(lb) == 'FAILURE lock Alice'
+      - all(n => kv(n, lock) == Alice && rev(n) == 2)
   - reveal:
     show: {view: store, command: la}
   - say:
-      en: "Each change gets a number, its *revision*. `/lock` was created at revision 2, so its *create_revision* is no longer 0."
-      zh: "每次修改都有编号，叫 *revision*。`/lock` 在 revision 2 创建，所以它的 *create_revision* 不再是 0。"
-    show: {view: store, command: lb}
+      en: "`lock` was created at revision 2. That is its *create_revision*, the number that the compare tests for 0."
+      zh: "`lock` 在 revision 2 创建，这就是它的 *create_revision*。条件判断的正是这个数是否为 0。"
+    show: store
+    draw: [+createRevisions]
   - say:
-      en: "Bob's txn came second in the log, so its compare was false. Its *failure branch* (else) read who holds the lock."
-      zh: "Bob 的事务在日志里排在后面，所以条件不成立，执行的是 *failure 分支*（else），读到锁在谁手里。"
-    of: log
-    draw: [+log, +commit]
+      en: "Bob’s txn came second, so its compare was false. That is no error: its *failure branch* (else) read `lock`."
+      zh: "Bob 的事务排在后面，所以条件不成立。这不是报错：它执行 *failure 分支*（else），读取了 `lock`。"
     show: {view: store, command: lb}
 
   - scene: {}
@@ -84,9 +87,9 @@ steps:
   - do: [alice@n1$ put order new, wait 100ms]
   - expect: mod(n1, order) == 2
   - say:
-      en: "On a new cluster, Alice places an order. It was last written at revision 2, its *mod_revision*."
-      zh: "换一个新集群。Alice 下了一个订单，它最近一次写入在 revision 2，这就是它的 *mod_revision*。"
-    draw: [-log]
+      en: "On a new cluster, Alice orders from Bob’s shop. The *mod_revision* of `order`, 2, is the revision of its last write."
+      zh: "换一个新集群，Alice 在 Bob 的店里下单。`order` 的 *mod_revision* 是 2，即它最近一次写入的 revision。"
+    draw: [-createRevisions, +modRevisions]
     show: store
     button: {en: "Alice pays", zh: "Alice 付款"}
   - do: |
@@ -99,39 +102,31 @@ steps:
 
       EOF
   - until: last(n2) > commit(n1) && last(n3) > commit(n1)
-  - expect: waits(a1)
-  - say:
-      en: "Alice sends a txn: if the order's mod_revision is still 2, mark it `paid`."
-      zh: "Alice 发出事务：如果订单的 mod_revision 仍是 2，就改为 `paid`（已付款）。"
-    show: {view: store, command: a1}
   - do: wait 3ms
-  - expect: all(n => last(n) == 10 && commit(n) == 9)
+  - expect: waits(a1) && all(n => last(n) == 10 && commit(n) == 9)
   - say:
-      en: "Her txn is now entry 10 in every log, but she has no response yet."
-      zh: "她的事务已写入每个节点的日志（条目 10），但她还没收到响应。"
-    of: log
+      en: "Alice sends a txn: if the mod_revision of `order` is still 2, mark it `paid`."
+      zh: "Alice 发出事务：如果 `order` 的 mod_revision 仍是 2，就改为 `paid`（已付款）。"
     show: {view: store, command: a1}
-    draw: [+log]
     button: {en: "Crash n1", zh: "让 n1 宕机"}
   - do: stop n1
   - until: failed(a1)
   - expect: kv(n2, order) == new
   - say:
-      en: "Alice loses her connection. She cannot know whether her txn will take effect."
-      zh: "Alice 的连接断了，她无从得知事务会不会生效。"
-    draw: [-log]
+      en: "n1 crashes before it responds. Alice cannot know whether her txn will take effect."
+      zh: "n1 还没响应就宕机了，Alice 无从得知事务会不会生效。"
     show: {view: store, command: a1}
   - until: leader() == n2 && all(n => kv(n, order) == paid)
   - say:
-      en: "The new leader commits her txn, so the order is `paid`. Nobody tells Alice."
-      zh: "新 Leader 提交了她的事务，订单变为 `paid`，但 Alice 并不知道。"
+      en: "The txn had reached n2, which now leads and commits it: `order` is `paid`. Nobody tells Alice."
+      zh: "事务此前已复制到 n2，它当选后提交了事务：`order` 变为 `paid`，但 Alice 并不知道。"
     show: {view: store, command: a1}
     button: {en: "Bob ships the order", zh: "Bob 发货"}
   - do: [b1 = bob@n3$ put order shipped, wait 150ms]
   - expect: ok(b1) && mod(n2, order) == 4
   - say:
-      en: "Meanwhile, Bob marks the order `shipped`."
-      zh: "这时，Bob 把订单改成了 `shipped`（已发货）。"
+      en: "Meanwhile, Bob sends the goods and sets `order` to `shipped`."
+      zh: "这时，Bob 发了货，把 `order` 改成 `shipped`（已发货）。"
     show: {view: store, command: b1}
     button: {en: "Alice retries", zh: "Alice 重试"}
   - do: |
@@ -161,8 +156,8 @@ steps:
       - text: {en: "shipped: the compare is now false", zh: "shipped：条件已不成立"}
         isRight: true
         why:
-          en: "The order has changed since revision 2, so the failure branch runs."
-          zh: "order 在 revision 2 之后被改过，所以执行的是 failure 分支。"
+          en: "The mod_revision of `order` is 4, no longer 2, so Alice’s txn takes its failure branch."
+          zh: "`order` 的 mod_revision 已经是 4，不再是 2，所以 Alice 的事务走了 failure 分支。"
   - do: wait 150ms
   - expect: prints(a2) == 'FAILURE order shipped' && rev(n2) == 4
   - reveal:
@@ -184,12 +179,13 @@ steps:
       wait 150ms
   - expect: mod(n2, order) == 5 && create(n2, '/req/41') == 5
   - say:
-      en: "Her next txn closes the order. It also writes `/req/41`, a key that she uses for this request only."
-      zh: "她的下一个事务关闭订单，同时写入 `/req/41`：这是她为这次请求选的唯一标识。"
+      en: "Alice’s next txn closes the order. It also writes `/req/41`, a key that stands for this one request."
+      zh: "Alice 的下一个事务关闭订单，同时写入 `/req/41`：这个 key 是本次请求的唯一标识。"
     show: {view: store, command: t1}
+    draw: [-modRevisions]
   - say:
-      en: "Its compare is different too: the txn writes only if `/req/41` does not exist yet."
-      zh: "条件也换了：只有 `/req/41` 还不存在时才写入。"
+      en: "Alice’s compare is different too: the txn wrote only because `/req/41` did not exist yet."
+      zh: "Alice 的条件也换了：正因为 `/req/41` 当时还不存在，事务才写入。"
     show: {view: store, command: t1}
     button: {en: "Retry it", zh: "原样重试"}
   - do: |
@@ -215,7 +211,7 @@ challenge:
     en: "The request's key is written atomically with the order, so it exists exactly if the request counted. A retry that checks it is idempotent."
     zh: "请求的 key 与订单是原子写入的：它存在，就说明这次请求已生效。重试时先检查它，就能保证幂等。"
   show: store
-  draw: [links, roles, clients, log, commit, storeDetails]
+  draw: [links, roles, clients, storeDetails]
   steps:
     - until: leader() == n1 && all(n => applied(n) >= 8)
     - do: [n1$ put order new, wait 300ms]
@@ -259,12 +255,12 @@ challenge:
   missed:
     - when: ver(n1, order) > 2
       text:
-        en: "The order was written twice, which could undo another client's change. Try again, with a condition that only the first attempt meets."
-        zh: "order 被写了两次，这可能覆盖其他客户端的修改。再试一次，加上一个只有第一次才成立的条件。"
+        en: "The order was written twice, which could undo another client's change. Start over, with a condition that only the first attempt meets."
+        zh: "order 被写了两次，这可能覆盖其他客户端的修改。请重新开始，加上一个只有第一次才成立的条件。"
     - when: ver(n1, order) == 2 && mod(n1, '/req/42') != mod(n1, order)
       text:
-        en: "The order was written without /req/42. Try again, and write both in one transaction."
-        zh: "order 写入了，/req/42 却没有同时写入。再试一次，把两者放进同一个事务。"
+        en: "The order was written without /req/42. Start over, and write both in one transaction."
+        zh: "order 写入了，/req/42 却没有同时写入。请重新开始，把两者放进同一个事务。"
     - when: ver(n1, order) == 2 && kv(n1, order) == paid && rev(n1) == mod(n1, order)
       text:
         en: "Both keys are written. Now send exactly the same transaction again."

@@ -1,6 +1,7 @@
 title: {en: "Revisions, versions and reading the past", zh: "revision、version 与历史读取"}
 chapter: 5
 minutes: 5
+clients: {alice: Alice}
 summary:
   en: "The revision counts changes to the whole store, a version counts one key’s writes, and the Raft index counts log entries."
   zh: "revision 是整个存储的修改计数，version 是单个 key 的写入次数，Raft index 是日志条目的序号。"
@@ -9,47 +10,45 @@ scenario: {members: 1, boot: etcd, electionTimeouts: {1: [10]}}
 steps:
   - until: leader() == n1 && applied(n1) >= 4
   - expect: rev(n1) == 1
-  - say:
-      en: "The store has one counter for all its changes, the *revision*. It starts at 1."
-      zh: "整个存储共用一个修改计数，叫 *revision*，从 1 开始。"
-    show: store
-    draw: [roles, terms, storeDetails]
-    button: "`put pet cat`"
-  - do: [n1$ put pet cat, wait 30ms]
+  - do: [alice@n1$ put pet cat, wait 30ms]
   - expect: rev(n1) == 2
   - say:
-      en: "The put makes revision 2, where its bar begins. The *Raft index* below that is the number of its log entry."
-      zh: "这次 put 产生了 revision 2，色条从这一列开始。下方的 *Raft index* 是这次写入在日志里的条目编号。"
+      en: "One counter, the *revision*, numbers the store’s changes. It starts at 1, so Alice’s first put makes revision 2."
+      zh: "整个存储共用一个修改计数，叫 *revision*。它从 1 开始，所以 Alice 的第一次 put 产生了 revision 2。"
     show: store
+    draw: [clients]
     button: "`put toy ball`"
-  - do: [n1$ put toy ball, wait 30ms]
+  - do: [alice@n1$ put toy ball, wait 30ms]
   - expect: rev(n1) == 3 && mod(n1, pet) == 2
   - say:
-      en: "Writing another key advances the same counter, to 3. `pet` is still `cat`, so its bar grows."
-      zh: "换一个 key，计数照样加 1，到了 revision 3。`pet` 仍是 `cat`，所以色条向右延长。"
+      en: "Another key, `toy`, advances the same counter to revision 3. Each bar grows while its value is current."
+      zh: "换一个 key 写入 `toy`，计数照样加 1，到了 revision 3。值只要没变，它的色条就一直向右延长。"
     show: store
     button: "`put pet dog`"
-  - do: [n1$ put pet dog, wait 30ms]
+  - do: [alice@n1$ put pet dog, wait 30ms]
   - expect: rev(n1) == 4 && ver(n1, pet) == 2 && ver(n1, toy) == 1
   - say:
-      en: "A *version* counts one key’s writes: `pet` is at version 2, `toy` still at 1."
-      zh: "*version* 是单个 key 的写入次数：`pet` 到了 version 2，`toy` 还是 1。"
+      en: "A *version* counts one key’s writes: `pet` is at version 2. The *Raft index* is each write’s place in the log."
+      zh: "*version* 是单个 key 的写入次数：`pet` 到了 version 2。*Raft index* 则是每次写入在日志里的位置。"
     show: store
+    draw: [+storeDetails]
   - expect: create(n1, pet) == 2 && mod(n1, pet) == 4
   - say:
-      en: "`pet` was created at revision 2, its *create_revision*, and last written at 4, its *mod_revision*."
-      zh: "`pet` 在 revision 2 创建，这是它的 *create_revision*；最近一次写入在 4，这是它的 *mod_revision*。"
-    show: keys
+      en: "`pet` was created at revision 2, its *create_revision*, and last written at revision 4, its *mod_revision*."
+      zh: "`pet` 在 revision 2 创建，这是它的 *create_revision*；最近一次写入在 revision 4，这是它的 *mod_revision*。"
+    show: store
+    draw: [+createRevisions]
   - ask:
       en: "Next come a delete, `del pet`, and `put pet fish`. What are the version and create_revision of `pet` then?"
       zh: "接着执行 `del pet` 和 `put pet fish`。之后 `pet` 的 version 和 create_revision 各是多少？"
     show: store
+    draw: [-createRevisions]
     answers:
       - text: {en: "version 1, create_revision 6", zh: "version 为 1，create_revision 为 6"}
         isRight: true
         why:
-          en: "The put after the delete creates the key anew, at revision 6."
-          zh: "删除之后，put 在 revision 6 重新创建了这个 key。"
+          en: "The put after the delete creates `pet` anew, at revision 6."
+          zh: "删除之后，put 在 revision 6 重新创建了 `pet`。"
       - text: {en: "version 1, create_revision 5", zh: "version 为 1，create_revision 为 5"}
         why:
           en: "The delete took revision 5."
@@ -58,27 +57,28 @@ steps:
         why:
           en: "A delete resets both."
           zh: "删除后，两者都重新计算。"
-  - do: [n1$ del pet, wait 30ms]
+  - do: [alice@n1$ del pet, wait 30ms]
   - expect: rev(n1) == 5 && ver(n1, pet) == 0
   - say:
-      en: "The delete is a change too: it takes revision 5, where the bar of `dog` ends."
-      zh: "删除也是一次修改：它占用了 revision 5，`dog` 的色条到此结束。"
+      en: "Deleting `pet` is a change too: it takes revision 5, where the bar of `dog` ends."
+      zh: "删除 `pet` 也是一次修改：它占用了 revision 5，`dog` 的色条到此结束。"
     show: store
     button: "`put pet fish`"
-  - do: [n1$ put pet fish, wait 30ms]
+  - do: [alice@n1$ put pet fish, wait 30ms]
   - expect: rev(n1) == 6 && ver(n1, pet) == 1 && create(n1, pet) == 6
   - reveal:
-    show: keys
+    show: store
   - ask:
       en: "`pet` was deleted, and is now `fish`. What does `get pet --rev=4` return?"
       zh: "`pet` 被删除过，现在的值是 `fish`。`get pet --rev=4` 会返回什么？"
     show: store
+    draw: [-storeDetails]
     answers:
       - text: {en: "`dog`", zh: "`dog`"}
         isRight: true
         why:
-          en: "It reads the store as it was at revision 4, along the vertical line."
-          zh: "它读到的是 revision 为 4 时的数据，即竖线所在的那一列。"
+          en: "The get reads `pet` as it was at revision 4, along the vertical line."
+          zh: "读到的是 `pet` 在 revision 4 时的值，即竖线所在的那一列。"
       - text: {en: "An error: `pet` never had version 4", zh: "报错：`pet` 没有 version 4"}
         why:
           en: "`--rev` is a revision of the store, not a version of the key."
@@ -87,39 +87,49 @@ steps:
         why:
           en: "A delete only adds a marker, a tombstone. Earlier versions stay until old history is discarded."
           zh: "删除只是追加一个墓碑标记（tombstone），旧版本在历史被清理之前一直保留。"
-  - do: [at4 = n1$ get pet --rev=4, wait 30ms]
+  - do: [at4 = alice@n1$ get pet --rev=4, wait 30ms]
   - expect: prints(at4) == 'pet dog'
   - reveal:
     show: store
     button: "`get pet --rev=5`"
-  - do: [at5 = n1$ get pet --rev=5, wait 30ms]
+  - do: [at5 = alice@n1$ get pet --rev=5, wait 30ms]
   - expect: ok(at5) && prints(at5) == ''
   - say:
       en: "At revision 5 the line meets no bar of `pet`, so the get finds nothing."
       zh: "在 revision 5，竖线没有穿过 `pet` 的任何色条，所以查不到。"
     show: store
     button: "`get pet --rev=3`"
-  - do: [at3 = n1$ get pet --rev=3, wait 30ms]
+  - do: [at3 = alice@n1$ get pet --rev=3, wait 30ms]
   - expect: prints(at3) == 'pet cat'
   - say:
-      en: "At revision 3 it finds `cat`. Keeping old versions readable beside new ones is called *MVCC*."
-      zh: "在 revision 3 读到的是 `cat`。保留旧版本供读取，这就是 *MVCC*（多版本并发控制）。"
+      en: "At revision 3, `pet` was `cat`. Keeping old versions readable beside new ones is called *MVCC*."
+      zh: "在 revision 3，`pet` 的值是 `cat`。保留旧版本供读取，这就是 *MVCC*（多版本并发控制）。"
     show: store
-    button: "`del hobby`"
-  - do: [none = n1$ del hobby, wait 30ms]
-  - expect: prints(none) == '0' && rev(n1) == 6 && last(n1) == 10
+
+  - scene: {}
+  - until: leader() == n1 && applied(n1) >= 4
+  - do: [alice@n1$ put pet cat, wait 30ms]
+  - expect: rev(n1) == 2 && last(n1) == 5
   - say:
-      en: "There is no key `hobby`. Deleting it adds log entry 10, but the store stays at revision 6."
-      zh: "`hobby` 这个 key 不存在。删除它仍会追加日志条目 10，但存储还停在 revision 6。"
+      en: "On a new cluster, entries 1 to 4 set etcd up and change no key. So revision 2 has Raft index 5."
+      zh: "换一个新集群。条目 1 到 4 用于初始化，不修改 key，所以 revision 2 对应的 Raft index 是 5。"
     show: store
     of: log
-    draw: [+log, +commit]
-    button: "`put toy bone`"
-  - do: [n1$ put toy bone, wait 30ms]
-  - expect: rev(n1) == 7 && last(n1) == 11
+    draw: [+log, +commit, +storeDetails]
+    button: "`del hobby`"
+  - do: [none = alice@n1$ del hobby, wait 30ms]
+  - expect: prints(none) == '0' && rev(n1) == 2 && last(n1) == 6
   - say:
-      en: "So revision 7 has Raft index 11: the index also counts entries that change no key, such as the blank ones."
-      zh: "所以 revision 7 对应的 Raft index 是 11：不修改 key 的条目（比如空白条目）也占用 index。"
+      en: "There is no key `hobby`. Deleting it adds entry 6 to the log, but the store stays at revision 2."
+      zh: "`hobby` 这个 key 不存在。删除它仍会追加日志条目 6，但存储还停在 revision 2。"
+    show: store
+    of: log
+    button: "`put pet dog`"
+  - do: [alice@n1$ put pet dog, wait 30ms]
+  - expect: rev(n1) == 3 && last(n1) == 7
+  - say:
+      en: "The next put is entry 7, but revision 3: the Raft index counts entries, and the revision counts changes."
+      zh: "下一次 put 是条目 7，却只到 revision 3：每个条目都占用 Raft index，只有修改了 key 才增加 revision。"
     show: store
     of: log
 challenge:
@@ -130,7 +140,7 @@ challenge:
     en: "Every change to any key advances the revision. Only puts of k advance its version."
     zh: "任何 key 的修改都会推进 revision；只有对 k 的 put 才会增加它的 version。"
   show: store
-  draw: [roles, terms, log, commit, storeDetails]
+  draw: [storeDetails]
   steps:
     - until: leader() == n1 && applied(n1) >= 4
     - do: [n1$ put pet cat, wait 20ms, n1$ put toy ball, wait 20ms, n1$ put pet dog, wait 20ms]
@@ -151,8 +161,8 @@ challenge:
   missed:
     - when: rev(n1) >= 10 && create(n1, k) != 10 || rev(n1) == 9 && ver(n1, k) > 0
       text:
-        en: "k can no longer be created at revision 10, because revisions never go back. Try again."
-        zh: "revision 不会回退，k 已经无法在 revision 10 创建了。再试一次。"
+        en: "k can no longer be created at revision 10, because revisions never go back. Start over."
+        zh: "revision 不会回退，k 已经无法在 revision 10 创建了。请重新开始。"
     - when: ver(n1, k) > 0 && create(n1, k) < 10
       text:
         en: "k was created too early, and a put does not change its create_revision. What does?"

@@ -1,33 +1,31 @@
 title: {en: "/cron/jobs: prefixes, and resuming a watch", zh: "/cron/jobs：前缀查询与 watch 断线续传"}
 chapter: 5
 minutes: 7
-clients: {app: {en: "App", zh: "应用"}}
+clients: {alice: Alice, app: {en: "App", zh: "应用"}}
 summary:
   en: "A prefix selects a range of sorted keys. A watch delivers changes in order and resumes after a crash, so etcd suits distributing configuration."
   zh: "key 是按序排列的字节串，前缀选中其中连续的一段。watch 按顺序推送变化，节点宕机后还能续传，所以 etcd 适合做配置分发。"
-# With etcd's start-up entries in the log, no index equals its revision.
 scenario: {boot: etcd, electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:
   - until: leader() == n1 && all(n => applied(n) >= 8)
-  - say:
-      en: "This empty store will hold jobs that run at set times (*cron* jobs), one key for each."
-      zh: "存储现在是空的。我们用它保存定时任务（*cron* job），每个 job 一个 key。"
-    show: store
-    draw: [links, roles, terms, storeDetails]
-    button: {en: "Put two jobs", zh: "写入两个 job"}
-  - do: [n1$ put /cron/jobs/job1 backup, wait 50ms, n1$ put /cron/jobs/job2 report, wait 100ms]
+  - do: [alice@n1$ put /cron/jobs/job1 backup, wait 50ms, alice@n1$ put /cron/jobs/job2 report, wait 100ms]
   - expect: all(n => keys(n, '/cron/jobs/') == 2)
+  - say:
+      en: "Alice has stored two jobs, one key each. An app runs such *cron* jobs at set times."
+      zh: "Alice 写入了两个 job，各占一个 key。应用负责按时执行这些定时任务（*cron* job）。"
+    show: store
+    draw: [links, roles, clients]
   - ask:
-      en: "Both keys look like file paths. What does `get /cron/jobs` print?"
-      zh: "这两个 key 看起来像文件路径。`get /cron/jobs` 会输出什么？"
+      en: "The keys of job1 and job2 look like file paths. What does `get /cron/jobs` print?"
+      zh: "job1 和 job2 的 key 看起来像文件路径。`get /cron/jobs` 会输出什么？"
     show: store
     id: getWithoutPrefix
     answers:
       - text: {en: "Nothing", zh: "没有输出"}
         isRight: true
         why:
-          en: "No key is exactly `/cron/jobs`. A slash is an ordinary character."
-          zh: "没有哪个 key 恰好是 `/cron/jobs`。斜杠只是普通字符。"
+          en: "The app finds no key that is exactly `/cron/jobs`. A slash is an ordinary character."
+          zh: "应用什么也没查到：没有哪个 key 恰好是 `/cron/jobs`，斜杠只是普通字符。"
       - text: {en: "Both jobs", zh: "两个 job"}
         why:
           en: "That needs `--prefix`."
@@ -36,48 +34,48 @@ steps:
         why:
           en: "etcd v3 has no directories."
           zh: "etcd v3 没有目录。"
-  - do: [exact = n1$ get /cron/jobs, wait 60ms]
+  - do: [exact = app@n2$ get /cron/jobs, wait 60ms]
   - expect: ok(exact) && prints(exact) == ''
   - reveal:
     show: store
     button: {en: "Get with `--prefix`", zh: "加上 `--prefix` 再查"}
-  - do: [both = n1$ get /cron/jobs/ --prefix, wait 60ms]
+  - do: [both = app@n2$ get /cron/jobs/ --prefix, wait 60ms]
   - expect: prints(both) == '/cron/jobs/job1 backup /cron/jobs/job2 report'
   - say:
-      en: "`--prefix` returns every key that begins with `/cron/jobs/`. Keys are sorted, so these form one range."
-      zh: "`--prefix` 返回以 `/cron/jobs/` 开头的所有 key。key 是有序的，所以它们连成一段范围。"
+      en: "`--prefix` returns all keys that begin with `/cron/jobs/`: job1 and job2. Keys are sorted, so these form one range."
+      zh: "`--prefix` 返回以 `/cron/jobs/` 开头的所有 key：job1 和 job2。key 是有序的，所以它们连成一段范围。"
     show: store
     button: {en: "Watch this prefix", zh: "watch 这个前缀"}
   - do: ["w = app@n2$ watch --prefix /cron/jobs/ --endpoints=n2:2379,n3:2379", wait 60ms]
   - expect: waits(w) && prints(w) == '' && rev(n2) == 3
   - say:
-      en: "An app opens a *watch* on n2. It waits for changes in that range, from revision 4."
-      zh: "应用在 n2 上创建了一个 *watch*，从 revision 4 起等待这个范围内的变化。"
+      en: "The app opens a *watch* on n2. It waits for changes in that range, from the next revision on."
+      zh: "应用在 n2 上创建了一个 *watch*，从下一个 revision 起等待这个范围内的变化。"
     show: {view: store, command: w}
     button: {en: "Change job2", zh: "修改 job2"}
-  - do: [n1$ put /cron/jobs/job2 email, wait 100ms]
+  - do: [alice@n1$ put /cron/jobs/job2 email, wait 100ms]
   - expect: prints(w) == 'PUT /cron/jobs/job2 email'
   - say:
-      en: "job2 changes, and the watch receives a PUT *event*, the filled dot, without asking again."
-      zh: "job2 一变，watch 就收到一个 PUT *事件*（实心点），不用轮询。"
-    show: store
+      en: "job2 changes, and the app receives a PUT *event*, the filled dot, without asking again."
+      zh: "job2 一变，应用就收到一个 PUT *事件*（实心点），不用轮询。"
+    show: {view: store, command: w}
     button: {en: "Delete job2", zh: "删除 job2"}
-  - do: [n1$ del /cron/jobs/job2, wait 100ms]
+  - do: [alice@n1$ del /cron/jobs/job2, wait 100ms]
   - expect: prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job2' && rev(n2) == 5
   - say:
-      en: "A delete is an event too. Events arrive in revision order: 4, then 5."
-      zh: "删除也是事件。事件按 revision 顺序到达：先 4，后 5。"
-    show: store
-  - ask:
-      en: "This watch uses n2; the app also knows n3. If n2 crashes, what happens to a later event, for job3?"
-      zh: "watch 连着 n2，应用也配置了 n3 的地址。如果 n2 宕机，随后写入 job3，这个事件会怎样？"
+      en: "A delete is an event too. The app receives events in order: revision 4, then revision 5."
+      zh: "删除也是事件。应用按顺序收到事件：先是 revision 4，再是 revision 5。"
     show: {view: store, command: w}
+  - ask:
+      en: "The app also knows n3’s address. If n2 crashes and a job is then added, what happens to that event?"
+      zh: "应用也配置了 n3 的地址。如果 n2 宕机，随后又写入一个 job，这个事件会怎样？"
+    of: stage
     answers:
       - text: {en: "Delivered once, a little later", zh: "只收到一次，但稍有延迟"}
         isRight: true
         why:
-          en: "The app’s etcd library resumed the watch on n3 from the next revision, 6, and received job3."
-          zh: "应用里的 etcd 客户端库在 n3 上从下一个 revision（6）续传，收到了 job3。"
+          en: "The app’s etcd library resumed the watch from revision 6, and received job3."
+          zh: "应用里的 etcd 客户端库从 revision 6 续传，收到了 job3。"
       - text: {en: "Delivered twice", zh: "收到两次"}
         why:
           en: "The app resumes from exactly the next revision."
@@ -87,24 +85,24 @@ steps:
           en: "The app remembers the last revision it received."
           zh: "应用记着自己收到的最后一个 revision。"
   - say:
-      en: "So far, the last event that the watch has received is the DELETE, at revision 5."
-      zh: "目前，watch 最后收到的事件是 revision 5 的 DELETE。"
+      en: "The app remembers how far it has got: its last event was the DELETE, at revision 5."
+      zh: "应用记着自己的进度：最后收到的事件是 revision 5 的 DELETE。"
     show: {view: store, command: w}
     button: {en: "Crash n2, put job3", zh: "让 n2 宕机，写入 job3"}
-  - do: [stop n2, third = n1$ put /cron/jobs/job3 clean]
+  - do: [stop n2, third = alice@n1$ put /cron/jobs/job3 clean]
   - until: ok(third)
   - expect: rev(n1) == 6 && prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job2'
   - say:
-      en: "With n2 down, the app reconnects to n3. The event for job3, the hollow dot, is still to come."
-      zh: "n2 宕机后，应用改连 n3。job3 的事件（空心点）还没有送到。"
-    show: store
+      en: "After the crash, the app reconnects to n3. The event for job3, the hollow dot, is still to come."
+      zh: "节点宕机后，应用改连 n3。job3 的事件（空心点）还没有送到。"
+    show: {view: store, command: w}
   - until: prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job2 PUT /cron/jobs/job3 clean'
   - do: wait 20ms
   - reveal:
     show: {view: store, command: w}
   - say:
-      en: "Three changes, three events: in order, with no gap and no duplicate, despite the crash."
-      zh: "3 次修改，3 个事件：即使有节点宕机，也有序、不丢、不重。"
+      en: "Despite the crash, the app has received revisions 4 to 6: in order, with no gap and no duplicate."
+      zh: "即使有节点宕机，应用也收齐了 revision 4 到 6 的事件：有序、不丢、不重。"
     show: {view: store, command: w}
 challenge:
   text:
@@ -114,7 +112,7 @@ challenge:
     en: "A prefix is just the first bytes of a key. End it with a slash to match only keys “in the directory”."
     zh: "前缀只是 key 开头的若干字节。要只匹配“目录下”的 key，前缀必须以斜杠结尾。"
   show: store
-  draw: [links, roles, terms, log, commit, storeDetails]
+  draw: [links, roles, clients]
   steps:
     - until: leader() == n1 && all(n => applied(n) >= 8)
     - do:

@@ -12,54 +12,55 @@ steps:
   - until: ok(g)
   - expect: leases(n1) == 1
   - say:
-      en: "An app asks for a *lease*: a countdown with a time to live (*TTL*) of 5 s."
-      zh: "某个应用申请了一个*租约*：一个倒计时，存活时间（*TTL*）为 5 秒。"
-    show: {view: store, command: g}
-    draw: [links, roles, clients, commit, internalEntries, storeDetails]
+      en: "An app gets a *lease* from etcd: a countdown with a time to live (*TTL*) of 5 s."
+      zh: "应用向 etcd 申请了一个*租约*：一个倒计时，存活时间（*TTL*）为 5 秒。"
+    of: stage
+    draw: [links, roles, clients, commit, internalEntries]
     button: "`put /svc/a up --lease=ID`"
   - do: [p = app@n1$ put /svc/a up --lease=$g, wait 100ms]
   - expect: all(n => kv(n, '/svc/a') == up && last(n) == 3)
   - say:
-      en: "The app puts `/svc/a` (“service a is up”) with the lease. When that expires, the key is deleted."
-      zh: "应用把自己的 key `/svc/a` 绑定到租约上。租约一到期，key 就会被删除。"
+      en: "The app puts `/svc/a` (“this service is up”) with the lease’s ID. When the lease expires, the key is deleted."
+      zh: "应用带上租约 ID 写入 `/svc/a`，表示“服务在线”。租约一到期，这个 key 就会被删除。"
     show: {view: store, command: p}
     id: registered
   - do: wait 2900ms
   - expect: kv(n1, '/svc/a') == up
   - say:
-      en: "Under 2 s are left. To keep its key, the app must renew the lease."
-      zh: "只剩不到 2 秒了。要保住 key，应用就得续约。"
+      en: "Under 2 s are left. To keep `/svc/a`, the app must renew the lease."
+      zh: "只剩不到 2 秒了。要保住 `/svc/a`，应用就得续约。"
     show: store
     button: {en: "Renew the lease", zh: "续约"}
   - do: [k = app@n1$ lease keep-alive --once $g, wait 20ms]
   - expect: ok(k) && last(n1) == 3
   - say:
-      en: "This *keep-alive* has restarted the countdown from 5 s."
-      zh: "这次*续约*（keep-alive）让倒计时从 5 秒重新开始。"
+      en: "The app’s *keep-alive* has restarted the countdown from 5 s."
+      zh: "应用的这次*续约*（keep-alive）让倒计时从 5 秒重新开始。"
     show: {view: store, command: k}
   - say:
-      en: "It changed only the leader's memory: the log has just the blank entry (*no-op*), the lease and the put."
-      zh: "续约只改动 Leader 的内存：日志里仍然只有空白条目（*no-op*）、租约和那个 put。"
-    show: {view: store, command: k}
+      en: "Keep-alives stay in the leader’s memory. The log has only an empty *no-op*, and entries 2 and 3: lease and put."
+      zh: "续约只记在 Leader 的内存里。日志里只有空条目（*no-op*）和条目 2、3：租约和 put。"
+    show: store
     of: log
     draw: [+log]
     button: {en: "Pause the app", zh: "暂停这个应用"}
   - do: [pause client app, wait 3950ms]
   - expect: all(n => kv(n, '/svc/a') == up)
   - ask:
-      en: "The app hangs, and one second is left. Who deletes the key?"
-      zh: "应用卡死了，租约还剩 1 秒。这个 key 由谁来删除？"
+      en: "The app is paused and cannot renew. When the last second has passed, who deletes `/svc/a`?"
+      zh: "应用被暂停，无法续约。最后 1 秒过去后，`/svc/a` 由谁来删除？"
     show: store
+    of: log
     answers:
       - text: {en: "The app itself", zh: "应用自己"}
-        why: {en: "The app has hung. That is a case that leases are for.", zh: "应用已经卡死了，租约正是为这种情况设计的。"}
+        why: {en: "The app is paused. That is a case that leases are for.", zh: "应用已被暂停，租约正是为这种情况设计的。"}
       - text: {en: "Each member, by its own clock", zh: "各节点按自己的时钟删除"}
         why: {en: "Clocks differ, so the members' data would differ too.", zh: "各节点的时钟不一致，数据也会跟着不一致。"}
       - text: {en: "The leader, through the log", zh: "Leader 通过日志删除"}
         isRight: true
         why:
-          en: "Only the leader counts down. It has added entry 4, which ends (*revokes*) the lease."
-          zh: "只有 Leader 在倒计时。到期后，它追加了撤销租约的条目 4。"
+          en: "Only the leader, n1, counts down. It has added entry 4, which ends (*revokes*) the lease."
+          zh: "只有 Leader n1 在倒计时。到期后，它追加了撤销租约的条目 4。"
   - until: last(n1) == 4
     within: 2s
   - do: wait 5ms
@@ -70,8 +71,8 @@ steps:
   - until: all(n => applied(n) == 4)
   - expect: all(n => kv(n, '/svc/a') == '' && rev(n) == 3)
   - say:
-      en: "Every member carries out (*applies*) entry 4, and deletes the key at the same revision, 3."
-      zh: "每个节点都执行条目 4，在同一个 revision（3）删除这个 key。"
+      en: "Every member carries out (*applies*) entry 4, so all of them delete the key at revision 3."
+      zh: "每个节点都执行条目 4，所以都在 revision 3 删除这个 key。"
     show: store
     of: log
 
@@ -80,13 +81,13 @@ steps:
   - do: [g = app@n3$ lease grant 5, wait 100ms, app@n3$ put /svc/b up --lease=$g, wait 3900ms]
   - expect: all(n => kv(n, '/svc/b') == up)
   - say:
-      en: "We start again on a new cluster. Here too, a key’s lease has one second left."
-      zh: "换一个新集群重新开始。这里也有一个 key，它的租约还剩 1 秒。"
+      en: "On a new cluster, the app has put `/svc/b` and never renews its lease. One second is left."
+      zh: "换一个新集群。应用写入 `/svc/b` 后一直没有续约，租约还剩 1 秒。"
     show: store
-    draw: [-log, -clients]
+    draw: [-log]
   - ask:
-      en: "If the leader, n1, crashes now, what does the next leader do with this lease?"
-      zh: "如果 Leader n1 现在宕机，新 Leader 会怎么处理这个租约？"
+      en: "If the leader, n1, crashes now, what does the next leader do with the lease of `/svc/b`?"
+      zh: "如果 Leader n1 现在宕机，新 Leader 会怎么处理 `/svc/b` 的租约？"
     show: store
     answers:
       - text: {en: "Revokes it at once: its time is up", zh: "立即撤销：时间已经到了"}
@@ -98,29 +99,31 @@ steps:
       - text: {en: "Restarts the countdown", zh: "重新开始倒计时"}
         isRight: true
         why:
-          en: "It starts from 6 s: the full TTL of 5 s, plus 1 s to allow for the election."
-          zh: "它从 6 秒算起：完整的 TTL（5 秒）加上留给选举的 1 秒。"
+          en: "n2 gives the app’s lease 6 s: the full TTL of 5 s, plus 1 s to allow for the election."
+          zh: "n2 让应用的租约从 6 秒算起：完整的 TTL（5 秒）加上留给选举的 1 秒。"
   - do: [stop n1, wait 1100ms]
   - expect: leaders() == 0 && kv(n2, '/svc/b') == up
   - say:
-      en: "That second has passed, but without a leader nobody counts down. The key stays."
-      zh: "这 1 秒已经过去，但没有 Leader 就没人倒计时，key 还在。"
+      en: "That second has passed, but without a leader nobody counts down the app’s lease. `/svc/b` stays."
+      zh: "这 1 秒已经过去，但没有 Leader，应用的租约就没人倒计时，`/svc/b` 还在。"
     show: store
     draw: [+elapsed]
   - until: leader() == n2 && applied(n2) == 4
   - expect: kv(n2, '/svc/b') == up
   - reveal:
+    of: stage
+  - do: wait 2700ms
+  - expect: since() > 4s && since() < 4100ms && all(n => kv(n, '/svc/b') == up)
+  - say:
+      en: "The app’s lease had one second left, yet 4 s after the crash, `/svc/b` is still there."
+      zh: "应用的租约本来只剩 1 秒，可宕机已过去 4 秒，`/svc/b` 仍然在。"
+    show: store
   - until: all(n => kv(n, '/svc/b') == '')
   - expect: since() > 7s && since() < 8500ms
   - say:
-      en: "Only when the new countdown ends does the lease expire, and the key is deleted."
-      zh: "新的倒计时走完，租约才过期，key 随之被删除。"
+      en: "`/svc/b` is deleted only now, over 7 s after the crash. A TTL is a minimum."
+      zh: "直到宕机 7 秒多以后，`/svc/b` 才被删除。TTL 只是下限。"
     show: store
-  - say:
-      en: "The key had one second left, yet outlived the crash by over 7 s. A TTL is a minimum."
-      zh: "这个 key 本来只剩 1 秒，却在宕机后又存活了 7 秒多。TTL 只是下限。"
-    of: stage
-    draw: [+values]
 challenge:
   text:
     en: "The lease of /svc/c has 2 s left. Without renewing it, keep the key until the clock shows 00:14.3. You may crash members."
