@@ -1,15 +1,24 @@
 /** The stage's box: small for one member, and without a jump from one stop of a lesson to the next. */
+import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
+import { readLesson } from '../../src/lessons/load.ts';
 import { stepsOf } from '../../src/ui/learn/lessons/player/steps.ts';
 import { test } from './fixtures.ts';
 import { boxOf, openPage, openUnseeded } from './helpers.ts';
-import { builtInLesson, continueLessonAt } from './lessonFixtures.ts';
+import { continueLessonAt, serveLesson } from './lessonFixtures.ts';
 import { openCluster } from './typedSession.ts';
 
 const LAPTOP = { width: 1366, height: 657 };
 const PHONE = { width: 390, height: 664 };
 
 const regionBox = (page: Page, name: string) => boxOf(page.locator(`[data-region="${name}"]`));
+
+/** This version of the introduction hides the log again within a scene, as a teacher's lesson may. */
+async function serveEarlierIntro(page: Page) {
+  const compiled = JSON.parse(readFileSync('tests/released/recorded/e565cf13/compiled-intro.json', 'utf8'));
+  await serveLesson(page, compiled);
+  return readLesson(compiled);
+}
 
 test('one member leaves its room to the console and the Store, unless the user resizes them', async ({ page }) => {
   await page.setViewportSize(LAPTOP);
@@ -27,8 +36,8 @@ test('one member leaves its room to the console and the Store, unless the user r
 test('on a laptop, the stage has one box with the log, and the full height without it', async ({ page }) => {
   await page.setViewportSize(LAPTOP);
   await page.emulateMedia({ reducedMotion: 'reduce' });
+  const lesson = await serveEarlierIntro(page);
   await openUnseeded(page);
-  const lesson = builtInLesson('intro');
   const question = stepsOf(lesson).findIndex(({ type }) => type === 'ask');
   const boxes = [];
   // A stop with the log, one without it, and a question with it.
@@ -57,8 +66,8 @@ test('the members move gradually into the room that the log leaves', async ({ pa
         callback(now);
       });
   });
+  const lesson = await serveEarlierIntro(page);
   await openUnseeded(page);
-  const lesson = builtInLesson('intro');
   const hasLog = stepsOf(lesson).map((step) => step.type === 'caption' && step.mark.draw?.includes('log') === true);
   await continueLessonAt(page, lesson, hasLog.indexOf(false, hasLog.indexOf(true)) - 1);
   await expect(page.locator('[data-region="log"]')).toBeVisible();

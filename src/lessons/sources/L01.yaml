@@ -17,8 +17,8 @@ steps:
     of: stage
     draw: [links, roles]
   - say:
-      en: "One link is slow: n1’s messages take 80 ms to reach n3, but only 10 ms to n2."
-      zh: "有一条链路很慢：n1 的消息到 n2 只要 10 ms，到 n3 却要 80 ms。"
+      en: "One link is slow: messages between n1 and n3 take 80 ms, and all others only 10 ms."
+      zh: "有一条链路很慢：n1 和 n3 之间的消息要走 80 ms，其他链路只要 10 ms。"
     of: stage
     draw: [+latencies]
     button: "`put name etcd`"
@@ -27,10 +27,11 @@ steps:
   - do: wait 2ms
   - expect: last(n2) == 1 && last(n3) == 1
   - say:
-      en: "n1 saves your write in its log, as entry 2. (It added entry 1 when elected.)"
-      zh: "n1 先把你的写入记进日志，成为条目 2。（条目 1 是它当选时写的。）"
+      en: "n1 saves your write in its log, as entry 2. (It added the blank entry when elected.)"
+      zh: "n1 先把你的写入记进日志，成为条目 2。（前面的空白条目是它当选时写的。）"
     of: log
-    draw: [+log, +commit]
+    # With `commit`, the client's card would give away the next answer.
+    draw: [+log, +clients]
   - expect: waits(w)
   - ask:
       en: "n2 is 10 ms away, and n3 80 ms. When does your put get its OK?"
@@ -44,7 +45,7 @@ steps:
           zh: "只有一份副本，n1 一坏就可能丢失；3 个节点中要有 2 个才构成多数派。"
       - text: {en: "After n2 acknowledges, about 20 ms", zh: "n2 确认后，约 20 ms"}
         isRight: true
-        why: {en: "10 ms to n2 and 10 ms back, plus a little for the disk and your connection. n1 does not wait for n3.", zh: "到 n2 一来一回各 10 ms，落盘和客户端通信再花几毫秒。n1 不用等 n3。"}
+        why: {en: "10 ms to n2 and 10 ms back, plus a little for the disk and your connection. The slow link is not needed.", zh: "到 n2 一来一回各 10 ms，落盘和客户端通信再花几毫秒。不用等慢链路。"}
       - text: {en: "At the next heartbeat", zh: "下一次心跳时"}
         why:
           en: "Entries are sent immediately. A heartbeat carries none."
@@ -54,33 +55,33 @@ steps:
   - do: wait 2ms
   - expect: inFlight(MsgApp) == 2
   - say:
-      en: "*Phase one*, replication: n1 sends the entry to both followers at once."
-      zh: "*第一阶段*是复制：n1 把条目同时发给两个 Follower。"
+      en: "*Phase one*, replication: n1 sends entry 2 to both followers at once."
+      zh: "*第一阶段*是复制：n1 把条目 2 同时发给两个 Follower。"
     of: stage
-    draw: [+appends, +clients, +elapsed]
+    draw: [+appends, +commit, +elapsed]
   - until: inFlight(MsgAppResp)
   - do: wait 5ms
   - expect: last(n2) == 2 && last(n3) == 1 && commit(n1) == 1 && inFlight(MsgAppResp) == 1
   - say:
-      en: "n2 has saved it, and replies. The copy for n3 is still on the slow link."
-      zh: "n2 已经保存，正在返回确认。发给 n3 的那份还在慢链路上。"
+      en: "n2 has saved entry 2, and replies. The other copy is still on the slow link."
+      zh: "n2 已保存条目 2，正在返回确认。另一份还在慢链路上。"
     of: stage
     draw: [+replies]
   - until: commit(n1) == 2
   - expect: last(n2) == 2 && last(n3) == 1
   - say:
-      en: "Two of three have entry 2: a majority, or *quorum*. So n1 *commits* it: its cell turns solid."
-      zh: "3 个节点中有 2 个存下了条目 2，达到*多数派*。于是 n1 *提交*它，格子变成实心。"
+      en: "Two of three have entry 2: a majority, or *quorum*. So the leader *commits* it: its cell turns solid."
+      zh: "3 个节点中有 2 个存下了条目 2，达到*多数派*。于是 Leader *提交*它，格子变成实心。"
     of: log
-    draw: [-replies]
+    draw: [-replies, -appends]
   - until: ok(w)
   - expect: took(w) >= 20ms && took(w) <= 60ms && last(n3) == 1
   - reveal:
     of: stage
   - expect: commit(n1) == 2 && commit(n2) == 1
   - say:
-      en: "Each bar marks a *commit index*: how far that member knows the log is committed. n2’s is behind."
-      zh: "竖线是 *commit index*：表示该节点知道日志已提交到哪里。n2 的还落在后面。"
+      en: "Each bar marks a *commit index*: how far that member knows the log is committed. n2’s is still at entry 1."
+      zh: "竖线是 *commit index*：表示该节点知道日志已提交到哪里。n2 的还停在条目 1。"
     of: log
   - do: wait 4ms
   - expect: commit(n2) == 1 && inFlight(MsgApp) == 3
@@ -89,25 +90,27 @@ steps:
       zh: "*第二阶段*：n1 通知 Follower，条目 2 已提交。此时你已经收到 OK 了。"
     id: phaseTwo
     of: stage
+    draw: [+appends]
   - until: kv(n2, name) == etcd
+  - do: wait 30ms
   - expect: commit(n2) == 2 && !kv(n3, name)
   - say:
-      en: "n2 moves its bar and *applies* the entry: it now stores `name=etcd`, like n1."
-      zh: "n2 推进 commit index，并*应用*这个条目：和 n1 一样存下了 `name=etcd`。"
+      en: "n2 has moved its bar and *applied* the entry: it now stores `name=etcd`, like the leader."
+      zh: "n2 推进了 commit index，并*应用*这个条目：和 Leader 一样存下了 `name=etcd`。"
     of: stage
     draw: [+values]
   - until: last(n3) == 2
   - do: wait 3ms
   - expect: commit(n3) == 1 && !kv(n3, name)
   - say:
-      en: "Only now does n3 have the entry. It cannot apply it until “committed” arrives."
-      zh: "直到现在，n3 才收到条目。要等“已提交”的通知到了，它才能应用。"
+      en: "Only now does n3 have entry 2. It cannot apply it until “committed” arrives."
+      zh: "直到现在，n3 才收到条目 2。要等“已提交”的通知到了，它才能应用。"
     of: stage
   - do: wait 200ms
   - expect: all(n => applied(n) == 2 && kv(n, name) == etcd) && !inFlight(MsgApp)
   - say:
-      en: "Now all three store `name=etcd`. The slow link delayed n3, but not you."
-      zh: "现在三个节点都存下了 `name=etcd`。慢链路只拖慢了 n3，没有拖慢你。"
+      en: "Now all three store `name=etcd`. The slow link delayed one follower, but not you."
+      zh: "现在三个节点都存下了 `name=etcd`。慢链路只拖慢了一个 Follower，没有拖慢你。"
     of: stage
     draw: [-elapsed]
     button: {en: "`put name raft` on n2", zh: "向 n2 发送 `put name raft`"}
@@ -116,10 +119,10 @@ steps:
   - do: wait 5ms
   - expect: inFlight(MsgProp) && all(n => last(n) == 2)
   - say:
-      en: "You can write to any member. A follower *forwards* the put to the leader."
-      zh: "写入可以发给任意节点。Follower 会把它*转发*给 Leader。"
+      en: "You can write to any member. n2, a follower, *forwards* the put to the leader."
+      zh: "写入可以发给任意节点。n2 是 Follower，会把它*转发*给 Leader。"
     of: stage
-    draw: [+elapsed]
+    draw: [+elapsed, -values]
   - until: ok(f)
   - expect: took(f) >= took(w) + 20ms && took(f) < 100ms
   - say:
@@ -129,8 +132,8 @@ steps:
   - do: wait 300ms
   - expect: all(n => commit(n) == 3 && kv(n, name) == raft)
   - say:
-      en: "Every write goes through the leader, so all logs have the same order."
-      zh: "所有写入都经过 Leader，所以每份日志的顺序都相同。"
+      en: "Every write goes through the leader, so all logs have entries 2 and 3 in the same order."
+      zh: "所有写入都经过 Leader，所以条目 2、3 在每份日志里的顺序都相同。"
     of: log
     draw: [-elapsed]
 challenge:

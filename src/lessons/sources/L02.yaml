@@ -19,8 +19,8 @@ steps:
   - do: [stop n3, three = you@n1$ put pet cat, wait 100ms]
   - expect: ok(three) && count(n => kv(n, pet) == cat) == 2
   - say:
-      en: "n1 and n2 store `cat`, and you get OK. Three members survive one crash."
-      zh: "n1 和 n2 存下了 `cat`，你收到 OK。3 个节点能容忍 1 个故障。"
+      en: "n1 and n2 store `pet=cat`, and you get OK. Three members survive one crash."
+      zh: "n1 和 n2 存下了 `pet=cat`，你收到 OK。3 个节点能容忍 1 个故障。"
     of: stage
     draw: [+values, +clients]
 
@@ -44,8 +44,8 @@ steps:
       - text: {en: "One member", zh: "1 个"}
         isRight: true
         why:
-          en: "Four members need a quorum of three, so they survive no more crashes than three members do."
-          zh: "4 个节点中要有 3 个才构成多数派，只能容忍 1 个故障，和 3 节点集群一样。"
+          en: "The quorum is three, so n1 and n2 are not enough. Four members survive no more crashes than three do."
+          zh: "多数派需要 3 个节点，只剩 n1 和 n2 不够。4 节点集群和 3 节点一样，只能容忍 1 个故障。"
   - do: [stop n4, wait 50ms]
   - say:
       en: "n4 crashes first. The cluster still has four members, and three of them are running."
@@ -55,27 +55,25 @@ steps:
   - do: [cat = you@n1$ put pet cat, wait 100ms]
   - expect: ok(cat) && count(n => commit(n) == 2) == 3
   - say:
-      en: "Three of four logs have `cat`. That is more than half, so it is committed."
-      zh: "4 份日志里有 3 份存有 `cat`，超过一半，所以提交了。"
+      en: "Three of four logs have `pet=cat`. That is more than half, so it is committed."
+      zh: "4 份日志里有 3 份存有 `pet=cat`，超过一半，所以提交了。"
     of: log
     draw: [+log, +commit, +clients]
     button: {en: "Crash n3, then put", zh: "让 n3 宕机，再写入"}
   - do: [stop n3, dog = you@n1$ put pet dog, wait 300ms]
   - expect: waits(dog) && count(n => last(n) == 3) == 2 && commit(n1) == 2 && quorum() == 3
   - say:
-      en: "`dog` reaches only two of four logs. Half is not a quorum, so it stays uncommitted."
-      zh: "`dog` 只进了 2 份日志。刚好一半不算多数派，所以无法提交。"
+      en: "`pet=dog` reaches only two of four logs. Half is not a quorum, so it stays uncommitted."
+      zh: "`pet=dog` 只进了 2 份日志。刚好一半不算多数派，所以无法提交。"
     of: log
   - reveal:
-    of: needed
-    draw: [+card]
+    of: stage
   - until: leader() == 0
   - expect: waits(dog)
   - say:
       en: "n1 no longer hears from a quorum, so it steps down (*CheckQuorum*). You are still waiting."
       zh: "n1 迟迟收不到多数派的响应，于是退位（*CheckQuorum*）。你还在等待。"
     of: stage
-    draw: [-card]
   - until: failed(dog)
   - expect:
       - took(dog) == 5s && error(dog) == "context deadline exceeded"
@@ -86,27 +84,27 @@ steps:
     of: stage
     draw: [+elapsed]
   - ask:
-      en: "Your put of `dog` timed out. What happens to `dog` if n3 restarts?"
-      zh: "写入 `dog` 超时了。如果重启 n3，`dog` 会怎样？"
+      en: "Your put timed out. What happens to `pet=dog` if one crashed member restarts?"
+      zh: "你的 put 超时了。如果重启一个宕机的节点，`pet=dog` 会怎样？"
     of: log
     draw: [-elapsed]
     answers:
       - text: {en: "It may still be committed", zh: "仍可能提交"}
         isRight: true
         why:
-          en: "The new leader still had the entry. It has copied it to n3, and committed it."
-          zh: "新 Leader 还存有这个条目，把它复制给 n3 后就提交了。"
-      - text: {en: "Nothing, until n4 is back too", zh: "要等 n4 也恢复"}
+          en: "The new leader has copied `pet=dog` to a third log, and committed it."
+          zh: "新 Leader 把 `pet=dog` 复制到第三份日志后，就提交了它。"
+      - text: {en: "Nothing, until both are back", zh: "要等两个节点都恢复"}
         why: {en: "3 of 4 is a quorum again.", zh: "4 个节点恢复到 3 个，已经构成多数派。"}
       - text: {en: "It is discarded: the client saw an error", zh: "被丢弃：客户端已收到报错"}
         why: {en: "A client timeout does not remove the entry from the log.", zh: "客户端超时并不会删除日志里的条目。"}
   - do: start n3
   - until: leader() > 0
   - do: wait 5ms
-  - expect: termAt(leader(), 3) == 1 && last(n3) == 2 && commit(leader()) == 2
+  - expect: leader() == n2 && termAt(leader(), 3) == 1 && last(n3) == 2 && commit(leader()) == 2
   - say:
-      en: "With n3 back, three members can elect a leader. The new leader’s log still has `dog`."
-      zh: "n3 恢复后，3 个节点又能选出 Leader。新 Leader 的日志里还留着 `dog`。"
+      en: "Three members run again, and elect n2. Its log still has `pet=dog`, before its new blank entry."
+      zh: "又有 3 个节点在运行，它们选出了 n2。它的日志里还留着 `pet=dog`，后面是新加的空白条目。"
     of: log
   - until: all(n => kv(n, pet) == dog)
   - reveal:
@@ -129,8 +127,8 @@ steps:
   - do: ["stop n5,n6,n7", seven = you@n1$ put pet cat, wait 100ms]
   - expect: ok(seven) && count(n => kv(n, pet) == cat) == 4
   - say:
-      en: "Four of seven are still a quorum: they store `cat`, and you get OK."
-      zh: "7 个里剩下 4 个，仍是多数派：它们存下 `cat`，你收到 OK。"
+      en: "Four of seven are still a quorum: they store `pet=cat`, and you get OK."
+      zh: "7 个里剩下 4 个，仍是多数派：它们存下 `pet=cat`，你收到 OK。"
     of: stage
     draw: [+values, +clients]
 challenge:

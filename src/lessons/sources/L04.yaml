@@ -25,8 +25,8 @@ steps:
   - do: wait 4ms
   - expect: inFlight(MsgPreVoteResp) == 2 && all(n => term(n) == 1 && vote(n) == 0)
   - say:
-      en: "n2 and n3 both agree. Their answers, called *pre-votes*, are still on the way to n1."
-      zh: "n2 和 n3 都同意。它们的 *PreVote 票*还在发往 n1 的路上。"
+      en: "n2 and n3 both agree. Their answers, called *pre-votes*, are still on the way."
+      zh: "n2 和 n3 都同意。它们的 *PreVote 票*还在路上。"
     of: stage
   - until: inFlight(MsgVote) == 2
   - do: wait 5ms
@@ -39,8 +39,8 @@ steps:
   - do: wait 4ms
   - expect: all(n => term(n) == 2 && vote(n) == n1) && leader() == 0
   - say:
-      en: "n2 and n3 adopt the new term. Each has *one vote per term*, and gives it to n1."
-      zh: "n2 和 n3 跟着进入新任期。每个节点*一个任期只有一票*，它们都投给了 n1。"
+      en: "n2 and n3 adopt the new term. Each has *one vote per term*, and gives it to the candidate."
+      zh: "n2 和 n3 跟着进入新任期。每个节点*一个任期只有一票*，它们都投给了这个 Candidate。"
     of: stage
   - until: leader() == n1
   - say:
@@ -48,33 +48,27 @@ steps:
       zh: "*多数派*投票给了 n1，它成为任期 2 的 Leader。"
     of: stage
   - say:
-      en: "n1’s *server log* (etcd’s stderr) records these steps. The marked line counts two votes, enough to win."
-      zh: "这些步骤都记在 n1 的*服务日志*（etcd 的 stderr 输出）里。标出的一行表示它已有 2 票，足以当选。"
+      en: "The leader’s *server log* (etcd’s stderr) records these steps. The marked line counts two votes, enough to win."
+      zh: "这些步骤都记在 Leader 的*服务日志*（etcd 的 stderr 输出）里。标出的一行表示它已有 2 票，足以当选。"
     show: {view: memberLog, member: n1, line: has received 2 MsgVoteResp}
 
   - scene: {members: 1, electionTimeouts: {1: [10]}}
   - expect: role(n1) == follower && term(n1) == 1 && last(n1) == 1 && commit(n1) == 1
   - say:
-      en: "We start again, with just one member. Its server log says: follower, term 1."
-      zh: "从头再来，这次启动一个单节点集群。服务日志显示：它是任期 1 的 Follower。"
+      en: "We start again, with just one member. n1 begins as a follower in term 1."
+      zh: "从头再来，这次启动一个单节点集群。n1 一开始是任期 1 的 Follower。"
     id: started
-    show: {view: memberLog, member: n1, line: became follower at term 1}
-  - say:
-      en: "A new cluster’s Raft log begins with one *config* entry per member. This one adds n1."
-      zh: "创建集群时，etcd 先在 Raft 日志里为每个节点写一个*成员变更*条目。这一条把 n1 加入集群。"
-    of: log
-    draw: [+log, +internalEntries, +commit]
-  - ask:
-      en: "n1 starts in term 1, with nobody else to ask. In which term will it become the leader?"
-      zh: "n1 从任期 1 开始，集群里没有别的节点。它会在哪个任期成为 Leader？"
     of: stage
-    draw: [-log]
+  - ask:
+      en: "n1 has nobody else to ask. In which term will it become the leader?"
+      zh: "集群里没有别的节点可问。n1 会在哪个任期成为 Leader？"
+    of: stage
     answers:
       - text: {en: "Term 1", zh: "任期 1"}
         why: {en: "Even a single member holds an election, and a candidate increments its term.", zh: "单节点也要选举，而成为 Candidate 时任期会加 1。"}
       - text: {en: "Term 2", zh: "任期 2"}
         isRight: true
-        why: {en: "Every election starts a new term. (Most other lessons simplify startup, so their first leader has term 1.)", zh: "每次选举都开启新的任期。（其他课大多简化了启动过程，首任 Leader 才会在任期 1。）"}
+        why: {en: "Even n1’s lone election starts a new term. (Most other lessons simplify startup, so their first leader has term 1.)", zh: "即使只有 n1，选举也会开启新任期。（其他课大多简化了启动过程，首任 Leader 才会在任期 1。）"}
       - text: {en: "Term 3", zh: "任期 3"}
         why: {en: "PreVote comes before the election, but does not increment the term.", zh: "正式选举前虽然有一轮 PreVote，但 PreVote 不增加任期。"}
   - until: leader() == n1
@@ -84,27 +78,34 @@ steps:
     show: {view: memberLog, member: n1, line: became leader at term 2}
   - expect: quorum() == 1
   - say:
-      en: "The steps are the same: pre-candidate, candidate, leader. In a cluster of one, one vote is a majority."
-      zh: "步骤完全一样：PreCandidate、Candidate、Leader。单节点集群里，1 票就是多数派。"
+      en: "The steps are the same, but the marked line counts one vote: a majority in a cluster of one."
+      zh: "步骤完全一样，只是标出的一行只有 1 票：在单节点集群里，这就是多数派。"
     show: {view: memberLog, member: n1, line: has received 1 MsgVoteResp}
   - say:
-      en: "The election began almost at once, because etcd fast-forwards the election timer at startup."
-      zh: "选举几乎立刻就开始了，因为 etcd 启动时会把选举计时器快进一段。"
+      en: "The election began almost at once. The marked line says why: etcd fast-forwards the timer at startup."
+      zh: "选举几乎立刻就开始了。原因见标出的一行：etcd 启动时会把选举计时器快进一段。"
     show: {view: memberLog, member: n1, line: fast-forwarding}
+
+  - scene: {members: 1, electionTimeouts: {1: [10]}}
+  - expect: last(n1) == 1
+  - say:
+      en: "We replay that start, with the Raft log. It begins with one *config* entry per member: here, only entry 1."
+      zh: "再从 Raft 日志看一遍启动过程。日志开头，每个节点各有一个*成员变更*条目，这里只有条目 1。"
+    of: log
+    draw: [+log, +internalEntries, +commit]
   - until: applied(n1) == 4
   - expect: terms(n1) == 1222
   - say:
-      en: "A leader begins its term with an empty entry, the *no-op*. It follows the config entry, which most lessons omit."
-      zh: "Leader 上任后先写一个*空条目*（no-op）。它前面的成员变更条目，其他课大多省略了。"
+      en: "A leader begins its term with an empty entry, the *no-op*: entry 2. etcd’s own records follow it."
+      zh: "Leader 上任后先写一个*空条目*（no-op），即条目 2。随后是 etcd 自己的记录。"
     of: log
-    draw: [+log]
   - say:
-      en: "etcd adds two more: entry 3 records n1’s attributes (“attrs”), and entry 4 the cluster version."
-      zh: "etcd 又写了两条：条目 3 记录 n1 的节点信息，条目 4 记录集群版本。"
+      en: "Entry 3 records the member’s name and address (“attrs”), and entry 4 the cluster version. Most lessons keep only the no-op."
+      zh: "条目 3 记录节点信息（名称和地址），条目 4 记录集群版本。其他课大多只保留空条目。"
     of: log
   - ask:
-      en: "After entry 4, a client runs put, get, del and get. How many entries does that add?"
-      zh: "在条目 4 之后，客户端依次执行 put、get、del、get，会新增几个条目？"
+      en: "The log ends at entry 4. If you run put, get, del and get, how many entries does that add?"
+      zh: "日志目前写到条目 4。如果依次执行 put、get、del、get，会新增几个条目？"
     of: log
     answers:
       - text: {en: "None: del removes the entry of put", zh: "0 个：del 删掉了 put 的条目"}
@@ -113,7 +114,7 @@ steps:
         why: {en: "A get changes nothing, and etcd serves it without a log entry.", zh: "get 不修改数据，etcd 处理它不需要写日志。"}
       - text: {en: "Two: put and del", zh: "2 个：put 和 del"}
         isRight: true
-        why: {en: "Only writes go through the Raft log, and a delete is a write.", zh: "只有写操作才进入 Raft 日志，删除也是写操作。"}
+        why: {en: "They are entries 5 and 6. Only writes go through the Raft log, and a delete is a write.", zh: "新增的是条目 5、6。只有写操作才进入 Raft 日志，删除也是写操作。"}
   - do:
       - p = n1$ put name etcd
       - wait 50ms
@@ -129,8 +130,8 @@ steps:
   - reveal:
     of: log
   - say:
-      en: "Six entries, but the store is at *revision* 3: it starts at 1, and counts only changes to keys."
-      zh: "日志有 6 个条目，存储的 *revision* 却是 3：它从 1 开始，只在 key 变更时增加。"
+      en: "The delete is entry 6, but revision 3: the store starts at 1, and counts only changes to keys."
+      zh: "这次删除在日志里是条目 6，在存储里却是 revision 3：存储从 1 开始计数，只在 key 变更时增加。"
     of: log
     show: {view: store, command: d}
 challenge:

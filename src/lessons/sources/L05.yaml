@@ -26,8 +26,8 @@ steps:
       - text: {en: "1 to 2 seconds", zh: "1 到 2 秒"}
         isRight: true
         why:
-          en: "Each follower waits a random time, between one and two times the configured 1 s. The election itself takes only two round trips."
-          zh: "每个 Follower 实际等待的时间是随机的，为配置值（1 秒）的 1 到 2 倍。选举本身只需两个来回。"
+          en: "n2 waited a random time, between one and two times the configured 1 s. Its election took only two round trips."
+          zh: "n2 等待的时间是随机的，为配置值（1 秒）的 1 到 2 倍。选举本身只用了两个来回。"
       - text: {en: "About 100 ms: one missed heartbeat", zh: "约 100 ms：丢一次心跳"}
         why: {en: "One missed heartbeat proves nothing: networks drop packets.", zh: "网络本来就会丢包，丢一次心跳不能说明 Leader 故障。"}
       - text: {en: "Until an operator intervenes", zh: "直到人工介入"}
@@ -38,7 +38,7 @@ steps:
       en: "n1 has committed one write, `pet=cat`. Now crash n1, and time the election."
       zh: "n1 已提交一条写入 `pet=cat`。现在让它宕机，给选举计时。"
     of: stage
-    draw: [+values, -heartbeats]
+    draw: [+values, -heartbeats, -timeouts]
     button: {en: "Crash n1", zh: "让 n1 宕机"}
   - do: [stop n1, wait 1s]
   - expect: all(n => role(n) == follower) && !inFlight(MsgHeartbeat)
@@ -46,7 +46,7 @@ steps:
       en: "Without heartbeats, the timers run down. Each has a *random length*, and n2’s is shorter."
       zh: "心跳停了，计时器不再重置。它们的*时长是随机的*，n2 的更短。"
     of: stage
-    draw: [+elapsed, -values, -timeouts]
+    draw: [+elapsed, -values]
   - until: role(n2) == preCandidate
   - do: wait 5ms
   - expect: inFlight(MsgPreVote) && term(n2) == 1
@@ -58,8 +58,8 @@ steps:
   - do: wait 5ms
   - expect: inFlight(MsgPreVoteResp) && term(n3) == 1
   - say:
-      en: "n3, which no longer hears from a leader either, answers yes."
-      zh: "n3 同样收不到 Leader 的心跳，它表示同意。"
+      en: "n3, which no longer hears from a leader either, answers yes. The PreVote to the crashed member is lost."
+      zh: "n3 同样收不到 Leader 的心跳，它表示同意。发给宕机节点的 PreVote 则丢失了。"
     of: stage
     draw: [-timers]
   - until: inFlight(MsgVote)
@@ -83,8 +83,8 @@ steps:
   - until: commit(n3) == 3
   - expect: kv(n2, pet) == cat
   - say:
-      en: "The committed write `pet=cat` has survived: it is in the new leader’s log."
-      zh: "已提交的 `pet=cat` 没有丢：它就在新 Leader 的日志里。"
+      en: "The committed write `pet=cat` has survived: it is in the log of the new leader, n2."
+      zh: "已提交的 `pet=cat` 没有丢：它就在新 Leader n2 的日志里。"
     of: log
     draw: [-elapsed, -votes, +log, +commit, +internalEntries]
   - say:
@@ -98,8 +98,7 @@ steps:
       en: "The old leader n1 restarts as a follower, like any member. It learns of term 2, and follows n2."
       zh: "节点重启后都是 Follower，原 Leader n1 也不例外。它得知任期已是 2，便跟随 n2。"
     id: oldLeaderReturns
-    show: timeline
-    draw: [-log]
+    of: stage
     button: {en: "Transfer leadership to n1", zh: "将 Leader 转移到 n1"}
   - do: m = n2$ move-leader $n1
   - until: inFlight(MsgTimeoutNow)
@@ -107,10 +106,11 @@ steps:
   - expect: inFlight(MsgTimeoutNow) && leader() == n2
   - say:
       en: "A planned transfer (`etcdctl move-leader`) skips the wait: n2 sends *TimeoutNow*, “Start an election at once.”"
-      zh: "计划内的转移（`etcdctl move-leader`）不必等超时：n2 发出 *TimeoutNow*，让 n1 立即发起选举。"
+      zh: "计划内的转移（`etcdctl move-leader`）不必等超时。n2 发出 *TimeoutNow*：“立即发起选举。”"
     of: stage
     draw: [+elapsed, +votes]
   - until: leader() == n1
+  - do: wait 3ms
   - expect: term(n1) == 3
   - say:
       en: "n1 leads term 3 after a few dozen milliseconds, instead of more than a second."

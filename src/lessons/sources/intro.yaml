@@ -26,8 +26,8 @@ steps:
   - until: ok(first)
   - expect: kv(n1, pet) == cat
   - say:
-      en: "Your write got OK: under the *key* `pet`, n1 stores the *value* `cat`."
-      zh: "收到 OK，写入成功：`pet` 是 *key*（键），`cat` 是它的*值*。"
+      en: "Your write got OK: under the *key* `pet`, n1 stores the *value* `cat` for apps to read."
+      zh: "收到 OK：n1 在 *key*（键）`pet` 下存入了*值* `cat`，供其他程序读取。"
     of: stage
     draw: [+values, +clients]
   - do: read = app@n1$ get pet
@@ -41,8 +41,8 @@ steps:
   - do: [stop n1, wait 10ms]
   - expect: count(n => true) == 0
   - say:
-      en: "n1 has crashed, so no program can read `pet`. We need copies."
-      zh: "n1 宕机了，所有程序都读不到 `pet`。数据得多存几份。（点带虚线的词可看解释。）"
+      en: "n1 has crashed, so no program can read its data. We need copies."
+      zh: "n1 宕机了，所有程序都读不到数据，所以得多存几份。（点带虚线的词可看解释。）"
     of: stage
     draw: [-clients]
 
@@ -62,8 +62,8 @@ steps:
     draw: [+roles]
   - expect: all(n => last(n) == 1 && keys(n, '') == 0)
   - say:
-      en: "Each member lists writes in its *log*: a row of *entries*. Every new leader first adds a blank one."
-      zh: "每个节点把写入依次记在*日志*里，每格是一个*条目*。每任 Leader 都先追加一个空白条目。"
+      en: "Each member lists writes in its *log*: a row of *entries*. Every new leader adds a blank one, like entry 1."
+      zh: "每个节点把写入依次记在*日志*里，每格是一个*条目*。每任 Leader 都先追加一个空白条目，如条目 1。"
     of: log
     draw: [+log]
     button: "`put pet cat`"
@@ -87,23 +87,29 @@ steps:
   - do: wait 6ms
   - expect: inFlight(MsgAppResp) == 1 && commit(n1) == 1 && last(n3) == 1
   - say:
-      en: "It reaches n2 first. n2 saves it and replies."
-      zh: "n2 先收到，保存后告诉 Leader。"
+      en: "Entry 2 reaches n2 first. n2 saves it and replies."
+      zh: "n2 先收到条目 2，保存后告诉 Leader。"
     of: stage
     draw: [+replies]
   - until: commit(n1) == 2
   - expect: last(n2) == 2 && last(n3) == 1
   - say:
-      en: "A *majority*, two of three, has it. n1 *commits* it: solid entries, left of the bar, are final."
-      zh: "两个节点已保存，过半即构成*多数派*。n1 于是*提交*它：竖线左边的实心格不再改变。"
+      en: "A *majority*, two of three, has entry 2. The leader *commits* it: solid entries, left of the bar, are final."
+      zh: "两个节点已保存条目 2，过半即构成*多数派*。Leader 于是*提交*它：竖线左边的实心格不再改变。"
     of: log
     draw: [+commit, -appends, -replies]
   - until: ok(cat) && all(n => kv(n, pet) == cat)
   - say:
-      en: "You get OK. The followers commit too, and all three store `cat`."
-      zh: "你收到 OK。Follower 也跟着提交，三个节点都存下了 `cat`。"
+      en: "You get OK. The followers commit too, and all three store `pet=cat`."
+      zh: "你收到 OK。Follower 也跟着提交，三个节点都存下了 `pet=cat`。"
     of: stage
     draw: [+values]
+
+  # The same cluster and put again, in a scene that begins without the log.
+  - scene: {members: 3, uneven: {1-3: 0.03, 2-3: 0.015}, electionTimeouts: {1: [10, 19, 19, 19, 19, 19], 2: [13, 13], 3: [17, 17, 12, 12]}}
+  - until: leader() == n1 && all(n => applied(n) >= 1) && now() >= 1.3s
+  - do: again = you@n1$ put pet cat
+  - until: ok(again) && all(n => kv(n, pet) == cat)
   - until: inFlight(MsgHeartbeat) == 2
   - do: wait 6ms
   - expect: inFlight(MsgHeartbeat) == 2
@@ -143,8 +149,8 @@ steps:
     of: stage
   - expect: vote(n2) == n2 && quorum() == 2
   - say:
-      en: "Each election starts a higher *term* (number and colour), so members can recognize and ignore an outdated leader."
-      zh: "每次选举，*任期*（编号和颜色）都加 1。节点靠它识别并忽略过时的 Leader。"
+      en: "Each election starts a higher *term* (number and colour): n2 is in term 2. Members ignore leaders of older terms."
+      zh: "每次选举，*任期*（编号和颜色）都加 1：n2 已进入任期 2。节点会忽略旧任期的 Leader。"
     of: stage
     draw: [+terms]
   - until: vote(n3) == n2
@@ -157,8 +163,8 @@ steps:
   - until: leader() == n2 && commit(n3) == 3
   - expect: all(n => kv(n, pet) == cat)
   - say:
-      en: "n2 is the new leader. `cat` has survived the crash."
-      zh: "n2 当选新 Leader，`cat` 没有丢。"
+      en: "n2 is the new leader. `pet=cat` has survived the crash."
+      zh: "n2 当选新 Leader，`pet=cat` 没有丢。"
     of: stage
     draw: [-votes, +values]
     button: {en: "Restart n1", zh: "重启 n1"}
@@ -180,8 +186,8 @@ steps:
   - do: [dog = you@n2$ put pet dog, wait 50ms]
   - expect: waits(dog) && last(n2) == 4 && commit(n2) == 3 && last(n1) == 3 && last(n3) == 3
   - say:
-      en: "The partition (the log’s long red line) keeps term 2’s `dog` on n2. No majority, no commit."
-      zh: "n2 在任期 2 记下了 `dog`，但隔着分区（日志中的长红线）无法复制。凑不齐多数派，就不能提交。"
+      en: "n2 logs `pet=dog`, but the partition (red line) blocks it: no majority, no commit. Each entry shows its term."
+      zh: "n2 记下了 `pet=dog`，但隔着分区（红线）凑不齐多数派，不能提交。格子里的数字是任期。"
     of: log
     draw: [+log, +commit, +clients]
   - until: failed(dog)
@@ -190,22 +196,21 @@ steps:
       en: "Without a majority, n2 stops leading. The others elect n3. Your put times out."
       zh: "n2 与多数派失联，主动退位。另一侧选出了 n3。你的写入超时了。"
     of: stage
-    draw: [-log]
     button: {en: "`put pet fish` on n3", zh: "向 n3 发送 `put pet fish`"}
   - do: fish = you@n3$ put pet fish
   - until: ok(fish) && kv(n1, pet) == fish
   - expect: last(n2) == 4 && commit(n2) == 3
   - ask:
-      en: "n1 and n3 commit `fish`. Once n2 is reconnected, what will `pet` be?"
-      zh: "n1 和 n3 提交了 `fish`。n2 恢复连接后，`pet` 会是什么？"
+      en: "The majority commits `fish`. Once n2 is reconnected, what will `pet` be?"
+      zh: "多数派提交了 `fish`。n2 恢复连接后，`pet` 会是什么？"
     of: log
-    draw: [+log, -clients]
+    draw: [-clients]
     answers:
       - text: {en: "`dog` on all three", zh: "都是 `dog`"}
         why: {en: "`dog` came first, but never reached a majority.", zh: "`dog` 写得早，但没能复制到多数派。"}
       - text: {en: "`fish` on all three", zh: "都是 `fish`"}
         isRight: true
-        why: {en: "`fish` was committed, so it stays. Leader n3 never had `dog`, and replaced it with its own entry 4.", zh: "`fish` 已提交，所以保留；Leader n3 没有 `dog`，用自己的条目 4 覆盖了它。"}
+        why: {en: "`fish` was committed, so it stays. On n2, the leader’s blank entry 4, of term 3, has replaced `dog`.", zh: "`fish` 已提交，所以保留。在 n2 上，Leader 在任期 3 写的空白条目 4 覆盖了 `dog`。"}
       - text: {en: "`dog` on n2, `fish` on the others", zh: "n2 是 `dog`，其余是 `fish`"}
         why: {en: "A follower’s log is made to match the leader’s.", zh: "Follower 的日志最终要与 Leader 一致。"}
   - do: heal
@@ -214,23 +219,21 @@ steps:
   - reveal:
     of: log
   - say:
-      en: "All three agree again. These rules for logs and elections are called *Raft*."
-      zh: "三个节点又一致了。这套同步日志、选举 Leader 的规则就叫 *Raft*。"
+      en: "All three agree again, on `pet=fish`. These rules for logs and elections are called *Raft*."
+      zh: "三个节点又一致了，都是 `pet=fish`。这套同步日志、选举 Leader 的规则就叫 *Raft*。"
     of: stage
   - expect: create(n3, pet) == 2 && mod(n3, pet) == 3 && compacted(n3) == 0
   - say:
-      en: "Committed puts go into each member’s *store*, where a bar is a value. Each change gets a number, its *revision*."
-      zh: "已提交的写入会进入每个节点的*存储*，图中每个色条是一个值。每次修改都有一个编号，叫 *revision*。"
+      en: "Committed puts go into each member’s *store*. Each bar is a value of `pet`, numbered by its *revision*."
+      zh: "已提交的写入会进入每个节点的*存储*。每个色条是 `pet` 的一个值，上方的编号叫 *revision*。"
     id: store
     show: {view: store, command: fish}
     draw: [links, roles, terms]
-  - expect: last(n3) == 5 && rev(n3) == 3
+  - expect: rev(n3) == 3
   - say:
-      en: "An empty store is at revision 1. Blank entries change nothing, so `cat` is revision 2, and `fish`, entry 5, is 3."
-      zh: "空存储的 revision 是 1。空白条目不改数据，写入 `cat` 后是 2，写入 `fish`（条目 5）后是 3。"
+      en: "An empty store starts at 1, and counts only changes: `cat` is revision 2, and `fish` is revision 3."
+      zh: "空存储从 1 开始计数，数据有修改才加 1：`cat` 是 revision 2，`fish` 是 revision 3。"
     show: {view: store, command: fish}
-    of: log
-    draw: [+log, +commit]
     button: {en: "Connect an app", zh: "接入一个应用"}
   - do: [watcher = app@n1$ watch pet, wait 50ms]
   - expect: waits(watcher)
@@ -238,7 +241,7 @@ steps:
       en: "The app starts a *watch*: “Tell me whenever `pet` changes.”"
       zh: "应用发起了 *watch*（监听）：“`pet` 一变就告诉我。”"
     of: stage
-    draw: [links, roles, terms, values, clients]
+    draw: [+values, +clients]
     button: "`put pet bird`"
   - do: [bird = you@n3$ put pet bird, wait 200ms]
   - expect: ok(bird) && prints(watcher) == "PUT pet bird"
