@@ -9,10 +9,10 @@ steps:
   - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
   - expect: all(n => last(n) == 1)
   - say:
-      en: "All three logs match. Let us make n3 miss some writes."
-      zh: "三份日志现在完全一致。我们让 n3 错过几次写入。"
+      en: "All three logs match: each has only entry 1, the leader’s no-op. Let us make one fall behind."
+      zh: "三份日志完全一致，都只有条目 1，即 Leader 的空条目。我们让其中一份落后。"
     of: log
-    draw: [links, roles, log, commit]
+    draw: [links, roles, log, internalEntries]
     button: {en: "Isolate n3, put 3 times", zh: "隔离 n3，写入 3 次"}
   - do: [isolate n3, "w = n1$ for pet in cat dog fox; do etcdctl put k $pet; done"]
   - until: ok(w) && commit(n2) == 4
@@ -21,7 +21,7 @@ steps:
   - do: wait 30ms
   - expect: last(n1) == 4 && last(n3) == 1
   - ask:
-      en: "While isolated, n3 missed entries 2 to 4. How will it get them once it is reconnected?"
+      en: "n3 missed entries 2 to 4 while isolated. How will it get them once it is reconnected?"
       zh: "隔离期间，n3 错过了条目 2 到 4。恢复连接后，它怎样补齐日志？"
     id: missedEntries
     of: log
@@ -29,8 +29,8 @@ steps:
       - text: {en: "It rejects an append; the leader resends", zh: "拒绝追加，Leader 回退重发"}
         isRight: true
         why:
-          en: "n1 goes back and resends from entry 2. Without a new write, n3’s next heartbeat reply would have started this repair."
-          zh: "n1 回退到条目 2，从那里重发。即使没有新的写入，n3 的下一次心跳响应也会触发修复。"
+          en: "n1 goes back and resends entries 2 to 5. Without a new write, a heartbeat reply would start this repair."
+          zh: "n1 回退，重发条目 2 到 5。即使没有新的写入，心跳响应也会触发修复。"
       - text: {en: "It requests them from the leader", zh: "主动向 Leader 拉取"}
         why: {en: "Followers never fetch entries. They only respond to the leader.", zh: "Follower 不会主动拉取日志，只会响应 Leader。"}
       - text: {en: "n2 passes them on", zh: "由 n2 转发给它"}
@@ -40,16 +40,16 @@ steps:
   - do: wait 5ms
   - expect: inFlight(MsgApp) >= 2 && last(n3) == 1
   - say:
-      en: "n3 is back. n1 sends a new write, entry 5, in an *AppendEntries* message."
-      zh: "n3 恢复了连接。这时来了新的写入，n1 用 *AppendEntries* 消息发出条目 5。"
+      en: "The links are back. n1 sends a new write, entry 5, to both followers in *AppendEntries* messages."
+      zh: "网络恢复了。这时来了新的写入，n1 用 *AppendEntries* 消息把条目 5 发给两个 Follower。"
     of: stage
-    draw: [+appends, +messageLabels, +terms]
+    draw: [+appends, +messageLabels]
   - until: last(n2) == 5
   - do: wait 6ms
   - expect: inFlight(MsgAppResp) >= 2 && last(n3) == 1
   - say:
-      en: "To accept entry 5, a follower needs the leader’s entry 4. n3 lacks it, and says no."
-      zh: "要接受条目 5，Follower 必须已有 Leader 的条目 4。n3 没有，所以拒绝。"
+      en: "A follower accepts an entry only if it has the one before. n3 lacks entry 4, and says no."
+      zh: "Follower 必须已有前一个条目，才会接受新条目。n3 缺少条目 4，所以拒绝。"
     of: stage
     draw: [+replies, -appends]
   - until: commit(n1) == 5
@@ -61,14 +61,12 @@ steps:
   - until: all(n => commit(n) == 5)
   - expect: leader() == n1 && all(n => terms(n) == 11111 && kv(n, k) == owl)
   - say:
-      en: "n3 does have entry 1, so it accepts entries 2 to 5. The logs match again."
-      zh: "n3 有条目 1，于是接受了条目 2 到 5。三份日志又一致了。"
+      en: "This time there is no gap, so n3 accepts entries 2 to 5. The logs match again."
+      zh: "这次日志接得上，n3 接受了条目 2 到 5。三份日志又一致了。"
     of: log
 
   - scene:
       members: 7
-      # n7 is repaired last, so its messages are alone on the stage.
-      uneven: {1-7: 0.08}
       electionTimeouts: {1: [10], 2: [19], 3: [18], 4: [17], 5: [16], 6: [15], 7: [14]}
       logs:
         1: {terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6], term: 7, commit: 3}
@@ -78,30 +76,29 @@ steps:
         5: {terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7], term: 7, commit: 3}
         6: {terms: [1, 1, 1, 4, 4, 4, 4], term: 7, commit: 3}
         7: {terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], term: 7, commit: 3}
+  - expect: termAt(n1, 10) == 6
   - say:
-      en: "Here is another cluster, after many crashes (Figure 7 of the Raft paper). Each cell shows its entry’s term."
-      zh: "换一个经历过多次宕机的集群（Raft 论文图 7）。格子里的数字是条目的任期。"
+      en: "Many crashes left these logs (the Raft paper’s Figure 7). Cells show terms: n1’s entry 10 has term 6."
+      zh: "换一个多次宕机后的集群（Raft 论文图 7）。格子里的数字是任期，比如 n1 的条目 10 属于任期 6。"
     of: log
-    draw: [-appends, +internalEntries]
+    draw: [-appends, -internalEntries, +terms]
   - expect: last(n2) < last(n1) && last(n3) < last(n1) && last(n4) > last(n1) && last(n5) > last(n1)
   - say:
       en: "Compare each log with the top one: n3 lacks entries, n5 has extra ones, and n7 has different ones."
       zh: "和最上面的日志比一比：n3 缺少条目，n5 多出条目，n7 的条目不一样。"
     of: log
-  - until: inFlight(MsgVoteResp) == 5
-  - do: wait 4ms
-  - expect: role(n1) == candidate && count(n => vote(n) == n1) == 4 && vote(n4) != n1 && vote(n5) != n1
-  - say:
-      en: "n1 asks for votes. Members with outdated logs can still vote. n4 and n5 refuse, because their extra entries are newer."
-      zh: "n1 发起选举。日志较旧的节点照样能投票；n4 和 n5 多出的条目比它的新，所以拒绝。"
-    of: stage
-    draw: [+votes]
   - until: leader() == n1
   - do: wait 3ms
+  - expect: termAt(n1, 11) == 8 && count(n => vote(n) == n1) == 5 && vote(n4) != n1 && vote(n5) != n1
+  - say:
+      en: "The four members with older logs vote for n1. It wins term 8, and appends its no-op, entry 11."
+      zh: "日志较旧的 4 个节点都投票给 n1。它在任期 8 当选，并追加空条目，即条目 11。"
+    of: stage
+    draw: [+votes]
   - expect: term(n1) == 8 && terms(n1) == 11144556668 && terms(n7) == 11122233333
   - ask:
-      en: "n1 now leads term 8. What happens to n7’s entries of terms 2 and 3, which n1 lacks?"
-      zh: "n1 当选任期 8 的 Leader。n7 那些任期 2 和 3 的条目，n1 都没有。它们会怎样？"
+      en: "n7’s entries 4 to 11 have terms 2 and 3, unlike the leader’s. What happens to them?"
+      zh: "n7 的条目 4 到 11 属于任期 2 和 3，与 Leader 的不同。它们会怎样？"
     of: log
     draw: [-votes]
     answers:
@@ -114,23 +111,24 @@ steps:
       - text: {en: "They are overwritten", zh: "被 n1 的日志覆盖"}
         isRight: true
         why:
-          en: "n1 is about to replace n7’s entries 4 to 11. Had they been committed, n1 could not have been elected without them."
-          zh: "n7 的条目 4 到 11 即将被覆盖。假如它们提交过，缺少这些条目的 n1 就不可能当选。"
+          en: "n7’s entries 4 to 11 are now the leader’s. Had the old ones been committed, nobody could have won without them."
+          zh: "n7 的条目 4 到 11 已换成 Leader 的。旧条目假如提交过，缺少它们的节点就不可能当选。"
+  # n7 is repaired last, so its messages are alone on the stage.
+  - do: slow 1-7 200ms
   - until: count(n => commit(n) == 11) == 6
   - expect: count(n => terms(n) == terms(n1)) == 6 && terms(n7) == 11122233333
   - say:
-      en: "n1 has repaired five followers. Only n7, whose link is slow, still has its old log."
-      zh: "n1 已经修复了 5 个 Follower。只有 n7 因为链路慢，日志还是老样子。"
+      en: "Five followers already match the leader. We have slowed the link to n7, to watch its repair."
+      zh: "5 个 Follower 已与 Leader 一致。我们调慢了 n7 的链路，来细看它的修复过程。"
     of: log
-    draw: [+latencies]
-  - until: term(n7) == 8 && inFlight(MsgApp) == 0
-  - do: wait 30ms
+  # The label of the slow link would cover the messages. A reset before the next heartbeat would cause duplicate appends.
+  - do: [wait 45ms, slow 1-7, wait 1ms]
   - expect: inFlight(MsgAppResp) == 1 && termAt(n7, 10) == 3 && termAt(n1, 10) == 6
   - say:
-      en: "n7 rejects n1’s entry 11, because entry 10 differs: it has term 3 on n7, but 6 on n1."
-      zh: "n7 拒绝了 n1 的条目 11，因为条目 10 不匹配：它在 n7 上属于任期 3，在 n1 上属于任期 6。"
+      en: "n7 rejects the new entry, because entry 10 before it differs: term 3 on n7, but term 6 on n1."
+      zh: "n7 拒绝了新条目，因为前面的条目 10 不匹配：在 n7 上属于任期 3，在 n1 上属于任期 6。"
     of: log
-    draw: [+replies, -latencies]
+    draw: [+replies]
   - expect: termAt(n1, 4) > 3 && termAt(n1, 3) == termAt(n7, 3)
   - say:
       en: "n7’s entries have term 3 at most. n1’s entries 4 to 10 have higher terms, so none can match."
@@ -144,19 +142,18 @@ steps:
       zh: "于是 n1 回退到双方一致的条目 3，把之后的条目全部发给 n7。"
     of: stage
     draw: [+appends, -replies]
-  - do: wait 20ms
-  - expect: terms(n7) == 11122233333
+  - until: terms(n7) == terms(n1)
+  - do: wait 3ms
   - reveal:
     of: log
-    draw: [+notes]
+    draw: [-appends]
   - until: all(n => commit(n) == 11)
   - do: wait 300ms
   - expect: leader() == n1 && all(n => terms(n) == 11144556668)
   - say:
-      en: "n7’s entries of terms 2 and 3 are gone. All seven logs match."
-      zh: "n7 那些任期 2 和 3 的条目不见了，7 份日志完全一致。"
+      en: "All seven logs now match. Logs that agree on the term of entry 11 also agree on everything before it."
+      zh: "7 份日志完全一致了。只要条目 11 的任期相同，它之前的所有条目就一定相同。"
     of: log
-    draw: [-appends]
 challenge:
   text:
     en: "Let n6 and n7 fall ten entries behind, then crash n1. Both must vote for the new leader before they catch up. Pause to do several things at once."

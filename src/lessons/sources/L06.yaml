@@ -14,10 +14,10 @@ scenario:
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - say:
-      en: "n1 leads five members. Two links are *faster* than the others: n2–n3 and n4–n5."
-      zh: "5 节点集群，Leader 是 n1。有两条链路比其他的*更快*：n2–n3 和 n4–n5。"
+      en: "n1 leads a cluster of five. Crash it, and the other four must elect a new leader."
+      zh: "5 节点集群，Leader 是 n1。让它宕机，其余 4 个节点就得重新选举。"
     of: stage
-    draw: [links, roles, terms, latencies, votes, messageLabels]
+    draw: [links, roles, terms, votes, messageLabels]
     button: {en: "Crash n1", zh: "让 n1 宕机"}
   - do: [stop n1, wait 1150ms]
   - expect: all(n => role(n) == follower)
@@ -27,13 +27,14 @@ steps:
     of: stage
     draw: [+timers]
   - ask:
-      en: "n3 will hear from n2 first, and n4 from n5. Who wins term 2?"
-      zh: "n3 先收到 n2 的请求，n4 先收到 n5 的。谁会在任期 2 当选？"
+      en: "n2 and n5 each reach one neighbour first, over a fast 12 ms link. Who wins term 2?"
+      zh: "n2 和 n5 各有一条 12 ms 的快链路，能抢先联系到一个邻居。谁会在任期 2 当选？"
     of: stage
+    draw: [+latencies]
     answers:
       - text: {en: "Nobody", zh: "谁都不能当选"}
         isRight: true
-        why: {en: "Each gets two votes and needs three. A member votes only once per term.", zh: "各得 2 票，而当选需要 3 票；每个节点在一个任期里只能投一票。"}
+        why: {en: "n2 and n5 each have two votes and need three. No running member has a vote left.", zh: "n2 和 n5 各得 2 票，当选却要 3 票，而运行中的节点都已投过票。"}
       - text: {en: "The one with the lower id", zh: "ID 较小的那个"}
         why: {en: "Ids play no role. A member votes for the first suitable candidate that asks.", zh: "投票与 ID 无关：哪个合格的 Candidate 先来请求，就投给谁。"}
       - text: {en: "Both: two of four are enough", zh: "都当选：4 票里得 2 票就够"}
@@ -45,41 +46,41 @@ steps:
   - do: wait 29ms
   - expect: inFlight(MsgPreVoteResp) == 4 && all(n => term(n) == 1)
   - say:
-      en: "Both collect pre-votes. PreVote stops neither, because a member may grant *several pre-votes*."
-      zh: "两个节点都在收集 PreVote 票。这种票*可以同时给多个节点*，所以谁也不会被拦下。"
+      en: "n2 and n5 both collect pre-votes. PreVote stops neither, because a member may grant *several pre-votes*."
+      zh: "n2 和 n5 都在收集 PreVote 票。这种票*可以同时给多个节点*，所以谁也不会被拦下。"
     of: stage
     draw: [-timers]
   - until: role(n2) == candidate && role(n5) == candidate
   - do: wait 9ms
   - expect: vote(n2) == n2 && vote(n5) == n5 && inFlight(MsgVote) >= 6
   - say:
-      en: "Now term 2 has *two candidates*. Each votes for itself, and sends RequestVote."
-      zh: "任期 2 出现了*两个 Candidate*。它们各投自己一票，并发出 RequestVote。"
+      en: "Now term 2 has *two candidates*, n2 and n5. Each votes for itself, and sends RequestVote."
+      zh: "任期 2 出现了*两个 Candidate*：n2 和 n5。它们各投自己一票，并发出 RequestVote。"
     of: stage
   - until: vote(n3) == n2 && vote(n4) == n5
   - do: wait 10ms
   - expect: inFlight(MsgVoteResp) == 2
   - say:
-      en: "The fast links deliver first, so n3 votes for n2, and n4 for n5."
-      zh: "快链路上的请求先到，于是 n3 投给 n2，n4 投给 n5。"
+      en: "n3 and n4 each vote for their nearer candidate. The requests on slower links are still travelling."
+      zh: "n3 和 n4 各自投给了离自己近的 Candidate。慢链路上的请求还没送到。"
     of: stage
   - until: inFlight(MsgVoteResp) == 4
   - do: wait 29ms
   - expect: inFlight(MsgVoteResp) == 4
   - say:
-      en: "The slower requests are rejected: a member has only *one vote per term*."
-      zh: "后到的请求都被拒绝：每个节点*一个任期只有一票*。"
+      en: "n2 and n5 get only rejections from the rest: a member has just *one vote per term*."
+      zh: "n2 和 n5 后到的请求都被拒绝：每个节点*一个任期只有一票*。"
     of: stage
+    draw: [-latencies]
   - do: wait 60ms
   - expect:
       - role(n2) == candidate && role(n5) == candidate && leader() == 0
       - all(n => term(n) == 2) && vote(n3) == n2 && vote(n4) == n5
   - reveal:
   - ask:
-      en: "Term 2 has a *split vote*: all four have voted. How does the cluster get a leader?"
-      zh: "这就是*选票瓜分*：任期 2 的 4 张票都已投出。集群怎样才能选出 Leader？"
+      en: "The tie between n2 and n5 is a *split vote*. How does the cluster get a leader?"
+      zh: "n2 和 n5 打成平手，这就是*选票瓜分*。集群怎样才能选出 Leader？"
     of: stage
-    draw: [-latencies]
     answers:
       - text: {en: "n3 or n4 changes its vote", zh: "n3 或 n4 改投"}
         why: {en: "A vote is persisted and final. Otherwise a term could have two leaders.", zh: "选票已落盘，不能更改，否则同一任期可能出现两个 Leader。"}
@@ -88,11 +89,11 @@ steps:
       - text: {en: "A timeout starts another election", zh: "有节点超时，重新选举"}
         isRight: true
         why: {en: "n3 timed out and started term 3, in which every member has a new vote.", zh: "n3 超时后进入任期 3，每个节点又可以投一票。"}
-  - do: wait 850ms
+  - do: wait 750ms
   - expect: role(n3) == follower && all(n => term(n) == 2)
   - say:
-      en: "Each new term gives the timers new *random lengths*. n3’s is about to expire, well before n4’s."
-      zh: "每进入新任期，选举计时器都会*重新随机取时长*。n3 的马上到期，比 n4 的早得多。"
+      en: "Each new term gives the election timers new *random lengths*. This time, only n3’s is about to expire."
+      zh: "每进入新任期，选举计时器都会*重新随机取时长*。这次只有 n3 的马上到期。"
     of: stage
     draw: [+timers]
   - until: all(n => term(n) == 3 && vote(n) == n3)
@@ -101,12 +102,12 @@ steps:
   - reveal:
     draw: [-timers]
   - until: leader() > 0
-  - do: wait 700ms
+  - do: wait 3ms
   - expect: leader() == n3 && term(n3) == 3
   - say:
-      en: "n3 leads term 3. On the timeline, *term 2 never had a leader*."
-      zh: "n3 成为任期 3 的 Leader。从时间线上看，*任期 2 始终没有 Leader*。"
-    show: timeline
+      en: "With no rival, n3 wins term 3. The split vote only cost time: *term 2 never had a leader*."
+      zh: "这次没有对手，n3 在任期 3 当选。选票瓜分只是耽误了时间：*任期 2 始终没有 Leader*。"
+    of: stage
 challenge:
   text:
     en: "Cause two split votes in a row: no leader in term 2 or 3. A follower's menu can trigger timeouts."

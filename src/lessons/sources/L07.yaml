@@ -12,23 +12,24 @@ steps:
       en: "n1 leads term 1. To see why etcd has PreVote, we have *turned it off*."
       zh: "n1 是任期 1 的 Leader。为了看清 PreVote 的作用，先*把它关掉*。"
     of: stage
-    draw: [links, roles, terms, votes, messageLabels, log, commit, internalEntries, preVote]
+    draw: [links, roles, terms, votes, messageLabels, preVote]
     button: {en: "Isolate n3", zh: "隔离 n3"}
   - do: isolate n3
   - until: inFlight(MsgVote)
-  - do: wait 3ms
+  - do: wait 30ms
   - expect: role(n3) == candidate && term(n3) == 2
   - say:
-      en: "n3 gets no heartbeats, so it starts an election in term 2. Its requests cannot arrive."
-      zh: "n3 收不到心跳，便进入任期 2 发起选举，但请求发不过去。"
+      en: "n3 is cut off and gets no heartbeats, so it starts term 2. It has only its own vote."
+      zh: "n3 被隔离后收不到心跳，便进入任期 2 发起选举，但只有自己的一票。"
     of: stage
     button: {en: "`put pet cat` on n1", zh: "向 n1 发送 `put pet cat`"}
   - do: [w0 = n1$ put pet cat, wait 100ms]
   - expect: ok(w0) && commit(n2) == 2 && last(n3) == 1
   - say:
-      en: "n1 and n2 are a majority, and commit a write that n3 misses."
-      zh: "n1 和 n2 是多数派，照常提交写入；n3 缺少这一条。"
+      en: "n1 and n2 are a majority, and commit entry 2. It cannot cross the partition, the red line."
+      zh: "n1 和 n2 是多数派，照常提交条目 2。红线表示网络分区，日志传不过去。"
     of: log
+    draw: [+log, +commit, +internalEntries]
   - until: term(n3) == 5
   - do: wait 700ms
   - expect: leader() == n1 && term(n1) == 1 && term(n3) == 5 && role(n3) == candidate
@@ -41,7 +42,7 @@ steps:
         why: {en: "n3 has missed a write, so nobody else votes for it.", zh: "n3 缺少一条写入，别的节点不会投票给它。"}
       - text: {en: "n1 steps down, and an election follows", zh: "n1 退位，重新选举"}
         isRight: true
-        why: {en: "A leader that sees a higher term becomes a follower, as n1’s server log shows.", zh: "Leader 看到更大的任期就会变成 Follower，n1 的服务日志记下了这一步。"}
+        why: {en: "n1 has seen term 5, so it is now a follower. A higher term deposes any leader.", zh: "n1 看到任期 5，变成了 Follower。Leader 只要看到更大的任期就会退位。"}
       - text: {en: "Nothing: n3 has no new data", zh: "没有影响：n3 没有新数据"}
         why:
           en: "Logs decide who gets votes, but a response with a higher term makes any leader step down."
@@ -60,19 +61,18 @@ steps:
   - expect: role(n1) == follower && term(n1) == 5
   - reveal:
     of: n1
-    show: {view: memberLog, member: n1, line: MsgAppResp message with higher term}
-    draw: [-replies, -log]
+    draw: [-replies]
   - expect: last(n3) < last(n1) && last(n3) < last(n2)
   - say:
-      en: "A high term does not make n3 the leader. Its log lacks `pet=cat`, so nobody else will vote for it."
-      zh: "任期大并不能让 n3 当选：它的日志缺少 `pet=cat`，别的节点不会投票给它。"
+      en: "A high term does not make n3 the leader. It lacks entry 2, so nobody else votes for it."
+      zh: "任期大并不能让 n3 当选：它缺少条目 2，别的节点不会投票给它。"
     of: log
-    draw: [+log]
   - until: leader() > 0
+  - do: wait 3ms
   - expect: leader() == n1 && term(n1) == 7 && since() > 1s
   - say:
-      en: "n1 is re-elected two terms and *over a second later*. Yet n1 and n2 were healthy all along."
-      zh: "*过了 1 秒多*，任期又加了 2，n1 才重新当选。可 n1 和 n2 明明一直正常。"
+      en: "n1 was healthy all along, yet it took two more terms and *over a second* to lead again."
+      zh: "n1 明明一直正常，却*过了 1 秒多*、任期又加了 2，才重新当选。"
     of: stage
     draw: [+elapsed, -preVote]
 
@@ -80,20 +80,22 @@ steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - do: [cut 1-3, n1$ put pet cat, wait 100ms]
   - say:
-      en: "Start again on a new cluster, still without PreVote. This time only the link n1–n3 is cut."
-      zh: "换一个新集群重来，仍然关闭 PreVote。这次只有 n1–n3 链路断开。"
+      en: "In this new cluster, only the link between n1 and n3 is cut. PreVote is still off."
+      zh: "换一个新集群，这次只有 n1 和 n3 之间的链路断开。PreVote 仍然关闭。"
     of: stage
-    draw: [-elapsed, +preVote]
+    draw: [links, roles, terms, votes, messageLabels, preVote]
+  - expect: kv(n1, pet) == cat && last(n3) < last(n1)
   - ask:
-      en: "Suppose that this link keeps coming back briefly, and failing again. Does n1 stay the leader?"
-      zh: "假如这条链路每隔几秒短暂恢复，随即又断开，n1 能一直当 Leader 吗？"
+      en: "n3 has missed a write. Its link keeps returning briefly, then failing again. Does n1 stay the leader?"
+      zh: "n3 错过了一次写入。假如这条链路反复短暂恢复又断开，n1 能一直当 Leader 吗？"
     of: stage
+    draw: [+values]
     answers:
       - text: {en: "Yes: together with n2, it has a quorum", zh: "能：它与多数派连通"}
         why: {en: "Whenever the link works, n3's higher term reaches n1.", zh: "链路每恢复一次，n3 更大的任期就会传到 n1。"}
       - text: {en: "No: it steps down again and again", zh: "不能：它会反复退位"}
         isRight: true
-        why: {en: "The three bars in n1’s row show when it led. Each time, n3’s higher term made it step down.", zh: "n1 那一行的三段粗条是它在任的时间，每段都被 n3 更大的任期打断。"}
+        why: {en: "On the timeline, n1 led three times (solid bars). Each time, the higher term of candidate n3 (striped) deposed it.", zh: "时间线上的三段实心条是 n1 在任的时间。n3 一直在参选（条纹），每次都用更大的任期迫使它退位。"}
       - text: {en: "No: n3 takes over", zh: "不能：n3 会接任"}
         why:
           en: "While n2 hears from a leader, it ignores n3's requests. After that, n3's log is too old."
@@ -101,15 +103,16 @@ steps:
   - do: wait 2900ms
   - expect: leader() == n1 && term(n1) == 1 && term(n2) == 1 && term(n3) == 3
   - say:
-      en: "While the link is down, n3’s term rises. n2 still hears the leader, and stays in term 1."
-      zh: "链路断开期间，n3 的任期不断增加。n2 仍能收到 Leader 的心跳，留在任期 1。"
+      en: "n3’s term rises with each timeout. n2 still hears the leader, so it ignores n3’s vote requests."
+      zh: "n3 每超时一次，任期就加 1。n2 仍能收到 Leader 的心跳，所以忽略 n3 的投票请求。"
     of: stage
+    draw: [-values]
     button: {en: "Restore the link", zh: "恢复链路"}
   - do: [heal 1-3, wait 300ms]
   - expect: leader() == 0 && term(n1) == 3
   - say:
-      en: "The link returns, n1 sees term 3, and the cluster has *no leader*."
-      zh: "链路一恢复，n1 就看到了任期 3，集群*没有 Leader* 了。"
+      en: "The link returns. n1 sees term 3 and steps down, so the cluster has *no leader*."
+      zh: "链路一恢复，n1 就看到任期 3 并退位，集群*没有 Leader* 了。"
     of: stage
     button: {en: "Repeat twice", zh: "再重复两次"}
   - do: [cut 1-3, wait 3s]
@@ -122,18 +125,18 @@ steps:
   - expect: leader() == 0 && term(n3) >= 7
   - reveal:
     show: timeline
-    draw: [-log]
 
-  - scene: {preVote: true}
+  # The slow link keeps the PreVote for n2 in flight until the lost one has faded.
+  - scene: {preVote: true, uneven: {2-3: 0.04}}
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - say:
-      en: "Start again on a new cluster, this time *with PreVote*, which is etcd’s default."
-      zh: "再换一个新集群，这次*开启 PreVote*（etcd 的默认设置）。"
+      en: "n1 leads another new cluster, this time *with PreVote*, which is etcd’s default."
+      zh: "再换一个新集群，Leader 仍是 n1。这次*开启 PreVote*（etcd 的默认设置）。"
     of: stage
     button: {en: "Cut the link n1–n3", zh: "切断 n1–n3 链路"}
   - do: cut 1-3
   - until: role(n3) == preCandidate
-  - do: wait 4ms
+  - do: wait 20ms
   - expect: inFlight(MsgPreVote) && term(n3) == 1
   - say:
       en: "n3 times out, but *stays in term 1*: it only asks who would vote for it in term 2."
@@ -144,30 +147,34 @@ steps:
   - say:
       en: "n2 still hears the leader, so it *ignores the PreVote*. Without a majority, n3 cannot raise its term."
       zh: "n2 仍能收到 Leader 的心跳，所以*忽略了 PreVote*。得不到多数派同意，n3 就不能增加任期。"
-    show: {view: memberLog, member: n2, line: ignored MsgPreVote}
+    of: stage
     button: {en: "Restore and cut twice", zh: "恢复、再断开，重复两次"}
   - do: [heal 1-3, wait 300ms, cut 1-3, wait 3s, heal 1-3, wait 300ms, cut 1-3, wait 3s]
   - expect: leader() == n1 && all(n => term(n) == 1) && role(n3) == preCandidate
   - say:
-      en: "The link has failed three times, and n1 has led term 1 *without a break*."
-      zh: "链路断了三次，n1 却*一直*是任期 1 的 Leader。"
+      en: "Despite three cuts, n1 has led *without a break* (solid bar). n3 only became a pre-candidate (hollow bars)."
+      zh: "链路断了三次，n1 却*一直*是 Leader（实心条）。n3 每次都止步于 PreVote（空心条）。"
     show: timeline
-    button: {en: "Put at n2, get at n3", zh: "向 n2 写入，从 n3 读取"}
+
+  - scene: {preVote: true}
+  - until: leader() == n1 && all(n => commit(n) >= 1)
+  - do: cut 1-3
+  - until: role(n3) == preCandidate
   - do: [w2 = writer@n2$ put pet dog, r = reader@n3$ get pet, wait 300ms]
   - expect: ok(w2) && waits(r)
   - say:
-      en: "The put succeeds. But the get at n3 waits, because n3 cannot reach the leader."
-      zh: "put 成功了，发给 n3 的 get 却还在等待，因为 n3 与 Leader 失联了。"
+      en: "A cut link still hurts. The writer gets OK, but the reader waits: its member cannot reach the leader."
+      zh: "链路断开仍有代价：写入方收到了 OK，读取方却只能等待，因为它连的节点与 Leader 失联了。"
     of: stage
-    draw: [+clients, +values]
+    draw: [+clients, +values, -votes]
     button: {en: "Restore the link", zh: "恢复链路"}
   - do: heal all
   - until: ok(r)
   - do: wait 20ms
   - expect: prints(r) == "pet dog" && leader() == n1 && all(n => term(n) == 1 && kv(n, pet) == dog)
   - say:
-      en: "n3 catches up and returns `dog`. All are still in term 1: no election was needed."
-      zh: "n3 追上日志，返回了 `dog`。所有节点仍在任期 1，没有重新选举。"
+      en: "n3 catches up, and the reader gets `dog`. All are still in term 1: no election was needed."
+      zh: "n3 追上日志，读取方读到了 `dog`。所有节点仍在任期 1，没有重新选举。"
     of: stage
 challenge:
   text: {en: "PreVote is on. Get n3 into term 3 anyway, using only network faults.", zh: "PreVote 已开启。只用网络故障，让 n3 的任期达到 3。"}

@@ -5,6 +5,8 @@ summary:
   en: "A member refuses any candidate whose log is less up-to-date than its own. A majority has each committed entry, so nobody can win without it."
   zh: "节点不会投票给日志比自己旧的 Candidate。已提交的条目都在多数派上，缺少它的节点不可能当选。"
 scenario:
+  # With these latencies, messages to the member that is down have faded by each stop.
+  uneven: {1-2: 0.04, 2-3: 0.002}
   electionTimeouts: {1: [12, 19], 2: [15], 3: [19]}
   logs:
     1: {terms: [1, 1, 1, 1], term: 2, commit: 2}
@@ -12,14 +14,14 @@ scenario:
     3: {terms: [1, 1], term: 2, vote: 2, commit: 2}
 steps:
   - say:
-      en: "Each cell shows its entry’s term. n1 led term 1 and wrote four entries; only two reached the others."
-      zh: "格子里的数字是条目的任期。n1 是任期 1 的 Leader，写了 4 个条目，只有前 2 个复制了出去。"
+      en: "Each cell shows its entry’s term. n1 led term 1, but its entries 3 and 4 reached nobody else."
+      zh: "格子里的数字是条目的任期。n1 曾是任期 1 的 Leader，它的条目 3、4 没能复制出去。"
     of: log
     draw: [links, roles, terms, log, commit, internalEntries, messageLabels]
   - expect: leader() == 0 && termAt(n2, 3) == 2
   - say:
-      en: "n2 led term 2 and wrote one entry, which reached nobody. Now there is no leader."
-      zh: "n2 是任期 2 的 Leader，写了 1 个条目，没来得及复制。现在没有 Leader。"
+      en: "n2 led term 2 and wrote its own entry 3, which also reached nobody. Now there is no leader."
+      zh: "n2 曾是任期 2 的 Leader，它写的条目 3 也没能复制出去。现在没有 Leader。"
     of: log
     button: {en: "Crash n3", zh: "让 n3 宕机"}
   - do: [stop n3, wait 20ms]
@@ -39,45 +41,45 @@ steps:
       - text: {en: "n2: its last entry has a higher term", zh: "n2：末尾条目的任期更大"}
         isRight: true
         why:
-          en: "Voters compare the last entries, first by term and then by index. Term 2, index 3 beats term 1, index 4."
-          zh: "投票时比较最后一个条目，先比任期，再比索引：任期 2、索引 3 胜过任期 1、索引 4。"
+          en: "Voters compare last entries by term, and only then by index. n2’s entry 3, of term 2, beats any of term 1."
+          zh: "投票时比较最后一个条目，先比任期，再比索引。n2 的条目 3 属于任期 2，胜过任期 1 的任何条目。"
   - until: role(n1) == preCandidate
-  - do: wait 5ms
+  - do: wait 21ms
   - expect: inFlight(MsgPreVote) && role(n2) == follower
   - say:
-      en: "n1 times out first, and asks who would vote for it (PreVote). Its log ends in term 1."
-      zh: "n1 先超时，询问谁愿意选它（PreVote）。它最后一个条目的任期是 1。"
+      en: "n1 times out first, and sends PreVote. Its log ends with entry 4, of term 1."
+      zh: "n1 先超时，发出 PreVote。它的日志末尾是条目 4，属于任期 1。"
     of: stage
     draw: [+votes]
   - until: inFlight(MsgPreVoteResp)
-  - do: wait 5ms
+  - do: wait 20ms
   - expect: leader() == 0 && term(n1) == 2 && role(n2) == follower
   - say:
-      en: "n2 rejects n1. Its own log ends in term 2, so it is more *up-to-date*, although shorter."
-      zh: "n2 拒绝了 n1：自己最后一个条目的任期是 2，日志虽短，却*比 n1 的新*。"
+      en: "n2 says no. Its log is shorter, but more *up-to-date*: it ends with entry 3, of term 2."
+      zh: "n2 拒绝了。它的日志虽短，却*比对方的新*：末尾的条目 3 属于任期 2。"
     id: voteRejected
     of: stage
   - until: role(n2) == preCandidate
   - until: inFlight(MsgPreVoteResp)
-  - do: wait 5ms
+  - do: wait 10ms
   - expect: role(n2) == preCandidate && inFlight(MsgPreVoteResp)
   - say:
       en: "Then n2 times out and sends its own PreVote. n1 grants it."
       zh: "随后 n2 超时，也发出 PreVote。n1 同意了。"
     of: stage
   - until: role(n2) == candidate && inFlight(MsgVote)
-  - do: wait 5ms
+  - do: wait 24ms
   - expect: term(n2) == 3 && inFlight(MsgVote)
   - say:
       en: "So n2 becomes a candidate, and asks for votes in term 3."
       zh: "于是 n2 成为 Candidate，发起任期 3 的选举。"
     of: stage
   - until: inFlight(MsgVoteResp)
-  - do: wait 5ms
+  - do: wait 10ms
   - expect: vote(n1) == n2 && leader() == 0
   - say:
-      en: "n1 compares their last entries too: term 2 beats term 1. It votes for n2."
-      zh: "n1 同样比较最后一个条目：任期 2 大于任期 1，于是投票给 n2。"
+      en: "n1 votes for n2, because n2’s log is more up-to-date than its own."
+      zh: "n1 投票给 n2，因为 n2 的日志比自己的新。"
     of: stage
   - expect: terms(n1) == 1111 && terms(n2) == 112
   - reveal:
@@ -85,8 +87,8 @@ steps:
   - until: leader() == n2
   - do: wait 3ms
   - say:
-      en: "n2 is the leader. It begins term 3 with an empty entry, the no-op."
-      zh: "n2 当选 Leader，并写下任期 3 的第一个条目：空条目。"
+      en: "n2 is the leader. It begins term 3 with its no-op, entry 4."
+      zh: "n2 当选任期 3 的 Leader，先追加一个空条目，即条目 4。"
     of: log
     draw: [-votes]
   - expect: terms(n1) == 1111 && terms(n2) == 1123 && commit(n1) == 2
@@ -97,31 +99,31 @@ steps:
   - until: all(n => commit(n) == 4)
   - expect: all(n => terms(n) == 1123) && last(n3) == 2
   - say:
-      en: "n2’s entries 3 and 4 have replaced n1’s. They are committed, but n3 lacks them."
-      zh: "n2 覆盖了 n1 的冲突条目。新的条目 3、4 已经提交，但 n3 还没有。"
+      en: "The leader has replaced n1’s entries 3 and 4 with its own. A majority has these, and they are committed."
+      zh: "Leader 覆盖了 n1 的条目 3、4。新条目已复制到多数派，并且已经提交。"
     of: log
     button: {en: "Crash n2, restart n3", zh: "让 n2 宕机，重启 n3"}
   - do: [stop n2, start n3, timeout n3, wait 1100ms]
   - expect: term(n3) == 3 && role(n3) == follower && last(n3) == 2
   - say:
-      en: "n3 is back, in the same term as n1. Could it win, and erase entries 3 and 4?"
-      zh: "n3 已重启，和 n1 同在任期 3。它会不会当选，再抹掉条目 3 和 4？"
+      en: "n3 is back, but lacks the committed entries 3 and 4. Could it win, and erase them?"
+      zh: "n3 已重启，但缺少已提交的条目 3、4。它会不会当选，再把它们抹掉？"
     of: stage
     button: {en: "Let n3 time out", zh: "让 n3 选举超时"}
   - do: timeout n3
   - until: inFlight(MsgPreVoteResp)
-  - do: wait 5ms
+  - do: wait 2ms
   - expect: role(n3) == preCandidate && term(n3) == term(n1) && role(n1) == follower
   - say:
-      en: "No: n1 rejects n3. Every majority includes a member that has the committed entries."
-      zh: "不会，n1 拒绝了 n3。任何多数派里，都至少有一个节点存有已提交的条目。"
+      en: "No: n1 has entries 3 and 4, so it refuses. Every majority includes a member that has them."
+      zh: "不会：n1 存有条目 3、4，所以拒绝了它。任何多数派里，都至少有一个节点存有它们。"
     of: stage
     draw: [+votes]
   - until: leader() == n1 && commit(n3) == 5
   - expect: all(n => terms(n) == 11234)
   - say:
-      en: "n1 wins instead, and copies its log to n3. Every committed entry has survived."
-      zh: "最终 n1 当选，并把日志复制给 n3。已提交的条目一个也没丢。"
+      en: "n1 wins instead, and copies entries 3 and 4 to n3. Every committed entry has survived."
+      zh: "最终 n1 当选，并把条目 3、4 复制给 n3。已提交的条目一个也没丢。"
     of: log
     draw: [-votes]
 challenge:
@@ -131,7 +133,7 @@ challenge:
   why:
     en: "The shortest log won: its last entry has a higher term than that of its voter. The longer logs had only uncommitted entries to lose."
     zh: "最短的日志胜出：它最后一个条目的任期比投票者的大。较长的日志里多出来的，都是未提交的条目。"
-  scenario: {logs: {}, electionTimeouts: {1: [10], 2: [13], 3: [17]}}
+  scenario: {logs: {}, uneven: {}, electionTimeouts: {1: [10], 2: [13], 3: [17]}}
   draw: [links, roles, terms, log, commit, internalEntries, votes, messageLabels]
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)

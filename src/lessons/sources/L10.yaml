@@ -17,29 +17,29 @@ scenario:
 steps:
   - expect: terms(n1) == 12 && terms(n2) == 12 && terms(n5) == 13 && all(n => commit(n) == 1)
   - say:
-      en: "Two former leaders left different entries at index 2. The number in a cell is its term."
-      zh: "前两任 Leader 在索引 2 留下了不同的条目。格子里的数字是条目的任期。"
+      en: "Each cell shows its entry’s term. n1 led term 2, and its entry 2 reached only n2."
+      zh: "格子里的数字是条目的任期。n1 曾是任期 2 的 Leader，它的条目 2 只复制给了 n2。"
     id: conflictingEntries
     of: log
-    draw: [links, roles, terms, log, internalEntries, commit, notes, messageLabels]
+    draw: [links, roles, terms, log, internalEntries, commit, messageLabels]
   - say:
-      en: "n1’s entry, of term 2, reached only n2. n5’s, of term 3, reached no other member."
-      zh: "n1 在任期 2 写的条目只复制给了 n2；n5 在任期 3 写的条目没能复制出去。"
+      en: "Then n5 led term 3. It wrote a different entry 2, which reached no other member."
+      zh: "随后 n5 在任期 3 当选，写下了另一个条目 2，但没能复制出去。"
     of: log
-    button: {en: "Crash n5, isolate n4", zh: "让 n5 宕机，隔离 n4"}
-  - do: [stop n5, isolate n4]
+    button: {en: "Crash n4 and n5", zh: "让 n4 和 n5 宕机"}
+  - do: [stop n5, stop n4]
   - until: leader() == n1
   - do: wait 3ms
   - expect: terms(n1) == 124
   - say:
-      en: "n1 is elected in term 4. Like every new leader, it appends an empty entry, a *no-op*."
-      zh: "n1 当选任期 4 的 Leader。和每任新 Leader 一样，它先追加一个*空条目*（no-op）。"
+      en: "n1 is elected in term 4. Like every new leader, it appends an empty *no-op*: entry 3."
+      zh: "n1 当选任期 4 的 Leader。和每任新 Leader 一样，它先追加一个*空条目*（no-op），即条目 3。"
     of: log
   - until: match(n1, n2) == 3
   - expect: last(n2) == 3 && last(n3) == 1
   - say:
-      en: "n2 now has all of n1’s log, but n3 lacks entries 2 and 3."
-      zh: "n2 的日志已与 n1 一致，n3 还缺条目 2 和 3。"
+      en: "One follower now has the leader’s whole log, but n3 still lacks entries 2 and 3."
+      zh: "一个 Follower 的日志已与 Leader 一致，而 n3 还缺条目 2 和 3。"
     of: log
   - do: wait 3ms
   - expect: last(n3) == 1 && inFlight(MsgApp)
@@ -56,7 +56,7 @@ steps:
     of: log
     draw: [-appends]
     answers:
-      - text: {en: "No: three of the five members have saved it", zh: "不会：5 个节点中已有 3 个存了它"}
+      - text: {en: "No: three of five members have it", zh: "不会：5 个节点中已有 3 个存了它"}
         why:
           en: "A majority had it, but that did not keep n5 from being elected."
           zh: "多数派存了它，却没能阻止 n5 当选。"
@@ -67,29 +67,27 @@ steps:
       - text: {en: "Yes: n5 may be elected and overwrite it", zh: "会：n5 可能当选并覆盖它"}
         isRight: true
         why:
-          en: "n5’s entry has replaced it on n2 and n3. Had n1 returned OK, an acknowledged write would be lost. This is case (d) in Figure 8 of the Raft paper."
-          zh: "它在 n2 和 n3 上被 n5 的条目覆盖了。假如 n1 当时返回了 OK，已确认的写入就丢了。这就是 Raft 论文图 8 的 (d)。"
+          en: "On n2 and n3, entry 2 now has term 3. The old write is lost, so an OK would have been wrong. This is the Raft paper’s Figure 8(d)."
+          zh: "n2 和 n3 的条目 2 已换成任期 3 的。原来的写入丢了，所以当时不能返回 OK。这就是 Raft 论文图 8 的 (d)。"
   - expect: commit(n1) == 1 && last(n3) == 2
   - say:
-      en: "n1 has not committed entry 2. Suppose it crashes now, and its no-op never reaches n3."
-      zh: "n1 并没有提交条目 2。假设它此刻宕机，空条目没能送到 n3。"
+      en: "n1 has not committed entry 2. Suppose it crashes now, before its no-op reaches a majority."
+      zh: "n1 并没有提交条目 2。假设它此刻宕机，空条目还没复制到多数派。"
     of: log
-    button: {en: "Crash n1, bring back n4 and n5", zh: "让 n1 宕机，恢复 n4 和 n5"}
-  - do: [isolate n1, stop n1, wait 100ms, heal all, start n5]
-  - until: all(n => term(n) == 5)
-  - do: wait 7ms
-  - expect: role(n5) == candidate && vote(n3) == n5 && vote(n4) == n5 && inFlight(MsgVoteResp)
-  - say:
-      en: "n3 and n4 vote for n5: its last entry, of term 3, is newer than theirs."
-      zh: "n3 和 n4 投票给 n5：它最后一个条目的任期是 3，比它们的新。"
-    of: stage
-    draw: [+votes]
+    button: {en: "Crash n1, restart n4 and n5", zh: "让 n1 宕机，重启 n4 和 n5"}
+  - do: [isolate n1, stop n1, wait 100ms, heal all, start n4, start n5]
   - until: leader() == n5
   - do: wait 3ms
+  - expect: terms(n5) == 135 && vote(n3) == n5 && vote(n4) == n5 && vote(n2) != n5
+  - say:
+      en: "n5 wins term 5 with two others’ votes: its entry 2, of term 3, is newer than anything they have."
+      zh: "n5 在任期 5 当选。另有两个节点投票给它，因为它的条目 2 属于任期 3，比它们的日志都新。"
+    of: stage
+    draw: [+votes]
   - expect: termAt(n2, 2) == 2 && termAt(n3, 2) == 2
   - say:
-      en: "n5 leads term 5. At index 2, n2 and n3 now conflict with their leader."
-      zh: "n5 当选任期 5 的 Leader。n2 和 n3 的条目 2 与它冲突。"
+      en: "On n2 and n3, entry 2 has term 2. It *conflicts* with the new leader’s, which has term 3."
+      zh: "n2 和 n3 的条目 2 属于任期 2，新 Leader 的却属于任期 3，两者*冲突*。"
     of: log
     draw: [-votes]
   - do: wait 300ms
@@ -98,16 +96,16 @@ steps:
     of: log
 
   - scene: {}
-  - do: [stop n5, isolate n4]
+  - do: [stop n5, stop n4]
   - until: leader() == n1 && match(n1, n3) == 2
   - expect: commit(n1) == 1
   - say:
-      en: "We *rewind* to before n1’s crash. Its entry 2 is on n1, n2 and n3 again."
-      zh: "现在*倒回* n1 宕机之前：任期 2 的条目 2 还在 n1、n2、n3 上。"
+      en: "We *rewind* to before the leader’s crash. Entry 2 of term 2 is on n1, n2 and n3 again."
+      zh: "现在*倒回* Leader 宕机之前：任期 2 的条目 2 还在 n1、n2、n3 上。"
     of: log
   - say:
-      en: "Entry 2 is from an older term, so a majority is not enough. n1’s commit index stays at 1."
-      zh: "条目 2 属于旧任期，光复制到多数派还不够，所以 n1 的 commit index 停在 1。"
+      en: "Entry 2 is from an older term, so a majority is not enough. n1’s commit bar stays before it."
+      zh: "条目 2 属于旧任期，光复制到多数派还不够，所以 n1 的 commit index（竖线）停在它之前。"
     of: log
   - do: wait 5ms
   - expect: last(n3) == 2 && inFlight(MsgApp)
@@ -119,24 +117,24 @@ steps:
   - until: commit(n1) == 3
   - expect: count(n => terms(n) == 124) == 3
   - say:
-      en: "An entry of n1’s *own term* is on a majority, so n1 commits it: commit index 3."
-      zh: "n1 *当前任期*的条目复制到了多数派，可以提交：它的 commit index 变为 3。"
+      en: "Entry 3 is on a majority, and is from the leader’s *own term*. So the leader commits it."
+      zh: "条目 3 复制到了多数派，而且属于 Leader 的*当前任期*，于是 Leader 提交了它。"
     of: log
     draw: [-appends]
   - until: commit(n2) == 3 && commit(n3) == 3
   - say:
-      en: "Committing entry 3 commits all earlier entries, including entry 2. That is why new leaders append a no-op."
-      zh: "提交条目 3，也就提交了它之前的所有条目，包括条目 2。这正是新 Leader 要追加空条目的原因。"
+      en: "A commit covers all earlier entries, so n1 has committed entry 2 too. That is why leaders append a no-op."
+      zh: "提交一个条目，之前的条目也随之提交，所以 n1 的条目 2 也提交了。这正是新 Leader 追加空条目的原因。"
     of: log
-    button: {en: "Crash n1, bring back n4 and n5", zh: "让 n1 宕机，恢复 n4 和 n5"}
-  - do: [isolate n1, stop n1, wait 100ms, heal all, start n5]
+    button: {en: "Crash n1, restart n4 and n5", zh: "让 n1 宕机，重启 n4 和 n5"}
+  - do: [isolate n1, stop n1, wait 100ms, heal all, start n4, start n5]
   - until: role(n5) == preCandidate && term(n5) == 4
   - until: inFlight(MsgPreVoteResp) == 3
   - do: wait 15ms
   - expect: role(n5) == preCandidate && leader() == 0 && terms(n2) == 124 && terms(n3) == 124
   - say:
-      en: "Now n5 cannot get a majority. n2 and n3 reject it, because their logs end in term 4."
-      zh: "这回 n5 凑不够多数派：n2 和 n3 最后一个条目的任期是 4，比它的新，所以都拒绝了它。"
+      en: "This time n2 and n3 both have entry 3, of term 4. They reject the pre-candidate, so it cannot win."
+      zh: "这回 n2 和 n3 都有任期 4 的条目 3。它们拒绝了 PreVote，日志较旧的节点就凑不够多数派。"
     of: stage
     draw: [+votes]
   - until: leader() == n3 || leader() == n2
