@@ -17,7 +17,7 @@ steps:
       en: "Each cell shows its entry’s term. n1 led term 1, but its entries 3 and 4 reached nobody else."
       zh: "格子里的数字是条目的任期。n1 曾是任期 1 的 Leader，它的条目 3、4 没能复制出去。"
     of: log
-    draw: [links, roles, terms, log, commit, internalEntries, messageLabels]
+    draw: [links, roles, terms, log, commit, messageLabels]
   - expect: leader() == 0 && termAt(n2, 3) == 2
   - say:
       en: "n2 led term 2 and wrote its own entry 3, which also reached nobody. Now there is no leader."
@@ -169,9 +169,9 @@ challenge:
   missed:
     - when: leader() == n3 && term(n3) > 2 && last(n2) < last(n3)
       text:
-        en: "n3 won, but its log was not shorter than n2's. Try again, and give n2 an extra entry first."
-        zh: "n3 当选了，但它的日志并不比 n2 的短。请重试，先让 n2 多出一个条目。"
+        en: "n3 won, but its log was not shorter than n2's. Start over, and give n2 an extra entry first."
+        zh: "n3 当选了，但它的日志并不比 n2 的短。请重新开始，先让 n2 多出一个条目。"
     - when: leader() == n2 && termAt(n1, 2) == 2
       text:
-        en: "n2 has overwritten n1's long log. Try again, and keep n1 isolated while n2 is the leader."
-        zh: "n1 的长日志已被 n2 覆盖。请重试：只要 n2 还是 Leader，就不要恢复 n1 的连接。"
+        en: "n2 has overwritten n1's long log. Start over, and keep n1 isolated while n2 is the leader."
+        zh: "n1 的长日志已被 n2 覆盖。请重新开始：只要 n2 还是 Leader，就不要恢复 n1 的连接。"
