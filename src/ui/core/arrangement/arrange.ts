@@ -22,8 +22,6 @@ export interface Surroundings
   readonly notes: readonly Mark[];
   /** The lesson player or the article's companion has the text column. */
   readonly isInLesson: boolean;
-  /** The user has the controls at a lesson's stop. */
-  readonly isTakenOver: boolean;
   readonly isConsoleSplit: boolean;
 }
 
@@ -112,8 +110,9 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
   const fillsColumn = desktop.column === 'console' && drawn.prompt === true && !drawn.log && !drawn.card && dockView === undefined;
   const fillsRoom = fillsColumn || (desktop.grid === 'consoleBelowStage' && drawn.prompt === true && !surroundings.isProjected);
   const isConsoleFixed = isPhone ? inlineView === 'console' : !disclosure.internals || (fillsRoom && !isEmbedded);
-  // A member is marked instead, and a simplified stage needs no outline to be found.
-  const needsOutline = subject?.region !== 'stage' || (subject.member === undefined && drawn.panels);
+  // A member or a line of the server log is marked instead, and a simplified stage needs no outline to be found.
+  const needsOutline =
+    subject?.region === 'stage' ? subject.member === undefined && drawn.panels : subject?.show?.line === undefined;
   return {
     ...opened,
     showsStore: isPhone ? opened.phoneTab === 'store' : opened.showsStore,
@@ -128,7 +127,7 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
     canStack,
     isIsolated: requests.some(({ isolates }) => isolates),
     subject,
-    outlined: needsOutline && !surroundings.isTakenOver ? subject?.region : undefined,
+    outlined: needsOutline && !requests.some(({ omitsOutline }) => omitsOutline) ? subject?.region : undefined,
     drawn,
     disclosure,
     notes: surroundings.notes,

@@ -146,7 +146,6 @@ function readInputs(sources: Sources, size: WindowSize, isEmbedded: boolean): Re
     memberCount: Math.max(run.scenario.members, run.publishedFrame().members.length),
     storeNeeds: lessonView?.storeNeeds,
     isInLesson,
-    isTakenOver: lessonView?.phase === 'takenOver' || lessonView?.phase === 'branch',
     isConsoleSplit: (sources.sessions(run)?.panes?.length ?? 1) > 1,
     activity,
     lesson: lessonView,

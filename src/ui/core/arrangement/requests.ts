@@ -18,6 +18,7 @@ export interface ViewRequest {
   readonly view?: Subject | undefined;
   /** The view is also outlined, and gets the room. On a phone it takes the cluster's place. */
   readonly isSubject?: boolean;
+  readonly omitsOutline?: boolean;
   /** Exactly these parts are drawn. */
   readonly stopParts?: readonly PicturePart[] | undefined;
   /** These parts replace those of Simple. */
@@ -91,7 +92,8 @@ function activityRequest({ activity, rowSubject, hasUnsafeSwitch, isPhone }: Req
   return originOf(activity) === 'guided' ? request({}) : undefined;
 }
 
-function lessonRequests({ key, phase, subject, isStoreNext, parts }: LessonView, isPhone: boolean): readonly ViewRequest[] {
+function lessonRequests(lesson: LessonView, isPhone: boolean): readonly ViewRequest[] {
+  const { key, phase, subject, isStoreNext, keptStoreMember, parts } = lesson;
   if (phase === 'handedOver') return [{ key: phase, opens: { ...NO_VIEWS, viewMode: 'simple' } }];
   const opens = { ...NEW_CLUSTER, ...NO_VIEWS };
   const isStore = subject?.region === 'store';
@@ -101,12 +103,14 @@ function lessonRequests({ key, phase, subject, isStoreNext, parts }: LessonView,
   // Playback leaves the Store or a panel its room. A phone shows the cluster instead, except between two stops on the Store.
   const keepsRoom = isPhone ? isStore && (isStoreNext || phase === 'branch') : isStore || isPanel(subject?.region);
   const hasPrompt = parts.includes('prompt');
+  const keptStore = !isPhone && keptStoreMember !== undefined && { showsStore: true, storeMember: keptStoreMember };
   const stop = {
     key,
     isolates: true,
-    opens: { ...opens, ...(!hasPrompt && { isConsoleOpen: false }) },
+    opens: { ...opens, ...keptStore, ...(!hasPrompt && { isConsoleOpen: false }) },
     view: subject,
     isSubject: isAtStop || keepsRoom,
+    omitsOutline: !lesson.hasOutline,
   };
   // Until the student takes over, a quick action would look like the next step.
   if (phase === 'stop' || phase === 'playing') return [{ ...stop, stopParts: parts.filter((part) => part !== 'quickActions') }];
@@ -129,6 +133,8 @@ function challengeRequest({ text, draw, show, allowed }: RunChallenge, input: Re
       ...(viewMode === 'simple' && NO_DETAILS),
       viewMode,
       showsCluster: view?.region !== 'store' || needsCluster,
+      // Such a challenge is solved by typing.
+      ...(!needsCluster && !input.isPhone && { isConsoleOpen: true }),
       // By default the server log follows the leader, which would name it.
       ...(!input.disclosure.roles && { panelMember: 1 }),
       ...(isDockView(show) && { dockView: show }),

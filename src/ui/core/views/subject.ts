@@ -51,6 +51,10 @@ export interface LessonView {
   /** `takenOver`: at the stop, with the controls. The first action there starts the `branch`. */
   readonly phase: 'stop' | 'playing' | 'takenOver' | 'branch' | 'challenge' | 'handedOver';
   readonly subject: Subject | undefined;
+  /** The text of a stop is on screen, so its subject may be outlined. */
+  readonly hasOutline?: boolean;
+  /** The Store of an earlier stop stays on a desktop, with this member's data; 0 follows the leader. */
+  readonly keptStoreMember?: number | undefined;
   /** The next stop's subject is the Store. */
   readonly isStoreNext: boolean;
   /** In this scene the Store has at most this many lines, and some stop may draw clients. It is undefined if the Store needs the full height. */

@@ -4,7 +4,7 @@ import { deepEqual, isShortText } from '../../../base/index.ts';
 import { INTRO_ID } from '../../../lessons/index.ts';
 import { type Action, expandControls, type PicturePart, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { type LessonView, type Subject, subjectOf } from '../../core/views/subject.ts';
+import { type LessonView, type Subject, subjectOf, viewOfSubject } from '../../core/views/subject.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { isHandedOver, isInScene, type LessonState } from './player/lessonState.ts';
 import type { LessonStore } from './player/playerState.ts';
@@ -39,6 +39,8 @@ export function lessonViewOf(current: LessonState, drawnStep: number): LessonVie
     key: `${lesson.id} ${at}`,
     phase,
     subject: subjectIn(current),
+    hasOutline: phase === 'stop' && steps[at]?.type !== 'end',
+    keptStoreMember: keptStoreMember(current, Math.min(at, steps.length - 2)),
     isStoreNext: subjectAt(steps, at + 1)?.region === 'store',
     storeNeeds: storeNeedsOf(current, steps[at]?.scene),
     requestsFrom: phase === 'stop' || phase === 'playing' ? previousStopTime(steps, drawnStep) : 0,
@@ -74,7 +76,16 @@ function subjectIn({ where, lesson, steps, at }: LessonState): Subject | undefin
     return lesson.challenge?.show === undefined && usesStore(steps) ? subjectOf({ show: { view: 'store' } }) : undefined;
   if (steps[at]?.type !== 'end') return subjectAt(steps, at);
   const last = subjectAt(steps, at - 1);
-  return last?.region === 'store' || last?.region === 'log' ? last : undefined;
+  return last?.region === 'stage' ? undefined : last;
+}
+
+/** The Store stays for the stops of its scene that are about the cluster, until one needs its place for the log or the quorum card. */
+function keptStoreMember(current: LessonState, at: number): number | undefined {
+  const { steps } = current;
+  const subject = subjectAt(steps, at);
+  if (subject?.region === 'store') return subject.show?.member ?? 0;
+  const needsPlace = viewOfSubject(subject) !== undefined || partsAt(current, at).some((part) => part === 'log' || part === 'card');
+  return needsPlace || at <= 0 || steps[at - 1]?.scene !== steps[at]?.scene ? undefined : keptStoreMember(current, at - 1);
 }
 
 /** The current step, or the one that playback is approaching. */

@@ -25,7 +25,7 @@ export function storeNeedsOf({ lesson, steps }: LessonState, sceneIndex = 0): Le
   return { lines, hasClients: scene.marks.some(({ draw }) => draw?.includes('clients') ?? true) };
 }
 
-function keysPutBy(request: Request | Extract<Request, { readonly type: 'txn' }>['success'][number]): readonly string[] {
+export function keysPutBy(request: Request | Extract<Request, { readonly type: 'txn' }>['success'][number]): readonly string[] {
   if (request.type === 'txn') return [...request.success, ...request.failure].flatMap(keysPutBy);
   return request.type === 'put' ? [request.key] : [];
 }

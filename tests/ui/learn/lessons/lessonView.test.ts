@@ -54,7 +54,23 @@ it('shows the view beside the text on a phone, and the cluster during playback u
 it.each([LAPTOP, PHONE])('keeps the last stop’s Store at the ending, in %o', (size) => {
   const { shown, steps, go } = playerOf('L17', size);
   go(steps.length - 1);
-  expect(shown().subject?.region).toBe('store');
+  expect([shown().subject?.region, shown().outlined]).toEqual(['store', undefined]);
+});
+
+it('keeps the Store for later stops about the cluster, but not on a phone, in place of the log, or in the next scene', () => {
+  const released = releasedLesson('L17');
+  const cluster = { type: 'caption', text: 'Look.', of: 'stage', draw: [] } as const;
+  const store = { ...cluster, show: { view: 'store', member: 2 } } as const;
+  const scenes = [[cluster, store, cluster, cluster, { ...cluster, draw: ['log'] as const }, cluster, store], [cluster]].flatMap(
+    (marks) => released.scenes.slice(0, 1).map((scene) => ({ ...scene, marks: marks.map((mark, at) => ({ ...mark, at })) })),
+  );
+  const storesIn = ({ goTo, shown }: ReturnType<typeof visit>) =>
+    stepsOf({ scenes }).map((_, at) => {
+      goTo({ ...released, scenes }, at);
+      return shown().showsStore || shown().inlineView === 'store' ? shown().storeMember : '-';
+    });
+  expect(storesIn(visit(LAPTOP)).join('')).toBe('-222--2--');
+  expect(storesIn(visit(PHONE)).join('')).toBe('-2----2--');
 });
 
 it('shows the member’s store and the request that a stop names, until the student acts', () => {
