@@ -65,7 +65,7 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
       const question = term(' to its ReadIndex request', ', which must confirm the read');
       return member === leader
         ? ['waits for a majority', `No majority ${has} confirmed that ${leader} ${is} still the leader.`, detail]
-        : [`asks leader ${leader}`, `${member} ${has} no response from ${leader}${question}.`, detail];
+        : [`waits for leader ${leader}`, `${member} ${has} no response from ${leader}${question}.`, detail];
     }
     case 'readApply':
       return [

@@ -215,7 +215,7 @@ export const stage = {
   watching: 'watching',
   /** After a member's value, if a later write of the key has been committed. */
   oldValue: 'old',
-  noKey: (key: string) => `no key ${key}`,
+  noKey: (key: string) => `no key “${key}”`,
   /** The same, if another member has applied a write of it. */
   missingKey: (key: string) => `${key} is missing`,
   /** Where the key does not fit. */

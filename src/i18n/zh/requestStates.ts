@@ -61,7 +61,7 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
       return member === leader
         ? ['等待多数派', `${then.trim()}多数派还没确认 ${leader} 仍是 Leader。`, detail]
         : [
-            `询问 Leader ${leader}`,
+            `等待 Leader ${leader}`,
             `${then}${member} 还没收到 ${leader} ${term('的 ReadIndex 响应', '对这次读取的确认')}。`,
             detail,
           ];

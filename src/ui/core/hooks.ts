@@ -237,3 +237,9 @@ export function useSites(): readonly Site[] {
   const { scenario } = useRun();
   return useMemo(() => sitesOf(scenario), [scenario]);
 }
+
+/** The calls up to this one are the page's example, or belong to an earlier topic of the companion. */
+export function useEarlierCalls(): number {
+  const run = useRun();
+  return usePageState(({ earlierCalls }) => earlierCalls?.get(run)) ?? run.exampleCalls;
+}

@@ -108,7 +108,12 @@ export function leaseClock({ ttl, endsAt, rate = 1 }: PastLease, now: number): L
   const seconds = ((endsAt - now) * rate) / 1_000_000;
   return {
     type: 'running',
-    seconds: seconds < 10 ? Math.floor(seconds * 10) / 10 : Math.floor(seconds),
+    seconds: Number(formatSecondsLeft(seconds)),
     share: Math.min(1, seconds / ttl),
   };
+}
+
+/** A lease's time is rounded down, as `lease timetolive` does. Its last ten seconds have a decimal. */
+export function formatSecondsLeft(seconds: number): string {
+  return seconds < 10 ? (Math.floor(seconds * 10) / 10).toFixed(1) : String(Math.floor(seconds));
 }

@@ -39,12 +39,12 @@ function isLabel({ id, ordinal, member: endpoint, result: label }: ClientView, i
   const member = `n${endpoint}`;
   const [named = ''] = label.match(/\bn\d\b/) ?? [];
   const number = Number(label.match(/\b\d+\b/)?.[0]);
-  if (/^(?:waits for a|forwarded to|asks leader|lost, will|watching)/.test(label) && outcome !== undefined) return false;
+  if (/^(?:waits for a|forwarded to|waits for leader|lost, will|watching)/.test(label) && outcome !== undefined) return false;
   if (/^n\d is (?:down|paused)$/.test(label))
     return isRequestAt({ type: 'notRunning', member: named, isPaused: label.endsWith('paused') }, id, instant);
   if (label === 'waits for a leader') return isRequestAt({ type: 'noLeader', member }, id, instant);
   if (label === 'waits for a disk') return isRequestAt({ type: 'readBlocked', member }, id, instant);
-  if (label.startsWith('asks leader')) return isRequestAt({ type: 'readIndex', member, leader: named }, id, instant);
+  if (label.startsWith('waits for leader')) return isRequestAt({ type: 'readIndex', member, leader: named }, id, instant);
   if (label === 'waits for a majority')
     return entries.length === 0
       ? memberIn(after, member)?.leads === true

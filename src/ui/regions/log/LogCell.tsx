@@ -152,24 +152,25 @@ function CellContent({ cell, chars, slidesIn = false }: CellProps & { readonly s
   const { termLabel, notes } = messages.log;
   if (cell.term === 0) return cell.compacted === 'last' && <SnapshotIcon />;
   const note = cell.replacedBy !== 0 ? notes.conflict : cell.fill === 'committed' ? notes.notApplied : undefined;
-  const isBlank = !drawn.internalEntries && !isWrite(cell) && !isPlaceholder(cell);
+  const hasNoText = !drawn.internalEntries && !isWrite(cell) && !isPlaceholder(cell);
   const term = cell.replacedBy === 0 ? cell.term : <span className={styles.struckTerm}>{cell.term}</span>;
-  const content = isBlank ? undefined : chars === 0 ? (
-    drawn.terms && term
-  ) : (
-    <>
-      {drawn.terms && (
-        <span className={styles.head}>
-          <span className={styles.label}>{termLabel}</span>
-          {term}
-          {drawn.notes && note !== undefined && chars >= Math.max(NOTE_CHARS, columnCount(note) + 2) && (
-            <span className={styles.note}>{note}</span>
-          )}
-        </span>
-      )}
-      <span className={styles.text}>{cellText(messages, cell, chars)}</span>
-    </>
-  );
+  const content =
+    hasNoText || chars === 0 ? (
+      drawn.terms && term
+    ) : (
+      <>
+        {drawn.terms && (
+          <span className={styles.head}>
+            <span className={styles.label}>{termLabel}</span>
+            {term}
+            {drawn.notes && note !== undefined && chars >= Math.max(NOTE_CHARS, columnCount(note) + 2) && (
+              <span className={styles.note}>{note}</span>
+            )}
+          </span>
+        )}
+        <span className={styles.text}>{cellText(messages, cell, chars)}</span>
+      </>
+    );
   if (!slidesIn)
     return (
       <span className={styles.entry} translate="no">

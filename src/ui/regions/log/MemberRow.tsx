@@ -88,7 +88,9 @@ export function MemberRow(props: MemberRowProps) {
         );
       })}
       <td className={styles.commit} data-commit>
-        {row.commitIndex === undefined ? messages.log.roles.stopped : drawn.commit && drawn.notes && row.commitIndex}
+        {row.commitIndex === undefined
+          ? row.membership !== 'joining' && messages.log.roles.stopped
+          : drawn.commit && drawn.notes && row.commitIndex}
         {markerX !== undefined && <CommitMarker key={motion.glide && row.commitIndex} x={markerX} glide={motion.glide} />}
       </td>
     </tr>

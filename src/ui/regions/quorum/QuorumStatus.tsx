@@ -7,6 +7,7 @@ import { openTallyOf, type QuorumStatusData, quorumStatusOf, type StuckCall } fr
 import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useArrangement, useFrame } from '../../core/hooks.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
 import { CommitCard } from './CommitCard.tsx';
 import { ConflictCard } from './ConflictCard.tsx';
 import type { FactProps, QuorumMessages } from './cardProps.ts';
@@ -117,6 +118,11 @@ function useSentences(...sentences: readonly (string | false)[]): string {
   return sentences.filter(Boolean).join(useMessages().diagnoses.sentenceSeparator);
 }
 
+/** The card gives no advice at a stop without a prompt, because the story decides what happens next. */
+function useAdvice<T>(advice: readonly T[]): readonly T[] {
+  return useDrawn().prompt ? advice : [];
+}
+
 function OneWayLeaderCard({ fact, messages }: FactProps<'hearsNoQuorum'>) {
   const why = useSentences(
     messages.hearsNoQuorumWhy,
@@ -131,7 +137,7 @@ function OneWayLeaderCard({ fact, messages }: FactProps<'hearsNoQuorum'>) {
 
 function FsyncCard({ fact: { members, effect, remedies }, messages }: FactProps<'fsync'>) {
   const lacksQuorum = effect === 'noQuorum' || effect === 'slow';
-  const advice = formatRemedies(useMessages(), remedies);
+  const advice = formatRemedies(useMessages(), useAdvice(remedies));
   const why = useSentences(messages.fsyncWhy[lacksQuorum ? 'noQuorum' : effect === 'noHeartbeats' ? 'election' : effect], advice);
   return (
     <QuorumCard title={messages.fsync(members)}>
@@ -213,7 +219,8 @@ function NoQuorumCard({ fact, messages }: FactProps<'noQuorum'>) {
   const all = useMessages();
   const { obstacle, remedies, faults, call, endpoint } = fact;
   const cause = all.diagnoses.electionObstacle(obstacle, false);
-  const why = useSentences(obstacle.type === 'tooFew' && cause, formatRemedies(all, remedies) || messages.faults(faults));
+  const advice = formatRemedies(all, useAdvice(remedies));
+  const why = useSentences(obstacle.type === 'tooFew' && cause, remedies.length > 0 ? advice : messages.faults(faults));
   if (obstacle.type !== 'tooFew')
     return (
       <QuorumCard title={obstacle.claims.length > 0 ? messages.noElection : messages.noQuorum}>
@@ -254,7 +261,8 @@ function StuckCallCard({ fact, messages }: FactProps<'stuck'>) {
   const isStateFirst = request !== undefined && (!fails || request.type === 'committed');
   const isResponding = obstacle?.type !== 'stopped' && obstacle?.type !== 'paused' && obstacle?.type !== 'fsync';
   const after = writes ? diagnoses.pendingWrite[outcome] : call.kind === 'get' ? diagnoses.afterRead : '';
-  const why = useSentences(formatDiagnosis(all, { ...diagnosis, request: undefined }, false), isResponding && after);
+  const advice = useAdvice(diagnosis.advice);
+  const why = useSentences(formatDiagnosis(all, { ...diagnosis, advice, request: undefined }, false), isResponding && after);
   return (
     <QuorumCard
       hasUserData

@@ -2,7 +2,7 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { utf8Encode } from '../../../base/index.ts';
 import { entryOfRevision, leaseClock, type StoreWindow } from '../../../view/index.ts';
-import { useApp, useClientName } from '../../core/appContext.tsx';
+import { useApp } from '../../core/appContext.tsx';
 import type { SelectedBar } from '../../core/arrangement/opened.ts';
 import { useActivity, useArrangement, useFrameValue, useRun, useRunState, useSelection } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
@@ -20,7 +20,7 @@ export function LiveStoreChart() {
   const run = useRun();
   const app = useApp();
   const isFullPage = useHasInspector();
-  const isLesson = useActivity(({ type }) => type === 'lesson');
+  const isGuided = useActivity(({ type }) => type === 'lesson' || type === 'tutorial');
   const { hover } = app.selection.getState();
   const { dispatch } = app.arrangement;
   const selectedBar = useArrangement((shown) => shown.selectedBar);
@@ -72,7 +72,6 @@ export function LiveStoreChart() {
   const now = useMemo(() => run.playhead(), [run, data, countdowns]);
   const entryOf = useCallback((written: number) => entryOfRevision(run.frame(), written), [run]);
   const nameOf = useCallback((member: number) => run.frame().members[member - 1]?.name ?? `n${member}`, [run]);
-  const clientName = useClientName();
   const client = useFrameValue(
     ({ callIndex: { byCall, log } }) => (byCall.get(call ?? 0)?.result ?? log.open.get(call ?? 0))?.client,
   );
@@ -87,9 +86,9 @@ export function LiveStoreChart() {
       chosenRevision={revision}
       highlightedRevisions={useHighlight().revisions}
       animates={useAnimatesChanges()}
-      suggestsCommand={isFullPage && !isLesson}
+      suggestsCommand={isFullPage && !isGuided}
       entryOf={entryOf}
-      sender={named && clientName(named.client)}
+      sender={named?.client}
       nameOf={nameOf}
       onCapacity={setCapacity}
       onScroll={setPosition}

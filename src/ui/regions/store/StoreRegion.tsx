@@ -18,7 +18,10 @@ export function StoreRegion({ regionSwitch }: { readonly regionSwitch?: ReactNod
   return (
     <section className={styles.store} aria-label={store} data-region="store">
       <header className={styles.header}>
-        <h2 className={regionSwitch ? 'visually-hidden' : styles.title}>{store}</h2>
+        <h2 className={regionSwitch ? 'visually-hidden' : styles.title}>
+          {store}
+          {chosen > 0 && !drawn.storeDetails && ` · n${member}`}
+        </h2>
         {regionSwitch}
         {drawn.storeDetails && <StoreControls member={member} />}
       </header>

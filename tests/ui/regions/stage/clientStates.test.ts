@@ -45,7 +45,7 @@ test('a card follows a put through a follower, and a linearizable get there', as
     'waiting',
     'OK · rev 2',
   ]);
-  expect(await type(2, 'get a')).toEqual(['waiting', 'asks leader n3', 'waiting', '1']);
+  expect(await type(2, 'get a')).toEqual(['waiting', 'waits for leader n3', 'waiting', '1']);
 });
 
 test('a request and its response travel on the line, and the response stays marked for a second', async () => {

@@ -163,6 +163,7 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
           translate="no"
           data-level={line.level}
           data-time={line.time}
+          data-quiet={highlighted !== undefined || undefined}
           aria-current={line.number === highlighted || undefined}
         >
           <button

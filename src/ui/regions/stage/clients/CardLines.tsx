@@ -5,6 +5,7 @@ import { hasPassed } from '../../../../view/index.ts';
 import { useFrame, usePainter, useRun } from '../../../core/hooks.ts';
 import { writeAttribute } from '../../../core/rendering/domWrites.ts';
 import { hasBusyClients } from '../../../core/useAnimatesChanges.ts';
+import { useNamed } from '../../../core/useMention.ts';
 import { along, type Point, type Segment, segmentsOf } from '../geometry/primitives.ts';
 import { round } from '../geometry/svgPaths.ts';
 import { lengthOf, linkTransform } from '../links/LinkLine.tsx';
@@ -14,14 +15,20 @@ import type { Transit } from './clientViews.ts';
 
 /** They are drawn first, so that they pass behind roles. */
 export function CardLines({ cards }: { readonly cards: readonly ClientCard[] }) {
+  const marked = useNamed('member');
   return cards.map((card) => {
     const { line, view, font } = card;
     if (line === undefined) return undefined;
     const segments = segmentsOf(line);
+    // The mark of a member would cover a request at the very end of the line.
+    const inset = marked.includes(String(view.member)) ? 0.7 * font.fontSize : 0;
+    const way = segments.map((each, i) =>
+      i === 0 && inset > 0 ? { ...each, from: along(each, Math.min(0.5, inset / lengthOf(each))) } : each,
+    );
     return (
       <g key={cardKey(card)} data-client-line={view.member}>
         <path className={styles.line} data-broken={view.isDisconnected} d={pathOf(segments, view.isDisconnected, font.fontSize)} />
-        {view.transit && !view.isDisconnected && <MovingMark transit={view.transit} segments={segments} size={font.fontSize} />}
+        {view.transit && !view.isDisconnected && <MovingMark transit={view.transit} segments={way} size={font.fontSize} />}
       </g>
     );
   });

@@ -67,6 +67,8 @@ const MAX_CARDS = 8;
 
 interface ViewOptions {
   readonly run: Run;
+  /** The calls up to this one get no card once they have ended. */
+  readonly earlierCalls?: number;
   readonly messages: Messages;
   readonly disclosure: Disclosure;
   readonly drawn: Drawn;
@@ -104,7 +106,7 @@ export function clientViews(frame: Frame, options: ViewOptions): readonly Client
 
 /** Each client that is named, or has a fault, a lease or an open command; and at each member the latest of the others. */
 function singleClients(frame: Frame, options: ViewOptions, leases: readonly LeaseCountdown[]): readonly ClientView[] {
-  const { run, messages, watchers = [] } = options;
+  const { run, messages, watchers = [], earlierCalls = run.exampleCalls } = options;
   const { pausedClients, isolatedClients } = frame.faults;
   const named = new Set([
     ...namedClientsAt(run, frame.time).map(({ client }) => client),
@@ -114,7 +116,7 @@ function singleClients(frame: Frame, options: ViewOptions, leases: readonly Leas
   ]);
   const isPastStops = stopsOf(run.state().annotations.marks).every(({ at }) => at < frame.time);
   const members = presentOrdinals(frame);
-  const callsAt = (member: number) => clientCalls(frame, member, run.exampleCalls).filter(({ id }) => !isWorkloadCall(id));
+  const callsAt = (member: number) => clientCalls(frame, member, earlierCalls).filter(({ id }) => !isWorkloadCall(id));
   const connected = members.flatMap((member) => {
     const calls = callsAt(member);
     const lasts = (call: CallFrame) =>
@@ -198,7 +200,7 @@ function callView(frame: Frame, call: CallFrame, { run, messages, disclosure, dr
     ...view,
     state: isUnsuccessful(result) ? 'error' : state,
     isLate: disclosure.outcomes && Boolean(isBehind),
-    note: result?.type === 'txn' && isUnsuccessful(result) ? stage.compareFailed : undefined,
+    note: result?.type === 'txn' && !result.succeeded && !result.isEnqueue ? stage.compareFailed : undefined,
     ...(position > 1 && { result: stage.inLine(position) }),
   };
 }
@@ -214,10 +216,9 @@ function transitOf({ time, faults }: Frame, call: CallFrame): Transit | undefine
   return { type: isEvent ? 'event' : 'response', sentAt: answer.sentAt, arrivesAt: answer.arrivesAt };
 }
 
-/** A compare can be false, and a lease or lock gone, although the last response was not an error. */
+/** A lease or a lock can be gone, although the last response was not an error. */
 function isUnsuccessful(result: CommandResult | undefined): boolean {
   if (result?.type === 'endpoints') return result.typed === 'move-leader' || result.reports.some(({ failure }) => failure);
-  if (result?.type === 'txn') return !result.succeeded && !result.isEnqueue;
   if (result?.type !== 'lock') return result?.type === 'leaseMissing';
   return result.status.state === 'left' && result.status.departure.cause !== 'released';
 }

@@ -1,5 +1,5 @@
 /** Words leases as the bars of a card. */
-import type { LeaseCountdown } from '../../../../view/index.ts';
+import { formatSecondsLeft, type LeaseCountdown } from '../../../../view/index.ts';
 import type { Disclosure } from '../../../core/arrangement/disclose.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
 
@@ -16,9 +16,6 @@ export interface LeaseBar {
 const MAX_BARS = 3;
 /** A bar has this many lengths, so that its card is rendered again only so often. */
 const STEPS = 30;
-
-/** Seconds, below which the time has a decimal. That is rounded down, as in the Store. */
-const PRECISE_TIME = 3;
 
 /** An operator cannot see the time, and the note on a new leader may answer a question. */
 export function leaseBars(
@@ -42,5 +39,5 @@ export function leaseBars(
 }
 
 function describeTime(left: number, texts: StageMessages['lease']): string {
-  return left === 0 ? texts.ranOut : texts.left(left < PRECISE_TIME ? (Math.floor(10 * left) / 10).toFixed(1) : left.toFixed(0));
+  return left === 0 ? texts.ranOut : texts.left(formatSecondsLeft(left));
 }

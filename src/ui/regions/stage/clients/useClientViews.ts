@@ -2,7 +2,7 @@
 import { deepEqual } from '../../../../base/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
-import { useRun, useTimedFrame } from '../../../core/hooks.ts';
+import { useEarlierCalls, useRun, useTimedFrame } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { type ClientView, clientViews } from './clientViews.ts';
 
@@ -11,6 +11,13 @@ export function useClientViews<Selected>(
   select: (views: readonly ClientView[]) => Selected,
   watchers?: readonly number[],
 ): Selected {
-  const options = { run: useRun(), messages: useMessages(), disclosure: useDisclosure(), drawn: useDrawn(), watchers };
+  const options = {
+    run: useRun(),
+    earlierCalls: useEarlierCalls(),
+    messages: useMessages(),
+    disclosure: useDisclosure(),
+    drawn: useDrawn(),
+    watchers,
+  };
   return useTimedFrame((frame) => select(clientViews(frame, options)), deepEqual);
 }

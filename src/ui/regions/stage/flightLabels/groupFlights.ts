@@ -48,12 +48,14 @@ export function groupFlights(
     group.flights.push(flight);
     groups.set(key, group);
   }
+  // At a lesson's stop, this label would be as loud as the votes that decide.
+  const isVoteToCrashed = (flight: Flight) => topicOf(flight) === 'election' && frame.members[flight.to - 1]?.health !== 'up';
   const moving: FlightGroup[] = [];
   const lost: FlightGroup[] = [];
   for (const group of groups.values()) {
     const alive = group.flights.filter((flight) => fateOf(flight) !== 'dead');
     if (alive.length > 0) moving.push({ ...group, flights: alive });
-    else
+    else if (drawn.prompt || !group.flights.every(isVoteToCrashed))
       lost.push({ ...group, key: `${group.key}|lost`, text: [messages.flightLabels.lost(group.text[0] || group.text.join(''))] });
   }
   return [...moving, ...lost];

@@ -1,7 +1,7 @@
 /** The place below a member: its value of the key in question, and its mini log. */
 import { useMessages } from '../../../core/appContext.tsx';
 import { textWidth } from '../../../core/format/textWidth.ts';
-import { useMarks } from '../../../core/useMention.ts';
+import { useMarks, useNamed } from '../../../core/useMention.ts';
 import { fits, MEMBER_WEIGHT, shorten, shorterPaths } from '../geometry/fitText.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { hasOneRoleLine, MIN_VALUE_SHARE, MINI_LOG, valueHeight, valueRect } from '../geometry/memberBounds.ts';
@@ -23,7 +23,10 @@ export function MemberValue({ view, layout, rim }: MemberPlaceProps) {
   const hasValue = view.followedKey !== '' && view.health === 'up';
   const key = `value ${view.followedKey}` as const;
   const isDrawn = hasValue && valueRect(layout, { x: 0, y: 0 }) !== undefined;
-  const marks = useMarks(() => (isDrawn ? [key, `${key}=${view.value}`, `${key}=${view.pendingValue}`] : []));
+  // A value that is named with members is marked only at those members.
+  const members = useNamed('member');
+  const isMeant = members.length === 0 || members.includes(String(view.ordinal));
+  const marks = useMarks(() => (isDrawn && isMeant ? [key, `${key}=${view.value}`, `${key}=${view.pendingValue}`] : []));
   const logTop = rim + (hasValue ? valueHeight(layout) : 0) + 4 * scale;
   return (
     <>

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { truncate } from '../../../../base/index.ts';
 import type { DrawnRequest, StoreChartData } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
+import { useMention } from '../../../core/useMention.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { keyEnds } from '../../log/cellText.ts';
 import styles from './ChartFooter.module.css';
@@ -20,19 +21,21 @@ interface RequestLabelProps {
   readonly share: number;
   /** The chart's width, em. */
   readonly width: number;
-  readonly sender: string | undefined;
+  readonly sender: number | undefined;
   readonly nameOf: (member: number) => string;
 }
 
 export function RequestLabel({ request, store, share, width, sender, nameOf }: RequestLabelProps) {
   const messages = useMessages();
-  const { storeDetails } = useDrawn();
+  const { storeDetails, log } = useDrawn();
   const { state, compares } = request;
   // The first false compare decides, so it is always among those shown.
   const end = Math.max(MAX_COMPARES, compares.findIndex(({ holds }) => holds === false) + 1);
   const shown = compares.slice(end - MAX_COMPARES, end);
   const source = describeSource(messages.storeChart, store, nameOf, storeDetails);
-  const prefix = sender && `${sender}:`;
+  const name = sender === undefined ? undefined : messages.clientName(sender);
+  const isMarked = useMention(`client ${sender ?? 0}`);
+  const prefix = name && <>{isMarked ? <b data-mentioned>{name}</b> : name}: </>;
   return (
     <div className={styles.requestRow}>
       <i style={{ flexGrow: share }} />
@@ -46,15 +49,17 @@ export function RequestLabel({ request, store, share, width, sender, nameOf }: R
           // biome-ignore lint/suspicious/noArrayIndexKey: a txn may repeat a compare
           <p key={at}>
             <code translate="no">
-              {joinParts(
-                [
-                  at === 0 && prefix,
-                  at === 0 ? 'txn if' : 'and',
-                  keyEnds(compareText(compare), MAX_CHARS),
-                  at > 0 && compares.length > MAX_COMPARES && '…',
-                ],
-                ' ',
-              )}
+              <span>
+                {at === 0 && prefix}
+                {joinParts(
+                  [
+                    at === 0 ? 'txn if' : 'and',
+                    keyEnds(compareText(compare), MAX_CHARS),
+                    at > 0 && compares.length > MAX_COMPARES && '…',
+                  ],
+                  ' ',
+                )}
+              </span>
             </code>
             <b>
               {joinParts([
@@ -67,13 +72,13 @@ export function RequestLabel({ request, store, share, width, sender, nameOf }: R
         <p>
           <code translate="no">
             <span>
-              {shown.length === 0 && prefix && `${prefix} `}
+              {shown.length === 0 && prefix}
               <CommandText request={request} />
             </span>
           </code>
           <b>
             <span>
-              {describeOutcome(messages, request, nameOf)}
+              {describeOutcome(messages, request, nameOf, Boolean(storeDetails ?? log))}
               {source && <span className={styles.source}> ({source})</span>}
             </span>
           </b>

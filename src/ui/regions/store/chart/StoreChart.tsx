@@ -43,8 +43,8 @@ interface StoreChartProps extends VersionGridOptions {
   readonly fitsContent?: boolean;
   /** Whether an empty store says what to type. */
   readonly suggestsCommand?: boolean;
-  /** The name of the request's client, if it has one. */
-  readonly sender?: string | undefined;
+  /** The request's client, if it has a name. */
+  readonly sender?: number | undefined;
   readonly nameOf?: (member: number) => string;
   readonly onChooseRevision?: (revision: number | undefined) => void;
   readonly onSelectionOutOfView?: (bar: SelectedBar) => void;
@@ -63,7 +63,7 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
     nameOf = (member) => `n${member}`,
   } = props;
   const { onScroll, onChooseRevision, onCapacity } = props;
-  const messages = useMessages().storeChart;
+  const { storeChart: messages, panels } = useMessages();
   const box = useRef<HTMLDivElement>(null);
   const footer = useRef<HTMLDivElement>(null);
   const drawn = useDrawn();
@@ -94,6 +94,7 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
       data-fits-content={props.fitsContent || undefined}
       data-animates={animates || undefined}
     >
+      {data === undefined && !props.isEmpty && <p className={styles.empty}>{panels.loading}</p>}
       {data?.isUp === false && <p className={styles.empty}>{messages.stopped(nameOf(data.member))}</p>}
       {data && layout && (
         <>
@@ -135,7 +136,7 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
         {data?.lag && <p className={styles.lag}>{messages.behind(nameOf(data.member), data.lag)}</p>}
         {data && layout && <WatchLanes data={data} columns={layout} maxLanes={space.maxLanes} nameOf={nameOf} />}
       </div>
-      {(data ? data.isUp && data.rowCount === 0 && data.lag === undefined : props.isEmpty) && (
+      {(data ? data.isUp && data.rowCount === 0 && data.lag === undefined && !request?.compares.length : props.isEmpty) && (
         <p className={styles.empty}>
           {props.suggestsCommand ? (
             <>

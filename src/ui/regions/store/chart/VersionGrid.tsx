@@ -8,7 +8,7 @@ import { textWidth } from '../../../core/format/textWidth.ts';
 import { useMarks } from '../../../core/useMention.ts';
 import { type ChartScroll, hasRow, inEm, type StoreChartLayout } from './chartLayout.ts';
 import { barNear, type ChartCursor, clampCursor, initialCursor, moveCursor, scrollBy, scrollToCursor } from './chartNavigation.ts';
-import { keyCaption, markedRevision, pastReads } from './chartTexts.ts';
+import { keyCaption, lockOwner, markedRevision, pastReads } from './chartTexts.ts';
 import { VersionBar } from './VersionBar.tsx';
 import styles from './VersionGrid.module.css';
 
@@ -41,7 +41,9 @@ export function VersionGrid(props: VersionGridProps) {
   const [cursor, moveTo] = useCursor(props);
   const activeRow = data.rows[cursor.row - data.firstRow];
   const activeBar = barNear(activeRow, cursor.revision);
-  const marks = useMarks(() => (data.member === 0 ? [] : data.rows.map(({ bytes }) => `key ${utf8Decode(bytes)}` as const)));
+  const marks = useMarks(() =>
+    data.member === 0 ? [] : data.rows.flatMap((row) => [`key ${utf8Decode(row.bytes)}`, `client ${lockOwner(row)}`] as const),
+  );
   const newAfter = useAnimatedRevisions(data.revision, animates);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Escape' && selectedBar !== undefined) {
@@ -91,7 +93,10 @@ export function VersionGrid(props: VersionGridProps) {
                 data-prefixed={prefix !== '' || undefined}
                 onClick={() => moveTo({ row: index, revision: Math.max(row.bars.at(-1)?.from ?? 0, layout.first) })}
               >
-                <code translate="no">{name}</code> {!hidesCaption && <span>{caption}</span>}
+                <code translate="no">{name}</code>{' '}
+                {!hidesCaption && (
+                  <span>{marks.includes(`client ${lockOwner(row)}`) ? <b data-mentioned>{caption}</b> : caption}</span>
+                )}
               </th>
               {row.bars.map((bar) => {
                 const lease = bar.isCurrent ? data.leases.find(({ id }) => id === bar.lease) : undefined;

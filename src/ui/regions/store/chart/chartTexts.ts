@@ -136,7 +136,7 @@ export function keyCaption(
 ): string {
   const { roles } = messages;
   const newest = row.bars.filter(({ kind }) => kind === 'value').at(-1);
-  const owner = newest?.lock?.client ?? 0;
+  const owner = lockOwner(row);
   if (owner > 0) return joinParts([clientName(owner), clientFault(messages, data, owner)]);
   const operation = data.request?.operations.find(({ range }) => hasRow(range, index));
   const role = row.bars.find(({ emphasis }) => emphasis)?.emphasis ?? (operation && whyNotReturned(data, row, operation));
@@ -145,6 +145,11 @@ export function keyCaption(
   if (data.request?.compares.some(({ range }) => hasRow(range, index))) return roles.inCompare;
   if (newest !== undefined && newest.lease !== '') return messages.lease(shortHex(newest.lease));
   return data.watches.some(({ range, end }) => end === undefined && hasRow(range, index)) ? roles.watched : '';
+}
+
+/** Returns the client that wrote this key to take a lock, or else 0. */
+export function lockOwner({ bars }: StoreRow): number {
+  return bars.findLast(({ kind }) => kind === 'value')?.lock?.client ?? 0;
 }
 
 /** Undefined where the window cannot tell. A txn's read may precede or follow its writes. */
@@ -191,12 +196,19 @@ export function describeSource(
 }
 
 /** The request's result, and the revision that it concerns. */
-export function describeOutcome(messages: Messages, request: DrawnRequest, nameOf: (member: number) => string): string {
+export function describeOutcome(
+  messages: Messages,
+  request: DrawnRequest,
+  nameOf: (member: number) => string,
+  hasDetails = true,
+): string {
   const { request: words, revision: revisionWord } = messages.storeChart;
   const { state, result, writeRevision, operations } = request;
   if (state === 'waiting' && result === undefined) return words.waiting;
   const texts = result && formatResult(messages, result);
-  if (result?.type === 'failed' || result?.type === 'lock' || result?.type === 'compaction') return texts?.full ?? '';
+  // A lock's full sentence names entries of the log.
+  if (result?.type === 'lock') return texts?.[hasDetails ? 'full' : 'short'] ?? '';
+  if (result?.type === 'failed' || result?.type === 'compaction') return texts?.full ?? '';
   if (state === 'failed') return words.error(texts?.full ?? '');
   const short = result?.type === 'put' ? 'OK' : texts?.short;
   if (request.lease !== '' && writeRevision === 0) return joinParts([short, messages.storeChart.lease(shortHex(request.lease))]);
