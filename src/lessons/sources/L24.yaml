@@ -10,18 +10,18 @@ steps:
   - &ready
     until: leader() == n1 && all(n => applied(n) >= 1) && now() >= 1.3s
   - say:
-      en: "Alice and Bob must take turns to write a report. They use a *lock* named `job`."
-      zh: "Alice 和 Bob 不能同时写一份报告，于是约定使用一把名为 `job` 的*锁*。"
-    show: store
-    draw: [links, roles, clients, storeDetails]
+      en: "Alice and Bob must take turns to write a report, so each will first ask etcd for a *lock*."
+      zh: "Alice 和 Bob 不能同时写一份报告，于是约定先向 etcd 申请一把*锁*。"
+    of: stage
+    draw: [links, roles, clients]
     button: {en: "Alice: `lock job`", zh: "Alice：`lock job`"}
   - do:
       - a = alice@n1$ etcdctl lock --ttl=3 job -- sh -c 'sleep 1; etcdctl put report stale; sleep 60'
       - wait 300ms
   - expect: keys(n1, 'job/') == 1 && leases(n1) == 1
   - say:
-      en: "Alice holds the lock. Her key is `job/` plus the ID of a lease that she must keep renewing."
-      zh: "Alice 拿到了锁：她的 key 是 `job/` 加上租约 ID，这个租约需要不断续约。"
+      en: "Alice holds the lock `job`. Her key is `job/` plus the ID of a lease that she must keep renewing."
+      zh: "Alice 拿到了锁 `job`：她的 key 是 `job/` 加上租约 ID，这个租约需要不断续约。"
     show: store
     button: {en: "Bob: `lock job`", zh: "Bob：`lock job`"}
   - do:
@@ -29,8 +29,8 @@ steps:
       - wait 300ms
   - expect: keys(n1, 'job/') == 2 && rev(n1) == 3
   - say:
-      en: "The keys form a queue: the lowest create_revision holds the lock. Bob's is higher, so he waits."
-      zh: "这些 key 排成一队，create_revision 最小的持有锁。Bob 的更大，只能等待。"
+      en: "The keys form a queue, and the oldest holds the lock. Bob's came later, at revision 3, so he waits."
+      zh: "这些 key 排成一队，最早创建的持有锁。Bob 的 key 到 revision 3 才创建，只能等待。"
     show: store
   - ask:
       en: "Suppose Alice's process pauses for a long time, just before her write. What happens to the lock?"
@@ -57,8 +57,8 @@ steps:
   - until: kv(n1, report) == fresh
   - do: wait 60ms
   - say:
-      en: "Bob holds the lock, and writes his report: `fresh`."
-      zh: "Bob 持有锁，写入了他的报告：`fresh`（新）。"
+      en: "Bob holds the lock, so he writes `report=fresh`."
+      zh: "Bob 持有锁，于是写入他的新报告：`report=fresh`。"
     show: store
   - ask:
       en: "Alice will resume, unaware that she lost the lock, and send `put report stale`. What happens?"
@@ -71,7 +71,9 @@ steps:
         why: {en: "Only a client that asks for the lock waits for it.", zh: "只有申请锁的客户端才会等锁。"}
       - text: {en: "It overwrites Bob's report", zh: "覆盖 Bob 的报告"}
         isRight: true
-        why: {en: "A lock is an agreement among clients. etcd does not know that `job` protects `report`.", zh: "锁只是客户端之间的约定，etcd 并不知道 `job` 保护的是 `report`。"}
+        why:
+          en: "Without the lock, Alice wrote `report=stale`, and got OK. etcd does not know which keys a lock protects."
+          zh: "Alice 没有锁，却成功写入了 `report=stale`。etcd 并不知道一把锁保护的是哪些 key。"
   - do: resume client alice
   - until: kv(n1, report) == stale
   - do: wait 60ms
@@ -91,6 +93,7 @@ steps:
       en: "We start again on a new cluster. Each client remembers its key's create_revision: 2 for Alice, 3 for Bob."
       zh: "换一个新集群从头再来。这次两人都记下自己 key 的 create_revision：Alice 是 2，Bob 是 3。"
     show: store
+    draw: [+createRevisions]
     button: {en: "Pause Alice", zh: "暂停 Alice"}
   - do: pause client alice
   - until: keys(n1, 'job/') == 1
@@ -113,7 +116,7 @@ steps:
     answers:
       - text: {en: "The compare is false, so nothing is written", zh: "条件不成立，什么也不写"}
         isRight: true
-        why: {en: "Her key is gone, and a missing key's create_revision counts as 0.", zh: "她的 key 已被删除；key 不存在时，create_revision 按 0 算。"}
+        why: {en: "Alice's key is gone, and a missing key's create_revision counts as 0.", zh: "Alice 的 key 已被删除；key 不存在时，create_revision 按 0 算。"}
       - text: {en: "It writes: her key was created at revision 2", zh: "写入成功：她的 key 确实创建于 revision 2"}
         why: {en: "A compare reads the current store, not its history.", zh: "条件比较的是当前数据，不是历史版本。"}
       - text: {en: "It waits until she has the lock again", zh: "等她重新拿到锁再执行"}
@@ -124,13 +127,13 @@ steps:
   - expect: kv(n1, report) == fresh && rev(n1) == 5
   - reveal:
   - say:
-      en: "Bob's report survives. Rejecting the writes of a former lock holder is called *fencing*."
-      zh: "Bob 的报告保住了。拒绝已失去锁的客户端的写入，就叫 *fencing*。"
+      en: "`report=fresh` survives. Rejecting the writes of a former lock holder is called *fencing*."
+      zh: "`report=fresh` 保住了。拒绝前任持锁者的写入，就叫 *fencing*。"
     show: store
   - say:
       en: "The compare and the put must be one txn. Otherwise Alice could be paused between them."
       zh: "比较和写入必须放在同一个事务里，否则 Alice 可能恰好在两步之间暂停。"
-    show: store
+    show: {view: store, command: a}
 # The keys are put directly, because those of `etcdctl lock` end in 16 hex digits, which are hard to type.
 challenge:
   text:
@@ -191,16 +194,16 @@ challenge:
   missed:
     - when: keys(n1, 'job/') != 1 || create(n1, 'job/bob') != 3
       text:
-        en: "You changed the keys under `job/`. Try again, and only compare them."
-        zh: "你改动了 `job/` 下的 key。再试一次，只比较它们，不要修改。"
+        en: "You changed the keys under `job/`. Start over, and only compare them."
+        zh: "你改动了 `job/` 下的 key。重新开始，只比较它们，不要修改。"
     - when: kv(n1, report) == stale
       text:
-        en: "Alice's write took effect without the lock. Try again: it must run only while `job/alice` exists."
-        zh: "Alice 没有锁，写入却生效了。再试一次：它只能在 `job/alice` 存在时执行。"
+        en: "Alice's write took effect without the lock. Start over: it must run only while `job/alice` exists."
+        zh: "Alice 没有锁，写入却生效了。重新开始：它只能在 `job/alice` 存在时执行。"
     - when: ver(n1, report) != guarded(n1, report, fresh, 'job/bob')
       text:
-        en: "That was not Bob's guarded write. Try again: `put report fresh` must run only while `job/bob` exists."
-        zh: "这不是 Bob 带锁条件的写入。再试一次：`put report fresh` 只能在 `job/bob` 存在时执行。"
+        en: "That was not Bob's guarded write. Start over: `put report fresh` must run only while `job/bob` exists."
+        zh: "这不是 Bob 带锁条件的写入。重新开始：`put report fresh` 只能在 `job/bob` 存在时执行。"
     - when: kv(n1, report) == fresh
       text:
         en: "Bob's write is done. Now send `put report stale`, with a compare on `job/alice` that was true while she held the lock."

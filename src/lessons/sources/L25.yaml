@@ -12,17 +12,17 @@ steps:
     until: leader() == n1 && all(n => applied(n) >= 1) && now() >= 1.3s
   - expect: all(n => keys(n, '') == 0)
   - say:
-      en: "A shop runs web1, web2 and a *load balancer*, which shares visitors between them. Each may talk to any etcd member."
-      zh: "网店有两台 Web 服务器 web1、web2，和一个给它们分配访客的*负载均衡器*。它们连接 etcd 的任何节点都可以。"
+      en: "A shop has two servers, web1 and web2. Its *load balancer* sends visitors to them, so it needs their addresses."
+      zh: "网店有两台服务器 web1 和 web2。*负载均衡器*要把访客分给它们，就得知道它们的地址。"
     of: stage
     draw: [links, roles, clients]
     button: {en: "Start web1", zh: "启动 web1"}
   - do: [lease1 = web1@n3$ lease grant 10, wait 100ms]
   - expect: ok(lease1) && all(n => leases(n) == 1)
   - say:
-      en: "To announce itself, web1 first gets a *lease*: a countdown with an ID, and a time to live (*TTL*) of 10 seconds."
-      zh: "为了让别人找到自己，web1 先申请一个*租约*（lease）：这是一个带 ID 的倒计时，有效期（*TTL*）为 10 秒。"
-    show: store
+      en: "To announce itself, web1 first gets a *lease*: a countdown with a time to live (*TTL*) of 10 seconds."
+      zh: "为了让别人找到自己，web1 先申请一个*租约*（lease）：这是一个倒计时，有效期（*TTL*）为 10 秒。"
+    of: stage
     button: {en: "Put web1’s address", zh: "写入 web1 的地址"}
   - do: ["first = web1@n3$ put /services/shop/web1 10.0.0.1 --lease=$lease1", wait 100ms]
   - expect: ok(first) && kv(n1, '/services/shop/web1') == '10.0.0.1' && leaseOf(n1, '/services/shop/web1')
@@ -41,10 +41,9 @@ steps:
   - do: [list = balancer@n1$ get /services/shop/ --prefix, wait 100ms]
   - expect: prints(list) == '/services/shop/web1 10.0.0.1' && rev(n1) == 2
   - say:
-      en: "The balancer gets the *range* of keys with the *prefix* `/services/shop/` (the bracket), at revision 2 (the line)."
-      zh: "负载均衡器读取以 `/services/shop/` 为*前缀*的这一段*范围*（方括号），此时是 revision 2（竖线）。"
+      en: "At revision 2, the balancer gets the *range* of keys with the *prefix* `/services/shop/`, and finds one address."
+      zh: "负载均衡器在 revision 2 读取以 `/services/shop/` 为*前缀*的这一段*范围*，查到一个地址。"
     show: {view: store, command: list}
-    draw: [+knownKeys]
     button: {en: "Start web2", zh: "启动 web2"}
   - do:
       - lease2 = web2@n2$ lease grant 10
@@ -58,9 +57,10 @@ steps:
     show: {view: store, command: second}
   - expect: prints(list) == '/services/shop/web1 10.0.0.1' && keys(n1, '/services/shop/') == 2
   - say:
-      en: "The balancer’s card lists the keys that it knows. A get answers only once, so that list now lacks web2."
-      zh: "负载均衡器的卡片列出了它已知的 key。get 只返回一次结果，所以这份列表少了 web2。"
-    show: store
+      en: "The balancer’s card lists the keys that it knows. A get answers only once, so the new server is missing."
+      zh: "负载均衡器的卡片列出了它已知的 key。get 只返回一次结果，所以列表里少了新服务器。"
+    of: stage
+    draw: [+knownKeys]
   - ask:
       en: "Only now will the balancer watch the prefix, from revision 3 (`--rev=3`). Which servers will the watch report?"
       zh: "负载均衡器现在才去 watch 这个前缀，并指定从 revision 3 开始（`--rev=3`）。它会收到哪些服务器的注册通知？"
@@ -71,8 +71,8 @@ steps:
       - text: {en: "Only web2", zh: "只有 web2"}
         isRight: true
         why:
-          en: "etcd keeps past changes, and sends that of revision 3 as an event (the dot)."
-          zh: "etcd 保留着修改历史，把 revision 3 的修改作为事件（圆点）补发给了它。"
+          en: "etcd keeps past changes, so it sends revision 3 to the balancer as an event (the dot)."
+          zh: "etcd 保留着修改历史，把 revision 3 的修改作为事件（圆点）补发给了负载均衡器。"
       - text: {en: "web1 and web2", zh: "web1 和 web2"}
         why: {en: "web1 registered before revision 3.", zh: "web1 在 revision 3 之前就注册了。"}
   - do:
@@ -85,9 +85,9 @@ steps:
     show: {view: store, command: w}
   - expect: waits(w) && rev(n1) == 3
   - say:
-      en: "The list is complete again. To miss nothing, get, then watch from the response’s revision plus one (not a key’s)."
-      zh: "列表又完整了：先 get，再从响应的 revision（不是某个 key 的）加 1 开始 watch，就不会有遗漏。"
-    show: {view: store, command: w}
+      en: "The balancer’s list is complete. To miss nothing, get first, then watch from the response’s revision plus one."
+      zh: "负载均衡器的列表完整了。先 get，再从响应的 revision 加 1 开始 watch，就不会有遗漏。"
+    of: stage
   - ask:
       en: "web1 is about to lose its network connection. When will the balancer be told?"
       zh: "web1 马上要断网了。负载均衡器什么时候会得到通知？"
@@ -107,7 +107,7 @@ steps:
   - say:
       en: "web1 cannot renew its lease, but it stays on the balancer’s list while the countdown runs."
       zh: "web1 无法续约了，但倒计时还没走完，它仍留在负载均衡器的列表里。"
-    show: store
+    of: stage
   - until: prints(w) == 'PUT /services/shop/web2 10.0.0.2 DELETE /services/shop/web1'
     within: 5s
   - do: wait 50ms
@@ -117,49 +117,49 @@ steps:
   - expect: kv(n1, '/services/shop/web2') == '10.0.0.2' && waits(renew2)
   - say:
       en: "The balancer now lists only web2, and nobody edited its list by hand: this is *service discovery*."
-      zh: "列表里只剩 web2，全程不用人工修改，这就是*服务发现*。"
-    show: {view: store, command: w}
+      zh: "负载均衡器的列表里只剩 web2，全程不用人工修改，这就是*服务发现*。"
+    of: stage
 
   - scene: {uneven: {1-2: 0.04}}
   - *ready
-  - do: [ten = you@n1$ put /config/discount 10%, wait 200ms]
-  - expect: ok(ten) && mod(n1, '/config/discount') == 2 && !leaseOf(n1, '/config/discount')
+  - do: [ten = you@n1$ put discount 10%, wait 200ms]
+  - expect: ok(ten) && mod(n1, discount) == 2 && !leaseOf(n1, discount)
   - say:
-      en: "On a new cluster, you put a setting, the shop’s discount, without a lease so that it stays."
-      zh: "换一个新集群，你写入一项配置（网店的优惠幅度），不绑定租约，让它一直保留。"
+      en: "On a new cluster, you put a setting of the shop, `discount=10%`. It has no lease, so it stays."
+      zh: "换一个新集群，你写入网店的优惠配置 `discount=10%`。它不绑定租约，会一直保留。"
     show: {view: store, command: ten}
     id: configuration
     button: {en: "Start both web servers", zh: "启动两台 Web 服务器"}
   - do:
-      - get1 = web1@n3$ get /config/discount
-      - get2 = web2@n2$ get /config/discount
+      - get1 = web1@n3$ get discount
+      - get2 = web2@n2$ get discount
       - wait 200ms
-      - watch1 = web1@n3$ watch /config/discount --rev=3
-      - watch2 = web2@n2$ watch /config/discount --rev=3
+      - watch1 = web1@n3$ watch discount --rev=3
+      - watch2 = web2@n2$ watch discount --rev=3
       - wait 200ms
-  - expect: prints(get1) == '/config/discount 10%' && prints(get2) == prints(get1) && waits(watch1) && waits(watch2)
+  - expect: prints(get1) == 'discount 10%' && prints(get2) == prints(get1) && waits(watch1) && waits(watch2)
   - say:
-      en: "Each web server does what the balancer did: it gets the key, then watches from the response’s revision plus one."
-      zh: "两台 Web 服务器的做法和负载均衡器一样：先 get，再从响应的 revision 加 1 开始 watch。"
-    show: store
+      en: "web1 and web2 have each read `10%`, and now watch the key from the next revision."
+      zh: "web1 和 web2 都读到了 `10%`，并从下一个 revision 开始 watch 这个 key。"
+    of: stage
   - ask:
-      en: "You will change the discount to `25%`. When you get OK, must both web servers know it already?"
-      zh: "你要把优惠改成 `25%`。收到 OK 时，两台 Web 服务器一定都知道新值了吗？"
+      en: "You will change `discount` to `25%`. When you get OK, must web1 and web2 know it already?"
+      zh: "你要把 `discount` 改成 `25%`。收到 OK 时，web1 和 web2 一定都知道新值了吗？"
     show: store
     answers:
       - text: {en: "No, they may be told a little later", zh: "不一定，通知可能稍后才到"}
         isRight: true
         why:
-          en: "OK does not wait for watches. You have OK, and web1 knows `25%`, but web2 still has `10%`."
-          zh: "OK 不会等 watch。你已收到 OK，web1 也拿到了 `25%`，web2 却还是 `10%`。"
+          en: "You have your OK, but web2 still has `10%`. A put does not wait for watches."
+          zh: "你已收到 OK，web2 手里却还是 `10%`。put 不会等 watch 通知送达。"
       - text: {en: "Yes, etcd tells them first", zh: "一定，etcd 会先通知它们"}
         why: {en: "OK means that a majority of etcd’s members has saved the write.", zh: "OK 只表示 etcd 的多数派节点已保存这次写入。"}
       - text: {en: "No, they must be restarted first", zh: "不会，要重启后才知道"}
         why: {en: "Their watches tell them while they run.", zh: "有了 watch，运行中就能收到通知。"}
-  - do: change = you@n1$ put /config/discount 25%
+  - do: change = you@n1$ put discount 25%
   - until: ok(change) && prints(watch1) != ''
   - do: wait 2ms
-  - expect: prints(watch1) == 'PUT /config/discount 25%' && prints(watch2) == ''
+  - expect: prints(watch1) == 'PUT discount 25%' && prints(watch2) == ''
   - reveal:
     of: stage
   - do: wait 100ms
@@ -209,8 +209,8 @@ challenge:
   missed:
     - when: mod(n1, '/services/shop/web2') != 2
       text:
-        en: "You changed web2’s registration. Try again, and leave its key and its lease alone."
-        zh: "你改动了 web2 的注册信息。再试一次，不要动它的 key 和租约。"
+        en: "You changed web2’s registration. Start over, and leave its key and its lease alone."
+        zh: "你改动了 web2 的注册信息。重新开始，不要动它的 key 和租约。"
     - when: ver(n1, '/services/shop/web1') && !leaseOf(n1, '/services/shop/web1')
       text:
         en: "This key has no lease, so it would stay forever. Put it again, with `--lease=` and the ID of a new lease."
