@@ -2,6 +2,7 @@
 import { isWorkloadCall, type RevisionOrigin } from '../../view/index.ts';
 import type { AppServices } from './appContext.tsx';
 import { NO_STORE_CHOICES } from './arrangement/opened.ts';
+import { isReadOnly } from './stores/activity.ts';
 
 export function showEntryInLog({ arrangement, selection }: AppServices, { term, index }: RevisionOrigin): void {
   selection.getState().select({ type: 'entry', term, index });
@@ -22,7 +23,9 @@ export function showCallInStore({ arrangement }: AppServices, call: number): voi
 
 /** Keeps the current selection only until the next command is sent, in this branch or a new one, so that the chart goes on to draw that. */
 export function deselectAtNextCommand({ branches, runs, selection }: AppServices): void {
-  const { run } = runs.getState();
+  const { run, activity } = runs.getState();
+  // A lesson's own commands must not replace the request that its stop names.
+  if (isReadOnly(activity)) return;
   const { selected } = selection.getState();
   const newestCall = () =>
     run.publishedFrame().calls.findLast(({ id, isBackground }) => !isWorkloadCall(id) && !isBackground)?.id ?? 0;

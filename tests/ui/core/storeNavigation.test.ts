@@ -6,6 +6,7 @@ import { isStoreShown } from '../../../src/ui/core/arrangement/arrange.ts';
 import { handleShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
 import { deselectAtNextCommand, showCallInStore } from '../../../src/ui/core/storeNavigation.ts';
 import { memberRevision } from '../../../src/view/index.ts';
+import { put } from '../inlineRun.ts';
 import { consolesOf, createInlineApp, openRowWithId, pass } from '../learn/tutorial/inlineApp.ts';
 
 it.each([false, true])('keys 1 to 3 toggle its details, and S switches to the log (phone: %s)', (isPhone) => {
@@ -39,6 +40,16 @@ it('keeps the request of "Show in Store" selected until the next one', { tags: '
   expect(app.selection.getState().selected).toEqual({ type: 'call', call });
   await enter('get a');
   expect(app.selection.getState().selected).toBeUndefined();
+});
+
+it('keeps the request that a stop names when the lesson sends another', { tags: 'long' }, async () => {
+  const { app, run } = await openCluster();
+  app.runs.getState().setActivity({ type: 'lesson', where: 'step' });
+  showCallInStore(app, 1);
+  deselectAtNextCommand(app);
+  run.act(put(2, 1, 'a', 'b'));
+  await pass(app, 0.3);
+  expect(app.selection.getState().selected).toEqual({ type: 'call', call: 1 });
 });
 
 it('drops a selected request when a command in the past starts a branch', { tags: 'long' }, async () => {

@@ -108,7 +108,11 @@ function lessonRequests(lesson: LessonView, isPhone: boolean): readonly ViewRequ
     key,
     isolates: true,
     opens: { ...opens, ...keptStore, ...(!hasPrompt && { isConsoleOpen: false }) },
-    view: subject,
+    // During playback, the Store draws the requests as they come.
+    view:
+      isStore && phase === 'playing'
+        ? { ...subject, show: { view: 'store' as const, member: subject.show?.member ?? 0 } }
+        : subject,
     isSubject: isAtStop || keepsRoom,
     omitsOutline: !lesson.hasOutline,
   };

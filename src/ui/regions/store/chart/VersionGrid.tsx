@@ -6,7 +6,7 @@ import { useMessages } from '../../../core/appContext.tsx';
 import type { SelectedBar } from '../../../core/arrangement/opened.ts';
 import { textWidth } from '../../../core/format/textWidth.ts';
 import { useMarks } from '../../../core/useMention.ts';
-import { type ChartScroll, hasRow, inEm, type StoreChartLayout } from './chartLayout.ts';
+import { type ChartScroll, columnSpan, hasRow, inEm, type StoreChartLayout } from './chartLayout.ts';
 import { barNear, type ChartCursor, clampCursor, initialCursor, moveCursor, scrollBy, scrollToCursor } from './chartNavigation.ts';
 import { keyCaption, lockOwner, markedRevision, pastReads } from './chartTexts.ts';
 import { VersionBar } from './VersionBar.tsx';
@@ -77,7 +77,7 @@ export function VersionGrid(props: VersionGridProps) {
             <tr
               key={row.bytes}
               className={styles.row}
-              style={inEm({ top, height })}
+              style={inEm({ top, height, '--row-end': columnSpan(layout, layout.end, layout.end).left })}
               aria-rowindex={index + 1}
               data-mentioned={marks.includes(`key ${utf8Decode(row.bytes)}`) || undefined}
               data-one-line={layout.isOneLine || undefined}
