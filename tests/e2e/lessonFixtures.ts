@@ -2,12 +2,14 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { type CompiledLesson, readLesson } from '../../src/lessons/load.ts';
-import type { Lesson } from '../../src/lessons/types.ts';
+import type { Catalog, Lesson } from '../../src/lessons/types.ts';
 import { writeRun } from '../../src/runs/index.ts';
 import { versionOf } from '../../src/ui/learn/lessons/player/lessonVersion.ts';
 import type { LessonProgress } from '../../src/ui/persistence/courseProgress.ts';
 import { releasedLesson } from '../released/course.ts';
 import { openFromCatalog } from './navigation.ts';
+
+export const { lessons: LESSONS, drills: DRILLS }: Catalog = JSON.parse(readFileSync('src/lessons/compiled/heads.json', 'utf8'));
 
 export function builtInLesson(id: string): Lesson {
   return readLesson(JSON.parse(readFileSync(`src/lessons/compiled/lessons/${id}.json`, 'utf8')));
@@ -34,4 +36,19 @@ export async function continueLessonAt(page: Page, lesson: Lesson, step: number)
   await page.evaluate((json) => localStorage.setItem('etcdscope.lessons.1', json), JSON.stringify({ [lesson.id]: progress }));
   await openFromCatalog(page, lesson.id);
   await page.locator(`[data-lesson="${lesson.id}"][data-step="${step}"]`).waitFor({ state: 'attached' });
+}
+
+/** Runs in the page: answers questions and skips playback until the step is shown. */
+export async function walkTo({ id, at }: { id: string; at: number }): Promise<void> {
+  for (;;) {
+    await window.etcdscope?.whenIdle();
+    const { lesson, step, where } = document.querySelector<HTMLElement>('[data-lesson][data-step]')?.dataset ?? {};
+    if (lesson !== id) continue;
+    if (where === 'step' && Number(step) >= at) return;
+    if (where === 'step' || window.etcdscope?.run().state().playing)
+      (
+        document.querySelector<HTMLElement>('[data-answer], [data-action="skipToExplanation"]') ??
+        document.querySelector<HTMLElement>('[data-action="nextInLesson"]')
+      )?.click();
+  }
 }

@@ -4,9 +4,8 @@
  * each region is measured; with TEST_SCALE, all are. SUBJECT_SHOTS=DIR saves a picture of each.
  */
 
-import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
-import type { Catalog, Lesson } from '../../src/lessons/types.ts';
+import type { Lesson } from '../../src/lessons/types.ts';
 import type { Subject } from '../../src/ui/core/views/subject.ts';
 import { type PlayerStep, stepsOf, subjectAt } from '../../src/ui/learn/lessons/player/steps.ts';
 import { subjectOfRow } from '../../src/ui/learn/tutorial/rows/row.ts';
@@ -14,11 +13,10 @@ import { ROWS } from '../../src/ui/learn/tutorial/rows/table.ts';
 import { scaled } from '../scale.ts';
 import { test, whileVisible } from './fixtures.ts';
 import { inPage, openUnseeded } from './helpers.ts';
-import { builtInLesson, continueLessonAt } from './lessonFixtures.ts';
+import { builtInLesson, continueLessonAt, DRILLS, LESSONS, walkTo } from './lessonFixtures.ts';
 import { openFromCatalog, openTutorialRow, phoneTab } from './navigation.ts';
 import { expectStepFits, expectTaskFits } from './phoneChecks.ts';
 
-const { lessons: LESSONS, drills: DRILLS }: Catalog = JSON.parse(readFileSync('src/lessons/compiled/heads.json', 'utf8'));
 const SCREENS = { laptop: { width: 1366, height: 657 }, phone: { width: 390, height: 664 } };
 const SELECTORS: Readonly<Record<string, string>> = {
   quorumCard: '[data-region="needed"]',
@@ -114,21 +112,6 @@ function expectSubject(page: Page, name: string, { region, member }: Subject): P
     return expectInView(page, name, `[data-stage-member="${member}"][data-mentioned] > [data-halo]`, 30);
   const selector = SELECTORS[region] ?? `[data-region="${region}"], [data-region="panel"][data-panel="${region}"]`;
   return expectInView(page, name, selector, MIN_HEIGHTS[region] ?? 100, true);
-}
-
-/** Runs in the page: answers questions and skips playback until the step is shown. */
-async function walkTo({ id, at }: { id: string; at: number }): Promise<void> {
-  for (;;) {
-    await window.etcdscope?.whenIdle();
-    const { lesson, step, where } = document.querySelector<HTMLElement>('[data-lesson][data-step]')?.dataset ?? {};
-    if (lesson !== id) continue;
-    if (where === 'step' && Number(step) >= at) return;
-    if (where === 'step' || window.etcdscope?.run().state().playing)
-      (
-        document.querySelector<HTMLElement>('[data-answer], [data-action="skipToExplanation"]') ??
-        document.querySelector<HTMLElement>('[data-action="nextInLesson"]')
-      )?.click();
-  }
 }
 
 for (const [screen, viewport] of Object.entries(SCREENS)) {

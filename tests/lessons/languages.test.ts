@@ -1,8 +1,10 @@
 /** Every text of the built-in lessons and scenes exists in both languages, and is short. */
 import { describe, expect, it } from 'vitest';
 import { median } from '../../scripts/bench/median.ts';
+import { isShortText } from '../../src/base/index.ts';
 import { type BilingualText, LESSONS, lessonNumber, lessonsOf, loadLesson, SCENES } from '../../src/lessons/index.ts';
 import type { Mark, MarkText } from '../../src/runs/index.ts';
+import { mentionsByStop } from './mentions.ts';
 
 const CHINESE = /\p{Script=Han}/u;
 /** Commands are identical in both languages. */
@@ -41,7 +43,18 @@ describe.each(LESSONS)('$id', ({ id, title, minutes }) => {
     const marks = lesson.scenes.flatMap((scene) => scene.marks);
     for (const mark of marks) expectMark(mark);
     expect(marks.some(({ type }) => type === 'question')).toBe(true);
+    // One long caption would make the type of all captions small.
+    expect(marks.filter((mark) => mark.type === 'caption' && !isShortText((mark.text as BilingualText).en))).toEqual([]);
     expect(marks.at(-1)?.type).toBe('caption');
+  });
+
+  it('mentions the same things in both languages', async () => {
+    const lesson = await loadLesson(id);
+    const targetsIn = (language: 'en' | 'zh') =>
+      mentionsByStop(lesson, language).map(
+        (each, at) => `${at + 1}: ${[...new Set(each.flatMap(({ targets }) => targets))].sort()}`,
+      );
+    expect(targetsIn('zh')).toEqual(targetsIn('en'));
   });
 });
 

@@ -129,6 +129,7 @@ steps:
       en: "This OK took 44 ms instead of 24: forwarding added a round trip between n2 and n1."
       zh: "这次用了 44 ms，而不是 24 ms：转发让 n2 和 n1 之间多了一个来回。"
     of: stage
+    draw: [-appends, -replies]
   - do: wait 300ms
   - expect: all(n => commit(n) == 3 && kv(n, name) == raft)
   - say:

@@ -84,15 +84,15 @@ steps:
     draw: [-appends, -internalEntries, +terms]
   - expect: last(n2) < last(n1) && last(n3) < last(n1) && last(n4) > last(n1) && last(n5) > last(n1)
   - say:
-      en: "Compare each log with the top one: n3 lacks entries, n5 has extra ones, and n7 has different ones."
-      zh: "和最上面的日志比一比：n3 缺少条目，n5 多出条目，n7 的条目不一样。"
+      en: "Some logs are shorter than the top one, and some are longer. On n7, entries 4 to 11 are different altogether."
+      zh: "有的日志比最上面的短，有的更长。n7 上的条目 4 到 11 则完全不同。"
     of: log
   - until: leader() == n1
   - do: wait 3ms
   - expect: termAt(n1, 11) == 8 && count(n => vote(n) == n1) == 5 && vote(n4) != n1 && vote(n5) != n1
   - say:
-      en: "The four members with older logs vote for n1. It wins term 8, and appends its no-op, entry 11."
-      zh: "日志较旧的 4 个节点都投票给 n1。它在任期 8 当选，并追加空条目，即条目 11。"
+      en: "Four members vote for n1. It wins term 8, and appends its no-op, entry 11."
+      zh: "有 4 个节点投票给 n1。它在任期 8 当选，并追加空条目，即条目 11。"
     of: stage
     draw: [+votes]
   - expect: term(n1) == 8 && terms(n1) == 11144556668 && terms(n7) == 11122233333
@@ -118,7 +118,7 @@ steps:
   - until: count(n => commit(n) == 11) == 6
   - expect: count(n => terms(n) == terms(n1)) == 6 && terms(n7) == 11122233333
   - say:
-      en: "Five followers already match the leader. We have slowed the link to n7, to watch its repair."
+      en: "Five followers already match the leader. We have slowed the link to n7, to see its repair."
       zh: "5 个 Follower 已与 Leader 一致。我们调慢了 n7 的链路，来细看它的修复过程。"
     of: log
   # The label of the slow link would cover the messages. A reset before the next heartbeat would cause duplicate appends.

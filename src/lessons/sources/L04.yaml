@@ -48,8 +48,8 @@ steps:
       zh: "*多数派*投票给了 n1，它成为任期 2 的 Leader。"
     of: stage
   - say:
-      en: "The leader’s *server log* (etcd’s stderr) records these steps. The marked line counts two votes, enough to win."
-      zh: "这些步骤都记在 Leader 的*服务日志*（etcd 的 stderr 输出）里。标出的一行表示它已有 2 票，足以当选。"
+      en: "The leader’s *server log* (etcd’s stderr) records these steps. The marked line counts two votes (MsgVoteResp)."
+      zh: "这些步骤都记在 Leader 的*服务日志*（etcd 的 stderr 输出）里。标出的一行表示它已有 2 票（MsgVoteResp）。"
     show: {view: memberLog, member: n1, line: has received 2 MsgVoteResp}
 
   - scene: {members: 1, electionTimeouts: {1: [10]}}
@@ -82,8 +82,8 @@ steps:
       zh: "步骤完全一样，只是标出的一行只有 1 票：在单节点集群里，这就是多数派。"
     show: {view: memberLog, member: n1, line: has received 1 MsgVoteResp}
   - say:
-      en: "The election began almost at once. The marked line says why: etcd fast-forwards the timer at startup."
-      zh: "选举几乎立刻就开始了。原因见标出的一行：etcd 启动时会把选举计时器快进一段。"
+      en: "The election began almost at once, because etcd fast-forwards the timer at startup: by 9 *ticks* of 100 ms."
+      zh: "选举几乎立刻就开始了，因为 etcd 启动时把选举计时器快进了 9 个 *tick*（每个 100 ms）。"
     show: {view: memberLog, member: n1, line: fast-forwarding}
 
   - scene: {members: 1, electionTimeouts: {1: [10]}}

@@ -92,8 +92,8 @@ steps:
   - do: wait 750ms
   - expect: role(n3) == follower && all(n => term(n) == 2)
   - say:
-      en: "Each new term gives the election timers new *random lengths*. This time, only n3’s is about to expire."
-      zh: "每进入新任期，选举计时器都会*重新随机取时长*。这次只有 n3 的马上到期。"
+      en: "Each new term gives the timers new *random lengths*. The followers’ rings show that n3’s is about to expire."
+      zh: "每进入新任期，选举计时器都会*重新随机取时长*。从 Follower 的圆环可以看出，n3 的马上到期。"
     of: stage
     draw: [+timers]
   - until: all(n => term(n) == 3 && vote(n) == n3)

@@ -42,7 +42,7 @@ steps:
         why: {en: "n3 has missed a write, so nobody else votes for it.", zh: "n3 缺少一条写入，别的节点不会投票给它。"}
       - text: {en: "n1 steps down, and an election follows", zh: "n1 退位，重新选举"}
         isRight: true
-        why: {en: "n1 has seen term 5, so it is now a follower. A higher term deposes any leader.", zh: "n1 看到任期 5，变成了 Follower。Leader 只要看到更大的任期就会退位。"}
+        why: {en: "n1 has seen term 5, so it is now a follower. A response with a higher term deposes any leader.", zh: "n1 看到任期 5，变成了 Follower。Leader 只要在响应里看到更大的任期就会退位。"}
       - text: {en: "Nothing: n3 has no new data", zh: "没有影响：n3 没有新数据"}
         why:
           en: "Logs decide who gets votes, but a response with a higher term makes any leader step down."

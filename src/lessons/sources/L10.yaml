@@ -80,8 +80,8 @@ steps:
   - do: wait 3ms
   - expect: terms(n5) == 135 && vote(n3) == n5 && vote(n4) == n5 && vote(n2) != n5
   - say:
-      en: "n5 wins term 5 with two others’ votes: its entry 2, of term 3, is newer than anything they have."
-      zh: "n5 在任期 5 当选。另有两个节点投票给它，因为它的条目 2 属于任期 3，比它们的日志都新。"
+      en: "n5 wins term 5 with the votes of n3 and n4: its entry 2, of term 3, is newer than anything they have."
+      zh: "n5 靠 n3 和 n4 的票在任期 5 当选：它的条目 2 属于任期 3，比它们的日志都新。"
     of: stage
     draw: [+votes]
   - expect: termAt(n2, 2) == 2 && termAt(n3, 2) == 2

@@ -46,8 +46,8 @@ steps:
   - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
   - do: [cut 1>3 2>1, wait 1ms]
   - say:
-      en: "Start again on a new cluster. This time n1’s messages reach only n2, and n2’s replies cannot return."
-      zh: "换一个新集群重来。这次 n1 的消息只能送到 n2，而 n2 的响应送不回来。"
+      en: "In a new cluster, n1’s messages reach only n2, and no reply returns. So the red line still sets n1 apart."
+      zh: "换一个新集群。这次 n1 的消息只能送到 n2，响应却送不回来，所以红线仍把 n1 隔开。"
     of: stage
     button: {en: "Alice: `put pet cat`", zh: "Alice：`put pet cat`"}
   - do: second = alice@n1$ put pet cat
@@ -86,7 +86,7 @@ steps:
   - expect: role(n3) == preCandidate && role(n2) == follower
   - say:
       en: "n3 asks both others for a pre-vote. One is down, and n2 rejects it: n3’s log lacks entry 2."
-      zh: "n3 向另外两个节点发出 PreVote：一个已宕机，n2 则拒绝了它，因为 n3 缺少条目 2。"
+      zh: "n3 向另外两个节点发出 PreVote：一个未运行，n2 则拒绝了它，因为 n3 缺少条目 2。"
     of: stage
     draw: [-timers, -clients, +votes]
   - until: leader() == n2

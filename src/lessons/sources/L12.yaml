@@ -62,8 +62,8 @@ steps:
   - until: ok(fish) && count(n => commit(n) == 4) == 3
   - expect: waits(dog) && commit(n1) == 2
   - say:
-      en: "Bob’s `pet=fish` is on three of five, a quorum, so he gets OK. The minority’s write is lost."
-      zh: "Bob 的 `pet=fish` 存到了 3 个节点上，达到多数派，他收到 OK。少数派一侧的写入注定丢失。"
+      en: "Bob’s `pet=fish` is on three of five, a quorum, so he gets OK. Now `pet=dog` can never commit: it is lost."
+      zh: "Bob 的 `pet=fish` 存到了 3 个节点上，达到多数派，他收到 OK。`pet=dog` 再也无法提交，注定丢失。"
     of: stage
   - until: role(n1) != leader
   - expect: term(n1) == 1

@@ -11,8 +11,8 @@ steps:
   - do: [alice@n1$ put x old, wait 300ms, isolate n3, wait 20ms]
   - expect: all(n => kv(n, x) == old)
   - say:
-      en: "All three members store `x=old`. n3 has just been isolated."
-      zh: "3 个节点都存着 `x=old`。n3 刚刚被隔离。"
+      en: "n3 has just been isolated. Like the other members, it stores `x=old`."
+      zh: "n3 刚刚被隔离。它和其他节点一样存着 `x=old`。"
     of: stage
     draw: [links, roles, values, log, commit, internalEntries]
     button: {en: "Alice: `put x new`", zh: "Alice：`put x new`"}
@@ -93,7 +93,7 @@ steps:
   - expect: commit(n1) == 3 && applied(n3) == 3 && inFlight(MsgReadIndexResp)
   - say:
       en: "The leader replies that it has committed up to entry 3. n3 has applied that entry, so it may answer Bob."
-      zh: "Leader 回复：已提交到条目 3。n3 已应用这个条目，可以响应 Bob 了。"
+      zh: "Leader 告知：已提交到条目 3。n3 已应用这个条目，可以响应 Bob 了。"
     of: stage
     draw: [+replies]
   - until: ok(plain)

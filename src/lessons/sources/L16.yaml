@@ -10,7 +10,7 @@ steps:
   - until: leader() == n1 && all(n => applied(n) >= 8)
   - expect: keys(n1, '') == 0
   - say:
-      en: "Alice and Bob both want the same lock. It goes to whoever creates its key first."
+      en: "Alice and Bob both want the same lock. The first to create its key gets it."
       zh: "Alice 和 Bob 争同一把锁：谁先创建它的 key，锁就归谁。"
     of: stage
     draw: [links, roles, clients]
@@ -33,11 +33,11 @@ steps:
 
       EOF
       wait 3ms
-  - expect: waits(la) && waits(lb) && rev(n1) == 1
+  - expect: waits(la) && waits(lb)
   - say:
-      en: "Alice and Bob each send a *transaction* (txn). The store numbers its changes, and is still at revision 1."
-      zh: "Alice 和 Bob 各发一个*事务*（txn）。存储会给每次修改编号，目前还在 revision 1。"
-    show: {view: store, command: la}
+      en: "Alice and Bob each send a *transaction* (txn): one request that checks a condition and then writes."
+      zh: "Alice 和 Bob 各发一个*事务*（txn）：在同一个请求里先判断条件，再写入。"
+    of: stage
   - say:
       en: "Alice’s txn has three parts: *if* a condition holds, *then* put her name, *else* get the key."
       zh: "Alice 的事务分三部分：条件（*if*）成立就写入她的名字（*then*），否则读取这个 key（*else*）。"
@@ -73,8 +73,8 @@ steps:
   - reveal:
     show: {view: store, command: la}
   - say:
-      en: "`lock` was created at revision 2. That is its *create_revision*, the number that the compare tests for 0."
-      zh: "`lock` 在 revision 2 创建，这就是它的 *create_revision*。条件判断的正是这个数是否为 0。"
+      en: "The store numbers its changes, and `lock` was created at revision 2. The compare tests this *create_revision* for 0."
+      zh: "存储会给每次修改编号，`lock` 在 revision 2 创建。条件判断的正是这个 *create_revision* 是否为 0。"
     show: store
     draw: [+createRevisions]
   - say:

@@ -28,21 +28,21 @@ steps:
   - do: [alice@n1$ put pet dog, wait 30ms]
   - expect: rev(n1) == 4 && ver(n1, pet) == 2 && ver(n1, toy) == 1
   - say:
-      en: "A *version* counts one key’s writes: `pet` is at version 2. The *Raft index* is each write’s place in the log."
-      zh: "*version* 是单个 key 的写入次数：`pet` 到了 version 2。*Raft index* 则是每次写入在日志里的位置。"
+      en: "A *version* counts one key’s writes: `pet` is at version 2. (We come to the Raft index later.)"
+      zh: "*version* 是单个 key 的写入次数：`pet` 到了 version 2。（Raft index 稍后再讲。）"
     show: store
     draw: [+storeDetails]
   - expect: create(n1, pet) == 2 && mod(n1, pet) == 4
   - say:
-      en: "`pet` was created at revision 2, its *create_revision*, and last written at revision 4, its *mod_revision*."
-      zh: "`pet` 在 revision 2 创建，这是它的 *create_revision*；最近一次写入在 revision 4，这是它的 *mod_revision*。"
+      en: "`pet` was created at revision 2, its *create_revision*. Each bar shows its *mod_revision*: when it was written."
+      zh: "`pet` 在 revision 2 创建，这是它的 *create_revision*。色条上的 *mod_revision* 是写入该值时的 revision。"
     show: store
-    draw: [+createRevisions]
+    draw: [+modRevisions]
   - ask:
       en: "Next come a delete, `del pet`, and `put pet fish`. What are the version and create_revision of `pet` then?"
       zh: "接着执行 `del pet` 和 `put pet fish`。之后 `pet` 的 version 和 create_revision 各是多少？"
     show: store
-    draw: [-createRevisions]
+    draw: [-modRevisions]
     answers:
       - text: {en: "version 1, create_revision 6", zh: "version 为 1，create_revision 为 6"}
         isRight: true
@@ -111,8 +111,8 @@ steps:
   - do: [alice@n1$ put pet cat, wait 30ms]
   - expect: rev(n1) == 2 && last(n1) == 5
   - say:
-      en: "On a new cluster, entries 1 to 4 set etcd up and change no key. So revision 2 has Raft index 5."
-      zh: "换一个新集群。条目 1 到 4 用于初始化，不修改 key，所以 revision 2 对应的 Raft index 是 5。"
+      en: "The *Raft index* is a write’s place in the log. In this new cluster, revision 2 is entry 5, after etcd’s set-up."
+      zh: "*Raft index* 是写入在日志里的位置。这个新集群的前几个条目用于初始化，所以 revision 2 对应条目 5。"
     show: store
     of: log
     draw: [+log, +commit, +storeDetails]

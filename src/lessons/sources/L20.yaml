@@ -38,8 +38,8 @@ steps:
       zh: "应用的这次*续约*（keep-alive）让倒计时从 5 秒重新开始。"
     show: {view: store, command: k}
   - say:
-      en: "Keep-alives stay in the leader’s memory. The log has only an empty *no-op*, and entries 2 and 3: lease and put."
-      zh: "续约只记在 Leader 的内存里。日志里只有空条目（*no-op*）和条目 2、3：租约和 put。"
+      en: "The keep-alive added nothing to the log. After an empty *no-op*, it has only entries 2 and 3: lease and put."
+      zh: "续约不写日志。除了空条目（*no-op*），日志里只有条目 2、3：租约和 put。"
     show: store
     of: log
     draw: [+log]
@@ -59,8 +59,8 @@ steps:
       - text: {en: "The leader, through the log", zh: "Leader 通过日志删除"}
         isRight: true
         why:
-          en: "Only the leader, n1, counts down. It has added entry 4, which ends (*revokes*) the lease."
-          zh: "只有 Leader n1 在倒计时。到期后，它追加了撤销租约的条目 4。"
+          en: "The app’s bar shows the countdown of the leader, n1. At zero, n1 added entry 4, which ends (*revokes*) the lease."
+          zh: "应用卡片上的倒计时由 Leader n1 维护。到期后，它追加了撤销租约的条目 4。"
   - until: last(n1) == 4
     within: 2s
   - do: wait 5ms

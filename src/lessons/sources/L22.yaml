@@ -37,8 +37,8 @@ steps:
       - wait 300ms
   - expect: ok(add) && commit(n1) == 2 && voters() == 4 && isVoter(n4) && role(n4) == stopped
   - say:
-      en: "This time n4 is added, by a *config* entry in the log. But suppose that it never starts."
-      zh: "这次 n4 添加成功，日志里多了一个*成员变更*条目。但假设它一直没能启动。"
+      en: "This time n1 adds n4, with entry 2, a *config* entry. But suppose that n4 never starts."
+      zh: "这次 n1 用条目 2（*成员变更*条目）添加了 n4。但假设 n4 一直没能启动。"
     of: n4
     draw: [+clients, -elapsed, +log, +commit, +internalEntries]
     button: {en: "Crash n3", zh: "让 n3 宕机"}
@@ -59,7 +59,7 @@ steps:
   - expect: waits(w1) && quorum() == 3 && last(n2) == 3 && commit(n1) == 2
   - reveal:
     of: log
-    button: {en: "Remove n3", zh: "移除 n3"}
+    button: {en: "Ask n1 to remove n3", zh: "请求 n1 移除 n3"}
   - do: [remove = alice@n1$ member remove $n3, wait 200ms]
   - expect: waits(remove) && last(n2) == 4 && commit(n1) == 2
   - say:
@@ -81,7 +81,7 @@ steps:
       zh: "从头再来：还是 3 个节点，n3 宕机了。这次 Alice 先移除它。"
     of: stage
     draw: [-log]
-    button: {en: "Remove n3", zh: "移除 n3"}
+    button: {en: "Ask n1 to remove n3", zh: "请求 n1 移除 n3"}
   - do: [removed = alice@n1$ member remove $n3, wait 200ms]
   - expect: ok(removed) && voters() == 2 && !isVoter(n3)
   - say:
@@ -94,8 +94,8 @@ steps:
       - wait 200ms
   - expect: ok(learner) && voters() == 2 && isLearner(n4) && role(n4) == stopped
   - ask:
-      en: "n4 is added as a learner, and has not started yet. Does a put succeed?"
-      zh: "n4 以 Learner 的身份加入，尚未启动。现在 put 能成功吗？"
+      en: "n4 is added as a *learner*, a member without a vote, and has not started yet. Does a put succeed?"
+      zh: "n4 以 *Learner*（不投票的节点）的身份加入，尚未启动。现在 put 能成功吗？"
     of: n4
     answers:
       - text: {en: "Yes: n1 and n2 are the quorum", zh: "能：n1 和 n2 就是多数派"}
@@ -118,7 +118,7 @@ steps:
       en: "n4 has caught up: it has `pet=cat` too. Only now can it be promoted to a voter."
       zh: "n4 已追上进度，也有了 `pet=cat`。这时 etcd 才允许把它提升为投票节点。"
     of: n4
-    button: {en: "Promote n4", zh: "提升 n4"}
+    button: {en: "Ask n1 to promote n4", zh: "请求 n1 提升 n4"}
   - do: [promote = alice@n1$ member promote $n4, wait 200ms]
   - expect: ok(promote) && voters() == 3 && isVoter(n4) && quorum() == 2
   - say:

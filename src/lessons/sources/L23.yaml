@@ -32,8 +32,8 @@ steps:
   - do: [alice@n1$ put pet owl, wait 100ms]
   - expect: first(n1) == 4 && first(n2) == 4 && last(n1) == 5
   - say:
-      en: "One put later, n1 and n2 *compact* their logs: entries 1 to 3, up to the hexagon, are discarded."
-      zh: "再写入一次后，n1 和 n2 *压缩*了日志：条目 1 到 3 被丢弃，六边形标出了压缩到的位置。"
+      en: "One put later, n1 and n2 *compact* their logs: they discard all up to entry 3, the hexagon, and keep the last two."
+      zh: "再写入一次后，n1 和 n2 *压缩*了日志：条目 3（六边形）及之前的全部丢弃，只留最后两条。"
     of: log
   - expect: last(n3) == 1 && kv(n1, pet) == owl
   - ask:
@@ -45,7 +45,7 @@ steps:
         why: {en: "A new member would need the discarded entries just as much.", zh: "新节点同样缺少这些已丢弃的条目。"}
       - text: {en: "The leader sends its whole store", zh: "Leader 发送整个存储"}
         isRight: true
-        why: {en: "n1 sends n3 this copy, a *snapshot*. It stands for the whole log up to index 5.", zh: "n1 给 n3 发送存储的副本，即*快照*，它代替了索引 5 及之前的全部日志。"}
+        why: {en: "n1 sends n3 a fresh copy, a *snapshot*. It stands for the whole log up to entry 5.", zh: "n1 给 n3 发送存储的最新副本，即*快照*，它代替了条目 5 及之前的全部日志。"}
       - text: {en: "The leader rebuilds the entry", zh: "Leader 从数据库还原该条目"}
         why: {en: "The database holds the results of entries, not the entries themselves.", zh: "数据库里存的是条目执行的结果，不是条目本身。"}
   - do: rejoin n3

@@ -85,8 +85,8 @@ steps:
     show: {view: store, command: w}
   - expect: waits(w) && rev(n1) == 3
   - say:
-      en: "The balancer’s list is complete. To miss nothing, get first, then watch from the response’s revision plus one."
-      zh: "负载均衡器的列表完整了。先 get，再从响应的 revision 加 1 开始 watch，就不会有遗漏。"
+      en: "The balancer missed nothing: its get read at revision 2, so it watched from the next one, revision 3."
+      zh: "负载均衡器没有遗漏：它的 get 读到 revision 2，于是从下一个，即 revision 3 开始 watch。"
     of: stage
   - ask:
       en: "web1 is about to lose its network connection. When will the balancer be told?"
@@ -100,8 +100,8 @@ steps:
       - text: {en: "After several seconds", zh: "过几秒之后"}
         isRight: true
         why:
-          en: "web1’s lease ran out (expired), so etcd deleted its key, and the watch told the balancer."
-          zh: "web1 的租约过期，etcd 删除了它的 key，watch 随即通知了负载均衡器。"
+          en: "web1’s keep-alives were cancelled, and its lease expired. etcd deleted its key, and the watch told the balancer."
+          zh: "web1 的续约中断，租约过期。etcd 删除了它的 key，watch 随即通知了负载均衡器。"
   - do: [isolate client web1, wait 6s]
   - expect: all(n => keys(n, '/services/shop/') == 2) && prints(w) == 'PUT /services/shop/web2 10.0.0.2'
   - say:

@@ -188,8 +188,8 @@ steps:
       - text: {en: "They keep running", zh: "继续运行"}
         isRight: true
         why:
-          en: "etcd holds only the records of `db` and `web`. The programs run on their own machines."
-          zh: "etcd 里只有 `db` 和 `web` 的记录，程序本身运行在各自的机器上。"
+          en: "The records of `db` and `web` are unchanged, and still name their hosts. Nothing tells those to stop."
+          zh: "`db` 和 `web` 的记录没有变，仍然写着各自的主机。没有谁通知这两台主机停止它们。"
       - text: {en: "They are stopped", zh: "被停止"}
         why: {en: "Nothing tells their machines to stop them.", zh: "没有谁通知那两台机器停止它们。"}
       - text: {en: "They move to other machines", zh: "迁移到别的机器"}

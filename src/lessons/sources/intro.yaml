@@ -224,8 +224,8 @@ steps:
     of: stage
   - expect: create(n3, pet) == 2 && mod(n3, pet) == 3 && compacted(n3) == 0
   - say:
-      en: "Committed puts go into each member’s *store*. Each bar is a value of `pet`, numbered by its *revision*."
-      zh: "已提交的写入会进入每个节点的*存储*。每个色条是 `pet` 的一个值，上方的编号叫 *revision*。"
+      en: "Committed puts go into each member’s *store*. Each box is a value of `pet`, numbered by its *revision*."
+      zh: "已提交的写入会进入每个节点的*存储*。每个色块是 `pet` 的一个值，上方的编号叫 *revision*。"
     id: store
     show: {view: store, command: fish}
     draw: [links, roles, terms]
@@ -238,14 +238,14 @@ steps:
   - do: [watcher = app@n1$ watch pet, wait 50ms]
   - expect: waits(watcher)
   - say:
-      en: "The app starts a *watch*: “Tell me whenever `pet` changes.”"
-      zh: "应用发起了 *watch*（监听）：“`pet` 一变就告诉我。”"
+      en: "The app starts a *watch*: “From the next revision on, send me an *event* whenever this key changes.”"
+      zh: "应用发起了 *watch*（监听）：“从下一个 revision 起，这个 key 一变就给我发*事件*。”"
     of: stage
     draw: [+values, +clients]
     button: "`put pet bird`"
   - do: [bird = you@n3$ put pet bird, wait 200ms]
   - expect: ok(bird) && prints(watcher) == "PUT pet bird"
   - say:
-      en: "You put `bird`, and the app is told “PUT bird” without asking again."
-      zh: "你写入 `bird`，应用无需轮询就收到了通知“PUT bird”。"
+      en: "You put `bird`, and the app is told “PUT bird” without asking again. The black dot is that event."
+      zh: "你写入 `bird`，应用无需轮询就收到了通知“PUT bird”。黑点就是这个事件。"
     of: stage
