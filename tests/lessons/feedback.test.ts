@@ -11,7 +11,7 @@ import { withChallenge } from './withChallenge.ts';
 /** Stands for the steps of the challenge's own solution, at the end of a way back. */
 const SOLUTION = 'solution';
 
-/** The steps after the temptation. For any other challenge, the way back is Try again. */
+/** The steps after the temptation. For any other challenge, the way back is Start over. */
 const WAYS_BACK: Readonly<Record<string, readonly string[]>> = {
   L01: [SOLUTION],
   L02: ['start n3', 'wait 4s', 'n1$ put x 3'],
@@ -71,7 +71,7 @@ async function walk(id: string, isTempted: boolean, way: readonly string[]): Pro
 test.each([...LESSONS, ...DRILLS].map(({ id }) => id).filter((id) => id !== INTRO_ID))('%s', async (id) => {
   const wayBack = WAYS_BACK[id];
   const shown = [...(await walk(id, true, wayBack ?? []))];
-  if (wayBack === undefined) shown.push('(Try again)', ...(await walk(id, false, [SOLUTION])));
+  if (wayBack === undefined) shown.push('(Start over)', ...(await walk(id, false, [SOLUTION])));
   expect(shown.join('\n')).toMatchSnapshot();
   expect(['solved', 'impossible']).toContain(shown.at(-1));
 });

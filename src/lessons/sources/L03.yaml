@@ -91,8 +91,8 @@ steps:
   - do: wait 3ms
   - expect: termAt(n1, 11) == 8 && count(n => vote(n) == n1) == 5 && vote(n4) != n1 && vote(n5) != n1
   - say:
-      en: "Four members vote for n1. It wins term 8, and appends its no-op, entry 11."
-      zh: "有 4 个节点投票给 n1。它在任期 8 当选，并追加空条目，即条目 11。"
+      en: "Four other members vote for n1. It wins term 8, and appends its no-op, entry 11."
+      zh: "另有 4 个节点投票给 n1。它在任期 8 当选，并追加空条目，即条目 11。"
     of: stage
     draw: [+votes]
   - expect: term(n1) == 8 && terms(n1) == 11144556668 && terms(n7) == 11122233333
@@ -140,7 +140,7 @@ steps:
   - say:
       en: "So n1 goes back to entry 3, where their logs agree, and sends n7 everything after it."
       zh: "于是 n1 回退到双方一致的条目 3，把之后的条目全部发给 n7。"
-    of: stage
+    of: log
     draw: [+appends, -replies]
   - until: terms(n7) == terms(n1)
   - do: wait 3ms

@@ -129,5 +129,5 @@ challenge:
   missed:
     - when: parted() > 0 && leader() != n1
       text:
-        en: "n1 lost contact with a majority, and is no longer the leader. Try again: which side does it need to be on?"
-        zh: "n1 曾与多数派失联，已不再是 Leader。请重试：它应该留在哪一侧？"
+        en: "n1 lost contact with a majority, and is no longer the leader. Start over: which side does it need to be on?"
+        zh: "n1 曾与多数派失联，已不再是 Leader。请重新开始：它应该留在哪一侧？"

@@ -75,7 +75,7 @@ steps:
   - say:
       en: "The store numbers its changes, and `lock` was created at revision 2. The compare tests this *create_revision* for 0."
       zh: "存储会给每次修改编号，`lock` 在 revision 2 创建。条件判断的正是这个 *create_revision* 是否为 0。"
-    show: store
+    show: {view: store, command: lb}
     draw: [+createRevisions]
   - say:
       en: "Bob’s txn came second, so its compare was false. That is no error: its *failure branch* (else) read `lock`."

@@ -105,7 +105,7 @@ steps:
   - expect: leaders() == 0 && kv(n2, '/svc/b') == up
   - say:
       en: "That second has passed, but without a leader nobody counts down the app’s lease. `/svc/b` stays."
-      zh: "这 1 秒已经过去，但没有 Leader，应用的租约就没人倒计时，`/svc/b` 还在。"
+      zh: "这 1 秒已经过去，但没有 Leader 为应用的租约计时，`/svc/b` 还在。"
     show: store
     draw: [+elapsed]
   - until: leader() == n2 && applied(n2) == 4
@@ -116,7 +116,7 @@ steps:
   - expect: since() > 4s && since() < 4100ms && all(n => kv(n, '/svc/b') == up)
   - say:
       en: "The app’s lease had one second left, yet 4 s after the crash, `/svc/b` is still there."
-      zh: "应用的租约本来只剩 1 秒，可宕机已过去 4 秒，`/svc/b` 仍然在。"
+      zh: "应用的租约本来只剩 1 秒，但宕机 4 秒后，`/svc/b` 还在。"
     show: store
   - until: all(n => kv(n, '/svc/b') == '')
   - expect: since() > 7s && since() < 8500ms

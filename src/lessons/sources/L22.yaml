@@ -37,8 +37,8 @@ steps:
       - wait 300ms
   - expect: ok(add) && commit(n1) == 2 && voters() == 4 && isVoter(n4) && role(n4) == stopped
   - say:
-      en: "This time n1 adds n4, with entry 2, a *config* entry. But suppose that n4 never starts."
-      zh: "这次 n1 用条目 2（*成员变更*条目）添加了 n4。但假设 n4 一直没能启动。"
+      en: "This time entry 2, a *config* entry, adds the new member. But suppose that it never starts."
+      zh: "这次条目 2（*成员变更*条目）添加了新节点。但假设它一直没能启动。"
     of: n4
     draw: [+clients, -elapsed, +log, +commit, +internalEntries]
     button: {en: "Crash n3", zh: "让 n3 宕机"}

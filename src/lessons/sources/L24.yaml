@@ -30,7 +30,7 @@ steps:
   - expect: keys(n1, 'job/') == 2 && rev(n1) == 3
   - say:
       en: "The keys form a queue, and the oldest holds the lock. Bob's came later, at revision 3, so he waits."
-      zh: "这些 key 排成一队，最早创建的持有锁。Bob 的 key 到 revision 3 才创建，只能等待。"
+      zh: "这些 key 排成一队，谁的最早创建，谁就持有锁。Bob 的 key 到 revision 3 才创建，只能等待。"
     show: store
   - ask:
       en: "Suppose Alice's process pauses for a long time, just before her write. What happens to the lock?"

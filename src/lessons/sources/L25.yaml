@@ -100,7 +100,7 @@ steps:
       - text: {en: "After several seconds", zh: "过几秒之后"}
         isRight: true
         why:
-          en: "web1’s keep-alives were cancelled, and its lease expired. etcd deleted its key, and the watch told the balancer."
+          en: "web1’s keep-alives no longer arrived, so its lease expired. etcd deleted its key, and the watch told the balancer."
           zh: "web1 的续约中断，租约过期。etcd 删除了它的 key，watch 随即通知了负载均衡器。"
   - do: [isolate client web1, wait 6s]
   - expect: all(n => keys(n, '/services/shop/') == 2) && prints(w) == 'PUT /services/shop/web2 10.0.0.2'

@@ -14,7 +14,7 @@ minutes: 8
 clients: {api1: api1, api2: api2}
 summary:
   en: "Each Kubernetes *object*, such as a pod, is a key (really under `/registry/`). Its resourceVersion is the mod_revision. After 409, read again; after 410, list again. Without etcd’s majority, pods keep running, but writes and ordinary reads fail."
-  zh: "Pod 等 Kubernetes *对象*各是一个 key（实际在 `/registry/` 下），resourceVersion 就是 mod_revision。遇到 409 要重读再改，遇到 410 要重新 list。etcd 失去多数派时，Pod 照常运行，但写入和普通的读取都会失败。"
+  zh: "Pod 等 Kubernetes 对象各对应一个 key（实际在 `/registry/` 下），resourceVersion 就是 mod_revision。遇到 409 要重读再改，遇到 410 要重新 list。etcd 失去多数派时，Pod 照常运行，但写入和普通的读取都会失败。"
 scenario: {electionTimeouts: {1: [10], 2: [13], 3: [17]}}
 steps:
   - &ready
@@ -57,7 +57,7 @@ steps:
   - expect: prints(bound) == 'SUCCESS OK' && all(n => mod(n, '/pods/web') == 3)
   - say:
       en: "api2 records the pod’s machine, `host1`, with a txn: “if mod_revision is still 2, put.”"
-      zh: "api2 用事务写入 Pod 分到的机器 `host1`：“如果 mod_revision 仍是 2，就写入。”"
+      zh: "api2 用事务记录 Pod 被调度到机器 `host1`：“如果 mod_revision 仍是 2，就写入。”"
     show: {view: store, command: bound}
   - do: |
       stale = api1@n3$ txn <<EOF
@@ -180,15 +180,15 @@ steps:
       wait 1100ms
   - expect: count(n => true) < quorum() && leaders() == 0
   - ask:
-      en: "In another cluster, etcd has lost its majority. What happens to the running pods, `db` and `web`?"
-      zh: "另一个集群的 etcd 失去了多数派。正在运行的两个 Pod（`db` 和 `web`）会怎样？"
-    show: {view: store, member: n2}
+      en: "In another cluster, etcd has lost its majority. What happens to the pods that are running?"
+      zh: "另一个集群的 etcd 失去了多数派。正在运行的 Pod 会怎样？"
+    of: stage
     draw: [links, roles]
     answers:
       - text: {en: "They keep running", zh: "继续运行"}
         isRight: true
         why:
-          en: "The records of `db` and `web` are unchanged, and still name their hosts. Nothing tells those to stop."
+          en: "The records of `db` and `web` are unchanged, and still name their hosts. Nothing tells the hosts to stop them."
           zh: "`db` 和 `web` 的记录没有变，仍然写着各自的主机。没有谁通知这两台主机停止它们。"
       - text: {en: "They are stopped", zh: "被停止"}
         why: {en: "Nothing tells their machines to stop them.", zh: "没有谁通知那两台机器停止它们。"}

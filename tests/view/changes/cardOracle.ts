@@ -65,6 +65,6 @@ function isLeaseBar(id: string, text: string, { after, past, time }: Instant): b
   const seconds = Number.parseFloat(text) || 0;
   return after.running.some(({ deadlines, clock }) => {
     const left = Math.max(0, (deadlines.get(id) ?? Number.NaN) - monotonicTime(clock, time)) / SECOND;
-    return Math.abs(left - seconds) <= (seconds < 3 ? 0.1 : 0.5);
+    return left - seconds > -0.001 && left - seconds < (seconds < 10 ? 0.101 : 1.001);
   });
 }

@@ -95,8 +95,8 @@ challenge:
         zh: "有订单是手工写入的，不是恢复出来的数据。请重新开始，并用 `/status` 测试。"
     - when: wrongPeerUrl()
       text:
-        en: "No machine listens at the peer URL that you added: n6’s is `http://n6:2380`. Remove that member and add it again; here, `member update` cannot mend it. If it has cost the quorum, try again with `--learner`."
-        zh: "添加的 peer URL 上没有机器在监听，n6 的是 `http://n6:2380`。请移除该节点后重新添加；模拟中无法用 `member update` 修正。如果因此失去了多数派，请重试并加上 `--learner`。"
+        en: "No machine listens at the peer URL that you added: n6’s is `http://n6:2380`. Remove that member and add it again; here, `member update` cannot mend it. If it has cost the quorum, start over with `--learner`."
+        zh: "添加的 peer URL 上没有机器在监听，n6 的是 `http://n6:2380`。请移除该节点后重新添加；模拟中无法用 `member update` 修正。如果因此失去了多数派，请重新开始并加上 `--learner`。"
     - when: voters() < 5 && count(n => isVoter(n) || isLearner(n)) < voters() + learners()
       text:
         en: "A member is in the member list, but is not running. `member add` starts nothing: start a new member yourself, with an empty data directory."

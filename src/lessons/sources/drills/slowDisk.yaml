@@ -60,8 +60,8 @@ challenge:
   missed:
     - when: did(restore) > 0
       text:
-        en: "A restore stops the whole cluster and loses every write since the snapshot. This cluster had a quorum: try again, and replace only one member."
-        zh: "快照恢复要停掉整个集群，还会丢失快照之后的写入。这个集群的多数派还在，请重试，只替换一个节点。"
+        en: "A restore stops the whole cluster and loses every write since the snapshot. This cluster had a quorum: start over, and replace only one member."
+        zh: "快照恢复要停掉整个集群，还会丢失快照之后的写入。这个集群的多数派还在，请重新开始，只替换一个节点。"
     - when: any(n => ver(n, '/config/db') > 1 && kv(n, '/config/db') != 'db1.internal')
       text:
         en: "You have overwritten `/config/db`, which the application needs. Test with another key, such as `/status`."
