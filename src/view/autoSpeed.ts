@@ -60,7 +60,7 @@ const MIN_CUT_OFF_MS = 8_000;
 /**
  * The automatic speed's upper limit while there is a cut-off leader. It steps down no sooner than 0.8 election timeouts after the
  * cut, which this stretches to 8 real seconds: time to send it a write. Once it has had both, the rest of the wait for the election
- * is not stretched.
+ * is not stretched. Outside lessons, the playback clock lifts the limit earlier.
  *
  * @param shownMs real time for which it has been cut off
  */
@@ -78,15 +78,19 @@ const MAX_WATCHED_SYNC = 20_000;
 /**
  * @param waits omitted if only the cluster decides, as in a lesson
  * @param discrete an earlier frame with the same discrete state, whose model is cached
+ * @param hurries each large line gets its own time to be read, so every wait for a timer may pass quickly
  */
-export function speedModeOf(frame: Frame, waits?: Waits, discrete = frame): SpeedMode {
+export function speedModeOf(frame: Frame, waits?: Waits, discrete = frame, hurries = false): SpeedMode {
   const awaited = waits && awaitedModeOf(frame, waits);
   const calls = awaited === undefined ? frame.calls : frame.calls.filter(({ id }) => !waits?.automaticCalls.has(id));
   const hasFollowedCall = calls.some((call) => isFollowed(frame, call));
   if (frame.faults.workload !== undefined) return hasFollowedCall || isElectingUnderLoad(frame) ? 'decide' : 'wait';
   if (awaited === 'script' && !hasFollowedCall && !isElectingOrRepairing(frame) && !isOverwriting(discrete)) return 'script';
-  if (isDeciding(frame, calls)) return 'decide';
+  // The refusals of a candidate without a leader stay on screen anyway.
+  const members = hurries ? frame.members.filter(({ leader }) => leader !== 0) : frame.members;
+  if (isDeciding(frame, calls) || hasRecentRefusal({ time: frame.time, members })) return 'decide';
   if (isOverwriting(discrete)) return 'overwrite';
+  if (hurries && cutOffLeaderOf(discrete) !== undefined) return 'wait';
   return allHearLeader(discrete) && hasNoPendingCall({ calls }) ? (awaited ?? 'idle') : 'wait';
 }
 
@@ -113,10 +117,11 @@ function awaitedModeOf(frame: Frame, waits: Waits): 'script' | 'countdown' | und
 }
 
 /** The messages of reads and writes in a healthy cluster. */
-const ROUTINE_FLIGHTS: ReadonlySet<FlightKind> = new Set([
+export const ROUTINE_FLIGHTS: ReadonlySet<FlightKind> = new Set([
   'forward',
   'append',
   'ack',
+  'commit',
   'readIndex',
   'readIndexAnswer',
   'heartbeat',
@@ -172,12 +177,11 @@ function isDeciding(frame: Frame, calls: readonly CallFrame[]): boolean {
     if (frame.time < call.arrivesAt) return true;
     if (call.answer !== undefined && frame.time < call.answer.arrivesAt) return true;
   }
-  if (hasRecentRefusal(frame)) return true;
   return frame.members.some((member) => member.health === 'up' && isSyncingBriefly(frame, member));
 }
 
 /** Slow motion would stretch a slow fsync to many seconds, and a stalled one for ever. */
-function isSyncingBriefly(frame: Frame, member: MemberFrame): boolean {
+export function isSyncingBriefly(frame: Frame, member: MemberFrame): boolean {
   return member.durableIndex < member.log.end - 1 && (syncTimeOf(frame, member.ordinal) ?? 0) <= MAX_WATCHED_SYNC;
 }
 

@@ -137,6 +137,7 @@ export { createManualOperation, type ManualOperation, type SharedFiles } from '.
 export { memberAddHints, type ProcedureHint, type ProcedureHintType, procedureHint } from './procedures/procedureHint.ts';
 export { BACKUP_FILE, membersToRestore, restoreFaults } from './procedures/restoreFaults.ts';
 export * from './quorumStatus/index.ts';
+export { type LargeLine, largeLineOf } from './readingPace.ts';
 export { type Recovery, recoveryOf } from './recovery.ts';
 export * from './requests/index.ts';
 export { appendBackfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';

@@ -4,6 +4,7 @@ import {
   cutOffLeaderOf,
   earliestDeadline,
   type Frame,
+  type LargeLine,
   type SpeedMode,
   speedLimitOf,
   speedModeOf,
@@ -21,6 +22,11 @@ const SNAP_RATIO = 0.97;
 /** How long the automatic speed waits after a keystroke in a half-typed command; ms. */
 const TYPING_WAIT_MS = 10_000;
 
+/** A new large line stays for this long. That is 1.5 s, and the time to render it; ms. */
+const READING_MS = 1_550;
+/** While the speed follows the headline, a cut-off leader is slowed down only for this long, so that a write can be sent to it; ms. */
+const CUT_OFF_MS = 6_000;
+
 export interface Clock {
   speed: Speed;
   /** The latest mode of the automatic speed; undefined at a fixed speed. */
@@ -37,6 +43,10 @@ export interface Clock {
   typingWaitMs: number;
   /** Real time for which playback has shown a cut-off leader; ms. */
   cutOffMs: number;
+  /** The headline's large line. It is undefined while the speed does not follow the headline. */
+  line?: LargeLine | undefined;
+  /** Real time for which that line must still stay; ms. */
+  readingMs: number;
 }
 
 /** Until the first frame gives the run's settings. */
@@ -53,6 +63,7 @@ export function createClock(): Clock {
     remainder: 0,
     typingWaitMs: 0,
     cutOffMs: 0,
+    readingMs: 0,
   };
 }
 
@@ -85,18 +96,30 @@ export function frameBudget(
   const elapsed = frameDuration(clock, nowMs);
   const cutOff = isAutomatic(clock) && !hasStopAhead ? cutOffLeaderOf(discrete) : undefined;
   clock.cutOffMs = cutOff === undefined ? 0 : clock.cutOffMs + elapsed;
+  const { readingMs, line } = clock;
+  clock.readingMs = Math.max(0, readingMs - elapsed);
   if (clock.typingWaitMs > 0) return 0;
-  clock.mode = isAutomatic(clock) ? speedModeOf(frame, waits, discrete) : undefined;
-  setFactor(
-    clock,
-    frame,
-    elapsed,
-    cutOff === undefined ? Number.POSITIVE_INFINITY : speedLimitOf(discrete, cutOff, clock.cutOffMs),
-  );
+  clock.mode = isAutomatic(clock) ? speedModeOf(frame, waits, discrete, line !== undefined) : undefined;
+  const isLimited = cutOff !== undefined && (line === undefined || clock.cutOffMs < CUT_OFF_MS);
+  setFactor(clock, frame, elapsed, isLimited ? speedLimitOf(discrete, cutOff, clock.cutOffMs) : Number.POSITIVE_INFINITY);
+  if (clock.mode === 'script' || clock.mode === 'countdown') clock.readingMs = 0;
+  else if (line !== undefined && readingMs > 0) {
+    // The next event that could replace the line is reached only when the line has been read. A leader's quorum check may come at any time.
+    const room = cutOff !== undefined && !isLimited ? 0 : Math.max(0, line.safeUntil - frame.time - 2);
+    clock.factor = Math.min(line.hasLeader ? clock.slowest : clock.factor, room / (1_000 * Math.max(readingMs, elapsed)));
+  }
   const exact = elapsed * 1_000 * clock.factor + clock.remainder;
   const whole = Math.floor(exact);
   clock.remainder = exact - whole;
   return whole;
+}
+
+/** Starts the reading time if the large line has changed, and returns whether it has. */
+export function followLine(clock: Clock, line: LargeLine | undefined): boolean {
+  const isNew = line !== undefined && clock.line !== undefined && line.key !== clock.line.key;
+  clock.readingMs = isNew ? READING_MS : line === undefined ? 0 : clock.readingMs;
+  clock.line = line;
+  return isNew;
 }
 
 /** Limits an advance at automatic speed, so that it never skips the instant at which an election timer expires. */
@@ -108,6 +131,7 @@ export function clampToDeadline(clock: Clock, from: number, to: number, frame: F
 
 /** Drops the automatic speed to its slowest gear immediately, because something worth watching is about to happen. */
 export function brake(clock: Clock): void {
+  clock.readingMs = 0;
   if (isAutomatic(clock)) clock.factor = Math.min(clock.factor, clock.slowest);
 }
 
@@ -118,7 +142,7 @@ export function setTyping(clock: Clock, isTyping: boolean): void {
 
 /** The speed rounded for display, such as 1/12 or 1.5. It changes in steps even while the clock eases smoothly. */
 export function displayFactor({ factor }: Pick<Clock, 'factor'>): number {
-  return factor < 1 ? 1 / Math.round(1 / factor) : Math.round(factor * 10) / 10;
+  return factor < 1 ? 1 / Math.min(1_000, Math.round(1 / factor)) : Math.round(factor * 10) / 10;
 }
 
 /** Call on pause: the next frame does not count the paused time. */
@@ -132,9 +156,13 @@ function setFactor(clock: Clock, frame: Frame, elapsed: number, limit: number): 
   if (clock.speed !== 'auto') clock.factor = clock.speed;
   if (clock.mode === undefined) return;
   const target = Math.min(autoSpeedOf(clock.mode, frame.timing), limit);
+  clock.factor = Math.max(clock.factor, clock.slowest);
   if (target <= clock.factor) clock.factor = target;
   else {
     const eased = clock.factor * (target / clock.factor) ** Math.min(1, elapsed / EASE_MS);
-    clock.factor = eased > target * SNAP_RATIO ? target : eased;
+    // A wait that has outlasted an fsync is one for a timer, unless a follower is about to hear of a commit.
+    const awaitsCommit = frame.flights.some(({ kind, arrivesAt }) => kind === 'commit' && arrivesAt >= frame.time);
+    const hurries = clock.line !== undefined && clock.mode === 'wait' && eased > 4 * clock.slowest && !awaitsCommit;
+    clock.factor = hurries || eased > target * SNAP_RATIO ? target : eased;
   }
 }

@@ -1,8 +1,8 @@
 /** Collects the automatic speed's inputs that are not in the frame: the consoles' scripts and timers, and the historian's leases. */
 import type { Action, Callers, SimTime, StopAt } from '../../sim/index.ts';
-import type { PastLease, Waits } from '../../view/index.ts';
+import { largeLineOf, type PastLease, type Waits } from '../../view/index.ts';
 import { plannedEntries, type RunSetup } from '../shared/runSetup.ts';
-import type { Clock } from './playbackClock.ts';
+import { type Clock, followLine } from './playbackClock.ts';
 import type { Run } from './runInterface.ts';
 import type { TraceBuffer } from './traceBuffer.ts';
 
@@ -16,6 +16,8 @@ interface Dependencies extends Pick<Run, 'query' | 'hasActed'> {
 interface WaitTracker extends Pick<Run, 'setHasTask'> {
   /** Call once per frame. Undefined if only the cluster decides the speed. */
   poll(): Waits | undefined;
+  /** Passes the headline's large line to the clock, except in lessons, challenges, workloads and chaos, and before an annotation. */
+  followHeadline(): void;
   /** Whether a program has sent this by itself, so that it neither brakes nor ends the user's typing. */
   keepsSpeed(action: Action): boolean;
   /** Where an advance to `goal` stops early. In real time, one frame could skip the whole revocation of an expired lease. */
@@ -59,6 +61,16 @@ export function createWaitTracker({ setup, clock, trace, callers, query, hasActe
       if (!isEnabled()) return undefined;
       if (clock.mode === 'idle' || clock.mode === 'countdown') refreshLeases();
       return { ...callers.activity(), leases };
+    },
+    followHeadline() {
+      const { annotations, scheduledUntil } = state();
+      const { frame } = trace.frameBuilder;
+      const isGuided = hasTask || annotations.challenge !== undefined || Number.isFinite(trace.nextStop(frame.time));
+      const follows = clock.speed === 'auto' && !isGuided && scheduledUntil === undefined && frame.faults.workload === undefined;
+      const line = follows
+        ? largeLineOf(trace.frameBuilder, trace.publisher.reuse(frame), setup.exampleCalls, callers.nextWake(trace.recording.live))
+        : undefined;
+      if (followLine(clock, line) && clock.mode !== 'script') trace.publisher.forceTick();
     },
     keepsSpeed: (action) =>
       action.type === 'call' && clock.mode !== 'idle' && isEnabled() && callers.activity().automaticCalls.has(action.call),

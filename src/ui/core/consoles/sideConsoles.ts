@@ -53,7 +53,9 @@ function postpone(run: Run, store: ConsoleStore, client: number, text: string): 
     const state = store.getState();
     if (state.postponed !== postponed) return;
     if (awaitsElection(run.drawnFrame(), tabIn(state)?.member ?? 0)) run.target(client, 'user').sleep(POLL_INTERVAL, check);
-    else submitTyped(run, store, client, text);
+    // One more timer lets the automatic speed first show a headline that has just appeared.
+    else
+      run.target(client, 'user').sleep(1, () => store.getState().postponed === postponed && submitTyped(run, store, client, text));
   };
   check();
 }

@@ -44,10 +44,14 @@ function partitioned(members: number, seed: number, at = 4 * SECOND) {
   return { run, leader, links, play, store, active, enter };
 }
 
-test('a cut-off leader lasts 8 real seconds, wherever between two quorum checks it is cut off', () => {
+test.each([
+  [6, false],
+  [8, true],
+])('a cut-off leader lasts %i real seconds, whenever it is cut off (in a task: %s)', (seconds, hasTask) => {
   for (let offset = 0; offset < 1000; offset += 90) {
     const { run, leader, play } = partitioned(3, 1, 4 * SECOND + offset * MILLISECOND);
-    play(8);
+    run.setHasTask(hasTask);
+    play(seconds);
     expect(run.frame().members[leader - 1]?.role).toBe('leader');
     play(25);
     expect(run.frame().members[leader - 1]?.role).not.toBe('leader');
@@ -115,7 +119,7 @@ test.each([1, 2, 3])('with a write on each side, waits are short and the overwri
   store.getState().openSides();
   await enter('put color blue');
   await enter('put color yellow');
-  play(8);
+  play(6);
   expect(run.frame().members[leader - 1]?.role).toBe('leader');
   const election = secondsUntil(({ flights }) => flights.some(({ kind }) => kind === 'vote'));
   const ok = secondsUntil(({ calls }) => calls.some(({ value, state }) => value === 'yellow' && state === 'ok'));
@@ -124,11 +128,12 @@ test.each([1, 2, 3])('with a write on each side, waits are short and the overwri
   const overwrite = secondsUntil(({ members }) =>
     members.every(({ log }) => logTerm(log, logEnd(log)) === highestTermLeader({ members })?.term),
   );
-  expect(election).toBeLessThan(4);
-  expect(ok).toBeLessThan(5);
+  // Each new large line adds 1.5 s: one before the election, and up to four before the OK and during the overwrite.
+  expect(election).toBeLessThan(5.5);
+  expect(ok).toBeLessThan(11);
   expect(timeout).toBeLessThan(9);
   expect(overwrite).toBeGreaterThan(1.2);
-  expect(overwrite).toBeLessThan(4);
+  expect(overwrite).toBeLessThan(10);
 });
 
 test.each([false, true])('splitting the console puts the panes on different sides (both sessions on one side: %s)', (isChosen) => {

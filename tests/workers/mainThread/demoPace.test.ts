@@ -1,0 +1,111 @@
+// @vitest-environment happy-dom
+/**
+ * The real time that the demos take at the automatic speed, and for which each large line stays. A fake clock drives the playback.
+ *
+ * @module-tag long
+ */
+import { describe, expect, it, vi } from 'vitest';
+import { ENGLISH, formatHeadline } from '../../../src/i18n/index.ts';
+import { freshScenario, MILLISECOND, SECOND } from '../../../src/sim/index.ts';
+import { createAppServices } from '../../../src/ui/core/appContext.tsx';
+import type { PromptHandle } from '../../../src/ui/core/stores/pageState.ts';
+import { createSettings } from '../../../src/ui/core/stores/settings.ts';
+import { explain, highestTermLeader } from '../../../src/view/index.ts';
+import { openInlineRun } from '../../ui/inlineRun.ts';
+import { consolesOf } from '../../ui/learn/tutorial/inlineApp.ts';
+
+const FRAME_MS = 40;
+
+/** The seed also decides how long after the leader's last quorum check the user acts. */
+function open(seed: number) {
+  vi.stubGlobal('requestAnimationFrame', () => 0);
+  const scenario = { ...freshScenario(5, seed), boot: 'etcd' as const };
+  const run = openInlineRun(scenario, [], 4 * SECOND + 19 * seed * MILLISECOND, { actsAtOnce: false });
+  const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
+  const consoles = consolesOf(app);
+  const { activateIdle, submit } = consoles.getState();
+  const prompt = {
+    activateIdle: () => consoles.getState().tabs[0]?.member ?? 1,
+    submit: (line: string) => submit(activateIdle(), line),
+  };
+  app.pageState.getState().setPrompt(prompt as PromptHandle); // the quick actions use nothing else
+  const leader = () => highestTermLeader(run.frame());
+  const { ordinal: old = 0, term = 0 } = leader() ?? {};
+  const times: { elected?: number; steppedDown?: number } = {};
+  const shortLines: string[] = [];
+  let [nowMs, line, since] = [0, '', -Infinity];
+  run.play();
+
+  /** Call it right after the user has acted, which may replace the line at once. It returns the real seconds since the first action. */
+  async function playUntil(isDone: () => unknown): Promise<number> {
+    since = -Infinity;
+    while (!isDone()) {
+      while (consoles.getState().tabs.some(({ client }) => consoles.getState().shell(client)?.isBusy()))
+        await new Promise(setImmediate);
+      nowMs += FRAME_MS;
+      if (nowMs > 90_000) throw new Error(`stuck at "${line}"`);
+      run.animate(nowMs);
+      const { statement } = formatHeadline(ENGLISH, explain(run.frame()));
+      if (statement !== line) {
+        if (nowMs - since < 1_500) shortLines.push(`${nowMs - since} ms: ${line} -> ${statement}`);
+        [since, line] = [line === '' ? since : nowMs, statement];
+      }
+      if ((leader()?.ordinal ?? old) !== old) times.elected ??= nowMs / 1000;
+      if (run.frame().members[old - 1]?.role !== 'leader') times.steppedDown ??= nowMs / 1000;
+    }
+    return nowMs / 1000;
+  }
+  const playOn = (end = nowMs + 12_000) => playUntil(() => nowMs >= end);
+  const hasCall = (state: string) => run.frame().calls.some((call) => call.state === state);
+  const splitVotes = () => (leader()?.term ?? 0) - term - 1;
+  return { ...app, run, consoles, old, times, shortLines, playUntil, playOn, hasCall, splitVotes };
+}
+
+describe.each(Array.from({ length: 50 }, (_, i) => i + 1))('seed %i', (seed) => {
+  it('Partition', async () => {
+    const { actions, times, shortLines, playUntil, splitVotes } = open(seed);
+    actions.partition();
+    await playUntil(() => times.elected && times.steppedDown);
+    expect(splitVotes() > 0 ? 0 : times.elected).toBeLessThanOrEqual(12);
+    expect(times.steppedDown).toBeGreaterThanOrEqual(6);
+    expect(times.steppedDown).toBeLessThanOrEqual(16);
+    expect(shortLines).toEqual([]);
+  });
+
+  it('Partition, Put a key and Heal', async () => {
+    const { run, actions, shortLines, playUntil, playOn, hasCall, splitVotes } = open(seed);
+    actions.partition();
+    await playOn(1_000);
+    actions.putNext();
+    // Each further election plays in slow motion, and the limit has room for only one.
+    expect(await playUntil(() => hasCall('timeout'))).toBeLessThanOrEqual(splitVotes() > 1 ? 27 : 22);
+    actions.healAll();
+    await playOn();
+    expect(shortLines).toEqual([]);
+    expect(openInlineRun(run.scenario, run.journal(), run.live()).traceHash()).toBe(run.traceHash());
+  });
+
+  it('Put a key, and Crash leader', async () => {
+    const { actions, old, times, shortLines, playUntil, hasCall, splitVotes } = open(seed);
+    actions.putNext();
+    const stored = await playUntil(() => hasCall('ok'));
+    expect(stored).toBeLessThanOrEqual(4);
+    actions.stop(old);
+    const elected = await playUntil(() => times.elected);
+    expect(splitVotes() > 0 ? 0 : elected - stored).toBeLessThanOrEqual(6);
+    expect(shortLines).toEqual([]);
+  });
+
+  it('the first demo', async () => {
+    const { actions, consoles, shortLines, playUntil, playOn, hasCall } = open(seed);
+    actions.partition();
+    await playOn(200);
+    const { openSides, shell } = consoles.getState();
+    openSides();
+    for (const value of ['blue', 'yellow']) await shell(consoles.getState().active)?.enter(`put color ${value}`);
+    await playUntil(() => hasCall('ok'));
+    actions.healAll();
+    await playOn();
+    expect(shortLines).toEqual([]);
+  });
+});
