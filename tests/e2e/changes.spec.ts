@@ -41,7 +41,7 @@ test('the list has actions, changes and Now, and goes to their moments', async (
   await expectAccessibleInBothThemes(page, '[data-region="changes"]');
 
   await test.step('a projector shows five rows and Now, also above two consoles', async () => {
-    for (const grid of ['columns', 'wideConsole']) {
+    for (const grid of ['columns', 'wideColumn']) {
       await expect(page.getByRole('main')).toHaveAttribute('data-grid', grid);
       for (const row of [rows(page).nth(-5), rows(page).last(), now(page)]) await expectWhole(row);
       await page.keyboard.press('Control+\\');

@@ -191,13 +191,13 @@ test('in presentation mode', async ({ page }) => {
   await expectLayoutAt(page, 'the console', [DESKTOP]);
   const [stage, log] = await Promise.all(['stage', 'log'].map((name) => region(page, name).boundingBox()));
   expect(stage?.width).toBeGreaterThanOrEqual(700);
-  expect(stage?.height).toBeGreaterThanOrEqual(550);
+  expect(stage?.height).toBeGreaterThanOrEqual(530);
   expect(log?.width).toBeGreaterThanOrEqual(520);
   expect(await outputLineCount(page)).toBeGreaterThanOrEqual(5);
   await test.step('the console keeps its focus and its input in another grid', async () => {
     await page.keyboard.press('Control+\\');
     await page.keyboard.type('get na');
-    await expect(page.getByRole('main')).toHaveAttribute('data-grid', 'wideConsole');
+    await expect(page.getByRole('main')).toHaveAttribute('data-grid', 'wideColumn');
     await page.getByRole('button', { name: 'Store', exact: true }).dispatchEvent('click');
     await expect(page.getByRole('main')).toHaveAttribute('data-grid', 'columns');
     await expect(prompt(page)).toBeFocused();
@@ -219,7 +219,7 @@ test('in presentation mode', async ({ page }) => {
     await expectLayoutAt(page, 'the Store', [DESKTOP]);
     const store = await boxOf(region(page, 'store'));
     expect(store.width / DESKTOP.width).toBeCloseTo(2 / 3, 1);
-    expect(store.height).toBeGreaterThanOrEqual(360);
+    expect(store.height).toBeGreaterThanOrEqual(325);
     expect(await outputLineCount(page)).toBeGreaterThanOrEqual(5);
     await page.keyboard.press('s');
     await expect(page.getByRole('button', { name: 'Raft log', pressed: true })).toBeFocused();
@@ -336,7 +336,7 @@ test('neither output, the headline’s length nor pending actions move the ring 
     await resize(page, LAPTOP);
   });
   await expect(page.getByRole('log')).toContainText('lease');
-  expect(await outputLineCount(page), 'under the log').toBeGreaterThanOrEqual(5);
+  expect(await outputLineCount(page), 'under the log').toBeGreaterThanOrEqual(7);
   await expect(region(page, 'changes').locator('[data-now]')).toBeInViewport({ ratio: 1 });
   await pressShortcut(page, 's');
   await expect(region(page, 'store')).toBeVisible();
@@ -392,14 +392,14 @@ test(
     await openTimeline(page);
     await expectSize('console', 260);
     await drag('console', { x: 0, y: -200 });
-    await expectSize('console', 280);
+    await expectSize('console', 263);
     await edge('console').press('ArrowDown');
-    await expectSize('console', 264);
+    await expectSize('console', 247);
 
     await page.reload();
     await ready(page);
     await expect(dockTab(page, 'timeline')).toHaveAttribute('aria-expanded', 'true');
-    await expectSize('console', 264);
+    await expectSize('console', 247);
     await expectSize('column', 720);
     await expectSpaceForRing(page);
     await edge('column').dblclick();

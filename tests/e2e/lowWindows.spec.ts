@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, boxOf, openPage, prompt, runLine, SECOND, typeLine, waitForPrompt } from './helpers.ts';
-import { actionButton, pressShortcut } from './navigation.ts';
+import { actionButton, endpointButton, pressShortcut } from './navigation.ts';
 
 const LOWEST = { width: 1024, height: 520 };
 const LOW = { width: 1280, height: 551 };
@@ -40,7 +40,7 @@ test('two consoles leave the log, the cluster and the commands, and the large li
   for (const size of [LOWEST, LOW, { width: 1024, height: 600 }, { width: 1280, height: 720 }]) {
     await page.setViewportSize(size);
     for (const row of [1, 5]) await expect(region(page, 'log').getByRole('row').nth(row)).toBeInViewport({ ratio: 1 });
-    await expect.poll(async () => (await boxOf(region(page, 'stage'))).height).toBeGreaterThanOrEqual(350);
+    await expect.poll(async () => (await boxOf(region(page, 'stage'))).height).toBeGreaterThanOrEqual(340);
     await expect.poll(() => isWhole(largeLine(page))).toBe(true);
     expect(await fontSizeOf(largeLine(page))).toBeGreaterThanOrEqual(23);
   }
@@ -73,6 +73,30 @@ test('a low Store keeps a watch’s lane, and the small line says that the watch
   await expect.poll(async () => (await isRepeated()) !== (await isWhole(largeLine(page)))).toBe(true);
   await page.setViewportSize(LOW);
   await expect.poll(async () => [await isWhole(largeLine(page)), await isRepeated()]).toEqual([true, false]);
+});
+
+test('a first lecture has the member menu, a whole small line above Undo, and the list’s last row', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openPage(page, { presentation: true, firstVisit: true });
+  await expect(endpointButton(page)).toBeVisible();
+  await runLine(page, 'put a 1');
+  await page.getByRole('button', { name: 'Detailed' }).click();
+  const { height } = await boxOf(region(page, 'stage'));
+  await typeLine(page, 'lock job');
+  await advanceBy(page, 200_000);
+  await page.keyboard.press('Control+\\');
+  await expect(page.getByRole('log')).toHaveCount(2);
+  await page.getByRole('button', { name: 'Crash leader' }).click();
+  await advanceBy(page, 2 * SECOND);
+  expect((await boxOf(region(page, 'stage'))).height).toBe(height);
+
+  const smallLine = region(page, 'statement').locator('p[data-mode]');
+  for (const size of [LOWEST, LOW]) {
+    await page.setViewportSize(size);
+    await expect.poll(() => boxOf(smallLine)).toMatchObject({ x: (await boxOf(largeLine(page))).x, width: size.width - 32 });
+    expect(await isWhole(smallLine)).toBe(true);
+  }
+  await expect(region(page, 'changes').getByRole('option').last()).toBeInViewport({ ratio: 0.95 });
 });
 
 test.describe('on a tablet', () => {

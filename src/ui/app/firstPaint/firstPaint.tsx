@@ -155,10 +155,10 @@ function PhoneSkeleton({ children }: { readonly children: React.ReactNode }) {
 /** Reserves the headline's space. Its text appears when the app mounts. */
 function BlankHeadline({ form }: { readonly form: string }) {
   return (
-    <header className={headline.headline} data-form={form} data-content="lines">
+    <header className={headline.headline} data-form={form} data-content="lines" data-has-actions>
       <div className={headline.firstLine} />
       <div className={headline.secondLine} />
-      {form === 'stack' && <div className={`${headline.actions} ${quickActions.bar}`} />}
+      {form !== 'compact' && <div className={`${headline.actions} ${quickActions.bar}`} />}
     </header>
   );
 }

@@ -77,10 +77,11 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
   const panels = panel && (fitsBeside ? 'beside' : 'below');
   const isColumnNarrow = (isPresentationMode && !showsStore) || panels === 'beside' || text !== undefined || width < 1200;
   const needsWidth = input.console === 'split' && isColumnNarrow;
-  // Below a low cluster, two consoles would leave it no height. They stay in the column, which gets wider.
-  const isClusterLow = input.height < (isPresentationMode ? LOW_PROJECTOR_HEIGHT : LOW_HEIGHT);
-  const widensColumn = needsWidth && isClusterLow && text === undefined && panel === undefined && !isViewSubject;
   const isSingle = input.memberCount === 1 && text !== 'editor';
+  const isClusterLow = input.height < (isPresentationMode ? LOW_PROJECTOR_HEIGHT : LOW_HEIGHT);
+  const canWiden = text === undefined || (text === 'task' && !isSingle && width >= (isPresentationMode ? 1800 : 1280));
+  // Two consoles stay in the column, which gets wider, so that the cluster keeps its height. One member has height to spare.
+  const widensColumn = needsWidth && canWiden && (isClusterLow || !isSingle) && panel === undefined && !isViewSubject;
   const isConsoleBelowStage = isSingle && (drawn.prompt || isConsoleOpen) && !needsWidth && input.dockView === undefined;
 
   function chooseColumn(): DesktopLayout['column'] {
@@ -110,7 +111,7 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
     if (storeHeight !== undefined) return 'storeBelowStage';
     if (isConsoleLarge) return 'columns';
     if (isConsoleBelowStage && isStageSmall) return 'consoleBelowStage';
-    if (widensColumn) return column === 'log' ? 'wideColumn' : 'columns';
+    if (widensColumn) return showsStore ? 'columns' : 'wideColumn';
     return needsWidth ? 'wideConsole' : 'columns';
   }
   const grid = chooseGrid();

@@ -16,7 +16,7 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
   const isTouch = useIsTouchForm();
   const isPresenting = useSettings((settings) => settings.isPresentationMode);
   const isFirstVisit = useSettings((settings) => settings.visits <= 1);
-  const hasMenu = isOpen || !isFirstVisit || tabs.some(isUsed);
+  const hasMenu = isOpen || isPresenting || !isFirstVisit || tabs.some(isUsed);
   const clientName = useClientName();
   const shown = isOpen ? tabs : tabs.filter(({ client }) => client === active);
   const strip = useRef<HTMLDivElement>(null);

@@ -29,8 +29,8 @@ const FADE_FROM = { opacity: 0.3, y: 4 };
 
 export interface HeadlineProps {
   /**
-   * `row` has the actions beside the first line, and `stack` below the second. `compact` has a phone's type, and `brief` keeps only
-   * the statement. These four keep their height whatever the sentences are. `column` grows with them.
+   * `row` has one large line, and the toast beside the actions. `stack` has two, and the toast beside them. `compact` has a phone's type,
+   * and `brief` keeps only the statement. These four keep their height whatever the sentences are. `column` grows with them.
    */
   readonly form: 'row' | 'stack' | 'compact' | 'brief' | 'column';
   /** `statement` leaves the reason out, and `blank` keeps the sentences' space. With `none`, only a tool's hint, the pending actions and the toast are left. */
@@ -111,7 +111,7 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
             <Sentence text={status.statement} userTexts={userTexts} />
           </m.h2>
         )}
-        {form !== 'row' && why}
+        {why}
       </div>
       <div className={styles.secondLine}>
         {reason !== '' && (
@@ -124,13 +124,14 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
             {mode === 'none' ? <Sentence text={reason} userTexts={userTexts} /> : <span>{reason}</span>}
           </p>
         )}
-        {pendingText && <PendingActions {...pendingText} />}
-        {hasLinks && result !== undefined && STORE_REQUEST.test(result.request) && hasInspector && !isStoreShown && (
-          <ShowInStoreButton call={result.call} />
-        )}
-        {hasLinks && hasActions && !atLive && drawn.timeline && <BranchButton />}
-        {form === 'row' && why}
-        {hasToast && <Toasts className={styles.toast} />}
+        <div className={styles.links}>
+          {pendingText && <PendingActions {...pendingText} />}
+          {hasLinks && result !== undefined && STORE_REQUEST.test(result.request) && hasInspector && !isStoreShown && (
+            <ShowInStoreButton call={result.call} />
+          )}
+          {hasLinks && hasActions && !atLive && drawn.timeline && <BranchButton />}
+          {hasToast && <Toasts className={styles.toast} />}
+        </div>
       </div>
       {/* With a new element, the buttons of a cluster that has started are no layout shift. */}
       {actions && (

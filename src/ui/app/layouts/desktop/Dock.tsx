@@ -19,7 +19,9 @@ export function Dock({ view }: { readonly view: DockView | undefined }) {
   const isConsoleOpen = useArrangement((shown) => shown.isConsoleOpen);
   const isCovered = useArrangement(({ maximized = 'dock' }) => maximized !== 'dock');
   const isProjected = useArrangement((shown) => shown.isProjected);
-  const fillsColumn = useArrangement(({ desktop }) => desktop.grid === 'columns' && desktop.column === 'console');
+  const fillsColumn = useArrangement(
+    ({ desktop }) => ['columns', 'wideColumn'].includes(desktop.grid) && desktop.column === 'console',
+  );
   // A projector shows the closed console only in a challenge. Pressing / opens it, for the whole class to see.
   const isUnseen = !useHasChallenge() && isProjected && !isConsoleOpen;
   const branchCount = useBranchCount();
