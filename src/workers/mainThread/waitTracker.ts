@@ -16,7 +16,7 @@ interface Dependencies extends Pick<Run, 'query' | 'hasActed'> {
 interface WaitTracker extends Pick<Run, 'setHasTask'> {
   /** Call once per frame. Undefined if only the cluster decides the speed. */
   poll(): Waits | undefined;
-  /** Passes the headline's large line to the clock, except in lessons, challenges, workloads and chaos, and before an annotation. */
+  /** Passes the headline's large line to the clock, except in lessons, challenges, scripts, workloads and chaos, and before an annotation. */
   followHeadline(): void;
   /** Whether a program has sent this by itself, so that it neither brakes nor ends the user's typing. */
   keepsSpeed(action: Action): boolean;
@@ -66,11 +66,16 @@ export function createWaitTracker({ setup, clock, trace, callers, query, hasActe
       const { annotations, scheduledUntil } = state();
       const { frame } = trace.frameBuilder;
       const isGuided = hasTask || annotations.challenge !== undefined || Number.isFinite(trace.nextStop(frame.time));
-      const follows = clock.speed === 'auto' && !isGuided && scheduledUntil === undefined && frame.faults.workload === undefined;
+      const follows =
+        clock.speed === 'auto' &&
+        clock.mode !== 'script' &&
+        !isGuided &&
+        scheduledUntil === undefined &&
+        frame.faults.workload === undefined;
       const line = follows
         ? largeLineOf(trace.frameBuilder, trace.publisher.reuse(frame), setup.exampleCalls, callers.nextWake(trace.recording.live))
         : undefined;
-      if (followLine(clock, line) && clock.mode !== 'script') trace.publisher.forceTick();
+      if (followLine(clock, line)) trace.publisher.forceTick();
     },
     keepsSpeed: (action) =>
       action.type === 'call' && clock.mode !== 'idle' && isEnabled() && callers.activity().automaticCalls.has(action.call),

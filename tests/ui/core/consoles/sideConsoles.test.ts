@@ -128,8 +128,8 @@ test.each([1, 2, 3])('with a write on each side, waits are short and the overwri
   const overwrite = secondsUntil(({ members }) =>
     members.every(({ log }) => logTerm(log, logEnd(log)) === highestTermLeader({ members })?.term),
   );
-  // Each new large line adds 1.5 s: one before the election, and up to four before the OK and during the overwrite.
-  expect(election).toBeLessThan(5.5);
+  // Each new large line adds 1.5 s. The postponed write's timer also limits each of these long frames to 20 virtual ms.
+  expect(election).toBeLessThan(7);
   expect(ok).toBeLessThan(11);
   expect(timeout).toBeLessThan(9);
   expect(overwrite).toBeGreaterThan(1.2);
