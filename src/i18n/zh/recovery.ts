@@ -6,16 +6,16 @@ export function describeLoss(count: number): string {
 }
 
 export const FAILED_STARTS: typeof englishStarts = {
-  alreadyBootstrapped: ({ name }) => `${name} 以状态码 1 退出：它曾经运行过，数据却已丢失。`,
-  noPeers: ({ name }) => `${name} 以状态码 1 退出：没有节点返回节点列表。`,
-  notListed: ({ name }) => `${name} 以状态码 1 退出：它不在节点列表中。`,
+  alreadyBootstrapped: ({ name }) => `${name} 启动失败：数据已丢失。`,
+  noPeers: ({ name }) => `${name} 启动失败：没有节点响应。`,
+  notListed: ({ name }) => `${name} 启动失败：不在节点列表中。`,
 };
 
 export const recovery: typeof english = {
   title: '恢复',
   what: {
     wiped: ({ name }) => `${name} 的数据已丢失，包括它投过的票和确认过的条目。`,
-    ...FAILED_STARTS,
+    noPeers: ({ name }) => `${name} 必须能连上一个运行中的节点。`,
     panic: ({ name }) => `${name} 和真实的 etcd 一样发生 panic，以状态码 2 退出。`,
     unsafePanic: ({ name }) => `${name} 发生 panic：有规则被关闭，它进入了 Raft 认为不可能出现的状态。`,
     former: ({ forced }) => `${forced?.name} 强制建立了新集群，移除了其他节点，${describeLoss(forced?.lost ?? 0)}`,
@@ -24,7 +24,7 @@ export const recovery: typeof english = {
   steps: (name) => `恢复 ${name} 的步骤：`,
   remove: (name) => `移除 ${name}`,
   add: (name) => `重新添加 ${name}`,
-  start: '它以空数据目录和新 ID 启动',
+  start: '随后它会以新 ID 启动，并从 Leader 同步数据。',
   done: '已完成',
   noQuorum: '移除和添加节点都需要多数派。如果多数派无法恢复，请用 --force-new-cluster 启动一个还有数据的节点。',
   startOld: (name) => `用旧数据启动 ${name}`,

@@ -34,7 +34,7 @@ export function RecoveryNotice() {
       >
         <Icon name="close" />
       </button>
-      <p role="status">{texts.what[problem](recovery)}</p>
+      <p role="status">{texts.what[problem]?.(recovery)}</p>
       {problem !== 'wiped' && problem !== 'former' && <ExitLine key={key} recovery={recovery} />}
       {step === 'quorum' ? <p>{texts.noQuorum}</p> : step !== undefined && <Steps recovery={recovery} />}
     </section>
@@ -79,11 +79,12 @@ function Steps({ recovery: { member, name, problem, step } }: { readonly recover
   );
   return (
     <div className={styles.steps}>
-      <ol aria-label={texts.steps(name)}>
+      <strong>{texts.steps(name)}</strong>
+      <ol>
         <li>{step === 'remove' ? button(texts.remove(name), () => actions.remove(member)) : removed}</li>
         <li>{step === 'add' ? button(texts.add(name), () => actions.addMember(false, member)) : texts.add(name)}</li>
-        <li>{texts.start}</li>
       </ol>
+      <p>{texts.start}</p>
       {problem === 'former' && (
         <button type="button" className={styles.link} onClick={() => actions.start(member)}>
           {texts.startOld(name)}

@@ -348,7 +348,7 @@ test('a failed start and an early expiry name their causes', async () => {
   await type('lease grant 20', 6);
   expect(latest().join()).toContain('A lease expired by n3’s fast clock');
   for (const line of ['fault stop 2', 'fault wipe 2', 'fault start 2']) await type(line, 1);
-  expect(latest()).toContain('n2 exited with status 1: it had run before, but its data was gone.');
+  expect(latest()).toContain('n2 failed to start: its data was gone.');
 });
 
 test('a failure names its command once another has been typed', async () => {
