@@ -32,6 +32,13 @@ test('the notes window controls the presentation, which shows no controls', asyn
     await expect(page.getByRole('dialog')).toBeHidden();
   });
 
+  await test.step('F5 and Esc in the notes enter and leave the projector’s full screen', async () => {
+    await notes.keyboard.press('F5');
+    await expect(page.locator(':fullscreen')).toHaveCount(1);
+    await notes.keyboard.press('Escape');
+    await expect(page.locator(':fullscreen')).toHaveCount(0);
+  });
+
   // Only the notes show the answer and its explanation.
   await expect(notes.getByText('Two of three are a majority.')).toBeVisible();
   await expect(notes.getByText('90 min left')).toBeVisible();
@@ -41,6 +48,7 @@ test('the notes window controls the presentation, which shows no controls', asyn
 
   // Vote, discuss, vote again.
   const [first, second] = [notes.getByLabel('Votes', { exact: true }), notes.getByLabel('Votes after discussion')];
+  await expect(first).toHaveAttribute('placeholder', /such as 12 5$/);
   await first.fill('5 12 1');
   await first.press('Enter');
   await expect(notes.getByText('More numbers than answers.')).toBeVisible();

@@ -30,7 +30,7 @@ export const classroom = {
   shown: 'The answer is shown on the projector.',
   hidden: 'The answer is not shown on the projector yet.',
   voteLabels: ['Votes', 'Votes after discussion'],
-  votesHint: 'One number per answer, such as 12 5 20 3',
+  votesHint: (example: string) => `One number per answer, such as ${example}`,
   /** Validation errors for the vote counts that the teacher enters. */
   voteErrors: { words: 'Enter numbers only.', many: 'More numbers than answers.' },
   record: 'Record',
@@ -49,5 +49,6 @@ export const classroom = {
   rounds: ['first vote', 'after discussion'],
   vote: (letter: string, counts: readonly number[]) => `${letter}: ${counts.join(', then ')}`,
   blank: 'The screen is blank. Press any key to return.',
+  fullScreenRefused: 'For full screen, press F5 in the projector’s window.',
   keys: 'Keys: → next, ← back, Enter close the question, B blank',
 };

@@ -31,7 +31,7 @@ export const classroom: typeof english = {
   shown: '答案已在投影上显示。',
   hidden: '答案尚未在投影上显示。',
   voteLabels: ['举手人数', '讨论后的举手人数'],
-  votesHint: '按选项顺序输入人数，例如 12 5 20 3',
+  votesHint: (example) => `按选项顺序输入人数，例如 ${example}`,
   voteErrors: { words: '只能输入数字。', many: '数字的个数多于选项数。' },
   record: '记录',
   next: '接下来',
@@ -49,5 +49,6 @@ export const classroom: typeof english = {
   rounds: ['第一轮', '讨论后'],
   vote: (letter, counts) => `${letter}：${counts.join('，之后 ')}`,
   blank: '已黑屏，按任意键恢复。',
+  fullScreenRefused: '要进入全屏，请在投影窗口按 F5。',
   keys: '快捷键：→ 下一步，← 后退，Enter 结束作答，B 黑屏',
 };

@@ -1,6 +1,6 @@
 /** The presenter notes: the correct answer and its explanation, the next annotation, the time left, and the class controls. */
 
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import type { Language } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
@@ -138,13 +138,19 @@ function Next({ projectorState }: Omit<PartProps, 'press'>) {
   );
 }
 
-/** Only Chromium delegates the key press. Elsewhere, F5 has to be pressed in the projector window. */
-function requestFullScreen(): void {
-  if (navigator.userActivation?.isActive) window.opener?.postMessage(FULL_SCREEN_REQUEST, { delegate: 'fullscreen' });
+/** Only Chromium delegates the key press, and not between files on disk. Otherwise this focuses the projector, and returns false. */
+function requestFullScreen(): boolean {
+  const canDelegate =
+    window.opener && navigator.userAgent.includes('Chrome/') && window.origin !== 'null' && navigator.userActivation?.isActive;
+  if (canDelegate) window.opener.postMessage(FULL_SCREEN_REQUEST, { delegate: 'fullscreen' });
+  else window.opener?.focus();
+  return Boolean(canDelegate);
 }
 
 function Buttons({ projectorState, press }: PartProps) {
-  useRemote(press, projectorState.isBlank, requestFullScreen);
+  const [refusedAt, setRefusedAt] = useState<number>();
+  const isRefused = refusedAt === projectorState.position;
+  useRemote(press, projectorState.isBlank, () => setRefusedAt(requestFullScreen() ? undefined : projectorState.position));
   useShortcut('notesReveal', () => press({ type: 'reveal' }));
   const messages = useMessages().classroom;
   const isQuestionOpen = projectorState.current.some((mark) => mark.type === 'question') && !projectorState.isAnswered;
@@ -168,7 +174,9 @@ function Buttons({ projectorState, press }: PartProps) {
         isQuestionOpen || projectorState.isAway ? undefined : 'primary',
       )}
       {button('reveal', messages[isQuestionOpen ? closingLabel(projectorState) : 'reveal'], isQuestionOpen ? 'primary' : undefined)}
-      <span className={styles.keys}>{messages.keys}</span>
+      <span className={styles.keys} role={isRefused ? 'alert' : undefined}>
+        {isRefused ? <strong>{messages.fullScreenRefused}</strong> : messages.keys}
+      </span>
       {button('end', messages.end, 'quiet')}
     </footer>
   );

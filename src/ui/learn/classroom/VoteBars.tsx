@@ -32,7 +32,8 @@ export function VoteBars({ answers, verdicts, rounds }: BarsProps) {
             >
               <AnswerBadge letter={letter} isRight={isRight} />
               <div>
-                <span className={styles.text}>
+                {/* An open question lists its answers with their letters just above. */}
+                <span className={styles.text} hidden={verdicts === undefined && letter !== undefined}>
                   {isRight && letter && <Icon name="check" />}
                   {answer}
                 </span>

@@ -37,7 +37,7 @@ export function VoteCountField({ label, answers, votes, onCount }: VoteCountFiel
         inputMode="numeric"
         autoComplete="off"
         value={text}
-        placeholder={messages.votesHint}
+        placeholder={messages.votesHint(Array.from({ length: answers }, (_, i) => [12, 5, 20, 3][i] ?? 0).join(' '))}
         aria-invalid={error !== undefined}
         onChange={({ target }) => setText(target.value)}
       />

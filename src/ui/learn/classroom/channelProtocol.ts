@@ -45,7 +45,7 @@ export type PresenterCommand =
   | { readonly type: 'hello' }
   /** The notes are closing or reloading. */
   | { readonly type: 'bye' }
-  | { readonly type: 'next' | 'back' | 'reveal' | 'blank' | 'end' }
+  | { readonly type: 'next' | 'back' | 'reveal' | 'blank' | 'leaveFullScreen' | 'end' }
   /** A round of votes was entered or corrected. @see ProjectorState.rounds */
   | { readonly type: 'votes'; readonly round: number; readonly votes: VoteCounts }
   | { readonly type: 'minutes'; readonly minutes: number };

@@ -12,6 +12,7 @@ import { openChannel, type PresenterCommand, type ProjectorMessage, type Project
 import { endClass, presentLesson, startingLessonsOf } from './classSession.ts';
 import { lessonQuestionKey, positionInLesson, positionInRun, questionKey } from './presentationPosition.ts';
 import { classRecord, type StoredClass } from './storedClass.ts';
+import { leaveFullScreen } from './useRemote.ts';
 import { mostVotedAnswer, type VoteCounts } from './voteCounts.ts';
 
 export interface ClassroomController {
@@ -172,6 +173,8 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
         player?.setAutoplay(false);
         run.pause();
         break;
+      case 'leaveFullScreen':
+        return void leaveFullScreen();
       case 'votes':
         count(command.round, command.votes);
         break;

@@ -8,7 +8,7 @@ export function useRemote(press: (command: PresenterCommand) => void, isBlank: b
   useShortcut('classBack', () => press({ type: 'back' }));
   useShortcut(isBlank ? 'classUnblank' : 'classBlank', () => press({ type: 'blank' }));
   useShortcut('classFullScreen', enterFullScreen);
-  useShortcut('classEscape', leaveFullScreen);
+  useShortcut('classEscape', () => press({ type: 'leaveFullScreen' }));
   useEffect(() => {
     // The API is missing on plain http. The browser refuses or releases the lock of a hidden page.
     const request = () => navigator.wakeLock?.request('screen').catch(() => undefined);
@@ -23,6 +23,6 @@ export function useRemote(press: (command: PresenterCommand) => void, isBlank: b
   }, []);
 }
 
-function leaveFullScreen(): void {
+export function leaveFullScreen(): void {
   if (document.fullscreenElement) void document.exitFullscreen();
 }
