@@ -24,6 +24,11 @@ export function formatAction(
   };
 }
 
+/** Simple does not name the type of a message that the user has clicked. */
+export function simplifyAction(action: ActionDescription, isSimple = false): ActionDescription {
+  return isSimple && action.is.endsWith('Message') ? { ...action, text: '' } : action;
+}
+
 /** The labels of these faults leave out a part of them, so their rows have the text of the list of active faults. */
 const PARTIAL_LABELS: readonly ActionDescription['is'][] = ['split', 'first', 'diskSlow', 'clockRate', 'clockJump', 'workload'];
 

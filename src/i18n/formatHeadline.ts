@@ -2,7 +2,7 @@
 import type { ChangeRow, ClusterActivity, Explanation, Now, Rationale } from '../view/index.ts';
 import type { ActivityStyle } from './en/headline.ts';
 import type { Messages } from './en/messages.ts';
-import { formatAction, formatActionRow } from './formatAction.ts';
+import { formatAction, formatActionRow, simplifyAction } from './formatAction.ts';
 import { resultNames } from './formatResult.ts';
 
 export interface HeadlineTexts {
@@ -35,7 +35,9 @@ function formatActivity(messages: Messages, activity: ClusterActivity, style: Ac
     case 'lock':
       return results.describeLock(activity.status, names.client, style.isPast)[1];
     case 'fault':
-      return headline.sentence(formatAction(messages, activity.fault, names.member)[activity.isActive ? 'active' : 'done']);
+      return headline.sentence(
+        formatAction(messages, simplifyAction(activity.fault, style.isSimple), names.member)[activity.isActive ? 'active' : 'done'],
+      );
     default:
       return headline.activity(activity, names.client, style);
   }
@@ -67,7 +69,7 @@ export function formatChangeRow(messages: Messages, row: ChangeRow, isSimple = f
         messages.results.describe(activity.result, resultNames(messages))[2],
     );
   }
-  return formatActionRow(messages, row);
+  return formatActionRow(messages, { ...row, action: simplifyAction(row.action, isSimple) });
 }
 
 /** The phrases of the row Now. */

@@ -17,7 +17,7 @@ export const chrome = {
   restored: (file: string) => `Restored from ${file}`,
   needsConsole: (line: string) => `In this task, use the console: ${line}`,
   returnedToPrevious: 'Returned to the previous cluster',
-  deliveredOnly: (type: string, member: string) => `Dropped this ${type} for all but ${member}`,
+  deliveredOnly: (member: string) => `Dropped for all but ${member}`,
   onPlay: (done: string) => `Waits for Play: ${done}`,
   undo: 'Undo',
   undone: (done: string) => `Undone: ${done}.`,

@@ -112,7 +112,7 @@ function activity(news: HeadlineActivity, client: ClientName, style: ActivitySty
     }
     case 'dropped': {
       const others = news.others === 0 ? '' : `, and ${plural(news.others, 'other message')}`;
-      return `Dropped: ${news.message || 'a message'} from ${news.from} to ${list(news.members)}${others}.`;
+      return `Dropped: ${(!isSimple && news.message) || 'a message'} from ${news.from} to ${list(news.members)}${others}.`;
     }
     case 'campaigns':
       return `${listWithVerb(news.candidates, 'asks', 'ask')} to be elected.`;

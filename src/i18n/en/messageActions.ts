@@ -13,13 +13,13 @@ function describeLinks({ names, name, link, links, path, variant }: ActionSubjec
 
 function single(verb: string, done: string): ActionTexts {
   const describeMessage = (subject: ActionSubject) =>
-    `${subject.text === 'peer' ? 'peer call' : subject.text} ${describeLinks(subject)}`;
+    `${subject.text === 'peer' ? 'peer call' : subject.text || 'message'} ${describeLinks(subject)}`;
   return {
     label: ({ text, variant }) => (variant === 'absent' ? [`${verb}: no effect`, 'no effect'] : [`${verb} one ${text}`, verb]),
     done: (subject) =>
       subject.variant === 'absent'
         ? `Nothing to ${verb}: that ${describeMessage(subject)} was not in flight`
-        : `${done} one ${describeMessage(subject)}`,
+        : `${done} ${subject.variant === 'outbound' ? 'the' : 'one'} ${describeMessage(subject)}`,
     branchWithout: ({ text }) => `${text} not ${done.toLowerCase()}`,
   };
 }

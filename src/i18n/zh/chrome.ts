@@ -14,7 +14,7 @@ export const chrome: typeof english = {
   restored: (file) => `已从 ${file} 恢复`,
   needsConsole: (line) => `本任务需要在终端执行：${line}`,
   returnedToPrevious: '已回到之前的集群',
-  deliveredOnly: (type, member) => `已丢弃这次 ${type}，只保留发给 ${member} 的一条`,
+  deliveredOnly: (member) => `只保留了发给 ${member} 的一条`,
   onPlay: (done) => `等待播放：${done}`,
   undo: '撤销',
   undone: (done) => `已撤销：${done}。`,

@@ -77,7 +77,7 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
       return count === 1 ? `已提交的写入丢失了：${write}。` : `${count} 条已提交的写入丢失了，最后一条是 ${write}。`;
     }
     case 'dropped':
-      return `已丢弃 ${news.from} 发往 ${list(news.members)} 的${news.message ? ` ${news.message}` : '消息'}${news.others === 0 ? '' : `，以及另外 ${news.others} 条消息`}。`;
+      return `已丢弃 ${news.from} 发往 ${list(news.members)} 的${news.message && !isSimple ? ` ${news.message}` : '消息'}${news.others === 0 ? '' : `，以及另外 ${news.others} 条消息`}。`;
     case 'campaigns':
       return `${list(news.candidates)} 正在竞选 Leader。`;
     case 'splitVote':

@@ -12,13 +12,13 @@ function on({ names, name, link, links, path, variant }: ActionSubject): string 
 }
 
 function single(verb: string): ActionTexts {
-  const what = (text: string) => (text === 'peer' ? '节点间调用' : ` ${text}`);
+  const what = (text: string) => (text === 'peer' ? '节点间调用' : text === '' ? '消息' : ` ${text}`);
   return {
     label: ({ text, variant }) => (variant === 'absent' ? [`${verb}未生效`, '未生效'] : [`${verb}一条${what(text)}`, verb]),
     done: (subject) =>
       subject.variant === 'absent'
         ? `${verb}未生效：当时${on(subject)}没有这条${what(subject.text)}`
-        : `已${verb}${on(subject)}的一条${what(subject.text)}`,
+        : `已${verb}${on(subject)}的${subject.variant === 'outbound' ? '' : '一条'}${what(subject.text)}`,
     branchWithout: ({ text }) => `未${verb}${what(text)}`,
   };
 }

@@ -92,6 +92,14 @@ function isSettledBy(earlier: Change, later: ChangeData): boolean {
 
 function mergeActions(earlier: Change & ActionChange, { action: other, sources }: ActionChange): Change | undefined {
   const { id, at, action: one } = earlier;
+  // Deliver only this one drops the other copies of a broadcast.
+  const isCopy = ({ is, text, members }: ActionDescription) =>
+    is === 'dropMessage' && text === one.text && members[0] === one.members[0];
+  if (isCopy(one) && isCopy(other) && typeof one.links === 'object' && typeof other.links === 'object') {
+    const links = [...one.links, ...other.links];
+    const action: ActionDescription = { ...one, members: one.members.slice(0, 1), links, variant: 'outbound' };
+    return { ...earlier, action, sources: [...earlier.sources, ...sources] };
+  }
   if (one.is !== other.is || one.text !== other.text || one.links || one.members.length === 0 || NOT_MERGED.includes(one.is))
     return undefined;
   const action: ActionDescription = { ...other, members: union(one.members, other.members), variant: 'each' };

@@ -104,9 +104,9 @@ export function createFaultActions(dispatcher: Dispatcher, stageTool: StageToolS
   };
   return {
     inject: (...faults) => injector.inject(faults, 'meanwhile'),
-    deliverOnly({ otherCopies, to, type }) {
+    deliverOnly({ otherCopies, to }) {
       const drops = otherCopies.map((copy): Fault => ({ type: 'dropMessage', ...singleMessageFault(copy) }));
-      dispatcher.dispatch(({ chrome }) => chrome.deliveredOnly(type, dispatcher.name(to)), drops, [], 'messages');
+      dispatcher.dispatch(({ chrome }) => chrome.deliveredOnly(dispatcher.name(to)), drops, [], 'messages');
     },
     scheduleFaults(schedule, text) {
       if (schedule(dispatcher.run())) dispatcher.showToast(text, undefined);
