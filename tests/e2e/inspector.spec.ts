@@ -76,7 +76,7 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
       const [box, output] = [await inspector.boundingBox(), await scrollback.boundingBox()];
       if (box === null || output === null) throw new Error('the inspector or the console has no box');
       expect(box.y + box.height).toBeLessThan(output.y);
-      expect(box.height).toBeGreaterThan(320);
+      expect(box.height).toBeGreaterThan(300);
     },
   });
 

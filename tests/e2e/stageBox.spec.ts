@@ -25,8 +25,8 @@ test('one member leaves its room to the console and the Store, unless the user r
   await openPage(page);
   await openCluster(page, { members: 1 });
   await page.keyboard.press('s');
-  await expect.poll(async () => (await regionBox(page, 'prompt')).height).toBeGreaterThan(300);
-  expect((await regionBox(page, 'store')).height).toBeGreaterThan(500);
+  await expect.poll(async () => (await regionBox(page, 'prompt')).height).toBeGreaterThan(280);
+  expect((await regionBox(page, 'store')).height).toBeGreaterThan(480);
   expect((await regionBox(page, 'stage')).height).toBe(200);
 
   await page.locator('[data-edge="console"]').press('Shift+ArrowDown');

@@ -78,10 +78,10 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
   const isColumnNarrow = (isPresentationMode && !showsStore) || panels === 'beside' || text !== undefined || width < 1200;
   const needsWidth = input.console === 'split' && isColumnNarrow;
   const isSingle = input.memberCount === 1 && text !== 'editor';
-  const isClusterLow = input.height < (isPresentationMode ? LOW_PROJECTOR_HEIGHT : LOW_HEIGHT);
+  const needsHeight = input.height < (isPresentationMode ? LOW_PROJECTOR_HEIGHT : LOW_HEIGHT) || (!isSingle && width >= 1000);
   const canWiden = text === undefined || (text === 'task' && !isSingle && width >= (isPresentationMode ? 1800 : 1280));
   // Two consoles stay in the column, which gets wider, so that the cluster keeps its height. One member has height to spare.
-  const widensColumn = needsWidth && canWiden && (isClusterLow || !isSingle) && panel === undefined && !isViewSubject;
+  const widensColumn = needsWidth && canWiden && needsHeight && panel === undefined && !isViewSubject;
   const isConsoleBelowStage = isSingle && (drawn.prompt || isConsoleOpen) && !needsWidth && input.dockView === undefined;
 
   function chooseColumn(): DesktopLayout['column'] {
