@@ -40,17 +40,17 @@ async function openForClass(page: Page, seed: number, view = 'Simple') {
   await ready(page);
 }
 
-/** Clicks the entry on its way to this follower. */
-async function clickEntry(page: Page, follower: number) {
+/** Clicks the entry on its way to this follower, or its link `miss` px beside it. */
+async function clickEntry(page: Page, follower: number, miss = 0) {
   const { flights, time } = await inPage(page, (run) => ({ flights: run.frame().flights, time: run.playhead() }));
   const flight = flights.findLast(({ kind, to }) => kind === 'append' && to === follower);
   if (flight === undefined) throw new Error('no entry is in flight');
   const share = flight.from < follower ? progressOf(flight, time) : 1 - progressOf(flight, time);
   const line = page.locator(`[data-link="${[flight.from, follower].sort().join('-')}"] path`).first();
   const { x, y } = await line.evaluate(
-    (path: SVGPathElement, at) =>
-      new DOMPoint(at * path.getBBox().width, 0).matrixTransform(path.getScreenCTM() ?? undefined).toJSON(),
-    share,
+    (path: SVGPathElement, { at, beside }) =>
+      new DOMPoint(at * path.getBBox().width + beside, 0).matrixTransform(path.getScreenCTM() ?? undefined).toJSON(),
+    { at: share, beside: flight.from < follower ? miss : -miss },
   );
   await page.mouse.click(x, y);
 }
@@ -119,9 +119,12 @@ test('the third demo: an entry on one follower survives only if that one is elec
     for (let i = 0; i < 4; i++) await press(page, next());
     await whenSent(page);
     const { leader } = await leaderOf(page);
-    await clickEntry(page, (leader % 5) + 1);
+    await clickEntry(page, (leader % 5) + 1, offset === 0 ? 32 : 0);
     await page.getByRole('menuitem', { name: next() }).click();
-    await expect(headline(page)).toContainText('Dropped');
+    await expect(headline(page)).toContainText('Dropped: a message');
+    await expect(page.getByRole('option', { name: /Dropped/ })).toHaveText(
+      Array(offset + 1).fill(/the message on n. → n., n., n./),
+    );
     await press(page, next());
     await chooseInMemberMenu(page, ((leader + offset) % 5) + 1, next());
     await expect(panel(page, 'inspector')).toHaveCount(0);

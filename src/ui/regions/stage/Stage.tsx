@@ -108,6 +108,7 @@ function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<St
   const tip = useFlightTooltip(layout, menus.setMessage);
   const pressTarget = useActionTarget();
   const { draft } = wall;
+  const { shaded } = partitions;
   const showsTooltip = tip.flight !== undefined || tip.clicked !== undefined;
   const highlighted = menus.message?.flight.id ?? tip.flight ?? (selected?.type === 'flight' ? selected.flight : 0);
   return (
@@ -171,7 +172,7 @@ function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<St
             </g>
           </LinkLayer>
         </svg>
-        <StageCanvas className={styles.canvas} layout={layout} shaded={partitions.shaded} highlighted={highlighted}>
+        <StageCanvas className={styles.canvas} layout={layout} shaded={shaded} highlighted={highlighted} labels={tip.labels}>
           {(onLabels) =>
             showsLabels && <FlightLabels layout={layout} walls={partitions.walls} occupied={captions} onChange={onLabels} />
           }

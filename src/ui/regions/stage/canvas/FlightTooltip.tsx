@@ -1,5 +1,5 @@
 /** Pointer handling and tooltip for in-flight messages. The tooltip gives kind, sender, receiver and term; a click inspects, or opens a menu. */
-import { type PointerEvent, useRef, useState } from 'react';
+import { type PointerEvent, type RefObject, useRef, useState } from 'react';
 import { type Flight, type Frame, toVoteRejection } from '../../../../view/index.ts';
 import { usePopups } from '../../../components/popups/usePopups.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -9,15 +9,18 @@ import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { type FlightHit, hitTestFlights } from '../geometry/flightHitTest.ts';
 import { flightPosition, placeWalls } from '../geometry/flightPosition.ts';
 import { type StageLayout, scissorsPosition } from '../geometry/layout.ts';
+import { distanceTo, type Point } from '../geometry/primitives.ts';
 import { StageAnchor } from '../geometry/StageAnchor.tsx';
 import { drawnFlights } from './drawnFlights.ts';
 import { faultBadgeOf } from './messageMarks.ts';
+import { type FlightLabel, labelRectAt } from './paintLabels.ts';
 
 interface FlightTooltipState {
   /** Id of the hovered message. Updated on pointer moves only, since messages move in every frame. */
   readonly flight: number | undefined;
   /** The last clicked message, on a page without an inspector. Its tooltip stays where the click was, even after it has arrived. */
   readonly clicked: FlightHit | undefined;
+  readonly labels: RefObject<readonly FlightLabel[]>;
   readonly hover: (event: PointerEvent) => void;
   readonly leave: () => void;
   /** Hit-tests on pointer down, because the message will have moved by pointer up. */
@@ -34,6 +37,7 @@ export function useFlightTooltip(layout: StageLayout, openMenu: (hit: FlightHit)
   const [flight, setFlight] = useState<number | undefined>(undefined);
   const [clicked, setClicked] = useState<FlightHit | undefined>(undefined);
   const pressed = useRef<FlightHit | undefined>(undefined);
+  const labels = useRef<readonly FlightLabel[]>([]);
   const isSelected = useSelection(({ selected }) => selected?.type === 'flight' && selected.flight === clicked?.flight.id);
   const hitTest = (event: PointerEvent): FlightHit | undefined => {
     if (!(drawn.messageLabels && drawn.terms) && !isSimpleView(arrangement.getState())) return undefined;
@@ -44,32 +48,40 @@ export function useFlightTooltip(layout: StageLayout, openMenu: (hit: FlightHit)
     const isInspecting = arrangement.getState().panels.includes('inspector');
     const lag = playing ? factor * 1000 * (isInspecting ? INSPECTING_LAG_MS : LAG_MS) : 0;
     const { flights, walls } = run.drawnFrame();
-    const among = (isIncluded: (flight: Flight) => boolean) =>
-      hitTestFlights(
-        { flights: drawnFlights(flights, drawn).filter(isIncluded), walls, time: run.playhead() },
-        layout,
-        point,
-        hitRadius,
-        lag,
-      );
+    const time = run.playhead();
+    const among = (isIncluded: (flight: Flight) => boolean, radius = hitRadius) =>
+      hitTestFlights({ flights: drawnFlights(flights, drawn).filter(isIncluded), walls, time }, layout, point, radius, lag);
     const isOn = (selector: string) => event.target instanceof Element && event.target.closest(selector) !== null;
     const isOnLabel = isOn(LABELS_SELECTOR);
-    if ((isOnLabel ? playing : isOn(CONTROLS_SELECTOR)) || isOnScissors(event)) return undefined;
+    const isOnScissors = isOn('[data-offer]') || isNearScissors(point);
+    if (isOnLabel ? playing && !isOnScissors : isOn(CONTROLS_SELECTOR)) return undefined;
     // Heartbeats cross every link all the time, so they would catch clicks that are meant to cut it.
-    const hasHeartbeats = (!playing || isInspecting) && !isOnLabel;
-    // Of messages that overlap, the one with entries is meant.
-    return among(({ kind }) => kind === 'append') ?? among(({ kind }) => hasHeartbeats || !kind.startsWith('heartbeat'));
+    const hasHeartbeats = playing ? isInspecting && !isOnScissors : !isOnLabel;
+    const isClickable = ({ kind }: Flight) => hasHeartbeats || !kind.startsWith('heartbeat');
+    const isSlow = (each: Flight) =>
+      isClickable(each) && (!playing || each.arrivesAt - each.sentAt >= factor * 1000 * SLOW_FLIGHT_MS);
+    // The user cannot avoid the fast messages that pass the scissors.
+    if (playing && isOnScissors) return among(isSlow);
+    const label = labels.current.findLast((each) => distanceTo(labelRectAt(each, time), point) <= 0);
+    const reach = isOn('[data-link], [data-offer]') ? layout.glyph / 2 + NEAR_MISS : 0;
+    // Of messages that overlap, the one with entries is meant. A near miss must not cut a link.
+    return (
+      among(({ kind }) => kind === 'append') ??
+      among(isClickable) ??
+      among((each) => each.id === label?.flight && isClickable(each), Number.POSITIVE_INFINITY) ??
+      among((each) => each.kind === 'append' && isSlow(each), reach) ??
+      among(isSlow, reach)
+    );
   };
-  /** During playback the scissors in the middle of a link take priority, since the user cannot avoid passing messages. */
-  const isOnScissors = (event: PointerEvent): boolean => {
+  const isNearScissors = ({ x, y }: Point): boolean => {
     const { hovered } = selection.getState();
-    if (hovered?.type !== 'link' || !run.state().playing) return false;
-    const rect = event.currentTarget.getBoundingClientRect();
+    if (hovered?.type !== 'link') return false;
     const middle = scissorsPosition(layout, hovered.a, hovered.b);
-    return Math.hypot(event.clientX - rect.left - middle.x, event.clientY - rect.top - middle.y) <= SCISSORS_RADIUS;
+    return Math.hypot(x - middle.x, y - middle.y) <= SCISSORS_RADIUS;
   };
   return {
     flight,
+    labels,
     clicked: isSelected && !hasInspector ? clicked : undefined,
     hover(event) {
       if (event.pointerType !== 'touch') setFlight(hitTest(event)?.flight.id);
@@ -97,6 +109,10 @@ export function useFlightTooltip(layout: StageLayout, openMenu: (hit: FlightHit)
 
 /** Hit radius of a message for touch input, px. */
 const TOUCH_RADIUS = 18;
+/** A click on a link this close to the edge of a slow message is meant for the message, px. */
+const NEAR_MISS = 28;
+/** A user can aim at a message whose flight takes this long in real time. */
+const SLOW_FLIGHT_MS = 400;
 /** A moving message is also hit where it was this long ago, in real time, to allow for the user's reaction time. */
 const LAG_MS = 200;
 /** While the inspector is open, a click is more likely meant for a message than for its link. */

@@ -23,6 +23,8 @@ interface StageCanvasProps {
   readonly shaded: readonly (readonly Point[])[];
   /** Id of the highlighted message; 0 = none. */
   readonly highlighted: number;
+  /** Receives the labels that are drawn. */
+  readonly labels: RefObject<readonly FlightLabel[]>;
   /** Renders the component that supplies the labels of messages. */
   readonly children: (onLabels: (labels: readonly FlightLabel[]) => void) => ReactNode;
 }
@@ -36,7 +38,7 @@ interface SentState {
   isPlaying?: boolean;
 }
 
-export function StageCanvas({ className, layout, shaded, highlighted, children }: StageCanvasProps) {
+export function StageCanvas({ className, layout, shaded, highlighted, labels, children }: StageCanvasProps) {
   const { tokens, scheduler } = useApp();
   const canvas = useRef<HTMLCanvasElement>(null);
   const sent = useRef<SentState | undefined>(undefined);
@@ -44,18 +46,20 @@ export function StageCanvas({ className, layout, shaded, highlighted, children }
   const shown = useRun();
   const drawn = useDrawn();
   const paused = useFrame((frame) => frame.faults.paused, shallow);
-  const labels = useRef<readonly FlightLabel[]>([]);
-  const sendLabels = useCallback((next: readonly FlightLabel[]) => {
-    labels.current = next;
-    sent.current?.client.send({ labels: next });
-  }, []);
+  const sendLabels = useCallback(
+    (next: readonly FlightLabel[]) => {
+      labels.current = next;
+      sent.current?.client.send({ labels: next });
+    },
+    [labels],
+  );
   useLayoutEffect(() => {
     const element = canvas.current;
     if (element === null) return;
     sent.current = { client: worker === undefined ? mainThreadPainter(element) : workerPainter(worker, element) };
     sendLabels(labels.current);
     scheduler.invalidate();
-  }, [worker, scheduler, sendLabels]);
+  }, [worker, scheduler, labels, sendLabels]);
 
   function sendUpdate(run: Run): void {
     const { current } = sent;
