@@ -25,7 +25,7 @@ export const LazyAnnotations = lazyComponent(
 const STORE_REQUEST = /^(?:put|range|deleteRange|txn|compaction|lease|watch)/;
 
 /** The start of the fade-in. It is already readable, in case the animation chunk fails to load. */
-const FADE_FROM = { opacity: 0.3, y: 4 };
+const FADE_FROM = { opacity: 0.3 };
 
 export interface HeadlineProps {
   /**
@@ -105,7 +105,7 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
             key={leadership}
             className={styles.statement}
             initial={leadership === firstLeadership.current || explanation === undefined ? false : FADE_FROM}
-            animate={{ opacity: 1, y: 0 }}
+            animate={{ opacity: 1 }}
             transition={{ duration: 0.18, ease: 'easeOut' }}
           >
             <Sentence text={status.statement} userTexts={userTexts} />
