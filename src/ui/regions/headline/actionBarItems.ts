@@ -1,5 +1,5 @@
 /** Chooses and orders the quick actions, as a pure function of the frame. Each keeps its place, whatever the faults. */
-import { cutPairs, type Frame, presentOrdinals } from '../../../view/index.ts';
+import { cutPairs, type Frame, presentOrdinals, recoveryOf } from '../../../view/index.ts';
 import { isStartable } from '../../core/actions/faultActions.ts';
 
 export type ActionBarItem =
@@ -15,7 +15,12 @@ export function actionBarItems(frame: Frame, hasPendingWrite = false): readonly 
   const items: ActionBarItem[] = [];
   const pairs = cutPairs(frame);
   const hasRules = frame.faults.rules.length > 0;
-  const [stopped, ...others] = frame.members.filter(isStartable).sort((a, b) => b.since - a.since);
+  // Another start would fail too, and the recovery notice says what to do instead.
+  const recovery = recoveryOf(frame);
+  const refused = recovery?.problem === 'alreadyBootstrapped' ? recovery.member : 0;
+  const [stopped, ...others] = frame.members
+    .filter((each) => isStartable(each) && each.ordinal !== refused)
+    .sort((a, b) => b.since - a.since);
   const paused = frame.members[(frame.faults.paused.at(-1) ?? 0) - 1];
   const leaders = frame.members.filter((member) => member.health === 'up' && member.role === 'leader');
   const leader = leaders.sort((a, b) => b.term - a.term)[0];
