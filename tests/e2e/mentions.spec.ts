@@ -60,7 +60,7 @@ test('a lesson points at what it says', async ({ page }) => {
     await next();
     await skip();
     await expect(words).toHaveText(['app', 'job1', 'revision 2']);
-    await expect(page.locator('[data-mentioned]')).toHaveText([/App/, /^2/, /job1/]);
+    await expect(page.locator('[data-mentioned]')).toHaveText([/App/, /^2/, /job1/, /App/]);
     await expect(store.locator('[data-request]')).toContainText('put /jobs/job1');
     await expect(frame).toHaveCount(0);
   });

@@ -165,6 +165,7 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
           data-time={line.time}
           data-quiet={highlighted !== undefined || undefined}
           aria-current={line.number === highlighted || undefined}
+          data-mentioned={line.number === highlighted || undefined}
         >
           <button
             type="button"
