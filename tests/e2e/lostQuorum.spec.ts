@@ -59,3 +59,26 @@ test('beside a forced cluster, the old leader is labelled in the colour of its f
   const nameOf = (role: string) => page.locator(`[data-stage-member][data-membership="removed"][data-role="${role}"] text`).first();
   await expect(nameOf('leader')).toHaveCSS('fill', await nameOf('follower').evaluate((name) => getComputedStyle(name).fill));
 });
+
+test('the advice after a failed start works when it is followed at once', async ({ page }) => {
+  await openPage(page);
+  await advanceUntilAnswered(page);
+  for (const type of ['crash', 'wipe', 'restart'] as const) {
+    await inPage(page, (run, own) => run.act({ type: own, member: 1 }), type);
+    await advanceBy(page, SECOND / 10);
+  }
+  const headline = page.locator('[data-region="statement"]');
+  await expect(headline).toContainText('n1 failed to start');
+  await expect(page.locator('[data-cluster-action="start"]')).toHaveCount(0);
+  const notice = page.getByRole('region', { name: 'Recovery' });
+  async function press(name: string) {
+    await notice.getByRole('button', { name }).click();
+    await expect.poll(() => inPage(page, (run) => run.state().waiting.length)).toBe(1);
+    await advanceBy(page, SECOND / 10);
+  }
+  await press('Remove n1');
+  await expect(notice).toContainText('Available from');
+  await press('Add n1 again');
+  await advanceBy(page, SECOND);
+  await expect(memberState(page, 1)).toHaveAttribute('data-value', 'green');
+});

@@ -6,7 +6,7 @@ import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
-import { useFrame, useFrameValue } from '../../core/hooks.ts';
+import { useFrame, useFrameValue, useRun } from '../../core/hooks.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
 import styles from './RecoveryNotice.module.css';
 
@@ -63,9 +63,16 @@ function Steps({ recovery: { member, name, problem, step } }: { readonly recover
   const allowedAt = useFrameValue((frame) =>
     reconfigAllowedAt(frame, step === 'remove' ? { type: 'remove', member } : { type: 'add' }),
   );
+  const run = useRun();
+  /** etcd would refuse the step before `allowedAt`, so the clock first goes there. */
+  async function perform(act: () => void): Promise<void> {
+    const { playing, atLive } = run.state();
+    if (allowedAt !== undefined && atLive) await run.advanceTo(allowedAt + 1).then(() => playing && run.play());
+    act();
+  }
   const button = (text: string, act: () => void): ReactNode => (
     <>
-      <Button onClick={act}>{text}</Button>
+      <Button onClick={() => void perform(act)}>{text}</Button>
       {allowedAt !== undefined && <span className={styles.secondary}>{messages.stage.notBefore(formatClock(allowedAt))}</span>}
     </>
   );
