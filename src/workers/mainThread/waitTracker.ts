@@ -20,7 +20,7 @@ interface WaitTracker extends Pick<Run, 'setHasTask'> {
   followHeadline(): void;
   /** Whether a program has sent this by itself, so that it neither brakes nor ends the user's typing. */
   keepsSpeed(action: Action): boolean;
-  /** Where an advance to `goal` stops early. In real time, one frame could skip the whole revocation of an expired lease. */
+  /** Where an advance to `goal` stops early. In real time, one frame could skip a whole catch-up, or the revocation of an expired lease. */
   stopBefore(goal: SimTime): StopAt | undefined;
 }
 
@@ -79,7 +79,10 @@ export function createWaitTracker({ setup, clock, trace, callers, query, hasActe
     },
     keepsSpeed: (action) =>
       action.type === 'call' && clock.mode !== 'idle' && isEnabled() && callers.activity().automaticCalls.has(action.call),
-    stopBefore: (goal) => (clock.mode === 'countdown' && leases.some(({ endsAt }) => endsAt <= goal) ? 'decision' : undefined),
+    stopBefore: (goal) =>
+      (clock.mode === 'wait' && clock.line) || (clock.mode === 'countdown' && leases.some(({ endsAt }) => endsAt <= goal))
+        ? 'decision'
+        : undefined,
     setHasTask(value) {
       hasTask = value;
     },
