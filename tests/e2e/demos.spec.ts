@@ -119,7 +119,7 @@ test('the third demo: an entry on one follower survives only if that one is elec
     for (let i = 0; i < 4; i++) await press(page, next());
     await whenSent(page);
     const { leader } = await leaderOf(page);
-    await clickEntry(page, (leader % 5) + 1, offset === 0 ? 32 : 0);
+    await clickEntry(page, (leader % 5) + 1);
     await page.getByRole('menuitem', { name: next() }).click();
     await expect(headline(page)).toContainText('Dropped: a message');
     await expect(page.getByRole('option', { name: /Dropped/ })).toHaveText(
@@ -149,7 +149,8 @@ test('a power cut, a paused member, and the inspector from a message’s menu', 
   await press(page, 'Simple');
   for (const label of ['Put a key', 'Send entry']) await press(page, label);
   await whenSent(page);
-  await clickEntry(page, 2);
+  // This run has never played, so no heartbeat can happen to be where the click lands.
+  await clickEntry(page, 2, 32);
   await page.getByRole('menuitem', { name: 'Inspect' }).click();
   await expect(panel(page, 'inspector')).toContainText('AppendEntries');
 

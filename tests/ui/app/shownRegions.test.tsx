@@ -58,7 +58,7 @@ test.each([
 });
 
 test('the headline has the state or a result, but no heartbeats, Why? or Faults', () => {
-  expect(headlineOf(visit({}))).toMatch(/leads.*heartbeat.*Why\?.*Faults/);
+  expect(headlineOf(visit({}))).toMatch(/leads.*Why\?.*heartbeat.*Faults/);
   expect(headlineOf(visit({ view: 'simple' }))).not.toMatch(/Why\?|heartbeat|Faults/);
   expect(headlineOf(visit({ view: 'simple' }, 3_400))).toMatch(/Stored: pet = cat.*revision/);
 });
