@@ -241,7 +241,6 @@ export function openPageRun(
     if (state().isWaitingToStart) return;
     const [before, { frame }] = [trace.playhead(), frameBuilder];
     const stop = trace.nextStop(before);
-    waits.followHeadline();
     const budget = frameBudget(clock, nowMs, frame, Number.isFinite(stop), waits.poll(), trace.publisher.reuse(frame));
     update({ factor: displayFactor(clock), isWaitingForTyping: clock.typingWaitMs > 0, isScriptSpedUp: clock.mode === 'script' });
     if (budget === 0) return;

@@ -14,10 +14,8 @@ interface Dependencies extends Pick<Run, 'query' | 'hasActed'> {
 }
 
 interface WaitTracker extends Pick<Run, 'setHasTask'> {
-  /** Call once per frame. Undefined if only the cluster decides the speed. */
+  /** Call once per frame, which also gives the clock the headline. Undefined if only the cluster decides the speed. */
   poll(): Waits | undefined;
-  /** Passes the headline's large line to the clock, except in lessons, challenges, scripts, workloads and chaos, and before an annotation. */
-  followHeadline(): void;
   /** Whether a program has sent this by itself, so that it neither brakes nor ends the user's typing. */
   keepsSpeed(action: Action): boolean;
   /** Where an advance to `goal` stops early. In real time, one frame could skip a whole catch-up, or the revocation of an expired lease. */
@@ -56,26 +54,29 @@ export function createWaitTracker({ setup, clock, trace, callers, query, hasActe
     );
   }
 
+  /** Passes the headline's large line to the clock, except in lessons, challenges, scripts, workloads and chaos, and before an annotation. */
+  function followHeadline(): void {
+    const { annotations, scheduledUntil } = state();
+    const { frame } = trace.frameBuilder;
+    const isGuided = hasTask || annotations.challenge !== undefined || Number.isFinite(trace.nextStop(frame.time));
+    const follows =
+      clock.speed === 'auto' &&
+      clock.mode !== 'script' &&
+      !isGuided &&
+      scheduledUntil === undefined &&
+      frame.faults.workload === undefined;
+    const line = follows
+      ? largeLineOf(trace.frameBuilder, trace.publisher.reuse(frame), setup.exampleCalls, callers.nextWake(trace.recording.live))
+      : undefined;
+    if (followLine(clock, line)) trace.publisher.forceTick();
+  }
+
   return {
     poll() {
+      followHeadline();
       if (!isEnabled()) return undefined;
       if (clock.mode === 'idle' || clock.mode === 'countdown') refreshLeases();
       return { ...callers.activity(), leases };
-    },
-    followHeadline() {
-      const { annotations, scheduledUntil } = state();
-      const { frame } = trace.frameBuilder;
-      const isGuided = hasTask || annotations.challenge !== undefined || Number.isFinite(trace.nextStop(frame.time));
-      const follows =
-        clock.speed === 'auto' &&
-        clock.mode !== 'script' &&
-        !isGuided &&
-        scheduledUntil === undefined &&
-        frame.faults.workload === undefined;
-      const line = follows
-        ? largeLineOf(trace.frameBuilder, trace.publisher.reuse(frame), setup.exampleCalls, callers.nextWake(trace.recording.live))
-        : undefined;
-      if (followLine(clock, line)) trace.publisher.forceTick();
     },
     keepsSpeed: (action) =>
       action.type === 'call' && clock.mode !== 'idle' && isEnabled() && callers.activity().automaticCalls.has(action.call),

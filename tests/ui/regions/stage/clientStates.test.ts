@@ -87,7 +87,9 @@ test('a lease runs down by the leader’s clock, has no number without a leader,
   const times = await type(1, 'lease grant 10', 1.5, bar);
   expect([times[0], times[1], times.at(-1)]).toEqual(['lease 9.9 s', 'lease 9.8 s', 'lease 7.0 s']);
   await type(1, `put k v --lease=${run.frame().leases[0]?.id}`);
-  expect(cardViews(run, {}, drawnOf(['links']))).toMatchObject([{ name: 'lease', member: 0, leases: [{ forms: { 0: 'k 6.6 s' } }] }]);
+  expect(cardViews(run, {}, drawnOf(['links']))).toMatchObject([
+    { name: 'lease', member: 0, leases: [{ forms: { 0: 'k 6.6 s' } }] },
+  ]);
   expect(cardViews(run, { internals: false })[0]?.leases).toMatchObject([{ forms: ['lease'], share: undefined }]);
   const [stopped, restarted] = await type(3, 'fault stop 3', 2.5, bar);
   expect([stopped, restarted]).toEqual(['lease, not counted down', 'lease 10 s, started again']);
