@@ -135,7 +135,7 @@ steps:
       zh: "n7 的条目任期最大只到 3。n1 的条目 4 到 10 任期都更大，不可能匹配。"
     of: log
   - until: inFlight(MsgApp)
-  - do: wait 20ms
+  - do: wait 16ms
   - expect: inFlight(MsgApp) == 1 && terms(n7) == 11122233333
   - say:
       en: "So n1 goes back to entry 3, where their logs agree, and sends n7 everything after it."

@@ -34,12 +34,12 @@ steps:
         why:
           en: "etcd v3 has no directories."
           zh: "etcd v3 没有目录。"
-  - do: [exact = app@n2$ get /cron/jobs, wait 60ms]
+  - do: [exact = app@n2$ get /cron/jobs, wait 100ms]
   - expect: ok(exact) && prints(exact) == ''
   - reveal:
     show: store
     button: {en: "Get with `--prefix`", zh: "加上 `--prefix` 再查"}
-  - do: [both = app@n2$ get /cron/jobs/ --prefix, wait 60ms]
+  - do: [both = app@n2$ get /cron/jobs/ --prefix, wait 100ms]
   - expect: prints(both) == '/cron/jobs/job1 backup /cron/jobs/job2 report'
   - say:
       en: "`--prefix` returns all keys that begin with `/cron/jobs/`: job1 and job2. Keys are sorted, so these form one range."
