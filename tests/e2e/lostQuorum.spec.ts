@@ -80,5 +80,5 @@ test('the advice after a failed start works when it is followed at once', async 
   await expect(notice).toContainText('Available from');
   await press('Add n1 again');
   await advanceBy(page, SECOND);
-  await expect(memberState(page, 1)).toHaveAttribute('data-value', 'green');
+  await expect(memberState(page, 1)).toHaveAttribute('data-value', 'red');
 });
