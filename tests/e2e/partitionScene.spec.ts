@@ -51,7 +51,10 @@ for (const [name, viewport, presentation] of [
     if (presentation) {
       await expect(page.locator('[data-row]', { hasText: 'Client 2 stored color = yellow' })).toBeInViewport({ ratio: 0.95 });
       await advanceUntilAnswered(page, 6 * SECOND);
-      await expect(consoles.locator('[data-kind="echo"]').first()).toBeInViewport({ ratio: 0.9 });
+      // The narrow console pins the command above its error.
+      const command = consoles.getByText('put color blue').and(page.locator(':not([data-line], [data-line] *)'));
+      await expect(command.first()).toBeInViewport({ ratio: 0.9 });
+      await expect(consoles.locator('[data-line]', { hasText: 'Error: context deadline' })).toBeInViewport({ ratio: 0.9 });
       await expect(consoles.getByRole('button', { name: /Go code|Inspect/ })).toHaveCount(0);
     }
 
