@@ -92,9 +92,9 @@ export function createActionSender({ clock, publisher, bus, afterOpening, isExam
     return isRemoved;
   }
 
-  function sendOrHold(action: Action): void {
+  function sendOrHold(action: Action, isAutomatic: boolean): void {
     if (!keepsSpeed(action)) {
-      brake(clock);
+      brake(clock, isAutomatic);
       setTyping(clock, false);
     }
     if (state().playing && !state().isClockHeld) {
@@ -121,7 +121,7 @@ export function createActionSender({ clock, publisher, bus, afterOpening, isExam
       endGroupIfPlaying();
       for (const action of actions)
         actors.set(action, actor ?? (action.type === 'call' ? clientActors.get(action.client) : undefined));
-      for (const action of actions) sendOrHold(action);
+      for (const action of actions) sendOrHold(action, isAutomatic);
       if (own.length > 0) update({ hasUserAction: true });
       return true;
     },

@@ -43,6 +43,10 @@ export interface Clock {
   typingWaitMs: number;
   /** Real time for which playback has shown a cut-off leader; ms. */
   cutOffMs: number;
+  /** Until this virtual time, a leader that was cut off may fail its quorum check, even if its links have been healed. */
+  mayStepDownUntil?: number;
+  /** A program or the page has sent an action, which the next advance executes. */
+  hasFollowUp?: boolean;
   /** The headline's large line. It is undefined while the speed does not follow the headline. */
   line?: LargeLine | undefined;
   /** Real time for which that line must still stay; ms. */
@@ -96,7 +100,8 @@ export function frameBudget(
   const elapsed = frameDuration(clock, nowMs);
   const cutOff = isAutomatic(clock) && !hasStopAhead ? cutOffLeaderOf(discrete) : undefined;
   clock.cutOffMs = cutOff === undefined ? 0 : clock.cutOffMs + elapsed;
-  const { readingMs, line } = clock;
+  if (cutOff !== undefined) clock.mayStepDownUntil = frame.time + frame.timing.heartbeat + 2 * frame.timing.slowestStep;
+  const { readingMs, line, mayStepDownUntil = -1 } = clock;
   clock.readingMs = Math.max(0, readingMs - elapsed);
   if (clock.typingWaitMs > 0) return 0;
   clock.mode = isAutomatic(clock) ? speedModeOf(frame, waits, discrete, line !== undefined) : undefined;
@@ -104,13 +109,15 @@ export function frameBudget(
   setFactor(clock, frame, elapsed, isLimited ? speedLimitOf(discrete, cutOff, clock.cutOffMs) : Number.POSITIVE_INFINITY);
   if (clock.mode === 'script' || clock.mode === 'countdown') clock.readingMs = 0;
   else if (line !== undefined && readingMs > 0) {
-    // The next event that could replace the line is reached only when the line has been read. A leader's quorum check may come at any time.
-    const room = cutOff !== undefined && !isLimited ? 0 : Math.max(0, line.safeUntil - frame.time - 2);
+    // The next event that could replace the line is reached only when the line has been read.
+    const isImminent = clock.hasFollowUp || (line.hasLeader && !isLimited && frame.time <= mayStepDownUntil);
+    const room = isImminent ? 0 : Math.max(0, line.safeUntil - frame.time - 2);
     clock.factor = Math.min(line.hasLeader ? clock.slowest : clock.factor, room / (1_000 * Math.max(readingMs, elapsed)));
   }
   const exact = elapsed * 1_000 * clock.factor + clock.remainder;
   const whole = Math.floor(exact);
   clock.remainder = exact - whole;
+  if (whole > 0) clock.hasFollowUp = false;
   return whole;
 }
 
@@ -130,8 +137,10 @@ export function clampToDeadline(clock: Clock, from: number, to: number, frame: F
 }
 
 /** Drops the automatic speed to its slowest gear immediately, because something worth watching is about to happen. */
-export function brake(clock: Clock): void {
-  clock.readingMs = 0;
+export function brake(clock: Clock, isFollowUp = false): void {
+  // Only the user's own action ends the reading time.
+  if (!isFollowUp) clock.readingMs = 0;
+  clock.hasFollowUp = isFollowUp;
   if (isAutomatic(clock)) clock.factor = Math.min(clock.factor, clock.slowest);
 }
 
@@ -148,6 +157,7 @@ export function displayFactor({ factor }: Pick<Clock, 'factor'>): number {
 /** Call on pause: the next frame does not count the paused time. */
 export function resetFrameTiming(clock: Clock): void {
   clock.lastFrame = undefined;
+  clock.mayStepDownUntil = -1;
   clock.remainder = 0;
 }
 

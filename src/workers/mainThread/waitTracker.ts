@@ -1,6 +1,6 @@
 /** Collects the automatic speed's inputs that are not in the frame: the consoles' scripts and timers, and the historian's leases. */
 import type { Action, Callers, SimTime, StopAt } from '../../sim/index.ts';
-import { largeLineOf, type PastLease, type Waits } from '../../view/index.ts';
+import { type Frame, largeLineOf, type PastLease, type Waits } from '../../view/index.ts';
 import { plannedEntries, type RunSetup } from '../shared/runSetup.ts';
 import { type Clock, followLine } from './playbackClock.ts';
 import type { Run } from './runInterface.ts';
@@ -15,7 +15,7 @@ interface Dependencies extends Pick<Run, 'query' | 'hasActed'> {
 
 interface WaitTracker extends Pick<Run, 'setHasTask'> {
   /** Call once per frame, which also gives the clock the headline. Undefined if only the cluster decides the speed. */
-  poll(): Waits | undefined;
+  poll(discrete: Frame): Waits | undefined;
   /** Whether a program has sent this by itself, so that it neither brakes nor ends the user's typing. */
   keepsSpeed(action: Action): boolean;
   /** Where an advance to `goal` stops early. In real time, one frame could skip a whole catch-up, or the revocation of an expired lease. */
@@ -29,11 +29,15 @@ export function createWaitTracker({ setup, clock, trace, callers, query, hasActe
   let queriedRevision: number | undefined;
   let isQuerying = false;
 
-  /** False in lessons, tasks and challenges, and before recorded actions and annotations, which real time would rush past. */
+  /** Whether a lesson, a task, a challenge or a coming annotation guides the user at this time. */
+  function isGuided(time: SimTime): boolean {
+    return hasTask || state().annotations.challenge !== undefined || Number.isFinite(trace.nextStop(time));
+  }
+
+  /** False while the user is guided, and before recorded actions, which real time would rush past. */
   function isEnabled(): boolean {
-    const { atLive, annotations } = state();
     const { live } = trace.recording;
-    if (!atLive || hasTask || annotations.challenge !== undefined || Number.isFinite(trace.nextStop(live))) return false;
+    if (!state().atLive || isGuided(live)) return false;
     return (setup.journal.at(-1)?.at ?? -1) < live || plannedEntries(setup, live, hasActed()).length === 0;
   }
 
@@ -55,25 +59,23 @@ export function createWaitTracker({ setup, clock, trace, callers, query, hasActe
   }
 
   /** Passes the headline's large line to the clock, except in lessons, challenges, scripts, workloads and chaos, and before an annotation. */
-  function followHeadline(): void {
-    const { annotations, scheduledUntil } = state();
+  function followHeadline(discrete: Frame): void {
     const { frame } = trace.frameBuilder;
-    const isGuided = hasTask || annotations.challenge !== undefined || Number.isFinite(trace.nextStop(frame.time));
     const follows =
       clock.speed === 'auto' &&
       clock.mode !== 'script' &&
-      !isGuided &&
-      scheduledUntil === undefined &&
+      !isGuided(frame.time) &&
+      state().scheduledUntil === undefined &&
       frame.faults.workload === undefined;
     const line = follows
-      ? largeLineOf(trace.frameBuilder, trace.publisher.reuse(frame), setup.exampleCalls, callers.nextWake(trace.recording.live))
+      ? largeLineOf(trace.frameBuilder, discrete, setup.exampleCalls, callers.nextWake(trace.recording.live))
       : undefined;
     if (followLine(clock, line)) trace.publisher.forceTick();
   }
 
   return {
-    poll() {
-      followHeadline();
+    poll(discrete) {
+      followHeadline(discrete);
       if (!isEnabled()) return undefined;
       if (clock.mode === 'idle' || clock.mode === 'countdown') refreshLeases();
       return { ...callers.activity(), leases };

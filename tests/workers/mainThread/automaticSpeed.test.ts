@@ -161,7 +161,7 @@ describe('leases', () => {
     submit(1, 'lock job');
     await play(6);
     run.act({ type: 'pauseClient', client: 1 });
-    expect(fastest(await play(8))).toBe(1);
+    expect(fastest(await play(10))).toBe(1);
   });
 });
 
@@ -169,7 +169,7 @@ describe('scripts, `sleep` and leases do not change the speed', () => {
   async function fastestIn({ submit, play, enter, grant }: Page): Promise<number> {
     await enter(`put k v --lease=${await grant(10)}`);
     submit(1, 'put a 1\nput a 2\nsleep 5');
-    return fastest(await play(8));
+    return fastest(await play(10));
   }
   // Only the times of the annotations are read.
   const annotate =

@@ -109,3 +109,25 @@ describe.each(Array.from({ length: 50 }, (_, i) => i + 1))('seed %i', (seed) => 
     expect(shortLines).toEqual([]);
   });
 });
+
+it.each(['member add n6 --peer-urls=http://n6:2380', 'member add n6 --peer-urls=http://n6:2380 --learner', 'lock job'])(
+  'the page or the program continues by itself after %s',
+  async (command) => {
+    // With this seed the members have been connected for long enough to accept a new one.
+    const { consoles, shortLines, playOn } = open(200);
+    await playOn(200);
+    const { submit, activateIdle } = consoles.getState();
+    submit(activateIdle(), command);
+    await playOn(25_000);
+    expect(shortLines).toEqual([]);
+  },
+);
+
+it.each(Array.from({ length: 10 }, (_, i) => i + 1))('Heal before the old leader has stepped down, seed %i', async (seed) => {
+  const { actions, shortLines, playOn } = open(seed);
+  actions.partition();
+  await playOn(5_000 + 200 * seed);
+  actions.healAll();
+  await playOn();
+  expect(shortLines).toEqual([]);
+});
