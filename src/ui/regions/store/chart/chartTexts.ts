@@ -1,15 +1,16 @@
 /** The words on the chart: on a bar, below a key, and on the request's line. */
 import { shortHex } from '../../../../base/index.ts';
 import { formatResult, type Messages } from '../../../../i18n/index.ts';
-import type {
-  DrawnCompare,
-  DrawnOperation,
-  DrawnRequest,
-  LeaseClock,
-  RowRange,
-  StoreBar,
-  StoreChartData,
-  StoreRow,
+import {
+  type DrawnCompare,
+  type DrawnOperation,
+  type DrawnRequest,
+  formatSecondsLeft,
+  type LeaseClock,
+  type RowRange,
+  type StoreBar,
+  type StoreChartData,
+  type StoreRow,
 } from '../../../../view/index.ts';
 import { EM, textWidth } from '../../../core/format/textWidth.ts';
 import { hasRow } from './chartLayout.ts';
@@ -72,7 +73,7 @@ export function barDetail(
   if (revisionField) return firstFitting(width, `${revisionField}_revision ${revision}`, `${revisionField} ${revision}`);
   if (readAt) return firstFitting(width, messages.request.read(readAt), `--rev=${readAt}`);
   const version = hidesVersion ? '' : bar.lock ? `create_revision ${bar.createRevision}` : `version ${bar.version}`;
-  const seconds = clock?.type === 'running' ? clock.seconds.toFixed(clock.seconds < 10 ? 1 : 0) : '';
+  const seconds = clock?.type === 'running' ? formatSecondsLeft(clock.seconds) : '';
   const renewed = renewals > 0 && messages.renewals(renewals);
   const left = clock && (clock.type === 'running' ? messages.secondsLeft(seconds) : messages.leaseStates[clock.type]);
   const owner = leaseClient !== undefined && !bar.lock?.client && clientName(leaseClient);
