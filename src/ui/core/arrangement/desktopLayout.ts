@@ -79,9 +79,9 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
   const needsWidth = input.console === 'split' && isColumnNarrow;
   const isSingle = input.memberCount === 1 && text !== 'editor';
   const needsHeight = input.height < (isPresentationMode ? LOW_PROJECTOR_HEIGHT : LOW_HEIGHT) || (!isSingle && width >= 1000);
-  const canWiden = text === undefined || (text === 'task' && !isSingle && width >= (isPresentationMode ? 1800 : 1280));
+  const canWiden = text === undefined || (text === 'task' && !isSingle && width >= 1280);
   // Two consoles stay in the column, which gets wider, so that the cluster keeps its height. One member has height to spare.
-  const widensColumn = needsWidth && canWiden && needsHeight && panel === undefined && !isViewSubject;
+  const widensColumn = needsWidth && canWiden && needsHeight && panels !== 'beside' && !isViewSubject;
   const isConsoleBelowStage = isSingle && (drawn.prompt || isConsoleOpen) && !needsWidth && input.dockView === undefined;
 
   function chooseColumn(): DesktopLayout['column'] {

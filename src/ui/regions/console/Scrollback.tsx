@@ -288,7 +288,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
       {hidden.belowCount > 0 && (
         <div className={styles.edge} data-hidden-lines="bottom">
           <button type="button" className={styles.more} onClick={() => showMore(1)}>
-            ↓ {messages.console.moreLines(hidden.belowCount)}
+            ↓ <span>{messages.console.moreLines(hidden.belowCount)}</span>
           </button>
         </div>
       )}

@@ -39,6 +39,7 @@ test.each<[string, Partial<LayoutInput>, Partial<DesktopLayout>]>([
   ['the open console', { console: 'open' }, { grid: 'columns', column: 'log', isCardFolded: true }],
   ['two consoles', { console: 'split' }, { grid: 'columns' }],
   ['two consoles on a projector', { console: 'split', isPresentationMode: true }, { grid: 'wideColumn' }],
+  ['the same under a panel', { console: 'split', isPresentationMode: true, panel: 'rules' }, { grid: 'wideColumn' }],
   ['the same under the Store', { console: 'split', isPresentationMode: true, showsStore: true }, { grid: 'columns' }],
   ['two consoles beside a task', { console: 'split', text: 'task' }, { grid: 'wideColumn', text: 'task' }],
   ['the same in a narrow window', { console: 'split', text: 'task', width: 1279 }, { grid: 'wideConsole' }],
