@@ -31,10 +31,18 @@ export interface ChangeRows {
   readonly isTruncated: boolean;
 }
 
-/** The rows change only with `frame.changeList`. They leave out the first `exampleCalls` calls, which the page made itself. */
-export function changeRowsOf(frame: Frame, exampleCalls = 0): ChangeRows {
+/**
+ * The rows change only with `frame.changeList`. They leave out the first `exampleCalls` calls, which the page made itself.
+ *
+ * @param known keeps the sentences' data from call to call, so that only new changes are derived
+ */
+export function changeRowsOf(frame: Frame, exampleCalls = 0, known = new WeakMap<Change, ClusterActivity>()): ChangeRows {
   const changes = frame.changeList.filter((change) => !isOfCallsUpTo(change, exampleCalls));
-  const activities = changes.map((change) => (change.type === 'action' ? undefined : activityOf(frame, change)));
+  const activities = changes.map((change) => {
+    const activity = change.type === 'action' ? undefined : (known.get(change) ?? activityOf(frame, change));
+    if (activity !== undefined) known.set(change, activity);
+    return activity;
+  });
   const stating = activities.filter((each) => each?.type === 'result' && each.result.type in STATED_BY_RESULT);
   let action: (Change & ActionChange) | undefined;
   const rows = changes.flatMap((change, i): ChangeRow | [] => {

@@ -1,7 +1,7 @@
 /** The list of changes: the user's actions and what changed after each, newest last. Below it, Now says what holds at the playhead. */
-import { type KeyboardEvent, memo, useEffect, useId, useMemo, useState } from 'react';
-import { deepEqual, offsetText } from '../../../base/index.ts';
-import { formatChangeRow, formatNow } from '../../../i18n/index.ts';
+import { type KeyboardEvent, useEffect, useId, useMemo, useState } from 'react';
+import { deepEqual } from '../../../base/index.ts';
+import { formatNow } from '../../../i18n/index.ts';
 import { changeRowsOf, nowOf } from '../../../view/index.ts';
 import { PAGE_CLIENT } from '../../../workers/index.ts';
 import { UserText, userTextsOf } from '../../components/UserText.tsx';
@@ -11,6 +11,8 @@ import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { Tally } from '../quorum/QuorumStatus.tsx';
 import styles from './Changes.module.css';
+import { Row } from './Row.tsx';
+import { RowBlocks } from './RowBlocks.tsx';
 import { useFollowEnd } from './useFollowEnd.ts';
 
 /** It is no live region, because the headline announces the changes. */
@@ -29,9 +31,10 @@ function Contents() {
   const { scheduler } = useApp();
   const run = useRun();
   const { card } = useDrawn();
-  const { rows, isTruncated } = useRows(!card);
+  const { rows, isTruncated } = useRows();
+  const namesClients = rows.some((row) => row.type === 'action' && ![undefined, 1, PAGE_CLIENT].includes(row.client));
   const prefix = useId();
-  const { scroller, follow } = useFollowEnd();
+  const { scroller, follow, reveal } = useFollowEnd();
   const [chosenId, choose] = useState<number>();
   const active = rows.find(({ id }) => id === chosenId) ?? rows.at(-1);
   const atLive = useRunState((state) => state.atLive);
@@ -54,8 +57,10 @@ function Contents() {
     if (next === undefined) return;
     event.preventDefault();
     if (event.key === 'Enter') goTo(active);
-    else if (rows[next] !== undefined) choose(rows[next].id);
-    event.currentTarget.children[next]?.scrollIntoView({ block: 'nearest' });
+    else if (rows[next] !== undefined) {
+      choose(rows[next].id);
+      reveal(prefix + rows[next].id, next === rows.length - 1);
+    }
   }
 
   return (
@@ -73,11 +78,25 @@ function Contents() {
             aria-label={changes.goTo}
             aria-activedescendant={active && prefix + active.id}
             onKeyDown={onKeyDown}
-            onClick={({ target, currentTarget }) => goTo(rows.find((_, i) => currentTarget.children[i]?.contains(target as Node)))} // a click's target is an element
+            onClick={({ target }) => goTo(rows.find(({ id }) => prefix + id === (target as Element).closest('[data-row]')?.id))} // a click's target is an element
           >
-            {rows.map(({ id, at: _, ...row }) => (
-              <Row key={id} id={prefix + id} isActive={id === active?.id} {...row} />
-            ))}
+            <RowBlocks rows={rows} activeId={active?.id} scroller={scroller}>
+              {(row, index) => (
+                // biome-ignore lint/a11y/useFocusableInteractive: the listbox has the focus, and names its option with aria-activedescendant
+                <div
+                  key={row.id}
+                  id={prefix + row.id}
+                  role="option"
+                  aria-selected={row === active}
+                  aria-posinset={index + 1}
+                  aria-setsize={rows.length}
+                  className={styles.row}
+                  data-row={row.type}
+                >
+                  <Row row={row} previous={rows[index - 1]} namesClients={namesClients} />
+                </div>
+              )}
+            </RowBlocks>
           </div>
           {/* Once shown, it keeps its line until a row takes its place, so that the list never moves back. */}
           {card && <Tally className={styles.tally} keptFor={rows} />}
@@ -88,62 +107,15 @@ function Contents() {
   );
 }
 
-/** The rows' texts, which are computed only when the list of changes is another one. */
-function useRows(isSimple: boolean) {
-  const messages = useMessages();
-  const { exampleCalls, actorOf } = useRun();
+function useRows() {
+  const { exampleCalls } = useRun();
+  const [known] = useState(() => new WeakMap());
   const frame = useFrame(
     (each) => each,
     (one, other) => one.changeList === other.changeList,
   );
-  return useMemo(() => {
-    const { rows: all, isTruncated } = changeRowsOf(frame, exampleCalls);
-    const namesClients = all.some((row) => row.type === 'action' && ![undefined, 1, PAGE_CLIENT].includes(row.client));
-    const labels = all.map((row) => {
-      if (row.type === 'change') return delayText(row.delay);
-      const [actor, ...others] = new Set(row.sources.map(actorOf));
-      return actor === undefined || others.length > 0 ? '' : messages.changes.actors[actor];
-    });
-    const rows = all.map((row, i) => ({
-      id: row.id,
-      at: row.at,
-      type: row.type,
-      label: row.type === 'change' && labels[i] === labels[i - 1] ? '' : labels[i],
-      text: formatChangeRow(messages, row, isSimple),
-      // A string lets `memo` compare them, and a user's text has no line break in a sentence.
-      quoted: row.type === 'change' ? userTextsOf(row.activity).join('\n') : '',
-      isCommand: row.type === 'action' && row.call !== undefined && !row.member,
-      client:
-        namesClients &&
-        row.type === 'action' &&
-        row.client !== undefined &&
-        row.client !== PAGE_CLIENT &&
-        messages.clientName(row.client),
-    }));
-    return { rows, isTruncated };
-  }, [frame, exampleCalls, actorOf, messages, isSimple]);
+  return useMemo(() => changeRowsOf(frame, exampleCalls, known), [frame, exampleCalls, known]);
 }
-
-/** At most three digits. Empty before the first action, and for its direct effects. @param delay µs */
-function delayText(delay = 0): string {
-  const unit = delay < 1e6 ? 1e3 : delay < 1e8 ? 1e5 : 1e6;
-  return delay < 1e3 ? '' : offsetText(Math.round(delay / unit) * unit);
-}
-
-type RowProps = Omit<ReturnType<typeof useRows>['rows'][number], 'id' | 'at'> & { readonly id: string; readonly isActive: boolean };
-
-const Row = memo(function Row({ id, isActive, type, label, text, quoted, isCommand, client }: RowProps) {
-  return (
-    // biome-ignore lint/a11y/useFocusableInteractive: the listbox has the focus, and names its option with aria-activedescendant
-    <div id={id} role="option" aria-selected={isActive} className={styles.row} data-row={type}>
-      <span className={styles.label}>{label}</span>{' '}
-      <span translate={isCommand ? 'no' : undefined}>
-        <UserText text={text} quoted={quoted.split('\n')} />
-      </span>{' '}
-      {client && <small>{client}</small>}
-    </div>
-  );
-});
 
 function Now() {
   const messages = useMessages();

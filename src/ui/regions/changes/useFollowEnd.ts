@@ -1,38 +1,55 @@
-/** Keeps a scrolling box at its end, unless the user has scrolled up or points at it. */
+/**
+ * Keeps a scrolling box at its end, unless the user has scrolled up or points at it. It reads and sets the scroll position in a
+ * ResizeObserver's callback, where the layout is up to date.
+ */
 import { useCallback, useEffect, useRef } from 'react';
 
-/** The box has one child, its content. `follow` resumes with the next change of size. */
+interface FollowState {
+  isAtEnd: boolean;
+  isPointedAt: boolean;
+  /** The scroll position after the latest update; px. */
+  top: number;
+  revealed?: { readonly id: string; readonly isLast: boolean } | undefined;
+  /** Makes the observer report after the next layout. */
+  requestUpdate(): void;
+}
+
+/** The box has one child, its content. */
 export function useFollowEnd() {
   const scroller = useRef<HTMLDivElement>(null);
-  const state = useRef({ isAtEnd: true, isPointedAt: false, top: 0 }).current;
+  const state = useRef<FollowState>({ isAtEnd: true, isPointedAt: false, top: 0, requestUpdate() {} }).current;
   useEffect(() => {
     const box = scroller.current;
     if (box === null) return;
-    const isFollowing = () => state.isAtEnd && !state.isPointedAt;
-    const scroll = () => isFollowing() && box.scrollTo({ top: box.scrollHeight });
-    // Dropped rows move the box up, which must not count as the user's scrolling. Its scroll event precedes the animation frame.
+    const observer = new ResizeObserver(() => {
+      const { revealed, top } = state;
+      if (revealed) document.getElementById(revealed.id)?.scrollIntoView({ block: 'nearest' });
+      const distance = box.scrollHeight - box.clientHeight - box.scrollTop;
+      // The content may have grown since a scroll to the end, so only a move up ends the following.
+      const hasMovedUp = box.scrollTop < top;
+      state.isAtEnd = distance < 1.5 || (revealed?.isLast ?? (state.isAtEnd && !hasMovedUp));
+      if (state.isAtEnd && !state.isPointedAt && !hasMovedUp) box.scrollTo({ top: box.scrollHeight });
+      state.revealed = undefined;
+      state.top = box.scrollTop;
+    });
+    state.requestUpdate = () => {
+      observer.disconnect();
+      for (const element of [box, ...box.children]) observer.observe(element);
+    };
+    state.requestUpdate();
+    // Dropped rows move the box up, which must not count as the user's scrolling.
     const mutations = new MutationObserver(() => {
-      box.style.overflowAnchor = isFollowing() ? 'none' : 'auto';
       state.top = 0;
-      requestAnimationFrame(() => {
-        state.top = box.scrollTop;
-      });
+      state.requestUpdate();
     });
     mutations.observe(box, { childList: true, subtree: true });
-    const observer = new ResizeObserver(scroll);
-    for (const element of [box, ...box.children]) observer.observe(element);
     const listeners = new AbortController();
-    const onScroll = () => {
-      // The content may have grown since a scroll to the end, so only a move up ends the following.
-      state.isAtEnd = box.scrollHeight - box.clientHeight - box.scrollTop < 4 || (state.isAtEnd && box.scrollTop >= state.top);
-      state.top = box.scrollTop;
-    };
     const point = (event: Event) => {
       const wasPointedAt = state.isPointedAt;
       state.isPointedAt = event.type === 'pointermove';
-      if (wasPointedAt && !state.isPointedAt) scroll();
+      if (wasPointedAt && !state.isPointedAt) state.requestUpdate();
     };
-    box.addEventListener('scroll', onScroll, listeners);
+    box.addEventListener('scroll', state.requestUpdate, listeners);
     for (const type of ['pointermove', 'pointerleave']) box.addEventListener(type, point, listeners);
     // A key press means that the user no longer points at a row.
     window.addEventListener('keydown', point, { capture: true, signal: listeners.signal });
@@ -41,5 +58,14 @@ export function useFollowEnd() {
       listeners.abort();
     };
   }, [state]);
-  return { scroller, follow: useCallback(() => Object.assign(state, { isAtEnd: true }), [state]) };
+  return {
+    scroller,
+    /** Resumes the following with the next change of the content. */
+    follow: useCallback(() => Object.assign(state, { isAtEnd: true }), [state]),
+    /** Scrolls to an element once it is rendered. The last one resumes the following. */
+    reveal(id: string, isLast: boolean): void {
+      state.revealed = { id, isLast };
+      state.requestUpdate();
+    },
+  };
 }

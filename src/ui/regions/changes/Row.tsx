@@ -1,0 +1,44 @@
+/** The texts of one row in the list of changes: its actor or delay, its sentence, and its client. */
+import { memo } from 'react';
+import { deepEqual, offsetText } from '../../../base/index.ts';
+import { formatChangeRow } from '../../../i18n/index.ts';
+import type { ChangeRow } from '../../../view/index.ts';
+import { PAGE_CLIENT } from '../../../workers/index.ts';
+import { UserText, userTextsOf } from '../../components/UserText.tsx';
+import { useMessages } from '../../core/appContext.tsx';
+import { useRun } from '../../core/hooks.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
+import styles from './Changes.module.css';
+
+interface RowProps {
+  readonly row: ChangeRow;
+  /** A row does not repeat the delay of the row above it. */
+  readonly previous: ChangeRow | undefined;
+  readonly namesClients: boolean;
+}
+
+export const Row = memo(function Row({ row, previous, namesClients }: RowProps) {
+  const messages = useMessages();
+  const { actorOf } = useRun();
+  const text = formatChangeRow(messages, row, !useDrawn().card);
+  const action = row.type === 'action' ? row : undefined;
+  const [actor, ...others] = new Set(action?.sources.map(actorOf));
+  const delay = delayText(row) === delayText(previous) ? '' : delayText(row);
+  const client = action?.client ?? PAGE_CLIENT;
+  return (
+    <>
+      <span className={styles.label}>{actor === undefined || others.length > 0 ? delay : messages.changes.actors[actor]}</span>{' '}
+      <span translate={action?.call !== undefined && !action.member ? 'no' : undefined}>
+        <UserText text={text} quoted={row.type === 'change' ? userTextsOf(row.activity) : []} />
+      </span>{' '}
+      {namesClients && client !== PAGE_CLIENT && <small>{messages.clientName(client)}</small>}
+    </>
+  );
+}, deepEqual);
+
+/** The delay has at most three digits. It is empty for an action, for its direct effects, and before the first action. */
+function delayText(row: ChangeRow | undefined): string {
+  const delay = row?.type === 'change' ? (row.delay ?? 0) : 0;
+  const unit = delay < 1e6 ? 1e3 : delay < 1e8 ? 1e5 : 1e6;
+  return delay < 1e3 ? '' : offsetText(Math.round(delay / unit) * unit);
+}
