@@ -1,8 +1,8 @@
 /** Computes the labels of messages for the canvas, and lists them for screen readers. */
-import { useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useDeferredValue, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Run } from '../../../../workers/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import { usePainter, useRun } from '../../../core/hooks.ts';
+import { usePainter, useRun, useRunState } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { FlightLabel } from '../canvas/paintLabels.ts';
 import { useClientCards } from '../clients/ClientLayer.tsx';
@@ -29,9 +29,11 @@ export function FlightLabels({ onChange, ...stage }: FlightLabelsProps) {
   );
   const [groups, setGroups] = useState<readonly LabelledGroup[]>([]);
   const sent = useRef(groups);
+  // A pause labels every message, which takes long under load. So the pause is painted first.
+  const wasPlaying = useDeferredValue(useRunState((state) => state.playing));
   function update(shown: Run): void {
     const { playing, factor } = shown.state();
-    const next = labeller(shown.drawnFrame(), shown.playhead(), playing ? factor : 0, cards);
+    const next = labeller(shown.drawnFrame(), shown.playhead(), playing || wasPlaying ? factor : 0, cards);
     if (next === sent.current) return;
     sent.current = next;
     onChange(next.flatMap(({ label }) => label ?? []));
@@ -40,7 +42,7 @@ export function FlightLabels({ onChange, ...stage }: FlightLabelsProps) {
   usePainter(update, 'second');
   // Places the labels in the commit that moves the members, so that no frame has the labels of another layout.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the scheduler handles all other changes
-  useLayoutEffect(() => update(run), [labeller, cards]);
+  useLayoutEffect(() => update(run), [labeller, cards, wasPlaying]);
   // Also a layout effect, so that it runs before a replacement of this component sends its labels.
   useLayoutEffect(() => () => onChange([]), [onChange]);
 

@@ -5,7 +5,7 @@ import { DEFAULT_DRAWN, type Drawn } from '../../../core/views/drawnParts.ts';
 import { drawnFlights } from '../canvas/drawnFlights.ts';
 import { flightPosition, placeWalls } from '../geometry/flightPosition.ts';
 import type { StageLayout } from '../geometry/layout.ts';
-import type { Rect } from '../geometry/primitives.ts';
+import type { Point, Rect } from '../geometry/primitives.ts';
 import { type FlightGroup, groupFlights, readableFlights } from './groupFlights.ts';
 import { type PlacedFlightLabel, placeFlightLabel } from './placeFlightLabel.ts';
 
@@ -56,11 +56,16 @@ export function createLabeller(
     const before = new Map(groups.map((group) => [group.key, group]));
     const kept = wanted.map((group) => (isContinued ? keep(before.get(group.key), group) : undefined));
     const placed = kept.flatMap((group) => group?.label ?? []);
+    const marks = new Map<number, readonly Point[]>();
     const scene = {
       layout,
       occupied: [...occupied, ...(cards ?? [])],
       walls: walls.map(({ segment }) => segment),
-      flights: drawnFlights(frame.flights, drawn),
+      marksAt(at: number) {
+        const found = marks.get(at) ?? drawnFlights(frame.flights, drawn).flatMap((each) => positionAt(each, at) ?? []);
+        marks.set(at, found);
+        return found;
+      },
       time,
       isPlaying,
       positionAt,

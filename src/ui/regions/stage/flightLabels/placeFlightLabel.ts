@@ -30,8 +30,8 @@ export interface FlightLabelScene {
   readonly walls: readonly Segment[];
   /** The labels of walls, islands and faults. */
   readonly occupied: readonly Rect[];
-  /** All messages, whose marks a label should not hide. */
-  readonly flights: readonly Flight[];
+  /** Returns the marks of all messages, which a label should not hide. */
+  marksAt(time: number): readonly Point[];
   readonly time: number;
   readonly isPlaying: boolean;
   positionAt(flight: Flight, time: number): Point | undefined;
@@ -119,6 +119,7 @@ export function placeFlightLabel(
             (walls.some((wall) => rectCrossesSegment(rect, wall)) ? COST.onWall : 0) +
             (walls.some((wall) => crossing({ from: mark, to: centreOf(rect) }, wall) !== undefined) ? COST.behindWall : 0);
           cost += (distanceTo(rect, mark) / layout.glyph + flaws) / samples.length;
+          if (cost >= bestCost) break;
         }
         if (cost < bestCost) [best, bestCost] = [label, cost];
       }
@@ -156,7 +157,7 @@ function formsOf({ text: [name, detail], flights }: FlightGroup, layout: StageLa
 /** Where a message, all marks and the other labels are, from now until it stops or arrives. */
 function samplesOf(
   flight: Flight,
-  { flights, time: now, isPlaying, positionAt }: FlightLabelScene,
+  { marksAt, time: now, isPlaying, positionAt }: FlightLabelScene,
   others: readonly FlightLabel[],
 ) {
   const remaining = Math.min(flight.course?.until ?? flight.arrivesAt, flight.lostAt ?? flight.arrivesAt) - now;
@@ -165,8 +166,7 @@ function samplesOf(
     (time) => {
       const mark = positionAt(flight, time);
       if (mark === undefined) return [];
-      const marks = flights.flatMap((each) => positionAt(each, time) ?? []);
-      return { time, mark, marks, labels: others.map((other) => labelRectAt(other, time)) };
+      return { time, mark, marks: marksAt(time), labels: others.map((other) => labelRectAt(other, time)) };
     },
   );
 }
