@@ -256,10 +256,11 @@ export function clientCalls(frame: Frame, ordinal: number, exampleCalls: number)
   const rankOf = ({ id, kind, state, partOf }: CallFrame) =>
     isWorkloadCall(id) ? 3 : partOf?.step === 'wait' ? 1 : kind === 'watch' ? 2 : state === 'open' ? 0 : 1;
   const isLater = (a: CallFrame, b: CallFrame) => (a.state === 'open' ? a.id > b.id : (a.endedAt - b.endedAt || a.id - b.id) > 0);
+  // The search begins at the newest call, which replaces nearly all others of its client.
   const isReplaced = (call: CallFrame) =>
     call.state !== 'open' &&
     !isWorkloadCall(call.id) &&
-    calls.some((other) => other.client === call.client && (isLater(other, call) || (other.typed && other.state === 'open')));
+    calls.findLast((other) => other.client === call.client && (isLater(other, call) || (other.typed && other.state === 'open')));
   const byClient = new Map<number, CallFrame>();
   const own = calls.filter((call) => call.member === ordinal && !isReplaced(call));
   for (const call of own.sort(

@@ -159,7 +159,7 @@ export function useTimedFrame<T>(select: (frame: Frame) => T, equal?: Equal<T>):
     },
     [run, scheduler],
   );
-  return useSelected(subscribe, run.drawnFrame, select, equal);
+  return useSelected(subscribe, run.timedFrame, select, equal);
 }
 
 /** Selects a number or string from the frame at the playhead that can change with time alone. */

@@ -2,10 +2,12 @@
  * Dispatches key presses to the table of shortcuts. It listens on `window`, and sees each press twice: before
  * and after the focused element. Its state is per module, like the window that it listens on.
  */
+
 import { useLayoutEffect, useRef } from 'react';
 import { type AppServices, useApp } from './appContext.tsx';
 import { isKeyboardFocus, recordKeyPress, trackFocusOrigin } from './focusOrigin.ts';
 import { shortcutKeyOf } from './keyEvents.ts';
+import { trackInput } from './rendering/recentInput.ts';
 import { type ComponentShortcut, isOnPage, type KeyPress, SHORTCUTS, type Shortcut } from './shortcutTable.ts';
 
 /** Undefined on the pages without a cluster (live page, presenter notes), which have only their components' shortcuts. */
@@ -52,6 +54,7 @@ export function useHeldKey(key: string): () => boolean {
 /** Idempotent, because the browser ignores a listener that it has already. */
 function listen(): void {
   trackFocusOrigin();
+  trackInput();
   window.addEventListener('keydown', onKeyDown, true);
   window.addEventListener('keydown', onKeyDown);
   window.addEventListener('keyup', onKeyUp, true);

@@ -86,8 +86,7 @@ export function openPageRun(
   });
   const isExampleOpen = () => frameBuilder.frame.calls.some((call) => call.id <= setup.exampleCalls && call.state === 'open');
   const hasActed = (): boolean => actions.hasActed();
-  const waits = createWaitTracker({ setup, clock, trace, callers, query: historian.query, hasActed });
-  const { keepsSpeed } = waits;
+  const { keepsSpeed, ...waits } = createWaitTracker({ setup, clock, trace, callers, query: historian.query, hasActed });
   const afterOpening = (act: () => void): void => void opened.then(act);
   const actions = createActionSender({ clock, bus, publisher: trace.publisher, afterOpening, isExampleOpen, keepsSpeed });
   const { release } = actions;
@@ -293,12 +292,13 @@ export function openPageRun(
     frame: () => frameBuilder.frame,
     drawnFrame: trace.drawnFrame,
     publishedFrame: trace.publisher.publishedFrame,
+    timedFrame: trace.publisher.timedFrame,
     discreteFrame: trace.publisher.discreteFrame,
     publishTicks: trace.publisher.tickCount,
     timeline: () => history.timeline,
-    animate(nowMs) {
+    animate(nowMs, hasInput) {
       if (trace.publisher.isWithholding()) return false;
-      trace.publisher.onAnimationFrame(nowMs);
+      trace.publisher.onAnimationFrame(nowMs, hasInput);
       passTime(nowMs);
       if (state().phase === 'ready') historian.syncThrottled(nowMs);
       return trace.hasMoved();

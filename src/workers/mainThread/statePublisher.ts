@@ -10,21 +10,25 @@ interface Throttle {
   readonly minIntervalMs: number;
   /** The interval is at least this multiple of the last tick's render time, which keeps animation smooth on a slow machine. */
   readonly renderTimeMultiple: number;
+  /** This limit counts from the end of the rendering, so that even the slowest page has time for frames and input. */
+  readonly maxPauseMs: number;
 }
 
 /** A layout costs the same for one changed word as for twenty, and text cannot be read faster. */
-const NORMAL_THROTTLE: Throttle = { minIntervalMs: 100, renderTimeMultiple: 4 };
+const NORMAL_THROTTLE: Throttle = { minIntervalMs: 100, renderTimeMultiple: 4, maxPauseMs: 500 };
 /** Once every tick brings a change, no single change can be followed, so the frames matter more. */
-const BUSY_THROTTLE: Throttle = { minIntervalMs: 250, renderTimeMultiple: 12 };
+const BUSY_THROTTLE: Throttle = { minIntervalMs: 250, renderTimeMultiple: 12, maxPauseMs: 1_200 };
 /** The run is busy after this many consecutive ticks with a change. */
 const BUSY_TICK_COUNT = 12;
-const MAX_INTERVAL_MS = 600;
+/** On a slow page, a tick waits for at most this long while the user clicks or types, so that the input is answered first. */
+const MAX_INPUT_WAIT_MS = 500;
 
 export interface StatePublisher {
   /** The same object until something in it changes. */
   state(): RunState;
   /** The frame last published to subscribers. */
   publishedFrame(): Frame;
+  timedFrame(): Frame;
   discreteFrame(): Frame;
   /** The discrete frame if it is equivalent to this current one, or else `frame` itself. */
   reuse(frame: Frame): Frame;
@@ -45,7 +49,7 @@ export interface StatePublisher {
   /** Forces a tick in the next animation frame, because the user is waiting for the result of an action. */
   forceTick(): void;
   /** Call at the start of every animation frame. */
-  onAnimationFrame(nowMs: number): void;
+  onAnimationFrame(nowMs: number, hasInput?: boolean): void;
   /** Number of ticks so far. */
   tickCount(): number;
 }
@@ -58,6 +62,7 @@ export function createStatePublisher(
   const listeners = new Set<() => void>();
   let state = initial;
   let published = current(state).frame;
+  let timed = published;
   let discrete = published;
   /** Browser timestamp of the latest tick, the number of ticks, and the interval until the next one. */
   let lastTickMs = Number.NEGATIVE_INFINITY;
@@ -91,6 +96,7 @@ export function createStatePublisher(
     isJumpMarked = false;
     const hasChanged = isChange({ frame, revision });
     published = frame;
+    timed = frame;
     if (hasChanged) discrete = frame;
     update({ ...changes, revision, hasJumped: hasMoved ? isJump : state.hasJumped });
     // The revision ignores time and heartbeats, but an idle page must still redraw its clock.
@@ -100,6 +106,7 @@ export function createStatePublisher(
   return {
     state: () => state,
     publishedFrame: () => published,
+    timedFrame: () => timed,
     // A new selector may have read a predicate that had flipped already.
     discreteFrame: () => (isValidAt(discrete, published) ? discrete : published),
     reuse: (frame) => (isChange({ ...current(state), frame }) ? frame : discrete),
@@ -132,18 +139,23 @@ export function createStatePublisher(
       lastTickMs = Number.NEGATIVE_INFINITY;
       isFirstFrameAfterTick = false;
     },
-    onAnimationFrame(nowMs) {
+    onAnimationFrame(nowMs, hasInput = false) {
       // The first animation frame after a tick starts when the page has finished rendering that tick.
       if (isFirstFrameAfterTick) {
-        const { minIntervalMs, renderTimeMultiple } = changedTickCount >= BUSY_TICK_COUNT ? BUSY_THROTTLE : NORMAL_THROTTLE;
-        intervalMs = Math.max(minIntervalMs, Math.min(MAX_INTERVAL_MS, renderTimeMultiple * (nowMs - lastTickMs)));
+        const { minIntervalMs, renderTimeMultiple, maxPauseMs } =
+          changedTickCount >= BUSY_TICK_COUNT ? BUSY_THROTTLE : NORMAL_THROTTLE;
+        const renderMs = nowMs - lastTickMs;
+        intervalMs = Math.max(minIntervalMs, Math.min(renderMs + maxPauseMs, renderTimeMultiple * renderMs));
       }
       isFirstFrameAfterTick = false;
-      if (state.playing && nowMs - lastTickMs < intervalMs) return;
+      const inputWaitMs = hasInput && intervalMs > MAX_INPUT_WAIT_MS ? MAX_INPUT_WAIT_MS : 0;
+      if (state.playing && nowMs - lastTickMs < intervalMs + inputWaitMs) return;
       lastTickMs = nowMs;
       ticks++;
       isFirstFrameAfterTick = true;
-      const hasChanged = isChange(current(state));
+      const latest = current(state);
+      timed = latest.frame;
+      const hasChanged = isChange(latest);
       changedTickCount = hasChanged ? changedTickCount + 1 : 0;
       if (hasChanged) publishNow({});
     },

@@ -3,13 +3,16 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { writeText } from '../../../src/ui/core/rendering/domWrites.ts';
 
-test('a painter keeps a translation until its text changes', () => {
+test('a painter keeps a translation until its text changes', async () => {
   const element = document.createElement('b');
   writeText(element, 'expired');
+  await Promise.resolve();
   element.innerHTML = '<font>abgelaufen</font>';
   writeText(element, 'expired');
+  await Promise.resolve();
   expect(element.textContent).toBe('abgelaufen');
   writeText(element, 'renewed');
+  await Promise.resolve();
   expect(element.textContent).toBe('renewed');
 });
 

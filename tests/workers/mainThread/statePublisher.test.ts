@@ -20,10 +20,10 @@ function fakeRun(playing: boolean, busy = 17) {
     publisher.publish();
   };
   /** Runs animation frames until then, with a change in each. */
-  const run = (until: number) => {
+  const run = (until: number, hasInput = false) => {
     while (now < until) {
       change();
-      publisher.onAnimationFrame(now);
+      publisher.onAnimationFrame(now, hasInput);
       now += publisher.tickCount() === ticks ? 17 : busy;
       ticks = publisher.tickCount();
     }
@@ -64,18 +64,40 @@ describe('during playback', () => {
   test.each([
     [17, 255],
     [34, 408],
-    [100, 610],
+    [100, 1_205],
+    [700, 1_907],
   ])('constant change that takes %i ms to render is published every %i ms', (busy, interval) => {
     const { notifiedAt, run } = fakeRun(true, busy);
-    run(10_000);
+    run(30_000);
     const [before = 0, last = 0] = notifiedAt.slice(-2);
     expect(last - before).toBe(interval);
+  });
+
+  test.each([
+    [17, 255],
+    [100, 1_715],
+  ])('constant input delays only a slow page, and not for ever: %i ms to render give %i ms', (busy, interval) => {
+    const { notifiedAt, run } = fakeRun(true, busy);
+    run(30_000, true);
+    const [before = 0, last = 0] = notifiedAt.slice(-2);
+    expect(last - before).toBe(interval);
+  });
+
+  test('a change of the speed does not show a new frame between two ticks', () => {
+    const { publisher, change, current, run } = fakeRun(true);
+    run(200);
+    const shown = publisher.timedFrame();
+    change();
+    publisher.update({ factor: 1 });
+    expect(publisher.timedFrame()).toBe(shown);
+    publisher.onAnimationFrame(1_000);
+    expect(publisher.timedFrame()).toBe(current.frame);
   });
 
   test('one tick without a change restores the full rate', () => {
     const { notifiedAt, run, publisher, change } = fakeRun(true);
     run(3_000);
-    for (const now of [4_000, 5_000, 5_017]) publisher.onAnimationFrame(now);
+    for (const now of [4_000, 4_017, 5_000, 5_017]) publisher.onAnimationFrame(now);
     change();
     const before = notifiedAt.length;
     publisher.onAnimationFrame(5_102);

@@ -3,8 +3,12 @@
 /** Stands in for an element's text once the browser has replaced that with a translation. */
 const writtenTexts = new WeakMap<Element, string>();
 
+/** The write follows all painters, because setting the font of a canvas after it would force a layout. */
 export function writeText(element: Element | null, text: string): void {
-  if (element === null) return;
+  if (element !== null) queueMicrotask(() => setText(element, text));
+}
+
+function setText(element: Element, text: string): void {
   const shown = element.firstElementChild === null ? element.textContent : writtenTexts.get(element);
   writtenTexts.set(element, text);
   if (shown === text) return;

@@ -3,7 +3,9 @@
  * painters: callbacks that draw outside React. No frames are requested while the run is paused and nothing is dirty.
  * `src/workers/README.md` has a timing diagram.
  */
+import { flushSync } from 'react-dom';
 import type { Run } from '../../../workers/index.ts';
+import { hasRecentInput } from './recentInput.ts';
 
 /** Draws the run at its playhead. `nowMs` is the frame's timestamp, for wall-clock easing only. */
 export type Painter = (run: Run, nowMs: number) => void;
@@ -58,7 +60,8 @@ const BROWSER_FRAMES: FrameSource = {
   request: (callback) =>
     requestAnimationFrame((nowMs) => {
       frameStart = performance.now();
-      callback(nowMs);
+      // React commits the published state and what the painters have set together, so the frame has one layout.
+      flushSync(() => callback(nowMs));
     }),
   cancel: (handle) => cancelAnimationFrame(handle),
   sleep: (callback, delayMs) => window.setTimeout(callback, frameStart + delayMs - performance.now()),
@@ -69,9 +72,10 @@ const BROWSER_FRAMES: FrameSource = {
 export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler {
   const painters = new Map<Painter, { readonly rate: PaintRate; readonly onError: (error: unknown) => void }>();
   let isSecond = false;
-  /** The last publish tick, and the one that DOM painters have drawn. They run a frame after React, to keep both frames short. */
-  let lastTick = -1;
+  /** The last publish tick that the painters have drawn. */
   let paintedTick = -1;
+  /** The painters must run at the next publish tick, even if the clock stands still until then. */
+  let isRepaintDue = false;
   let run: Run | undefined;
   let unsubscribe: (() => void) | undefined;
   let handle: number | undefined;
@@ -87,19 +91,19 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
     if (run === undefined) return;
     awakeSince ??= nowMs;
     isTicking = true;
-    const moved = run.animate(nowMs);
+    const moved = run.animate(nowMs, hasRecentInput(nowMs));
     isTicking = false;
     if (moved) awakeSince = nowMs;
     // The publisher takes the time until the next frame for React's render time, so the loop must not sleep in between.
-    const hasPublished = dirty && run.publishTicks() !== lastTick;
-    if (moved || dirty || lastTick !== paintedTick) {
+    const hasPublished = dirty && run.publishTicks() !== paintedTick;
+    if (moved || dirty || (isRepaintDue && run.publishTicks() !== paintedTick)) {
       const all = invalid || !run.state().playing;
       dirty = false;
       invalid = false;
       isSecond = maySleep() || !isSecond;
-      const isDue = { frame: true, second: isSecond, publish: lastTick !== paintedTick };
-      paintedTick = all ? run.publishTicks() : lastTick;
-      lastTick = run.publishTicks();
+      const isDue = { frame: true, second: isSecond, publish: run.publishTicks() !== paintedTick };
+      paintedTick = run.publishTicks();
+      isRepaintDue = !all && !isDue.publish;
       for (const [paint, { rate, onError }] of painters) {
         try {
           if (all || isDue[rate]) paint(run, nowMs);
@@ -156,6 +160,7 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
     painterChanged() {
       const state = run?.state();
       if (state?.playing !== true || state.phase !== 'ready') invalidate();
+      else isRepaintDue = true;
     },
     wake,
     attach(next) {

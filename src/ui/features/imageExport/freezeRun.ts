@@ -20,6 +20,7 @@ export function freezeRun(run: Run, hasMarkup: boolean): Run {
     live: () => live,
     frame: () => frame,
     drawnFrame: () => frame,
+    timedFrame: () => frame,
     publishedFrame: () => frame,
     discreteFrame: () => frame,
     timeline: () => timeline,

@@ -2,13 +2,11 @@
  * The oldest pending request, with its progress towards a quorum and its elapsed virtual time. The clock is updated outside React.
  */
 
-import { useRef } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { countedDisks, type Frame, formatCallFrame, hasPassed, type RequestState, requestStateOf } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useFrame, usePainter } from '../../core/hooks.ts';
-import { writeText } from '../../core/rendering/domWrites.ts';
+import { useFrame, useFrameValue } from '../../core/hooks.ts';
 import { QuorumDots } from '../log/icons.tsx';
 import { InspectButton } from './InspectButton.tsx';
 import styles from './PendingRequest.module.css';
@@ -43,10 +41,7 @@ export function PendingRequest({ client, ownOnly = false }: PendingRequestProps)
   const { selection } = useApp();
   const { predictions } = useDisclosure();
   const wait = useFrame((frame) => oldestWait(frame, client, ownOnly, predictions), deepEqual);
-  const clock = useRef<HTMLSpanElement>(null);
-  usePainter((run) => {
-    if (wait !== undefined) writeText(clock.current, formatWait(messages, run.playhead(), wait));
-  });
+  const waited = useFrameValue(({ time }) => wait && formatWait(messages, time, wait));
   if (wait === undefined) return undefined;
   return (
     <span
@@ -68,7 +63,9 @@ export function PendingRequest({ client, ownOnly = false }: PendingRequestProps)
       {wait.needed > 0 && (
         <QuorumDots small have={wait.have} needed={wait.needed} term={wait.term} label={messages.dots(wait.have, wait.needed)} />
       )}
-      <span ref={clock} className={styles.clock} translate="no" />
+      <span className={styles.clock} translate="no">
+        {waited}
+      </span>
       {wait.isLong && <InspectButton call={wait.call} command={wait.text} showsWhy />}
     </span>
   );

@@ -110,16 +110,14 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
     atEnd.current = true;
   }, [lastCommandLine, lastHintLine, tab.begun]);
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: runs whenever the content changes
-  useLayoutEffect(follow, [newest, tab.begun, outcomes, opened, pages, messages]);
-
   // Completions and a phone's keyboard shrink the scrollback.
   const onResize = useEffectEvent(follow);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new observer reports once, after the layout of the new content
   useLayoutEffect(() => {
     const observer = new ResizeObserver(() => onResize());
     if (log.current !== null) observer.observe(log.current);
     return () => observer.disconnect();
-  }, []);
+  }, [newest, tab.begun, outcomes, opened, pages, messages]);
 
   const targetOf = (line: SessionLine | undefined) => lineTarget(run.frame(), tab.session, line);
   const choose = (target: Selectable | undefined) => {

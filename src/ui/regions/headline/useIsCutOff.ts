@@ -9,7 +9,7 @@ export function useIsCutOff(line: HTMLElement | null, text: string): boolean {
       const lineHeight = Number.parseFloat(getComputedStyle(line).lineHeight);
       setCutText(line.scrollHeight > line.clientHeight + lineHeight / 2 ? text : undefined);
     };
-    measure();
+    // A new observer reports once after the next layout, so it forces none.
     const observer = new ResizeObserver(measure);
     observer.observe(line);
     document.fonts.addEventListener('loadingdone', measure);

@@ -86,6 +86,8 @@ export interface RunPlayback {
   drawnFrame(): Frame;
   /** The drawn frame last published to subscribers. Text is rendered from it, so that it is stable between two publishes. */
   publishedFrame(): Frame;
+  /** The drawn frame of the latest publish tick, even if only its time has changed. */
+  timedFrame(): Frame;
   /** That frame, or an earlier one that differs only in time and heartbeats (`src/view/frame/discreteState.ts`). */
   discreteFrame(): Frame;
   /** Counts publish ticks: several per second during playback, one per animation frame while paused. */
@@ -93,8 +95,12 @@ export interface RunPlayback {
   /** The whole run up to live; the same object until it grows. */
   timeline(): Timeline;
 
-  /** Call once per animation frame: advances the clock and requests rows. True if anything on screen may have changed. */
-  animate(nowMs: number): boolean;
+  /**
+   * Call once per animation frame: advances the clock and requests rows. True if anything on screen may have changed.
+   *
+   * @param hasInput the user has just used the pointer or a key
+   */
+  animate(nowMs: number, hasInput?: boolean): boolean;
   /** Advances the clock between two animation frames, for an external client that awaits a response. */
   passTime(nowMs: number): void;
 

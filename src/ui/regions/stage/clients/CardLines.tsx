@@ -61,9 +61,9 @@ function MovingMark({
 }) {
   const element = useRef<SVGGElement>(null);
   const transformAt = (time: number) => markTransform(transit, segments, size, time);
-  // A painter for every frame keeps the loop from sleeping.
+  // A painter for every frame keeps the loop from sleeping, and each move causes a layout.
   const isMoving = useFrame((frame) => !hasBusyClients(frame) && !hasPassed(frame, transit.arrivesAt));
-  usePainter((run) => writeAttribute(element.current, 'transform', transformAt(run.playhead())), isMoving ? 'frame' : 'second');
+  usePainter((run) => writeAttribute(element.current, 'transform', transformAt(run.playhead())), isMoving ? 'frame' : 'publish');
   return (
     <g ref={element} transform={transformAt(useRun().playhead())}>
       <TransitMark type={transit.type} size={size} />
