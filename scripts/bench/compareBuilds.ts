@@ -31,6 +31,22 @@ export async function openPlan(browser: Browser, url: string, plan: object): Pro
   return page;
 }
 
+/** Returns the main thread's CPU time and its number of layouts, each per second, from `begin` on. */
+export async function sampleWork(
+  page: Page,
+  durationMs: number,
+  begin?: () => Promise<void>,
+): Promise<Readonly<Record<'cpuMs' | 'layouts', number>>> {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
+  await begin?.();
+  await page.waitForTimeout(durationMs);
+  const { metrics } = await session.send('Performance.getMetrics');
+  await session.detach();
+  const perSecond = (metric: string) => ((metrics.find(({ name }) => name === metric)?.value ?? Number.NaN) * 1e3) / durationMs;
+  return { cpuMs: 1e3 * perSecond('TaskDuration'), layouts: perSecond('LayoutCount') };
+}
+
 /** The median of each figure over the turns that have it, with its range. */
 function summarize(turns: readonly Figures[]): Readonly<Record<string, string>> {
   return Object.fromEntries(

@@ -5,7 +5,7 @@
  */
 import type { Browser, Page } from 'playwright';
 import { DEFAULT_WORKLOAD, SECOND } from '../../src/sim/index.ts';
-import { compareBuilds, type Figures, openPlan } from './compareBuilds.ts';
+import { compareBuilds, type Figures, openPlan, sampleWork } from './compareBuilds.ts';
 import { GOALS, load } from './pageLoad.ts';
 
 const WARM_UP_MS = 3_000;
@@ -14,13 +14,7 @@ const SAMPLE_MS = 5_000;
 /** ms of CPU time per second, from `begin` on. */
 async function busyTime(page: Page, begin?: () => Promise<void>): Promise<number> {
   await page.waitForTimeout(WARM_UP_MS);
-  const session = await page.context().newCDPSession(page);
-  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
-  await begin?.();
-  await page.waitForTimeout(SAMPLE_MS);
-  const { metrics } = await session.send('Performance.getMetrics');
-  await session.detach();
-  return ((metrics.find(({ name }) => name === 'TaskDuration')?.value ?? Number.NaN) * 1e6) / SAMPLE_MS;
+  return (await sampleWork(page, SAMPLE_MS, begin)).cpuMs;
 }
 
 async function measure(browser: Browser, url: string): Promise<Figures> {

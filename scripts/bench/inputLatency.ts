@@ -15,27 +15,32 @@ const SETTLE_MS = 700;
 /** How long a button or key is held down, ms. */
 const PRESS_MS = 80;
 
-/** Returns the median latency of each interaction, in ms. */
-export async function measureInputLatency(browser: Browser, url: string): Promise<ReadonlyMap<string, number>> {
-  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, locale: 'en-GB', bypassCSP: true });
-  const page = await context.newPage();
+/** Opens a page that plays in slow motion, and on which a script keeps sending puts. */
+export async function openBusyPage(browser: Browser, url: string): Promise<Page> {
+  const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, locale: 'en-GB', bypassCSP: true });
   await page.addInitScript(OBSERVE_LATENCY);
   await page.goto(url);
   await page.waitForFunction("window.etcdscope?.run().state().phase === 'ready'");
   await page.waitForSelector(CONSOLE_INPUT);
   await page.evaluate(`window.etcdscope.run().setPace(${PACE})`);
   await startPutWorkload(page, PUTS_PER_SECOND);
-  const session = await context.newCDPSession(page);
+  return page;
+}
+
+/** Returns the median latency of each interaction, in ms. */
+export async function measureInputLatency(browser: Browser, url: string, rounds = ROUNDS): Promise<ReadonlyMap<string, number>> {
+  const page = await openBusyPage(browser, url);
+  const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
   const samples = new Map<string, number[]>();
   // Round 0 is a warm-up that loads the lazy chunks.
-  for (let round = 0; round <= ROUNDS; round++)
+  for (let round = 0; round <= rounds; round++)
     for (const [name, act, undo] of INTERACTIONS) {
       const longest = await latencyOf(page, act);
       if (round > 0) samples.set(name, [...(samples.get(name) ?? []), longest]);
       await undo?.(page);
     }
-  await context.close();
+  await page.close();
   return new Map([...samples].map(([name, latencies]) => [name, median(latencies)]));
 }
 

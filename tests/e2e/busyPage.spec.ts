@@ -1,0 +1,79 @@
+// Bounds the layouts and the list's elements while a script keeps sending puts. `scripts/bench/compareBusy.ts` measures the times.
+import { expect, type Page } from '@playwright/test';
+import { PUT } from '../../scripts/bench/putWorkload.ts';
+import { expectAccessibleInBothThemes } from './axe.ts';
+import { test } from './fixtures.ts';
+import { advanceUntilAnswered, inPage, openPage, ready } from './helpers.ts';
+
+const TICKS = 12;
+
+/** Sends ten puts before each publish tick, so that the load does not depend on the machine's speed. */
+function playTicks(page: Page, count: number): Promise<void> {
+  return inPage(
+    page,
+    async (run, { count, action }) => {
+      for (let tick = 0; tick < count; tick++) {
+        const now = run.publishTicks();
+        for (let i = 0; i < 10; i++) run.act({ ...action, call: 1_000 + 10 * now + i });
+        while (run.publishTicks() === now) await new Promise(requestAnimationFrame);
+      }
+    },
+    { count, action: PUT },
+  );
+}
+
+test('a busy page has one layout for each publish tick, and renders only a part of its 200 changes', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await openPage(page);
+  await advanceUntilAnswered(page);
+  const list = page.locator('[data-region="changes"]').getByRole('listbox');
+  const row = (position: number) => list.locator(`[aria-posinset="${position}"]`);
+  await inPage(
+    page,
+    async (run, action) => {
+      for (let call = 100; call < 300; call++) {
+        run.act({ ...action, call });
+        if (call % 5 === 4) await run.advanceTo(run.live() + 2_000);
+      }
+      run.setSpeed(1 / 250);
+      run.play();
+    },
+    PUT,
+  );
+  await playTicks(page, 3);
+
+  const session = await page.context().newCDPSession(page);
+  const publishTicks = () => inPage(page, (run) => run.publishTicks());
+  const before = await publishTicks();
+  await session.send('Performance.enable');
+  await playTicks(page, TICKS);
+  const { metrics } = await session.send('Performance.getMetrics');
+  const layouts = metrics.find(({ name }) => name === 'LayoutCount')?.value;
+  expect(layouts, 'the counter works').toBeGreaterThan(TICKS / 2);
+  // A bar that is fitted again, or a lazy-loaded chunk, adds a few.
+  expect.soft(layouts).toBeLessThanOrEqual(1.5 * ((await publishTicks()) - before));
+  expect(await list.getByRole('option').count()).toBeLessThanOrEqual(50);
+  expect(await list.locator('*').count()).toBeLessThanOrEqual(300);
+
+  await inPage(page, (run) => run.pause());
+  await ready(page);
+  await expect(row(200)).toBeInViewport();
+  await expectAccessibleInBothThemes(page, '[data-region="changes"]');
+
+  await test.step('the keyboard reaches the oldest rows, and a screen reader their positions', async () => {
+    await list.press('Home');
+    await expect(row(1)).toBeInViewport();
+    for (let i = 1; i < 25; i++) await page.keyboard.press('ArrowDown');
+    await expect(row(25)).toBeInViewport();
+    await expect(row(25)).toHaveAttribute('aria-setsize', '200');
+    await expect(list).toHaveAttribute('aria-activedescendant', String(await row(25).getAttribute('id')));
+  });
+
+  await test.step('scrolling renders the rows in between', async () => {
+    await expect(row(100)).toHaveCount(0);
+    await list.evaluate((element) => element.scrollIntoView({ block: 'center' }));
+    await expect(row(100)).toBeInViewport();
+    await list.press('End');
+    await expect(row(200)).toBeInViewport();
+  });
+});
