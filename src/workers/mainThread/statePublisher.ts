@@ -17,7 +17,7 @@ interface Throttle {
 /** A layout costs the same for one changed word as for twenty, and text cannot be read faster. */
 const NORMAL_THROTTLE: Throttle = { minIntervalMs: 100, renderTimeMultiple: 4, maxPauseMs: 500 };
 /** Once every tick brings a change, no single change can be followed, so the frames matter more. */
-const BUSY_THROTTLE: Throttle = { minIntervalMs: 250, renderTimeMultiple: 12, maxPauseMs: 1_200 };
+const BUSY_THROTTLE: Throttle = { minIntervalMs: 250, renderTimeMultiple: 8, maxPauseMs: 1_200 };
 /** The run is busy after this many consecutive ticks with a change. */
 const BUSY_TICK_COUNT = 12;
 /** On a slow page, a tick waits for at most this long while the user clicks or types, so that the input is answered first. */

@@ -63,8 +63,8 @@ describe('during playback', () => {
 
   test.each([
     [17, 255],
-    [34, 408],
-    [100, 1_205],
+    [34, 272],
+    [100, 814],
     [700, 1_907],
   ])('constant change that takes %i ms to render is published every %i ms', (busy, interval) => {
     const { notifiedAt, run } = fakeRun(true, busy);
@@ -75,7 +75,7 @@ describe('during playback', () => {
 
   test.each([
     [17, 255],
-    [100, 1_715],
+    [100, 1_307],
   ])('constant input delays only a slow page, and not for ever: %i ms to render give %i ms', (busy, interval) => {
     const { notifiedAt, run } = fakeRun(true, busy);
     run(30_000, true);

@@ -9,9 +9,10 @@ function onInput({ timeStamp }: Event): void {
   lastInputMs = timeStamp;
 }
 
-/** Entering an element counts too, because it precedes a click. Calling this again has no effect. */
+/** Entering or focusing an element counts too, because it precedes a click or a key. Calling this again has no effect. */
 export function trackInput(): void {
-  for (const type of ['pointerover', 'pointerdown', 'pointerup', 'keydown', 'input']) window.addEventListener(type, onInput, true);
+  for (const type of ['pointerover', 'pointerdown', 'pointerup', 'focusin', 'keydown', 'input'])
+    window.addEventListener(type, onInput, true);
 }
 
 export function hasRecentInput(nowMs: number): boolean {

@@ -1,5 +1,5 @@
 /** The list of changes: the user's actions and what changed after each, newest last. Below it, Now says what holds at the playhead. */
-import { type KeyboardEvent, useEffect, useId, useMemo, useState } from 'react';
+import { type KeyboardEvent, memo, useEffect, useId, useMemo, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { formatNow } from '../../../i18n/index.ts';
 import { changeRowsOf, nowOf } from '../../../view/index.ts';
@@ -16,7 +16,7 @@ import { RowBlocks } from './RowBlocks.tsx';
 import { useFollowEnd } from './useFollowEnd.ts';
 
 /** It is no live region, because the headline announces the changes. */
-export function Changes() {
+export const Changes = memo(function Changes() {
   const { changes } = useMessages();
   const { explanations, outcomes } = useDisclosure();
   return (
@@ -24,7 +24,7 @@ export function Changes() {
       {explanations && outcomes && <Contents />}
     </section>
   );
-}
+});
 
 function Contents() {
   const { changes } = useMessages();
