@@ -85,6 +85,7 @@ test('the list has actions, changes and Now, and goes to their moments', async (
     await page.keyboard.press('End');
     await restartFollower(page, 60);
     await expect(region(page)).toContainText('Older changes');
+    await expect(rows(page).last()).toHaveAttribute('aria-selected', 'true');
     for (const isPointedAt of [false, true]) {
       if (isPointedAt) await rows(page).nth(-2).hover();
       await restartFollower(page, 2);
@@ -92,6 +93,16 @@ test('the list has actions, changes and Now, and goes to their moments', async (
       await page.mouse.move(0, 0);
       await expectWhole(rows(page).last());
     }
+  });
+
+  await test.step('scrolling down to the end resumes the following under the pointer', async () => {
+    await rows(page).nth(-2).hover();
+    await page.mouse.wheel(0, -300);
+    await expect(rows(page).last()).not.toBeInViewport();
+    await page.mouse.wheel(0, 5_000);
+    await expectWhole(rows(page).last());
+    await restartFollower(page, 2);
+    await expectWhole(rows(page).last());
   });
 
   await test.step('a phone has it in the tab of the log', async () => {

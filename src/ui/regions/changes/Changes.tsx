@@ -58,8 +58,10 @@ function Contents() {
     event.preventDefault();
     if (event.key === 'Enter') goTo(active);
     else if (rows[next] !== undefined) {
-      choose(rows[next].id);
-      reveal(prefix + rows[next].id, next === rows.length - 1);
+      // At the end, the selection follows the newest row.
+      const isLast = next === rows.length - 1;
+      choose(isLast ? undefined : rows[next].id);
+      reveal(prefix + rows[next].id, isLast);
     }
   }
 

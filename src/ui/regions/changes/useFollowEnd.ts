@@ -24,10 +24,12 @@ export function useFollowEnd() {
     const observer = new ResizeObserver(() => {
       const { revealed, top } = state;
       if (revealed) document.getElementById(revealed.id)?.scrollIntoView({ block: 'nearest' });
-      const distance = box.scrollHeight - box.clientHeight - box.scrollTop;
+      const showsEnd = box.scrollHeight - box.clientHeight - box.scrollTop < 1.5;
+      // A user who scrolls down to the end wants to follow, although the pointer is on the list.
+      if (showsEnd && !state.isAtEnd) state.isPointedAt = false;
       // The content may have grown since a scroll to the end, so only a move up ends the following.
       const hasMovedUp = box.scrollTop < top;
-      state.isAtEnd = distance < 1.5 || (revealed?.isLast ?? (state.isAtEnd && !hasMovedUp));
+      state.isAtEnd = showsEnd || (revealed?.isLast ?? (state.isAtEnd && !hasMovedUp));
       if (state.isAtEnd && !state.isPointedAt && !hasMovedUp) box.scrollTo({ top: box.scrollHeight });
       state.revealed = undefined;
       state.top = box.scrollTop;
