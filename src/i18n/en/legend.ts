@@ -44,7 +44,10 @@ export const legend = {
       'Client',
       'A card on a line to its member. A solid arrow is its request, a hollow one the response, a double one a watch event. A broken line: it is cut off, or its member is down.',
     ),
-    lease: row('Lease', 'The seconds that are left, by the leader’s clock. Without a leader the bar is striped and has no number.'),
+    lease: row(
+      'Lease',
+      'The seconds that are left, by the leader’s clock. Without a leader the bar is striped and has no number. An empty bar has expired, and stays until the revoke is committed.',
+    ),
     oldValue: row(
       'Old value',
       'A member shows the value that it has applied. Another member has applied a later write of this key.',
@@ -156,7 +159,10 @@ export const legend = {
   kinds: {
     put: row('Put', 'Writes a key. Wide cells also show the value.'),
     delete: row('Delete', 'Deletes a key or a range of keys.'),
-    txn: row('Transaction', 'Compares, then runs one of two lists of operations.'),
+    txn: row(
+      'Transaction',
+      'Compares, then runs one of two lists of operations. A request for a lock reads “asks” until it is applied, then “lock” or “wait”.',
+    ),
     lease: row('Lease', 'Grants or revokes a lease.'),
     compact: row('Compaction', 'Discards old revisions of the key-value store.'),
     conf: row('Membership change', 'Changes the cluster’s configuration.'),
