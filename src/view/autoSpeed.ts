@@ -86,7 +86,7 @@ export function speedModeOf(frame: Frame, waits?: Waits, discrete = frame, hurri
   const hasFollowedCall = calls.some((call) => isFollowed(frame, call));
   if (frame.faults.workload !== undefined) return hasFollowedCall || isElectingUnderLoad(frame) ? 'decide' : 'wait';
   if (awaited === 'script' && !hasFollowedCall && !isElectingOrRepairing(frame) && !isOverwriting(discrete)) return 'script';
-  // The refusals of a candidate without a leader stay on screen anyway.
+  // A candidate that knows no leader keeps its rejected votes on screen, so playback need not slow down for them.
   const members = hurries ? frame.members.filter(({ leader }) => leader !== 0) : frame.members;
   if (isDeciding(frame, calls) || hasRecentRefusal({ time: frame.time, members })) return 'decide';
   if (isOverwriting(discrete)) return 'overwrite';

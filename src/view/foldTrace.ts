@@ -28,7 +28,7 @@ import { foldMember, foldRefusal, resetVote } from './fold/members.ts';
 import type { Fold, FoldContext } from './fold/state.ts';
 
 const SENT = { type: 'sent' } as const;
-/** With more messages in flight, the intervals grow. */
+/** Above this number of messages in flight, work that visits all of them is done less often. */
 const MANY_FLIGHTS = 2_048;
 /** During a long fold, messages that have arrived are cleared after this many rows. */
 const SETTLE_INTERVAL = 256;

@@ -14,7 +14,7 @@ import { fillAt, type LogCell, lockEntryOf, logWindow, newestIndex } from './sel
 
 /** Client entries are searched for among this many committed entries, which is more than any screen shows. */
 const LOOKBACK = 64;
-/** A request for a lock matters while it is one of this many newest entries. */
+/** The log emphasizes a lock request only while its entry is within this many entries of the end. */
 const RECENT_LOCK_ENTRIES = 4;
 /** Kinds that etcd never writes while it bootstraps a cluster or elects a leader. */
 const CLIENT_KINDS: readonly EntryKind[] = ['put', 'delete', 'txn', 'lease', 'compact'];

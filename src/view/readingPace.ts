@@ -1,4 +1,4 @@
-/** Tells the automatic speed which large line the headline has, and how soon another one may replace it. */
+/** Identifies the headline's large line and how soon it may be replaced, so that playback can leave time to read it. */
 import { earliestDeadline, isSyncingBriefly, ROUTINE_FLIGHTS } from './autoSpeed.ts';
 import { explain } from './explainHeadline.ts';
 import { activeFaultsOf } from './fold/faults/table.ts';
@@ -11,7 +11,7 @@ export interface LargeLine {
   readonly key: string;
   /** This is the virtual time of the next known event that could replace the line. */
   readonly safeUntil: number;
-  /** A leader sends heartbeats that are not known yet, and that only slow motion sees coming. */
+  /** Whether a leader is running. `safeUntil` omits its unsent heartbeats, so playback must stay slow to notice them in time. */
   readonly hasLeader: boolean;
 }
 
@@ -35,10 +35,10 @@ export function largeLineOf({ frame, fold }: FrameBuilder, discrete: Frame, exam
   return { key, hasLeader, safeUntil: Math.min(...events.filter((at) => at >= time)) };
 }
 
-/** A line `isRoutine` if it is about a request that goes well, because replication alone does not replace such a line. */
+/** `isRoutine` means that the line is about a request that goes well. Replication alone does not replace such a line. */
 const statementOf = memoize((frame: Frame, resultsAfter: number) => {
   const { activity, owner, leaderStatus } = explain(frame, { resultsAfter });
-  // The large line words neither a request's phase nor the claims behind it.
+  // The key omits a request's phase and claims, because the large line does not show them.
   const worded = (name: string, value: unknown) => (name === 'phase' || name === 'claims' ? undefined : value);
   const isHealthy = leaderStatus.type === 'leads' && activeFaultsOf(frame).length === 0;
   const isRoutine = activity?.type === 'result' || (activity?.type === 'command' && isHealthy);

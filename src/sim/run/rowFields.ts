@@ -101,7 +101,7 @@ export const AnswerRow = {
   arrivesAt: CallRow.arrivesAt,
 };
 
-/** Client `a` gets a message of a stream. All are 0 unless it is a watch. */
+/** Client `a` receives a message on a stream. The fields below are 0 unless the stream is a watch. */
 export const ReceiveRow = {
   events: (row: Row): number => row.p,
   /** The member's revision. */
@@ -115,9 +115,9 @@ export const LeaseRow = {
   /** In hex. */
   id: (row: Row): string => formatHex([row.p, row.q].map((half) => (half >>> 0).toString(16).padStart(8, '0')).join('') as Id64), // 16 digits
   ttl: (row: Row): number => row.index,
-  /** A reading of its monotonic clock. */
+  /** The lease expires at this reading of the leader's monotonic clock. */
   endsAt: (row: Row): number => row.ref,
-  /** It has just become the leader. */
+  /** Whether the countdown starts because the member has just become the leader. */
   isInherited: (row: Row): boolean => row.r === 1,
 };
 

@@ -29,14 +29,14 @@ type ElectionFact =
 /** Without claims it is only a fact, and a leader may still be elected. */
 export type ElectionObstacle = ElectionFact & WithClaims;
 
-/** There is no obstacle if a leader reaches a quorum, in an ordinary election, and if only a disk or a message fault is in the way. */
+/** Returns undefined if a leader reaches a quorum, an election proceeds normally, or only disk or message faults block it. */
 export const electionObstacleOf = memoize((frame: Frame): ElectionObstacle | undefined => {
   const model = modelOf(frame);
   const fact = guarantees(model, 'voteQuorum') && frame.config.voters.length > 0 ? findFact(model) : undefined;
   return fact && { ...fact, claims: claimNoElection(model, frame.members) };
 });
 
-/** Unlike `electionObstacleOf`, this also reports the disks that cost the majority, which may last only until an fsync returns. */
+/** Like `electionObstacleOf`, but also reports a majority lost to blocked disks, which may recover when an fsync returns. */
 export function quorumObstacleOf(frame: Frame): ElectionObstacle | undefined {
   return electionObstacleOf(frame) ?? tooFew(frame);
 }

@@ -47,7 +47,7 @@ export const voterShortageOf = memoize((frame: Frame): VoterShortage | undefined
   return isMet(all) ? shortage('links', connected, paused) : shortage('processes', all, paused);
 });
 
-/** One member reaches too few of the voters of its own configuration, even once none is blocked in fsync. */
+/** A member cannot reach a majority of its own configuration, even if every blocked fsync returns. */
 export interface MemberShortage extends VoterCount {
   readonly includesItself: boolean;
   /** Its messages arrive at a majority, and only the responses are lost. */
@@ -66,7 +66,10 @@ export function runningMembers(frame: Frame): readonly MemberFrame[] {
   return frame.members.filter((member) => member.former === undefined && reachesUnlessBlocked(frame, member, member));
 }
 
-/** Counts for the member that comes closest to a majority among `members`. One that has missed its promotion counts by the latest configuration. */
+/**
+ * Counts the voters reached by the member that comes closest to a majority. If a member has not applied its own promotion, the
+ * count uses the latest configuration.
+ */
 function bestCount(frame: Frame, members: readonly MemberFrame[]): VoterCount {
   const counts = members.flatMap((member) => {
     const mayLead = member.role === 'leader' || mayCampaign(frame, member);

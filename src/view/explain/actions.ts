@@ -1,4 +1,4 @@
-/** Explains a fault or a repair that has changed no fact: by the state of what it names, or else in the words of its toast. */
+/** Explains a fault or repair that caused no listed change. It describes the target's state, or repeats the toast's text. */
 
 import type { ActionChange, Change } from '../frame/changeTypes.ts';
 import { hasPassed } from '../frame/discreteState.ts';
@@ -33,7 +33,7 @@ export function explainAction({ action, at, isActive = false }: Change & ActionC
   return state ?? { activity: { type: 'fault', fault: action, isActive }, why: addsNothing ? { type: 'none' } : why };
 }
 
-/** Explains a client's watch while a fault holds it up, or after the repair the lock that the client has lost. */
+/** While a client's fault is active, explains its delayed watch. After the repair, explains any lock that the client lost. */
 function explainClient(
   frame: Frame,
   test: (subject: { readonly client: number }) => boolean,

@@ -160,7 +160,10 @@ function frameAt(frame: Frame, { at: time, history }: Change): Frame {
   return { ...frame, ...history, time, changes, revisionAt, texts };
 }
 
-/** Returns the text of a command if another was typed after it by `time`, because "the put" would be read as the later one. */
+/**
+ * Returns a command's text if the user had typed a newer command by `time`. The sentence then quotes that text, because "the put"
+ * would seem to mean the newer command.
+ */
 function overtakenCommand({ changeList }: Frame, call: number, time: number): string | undefined {
   const commands = changeList.flatMap((each) => (each.type === 'action' && each.call !== undefined && each.at <= time ? each : []));
   return commands.slice(0, -1).findLast((each) => each.call === call)?.action.text;

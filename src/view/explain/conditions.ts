@@ -9,7 +9,10 @@ import type { ClusterActivity, Finding, Rationale } from './explanation.ts';
 import { explainAbsent, explainCutOff, explainJoint, explainLag, explainLogConflict } from './members.ts';
 import type { Situation } from './situation.ts';
 
-/** The large line states this when it has no change to follow. The page's own example request gets only the small line. */
+/**
+ * Returns the condition that the headline states when there is no change to report. The example request that the page sends at
+ * startup appears only in the small line.
+ */
 export function mainCondition(situation: Situation, exampleCalls = 0): Finding {
   const { frame, leader } = situation;
   if (leader === undefined) {
@@ -30,7 +33,7 @@ export function mainCondition(situation: Situation, exampleCalls = 0): Finding {
   );
 }
 
-/** A command's success can suggest that all is well. Its details then give way to the most important condition that says otherwise. */
+/** Returns a cluster problem to show instead of a successful command's details, which could suggest that all is well. */
 export function otherCondition(situation: Situation, stated: ClusterActivity | undefined): Rationale | undefined {
   if (stated?.type !== 'result' || stated.result.type === 'failed' || isStale(stated.result)) return undefined;
   const { frame } = situation;

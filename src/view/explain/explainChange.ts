@@ -128,7 +128,7 @@ export function explainChange(change: Change, situation: Situation): Finding | u
   }
 }
 
-/** No leader can be elected, which says more than how the last one ended. */
+/** Whether no leader can be elected. The headline then reports that, instead of how the last leader was lost. */
 function isStuck({ frame, leadership }: Situation): boolean {
   return frame.clusterFacts.shortage !== undefined || leadership.leaderStatus.type === 'noElection';
 }

@@ -17,7 +17,7 @@ import type { SnapshotNeed } from '../selectors/catchUp.ts';
 import type { SplitTally, VoteLosses } from '../selectors/election.ts';
 import type { LostWrite } from '../selectors/lostWrite.ts';
 
-/** The status says who leads. It is the large line where there is no activity. */
+/** Says who leads. The large line shows this status when the explanation has no `activity`. */
 export type LeaderStatus =
   | { readonly type: 'leads'; readonly leader: string; readonly term: number }
   /** Several members consider themselves leader. `canCommit` is true if only `current` can commit, false if none can, and undefined if that is uncertain. */
@@ -95,7 +95,10 @@ export type Rationale =
   | { readonly type: 'singleMember' }
   /** The leader is blocked in fsync. The election timer of `first` expires first. */
   | { readonly type: 'noHeartbeats'; readonly leader: string; readonly first: string | undefined }
-  /** These members wait for their disks, which with the faults `others` block a quorum. `syncTime` is Infinity for a stall, and undefined if the disks differ. */
+  /**
+   * These members are waiting for their disks. Together with the faults in `others`, that blocks a quorum. `syncTime` is Infinity
+   * for a stalled disk, and undefined if the members' fsync times differ.
+   */
   | {
       readonly type: 'waitsForSync';
       readonly members: readonly string[];
@@ -169,7 +172,7 @@ export type Rationale =
   | { readonly type: 'lostWrite'; readonly write: LostWrite }
   /** These are general rules, each of which explains one type of change. */
   | { readonly type: 'leasesRestarted' | 'lateEvents' | 'watchResumes' | 'watchNeedsLeader' | 'timeoutIsNoFailure' | 'checkQuorum' }
-  /** This is no reason, but another condition that the page would not state otherwise. */
+  /** Instead of a reason, the small line states a condition that the page shows nowhere else. */
   | { readonly type: 'condition'; readonly condition: ClusterActivity }
   | { readonly type: 'watchObstacle'; readonly member: string; readonly cause: WatchObstacle }
   /** The entry has revoked an expired lease. */

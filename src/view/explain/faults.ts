@@ -47,7 +47,10 @@ export function waitsForSync(frame: Frame, members: readonly MemberFrame[], othe
   return { type: 'waitsForSync', members: namesOf(members), syncTime: differing.length === 0 ? syncTime : undefined, others };
 }
 
-/** Names the fault that keeps a leader from committing the entry at `index`, or else a new entry. There is none if it only waits for messages. */
+/**
+ * Names the fault that keeps a leader from committing the entry at `index`, or a new entry if `index` is omitted. Returns undefined
+ * if the leader is only waiting for messages.
+ */
 export function explainCommitDelay(frame: Frame, leader: MemberFrame, index?: number): Rationale | undefined {
   const syncing = frame.members.filter((member) => isInFaultySync(frame, member));
   const others = frame.members.filter((member) => isActive(frame, member) && !syncing.includes(member));

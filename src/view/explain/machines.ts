@@ -28,7 +28,7 @@ function diskReason({ name, durableIndex, log }: MemberFrame, syncTime: number):
   return { type: 'disk', member: name, syncTime, isIdle: durableIndex >= log.end - 1 };
 }
 
-/** A running member's disk or clock, if it has that fault and blocks nothing at the moment. */
+/** Explains a running member's disk or clock fault, if the fault is still active but blocks nothing at the moment. */
 export function explainMachine(situation: Situation, member: MemberFrame, fault: ActionDescription): Finding | undefined {
   const { frame, leader } = situation;
   const { name, ordinal } = member;

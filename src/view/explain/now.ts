@@ -1,4 +1,4 @@
-/** Now stands below the list of changes, and states the conditions that hold at the playhead. */
+/** Computes the "Now" section below the list of changes, which states the conditions that hold at the playhead. */
 import { isWorkloadCall } from '../../sim/index.ts';
 import { claimTolerance, modelOf, toleranceOf, type WithClaims } from '../availability/index.ts';
 import { type Alarm, alarmAt } from '../frame/alarms.ts';
@@ -22,12 +22,12 @@ export interface Now {
   /** The leader has been removed from the cluster, and has not exited yet. */
   readonly isRemoved: boolean;
   readonly shortage: VoterShortage | undefined;
-  /** This many members may fail, with `isMore` besides those that have failed. It is undefined if the number is uncertain. */
+  /** How many members may fail, or undefined if that is uncertain. `isMore` means that some have failed already. */
   readonly tolerance: (WithClaims & { readonly count: number; readonly isMore: boolean }) | undefined;
   readonly oldData: readonly string[];
   /** These are the latest request that waits, and the first watch that is behind. The stage has a card for each of the others. */
   readonly clients: readonly { readonly activity: ClusterActivity; readonly owner: number | undefined }[];
-  /** The fate of the acknowledged writes is stated only if there are some, and a lost leader has put it in question. */
+  /** Whether the acknowledged writes survived the loss of a leader. Undefined if there were no such writes, or no such loss. */
   readonly writes: 'kept' | 'lost' | undefined;
   /** There are leases, and no leader to count them down. */
   readonly areLeasesStopped: boolean;

@@ -17,7 +17,7 @@ export function explainResult(
 ): Finding | undefined {
   if (activity.type !== 'result') return { activity, why: { type: 'watchNeedsLeader' } };
   const { result } = activity;
-  // An observer keeps running, so its winner is a condition.
+  // A command that observes an election keeps running, so the current winner is read from the frame.
   if (result.type === 'observer')
     return findingOf(
       resultOf(frame, frame.calls.findLast(({ client, isBackground }) => client === result.client && !isBackground)?.id ?? 0),

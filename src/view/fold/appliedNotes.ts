@@ -6,9 +6,9 @@ import { ApplyRow, type ChangeNote, type Row, type StoreNote } from '../../sim/i
 import { append } from './logTables.ts';
 
 export interface AppliedNotes {
-  /** By index; once stores can differ, by member, time and index. */
+  /** The map's key is the entry's index. Once the members' stores can differ, the key is `member/time/index`. */
   readonly changes: Map<number | string, readonly ChangeNote[]>;
-  /** By member and time. */
+  /** The map's key is `member/time`. */
   readonly stores: Map<string, StoreNote>;
 }
 
@@ -26,7 +26,7 @@ export function addAppliedNotes(notes: AppliedNotes, changes: readonly ChangeNot
   for (const store of stores) notes.stores.set(`${store.member}/${store.time}`, store);
 }
 
-/** The keys that the entry at `index` changed, which the row has applied. */
+/** Returns the keys that the entry at `index` changed. `row` is the trace row that applied the entry. */
 export function keysChangedAt({ changes }: AppliedNotes, row: Row, index: number): readonly ChangeNote[] {
   if (index <= row.index - ApplyRow.writes(row)) return [];
   return changes.get(`${row.a}/${row.time}/${index}`) ?? changes.get(index) ?? [];

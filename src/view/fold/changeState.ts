@@ -5,7 +5,7 @@ import type { ActionChange, Change, ChangeData, ClusterFacts, LeaseTimer, WriteE
 
 export interface ChangeState {
   list: readonly Change[];
-  /** The changes of this instant's rows are not in the list yet. It is Infinity if there are no such rows. */
+  /** The time of the rows whose changes are not listed yet, or Infinity if there are no such rows. */
   instant: number;
   /** The next request, watch or member that is still waiting becomes late at this time. */
   deadline: number;
@@ -38,12 +38,12 @@ export interface ChangeState {
 export interface Replica {
   /** The member has applied up to this index, perhaps in an earlier process. */
   readonly applied: number;
-  /** The member began to lack an entry at `since`, when it had applied up to `from` and installed that many snapshots. */
+  /** The member fell behind at `since`. `from` was its applied index then, and `snapshots` its count of installed snapshots. */
   readonly lag?: { readonly since: number; readonly from: number; readonly snapshots: number; readonly isLate: boolean };
 }
 
 export interface CommandCall {
-  /** The call's command has this key in `commands`, this first call and this name. */
+  /** These fields identify the call's command: its key in `commands`, its first call and its name. */
   readonly key: string;
   readonly first: number;
   readonly name: string;

@@ -95,7 +95,7 @@ function recordHeard(fold: Fold, flight: Flight): void {
   leader.version++;
 }
 
-/** These are no part of the discrete state, which `Fold.revision` counts. */
+/** Plain heartbeats are not part of the discrete state, so they do not increment `Fold.revision`. */
 export function isPlainHeartbeat({ kind, carriesRead, fault }: Flight): boolean {
   return (kind === 'heartbeat' || kind === 'heartbeatAck') && !carriesRead && fault === undefined;
 }

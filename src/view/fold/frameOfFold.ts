@@ -21,7 +21,7 @@ const NO_TABLES = {
   initialStore: { index: 0, values: NO_ENTRIES },
 };
 
-/** It shares arrays with the fold, so it is valid only until the next row. */
+/** The returned frame shares arrays with the fold, so it is valid only until the next row is folded. */
 export function frameOfFold(fold: Fold, time: number, context: FoldContext): Frame {
   const { cut, linkCutAt, linkRestoredAt, walls, faults, highestCommitIndex, committed, losses, newCluster, led, changeState } =
     fold;
@@ -47,7 +47,7 @@ export function frameOfFold(fold: Fold, time: number, context: FoldContext): Fra
   };
 }
 
-/** The configuration with the rule by which the run counts a quorum. */
+/** Returns the configuration, with `isHalfQuorum` set if an unsafe switch lets half of the voters form a quorum. */
 export function countedConfig(config: ConfigFrame, { unsafe }: FoldContext): ConfigFrame {
   return unsafe.includes('half-is-quorum') ? { ...config, isHalfQuorum: true } : config;
 }

@@ -17,25 +17,31 @@ export type CallPhase =
   /** See the call's `index` and `term`. */
   | { readonly type: 'appended'; readonly leader: number };
 
-/** Where a request without a response is. Members are identified by name. `member` is the one that the client has asked, unless stated otherwise. */
+/**
+ * Says where an unanswered request is waiting. Members are identified by name. Unless stated otherwise, `member` is the member that
+ * the client sent the request to.
+ */
 export type RequestState =
-  /** No member has it. `isCutOff`: its client is isolated. */
+  /** No member has the request. `isCutOff` means that the client is isolated. */
   | { readonly type: 'notConnected'; readonly isCutOff: boolean }
   | { readonly type: 'notRunning'; readonly member: string; readonly isPaused: boolean }
-  /** The member has yet to apply its own attributes, or with `awaitsLogin` the login that issued the client's token. */
+  /** The member has not applied its own attributes yet. If `awaitsLogin` is set, it has not applied the client's login. */
   | { readonly type: 'notReady'; readonly member: string; readonly awaitsLogin: boolean }
-  /** The member knows no leader; or forwards it after the fsync in progress. */
+  /** The member knows no leader ('noLeader'), or will forward the request after its current fsync ('proposed'). */
   | { readonly type: 'noLeader' | 'proposed'; readonly member: string }
   /** The member of a read is blocked in fsync, so its ReadIndex request may not have left. */
   | { readonly type: 'readBlocked'; readonly member: string }
-  /** `member` sent the latest message that carried it. 'paused' and 'unread': it has arrived, and `to` has not acted on it. */
+  /** `member` was the last to forward the request. With 'paused' or 'unread', `to` has received it but not handled it. */
   | {
       readonly type: 'forwarded';
       readonly member: string;
       readonly to: string;
       readonly status: 'inFlight' | 'held' | 'lost' | 'dropped' | 'paused' | 'unread';
     }
-  /** `leader` has appended it, and it is not committed. `uncommitted`: with a switch, a quorum may have acknowledged it. */
+  /**
+   * `leader` has appended the write, but not committed it. The type is 'uncommitted' if an unsafe switch may prevent the commit
+   * even after a quorum has acknowledged the entry.
+   */
   | { readonly type: 'appended' | 'uncommitted'; readonly member: string; readonly leader: string }
   /** The entry that `leader` has appended can never be committed, and the client still waits. */
   | { readonly type: 'lost'; readonly member: string; readonly leader: string; readonly index: number; readonly term: number }

@@ -12,7 +12,7 @@ import type { VoteRejection } from './missingVotes.ts';
 /** A change is a user's action, or a fact that became different. Ids ascend along the list. */
 export type Change = { readonly id: number; readonly at: number; readonly history?: CommittedHistory } & ChangeData;
 
-/** A change keeps the committed log of its time, once a new cluster or a wipe may replace that log. */
+/** The committed log at the time of a change. The change keeps it if a new cluster or a wipe may replace that log. */
 export interface CommittedHistory {
   readonly committed: Chunks<number>;
   readonly newCluster: NewCluster | undefined;
@@ -38,7 +38,7 @@ export interface ActionChange {
 
 /** The fold has no responses and no tables of keys, so these changes only point at them. */
 export type ReferenceChange =
-  /** The call `ended` of the command that began with `call` has ended. With `isLost`, its write could no longer take effect. */
+  /** The call `ended` has finished. `call` is its command's first call. `isLost` means that the write can never take effect. */
   | {
       readonly type: 'result';
       readonly call: number;
@@ -123,7 +123,10 @@ export type StatedChange =
   | ({ readonly type: 'exited'; readonly cause?: FailedStart | undefined } & OfMembers)
   /** Messages of one type ('' for a peer call) to `members` were dropped. `others` counts the other messages dropped with them. */
   | ({ readonly type: 'dropped'; readonly message: string; readonly from: string; readonly others: number } & OfMembers)
-  /** These members' messages `to` the leader are lost, or only those `from` it. Without a working leader, they reach no `majority`. */
+  /**
+   * These members are cut off. `lost` is 'to' if their messages to the leader are lost, and 'from' if only the leader's messages to
+   * them are lost. It is 'majority' if there is no working leader and they reach no majority.
+   */
   | ({ readonly type: 'cutOff'; readonly lost: 'to' | 'from' | 'majority' } & OfMembers)
   /** These members began to follow the leader after a start, a pause or a cut. */
   | ({
@@ -200,7 +203,7 @@ export interface WatchAt {
 
 export type WatchObstacle = 'clientPaused' | 'clientIsolated' | 'disconnected' | 'paused' | 'cutOff' | 'behind';
 
-/** A typed watch has a progress once its member has created it. */
+/** The progress of a watch that the user typed. It exists once the member has created the watch. */
 export interface WatchProgress {
   /** The member had this revision when it created the watch. */
   readonly createdAt: number;

@@ -8,7 +8,7 @@ import { maxHarmlessDelay } from './timing.ts';
 
 type Timed = Pick<Frame, 'time'>;
 
-/** The earliest later time that a selector has compared with the frame's. */
+/** For each frame, the earliest time at which a selector's result may change. */
 const validUntil = new WeakMap<Timed, number>();
 const heartbeatDependents = new WeakSet<Timed>();
 
@@ -19,26 +19,26 @@ export function hasPassed(frame: Timed, at: number): boolean {
   return false;
 }
 
-/** The same for a deadline that heartbeats postpone. Only once it has passed can they change the answer. */
+/** Like `hasPassed`, for a deadline that heartbeats postpone. Once it has passed, the next heartbeat invalidates the frame. */
 export function hasExpired(frame: Timed, deadline: number): boolean {
   const isOver = hasPassed(frame, deadline);
   if (isOver) heartbeatDependents.add(frame);
   return isOver;
 }
 
-/** The time, for a result that changes continuously. */
+/** Returns the frame's time, and prevents reuse of the frame at later times. Use it for results that change continuously. */
 export function exactTime(frame: Timed): number {
   validUntil.set(frame, frame.time);
   return frame.time;
 }
 
-/** The frame, for a result that depends on the heartbeats in flight, on election timers or on `heardAt`. */
+/** Prevents reuse of the frame after the next heartbeat. Call it to read heartbeats in flight, election timers or `heardAt`. */
 export function withHeartbeats(frame: Frame): Frame {
   heartbeatDependents.add(frame);
   return frame;
 }
 
-/** Caches a function of a frame or a model, and of at most one more argument, for as long as the first is alive. */
+/** Caches the results of a function with one or two arguments, until its first argument is garbage-collected. */
 export function memoize<Args extends [state: object, key?: unknown], Result>(derive: (...args: Args) => Result): typeof derive {
   const caches = new WeakMap<object, Map<unknown, Result>>();
   return (...args) => {
@@ -55,16 +55,16 @@ export function memoize<Args extends [state: object, key?: unknown], Result>(der
   };
 }
 
-/** Whether no predicate that was read from `frame` has flipped by `later`, which has the same discrete state. */
+/** Whether the results that selectors computed from `frame` still hold at `later`, which has the same discrete state. */
 export function isValidAt(frame: Frame, later: Frame): boolean {
   if (later.time < frame.time || later.time >= (validUntil.get(frame) ?? Number.POSITIVE_INFINITY)) return frame === later;
   return !heartbeatDependents.has(frame) || (frame.members === later.members && frame.flights === later.flights);
 }
 
-/** These can change without the fold's revision: with time, by a seek, or in a preview. */
+/** These fields can change while `Fold.revision` stays the same: as time passes, after a seek, or in a fault's preview. */
 const UNCOUNTED = ['calls', 'changeList', 'clusterFacts', 'oldData', 'leases', 'cut', 'faults', 'lastFault', 'texts'] as const;
 
-/** For two frames of one revision of the fold. */
+/** Whether two frames have the same discrete state. Both must come from the same `Fold.revision`. */
 export function hasSameState(frame: Frame, later: Frame): boolean {
   const hasNoteBetween = (notes: readonly Timed[]) => (notes.findLast(({ time }) => time <= later.time)?.time ?? 0) >= frame.time;
   const hasOtherTimer = later.members.some(({ timerAt, leader }, i) => {

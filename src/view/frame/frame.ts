@@ -228,7 +228,7 @@ export interface CallFrame {
   readonly command?: string;
   /** The name of any other command that makes it, if that is not the request's own: `endpoint health` for its get. */
   readonly typed?: string;
-  /** It is a keep-alive of `lock` or `elect`, or a look-up of the page. No label shows it. */
+  /** The call is a keep-alive of `lock` or `elect`, or a lookup that the page makes for itself. It gets no label. */
   readonly isBackground?: boolean;
   /** When the client started the call; `sentAt` is that of the latest attempt. */
   readonly begunAt: number;
@@ -240,7 +240,7 @@ export interface CallFrame {
     | { readonly sentAt: number; readonly arrivesAt: number; readonly ok: boolean; readonly isCompareFailed?: boolean }
     | undefined;
   readonly phase: CallPhase;
-  /** Of a watch that is not a part of another command. */
+  /** The watch request, if this call is a watch that is not part of another command. */
   readonly watched?: WatchRequest | undefined;
   readonly watch?: WatchProgress;
   /** Index and term of its log entry; 0 if it has none (yet). */

@@ -23,7 +23,7 @@ export function summarizeKeys(changes: readonly ChangeNote[]): KeyChanges {
   return { put: keysOf(false), deleted: keysOf(true) };
 }
 
-/** Names a put, delete or txn; undefined for any other entry. */
+/** Returns the label of a put, delete or txn, and undefined for any other entry. */
 export function writeLabel({ kind, key, value }: EntryText): string | undefined {
   if (kind === 'put') return `${shortKey(key)} = ${shortValue(value)}`;
   return kind === 'delete' ? `“del ${shortKey(key)}”` : kind === 'txn' ? '“txn”' : undefined;

@@ -68,22 +68,22 @@ export interface Histories {
   readonly ownNotes: Map<string, ChangeNote[]>;
 }
 
-/** A state of an unsafe run that Raft rules out. Members are identified by name. */
+/** A state that correct Raft rules out, but that a run with unsafe switches has reached. Members are identified by name. */
 export type SafetyBreach =
   | { readonly type: 'sameTerm'; readonly leaders: readonly string[]; readonly term: number }
-  /** Leaders that cannot reach each other, but a quorum each. */
+  /** These leaders cannot reach each other, but each of them reaches a quorum. */
   | { readonly type: 'twoQuorums'; readonly leaders: readonly string[] }
   /** The latest leader lacks the entry that was committed at `index`, or a member has committed another one there. */
   | { readonly type: 'lacks' | 'diverges'; readonly member: string; readonly index: number; readonly term: number };
 
 /** The start of the cluster that has replaced the original one. */
 export interface NewCluster {
-  /** Counts from 1. */
+  /** The first replacement of the cluster is generation 1. */
   readonly generation: number;
-  /** Ordinal of its first member. */
+  /** The ordinal of the new cluster's first member. */
   readonly member: number;
-  /** The last entry that it kept; 0 if it was bootstrapped after all members were wiped. */
+  /** The index of the last entry that the new cluster kept, or 0 if it was bootstrapped after all members were wiped. */
   readonly index: number;
-  /** Number of committed entries that it lacks. */
+  /** The number of committed entries that the new cluster lacks. */
   readonly lost: number;
 }

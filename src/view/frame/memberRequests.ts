@@ -17,7 +17,10 @@ export function memberRequestOf(request: ApiRequest): MembershipRequest | undefi
   return type === 'memberPromote' || type === 'memberRemove' ? { type, id: request.id } : undefined;
 }
 
-/** A member has no name until it starts, but its machine has the same one. An address of no simulated machine stays whole. */
+/**
+ * Names a member by the host in its peer URL, because a member has no name until it starts. Returns the whole URL if the host is
+ * not a simulated machine.
+ */
 export function hostOf({ peerUrls }: { readonly peerUrls: readonly string[] }): string {
   return String(peerUrls).replace(/^http:\/\/(n\d):2380$/, '$1');
 }

@@ -16,7 +16,7 @@ export function describeActiveRule(rule: MessageRule, present: readonly number[]
   return { ...describeMessageFault(rule), ...(covers(rule.links, present) && { members: [], variant: 'all' }) };
 }
 
-/** A fault may also list the links of unused slots. They are left out, unless it has no others. */
+/** Removes the links of unused member slots from a fault's links, unless that would leave none. */
 export function existingLinks(links: Links, present: readonly number[]): Links | 'all' {
   const existing = links.filter((link) => link.every((end) => present.includes(end)));
   return covers(links, present) ? 'all' : existing.length > 0 ? existing : links;

@@ -46,7 +46,7 @@ export type VoteRejection = { readonly voter: string; readonly candidate: string
       readonly type: 'hearsLeader';
       readonly voters: readonly string[];
       readonly leader: string;
-      /** `ago` exceeds the election timeout, because they were blocked in fsync, or missed ticks for another reason. */
+      /** Says why `ago` exceeds the election timeout: the voters were blocked in fsync, or missed ticks for another reason. */
       readonly overdue: 'fsync' | 'ticks' | undefined;
       readonly isAnswered: boolean;
     } & FactsOf<'hearsLeader'>)

@@ -46,7 +46,7 @@ export function noQuorumStatus(frame: Frame): QuorumStatusData | undefined {
   };
 }
 
-/** A quorum does not help a write that is lost already, a request that no member has, or a read of the local store. */
+/** Whether a call is waiting for a quorum. Lost writes, undelivered requests and reads of the local store are not. */
 function waitsForQuorum(frame: Frame, call: CallFrame): boolean {
   const isWaiting = call.state === 'open' && call.answer === undefined && call.kind !== 'watch' && call.member > 0;
   const state = requestStateOf(frame, call)?.type;

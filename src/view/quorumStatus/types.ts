@@ -60,7 +60,7 @@ export interface Half<State> {
   readonly voters: readonly Voter<State>[];
 }
 
-/** A commit or a campaign has this count. In a joint configuration, it is that of the half that is further from its majority. */
+/** Counts the voters for a commit or a campaign. In joint consensus, it counts the half that is further from its majority. */
 export interface VoterTally<State> extends Omit<Half<State>, 'side'>, Prospect {
   /** Both halves of a joint configuration; empty otherwise. */
   readonly joint: readonly Half<State>[];

@@ -4,13 +4,13 @@ import type { LeaseTimer } from '../frame/changeTypes.ts';
 import type { Frame } from '../frame/frame.ts';
 
 export interface LeaseCountdown extends Pick<LeaseTimer, 'id' | 'ttl' | 'client' | 'key'> {
-  /** Seconds. Undefined while no leader counts it down. */
+  /** The remaining time in seconds, or undefined while no leader counts the lease down. */
   readonly left: number | undefined;
-  /** A new leader has just started it again. */
+  /** Whether a new leader has just restarted the countdown. */
   readonly isRestarted: boolean;
 }
 
-/** For how long a restart is news, in seconds of the countdown. */
+/** A countdown is shown as restarted for this many seconds. */
 const RESTART_TIME = 3;
 
 export function leaseCountdownsOf({ leases, members, faults, time, timing }: Frame): readonly LeaseCountdown[] {

@@ -19,7 +19,7 @@ interface KeyLifetime {
   deleted: number;
 }
 
-/** Undefined until the contender's key is in the store. @param applied the last index to read */
+/** Returns undefined until the contender's key is in the store. @param applied the last index to read */
 export function lockStatusOf(frame: Frame, contender: LockContender, applied = highestAppliedIndex(frame)): LockStatus | undefined {
   const lifetimes = keyLifetimes(frame, utf8Decode(`${contender.name}/`), applied);
   const ownKey = utf8Decode(contender.key);
@@ -54,7 +54,7 @@ export function holderOf(frame: Frame, name: string): LockOwner | undefined {
   return oldest && ownerOf(frame, oldest);
 }
 
-/** Of the keys with a prefix, up to an index, oldest first. */
+/** Returns the lifetimes of the keys with this prefix, oldest first. Entries after the index `applied` are ignored. */
 function keyLifetimes(frame: Frame, prefix: string, applied: number): readonly KeyLifetime[] {
   const initial = frame.initialStore.values;
   const lifetimes: KeyLifetime[] = [];

@@ -236,7 +236,7 @@ function cellAt(frame: Frame, member: MemberFrame, index: number, termIfCommitte
 /** A cache: the effect of an applied entry never changes, and computing it reads every key. */
 const lockOutcomes = new WeakMap<EntryText, LockEntry['step']>();
 
-/** Undefined for the entries of other commands. */
+/** Describes an entry of a `lock` or `elect` command. Returns undefined for the entries of other commands. */
 export function lockEntryOf(frame: Frame, entry: EntryText, isApplied: boolean): LockEntry | undefined {
   const session = frame.lockSessions?.find(({ calls }) => calls.includes(entry.call));
   if (session === undefined || (entry.kind !== 'txn' && entry.kind !== 'delete')) return undefined;

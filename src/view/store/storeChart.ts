@@ -14,7 +14,7 @@ export interface StoreWindow {
   readonly columns: number;
   readonly firstRow?: number | undefined;
   readonly firstRevision?: number | undefined;
-  /** A text names these keys and revisions, so they are kept in view rather than the request. */
+  /** The text on screen mentions these keys and revisions, so the chart keeps them in view instead of the request. */
   readonly named?: { readonly keys: readonly Bytes[]; readonly revisions: readonly number[] };
   /** Is kept in view rather than the request: a revision, with a key or else the first key that it changed. */
   readonly reveal?: { readonly revision: number; readonly key?: Bytes | undefined } | undefined;

@@ -179,7 +179,7 @@ const REASON_TOPICS: Readonly<Partial<Record<Rationale['type'], readonly Topic[]
 /** The most direct question first. Empty if there is nothing to add to the headline. */
 export function headlineQuestions(frame: Frame, explanation: Explanation, journal: readonly JournalEntry[]): WhySubject[] {
   const { lastFault } = frame;
-  // The answers come from the run, which does not have a fault that waits for Play.
+  // A fault added while paused is not part of the run until playback resumes, so the run cannot explain it yet.
   if (
     lastFault !== undefined &&
     !hasPassed(frame, lastFault.at + 1) &&

@@ -29,7 +29,10 @@ interface ActionSender {
   actorOf(action: Action): Actor | undefined;
   /** Wraps `targetOf`, so that a request counts as made by the actor who last asked for its client. */
   trackActors(targetOf: RunActions['target']): RunActions['target'];
-  /** The user's latest input up to `time`, with the others of the same pause. Those from before the run was opened are unknown. */
+  /**
+   * Returns the user's latest input up to `time`, and any other inputs made during the same pause. Inputs from before the run was
+   * opened are unknown.
+   */
   latestInputs(time: SimTime): readonly UserInput[];
   setGuard(guard: ActionGuard): void;
   refusalCount(): number;
@@ -65,7 +68,7 @@ export function createActionSender({ clock, publisher, bus, afterOpening, isExam
   let refusalCount = 0;
   /** Inputs have the same `group` if the run did not play between them. */
   const inputs: (UserInput & { readonly group: number })[] = [];
-  /** Those that are not executed yet, by their first action. */
+  /** Holds the inputs that have not been executed yet, keyed by their first action. */
   const inputOf = new WeakMap<Action, Omit<(typeof inputs)[number], 'at'>>();
   const actors = new WeakMap<Action, Actor | undefined>();
   const clientActors = new Map<number, Actor | undefined>();

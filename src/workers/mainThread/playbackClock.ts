@@ -22,7 +22,7 @@ const SNAP_RATIO = 0.97;
 /** How long the automatic speed waits after a keystroke in a half-typed command; ms. */
 const TYPING_WAIT_MS = 10_000;
 
-/** A new large line stays for this long. That is 1.5 s, and the time to render it; ms. */
+/** A new large line of the headline stays for this many ms: 1.5 s to read it, plus the time to render it. */
 const READING_MS = 1_550;
 /** While the speed follows the headline, a cut-off leader is slowed down only for this long, so that a write can be sent to it; ms. */
 const CUT_OFF_MS = 6_000;
@@ -49,7 +49,7 @@ export interface Clock {
   hasFollowUp?: boolean;
   /** The headline's large line. It is undefined while the speed does not follow the headline. */
   line?: LargeLine | undefined;
-  /** Real time for which that line must still stay; ms. */
+  /** The large line must stay on screen for this many more ms of real time. */
   readingMs: number;
 }
 
@@ -170,7 +170,7 @@ function setFactor(clock: Clock, frame: Frame, elapsed: number, limit: number): 
   if (target <= clock.factor) clock.factor = target;
   else {
     const eased = clock.factor * (target / clock.factor) ** Math.min(1, elapsed / EASE_MS);
-    // A wait that has outlasted an fsync is one for a timer, unless a follower is about to hear of a commit.
+    // After a wait longer than an fsync, the cluster must be waiting for a timer, unless a commit message is in flight.
     const awaitsCommit = frame.flights.some(({ kind, arrivesAt }) => kind === 'commit' && arrivesAt >= frame.time);
     const hurries = clock.line !== undefined && clock.mode === 'wait' && eased > 4 * clock.slowest && !awaitsCommit;
     clock.factor = hurries || eased > target * SNAP_RATIO ? target : eased;

@@ -1,4 +1,4 @@
-/** Times Again's replay: each action and each listed change gets at least a second, and the waits between them are shortened. */
+/** Paces the Again button's replay. Each action and listed change gets at least a second, and waits are shortened. */
 import type { Action, SimTime } from '../../sim/index.ts';
 import { autoSpeedOf, changeRowsOf, type Frame, speedModeOf } from '../../view/index.ts';
 
@@ -15,21 +15,21 @@ interface Moment {
 }
 
 export interface Replay {
-  /** Infinite: up to live. */
+  /** The time at which the replay ends. Infinity means the latest simulated time. */
   readonly until: SimTime;
-  /** In order, from a lead-in before the first input to the end. */
+  /** The moments are in time order. The first is shortly before the first input, and the last is the end of the replay. */
   readonly moments: readonly Moment[];
   /** The index of the latest moment that was reached, and the real time since then. */
   index: number;
   shownMs: number;
 }
 
-/** The least real time from one moment to the next, and that of a wait between them. */
+/** Each moment is shown for at least this much real time. A long wait between moments is compressed to about the same time. */
 const MOMENT_MS = 1_000;
-/** So many messages or fsyncs before and after a moment are not skipped: enough for an election with its pre-vote. */
+/** The replay stays slow for this many message or fsync delays around each moment. That covers an election with PreVote. */
 const CONTEXT_STEPS = 6;
 
-/** Undefined without inputs. @param end the frame at which the replay ends */
+/** Returns undefined if there are no inputs to replay. @param end the frame at which the replay ends */
 export function planReplay(inputs: readonly UserInput[], end: Frame, until: SimTime): Replay | undefined {
   const start = inputs[0]?.at;
   if (start === undefined) return undefined;
@@ -44,7 +44,10 @@ export function planReplay(inputs: readonly UserInput[], end: Frame, until: SimT
   return { until, moments: moments.sort((a, b) => a.at - b.at), index: 0, shownMs: 0 };
 }
 
-/** The playhead after this much real time, and the speed. Undefined at the end. @param stop a time that it does not pass */
+/**
+ * Returns the playhead and the speed after `elapsedMs` of real time, or undefined once the replay has ended. The playhead never
+ * passes `stop`.
+ */
 export function advanceReplay(
   replay: Replay,
   frame: Frame,

@@ -30,14 +30,14 @@ export interface StatePublisher {
   publishedFrame(): Frame;
   timedFrame(): Frame;
   discreteFrame(): Frame;
-  /** The discrete frame if it is equivalent to this current one, or else `frame` itself. */
+  /** Returns the cached discrete frame if it is equivalent to `frame`, and otherwise `frame` itself. */
   reuse(frame: Frame): Frame;
   subscribe(listener: () => void): () => void;
   /** Publishes state changes immediately, without the frame. */
   update(changes: Partial<RunState>): void;
   /** Publishes state changes immediately, and the frame at the next tick (immediately while paused or held). */
   publish(changes?: Partial<RunState>): void;
-  /** The same without throttling. It counts as a tick, so that the painters follow. */
+  /** Publishes the changes without throttling. This counts as a publish tick, so the painters redraw too. */
   publishNow(changes: Partial<RunState>): void;
   /** Withholds the frame until `work` has settled, so that a fast-forward does not render each of its steps. */
   withhold(work: () => Promise<void>): Promise<void>;
@@ -107,7 +107,7 @@ export function createStatePublisher(
     state: () => state,
     publishedFrame: () => published,
     timedFrame: () => timed,
-    // A new selector may have read a predicate that had flipped already.
+    // A newly mounted selector may depend on a deadline that has passed since the discrete frame was cached.
     discreteFrame: () => (isValidAt(discrete, published) ? discrete : published),
     reuse: (frame) => (isChange({ ...current(state), frame }) ? frame : discrete),
     subscribe(listener) {

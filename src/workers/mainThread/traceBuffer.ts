@@ -37,7 +37,7 @@ export interface TraceBuffer {
   movePlayhead(time: number): void;
   /** Moves the playhead, clamped to the recorded range, and publishes the change. Ends a replay. */
   seekTo(time: number): void;
-  /** Starts Again's replay, from the latest inputs up to the playhead. Returns false if there are none. */
+  /** Starts the Again button's replay, from the user's latest inputs to the playhead. Returns false if there are no inputs. */
   replay(inputsUpTo: (time: number) => readonly UserInput[]): boolean;
   /** Plays one animation frame of the replay, and pauses at a mark or at its end. Returns false if there is no replay. */
   continueReplay(nowMs: number): boolean;
@@ -110,7 +110,7 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
 
   function pause(): void {
     resetFrameTiming(clock);
-    // A branch from here must have the faults that are drawn, so the playhead goes on to their instant.
+    // Move the playhead to the time of the previewed faults, so that a branch started here includes them.
     if (replay !== undefined && state().previewed !== undefined) {
       replay.index = replay.moments.findIndex(({ at }) => at > playhead);
       show(playhead + 1);
@@ -142,7 +142,7 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
 
   function nextStop(time: number): number {
     const annotation = nextAnnotationTime(state().annotations.marks, time);
-    // A caption about a violation is 1 µs after it, and they share one stop.
+    // A violation's caption comes 1 µs after the violation. Playback stops only at the caption, to avoid stopping twice.
     return Math.min(annotation, ...pendingViolations(time).filter((violation) => violation !== annotation - 1));
   }
 

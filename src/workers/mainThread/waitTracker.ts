@@ -14,11 +14,14 @@ interface Dependencies extends Pick<Run, 'query' | 'hasActed'> {
 }
 
 interface WaitTracker extends Pick<Run, 'setHasTask'> {
-  /** Call once per frame, which also gives the clock the headline. Undefined if only the cluster decides the speed. */
+  /** Call once per frame. It also passes the headline to the clock. Returns undefined if only the cluster decides the speed. */
   poll(discrete: Frame): Waits | undefined;
   /** Whether a program has sent this by itself, so that it neither brakes nor ends the user's typing. */
   keepsSpeed(action: Action): boolean;
-  /** Where an advance to `goal` stops early. In real time, one frame could skip a whole catch-up, or the revocation of an expired lease. */
+  /**
+   * Says where an advance to `goal` should stop early. At real-time speed, one frame could otherwise skip a member's whole
+   * catch-up, or the revocation of an expired lease.
+   */
   stopBefore(goal: SimTime): StopAt | undefined;
 }
 
@@ -34,7 +37,7 @@ export function createWaitTracker({ setup, clock, trace, callers, query, hasActe
     return hasTask || state().annotations.challenge !== undefined || Number.isFinite(trace.nextStop(time));
   }
 
-  /** False while the user is guided, and before recorded actions, which real time would rush past. */
+  /** Returns false while the user is guided or recorded actions lie ahead, because real-time speed would rush past them. */
   function isEnabled(): boolean {
     const { live } = trace.recording;
     if (!state().atLive || isGuided(live)) return false;

@@ -165,7 +165,7 @@ function applyFirst(checker: ClientChecker, site: Omit<AppliedEntry, 'revision'>
   if (others.length === 0) proposals.delete(index);
   else proposals.set(index, others);
   const revision = previous.revision + (isWrite ? 1 : 0);
-  // The alarm that a write raises is recorded with the write's call, but is not its entry.
+  // An alarm entry carries the call id of the write that raised it, but must not count as that write's entry.
   const isAlarm = proposal?.record.kind === 'other' && proposal.record.key === 'alarm';
   const entry: AppliedEntry = { time, member, term, index, revision, call: isAlarm ? 0 : (proposal?.record.call ?? 0) };
   chunkPush(model.entries, entry);

@@ -42,7 +42,7 @@ export interface RunState {
   readonly hasUserAction?: boolean;
   /** Actions that were accepted while paused and run on play or step. */
   readonly waiting: readonly Action[];
-  /** During Again, the faults of the next instant that are drawn already. */
+  /** During the Again button's replay, the page draws these faults just before the playhead reaches them. */
   readonly previewed?: readonly Action[] | undefined;
   /** The time of the last fault that `schedule` has yet to perform. Undefined: there is none. */
   readonly scheduledUntil?: number | undefined;
@@ -86,9 +86,9 @@ export interface RunPlayback {
   drawnFrame(): Frame;
   /** The drawn frame last published to subscribers. Text is rendered from it, so that it is stable between two publishes. */
   publishedFrame(): Frame;
-  /** The drawn frame of the latest publish tick, even if only its time has changed. */
+  /** Returns the most recently published frame, even if only its time has changed. */
   timedFrame(): Frame;
-  /** That frame, or an earlier one that differs only in time and heartbeats (`src/view/frame/discreteState.ts`). */
+  /** Returns `timedFrame()`, or an earlier frame that differs only in time and heartbeats (`src/view/frame/discreteState.ts`). */
   discreteFrame(): Frame;
   /** Counts publish ticks: several per second during playback, one per animation frame while paused. */
   publishTicks(): number;
