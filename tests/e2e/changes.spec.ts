@@ -58,6 +58,10 @@ test('the list has actions, changes and Now, and goes to their moments', async (
     await page.keyboard.press('Enter');
     await expect(rows(page)).toHaveCount(count - 3);
     await expect(region(page).getByRole('listbox')).toBeFocused();
+    const time = () => inPage(page, (run) => run.frame().time);
+    const before = await time();
+    await page.keyboard.press('ArrowRight');
+    await expect.poll(time).toBeGreaterThan(before);
     await backToLiveButton(page).click();
     await expect(rows(page)).toHaveCount(count);
     await expectWhole(rows(page).last());

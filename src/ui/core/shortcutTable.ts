@@ -137,8 +137,9 @@ function isSpaceFree(press: KeyPress): boolean {
 }
 
 function areArrowsFree(press: KeyPress): boolean {
-  const widgets = '[role="grid"], [role="tablist"], [role="listbox"], [role="group"][data-walk], [data-arrows="own"]';
-  return isOnPage(press) && !isIn(press, widgets);
+  const widgets = '[role="grid"], [role="tablist"], [role="group"][data-walk], [data-arrows="own"]';
+  const movesInList = /Up|Down/.test(press.key) && isIn(press, '[role="listbox"]');
+  return isOnPage(press) && !isIn(press, widgets) && !movesInList;
 }
 
 /** With Shift, the arrows still step through the run. */
