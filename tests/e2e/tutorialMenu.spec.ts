@@ -47,8 +47,13 @@ test('the article’s commands run from wget to the watch in one transcript, whi
   const transcript = page.getByRole('log').filter({ hasText: 'wget' });
   for (const line of ['PUT', 'DELETE']) await expect(transcript.getByText(line, { exact: true })).toBeInViewport();
 
-  await test.step('a related lesson returns to the row', async () => {
-    await page.getByRole('button', { name: /^Lesson: / }).click();
+  await test.step('a related lesson opens although Continue is pressed while it loads, and returns to the row', async () => {
+    await page.getByRole('button', { name: /^Lesson: / }).evaluate(async (button: HTMLElement) => {
+      button.click();
+      // React renders the result of a click in a microtask.
+      await Promise.resolve();
+      document.querySelector<HTMLElement>('[data-row-action]')?.click();
+    });
     await page.getByRole('button', { name: 'Leave the lesson' }).click();
     await expect(page.locator('[data-row-id="53"]')).toBeVisible();
   });

@@ -1,6 +1,7 @@
 /** The header, text and buttons of the article's companion, which the layouts place like those of a lesson. */
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand/react';
 import { LESSONS } from '../../../lessons/index.ts';
 import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
@@ -16,11 +17,11 @@ import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { useConsoles } from '../../regions/console/useConsoles.ts';
 import header from '../lessons/LessonHeader.module.css';
 import { Progress } from '../lessons/LessonHeader.tsx';
-import { openLesson } from '../lessons/openLesson.ts';
 import step from '../lessons/StepContent.module.css';
 import { StepHeading } from '../lessons/StepHeading.tsx';
 import styles from './Companion.module.css';
 import { endTutorial, openRow } from './openRow.ts';
+import { loadingLessonsOf, openRelatedLesson } from './relatedLesson.ts';
 import { isSettled, progressOf } from './rowCommands.ts';
 import type { TutorialRow } from './rows/row.ts';
 import { ROWS, rowWithId, SECTIONS } from './rows/table.ts';
@@ -78,7 +79,7 @@ export function CompanionText({ isBrief }: { readonly isBrief: boolean }) {
         </p>
       )}
       {related !== undefined && (
-        <button type="button" className={styles.related} onClick={() => void openLesson(app, related.id)}>
+        <button type="button" className={styles.related} onClick={() => void openRelatedLesson(app, related.id)}>
           {messages.lesson(localize(language, related.title))}
         </button>
       )}
@@ -153,7 +154,9 @@ interface PrimaryButtonProps {
 /** Does what the row needs next. It waits for a running command and its effects, so that quick clicks neither reorder commands nor skip a result. */
 function PrimaryButton({ row: { opens }, doneLabel, onDone }: PrimaryButtonProps) {
   const messages = useMessages().tutorial;
-  const { arrangement, overlay, pageState, runs } = useApp();
+  const app = useApp();
+  const { arrangement, overlay, pageState, runs } = app;
+  const isLessonLoading = useStore(loadingLessonsOf(app)) > 0;
   const { store, consoles } = useConsoles();
   const { lines, enteredCount, isBusy } = progressOf(consoles.tabs, opens.commands);
   const isPlaying = useRunState(({ playing }) => playing);
@@ -184,8 +187,8 @@ function PrimaryButton({ row: { opens }, doneLabel, onDone }: PrimaryButtonProps
       className={header.next}
       kind="primary"
       data-row-action={action}
-      aria-disabled={action === 'wait'}
-      onClick={fastForward ?? perform}
+      aria-disabled={action === 'wait' || isLessonLoading}
+      onClick={isLessonLoading ? undefined : (fastForward ?? perform)}
     >
       {labels[action]}
     </Button>
