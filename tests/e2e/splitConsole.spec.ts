@@ -51,6 +51,25 @@ test('a watch on an isolated member stays beside its writer, catches up after he
   await page.getByRole('button', { name: 'Split console', pressed: true }).click();
   await expect(page.getByRole('log')).toHaveCount(1);
   await expect(page.getByRole('log')).toContainText('watch color');
+
+  await test.step('the second console does not offer a second console', async () => {
+    await page.getByRole('tab', { name: /n2/ }).click();
+    await typeLine(page, 'watch other');
+    await advanceBy(page, SECOND);
+    await expect(page.locator('[data-region="prompt"]')).toHaveAttribute('data-busy');
+    await expect(page.getByRole('button', { name: 'Open a second console' })).toHaveCount(0);
+  });
+});
+
+test('a button reaches another member although ETCDCTL_ENDPOINTS names one that is down', async ({ page }) => {
+  await openUnseeded(page);
+  await advanceUntilAnswered(page);
+  await typeLine(page, 'export ETCDCTL_ENDPOINTS=n1:2379');
+  await typeLine(page, 'fault crash 1');
+  await advanceBy(page, 5 * SECOND);
+  await page.getByRole('button', { name: 'Put a key' }).click();
+  await advanceBy(page, SECOND);
+  await expect(page.getByRole('log')).toContainText(/ETCDCTL_ENDPOINTS=n[2-5]:2379 etcdctl put .*OK/s);
 });
 
 test('with two consoles, a failed command shows its whole hint', async ({ page }) => {

@@ -61,3 +61,12 @@ test('in a challenge, etcd keeps the run, and hints propose only what is allowed
     expect(await enter(line), line).toMatch(hint);
   expect(app.runs.getState().run).toBe(run);
 });
+
+test('etcd keeps an unused console, and the split', async () => {
+  const { app, enter, run } = openPage();
+  consolesOf(app).getState().activateOtherPane();
+  const { panes } = consolesOf(app).getState();
+  await enter('nohup ./etcd &');
+  expect(app.runs.getState().run).not.toBe(run);
+  expect(consolesOf(app).getState()).toMatchObject({ panes, tabs: [{ client: 1 }, { client: 2 }] });
+});

@@ -14,7 +14,7 @@ export const console = {
   splitTitle: 'Two consoles side by side. Ctrl+\\ switches between them.',
   /** Offered while a command such as `watch` blocks the session. */
   busy: 'This console is busy.',
-  moveQueue: 'Run in a second console',
+  moveQueue: 'Run in another console',
   second: 'Open a second console',
   sides: 'Console on each side',
   sidesShort: 'Both sides',

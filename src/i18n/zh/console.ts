@@ -16,7 +16,7 @@ export const console: typeof english = {
   split: '拆分终端',
   splitTitle: '左右并排显示两个终端，按 Ctrl+\\ 切换。',
   busy: '当前终端正忙。',
-  moveQueue: '在第二个终端运行',
+  moveQueue: '在另一个终端运行',
   second: '打开第二个终端',
   panes: { left: '左侧终端', right: '右侧终端' },
   add: '新建终端',

@@ -24,7 +24,7 @@ export function openScripts(run: Run, client: number, sharedFiles: SharedFiles |
 }
 
 /** The sessions for `next`. They keep their transcript, as text from before its start. Running commands stay with `previous`. */
-export function carrySessions(previous: Run, next: Run, { tabs, active, open }: Sessions): Sessions {
+export function carrySessions(previous: Run, next: Run, { tabs, panes, active, open }: Sessions): Sessions {
   carriedByRun.set(next, new Map(tabs.map(({ client }) => [client, scriptsByRun.get(previous)?.get(client)?.fork()])));
   if (open) focusRequests.add(next);
   const carry = (tab: ConsoleTab): ConsoleTab => {
@@ -41,7 +41,7 @@ export function carrySessions(previous: Run, next: Run, { tabs, active, open }: 
       seen: nextLine,
     };
   };
-  return { tabs: tabs.map(carry), active, open };
+  return { tabs: tabs.map(carry), panes, active, open };
 }
 
 /** A line's time and revision would refer to the wrong run. */

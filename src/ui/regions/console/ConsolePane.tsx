@@ -105,8 +105,8 @@ export function ConsolePane({ isTouch = false, tools = [] }: ConsolePaneProps) {
   const isPartitioned = useFrame((frame) => opposingSides(frame) !== undefined);
   const hasSides = useFrame((frame) => hasSideConsoles(frame, consoles)) && (isTouch ? open : isSplit);
   const offersSides = atLive && isPartitioned && !hasSides && roles;
-  const offersSecond =
-    !isTouch && atLive && !isSplit && current !== undefined && isBlocked(current) && current.session.queue.length === 0;
+  const isFirstAlone = panes.length === 1 && current !== undefined && current === tabs[0];
+  const offersSecond = !isTouch && atLive && isFirstAlone && isBlocked(current) && current.session.queue.length === 0;
 
   return (
     <section

@@ -4,6 +4,7 @@ import { type MemberStart, stepSession } from '../../../console/index.ts';
 import { defaultScenario, openPlannedRun, readRestoreOptions } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { carrySessions } from '../../core/consoles/carriedSessions.ts';
+import { withShown } from '../../core/consoles/consolePanes.ts';
 import type { Consoles, ConsoleTab } from '../../core/consoles/consoles.ts';
 import { tutorialOrFree } from '../../core/stores/activity.ts';
 import { withdrawRestore } from '../../persistence/importExport/snapshotFile.ts';
@@ -31,9 +32,9 @@ export function startMember(app: AppServices, { urls, restored, hint }: MemberSt
     ...(restored && { snapshot: restored.data, restoreOptions: options.value }),
   };
   const run = openPlannedRun({ scenario, openAt: OPEN_AT });
-  const used = consoles.tabs.filter((tab) => tab.client === client || tab.session.history.length > 0);
   const sessions = carrySessions(runs.getState().run, run, {
-    tabs: used,
+    tabs: consoles.tabs,
+    panes: withShown(consoles.panes, client),
     active: client,
     open: arrangement.getState().isConsoleOpen,
   });

@@ -24,9 +24,11 @@ export function usePromptHandle(store: ConsoleStore, focusInput: () => void): vo
         cancelAnimationFrame(focusRequest);
         // Switches to an idle session, since a busy one would only queue the command.
         const client = store.getState().activateIdle();
-        const command = store.getState().tabs.find((each) => each.client === client)?.session.nextCommand;
-        if (onFailed !== undefined && command !== undefined) onCommandFailure(store, client, command, onFailed);
-        store.getState().submit(client, line);
+        const session = store.getState().tabs.find((each) => each.client === client)?.session;
+        if (onFailed !== undefined && session !== undefined) onCommandFailure(store, client, session.nextCommand, onFailed);
+        // etcdctl refuses a flag whose variable is set, so a button's endpoint then overrides the variable.
+        const isExported = session?.env.ETCDCTL_ENDPOINTS !== undefined;
+        store.getState().submit(client, isExported ? line.replace(/^--endpoints=(\S+)/, 'ETCDCTL_ENDPOINTS=$1 etcdctl') : line);
       },
       fill: (line: string, client = store.getState().active) => {
         // Renders at once, because a phone opens its keyboard only during the tap.
