@@ -100,10 +100,14 @@ test('in a random sequence of replacements, undo and reload, every run that was 
   let model = ['run0'];
   await openUnseeded(page);
   await enterCommand(page, 'run0');
+  await expect(backButton(page)).toHaveCount(0);
+  // An activity also keeps the unused cluster that it replaces, as a way back.
+  let mayKeepUnused = false;
   for (const step of steps) {
     const [before] = await commandNamesOf(page);
     const previous = model.findLast((name) => name !== before);
     const replace = replacements[step];
+    mayKeepUnused ||= before === undefined && ['row', 'scene', 'lesson'].includes(step);
     if (replace !== undefined) await replacing(page, replace);
     else if (step === 'reload') {
       await whenAutosaving(page);
@@ -115,8 +119,7 @@ test('in a random sequence of replacements, undo and reload, every run that was 
       if (undo.asElement() !== null) await replacing(page, () => undo.evaluate((button) => button?.click()));
     } else if (step === 'back' && previous !== undefined) {
       await replacing(page, () => backButton(page).click());
-      // It may be a cluster that was opened and not used.
-      expect([[previous], []], failureContext).toContainEqual(await commandNamesOf(page));
+      expect(mayKeepUnused ? [[previous], []] : [[previous]], failureContext).toContainEqual(await commandNamesOf(page));
     } else if (step === 'work') {
       await replacing(page, () => chooseClusterSize(page, 1));
       await enterCommand(page, `run${model.length}`);
@@ -124,6 +127,7 @@ test('in a random sequence of replacements, undo and reload, every run that was 
     const [now] = await commandNamesOf(page);
     if (now !== undefined) model = [...model.filter((name) => name !== now), now];
     if (model.some((name) => name !== now)) await expect(backButton(page), failureContext).toBeVisible();
+    else if (!mayKeepUnused) await expect(backButton(page), failureContext).toHaveCount(0);
   }
 
   await replacing(page, () => chooseClusterSize(page, 1));
@@ -148,6 +152,7 @@ test('"Back to my cluster" in the tutorial returns to the run from before the tu
   await replacing(page, () => backButton(page).click());
   expect(await commandNamesOf(page)).toEqual(['own']);
   await expect(page.locator('[data-region="tutorial"]')).toHaveCount(0);
+  await expect(backButton(page)).toHaveCount(0);
   await openMyRuns(page);
   await expect(recentRunList(page).getByRole('listitem')).toHaveText([/put mine exercise/]);
 });
