@@ -30,6 +30,7 @@ function openConsoles() {
   return {
     run,
     wait,
+    enter: (client: number, line: string) => void store.getState().shell(client)?.enter(line),
     async type(client: number, line: string) {
       const shell = store.getState().shell(client);
       if (line === '^C') shell?.interrupt();
@@ -308,4 +309,14 @@ test('every typed keep-alive has a result, and its repetitions displace none', a
     await wait(0.02);
     expect(headline()).toMatch(/^Client 2 stored a = 1/);
   }
+});
+
+test('a lock that is interrupted before it has printed its key is not shown as held', async () => {
+  const { run, type, wait, label, isRunning, enter } = openConsoles();
+  enter(1, 'lock job');
+  while (run.frame().lockSessions?.[0]?.step !== 'confirm') await run.advanceTo(run.live() + 500);
+  await type(1, '^C');
+  await wait(0.5);
+  expect(isRunning(1)).toBe(false);
+  expect(label(1)).toMatch(/→ cancel/);
 });

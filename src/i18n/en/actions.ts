@@ -76,7 +76,7 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
   },
   diskSlow: {
     label: ({ name }) => [`slow disk ${name}`, 'slow disk', name],
-    done: ({ name, text }) => `${name}’s disk is slow: ${text} per fsync`,
+    done: ({ name, names, text }) => `${name}${names.length > 1 ? ' have slow disks' : '’s disk is slow'}: ${text} per fsync`,
     branch: ({ name }) => `${name}’s disk slow`,
     branchWithout: ({ name }) => `${name}’s disk not slowed`,
   },

@@ -27,7 +27,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' }>
         syncTime === undefined
           ? `a slow ${fsync}`
           : Number.isFinite(syncTime)
-            ? `a ${durationText(syncTime)} ${fsync}`
+            ? `a slow ${fsync} (${durationText(syncTime)})`
             : `a stalled ${fsync}`;
       const waits = `${listWithVerb(members, 'waits', 'wait')} for ${kind}`;
       if (others.length > 0) return `${waits}; ${faultClause(others)}.`;

@@ -29,8 +29,12 @@ export function withChanges(
       else changes[start] = merged;
       continue;
     }
+    const splitTerms = new Set<number>();
     for (let i = changes.length - 1; i > start; i--) {
       const earlier = changes[i] as Change; // i is in range
+      if (earlier.type === 'splitVote') splitTerms.add(earlier.term);
+      // A split vote cannot be understood without all of its candidates.
+      if (earlier.type === 'campaigned' && splitTerms.has(earlier.term)) continue;
       const merged: ChangeData | undefined = merge(earlier, data, at - earlier.at, timing);
       if (merged !== undefined) changes.splice(i, 1);
       data = merged ?? data;

@@ -31,7 +31,7 @@ function lockResult(frame: Frame, session: LockSession, call: number): CommandRe
   };
   const [first, last] = [endOf(session.calls[0]), endOf(session.calls.at(-1))];
   // A waiter cancels its own watch when the key before it is deleted.
-  const hasFailed = last?.type === 'failed' && last.cause !== 'canceled';
+  const hasFailed = last?.type === 'failed' && (last.cause !== 'canceled' || session.step !== 'wait');
   if (first?.type !== 'txn' || hasFailed || (session.step === 'release' && call === session.calls.at(-1) && !last))
     return undefined;
   const status = lockStatusOf(frame, session);

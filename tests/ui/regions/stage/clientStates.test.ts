@@ -187,6 +187,17 @@ test('a small card keeps its name beside another client', async () => {
       .map((row) => `${row?.name}${row?.text}`);
   expect(titles(192)).toEqual(['client 1: lock job', 'client 2: lock job']);
   expect(titles(120)).toEqual(['client 1', 'client 2']);
+  // A put that has lost its key must not take the arrow for one.
+  for (const view of cardViews(run))
+    for (let width = 100; width < 400; width += 4) {
+      const rows = cardRows(
+        { ...view, request: 'put color blue' },
+        width,
+        { wraps: false, rows: 1 },
+        { fontSize: 16, charWidth: 1 },
+      );
+      expect(rows[0]?.text).not.toContain('→=');
+    }
 });
 
 test('the bar of a lease that is not counted down is striped, unlike one that has run out', () => {

@@ -92,5 +92,5 @@ export function cardRows(view: ClientView, width: number, { wraps, rows }: CardF
 /** From the longest. A put becomes `key=value`, as in the log, before it loses its end. */
 function requestForms(request: string): readonly string[] {
   const forms = [request, ...shorterPaths(request)];
-  return [...forms, ...forms.map((form) => form.replace(/\bput (\S+) (?!→)/, '$1='))];
+  return [...forms, ...forms.map((form) => form.replace(/\bput (?!→)(\S+) (?!→)/, '$1='))];
 }
