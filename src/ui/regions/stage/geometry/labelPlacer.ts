@@ -1,6 +1,6 @@
 /** Places the labels of walls, islands and faults. Callers pass them in order of priority, and each gets its first free position. */
 import type { RingLayout } from './layoutTypes.ts';
-import { coversMember } from './memberBounds.ts';
+import { coversMember, crownAndTextRect } from './memberBounds.ts';
 import { centreOf, crossing, grow, type Point, type Rect, rectCrossesSegment, rectsOverlap, type Segment } from './primitives.ts';
 
 export interface Obstacles {
@@ -27,7 +27,7 @@ export const WALL_CLEARANCE = 5;
 
 /** Returns a function that places a label, which is an obstacle from then on. It returns undefined if the label must be dropped. */
 export function createPlacer({ ring, links, walls, labels }: Obstacles) {
-  const placed = [...labels];
+  const placed = [...labels, ...ring.members.map((member) => crownAndTextRect(ring, member))];
   const { glyph, scale } = ring;
   const isFree = (rect: Rect, { owner, isOpaque = false }: Label<Rect>) => {
     const withMessages = grow(rect, glyph * 0.4);

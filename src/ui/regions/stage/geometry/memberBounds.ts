@@ -124,6 +124,14 @@ export function leaderMarkRect(sizes: MemberSizes, { x, y }: Point): Rect {
   return { x: x - width / 2, y: y - sizes.radius * 0.95 - height, width, height };
 }
 
+/** The space of a crown together with its word or term, which is higher than a role of one line. */
+export function crownAndTextRect(sizes: MemberSizes, place: Point): Rect {
+  const crown = leaderMarkRect(sizes, place);
+  if (!hasOneRoleLine(sizes)) return crown;
+  const [width, line] = [4 * sizes.smallFontSize, roleLineHeight(sizes)];
+  return { x: place.x - width / 2, y: crown.y - line, width, height: crown.height + line };
+}
+
 /** Whether a rectangle overlaps a member's disc, role or value. */
 export function coversMember(sizes: MemberSizes, place: Point, rect: Rect): boolean {
   return distanceTo(rect, place) < reachOf(sizes) || labelRects(sizes, place).some((label) => rectsOverlap(rect, label));

@@ -6,14 +6,13 @@ import { EDGE } from './labelPlacer.ts';
 import type { LabelDetail, MemberSizes, RingLayout } from './layoutTypes.ts';
 import {
   coversMember,
+  crownAndTextRect,
   hasOneRoleLine,
   labelRects,
-  leaderMarkRect,
   lineHeight,
   MIN_TERM_RADIUS,
   memberSizes,
   reachOf,
-  roleLineHeight,
 } from './memberBounds.ts';
 import { type Box, distanceToSegment, type Point, polar } from './primitives.ts';
 
@@ -143,12 +142,10 @@ function placeOnEllipse(
   hasCardRoom: boolean,
 ): readonly Point[] {
   const labels = labelRects(sizes, ORIGIN);
-  // A crown and a word are higher than a single line.
-  const crownTop = roleLineHeight(sizes) - leaderMarkRect(sizes, ORIGIN).y;
   const reach = sizes.detail === 'none' ? sizes.gap : reachOf(sizes);
   const side = sizes.detail === 'none' ? reach : Math.max(reach, ...labels.map(({ width }) => width / 2)) + EDGE.x / 2;
   const [top, bottom] = [
-    Math.max(reach, hasOneRoleLine(sizes) ? crownTop : 0, ...labels.map(({ y }) => -y)),
+    Math.max(reach, hasOneRoleLine(sizes) ? -crownAndTextRect(sizes, ORIGIN).y : 0, ...labels.map(({ y }) => -y)),
     Math.max(reach, ...labels.map(({ y, height }) => y + height)),
   ];
   const right = Math.max(...points.map(({ x }) => Math.abs(x)));

@@ -1,4 +1,5 @@
 /** The button at each member that moves it to the other side of a partition. */
+import { useMemo } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
 import type { Sides } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -9,7 +10,7 @@ import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { SWAP_PATH } from '../geometry/svgPaths.ts';
 import { useRovingFocus } from '../menus/useRovingFocus.ts';
-import { moveButtonRect } from './moveButtonRect.ts';
+import { moveButtonRects } from './moveButtonRects.ts';
 import styles from './Walls.module.css';
 
 export interface SideMoves {
@@ -38,12 +39,13 @@ export function MoveButtons({ layout, moves }: { readonly layout: StageLayout; r
   const showsAll = useStageTool((tool) => tool.showsMoveButtons);
   const hovered = useSelection((state) => (state.hovered?.type === 'member' ? state.hovered.member : 0));
   const roving = useRovingFocus(layout.members.map(({ ordinal }) => ordinal).join(' '));
+  const buttons = useMemo(() => moveButtonRects(layout), [layout]);
   // In the order of ordinals, because an element that is moved in the document loses the focus.
-  return layout.members
+  return buttons
     .toSorted((a, b) => a.ordinal - b.ordinal)
     .map((place) => {
       const id = String(place.ordinal);
-      const { x, y, width, height } = moveButtonRect(layout, place);
+      const { x, y, width, height } = place;
       return (
         <button
           key={id}

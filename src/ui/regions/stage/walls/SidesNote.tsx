@@ -7,7 +7,7 @@ import { createPlacer, maximizeButtonRect } from '../geometry/labelPlacer.ts';
 import { linkSegments, type StageLayout } from '../geometry/layout.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
 import { gridOver, type Rect } from '../geometry/primitives.ts';
-import { moveButtonRect } from './moveButtonRect.ts';
+import { moveButtonRects } from './moveButtonRects.ts';
 import styles from './Walls.module.css';
 import type { WallView } from './Walls.tsx';
 
@@ -24,7 +24,7 @@ export function useSidesNote(
   const { howToChooseSides, clockWaits } = useMessages().stage;
   return useMemo(() => {
     if (!isShown) return { captions };
-    const occupied = [...captions, ...layout.members.map((place) => moveButtonRect(layout, place))];
+    const occupied = [...captions, ...moveButtonRects(layout)];
     const { box, fontSize } = layout;
     const length = Math.max(textWidth(howToChooseSides, layout), textWidth(clockWaits, layout));
     // The extra width is for the padding, and for lines that break early.

@@ -14,21 +14,24 @@ import {
   type Point,
   type Rect,
   rectAround,
+  rectsOverlap,
   type Segment,
 } from '../geometry/primitives.ts';
 import type { IslandArea } from './islandLayout.ts';
-import { moveButtonRect } from './moveButtonRect.ts';
+import { moveButtonRects } from './moveButtonRects.ts';
 
-/** The button that removes a wall: on the wall, as near to one of its ends as possible, or else beside it; preferably clear of scissors. */
+/** The button that removes a wall: on the wall, as near to one of its ends as possible, or else beside it; preferably clear of other controls. */
 export function wallButton(wall: Segment, layout: StageLayout): Label<Rect> {
   const { box, scale } = layout;
   const downwards = wall.from.y <= wall.to.y ? wall : { from: wall.to, to: wall.from };
   const fractions = Array.from({ length: 61 }, (_, i) => (i % 2 === 0 ? i / 120 : 1 - i / 120));
   const size = { width: 24 * scale, height: 24 * scale };
   const scissors = memberPairs(placedOrdinals(layout)).map(([a, b]) => scissorsPosition(layout, a, b));
+  const buttons = moveButtonRects(layout);
   function* candidates() {
     const onWall = fractions.map((fraction) => rectAround(along(downwards, fraction), size));
-    const isClear = (rect: Rect) => scissors.every((point) => distanceTo(rect, point) > 0);
+    const isClear = (rect: Rect) =>
+      scissors.every((point) => distanceTo(rect, point) > 0) && !buttons.some((button) => rectsOverlap(rect, button));
     yield* onWall.filter(isClear);
     const distanceOf = (rect: Rect) => distanceToSegment(wall, centreOf(rect));
     const others = gridOver(box, size, distanceOf);
@@ -69,14 +72,14 @@ export function islandLabel(
   ] as const;
   // Far from other members if walls bound the area, where it cannot be taken for part of a member's label.
   const costOf = (rect: Rect) => (island.walled ? -distanceFrom(members, rect) : distanceFrom(own, rect));
-  const buttons = members.map((place) => moveButtonRect(layout, place));
+  const buttons = moveButtonRects(layout);
   function* candidates() {
     for (const [form, width, height] of forms)
       for (const rect of gridOver(box, { width, height }, costOf)) {
         const isOwn = island.walled
           ? inside(island.polygon ?? [], centreOf(rect))
           : distanceFrom(own, rect) < distanceFrom(others, rect);
-        const isCovered = buttons.some((button) => distanceTo(rect, centreOf(button)) < button.width / 2);
+        const isCovered = buttons.some((button) => rectsOverlap(rect, button));
         if (isOwn && !isCovered && !areas.some((area) => inside(area, centreOf(rect)))) yield { ...rect, form };
       }
   }

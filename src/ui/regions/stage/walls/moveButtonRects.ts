@@ -1,0 +1,41 @@
+/** The places of the buttons that move members to the other side of a partition. */
+import type { StageLayout } from '../geometry/layout.ts';
+import { badgeOffset, badgeRadius, crownAndTextRect, labelRects } from '../geometry/memberBounds.ts';
+import { grow, meanOf, overlapArea, type Point, type Rect, rectAround } from '../geometry/primitives.ts';
+
+/** At scale 1, px. A button is never larger than its member, and is smaller on a tight ring. */
+const MOVE_BUTTON_SIZE = 28;
+/** The angles from the direction of the ring's middle, in order of preference; radians. */
+const TURNS = Array.from({ length: 32 }, (_, i) => ((i % 2 === 0 ? -i : i + 1) * Math.PI) / 32);
+
+/**
+ * Each button is on its member's rim, where it covers the least of all members, their labels and the
+ * other buttons. It faces the middle if it can, because clients are outside the ring.
+ */
+export function moveButtonRects(layout: StageLayout): readonly (Rect & { readonly ordinal: number })[] {
+  const { members, outer } = layout;
+  const middle = meanOf(members);
+  const square = (centre: Point, size: number) => rectAround(centre, { width: size, height: size });
+  const occupied = members.flatMap((place) => [
+    ...labelRects(layout, place),
+    crownAndTextRect(layout, place),
+    square(place, Math.SQRT2 * layout.radius),
+    square({ x: place.x + badgeOffset(layout), y: place.y - badgeOffset(layout) }, 2 * badgeRadius(layout)),
+  ]);
+  const box = { x: 0, y: 0, ...layout.box };
+  const costOf = (rect: Rect) =>
+    Math.round(occupied.reduce((sum, other) => sum + overlapArea(rect, other), rect.width * rect.height - overlapArea(rect, box)));
+  return members.map((place) => {
+    const toNeighbour = Math.min(...members.map(({ x, y }) => Math.hypot(x - place.x, y - place.y) || Number.POSITIVE_INFINITY));
+    const size = Math.min(MOVE_BUTTON_SIZE * layout.scale, 2 * outer, Math.max(20, toNeighbour / 3.2));
+    const inwards = Math.atan2(middle.y - place.y, middle.x - place.x);
+    const at = (angle: number, distance: number) =>
+      square({ x: place.x + distance * Math.cos(angle), y: place.y + distance * Math.sin(angle) }, size);
+    const { button } = TURNS.flatMap((turn) => [0.55, 0.7, 0.85].map((share) => at(inwards + turn, outer + share * size)))
+      // A button is round, so its square may touch a label.
+      .map((rect) => ({ button: rect, cost: costOf(grow(rect, -2)) }))
+      .reduce((best, each) => (each.cost < best.cost ? each : best));
+    occupied.push(button);
+    return { ...button, ordinal: place.ordinal };
+  });
+}
