@@ -2,9 +2,19 @@
 import { HOLD_POINT } from '../../../../view/index.ts';
 import { textWidth } from '../../../core/format/textWidth.ts';
 import { createPlacer } from '../geometry/labelPlacer.ts';
-import { linkSegment, linkSegments, type StageLayout, scissorsPosition } from '../geometry/layout.ts';
+import { linkSegment, linkSegments, nearestLink, type StageLayout, scissorsPosition } from '../geometry/layout.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
-import { along, distanceTo, gridOver, meanOf, type Rect, rectAround, type Segment } from '../geometry/primitives.ts';
+import {
+  along,
+  centreOf,
+  distanceTo,
+  gridOver,
+  meanOf,
+  type Point,
+  type Rect,
+  rectAround,
+  type Segment,
+} from '../geometry/primitives.ts';
 
 export interface FaultLabel {
   /** From longest to shortest. Each may have several lines. */
@@ -29,31 +39,40 @@ export function placeFaultLabels(
 ): readonly (Rect & Pick<FaultLabel, 'isSetting'> & { readonly text: string })[] {
   const place = createPlacer({ ring: layout, links: linkSegments(layout), walls, labels: occupied });
   const middle = meanOf(layout.members);
+  const sizeOf = (text: string) => {
+    const lines = text.split('\n');
+    return { width: Math.max(...lines.map((line) => textWidth(line, layout))) + 8, height: lines.length * lineHeight(layout) + 2 };
+  };
+  const near = ({ x, y }: Point, text: string) =>
+    gridOver(layout.box, sizeOf(text), (rect) => Math.hypot(centreOf(rect).x - x, centreOf(rect).y - y)).map((rect) => ({
+      ...rect,
+      text,
+    }));
   return labels.flatMap(({ forms, link, held = [], isSetting }) => {
     const candidates = forms.flatMap((text) => {
-      const lines = text.split('\n');
-      const width = Math.max(...lines.map((line) => textWidth(line, layout))) + 8;
-      const size = { width, height: lines.length * lineHeight(layout) + 2 };
-      if (link === undefined)
-        return gridOver(layout.box, size, (rect) =>
-          Math.hypot(rect.x + width / 2 - middle.x, rect.y + size.height / 2 - middle.y),
-        ).map((rect) => ({ ...rect, text }));
+      if (link === undefined) return near(middle, text);
+      const size = sizeOf(text);
       // Preferably clear of held messages, and then of the link's scissors and cut bars.
       const queues = held.map((each) => along(linkSegment(layout, ...each), HOLD_POINT));
       const coversQueue = (rect: Rect) => Number(queues.some((queue) => distanceTo(rect, queue) < layout.glyph));
       const coversScissors = (rect: Rect) => Number(distanceTo(rect, scissorsPosition(layout, ...link)) < 10);
       const onLink = FRACTIONS.map((fraction) => ({ ...rectAround(along(linkSegment(layout, ...link), fraction), size), text }));
-      return [
-        ...onLink,
-        ...(isSetting ? [] : [0.8, -0.8].flatMap((factor) => onLink.map((rect) => besideLink(rect, layout, link, factor)))),
-      ].sort((a, b) => coversQueue(a) - coversQueue(b) || coversScissors(a) - coversScissors(b));
+      const isOwn = (other?: readonly number[]) => other?.every((member) => link.includes(member));
+      // Beside its link, it must be nearer to no other, unless held messages show which one is meant.
+      const offLink = (isSetting ? [] : [0.8, -0.8])
+        .flatMap((factor) => onLink.map((rect) => besideLink(rect, layout, link, factor)))
+        .filter((rect) => held.some(isOwn) || isOwn(nearestLink(layout, centreOf(rect))));
+      return [...onLink, ...offLink].sort((a, b) => coversQueue(a) - coversQueue(b) || coversScissors(a) - coversScissors(b));
     });
     // Messages would cover a label that lies on its link.
     const beside =
       isSetting &&
       link &&
       place({ candidates: [1, 1.5, 2].flatMap((factor) => candidates.map((rect) => besideLink(rect, layout, link, factor))) });
-    const placed = beside ?? place({ candidates, isOpaque: true });
+    // A label that has no room at its link names the link, or it would be taken for another's.
+    const placeNamed = ([a, b]: readonly [number, number]) =>
+      place({ candidates: near(scissorsPosition(layout, a, b), `n${a}–n${b}\n${forms[0]}`), isOpaque: true });
+    const placed = beside ?? place({ candidates, isOpaque: true }) ?? (link && !isSetting ? placeNamed(link) : undefined);
     return placed === undefined ? [] : { ...placed, ...(isSetting && { isSetting }) };
   });
 }
