@@ -18,6 +18,7 @@ test('a key of thousands of segments has no shorter paths', () => {
 
 test.each([
   ['waits for client 1', ['waits for ', 'client 1']],
+  ['get --order=ASCEND', ['get --order', '=ASCEND']],
   ['/cron/jobs/job10', ['/cron/jobs', '/job10']],
   ['租约已经续期；10 秒', ['租约已经续', '期；10 秒']],
   ['租约已经续期，10 秒', ['租约已经续', '期，10 秒']],

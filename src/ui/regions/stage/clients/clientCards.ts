@@ -35,7 +35,7 @@ const MIN_WIDTH = 8.75;
 /** The other forms, from the best, with the width at which they wrap or are shortened. */
 const FORMS: readonly (CardForm & { readonly ems: number; readonly isSmall?: true })[] = [
   ...[15, 12, 10].map((ems) => ({ ems, wraps: true, rows: 3 }) as const),
-  ...[12, MIN_WIDTH].map((ems) => ({ ems, isSmall: true, wraps: true, rows: 3 }) as const),
+  ...[12, 10, MIN_WIDTH].map((ems) => ({ ems, isSmall: true, wraps: true, rows: 3 }) as const),
   { ems: 12, isSmall: true, wraps: false, rows: 3 },
   { ems: 12, isSmall: true, wraps: false, rows: 2 },
   { ems: MIN_WIDTH, isSmall: true, wraps: true, rows: 2 },

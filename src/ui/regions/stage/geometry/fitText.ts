@@ -37,12 +37,12 @@ export function shorten(forms: readonly string[], width: number, font: TextFont,
 /** A word with its number and spaces, or a Chinese character with its punctuation. */
 const WORD = /（?(?:\p{Script=Han}|[^\s\p{Script=Han}（]+)(?: \d+\b)?[\s，。：；、）”]*|./gsu;
 
-/** Breaks a text between words. A word that is too long breaks before a slash, or else anywhere. Lines keep their trailing spaces. */
+/** Breaks a text between words. A word that is too long breaks before a slash or an equals sign, or else anywhere. Lines keep their trailing spaces. */
 export function wrap(text: string, width: number, font: TextFont): readonly string[] {
   const isShort = (line: string) => textWidth(line.trimEnd(), font) <= width;
   if (isShort(text)) return [text];
   const pieces = (text.match(WORD) ?? [])
-    .flatMap((word) => (isShort(word) ? word : word.split(/(?=\/)/)))
+    .flatMap((word) => (isShort(word) ? word : word.split(/(?=[/=])/)))
     .flatMap((segment) => (isShort(segment) ? segment : [...segment]));
   const lines: string[] = [];
   for (const piece of pieces) lines.push(lines.length > 0 && isShort(lines.at(-1) + piece) ? lines.pop() + piece : piece);
