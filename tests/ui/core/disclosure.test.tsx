@@ -142,7 +142,7 @@ const SECRETS: [surface: string, secret: string | RegExp, ...facts: Fact[]][] = 
   ['page', SWITCH, 'switches'],
   ['title', SWITCH, 'switches'],
   ['Store', 'n3 was still at revision 2', 'outcomes'],
-  ['Store', /still to come|data-delivered="false"/, 'predictions'],
+  ['Store', /\d not received|data-delivered="false"/, 'predictions'],
   ['console', 'n3 could not reach the leader', 'diagnoses'],
   ['suggestions', 'unprinted', 'names'],
   ['inspector', 'Stale: client 2 read', 'explanations'],
@@ -257,7 +257,7 @@ test('a question hides its answer in the render that shows it', async () => {
   const app = await openCluster();
   const read = showPage(app);
   app.arrangement.dispatch({ type: 'showRegion', region: 'store' });
-  const secrets = () => document.body.textContent.match(/still to come|still at revision 2|B cannot commit/g)?.length ?? 0;
+  const secrets = () => document.body.textContent.match(/\d not received|still at revision 2|B cannot commit/g)?.length ?? 0;
   await read();
   expect(secrets()).toBe(3);
   flushSync(() => ask(app));
