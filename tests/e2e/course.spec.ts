@@ -31,3 +31,14 @@ for (const { id } of LESSONS)
     // The introduction adds its regions one by one, so it only must not return to an earlier box.
     expect(boxes.filter((each) => each.length > (id === INTRO_ID ? new Set(each).size : 2))).toEqual([]);
   });
+
+test('a phone keeps a stop’s clock when the Store takes the cluster’s place', async ({ page }) => {
+  const lesson = builtInLesson('L20');
+  const at = stepsOf(lesson).findIndex((step) => step.type === 'caption' && step.mark.draw?.includes('elapsed'));
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto(`./?lesson=${lesson.id}`);
+  await page.locator('[data-lesson][data-step]').waitFor();
+  await page.evaluate(walkTo, { id: lesson.id, at });
+  await expect(page.locator('[data-region="stage"]')).toBeHidden();
+  await expect(page.getByRole('timer').filter({ hasText: 'since' })).toBeInViewport({ ratio: 1 });
+});

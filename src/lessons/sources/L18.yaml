@@ -93,8 +93,12 @@ steps:
   - until: ok(third)
   - expect: rev(n1) == 6 && prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job2'
   - say:
-      en: "The app has reconnected to n3, and still shows its last event. The one for job3, the hollow dot, is on its way."
-      zh: "应用已改连 n3，卡片上还是上一个事件。job3 的事件（空心点）正在发送。"
+      en: "n2 has crashed, so the app has reconnected to n3. Its card still shows its last event."
+      zh: "n2 宕机后，应用已改连 n3，卡片上还是上一个事件。"
+    of: stage
+  - say:
+      en: "The event for job3, the hollow dot, is on its way to the app."
+      zh: "job3 的事件（空心点）正在发往应用。"
     show: {view: store, command: w}
   - until: prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job2 PUT /cron/jobs/job3 clean'
   - do: wait 20ms

@@ -17,7 +17,7 @@ export function StageFooter() {
   const timeouts = useFrame(({ timing }) => messages.timeouts(timing.heartbeat / 1_000, timing.electionTimeout / 1_000_000));
   const preVote = useFrame(({ timing }) => timing.preVote);
   return (
-    <div className={styles.footer} style={{ minHeight: FOOTER_HEIGHT }}>
+    <div className={styles.footer} style={{ minHeight: FOOTER_HEIGHT }} data-stage-footer>
       {drawn.timeouts && <p data-setting>{timeouts}</p>}
       {drawn.preVote && <p data-setting>{messages.preVoteSetting(preVote)}</p>}
       {drawn.elapsed && <ElapsedTime />}

@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useArrangement, useStageTool } from '../../../core/hooks.ts';
+import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { SubjectRegion } from '../../../core/views/subject.ts';
 import { isPanel } from '../../../core/views/viewIds.ts';
 import { LazyView } from '../../../regions/dock/LazyView.tsx';
@@ -10,6 +11,7 @@ import { LazyPanel } from '../../../regions/panels/LazyPanel.tsx';
 import { ViewChoice } from '../../../regions/panels/PhoneTabs.tsx';
 import { QuorumStatus } from '../../../regions/quorum/QuorumStatus.tsx';
 import { WatchAndLeaseCards } from '../../../regions/stage/clients/ClientList.tsx';
+import { StageFooter } from '../../../regions/stage/StageFooter.tsx';
 import { LazyStore } from '../../../regions/store/LazyStore.tsx';
 import { TimelineBar } from '../../../regions/timeline/TimelineBar.tsx';
 import { Area, Console } from '../parts/areas.tsx';
@@ -70,10 +72,12 @@ function contentOf(view: InlineViewId): ReactNode {
 /** The log is below the Store while a step speaks of both. */
 function InlineStore() {
   const needsLog = useArrangement(({ subject }) => subject?.needsLog);
+  const { elapsed } = useDrawn();
   return (
     <>
       <LazyStore />
       <WatchAndLeaseCards />
+      {elapsed && <StageFooter />}
       {needsLog && <ReplicatedLog form="bare" />}
     </>
   );
