@@ -3,16 +3,17 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, type Frame, type Page, test } from '@playwright/test';
 import { chooseInlineMembers } from './fixtures.ts';
-import { openUnseeded } from './helpers.ts';
+import { advanceUntilAnswered, inPage, openUnseeded, typeLine } from './helpers.ts';
 import { linkField } from './navigation.ts';
+import { findTextDefects } from './textDefects.ts';
 
 let host: Server;
 
 test.beforeEach(({ context }) => chooseInlineMembers(context));
 
 test.afterEach(() => {
-  host.close();
-  host.closeAllConnections();
+  host?.close();
+  host?.closeAllConnections();
 });
 
 /** The slide handles keys itself and does not scroll, because a click on a moving frame would miss. @param count of frames @param hash the first frame's run */
@@ -93,4 +94,16 @@ test.describe('on a phone', () => {
     await expect.poll(capturesInput).toBe('true');
     expect(await hitTagName()).not.toBe('MAIN');
   });
+});
+
+test('the console beside the cluster has room for a waiting request and the way back to live', async ({ page }) => {
+  await page.setViewportSize({ width: 560, height: 500 });
+  await openUnseeded(page, './?embed=statement,stage,needed,timeline,console&seed=1');
+  await typeLine(page, 'put a 1');
+  await advanceUntilAnswered(page);
+  await inPage(page, (run) => run.seek((run.journal().at(-1)?.at ?? 0) + 12_000));
+  const pane = page.locator('[data-region="prompt"]');
+  await expect(pane.locator('[data-call] [role="img"]')).toBeVisible();
+  await expect(pane.getByRole('button', { name: 'Back to live' })).toBeInViewport({ ratio: 1 });
+  await expect.poll(() => page.evaluate(findTextDefects)).toEqual([]);
 });
