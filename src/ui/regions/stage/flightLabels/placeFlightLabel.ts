@@ -8,6 +8,7 @@ import { isReply } from '../canvas/messageMarks.ts';
 import { type FlightLabel, labelRectAt, labelRowHeight } from '../canvas/paintLabels.ts';
 import { isClear } from '../geometry/labelPlacer.ts';
 import { linkSegment, memberPairs, placedOrdinals, type StageLayout } from '../geometry/layout.ts';
+import { crownAndTextRect } from '../geometry/memberBounds.ts';
 import {
   centreOf,
   crossing,
@@ -69,7 +70,8 @@ export function placeFlightLabel(
   others: readonly FlightLabel[],
   previous: PlacedFlightLabel | undefined,
 ): PlacedFlightLabel | undefined {
-  const { layout, walls, occupied } = scene;
+  const { layout, walls } = scene;
+  const occupied = [...scene.occupied, ...layout.members.map((member) => crownAndTextRect(layout, member))];
   const mode = scene.isPlaying ? 'playing' : 'paused';
   const candidateAt = (offset: Point, size: Pick<Rect, 'width' | 'height'>) => ({
     offset,
