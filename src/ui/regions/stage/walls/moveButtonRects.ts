@@ -7,6 +7,8 @@ import { grow, meanOf, overlapArea, type Point, type Rect, rectAround } from '..
 const MOVE_BUTTON_SIZE = 28;
 /** The angles from the direction of the ring's middle, in order of preference; radians. */
 const TURNS = Array.from({ length: 32 }, (_, i) => ((i % 2 === 0 ? -i : i + 1) * Math.PI) / 32);
+/** `share` is the distance of a button's centre from the rim, in button sizes. */
+const CANDIDATES = TURNS.flatMap((turn) => [0.55, 0.7, 0.85].map((share) => ({ turn, share })));
 
 /**
  * Each button is on its member's rim, where it covers the least of all members, their labels and the
@@ -31,10 +33,14 @@ export function moveButtonRects(layout: StageLayout): readonly (Rect & { readonl
     const inwards = Math.atan2(middle.y - place.y, middle.x - place.x);
     const at = (angle: number, distance: number) =>
       square({ x: place.x + distance * Math.cos(angle), y: place.y + distance * Math.sin(angle) }, size);
-    const { button } = TURNS.flatMap((turn) => [0.55, 0.7, 0.85].map((share) => at(inwards + turn, outer + share * size)))
+    let [button, least] = [at(inwards, outer), Number.POSITIVE_INFINITY];
+    for (const { turn, share } of CANDIDATES) {
+      const rect = at(inwards + turn, outer + share * size);
       // A button is round, so its square may touch a label.
-      .map((rect) => ({ button: rect, cost: costOf(grow(rect, -2)) }))
-      .reduce((best, each) => (each.cost < best.cost ? each : best));
+      const cost = costOf(grow(rect, -2));
+      if (cost < least) [button, least] = [rect, cost];
+      if (cost === 0) break;
+    }
     occupied.push(button);
     return { ...button, ordinal: place.ordinal };
   });
