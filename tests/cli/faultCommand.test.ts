@@ -32,6 +32,8 @@ test.each([
   ['fault\u3000cut １》３', 'Cut n1 → n3\n'],
   ['fault split 1,2 | 3,4,5', 'Cut links\n'],
   ['fault split 1，2｜3、4、5', 'Cut links\n'],
+  ['fault partition 1,2 3,4,5', 'Cut links\n'],
+  ['fault partition n1，n2\u3000n3、n4 n5', 'Cut links\n'],
   ['for i in 2 3; do fault cut 1>$i; done', 'Cut n1 → n2\nCut n1 → n3\n'],
   ['fault split 1,2|3,4,5 | wc -l && fault cut 1>3 >/dev/null 2>&1', '1\n'],
   ["sh -c 'fault cut 1>3'", 'Cut n1 → n3\n'],

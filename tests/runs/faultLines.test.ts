@@ -80,6 +80,20 @@ test.each<[string, unknown, unknown]>([
   expect([entriesOf(text, 'serve'), entriesOf(text, 'lesson')]).toEqual([inServe, inLesson]);
 });
 
+test.each([
+  ['1,2 3,4,5', '1,2|3,4,5'],
+  ['n1, n2  n3, n4, n5', '1,2|3,4,5'],
+  ['1,2 leader 3,5', '1,2|4|3,5'],
+  ['1, 2 ,3', '1,2,3|4,5'],
+])('partition %s means %s', (spaced, groups) => {
+  for (const dialect of ['serve', 'lesson'] as const)
+    expect(entriesOf(`partition ${spaced}`, dialect)).toEqual(entriesOf(`partition ${groups}`, dialect));
+});
+
+test.each(['1 2', '1 2 | 3 4 5', '1,2 3 | 4,5', '1,2 2,3'])('partition %s is ambiguous, and is refused', (groups) => {
+  expect(entriesOf(`partition ${groups}`, 'serve')).toMatch(/^cannot read/);
+});
+
 test('a line that names the leader fails if there is none', () => {
   expect(entriesOf('slow leader 1ms', 'lesson', 0)).toBe('there is no leader now');
 });

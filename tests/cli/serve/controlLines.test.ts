@@ -70,6 +70,10 @@ test.each([
   expect(Math.max(...links.flat())).toBe(3);
 });
 
+test('a space separates the groups of a partition', () => {
+  expect(parseControlLine('partition 1,2 3', CONTEXT)).toEqual(parseControlLine('split 1,2|3', CONTEXT));
+});
+
 test('stop leader fails if there is no leader', () => {
   expect(parseControlLine('stop leader', { ...CONTEXT, leader: 0 })).toEqual({ ok: false, error: 'there is no leader now' });
 });

@@ -78,12 +78,14 @@ export const MEMBER: Operand<number> = { pattern: '\\d+', namesMembers: true, re
 
 export const MEMBERS_OR_REMOVED: Operand<readonly number[]> = { ...MEMBERS, acceptsRemoved: true };
 
-/** Disjoint groups of members. If there is only one, the other members are the second. */
+/** Disjoint groups of members, separated by `|` or by spaces. If there is only one, the other members are the second. */
 export const GROUPS: Operand<readonly (readonly number[])[]> = {
-  pattern: `${MEMBER_LIST}(?:\\|${MEMBER_LIST})*`,
+  pattern: `${MEMBER_LIST}(?:[| ]${MEMBER_LIST})*`,
   namesMembers: true,
   read(text, { members }) {
-    const groups = text.split('|').map((group) => [...new Set(group.split(',').map(Number))]);
+    // In `1 2` and `1 2|3`, the space could also separate the members of one group.
+    if (text.includes(' ') && (text.includes('|') || !text.includes(','))) return undefined;
+    const groups = text.split(/[| ]/).map((group) => [...new Set(group.split(',').map(Number))]);
     if (groups.length === 1) return [...groups, members.filter((member) => !groups.flat().includes(member))];
     return new Set(groups.flat()).size === groups.flat().length ? groups : undefined;
   },
