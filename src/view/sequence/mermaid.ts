@@ -27,18 +27,25 @@ const RESPONSES: readonly FlightKind[] = [
   'readIndexAnswer',
 ];
 
-export function mermaidText(index: SequenceIndex, range: TimeRange, filter: SequenceFilter, labels: MermaidLabels): string {
-  return `${[...mermaidLines(index, range, filter, labels)].join('\n')}\n`;
+export function mermaidText(
+  index: SequenceIndex,
+  range: TimeRange,
+  filter: SequenceFilter,
+  labels: MermaidLabels,
+  until: number,
+): string {
+  return `${[...mermaidLines(index, range, filter, labels, until)].join('\n')}\n`;
 }
 
-/** The lines of the events that begin in the range. Clients come first, then the members. */
+/** The lines of the events that begin in the range. Clients come first, then the members. Events and losses after `until` are left out. */
 export function* mermaidLines(
   index: SequenceIndex,
   range: TimeRange,
   filter: SequenceFilter,
   labels: MermaidLabels,
+  until = Number.POSITIVE_INFINITY,
 ): Generator<string> {
-  const ids = sequenceIds(index, range, filter);
+  const ids = sequenceIds(index, { ...range, to: Math.min(range.to, until) }, filter);
   const { from: senders, to: receivers } = index.columns;
   const lanes = new Set<Lane>(ordinalsUpTo(index.recording.members));
   for (const id of ids) lanes.add(senders[id] ?? 0).add(receivers[id] ?? 0);
@@ -49,7 +56,7 @@ export function* mermaidLines(
   for (const lane of clients) yield `  actor ${participantOf(lane)} as ${escapeText(labels.client(-lane))}`;
   for (const lane of members) yield `  participant ${participantOf(lane)}`;
   for (const id of ids) {
-    const event = sequenceEventAt(index, id);
+    const event = sequenceEventAt(index, id, until);
     const from = senders[id] ?? 0;
     const to = receivers[id] ?? 0;
     const statement =

@@ -72,9 +72,9 @@ export function countUpTo(search: EventSearch, time: number): number {
 }
 
 /** A line for each match: its time, a tab and its sentence. */
-export function matchesAsText({ index, ids, messages }: EventSearch): string {
+export function matchesAsText({ index, ids, messages, query }: EventSearch): string {
   const lines = ids.map((id) => {
-    const event = sequenceEventAt(index, id);
+    const event = sequenceEventAt(index, id, query.until);
     return `${formatClock(event.at)}\t${formatEvent(messages, event)}\n`;
   });
   return lines.join('');

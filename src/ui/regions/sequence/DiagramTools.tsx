@@ -81,7 +81,7 @@ function ExportMenu({ controller }: { readonly controller: DiagramController }) 
     const input = controller.painted()?.input;
     if (input === undefined) return;
     const title = notice() === '' ? '' : `  title ${notice()}\n`;
-    const text = mermaidText(input.index, input.range, input.filter, mermaidLabels(messages)) + title;
+    const text = mermaidText(input.index, input.range, input.filter, mermaidLabels(messages), input.live) + title;
     if (!isCopy) save(fileName(input.range, 'mmd'), new Blob([text], { type: 'text/plain' }));
     if (isCopy && !(await copyTextToClipboard(text))) report('refused', (all) => all.events.list.notCopied);
     else if (text.length > MERMAID_MAX_TEXT_SIZE)

@@ -109,7 +109,7 @@ export function createController({ arrangement, runs, selection, sequence, sched
 
   function selectedEvent(): SequenceEvent | undefined {
     const { index, id } = resolveSelection(sequenceOf(run().recording()));
-    return id === undefined ? undefined : sequenceEventAt(index, id);
+    return id === undefined ? undefined : sequenceEventAt(index, id, painted?.input.live);
   }
 
   function select(event: SequenceEvent | undefined): void {
@@ -167,7 +167,7 @@ export function createController({ arrangement, runs, selection, sequence, sched
     timeAt,
     itemAt(point, reach) {
       const id = painted && eventAtPoint(painted.diagram, point, reach);
-      return painted === undefined || id === undefined ? undefined : sequenceEventAt(painted.input.index, id);
+      return painted === undefined || id === undefined ? undefined : sequenceEventAt(painted.input.index, id, painted.input.live);
     },
     selectedEvent,
     selectedTime: () => selectedEvent()?.at,

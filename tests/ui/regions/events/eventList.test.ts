@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ENGLISH, formatEvent, loadMessages, type Messages } from '../../../../src/i18n/index.ts';
+import { ENGLISH, formatEvent, loadMessages, type Messages, mermaidLabels } from '../../../../src/i18n/index.ts';
 import { SECOND } from '../../../../src/sim/index.ts';
 import {
   continueSearch,
@@ -9,7 +9,7 @@ import {
   isComplete,
   matchesAsText,
 } from '../../../../src/ui/regions/events/eventSearch.ts';
-import { sequenceEventAt, sequenceOf } from '../../../../src/view/index.ts';
+import { mermaidText, sequenceEventAt, sequenceOf } from '../../../../src/view/index.ts';
 import type { Run } from '../../../../src/workers/index.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 
@@ -35,6 +35,19 @@ describe('the event list', { tags: 'long' }, () => {
     const idsAtSending = (text: string) => searchOf(healedRun(), { text, until: event?.at ?? 0 }).ids;
     expect(idsAtSending('')).toContain(event?.id);
     expect(idsAtSending('is lost')).not.toContain(event?.id);
+  });
+
+  it.each(['text', 'Mermaid'])('exports no later event or loss as %s, while the future is withheld', (format) => {
+    const { index, ids } = searchOf(healedRun(), { text: 'is lost' });
+    const events = ids.map((id) => sequenceEventAt(index, id));
+    const until = Math.min(...events.flatMap((each) => ('loss' in each && each.loss ? each.loss.at : []))) - 1;
+    expect(events[0]?.at).toBeLessThan(until);
+    const text =
+      format === 'text'
+        ? matchesAsText(searchOf(healedRun(), { until }))
+        : mermaidText(index, { from: 0, to: healedRun().live() }, { hidden: [] }, mermaidLabels(ENGLISH), until);
+    expect(text).toContain('n1 becomes the leader');
+    expect(text).not.toMatch(/lost|n4 becomes the leader/);
   });
 
   it('lists an election, a write, a partition and a log repair in order', () => {

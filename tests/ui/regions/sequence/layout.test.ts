@@ -73,6 +73,18 @@ describe('the sequence diagram', { tags: 'long' }, () => {
     for (const { y } of slashes) expect(Math.min(...laneYs.map((laneY) => Math.abs(laneY - y)))).toBeGreaterThan(30);
   });
 
+  it('does not dash a message before it is lost', () => {
+    const dashedAt = (live: number) =>
+      layoutDiagram(inputOf({ range: LOSSES, live })).clipped.filter(
+        (each) => each.type === 'line' && each.dash && each.from.x !== each.to.x && each.from.y !== each.to.y,
+      );
+    const losses = sequenceEvents(inputOf({}).index, LOSSES, { hidden: ['heartbeat'] }).flatMap((each) =>
+      'loss' in each && each.loss ? each.loss.at : [],
+    );
+    expect(dashedAt(LOSSES.to)).not.toEqual([]);
+    expect(dashedAt(Math.min(...losses) - 1)).toEqual([]);
+  });
+
   it('writes a new term and role on the member’s own lane, also in a low dock', () => {
     const { clipped, frame } = layoutDiagram(inputOf({ range: { from: 2_900_000, to: 3_500_000 } }));
     const laneAt = (y: number) => frame.flatMap((each) => (each.type === 'text' && each.y === y ? each.text : []))[0];

@@ -124,7 +124,7 @@ export function layoutTicks(context: LayoutContext, folded: readonly SequenceKin
   const slots = Math.ceil(plot.width / TICK_PITCH);
   const add = ({ lanes, y }: LaneRow, kinds: readonly SequenceKind[], isLost: boolean, isHeartbeat: boolean) => {
     const ids = [...sampleEvents(index, range, slots, { kinds, lanes, isLost })].filter(
-      (id) => id >= 0 && (index.columns.at[id] ?? 0) <= context.live,
+      (id) => id >= 0 && ((isLost ? index.columns.end : index.columns.at)[id] ?? 0) <= context.live,
     );
     if (ids.length === 0 || (isHeartbeat && ids.length * MIN_HEARTBEAT_PITCH > plot.width)) return;
     const xOf = (id: number) => context.xOf(index.columns.at[id] ?? 0);

@@ -75,11 +75,11 @@ function arrowOf(sheet: LayoutContext, event: ArrowEvent): Arrow | undefined {
 }
 
 function addLine(
-  { layers, occupancy, targets, palette, scale }: LayoutContext,
+  { layers, occupancy, targets, palette, scale, live }: LayoutContext,
   { event, emphasis, colour, from, to, ending, run }: Arrow,
 ): void {
   const isSelected = emphasis === 'selected';
-  const isLost = event.type !== 'response' && event.loss !== undefined;
+  const isLost = event.type !== 'response' && event.loss !== undefined && event.loss.at <= live;
   const isMinor = !isSelected && RESPONSES.includes(glyphOf(event));
   // The head stops short of the lane's middle, where a mark or a leader's thick line would hide it.
   const length = Math.hypot(to.x - from.x, to.y - from.y);
