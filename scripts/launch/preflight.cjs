@@ -9,7 +9,9 @@
 const OLDEST_NODES = require('../../package.json')
   .engines.node.split('||')
   .map((range) => range.replace(/[^\d.]/g, ''));
-const INSTALL = 'npm ci --include=dev --no-audit --no-fund --loglevel=error';
+/** A nested npm inherits the options of the outer one, as in `npm pack --dry-run` or `npm install -g .`. These undo them. */
+const IN_CHECKOUT = '--no-dry-run --no-global --location=project --no-install-links';
+const INSTALL = `npm ci --include=dev ${IN_CHECKOUT} --no-audit --no-fund --loglevel=error`;
 
 /** @param {string} version @returns {boolean} */
 function isSupportedNode(version) {
@@ -53,6 +55,8 @@ function preflight() {
     return 'On Windows the tests need WSL, because they start sh and bash: see https://learn.microsoft.com/windows/wsl/install. npm start works without it.';
   if (hasLockedDependencies()) return undefined;
   console.error('Installing the dependencies of package-lock.json (npm ci)...');
+  // npm ci refuses the `--allow-scripts` of an outer global install. `allowScripts` in package.json applies instead.
+  delete process.env.npm_config_allow_scripts;
   const { status } = require('node:child_process').spawnSync(INSTALL, { shell: true, stdio: ['ignore', 2, 2] });
   return status === 0
     ? undefined

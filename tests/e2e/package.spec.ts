@@ -14,10 +14,10 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const ALLOW_GIT = { npm_config_allow_git: 'all' };
 
 /** Returns npm's warnings. */
-function npm(cwd: string, args: readonly string[], env = {}): string {
+function npm(cwd: string, args: readonly string[], env = {}, expectedStatus = 0): string {
   const options = ['--prefer-offline', '--no-audit', '--no-fund', '--loglevel', 'warn'];
   const { status, stderr } = spawnSync('npm', [...args, ...options], { cwd, env: { ...process.env, ...env }, encoding: 'utf8' });
-  expect(status, stderr).toBe(0);
+  expect(status, stderr).toBe(expectedStatus);
   return stderr;
 }
 
@@ -75,7 +75,7 @@ test('installed from a tarball', async ({ page }) => {
 });
 
 test('installed from a git URL, it is built and has the same files', () => {
-  expect(npm(folder, ['install', `git+${pathToFileURL(published())}`], ALLOW_GIT)).not.toMatch(/install.scripts/);
+  npm(folder, ['install', `git+${pathToFileURL(published())}`], ALLOW_GIT);
   const filesOf = (root: string) => ['bin', 'dist'].map((part) => readdirSync(join(root, part), { recursive: true }).sort());
   expect(filesOf(join(folder, 'node_modules/etcdscope'))).toEqual(filesOf(ROOT));
   expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['etcdscope']);
@@ -88,10 +88,34 @@ test('npm install in a checkout builds nothing', () => {
   expect(existsSync(join(checkout, 'dist'))).toBe(false);
 });
 
+test('a global install from a git URL fails, and names a way that works', () => {
+  const url = `git+${pathToFileURL(published())}`;
+  expect(npm(folder, ['install', '-g', '--prefix', folder, url], ALLOW_GIT, 1)).toContain('run "npm pack URL"');
+  npm(folder, ['pack', url], ALLOW_GIT);
+  expectGlobalInstall(folder, tarball());
+});
+
+test('npm install -g . in a fresh clone installs the command', () => expectGlobalInstall(published(), '.'));
+
+test('npm pack --dry-run works in a fresh clone, and changes no tracked file', () => {
+  const cwd = published();
+  npm(cwd, ['pack', '--dry-run']);
+  expect(execFileSync('git', ['status', '--short'], { cwd, encoding: 'utf8' })).toBe('');
+});
+
+function expectGlobalInstall(cwd: string, source: string): void {
+  npm(cwd, ['install', '-g', '--prefix', folder, source], { npm_config_allow_scripts: 'etcdscope' });
+  expect(execFileSync(join(folder, 'bin/etcdscope'), ['--version'], { encoding: 'utf8' })).toMatch(/^\d+\./);
+}
+
+function tarball(): string {
+  return join(folder, String(readdirSync(folder).find((name) => name.endsWith('.tgz'))));
+}
+
 /** Packs the existing build. */
 function pack(): string {
-  npm(ROOT, ['pack', '--ignore-scripts', '--pack-destination', folder]);
-  return join(folder, String(readdirSync(folder)[0]));
+  npm(published(), ['pack', '--pack-destination', folder]);
+  return tarball();
 }
 
 /**
@@ -100,14 +124,17 @@ function pack(): string {
  */
 function published(): string {
   const repository = join(folder, 'published');
-  for (const path of ['.gitignore', 'scripts/build/buildGitDependency.js']) cpSync(join(ROOT, path), join(repository, path));
+  for (const path of ['.gitignore', 'scripts/build/preparePackage.js', 'scripts/launch/preflight.cjs', 'scripts/empty-package'])
+    cpSync(join(ROOT, path), join(repository, path), { recursive: true });
   const { devDependencies, overrides, ...manifest } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
-  manifest.scripts['build:package'] = 'node copyBuild.cjs';
+  manifest.devDependencies = { tool: 'file:scripts/empty-package' };
+  manifest.scripts['build:package'] = 'test -e node_modules/tool && node copyBuild.cjs';
   writeFileSync(join(repository, 'package.json'), JSON.stringify(manifest));
   writeFileSync(
     join(repository, 'copyBuild.cjs'),
     `for (const part of ['bin', 'dist']) require('node:fs').cpSync(${JSON.stringify(ROOT)} + part, part, { recursive: true });`,
   );
+  npm(repository, ['install', '--package-lock-only']);
   const git = (...args: string[]) =>
     execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...args], { cwd: repository });
   git('init', '--quiet');
