@@ -69,6 +69,8 @@ test('a lost quorum is repaired by a restore on the named members, and the verdi
     expect(blocks.join('\n')).toBe(source.replace(/^# on .*\n/gm, ''));
     await expect(dialog.getByText(/^on /)).toHaveText(source.match(/(?<=^# )on .*/gm) ?? []);
     await expect(dialog.getByRole('button', { name: 'Copy' })).toHaveCount(blocks.length);
+    const pdf = await page.pdf({ format: 'A4' });
+    expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length, 'printed pages').toBeGreaterThan(1);
     await page.keyboard.press('Escape');
     await expect(runbook).toBeFocused();
   });
