@@ -138,7 +138,9 @@ test('the main flows', async ({ tab, source }) => {
     await advanceLessonTo(tab, 'li[data-verdict]');
     const [question] = builtInLesson('L05').scenes.flatMap(({ marks }) => marks.filter((mark) => mark.type === 'question'));
     const why = question?.answers[0]?.why;
-    expect((await tab.texts('li[data-verdict]')).join()).toContain(typeof why === 'object' ? why.en.replace(/[`*]/g, '') : why);
+    // The page joins a number and its unit with a no-break space.
+    const verdicts = (await tab.texts('li[data-verdict]')).join().replace(/\s/g, ' ');
+    expect(verdicts).toContain(typeof why === 'object' ? why.en.replace(/[`*]/g, '') : why);
   });
 
   await test.step('a click counts if its button moves between press and release', async () => {
