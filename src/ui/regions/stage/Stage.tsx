@@ -24,7 +24,7 @@ import { StageCanvas } from './canvas/StageCanvas.tsx';
 import { ClientCards, ClientCardsProvider, ClientLines } from './clients/ClientLayer.tsx';
 import { ClientList } from './clients/ClientList.tsx';
 import { hintOnLink } from './geometry/hintPositions.ts';
-import type { StageLayout } from './geometry/layout.ts';
+import { placedOrdinals, type StageLayout } from './geometry/layout.ts';
 import type { Box, Segment } from './geometry/primitives.ts';
 import { useBox } from './geometry/useBox.ts';
 import { LinkLayer } from './links/LinkLayer.tsx';
@@ -247,7 +247,9 @@ interface StageHintProps {
 function StageHint({ layout, menus, drawn, isHidden }: StageHintProps) {
   const atLive = useRunState((state) => state.atLive);
   const hovered = useSelection((state) => (state.hovered?.type === 'link' ? state.hovered : undefined));
-  const hoveredLink = drawn === undefined && menus.link === undefined ? hovered : undefined;
+  // A member can leave the stage while its link is hovered or focused.
+  const isOnStage = hovered !== undefined && [hovered.a, hovered.b].every((member) => placedOrdinals(layout).includes(member));
+  const hoveredLink = isOnStage && drawn === undefined && menus.link === undefined ? hovered : undefined;
   const isOpen = useFrame((frame) => hoveredLink !== undefined && cutState(frame, hoveredLink.a, hoveredLink.b) === 'none');
   const hintId = useFirstRunHint(atLive && !isHidden && isOpen ? 'cut' : undefined);
   const at = hoveredLink === undefined ? { x: 0, y: 0 } : hintOnLink(layout, hoveredLink.a, hoveredLink.b);
