@@ -10,11 +10,19 @@ export function preparePrinting(): void {
   const selector = 'dialog[open][data-size]';
   const dialog = document.activeElement?.closest(selector) ?? [...document.querySelectorAll(selector)].at(-1);
   if (dialog === undefined) keepWindowLayout();
-  else
-    for (const element of [document.body, dialog]) {
-      element.toggleAttribute('data-prints-dialog', true);
-      afterPrint(() => element.removeAttribute('data-prints-dialog'));
-    }
+  else printAlone(dialog);
+}
+
+function printAlone(dialog: Element): void {
+  for (const element of [document.body, dialog]) {
+    element.toggleAttribute('data-prints-dialog', true);
+    afterPrint(() => element.removeAttribute('data-prints-dialog'));
+  }
+  // A dark theme would print black sheets.
+  const { dataset } = document.documentElement;
+  const { theme } = dataset;
+  dataset.theme = 'light';
+  afterPrint(() => Object.assign(dataset, { theme }));
 }
 
 function keepWindowLayout(): void {
