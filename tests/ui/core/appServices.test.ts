@@ -129,7 +129,7 @@ describe('paint rates', () => {
     expect(frames.sleeps() - sleepCount).toBeLessThan(2);
   });
 
-  it('call painters every second frame or a frame after each publish tick, and all of them when invalidated or paused', {
+  it('call painters every second frame or in the frame of each publish tick, and all of them when invalidated or paused', {
     tags: 'long',
   }, () => {
     const frames = manualFrames();
@@ -152,7 +152,7 @@ describe('paint rates', () => {
     });
     expect(turns.filter(({ painted }) => painted.includes('second'))).toHaveLength(30);
     expect(turns.filter(({ isTick }) => isTick).length).toBeGreaterThan(5);
-    for (const [at, { isTick }] of turns.slice(0, -1).entries()) expect(turns[at + 1]?.painted.includes('publish')).toBe(isTick);
+    for (const turn of turns) expect(turn.painted.includes('publish')).toBe(turn.isTick);
     for (const requestPaint of [() => scheduler.invalidate(), () => scheduler.invalidate(), () => run.pause()]) {
       painted = [];
       requestPaint();
