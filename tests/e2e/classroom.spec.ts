@@ -30,6 +30,7 @@ test('the notes window controls the presentation, which shows no controls', asyn
     await expect(notes.getByText(blank)).toBeVisible();
     await notes.keyboard.press('Enter');
     await expect(page.getByRole('dialog')).toBeHidden();
+    await expect(notes.getByText(blank)).toBeHidden();
   });
 
   await test.step('F5 and Esc in the notes enter and leave the projector’s full screen', async () => {
