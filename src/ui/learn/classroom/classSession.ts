@@ -1,24 +1,16 @@
 /** Begins a class at the first stop of its content, and ends it where the teacher was before. */
 import { flushSync } from 'react-dom';
 import type { AppServices } from '../../core/appContext.tsx';
-import { perApp } from '../../core/perApp.ts';
 import { seekOrPlayTo } from '../../core/run/annotationNavigation.ts';
 import { FILE_LESSON_ID } from '../../core/stores/activity.ts';
 import { ORIGINAL_BRANCH } from '../../core/stores/branches.ts';
 import { beginOpenRequest } from '../../session/openRequests.ts';
 import { leaveGuidedRuns } from '../../session/replaceRun.ts';
-import { loadLessonPlayer, openLesson } from '../lessons/openLesson.ts';
+import { openTrackedLesson } from '../lessons/loadingLessons.ts';
+import { loadLessonPlayer } from '../lessons/openLesson.ts';
 import type { PlayedLesson } from '../lessons/player/assignedLesson.ts';
 import { DEFAULT_MINUTES } from './classDuration.ts';
 import { classRecord, type StoredClass } from './storedClass.ts';
-
-/** Counts the lessons that are starting. Meanwhile, a press of the remote would discard them, or play the teacher's own cluster. */
-export const startingLessonsOf = perApp(() => ({ count: 0 }));
-
-export async function presentLesson(app: AppServices, lesson: string | PlayedLesson, step: number): Promise<void> {
-  startingLessonsOf(app).count++;
-  await openLesson(app, lesson, { step }).finally(() => startingLessonsOf(app).count--);
-}
 
 /** A running class continues with the new content. @param lesson omitted: the run's notes @returns the class's channel name */
 export function beginClass(app: AppServices, lesson?: string | PlayedLesson): string {
@@ -31,7 +23,7 @@ export function beginClass(app: AppServices, lesson?: string | PlayedLesson): st
   // Answers from a rehearsal must not be revealed to the class.
   pageState.setState({ answered: new Map() });
   overlay.getState().open('projector');
-  void (lesson === undefined ? showFirstNote(app) : presentLesson(app, lesson, 0));
+  void (lesson === undefined ? showFirstNote(app) : openTrackedLesson(app, lesson, { step: 0 }));
   return stored.name;
 }
 

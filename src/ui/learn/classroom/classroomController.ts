@@ -5,11 +5,12 @@ import type { Mark, Run } from '../../../workers/index.ts';
 import { clickBack, clickForward } from '../../core/actions/annotationClicker.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import type { LessonPlayer } from '../lessons/lessonPlayer.ts';
+import { loadingLessonsOf, openTrackedLesson } from '../lessons/loadingLessons.ts';
 import { loadLessonPlayer } from '../lessons/openLesson.ts';
 import { answersToExplain, isHandedOver } from '../lessons/player/lessonState.ts';
 import { nextOnPath } from '../lessons/storedPath.ts';
 import { openChannel, type PresenterCommand, type ProjectorMessage, type ProjectorState } from './channelProtocol.ts';
-import { endClass, presentLesson, startingLessonsOf } from './classSession.ts';
+import { endClass } from './classSession.ts';
 import { lessonQuestionKey, positionInLesson, positionInRun, questionKey } from './presentationPosition.ts';
 import { classRecord, type StoredClass } from './storedClass.ts';
 import { leaveFullScreen } from './useRemote.ts';
@@ -104,7 +105,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     const nextLesson = lesson?.steps[lesson.at]?.type === 'end' ? nextOnPath(lesson.lesson.id) : undefined;
     if (lesson !== undefined && nextLesson !== undefined) {
       passedLessons.push(lesson.lesson.id);
-      return void presentLesson(app, nextLesson.id, 0);
+      return void openTrackedLesson(app, nextLesson.id, { step: 0 });
     }
     if (lesson?.where === 'step' && lesson.steps[lesson.at]?.type === 'ask' && !lesson.chosen.has(lesson.at)) return void reveal();
     if (app.pageState.getState().navigateLesson('next')) return;
@@ -117,7 +118,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     const lesson = lessonState();
     const passed = lesson?.at === 0 && currentRun().playhead() <= (lesson.steps[0]?.at ?? 0) ? passedLessons.pop() : undefined;
     if (passed !== undefined && nextOnPath(passed)?.id === lesson?.lesson.id)
-      return void presentLesson(app, passed, Number.POSITIVE_INFINITY);
+      return void openTrackedLesson(app, passed, { step: Number.POSITIVE_INFINITY });
     if (app.pageState.getState().navigateLesson('back')) return;
     // From a branch or a challenge, Back returns to the lesson.
     if (player?.store.getState().current !== undefined) player.returnToLesson();
@@ -166,7 +167,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
       case 'back':
       case 'reveal':
         if (isBlank) isBlank = false;
-        else if (startingLessonsOf(app).count === 0) moves[command.type](run);
+        else if (loadingLessonsOf(app).getState() === 0) moves[command.type](run);
         break;
       case 'blank':
         isBlank = !isBlank;

@@ -17,11 +17,11 @@ import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { useConsoles } from '../../regions/console/useConsoles.ts';
 import header from '../lessons/LessonHeader.module.css';
 import { Progress } from '../lessons/LessonHeader.tsx';
+import { loadingLessonsOf, openTrackedLesson } from '../lessons/loadingLessons.ts';
 import step from '../lessons/StepContent.module.css';
 import { StepHeading } from '../lessons/StepHeading.tsx';
 import styles from './Companion.module.css';
 import { endTutorial, openRow } from './openRow.ts';
-import { loadingLessonsOf, openRelatedLesson } from './relatedLesson.ts';
 import { isSettled, progressOf } from './rowCommands.ts';
 import type { TutorialRow } from './rows/row.ts';
 import { ROWS, rowWithId, SECTIONS } from './rows/table.ts';
@@ -79,7 +79,7 @@ export function CompanionText({ isBrief }: { readonly isBrief: boolean }) {
         </p>
       )}
       {related !== undefined && (
-        <button type="button" className={styles.related} onClick={() => void openRelatedLesson(app, related.id)}>
+        <button type="button" className={styles.related} onClick={() => void openTrackedLesson(app, related.id)}>
           {messages.lesson(localize(language, related.title))}
         </button>
       )}

@@ -9,10 +9,11 @@ import { AppProvider } from '../../../../src/ui/core/appContext.tsx';
 import { useArrangement } from '../../../../src/ui/core/hooks.ts';
 import { useKeyboardShortcuts } from '../../../../src/ui/core/keyboardShortcuts.ts';
 import { whenStarted } from '../../../../src/ui/core/stores/runs.ts';
-import { beginClass, endClass, startingLessonsOf } from '../../../../src/ui/learn/classroom/classSession.ts';
+import { beginClass, endClass } from '../../../../src/ui/learn/classroom/classSession.ts';
 import { ProjectorView } from '../../../../src/ui/learn/classroom/ProjectorView.tsx';
 import { classRecord } from '../../../../src/ui/learn/classroom/storedClass.ts';
 import { lessonPlayerOf } from '../../../../src/ui/learn/lessons/lessonPlayer.ts';
+import { loadingLessonsOf } from '../../../../src/ui/learn/lessons/loadingLessons.ts';
 import { exportActionsToPlayhead } from '../../../../src/ui/persistence/importExport/exportRun.ts';
 import { AnnotationQuestion } from '../../../../src/ui/regions/annotations/AnnotationQuestion.tsx';
 import { createBranchManager } from '../../../../src/ui/session/branches/branchManager.ts';
@@ -121,7 +122,7 @@ it('goes from a challenge to the next lesson, and back to the ending', async () 
   const { app, begin } = await openPage();
   const player = lessonPlayerOf(app);
   async function shown() {
-    await until(() => startingLessonsOf(app).count === 0);
+    await until(() => loadingLessonsOf(app).getState() === 0);
     const { lesson, steps, at = 0 } = player.store.getState().current ?? {};
     return [lesson?.id, at === 0 ? 'first' : steps?.[at]?.type];
   }
