@@ -75,7 +75,7 @@ export { formatCallFrame } from './formatCall.ts';
 export { alarmAt, nextSpaceRecoveryStep } from './frame/alarms.ts';
 export type { CallPhase, RequestState } from './frame/callPhase.ts';
 export type { Change, VoterShortage } from './frame/changeTypes.ts';
-export { hasPassed, hasSameState, isValidAt, withHeartbeats } from './frame/discreteState.ts';
+export { hasPassed, hasSameState, isValidAt, memoize, withHeartbeats } from './frame/discreteState.ts';
 export { entryText, isLeaseRevoke, isRequestOrInternalWrite } from './frame/entryTexts.ts';
 export { isPaused, lastFaultOrElectionAt, linkDelayOf } from './frame/faultSelectors.ts';
 export type { MessageActionName } from './frame/faultTypes.ts';

@@ -1,5 +1,4 @@
 /** The button at each member that moves it to the other side of a partition. */
-import { useMemo } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
 import type { Sides } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -39,9 +38,8 @@ export function MoveButtons({ layout, moves }: { readonly layout: StageLayout; r
   const showsAll = useStageTool((tool) => tool.showsMoveButtons);
   const hovered = useSelection((state) => (state.hovered?.type === 'member' ? state.hovered.member : 0));
   const roving = useRovingFocus(layout.members.map(({ ordinal }) => ordinal).join(' '));
-  const buttons = useMemo(() => moveButtonRects(layout), [layout]);
   // In the order of ordinals, because an element that is moved in the document loses the focus.
-  return buttons
+  return moveButtonRects(layout)
     .toSorted((a, b) => a.ordinal - b.ordinal)
     .map((place) => {
       const id = String(place.ordinal);

@@ -1,4 +1,5 @@
 /** The places of the buttons that move members to the other side of a partition. */
+import { memoize } from '../../../../view/index.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { badgeOffset, badgeRadius, crownAndTextRect, labelRects } from '../geometry/memberBounds.ts';
 import { grow, meanOf, overlapArea, type Point, type Rect, rectAround } from '../geometry/primitives.ts';
@@ -14,7 +15,7 @@ const CANDIDATES = TURNS.flatMap((turn) => [0.55, 0.7, 0.85].map((share) => ({ t
  * Each button is on its member's rim, where it covers the least of all members, their labels and the
  * other buttons. It faces the middle if it can, because clients are outside the ring.
  */
-export function moveButtonRects(layout: StageLayout): readonly (Rect & { readonly ordinal: number })[] {
+export const moveButtonRects = memoize((layout: StageLayout): readonly (Rect & { readonly ordinal: number })[] => {
   const { members, outer } = layout;
   const middle = meanOf(members);
   const square = (centre: Point, size: number) => rectAround(centre, { width: size, height: size });
@@ -44,4 +45,4 @@ export function moveButtonRects(layout: StageLayout): readonly (Rect & { readonl
     occupied.push(button);
     return { ...button, ordinal: place.ordinal };
   });
-}
+});
