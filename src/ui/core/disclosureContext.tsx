@@ -5,7 +5,7 @@ import { type Timeline, timelineUntil } from '../../view/index.ts';
 import type { Run } from '../../workers/index.ts';
 import { type AppServices, useMessages } from './appContext.tsx';
 import { allows, type Disclosure, FULL_DISCLOSURE, type Reveals } from './arrangement/disclose.ts';
-import { useArrangement, useFrameValue, useRun } from './hooks.ts';
+import { useArrangement, useRun, useTimedFrame } from './hooks.ts';
 
 export function disclosureOf({ arrangement }: Pick<AppServices, 'arrangement'>): Disclosure {
   return arrangement.getState().disclosure;
@@ -36,7 +36,7 @@ export function useDisclosure(): Disclosure {
 export function useDisclosedUntil(): number {
   const { future } = useDisclosure();
   const run = useRun();
-  return useFrameValue(() => (future ? Number.POSITIVE_INFINITY : run.playhead()));
+  return useTimedFrame(() => (future ? Number.POSITIVE_INFINITY : run.playhead()));
 }
 
 /** For the layout only: without the internals, the page has just the console and the server logs. */

@@ -148,7 +148,10 @@ export function usePainter(painter: Painter, rate: PaintRate = 'publish'): void 
   );
 }
 
-/** Like {@link useFrame}, for data that also changes with time alone. */
+/**
+ * Like {@link useFrame}, for data that also changes with time alone. The frame is that of the latest publish tick, so a render between
+ * ticks selects the same value. Otherwise a query keyed by the time would be repeated by the render of its own result.
+ */
 export function useTimedFrame<T>(select: (frame: Frame) => T, equal?: Equal<T>): T {
   const run = useRun();
   const { scheduler } = useApp();
@@ -160,19 +163,6 @@ export function useTimedFrame<T>(select: (frame: Frame) => T, equal?: Equal<T>):
     [run, scheduler],
   );
   return useSelected(subscribe, run.timedFrame, select, equal);
-}
-
-/** Selects a number or string from the frame at the playhead that can change with time alone. */
-export function useFrameValue<T extends number | string | undefined>(select: (frame: Frame) => T): T {
-  const run = useRun();
-  const { scheduler } = useApp();
-  const snapshot = () => select(run.frame());
-  // React must know of the value. Otherwise it may discard a render that read a new one, and skip the effects that depend on it.
-  return useSyncExternalStore(
-    useCallback((listener: () => void) => scheduler.register(listener, 'publish'), [scheduler]),
-    snapshot,
-    snapshot,
-  );
 }
 
 /**

@@ -17,7 +17,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { carrySessions } from '../../core/consoles/carriedSessions.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { CLUSTER_SIZES } from '../../core/format/clusterSizes.ts';
-import { useFrameValue, useRun } from '../../core/hooks.ts';
+import { useRun, useTimedFrame } from '../../core/hooks.ts';
 import { backupOf } from '../../core/run/backup.ts';
 import { isDrill } from '../../core/run/drill.ts';
 import { useSlots } from '../../core/slots.ts';
@@ -178,7 +178,7 @@ function RestoreForm({
 /** The acknowledged writes of the current cluster that the snapshot lacks. */
 function LostWrites({ fileId }: Pick<SnapshotSummary, 'fileId'>) {
   const texts = useMessages().snapshotRestore;
-  const playhead = useFrameValue((frame) => frame.time);
+  const playhead = useTimedFrame((frame) => frame.time);
   const answer = useHistoryQuery(`${fileId} ${playhead}`, async (run, time) => ({
     writes: await run.query('writesAfterSnapshot', time, fileId),
   }));

@@ -12,7 +12,7 @@ import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx
 import { revealChallenge, useDisclosure, useIsOperatorView } from '../../core/disclosureContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
-import { useFrameValue, useLanguage, useRunState } from '../../core/hooks.ts';
+import { useLanguage, useRunState, useTimedFrame } from '../../core/hooks.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
 import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
@@ -44,7 +44,7 @@ export function ChallengeBar({ isBrief = false }: { readonly isBrief?: boolean }
   // The top bar offers Pause meanwhile, so that the first actions can be taken at one instant.
   const isWaiting = useRunState((run) => run.playing && run.isWaitingToStart === true);
   const form = useTextForm();
-  const left = useFrameValue(({ time }) => (challenge === undefined ? 0 : timeLeft(challenge, time)));
+  const left = useTimedFrame(({ time }) => (challenge === undefined ? 0 : timeLeft(challenge, time)));
   if (challenge === undefined) return undefined;
   const { hints } = challenge;
   const isRunningOut = isLittleLeft(left, challenge.limit);

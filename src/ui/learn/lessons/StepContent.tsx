@@ -2,7 +2,7 @@
 
 import { unreachable } from '../../../base/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { useFrameValue, useLanguage, usePageState } from '../../core/hooks.ts';
+import { useLanguage, usePageState, useTimedFrame } from '../../core/hooks.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { StatusText } from '../../regions/headline/useStatus.ts';
@@ -50,7 +50,7 @@ function EarlierText({ current: { lesson, steps, at } }: { readonly current: Les
   const scene = steps[at]?.scene ?? 0;
   const step =
     steps[
-      useFrameValue(({ time }) =>
+      useTimedFrame(({ time }) =>
         steps.findLastIndex((each, i) => i <= at && each.type !== 'end' && (each.scene < scene || each.at <= time + 1)),
       )
     ];

@@ -5,7 +5,7 @@ import { Button, CloseButton } from '../../components/Button.tsx';
 import { answerLetter } from '../../components/question/answerLetters.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
-import { useFrameValue, useLanguage, usePageState, useRun, useRunState } from '../../core/hooks.ts';
+import { useLanguage, usePageState, useRun, useRunState, useTimedFrame } from '../../core/hooks.ts';
 import {
   type AnnotationDraft,
   annotationFromDraft,
@@ -36,7 +36,7 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
   const openedStore = subjectOf({ show: view })?.region === 'store';
   const [opensStore, setOpensStore] = useState(mark === 'new' ? arrangement.getState().showsStore : openedStore);
   const [error, setError] = useState<DraftError>();
-  const now = useFrameValue(() => shownTime(run));
+  const now = useTimedFrame(() => shownTime(run));
   const [chosen, setChosen] = useState(mark === 'new' ? undefined : mark.at);
   // A new annotation follows the playhead.
   const at = chosen ?? now;

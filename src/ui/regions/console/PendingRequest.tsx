@@ -6,7 +6,7 @@ import { deepEqual } from '../../../base/index.ts';
 import { countedDisks, type Frame, formatCallFrame, hasPassed, type RequestState, requestStateOf } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useFrame, useFrameValue } from '../../core/hooks.ts';
+import { useFrame, useTimedFrame } from '../../core/hooks.ts';
 import { QuorumDots } from '../log/icons.tsx';
 import { InspectButton } from './InspectButton.tsx';
 import styles from './PendingRequest.module.css';
@@ -41,7 +41,7 @@ export function PendingRequest({ client, ownOnly = false }: PendingRequestProps)
   const { selection } = useApp();
   const { predictions } = useDisclosure();
   const wait = useFrame((frame) => oldestWait(frame, client, ownOnly, predictions), deepEqual);
-  const waited = useFrameValue(({ time }) => wait && formatWait(messages, time, wait));
+  const waited = useTimedFrame(({ time }) => wait && formatWait(messages, time, wait));
   if (wait === undefined) return undefined;
   return (
     <span

@@ -6,7 +6,7 @@ import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
-import { useFrame, useFrameValue, useRun } from '../../core/hooks.ts';
+import { useFrame, useRun, useTimedFrame } from '../../core/hooks.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
 import styles from './RecoveryNotice.module.css';
 
@@ -60,7 +60,7 @@ function Steps({ recovery: { member, name, problem, step } }: { readonly recover
   const messages = useMessages();
   const texts = messages.recovery;
   const { actions } = useApp();
-  const allowedAt = useFrameValue((frame) =>
+  const allowedAt = useTimedFrame((frame) =>
     reconfigAllowedAt(frame, step === 'remove' ? { type: 'remove', member } : { type: 'add' }),
   );
   const run = useRun();

@@ -8,7 +8,7 @@ import controls from '../../components/controls.module.css';
 import { TextWithProposals } from '../../components/proposal/ProposedCommand.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useFrame, useFrameValue, usePainter, useRun, useSelection, useSequenceView } from '../../core/hooks.ts';
+import { useFrame, usePainter, useRun, useSelection, useSequenceView, useTimedFrame } from '../../core/hooks.ts';
 import { QueryPending } from '../panels/shared/QueryPending.tsx';
 import diagram from '../sequence/SequenceDiagram.module.css';
 import { useDiagramSurface } from '../sequence/useDiagramSurface.ts';
@@ -47,7 +47,7 @@ export function ClientHistory() {
   const operations = shown?.operations ?? [];
   const selectedCall = useSelection(({ selected }) => (selected?.type === 'call' ? selected.call : undefined));
   const selected = operations.find(({ call }) => call === selectedCall);
-  const calledCount = useFrameValue(({ time }) => firstWhere(operations.length, (i) => (operations[i]?.called ?? 0) > time));
+  const calledCount = useTimedFrame(({ time }) => firstWhere(operations.length, (i) => (operations[i]?.called ?? 0) > time));
   const middle = selected === undefined ? calledCount : operations.indexOf(selected);
   const start = Math.max(0, middle - OPTION_REACH);
   const isConflicting = ({ call }: HistoryOperation) => conflict?.calls.includes(call) === true;

@@ -3,7 +3,7 @@ import { useMemo, useState } from 'react';
 import { utf8Encode } from '../../../base/index.ts';
 import type { HistoryConflict } from '../../../view/index.ts';
 import { useDisclosedUntil } from '../../core/disclosureContext.tsx';
-import { useFrameValue, useRun, useSequenceView } from '../../core/hooks.ts';
+import { useRun, useSequenceView, useTimedFrame } from '../../core/hooks.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
 import type { ShownHistory } from './historyController.ts';
 
@@ -26,8 +26,8 @@ interface HistoryState {
 export function useShownHistory(centre: number | undefined): HistoryState {
   const run = useRun();
   const key = useSequenceView((view) => view.historyKey);
-  const live = Math.min(useDisclosedUntil(), useFrameValue(run.live));
-  const playhead = useFrameValue((frame) => frame.time);
+  const live = Math.min(useDisclosedUntil(), useTimedFrame(run.live));
+  const playhead = useTimedFrame((frame) => frame.time);
   const around = Math.floor(centre ?? playhead);
   const page = useHistoryQuery(`${live} ${around} ${key}`, async (history) => ({
     ...(await history.query('clientHistory', live + 1, { around, key: utf8Encode(key), limit: PAGE_SIZE })),

@@ -1,6 +1,6 @@
 /** The row below the members: the settings that a lesson’s stop names, and the virtual time since the last action. */
 import { useMessages } from '../../core/appContext.tsx';
-import { useArrangement, useFrame, useFrameValue, useRun } from '../../core/hooks.ts';
+import { useArrangement, useFrame, useRun, useTimedFrame } from '../../core/hooks.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './Stage.module.css';
 
@@ -31,7 +31,7 @@ function ElapsedTime() {
   const names: Partial<Record<string, string>> = messages.elapsedSince;
   // A stop holds the clock at the moment that its text speaks of. Elsewhere it runs on, and a request's latency would be lost.
   const endsAtResponse = useArrangement((shown) => !shown.isStop);
-  const text = useFrameValue(({ time, callIndex }) => {
+  const text = useTimedFrame(({ time, callIndex }) => {
     const last = run.journal().findLast(({ at }) => at < time);
     if (last === undefined) return undefined;
     const { action, at } = last;

@@ -4,7 +4,7 @@ import { utf8Encode } from '../../../base/index.ts';
 import { entryOfRevision, leaseClock, type StoreWindow } from '../../../view/index.ts';
 import { useApp } from '../../core/appContext.tsx';
 import type { SelectedBar } from '../../core/arrangement/opened.ts';
-import { useActivity, useArrangement, useFrameValue, useRun, useRunState, useSelection } from '../../core/hooks.ts';
+import { useActivity, useArrangement, useRun, useRunState, useSelection, useTimedFrame } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { deselectAtNextCommand } from '../../core/storeNavigation.ts';
 import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
@@ -31,7 +31,7 @@ export function LiveStoreChart() {
   const [keys, revisions] = [useNamed('key'), useNamed('revision')];
   const data = useStoreChart({ ...capacity, ...position, named: { keys: keys.map(utf8Encode), revisions: revisions.map(Number) } });
   useEffect(() => setPosition((own) => (keys.length + revisions.length > 0 ? FOLLOW_REQUEST : own)), [keys, revisions]);
-  const isEmpty = useFrameValue(({ changes, initialStore }) => changes.size + initialStore.values.size) === 0;
+  const isEmpty = useTimedFrame(({ changes, initialStore }) => changes.size + initialStore.values.size) === 0;
 
   const call = data && (data.request?.call ?? 0);
   const previousCall = useRef(call);
@@ -57,7 +57,7 @@ export function LiveStoreChart() {
     if (bar !== outdatedBar.current) setPosition({ reveal: { key: bar.key, revision: bar.modRevision } });
   };
 
-  const countdowns = useFrameValue(({ time }) =>
+  const countdowns = useTimedFrame(({ time }) =>
     data?.leases
       .map((lease) => leaseClock(lease, time))
       .map((clock) => (clock.type === 'running' ? clock.seconds : clock.type))
@@ -72,7 +72,7 @@ export function LiveStoreChart() {
   const now = useMemo(() => run.playhead(), [run, data, countdowns]);
   const entryOf = useCallback((written: number) => entryOfRevision(run.frame(), written), [run]);
   const nameOf = useCallback((member: number) => run.frame().members[member - 1]?.name ?? `n${member}`, [run]);
-  const client = useFrameValue(
+  const client = useTimedFrame(
     ({ callIndex: { byCall, log } }) => (byCall.get(call ?? 0)?.result ?? log.open.get(call ?? 0))?.client,
   );
   const named = useRunState(({ annotations }) => annotations.clients)?.find((each) => each.client === client);

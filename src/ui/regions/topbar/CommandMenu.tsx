@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { reconfigAllowedAt } from '../../../view/index.ts';
 import { Menu, type MenuItem, type MenuProps } from '../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useFrameValue, useLanguage } from '../../core/hooks.ts';
+import { useLanguage, useTimedFrame } from '../../core/hooks.ts';
 import { afterFirstPaint } from '../../core/lazy/afterFirstPaint.ts';
 import { type MenuId, type MenuItemsOf, useSlots } from '../../core/slots.ts';
 
@@ -16,7 +16,7 @@ export function CommandMenu({
   // The items are read from the stores only while the menu is open.
   const [isOpen, setOpen] = useState(false);
   // Time alone can make etcd accept a new member, which changes the items' notes.
-  useFrameValue((frame) => (isOpen ? reconfigAllowedAt(frame, { type: 'add' }) : undefined));
+  useTimedFrame((frame) => (isOpen ? reconfigAllowedAt(frame, { type: 'add' }) : undefined));
   return (
     <Menu
       {...props}

@@ -5,7 +5,7 @@ import { hasUnsafeSwitch } from '../../../../workers/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
-import { useFrameValue, useRun, useRunState } from '../../../core/hooks.ts';
+import { useRun, useRunState, useTimedFrame } from '../../../core/hooks.ts';
 import { backupOf } from '../../../core/run/backup.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import { useIsMonitored } from '../../../core/useIsMonitored.ts';
@@ -27,7 +27,7 @@ export function InvariantsPanel() {
   const { arrangement, overlay } = useApp();
   const run = useRun();
   const showHistory = () => arrangement.dispatch({ type: 'showDockTab', tab: 'history' });
-  const playhead = useFrameValue((frame) => frame.time);
+  const playhead = useTimedFrame((frame) => frame.time);
   const atLive = useRunState((state) => state.atLive && state.revision);
   const queried = useHistoryQuery(`${playhead} ${atLive}`, async (history, time) => ({
     time: time - 1,

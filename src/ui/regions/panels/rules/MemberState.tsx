@@ -2,7 +2,7 @@
 import { formatRange } from '../../../../i18n/index.ts';
 import type { Figure2State } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import { useFrame, useFrameValue } from '../../../core/hooks.ts';
+import { useFrame, useTimedFrame } from '../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import { useMemberName } from '../inspector/parts/useInspectorTexts.ts';
 import { MemberSelect } from '../shared/MemberSelect.tsx';
@@ -15,7 +15,7 @@ const PEERS_PER_TABLE = 4;
 export function MemberState({ member: requested }: { readonly member: number }) {
   const texts = useMessages().rules.state;
   const nameOf = useMemberName();
-  const playhead = useFrameValue((frame) => frame.time);
+  const playhead = useTimedFrame((frame) => frame.time);
   const answer = useHistoryQuery(`${requested} ${playhead}`, (run, time) => run.query('figure2State', time, requested));
   // The name changes together with the values.
   const { member = requested, running: state, persistent: stored } = answer ?? {};

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { type AnyRule, type Decision, decidingRules } from '../../../../view/index.ts';
 import { currentStep, previousStepTime, type RunHistory } from '../../../../workers/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
-import { useArrangement, useFrameValue, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
+import { useArrangement, useRun, useRunState, useSelection, useTimedFrame } from '../../../core/hooks.ts';
 import { whenStarted } from '../../../core/stores/runs.ts';
 import type { Selectable } from '../../../core/stores/selection.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
@@ -37,7 +37,7 @@ export function useDecision(): ShownDecision {
   const run = useRun();
   const isPlaying = useRunState((state) => state.playing);
   // Undefined during playback, so that the list stays still.
-  const playhead = useFrameValue((frame) => (isPlaying ? undefined : frame.time));
+  const playhead = useTimedFrame((frame) => (isPlaying ? undefined : frame.time));
   const selected = useSelection((state) => state.selected);
   const queried = useQueriedDecisions(playhead, selected) ?? [];
   const chosen = useArrangement((shown) => shown.panelMember);

@@ -5,7 +5,7 @@ import type { Frame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { isKeyboardFocus } from '../../../core/focusOrigin.ts';
 import { useFollowedKey } from '../../../core/followedKey.ts';
-import { useArrangement, useFrame, useFrameValue, usePageState, useRun, useRunState } from '../../../core/hooks.ts';
+import { useArrangement, useFrame, usePageState, useRun, useRunState, useTimedFrame } from '../../../core/hooks.ts';
 import { isSimpleView, useHasInspector } from '../../../core/inspectorContext.ts';
 import { frameAfterPending } from '../../../core/run/frameAfterPending.ts';
 import type { StageLayout } from '../geometry/layout.ts';
@@ -32,7 +32,7 @@ function useMenuFrame(): Frame {
   const run = useRun();
   useFrame((frame) => frame);
   // The items read the exact frame, so their deadlines do not replace the discrete one.
-  useFrameValue((frame) => frame.time);
+  useTimedFrame((frame) => frame.time);
   useRunState((state) => (state.atLive ? state.waiting : undefined));
   return frameAfterPending(run);
 }

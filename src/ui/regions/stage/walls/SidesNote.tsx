@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { useMessages } from '../../../core/appContext.tsx';
 import { textWidth } from '../../../core/format/textWidth.ts';
-import { useFrame, useFrameValue, useRunState } from '../../../core/hooks.ts';
+import { useFrame, useRunState, useTimedFrame } from '../../../core/hooks.ts';
 import { createPlacer, maximizeButtonRect } from '../geometry/labelPlacer.ts';
 import { linkSegments, type StageLayout } from '../geometry/layout.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
@@ -48,7 +48,7 @@ export function SidesNote({ rect, fontSize }: { readonly rect: Rect; readonly fo
   const isClockWaiting = useRunState(({ playing, isClockHeld }) => playing && isClockHeld);
   // After an election timeout, the partition's consequences are the subject.
   const since = useFrame(({ walls }) => walls.at(-1)?.since ?? 0);
-  const timeouts = useFrameValue(({ time, timing }) => Math.floor((time - since) / timing.electionTimeout));
+  const timeouts = useTimedFrame(({ time, timing }) => Math.floor((time - since) / timing.electionTimeout));
   if (timeouts > 0 && !isClockWaiting) return undefined;
   return (
     <p className={styles.note} role="status" style={{ left: rect.x, top: rect.y, width: rect.width, fontSize }}>

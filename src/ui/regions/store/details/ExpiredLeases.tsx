@@ -1,23 +1,19 @@
 /** The leases that have expired lately, each with the keys that went with it, its log entry and the reason. */
 import { useState } from 'react';
+import { deepEqual } from '../../../../base/index.ts';
 import { type ExpiredLease, expiredLeases } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
-import { useFrameValue, useRun } from '../../../core/hooks.ts';
+import { useTimedFrame } from '../../../core/hooks.ts';
 import { useFollowCause } from '../../panels/inspector/why/useFollowCause.ts';
 import shared from '../../panels/shared/List.module.css';
 import { ExpandedWhy } from './ExpandedWhy.tsx';
 import { LeaseClient } from './LeaseClient.tsx';
 import styles from './Leases.module.css';
 
-/** The list changes with time alone, so it cannot wait for the run to publish a frame. */
+/** The list also changes with time alone. */
 export function useExpiredLeases(): readonly ExpiredLease[] {
-  useFrameValue((frame) =>
-    expiredLeases(frame)
-      .map(({ index }) => index)
-      .join(),
-  );
-  return expiredLeases(useRun().frame());
+  return useTimedFrame(expiredLeases, deepEqual);
 }
 
 export function ExpiredLeases({ leases }: { readonly leases: readonly ExpiredLease[] }) {

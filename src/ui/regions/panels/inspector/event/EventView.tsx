@@ -4,7 +4,7 @@ import { type CausalEvent, describeAction, type EventRef, eventFields } from '..
 import { useMessages } from '../../../../core/appContext.tsx';
 import { useDisclosedUntil } from '../../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
-import { useFrameValue, useRun } from '../../../../core/hooks.ts';
+import { useRun, useTimedFrame } from '../../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
 import { messageNameOf } from '../message/MessageOutcome.tsx';
 import { MessageView } from '../message/MessageView.tsx';
@@ -33,7 +33,7 @@ function EventDetails({ event }: { readonly event: CausalEvent }) {
   const titleOf = useEventTitle();
   const follow = useFollowCause();
   const ref = { id: event.id, at: event.at };
-  const isAtPlayhead = useFrameValue((frame) => Number(frame.time === event.at)) === 1;
+  const isAtPlayhead = useTimedFrame((frame) => frame.time === event.at);
   const fields = eventFields(event);
   return (
     <>
@@ -69,7 +69,7 @@ function Effects({ eventRef }: { readonly eventRef: EventRef }) {
   const follow = useFollowCause();
   const run = useRun();
   const until = useDisclosedUntil();
-  const knownUntil = useFrameValue(() => Math.min(run.live(), until, eventRef.at + EFFECT_WINDOW));
+  const knownUntil = Math.min(useTimedFrame(run.live), until, eventRef.at + EFFECT_WINDOW);
   const effects = useHistoryQuery(String(knownUntil), (history) => history.query('eventEffects', knownUntil + 1, eventRef));
   if (effects === undefined || effects.length === 0) return undefined;
   return (

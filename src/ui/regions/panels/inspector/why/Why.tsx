@@ -6,7 +6,7 @@ import { Button } from '../../../../components/Button.tsx';
 import { ChunkError } from '../../../../components/ChunkError.tsx';
 import { Disclosed } from '../../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
-import { useFrameValue, useRunState } from '../../../../core/hooks.ts';
+import { useRunState, useTimedFrame } from '../../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
 import { OptionEffects } from './OptionEffects.tsx';
 import { useFollowCause } from './useFollowCause.ts';
@@ -75,7 +75,7 @@ function useAnswer(subject: WhySubject, wholeChain: boolean): WhyAnswer | undefi
   const isFixed = ['event', 'election', 'lease', 'watchEvent'].includes(subject.type);
   const revision = useRunState((state) => (isFixed ? 0 : state.revision));
   // Messages arrive without a discrete change of the frame.
-  const time = useFrameValue((frame) => (subject.type === 'flight' || subject.type === 'call' ? frame.time : 0));
+  const time = useTimedFrame((frame) => (subject.type === 'flight' || subject.type === 'call' ? frame.time : 0));
   return useHistoryQuery(`${revision} ${time} ${wholeChain}`, (run, now) => run.query('why', now, subject, wholeChain));
 }
 
