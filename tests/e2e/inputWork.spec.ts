@@ -4,6 +4,7 @@ import { expect, type Page } from '@playwright/test';
 import { countCallsOfScenes } from '../../scripts/bench/callCounts.ts';
 import { test } from './fixtures.ts';
 import { openPage, ready } from './helpers.ts';
+import { openConsole } from './navigation.ts';
 
 declare global {
   interface Window {
@@ -123,6 +124,8 @@ test('a click or key renders, restyles and measures only a bounded part of the p
   await expectWork('member', click('[data-stage-member="2"]'), item, { renders: 210, styledElements: 200, forcedLayouts: 5 });
   await expectWork('view', click('[data-menu="view"] > button'), item, { renders: 190, styledElements: 170, forcedLayouts: 4 });
   await expectWork('cut', click(cut), `${cut}[aria-pressed="true"]`, { renders: 55, styledElements: 50, forcedLayouts: 1 });
+  const scrollback = '[data-region="prompt"] [role="log"]';
+  await expectWork('console', press('/'), scrollback, { renders: 140, styledElements: 50, forcedLayouts: 1 });
   await expectWork('help', press('?'), 'dialog h2', { renders: 130, styledElements: 1000, forcedLayouts: 3 });
   // Each bar is measured again, in its full and its short form.
   await expectWork(
@@ -132,4 +135,16 @@ test('a click or key renders, restyles and measures only a bounded part of the p
     { renders: 550, styledElements: 800, forcedLayouts: 8 },
     switchLanguage,
   );
+
+  // The trace does not count the styles that are computed during a container's layout.
+  await test.step('opening the console changes no property that the regions inherit', async () => {
+    const inherited = () =>
+      page
+        .locator('[data-region="stage"]')
+        .evaluate((stage) => [...stage.computedStyleMap()].filter(([name]) => name.startsWith('--')).map(String));
+    const before = await inherited();
+    await openConsole(page);
+    expect(before.length).toBeGreaterThan(10);
+    expect(await inherited()).toEqual(before);
+  });
 });

@@ -56,7 +56,7 @@ interface StageProps {
 }
 
 /** Fills its container. Draws nothing until the container has been measured. */
-export function Stage({ hasMiniLogs = false, hasRevisions = false, animatesResize = false }: StageProps) {
+export const Stage = memo(function Stage({ hasMiniLogs = false, hasRevisions = false, animatesResize = false }: StageProps) {
   const element = useRef<HTMLElement>(null);
   const measured = useBox(element);
   const drawn = useDrawn();
@@ -78,7 +78,7 @@ export function Stage({ hasMiniLogs = false, hasRevisions = false, animatesResiz
       {hasFooter && <StageFooter />}
     </section>
   );
-}
+});
 
 /**
  * Subscribes only to state that rarely changes: membership, walls and menus. Each layer subscribes to per-message state itself, so

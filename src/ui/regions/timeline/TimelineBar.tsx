@@ -1,6 +1,6 @@
 /** The timeline of the run: a canvas that acts as a slider for seeking and zooming, with a text version for screen readers. */
 
-import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef } from 'react';
+import { type KeyboardEvent, memo, type PointerEvent, useEffect, useMemo, useRef } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { bandLeaderAt } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
@@ -75,7 +75,12 @@ interface TimelineBarProps {
   readonly isReadOnly?: boolean;
 }
 
-export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt, isReadOnly }: TimelineBarProps) {
+export const TimelineBar = memo(function TimelineBar({
+  form = 'full',
+  hidesAnnotations = false,
+  excerpt,
+  isReadOnly,
+}: TimelineBarProps) {
   const tall = form === 'tall';
   const messages = useMessages();
   const run = useRun();
@@ -319,7 +324,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt, 
     element.setAttribute('aria-valuenow', String(Math.round(playhead / 1000)));
     element.setAttribute('aria-valuetext', messages.chrome.timelineValue(formatClock(playhead), text));
   }
-}
+});
 
 /** The playhead and visible span of a paint. */
 interface PaintState {

@@ -1,5 +1,6 @@
 /** The top bar: Learn, the Cluster, Teach and Runs menus, playback controls, search, Share, the View menu, language and help. */
 
+import { memo } from 'react';
 import { LANGUAGES } from '../../../i18n/index.ts';
 import { Button, IconButton } from '../../components/Button.tsx';
 import { Bar, type BarItem, FullForm, ShortForm, spacer } from '../../components/bar/Bar.tsx';
@@ -18,7 +19,7 @@ import { useViewSwitch } from './useViewSwitch.tsx';
 const SEARCH_KEYS = /Mac|iPhone|iPad/.test(navigator.userAgent) ? '⌘ K' : 'Ctrl K';
 
 /** @param isCompact the layout has a playback bar of its own, and the teacher's tools are always in the menu */
-export function TopBar({ isCompact = false }: { readonly isCompact?: boolean }) {
+export const TopBar = memo(function TopBar({ isCompact = false }: { readonly isCompact?: boolean }) {
   const { open } = useApp().overlay.getState();
   const { topbar } = useMessages();
   const itemsOf = useCommandItems();
@@ -70,7 +71,7 @@ export function TopBar({ isCompact = false }: { readonly isCompact?: boolean }) 
       <Bar className={styles.items} menuName="more" items={[...first, ...rest]} />
     </header>
   );
-}
+});
 
 function ClusterMenu() {
   const { chrome, topbar } = useMessages();
