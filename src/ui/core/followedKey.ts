@@ -1,7 +1,7 @@
 /** The followed key: that of the newest put. It can change with every put, so only the components that use it subscribe to it. */
 
 import { useEffect } from 'react';
-import { followedKey, hasPassed, isKeyKnown } from '../../view/index.ts';
+import { type Frame, followedKey, hasPassed, isKeyKnown } from '../../view/index.ts';
 import { clusterKindOf, stopsOf } from '../../workers/index.ts';
 import { useApp } from './appContext.tsx';
 import { useFrame, usePageState, useRun, useRunState } from './hooks.ts';
@@ -18,14 +18,25 @@ export function useFollowedKey(): string {
  * texts may name.
  */
 export function useShownKey(): string {
+  return useFrame(useShownKeySelector());
+}
+
+export function useHasShownKey(): boolean {
+  const shownKeyOf = useShownKeySelector();
+  return useFrame((frame) => shownKeyOf(frame) !== '');
+}
+
+function useShownKeySelector(): (frame: Frame) => string {
   const { scenario } = useRun();
   const isAboutLogs = scenario.logs !== undefined || clusterKindOf(scenario) === 'paper';
-  const storedKey = usePageState((state) => (isAboutLogs ? '' : state.followedKey));
+  // The stored key changes one render after each put's key, which takes precedence anyway.
+  const hasPutKey = useFrame((frame) => followedKey(frame) !== undefined);
+  const storedKey = usePageState((state) => (isAboutLogs || hasPutKey ? '' : state.followedKey));
   const lastStop = useRunState(({ annotations }) => stopsOf(annotations.marks).at(-1)?.at ?? -1);
-  return useFrame((frame) => {
+  return (frame) => {
     const key = (hasPassed(frame, lastStop + 1) ? frame.askedKey : undefined) ?? followedKey(frame) ?? storedKey;
     return key !== '' && isKeyKnown(frame, key) ? key : '';
-  });
+  };
 }
 
 /** Stores the followed key for the rest of the page, unless the playhead is in the past. */

@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { presentOrdinals } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useShownKey } from '../../core/followedKey.ts';
+import { useHasShownKey } from '../../core/followedKey.ts';
 import { useFrame, useRun, useRunState, useStageTool } from '../../core/hooks.ts';
 import { seatingOf } from '../../core/run/seats.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
@@ -52,7 +52,7 @@ export function useLayout(
 
 function useLabels<Layout extends StageLayout | undefined>(layout: Layout): StageLayout | Layout {
   const isValueDrawn = useDrawn().values === true;
-  const hasValues = useShownKey() !== '' && isValueDrawn;
+  const hasValues = useHasShownKey() && isValueDrawn;
   const down = useFrame(({ members }) => members.flatMap(({ ordinal, health }) => (health === 'up' ? [] : ordinal)), deepEqual);
   return useMemo(() => layout && withLabels(layout, hasValues, down), [layout, hasValues, down]);
 }

@@ -37,12 +37,16 @@ export function FlightLabels({ onChange, ...stage }: FlightLabelsProps) {
     if (next === sent.current) return;
     sent.current = next;
     onChange(next.flatMap(({ label }) => label ?? []));
-    setGroups(next);
   }
   usePainter(update, 'second');
+  // The list needs a layout, so it waits for a publish tick.
+  usePainter(() => setGroups(sent.current));
   // Places the labels in the commit that moves the members, so that no frame has the labels of another layout.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the scheduler handles all other changes
-  useLayoutEffect(() => update(run), [labeller, cards, wasPlaying]);
+  useLayoutEffect(() => {
+    update(run);
+    setGroups(sent.current);
+  }, [labeller, cards, wasPlaying]);
   // Also a layout effect, so that it runs before a replacement of this component sends its labels.
   useLayoutEffect(() => () => onChange([]), [onChange]);
 
