@@ -3,7 +3,14 @@ import { expect, type Page } from '@playwright/test';
 import { PUT } from '../../scripts/bench/putWorkload.ts';
 import { expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
-import { advanceUntilAnswered, inPage, openPage, ready } from './helpers.ts';
+import { advanceBy, advanceUntilAnswered, inPage, openPage, pause, ready, SECOND, typeLine } from './helpers.ts';
+import { actionButton, branchList, dockTab, menuItem, openPanel, openTimeline, panel, pressShortcut } from './navigation.ts';
+
+declare global {
+  interface Window {
+    layoutReads: { readonly inObserver: string[]; readonly elsewhere: string[] };
+  }
+}
 
 const TICKS = 12;
 
@@ -20,6 +27,34 @@ function playTicks(page: Page, count: number): Promise<void> {
     },
     { count, action: PUT },
   );
+}
+
+/** An init script: records the reads that need a layout. It ignores scroll events, which precede a frame's changes. */
+function recordLayoutReads(): void {
+  let isInObserver = false;
+  window.layoutReads = { inObserver: [], elsewhere: [] };
+  window.ResizeObserver = class extends ResizeObserver {
+    constructor(callback: ResizeObserverCallback) {
+      super((...args) => {
+        isInObserver = true;
+        callback(...args);
+        isInObserver = false;
+      });
+    }
+  };
+  const needsLayout = /^((offset|client|scroll)(Width|Height|Top|Left)|getBoundingClientRect|scrollIntoView|scrollTo)$/;
+  for (const { prototype } of [Element, HTMLElement])
+    for (const [name, descriptor] of Object.entries(Object.getOwnPropertyDescriptors(prototype))) {
+      if (!needsLayout.test(name)) continue;
+      const part = descriptor.get === undefined ? 'value' : 'get';
+      const recorded = new Proxy(descriptor[part], {
+        apply(original, element, args) {
+          if (window.event?.type !== 'scroll') window.layoutReads[isInObserver ? 'inObserver' : 'elsewhere'].push(name);
+          return Reflect.apply(original, element, args);
+        },
+      });
+      Object.defineProperty(prototype, name, { [part]: recorded });
+    }
 }
 
 test('a busy page has one layout for each publish tick, and renders only a part of its 200 changes', async ({ page }) => {
@@ -76,4 +111,48 @@ test('a busy page has one layout for each publish tick, and renders only a part 
     await list.press('End');
     await expect(row(200)).toBeInViewport();
   });
+});
+
+test('during playback, the views read sizes and scroll positions only in observers', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await page.addInitScript(recordLayoutReads);
+  await openPage(page);
+  await advanceBy(page, SECOND);
+  await inPage(page, (run) => run.seek(run.live() - 500_000));
+  await actionButton(page, 'put').click();
+  await expect(page.getByRole('status').getByText('Started a new branch')).toBeVisible();
+  await pause(page);
+
+  async function expectReadsInObservers(view: string): Promise<void> {
+    await ready(page);
+    await inPage(page, (run) => {
+      window.layoutReads = { inObserver: [], elsewhere: [] };
+      run.setSpeed(1 / 10);
+      run.play();
+    });
+    await playTicks(page, 4);
+    await pause(page);
+    await ready(page);
+    const { inObserver, elsewhere } = await page.evaluate(() => window.layoutReads);
+    expect(inObserver.length, `${view}: the recorder works`).toBeGreaterThan(0);
+    expect.soft(elsewhere, view).toEqual([]);
+  }
+
+  await openTimeline(page);
+  await expect(branchList(page)).toBeVisible();
+  await expectReadsInObservers('branches');
+
+  await dockTab(page, 'events').click();
+  await openPanel(page, 'memberLog');
+  await page.locator('[data-menu="lineLevel"] > button').click();
+  await menuItem(page, 'debug').click();
+  await expectReadsInObservers('events and server log');
+  await expect(page.locator('[role="option"][aria-current="time"]')).toBeInViewport();
+  await expect(panel(page, 'memberLog').getByRole('listitem').last()).toBeInViewport();
+
+  await dockTab(page, 'events').click();
+  await openPanel(page, 'memberLog');
+  await pressShortcut(page, 's');
+  await typeLine(page, 'watch k');
+  await expectReadsInObservers('Store and console');
 });

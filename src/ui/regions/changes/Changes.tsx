@@ -8,12 +8,12 @@ import { UserText, userTextsOf } from '../../components/UserText.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
+import { useFollowEnd } from '../../core/rendering/useFollowEnd.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { Tally } from '../quorum/QuorumStatus.tsx';
 import styles from './Changes.module.css';
 import { Row } from './Row.tsx';
 import { RowBlocks } from './RowBlocks.tsx';
-import { useFollowEnd } from './useFollowEnd.ts';
 
 /** It is no live region, because the headline announces the changes. */
 export const Changes = memo(function Changes() {
@@ -34,7 +34,7 @@ function Contents() {
   const { rows, isTruncated } = useRows();
   const namesClients = rows.some((row) => row.type === 'action' && ![undefined, 1, PAGE_CLIENT].includes(row.client));
   const prefix = useId();
-  const { scroller, follow, reveal } = useFollowEnd();
+  const { scroller, follow, reveal } = useFollowEnd<HTMLDivElement>({ pausesUnderPointer: true });
   const [chosenId, choose] = useState<number>();
   const active = rows.find(({ id }) => id === chosenId) ?? rows.at(-1);
   const atLive = useRunState((state) => state.atLive);

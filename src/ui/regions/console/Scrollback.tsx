@@ -1,6 +1,6 @@
 /** The scrollback of one console session up to the playhead. It follows new output unless the user has scrolled up. */
 
-import { type KeyboardEvent, useCallback, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, useCallback, useLayoutEffect, useRef, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { deepEqual } from '../../../base/index.ts';
 import {
@@ -23,6 +23,7 @@ import { linesReadByCommands, memberAtLine } from '../../core/consoles/sessionLi
 import { useDisclosure, useIsOperatorView } from '../../core/disclosureContext.tsx';
 import { useFrame, useRun, useSelection } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
+import { useAfterLayout } from '../../core/rendering/useAfterLayout.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { type Highlight, useHighlight } from '../log/highlight.ts';
@@ -62,6 +63,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
   const log = useRef<HTMLDivElement>(null);
   const [pages, setPages] = useState(1);
   const atEnd = useRef(true);
+  const hasScrolled = useRef(false);
   const followedSize = useRef('');
   const [hidden, setHidden] = useState(NO_HIDDEN_LINES);
   const highlighted = useHighlight();
@@ -108,16 +110,18 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
   // biome-ignore lint/correctness/useExhaustiveDependencies: an entered line or a hint resumes following, wherever the user had scrolled
   useLayoutEffect(() => {
     atEnd.current = true;
+    hasScrolled.current = false;
   }, [lastCommandLine, lastHintLine, tab.begun]);
 
-  // Completions and a phone's keyboard shrink the scrollback.
-  const onResize = useEffectEvent(follow);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new observer reports once, after the layout of the new content
-  useLayoutEffect(() => {
-    const observer = new ResizeObserver(() => onResize());
-    if (log.current !== null) observer.observe(log.current);
-    return () => observer.disconnect();
-  }, [newest, tab.begun, outcomes, opened, pages, messages]);
+  function onLayout(element: HTMLElement): void {
+    // A change of size also scrolls, but only the user stops the following. Completions and a phone's keyboard shrink the scrollback.
+    if (hasScrolled.current && sizeOf(element) === followedSize.current) {
+      atEnd.current = endOffset(element) - element.scrollTop < FOLLOW_THRESHOLD_PX;
+      measure(element);
+    } else follow();
+    hasScrolled.current = false;
+  }
+  const requestLayoutCall = useAfterLayout(log, onLayout, [newest, tab.begun, outcomes, opened, pages, messages]);
 
   const targetOf = (line: SessionLine | undefined) => lineTarget(run.frame(), tab.session, line);
   const choose = (target: Selectable | undefined) => {
@@ -246,11 +250,9 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
         aria-label={label}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
         tabIndex={0}
-        onScroll={({ currentTarget }) => {
-          // A change of size also scrolls, but only the user stops the following.
-          if (sizeOf(currentTarget) !== followedSize.current) follow();
-          else atEnd.current = endOffset(currentTarget) - currentTarget.scrollTop < FOLLOW_THRESHOLD_PX;
-          measure(currentTarget);
+        onScroll={() => {
+          hasScrolled.current = true;
+          requestLayoutCall();
         }}
         onKeyDown={onKeyDown}
         onBlur={() => {

@@ -99,6 +99,7 @@ export function EventRows({ search, current }: { readonly search: EventSearch; r
         aria-activedescendant={active >= rows.start && active < rows.end ? `${listId}-${active}` : undefined}
         onKeyDown={onKeyDown}
         onScroll={() => {
+          if (!rows.isPlaced()) return;
           setFollowing(rows.isVisible(current));
           rows.onScroll();
         }}

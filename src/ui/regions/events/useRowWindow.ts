@@ -2,7 +2,8 @@
  * Renders a long list as a window of rows that slides as the user scrolls. Rows keep their natural height, so sentences wrap, and
  * the list has no limit on its length.
  */
-import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
+import { type RefObject, useRef, useState } from 'react';
+import { useAfterLayout } from '../../core/rendering/useAfterLayout.ts';
 
 /** The window is three blocks long and moves by whole blocks. A block is higher than any list. */
 const BLOCK_SIZE = 60;
@@ -13,6 +14,8 @@ interface RowWindow {
   readonly end: number;
   /** Scrolls a row into view, with a few rows after it. */
   reveal(position: number): void;
+  /** False from a render with other rows until the list has scrolled to them. Meanwhile its scroll position is meaningless. */
+  isPlaced(): boolean;
   isVisible(position: number): boolean;
   onScroll(): void;
 }
@@ -29,23 +32,25 @@ export function useRowWindow(list: RefObject<HTMLElement | null>, count: number)
   };
 
   const placed = useRef(anchor);
-  useLayoutEffect(() => {
-    const element = list.current;
+  function place(element: HTMLElement): void {
     const row = rowAt(anchor.position);
-    if (placed.current === anchor || element === null || row === undefined) return;
+    if (placed.current === anchor) return;
     placed.current = anchor;
+    if (row === undefined) return;
     if (anchor.offset !== undefined) element.scrollTop = row.offsetTop - anchor.offset;
     else {
       const margin = Math.max(0, element.clientHeight - row.offsetHeight) / 4;
       const least = row.offsetTop + row.offsetHeight + margin - element.clientHeight;
       element.scrollTop = Math.min(Math.max(element.scrollTop, least), row.offsetTop - margin);
     }
-  });
+  }
+  useAfterLayout(list, place, [anchor]);
 
   return {
     start,
     end,
     reveal: (position) => setAnchor({ position: Math.max(0, position) }),
+    isPlaced: () => placed.current === anchor,
     isVisible(position) {
       const element = list.current;
       const row = rowAt(Math.max(0, position));

@@ -1,8 +1,9 @@
 /** A leader's nextIndex and matchIndex for one follower, drawn below that follower's row of the log. */
-import { useEffect, useRef } from 'react';
+import { useRef } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useFrame } from '../../core/hooks.ts';
+import { useAfterLayout } from '../../core/rendering/useAfterLayout.ts';
 import { describedFollower } from './describeRepair.ts';
 import { ProgressIcon } from './icons.tsx';
 import { boundaryAfter, type LogLayout } from './layout.ts';
@@ -27,9 +28,16 @@ export function ProgressMarkers({ leader, member, selected, layout }: ProgressMa
     return owner !== undefined && describedFollower(owner, selected) === member;
   });
   const track = useRef<HTMLSpanElement>(null);
-  useEffect(() => {
-    if (isDescribed && track.current !== null) revealRow(track.current);
-  }, [isDescribed]);
+  const isRevealed = useRef(false);
+  useAfterLayout(
+    track,
+    (element) => {
+      // The track is also resized with the columns, which must not undo the user's scrolling.
+      if (isDescribed && !isRevealed.current) revealRow(element);
+      isRevealed.current = isDescribed;
+    },
+    [isDescribed, progress === undefined],
+  );
   if (progress === undefined) return undefined;
   const { match, next, state, repair } = progress;
   const { first, last } = layout;

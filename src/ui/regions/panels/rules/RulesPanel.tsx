@@ -1,6 +1,6 @@
 /** The Rules panel: Figure 2 of the Raft paper, with the rule that has just decided and a member's state. */
 
-import { useEffect, useRef } from 'react';
+import { useRef } from 'react';
 import { explainUse, ruleName } from '../../../../i18n/index.ts';
 import { brokenUse, decidingRules } from '../../../../view/index.ts';
 import { IconButton } from '../../../components/Button.tsx';
@@ -8,7 +8,7 @@ import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useShownSwitches } from '../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import { useActivity, useArrangement, useFrame, usePageState, useRun } from '../../../core/hooks.ts';
-import { useBox } from '../../stage/geometry/useBox.ts';
+import { useAfterLayout } from '../../../core/rendering/useAfterLayout.ts';
 import { useMemberName } from '../inspector/parts/useInspectorTexts.ts';
 import { usePanelMember } from '../shared/MemberSelect.tsx';
 import { Panel } from '../shared/Panel.tsx';
@@ -34,18 +34,17 @@ export function RulesPanel() {
   const isRevealed = useActivity((activity) => activity.type === 'mystery' && activity.status !== 'open');
   const inView = (isRevealed && decision && brokenUse(decision)?.rule) || current;
   const body = useRef<HTMLDivElement>(null);
-  const box = useBox(body);
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls for each decision, and when the layout changes
-  useEffect(() => {
+  function revealRules(box: HTMLElement): void {
     // Side by side, the boxes nearly fit, so they return to their usual place.
-    if (maximized === 'panel') body.current?.scrollTo({ top: 0 });
-    const rule = body.current?.querySelector(`[data-rule="${inView}"]`);
+    if (maximized === 'panel') box.scrollTo({ top: 0 });
+    const rule = box.querySelector(`[data-rule="${inView}"]`);
     // That rule's text comes last, so that it is in view even if the rest does not fit.
-    const marked = [...(body.current?.querySelectorAll('[data-outcome]') ?? [])].reverse();
+    const marked = [...box.querySelectorAll('[data-outcome]')].reverse();
     for (const element of [...marked, rule, ...(rule?.querySelectorAll(':scope > button, [data-rule-text]') ?? [])])
       element?.scrollIntoView({ block: 'nearest' });
-  }, [decision, isRevealed, box, maximized, showsDepartures]);
+  }
+  useAfterLayout(body, revealRules, [decision, isRevealed, maximized, showsDepartures]);
 
   function describeStatus(): string {
     if (search?.status === 'searching') return texts.searching(ruleName(messages, search.rule));

@@ -1,6 +1,6 @@
 /** The server log panel: the lines that one etcd member has logged up to the playhead. Clicking a line seeks to its time. */
 
-import { Fragment, useDeferredValue, useLayoutEffect, useRef, useState } from 'react';
+import { Fragment, useDeferredValue, useState } from 'react';
 import {
   jsonLine,
   LINE_LEVELS,
@@ -21,15 +21,14 @@ import { useIsOperatorView } from '../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import { formatTimestamp } from '../../../core/format/formatTimestamp.ts';
 import { useArrangement, useFrame, useRun, useRunState } from '../../../core/hooks.ts';
+import { useAfterLayout } from '../../../core/rendering/useAfterLayout.ts';
+import { useFollowEnd } from '../../../core/rendering/useFollowEnd.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import shared from '../shared/List.module.css';
 import { MemberSelect, usePanelMember } from '../shared/MemberSelect.tsx';
 import { Panel } from '../shared/Panel.tsx';
 import { PanelPending } from '../shared/QueryPending.tsx';
 import styles from './ServerLog.module.css';
-
-/** Within this distance of the bottom, the list keeps scrolling to new lines; px. */
-const FOLLOW_THRESHOLD_PX = 24;
 
 export function ServerLogPanel() {
   const messages = useMessages().panels;
@@ -112,49 +111,21 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
   const { scheduler } = useApp();
   // In the operator view there is nothing else to see at a line's time, and a command typed there would change the drill's start.
   const canSeek = !useIsOperatorView();
-  const list = useRef<HTMLOListElement>(null);
-  const atEnd = useRef(true);
-  const newest = answer.lines.at(-1)?.number;
   const text = useArrangement(({ subject }) => subject?.show?.line);
   const highlighted = answer.lines.findLast((line) => text && passesFilter(line, { level: 'info', text }, answer.names))?.number;
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever the content changes
-  useLayoutEffect(() => {
-    const element = list.current;
-    if (element !== null && atEnd.current) element.scrollTop = element.scrollHeight;
-  }, [newest, isJson]);
-
-  // Centers the highlighted line, and returns to the end afterwards. `scrollIntoView` would also scroll the page.
-  useLayoutEffect(() => {
-    const element = list.current;
-    if (element === null || highlighted === undefined) return;
-    const center = () => {
-      const line = element.querySelector<HTMLElement>('[aria-current]');
-      if (line !== null) element.scrollTop = line.offsetTop - Math.max(0, (element.clientHeight - line.offsetHeight) / 2);
-    };
-    atEnd.current = false;
-    const observer = new ResizeObserver(center);
-    observer.observe(element);
-    return () => {
-      observer.disconnect();
-      atEnd.current = true;
-      element.scrollTop = element.scrollHeight;
-    };
-  }, [highlighted]);
+  const { scroller } = useFollowEnd<HTMLOListElement>({ isEnabled: answer.lines.length > 0 && highlighted === undefined });
+  useAfterLayout(scroller, centerHighlightedLine, [highlighted]);
 
   if (answer.lines.length === 0) return <p className={shared.secondary}>{isFiltered ? messages.none : messages.empty}</p>;
   return (
     <ol
-      ref={list}
+      ref={scroller}
       className={styles.lines}
       aria-label={messages.lines}
       data-form={isJson ? 'json' : 'pretty'}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
       tabIndex={0}
-      onScroll={(event) => {
-        const { scrollTop, scrollHeight, clientHeight } = event.currentTarget;
-        atEnd.current = highlighted === undefined && scrollHeight - clientHeight - scrollTop < FOLLOW_THRESHOLD_PX;
-      }}
     >
       {answer.lines.map((line) => (
         <li
@@ -187,6 +158,12 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
       ))}
     </ol>
   );
+}
+
+/** `scrollIntoView` would also scroll the page. */
+function centerHighlightedLine(list: HTMLElement): void {
+  const line = list.querySelector<HTMLElement>('[aria-current]');
+  if (line !== null) list.scrollTop = line.offsetTop - Math.max(0, (list.clientHeight - line.offsetHeight) / 2);
 }
 
 /** The readable format, with member names. The JSON format has member ids, as etcd writes them. */

@@ -1,5 +1,5 @@
 /** Measures the chart's box and its footer, and chooses the font size. */
-import { type RefObject, useLayoutEffect, useState } from 'react';
+import { type RefObject, useLayoutEffect, useMemo, useState } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
 import { type ChartScaling, type ChartSpace, chartFontSize } from './chartLayout.ts';
 
@@ -12,37 +12,53 @@ export interface MeasuredSpace extends ChartSpace {
 /** The chart's height for each watch lane that it shows, em. */
 const HEIGHT_PER_LANE = 7.5;
 
+/** The sizes of the chart's box and its footer, and of two tokens; px. */
+interface Measured {
+  readonly width: number;
+  readonly height: number;
+  readonly footerHeight: number;
+  readonly smallestFont: number;
+  readonly hit: number;
+}
+
+const UNMEASURED: MeasuredSpace = { width: 52, height: 20, font: 12, maxLanes: 2 };
+
 export function useChartSpace(
   box: RefObject<HTMLElement | null>,
   footer: RefObject<HTMLElement | null>,
   { width: minWidth, height: minHeight, maxScale }: ChartScaling,
   fitsContent = false,
 ): MeasuredSpace {
-  const [space, setSpace] = useState<MeasuredSpace>({ width: 52, height: 20, font: 12, maxLanes: 2 });
+  const [measured, setMeasured] = useState<Measured>();
   useLayoutEffect(() => {
     const [outer, lower] = [box.current, footer.current];
     if (outer === null || lower === null) return;
     const measure = () => {
-      const [width, height] = [outer.clientWidth, fitsContent ? 0 : outer.clientHeight];
+      const width = outer.clientWidth;
+      const [height, footerHeight] = fitsContent ? [0, 0] : [outer.clientHeight, lower.offsetHeight];
       if (width === 0) return; // not laid out (yet)
       const pixelsOf = (property: string) => Number.parseFloat(getComputedStyle(outer).getPropertyValue(property)) || 0;
-      const smallest = pixelsOf('--fs-0') || 12;
-      const font = chartFontSize(width, height, smallest, { width: minWidth, height: minHeight, maxScale });
-      const maxLanes = Math.max(1, Math.floor(height / font / HEIGHT_PER_LANE));
-      const next = {
-        width: width / font,
-        height: fitsContent ? Number.POSITIVE_INFINITY : (height - lower.offsetHeight) / font,
-        minRowHeight: (pixelsOf('--hit') * 0.6) / font,
-        font,
-        maxLanes,
-      };
-      setSpace((before) => (deepEqual(before, next) ? before : next));
+      const next = { width, height, footerHeight, smallestFont: pixelsOf('--fs-0') || 12, hit: pixelsOf('--hit') };
+      setMeasured((before) => (deepEqual(before, next) ? before : next));
     };
     const observer = new ResizeObserver(measure);
     observer.observe(outer);
     observer.observe(lower);
     measure();
     return () => observer.disconnect();
-  }, [box, footer, minWidth, minHeight, maxScale, fitsContent]);
-  return space;
+  }, [box, footer, fitsContent]);
+
+  // The scaling changes with the chart's data, which needs no new measurement.
+  return useMemo(() => {
+    if (measured === undefined) return UNMEASURED;
+    const { width, height, footerHeight, smallestFont, hit } = measured;
+    const font = chartFontSize(width, height, smallestFont, { width: minWidth, height: minHeight, maxScale });
+    return {
+      width: width / font,
+      height: fitsContent ? Number.POSITIVE_INFINITY : (height - footerHeight) / font,
+      minRowHeight: (hit * 0.6) / font,
+      font,
+      maxLanes: Math.max(1, Math.floor(height / font / HEIGHT_PER_LANE)),
+    };
+  }, [measured, minWidth, minHeight, maxScale, fitsContent]);
 }

@@ -6,6 +6,8 @@ import { Icon } from '../../../components/Icon.tsx';
 import { Menu, type MenuItem } from '../../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useBranches } from '../../../core/hooks.ts';
+import { writeAttribute } from '../../../core/rendering/domWrites.ts';
+import { useAfterLayout } from '../../../core/rendering/useAfterLayout.ts';
 import type { Branch, BranchManager } from '../../../core/stores/branches.ts';
 import { distinctNames } from '../../../session/branches/branchNames.ts';
 import styles from './BranchTracks.module.css';
@@ -38,6 +40,7 @@ export function BranchTracks({
   const list = useRef<HTMLUListElement>(null);
   const rows = tree === undefined ? [] : layoutTracks(tree);
   const currentId = tree?.present;
+  const requestNamePlacement = useAfterLayout(list, placeNames, [tree]);
 
   useEffect(() => {
     onScale.current = (scale, live) => {
@@ -45,6 +48,7 @@ export function BranchTracks({
         const row = list.current?.children[i];
         if (row instanceof HTMLElement) placeRow(row, scale, branch, branch.id === currentId ? live : branch.end);
       });
+      requestNamePlacement();
     };
     scheduler.invalidate();
     return () => {
@@ -80,9 +84,16 @@ function placeRow(row: HTMLElement, { left, right, xOf }: TrackScale, { forkAt }
   row.style.setProperty('--from', `${Math.round(from)}px`);
   row.style.setProperty('--to', `${Math.round(Math.max(from, to))}px`);
   row.dataset.fork = String(from === xOf(forkAt));
-  // Put the name left of the fork if it fits, so that it does not cover the track.
-  const name = row.querySelector<HTMLElement>(`.${styles.name}`);
-  if (name !== null) row.dataset.side = from - GAP - name.offsetWidth > 0 ? 'left' : 'right';
+}
+
+/** Puts each name left of its fork if it fits, so that it does not cover the track. All are measured before one is moved. */
+function placeNames(list: HTMLElement): void {
+  const rows = [...list.querySelectorAll<HTMLElement>(':scope > li')];
+  const fitsLeft = rows.map((row) => {
+    const width = row.querySelector<HTMLElement>(`.${styles.name}`)?.offsetWidth ?? 0;
+    return Number.parseFloat(row.style.getPropertyValue('--from')) - GAP - width > 0;
+  });
+  for (const [i, row] of rows.entries()) writeAttribute(row, 'data-side', fitsLeft[i] ? 'left' : 'right');
 }
 
 interface TrackProps {

@@ -1,8 +1,8 @@
 /**
- * Keeps a scrolling box at its end, unless the user has scrolled up or points at it. It reads and sets the scroll position in a
- * ResizeObserver's callback, where the layout is up to date.
+ * Keeps a scrolling box at its end, unless the user has scrolled up. It reads and sets the scroll position in a ResizeObserver's
+ * callback, where the layout is up to date.
  */
-import { useCallback, useEffect, useRef } from 'react';
+import { useCallback, useLayoutEffect, useRef } from 'react';
 
 interface FollowState {
   isAtEnd: boolean;
@@ -14,13 +14,20 @@ interface FollowState {
   requestUpdate(): void;
 }
 
-/** The box has one child, its content. */
-export function useFollowEnd() {
-  const scroller = useRef<HTMLDivElement>(null);
+interface FollowOptions {
+  /** The box returns to its end when this becomes true. It must be false while the box is not mounted. */
+  readonly isEnabled?: boolean;
+  /** The box stands still while the user points at it. */
+  readonly pausesUnderPointer?: boolean;
+}
+
+export function useFollowEnd<E extends HTMLElement>({ isEnabled = true, pausesUnderPointer = false }: FollowOptions) {
+  const scroller = useRef<E>(null);
   const state = useRef<FollowState>({ isAtEnd: true, isPointedAt: false, top: 0, requestUpdate() {} }).current;
-  useEffect(() => {
+  useLayoutEffect(() => {
     const box = scroller.current;
-    if (box === null) return;
+    if (box === null || !isEnabled) return;
+    Object.assign(state, { isAtEnd: true, top: 0 });
     const observer = new ResizeObserver(() => {
       const { revealed, top } = state;
       if (revealed) document.getElementById(revealed.id)?.scrollIntoView({ block: 'nearest' });
@@ -36,7 +43,8 @@ export function useFollowEnd() {
     });
     state.requestUpdate = () => {
       observer.disconnect();
-      for (const element of [box, ...box.children]) observer.observe(element);
+      // Content that wraps differently resizes the first child, though it adds no node.
+      for (const element of [box, box.firstElementChild ?? box]) observer.observe(element);
     };
     state.requestUpdate();
     // Dropped rows move the box up, which must not count as the user's scrolling.
@@ -48,7 +56,7 @@ export function useFollowEnd() {
     const listeners = new AbortController();
     const point = (event: Event) => {
       const wasPointedAt = state.isPointedAt;
-      state.isPointedAt = event.type === 'pointermove';
+      state.isPointedAt = pausesUnderPointer && event.type === 'pointermove';
       if (wasPointedAt && !state.isPointedAt) state.requestUpdate();
     };
     box.addEventListener('scroll', state.requestUpdate, listeners);
@@ -59,7 +67,7 @@ export function useFollowEnd() {
       for (const each of [observer, mutations]) each.disconnect();
       listeners.abort();
     };
-  }, [state]);
+  }, [state, isEnabled, pausesUnderPointer]);
   return {
     scroller,
     /** Resumes the following with the next change of the content. */
