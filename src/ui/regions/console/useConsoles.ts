@@ -2,6 +2,7 @@
 import { useEffect } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { isUsed } from '../../core/consoles/consolePanes.ts';
 import type { ConsoleStore, Consoles } from '../../core/consoles/consoles.ts';
 import { useLanguage, useRun, useSelected } from '../../core/hooks.ts';
 import { consoleRegistryOf } from './appConsoles.ts';
@@ -25,9 +26,10 @@ export function useConsoles(): { readonly store: ConsoleStore; readonly consoles
   };
 }
 
+/** Outside the prompt, the input only decides whether a session counts as used. */
 function withoutInput(consoles: Consoles): object {
   return {
     ...consoles,
-    tabs: consoles.tabs.map((tab) => ({ ...tab, session: { ...tab.session, input: tab.session.input !== '' } })),
+    tabs: consoles.tabs.map((tab) => ({ ...tab, session: { ...tab.session, input: isUsed(tab) } })),
   };
 }
