@@ -38,14 +38,18 @@ export function FlightLabels({ onChange, ...stage }: FlightLabelsProps) {
     sent.current = next;
     onChange(next.flatMap(({ label }) => label ?? []));
   }
+  function updateList(): void {
+    // React may render once more to find that a state is unchanged.
+    if (sent.current !== groups) setGroups(sent.current);
+  }
   usePainter(update, 'second');
   // The list needs a layout, so it waits for a publish tick.
-  usePainter(() => setGroups(sent.current));
+  usePainter(updateList);
   // Places the labels in the commit that moves the members, so that no frame has the labels of another layout.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the scheduler handles all other changes
   useLayoutEffect(() => {
     update(run);
-    setGroups(sent.current);
+    updateList();
   }, [labeller, cards, wasPlaying]);
   // Also a layout effect, so that it runs before a replacement of this component sends its labels.
   useLayoutEffect(() => () => onChange([]), [onChange]);
