@@ -105,8 +105,11 @@ export function createArrangement(sources: Sources, openConsoles: WeakMap<Run, b
 
 /** The others keep their identity, so that their subscribers do not render. Answers refer to a note by its identity. */
 function changedFields(before: object, after: object): object {
-  const isSame = (field: string, value: unknown) => (field === 'notes' ? shallow : deepEqual)(value, Reflect.get(before, field));
-  return Object.fromEntries(Object.entries(after).filter(([field, value]) => !isSame(field, value)));
+  const changed = Object.entries(after).filter(([field, value]) => {
+    const old: unknown = Reflect.get(before, field);
+    return value !== old && !(field === 'notes' ? shallow : deepEqual)(value, old);
+  });
+  return Object.fromEntries(changed);
 }
 
 type WindowSize = Pick<Surroundings, 'width' | 'height' | 'isPhone'>;
