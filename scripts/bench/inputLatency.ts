@@ -75,7 +75,9 @@ const key = (name: string): Interaction => {
 export const openMemberMenu = press('[data-stage-member="2"] circle');
 
 const INTERACTIONS: readonly (readonly [name: string, act: Interaction, undo?: Interaction])[] = [
-  ['letter', (page) => page.locator(CONSOLE_INPUT).press('k', { delay: PRESS_MS })],
+  // A script's `focus()` is not timed, so it would hide as much of the console's opening as the page does synchronously.
+  ['console', press(CONSOLE_INPUT)],
+  ['letter', key('k')],
   [
     'command',
     async (page) => {
