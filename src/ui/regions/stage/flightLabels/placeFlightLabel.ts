@@ -2,7 +2,7 @@
  * Places the label of a group of messages for the rest of their flight. It keeps one offset from one copy, and waits where that would
  * take it onto a member or another label. Candidates are compared at a few sample times.
  */
-import type { Flight } from '../../../../view/index.ts';
+import { type Flight, memoize } from '../../../../view/index.ts';
 import { textWidth } from '../../../core/format/textWidth.ts';
 import { isReply } from '../canvas/messageMarks.ts';
 import { type FlightLabel, labelRectAt, labelRowHeight } from '../canvas/paintLabels.ts';
@@ -10,6 +10,7 @@ import { isClear } from '../geometry/labelPlacer.ts';
 import { linkSegment, memberPairs, placedOrdinals, type StageLayout } from '../geometry/layout.ts';
 import { crownAndTextRect } from '../geometry/memberBounds.ts';
 import {
+  type Box,
   centreOf,
   crossing,
   distanceTo,
@@ -73,14 +74,16 @@ export function placeFlightLabel(
   const { layout, walls } = scene;
   const occupied = [...scene.occupied, ...layout.members.map((member) => crownAndTextRect(layout, member))];
   const mode = scene.isPlaying ? 'playing' : 'paused';
-  const candidateAt = (offset: Point, size: Pick<Rect, 'width' | 'height'>) => ({
+  const candidateAt = (offset: Point, size: Box) => ({
     offset,
     distance: distanceTo(rectAround(offset, size), { x: 0, y: 0 }) / layout.glyph,
   });
-  const forms = formsOf(group, layout).map(({ cost, ...form }) => {
-    const offsets = DISTANCES[mode].flatMap((distance) => DIRECTIONS.map((each) => offsetOf(form, each, distance * layout.glyph)));
-    return { form, formCost: cost, near: offsets.map((offset) => candidateAt(offset, form)) };
-  });
+  const forms = formsOf(group, layout).map(({ cost, ...form }) => ({ form, formCost: cost }));
+  const candidatesNear = memoize((form: Box) =>
+    DISTANCES[mode].flatMap((distance) =>
+      DIRECTIONS.map((each) => candidateAt(offsetOf(form, each, distance * layout.glyph), form)),
+    ),
+  );
   const middle = meanOf(layout.members);
   // On another link of the same member, the label would be read as a message on that link.
   const otherLinks = memberPairs(placedOrdinals(layout))
@@ -93,10 +96,11 @@ export function placeFlightLabel(
     const samples = samplesOf(flight, scene, others);
     const entryTerm = flight.kind === 'append' ? flight.entryTerm : undefined;
     const halfway = samples[Math.floor(samples.length / 2)]?.mark ?? middle;
-    for (const [formIndex, { form, formCost, near }] of forms.entries()) {
+    for (const [formIndex, { form, formCost }] of forms.entries()) {
+      if (formCost >= bestCost) continue;
       // The middle of the ring is the last resort on a small stage.
       const inMiddle = candidateAt({ x: middle.x - halfway.x, y: middle.y - halfway.y }, form);
-      for (const [offsetIndex, { offset, distance }] of [...near, inMiddle].entries()) {
+      for (const [offsetIndex, { offset, distance }] of [...candidatesNear(form), inMiddle].entries()) {
         const choice = `${flight.id} ${formIndex} ${offsetIndex}`;
         let cost = formCost + (flight.lostAt === undefined ? 0 : COST.lostCopy) + (choice === previous?.choice ? 0 : COST.change);
         if (cost + distance >= bestCost) continue;
