@@ -156,3 +156,42 @@ test('during playback, the views read sizes and scroll positions only in observe
   await typeLine(page, 'watch k');
   await expectReadsInObservers('Store and console');
 });
+
+test('a full scrollback keeps following a watch, and End resumes that', async ({ page }) => {
+  await openPage(page);
+  await typeLine(page, 'watch k');
+  await advanceBy(page, SECOND);
+  const scrollback = page.locator('[data-region="prompt"] [role="log"]');
+  const printEvents = (firstCall: number, rounds: number, puts: number) =>
+    inPage(
+      page,
+      async (run, { action, firstCall, rounds, puts }) => {
+        for (let call = firstCall; call < firstCall + rounds * puts; call++) {
+          run.act({ ...action, call });
+          if ((call + 1) % puts === 0) await run.advanceTo(run.live() + 100_000);
+        }
+      },
+      { action: PUT, firstCall, rounds, puts },
+    );
+  const lastLine = scrollback.locator('[data-line]').last();
+
+  await printEvents(1_000, 3, 50);
+  await expect(scrollback.locator('[data-line]')).toHaveCount(400);
+  // On a busy page, the scroll event that following causes fires after the next output has been rendered.
+  await scrollback.evaluate((element) =>
+    new MutationObserver(() => element.dispatchEvent(new Event('scroll'))).observe(element, { childList: true }),
+  );
+  await printEvents(2_000, 4, 5);
+  await ready(page);
+  await expect(lastLine).toBeInViewport();
+
+  await scrollback.evaluate((element) => element.scrollTo(0, 1_000));
+  await expect(page.locator('[data-hidden-lines="bottom"]')).toBeVisible();
+  await printEvents(3_000, 1, 5);
+  await ready(page);
+  await expect(lastLine).not.toBeInViewport();
+  await scrollback.press('End');
+  await printEvents(4_000, 2, 5);
+  await ready(page);
+  await expect(lastLine).toBeInViewport();
+});

@@ -64,7 +64,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
   const [pages, setPages] = useState(1);
   const atEnd = useRef(true);
   const hasScrolled = useRef(false);
-  const followedSize = useRef('');
+  const followedContent = useRef('');
   const [hidden, setHidden] = useState(NO_HIDDEN_LINES);
   const highlighted = useHighlight();
   const selected = useSelection((state) => state.selected);
@@ -93,6 +93,9 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
     shallow,
   );
 
+  // A full scrollback drops a line for each new one, so its size alone may not change.
+  const contentOf = ({ clientWidth, clientHeight, scrollHeight }: HTMLElement): string =>
+    `${clientWidth} ${clientHeight} ${scrollHeight} ${newest?.number}`;
   const measure = (element: HTMLElement): void => {
     const now = measureHiddenLines(element);
     setHidden((before) => (deepEqual(before, now) ? before : now));
@@ -101,7 +104,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
     const element = log.current;
     if (element === null) return;
     if (atEnd.current) element.scrollTop = endOffset(element);
-    followedSize.current = sizeOf(element);
+    followedContent.current = contentOf(element);
     measure(element);
   };
 
@@ -114,8 +117,8 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
   }, [lastCommandLine, lastHintLine, tab.begun]);
 
   function onLayout(element: HTMLElement): void {
-    // A change of size also scrolls, but only the user stops the following. Completions and a phone's keyboard shrink the scrollback.
-    if (hasScrolled.current && sizeOf(element) === followedSize.current) {
+    // New content and a change of size also scroll, but only the user stops the following.
+    if (hasScrolled.current && contentOf(element) === followedContent.current) {
       atEnd.current = endOffset(element) - element.scrollTop < FOLLOW_THRESHOLD_PX;
       measure(element);
     } else follow();
@@ -147,6 +150,11 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
       setCursor(line.number);
       selection.getState().hover(targetOf(line));
       log.current?.querySelector(`[data-line="${line.number}"]`)?.scrollIntoView({ block: 'nearest' });
+    } else if (event.key === 'End') {
+      // The browser's smooth scrolling would stop short of output that arrives meanwhile. It still scrolls to the end of a long hint.
+      atEnd.current = true;
+      follow();
+      return;
     } else if (event.key === 'ArrowLeft' && !event.altKey && !event.metaKey && event.target === event.currentTarget) {
       [...event.currentTarget.querySelectorAll<HTMLElement>('[data-proposal]')].at(-1)?.focus();
     } else return;
@@ -305,10 +313,6 @@ function endOffset(log: HTMLElement): number {
   const isCorrected = subject.matches('[data-kind="stderr"]') && log.lastElementChild.querySelector('[data-proposal]') !== null;
   const first = isCorrected || subject.matches('[data-kind="echo"]') ? log.lastElementChild : subject;
   return Math.min(end, offsetIn(log, first) - edgeHeight(log));
-}
-
-function sizeOf({ clientWidth, clientHeight, scrollHeight }: HTMLElement): string {
-  return `${clientWidth} ${clientHeight} ${scrollHeight}`;
 }
 
 function offsetIn(log: HTMLElement, line: Element): number {
