@@ -94,6 +94,7 @@ function Contents() {
                   aria-setsize={rows.length}
                   className={styles.row}
                   data-row={row.type}
+                  data-activity={row.type === 'change' ? row.activity.type : undefined}
                 >
                   <Row row={row} previous={rows[index - 1]} namesClients={namesClients} />
                 </div>
