@@ -4,6 +4,7 @@ import { expect } from '@playwright/test';
 import { PNG } from 'pngjs';
 import { ACTIVE_PANE, allAgree } from '../e2e/helpers.ts';
 import { builtInLesson } from '../e2e/lessonFixtures.ts';
+import { QUICK_ACTIONS, SIDE_CONSOLES } from '../e2e/navigation.ts';
 import { replayInNode } from '../e2e/replayInNode.ts';
 import { test } from './fixtures.ts';
 import type { Tab } from './tab.ts';
@@ -78,15 +79,15 @@ test('the main flows', async ({ tab, source }) => {
   });
 
   await test.step('in a partition only the majority commits, and its value survives healing', async () => {
-    await tab.click('[data-cluster-action="split"]');
+    await tab.click(QUICK_ACTIONS.split);
     await expectInTime(tab, () => tab.texts('li[data-island]')).toHaveLength(2);
-    await tab.click('button', 'Both sides');
+    await tab.click(SIDE_CONSOLES);
     await expect.poll(() => tab.texts('[data-pane]')).toHaveLength(2);
     await expect.poll(() => tab.texts(`${ACTIVE_PANE} input:focus`)).toHaveLength(1);
     await tab.type('put color blue\nput color yellow\n');
     const yellow = () => tab.texts('li[data-member][data-value="yellow"]');
     await expectInTime(tab, yellow).toHaveLength(3);
-    await tab.click('[data-cluster-action="heal"]');
+    await tab.click(QUICK_ACTIONS.heal);
     await expectInTime(tab, yellow).toHaveLength(5);
     await expectInTime(tab, () => tab.withRun(allAgree)).toBe(true);
     await expectInTime(tab, () => tab.withRun((run) => run.frame().calls.some(({ state }) => state === 'open'))).toBe(false);
@@ -97,7 +98,7 @@ test('the main flows', async ({ tab, source }) => {
     await expectInTime(tab, async () => (await tab.texts(STDOUT)).join()).toContain('wolley');
     await typeLine(tab, 'watch color');
     await expectInTime(tab, () => tab.withRun((run) => run.frame().calls.map(({ kind }) => kind))).toContain('watch');
-    await tab.click('[data-cluster-action="put"]');
+    await tab.click(QUICK_ACTIONS.put);
     await expectInTime(tab, async () => (await tab.texts(STDOUT)).join('\n')).toContain('PUT\ncolor');
   });
 

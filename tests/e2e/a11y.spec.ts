@@ -12,7 +12,8 @@ import {
   helpButton,
   memberMenu,
   openShare,
-  openTimeline,
+  openSideConsoles,
+  openView,
   phoneTab,
   pressShortcut,
 } from './navigation.ts';
@@ -41,9 +42,9 @@ for (const theme of ['light', 'black'] as const) {
     await checkPage();
 
     await page.keyboard.press('Escape');
-    await page.locator('[data-action="side-consoles"]').click();
+    await openSideConsoles(page);
     await expect(page.locator('[data-pane="right"]')).toBeVisible();
-    await openTimeline(page);
+    await openView(page, 'timeline');
     await pressShortcut(page, 'ArrowLeft');
     await expect(page.locator('[data-action="goOn"]')).toBeVisible();
     await checkPage();

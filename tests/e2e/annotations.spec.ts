@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
 import { resetBrowser, test } from './fixtures.ts';
 import { advanceBy, drop, inPage, openUnseeded, ready, SECOND, storedValue } from './helpers.ts';
-import { linkField, openShare, toastUndoButton, whenAutosaving } from './navigation.ts';
+import { actionButton, linkField, openShare, undoButton, whenAutosaving } from './navigation.ts';
 
 /** Adds a note at the playhead. */
 async function addNote(page: Page, text: string): Promise<void> {
@@ -101,7 +101,7 @@ test('playback pauses at a note, also after a reload; notes can be moved and del
 
   await test.step('after an action at a note, a button leads back to the later notes', async () => {
     await page.keyboard.press('PageUp');
-    await page.getByRole('button', { name: 'Crash leader' }).click();
+    await actionButton(page, 'stopLeader').click();
     await page.getByRole('button', { name: 'Back to the notes' }).press('Enter');
     await expect(page.getByRole('heading', { name: 'Here it begins.' })).toBeVisible();
     await expect(page.getByRole('button', { name: 'Back to the notes' })).toBeHidden();
@@ -127,20 +127,20 @@ test('playback pauses at a note, also after a reload; notes can be moved and del
   await page.keyboard.press('m');
   await page.getByRole('button', { name: 'Delete' }).click();
   await expect(page.getByRole('heading', { name: 'Here it begins.' })).toBeHidden();
-  await toastUndoButton(page).click();
+  await undoButton(page).click();
   await expect(page.getByRole('heading', { name: 'Here it begins.' })).toBeVisible();
 
   await test.step('the notes before and after an action each have a pin', async () => {
     await page.keyboard.press('l');
     await addNote(page, 'All are up.');
-    await page.getByRole('button', { name: 'Crash leader' }).click();
+    await actionButton(page, 'stopLeader').click();
     await page.keyboard.press('ArrowRight');
     await expect(page.getByRole('heading', { name: 'All are up.' })).toBeHidden();
     await addNote(page, 'One is down.');
     await page.getByRole('button', { name: 'All are up.' }).click();
-    await expect(page.getByRole('button', { name: 'Crash leader' })).toBeEnabled();
+    await expect(actionButton(page, 'stopLeader')).toBeEnabled();
     await page.getByRole('button', { name: 'One is down.' }).click();
-    await expect(page.getByRole('button', { name: 'Crash leader' })).toBeDisabled();
+    await expect(actionButton(page, 'stopLeader')).toBeDisabled();
   });
 });
 

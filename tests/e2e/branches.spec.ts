@@ -23,11 +23,12 @@ import {
   leaveLessonButton,
   openFromCatalog,
   openMyRuns,
-  openTimeline,
+  openView,
   pressShortcut,
   recoverButton,
   savedRunList,
-  toastUndoButton,
+  undoButton,
+  viewTab,
 } from './navigation.ts';
 
 const digests = (page: Page) => inPage(page, async (run) => ({ live: run.live(), members: await run.digests() }));
@@ -62,7 +63,7 @@ async function openTwoBranches(page: Page, seconds = 2) {
   const old = await digests(page);
   await stopInPast(page);
   await waitUntilStored(page, 2);
-  await openTimeline(page);
+  await openView(page, 'timeline');
   const tree = branchList(page);
   return { old, tree };
 }
@@ -83,7 +84,7 @@ test('stopping the leader in the past starts a branch, and Undo returns to the o
   // Earlier writes exist on the new branch.
   expect(await runLine(page, 'get color')).toEqual(['color', 'blue']);
 
-  await toastUndoButton(page).click();
+  await undoButton(page).click();
   await expect.poll(() => digests(page)).toEqual(old);
   expect(await inPage(page, (run) => run.playhead())).toBe(at);
 
@@ -100,7 +101,7 @@ test('two branches are compared side by side on one clock, and the list switches
   await advanceBy(page, 2 * SECOND);
   const at = await inPage(page, (run) => run.live() - 1_000_000);
   const old = await digests(page);
-  await openTimeline(page);
+  await openView(page, 'timeline');
   const tree = branchList(page);
   await expect(tree).toHaveCount(0);
 
@@ -133,7 +134,7 @@ test('two branches are compared side by side on one clock, and the list switches
 /** Opens the timeline of a run that may still be loading. */
 async function expectTwoBranches(page: Page): Promise<void> {
   await expect(async () => {
-    if (!(await page.locator('[data-dock-tabs]').isVisible())) await pressShortcut(page, 't');
+    if (!(await viewTab(page, 'timeline').isVisible())) await pressShortcut(page, 't');
     await expect(page.getByText('2 branches')).toBeVisible({ timeout: 1_000 });
   }).toPass();
 }
@@ -151,7 +152,7 @@ test('branches are stored with their run', async ({ page }) => {
     await expect(tree.getByRole('button', { name: 'All is well', exact: true })).toBeVisible();
 
     await page.reload();
-    await openTimeline(page);
+    await openView(page, 'timeline');
     await tree.getByRole('button', { name: 'All is well', exact: true }).click();
     await expect.poll(() => digests(page)).toEqual(old);
     await expect(tree.getByRole('listitem')).toHaveCount(2);
@@ -161,7 +162,7 @@ test('branches are stored with their run', async ({ page }) => {
     await advanceBy(page, 2 * SECOND);
     await stopInPast(page);
     await page.goto('./');
-    await openTimeline(page);
+    await openView(page, 'timeline');
     await expect(tree.getByRole('button', { name: /^All is well/ }).first()).toBeVisible();
   });
 

@@ -3,8 +3,9 @@ import { expect, type Page } from '@playwright/test';
 import { PUT } from '../../scripts/bench/putWorkload.ts';
 import { expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
+import { changeList } from './headline.ts';
 import { advanceBy, advanceUntilAnswered, inPage, openPage, pause, ready, SECOND, typeLine } from './helpers.ts';
-import { actionButton, branchList, dockTab, menuItem, openPanel, openTimeline, panel, pressShortcut } from './navigation.ts';
+import { actionButton, branchList, closeView, menuItem, openView, panel } from './navigation.ts';
 
 declare global {
   interface Window {
@@ -61,7 +62,7 @@ test('a busy page has one layout for each publish tick, and renders only a part 
   await page.setViewportSize({ width: 1366, height: 657 });
   await openPage(page);
   await advanceUntilAnswered(page);
-  const list = page.locator('[data-region="changes"]').getByRole('listbox');
+  const list = changeList(page).getByRole('listbox');
   const row = (position: number) => list.locator(`[aria-posinset="${position}"]`);
   await inPage(
     page,
@@ -138,21 +139,21 @@ test('during playback, the views read sizes and scroll positions only in observe
     expect.soft(elsewhere, view).toEqual([]);
   }
 
-  await openTimeline(page);
+  await openView(page, 'timeline');
   await expect(branchList(page)).toBeVisible();
   await expectReadsInObservers('branches');
 
-  await dockTab(page, 'events').click();
-  await openPanel(page, 'memberLog');
+  await openView(page, 'events');
+  await openView(page, 'memberLog');
   await page.locator('[data-menu="lineLevel"] > button').click();
   await menuItem(page, 'debug').click();
   await expectReadsInObservers('events and server log');
   await expect(page.locator('[role="option"][aria-current="time"]')).toBeInViewport();
   await expect(panel(page, 'memberLog').getByRole('listitem').last()).toBeInViewport();
 
-  await dockTab(page, 'events').click();
-  await openPanel(page, 'memberLog');
-  await pressShortcut(page, 's');
+  await closeView(page, 'events');
+  await closeView(page, 'memberLog');
+  await openView(page, 'store');
   await typeLine(page, 'watch k');
   await expectReadsInObservers('Store and console');
 });

@@ -4,7 +4,7 @@ import { PNG } from 'pngjs';
 import { termHue } from '../../src/ui/core/theme/termHue.ts';
 import { test, whileVisible } from './fixtures.ts';
 import { advanceBy, advanceUntil, type Box, boxOf, inPage, leaderOf, openPage, SECOND, stageMember } from './helpers.ts';
-import { chooseMenuItem, openTimeline, timeline } from './navigation.ts';
+import { actionButton, openView, timeline } from './navigation.ts';
 
 /** The largest difference in a colour channel at which a pixel still matches. Thin lines are antialiased. */
 const TOLERANCE = 24;
@@ -73,7 +73,7 @@ for (const theme of ['light', 'dark'] as const) {
     await test.step("the scrubber has the term's band, and the timeline has it in each member's lane", async () => {
       const scrubber = await boxOf(timeline(page).locator('canvas'));
       await sampled(scrubber, 'columns').toBeGreaterThan(scrubber.width / 10);
-      await openTimeline(page);
+      await openView(page, 'timeline');
       const lanes = await boxOf(page.locator('[data-region="lanes"] canvas').first());
       const height = lanes.height / 3;
       for (const third of [0, 1, 2])
@@ -81,7 +81,7 @@ for (const theme of ['light', 'dark'] as const) {
     });
 
     await test.step('the sequence diagram has arrows between its lifelines', async () => {
-      await chooseMenuItem(page, 'panels', 'sequence');
+      await openView(page, 'sequence');
       const diagram = await boxOf(page.locator('[data-region="sequence"] canvas[width]'));
       await sampled(diagram, 'columns').toBeGreaterThan(diagram.width / 2);
       // The lifelines are horizontal, and fill few rows.
@@ -95,7 +95,7 @@ test("forced colours keep the fills of entries and quorum dots, in the system's 
   await openPage(page, { theme: 'light' });
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   await advanceBy(page, SECOND);
-  await page.getByRole('button', { name: 'Partition', exact: true }).click();
+  await actionButton(page, 'split').click();
   await advanceBy(page, 3 * SECOND);
   const fillOf = (selector: string) =>
     page

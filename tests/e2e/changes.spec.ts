@@ -1,13 +1,14 @@
 // The list of changes under the log: its rows, going to their moments, its scrolling, and its room on a projector.
 import { expect, type Locator, type Page } from '@playwright/test';
+import { ENGLISH, formatAction } from '../../src/i18n/index.ts';
 import { expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
+import { changeList, changeRows, nowRow } from './headline.ts';
 import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openPage, ready, runLine, SECOND } from './helpers.ts';
-import { backToLiveButton, phoneTab } from './navigation.ts';
+import { backToLiveButton, phoneTab, splitConsole } from './navigation.ts';
 
-const region = (page: Page) => page.locator('[data-region="changes"]');
-const rows = (page: Page) => region(page).getByRole('option');
-const now = (page: Page) => region(page).locator('[data-now]');
+const { changes: texts } = ENGLISH;
+const rows = (page: Page) => changeList(page).getByRole('option');
 
 /** Crashes a follower and starts it again, `count` times. */
 async function restartFollower(page: Page, count: number): Promise<number> {
@@ -35,16 +36,17 @@ test('the list has actions, changes and Now, and goes to their moments', async (
   await advanceUntilAnswered(page);
   await runLine(page, 'put color blue');
   const follower = await restartFollower(page, 3);
-  await expect(rows(page).filter({ hasText: 'You put color blue' })).toHaveCount(1);
-  await expect(rows(page).filter({ hasText: /\+\d+\sms Stored: color = blue/ })).toHaveCount(1);
-  await expect(now(page)).toContainText(/^Now n\d still leads/);
+  await expect(rows(page).filter({ hasText: `${texts.actors.user} put color blue` })).toHaveCount(1);
+  await expect(changeRows(page, 'result').filter({ hasText: /\+\d+\sms .*color.*blue/ })).toHaveCount(1);
+  const { leader, term } = await leaderOf(page);
+  await expect(nowRow(page)).toContainText(`${texts.atLive} ${texts.now.leads(`n${leader}`, term, true)}`);
   await expectAccessibleInBothThemes(page, '[data-region="changes"]');
 
   await test.step('a projector shows five rows and Now, also above two consoles', async () => {
     for (const grid of ['columns', 'wideColumn']) {
+      if (grid === 'wideColumn') await splitConsole(page);
       await expect(page.getByRole('main')).toHaveAttribute('data-grid', grid);
-      for (const row of [rows(page).nth(-5), rows(page).last(), now(page)]) await expectWhole(row);
-      await page.keyboard.press('Control+\\');
+      for (const row of [rows(page).nth(-5), rows(page).last(), nowRow(page)]) await expectWhole(row);
     }
   });
 
@@ -52,12 +54,14 @@ test('the list has actions, changes and Now, and goes to their moments', async (
     const count = await rows(page).count();
     await rows(page).nth(-3).click();
     await expect(rows(page)).toHaveCount(count - 2);
-    await expect(rows(page).last()).toHaveText(new RegExp(`^Script Crash n${follower}`));
-    await expect(now(page)).toContainText(/^Then .*any 1 more may fail/);
+    const crash = formatAction(ENGLISH, { is: 'stop', members: [follower], text: '' }, (member) => `n${member}`);
+    await expect(rows(page).last()).toContainText(`${texts.actors.script} ${texts.action(crash.pending, false)}`);
+    await expect(nowRow(page)).toContainText(texts.inPast);
+    await expect(nowRow(page)).toContainText(texts.now.tolerance(1, true));
     await page.keyboard.press('ArrowUp');
     await page.keyboard.press('Enter');
     await expect(rows(page)).toHaveCount(count - 3);
-    await expect(region(page).getByRole('listbox')).toBeFocused();
+    await expect(changeList(page).getByRole('listbox')).toBeFocused();
     const time = () => inPage(page, (run) => run.frame().time);
     const before = await time();
     await page.keyboard.press('ArrowRight');
@@ -79,7 +83,7 @@ test('the list has actions, changes and Now, and goes to their moments', async (
   });
 
   await test.step('it stays where the user has scrolled it', async () => {
-    await region(page).getByRole('listbox').press('Home');
+    await changeList(page).getByRole('listbox').press('Home');
     await expectWhole(rows(page).first());
     await restartFollower(page, 1);
     await expectWhole(rows(page).first());
@@ -88,7 +92,7 @@ test('the list has actions, changes and Now, and goes to their moments', async (
   await test.step('a full list, which drops its oldest rows, still follows and holds', async () => {
     await page.keyboard.press('End');
     await restartFollower(page, 60);
-    await expect(region(page)).toContainText('Older changes');
+    await expect(changeList(page)).toContainText(texts.truncated);
     await expect(rows(page).last()).toHaveAttribute('aria-selected', 'true');
     for (const isPointedAt of [false, true]) {
       if (isPointedAt) await rows(page).nth(-2).hover();
@@ -122,8 +126,8 @@ test('an embed asks for the list', async ({ page }) => {
   await ready(page);
   await advanceBy(page, SECOND);
   await restartFollower(page, 4);
-  for (const row of [rows(page).last(), now(page)]) await expectWhole(row);
+  for (const row of [rows(page).last(), nowRow(page)]) await expectWhole(row);
   await rows(page).nth(-2).click();
   await backToLiveButton(page).click();
-  await expect(now(page)).toContainText('Now');
+  await expect(nowRow(page)).toContainText(texts.atLive);
 });

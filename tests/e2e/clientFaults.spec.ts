@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { ACTIVE_PANE, advanceBy, openPage, prompt, SECOND, sessionTab, typeLine } from './helpers.ts';
+import { actionButton, openSecondConsole } from './navigation.ts';
 
 /** Writes only if the lock's key still exists, with the revision at which it was acquired. */
 const FENCED_WRITE = String.raw`printf "create(\"%s\") = \"%s\"\n\nput data late\n\n\n" $ETCD_LOCK_KEY $ETCD_LOCK_REV | etcdctl txn`;
@@ -21,7 +22,7 @@ test('a paused lock holder loses its lock, and a fencing txn rejects its late wr
   await advanceBy(page, 5 * SECOND);
   await expect(sessionTab(page, 1)).toContainText('paused');
 
-  await sessionTab(page, 2).click();
+  await openSecondConsole(page);
   await typeLine(page, 'lock job etcdctl put data new');
   await advanceUntilPrinted(/^OK$/m);
   await typeLine(page, 'fault cut 1>3');
@@ -30,7 +31,7 @@ test('a paused lock holder loses its lock, and a fencing txn rejects its late wr
 
   await sessionTab(page, 1).click();
   await expect(prompt(page), 'the input takes the focus in the next frame').toBeFocused();
-  const faults = page.locator('[data-action="faults"]');
+  const faults = actionButton(page, 'faults');
   await expect(faults).toHaveText('Faults 2');
   await faults.press('Enter');
   await page.getByRole('button', { name: 'Undo: Client 1 is paused' }).press('Enter');

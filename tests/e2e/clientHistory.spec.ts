@@ -1,7 +1,8 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
+import { expectHeadline } from './headline.ts';
 import { inPage, leaderOf, openPage, runLine } from './helpers.ts';
-import { chooseMenuItem, panel } from './navigation.ts';
+import { openView, panel } from './navigation.ts';
 
 test('the client history shows a stale serializable read as allowed, and inspects the put that it missed', async ({ page }) => {
   await openPage(page);
@@ -17,19 +18,19 @@ test('the client history shows a stale serializable read as allowed, and inspect
   await runLine(page, 'put color blue');
   expect(await runLine(page, `get color --consistency=s --endpoints=n${follower}:2379`)).toEqual(['color', 'red']);
 
-  await chooseMenuItem(page, 'panels', 'history');
+  await openView(page, 'history');
   await page.getByRole('searchbox', { name: 'Key prefix' }).fill('col');
   const history = page.getByRole('listbox', { name: 'Client history' });
   await expect(history.getByRole('option')).toHaveText([/put color red → rev/, /put color blue → rev/, /get color → red/]);
   const caption = page.locator('[data-region="history"] [data-described]');
-  await expect(caption).toContainText(/Stale: n\d answered .* color changed at revision \d\. That is allowed/);
+  await expect(caption).toContainText(new RegExp(`n${follower}.*red.*blue.* That is allowed`));
 
   await history.press('ArrowLeft');
   await history.press('ArrowLeft');
   await expect(history.getByRole('option', { selected: true })).toContainText(/put color blue.* It took effect at/);
   await history.press('Enter');
   await expect(panel(page, 'inspector')).toContainText('put color blue');
-  await expect(panel(page, 'inspector').locator('[data-result]')).toHaveText(/^Stored: color = blue\. At revision \d, version 2/);
-  await expect(page.locator('[data-region="statement"] h2')).toHaveText(/^Stale: /);
+  await expect(panel(page, 'inspector').locator('[data-result]')).toHaveText(/color.*blue.*revision \d.*version 2/);
+  await expectHeadline(page, 'result', 'red', 'blue'); // only a stale read names both values
   await expect(page.locator(`[data-client-at="${follower}"]`)).toContainText('red (stale)');
 });

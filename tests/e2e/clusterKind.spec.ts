@@ -1,6 +1,8 @@
 // The Raft paper's cluster: chosen in the menu or by the URL, labelled without a warning, and kept by Reset and a reload.
 import { expect } from '@playwright/test';
+import { ENGLISH } from '../../src/i18n/index.ts';
 import { test } from './fixtures.ts';
+import { largeLine, smallLine } from './headline.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -19,11 +21,11 @@ import { chooseMenuItem } from './navigation.ts';
 
 test('the Raft paper’s cluster waits before its first election, and Reset and a reload keep it', async ({ page }) => {
   const label = page.getByRole('button', { name: 'Raft paper', exact: true });
-  const headline = page.locator('[data-region="statement"]');
   async function expectWaiting(): Promise<void> {
     await ready(page);
     await expect(label).toBeVisible();
-    await expect(headline).toContainText(/No leader yet.*Press Play/);
+    await expect(largeLine(page)).toHaveText(ENGLISH.headline.leaderStatus({ type: 'noLeaderYet' }));
+    await expect(smallLine(page)).toContainText(ENGLISH.chrome.pressPlay(''));
     expect(await inPage(page, (run) => [run.state().playing, run.live()])).toEqual([false, 1]);
   }
 

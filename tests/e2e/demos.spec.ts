@@ -3,8 +3,9 @@ import { readFileSync } from 'node:fs';
 import { expect as baseExpect, type Page } from '@playwright/test';
 import { progressOf } from '../../src/view/index.ts';
 import { test } from './fixtures.ts';
+import { changeList, changeRows, expectHeadline, largeLine } from './headline.ts';
 import { inPage, leaderOf, openPage, prompt, ready, stageMember, typeLine } from './helpers.ts';
-import { chooseEndpoint, chooseInMemberMenu, chooseMenuItem, panel } from './navigation.ts';
+import { actionButton, chooseEndpoint, chooseInMemberMenu, chooseMenuItem, panel } from './navigation.ts';
 
 /** Slow motion on a busy machine takes long. */
 const expect = baseExpect.configure({ timeout: 120_000 });
@@ -27,7 +28,6 @@ const press = (page: Page, label: string) =>
     .first()
     .click();
 const values = (page: Page) => page.locator('[data-member-value]');
-const headline = (page: Page) => page.locator('[data-region="statement"]');
 
 /** Leaves the cluster playing. */
 async function openForClass(page: Page, seed: number, view = 'Simple') {
@@ -121,10 +121,12 @@ test('the third demo: an entry on one follower survives only if that one is elec
     const { leader } = await leaderOf(page);
     await clickEntry(page, (leader % 5) + 1);
     await page.getByRole('menuitem', { name: next() }).click();
-    await expect(headline(page)).toContainText('Dropped: a message');
-    await expect(page.getByRole('option', { name: /Dropped/ })).toHaveText(
-      Array(offset + 1).fill(/the message on n. → n., n., n./),
-    );
+    await expectHeadline(page, 'dropped', `n${leader}`);
+    await expect(largeLine(page), 'Simple names no message types').not.toContainText('MsgApp');
+    const drops = changeList(page).locator('[data-row="action"]', { hasText: /n. → n., n., n./ });
+    await expect(drops, 'each drop is one row').toHaveCount(offset + 1);
+    await expect(changeRows(page, 'dropped')).toHaveCount(0);
+    await expect(changeList(page)).not.toContainText('MsgApp');
     await press(page, next());
     await chooseInMemberMenu(page, ((leader + offset) % 5) + 1, next());
     await expect(panel(page, 'inspector')).toHaveCount(0);
@@ -138,16 +140,17 @@ test('the third demo: an entry on one follower survives only if that one is elec
   await expect(page.locator('[data-live="false"]')).toBeVisible();
   await expect(page.locator('[data-live="false"]')).toHaveCount(0);
   for (let i = 0; i < 2; i++) await press(page, next());
-  await expect(page.locator('[data-region="changes"]')).toContainText('caught up');
+  await expect(changeRows(page, 'caughtUp')).not.toHaveCount(0);
   await play(1);
-  await expect(page.locator('[data-region="changes"]')).toContainText(/uncommitted write .* is lost/);
+  await expect(changeRows(page, 'writeLost').or(changeRows(page, 'writeDiscarded'))).not.toHaveCount(0);
   await expect(values(page)).toHaveText(Array(4).fill(`color=${value}`));
 });
 
 test('a power cut, a paused member, and the inspector from a message’s menu', async ({ page }) => {
   await openPage(page);
   await press(page, 'Simple');
-  for (const label of ['Put a key', 'Send entry']) await press(page, label);
+  await actionButton(page, 'put').click();
+  await actionButton(page, 'sendEntry').click();
   await whenSent(page);
   // This run has never played, so no heartbeat can happen to be where the click lands.
   await clickEntry(page, 2, 32);
@@ -155,12 +158,13 @@ test('a power cut, a paused member, and the inspector from a message’s menu', 
   await expect(panel(page, 'inspector')).toContainText('AppendEntries');
 
   await chooseInMemberMenu(page, 2, 'Pause n2');
-  await press(page, 'Resume n2');
+  await actionButton(page, 'resume').click();
   await expect(stageMember(page, 2)).toHaveAttribute('data-paused', 'false');
 
   const running = page.locator('[data-stage-member][data-health="up"]');
   await chooseMenuItem(page, 'cluster', 'crashAll');
   await expect(running).toHaveCount(0);
-  for (const label of ['Start all', 'Play']) await press(page, label);
+  await actionButton(page, 'startAll').click();
+  await press(page, 'Play');
   await expect(running).toHaveCount(5);
 });

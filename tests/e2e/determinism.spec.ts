@@ -75,7 +75,7 @@ test('chaos injects the faults of its seed, and the workers agree with Node on e
   await expectMemberWorkers(page, 5);
   const start = await inPage(page, (run) => run.live());
   const popup = page.locator('[data-popup="faults"]');
-  await page.locator('[data-action="faults"]').click();
+  await actionButton(page, 'faults').click();
   await popup.getByLabel('Seed').fill(`${seed}`);
   await popup.getByLabel('Duration').fill(`${duration}`);
   await popup.getByRole('button', { name: 'Start chaos' }).click();
@@ -85,11 +85,11 @@ test('chaos injects the faults of its seed, and the workers agree with Node on e
   const last = actions.findLast(({ action }) => action.type === 'cut') ?? { at: 0 };
   await page.evaluate((until) => window.etcdscope?.run().advanceTo(until), last.at + 1);
 
-  await page.locator('[data-action="faults"]').click();
+  await actionButton(page, 'faults').click();
   await popup.getByRole('button', { name: 'Stop chaos' }).click();
   await popup.getByRole('button', { name: 'Heal all faults' }).click();
   await advanceBy(page, 2 * SECOND);
-  await expect(page.locator('[data-action="faults"]')).toHaveText('Faults');
+  await expect(actionButton(page, 'faults')).toHaveText('Faults');
   const { at, plan, proof, hash, digests } = await readLiveState(page);
   const injected = plan.journal.filter((entry) => entry.at <= last.at && entry.action.type !== 'call');
   expect(injected.length).toBeGreaterThan(2 * CHAOS_KINDS.length);
@@ -202,7 +202,7 @@ test('a member that throws stops alone, and the page reports it and continues', 
     const up = run.frame().members.filter((member) => member.health === 'up');
     return up.length === 4 && run.frame().calls.some((call) => call.state === 'ok' && call.key === 'color' && call.id !== 3);
   });
-  await page.getByRole('button', { name: 'Start n3' }).click();
+  await actionButton(page, 'start').click();
   await advanceUntil(page, (run) => {
     const { members, highestCommitIndex } = run.frame();
     return members.every((member) => member.health === 'up' && member.appliedIndex === highestCommitIndex);

@@ -1,12 +1,12 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, inPage, openPage, SECOND } from './helpers.ts';
-import { chooseMenuItem } from './navigation.ts';
+import { openView } from './navigation.ts';
 
 test('the event list follows the playhead, filters, and inspects by keyboard', async ({ page }) => {
   await openPage(page);
   await advanceBy(page, SECOND);
-  await chooseMenuItem(page, 'panels', 'events');
+  await openView(page, 'events');
   const list = page.getByRole('listbox', { name: 'Events' });
   const current = list.locator('[aria-current]');
   await expect(current).toBeInViewport();

@@ -25,7 +25,7 @@ import {
   typeLine,
   waitForPrompt,
 } from './helpers.ts';
-import { chooseMenuItem, menuButton, openFromCatalog, openShare, panel } from './navigation.ts';
+import { chooseMenuItem, openFromCatalog, openShare, panel, viewControls } from './navigation.ts';
 
 /** A site whose files can be removed while a page is open. */
 interface Site {
@@ -66,7 +66,8 @@ async function openSite(headers: Readonly<Record<string, string>> = {}): Promise
 const invariantBadge = (page: Page) => page.locator('[data-invariants]');
 
 async function expectNoInvariantReport(page: Page): Promise<void> {
-  await expect(menuButton(page, 'panels')).toBeVisible();
+  const [control] = viewControls(page, 'invariants');
+  await expect(control).toBeVisible();
   await expect(invariantBadge(page)).toHaveCount(0);
 }
 const failure = (page: Page) => page.locator('[data-failure="run"]');

@@ -1,7 +1,9 @@
 // The first paint already shows the cluster. Every frame is inspected, from the first with content until the workers have taken over:
 // the members are present, do not move, and have the roles that the run later reports.
 import { devices, expect, type Page, test } from '@playwright/test';
-import { inPage, pause } from './helpers.ts';
+import { ENGLISH, type Messages } from '../../src/i18n/index.ts';
+import { zh } from '../../src/i18n/zh/index.ts';
+import { inPage, leaderOf, pause } from './helpers.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
@@ -76,18 +78,18 @@ async function recordFirstFrames(page: Page, address: string, settings: object):
 
 const SETTINGS = { theme: 'light', language: 'en', visits: 9, chipsDone: [] };
 const CASES = [
-  { name: 'a first visit', settings: {}, appearance: 'light desktop', leads: 'leads' },
+  { name: 'a first visit', settings: {}, appearance: 'light desktop', messages: ENGLISH },
   {
     name: 'a dark page in 中文',
     settings: { ...SETTINGS, theme: 'dark', language: 'zh' },
     appearance: 'dark desktop',
-    leads: '当前 Leader',
+    messages: zh,
   },
   {
     name: 'presentation mode',
     settings: { ...SETTINGS, hall: true, sizes: { column: 500 } },
     appearance: 'light projector',
-    leads: 'leads',
+    messages: ENGLISH,
   },
 ];
 
@@ -96,7 +98,7 @@ async function expectOneCluster(
   page: Page,
   { frames, layoutShifts }: Observations,
   appearance: string,
-  leaderText: string,
+  messages: Messages,
 ): Promise<void> {
   const roles = await inPage(page, (run) =>
     run
@@ -105,18 +107,20 @@ async function expectOneCluster(
       .join(', '),
   );
   expect(roles).toContain('up leader');
+  const { leader, term } = await leaderOf(page);
+  const statement = messages.headline.leaderStatus({ type: 'leads', leader: `n${leader}`, term });
   const positions = frames[0]?.positions;
   expect(positions?.match(/translate/g)).toHaveLength(5);
   expect(frames).toEqual([
     { positions, roles, appearance, statement: '' },
-    { positions, roles, appearance, statement: expect.stringContaining(leaderText) },
+    { positions, roles, appearance, statement },
   ]);
   expect(layoutShifts).toEqual([]);
 }
 
-for (const { name, settings, appearance, leads } of CASES) {
+for (const { name, settings, appearance, messages } of CASES) {
   test(`${name} starts with the cluster`, async ({ page }) => {
-    await expectOneCluster(page, await recordFirstFrames(page, './', settings), appearance, leads);
+    await expectOneCluster(page, await recordFirstFrames(page, './', settings), appearance, messages);
   });
 }
 
@@ -124,7 +128,7 @@ test.describe('on a phone', () => {
   const { defaultBrowserType: _, ...phone } = devices['iPhone 13'];
   test.use(phone);
   test('the page starts with the cluster', async ({ page }) => {
-    await expectOneCluster(page, await recordFirstFrames(page, './', SETTINGS), 'light desktop', 'leads');
+    await expectOneCluster(page, await recordFirstFrames(page, './', SETTINGS), 'light desktop', ENGLISH);
   });
 });
 
@@ -134,8 +138,8 @@ test('another seed starts with its members in place, without roles until they ar
   expect(frames[0]?.roles).toBe(Array(5).fill('stopped follower').join(', '));
   expect(frames.at(-1)?.roles).toContain('up leader');
   // No frame explains the cluster as it was before it started.
-  expect(reasons.filter((reason) => !reason.includes('web worker'))).toEqual([
-    expect.stringContaining('The leader sends a heartbeat'),
+  expect(reasons.filter((reason) => !reason.includes(ENGLISH.chrome.startingDetail))).toEqual([
+    expect.stringContaining(ENGLISH.headline.why({ type: 'heartbeats', heartbeat: 100_000 })),
   ]);
   expect(layoutShifts).toEqual([]);
 });

@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
 import { advanceBy, inPage, openPage, pauseWhenReady, storedKeys } from './helpers.ts';
+import { actionButton, openView } from './navigation.ts';
 
 test('a first visit offers a start, and links open a scene or lesson that a reload continues', MEMBER_WORKERS, async ({ page }) => {
   const welcome = page.getByRole('region', { name: 'Welcome' });
@@ -73,8 +74,8 @@ test('a first visit has at most 25 controls; others appear once used, stay, and 
   const before = await boxes();
   expect(before).toHaveLength(5);
   const { x, y } = JSON.parse(before.at(-1) ?? '');
-  for (const action of ['split', 'put', 'stop', 'heal', 'start']) {
-    await page.locator(`[data-cluster-action="${action}"]`).click();
+  for (const action of ['split', 'put', 'stopLeader', 'heal', 'start'] as const) {
+    await actionButton(page, action).click();
     // The welcome bar closes once the pointer has rested on no control, as after a button that disappears.
     await page.mouse.move(x + 5, y + 5);
     await advanceBy(page, 2_500_000);
@@ -83,9 +84,9 @@ test('a first visit has at most 25 controls; others appear once used, stay, and 
 
   const maximize = page.locator('[data-maximizable="stage"] [data-action="maximize"]');
   await page.reload();
-  await expect(page.locator('[data-action="faults"]')).toBeVisible();
+  await expect(actionButton(page, 'faults')).toBeVisible();
   await expect(maximize).toHaveCount(0);
-  await page.keyboard.press('4');
+  await openView(page, 'memberLog');
   await expect(maximize).toHaveCount(1);
   await page.reload();
   await expect(maximize).toHaveCount(1);

@@ -14,7 +14,7 @@ import {
   stageMember,
   typeLine,
 } from './helpers.ts';
-import { actionButton, menuButton, menuItem, openPanel, putHereButton, tabTo } from './navigation.ts';
+import { actionButton, pressShortcut, putHereButton, tabTo, viewControls } from './navigation.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 
@@ -52,7 +52,7 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
   const inspector = page.locator('section[data-panel="inspector"]');
   const button = (name: string | RegExp) => inspector.getByRole('button', { name });
   const fromOverview = async (...targets: readonly Locator[]) => {
-    await openPanel(page, 'inspector');
+    await pressShortcut(page, 'i');
     for (const target of targets) await press(page, target);
   };
   const leader = stageMember(page, 3).getByText('n3', { exact: true });
@@ -159,7 +159,7 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
   // Term 2 is long over.
   const [election, rival] = [button('Why did n3 win term 2?'), button('Why did n3 win term 2 and not n2?')];
   await ask(page, 'why did n3 win and not n2?', {
-    clicks: [menuButton(page, 'panels'), menuItem(page, 'inspector'), election, rival],
+    clicks: [...viewControls(page, 'inspector'), election, rival],
     byKeyboard: () => fromOverview(election, rival),
     async expectAnswer() {
       await expect(inspector.locator('[data-why="election"]')).toContainText(/n3 timed out before n2.*n2’s timer/);

@@ -307,7 +307,7 @@ test.describe('by touch', () => {
     await stageMember(page, 1).getByText('n1', { exact: true }).tap();
     const menu = memberMenu(page, 1);
     await expect(menu).toBeVisible();
-    await tap(page.locator('[role="toolbar"] [data-cluster-action="stop"]'));
+    await tap(actionButton(page, 'stopLeader'));
     await expect(menu).toHaveCount(0);
     expect(await pendingActions(page)).toEqual([]);
 

@@ -2,6 +2,7 @@
 // Tests resize one page rather than load another. The project `fallback font` repeats those that are not tagged @bundled-fonts.
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
+import { headline, largeLine, nowRow } from './headline.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -29,20 +30,23 @@ import {
 import { serveReleasedLesson } from './lessonFixtures.ts';
 import {
   actionBar,
+  actionButton,
   branchList,
   chooseClusterSize,
   closeConsole,
-  dockTab,
+  closeView,
   maximizeButton,
   menuButton,
   openConsole,
   openFromCatalog,
-  openPanel,
-  openTimeline,
+  openSideConsoles,
   openTutorialRow,
+  openView,
   pressShortcut,
+  splitConsole,
   switchLanguage,
   timeline,
+  viewTab,
 } from './navigation.ts';
 
 /** For tests that a wider font does not affect: Chinese always uses a system font, and box widths are fixed. */
@@ -50,8 +54,7 @@ const BUNDLED_FONTS = { tag: '@bundled-fonts' };
 
 /** Partitions the cluster and waits for a new leader, which gives the most crowded stage. */
 async function partitionAndElect(page: Page): Promise<void> {
-  const split = page.locator('button[data-cluster-action="split"]');
-  await split.click();
+  await actionButton(page, 'split').click();
   const { term } = await leaderOf(page);
   await advanceUntil(
     page,
@@ -130,8 +133,8 @@ for (const language of ['en', 'zh'] as const) {
     await expectLayoutAt(page, 'a partition', [LAPTOP]);
     await openConsole(page);
     await expectLayoutAt(page, 'the console', [SHORT, LAPTOP]);
-    await openTimeline(page);
-    await openPanel(page, 'memberLog');
+    await openView(page, 'timeline');
+    await openView(page, 'memberLog');
     await expectLayoutAt(page, 'the timeline and a panel', [DESKTOP, LARGE]);
     await expectPhoneTabs(page);
   });
@@ -158,7 +161,7 @@ test(
         await expect(part).toBeInViewport({ ratio: 0.99 });
       expect(await outputLineCount(page)).toBeGreaterThanOrEqual(3);
     }
-    await page.keyboard.press('Control+\\');
+    await splitConsole(page);
     await expect(page.getByRole('log')).toHaveCount(2);
     await expect(region(page, 'log').getByRole('row').last(), 'two consoles leave the log').toBeInViewport({ ratio: 1 });
     expect((await boxOf(region(page, 'stage'))).height).toBeGreaterThanOrEqual(300);
@@ -195,24 +198,24 @@ test('in presentation mode', async ({ page }) => {
   expect(log?.width).toBeGreaterThanOrEqual(520);
   expect(await outputLineCount(page)).toBeGreaterThanOrEqual(5);
   await test.step('the console keeps its focus and its input in another grid', async () => {
-    await page.keyboard.press('Control+\\');
+    await splitConsole(page);
     await page.keyboard.type('get na');
     await expect(page.getByRole('main')).toHaveAttribute('data-grid', 'wideColumn');
-    await page.getByRole('button', { name: 'Store', exact: true }).dispatchEvent('click');
+    await viewTab(page, 'store').dispatchEvent('click');
     await expect(page.getByRole('main')).toHaveAttribute('data-grid', 'columns');
     await expect(prompt(page)).toBeFocused();
     await expect(prompt(page)).toHaveValue('get na');
     await page.locator('[data-action="split-console"]').click();
-    await pressShortcut(page, 's');
+    await openView(page, 'log');
   });
   await expectLayoutAt(page, 'the console', [LARGE]);
-  await pressShortcut(page, 't');
+  await openView(page, 'timeline');
   await expect(page.getByRole('log'), 'the console stays above the timeline').toBeVisible();
   await expectLayoutAt(page, 'the console and the timeline', [LARGE]);
 
   await test.step('the Store takes two thirds of the width, and the switch keeps the focus', async () => {
-    await pressShortcut(page, 't');
-    await page.getByRole('button', { name: 'Store', exact: true }).press('Enter');
+    await closeView(page, 'timeline');
+    await viewTab(page, 'store').press('Enter');
     await expect(region(page, 'store').getByRole('button', { name: 'Store', exact: true, pressed: true })).toBeFocused();
     await expect(region(page, 'log').or(region(page, 'changes'))).toHaveCount(0);
     await expect(page.locator('[data-stage-member]')).toContainText(Array(5).fill(/rev \d/));
@@ -281,7 +284,7 @@ test('nothing covers a member, a link or the input line, in any window', BUNDLED
     await expect.poll(() => coveredControls(page), `${size.width}×${size.height}`).toEqual([]);
     await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth), 'no sideways scrolling').toBe(size.width);
   }
-  await page.locator('button[data-cluster-action="heal"]').click();
+  await actionButton(page, 'heal').click();
   await advanceBy(page, 1_000);
   await openConsole(page);
   for (const size of WINDOWS) {
@@ -321,7 +324,7 @@ test('neither output, the headline’s length nor pending actions move the ring 
   await openPage(page);
   const positions = async () => [
     Object.values((await region(page, 'stage').boundingBox()) ?? {}).map(Math.round),
-    (await page.locator('[data-cluster-action]').first().boundingBox())?.y,
+    (await actionButton(page, 'stopLeader').boundingBox())?.y,
   ];
   await resize(page, LAPTOP);
   const before = await positions();
@@ -337,18 +340,17 @@ test('neither output, the headline’s length nor pending actions move the ring 
   });
   await expect(page.getByRole('log')).toContainText('lease');
   expect(await outputLineCount(page), 'under the log').toBeGreaterThanOrEqual(7);
-  await expect(region(page, 'changes').locator('[data-now]')).toBeInViewport({ ratio: 1 });
-  await pressShortcut(page, 's');
-  await expect(region(page, 'store')).toBeVisible();
+  await expect(nowRow(page)).toBeInViewport({ ratio: 1 });
+  await openView(page, 'store');
   expect(await outputLineCount(page), 'under the Store').toBeGreaterThanOrEqual(6);
-  await pressShortcut(page, 's');
+  await openView(page, 'log');
   await inPage(page, (run) => {
     const members = [1, 2, 3, 4, 5];
     run.act({ type: 'cut', cause: 'hand', links: members.flatMap((a) => members.flatMap((b) => (a === b ? [] : [[a, b]]))) });
   });
   await advanceUntil(page, (run) => run.frame().members.every((member) => member.role === 'preCandidate'));
   for (let times = 1; times <= 2; times++) {
-    await page.locator('button[data-cluster-action="put"]').click();
+    await actionButton(page, 'put').click();
     await expect(page.locator('[data-waiting]').first()).toHaveAttribute('data-waiting', String(times));
   }
   expect(await positions()).toEqual(before);
@@ -385,11 +387,11 @@ test(
     await expectLayoutAt(page, 'the narrowest column', [DESKTOP]);
     await edge('column').press('End');
     await expectSize('column', 720);
-    await openPanel(page, 'memberLog');
+    await openView(page, 'memberLog');
     await expect(region(page, 'panel'), 'the panel has loaded and taken the focus').toBeFocused();
     await expectSize('panels', 500);
 
-    await openTimeline(page);
+    await openView(page, 'timeline');
     await expectSize('console', 260);
     await drag('console', { x: 0, y: -200 });
     await expectSize('console', 263);
@@ -398,7 +400,7 @@ test(
 
     await page.reload();
     await ready(page);
-    await expect(dockTab(page, 'timeline')).toHaveAttribute('aria-expanded', 'true');
+    await expect(viewTab(page, 'timeline')).toHaveAttribute('aria-expanded', 'true');
     await expectSize('console', 247);
     await expectSize('column', 720);
     await expectSpaceForRing(page);
@@ -437,7 +439,7 @@ test('each region is maximized and restored, and a new branch leaves the timelin
   await maximizeButton(page, 'log').click();
   await maximizeButton(page, 'quorum').click();
   await expectMaximized('quorum', 'log');
-  await openPanel(page, 'memberLog');
+  await openView(page, 'memberLog');
   await expect(region(page, 'stage'), 'an opened panel restores the layout').toBeVisible();
   await maximizeButton(page, 'panel').click();
   await expectMaximized('panel', 'log');
@@ -449,8 +451,8 @@ test('each region is maximized and restored, and a new branch leaves the timelin
   await page.locator('[data-action="goOn"]').click();
   await expect(page.getByRole('status').getByText('(see Timeline). Press Play')).toBeVisible();
   await expect(branchList(page)).toHaveCount(0);
-  await openTimeline(page);
-  await expect(dockTab(page, 'timeline')).toContainText('2 branches');
+  await openView(page, 'timeline');
+  await expect(viewTab(page, 'timeline')).toContainText('2 branches');
   await expect(branchList(page).getByRole('listitem')).toHaveCount(2);
 });
 
@@ -473,7 +475,7 @@ test('a toast covers no control, member or timeline, and does not resize the clu
   }
   const phones = [PHONE, { width: 844, height: 340 }];
   for (const size of [LAPTOP, { width: 900, height: 460 }, ...phones]) await expectClear(size);
-  await page.locator('[data-action="side-consoles"]').click();
+  await openSideConsoles(page);
   for (const size of phones) await expectClear(size);
   const stage = await boxOf(region(page, 'stage'));
   await closeToast(page);
@@ -514,18 +516,17 @@ test('a lesson’s Next button follows the text and keeps its place', BUNDLED_FO
 
   await test.step('after taking over, the quick actions are over the cluster and keep their place', async () => {
     await pressShortcut(page, '/');
-    const action = (name: string) => region(page, 'statement').locator(`[data-cluster-action="${name}"]`);
-    await expect(action('put')).toBeVisible();
-    await expect(region(page, 'statement').locator('h2'), 'the state could give the answer away').toHaveCount(0);
-    const boxes = () => Promise.all([action('cut'), region(page, 'stage')].map(boxOf));
+    await expect(headline(page).locator(actionButton(page, 'put'))).toBeVisible();
+    await expect(largeLine(page), 'the state could give the answer away').toHaveCount(0);
+    const boxes = () => Promise.all([actionButton(page, 'cutLink'), region(page, 'stage')].map(boxOf));
     const before = await boxes();
-    await action('put').click();
+    await actionButton(page, 'put').click();
     await expect(page.locator('[data-where="branch"]')).toBeVisible();
     await pauseWhenReady(page);
     await advanceUntil(page, (run) => run.frame().members.some(({ role, health }) => role === 'leader' && health === 'up'));
-    await action('stop').click();
+    await actionButton(page, 'stopLeader').click();
     await advanceBy(page, 1_200_000);
-    await expect(action('start')).toBeVisible();
+    await expect(actionButton(page, 'start')).toBeVisible();
     expect(await boxes()).toEqual(before);
     await expectLayoutAt(page, 'a lesson’s branch', [SHORT]);
   });

@@ -13,7 +13,7 @@ import {
   learnButton,
   leaveLessonButton,
   openFromCatalog,
-  openPanel,
+  openView,
   shareLink,
 } from './navigation.ts';
 import { SLOWEST, slowDownPlayback } from './realTime.ts';
@@ -172,7 +172,7 @@ test('a lesson by keyboard only, with a reload in the middle', async ({ page }) 
 
 test('a lesson exposes its name, progress and text to screen readers', async ({ page }) => {
   await openUnseeded(page);
-  await openPanel(page, 'keys');
+  await openView(page, 'keys');
   const keys = page.locator('[data-region="store"]');
   await expect(keys).toBeVisible();
   await serveReleasedLesson(page, 'L01');

@@ -1,8 +1,10 @@
 /** Recovery from a lost quorum: a new cluster is forced on the survivor, and the page's notice brings an old member back. */
 import { expect } from '@playwright/test';
+import { ENGLISH } from '../../src/i18n/index.ts';
 import { test } from './fixtures.ts';
+import { expectHeadline, headline } from './headline.ts';
 import { advanceBy, advanceUntil, advanceUntilAnswered, inPage, memberState, openPage, SECOND } from './helpers.ts';
-import { chooseInMemberMenu } from './navigation.ts';
+import { actionButton, chooseInMemberMenu } from './navigation.ts';
 
 test('a lost quorum is recovered with --force-new-cluster, and an old member joins again', async ({ page }) => {
   await openPage(page);
@@ -11,14 +13,14 @@ test('a lost quorum is recovered with --force-new-cluster, and an old member joi
   await expect(memberState(page, 1)).toHaveAttribute('data-value', 'green');
   await inPage(page, (run) => [2, 3, 4, 5].map((member) => run.act({ type: 'crash', member })));
   await advanceBy(page, 2 * SECOND);
-  const headline = page.locator('[data-region="statement"]');
-  await expect(headline).toContainText('No majority');
+  await expectHeadline(page, 'majorityLost');
 
   await chooseInMemberMenu(page, 1, 'Shut down n1');
   await advanceBy(page, SECOND / 5);
   await chooseInMemberMenu(page, 1, 'Data and start flags', 'Start as a new cluster');
   await advanceBy(page, 2 * SECOND);
-  await expect(headline).toContainText('n1 forced a new cluster, which kept every committed entry.');
+  const forced = { type: 'newCluster', member: 'n1', lost: 0 } as const;
+  await expect(headline(page)).toContainText(ENGLISH.headline.activity(forced, ENGLISH.clientName, { isSimple: false }));
   const notice = page.getByRole('region', { name: 'Recovery' });
   await expect(notice).toContainText('n1 forced a new cluster and removed the other members. It kept every committed entry.');
 
@@ -67,9 +69,9 @@ test('the advice after a failed start works when it is followed at once', async 
     await inPage(page, (run, own) => run.act({ type: own, member: 1 }), type);
     await advanceBy(page, SECOND / 10);
   }
-  const headline = page.locator('[data-region="statement"]');
-  await expect(headline).toContainText('n1 failed to start');
-  await expect(page.locator('[data-cluster-action="start"]')).toHaveCount(0);
+  const failed = { type: 'exited', members: ['n1'], cause: 'alreadyBootstrapped' } as const;
+  await expect(headline(page)).toContainText(ENGLISH.headline.activity(failed, ENGLISH.clientName, { isSimple: false }));
+  await expect(actionButton(page, 'start')).toHaveCount(0);
   const notice = page.getByRole('region', { name: 'Recovery' });
   async function press(name: string) {
     await notice.getByRole('button', { name }).click();

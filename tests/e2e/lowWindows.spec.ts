@@ -1,14 +1,15 @@
 // What stays in view on a low projector, and above a tablet's keyboard.
 import { expect, type Locator, type Page } from '@playwright/test';
+import { ENGLISH } from '../../src/i18n/index.ts';
 import { test } from './fixtures.ts';
+import { expectHeadline, largeLine, smallLine } from './headline.ts';
 import { advanceBy, boxOf, openPage, prompt, runLine, SECOND, typeLine, waitForPrompt } from './helpers.ts';
-import { actionButton, endpointButton, pressShortcut } from './navigation.ts';
+import { actionButton, endpointButton, openSideConsoles, openView, pressShortcut, splitConsole } from './navigation.ts';
 
 const LOWEST = { width: 1024, height: 520 };
 const LOW = { width: 1280, height: 551 };
 
 const region = (page: Page, name: string) => page.locator(`[data-region="${name}"]`);
-const largeLine = (page: Page) => region(page, 'statement').getByRole('heading');
 const fontSizeOf = (text: Locator) => text.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
 const isWhole = (text: Locator) =>
   text.evaluate((box) => box.scrollWidth <= box.clientWidth && box.scrollHeight <= box.clientHeight + 4);
@@ -18,7 +19,7 @@ test('two consoles leave the log, the cluster and the commands, and the large li
   await openPage(page, { presentation: true });
   await actionButton(page, 'split').click();
   await advanceBy(page, 10_000);
-  await page.getByRole('button', { name: /Both sides|Console on each side/ }).click();
+  await openSideConsoles(page);
   await typeLine(page, 'put color blue');
   await advanceBy(page, 200_000);
   await expect(page.locator('[data-pane="right"] input')).toBeFocused();
@@ -32,9 +33,9 @@ test('two consoles leave the log, the cluster and the commands, and the large li
   await expect(page.getByRole('log').first().getByText('Error: context deadline exceeded')).toBeInViewport();
   const command = page.locator('[data-hidden-lines="top"] > span').filter({ hasText: 'put color blue' });
   expect(await isWhole(command)).toBe(true);
-  await page.getByRole('button', { name: /^Heal/ }).first().click();
+  await actionButton(page, 'heal').click();
   await advanceBy(page, 300_000);
-  await expect(largeLine(page)).toContainText('uncommitted write color = blue was discarded');
+  await expectHeadline(page, 'writeDiscarded', 'color = blue');
   expect(await sizes()).toEqual(before);
 
   for (const size of [LOWEST, LOW, { width: 1024, height: 600 }, { width: 1280, height: 720 }]) {
@@ -49,10 +50,10 @@ test('two consoles leave the log, the cluster and the commands, and the large li
 test('a low Store keeps a watch’s lane, and the small line says that the watch is behind', async ({ page }) => {
   await page.setViewportSize(LOW);
   await openPage(page, { presentation: true });
-  await pressShortcut(page, 's');
+  await openView(page, 'store');
   await typeLine(page, 'watch /app/ --prefix');
   await advanceBy(page, 200_000);
-  await page.keyboard.press('Control+\\');
+  await splitConsole(page);
   for (const line of ['put /app/a 1', 'put /app/b 2']) await runLine(page, line);
   await advanceBy(page, 200_000);
   const output = page.getByRole('log').first();
@@ -66,9 +67,10 @@ test('a low Store keeps a watch’s lane, and the small line says that the watch
   await waitForPrompt(page);
   await runLine(page, 'put /app/settings/color dark-green');
   await advanceBy(page, 300_000);
-  await expect(largeLine(page)).toHaveText('Client 2 stored /app/settings/color = dark-green.');
-  await expect(region(page, 'statement')).toContainText('Client 1’s watch is 1 event behind.');
-  const isRepeated = () => region(page, 'statement').locator('p[data-mode]', { hasText: 'dark-green' }).isVisible();
+  await expectHeadline(page, 'result', ENGLISH.clientName(2, 'start'), '/app/settings/color', 'dark-green');
+  const behind = { type: 'watchBehind', client: 1, count: 1 } as const;
+  await expect(smallLine(page)).toContainText(ENGLISH.headline.activity(behind, ENGLISH.clientName, { isSimple: false }));
+  const isRepeated = () => smallLine(page).filter({ hasText: 'dark-green' }).isVisible();
   // The small line repeats the large one exactly if that is cut off, which depends on the font.
   await expect.poll(async () => (await isRepeated()) !== (await isWhole(largeLine(page)))).toBe(true);
   await page.setViewportSize(LOW);
@@ -84,17 +86,15 @@ test('a first lecture has the member menu, a whole small line above Undo, and th
   const { height } = await boxOf(region(page, 'stage'));
   await typeLine(page, 'lock job');
   await advanceBy(page, 200_000);
-  await page.keyboard.press('Control+\\');
-  await expect(page.getByRole('log')).toHaveCount(2);
-  await page.getByRole('button', { name: 'Crash leader' }).click();
+  await splitConsole(page);
+  await actionButton(page, 'stopLeader').click();
   await advanceBy(page, 2 * SECOND);
   expect((await boxOf(region(page, 'stage'))).height).toBe(height);
 
-  const smallLine = region(page, 'statement').locator('p[data-mode]');
   for (const size of [LOWEST, LOW]) {
     await page.setViewportSize(size);
-    await expect.poll(() => boxOf(smallLine)).toMatchObject({ x: (await boxOf(largeLine(page))).x, width: size.width - 32 });
-    expect(await isWhole(smallLine)).toBe(true);
+    await expect.poll(() => boxOf(smallLine(page))).toMatchObject({ x: (await boxOf(largeLine(page))).x, width: size.width - 32 });
+    expect(await isWhole(smallLine(page))).toBe(true);
   }
   await expect(region(page, 'changes').getByRole('option').last()).toBeInViewport({ ratio: 0.95 });
 });

@@ -1,6 +1,7 @@
 // Membership changes through the member menus and through etcdctl, as shown on the stage and in the log.
 import { expect, type Page } from '@playwright/test';
 import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
+import { changeList } from './headline.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -14,11 +15,18 @@ import {
   prompt,
   runLine,
   SECOND,
-  sessionTab,
   stageMember,
   typeLine,
 } from './helpers.ts';
-import { chooseInMemberMenu, closeConsole, endpointButton, memberMenuItem, openConsole, putHereButton } from './navigation.ts';
+import {
+  chooseInMemberMenu,
+  closeConsole,
+  endpointButton,
+  memberMenuItem,
+  openConsole,
+  openSecondConsole,
+  putHereButton,
+} from './navigation.ts';
 
 /** etcd adds no member until the existing ones have been connected for five seconds (strict-reconfig-check). */
 const HEALTHY = 5 * SECOND;
@@ -131,7 +139,7 @@ test('by menu: a voter is replaced through joint consensus', async ({ page }) =>
   const leaving = leader === 1 ? 2 : 1;
   await chooseInMemberMenu(page, leaving, 'Replace with n6 (joint consensus)');
   await advanceUntil(page, (run) => run.frame().config.votersOutgoing.length > 0);
-  const changes = page.locator('[data-region="changes"]');
+  const changes = changeList(page);
   await expect(changes).toContainText(/joint consensus|both majorities/i);
   await advanceUntil(page, (run, ordinal) => run.frame().members[ordinal - 1]?.health === 'stopped', { arg: leaving });
   await expect(changes).not.toContainText('needs both majorities');
@@ -190,7 +198,7 @@ test('a session whose member was removed says so, and offers another member', as
   await advanceUntil(page, (run) => run.frame().members[1]?.health === 'stopped');
   const reconnectButton = page.getByRole('button', { name: /^Connect to n\d$/ });
   await expect(reconnectButton).toHaveCount(0);
-  await sessionTab(page, 2).click();
+  await openSecondConsole(page);
   await expect(prompt(page)).toHaveAccessibleName('etcdctl, n2');
   await expect(prompt(page)).toHaveAttribute('placeholder', 'n2 was removed from the cluster.');
   // A command sent anyway gets a hint that explains the timeout.

@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, leaderOf, openPage, pause, SECOND } from './helpers.ts';
-import { chooseMenuItem, menuButton } from './navigation.ts';
+import { actionButton, chooseMenuItem, menuButton } from './navigation.ts';
 
 /** A width at or near the narrow end of each layout of the top bar. */
 const WIDTHS = [1800, 1600, 1440, 1360, 1280, 1200, 1100, 1020, 1000, 820, 720, 480, 380, 320];
@@ -36,7 +36,7 @@ for (const language of ['en', 'zh'] as const) {
       await page.setViewportSize({ width: 1280, height: 600 });
       await openPage(page, { language, presentation });
       // A replaced run adds a button to the bar and items to the Runs menu.
-      await page.locator('[data-cluster-action="stop"]').click();
+      await actionButton(page, 'stopLeader').click();
       await chooseMenuItem(page, 'cluster', 'reset');
       await expect(page.locator('[data-action="backToMyRun"]')).toBeVisible();
       await pause(page);

@@ -1,9 +1,11 @@
 /** Dropping messages from the inspector, and staging a question while paused. */
 import { expect } from '@playwright/test';
+import { ENGLISH } from '../../src/i18n/index.ts';
 import { MESSAGE_CODE, ROW_KIND } from '../../src/sim/index.ts';
 import { test } from './fixtures.ts';
+import { expectHeadline, largeLine } from './headline.ts';
 import { advanceBy, advanceUntil, allAgree, inPage, leaderOf, memberState, openPage, prompt, typeLine } from './helpers.ts';
-import { actionButton, chooseMenuItem } from './navigation.ts';
+import { actionButton, openView } from './navigation.ts';
 
 test('one AppendEntries is dropped in the past, and the leader repairs the log', async ({ page }) => {
   await openPage(page);
@@ -17,7 +19,7 @@ test('one AppendEntries is dropped in the past, and the leader repairs the log',
     run.seek(inFlightAt);
     return { id: flight?.id ?? 0, to: flight?.to ?? 0 };
   });
-  await chooseMenuItem(page, 'panels', 'inspector');
+  await openView(page, 'inspector');
   await page.getByRole('button', { name: new RegExp(`^n${leader} → n${to} · AppendEntries`) }).click();
   await page.getByRole('button', { name: 'Drop', exact: true }).click();
   await expect(page.locator('[data-fate="lost"]')).toBeVisible();
@@ -42,16 +44,17 @@ test('one AppendEntries is dropped in the past, and the leader repairs the log',
   expect(await inPage(page, allAgree)).toBe(true);
   await expect(page.getByText(/The fault injected at .* dropped it/)).toBeVisible();
 
-  const headline = page.locator('[data-region="statement"]');
   await test.step('only one follower gets the next entry, and the faults show at once', async () => {
     await typeLine(page, 'put only 1');
     await advanceUntil(page, (run) => run.frame().flights.some(({ kind }) => kind === 'append'), { stride: 4_000 });
     await page.getByRole('button', { name: 'Overview' }).click();
     await page.getByRole('button', { name: new RegExp(`^n${leader} → n${to} · AppendEntries`) }).click();
     await page.getByRole('button', { name: 'Deliver only this one' }).click();
-    await expect(headline).toContainText(`Dropped: MsgApp from n${leader} to`);
+    await expectHeadline(page, 'dropped', 'MsgApp', `n${leader}`);
     await actionButton(page, 'stopLeader').click();
-    await expect(headline).toContainText(`Leader n${leader} is down`);
+    await expect(largeLine(page)).toHaveText(
+      ENGLISH.headline.leaderStatus({ type: 'noLeader', stopped: `n${leader}`, isPaused: false }),
+    );
     await expect(memberState(page, leader)).toHaveAttribute('data-health', 'stopped');
     await advanceBy(page, 50_000);
     const ends = await inPage(page, (run) => run.frame().members.map(({ health, log }) => (health === 'up' ? log.end : 0)));

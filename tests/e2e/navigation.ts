@@ -2,8 +2,19 @@
  * The menus, buttons and regions that many specs use, each with its label in one place. Nouns return locators, so that a spec can
  * click, tap or focus them; verbs act by pointer.
  */
-import { expect, type Locator, type Page } from '@playwright/test';
-import { ACTIVE_PANE, prompt, stageMember } from './helpers.ts';
+import { expect, type FrameLocator, type Locator, type Page } from '@playwright/test';
+import { ENGLISH } from '../../src/i18n/index.ts';
+import {
+  type DockView,
+  isDockView,
+  isPanel,
+  isStoreDetails,
+  PANEL_KEYS,
+  type PanelId,
+  STORE_DETAILS,
+  type StoreDetailsId,
+} from '../../src/ui/core/views/viewIds.ts';
+import { ACTIVE_PANE, prompt, sessionTab, stageMember } from './helpers.ts';
 
 type Language = 'en' | 'zh';
 
@@ -24,9 +35,9 @@ export async function switchLanguage(page: Page, to: Language): Promise<void> {
 
 type MenuName = 'cluster' | 'teach' | 'runs' | 'view' | 'more' | 'panels';
 
-export const menuButton = (page: Page, menu: MenuName) => page.locator(`[data-menu="${menu}"] > button`);
+export const menuButton = (page: Page | FrameLocator, menu: MenuName) => page.locator(`[data-menu="${menu}"] > button`);
 /** @param id of a row in src/ui/app/commands/commandTable.ts */
-export const menuItem = (page: Page, id: string) => page.locator(`[data-choice="${id}"]`);
+export const menuItem = (page: Page | FrameLocator, id: string) => page.locator(`[data-choice="${id}"]`);
 
 /** @param path the ids of any submenus, then that of the item */
 export async function chooseMenuItem(page: Page, menu: MenuName, ...path: readonly string[]): Promise<void> {
@@ -46,7 +57,6 @@ export const recentRunList = (page: Page) => page.getByRole('list', { name: 'Rec
 export const runNameField = (page: Page) => page.getByRole('textbox', { name: 'Save the current run' });
 /** In the toast that offers the run of a closed tab. */
 export const recoverButton = (page: Page) => page.getByRole('status').getByRole('button', { name: 'Resume it' });
-export const toastUndoButton = (page: Page) => page.getByRole('status').getByRole('button', { name: 'Undo' });
 export const branchList = (page: Page) => page.getByRole('list', { name: 'Branches of this run' });
 
 /**
@@ -107,19 +117,31 @@ export async function openTutorialRow(page: Page, row: number): Promise<void> {
   await page.locator(`[data-item="row-${row}"]`).click();
 }
 
-// The action bar and the member menu
+// The quick actions and Undo
 
-const ACTIONS = {
-  cutLink: 'Cut a link',
-  heal: /^Heal partition$/,
-  put: 'Put a key',
-  split: /^Partition$/,
-  stopLeader: 'Crash leader',
+/** Selectors, because tests/browsers has no locators. */
+export const QUICK_ACTIONS = {
+  cutLink: '[data-cluster-action="cut"]',
+  faults: '[data-action="faults"]',
+  heal: '[data-cluster-action="heal"]',
+  put: '[data-cluster-action="put"]',
+  resume: '[data-cluster-action="resume"]',
+  sendEntry: '[data-cluster-action="send"]',
+  split: '[data-cluster-action="split"]',
+  start: '[data-cluster-action="start"]',
+  startAll: '[data-cluster-action="startAll"]',
+  stopLeader: '[data-cluster-action="stop"]',
 } as const;
 
-export const actionBar = (page: Page) => page.getByRole('toolbar', { name: 'Quick actions', exact: true });
-export const actionButton = (page: Page, action: keyof typeof ACTIONS) =>
-  button(page, ACTIONS[action]).and(page.locator('[data-cluster-action]'));
+export const actionBar = (page: Page) => page.getByRole('toolbar', { name: ENGLISH.chrome.quickActions, exact: true });
+/** Finds the button in either language. The toolbar tells it from an item of a member's menu. */
+export const actionButton = (page: Page, action: keyof typeof QUICK_ACTIONS) =>
+  page.locator(`[role="toolbar"] ${QUICK_ACTIONS[action]}`).filter({ visible: true });
+/** Undoes the latest action on the run. Dialogs have Undo buttons of their own. */
+export const undoButton = (page: Page) => page.getByRole('status').getByRole('button', { name: ENGLISH.chrome.undo });
+
+// The member menu
+
 export const memberMenu = (page: Page, member: number) => page.getByRole('menu', { name: `Actions for n${member}` });
 
 /** An item of the open menu of a member. Opens More, unless the item is already shown. */
@@ -143,38 +165,60 @@ export const putHereButton = (page: Page) => page.locator('[role="menuitem"][dat
 
 /** The scrubber, or the phone's timeline. */
 export const timeline = (page: Page) => page.getByRole('slider', { name: 'Timeline' });
-export const dockTab = (page: Page, tab: 'timeline' | 'sequence' | 'events' | 'history') =>
-  page.locator(`[data-dock-tab="${tab}"]`);
-
-/** Opens the dock's Timeline tab, which has the lanes, the branch tracks and the annotations' texts. */
-export async function openTimeline(page: Page): Promise<void> {
-  await page.locator('[data-starting="false"]').waitFor();
-  if (!(await page.locator('[data-dock-tab="timeline"][aria-expanded="true"]').isVisible()))
-    await chooseMenuItem(page, 'view', 'timeline');
-  await expect(page.locator('[data-region="lanes"]')).toBeVisible();
-}
-
 export const maximizeButton = (page: Page, region: string) =>
   page.locator(`[data-maximizable="${region}"] [data-action="maximize"]`);
 export const playButton = (page: Page) => button(page, 'Play');
 export const backToLiveButton = (page: Page) => button(page, 'Back to live').first();
 
-// Panels
+// Views
 
-const PANELS = {
-  inspector: { name: 'Inspector', shortcut: 'i' },
-  keys: { name: 'Keys', shortcut: '1' },
-  watches: { name: 'Watches', shortcut: '2' },
-  leases: { name: 'Leases', shortcut: '3' },
-  memberLog: { name: 'Server log', shortcut: '4' },
-  invariants: { name: 'Invariants', shortcut: '5' },
-  rules: { name: 'Rules', shortcut: '6' },
-} as const;
-type PanelId = keyof typeof PANELS;
+type TitledView = PanelId | StoreDetailsId;
+type ViewId = 'log' | 'store' | DockView | TitledView;
 
-export const panel = (page: Page, id: PanelId) => page.getByRole('region', { name: PANELS[id].name, exact: true });
-export const panelButton = (page: Page, id: PanelId) => page.getByRole('button', { name: PANELS[id].name, exact: true });
-export const openPanel = (page: Page, id: PanelId) => pressShortcut(page, PANELS[id].shortcut);
+const TITLES = { ...ENGLISH.panels.names, ...ENGLISH.storeDetails.names };
+
+/** The controls that open a view on a desktop, in the order in which they are clicked. */
+export function viewControls(
+  page: Page | FrameLocator,
+  id: Exclude<ViewId, StoreDetailsId>,
+): readonly [Locator] | readonly [Locator, Locator] {
+  if (id === 'log' || id === 'store') return [viewTab(page, id)];
+  return [menuButton(page, id === 'timeline' ? 'view' : 'panels'), menuItem(page, id)];
+}
+
+/** The dock has its tabs only while one of its views is open. */
+export function viewTab(page: Page | FrameLocator, id: 'log' | 'store' | DockView): Locator {
+  return page.locator(isDockView(id) ? `[data-dock-tab="${id}"]` : `[data-switch-to="${id}"]`);
+}
+
+function viewContent(page: Page, id: ViewId): Locator {
+  if (isPanel(id)) return page.locator(`[data-region="panel"][data-panel="${id}"]`);
+  if (isStoreDetails(id)) return page.locator(`[data-details="${id}"]`);
+  return page.locator(`[data-region="${id === 'timeline' ? 'lanes' : id}"]`);
+}
+
+async function toggleView(page: Page, id: ViewId): Promise<void> {
+  if (isPanel(id)) return pressShortcut(page, PANEL_KEYS[id].toLowerCase());
+  if (isStoreDetails(id)) return pressShortcut(page, String(STORE_DETAILS.indexOf(id) + 1));
+  for (const control of viewControls(page, id)) await control.click();
+}
+
+/** Opens a view on a desktop, unless it is open, and waits for its content. A phone has {@link phoneTab}. */
+export async function openView(page: Page, id: ViewId): Promise<void> {
+  await page.locator('[data-starting="false"]').waitFor();
+  // After a reload, the dock's tab is back before its content has loaded.
+  const opened = isDockView(id) ? viewTab(page, id).and(page.locator('[aria-expanded="true"]')) : viewContent(page, id);
+  if (!(await opened.isVisible())) await toggleView(page, id);
+  await expect(viewContent(page, id)).toBeVisible();
+}
+
+export async function closeView(page: Page, id: DockView | TitledView): Promise<void> {
+  await toggleView(page, id);
+  await expect(viewContent(page, id)).toBeHidden();
+}
+
+export const panel = (page: Page, id: TitledView) => page.getByRole('region', { name: TITLES[id], exact: true });
+export const panelButton = (page: Page, id: TitledView) => page.getByRole('button', { name: TITLES[id], exact: true });
 export const phoneTab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true });
 
 /** Presses a page shortcut, with no field focused. */
@@ -200,7 +244,7 @@ export async function tabTo(page: Page, target: Locator, key: 'Tab' | 'Shift+Tab
 // The console
 
 export const endpointButton = (page: Page) => page.locator(`${ACTIVE_PANE} [data-menu="endpoint"] > button`);
-export const newSessionButton = (page: Page) => page.locator(ACTIVE_PANE).getByRole('button', { name: 'New session' });
+export const newSessionButton = (page: Page) => page.locator(ACTIVE_PANE).getByRole('button', { name: ENGLISH.console.add });
 
 export async function openConsole(page: Page): Promise<void> {
   await prompt(page).focus();
@@ -211,6 +255,19 @@ export async function closeConsole(page: Page): Promise<void> {
   await prompt(page).press('Escape');
   await expect(page.getByRole('log')).toBeHidden();
 }
+
+/** Shows the console of client 2 in place of the active one. */
+export const openSecondConsole = (page: Page) => sessionTab(page, 2).click();
+
+/** Shows two consoles side by side. The second one takes the input. */
+export async function splitConsole(page: Page): Promise<void> {
+  await page.keyboard.press('Control+\\');
+  await expect(page.locator('[data-pane="right"]')).toBeVisible();
+}
+
+export const SIDE_CONSOLES = '[data-action="side-consoles"]';
+/** Gives each side of a partition a console. */
+export const openSideConsoles = (page: Page) => page.locator(SIDE_CONSOLES).click();
 
 /** Points the active session at another member, through its menu. */
 export async function chooseEndpoint(page: Page, name: string): Promise<void> {

@@ -1,6 +1,7 @@
 // Help for first-time users: glossary tooltips, the label on example data, hint chips, and a first step in the help dialog.
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
+import { largeLine } from './headline.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -16,10 +17,7 @@ import {
 test('a glossary tooltip, the label on example data, and the first step in the help', async ({ page }) => {
   await openPage(page);
   const tooltip = page.getByRole('tooltip');
-  await page
-    .getByRole('heading', { name: /leads term 2/ })
-    .getByRole('button', { name: 'term' })
-    .click();
+  await largeLine(page).getByRole('button', { name: 'term' }).click();
   await expect(tooltip).toHaveText(/^term A numbered period that begins with an election/);
   await page.keyboard.press('Escape');
   await expect(tooltip).toBeHidden();

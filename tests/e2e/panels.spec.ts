@@ -13,15 +13,15 @@ import {
   prompt,
   runLine,
   SECOND,
+  sessionTab,
   typeLine,
 } from './helpers.ts';
-import { openPanel, panel, panelButton, phoneTab, pressShortcut } from './navigation.ts';
+import { openSecondConsole, openView, panel, panelButton, phoneTab, pressShortcut } from './navigation.ts';
 
 const store = (page: Page) => page.locator('[data-region="store"]');
 const bar = (page: Page, revision: number) => store(page).locator(`[data-bar="${revision}"]`);
 const column = (page: Page, revision: number) => store(page).locator(`[data-highlighted="${revision}"]`);
 const selectedVersion = (page: Page) => page.getByRole('region', { name: 'Selected version' });
-const switchTo = (page: Page, region: 'log' | 'store') => page.locator(`[data-switch-to="${region}"]`).click();
 
 test('keys: every version, the store at earlier revisions, and one revision highlighted everywhere', async ({ page }) => {
   await openPage(page);
@@ -32,7 +32,7 @@ test('keys: every version, the store at earlier revisions, and one revision high
   await runLine(page, 'put fruit pear');
   const versions = await inPage(page, async (run) => (await run.storeAt(1, run.live(), 'fruit')).keys[0]?.versions ?? []);
   const [apple = 0, deletion = 0, pear = 0] = versions.map((version) => version.modRevision);
-  await openPanel(page, 'keys');
+  await openView(page, 'keys');
   const keys = panel(page, 'keys');
   await expect(keys).toBeFocused();
   await expect(store(page).getByRole('grid').getByRole('row', { name: 'fruit' }).locator('[data-bar]')).toHaveCount(3);
@@ -71,7 +71,7 @@ test('keys: every version, the store at earlier revisions, and one revision high
     await expect(selectedVersion(page)).toContainText(`fruit deleted at revision ${deletion}`);
   });
   await test.step('from any entry to its bar, through the inspector', async () => {
-    await switchTo(page, 'log');
+    await openView(page, 'log');
     await logCell(page, 2, index).click();
     await page.getByRole('button', { name: `${apple} (show in the Store)` }).click();
     await expect(store(page).getByRole('grid')).toBeFocused();
@@ -135,7 +135,7 @@ test('a command, its log entry, its revision and its watch event are highlighted
   await prompt(page).focus();
   await typeLine(page, 'watch fruit');
   await advanceBy(page, SECOND / 10);
-  await page.locator('[role="tab"][data-client="2"]').click();
+  await openSecondConsole(page);
   await expect(prompt(page)).toBeFocused();
   await runLine(page, 'put fruit apple');
   await runLine(page, 'put stone flint');
@@ -145,7 +145,7 @@ test('a command, its log entry, its revision and its watch event are highlighted
     ((await run.storeAt(1, run.live(), 'fruit')).keys[0]?.versions ?? []).map((version) => version.modRevision),
   );
   const index = await inPage(page, (run, revision) => run.frame().revisions.get(revision) ?? 0, apple);
-  await openPanel(page, 'watches');
+  await openView(page, 'watches');
 
   const lines = page.getByRole('log').locator('[data-line]');
   const event = lines.and(page.locator(`[data-revision="${apple}"]`)).first();
@@ -153,7 +153,6 @@ test('a command, its log entry, its revision and its watch event are highlighted
   const cell = page.locator(`td[data-member="1"][data-index="${index}"]`);
   const watchItem = panel(page, 'watches').locator('li[data-call]');
   const asRow = panel(page, 'keys').locator(`tr[data-key="fruit"]`);
-  const showTab = (client: number) => page.locator(`[role="tab"][data-client="${client}"]`).click();
 
   const expectHighlighted = async (client: 1 | 2, region: 'log' | 'store' = 'store') => {
     if (region === 'log') await expect(cell).toHaveAttribute('data-related', 'true');
@@ -172,13 +171,13 @@ test('a command, its log entry, its revision and its watch event are highlighted
 
   await test.step('by hovering over any of them', async () => {
     for (const region of ['log', 'store'] as const) {
-      await switchTo(page, region);
+      await openView(page, region);
       for (const [client, item] of [
         [2, command],
         [2, region === 'log' ? cell : bar(page, apple)],
         [1, event],
       ] as const) {
-        await showTab(client);
+        await sessionTab(page, client).click();
         await item.hover();
         await expectHighlighted(client, region);
         await moveAway();
@@ -213,7 +212,7 @@ test('a command, its log entry, its revision and its watch event are highlighted
     await expect(column(page, pear)).toBeVisible();
     await position.press('Enter');
     await expect(bar(page, pear)).toHaveAttribute('aria-selected', 'true');
-    await openPanel(page, 'keys');
+    await openView(page, 'keys');
     await expect(asRow).toHaveAttribute('data-related', 'selected');
     await expect(lines.and(page.locator('[data-related]'))).toHaveText(['PUT', 'fruit', 'pear']);
   });
@@ -227,12 +226,12 @@ test('a stopped member has no store to show, but its earlier state is available'
   await advanceUntil(page, (run, old) => run.frame().members.some(({ role, ordinal }) => role === 'leader' && ordinal !== old), {
     arg: leader,
   });
-  await openPanel(page, 'keys');
+  await openView(page, 'keys');
   const keys = panel(page, 'keys');
   await store(page).getByRole('button', { name: 'Member to inspect' }).click();
   await page.getByRole('menuitemradio', { name: `n${leader}, down` }).click();
   await expect(keys.locator('[data-empty]')).toContainText(`n${leader} is down`);
-  await openPanel(page, 'memberLog');
+  await openView(page, 'memberLog');
   await panel(page, 'memberLog').getByRole('button', { name: 'Member to inspect' }).click();
   await page.getByRole('menuitemradio', { name: `n${leader}, down` }).click();
   await expect(panel(page, 'memberLog').getByRole('listitem').filter({ hasText: 'became leader' }).first()).toBeAttached();
@@ -245,7 +244,7 @@ test('debug lines of Raft and the server are shown on request', async ({ page })
   const follower = await inPage(page, (run) => run.frame().members.find((member) => member.role === 'follower')?.ordinal ?? 0);
   await inPage(page, (run, member) => void run.act({ type: 'crash', member }), follower);
   await advanceBy(page, SECOND);
-  await openPanel(page, 'memberLog');
+  await openView(page, 'memberLog');
   const log = panel(page, 'memberLog');
   await log.getByRole('button', { name: 'Member to inspect' }).click();
   await page.getByRole('menuitemradio', { name: 'Current leader' }).click();
@@ -266,16 +265,16 @@ test('each panel is accessible; watches and leases show their state, with and wi
   await typeLine(page, 'watch color');
   await advanceBy(page, SECOND);
   for (const id of ['keys', 'watches', 'leases', 'invariants', 'memberLog'] as const) {
-    await openPanel(page, id);
+    await openView(page, id);
     await expect(panel(page, id)).toBeVisible();
     await expectAccessibleInBothThemes(page, `[data-details="${id}"], [data-region="panel"]`);
   }
   // The rest of the page is the same beside each panel.
   await expectAccessible(page);
-  await openPanel(page, 'watches');
+  await openView(page, 'watches');
   const watches = panel(page, 'watches');
   await expect(watches.locator('li[data-state="synced"]')).toContainText('color');
-  await openPanel(page, 'leases');
+  await openView(page, 'leases');
   const lease = panel(page, 'leases').locator('li[data-lease]');
   await expect(lease).toHaveAttribute('data-clock', 'running');
   await expect(lease).toContainText(/5[89] of 60 s/);
@@ -285,7 +284,7 @@ test('each panel is accessible; watches and leases show their state, with and wi
   });
   await advanceBy(page, 4 * SECOND);
   await expect(lease).toHaveAttribute('data-clock', 'paused');
-  await openPanel(page, 'watches');
+  await openView(page, 'watches');
   await expect(watches.locator('li[data-state="reconnecting"]')).toContainText('Disconnected');
   await expect(watches.locator('[data-empty]')).toHaveCount(0);
 });

@@ -21,13 +21,13 @@ import {
   typeLine,
 } from './helpers.ts';
 import {
-  actionBar,
   actionButton,
   backToLiveButton,
   chooseEndpoint,
   memberMenu,
   newSessionButton,
   openConsole,
+  openSecondConsole,
   timeline,
 } from './navigation.ts';
 import { replayInNode } from './replayInNode.ts';
@@ -47,6 +47,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', MAIN_FLOW,
 
   await test.step('a third session watches the key through the follower', async () => {
     await openConsole(page);
+    await openSecondConsole(page);
     await newSessionButton(page).click();
     await expect(sessionTab(page, 3)).toHaveAttribute('aria-selected', 'true');
     await chooseEndpoint(page, `n${follower}`);
@@ -97,7 +98,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', MAIN_FLOW,
   await expect(memberState(page, second.leader)).toHaveAttribute('data-role', 'leader');
 
   await test.step('the majority commits', async () => {
-    await sessionTab(page, 2).click();
+    await openSecondConsole(page);
     await chooseEndpoint(page, `n${second.leader}`);
     expect(await runLine(page, 'put color amber')).toEqual(['OK']);
     await advanceUntil(
@@ -168,15 +169,13 @@ test('a partition, a stale leader, a crash, a restart, and the past', MAIN_FLOW,
       { arg: crashedTerm },
     );
     expect((await leaderOf(page)).leader).not.toBe(crashed);
-    await sessionTab(page, 2).click();
+    await openSecondConsole(page);
     await chooseEndpoint(page, `n${(await leaderOf(page)).leader}`);
     expect(await runLine(page, 'put color violet')).toEqual(['OK']);
   });
 
   await test.step('restarted, its worker is back; it reads its disk, then catches up', async () => {
-    await actionBar(page)
-      .getByRole('button', { name: `Start n${crashed}` })
-      .click();
+    await actionButton(page, 'start').click();
     await advanceBy(page, 1);
     await expectMemberWorkers(page, 5);
     await expect(memberState(page, crashed)).toHaveAttribute('data-health', 'up');

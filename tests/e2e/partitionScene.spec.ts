@@ -1,6 +1,8 @@
 // The partition scene as a teacher plays it: three clicks and two commands, on a projector and on a phone.
 import { expect } from '@playwright/test';
+import { ENGLISH } from '../../src/i18n/index.ts';
 import { test } from './fixtures.ts';
+import { changeRows, headline } from './headline.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -13,7 +15,7 @@ import {
   prompt,
   SECOND,
 } from './helpers.ts';
-import { actionButton } from './navigation.ts';
+import { actionButton, openSideConsoles } from './navigation.ts';
 
 for (const [name, viewport, presentation] of [
   ['projector', { width: 1280, height: 720 }, true],
@@ -28,7 +30,7 @@ for (const [name, viewport, presentation] of [
 
     await actionButton(page, 'split').click();
     await advanceBy(page, 1_000);
-    await page.getByRole('button', { name: 'Both sides' }).click();
+    await openSideConsoles(page);
     await expect(page.getByRole('textbox', { name: `etcdctl, n${leader}` })).toBeFocused();
     await expect(consoles.getByRole('tab', { name: /[AB]/ })).toHaveCount(2);
 
@@ -49,7 +51,9 @@ for (const [name, viewport, presentation] of [
     expect(await inPage(page, (run) => run.frame().calls.filter(({ state }) => state === 'open').length)).toBe(1);
 
     if (presentation) {
-      await expect(page.locator('[data-row]', { hasText: 'Client 2 stored color = yellow' })).toBeInViewport({ ratio: 0.95 });
+      const stored = changeRows(page, 'result').filter({ hasText: 'yellow' });
+      await expect(stored).toContainText(ENGLISH.clientName(2, 'start'));
+      await expect(stored).toBeInViewport({ ratio: 0.95 });
       await advanceUntilAnswered(page, 6 * SECOND);
       // The narrow console pins the command above its error.
       const command = consoles.getByText('put color blue').and(page.locator(':not([data-line], [data-line] *)'));
@@ -60,7 +64,8 @@ for (const [name, viewport, presentation] of [
 
     await (presentation ? actionButton(page, 'heal') : consoles.getByRole('button', { name: 'Heal' })).click();
     await advanceBy(page, 1_000);
-    await expect(page.locator('[data-step-announcement]')).toContainText('overwrites uncommitted entries');
+    await expect(headline(page)).toHaveAttribute('data-why', 'overwrites');
+    await expect(page.locator('[data-step-announcement]')).toContainText(`n${leader}`);
     await advanceUntil(page, allAgree, { within: 5 * SECOND });
     for (const member of [1, 2, 3, 4, 5]) await expect(memberState(page, member)).toHaveAttribute('data-value', 'yellow');
   });

@@ -1,6 +1,7 @@
 // Links are background, a stop without terms has no term's colour, and the headline does not explain what a user wrote.
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
+import { expectHeadline, headline, largeLine } from './headline.ts';
 import { advanceBy, advanceUntilAnswered, boxOf, leaderOf, openPage, SECOND, typeLine } from './helpers.ts';
 import { builtInLesson, continueLessonAt } from './lessonFixtures.ts';
 import { actionButton } from './navigation.ts';
@@ -78,13 +79,12 @@ test('a stop that draws no terms uses the colour of no term', async ({ page }) =
 
 test('a key or value in the headline is no glossary term', async ({ page }) => {
   await openPage(page);
-  const headline = page.locator('[data-region="statement"]');
-  await expect(headline.locator('h2 button').first()).toBeVisible();
+  await expect(largeLine(page).locator('button').first()).toBeVisible();
   await typeLine(page, 'put quorum "client 2"');
   await advanceUntilAnswered(page);
-  await expect(headline.locator('h2')).toContainText('quorum = client 2');
-  await expect(headline.getByRole('button', { name: 'revision' })).toBeVisible();
-  await expect(headline.locator('h2 button')).toHaveCount(0);
+  await expectHeadline(page, 'result', 'quorum', 'client 2');
+  await expect(headline(page).getByRole('button', { name: 'revision' })).toBeVisible();
+  await expect(largeLine(page).locator('button')).toHaveCount(0);
 });
 
 test.describe('with a finger', () => {

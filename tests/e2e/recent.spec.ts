@@ -30,12 +30,13 @@ import {
   nextTutorialRow,
   openFromCatalog,
   openMyRuns,
-  openTimeline,
   openTutorialRow,
+  openView,
   recentRunList,
   recoverButton,
   runNameField,
   savedRunList,
+  undoButton,
   whenAutosaving,
 } from './navigation.ts';
 
@@ -115,8 +116,8 @@ test('in a random sequence of replacements, undo and reload, every run that was 
       await expect.poll(async () => (await commandNamesOf(page))[0], failureContext).toBe(before);
     } else if (step === 'undo') {
       // Without a toast there is nothing to undo.
-      const undo = await page.evaluateHandle(() => document.querySelector<HTMLElement>('[data-action="undo"]'));
-      if (undo.asElement() !== null) await replacing(page, () => undo.evaluate((button) => button?.click()));
+      const [undo] = await undoButton(page).elementHandles();
+      if (undo !== undefined) await replacing(page, () => undo.evaluate((button: HTMLElement) => button.click()));
     } else if (step === 'back' && previous !== undefined) {
       await replacing(page, () => backButton(page).click());
       expect(mayKeepUnused ? [[previous], []] : [[previous]], failureContext).toContainEqual(await commandNamesOf(page));
@@ -176,7 +177,7 @@ test('a link in the address of a reload keeps the run of the tab with its branch
   await runLine(page, 'put mine first');
   await inPage(page, (run) => run.seek(run.live() - 1));
   await replacing(page, () => actionButton(page, 'stopLeader').click());
-  await openTimeline(page);
+  await openView(page, 'timeline');
   const branches = branchList(page).getByRole('listitem');
   await expect(branches).toHaveCount(2);
   await whenAutosaving(page);
@@ -185,7 +186,7 @@ test('a link in the address of a reload keeps the run of the tab with its branch
   await ready(page);
   await reload(page);
   await expect(backButton(page)).toBeVisible();
-  await openTimeline(page);
+  await openView(page, 'timeline');
   await expect(branches).toHaveCount(0);
   await replacing(page, () => backButton(page).click());
   expect(await commandNamesOf(page)).toEqual(['first']);

@@ -1,9 +1,10 @@
 // The page keeps working under a browser's translator, and an exception stays in its region.
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
+import { headline, largeLine } from './headline.ts';
 import { advanceBy, leaderOf, openPage, pause, runLine, SECOND } from './helpers.ts';
 import { serveReleasedLesson } from './lessonFixtures.ts';
-import { helpButton, openFromCatalog, openPanel, panel, switchLanguage, timeline } from './navigation.ts';
+import { actionButton, helpButton, openFromCatalog, openView, panel, switchLanguage, timeline } from './navigation.ts';
 
 /** In every frame, merges adjacent text nodes and replaces each with a `<font>` element of the same text. */
 function translateContinuously(): void {
@@ -28,15 +29,14 @@ function collectErrors(page: Page): readonly string[] {
 
 test('a translated page follows the run as the original does', async ({ page }) => {
   const errors = collectErrors(page);
-  const headline = page.locator('[data-region="statement"]');
-  const sentences = headline.locator('h2');
+  const sentences = largeLine(page);
   await openPage(page);
   const before = (await sentences.textContent()) ?? '';
   const { leader } = await leaderOf(page);
   await page.evaluate(translateContinuously);
   await expect(sentences.locator('font').first()).toBeAttached();
   await expect(sentences).toHaveText(before);
-  await page.getByRole('button', { name: 'Crash leader' }).click();
+  await actionButton(page, 'stopLeader').click();
   await pause(page);
   for (let i = 0; i < 5; i++) await advanceBy(page, SECOND);
   const next = await leaderOf(page);
@@ -45,7 +45,7 @@ test('a translated page follows the run as the original does', async ({ page }) 
 
   await test.step('commands, output, keys and values are not translated', async () => {
     await runLine(page, `etcdctl --endpoints n${next.leader}:2379 put colour purple`);
-    await openPanel(page, 'keys');
+    await openView(page, 'keys');
     await expect(panel(page, 'keys')).toContainText('colour');
     await expect(panel(page, 'keys').locator('font').first()).toBeAttached();
     await expect(page.locator('font', { hasText: /^(colour|purple|OK|etcdctl .*)$/ })).toHaveCount(0);
@@ -63,7 +63,7 @@ test('a translated page follows the run as the original does', async ({ page }) 
     await expect(page.locator('[data-lesson]')).toHaveAttribute('data-step', '1');
     await switchLanguage(page, 'zh');
     await expect(page).toHaveTitle(/\p{Script=Han}.* – etcdscope/u);
-    await expect(headline).not.toContainText(/\bthe\b/i);
+    await expect(headline(page)).not.toContainText(/\bthe\b/i);
   });
   expect(errors).toEqual([]);
 });

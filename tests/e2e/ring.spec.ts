@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, inPage, openPage, ready, SECOND, setInitialSettings } from './helpers.ts';
 import { serveReleasedLesson } from './lessonFixtures.ts';
-import { actionButton, chooseMenuItem, closeConsole, openConsole, openPanel, panel, pressShortcut } from './navigation.ts';
+import { actionButton, chooseMenuItem, closeConsole, openConsole, openView, panel, pressShortcut } from './navigation.ts';
 import { inspectRing } from './ringChecks.ts';
 
 const SHORT = { width: 1280, height: 600 };
@@ -54,11 +54,10 @@ test('partitioned members keep their places, and stay a ring with each region op
   const { centres } = await inspectRing(page);
   await partition(page, [2, 3, 4]);
   await expectRing(page, 'nothing open', { centres, walls: 1, shadings: 1 });
-  await pressShortcut(page, 't');
-  await expect(page.locator('[data-view="timeline"]')).toBeVisible();
+  await openView(page, 'timeline');
   await expectRing(page, 'timeline', { walls: 1 });
   await openConsole(page);
-  await openPanel(page, 'memberLog');
+  await openView(page, 'memberLog');
   await expect(panel(page, 'memberLog'), 'its chunk has loaded').toBeFocused();
   await expectRing(page, 'console and panel', { walls: 1 });
   await pressShortcut(page, 'm');

@@ -3,14 +3,14 @@ import { expect } from '@playwright/test';
 import { expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
 import { inPage, openPage, prompt, runLine } from './helpers.ts';
-import { maximizeButton, openPanel, panel, pressShortcut } from './navigation.ts';
+import { maximizeButton, openView, panel, pressShortcut } from './navigation.ts';
 
 test('the rules go to their uses, and follow the steps', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openPage(page, { presentation: true });
   await prompt(page).focus();
   await runLine(page, 'put fruit apple');
-  await openPanel(page, 'rules');
+  await openView(page, 'rules');
   const rules = panel(page, 'rules');
   const rule = (id: string) => rules.locator(`[data-rule="${id}"]`);
   await expect(rules.locator('[data-rule] [tabindex="0"]')).toHaveCount(1);

@@ -3,12 +3,12 @@ import { readFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, openPage, SECOND } from './helpers.ts';
-import { chooseMenuItem } from './navigation.ts';
+import { openView } from './navigation.ts';
 
 test('opens on the latest write, inspects an event by keyboard, and exports the visible range', async ({ page }) => {
   await openPage(page);
   await advanceBy(page, SECOND);
-  await chooseMenuItem(page, 'panels', 'sequence');
+  await openView(page, 'sequence');
   const region = page.locator('[data-region="sequence"]');
   const surface = region.getByRole('application');
   await expect(surface.locator('canvas[width]')).toBeVisible();

@@ -27,7 +27,7 @@ import {
   storedValue,
   typeLine,
 } from './helpers.ts';
-import { linkField, openShare, shareLink, toastUndoButton, whenAutosaving } from './navigation.ts';
+import { linkField, openSecondConsole, openShare, shareLink, undoButton, whenAutosaving } from './navigation.ts';
 
 /** A link to three members at six seconds, one of them stopped. */
 function preparedLink(): string {
@@ -44,7 +44,7 @@ async function buildScene(page: Page): Promise<void> {
   await runLine(page, 'put color blue');
   await typeLine(page, 'watch color');
   await advanceBy(page, SECOND);
-  await page.getByRole('tab').nth(1).click();
+  await openSecondConsole(page);
   await runLine(page, 'put color gold');
   await inPage(page, async (run) => {
     const all = [1, 2, 3, 4, 5];
@@ -105,7 +105,7 @@ test('a link opens the same state in another browser, with command history and w
   await page.getByRole('tab', { name: 'watch color' }).click();
   await expect.poll(async () => (await consoleLines(page)).map(({ text }) => text)).toContain('gold');
   await inPage(page, (run) => run.act({ type: 'heal', cause: 'all', links: run.frame().walls.flatMap((wall) => wall.links) }));
-  await page.getByRole('tab').nth(1).click();
+  await openSecondConsole(page);
   await advanceUntil(page, (run) => run.frame().islands.length === 1 && run.frame().members.every((m) => m.leader > 0));
   await runLine(page, 'put color green');
   // The watch is on another member, which may apply the write later.
@@ -281,7 +281,7 @@ test('after a reload, an unanswered write keeps waiting and a script is interrup
   await typeLine(page, 'for i in 1 2 3; do etcdctl put a $i; sleep 2; done');
   await expect(prompt(page)).toHaveAttribute('data-waiting', /./);
   await advanceBy(page, SECOND);
-  await page.getByRole('tab').nth(1).click();
+  await openSecondConsole(page);
   await inPage(page, async (run) => {
     for (const member of [3, 4, 5]) run.act({ type: 'crash', member });
     await run.advanceTo(run.live() + 1_000_000);
@@ -329,7 +329,7 @@ test('a link or file replaces the run of a tab, with Undo', async ({ page }) => 
     await expect(page.getByRole('status')).toContainText('Opened a run');
     await ready(page);
     expect((await summaryOf(page)).live).toBe(later.live - SECOND);
-    await toastUndoButton(page).click();
+    await undoButton(page).click();
     expect(await summaryOf(page)).toEqual(later);
   });
 
@@ -341,7 +341,7 @@ test('a link or file replaces the run of a tab, with Undo', async ({ page }) => 
     await expect(page.getByRole('status')).toContainText('Opened a run');
     await ready(page);
     expect(await inPage(page, (run) => [run.live(), run.scenario.members])).toEqual([6_000_000, 3]);
-    await toastUndoButton(page).click();
+    await undoButton(page).click();
     await ready(page);
     expect(await summaryOf(page)).toEqual(own);
   });
@@ -355,7 +355,7 @@ test('a link or file replaces the run of a tab, with Undo', async ({ page }) => 
     await page.getByRole('button', { name: 'Cancel' }).click();
     await expect(progress).toBeHidden();
     expect(await summaryOf(page)).toEqual(before);
-    await toastUndoButton(page).click();
+    await undoButton(page).click();
     await expect(progress).toBeVisible();
   });
 });

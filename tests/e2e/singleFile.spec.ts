@@ -7,7 +7,7 @@ import { expect, test } from '@playwright/test';
 import { withAssignmentJson } from '../../src/assignments/homeworkFile.ts';
 import { expectMemberWorkers, MAIN_FLOW } from './fixtures.ts';
 import { advanceBy, drop, inPage, openUnseeded, ready, runLine, SECOND } from './helpers.ts';
-import { chooseMenuItem, leaveLessonButton, openFromCatalog } from './navigation.ts';
+import { chooseMenuItem, leaveLessonButton, openFromCatalog, viewControls } from './navigation.ts';
 import { replayInNode } from './replayInNode.ts';
 
 function copyOfFile(): URL {
@@ -127,8 +127,7 @@ test("homework in a course site's frame works, or says to download the file", as
   await test.step('the sequence diagram and the log editor say that a download may be blocked', async () => {
     await page.keyboard.press('Escape');
     await frame.locator('[data-region="assignment"] button').last().click();
-    await frame.locator('[data-menu="panels"] > button').click();
-    await frame.locator('[data-choice="sequence"]').click();
+    for (const control of viewControls(frame, 'sequence')) await control.click();
     await expect(frame.locator('[data-region="sequence"] canvas[width]').first()).toBeVisible();
     await frame.locator('[data-menu="sequenceExport"] > button').click();
     await frame.locator('[data-choice="mermaid"]').click();

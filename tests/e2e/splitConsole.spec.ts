@@ -2,7 +2,7 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openUnseeded, ready, runLine, SECOND, typeLine } from './helpers.ts';
-import { actionButton, chooseEndpoint, chooseMenuItem, openFromCatalog, whenAutosaving } from './navigation.ts';
+import { actionButton, chooseEndpoint, chooseMenuItem, openFromCatalog, openSideConsoles, whenAutosaving } from './navigation.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 
@@ -67,7 +67,7 @@ test('a button reaches another member although ETCDCTL_ENDPOINTS names one that 
   await typeLine(page, 'export ETCDCTL_ENDPOINTS=n1:2379');
   await typeLine(page, 'fault crash 1');
   await advanceBy(page, 5 * SECOND);
-  await page.getByRole('button', { name: 'Put a key' }).click();
+  await actionButton(page, 'put').click();
   await advanceBy(page, SECOND);
   await expect(page.getByRole('log')).toContainText(/ETCDCTL_ENDPOINTS=n[2-5]:2379 etcdctl put .*OK/s);
 });
@@ -79,7 +79,7 @@ test('with two consoles, a failed command shows its whole hint', async ({ page }
   await advanceUntilAnswered(page);
   await actionButton(page, 'split').click();
   await advanceBy(page, SECOND / 5);
-  await page.locator('[data-action="side-consoles"]').click();
+  await openSideConsoles(page);
   await typeLine(page, 'put color blue');
   await advanceBy(page, 6 * SECOND);
   const log = page.locator('[data-pane="left"]').getByRole('log');

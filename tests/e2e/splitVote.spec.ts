@@ -1,6 +1,7 @@
 // Causing a split vote at the first try, by pointer, keyboard and touch.
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
+import { expectHeadline } from './headline.ts';
 import { advanceBy, advanceUntil, inPage, leaderOf, openPage, stageMember } from './helpers.ts';
 import { chooseInMemberMenu, menuItem } from './navigation.ts';
 
@@ -17,7 +18,7 @@ async function expectSplitVote(page: Page, term: number, candidates: number): Pr
     { arg: { term, candidates }, within: 100_000, stride: 1_000 },
   );
   // Too few voters are left for any candidate, so the outcome is certain before a request has arrived.
-  await expect(page.getByRole('heading', { name: 'The votes are split: no one wins term 3.' })).toBeVisible();
+  await expectHeadline(page, 'splitVote', String(term));
   await advanceUntil(page, (run, term) => run.timeline().bands.some((band) => band.term > term), { arg: term });
   expect(
     await page.evaluate(

@@ -6,6 +6,7 @@ import { stepsOf } from '../../src/ui/learn/lessons/player/steps.ts';
 import { test } from './fixtures.ts';
 import { boxOf, openPage, openUnseeded } from './helpers.ts';
 import { continueLessonAt, serveLesson } from './lessonFixtures.ts';
+import { openView } from './navigation.ts';
 import { openCluster } from './typedSession.ts';
 
 const LAPTOP = { width: 1366, height: 657 };
@@ -24,7 +25,7 @@ test('one member leaves its room to the console and the Store, unless the user r
   await page.setViewportSize(LAPTOP);
   await openPage(page);
   await openCluster(page, { members: 1 });
-  await page.keyboard.press('s');
+  await openView(page, 'store');
   await expect.poll(async () => (await regionBox(page, 'prompt')).height).toBeGreaterThan(280);
   expect((await regionBox(page, 'store')).height).toBeGreaterThan(480);
   expect((await regionBox(page, 'stage')).height).toBe(200);

@@ -3,7 +3,7 @@ import { expect, type Locator } from '@playwright/test';
 import { expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
 import { ACTIVE_PANE, advanceBy, boxOf, openPage, runLine, SECOND, typeLine } from './helpers.ts';
-import { newSessionButton, phoneTab } from './navigation.ts';
+import { newSessionButton, openView, phoneTab } from './navigation.ts';
 import { findTextDefects } from './textDefects.ts';
 
 const NAMES = ['job1', 'job2', 'job3', 'job4'];
@@ -27,7 +27,7 @@ function unreadableTexts(chart: Locator, minSize: number): Promise<readonly (str
 test('the Store’s chart is readable, and works by keyboard, wheel and pointer', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openPage(page, { presentation: true });
-  await page.getByRole('button', { name: 'Store', exact: true }).click();
+  await openView(page, 'store');
   const chart = page.locator('[data-chart]');
   const grid = chart.getByRole('grid', { name: 'Versions of each key' });
   const ruler = chart.getByRole('slider');

@@ -4,6 +4,7 @@ import { expect, type Page } from '@playwright/test';
 import { below, createPrng } from '../../src/base/index.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, advanceUntilAnswered, consoleLines, openPage, runLine, sessionTab, typeLine } from './helpers.ts';
+import { openSecondConsole } from './navigation.ts';
 
 interface Session {
   readonly name: string;
@@ -35,7 +36,7 @@ async function playSession(page: Page, { name, value, folder, jobs, values, chan
   expect(await runLine(page, `get "${parent}"`)).toEqual([]);
   expect(await runLine(page, `get "${parent}" --prefix`)).toEqual([first, values[0], second, values[1]]);
 
-  await sessionTab(page, 2).click();
+  await openSecondConsole(page);
   const watch = `watch "${folder}" --prefix`;
   await typeLine(page, watch);
   // The watch must reach its member before the writes.

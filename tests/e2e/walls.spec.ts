@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, inPage, openPage, prompt, ready, stageMember } from './helpers.ts';
-import { actionButton } from './navigation.ts';
+import { actionButton, undoButton } from './navigation.ts';
 import { inspectRing } from './ringChecks.ts';
 
 test.use({ reducedMotion: 'no-preference' });
@@ -53,7 +53,7 @@ test('choosing the sides', async ({ page }) => {
     await expect(move(2)).toBeFocused();
     await page.keyboard.press('Enter');
     await expect.poll(() => islands(page)).toEqual(['1', '2 3 4 5']);
-    await page.getByRole('button', { name: 'Undo' }).click();
+    await undoButton(page).click();
     await expect.poll(() => islands(page)).toEqual(['1 2 3', '4 5']);
 
     await stageMember(page, 2).hover();
@@ -91,7 +91,7 @@ test('choosing the sides', async ({ page }) => {
     expect(await islands(page)).toHaveLength(2);
     await expect(page.getByText('Partition moved')).toBeVisible();
 
-    await page.getByRole('button', { name: 'Undo' }).click();
+    await undoButton(page).click();
     await advanceBy(page, 1_000);
     await expect.poll(() => islands(page)).toEqual(before);
     expect(await inPage(page, (run) => run.frame().walls.map(({ id, line }) => ({ id, line })))).toEqual(original);

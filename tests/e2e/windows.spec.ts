@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, boxOf, inPage, openPage, pauseWhenReady, prompt, runLine } from './helpers.ts';
-import { chooseClusterSize, chooseMenuItem, menuItem, openConsole, pressShortcut } from './navigation.ts';
+import { actionButton, chooseClusterSize, chooseMenuItem, menuItem, openConsole, pressShortcut } from './navigation.ts';
 import { findTextDefects } from './textDefects.ts';
 
 const around = (length: number) => [length - 1, length, length + 1];
@@ -132,7 +132,7 @@ test('Play stays in place, and a resize keeps the focus and typed text', async (
   });
 
   await test.step('a quick action', async () => {
-    const put = page.locator('button[data-cluster-action="put"]');
+    const put = actionButton(page, 'put');
     await put.focus();
     for (const [width, height] of SIZES) {
       await resize(page, width, height);
