@@ -21,6 +21,7 @@ import {
   claimsOf,
   committedTerm,
   endpointAbility,
+  explain,
   islandAbility,
   membershipStatusOf,
   modelOf,
@@ -28,6 +29,7 @@ import {
   toleranceOf,
   writeOutcomeOf,
 } from '../../src/view/index.ts';
+import { statementOf, waitingStatement } from './headlineText.ts';
 import { askAt, observe, putAt } from './observedRun.ts';
 import { pageSentences } from './pageSentences.tsx';
 
@@ -70,7 +72,7 @@ it('promises no message to a member that loses them all', () => {
     wait(0.05);
     expect(page()).not.toMatch(/next message from|catching up/);
   }
-  expect(page()).toContain('n3 stepped down: it heard from no majority.');
+  expect(page()).toContain(statementOf({ type: 'steppedDown', member: 'n3', term: 2, cause: 'noQuorum' }));
   expect(frame().members.map((member) => canServe(modelOf(frame()), member, 'write'))).toEqual(['yes', 'yes', 'no']);
 });
 
@@ -237,7 +239,7 @@ it('does not say that the leader is confirming a read whose response is dropped'
   fault('drop MsgReadIndexResp 3>1');
   actInline(run, askAt(1, 1, rangeRequest('a', '')));
   wait(0.3);
-  expect(page()).toContain('The get is waiting. Blocked by a fault: dropping every MsgReadIndexResp');
+  expect(page()).toContain(`${waitingStatement('get')} Blocked by a fault: dropping every MsgReadIndexResp`);
   expect(page()).not.toContain('confirms with a majority');
 });
 
@@ -293,10 +295,10 @@ it.each([
 });
 
 it('promises no leadership transfer on shutdown, which may fail', () => {
-  const { fault, wait, page, frame } = cluster();
+  const { fault, wait, frame } = cluster();
   fault('drop MsgTimeoutNow all', 'shutdown 3');
   wait(0.5);
-  expect(page()).toContain('The leader began to hand over');
+  expect(explain(frame()).activity?.type).toBe('transfer');
   wait(7);
   expect(frame().members.map(({ term }) => term)).toEqual([2, 2, 2]);
   expect(frame().members[2]?.health).toBe('stopped');

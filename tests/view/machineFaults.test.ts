@@ -8,6 +8,7 @@ import { ENGLISH, formatAction } from '../../src/i18n/index.ts';
 import { type Action, actInline, createInlineRun, freshScenario, SECOND } from '../../src/sim/index.ts';
 import { activeFaultsOf, catchUp, type Frame, leaseClock, speedModeOf, undoFault } from '../../src/view/index.ts';
 import { answerWhy } from '../../src/view/why/answerWhy.ts';
+import { waitingStatement } from './headlineText.ts';
 import { observe, putAt } from './observedRun.ts';
 import { pageSentences } from './pageSentences.tsx';
 import { sourceOf } from './why/answerLines.ts';
@@ -32,7 +33,7 @@ const textOf = (frame: Frame, place: Parameters<typeof pageSentences>[1] = ['sta
 test('a blocked leader is named in the headline, the quorum card, the hint and the Why sentence', () => {
   const { run, at } = sceneOf(stall(1), putAt(1, 1, 'a', '1'));
   const frame = at(500);
-  expect(textOf(frame)).toMatch(/^The put is waiting\. n1 waits for a stalled fsync/);
+  expect(textOf(frame)).toContain(`${waitingStatement('put')} n1 waits for a stalled fsync`);
   expect(textOf({ ...frame, calls: [] })).toContain('Leader n1 is blocked by its disk.');
   expect(textOf(frame, ['needed'])).toContain('The followers will elect a new leader.');
   expect(textOf(frame, ['hint'])).toContain('n1 was blocked in fsync.');

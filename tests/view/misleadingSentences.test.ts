@@ -4,6 +4,7 @@ import { rangeRequest } from '../../src/console/program/defaultRequests.ts';
 import { type Action, actInline, createInlineRun, freshScenario, SECOND } from '../../src/sim/index.ts';
 import { memberOf } from '../../src/sim/kernel/state.ts';
 import { answerWhy, type WhySubject } from '../../src/view/index.ts';
+import { statementOf } from './headlineText.ts';
 import { askAt, observe, putAt } from './observedRun.ts';
 import { pageSentences } from './pageSentences.tsx';
 import { sourceOf } from './why/answerLines.ts';
@@ -33,7 +34,8 @@ test('the headline names a transfer to a paused member until the leader abandons
   const { run, play, page } = scene();
   play(10, { type: 'pause', member: 2 });
   play(200, askAt(1, 1, { type: 'moveLeader', targetId: memberOf(run.kernel, 2).id }));
-  expect(page()).toMatch(/The leader began to hand over to n2\..*n2 is paused/);
+  expect(page()).toContain(statementOf({ type: 'transfer', to: 'n2' }));
+  expect(page()).toContain('n2 is paused');
   play(1500);
   expect(page()).not.toContain('transferring');
 });

@@ -5,7 +5,9 @@
  * @module-tag long
  */
 import { expect, it } from 'vitest';
+import { ENGLISH } from '../../src/i18n/index.ts';
 import { wrongFacts } from './facts.ts';
+import { statementOf } from './headlineText.ts';
 import { askAt, observeActions, putAt, type TimedActions } from './observedRun.ts';
 import { pageSentences } from './pageSentences.tsx';
 
@@ -16,6 +18,15 @@ const WALL = {
   links: [2, 3].flatMap((a) => [1, 4, 5].flatMap((b) => [[a, b] as const, [b, a] as const])),
   wall: { x1: 0.5, y1: 0, x2: 0.5, y2: 1 },
 } as const;
+
+const electionOf = (leader: string, term: number) =>
+  `statement: ${statementOf({ type: 'elected', leader, term, voters: [], electorate: 5, from: undefined, isFirst: false })}`;
+
+/** The large line once the majority outside {@link WALL} has elected one of its members. */
+const TWO_LEADERS = ['n1', 'n4', 'n5'].map(
+  (current) =>
+    `statement: ${ENGLISH.headline.leaderStatus({ type: 'twoLeaders', leaders: 2, current, canCommit: true, claims: [] })}`,
+);
 
 /** All sentences shown, in order, without consecutive repeats. */
 function play(seed: number, until: number, ...timedActions: readonly TimedActions[]): readonly string[] {
@@ -47,7 +58,7 @@ it('the loser of a PreVote may win the term, and the text follows the front runn
   );
   const lost = sentences.indexOf('needed: n2 cannot get enough pre-votes.');
   expect(lost).toBeGreaterThan(0);
-  expect(sentences.indexOf('statement: n2 is the new leader, in term 3.')).toBeGreaterThan(lost);
+  expect(sentences.indexOf(electionOf('n2', 3))).toBeGreaterThan(lost);
   expect(sentences).not.toContain('needed: n2 cannot win term 3.');
 });
 
@@ -57,7 +68,7 @@ it('the loser of a PreVote is not mentioned while another candidate collects the
   expect(
     sentences.slice(wins).filter((sentence) => /^(?:statement|needed): .*(?:ignored|rejected|not elected)/.test(sentence)),
   ).toEqual([]);
-  expect(sentences).toContain('statement: n5 is the new leader, in term 3.');
+  expect(sentences).toContain(electionOf('n5', 3));
 });
 
 it('a split vote: no winner, the reason, and what comes next', () => {
@@ -66,7 +77,7 @@ it('a split vote: no winner, the reason, and what comes next', () => {
   expect(sentences).toContain('statement: n2, n3, n4 and n5 voted for themselves, but a leader needs 3.');
   expect(sentences).toContain('statement: n2 times out first.');
   expect(sentences).toContain('needed: No candidate can win term 3.');
-  expect(sentences).toContain('statement: n2 is the new leader, in term 4.');
+  expect(sentences).toContain(electionOf('n2', 4));
 });
 
 it('a write in the minority has the same fate in every region, even after its deadline', () => {
@@ -79,7 +90,7 @@ it('a write in the minority has the same fate in every region, even after its de
 
 it('a write in the majority that is forwarded to the old leader is lost, and the new leader never has it', () => {
   const sentences = play(7, 9_000, [4_450, WALL, putAt(1, 4, 'color', 'blue')]);
-  const elected = sentences.findIndex((sentence) => /^statement: Two leaders, but only n\d/.test(sentence));
+  const elected = sentences.findIndex((sentence) => TWO_LEADERS.includes(sentence));
   expect(elected).toBeGreaterThan(0);
   expect(sentences).toContain('statement: n1 forwarded the request to n3, but the message is lost.');
   expect(sentences.slice(elected).filter((sentence) => /still in flight|request waits there/.test(sentence))).toEqual([]);
@@ -87,10 +98,11 @@ it('a write in the majority that is forwarded to the old leader is lost, and the
 
 it('a write in the majority is described while the minority campaigns in vain', () => {
   const sentences = play(7, 10_000, [4_450, WALL], [9_300, putAt(1, 4, 'color', 'blue')]);
-  const elected = sentences.findIndex((sentence) => /^statement: Two leaders, but only n\d/.test(sentence));
+  const elected = sentences.findIndex((sentence) => TWO_LEADERS.includes(sentence));
   expect(elected).toBeGreaterThan(0);
   expect(sentences.slice(elected).filter((sentence) => /^statement: .*pre-votes/.test(sentence))).toEqual([]);
-  expect(sentences.slice(elected)).toContain('statement: The put is in progress.');
+  const inProgress = statementOf({ type: 'command', command: 'put', call: 4, phase: 'asked', completes: 'yes', claims: [] });
+  expect(sentences.slice(elected)).toContain(`statement: ${inProgress}`);
 });
 
 it('a put: missing disk writes and missing acknowledgements are counted separately', () => {
@@ -121,6 +133,6 @@ it('a member that was added and never ran has not started; one that was stopped 
   const sentences = play(7, 10_300, [9_000, askAt(1, 4, added)], [9_900, { type: 'crash', member: 5 }]);
   const waits = sentences.indexOf('statement: n6 was added, which made the majority 4 of 6.');
   expect(waits).toBeGreaterThan(0);
-  expect(sentences.indexOf('statement: n5 is down.')).toBeGreaterThan(waits);
+  expect(sentences.indexOf(`statement: ${statementOf({ type: 'stopped', members: ['n5'] })}`)).toBeGreaterThan(waits);
   expect(sentences).toContain('stage: n6, not started, last index 0 on disk');
 });

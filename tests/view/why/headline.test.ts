@@ -7,7 +7,7 @@
 import { expect, it } from 'vitest';
 import type { Compare, UnaryRequest } from '../../../src/engine/server/index.ts';
 import { type Action, type CallAction, MILLISECOND, type Scenario, SECOND } from '../../../src/sim/index.ts';
-import { answerWhy, explain, frameAfter, headlineQuestions } from '../../../src/view/index.ts';
+import { answerWhy, type Explanation, explain, frameAfter, headlineQuestions } from '../../../src/view/index.ts';
 import { clusterStateAt } from '../../../src/view/why/clusterState.ts';
 import { act, ask, type Cluster, createCluster, createLedCluster, get, healAll, isolate, pass, put } from '../../sim/support.ts';
 import { headlineText } from '../headlineText.ts';
@@ -19,12 +19,16 @@ function ledByN1(scenario = {}): Cluster {
 }
 
 /** The headline at the end of a run, and the answers to its questions. */
-function headlineOf(cluster: Cluster, language: keyof typeof TEXTS = 'en'): { text: string; answers: string[][] } {
+function headlineOf(
+  cluster: Cluster,
+  language: keyof typeof TEXTS = 'en',
+): { explanation: Explanation; text: string; answers: string[][] } {
   const { now, journal } = cluster.run.kernel;
   const unnamed = clusterStateAt(sourceOf(cluster), now).model.frame;
   const frame = { ...unnamed, members: unnamed.members.map((member) => ({ ...member, name: `n${member.ordinal}` })) };
   const explanation = explain(frame, { resultsAfter: 0 });
   return {
+    explanation,
     text: headlineText(explanation),
     answers: headlineQuestions(frame, explanation, journal).map((subject) => why(cluster, subject, language)),
   };
@@ -41,8 +45,10 @@ function play(members: number, scenario: Partial<Scenario>, ...steps: readonly (
   return cluster;
 }
 
-function expectAnswer(cluster: Cluster, headline: RegExp, en: RegExp, zh: RegExp): void {
-  expect(headlineOf(cluster).text).toMatch(headline);
+/** @param fact what the large line states */
+function expectAnswer(cluster: Cluster, fact: object, en: RegExp, zh: RegExp): void {
+  const { activity, leaderStatus } = headlineOf(cluster).explanation;
+  expect(activity ?? leaderStatus).toMatchObject(fact);
   expect(headlineOf(cluster).answers[0]?.join('\n')).toMatch(en);
   expect(headlineOf(cluster, 'zh').answers[0]?.join('\n')).toMatch(zh);
 }
@@ -140,13 +146,18 @@ const cut = (...pairs: [number, number][]): Action => ({
 it('says that the neighbours of a stale leader ignore it', () => {
   expectAnswer(
     play(3, PAPER, cut([2, 3]), 8.3),
-    /^Two leaders/,
+    { type: 'twoLeaders', leaders: 2 },
     /^Why can n2 not commit in its term\?\nn2 leads term \d, but n1 is in a later term and ignores its entries\. That leaves it 1 voter \(n2\)/,
     /n1 已进入更高的任期.*只剩 1 个投票节点（n2）/,
   );
   const electionTimeouts = { 1: [10], 2: [19], 3: [19], 4: [19], 5: [12] };
   const five = play(5, { ...PAPER, electionTimeouts }, cut([1, 4], [1, 5]), 5);
-  expectAnswer(five, /^Two leaders/, /n2 and n3 are in a later term and ignore its entries/, /n2、n3 已进入更高的任期/);
+  expectAnswer(
+    five,
+    { type: 'twoLeaders', leaders: 2 },
+    /n2 and n3 are in a later term and ignore its entries/,
+    /n2、n3 已进入更高的任期/,
+  );
   expect(why(five, { type: 'role', member: 1 }).join()).toContain('are in a later term');
 });
 
@@ -172,9 +183,11 @@ it.each([
   [4, [crash(2)], [1, 3]],
   [6, [crash(2), crash(6)], [1, 3]],
 ])('tells the votes cast from those received, among %i', (members, faults, candidates) => {
+  const cluster = play(members, PAPER, ...faults, { type: 'electionTimeout', members: candidates }, 0.015);
+  expect(headlineOf(cluster).text).toMatch(/n1.* 2\b/);
   expectAnswer(
-    play(members, PAPER, ...faults, { type: 'electionTimeout', members: candidates }, 0.015),
-    /n1.* 2\b/,
+    cluster,
+    { type: 'splitVote' },
     /n1 has received 1 vote \(n1\).*Voters have cast 2 votes \(n1 and n\d\) for it/,
     /n1 已收到 1 张选票（n1）.*已投给它的有 2 票/,
   );
@@ -193,7 +206,7 @@ it.each([
 ])('gives the compares that chose the branch of a txn, and the values found: %#', (compare, en, zh) => {
   const txn = { type: 'txn', compare, success: [put('a', '2')], failure: [put('a', '3')] } as UnaryRequest; // puts are operations
   const cluster = play(5, { boot: 'etcd' }, put('a', '1'), 0.3, txn, 0.32);
-  expectAnswer(cluster, /branch ran/, en, zh);
+  expectAnswer(cluster, { result: { type: 'txn' } }, en, zh);
   expect(why(cluster, { type: 'call', call: 2 }).join('\n')).toMatch(en);
 });
 
@@ -203,11 +216,12 @@ it('explains the election timers, and not that the leader is down', () => {
   act(paused, { type: 'pause', member: 1 });
   pass(paused, 400 * MILLISECOND);
   for (const cluster of [crashed, paused]) {
-    const first = /(n\d) times out first/.exec(headlineOf(cluster).text)?.[1];
+    const reason = headlineOf(cluster).explanation.why;
+    const first = reason.type === 'firstTimer' ? reason.member : undefined;
     const en = new RegExp(
       `^Why does ${first} time out first\\?\n${first}’s election timer .* is due at .*the next is.*\n← User action`,
     );
-    expectAnswer(cluster, /^Leader n\d is (down|paused)/, en, new RegExp(`${first} 的选举计时器.*其次是`));
+    expectAnswer(cluster, { type: 'noLeader', stopped: expect.any(String) }, en, new RegExp(`${first} 的选举计时器.*其次是`));
     expect(headlineOf(cluster).answers).toHaveLength(1);
   }
   expect(why(crashed, { type: 'role', member: 7 }).slice(0, 2)).toEqual(['Why is n7 down?', expect.stringMatching(/^n7 crashed/)]);
@@ -220,7 +234,12 @@ it('asks nothing when the user has crashed every member', () => {
 
 it('mentions no login for a request that waits for its member to start', () => {
   const cluster = play(3, { boot: 'etcd' }, crash(1), crash(2), crash(3), 0.5, { type: 'restart', member: 1 }, 0.3, get('a'), 1);
-  expectAnswer(cluster, /The get is waiting/, /yet to apply its own start-up entry/, /应用自己的节点信息日志。/);
+  expectAnswer(
+    cluster,
+    { type: 'command', command: 'get', completes: 'uncertain' },
+    /yet to apply its own start-up entry/,
+    /应用自己的节点信息日志。/,
+  );
 });
 
 it('asks nothing about a crash that waits for Play, which the run cannot explain yet', () => {
@@ -228,7 +247,8 @@ it('asks nothing about a crash that waits for Play, which the run cannot explain
   const { now, journal } = cluster.run.kernel;
   const frame = frameAfter(clusterStateAt(sourceOf(cluster), now).model.frame, [crash(1)]);
   const explanation = explain(frame, { resultsAfter: 0 });
-  expect(headlineText(explanation)).toMatch(/^Leader n1 is down.*times out first/);
+  expect(explanation.activity).toBeUndefined();
+  expect(explanation).toMatchObject({ leaderStatus: { type: 'noLeader', stopped: 'n1' }, why: { type: 'firstTimer' } });
   expect(headlineQuestions(frame, explanation, journal)).toEqual([]);
 });
 
@@ -252,7 +272,7 @@ it('asks about the change of the large line, and not about a leader that it does
   pass(cluster, 100 * MILLISECOND);
   ask(cluster, put('a', '1'), [1]);
   pass(cluster, 500 * MILLISECOND);
-  expect(headlineOf(cluster).text).toMatch(/^Client 1 stored/);
+  expect(headlineOf(cluster).explanation).toMatchObject({ activity: { result: { type: 'put' } }, owner: 1 });
   expect(questions()).toMatchInlineSnapshot(`
     [
       "Why did this request succeed?",
@@ -261,7 +281,7 @@ it('asks about the change of the large line, and not about a leader that it does
   `);
   healAll(cluster);
   pass(cluster, 500 * MILLISECOND);
-  expect(headlineOf(cluster).text).toMatch(/late event/);
+  expect(headlineOf(cluster).explanation.activity).toMatchObject({ type: 'watchEvents', isLate: true });
   expect(questions()).toMatchInlineSnapshot(`
     [
       "Why was this watch event sent?",

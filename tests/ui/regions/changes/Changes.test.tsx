@@ -2,7 +2,7 @@
 /** The list of changes over a running cluster: when the page has it, and what its rows say. */
 import { flushSync } from 'react-dom';
 import { expect, test } from 'vitest';
-import { formatChangeRow, loadMessages } from '../../../../src/i18n/index.ts';
+import { ENGLISH, formatChangeRow, loadMessages } from '../../../../src/i18n/index.ts';
 import { freshScenario } from '../../../../src/sim/index.ts';
 import { AppProvider, type AppServices } from '../../../../src/ui/core/appContext.tsx';
 import { DrawnContext } from '../../../../src/ui/core/views/drawnContext.ts';
@@ -134,7 +134,7 @@ test('a fault that waits for Play has its actor and its links', async () => {
     latency: 5_000,
   });
   expect(runOf(app).state().waiting).toHaveLength(1);
-  expect(show(app)('[data-row="action"]')).toEqual(['You Latency set to 5 ms on n1 → n2, n3']);
+  expect(show(app)('[data-row="action"]')).toEqual([expect.stringMatching(/^You .*5 ms.* n1 → n2, n3$/)]);
 });
 
 test('Detailed counts an open entry, and keeps that line until a row takes its place', async () => {
@@ -155,12 +155,12 @@ test('Detailed counts an open entry, and keeps that line until a row takes its p
 test('says that older changes are no longer listed', async () => {
   const app = await openCluster();
   const read = show(app);
-  expect(read('p')[0]).toMatch(/^Your actions will be listed/);
+  expect(read('p')[0]).toBe(ENGLISH.changes.empty);
   await enter(app, 'put pet cat', 0.2);
   expect(read('p:not([data-now])')).toEqual([]);
   runOf(app).actAll(Array.from({ length: 200 }, (_, i) => ({ type: i % 2 === 0 ? 'pause' : 'resume', member: 3 })));
   await pass(app, 0.1);
-  expect(read('p')[0]).toMatch(/^Older changes/);
+  expect(read('p')[0]).toBe(ENGLISH.changes.truncated);
 });
 
 test('a note keeps the quorum card', async () => {
@@ -174,5 +174,5 @@ test('a note keeps the quorum card', async () => {
 test('a translator leaves the keys and values of a result alone', async () => {
   const app = await openCluster();
   await enter(app, 'put dog c.t*', 0.2);
-  expect(show(app)('[data-row="change"] [translate="no"]')).toEqual(['dog', 'c.t*']);
+  expect(show(app)('[data-activity="result"] [translate="no"]')).toEqual(['dog', 'c.t*']);
 });

@@ -4,34 +4,40 @@
  * @module-tag long
  */
 import { expect, test } from 'vitest';
-import { openCluster } from './typedCluster.ts';
+import { type Fact, openCluster, typesOf } from './typedCluster.ts';
 
 test('of two writes at one instant, each result names its client', async () => {
-  const { type, latest } = openCluster(3);
+  const { type, largeLine, latest } = openCluster(3);
   await type('put a 1', 0, 1);
-  expect((await type('put a 3', 0.2, 3)).at(-1)).toBe('Client 1 stored a = 1.');
-  expect(latest().slice(1, -1)).toEqual(['Client 3 stored a = 3.', 'Client 1 stored a = 1.']);
+  await type('put a 3', 0.2, 3);
+  expect(largeLine()).toMatchObject({ type: 'put', key: 'a', value: '1', owner: 1 });
+  expect(latest().slice(1)).toMatchObject([
+    { type: 'put', key: 'a', value: '3', owner: 3 },
+    { type: 'put', key: 'a', value: '1', owner: 1 },
+  ]);
 });
 
 test('without PreVote, a heal costs the leader its role because of the term, and not because of earlier losses', async () => {
-  const { type, headline } = openCluster(5, { preVote: false });
+  const { type, largeLine, smallLine } = openCluster(5, { preVote: false });
   await type('fault isolate 2', 6);
-  expect((await type('fault heal', 0.3)).at(-1)).toBe('n3 stepped down: it saw a later term.');
-  expect(headline().reason).toMatch(/^n3 still led an older term, and became a follower when it saw term \d\.$/);
+  await type('fault heal', 0.3);
+  expect(largeLine()).toMatchObject({ type: 'steppedDown', member: 'n3', cause: 'laterTerm' });
+  expect(smallLine()).toMatchObject({ type: 'sawLaterTerm', old: 'n3' });
 });
 
 test('a campaign that failed before the leader crashed is not the reason for the election', async () => {
-  const { type, headline } = openCluster(5);
+  const { type, smallLine } = openCluster(5);
   await type('fault cut 2-3', 3);
   await type('fault stop 3', 0.05);
-  expect(headline().reason).toMatch(/^A follower that gets no heartbeat/);
+  expect(smallLine().type).toBe('firstTimer');
 });
 
 test('a serializable read waits for its own member, and not for a majority', async () => {
-  const { type, headline } = openCluster(5);
+  const { type, largeLine, smallLine } = openCluster(5);
   await type('fault stop 1,2,4');
-  expect((await type('get color --consistency=s', 0.5)).at(-1)).toBe('The get is waiting.');
-  expect(headline().reason).toMatch(/^n1 is down/);
+  await type('get color --consistency=s', 0.5);
+  expect(largeLine()).toMatchObject({ type: 'command', command: 'get', completes: 'uncertain', isLost: false, owner: undefined });
+  expect(smallLine()).toMatchObject({ type: 'request', state: { type: 'notRunning', member: 'n1', isPaused: false } });
 });
 
 test('a staged campaign is listed with its outcome', async () => {
@@ -39,65 +45,75 @@ test('a staged campaign is listed with its outcome', async () => {
   await type('fault isolate 1', 3);
   for (const line of ['put a 1', 'fault stop 3', 'fault heal']) await type(line, 0.05, 3);
   await type('fault first 1', 4);
-  expect(latest()[1]).toMatch(/^n1 was not elected: /);
+  expect(latest()[1]).toMatchObject({ type: 'notElected', candidate: 'n1', cause: expect.any(String) });
 });
 
 test('a member with a slow disk is never back, because it never left', async () => {
   const { type, latest } = openCluster(5);
   await type('fault disk 1 slow 2s');
-  expect([...(await type('put a 1', 5, 3)), ...latest()].join()).not.toContain('back');
-  expect(latest()).toContain('n1 was blocked by its disk.');
+  const lines = await type('put a 1', 5, 3);
+  const stated = typesOf([...lines, ...latest()]);
+  expect(stated).not.toContain('follows');
+  expect(stated).not.toContain('majorityBack');
+  expect(latest()).toContainEqual(expect.objectContaining({ type: 'blocked', members: ['n1'] }));
 });
 
 test('the large line does not say that a member has caught up while it has old data', async () => {
-  const { type, latest, headline } = openCluster(3);
+  const { type, largeLine, now } = openCluster(3);
   for (const line of ['fault workload 20', 'fault slow 1-3 400ms', 'put a 1']) await type(line, 0.1, 3);
-  const lines = new Set<string>();
+  const lines: Fact[] = [];
   for (let i = 0; i < 100; i++) {
     await type('', 0.1, 2);
-    if (latest().at(-1)?.includes('old data')) lines.add(headline().statement);
+    if (now().oldData.length > 0) lines.push(largeLine());
   }
-  expect([...lines]).toContain('n1 is behind.');
-  expect([...lines].join()).not.toMatch(/caught up|without/);
+  expect(lines).toContainEqual(expect.objectContaining({ type: 'fallsBehind', members: ['n1'] }));
+  expect(typesOf(lines)).not.toContain('caughtUp');
+  expect(typesOf(lines)).not.toContain('storedOn');
 });
 
 test('a lost majority is stated after its change has left the list', async () => {
-  const { type, latest, headline } = openCluster(3);
+  const { type, smallLine, now } = openCluster(3);
   await type('fault stop 2,3');
   for (let i = 0; i < 106; i++) await type('get a --consistency=s', 0.02);
-  expect(latest().at(-1)).toBe('No majority: 1 of 3 is running');
-  expect(headline({ standsAlone: true }).reason).toBe('No majority: 1 of 3 is running.');
+  expect(now()).toMatchObject({ shortage: { cause: 'processes', have: 1, voters: 3 }, clients: [] });
+  expect(smallLine({ standsAlone: true })).toMatchObject({ condition: { type: 'majorityLost', have: 1, voters: 3 } });
 });
 
 test('a waiting put does not hide an election, and stays in Now', async () => {
-  const { type, latest } = openCluster(5);
+  const { type, now } = openCluster(5);
   await type('fault stop 3', 0.1);
-  expect((await type('put a 1', 3)).slice(-2)).toEqual(['The put is waiting.', 'n5 is the new leader, in term 2.']);
-  expect(latest().at(-1)).toContain('the put is waiting');
+  expect((await type('put a 1', 3)).slice(-2)).toMatchObject([
+    { type: 'command', command: 'put', completes: 'uncertain', isLost: false, owner: undefined },
+    { type: 'elected', leader: 'n5', term: 2, from: undefined },
+  ]);
+  expect(now().clients).toMatchObject([{ activity: { command: 'put', completes: 'uncertain', isLost: false }, owner: undefined }]);
 });
 
 test('a command in the same pause as a fault follows the effects of that fault', async () => {
-  const { type, latest } = openCluster(5);
+  const { type, largeLine, latest } = openCluster(5);
   await type('fault stop 1,2,4', 0, 2);
-  expect((await type('get color --consistency=s', 0.5)).at(-1)).toBe('The get is waiting.');
-  expect(latest().slice(1, -1)).toEqual(['The get had to wait. n1 was down.']);
+  await type('get color --consistency=s', 0.5);
+  expect(largeLine()).toMatchObject({ type: 'command', command: 'get', completes: 'uncertain', isLost: false, owner: undefined });
+  expect(latest().slice(1)).toMatchObject([
+    { type: 'waits', command: 'get', state: { type: 'notRunning', member: 'n1', isPaused: false } },
+  ]);
 });
 
 test('Now says that a write is lost, and that a leader is removed', async () => {
-  const { type, latest, idOf } = openCluster(5);
+  const { type, now, idOf } = openCluster(5);
   for (const line of ['member list', 'fault isolate 3']) await type(line, 0.1, 1);
   await type('put a 1', 3.5, 3);
-  expect(latest().at(-1)).toContain('client 3’s put is lost, and will time out');
+  expect(now().clients).toMatchObject([{ activity: { command: 'put', isLost: true }, owner: 3 }]);
   await type('fault heal', 7);
   await type(`member remove ${idOf('n5')}`);
-  expect(latest().at(-1)).toMatch(/^n5 .* · it is removed, and accepts no writes$/);
+  expect(now()).toMatchObject({ leaderStatus: { leader: 'n5' }, isRemoved: true, tolerance: undefined });
 });
 
 test('the end of a keep-alive is listed', async () => {
-  const { type, latest, headline } = openCluster(3);
+  const { type, latest, grantedLease } = openCluster(3);
   await type('lease grant 6');
-  const lease = /id is (\w+)/.exec(headline().reason)?.[1];
+  const lease = grantedLease();
   await type(`lease keep-alive ${lease}`);
   await type(`lease revoke ${lease}`, 3, 2);
-  expect(latest().at(-2)).toBe(`Client 1’s keep-alive: lease ${lease} has been revoked.`);
+  expect(latest().at(-1)).toMatchObject({ type: 'leaseMissing', request: 'leaseKeepAlive', lease, cause: 'revoked', owner: 1 });
 });

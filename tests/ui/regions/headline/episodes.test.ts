@@ -1,187 +1,256 @@
 /**
- * The large lines and the changes that follow lines typed into real consoles.
+ * The facts that the headline and the list state after lines typed into real consoles. wording.test.ts has their sentences.
  *
  * @module-tag long
  */
 import { expect, test } from 'vitest';
 import { explainCommand } from '../../../../src/view/explain/clientRequests.ts';
 import { situationOf } from '../../../../src/view/explain/leadership.ts';
-import { openCluster } from './typedCluster.ts';
+import { openCluster, typesOf } from './typedCluster.ts';
 
 test('a crash of the leader has two large lines, and its return says that it catches up', async () => {
-  const { type } = openCluster(5);
-  expect(await type('fault stop leader', 12)).toEqual([
-    'Leader n3 is down: the others must elect a new one.',
-    'n5 is the new leader, in term 2.',
+  const { type, largeLine } = openCluster(5);
+  expect(await type('fault stop leader', 12)).toMatchObject([
+    { type: 'noLeader', stopped: 'n3', isPaused: false },
+    { type: 'elected', leader: 'n5', term: 2, from: undefined },
   ]);
-  expect((await type('fault start 3', 1)).at(-1)).toBe('n3 caught up: 1 entry.');
+  await type('fault start 3', 1);
+  expect(largeLine()).toMatchObject({ type: 'caughtUp', members: ['n3'], entries: 1 });
 });
 
 test('a stale read stays while the minority campaigns, and a challenge withholds it', async () => {
-  const { type, headline } = openCluster(5);
+  const { type, largeLine } = openCluster(5);
   await type('put color green');
   await type('fault split 1,2 | 3,4,5');
-  expect(await type('put color yellow', 0.2, 3)).toEqual(['Client 3’s put is in progress.', 'Client 3 stored color = yellow.']);
-  expect(await type('get color --consistency=s', 4)).toEqual(['Stale: client 1 read green, but color was already yellow.']);
-  expect(headline({ isWithheld: true }).statement).toBe('n1 and n2 cannot reach the leader.');
+  expect(await type('put color yellow', 0.2, 3)).toMatchObject([
+    { type: 'command', command: 'put', completes: 'yes', owner: 3 },
+    { type: 'put', key: 'color', value: 'yellow', owner: 3 },
+  ]);
+  expect(await type('get color --consistency=s', 4)).toMatchObject([
+    { type: 'get', pair: { key: 'color', value: 'green' }, stale: { value: 'yellow' }, owner: 1 },
+  ]);
+  expect(largeLine({ isWithheld: true })).toMatchObject({ type: 'cutOff', members: ['n1', 'n2'], lost: 'to' });
 });
 
 test('a cut link is news, but not the campaign that it causes', async () => {
-  const { type, headline } = openCluster(5);
-  expect(await type('fault cut 2-3', 4)).toEqual(['n2 cannot reach the leader.']);
-  expect(headline().reason).toContain('ignored n2');
-  expect(await type('put a b', 5.2, 2)).toEqual(['The put is waiting.', 'The put timed out.']);
-  expect(headline().reason).toBe(
-    'The write was lost, but its client cannot know that. n2 knew no leader, so the request waited there.',
-  );
+  const { type, smallLine } = openCluster(5);
+  expect(await type('fault cut 2-3', 4)).toMatchObject([{ type: 'cutOff', members: ['n2'], lost: 'to' }]);
+  expect(smallLine()).toMatchObject({ type: 'refused', refused: { type: 'hearsLeader', candidate: 'n2', isAnswered: false } });
+  expect(await type('put a b', 5.2, 2)).toMatchObject([
+    { type: 'command', command: 'put', completes: 'uncertain', isLost: false, owner: undefined },
+    { type: 'failed', request: 'put', cause: 'timeout', effect: 'lost', owner: undefined },
+  ]);
+  expect(smallLine()).toMatchObject({ result: { effect: 'lost' }, request: { type: 'noLeader', member: 'n2' } });
 });
 
 test('a campaign that the user triggers is news, although it cannot win', async () => {
-  const { type } = openCluster(3);
-  expect((await type('fault timeout 1', 2)).at(-1)).toBe('n1 was not elected: others had not given up on their leader.');
+  const { type, largeLine } = openCluster(3);
+  await type('fault timeout 1', 2);
+  expect(largeLine()).toMatchObject({ type: 'notElected', candidate: 'n1', cause: 'hearsLeader' });
 });
 
 test('a heal names the entries that it overwrites', async () => {
-  const { type, headline } = openCluster(3);
+  const { type, largeLine, smallLine } = openCluster(3);
   await type('fault isolate 3');
-  expect((await type('put x 1', 6, 3))[0]).toMatch(/^The put cannot be committed for now\./);
-  expect((await type('fault heal', 1)).at(-1)).toBe('The uncommitted write x = 1 was discarded on n3.');
-  expect(headline().reason).toBe('The leader of term 2 had a different entry 2, and a follower takes its leader’s log.');
+  expect((await type('put x 1', 6, 3))[0]).toMatchObject({
+    type: 'command',
+    command: 'put',
+    completes: 'no',
+    isLost: false,
+    owner: undefined,
+  });
+  await type('fault heal', 1);
+  expect(largeLine()).toMatchObject({ type: 'writeDiscarded', write: 'x = 1', members: ['n3'] });
+  expect(smallLine()).toMatchObject({ type: 'gaveUp', index: 2, term: 2 });
 });
 
 test('a hopeless election says so once, with its reason', async () => {
-  const { type, headline } = openCluster(5);
+  const { type, smallLine } = openCluster(5);
   for (const line of ['fault cut 1-3', 'put a b', 'fault stop 3', 'fault cut 2-4,5']) await type(line, 0.1, 3);
-  expect(await type('fault cut 4-5', 6)).toEqual(['No one can win an election: the logs are too old.']);
-  expect(headline().reason).toBe('Only n1 reaches a majority, and its log is too old.');
+  expect(await type('fault cut 4-5', 6)).toMatchObject([{ type: 'noElection', obstacle: { type: 'oldLogs', names: ['n1'] } }]);
+  expect(smallLine()).toMatchObject({ type: 'noElection', obstacle: { type: 'oldLogs', names: ['n1'] } });
 });
 
 test('a lost write outlasts an election, and moves to Now with the next action', async () => {
-  const { type, latest } = openCluster(3);
+  const { type, largeLine, now } = openCluster(3);
   for (const line of ['put k old', 'fault stop 2', 'put k new', 'fault stop 1,3', 'fault wipe 1', 'fault start 2'])
     await type(line);
-  const lost = 'A committed write was lost: k = new.';
-  expect((await type('fault start 1 --initial-cluster-state existing', 4)).at(-1)).toBe(lost);
-  expect((await type('get k')).at(-1)).toBe('n1 answered: k = old.');
-  expect(latest().at(-1)).toContain('a committed write is lost');
+  const lost = { type: 'lostWrite', write: { count: 1, key: 'k', value: 'new' } };
+  await type('fault start 1 --initial-cluster-state existing', 4);
+  expect(largeLine()).toMatchObject(lost);
+  await type('get k');
+  expect(largeLine()).toMatchObject({ type: 'get', member: 1, pair: { key: 'k', value: 'old' } });
+  expect(now().writes).toBe('lost');
 });
 
 test('a lock is one command, although it makes several requests', async () => {
   const { type } = openCluster(3);
-  expect(await type('lock job', 1)).toEqual(['“lock” is in progress.', 'Client 1 holds lock job.']);
+  expect(await type('lock job', 1)).toMatchObject([
+    { type: 'command', command: 'lock', completes: 'yes', owner: undefined },
+    { type: 'lock', status: { name: 'job', client: 1, state: 'holding', isUnaware: false } },
+  ]);
 });
 
 test('move-leader follows the handover, and says who leads after a timeout', async () => {
-  const { type, headline, idOf } = openCluster(5);
+  const { type, smallLine, idOf } = openCluster(5);
   for (const line of ['member list', 'fault stop 2']) await type(line);
-  const running = 'Client 3’s “move-leader” is in progress.';
-  expect(await type(`move-leader ${idOf('n2')}`, 6, 3)).toEqual([
+  const running = { type: 'command', command: 'move-leader', completes: 'yes', owner: 3 };
+  expect(await type(`move-leader ${idOf('n2')}`, 6, 3)).toMatchObject([
     running,
-    'The leader began to hand over to n2.',
-    'Client 3’s “move-leader” timed out.',
+    { type: 'transfer', to: 'n2' },
+    { type: 'failed', request: 'moveLeader', cause: 'timeout', effect: 'none', typed: 'move-leader', owner: 3 },
   ]);
-  expect(headline().reason).toBe('Active fault: n2 is down.');
-  expect(await type(`move-leader ${idOf('n1')}`, 1, 3)).toEqual([
+  expect(smallLine()).toMatchObject({ type: 'faults', faults: [{ is: 'stop', members: [2], text: '' }], isBlocking: false });
+  expect(await type(`move-leader ${idOf('n1')}`, 1, 3)).toMatchObject([
     running,
-    'The leader began to hand over to n1.',
-    'n3 handed over to n1, so no timer had to run out.',
-    'Client 3’s move-leader: n1 became the leader.',
+    { type: 'transfer', to: 'n1' },
+    { type: 'elected', leader: 'n1', term: 2, from: 'n3' },
+    { type: 'leaderMoved', leader: 1, owner: 3 },
   ]);
 });
 
 test('a promotion through a follower states the new majority', async () => {
-  const { type, idOf } = openCluster(3);
-  expect((await type('member add n4 --learner --peer-urls=http://n4:2380'))[0]).toBe('“member add” is in progress.');
+  const { type, largeLine, idOf } = openCluster(3);
+  expect((await type('member add n4 --learner --peer-urls=http://n4:2380'))[0]).toMatchObject({
+    type: 'command',
+    command: 'member add',
+    completes: 'yes',
+    owner: undefined,
+  });
   for (const line of ['fault start 4', 'member list']) await type(line, 1);
-  expect((await type(`member promote ${idOf('n4')}`)).at(-1)).toBe('n4 was promoted, which made the majority 3 of 4.');
+  await type(`member promote ${idOf('n4')}`);
+  expect(largeLine()).toMatchObject({ type: 'members', request: 'memberPromote', changed: 4, voters: 4 });
 });
 
 test('a fault names its consequence for writes', async () => {
-  const { type } = openCluster(3);
-  expect(await type('fault disk 1 slow 50ms')).toEqual(['n1’s disk is slow.']);
-  expect(await type('fault disk 2 slow 50ms')).toEqual(['n2’s disk is slow, so every write now waits for a slow disk.']);
-  expect((await type('fault stop leader', 4)).at(-1)).toBe('n2 is the new leader, in term 2.');
+  const { type, largeLine } = openCluster(3);
+  expect(await type('fault disk 1 slow 50ms')).toMatchObject([
+    { type: 'disk', member: 'n1', isStalled: false, delaysWrites: false },
+  ]);
+  expect(await type('fault disk 2 slow 50ms')).toMatchObject([
+    { type: 'disk', member: 'n2', isStalled: false, delaysWrites: true },
+  ]);
+  await type('fault stop leader', 4);
+  expect(largeLine()).toMatchObject({ type: 'elected', leader: 'n2', term: 2, from: undefined });
   await type('fault stop 1', 3);
-  expect((await type('fault wipe 1')).at(-1)).toMatch(/^No majority/);
+  await type('fault wipe 1');
+  expect(largeLine()).toMatchObject({ type: 'majorityLost' });
 });
 
 test('a wiped member is not said to have joined before it fails', async () => {
   const { type } = openCluster(3);
   for (const line of ['put k v', 'fault stop 2', 'fault wipe 2']) await type(line);
   const lines = await type('fault start 2 --initial-cluster-state existing', 1);
-  expect(lines.slice(-2)).toEqual(['n2 is running, and knows no leader yet.', 'n2 exited with an error.']);
-});
-
-test('a shutdown names the handover, and a forced new cluster what it lost', async () => {
-  const { type } = openCluster(3);
-  expect((await type('fault shutdown 3', 2)).at(-1)).toMatch(/^n3 handed over to n[12], so no timer had to run out\.$/);
-  for (const line of ['put k v', 'fault stop 1,2']) await type(line);
-  expect((await type('fault start 3 --force-new-cluster', 3)).at(-1)).toMatch(
-    /^n3 forced a new cluster, which lost [12] committed/,
-  );
-});
-
-test('a result names a long wait, a past revision, and a lock that was lost meanwhile', async () => {
-  const { type, headline } = openCluster(3);
-  for (const line of ['put k old', 'put k new']) await type(line);
-  expect((await type('get k --rev=2')).at(-1)).toBe('n1 answered: k = old at revision 2.');
-  await type('lock job --ttl=2');
-  await type('fault pause client 1', 5, 2);
-  expect((await type('fault resume client 1', 1, 2)).at(-1)).toBe('Client 1 lost lock job.');
-  await type('fault slow 200ms', 1, 2);
-  expect((await type('put k far', 1, 3)).at(-1)).toBe('Client 3 stored k = far.');
-  expect(headline().reason).toMatch(/^It took 0\.4\d? s\./);
-});
-
-test('the list has the effect of a command on a watch or a lock of another client', async () => {
-  const { type, latest } = openCluster(3);
-  await type('watch /a/ --prefix');
-  expect((await type('put /b/1 x', 0.2, 2)).at(-1)).toBe('Client 2 stored /b/1 = x.');
-  expect((await type('put /a/1 y', 0.2, 2)).at(-1)).toBe('Client 2 stored /a/1 = y.');
-  expect(latest()).toContain('Client 1’s watch got the change.');
-  await type('lock m', 0.5, 3);
-  expect((await type('del m/ --prefix', 0.2, 2)).at(-1)).toBe('Client 2 deleted 1 key.');
-  expect(latest()).toContain('Client 3 lost lock m.');
-});
-
-test('a fault without an effect is stated, and a refused change of members has a reason', async () => {
-  const { type, headline } = openCluster(3);
-  await type('fault pause 3');
-  expect((await type('fault resume 3')).at(-1)).toBe('n3 resumed.');
-  await type('fault stop 2', 1);
-  await type('member add n4 --peer-urls=http://n4:2380');
-  expect(headline().reason).toMatch(/^etcd adds a member only if/);
-});
-
-test('a heal says who is back, and that the leader and the term are the same', async () => {
-  const { type, latest } = openCluster(5);
-  await type('fault isolate 2', 8);
-  expect((await type('fault heal', 12)).at(-1)).toBe('n2 is back, as a follower of n3.');
-  expect(latest()).toEqual([
-    'Healed n2 ↔ n1, n3, n4, n5',
-    'n2 came back, as a follower of n3.',
-    'n3 still leads term 1 · any 2 may fail',
+  expect(lines.slice(-2)).toMatchObject([
+    { type: 'starting', members: ['n2'] },
+    { type: 'exited', members: ['n2'] },
   ]);
 });
 
+test('a shutdown names the handover, and a forced new cluster what it lost', async () => {
+  const { type, largeLine } = openCluster(3);
+  await type('fault shutdown 3', 2);
+  expect(largeLine()).toMatchObject({ type: 'elected', from: 'n3' });
+  for (const line of ['put k v', 'fault stop 1,2']) await type(line);
+  await type('fault start 3 --force-new-cluster', 3);
+  expect(largeLine()).toMatchObject({ type: 'newCluster', member: 'n3', lost: expect.toBeOneOf([1, 2]) });
+});
+
+test('a result names a long wait, a past revision, and a lock that was lost meanwhile', async () => {
+  const { type, largeLine } = openCluster(3);
+  for (const line of ['put k old', 'put k new']) await type(line);
+  await type('get k --rev=2');
+  expect(largeLine()).toMatchObject({ type: 'get', member: 1, pair: { key: 'k', value: 'old' }, isPast: true, revision: 2 });
+  await type('lock job --ttl=2');
+  await type('fault pause client 1', 5, 2);
+  await type('fault resume client 1', 1, 2);
+  expect(largeLine()).toMatchObject({
+    type: 'lock',
+    status: { name: 'job', client: 1, state: 'left', departure: { cause: 'expired', isUnaware: false } },
+  });
+  await type('fault slow 200ms', 1, 2);
+  await type('put k far', 1, 3);
+  expect(largeLine()).toMatchObject({ type: 'put', key: 'k', value: 'far', owner: 3 });
+  expect(largeLine().duration).toBeCloseTo(450_000, -5);
+});
+
+test('the list has the effect of a command on a watch or a lock of another client', async () => {
+  const { type, largeLine, latest } = openCluster(3);
+  await type('watch /a/ --prefix');
+  await type('put /b/1 x', 0.2, 2);
+  expect(largeLine()).toMatchObject({ type: 'put', key: '/b/1', value: 'x', owner: 2 });
+  await type('put /a/1 y', 0.2, 2);
+  expect(largeLine()).toMatchObject({ type: 'put', key: '/a/1', value: 'y', owner: 2 });
+  expect(latest()).toContainEqual(expect.objectContaining({ type: 'watchEvents', clients: [1], count: 1, isLate: false }));
+  await type('lock m', 0.5, 3);
+  await type('del m/ --prefix', 0.2, 2);
+  expect(largeLine()).toMatchObject({ type: 'delete', count: 1, owner: 2 });
+  expect(latest().find((row) => row.type === 'lock')).toMatchObject({
+    type: 'lock',
+    status: { name: 'm', client: 3, state: 'left', departure: { cause: 'deleted', isUnaware: false } },
+  });
+});
+
+test('a fault without an effect is stated, and a refused change of members has a reason', async () => {
+  const { type, largeLine, smallLine } = openCluster(3);
+  await type('fault pause 3');
+  await type('fault resume 3');
+  expect(largeLine()).toMatchObject({ type: 'fault', fault: { is: 'resume', members: [3] }, isActive: false });
+  await type('fault stop 2', 1);
+  await type('member add n4 --peer-urls=http://n4:2380');
+  expect(smallLine()).toMatchObject({ result: { type: 'failed', request: 'memberAdd', error: 'unhealthy cluster' } });
+});
+
+test('a heal says who is back, and that the leader and the term are the same', async () => {
+  const { type, largeLine, latest, now } = openCluster(5);
+  await type('fault isolate 2', 8);
+  await type('fault heal', 12);
+  expect(largeLine()).toMatchObject({ type: 'follows', members: ['n2'], leader: 'n3', arrival: 'back', isLearner: false });
+  expect(latest()).toMatchObject([
+    { type: 'action', action: { is: 'heal', links: Array(8).fill(expect.arrayContaining([2])) } },
+    { type: 'follows', members: ['n2'], leader: 'n3', arrival: 'back', isLearner: false },
+  ]);
+  expect(now()).toMatchObject({
+    leaderStatus: { type: 'leads', leader: 'n3', term: 1 },
+    stillLeads: true,
+    tolerance: { count: 2, isMore: false },
+    oldData: [],
+    clients: [],
+    writes: undefined,
+  });
+});
+
 test('a watch on a member that is cut off misses a put and a del, and gets them late', async () => {
-  const { type, headline, latest } = openCluster(5);
+  const { type, largeLine, smallLine, now } = openCluster(5);
   await type('watch k', 0.2, 2);
   await type('fault isolate 2');
-  expect((await type('put k v')).at(-1)).toBe('Client 1 stored k = v.');
-  expect(headline({ standsAlone: true }).reason).toBe('Client 2’s watch is 1 event behind.');
-  expect(latest().at(-1)).toBe('n3 still leads term 1 · client 2’s watch is 1 event behind · n2 has old data');
-  expect((await type('del k')).at(-1)).toBe('Client 1 deleted 1 key.');
-  expect((await type('fault heal', 1)).at(-1)).toBe('Client 2’s watch got 2 late events.');
-  expect((await type('fault isolate 2', 7)).at(-1)).toBe('Client 2’s watch was cancelled: n2 had no leader.');
+  await type('put k v');
+  expect(largeLine()).toMatchObject({ type: 'put', key: 'k', value: 'v', owner: 1 });
+  expect(smallLine({ standsAlone: true })).toMatchObject({
+    type: 'condition',
+    condition: { type: 'watchBehind', client: 2, count: 1 },
+  });
+  expect(now()).toMatchObject({
+    leaderStatus: { type: 'leads', leader: 'n3', term: 1 },
+    stillLeads: true,
+    clients: [{ activity: { type: 'watchBehind', client: 2, count: 1 } }],
+    oldData: ['n2'],
+  });
+  await type('del k');
+  expect(largeLine()).toMatchObject({ type: 'delete', count: 1, owner: 1 });
+  await type('fault heal', 1);
+  expect(largeLine()).toMatchObject({ type: 'watchEvents', clients: [2], count: 2, isLate: true });
+  await type('fault isolate 2', 7);
+  expect(largeLine()).toMatchObject({ type: 'watchCanceled', client: 2, member: 'n2' });
 });
 
 test('a paused watcher does not get the change until it resumes', async () => {
-  const { type } = openCluster(3);
+  const { type, largeLine } = openCluster(3);
   await type('watch k', 0.2, 2);
   await type('fault pause client 2');
-  expect((await type('put k v', 1)).join()).not.toContain('got the change');
-  expect((await type('fault resume client 2')).at(-1)).toBe('Client 2’s watch got 1 late event.');
+  expect(typesOf(await type('put k v', 1))).not.toContain('watchEvents');
+  await type('fault resume client 2');
+  expect(largeLine()).toMatchObject({ type: 'watchEvents', clients: [2], count: 1, isLate: true });
 });
 
 test('a watch resumes after its member restarts, from the revision at which it was created', async () => {
@@ -190,54 +259,74 @@ test('a watch resumes after its member restarts, from the revision at which it w
   await type('watch k', 0.2, 2);
   await type('fault stop 2', 1);
   await type('fault start 2', 5);
-  expect(latest()).toContain('Client 2’s watch resumed at n2, from revision 2.');
+  expect(latest()).toContainEqual(expect.objectContaining({ type: 'watchResumed', client: 2, member: 'n2', revision: 2 }));
 });
 
 test('a member that has missed compacted entries catches up by a snapshot', async () => {
-  const { type } = openCluster(3, { snapshotCount: 5, catchUpEntries: 2 });
+  const { type, largeLine } = openCluster(3, { snapshotCount: 5, catchUpEntries: 2 });
   await type('fault stop 2');
   for (let i = 0; i < 8; i++) await type(`put k ${i}`);
-  expect((await type('fault start 2', 2)).at(-1)).toMatch(/^n2 caught up, by a snapshot\.$/);
+  await type('fault start 2', 2);
+  expect(largeLine()).toMatchObject({ type: 'caughtUp', members: ['n2'], entries: undefined });
 });
 
 test('a lost entry stays in the large line until the next action', async () => {
-  const { type, latest } = openCluster(5);
+  const { type, largeLine, now } = openCluster(5);
   await type('fault cut 3-1,4,5', 0.01);
   await type('put x 1', 0.1, 3);
   await type('fault stop 3', 0.01);
-  expect((await type('fault first 4', 20)).at(-1)).toBe('The uncommitted write x = 1 was lost.');
-  expect(latest().at(-1)).toBe('n4 leads term 2 · any 1 more may fail');
+  await type('fault first 4', 20);
+  expect(largeLine()).toMatchObject({ type: 'writeLost', write: 'x = 1', isHeld: false });
+  expect(now()).toMatchObject({
+    leaderStatus: { type: 'leads', leader: 'n4', term: 2 },
+    stillLeads: false,
+    tolerance: { count: 1, isMore: true },
+    oldData: [],
+    clients: [],
+    writes: undefined,
+  });
 });
 
 test('a lost majority stays in Now after a later command', async () => {
-  const { type, latest } = openCluster(5);
-  expect(await type('fault stop 3,4,5', 3)).toEqual(['No majority: 2 of 5 are running.']);
-  expect(latest().slice(0, -1)).toEqual(['Crash n3, n4, n5', 'No majority was left: 2 of 5 were running.']);
-  expect((await type('put a b', 6)).at(-1)).toBe('The put timed out.');
-  expect(latest().at(-1)).toBe('No majority: 2 of 5 are running');
+  const { type, largeLine, latest, now } = openCluster(5);
+  expect(await type('fault stop 3,4,5', 3)).toMatchObject([{ type: 'majorityLost', cause: 'processes', have: 2, voters: 5 }]);
+  expect(latest()).toMatchObject([
+    { type: 'action', action: { is: 'stop', members: [3, 4, 5] } },
+    { type: 'majorityLost', cause: 'processes', have: 2, voters: 5 },
+  ]);
+  await type('put a b', 6);
+  expect(largeLine()).toMatchObject({ type: 'failed', request: 'put', cause: 'timeout', effect: 'lost', owner: undefined });
+  expect(now()).toMatchObject({ shortage: { cause: 'processes', have: 2, voters: 5 }, clients: [] });
 });
 
 test('the two lines have one subject, and the small one does not repeat the large', async () => {
-  const { type, headline } = openCluster(5);
+  const { type, largeLine, smallLine } = openCluster(5);
   await type('fault stop 1');
-  expect(await type('fault cut 1-3')).toEqual(['Link n1 – n3 is cut.']);
-  expect((await type('fault isolate leader', 15)).at(-1)).toContain('n5 is the new leader, in term 2.');
-  expect(headline().reason).toBe('n2, n4 and n5 voted for n5: 3 of 5.');
+  expect(await type('fault cut 1-3')).toMatchObject([{ type: 'fault', fault: { is: 'cut', members: [1, 3] }, isActive: true }]);
+  await type('fault isolate leader', 15);
+  expect(largeLine()).toMatchObject({ type: 'elected', leader: 'n5', term: 2, from: undefined });
+  expect(smallLine()).toMatchObject({ type: 'wonVotes', leader: 'n5', voters: ['n2', 'n4', 'n5'], members: 5 });
   const slow = openCluster(5);
-  expect(await slow.type('fault slow 600ms')).toEqual(['600 ms latency on all links.']);
-  expect(slow.headline().reason).not.toContain('latency');
+  expect(await slow.type('fault slow 600ms')).toMatchObject([
+    { type: 'fault', fault: { text: '600 ms', is: 'slow', links: 'all' }, isActive: true },
+  ]);
+  expect(slow.smallLine().type).not.toBeOneOf(['faults', 'condition']);
 });
 
 test('one line that starts two members is one action, and names both', async () => {
   const { type, latest } = openCluster(5);
   for (const line of ['fault stop 1,2', 'fault start 1,2']) await type(line, 1, 3);
-  expect(latest().slice(0, -1)).toEqual(['Start n1, n2', 'n1 and n2 came back, as followers of n3.']);
+  expect(latest()).toMatchObject([
+    { type: 'action', action: { is: 'start', members: [1, 2] } },
+    { type: 'follows', members: ['n1', 'n2'], leader: 'n3', arrival: 'back', isLearner: false },
+  ]);
 });
 
 test('a challenge does not say which of two leaders can commit', async () => {
-  const { type, headline } = openCluster(5, { checkQuorum: false });
-  expect((await type('fault isolate 3', 4)).at(-1)).toBe('Two leaders, but only n5 can commit.');
-  expect(headline({ isWithheld: true }).statement).toBe('Two leaders; n5 has the newest term.');
+  const { type, largeLine } = openCluster(5, { checkQuorum: false });
+  await type('fault isolate 3', 4);
+  expect(largeLine()).toMatchObject({ type: 'twoLeaders', leaders: 2, current: 'n5', canCommit: true });
+  expect(largeLine({ isWithheld: true })).toMatchObject({ type: 'twoLeaders', leaders: 2, current: 'n5', canCommit: undefined });
 });
 
 test('a challenge does not say that a waiting write is lost', async () => {
@@ -251,87 +340,100 @@ test('a challenge does not say that a waiting write is lost', async () => {
 });
 
 test('a lease does not expire without a leader, and starts again with the next', async () => {
-  const { type, latest } = openCluster(3);
+  const { type, latest, now } = openCluster(3);
   await type('lease grant 5');
   await type('fault stop 2,3', 12);
-  expect(latest().at(-1)).toContain('no lease expires without a leader');
+  expect(now().areLeasesStopped).toBe(true);
   await type('fault start 2', 4);
-  expect(latest()).toContain('The lease started again, from 6\u00a0s.');
+  expect(latest()).toContainEqual(expect.objectContaining({ type: 'leasesRestarted', count: 1, seconds: 6 }));
 });
 
 test('an election says that the data is safe, and who lost for an old log', async () => {
-  const { type, latest } = openCluster(3);
+  const { type, largeLine, latest, now } = openCluster(3);
   await type('put a 1');
-  expect((await type('fault stop 3', 4)).at(-1)).toBe('n2 is the new leader, in term 2.');
-  expect(latest().at(-1)).toContain('no acknowledged write is lost');
+  await type('fault stop 3', 4);
+  expect(largeLine()).toMatchObject({ type: 'elected', leader: 'n2', term: 2, from: undefined });
+  expect(now().writes).toBe('kept');
   for (const line of ['put a 2', 'fault stop 2', 'fault start 3']) await type(line, line === 'fault stop 2' ? 2 : 0.1);
-  const lost = 'n3 lost the election: its log was too old.';
-  expect((await type('fault timeout 3', 6)).at(-1)).toBe('n1 is the new leader, in term 3.');
-  expect(latest()).toContain(lost);
+  await type('fault timeout 3', 6);
+  expect(largeLine()).toMatchObject({ type: 'elected', leader: 'n1', term: 3, from: undefined });
+  expect(latest()).toContainEqual(expect.objectContaining({ type: 'oldLog', members: ['n3'] }));
 });
 
 test('a read at an isolated leader fails because no majority confirms it', async () => {
-  const { type, headline } = openCluster(3);
+  const { type, smallLine } = openCluster(3);
   await type('fault isolate 3', 0.1);
   await type('get a', 6, 3);
-  expect(headline().reason).toBe('We can see: No majority had confirmed that n3 was still the leader.');
+  expect(smallLine()).toMatchObject({ result: { type: 'failed', effect: 'none' }, request: { type: 'readIndex', leader: 'n3' } });
 });
 
 test('Now names the holder of a lock, and the list a paused one that has lost it', async () => {
-  const { type, latest } = openCluster(3);
+  const { type, latest, now } = openCluster(3);
   for (const client of [1, 2]) await type('lock job --ttl=2', 0.3, client);
-  expect(latest().at(-1)).toContain('client 1 holds lock job');
+  expect(now().lock).toMatchObject({ client: 1, name: 'job' });
   await type('fault pause client 1', 5, 3);
-  expect(latest().slice(-3, -1)).toEqual(['Client 1 lost lock job, unaware.', 'Client 2 got lock job.']);
+  expect(latest().slice(-2)).toMatchObject([
+    { type: 'lock', status: { name: 'job', client: 1, state: 'left', departure: { cause: 'expired', isUnaware: true } } },
+    { type: 'lock', status: { name: 'job', client: 2, state: 'holding', isUnaware: false } },
+  ]);
 });
 
 test('a watch of compacted revisions and the start of an added member have no rows of their own', async () => {
   const { type, latest } = openCluster(3);
   for (const line of ['put a 1', 'put a 2', 'compaction 3', 'watch a --rev=2']) await type(line, 1);
-  expect(latest().slice(0, -1)).toEqual(['watch a --rev=2', 'Client 1’s watch ended: its revisions were compacted.']);
+  expect(latest()).toMatchObject([
+    { type: 'action', action: { text: 'watch a --rev=2' } },
+    { type: 'watchCompacted', client: 1 },
+  ]);
   await type('member add n4 --peer-urls=http://n4:2380', 2);
-  expect(latest()[0]).toBe('Add n4');
-  expect(latest()).toContain('n4 joined, as a follower of n3.');
+  expect(latest()[0]).toMatchObject({ type: 'action', memberRequest: { type: 'memberAdd' }, member: 'n4' });
+  expect(latest()).toContainEqual(
+    expect.objectContaining({ type: 'follows', members: ['n4'], leader: 'n3', arrival: 'joined', isLearner: false }),
+  );
 });
 
 test('a leader that is elected after a triggered campaign does not "still" lead', async () => {
-  const { type } = openCluster(3);
+  const { type, now } = openCluster(3);
   await type('fault stop 3', 0.5);
   const lines = await type('fault timeout 1,2', 6);
-  expect(lines.at(-1)).toMatch(/n\d is the new leader/);
-  expect(lines.join()).not.toContain('still leads');
+  expect(lines.at(-1)).toMatchObject({ type: 'elected', from: undefined });
+  expect(now().stillLeads).toBe(false);
 });
 
 test('the only member of a forced new cluster catches up with no one', async () => {
   const { type, latest } = openCluster(3);
   for (const line of ['put a 1', 'fault stop 1', 'put a 2', 'fault stop 3,2']) await type(line, 0.5, 3);
   await type('fault start 1 --force-new-cluster', 4);
-  expect(latest().join()).toContain('n1 was elected');
-  expect(latest().join()).not.toContain('caught up');
+  expect(latest()).toContainEqual(expect.objectContaining({ type: 'elected', leader: 'n1' }));
+  expect(typesOf(latest())).not.toContain('caughtUp');
 });
 
 test('the start of a member that is running is no news', async () => {
   const { type } = openCluster(3);
-  expect((await type('fault start 1', 1)).join()).not.toContain('Starting');
+  expect(typesOf(await type('fault start 1', 1))).not.toContain('fault');
 });
 
 test('a member that follows another leader is not "back", since none of its links was healed', async () => {
   const { type, latest } = openCluster(3);
   await type('fault cut 1>3');
   await type('fault cut 2>3', 7);
-  expect(latest()).toContain('n1 began to follow n2.');
+  expect(latest()).toContainEqual(
+    expect.objectContaining({ type: 'follows', members: ['n1'], leader: 'n2', arrival: 'otherLeader', isLearner: false }),
+  );
   await type('fault heal', 1);
-  expect(latest()).toContain('n3 came back, as a follower of n2.');
+  expect(latest()).toContainEqual(
+    expect.objectContaining({ type: 'follows', members: ['n3'], leader: 'n2', arrival: 'back', isLearner: false }),
+  );
 });
 
 test('a split vote is listed with the election that follows it', async () => {
   const { type, latest } = openCluster(3);
   await type('fault stop 3', 1.1);
   await type('fault timeout 1,2', 6);
-  expect(latest().slice(1, 4)).toEqual([
-    'n1 and n2 started an election, for term 2.',
-    'The votes of term 2 were split: no one won.',
-    expect.stringMatching(/^n\d was elected in term 3/),
+  expect(latest().slice(1, 4)).toMatchObject([
+    { type: 'campaigned', members: ['n1', 'n2'], term: 2 },
+    { type: 'splitVote', term: 2 },
+    { type: 'elected', term: 3 },
   ]);
 });
 
@@ -339,34 +441,40 @@ test('the message that a rule drops once is listed', async () => {
   const { type, latest } = openCluster(3);
   await type('fault drop next MsgApp 3>1');
   await type('put a 1', 1, 3);
-  expect(latest().slice(1, 3)).toEqual(['Dropped: MsgApp from n3 to n1.', 'Stored: a = 1.']);
+  expect(latest().slice(1, 3)).toMatchObject([
+    { type: 'dropped', message: 'MsgApp', from: 'n3', members: ['n1'], others: 0 },
+    { type: 'put', key: 'a', value: '1', owner: undefined },
+  ]);
 });
 
 test('a failed start and an early expiry name their causes', async () => {
   const { type, latest } = openCluster(3);
   await type('fault clock 3 x5');
   await type('lease grant 20', 6);
-  expect(latest().join()).toContain('A lease expired by n3’s fast clock');
+  expect(latest()).toContainEqual(expect.objectContaining({ type: 'leaseExpired', count: 1, fastClock: 'n3' }));
   for (const line of ['fault stop 2', 'fault wipe 2', 'fault start 2']) await type(line, 1);
-  expect(latest()).toContain('n2 failed to start: its data was gone.');
+  expect(latest()).toContainEqual(expect.objectContaining({ type: 'exited', members: ['n2'], cause: 'alreadyBootstrapped' }));
 });
 
 test('a failure names its command once another has been typed', async () => {
-  const { type, latest } = openCluster(5);
+  const { type, largeLine, latest } = openCluster(5);
   await type('fault split 1,3 | 2,4,5');
   await type('put a old', 4);
-  expect((await type('put a new', 2, 2)).at(-1)).toMatch(/^Client 1’s “put a old” timed out\./);
-  expect(latest().slice(1, 3)).toEqual([
-    'Client 2 stored a = new.',
-    'Client 2’s write a = new was stored on 3 of 5, without n1 and n3.',
+  const timedOut = { type: 'failed', cause: 'timeout', effect: 'lost', typed: 'put a old', owner: 1 };
+  await type('put a new', 2, 2);
+  expect(largeLine()).toMatchObject(timedOut);
+  expect(latest().slice(1, 3)).toMatchObject([
+    { type: 'put', key: 'a', value: 'new', owner: 2 },
+    { type: 'storedOn', write: 'a = new', count: 3, members: ['n1', 'n3'], owner: 2 },
   ]);
-  expect(latest()[3]).toMatch(/^Client 1’s “put a old” timed out\./);
+  expect(latest()[3]).toMatchObject(timedOut);
 });
 
 test('an expiry takes the place of the put whose key it deletes', async () => {
-  const { type, headline } = openCluster(3);
+  const { type, largeLine, grantedLease } = openCluster(3);
   await type('watch a', 0.2, 2);
   await type('lease grant 3');
-  const lease = /id is (\w+)/.exec(headline().reason)?.[1];
-  expect((await type(`put a 1 --lease=${lease}`, 4)).at(-1)).toBe('A lease expired, which deleted key a.');
+  const lease = grantedLease();
+  await type(`put a 1 --lease=${lease}`, 4);
+  expect(largeLine()).toMatchObject({ type: 'leaseExpired', count: 1, changes: { deleted: { names: ['a'], more: 0 } } });
 });

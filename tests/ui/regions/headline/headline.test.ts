@@ -5,7 +5,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { ENGLISH, loadMessages } from '../../../../src/i18n/index.ts';
-import { explain } from '../../../../src/view/index.ts';
+import { explain, type Rationale } from '../../../../src/view/index.ts';
 import { headlineText } from '../../../view/headlineText.ts';
 import { createSceneRun, type Scene } from '../../inlineRun.ts';
 
@@ -76,13 +76,13 @@ describe('explain', () => {
 
   it('reports the entries that are overwritten after a heal', { tags: 'long' }, () => {
     const run = createSceneRun('healed');
-    const seen = new Set<string>();
+    const reasons: Rationale[] = [];
     for (let time = 3_550_000; time < 3_800_000; time += 500) {
       run.seek(time);
       const { why } = explain(run.frame());
-      if (why.type === 'gaveUp') seen.add(ENGLISH.headline.why(why));
+      if (why.type === 'gaveUp') reasons.push(why);
     }
-    expect([...seen]).toContain('The leader of term 3 had a different entry 14, and a follower takes its leader’s log.');
+    expect(reasons).toContainEqual({ type: 'gaveUp', term: 3, index: 14 });
   });
 
   it('says that no quorum is left', () => {
