@@ -4,16 +4,17 @@
  *
  *     npx tsx tests/released/recordStorage.ts CHECKOUT
  */
-import { writeFileSync } from 'node:fs';
+import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from '@playwright/test';
 import { CHROMIUM_ARGS, obtainChromium } from '../../scripts/test/findChromium.ts';
 import { serve } from '../../src/cli/page/staticServer.ts';
-import { advanceBy, inPage, openUnseeded, pause, runLine, SECOND } from '../e2e/helpers.ts';
+import { advanceBy, boxOf, inPage, openUnseeded, pause, runLine, SECOND } from '../e2e/helpers.ts';
+import { walkTo } from '../e2e/lessonFixtures.ts';
 import * as ui from '../e2e/navigation.ts';
 
-const RELEASE = 'c8514528';
+const RELEASE = 'b20cb4c2';
 
 const checkout = process.argv[2] ?? '';
 const files = fileURLToPath(new URL(`recorded/${RELEASE}/`, import.meta.url));
@@ -43,7 +44,7 @@ async function recordBranches(page: Page): Promise<void> {
   const otherBranch = await identify(page);
   await inPage(page, (run) => run.seek(run.live() - 1_000_000));
   await ui.actionButton(page, 'stopLeader').click();
-  await ui.toastUndoButton(page).waitFor();
+  await ui.undoButton(page).waitFor();
   await pause(page);
   await advanceBy(page, 3 * SECOND);
   await runLine(page, 'get mine');
@@ -59,32 +60,42 @@ async function recordBranches(page: Page): Promise<void> {
   await saveStorage(page, 'storage.json');
 }
 
-/** The class stops at the first question of lesson L01, after a show of hands. */
-async function recordClass(page: Page): Promise<void> {
-  await ui.openClassSetup(page);
-  await page.getByRole('combobox', { name: 'Present' }).selectOption('L01');
-  await click(page, 'Start class');
-  await page.locator('[data-lesson="L01"][data-step]').waitFor();
-  const votes = page.getByLabel('Votes', { exact: true });
-  while (!(await votes.isVisible())) {
-    await page.keyboard.press('PageDown');
-    await page.waitForTimeout(2_000);
-  }
-  await votes.fill('5 12');
-  await page.keyboard.press('Enter');
-  await saveStorage(page, 'storage-in-class.json');
-  await click(page, 'End class');
+/** Lesson L01 stops at its first question, which was answered with B. */
+async function recordLesson(page: Page): Promise<void> {
+  copyFileSync(join(checkout, 'src/lessons/compiled/lessons/L01.json'), `${files}compiled-L01.json`);
+  await ui.openFromCatalog(page, 'L01');
+  const answer = page.locator('[data-answer="B"]');
+  let step = -1;
+  while (!(await answer.isVisible())) await page.evaluate(walkTo, { id: 'L01', at: ++step });
+  await answer.click();
+  await page.evaluate(walkTo, { id: 'L01', at: step + 1 });
+  await click(page, 'Back');
+  await answer.waitFor();
+  await saveStorage(page, 'storage-in-lesson.json');
+  await ui.leaveLessonButton(page).click();
 }
 
-/** The companion stops at the article's watch, after its three commands. */
-async function recordCompanion(page: Page): Promise<void> {
-  await ui.openTutorialRow(page, 53);
-  await page.locator('[data-row-id="53"]').waitFor();
-  await inPage(page, (run) => run.setSpeed(1));
-  for (const step of [1, 2, 3]) await page.locator('[data-row-action="run"]', { hasText: `${step}/` }).click();
-  await page.getByRole('log').getByText('DELETE', { exact: true }).waitFor();
-  await pause(page);
-  await saveStorage(page, 'storage-in-companion.json');
+async function dragDivider(page: Page, region: string, rightPx: number, downPx: number): Promise<void> {
+  const box = await boxOf(page.locator(`[data-edge="${region}"]`));
+  const x = box.x + box.width / 2;
+  const y = box.y + box.height / 2;
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  await page.mouse.move(x + rightPx, y + downPx, { steps: 4 });
+  await page.mouse.up();
+}
+
+/** All three dividers are dragged, and two consoles stand side by side. */
+async function recordLayout(page: Page): Promise<void> {
+  await ui.openView(page, 'invariants');
+  await dragDivider(page, 'panels', 30, 0);
+  await ui.closeView(page, 'invariants');
+  await dragDivider(page, 'column', 60, 0);
+  await ui.openConsole(page);
+  await ui.splitConsole(page);
+  await runLine(page, 'put theirs 456');
+  await dragDivider(page, 'console', 0, -50);
+  await saveStorage(page, 'storage-with-layout.json');
 }
 
 const server = await serve({ root: join(checkout, 'dist') });
@@ -93,8 +104,8 @@ try {
   const page = await browser.newPage({ baseURL: server.url, serviceWorkers: 'block', viewport: { width: 1440, height: 900 } });
   await openUnseeded(page);
   await recordBranches(page);
-  await recordClass(page);
-  await recordCompanion(page);
+  await recordLesson(page);
+  await recordLayout(page);
 } finally {
   await browser.close();
   await server.close();

@@ -7,7 +7,8 @@ const fileOf = (name: string) => readFileSync(new URL(`recorded/${name}`, import
 const links = ['4eb0599c', '2a0f1a36', 'e565cf13', '88d38432', '1fda3903'].flatMap((release) =>
   Object.entries<string>(JSON.parse(fileOf(`${release}/links.json`))).map(([name, hash]) => [`${release}/${name}`, hash] as const),
 );
-for (const run of ['1fda3903/run', 'c8514528/run'] as const) links.push([run, JSON.parse(fileOf(`${run}.json`)).hash]);
+for (const release of ['ba615d7e', '2a0f1a36', 'e565cf13', '1fda3903', 'c8514528', 'b20cb4c2'])
+  links.push([`${release}/run`, JSON.parse(fileOf(`${release}/run.json`)).hash]);
 
 function writtenAgain(read: ReturnType<typeof readRunFile>): unknown {
   if (!read.ok) expect.fail(JSON.stringify(read.error));
