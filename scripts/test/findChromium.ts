@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
+import { isatty } from 'node:tty';
 import { chromium } from 'playwright';
 
 /** A working browser executable; `source` says where it came from, for the log. */
@@ -18,8 +19,9 @@ export interface Machine {
   /** The path of Playwright's own download, whether or not it exists. */
   readonly playwrightPath: string;
   readonly exists: (path: string) => boolean;
-  /** The prefix that runs a command as root: `[]` for root, `['sudo', '-n']` with passwordless sudo, otherwise undefined. */
-  readonly rootPrefix: () => readonly string[] | undefined;
+  readonly isRoot: boolean;
+  /** Asks the user a question, and returns whether the answer is yes. Without a terminal, the answer is no. */
+  readonly confirm: (question: string) => boolean;
   /** Runs a command and returns whether it succeeded. `show` passes its output through. */
   readonly run: (command: string, args: readonly string[], show: boolean) => boolean;
 }
@@ -70,7 +72,7 @@ export function obtainChromium(machine: Machine = thisMachine(), log: (line: str
   machine.run(process.execPath, [PLAYWRIGHT, 'install', 'chromium'], true);
   const own = machine.playwrightPath;
   if (starts(machine, own)) return { path: own, source: 'downloaded by Playwright just now' };
-  const apt = aptGet(machine);
+  const apt = aptGet(machine, 'Chromium');
   if (apt !== undefined) {
     // The package lists may be stale or missing, as in a fresh container. If the update fails, the old lists may still work.
     apt('update');
@@ -83,7 +85,7 @@ export function obtainChromium(machine: Machine = thisMachine(), log: (line: str
   }
   const line = isDebian(machine) ? 'sudo apt-get install -y chromium' : 'npx playwright install --with-deps chromium';
   throw new Error(
-    `The browser tests need a Chromium, and none could be found or installed. Run\n\n    ${line}\n\nor set CHROME to the path of one.`,
+    `The browser tests need a Chromium, and none could be found or installed. Run\n\n    ${line}\n\nor set CHROME to the path of one. npm run test:quick needs no browser.`,
   );
 }
 
@@ -91,9 +93,17 @@ function isDebian(machine: Machine): boolean {
   return machine.platform === 'linux' && machine.exists('/etc/debian_version');
 }
 
-/** Returns a function that runs apt-get as root; undefined on other systems, or without the rights. */
-export function aptGet(machine: Machine): ((...args: string[]) => boolean) | undefined {
-  const prefix = isDebian(machine) ? machine.rootPrefix() : undefined;
+/** The words before a command that run it as root. Outside CI, the user must agree to `sudo`. */
+function rootPrefix(machine: Machine, software: string): readonly string[] | undefined {
+  if (machine.isRoot) return [];
+  const isCi = !['', '0', 'false'].includes(machine.env.CI ?? '');
+  if (isCi) return ['sudo', '-n'];
+  return machine.confirm(`Run "sudo apt-get update" and "sudo apt-get install" to install ${software}?`) ? ['sudo'] : undefined;
+}
+
+/** Returns a function that runs apt-get as root; undefined on other systems, or without the user's consent to install `software`. */
+export function aptGet(machine: Machine, software: string): ((...args: string[]) => boolean) | undefined {
+  const prefix = isDebian(machine) ? rootPrefix(machine, software) : undefined;
   if (prefix === undefined) return undefined;
   return (...args) => {
     const [command = '', ...rest] = [...prefix, 'env', 'DEBIAN_FRONTEND=noninteractive', 'apt-get', ...args];
@@ -107,9 +117,13 @@ export function thisMachine(): Machine {
     env: process.env,
     playwrightPath: chromium.executablePath(),
     exists: existsSync,
-    rootPrefix: () => {
-      if (process.getuid?.() === 0) return [];
-      return spawnSync('sudo', ['-n', 'true'], { stdio: 'ignore' }).status === 0 ? ['sudo', '-n'] : undefined;
+    isRoot: process.getuid?.() === 0,
+    confirm: (question) => {
+      if (!isatty(0) || !isatty(2)) return false;
+      process.stderr.write(`${question} [y/N] `);
+      // Node's readline is asynchronous, and Playwright's configuration cannot wait for it.
+      const { stdout } = spawnSync('head', ['-n', '1'], { stdio: ['inherit', 'pipe', 'inherit'], encoding: 'utf8' });
+      return /^y(es)?$/i.test(stdout.trim());
     },
     run: (command, args, show) => {
       // The command's output is progress information, so it goes to standard error.

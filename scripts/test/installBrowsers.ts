@@ -10,7 +10,7 @@ function missingPackages(): string[] {
 }
 
 if (missingPackages().length > 0) {
-  const apt = aptGet(machine);
+  const apt = aptGet(machine, missingPackages().join(', '));
   apt?.('update');
   apt?.('install', '-y', '--no-install-recommends', ...missingPackages());
 }

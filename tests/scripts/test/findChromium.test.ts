@@ -13,7 +13,8 @@ interface FakeOptions {
   /** The executables that the install commands create, if any. */
   playwrightInstalls?: string;
   aptInstalls?: string[];
-  rootPrefix?: string[] | undefined;
+  isRoot?: boolean;
+  agrees?: boolean;
 }
 
 function machine(fake: FakeOptions): Machine & { readonly commands: string[] } {
@@ -26,7 +27,8 @@ function machine(fake: FakeOptions): Machine & { readonly commands: string[] } {
     playwrightPath: DOWNLOAD,
     commands,
     exists: (path) => existing.has(path),
-    rootPrefix: () => fake.rootPrefix,
+    isRoot: fake.isRoot ?? false,
+    confirm: () => fake.agrees ?? false,
     run: (command, args, show) => {
       if (!show) return existing.has(command) && !broken.includes(command) && args[0] === '--version';
       const line = [command, ...args].join(' ').replace(/^.* (?=install chromium)/, 'playwright ');
@@ -93,9 +95,9 @@ describe('a missing browser', () => {
     expect(bare.commands).toEqual(['playwright install chromium']);
   });
 
-  it('is installed on Debian as root or with passwordless sudo, if the download fails or does not start', () => {
+  it('is installed on Debian as root or with sudo in CI, if the download fails or does not start', () => {
     const debian = { files: ['/etc/debian_version'], aptInstalls: ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium'] };
-    const asRoot = machine({ ...debian, rootPrefix: [] });
+    const asRoot = machine({ ...debian, isRoot: true });
     const shell = '/usr/bin/chromium-headless-shell';
     expect(obtainChromium(asRoot, silent)).toEqual({ path: shell, source: 'installed from Debian just now' });
     expect(asRoot.commands).toEqual([
@@ -103,11 +105,21 @@ describe('a missing browser', () => {
       'env DEBIAN_FRONTEND=noninteractive apt-get update',
       'env DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends chromium-headless-shell',
     ]);
-    const older = machine({ ...debian, aptInstalls: ['/usr/bin/chromium'], rootPrefix: [] });
+    const older = machine({ ...debian, aptInstalls: ['/usr/bin/chromium'], isRoot: true });
     expect(obtainChromium(older, silent).path).toBe('/usr/bin/chromium');
-    const bySudo = machine({ ...debian, rootPrefix: ['sudo', '-n'], playwrightInstalls: DOWNLOAD, broken: [DOWNLOAD] });
+    const bySudo = machine({ ...debian, env: { CI: 'true', PATH: '/usr/bin' }, playwrightInstalls: DOWNLOAD, broken: [DOWNLOAD] });
     expect(obtainChromium(bySudo, silent).path).toBe(shell);
     expect(bySudo.commands[2]).toMatch(/^sudo -n env .* apt-get install -y/);
+  });
+
+  it.each([{}, { CI: 'false' }])('is installed with sudo outside CI only if the user agrees (%j)', (env) => {
+    const debian = { env: { ...env, PATH: '/usr/bin' }, files: ['/etc/debian_version'], aptInstalls: ['/usr/bin/chromium'] };
+    const refusing = machine(debian);
+    expect(() => obtainChromium(refusing, silent)).toThrow('sudo apt-get install');
+    expect(refusing.commands).toEqual(['playwright install chromium']);
+    const agreeing = machine({ ...debian, agrees: true });
+    expect(obtainChromium(agreeing, silent).path).toBe('/usr/bin/chromium');
+    expect(agreeing.commands.at(-1)).toMatch(/^sudo env .* apt-get install -y/);
   });
 
   it('is reported with the command that installs it', () => {
@@ -118,15 +130,15 @@ describe('a missing browser', () => {
         return /\n\n {4}(.*)\n\n/.exec(String(error))?.[1];
       }
     };
-    expect(line({ files: ['/etc/debian_version'], rootPrefix: undefined })).toBe('sudo apt-get install -y chromium');
-    expect(line({ files: ['/etc/debian_version'], rootPrefix: [] })).toBe('sudo apt-get install -y chromium');
+    expect(line({ files: ['/etc/debian_version'] })).toBe('sudo apt-get install -y chromium');
+    expect(line({ files: ['/etc/debian_version'], isRoot: true })).toBe('sudo apt-get install -y chromium');
     expect(line({})).toBe('npx playwright install --with-deps chromium');
     expect(line({ platform: 'darwin' })).toBe('npx playwright install --with-deps chromium');
   });
 
   it('is installed with each command logged', () => {
     const logged: string[] = [];
-    const debian = machine({ files: ['/etc/debian_version'], aptInstalls: ['/usr/bin/chromium'], rootPrefix: [] });
+    const debian = machine({ files: ['/etc/debian_version'], aptInstalls: ['/usr/bin/chromium'], isRoot: true });
     obtainChromium(debian, (line) => logged.push(line));
     expect(logged).toEqual([
       expect.stringContaining('npx playwright install chromium'),
