@@ -16,21 +16,7 @@ concurrency:
 
 jobs:
   test:
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
-        with:
-          node-version-file: .nvmrc
-          cache: npm
-      - run: .ci/run
-      - uses: actions/upload-artifact@v7
-        if: failure()
-        with:
-          name: test-results
-          path: test-results
-          if-no-files-found: ignore
+    uses: ./.github/workflows/tests.yml
   pages:
     needs: test
     if: github.ref == 'refs/heads/main'

@@ -11,16 +11,10 @@ jobs:
   test:
     strategy:
       matrix:
-        node: [22, 24, 26]
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
-        with:
-          node-version: ${{ matrix.node }}
-          cache: npm
-      - run: .ci/run
+        node: ['22', '24', '26']
+    uses: ./.github/workflows/tests.yml
+    with:
+      node: ${{ matrix.node }}
   publish:
     needs: test
     runs-on: ubuntu-latest

@@ -9,35 +9,27 @@ permissions:
   contents: read
 
 jobs:
-  test:
+  # Each run has a new number, and so draws new random cases.
+  seeds:
+    uses: ./.github/workflows/tests.yml
+    with:
+      scale: 10
+      seed: ${{ github.run_number }}
+
+  platforms:
     strategy:
       fail-fast: false
       matrix:
         include:
-          # 360 minutes is the most that GitHub allows. TEST_SCALE multiplies the timeouts of single tests too.
-          - { os: ubuntu-latest, node: 24, scale: 10, minutes: 360 }
           # The oldest version in `engines`.
-          - { os: ubuntu-latest, node: '20.19', scale: 1, minutes: 60 }
-          - { os: ubuntu-latest, node: 22, scale: 1, minutes: 60 }
-          - { os: ubuntu-latest, node: 26, scale: 1, minutes: 60 }
-          - { os: macos-latest, node: 24, scale: 1, minutes: 60 }
-    runs-on: ${{ matrix.os }}
-    timeout-minutes: ${{ matrix.minutes }}
-    env:
-      TEST_SCALE: ${{ matrix.scale }}
-    steps:
-      - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
-        with:
-          node-version: ${{ matrix.node }}
-          cache: npm
-      - run: .ci/run
-      - uses: actions/upload-artifact@v7
-        if: failure()
-        with:
-          name: test-results-${{ matrix.os }}-${{ matrix.node }}
-          path: test-results
-          if-no-files-found: ignore
+          - { os: ubuntu-latest, node: '20.19' }
+          - { os: ubuntu-latest, node: '22' }
+          - { os: ubuntu-latest, node: '26' }
+          - { os: macos-latest, node: '24' }
+    uses: ./.github/workflows/tests.yml
+    with:
+      os: ${{ matrix.os }}
+      node: ${{ matrix.node }}
 
   # The README's commands in a fresh clone, in the PowerShell 5.1 that Windows comes with.
   windows:

@@ -9,13 +9,14 @@
  */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join, posix, relative, sep } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { checkCitations } from './citedPaths.ts';
 import { findCycles } from './cycles.ts';
+import { type ImportEdge, importEdgeOf } from './importGraph.ts';
 import { LAYERS, type Layer } from './layers.ts';
 import { checkOwnBox } from './ownBox.ts';
-import { isNode, type Node, parse, type Reference, referenceOf, textOf, walk } from './syntaxTree.ts';
+import { isNode, type Node, parse, textOf, walk } from './syntaxTree.ts';
 import { findSharedTypeNames } from './typeNames.ts';
 import { uiImportError } from './uiFolders.ts';
 
@@ -45,11 +46,8 @@ export function checkTree(root: string): { readonly files: number; readonly viol
   return { files: sources.length, violations };
 }
 
-export interface Import {
-  /** As written, e.g. `./layers.ts` or `react`. */
-  readonly specifier: string;
+export interface Import extends ImportEdge {
   readonly line: number;
-  readonly kind: Reference['kind'];
 }
 
 export interface Source {
@@ -128,8 +126,8 @@ function readSource(file: string, text: string): Source {
   const misuses: Violation[] = errors.map(({ at, message }) => ({ file, line: lineAt(at), why: `does not parse: ${message}` }));
   const deterministic = layerOf(file)?.deterministic ?? false;
   walk(program, (node, parent, field) => {
-    const reference = referenceOf(node);
-    if (reference !== undefined) imports.push({ ...reference, line: lineAt(node.start) });
+    const edge = importEdgeOf(file, node);
+    if (edge !== undefined) imports.push({ ...edge, line: lineAt(node.start) });
     const why = isDefaultExport(node)
       ? 'has a default export: use named exports'
       : (rawColumnOf(node, parent, field, file) ??
@@ -230,10 +228,9 @@ function checkSource(root: string, source: Source): Violation[] {
   const layer = layerOf(source.file);
   if (layer === undefined) return [{ file: source.file, line: 1, why: 'is in no layer of scripts/checks/layers.ts' }];
   const violations = [...source.misuses];
-  for (const { specifier, line } of source.imports) {
-    const why = specifier.startsWith('.')
-      ? fileImportError(root, source.file, layer, specifier)
-      : packageImportError(layer, specifier);
+  for (const { specifier, target, line } of source.imports) {
+    const why =
+      target !== undefined ? fileImportError(root, source.file, layer, specifier, target) : packageImportError(layer, specifier);
     if (why !== undefined) violations.push({ file: source.file, line, why });
   }
   return violations;
@@ -246,9 +243,7 @@ function packageImportError(layer: Layer, specifier: string): string | undefined
   return isAllowed ? undefined : `${layer.folder} must not import ${specifier}`;
 }
 
-function fileImportError(root: string, from: string, layer: Layer, specifier: string): string | undefined {
-  const path = specifier.replace(/\?.*$/, '');
-  const target = posix.join(posix.dirname(from), path);
+function fileImportError(root: string, from: string, layer: Layer, specifier: string, target: string): string | undefined {
   if (!existsSync(join(root, target))) return `imports ${specifier}, which does not exist (include the file extension)`;
   if (layer.packages.includes(target)) return undefined;
   const other = layerOf(target);

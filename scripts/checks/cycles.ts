@@ -16,8 +16,7 @@ export function findCycles(sources: readonly Source[]): readonly Violation[] {
   for (const { file, imports } of sources) {
     const folder = posix.dirname(file);
     const edges = imports
-      .filter(({ specifier }) => specifier.startsWith('.'))
-      .map(({ specifier, line, kind }) => ({ to: posix.join(folder, specifier.replace(/\?.*$/, '')), file, line, kind }))
+      .flatMap(({ target, line, kind }) => (target === undefined ? [] : { to: target, file, line, kind }))
       // A worker that spawns its own entry references itself by URL, which is not an import.
       .filter(({ to, kind }) => !(to === file && kind === 'url'));
     files.set(file, edges);

@@ -1,0 +1,76 @@
+/** Reads the JSON reports of Vitest and Playwright. A test that was skipped or retried counts as failed. */
+import { relative } from 'node:path';
+
+export interface Tally {
+  readonly passed: number;
+  readonly failed: number;
+}
+
+export interface TestResult {
+  /** The name by which its runner can repeat the test: a file for Vitest, and a line of `--test-list` for Playwright. */
+  readonly name: string;
+  readonly hasPassed: boolean;
+}
+
+/** The tests that are tagged `long`, the others, or both. */
+export type UnitSelection = 'long' | 'quick' | 'all';
+
+interface VitestFile {
+  readonly name: string;
+  readonly status: string;
+  readonly assertionResults: readonly { readonly status: string; readonly tags: readonly string[] }[];
+}
+
+/** The report also lists the tests that the selection excluded. */
+export function readVitestReport(report: string, selection: UnitSelection): readonly TestResult[] {
+  const files: readonly VitestFile[] = JSON.parse(report).testResults;
+  return files.flatMap((file) => {
+    const name = relative('.', file.name);
+    const selected = file.assertionResults.filter(
+      ({ tags }) => selection === 'all' || tags.includes('long') === (selection === 'long'),
+    );
+    const results = selected.map(({ status }) => ({ name, hasPassed: status === 'passed' }));
+    // A file can also fail while it loads, or in a hook.
+    if (file.status === 'failed' && results.every(({ hasPassed }) => hasPassed)) results.push({ name, hasPassed: false });
+    return results;
+  });
+}
+
+interface PlaywrightSuite {
+  readonly title: string;
+  readonly suites?: readonly PlaywrightSuite[];
+  readonly specs: readonly {
+    readonly title: string;
+    readonly tests: readonly { readonly projectName: string; readonly status: string }[];
+  }[];
+}
+
+export function readPlaywrightReport(report: string): readonly TestResult[] {
+  const files: readonly PlaywrightSuite[] = JSON.parse(report).suites;
+  return files.flatMap((file) => resultsOfSuite(file, file.title));
+}
+
+function resultsOfSuite({ specs, suites = [] }: PlaywrightSuite, path: string): readonly TestResult[] {
+  const own = specs.flatMap(({ title, tests }) =>
+    tests.map(({ projectName, status }) => ({ name: `[${projectName}] › ${path} › ${title}`, hasPassed: status === 'expected' })),
+  );
+  return [...own, ...suites.flatMap((suite) => resultsOfSuite(suite, `${path} › ${suite.title}`))];
+}
+
+/** A runner that exits non-zero or runs no tests counts as one failure, even if no test failed. */
+export function tallyOf(results: readonly TestResult[], exitCode: number): Tally {
+  const passed = results.filter(({ hasPassed }) => hasPassed).length;
+  const hasRunnerFailed = exitCode !== 0 || results.length === 0;
+  return { passed, failed: Math.max(results.length - passed, Number(hasRunnerFailed)) };
+}
+
+/**
+ * Updates the names of the failed tests. A shard keeps the failures of the other shards, and a runner that could not start keeps all.
+ * Any other run replaces them, so that a renamed test is forgotten.
+ */
+export function failuresAfter(earlier: readonly string[], results: readonly TestResult[], isShard: boolean): readonly string[] {
+  const notRun = earlier.filter((name) => !results.some((result) => result.name === name));
+  const kept = isShard || results.length === 0 ? notRun : [];
+  const failed = results.filter(({ hasPassed }) => !hasPassed).map(({ name }) => name);
+  return [...new Set([...kept, ...failed])];
+}

@@ -1,0 +1,59 @@
+// Reading the test runners' reports. A test that did not run never counts as passed.
+import { resolve } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { failuresAfter, readPlaywrightReport, readVitestReport, tallyOf } from '../../../scripts/test/reports.ts';
+
+const passed = (name: string) => ({ name, hasPassed: true });
+const failed = (name: string) => ({ name, hasPassed: false });
+
+describe('a Vitest report', () => {
+  const report = (status: string, assertionResults: object[]) =>
+    JSON.stringify({ testResults: [{ name: resolve('a.test.ts'), status, assertionResults }] });
+
+  it.each([
+    ['quick', [passed('a.test.ts')]],
+    ['long', [failed('a.test.ts')]],
+    ['all', [passed('a.test.ts'), failed('a.test.ts')]],
+  ] as const)('fails a skipped test only if it was selected (%s)', (selection, results) => {
+    const tests = [
+      { status: 'passed', tags: [] },
+      { status: 'skipped', tags: ['long'] },
+    ];
+    expect(readVitestReport(report('passed', tests), selection)).toEqual(results);
+  });
+
+  it.each([
+    ['could not be loaded', []],
+    ['has a failed test', [{ status: 'failed', tags: [] }]],
+  ])('has one failure for a file that %s', (_, tests) => {
+    expect(readVitestReport(report('failed', tests), 'all')).toEqual([failed('a.test.ts')]);
+  });
+});
+
+it('a Playwright report passes only the tests that passed at once', () => {
+  const spec = (status: string) => ({ title: status, tests: [{ projectName: 'page', status }] });
+  const group = { title: 'group', specs: ['unexpected', 'flaky', 'skipped'].map(spec) };
+  const suites = [{ title: 'a.spec.ts', specs: [spec('expected')], suites: [group] }];
+  expect(readPlaywrightReport(JSON.stringify({ suites }))).toEqual([
+    passed('[page] › a.spec.ts › expected'),
+    failed('[page] › a.spec.ts › group › unexpected'),
+    failed('[page] › a.spec.ts › group › flaky'),
+    failed('[page] › a.spec.ts › group › skipped'),
+  ]);
+});
+
+it.each([
+  ['all passed', [passed('a'), passed('b')], 0, { passed: 2, failed: 0 }],
+  ['two failed', [passed('a'), failed('b'), failed('c')], 1, { passed: 1, failed: 2 }],
+  ['the runner accepts a skipped test', [failed('a')], 0, { passed: 0, failed: 1 }],
+  ['only the runner failed', [passed('a')], 1, { passed: 1, failed: 1 }],
+  ['no test ran', [], 0, { passed: 0, failed: 1 }],
+])('the tally when %s', (_, results, exitCode, tally) => expect(tallyOf(results, exitCode)).toEqual(tally));
+
+it.each([
+  ['a shard keeps those of other shards', [passed('a'), failed('c'), failed('c')], true, ['b', 'c']],
+  ['a whole run replaces them', [passed('a'), failed('c')], false, ['c']],
+  ['a runner that did not start keeps them', [], false, ['a', 'b']],
+])('the failures to repeat: %s', (_, results, isShard, failures) => {
+  expect(failuresAfter(['a', 'b'], results, isShard)).toEqual(failures);
+});
