@@ -17,7 +17,7 @@ interface Work {
   readonly renders: number;
   /** Elements whose style was computed, summed over all recalculations. */
   readonly styledElements: number;
-  /** Layouts that a script waited for. */
+  /** Layouts that the page's own scripts waited for. */
   readonly forcedLayouts: number;
 }
 
@@ -32,7 +32,10 @@ interface Fiber {
 interface TraceEvent {
   readonly name: string;
   readonly pid: number;
-  readonly args: { readonly elementCount?: number; readonly beginData?: { readonly stackTrace?: unknown } };
+  readonly args: {
+    readonly elementCount?: number;
+    readonly beginData?: { readonly stackTrace?: readonly { readonly url: string }[] };
+  };
 }
 
 /** An init script: counts renders as React's developer tools do, through the hook that production builds also call. */
@@ -49,6 +52,12 @@ function countRenders(): void {
     renderCount: 0,
     __REACT_DEVTOOLS_GLOBAL_HOOK__: { supportsFiber: true, inject: () => 1, onCommitFiberRoot },
   });
+}
+
+/** Playwright measures an element that it waits for, which forces a layout if it comes before the next frame. Its scripts have no URL. */
+function isForcedByPage({ name, args }: TraceEvent): boolean {
+  const [caller] = args.beginData?.stackTrace ?? [];
+  return name === 'Layout' && Boolean(caller?.url);
 }
 
 /** Counts from `act` until the page is idle, so deferred work is included. */
@@ -72,7 +81,7 @@ async function measure(page: Page, act: () => Promise<void>): Promise<Work> {
   return {
     renders,
     styledElements: events.reduce((sum, { name, args }) => sum + (name === 'UpdateLayoutTree' ? (args.elementCount ?? 0) : 0), 0),
-    forcedLayouts: events.filter(({ name, args }) => name === 'Layout' && args.beginData?.stackTrace !== undefined).length,
+    forcedLayouts: events.filter(isForcedByPage).length,
   };
 }
 
@@ -98,7 +107,7 @@ test('a click or key renders, restyles and measures only a bounded part of the p
     result: string,
     limits: Work,
     undo = press('Escape'),
-  ): Promise<void> {
+  ): Promise<Work> {
     const show = async () => {
       await act();
       await page.locator(result).first().waitFor({ state: 'attached' });
@@ -116,12 +125,18 @@ test('a click or key renders, restyles and measures only a bounded part of the p
     expect(Math.min(work.renders, work.styledElements), `${name}: the counters work`).toBeGreaterThan(0);
     for (const count of ['renders', 'styledElements', 'forcedLayouts'] as const)
       expect.soft(work[count], `${name}: ${count}`).toBeLessThanOrEqual(limits[count]);
+    return work;
   }
 
   const item = '[role="menu"] [data-choice]';
   const cut = 'button[data-cluster-action="cut"]';
   const switchLanguage = click('[data-action="language"]');
-  await expectWork('member', click('[data-stage-member="2"]'), item, { renders: 210, styledElements: 200, forcedLayouts: 5 });
+  const menuWork = await expectWork('member', click('[data-stage-member="2"]'), item, {
+    renders: 210,
+    styledElements: 200,
+    forcedLayouts: 5,
+  });
+  expect(menuWork.forcedLayouts, 'the counter sees that a menu measures itself').toBeGreaterThan(0);
   await expectWork('view', click('[data-menu="view"] > button'), item, { renders: 190, styledElements: 170, forcedLayouts: 4 });
   await expectWork('cut', click(cut), `${cut}[aria-pressed="true"]`, { renders: 55, styledElements: 50, forcedLayouts: 1 });
   const scrollback = '[data-region="prompt"] [role="log"]';
