@@ -9,6 +9,7 @@ import {
   clampToDeadline,
   createClock,
   displayFactor,
+  followLine,
   frameBudget,
   resetFrameTiming,
 } from '../../../src/workers/mainThread/playbackClock.ts';
@@ -99,6 +100,18 @@ describe('the clock', () => {
     clock.factor = 1;
     brake(clock);
     expect(clock.factor).toBe(1);
+  });
+
+  it.each([
+    ['the user’s action ends', false],
+    ['a program’s action waits for', true],
+  ])('%s the reading time of a new large line', (_, isFollowUp) => {
+    const clock = createClock();
+    for (const key of ['old', 'new']) followLine(clock, { key, safeUntil: Infinity, hasLeader: true });
+    brake(clock, isFollowUp);
+    let nowMs = 0;
+    while (frameBudget(clock, nowMs, idle) === 0 && nowMs < 5_000) nowMs += 50;
+    expect(nowMs).toBe(isFollowUp ? 1_600 : 50);
   });
 
   it('shows the factor in steps', () => {

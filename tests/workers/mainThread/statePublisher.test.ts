@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import type { RunState } from '../../../src/workers/index.ts';
 import { createStatePublisher } from '../../../src/workers/mainThread/statePublisher.ts';
+import { createSceneRun } from '../../ui/inlineRun.ts';
 import { frameOf } from '../../view/buildFrame.ts';
 
 /** A fake run whose frame changes on demand, and whose page takes `busy` ms to render each tick. */
@@ -81,6 +82,19 @@ describe('during playback', () => {
     run(30_000, true);
     const [before = 0, last = 0] = notifiedAt.slice(-2);
     expect(last - before).toBe(interval);
+  });
+
+  test.each([
+    [false, 2],
+    [true, 1],
+  ])('a run passes on whether the user gives input (%s)', (hasInput, tickCount) => {
+    const run = createSceneRun('open');
+    run.setSpeed(1 / 1000);
+    run.play();
+    const before = run.publishTicks();
+    // The first tick takes 200 ms to render, so the second is due at 700 ms.
+    for (const nowMs of [0, 200, 800]) run.animate(nowMs, hasInput);
+    expect(run.publishTicks() - before).toBe(tickCount);
   });
 
   test('a change of the speed does not show a new frame between two ticks', () => {
