@@ -10,8 +10,9 @@ import { settleBackgroundWork } from './cleanup/backgroundWork.ts';
 import { cancelCallbacks, cancelFramesAndListeners } from './cleanup/callbacks.ts';
 import { resetDocument } from './cleanup/document.ts';
 import { expectHandlesClosed, openHandles } from './cleanup/handles.ts';
+import { PROPERTY_SEED, scaled } from './scale.ts';
 
-fc.configureGlobal({ seed: Number(process.env.PROPERTY_SEED ?? 1) });
+fc.configureGlobal({ seed: PROPERTY_SEED, numRuns: scaled(100) });
 
 const handlesBefore = openHandles();
 

@@ -11,6 +11,7 @@ import {
   utf8Decode,
   utf8Encode,
 } from '../../src/base/index.ts';
+import { scaled } from '../scale.ts';
 
 /** Any sequence of UTF-16 code units: lone surrogates too. */
 const anyText = fc.oneof(
@@ -26,7 +27,7 @@ describe('UTF-8', () => {
       fc.property(anyText, (text) => {
         expect(utf8Encode(text)).toBe(Buffer.from(new TextEncoder().encode(text)).toString('latin1'));
       }),
-      { numRuns: 2000 },
+      { numRuns: scaled(2000) },
     );
   });
 
@@ -35,7 +36,7 @@ describe('UTF-8', () => {
       fc.property(anyText, (text) => {
         expect(utf8Decode(utf8Encode(text))).toBe(Buffer.from(text).toString());
       }),
-      { numRuns: 1000 },
+      { numRuns: scaled(1000) },
     );
   });
 
@@ -75,7 +76,7 @@ describe('UTF-8', () => {
         if (text !== undefined) expect(utf8Decode(bytes)).toBe(text);
         else expect(utf8Decode(bytes)).toContain('\ufffd');
       }),
-      { numRuns: 3000 },
+      { numRuns: scaled(3000) },
     );
   });
 

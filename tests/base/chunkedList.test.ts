@@ -11,6 +11,7 @@ import {
   cloneChunks,
   createChunks,
 } from '../../src/base/index.ts';
+import { scaled } from '../scale.ts';
 
 /** A list and its model. */
 interface Pair {
@@ -70,7 +71,7 @@ describe('a chunked list', () => {
         for (const each of pairs) check(each);
       }
     };
-    fc.assert(fc.property(fc.nat(600), fc.array(operation, { maxLength: 25 }), run), { numRuns: 150 });
+    fc.assert(fc.property(fc.nat(600), fc.array(operation, { maxLength: 25 }), run), { numRuns: scaled(150) });
   });
 
   it('shares every chunk with its copy, and copies only the one it changes', () => {

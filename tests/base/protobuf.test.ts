@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readFields, toId64, varint64Size, varintSize } from '../../src/base/index.ts';
+import { scaled } from '../scale.ts';
 import { varintField } from './varintField.ts';
 
 test.each([
@@ -31,6 +32,6 @@ test('varints round-trip and have the computed size', { tags: 'long' }, () => {
       expect(varintSize(Number(value))).toBe(varint64Size(id));
       expect(readFields(written)).toMatchObject([{ value: Number(value) }]);
     }),
-    { numRuns: 500, seed: 1 },
+    { numRuns: scaled(500) },
   );
 });

@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createHash, digestOf, hashDigest, hashNumber, hashText } from '../../src/base/index.ts';
+import { scaled } from '../scale.ts';
 
 /** The same value with the fields of every record in another order. */
 function reversed(value: unknown): unknown {
@@ -60,7 +61,7 @@ describe('a digest', () => {
         expect(seen.get(digest) ?? canonical).toBe(canonical);
         seen.set(digest, canonical);
       }),
-      { numRuns: 5000 },
+      { numRuns: scaled(5000) },
     );
     expect(seen.size).toBeGreaterThan(1000);
   });

@@ -7,6 +7,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { UsageError } from '../../src/cli/shared/parseArguments.ts';
 import { readSession } from '../../src/cli/transcript/readSessionFile.ts';
 import { playSession } from '../../src/cli/transcript/sessionPlayer.ts';
+import { scaled } from '../scale.ts';
 import { runCli } from './support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'transcript-'));
@@ -311,7 +312,7 @@ describe('a broken file', () => {
         holder[key] = value;
         check(JSON.stringify(whole));
       }),
-      { numRuns: 500 },
+      { numRuns: scaled(500) },
     );
     expect(refused).toBeGreaterThan(good.length);
   });

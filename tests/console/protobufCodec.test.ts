@@ -8,6 +8,7 @@ import type { ProtoMessage } from '../../src/engine/server/codec/descriptor.ts';
 import { encode, sizeOf } from '../../src/engine/server/codec/encode.ts';
 import type { RpcResponse } from '../../src/engine/server/codec/messages.ts';
 import { REQUESTS, RESPONSES, WatchRequest } from '../../src/engine/server/codec/messages.ts';
+import { scaled } from '../scale.ts';
 import { anyMessage } from './anyMessage.ts';
 
 const TYPES: Readonly<Record<string, ProtoMessage<RpcResponse>>> = {
@@ -42,7 +43,7 @@ test('every message round-trips and has the computed size', { tags: 'long' }, ()
         expect(sizeOf(type, value)).toBe(bytes.length);
       },
     ),
-    { numRuns: 3_000 },
+    { numRuns: scaled(3_000) },
   );
 });
 

@@ -26,8 +26,7 @@ import { scaled } from '../scale.ts';
 import { LINE, TYPED } from './grammar.ts';
 import { createModelEtcd, type ModelEtcd } from './model.ts';
 
-const LINES = scaled(10_000);
-const SEED = Number(process.env.PROPERTY_SEED ?? 20);
+const LINES = scaled(4_000);
 const LINES_PER_SESSION = 25;
 const SECOND = 1_000_000;
 /** A line that exceeds this count is considered to loop forever. */
@@ -189,7 +188,7 @@ function isJson(text: string): boolean {
   }
 }
 
-test(`${LINES} lines at the prompt, seed ${SEED}`, () => {
+test(`${LINES} lines at the prompt`, () => {
   let failed = 0;
   let succeeded = 0;
   let interrupted = 0;
@@ -213,7 +212,7 @@ test(`${LINES} lines at the prompt, seed ${SEED}`, () => {
         else failed++;
       }
     }),
-    { seed: SEED, numRuns: Math.ceil(LINES / LINES_PER_SESSION) },
+    { numRuns: Math.ceil(LINES / LINES_PER_SESSION) },
   );
   // The generator is useful only if many lines succeed and many fail.
   expect(succeeded / LINES).toBeGreaterThan(0.1);

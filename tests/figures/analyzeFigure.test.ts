@@ -10,7 +10,7 @@ import {
   parseFigure,
   type Terms,
 } from '../../src/figures/index.ts';
-import { scaled } from '../scale.ts';
+import { PROPERTY_SEED, scaled } from '../scale.ts';
 import { checkVerdict, electableIn, explore, keyOf, safeIndexOf } from './paperModel.ts';
 
 function analyze(input: Figure | string): FigureVerdict {
@@ -72,7 +72,7 @@ it('lets an unknown log be any log', () => {
 });
 
 it('never rules out the result of a random history, for 1 to 9 members', { tags: 'long' }, () => {
-  const prng = createPrng(1, 'histories');
+  const prng = createPrng(PROPERTY_SEED, 'histories');
   for (let i = 0; i < scaled(180); i++) {
     let logs: Terms[] = Array.from({ length: 1 + (i % 9) }, () => []);
     for (let term = 1; term <= 5; term++) {

@@ -4,7 +4,7 @@ import { between, createPrng, type Prng } from '../../src/base/index.ts';
 import { raftLastIndex, raftTermAt } from '../../src/engine/raft/index.ts';
 import { analyzeFigure, FIGURE_7, FIGURE_8, type Figure, type Terms } from '../../src/figures/index.ts';
 import { MILLISECOND, SECOND, shuffled } from '../../src/sim/index.ts';
-import { scaled } from '../scale.ts';
+import { PROPERTY_SEED, seedsOf } from '../scale.ts';
 import { act, ask, type Cluster, createCluster, healAll, isolate, leaderOf, pass, put } from '../sim/support.ts';
 import { checkVerdict, keyOf } from './paperModel.ts';
 
@@ -48,7 +48,7 @@ function startFrom({ logs, term = 0 }: Figure): Cluster {
 }
 
 it('logs from random runs are possible', { tags: 'long' }, () => {
-  const figures = Array.from({ length: scaled(16) }, (_, seed) => figuresOfRun(seed)).flat();
+  const figures = seedsOf(16).flatMap((seed) => figuresOfRun(seed));
   let branched = 0;
   for (const figure of figures) {
     const verdict = analyzeFigure(figure);
@@ -60,8 +60,8 @@ it('logs from random runs are possible', { tags: 'long' }, () => {
 });
 
 it('in runs that start from a figure, the electable members win, and no safe entry is lost', { tags: 'long' }, () => {
-  const fromRuns = Array.from({ length: scaled(6) }, (_, seed) => figuresOfRun(seed).slice(-1)).flat();
-  const prng = createPrng(1, 'futures');
+  const fromRuns = seedsOf(6).flatMap((seed) => figuresOfRun(seed).slice(-1));
+  const prng = createPrng(PROPERTY_SEED, 'futures');
   for (const figure of [FIGURE_7, FIGURE_8, ...fromRuns]) {
     const verdict = analyzeFigure(figure);
     if (verdict.safety === undefined) throw new Error(`${keyOf(figure.logs)} is not possible`);

@@ -1,6 +1,6 @@
 /**
  * The compiled built-in lessons and scenes match their sources and meet their expectations, also with slightly slower links. Each run
- * replays to its digests from its journal alone, and again from each of its questions.
+ * replays to its digests from its journal alone. tests/ui/learn/everyStop.test.ts also steps back.
  *
  * @module-tag long
  */
@@ -20,7 +20,10 @@ import type { SceneSource } from '../../src/compiler/readLessonFile.ts';
 import type { ReportEntry } from '../../src/compiler/report.ts';
 import { DRILLS, INTRO_ID, LESSONS, loadDrill, loadLesson, loadScene, SCENES } from '../../src/lessons/index.ts';
 import { hashResponses, type ResponseHashes, resultDigest, type SavedRun } from '../../src/runs/index.ts';
-import { advanceInline, cloneInlineRun, createInlineRun, type InlineRun, MILLISECOND, type SimTime } from '../../src/sim/index.ts';
+import { advanceInline, createInlineRun, MILLISECOND, type SimTime } from '../../src/sim/index.ts';
+import { IS_EXHAUSTIVE } from '../scale.ts';
+
+const EXTRA_LATENCIES_MS = IS_EXHAUSTIVE ? [1, 2, 3, 5] : [5];
 
 const failuresOf = (report: readonly ReportEntry[]) => report.filter(({ isFailure }) => isFailure);
 
@@ -46,24 +49,18 @@ async function dryRun(scenes: readonly SceneSource[], extraLatency: SimTime): Pr
 
 /** No expectation may depend on a few milliseconds of latency. */
 async function expectTolerant(scenes: readonly SceneSource[]): Promise<void> {
-  for (const slower of [1, 2, 3, 5]) expect([slower, await dryRun(scenes, slower * MILLISECOND)]).toEqual([slower, []]);
+  for (const slower of EXTRA_LATENCIES_MS) expect([slower, await dryRun(scenes, slower * MILLISECOND)]).toEqual([slower, []]);
 }
 
-/** Plays to each of the digests, then again from each question on. */
-function playWithStepsBack({ scenario, journal, digests, marks, end }: SavedRun): void {
+function expectDigests({ scenario, journal, digests, end }: SavedRun): void {
   expect(digests.at(-1)?.at).toBe(end);
-  const questions = marks.filter(({ type }) => type === 'question').map(({ at }) => at);
-  const playToEnd = (run: InlineRun, answers: ResponseHashes, isFirst: boolean) => {
-    for (const [i, { at, digest }] of digests.entries()) {
-      if (at <= run.kernel.now) continue;
-      hashResponses(answers, advanceInline(run, at).notifications);
-      expect([i, resultDigest(run, answers)]).toEqual([i, digest]);
-      if (!isFirst || !questions.includes(at)) continue;
-      const known = [...answers].map(([call, hash]) => [call, { ...hash }] as const);
-      playToEnd(cloneInlineRun(run), new Map(known), false);
-    }
-  };
-  playToEnd(createInlineRun(scenario, { journal }), new Map(), true);
+  const run = createInlineRun(scenario, { journal });
+  const answers: ResponseHashes = new Map();
+  for (const { at, digest } of digests) {
+    if (at <= run.kernel.now) continue;
+    hashResponses(answers, advanceInline(run, at).notifications);
+    expect(resultDigest(run, answers), `at ${at}`).toBe(digest);
+  }
 }
 
 function expectUpToDate({ path, text }: CompiledFile): void {
@@ -82,9 +79,9 @@ describe.each(LESSONS)('$id', ({ id }) => {
     expect([solution, wrongSolution, hints].map((list) => list.length > 0)).toEqual(Array(3).fill(id !== INTRO_ID));
     await expectTolerant(source.scenes);
   });
-  it('plays to its digests, also after a step back', async () => {
+  it('plays to its digests', async () => {
     const { scenes: runs, challenge } = await loadLesson(id);
-    for (const run of challenge ? [...runs, challenge.run] : runs) playWithStepsBack(run);
+    for (const run of challenge ? [...runs, challenge.run] : runs) expectDigests(run);
   });
 });
 
@@ -99,5 +96,5 @@ describe.each([
     expect(source.goal && source.solution.length).toBeGreaterThan(0);
     await expectTolerant([await withBackup(source, [])]);
   });
-  it('plays to its digest', async () => playWithStepsBack(await load()));
+  it('plays to its digest', async () => expectDigests(await load()));
 });

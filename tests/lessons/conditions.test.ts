@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { CLUSTER_FUNCTIONS, compileCondition, compileGoal, describeActual, environmentOf, holds } from '../../src/lessons/index.ts';
+import { scaled } from '../scale.ts';
 import { frameOf, memberOf } from '../view/buildFrame.ts';
 
 const members = [memberOf(1, '1 1 2', 2, { role: 'leader' }), memberOf(2, '1 1', 1), memberOf(3, '1', 1, { health: 'stopped' })];
@@ -165,6 +166,6 @@ it('fuzz: any text is rejected at a position inside it, or evaluates without an 
     const hasValue = !describeActual(negated.value, facts).startsWith('no value');
     return Number(holds(negated.value, facts)) + Number(holds(condition.value, facts)) === Number(hasValue);
   });
-  fc.assert(property, { seed: 1, numRuns: 1_000 });
+  fc.assert(property, { numRuns: scaled(1_000) });
   expect(Math.min(counts.accepted, counts.rejected)).toBeGreaterThan(10);
 });

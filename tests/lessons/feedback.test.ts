@@ -1,4 +1,8 @@
-/** Walks every built-in challenge along its temptation and back, and checks the feedback that the student reads on the way. */
+/**
+ * Walks every built-in challenge along its temptation and back, and checks the feedback that the student reads on the way.
+ *
+ * @module-tag long
+ */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { playScene, playSteps, withBackup } from '../../src/compiler/compile.ts';

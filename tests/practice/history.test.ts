@@ -6,7 +6,7 @@ import { historyMisconceptions } from '../../src/practice/history/misconceptions
 import { findHistoryExercise } from '../../src/practice/historyExercise.ts';
 import { askedGet, judgeValues, type KeyOperation } from '../../src/practice/index.ts';
 import { linearizationPoints } from '../../src/ui/learn/practice/linearizationPoints.ts';
-import { scaled } from '../scale.ts';
+import { seedsOf } from '../scale.ts';
 
 const put = (value: number, call: number, end: number): KeyOperation => ({ client: value, type: 'put', value, call, end });
 const ask = (call: number, end: number): KeyOperation => ({ client: 3, type: 'get', call, end });
@@ -23,7 +23,7 @@ const KNOWN = {
   orderedByGet: [put(1, 1, 4), put(2, 2, 3), get(2, 5, 6), ask(7, 8)],
 } as const;
 
-const EXERCISES = Array.from({ length: scaled(400) }, (_, seed) => findHistoryExercise(seed, createPrng(seed, 'test')));
+const EXERCISES = seedsOf(400).map((seed) => findHistoryExercise(seed, createPrng(seed, 'test')));
 const GENERATED = EXERCISES.map((exercise) => exercise?.question ?? []);
 
 test.each([

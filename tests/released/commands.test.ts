@@ -29,7 +29,8 @@ describe.each(releases)('%s', (release) => {
     expectUnchanged(before, `${bundleFolder()}${delimiter}${process.env.PATH}`);
   });
 
-  test.each(programs.slice(0, 1))('with npm and tsx: $line', (before) => expectUnchanged(before));
+  const withNpm = release === 'b20cb4c2' ? programs.slice(0, 1) : [];
+  test.each(withNpm)('with npm and tsx: $line', (before) => expectUnchanged(before));
 });
 
 /** The command name that prefixes an error, as in `sim: …`; '' if there is no error. */

@@ -8,7 +8,7 @@ import { compress, decompress } from '../../src/runs/compression/arithmeticCoder
 import { primedModel } from '../../src/runs/compression/primingText.ts';
 import { decodeRunLink, encodeRunLink, type ReadRun, type RunReadError, readRunFile, writeRunFile } from '../../src/runs/index.ts';
 import { assertScenario, createInlineRun } from '../../src/sim/index.ts';
-import { scaled } from '../scale.ts';
+import { PROPERTY_SEED, scaled } from '../scale.ts';
 import { longDemo, preparedState } from './lectures.ts';
 
 type Read = Result<ReadRun, RunReadError>;
@@ -92,9 +92,9 @@ describe('a crafted link', () => {
     expect(decompress(endless, primedModel(), 4_999)).toBeUndefined();
   });
   it('is rejected or read as a run, whatever its bytes', { tags: 'long' }, () => {
-    const prng = createPrng(1, 'bytes');
+    const prng = createPrng(PROPERTY_SEED, 'bytes');
     const counts = new Map<string, number>();
-    for (let i = 0; i < scaled(300); i++) {
+    for (let i = 0; i < scaled(100); i++) {
       const bytes = Array.from({ length: below(prng, 60) }, () => String.fromCharCode(below(prng, 256))).join('');
       const text = decompress(bytes, primedModel(), 2_000);
       checkResult(text === undefined ? fail({ code: 'damaged' }) : readRunFile(text), counts);

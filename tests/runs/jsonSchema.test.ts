@@ -7,6 +7,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { below, createPrng, type Prng, utf8Decode, utf8Encode } from '../../src/base/index.ts';
 import { type Problem, readRunFile, runSchema, writeRunFile } from '../../src/runs/index.ts';
+import { scaled } from '../scale.ts';
 import { anyRun } from './anyRun.ts';
 import { isValid } from './jsonSchema.ts';
 import { longDemo } from './lectures.ts';
@@ -28,11 +29,11 @@ it('is up to date in public/ for version 5', async () => {
 const written = fc.property(anyRun, (run) => {
   expect(isValid(SCHEMA, JSON.parse(utf8Decode(writeRunFile(run))))).toBe(true);
 });
-it('takes what is written', () => fc.assert(written, { seed: 1, numRuns: 3 }));
-it('takes all that is written', { tags: 'long' }, () => fc.assert(written, { seed: 2, numRuns: 500 }));
+it('takes what is written', () => fc.assert(written, { numRuns: scaled(3) }));
+it('takes all that is written', { tags: 'long' }, () => fc.assert(written, { numRuns: scaled(500) }));
 
 it('refuses what is refused', () => checkMutations([longDemo(1, 10)], 20));
-it('refuses all that is refused', { tags: 'long' }, () => checkMutations(fc.sample(anyRun, { seed: 3, numRuns: 100 }), 1_000));
+it('refuses all that is refused', { tags: 'long' }, () => checkMutations(fc.sample(anyRun, { numRuns: scaled(100) }), 1_000));
 
 function checkMutations(runs: readonly Parameters<typeof writeRunFile>[0][], count: number): void {
   const files = runs.map((run) => utf8Decode(writeRunFile(run)));

@@ -6,6 +6,7 @@
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { scaled } from '../scale.ts';
 import { openPrompt, readTutorial } from './support.ts';
 
 /** Printed by all commands of a paste, one after the other. */
@@ -409,7 +410,7 @@ describe('refused pastes', () => {
         expect(entered.map(({ exit }) => exit)).toEqual([2]);
         expect(await prompt.store()).toEqual({});
       }),
-      { seed: 1, numRuns: 60 },
+      { numRuns: scaled(60) },
     );
   });
 });

@@ -9,12 +9,13 @@ import { toId64 } from '../../src/base/index.ts';
 import { getKey } from '../../src/engine/kv/index.ts';
 import type { UnaryRequest } from '../../src/engine/server/index.ts';
 import { SECOND } from '../../src/sim/index.ts';
+import { seedsOf } from '../scale.ts';
 import { act, ask, type Cluster, createLedCluster, followersOf, leaderOf, pass, put } from './support.ts';
 
 const KEYS = ['a', 'b', 'c', 'd'];
 const LEASE = toId64(7);
 
-test.each(Array.from({ length: 12 }, (_, seed) => [seed + 1]))('seed %i', (seed) => {
+test.each(seedsOf(4))('seed %i', (seed) => {
   const cluster = createLedCluster(3, { seed, scenario: { snapshotCount: 20, catchUpEntries: 5 } });
   const draw = drawFrom(seed);
   let compared = 0;

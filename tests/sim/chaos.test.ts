@@ -8,13 +8,13 @@ import { runExperiment } from '../../src/cli/sim/executePlan.ts';
 import { drawMix, FAULT_KINDS, planRun } from '../../src/cli/sim/randomPlan.ts';
 import { checkAction, FAULTS } from '../../src/runs/index.ts';
 import { advanceInline, CHAOS_KINDS, createInlineRun, describeViolation, SECOND, traceDigest } from '../../src/sim/index.ts';
-import { scaled } from '../scale.ts';
+import { scaled, seedsOf } from '../scale.ts';
 
 const WORK = { clients: 4, rate: 10 };
 
 test('random mixes of faults break no invariant', () => {
   const kinds = new Set<string>();
-  for (let seed = 1; seed <= scaled(10); seed++) {
+  for (const seed of seedsOf(10)) {
     const plan = planRun({ ...drawMix(seed), ...WORK, seed, duration: 15 * SECOND });
     const { violations, counts } = runExperiment(plan);
     expect(violations.map(describeViolation), `npm run sim -- --faults chaos --seed ${seed} --duration 15s`).toEqual([]);

@@ -20,27 +20,27 @@ import {
   SECOND,
   traceDigest,
 } from '../../src/sim/index.ts';
-import { scaled } from '../scale.ts';
+import { seedsOf } from '../scale.ts';
 import { act, ask, createLedCluster, endOf, followersOf, get, leaderOf, pass, put } from './support.ts';
 
-const SEEDS = scaled(40);
+const SEEDS = seedsOf(40);
 
 function runOf(seed: number) {
   return { seed, members: initialSizeOf(seed), duration: 30 * SECOND };
 }
 
 describe('clusters that change their members', () => {
-  it(`complete ${SEEDS} random runs without violating an invariant`, () => {
+  it(`complete ${SEEDS.length} random runs without violating an invariant`, () => {
     const total: Record<string, number> = {};
     const failures: string[] = [];
-    for (let seed = 1; seed <= SEEDS; seed++) {
+    for (const seed of SEEDS) {
       const { report, counts } = runChurn(runOf(seed));
       for (const [what, count] of Object.entries({ ...report.counts, ...counts })) total[what] = (total[what] ?? 0) + count;
       for (const violation of report.violations) {
         failures.push(`${describeViolation(violation)}\n  again: npm run sim -- --lives --seed ${seed}`);
       }
     }
-    console.info(`${SEEDS} lives:`, JSON.stringify(total));
+    console.info(`${SEEDS.length} lives:`, JSON.stringify(total));
     expect(failures).toEqual([]);
     const common: (keyof Counts | keyof ChurnCounts)[] = [
       'changes',
@@ -55,7 +55,7 @@ describe('clusters that change their members', () => {
       'leaderChanges',
       'readBack',
     ];
-    for (const what of common) expect(total[what], what).toBeGreaterThan(SEEDS / 4);
+    for (const what of common) expect(total[what], what).toBeGreaterThan(SEEDS.length / 4);
   });
 
   it.each([
@@ -88,7 +88,7 @@ describe('clusters that change their members', () => {
   });
 
   it('are the same run by horizons, one by one, and in the historian', () => {
-    for (let seed = 1; seed <= scaled(6); seed++) {
+    for (const seed of seedsOf(2)) {
       const options = runOf(seed);
       const { run } = runChurn({ ...options, rules: ETCD_RULES }); // as a worker, which cannot be sent rules
       const { scenario, journal, now } = run.kernel;

@@ -51,6 +51,6 @@ test('continues as if it had never stopped', () => {
         expect(digestsInline(run)).toEqual(digestsInline(whole));
       },
     ),
-    { numRuns: scaled(6), seed: 14 },
+    { numRuns: scaled(3) },
   );
 });

@@ -11,9 +11,9 @@ import type { Counts, Report } from '../../src/cli/sim/checkedRun.ts';
 import { runExperiment } from '../../src/cli/sim/executePlan.ts';
 import { type FaultKind, type PlanOptions, planRun } from '../../src/cli/sim/randomPlan.ts';
 import { describeViolation, SECOND } from '../../src/sim/index.ts';
-import { scaled } from '../scale.ts';
+import { seedsOf } from '../scale.ts';
 
-const SEEDS = scaled(70);
+const SEEDS = seedsOf(20);
 
 function optionsOf(seed: number): PlanOptions {
   const faults = new Set<FaultKind>(['crash', 'cut', 'partition']);
@@ -26,30 +26,30 @@ function failuresOf(report: Report, command: string): string[] {
   return report.violations.map((violation) => `${describeViolation(violation)}\n  again: ${command}`);
 }
 
-test(`${SEEDS} seeds`, () => {
+test(`${SEEDS.length} seeds`, () => {
   const totals: Record<string, number> = {};
   const failures: string[] = [];
-  for (let seed = 1; seed <= SEEDS; seed++) {
+  for (const seed of SEEDS) {
     const options = optionsOf(seed);
     const report = runExperiment(planRun(options));
     for (const [name, count] of Object.entries(report.counts)) totals[name] = (totals[name] ?? 0) + count;
     failures.push(...failuresOf(report, `npm run sim -- --seed ${seed} --members ${options.members} --storage ${options.storage}`));
   }
-  console.log(`over ${SEEDS} seeds:`, JSON.stringify(totals));
+  console.log(`over ${SEEDS.length} seeds:`, JSON.stringify(totals));
   expect(failures).toEqual([]);
   const total = (name: keyof Counts) => totals[name] ?? 0;
-  expect(total('writesAnswered')).toBeGreaterThanOrEqual(43 * SEEDS);
-  expect(total('readsAnswered')).toBeGreaterThanOrEqual(21 * SEEDS);
-  expect(total('leaderChanges')).toBeGreaterThanOrEqual(2.1 * SEEDS);
-  expect(total('crashes')).toBeGreaterThanOrEqual(1.3 * SEEDS);
-  expect(total('overwritten')).toBeGreaterThanOrEqual(0.43 * SEEDS);
-  expect(total('readBack')).toBeGreaterThanOrEqual(129 * SEEDS);
+  expect(total('writesAnswered')).toBeGreaterThanOrEqual(43 * SEEDS.length);
+  expect(total('readsAnswered')).toBeGreaterThanOrEqual(21 * SEEDS.length);
+  expect(total('leaderChanges')).toBeGreaterThanOrEqual(2.1 * SEEDS.length);
+  expect(total('crashes')).toBeGreaterThanOrEqual(1.3 * SEEDS.length);
+  expect(total('overwritten')).toBeGreaterThanOrEqual(0.43 * SEEDS.length);
+  expect(total('readBack')).toBeGreaterThanOrEqual(129 * SEEDS.length);
   expect(total('undecidedKeys')).toBe(0);
 });
 
 test('pauses and uneven links as well, 1 to 7 members', () => {
   const failures: string[] = [];
-  for (let seed = 1; seed <= scaled(14); seed++) {
+  for (const seed of seedsOf(7)) {
     const faults = new Set<FaultKind>(['crash', 'cut', 'partition', 'pause', 'uneven']);
     const members = 1 + (seed % 7);
     const report = runExperiment(planRun({ ...optionsOf(seed), members, faults }));

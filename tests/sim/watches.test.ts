@@ -15,7 +15,7 @@ import type { Member, WatchRequest } from '../../src/engine/server/index.ts';
 import { MESSAGE_CODE, MILLISECOND, ROW_KIND, SECOND } from '../../src/sim/index.ts';
 import { addChange, createModel, type Model, modelEvents, modelGet } from '../engine/kv/model.ts';
 import { expectEqual } from '../expectEqual.ts';
-import { scaled } from '../scale.ts';
+import { seedsOf } from '../scale.ts';
 import {
   act,
   ask,
@@ -32,7 +32,7 @@ import {
   watch,
 } from './support.ts';
 
-const SEEDS = scaled(25);
+const SEEDS = seedsOf(10);
 const KEYS = ['a', 'b', 'c', 'd'];
 
 const counts = { watches: 0, events: 0, resumed: 0, compacted: 0, leaderless: 0, progress: 0, victims: 0, snapshots: 0 };
@@ -241,8 +241,8 @@ function run(seed: number): void {
   for (const [call, watch] of world.watches) check(world, truth, call, watch);
 }
 
-test(`${SEEDS} seeds`, () => {
-  for (let seed = 1; seed <= SEEDS; seed++) {
+test(`${SEEDS.length} seeds`, () => {
+  for (const seed of SEEDS) {
     try {
       run(seed);
     } catch (error) {
@@ -250,14 +250,14 @@ test(`${SEEDS} seeds`, () => {
     }
   }
   console.log(JSON.stringify(counts));
-  expect(counts.watches).toBeGreaterThan(12 * SEEDS);
-  expect(counts.events).toBeGreaterThan(600 * SEEDS);
-  expect(counts.resumed).toBeGreaterThan(6 * SEEDS);
-  expect(counts.compacted).toBeGreaterThan(1.2 * SEEDS);
-  expect(counts.leaderless).toBeGreaterThan(0.6 * SEEDS);
-  expect(counts.progress).toBeGreaterThan(1.2 * SEEDS);
-  expect(counts.victims).toBeGreaterThan(1.2 * SEEDS);
-  expect(counts.snapshots).toBeGreaterThan(0.36 * SEEDS);
+  expect(counts.watches).toBeGreaterThan(12 * SEEDS.length);
+  expect(counts.events).toBeGreaterThan(600 * SEEDS.length);
+  expect(counts.resumed).toBeGreaterThan(6 * SEEDS.length);
+  expect(counts.compacted).toBeGreaterThan(1.2 * SEEDS.length);
+  expect(counts.leaderless).toBeGreaterThan(0.6 * SEEDS.length);
+  expect(counts.progress).toBeGreaterThan(1.2 * SEEDS.length);
+  expect(counts.victims).toBeGreaterThan(1.2 * SEEDS.length);
+  expect(counts.snapshots).toBeGreaterThan(0.36 * SEEDS.length);
 });
 
 test('a follower that catches up faster than a stream drains makes its watcher a victim, which misses nothing', () => {

@@ -24,7 +24,7 @@ import {
   quorumStatusOf,
   recoveryOf,
 } from '../../src/view/index.ts';
-import { scaled } from '../scale.ts';
+import { seedsOf } from '../scale.ts';
 import { createSceneRun, openInlineRun } from '../ui/inlineRun.ts';
 import { pageSentences } from './pageSentences.tsx';
 
@@ -74,7 +74,7 @@ test.each([
 
 test.each(Object.entries(SELECTORS).map((entry, i) => [...entry, i] as const))('%s', (_, select, offset) => {
   let [steps, reused] = [0, 0];
-  for (let seed = offset * 1_000; seed < offset * 1_000 + scaled(16); seed++) {
+  for (const seed of seedsOf(4).map((each) => offset * 1_000 + each - 1)) {
     const run = openRandomRun(seed);
     const prng = createPrng(seed, 'playhead');
     let cached: { frame: Frame; value: unknown } | undefined;

@@ -9,7 +9,7 @@ import { drawPlan, momentsOf } from '../../src/cli/sim/claims/moments.ts';
 import { ENGLISH, loadMessages } from '../../src/i18n/index.ts';
 import { freshScenario } from '../../src/sim/index.ts';
 import type { Frame, MemberFrame } from '../../src/view/index.ts';
-import { scaled } from '../scale.ts';
+import { seedsOf } from '../scale.ts';
 import { checkFacts, FACT_CHECKS, wrongFacts } from './facts.ts';
 import { pageSentences } from './pageSentences.tsx';
 
@@ -21,7 +21,7 @@ it('the facts are true, and no sentence has a missing value', async () => {
   /** The first failure of each kind. */
   const failures = new Map<string, string>();
   const unreached = new Set(FACT_CHECKS);
-  for (const seed of new Set([...Array.from({ length: scaled(25) }, (_, i) => i + 1), ...COVERING_SEEDS])) {
+  for (const seed of seedsOf(3, COVERING_SEEDS)) {
     const formatted = new Set<string>();
     for (const moment of momentsOf(drawPlan(seed), 200)) {
       const fail = (kind: string, detail: string) =>

@@ -16,6 +16,7 @@ import {
   record,
   undoFault,
 } from '../../src/view/index.ts';
+import { scaled } from '../scale.ts';
 import { quietFrame, withChangeList } from './buildFrame.ts';
 
 const NAMES = ['n1', 'n2', 'n3'];
@@ -65,7 +66,7 @@ test('pauses agree with the kernel, also for several actions in one instant', { 
     const { kernel, frameAt } = play(steps.toSorted(([a], [b]) => a - b).map(([ms, type]) => [ms, { type, member: 2 }]));
     expect(isPaused(frameAt(), 2)).toBe(kernel.members[1]?.isPaused);
   });
-  fc.assert(property, { seed: 1, numRuns: 150 });
+  fc.assert(property, { numRuns: scaled(150) });
 });
 
 test('a link has the latency of its slower direction', () => {

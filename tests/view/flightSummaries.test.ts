@@ -6,7 +6,7 @@
 import { expect, test } from 'vitest';
 import { eventLogOf } from '../../src/sim/index.ts';
 import { summarizeFlights } from '../../src/view/index.ts';
-import { scaled } from '../scale.ts';
+import { seedsOf } from '../scale.ts';
 import { openInlineRun } from '../ui/inlineRun.ts';
 import { rulesRun } from './rules/rulesRun.ts';
 
@@ -14,7 +14,7 @@ test('messages in flight have the entries, commit index and refusals of the real
   const problems: string[] = [];
   const checked = new Set<string>();
   // In seeds 8 and 9, senders change their logs and terms while their messages wait for an fsync.
-  for (const seed of new Set([8, 9, ...Array.from({ length: scaled(3) }, (_, i) => i + 1)])) {
+  for (const seed of seedsOf(3, [8, 9])) {
     const history = rulesRun(seed);
     const { scenario, journal, now } = history.run.kernel;
     const run = openInlineRun(scenario, journal, now);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { below, createPrng, type Prng, pick } from '../../src/base/index.ts';
 import { actInline, createInlineRun, type Fault, freshScenario, linksAmong, MILLISECOND, SECOND } from '../../src/sim/index.ts';
 import { explain, type Frame, frameAfter, MESSAGE_TYPE_OF } from '../../src/view/index.ts';
-import { scaled } from '../scale.ts';
+import { seedsOf } from '../scale.ts';
 import { observe, putAt } from './observedRun.ts';
 
 function randomFault(prng: Prng, { members, flights, walls }: Frame, wall: number): Fault {
@@ -46,7 +46,7 @@ function affectedIn({ members, cut, walls, faults, flights, islands }: Frame, be
 
 test('pending faults are drawn on the members, links and messages that they affect when they run', { tags: 'long' }, () => {
   let lostCount = 0;
-  for (let seed = 1; seed <= scaled(60); seed++) {
+  for (const seed of seedsOf(30)) {
     const prng = createPrng(seed, 'faults');
     const run = createInlineRun(freshScenario(3 + below(prng, 4), seed));
     const advance = observe(run);

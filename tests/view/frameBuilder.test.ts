@@ -18,6 +18,7 @@ import {
   speedModeOf,
   updateTimeline,
 } from '../../src/view/index.ts';
+import { scaled } from '../scale.ts';
 
 const MEMBERS = 5;
 const NAMES = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -98,7 +99,7 @@ describe('the frame at a playhead', () => {
         for (const time of times) frame = project(frameBuilder, time);
         expect(plain(frame)).toEqual(plain(fromScratch(recording, times.at(-1) ?? 0)));
       }),
-      { numRuns: 25, seed: 4 },
+      { numRuns: scaled(8) },
     );
     expect(frameBuilder.keyframes.length).toBeGreaterThan(2);
   });

@@ -29,7 +29,7 @@ import { restoreRecording } from '../../src/view/restoreRecording.ts';
 import { memberRevision } from '../../src/view/selectors/storeLag.ts';
 import { createTimelineBuilder } from '../../src/view/timelineBuilder.ts';
 import { createViewCheckpoint, createViewCheckpointContext, updateViewCheckpoint } from '../../src/view/viewCheckpoint.ts';
-import { scaled } from '../scale.ts';
+import { seedsOf } from '../scale.ts';
 
 const KEYS = ['x', 'y', 'z'];
 
@@ -100,6 +100,6 @@ function checkSeed(seed: number): boolean {
 }
 
 test('each member is labelled with its own data: live, after a rewind and after a checkpoint', () => {
-  const seeds = ordinalsUpTo(scaled(15));
+  const seeds = seedsOf(6);
   expect(seeds.filter(checkSeed).length).toBeGreaterThan(seeds.length / 8);
 });

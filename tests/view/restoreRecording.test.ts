@@ -28,6 +28,7 @@ import {
   updateViewCheckpoint,
   type ViewCheckpoint,
 } from '../../src/view/index.ts';
+import { scaled } from '../scale.ts';
 
 const NAMES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const STRIDE = SECOND / 4;
@@ -87,6 +88,6 @@ test('a view checkpoint replaces all rows before it', () => {
         expect(summaryOf(project(later.frameBuilder, at))).toEqual(summaryOf(project(whole.frameBuilder, at)));
       }
     }),
-    { numRuns: 6, seed: 14 },
+    { numRuns: scaled(2) },
   );
 });

@@ -17,6 +17,7 @@ import {
 } from '../../src/sim/index.ts';
 import { compressRows, expandRows } from '../../src/view/fold/compressedRows.ts';
 import { appendRows, createRowStore, recordedRow } from '../../src/view/fold/rowStore.ts';
+import { scaled } from '../scale.ts';
 
 test('compression keeps any value that a column can hold', () => {
   const byte = fc.nat(255);
@@ -38,7 +39,7 @@ test('compression keeps any value that a column can hold', () => {
     fc.property(fc.array(row), (rows) => {
       expect(expandRows(compressRows(packRows(rows)))).toEqual(packRows(rows));
     }),
-    { numRuns: 300, seed: 1 },
+    { numRuns: scaled(300) },
   );
 });
 

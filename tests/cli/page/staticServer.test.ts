@@ -8,6 +8,7 @@ import { brotliCompressSync, gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type StaticServer, serve, serveWithFallbackPort } from '../../../src/cli/page/staticServer.ts';
+import { scaled } from '../../scale.ts';
 
 let folder: string;
 let server: StaticServer;
@@ -185,7 +186,7 @@ describe('missing files', () => {
     const isAnswered = async (path: string) => {
       expect(['Not found\n', '<title>page</title>']).toContain((await send(server, path)).body);
     };
-    await fc.assert(fc.asyncProperty(paths, isAnswered), { seed: 1, numRuns: 200 });
+    await fc.assert(fc.asyncProperty(paths, isAnswered), { numRuns: scaled(200) });
   });
 });
 

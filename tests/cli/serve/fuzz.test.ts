@@ -1,5 +1,5 @@
 // Seeded fuzzing of what a member's port parses: gRPC frames, protobuf, JSON, HTTP paths and control lines. Nothing may throw or hang, and the member
-// must still run afterwards. FUZZ_SEED and FUZZ_RUNS draw other and more cases.
+// must still run afterwards.
 // @module-tag long
 import { once } from 'node:events';
 import { request } from 'node:http';
@@ -14,9 +14,10 @@ import { GRPC_UNARY } from '../../../src/console/grpc/methods.ts';
 import { decode } from '../../../src/engine/server/codec/decode.ts';
 import { isDelimited, type ProtoMessage } from '../../../src/engine/server/codec/descriptor.ts';
 import { REQUESTS, RESPONSES, WatchRequest } from '../../../src/engine/server/codec/messages.ts';
+import { scaled } from '../../scale.ts';
 import { dial, type GrpcClient } from './grpcClient.ts';
 
-const RUNS = { seed: Number(process.env.FUZZ_SEED ?? 1), numRuns: Number(process.env.FUZZ_RUNS ?? 200) };
+const RUNS = { numRuns: scaled(200) };
 
 const anyBytes = fc.uint8Array({ maxLength: 40 }).map((bytes) => Buffer.from(bytes).toString('latin1'));
 /** Small numbers, unknown enum values, 2^32, 2^63 - 1, -2^63 and -1. */
@@ -97,7 +98,7 @@ test('damaged protobuf is decoded or refused with a reason', () => {
     const damaged = decode(type, bytes.slice(0, at) + junk + bytes.slice(at + cut));
     if (!damaged.ok) expect(damaged.error).toMatch(/^(proto: |unexpected EOF)/);
   });
-  fc.assert(property, { ...RUNS, numRuns: 5 * RUNS.numRuns });
+  fc.assert(property, { numRuns: scaled(1_000) });
 });
 
 test('every unary gRPC call ends with a status', async () => {
@@ -109,7 +110,7 @@ test('every unary gRPC call ends with a status', async () => {
     call.stream.end(encodeFrame(bytes));
     expect((await call.ended).code).toBeGreaterThanOrEqual(0);
   });
-  await fc.assert(property, { ...RUNS, numRuns: 2 * RUNS.numRuns });
+  await fc.assert(property, { numRuns: scaled(400) });
 });
 
 test('a watch stream survives any requests', async () => {
@@ -120,7 +121,7 @@ test('a watch stream survives any requests', async () => {
     call.stream.end(encodeFrame('\xff'));
     expect((await call.ended).code).toBe(13);
   });
-  await fc.assert(property, { ...RUNS, numRuns: RUNS.numRuns / 4 });
+  await fc.assert(property, { numRuns: scaled(50) });
 });
 
 test.each([500, 990, 5_000])('a transaction that is nested %i deep gets a status', async (depth) => {

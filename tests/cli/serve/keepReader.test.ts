@@ -9,6 +9,7 @@ import { FileError } from '../../../src/cli/serve/outputFiles.ts';
 import { startServer } from '../../../src/cli/serve/server.ts';
 import { raftEntryAt } from '../../../src/engine/raft/index.ts';
 import { diskRecords } from '../../../src/sim/environment/disk.ts';
+import { scaled } from '../../scale.ts';
 import { memberOf, newRun, persistedRun, put, send, stateOf, temporaryFolders } from './keepSupport.ts';
 
 const path = join(temporaryFolders()(), 'kept');
@@ -137,7 +138,7 @@ describe.each(FILES)('$name', ({ file }) => {
         expect(opened.keys).toEqual(opened.warning === '' ? KEYS : KEYS.slice(0, opened.keys.length));
         expect(opened.values).toEqual(opened.keys.map(() => 'value'));
       }),
-      { seed: 1, numRuns: 200 },
+      { numRuns: scaled(200) },
     );
   });
 });

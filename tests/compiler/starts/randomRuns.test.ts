@@ -5,17 +5,16 @@
  */
 import { expect, test } from 'vitest';
 import { compileOwnLesson, writeRunAsLesson } from '../../../src/compiler/index.ts';
-import { scaled } from '../../scale.ts';
+import { seedsOf } from '../../scale.ts';
 import { drawRun } from './randomPage.ts';
 
-const FIRST_SEED = 1_000 * Number(process.env.PROPERTY_SEED ?? 0);
 /** A lesson cannot have a `replace` that etcd refuses. */
 const DOCUMENTED = /sent no request|a single message|“replace n\d n\d”/;
 
 /** A replacement after a refused add, whose member starts late; an interrupted txn. */
 const REGRESSIONS = [5357, 7163];
 
-test.each([...REGRESSIONS, ...Array.from({ length: scaled(30) }, (_, i) => FIRST_SEED + i)])('the run of seed %i', async (seed) => {
+test.each(seedsOf(6, REGRESSIONS))('the run of seed %i', async (seed) => {
   const { text, remarks } = await writeRunAsLesson(await drawRun(seed), 'abc', 'en');
   expect((await compileOwnLesson(text)).problems, text).toEqual([]);
   // Without the restore, its members are missing too.

@@ -11,6 +11,7 @@ import { UNARY_METHODS } from '../../../src/console/gateway/requestRoutes.ts';
 import type { ProtoMessage } from '../../../src/engine/server/codec/descriptor.ts';
 import { REQUESTS, WatchRequest } from '../../../src/engine/server/codec/messages.ts';
 import { actInline, MILLISECOND, SECOND } from '../../../src/sim/index.ts';
+import { scaled } from '../../scale.ts';
 import { openTerminal } from '../terminal.ts';
 
 const put = `curl -X POST -d '{"key":"Zm9v","value":"YmFy"}' http://n1:2379/v3/kv/put`;
@@ -199,7 +200,7 @@ test('every method responds to any body', () => {
       if (status === '000') expect([path, exit]).toEqual([expect.stringMatching(/^\/(?:watch|lock\/lock)$/), 28]);
       else for (const line of text.trimEnd().split('\n')) if (line !== '') expect(JSON.parse(line)).toBeTypeOf('object');
     }),
-    { numRuns: 1_500 },
+    { numRuns: scaled(1_500) },
   );
   expect([...statuses]).toEqual(expect.arrayContaining(['000', '200', '400', '404', '500']));
 });

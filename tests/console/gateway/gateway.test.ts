@@ -16,6 +16,7 @@ import * as lockMessages from '../../../src/console/gateway/lockMessages.ts';
 import { decodeProtoJson, encodeProtoJson, readBase64 } from '../../../src/console/gateway/protoJson.ts';
 import type { ProtoMessage } from '../../../src/engine/server/codec/descriptor.ts';
 import { REQUESTS, RESPONSES, WatchRequest } from '../../../src/engine/server/codec/messages.ts';
+import { scaled } from '../../scale.ts';
 import { anyMessage } from '../anyMessage.ts';
 
 interface Transcript {
@@ -78,7 +79,7 @@ describe('protojson', () => {
         expect(scanJson(text, 0)).toEqual({ ok: true, value: { start: 0, end: text.length } });
         expect(decodeProtoJson(type, text)).toEqual({ ok: true, value });
       }),
-      { numRuns: 60 },
+      { numRuns: scaled(60) },
     );
   });
 
@@ -126,7 +127,7 @@ describe('JSON values', () => {
           if (parses(text)) expect(found.ok && found.value?.end === text.trimEnd().length).toBe(true);
         },
       ),
-      { numRuns: 3_000 },
+      { numRuns: scaled(3_000) },
     );
   });
 

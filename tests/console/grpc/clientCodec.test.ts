@@ -15,6 +15,7 @@ import { decode } from '../../../src/engine/server/codec/decode.ts';
 import { REQUESTS, WatchRequest } from '../../../src/engine/server/codec/messages.ts';
 import type { ApiRequest } from '../../../src/engine/server/index.ts';
 import { anyRequest } from '../../runs/anyRequest.ts';
+import { scaled } from '../../scale.ts';
 
 /** Request types that are streams or are not part of etcd's API. */
 const OTHERS = ['snapshot', 'leaseKeepAlive', 'watchProgress', 'memberReplace', 'inspect', 'health'];
@@ -38,7 +39,7 @@ test('every encoded request decodes to the same request', () => {
       const whole = request.type === 'watch' ? { fragment: false, watchId: ZERO_ID, ...request } : request;
       expect(received(request)).toEqual(isRefused ? 'emptyKey' : whole);
     }),
-    { numRuns: 2_000, seed: 1 },
+    { numRuns: scaled(2_000) },
   );
 });
 

@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { quoteWord, tokenize } from '../../../src/console/index.ts';
+import { scaled } from '../../scale.ts';
 
 function words(line: string): readonly string[] {
   const result = tokenize(line);
@@ -88,6 +89,6 @@ test('a quoted word reads back as itself', { tags: 'long' }, () => {
       // An assignment in front would not be a word: NAME=… is one only unquoted.
       expect(words(['etcdctl', ...list.map(quoteWord)].join(' '))).toEqual(['etcdctl', ...list]);
     }),
-    { seed: 7, numRuns: 500 },
+    { numRuns: scaled(500) },
   );
 });

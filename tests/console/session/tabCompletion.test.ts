@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type CompletionData, commonPrefix, complete, EMPTY_COMPLETION_DATA, tokenize } from '../../../src/console/index.ts';
+import { scaled } from '../../scale.ts';
 
 const KNOWN: CompletionData = {
   keys: ['app/a', 'app/b', 'name', 'it is', "o'clock", '键'],
@@ -185,6 +186,6 @@ test('a candidate is one word, and never throws', { tags: 'long' }, () => {
         expect(tokens.ok && tokens.value.words.length).toBe(2);
       }
     }),
-    { numRuns: 1000 },
+    { numRuns: scaled(1000) },
   );
 });

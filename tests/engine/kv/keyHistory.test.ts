@@ -13,6 +13,7 @@ import {
   range,
   syncWatchers,
 } from '../../../src/engine/kv/index.ts';
+import { scaled } from '../../scale.ts';
 import { compactFully, del, must, put, rangeOptions, watch, watchOptions } from './support.ts';
 
 const KEYS = ['a', 'b', 'c'];
@@ -44,7 +45,7 @@ test('a history matches a read at every readable revision, before and after the 
         expect(versions.filter((version) => version.modRevision < compactRevision(kv)).length).toBeLessThanOrEqual(1);
       }
     }),
-    { numRuns: 200 },
+    { numRuns: scaled(200) },
   );
 });
 

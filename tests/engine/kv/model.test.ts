@@ -46,7 +46,7 @@ import {
   writeRevision,
 } from '../../../src/engine/kv/index.ts';
 import { expectEqual } from '../../expectEqual.ts';
-import { scaled } from '../../scale.ts';
+import { seedsOf } from '../../scale.ts';
 import { assertKeyTreeInvariants, assertVersionLogInvariants } from './invariants.ts';
 import {
   cloneModel,
@@ -377,7 +377,7 @@ test.each<[string, number, number, RunProfile]>([
   ['keys of several leaves, long transactions', 1, 15_000, { keys: numbered(300), bulk: 40, depth: 500, takeEvery: 20 }],
   ['keys of several levels', 1, 5_000, { keys: numbered(3_000), bulk: 150, depth: 1_000, takeEvery: 20 }],
 ])('%s', (_, seeds, operations, variant) => {
-  for (let seed = 1; seed <= scaled(seeds); seed++) run(seed, operations, variant);
+  for (const seed of seedsOf(seeds)) run(seed, operations, variant);
 });
 
 test('the runs covered every kind of event', () => {

@@ -30,6 +30,7 @@ import {
   raftConfig,
   ready,
 } from '../../../src/engine/raft/index.ts';
+import { scaled } from '../../scale.ts';
 import { entry, id, ids, logLines, member, message, snapshotAt, v1, v2 } from './harness.ts';
 
 describe('configs', () => {
@@ -166,7 +167,7 @@ describe('conf changes as bytes', () => {
           expect(decodeConfChange(makeEntry(1, 1, 'EntryConfChangeV2', encodeConfChange(general)))).toEqual(general);
         },
       ),
-      { numRuns: 300 },
+      { numRuns: scaled(300) },
     );
   });
 });

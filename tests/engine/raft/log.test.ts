@@ -33,6 +33,7 @@ import {
   termAt,
 } from '../../../src/engine/raft/log.ts';
 import { nextUnstableEntries, stableTo } from '../../../src/engine/raft/unstable.ts';
+import { scaled } from '../../scale.ts';
 import { entry, logOf, member, message, sent, settle, snapshotAt, upTo } from './harness.ts';
 
 const NO_LIMIT = Number.POSITIVE_INFINITY;
@@ -483,7 +484,7 @@ describe('slices', () => {
         const { log, lo, hi, max } = sliceCase(given);
         expect(indexes(logSlice(log, lo, hi, max))).toEqual(referenceSlice(lo, hi, max));
       }),
-      { numRuns: 500 },
+      { numRuns: scaled(500) },
     );
   });
 
@@ -515,7 +516,7 @@ describe('slices', () => {
         expect(found).toBe(all.length > stop);
         expect(seen).toEqual(all.slice(0, stop + 1));
       }),
-      { numRuns: 500 },
+      { numRuns: scaled(500) },
     );
   });
 

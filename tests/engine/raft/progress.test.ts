@@ -23,6 +23,7 @@ import {
   restartProgress,
   sentEntries,
 } from '../../../src/engine/raft/progress.ts';
+import { scaled } from '../../scale.ts';
 import { id } from './harness.ts';
 
 /** By default probing and active, with match 1 and next 5. */
@@ -273,7 +274,7 @@ describe('the window', () => {
           }
         }
       }),
-      { numRuns: 300 },
+      { numRuns: scaled(300) },
     );
   });
 });

@@ -33,6 +33,7 @@ import {
   isQuorumActive,
   trackerQuorumIndex,
 } from '../../../src/engine/raft/tracker.ts';
+import { scaled } from '../../scale.ts';
 import { id, ids, upTo } from './harness.ts';
 
 const context: ChangeContext = { rules: etcdRules, lastIndex: 10, maxInflight: 10, maxInflightBytes: 0 };
@@ -50,7 +51,7 @@ describe('quorum', () => {
         const expected = acks.length === 0 ? Number.POSITIVE_INFINITY : slowCommitted(acks);
         expect(quorumIndex(etcdRules, acks.slice(), acks.length)).toBe(expected);
       }),
-      { numRuns: 5000 },
+      { numRuns: scaled(5000) },
     );
   });
 
@@ -64,7 +65,7 @@ describe('quorum', () => {
         expect(quorumIndex(etcdRules, scratch, acks.length)).toBe(slowCommitted(acks));
         expect(scratch.slice(acks.length)).toEqual([0, 99_999]);
       }),
-      { numRuns: 300 },
+      { numRuns: scaled(300) },
     );
   });
 
@@ -77,7 +78,7 @@ describe('quorum', () => {
       fc.property(voterSet, ballots, (voters, votes) => {
         expect(voteResult(etcdRules, voters, votes)).toBe(slowVote(voters, votes));
       }),
-      { numRuns: 1000 },
+      { numRuns: scaled(1000) },
     );
   });
 
@@ -89,7 +90,7 @@ describe('quorum', () => {
         expect(jointVoteResult(etcdRules, one, other, votes)).toBe(expected);
         expect(jointVoteResult(etcdRules, other, one, votes)).toBe(expected);
       }),
-      { numRuns: 1000 },
+      { numRuns: scaled(1000) },
     );
   });
 
@@ -108,7 +109,7 @@ describe('quorum', () => {
         expect(trackerQuorumIndex(etcdRules, tracker)).toBe(expected);
         expect(ackQuorumIndex(etcdRules, config, new Map(allMembers.map((voter) => [voter, ack(voter)])))).toBe(expected);
       }),
-      { numRuns: 1000 },
+      { numRuns: scaled(1000) },
     );
   });
 
@@ -129,7 +130,7 @@ describe('quorum', () => {
         installConfig(tracker, { ...EMPTY_CONFIG, voters: one, votersOutgoing: other, learners: others }, peers);
         expect(isQuorumActive(etcdRules, tracker)).toBe(expected);
       }),
-      { numRuns: 1000 },
+      { numRuns: scaled(1000) },
     );
   });
 
@@ -162,7 +163,7 @@ describe('configuration changes', () => {
           expect(shape(must(leaveJoint(joint)))).toEqual(oneByOne);
         }
       }),
-      { numRuns: 1000 },
+      { numRuns: scaled(1000) },
     );
   });
 
@@ -213,7 +214,7 @@ describe('configuration changes', () => {
           expect(config.autoLeave).toBe(state.autoLeave);
         },
       ),
-      { numRuns: 1000 },
+      { numRuns: scaled(1000) },
     );
     expect(must(restoreMembership(context, EMPTY_CONF_STATE)).config).toEqual(EMPTY_CONFIG);
   });

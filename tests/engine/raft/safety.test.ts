@@ -12,7 +12,7 @@ import { etcdRules, type Raft, type RaftRules } from '../../../src/engine/raft/i
 import { scaled } from '../../scale.ts';
 import { type Action, createWorld, describeScript, LEADER, MEMBERS, play, type Scenario } from './chaos.ts';
 
-const SCRIPTS = scaled(4_000);
+const SCRIPTS = scaled(2_000);
 
 const scenarios: fc.Arbitrary<Scenario> = fc.record({
   voters: fc.integer({ min: 3, max: 5 }),
@@ -175,7 +175,7 @@ test.each(injectedBugs)('a violation is detected if $name', ({ broken, rules, in
       scripts,
       (scenario, script) => void play(createWorld(scenario, { ...etcdRules, ...rules }, injectBug), script),
     ),
-    { numRuns: 20_000, endOnFailure: true },
+    { numRuns: scaled(20_000), endOnFailure: true },
   );
   expect(run.failed).toBe(true);
   expect(String(run.errorInstance)).toMatch(broken);

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { utf8Encode } from '../../../src/base/index.ts';
 import { toBytes, toText, unescapeBytes } from '../../../src/shell/system/binaryText.ts';
+import { scaled } from '../../scale.ts';
 
 /** Favours UTF-8 lead bytes and the encoding of escaped bytes. */
 const byte = fc.oneof(fc.integer({ min: 0, max: 255 }), fc.constantFrom(0xee, 0xbe, 0xbf, 0x80, 0xff, 0xe4, 0xbd, 0xa0));
@@ -16,7 +17,7 @@ test('any bytes round-trip', { tags: 'long' }, () => {
       // A pipe of just-bash passes text on as UTF-8.
       expect(unescapeBytes(utf8Encode(text))).toBe(data);
     }),
-    { seed: 1, numRuns: 2000 },
+    { numRuns: scaled(2000) },
   );
 });
 

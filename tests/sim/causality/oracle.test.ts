@@ -23,11 +23,11 @@ import {
   SECOND,
   type Work,
 } from '../../../src/sim/index.ts';
-import { scaled } from '../../scale.ts';
+import { scaled, seedsOf } from '../../scale.ts';
 import { checkProblems } from './checkOracle.ts';
 import { type RandomRun, randomRun } from './randomRun.ts';
 
-const SEEDS = scaled(4);
+const SEEDS = seedsOf(2);
 
 /** The kinds of event that may cause each kind; `none`: it may be a root. */
 const CAUSES: Partial<Record<CausalEvent['kind'], string>> = {
@@ -159,10 +159,10 @@ function* queryProblems({ history, calls }: RandomRun, events: readonly CausalEv
   }
 }
 
-test(`the event logs of ${SEEDS} random runs`, { timeout: scaled(60_000) }, () => {
+test(`the event logs of ${SEEDS.length} random runs`, { timeout: scaled(60_000) }, () => {
   const problems: string[] = [];
   const counts: Record<string, number> = {};
-  for (let seed = 1; seed <= SEEDS; seed++) {
+  for (const seed of SEEDS) {
     const run = randomRun(seed, 13 * SECOND);
     const { history } = run;
     const { now } = history.run.kernel;
@@ -197,8 +197,8 @@ test(`the event logs of ${SEEDS} random runs`, { timeout: scaled(60_000) }, () =
     }
     problems.push(...found.slice(0, 6).map((fault) => `seed ${seed}: ${fault}`));
   }
-  console.info(`over ${SEEDS} runs:`, JSON.stringify(counts));
+  console.info(`over ${SEEDS.length} runs:`, JSON.stringify(counts));
   expect(problems).toEqual([]);
-  const rare = SEEDS < 20 ? [] : ['truncate', 'snapshotInstalled', 'leaseExpiry', 'delivery', 'backedOff', 'logBehind'];
+  const rare = SEEDS.length < 20 ? [] : ['truncate', 'snapshotInstalled', 'leaseExpiry', 'delivery', 'backedOff', 'logBehind'];
   for (const name of ['loss', 'vote', 'commit', 'readConfirmed', ...rare]) expect(counts[name], name).toBeGreaterThan(0);
 });

@@ -19,6 +19,7 @@ import {
   record,
   recoveryOf,
 } from '../../../src/view/index.ts';
+import { seedsOf } from '../../scale.ts';
 import { CASES, type PlayedCase, playCase } from './playCase.ts';
 
 function framesOf({ history, released }: PlayedCase): (time?: number) => Frame {
@@ -118,9 +119,7 @@ test('the event log gives the cause of each exit', () => {
   expect(stops).toEqual(['shutdown shutdown', 'alreadyBootstrapped restart', 'panic receive']);
 });
 
-const SEEDS = Array.from({ length: 5 * Number(process.env.TEST_SCALE ?? 1) }, (_, i) => i + 1);
-
-test.each(SEEDS)('random steps of seed %i throw no exception', (seed) => {
+test.each(seedsOf(5))('random steps of seed %i throw no exception', (seed) => {
   const prng = createPrng(seed, 'lifecycle');
   const lines = [
     'stop N',

@@ -5,6 +5,7 @@ import { ZERO_ID } from '../../../src/base/index.ts';
 import { type Entry, makeEntry } from '../../../src/engine/raft/index.ts';
 import type { DiskRecord } from '../../../src/engine/server/index.ts';
 import { cloneDisk, createDisk, diskCrash, diskRecords, diskSynced, diskWrite } from '../../../src/sim/environment/disk.ts';
+import { scaled } from '../../scale.ts';
 
 /** The log and the hard state that records leave. An entry replaces those from its index on. */
 function contentsOf(records: readonly DiskRecord[]): string {
@@ -37,6 +38,6 @@ test('a crash leaves the synced log and hard state, in far fewer records', () =>
       expect(diskRecords(disk).length).toBeLessThan(written.length / 10);
       expect(contentsOf(diskRecords(copy.disk))).toBe(contentsOf(written.slice(0, copy.length)));
     }),
-    { numRuns: 10, seed: 1 },
+    { numRuns: scaled(10) },
   );
 });

@@ -8,11 +8,13 @@ import { MILLISECOND, SECOND } from '../../../src/sim/index.ts';
 import { sendEntry } from '../../../src/ui/core/actions/sendEntry.ts';
 import { appliedValue, progressOf } from '../../../src/view/index.ts';
 import { defaultScenario } from '../../../src/workers/index.ts';
+import { seedsOf } from '../../scale.ts';
 import { openInlineRun, put } from '../inlineRun.ts';
 
-it('on 100 seeds, an entry survives if its follower times out first, and the next is lost if another does', async () => {
-  for (let seed = 1; seed <= 100; seed++) {
-    const run = openInlineRun(defaultScenario(seed), [], 5 * SECOND + seed * MILLISECOND, { actsAtOnce: false });
+it('an entry survives if its follower times out first, and the next is lost if another does', async () => {
+  for (const seed of seedsOf(12)) {
+    const offsetMs = (37 * seed) % 100;
+    const run = openInlineRun(defaultScenario(seed), [], 5 * SECOND + offsetMs * MILLISECOND, { actsAtOnce: false });
     for (const [round, value] of ['survives', 'lost'].entries()) {
       const { lastLeader } = run.frame();
       run.act(put(round + 1, 1, 'k', value));

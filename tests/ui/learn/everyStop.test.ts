@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 /**
- * A command or a fault at any stop of any activity is submitted exactly once, or is refused with a reason.
+ * A command or a fault at any stop of any activity is submitted exactly once, or is refused with a reason. At every stop of a
+ * lesson, the page also has the state that the compiler checked, however the stop is reached.
  *
  * @module-tag long
  */
@@ -14,8 +15,11 @@ import { stepsOf } from '../../../src/ui/learn/lessons/player/steps.ts';
 import { openContent } from '../../../src/ui/learn/openContent.ts';
 import { openRow } from '../../../src/ui/learn/tutorial/openRow.ts';
 import { ROWS } from '../../../src/ui/learn/tutorial/rows/table.ts';
+import { reopenRun } from '../../../src/ui/persistence/reopenRun.ts';
 import { createBranchManager } from '../../../src/ui/session/branches/branchManager.ts';
+import { serializeBranch } from '../../../src/ui/session/branches/serializeBranch.ts';
 import type { Action, Run } from '../../../src/workers/index.ts';
+import { createStateCheck } from './lessons/stopStates.ts';
 import { consolesOf, createInlineApp } from './tutorial/inlineApp.ts';
 
 const COMMAND = 'get typed-by-the-student';
@@ -73,18 +77,44 @@ async function expectSubmittedOnce(app: AppServices, stop: string): Promise<void
   expect(app.runs.getState().activity, stop).toEqual(activity);
 }
 
-test.each(LESSONS.map(({ id }) => id))('every step of %s, and its challenge', async (id) => {
+test.for(LESSONS.map(({ id }) => id))('every step of %s, and its challenge', async (id, { signal }) => {
   const app = openPage();
   const player = lessonPlayerOf(app);
   const lesson = await loadLesson(id);
   // An ending with things to try hands the cluster to the user, so it is no stop.
   const steps = stepsOf(lesson).filter(({ type }) => lesson.try === undefined || type !== 'end');
   const shown = () => player.store.getState().current;
-  await player.open(id, { step: steps.length - 1 });
-  for (const [step, { at }] of [...steps.entries()].reverse()) {
-    await until(() => shown()?.at === step);
-    if (runOf(app).playhead() < at) player.next();
-    await until(() => shown()?.where === 'step');
+  const expectChecked = await createStateCheck(lesson);
+  let nowMs = 0;
+
+  async function arrive(step: number, route: string): Promise<void> {
+    while (shown()?.where !== 'step' || shown()?.at !== step) {
+      signal.throwIfAborted();
+      const run = runOf(app);
+      if (run.state().playing && route === 'playing') {
+        run.setSpeed(10);
+        nowMs += 100;
+        run.passTime(nowMs);
+      } else if (run.state().playing) player.next();
+      await new Promise(setImmediate);
+    }
+    await expectChecked(runOf(app), step, route);
+  }
+
+  for (const route of ['playing', 'skipping']) {
+    await player.open(id);
+    for (const [step, { type }] of steps.entries()) {
+      await arrive(step, route);
+      if (route === 'playing') {
+        const { run } = reopenRun(serializeBranch(runOf(app), undefined));
+        await expectChecked(run, step, 'reloading').finally(run.dispose);
+      }
+      if (type === 'ask') player.choose(0);
+      else if (step < steps.length - 1) player.next();
+    }
+  }
+  for (let step = steps.length - 1; step >= 0; step--) {
+    await arrive(step, 'Back');
     await expectSubmittedOnce(app, `step ${step}`);
     player.back();
   }

@@ -11,14 +11,14 @@ import { GlossaryText } from '../../../src/ui/components/glossary/GlossaryText.t
 import { AppProvider, type AppServices, MessagesProvider } from '../../../src/ui/core/appContext.tsx';
 import { ExerciseCard } from '../../../src/ui/learn/practice/ExerciseCard.tsx';
 import { prerequisiteOf } from '../../../src/ui/learn/practice/prerequisites.ts';
-import { scaled } from '../../scale.ts';
+import { seedsOf } from '../../scale.ts';
 import { createTestRoot } from '../testRoot.ts';
 
 /** Any name in camel case or snake case, any flag, and the terms that are ordinary words. */
 const TERM =
   /\w*[a-z][A-Z_]\w+|--\w+|\b(?:term|revision|version|compaction|watch|txn|linearizable|Figure 2)(?=s?\b)|线性一致|图 2/g;
 
-const EXERCISES = EXERCISE_KINDS.flatMap((kind) => Array.from({ length: scaled(8) }, (_, seed) => generateExercise(kind, seed)));
+const EXERCISES = EXERCISE_KINDS.flatMap((kind) => seedsOf(8).map((seed) => generateExercise(kind, seed)));
 
 test.each(EXERCISE_KINDS)('%s has a lesson to take first', (kind) => {
   expect(LESSONS).toContain(prerequisiteOf(kind));

@@ -6,6 +6,7 @@
 import fc from 'fast-check';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { createWriteQueue } from '../../../src/ui/persistence/writeQueue.ts';
+import { scaled } from '../../scale.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 
@@ -31,5 +32,5 @@ it('commits the latest value of every key, whichever attempts fail', async () =>
     expect(stored).toEqual(expected);
     expect(queue.pending.size).toBe(0);
   });
-  await fc.assert(property, { seed: 1, numRuns: 40 });
+  await fc.assert(property, { numRuns: scaled(40) });
 });

@@ -21,7 +21,6 @@ import {
   type Scenario,
   SECOND,
 } from '../../../src/sim/index.ts';
-import { scaled } from '../../scale.ts';
 
 export interface RecordedRun {
   readonly scenario: Scenario;
@@ -34,12 +33,6 @@ export interface RecordedRun {
 const WATCHERS = [7, 8];
 const LEASE_CLIENT = 9;
 export const FIRST_CALL = 200_000;
-
-/** `named` reach the rare kinds of change, or once failed. `FIRST_SEED=500` draws other runs. */
-export function seedsOf(count: number, named: readonly number[] = []): readonly number[] {
-  const first = Number(process.env.FIRST_SEED ?? 1);
-  return [...new Set([...named, ...Array.from({ length: scaled(count) }, (_, i) => first + i)])];
-}
 
 /** Consoles that run etcdctl lines. `dispatch` must get all output of the run. */
 export function createConsoles(run: InlineRun) {

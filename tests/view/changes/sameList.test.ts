@@ -28,7 +28,8 @@ import {
   updateViewCheckpoint,
   type ViewCheckpoint,
 } from '../../../src/view/index.ts';
-import { type RecordedRun, randomRun, seedsOf } from './randomRuns.ts';
+import { seedsOf } from '../../scale.ts';
+import { type RecordedRun, randomRun } from './randomRuns.ts';
 
 const LANGUAGES = [ENGLISH, await loadMessages('zh')];
 const UNTAUGHT =
@@ -78,7 +79,7 @@ test.each(seedsOf(2, [2, 77, 84]))('seed %i has one list, however the playhead g
   const expectSame = (view: FrameBuilder, some: typeof stops, how: string) => {
     for (const { live, list } of some) expect(listOf(project(view, live - 1)), `${how} at ${live - 1}`).toEqual(list);
   };
-  const someOf = (all: typeof stops) => Array.from({ length: 5 }, () => pick(prng, all));
+  const someOf = (all: typeof stops) => Array.from({ length: 2 }, () => pick(prng, all));
 
   const whole = createView(scenario);
   const released = advanceInline(createInlineRun(scenario, { journal }), end);

@@ -2,15 +2,16 @@
  * In random runs with all faults, each field of each change is true of the real cluster, and no change is missing. At every discrete state,
  * the headline, Now and the clients' cards are true too. For 40 other runs of each kind:
  *
- *     FIRST_SEED=500 TEST_SCALE=40 npm run test:unit -- tests/view/changes/truth.test.ts
+ *     PROPERTY_SEED=2 TEST_SCALE=40 npm run test:unit -- tests/view/changes/truth.test.ts
  *
  * @module-tag long
  */
 import { expect, test } from 'vitest';
 import { ENGLISH, loadMessages } from '../../../src/i18n/index.ts';
+import { seedsOf } from '../../scale.ts';
 import { checkRun, type Verdict } from './checkRun.ts';
 import { CHANGE_CHECKS } from './oracle.ts';
-import { randomRun, seedsOf } from './randomRuns.ts';
+import { randomRun } from './randomRuns.ts';
 import { stagedRun } from './stagedRuns.ts';
 
 const RUNS = [

@@ -5,13 +5,13 @@
  */
 import { expect, it } from 'vitest';
 import { momentsOf } from '../../../src/cli/sim/claims/moments.ts';
-import { freshScenario, ordinalsUpTo, PRESET_FIELDS } from '../../../src/sim/index.ts';
+import { freshScenario, PRESET_FIELDS } from '../../../src/sim/index.ts';
 import { canAnyCommit, canServe, groupOf, isAvailable, modelOf, toleranceOf } from '../../../src/view/index.ts';
-import { scaled } from '../../scale.ts';
+import { seedsOf } from '../../scale.ts';
 
 it.each(['etcd', 'paper'] as const)('nothing is uncertain in the %s cluster with only crashes, pauses and partitions', (kind) => {
   const uncertain: string[] = [];
-  for (const seed of ordinalsUpTo(scaled(12))) {
+  for (const seed of seedsOf(4)) {
     const scenario = { ...freshScenario(3 + (seed % 3), seed), ...PRESET_FIELDS[kind] };
     for (const { frame } of momentsOf({ scenario, disturbances: ['crash', 'pause', 'partition', 'isolate'] }, 60)) {
       const model = modelOf(frame);

@@ -6,16 +6,16 @@
 import { expect, it } from 'vitest';
 import { checkResults } from '../../../src/cli/sim/claims/checkResults.ts';
 import { drawPlan } from '../../../src/cli/sim/claims/moments.ts';
-import { freshScenario, ordinalsUpTo } from '../../../src/sim/index.ts';
+import { freshScenario } from '../../../src/sim/index.ts';
 import { type CommandResult, resultOf } from '../../../src/view/index.ts';
-import { scaled } from '../../scale.ts';
+import { seedsOf } from '../../scale.ts';
 
 /** The first has a waiter for a lock. The second has stale reads, failed writes that took effect, and a watch that is behind. */
 const LOCK_PLAN = { scenario: freshScenario(3, 1), disturbances: ['isolate', 'partition'] };
 const PLAN = drawPlan(502);
 
 it('no result is false', () => {
-  const plans = [LOCK_PLAN, PLAN, ...ordinalsUpTo(scaled(3)).map((seed) => drawPlan(seed))];
+  const plans = [LOCK_PLAN, PLAN, ...seedsOf(3).map((seed) => drawPlan(seed))];
   expect(plans.flatMap((plan) => checkResults(plan).falseResults)).toEqual([]);
 });
 

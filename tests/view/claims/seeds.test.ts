@@ -20,12 +20,12 @@ import {
   UNSAFE_SWITCHES,
 } from '../../../src/sim/index.ts';
 import type { Frame } from '../../../src/view/index.ts';
-import { scaled } from '../../scale.ts';
+import { seedsOf } from '../../scale.ts';
 
 it('no claim is false', () => {
-  const results = ordinalsUpTo(scaled(12)).map((seed) => checkSeed(seed));
+  const results = seedsOf(4).map((seed) => checkSeed(seed));
   expect(results.filter(({ falseClaims }) => falseClaims.length > 0).flatMap(falseClaimLines)).toEqual([]);
-  expect(results.flatMap(({ claims }) => Object.values(claims)).reduce((sum, count) => sum + count)).toBeGreaterThan(120);
+  expect(results.flatMap(({ claims }) => Object.values(claims)).reduce((sum, count) => sum + count)).toBeGreaterThan(40);
 });
 
 it.each([

@@ -19,7 +19,7 @@ import {
   SECOND,
 } from '../../../src/sim/index.ts';
 import { type CallFrame, type CallPhase, requestReport, type TimePartKind, writeOutcomeOf } from '../../../src/view/index.ts';
-import { scaled } from '../../scale.ts';
+import { seedsOf } from '../../scale.ts';
 import { askAt, observe, putAt } from '../observedRun.ts';
 
 const STEPS: Readonly<Record<CallPhase['type'], readonly TimePartKind[]>> = {
@@ -41,7 +41,7 @@ const RING = [1, 2, 3].map((from) => [from, (from % 3) + 1] as const);
 
 it('agrees with the request inspector under chaos, and a write that is called lost is never appended', { tags: 'long' }, () => {
   const seen = new Set<CallPhase['type']>();
-  for (let seed = 1; seed <= scaled(6); seed++) {
+  for (const seed of seedsOf(6)) {
     const prng = createPrng(seed, 'phases');
     const run = createInlineRun(freshScenario(3, seed));
     const advance = observe(run);

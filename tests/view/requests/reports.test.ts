@@ -4,7 +4,7 @@ import { below, createPrng } from '../../../src/base/index.ts';
 import type { ApiRequest, Compare, TxnOperation, TxnRequest, TxnResponse } from '../../../src/engine/server/index.ts';
 import { createHistory, type History, MILLISECOND, replayHistory, SECOND } from '../../../src/sim/index.ts';
 import { entryReport, requestReport, type TxnReport } from '../../../src/view/index.ts';
-import { scaled } from '../../scale.ts';
+import { scaled, seedsOf } from '../../scale.ts';
 import {
   act,
   ask,
@@ -174,7 +174,7 @@ it('sums the parts to the latency and takes the response’s branches, in runs w
   timeout: scaled(40_000),
 }, () => {
   const kinds = new Set<string>();
-  for (let seed = 1; seed <= scaled(4); seed++) {
+  for (const seed of seedsOf(4)) {
     const prng = createPrng(seed, 'requests');
     const cluster = createCluster(3, { seed });
     const member = () => 1 + below(prng, 3);

@@ -8,12 +8,13 @@ import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
 import { eventLogOf, type History, type ListedSwitch } from '../../../src/sim/index.ts';
 import { DEPARTURE_IDS, type Decision, decisionOf, decisionOfEvent, RULE_IDS, type RuleUse } from '../../../src/view/index.ts';
-import { scaled } from '../../scale.ts';
+import { scaled, seedsOf } from '../../scale.ts';
 import { type Instant, type ObservedStep, observeMembers } from './observeMembers.ts';
 import { hasOwnNumbers } from './ownNumbers.ts';
 import { rulesRun } from './rulesRun.ts';
 
-const RUNS = scaled(4);
+const SEEDS = seedsOf(4);
+const RUNS = SEEDS.length;
 
 /** For each thing that a step has changed or sent, the rules of which one must have decided. */
 function* requiredRules({ message, before, after, sent }: ObservedStep): Generator<readonly RuleUse['rule'][]> {
@@ -78,7 +79,7 @@ function* runProblems(history: History, counts: Map<string, number>): Generator<
 test(`every decision of ${RUNS} random runs maps to rules, with the member's own numbers`, { timeout: scaled(60_000) }, () => {
   const counts = new Map<string, number>();
   const problems: string[] = [];
-  for (let seed = 1; seed <= RUNS; seed++)
+  for (const seed of SEEDS)
     problems.push(...[...runProblems(rulesRun(seed), counts)].slice(0, 3).map((text) => `seed ${seed}, ${text}`));
   console.info(`over ${RUNS} runs:`, JSON.stringify(Object.fromEntries(counts)));
   expect(problems).toEqual([]);
@@ -97,7 +98,7 @@ const SWITCHES: readonly (readonly ListedSwitch[])[] = [
 ];
 
 test.each(SWITCHES)('the numbers are also its own with %s and other switches', { timeout: scaled(30_000) }, (...unsafe) => {
-  for (let seed = 1; seed <= Math.ceil(RUNS / 10); seed++) {
+  for (const seed of SEEDS.filter((_, i) => i % 10 === 0)) {
     expect([...runProblems(rulesRun(seed, unsafe), new Map())].slice(0, 3), `seed ${seed}`).toEqual([]);
   }
 });

@@ -34,7 +34,7 @@ import {
   RULE_IDS,
   storedStateOf,
 } from '../../../src/view/index.ts';
-import { scaled } from '../../scale.ts';
+import { scaled, seedsOf } from '../../scale.ts';
 import { act, ask, createCluster, healAll, isolate, leaderOf, pass, put } from '../../sim/support.ts';
 import { historyOf, rulesRun } from './rulesRun.ts';
 
@@ -149,7 +149,7 @@ test("a message shows its sender's decision until it has been received", () => {
 });
 
 test('the search finds the same uses as a scan of all events', { timeout: scaled(30_000) }, () => {
-  for (const history of Array.from({ length: scaled(1) }, (_, i) => workloadRun(i + 1))) {
+  for (const history of seedsOf(1).map((seed) => workloadRun(seed))) {
     const { run, checkpoints } = history;
     // Short windows give the filters more to skip.
     const log = createEventLog({ run, checkpoints, clone: cloneInlineRun, advance: advanceInline }, 200 * MILLISECOND);

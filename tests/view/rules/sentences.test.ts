@@ -9,7 +9,7 @@ import { zh } from '../../../src/i18n/zh/index.ts';
 import { type CausalEvent, eventLogOf } from '../../../src/sim/index.ts';
 import { decisionOf } from '../../../src/view/index.ts';
 import { ruleBehind } from '../../../src/view/rules/ruleBehind.ts';
-import { scaled } from '../../scale.ts';
+import { seedsOf } from '../../scale.ts';
 import { rulesRun } from './rulesRun.ts';
 
 const MAX_SHORT_LENGTH = 28;
@@ -23,7 +23,7 @@ function needsRule(event: CausalEvent): boolean {
 it('each use has a label, and one sentence that names the member; each vote, truncation and campaign has a rule', () => {
   const problems = new Set<string>();
   const rules = new Set<string>();
-  for (let seed = 1; seed <= scaled(3); seed++) {
+  for (const seed of seedsOf(3)) {
     const history = rulesRun(seed, seed % 3 === 0 ? UNSAFE : []);
     const log = eventLogOf(history);
     for (const event of log.between(0, history.run.kernel.now)) {

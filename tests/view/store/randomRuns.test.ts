@@ -11,7 +11,7 @@ import { type KeyRange, type KeyValue, type Kv, kvState, range } from '../../../
 import type { ApiRequest, TxnOperation, UnaryResponse } from '../../../src/engine/server/index.ts';
 import type { Action, ClientNotification } from '../../../src/sim/index.ts';
 import type { StoreChartData } from '../../../src/view/index.ts';
-import { scaled } from '../../scale.ts';
+import { seedsOf } from '../../scale.ts';
 import { compaction, enqueue, get, isolation, labeledBars, put, startChartedRun } from './chartedRun.ts';
 
 const KEYS = ['/a/1', '/a/2', '/a/3', '/b', utf8Encode('键'), '\xfe', '\xff'];
@@ -168,7 +168,7 @@ function checkRun(seed: number, seen: Set<string>): void {
 
 it('emphasizes the versions that were read, written or deleted, and fills the dots of delivered events', () => {
   const seen = new Set<string>();
-  for (let seed = 1; seed <= scaled(8); seed++) checkRun(seed, seen);
+  for (const seed of seedsOf(8)) checkRun(seed, seen);
   expect([...seen].sort()).toEqual(['deleted', 'dots', 'read', 'written']);
 });
 
@@ -222,7 +222,7 @@ function runWithFaults(seed: number) {
 
 it('promises only events that arrive unless the watch is canceled, and gives a lock one holder at each revision', () => {
   const seen = new Set<string>();
-  for (let seed = 1; seed <= scaled(12); seed++) {
+  for (const seed of seedsOf(12)) {
     const { charts, last, notifications } = runWithFaults(seed);
     for (const [at, { watches, rows, revision, compactRevision }] of charts.entries()) {
       const context = `seed ${seed}, chart ${at}`;

@@ -9,7 +9,7 @@
 import { expect, it } from 'vitest';
 import { drawPlan, momentsOf } from '../../../src/cli/sim/claims/moments.ts';
 import { answerWhy, type Explanation, explain, headlineQuestions, type Reason, type WhyAnswer } from '../../../src/view/index.ts';
-import { scaled } from '../../scale.ts';
+import { scaled, seedsOf } from '../../scale.ts';
 import { headlineText } from '../headlineText.ts';
 import { sourceOf } from './answerLines.ts';
 import { TEXTS } from './texts.ts';
@@ -92,7 +92,7 @@ it('answers each question about a headline, in agreement with it and with more t
   const problems: string[] = [];
   const asked = new Set<string>();
   // Seed 23 has a split vote that names no timer.
-  for (const seed of new Set([23, ...Array.from({ length: scaled(9) }, (_, i) => i + 1)]))
+  for (const seed of seedsOf(9, [23]))
     for (const { run, frame } of momentsOf(drawPlan(seed), 12)) {
       const explanation = explain(frame, { resultsAfter: 0 });
       const { now, journal } = run.kernel;

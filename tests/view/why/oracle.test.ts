@@ -10,7 +10,7 @@ import { expect, it } from 'vitest';
 import { assert, below, createPrng, pick } from '../../../src/base/index.ts';
 import { type CausalEvent, eventLogOf, type InlineRun, SECOND } from '../../../src/sim/index.ts';
 import { answerWhy, type Reason, type WhyAnswer, type WhySubject } from '../../../src/view/index.ts';
-import { scaled } from '../../scale.ts';
+import { scaled, seedsOf } from '../../scale.ts';
 import { randomRun } from '../../sim/causality/randomRun.ts';
 import { sourceOf } from './answerLines.ts';
 import { CLAIMS, type Instant } from './claims.ts';
@@ -168,7 +168,7 @@ function problemsOf(seed: number, checked: Set<string>): string[] {
 
 it('answers every question in both languages, and cites only what is true', { timeout: scaled(60_000) }, () => {
   const checked = new Set<string>();
-  const problems = Array.from({ length: scaled(2) }, (_, i) => problemsOf(i + 1, checked)).flat();
+  const problems = seedsOf(2).flatMap((seed) => problemsOf(seed, checked));
   expect(problems).toEqual([]);
   expect([...checked]).toEqual(
     expect.arrayContaining(['winElection', 'voteUpToDate', 'lost', 'leaderCommit', 'awaitsAcks', 'noElection']),

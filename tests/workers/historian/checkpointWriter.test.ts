@@ -14,6 +14,7 @@ import {
   prependEarlierHistory,
 } from '../../../src/workers/historian/checkpointWriter.ts';
 import { type Checkpoint, readCheckpoint } from '../../../src/workers/shared/checkpoint.ts';
+import { scaled } from '../../scale.ts';
 
 const END = 15 * SECOND;
 
@@ -68,7 +69,7 @@ test('a history from a checkpoint matches that of the whole run', () => {
       );
       expect(resumed.history.run.kernel.journal).toEqual(journal);
     }),
-    { numRuns: 3, seed: 14 },
+    { numRuns: scaled(3) },
   );
 });
 

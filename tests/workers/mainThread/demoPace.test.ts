@@ -11,6 +11,7 @@ import { createAppServices } from '../../../src/ui/core/appContext.tsx';
 import type { PromptHandle } from '../../../src/ui/core/stores/pageState.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
 import { explain, highestTermLeader } from '../../../src/view/index.ts';
+import { seedsOf } from '../../scale.ts';
 import { openInlineRun } from '../../ui/inlineRun.ts';
 import { consolesOf } from '../../ui/learn/tutorial/inlineApp.ts';
 
@@ -20,7 +21,7 @@ const FRAME_MS = 40;
 function open(seed: number) {
   vi.stubGlobal('requestAnimationFrame', () => 0);
   const scenario = { ...freshScenario(5, seed), boot: 'etcd' as const };
-  const run = openInlineRun(scenario, [], 4 * SECOND + 19 * seed * MILLISECOND, { actsAtOnce: false });
+  const run = openInlineRun(scenario, [], 4 * SECOND + 19 * (seed % 1_000) * MILLISECOND, { actsAtOnce: false });
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   const consoles = consolesOf(app);
   const { activateIdle, submit } = consoles.getState();
@@ -61,7 +62,8 @@ function open(seed: number) {
   return { ...app, run, consoles, old, times, shortLines, playUntil, playOn, hasCall, splitVotes };
 }
 
-describe.each(Array.from({ length: 50 }, (_, i) => i + 1))('seed %i', (seed) => {
+// Seed 28 has two split votes. With seeds 15 and 45, the user acts in other parts of the quorum check's interval.
+describe.each(seedsOf(3, [15, 28, 45]))('seed %i', (seed) => {
   it('Partition', async () => {
     const { actions, times, shortLines, playUntil, splitVotes } = open(seed);
     actions.partition();

@@ -22,6 +22,7 @@ import { startBus } from '../../../src/workers/bus/bus.ts';
 import { startHistorian } from '../../../src/workers/historian/historian.ts';
 import { startMember } from '../../../src/workers/member/member.ts';
 import type { Batch, BusControl, HistorianControl, MemberResponse, WorkerFailure } from '../../../src/workers/shared/protocol.ts';
+import { scaled } from '../../scale.ts';
 
 const cleanups: (() => void)[] = [];
 afterEach(() => {
@@ -88,7 +89,7 @@ describe('a member', () => {
           expect(answer?.number).toEqual(typeof number === 'number' ? number : 0);
         }
       }),
-      { numRuns: 250, seed: 1 },
+      { numRuns: scaled(250) },
     );
     expect(requestCount).toBeGreaterThan(900);
     expect([...seen.keys()].sort()).toEqual(['digest', 'refused', 'result']);
@@ -106,7 +107,7 @@ describe('a bus', () => {
     );
     let refused = 0;
     let requestCount = 0;
-    for (const message of fc.sample(advance, { numRuns: 500, seed: 2 })) {
+    for (const message of fc.sample(advance, { numRuns: scaled(500) })) {
       requestCount++;
       const before = bus.now;
       const answer = await bus.advance(message);
@@ -148,7 +149,7 @@ describe('a bus', () => {
     );
     const counts = { done: 0, refused: 0, thrown: 0 };
     let call = 1;
-    for (const input of fc.sample(action, { numRuns: 400, seed: 3 })) {
+    for (const input of fc.sample(action, { numRuns: scaled(400) })) {
       const message = numbered(input, () => ++call);
       await bus.control.act(message as Action).then(
         () => counts.done++,
@@ -200,8 +201,7 @@ describe('a historian', () => {
     advanceInline(run, 2 * SECOND);
     const { hash } = await historian.replay([], 2 * SECOND);
     const questions = fc.sample(fc.tuple(fc.constantFrom('memberAt', 'digestsAt', 'follow'), invalidValue, invalidValue), {
-      numRuns: 200,
-      seed: 4,
+      numRuns: scaled(200),
     });
     let refused = 0;
     for (const [what, a, b] of questions) {

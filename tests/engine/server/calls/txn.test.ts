@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { beforeEach, expect, test } from 'vitest';
 import { toId64 } from '../../../../src/base/index.ts';
 import type { Compare, TxnOperation, TxnRequest, TxnResponse } from '../../../../src/engine/server/index.ts';
+import { scaled } from '../../../scale.ts';
 import {
   advanceTime,
   ask,
@@ -197,7 +198,7 @@ test('random transactions of puts and deletes never change a key twice, and memb
       advanceTime(three, 100_000);
       expect(valuesAt(three, 3)).toEqual(valuesAt(three, 1));
     }),
-    { numRuns: 300, seed: 4 },
+    { numRuns: scaled(300) },
   );
   expect(done).toBeGreaterThan(100);
 });

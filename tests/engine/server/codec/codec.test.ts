@@ -9,6 +9,7 @@ import { readFields, toId64 } from '../../../../src/base/index.ts';
 import { requestSize } from '../../../../src/engine/server/codec/messageSize.ts';
 import { encodeCommand } from '../../../../src/engine/server/codec/requestCodec.ts';
 import { type ApiRequest, decodeCommand, type LoggedRequest } from '../../../../src/engine/server/index.ts';
+import { scaled } from '../../../scale.ts';
 
 const bytes = fc.array(fc.integer({ min: 0, max: 255 }), { maxLength: 6 }).map((codes) => String.fromCharCode(...codes));
 const id = fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }).map(toId64);
@@ -115,7 +116,7 @@ test('a command round-trips through an entry', () => {
       types.add(command.request.type);
       expect(decodeCommand(encodeCommand(command))).toEqual(command);
     }),
-    { numRuns: 3_000, seed: 1 },
+    { numRuns: scaled(3_000) },
   );
   expect(types.size).toBe(26);
 });
@@ -131,6 +132,6 @@ test('an encoded request has the size that was computed on arrival', () => {
       const [body] = readFields(encodeCommand({ requestId, request: apiRequest, auth: { user: '', revision: 0 } }));
       expect(requestSize(apiRequest)).toBe(body?.bytes.length);
     }),
-    { numRuns: 3_000, seed: 1 },
+    { numRuns: scaled(3_000) },
   );
 });

@@ -10,6 +10,7 @@ import { bcryptMatches, toId64, ZERO_ID } from '../../../../src/base/index.ts';
 import type { AuthRequest, Permission, TxnOperation, UnaryRequest } from '../../../../src/engine/server/index.ts';
 import { NO_AUTH } from '../../../../src/engine/server/stateMachine/auth.ts';
 import { checkRange } from '../../../../src/engine/server/stateMachine/permissions.ts';
+import { scaled } from '../../../scale.ts';
 import {
   advanceTime,
   ask,
@@ -435,7 +436,7 @@ test('a range is allowed exactly if every key in it is', () => {
       if (isAllowed) allowed++;
       expect(isAllowed).toBe(expectedAllowed);
     }),
-    { numRuns: 3_000, seed: 2 },
+    { numRuns: scaled(3_000) },
   );
   expect(allowed).toBeGreaterThan(200);
 });

@@ -17,6 +17,7 @@ import { createPainter, type Paintable } from '../../../../src/ui/regions/stage/
 import { layoutStage, linkSegment } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import type { FlightKind, Timeline, TimelineEvent } from '../../../../src/view/index.ts';
 import { timelineUntil } from '../../../../src/view/index.ts';
+import { scaled } from '../../../scale.ts';
 import { flightOf, quietFrame } from '../../../view/buildFrame.ts';
 
 const COLOR = { hex: '#1b2126', alpha: 1 };
@@ -128,7 +129,7 @@ describe('the SVG file', () => {
           [...text].filter((letter) => !/[^\t\n\r -\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/u.test(letter)).join(''),
         );
       }),
-      { seed: 4, numRuns: 100 },
+      { numRuns: scaled(100) },
     );
   });
 

@@ -13,6 +13,7 @@ import { exportWholeRun } from '../../../../src/ui/persistence/importExport/expo
 import { fileNameOf } from '../../../../src/ui/persistence/importExport/runFile.ts';
 import { MAX_NAME_LENGTH, normalizeName, parseSavedRunSummary } from '../../../../src/ui/persistence/savedRunSummary.ts';
 import { preparedState } from '../../../runs/lectures.ts';
+import { scaled } from '../../../scale.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 
 const anyText = fc.oneof(fc.string({ unit: 'binary', maxLength: 300 }), fc.string({ unit: 'grapheme', maxLength: 300 }));
@@ -32,7 +33,7 @@ describe('a name', () => {
           value: { run: { title: Buffer.from(title).toString() } },
         });
       }),
-      { seed: 1, numRuns: 300 },
+      { numRuns: scaled(300) },
     );
     expect(normalizeName('  Two\tleaders\n at once ')).toBe('Two leaders at once');
   });
@@ -45,7 +46,7 @@ describe('a name', () => {
         expect(name).toMatch(/^[^./\\:*?"<>|\p{C}][^/\\:*?"<>|\p{C}]*\.etcdscope\.json$/u);
         expect(utf8Encode(name).length).toBeLessThanOrEqual(255);
       }),
-      { seed: 2, numRuns: 1_000 },
+      { numRuns: scaled(1_000) },
     );
     expect([nameFor('../../../多数派: why?'), nameFor(' .. ')]).toEqual([
       '多数派 why.etcdscope.json',

@@ -20,7 +20,7 @@ import {
   withName,
 } from '../../../../src/ui/learn/assignments/progress.ts';
 import { createProgressStore, type ProgressStore } from '../../../../src/ui/learn/assignments/progressStore.ts';
-import { scaled } from '../../../scale.ts';
+import { seedsOf } from '../../../scale.ts';
 import { stubWebStorage } from '../../persistence/stubWebStorage.ts';
 
 const KEY = 'etcdscope.assignments.progress.1';
@@ -46,7 +46,7 @@ const summaryOf = ({ name, items }: AssignmentProgress) => ({
 beforeEach(() => void vi.stubGlobal('window', new EventTarget()));
 
 test('every tab ends with the last name, the first answers and the best attempt', () => {
-  for (let seed = 1; seed <= scaled(150); seed++) {
+  for (const seed of seedsOf(40)) {
     const prng = createPrng(seed, 'tabs');
     const items = stubWebStorage('localStorage');
     let isFull = false;

@@ -9,6 +9,7 @@ import { type ConsoleTarget, collectRun, etcdctl } from '../../../../src/console
 import { advanceInline, createInlineRun, freshScenario, SECOND } from '../../../../src/sim/index.ts';
 import { isReadOnly, withWriteGuard } from '../../../../src/ui/pages/live/writeGuard.ts';
 import { anyRequest } from '../../../runs/anyRequest.ts';
+import { scaled } from '../../../scale.ts';
 
 let driver: InlineDriver;
 let target: ConsoleTarget;
@@ -109,7 +110,7 @@ test('a lease revoke and a transaction with several deletes also ask for confirm
 
 test('requests classified as reads leave the cluster unchanged', () => {
   const types = new Set(
-    fc.sample(anyRequest, { numRuns: 3_000, seed: 1 }).flatMap((request) => {
+    fc.sample(anyRequest, { numRuns: scaled(3_000) }).flatMap((request) => {
       if (request.type === 'watch' || request.type === 'snapshot') return [];
       return isReadOnly(request) ? request.type : [];
     }),

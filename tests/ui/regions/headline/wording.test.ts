@@ -39,7 +39,7 @@ test.each<[string, LeaderStatus]>([
   ['No leader yet.', { type: 'noLeaderYet' }],
   [
     'No one can win an election: the logs are too old.',
-    { type: 'noElection', obstacle: { type: 'oldLogs', names: ['n1'] }, claims: [] },
+    { type: 'noElection', obstacle: { type: 'oldLogs', names: ['n1'], claims: [] }, claims: [] },
   ],
   ['Leader n3 is down: the others must elect a new one.', { type: 'noLeader', stopped: 'n3', isPaused: false }],
   ['Two leaders, but only n5 can commit.', { type: 'twoLeaders', leaders: 2, current: 'n5', canCommit: true, claims: [] }],
@@ -145,7 +145,10 @@ test.each<[string, Rationale]>([
   ['Client 2’s watch is 1 event behind.', { type: 'condition', condition: { type: 'watchBehind', client: 2, count: 1 } }],
   ['Active fault: n2 is down.', { type: 'faults', faults: [{ is: 'stop', members: [2], text: '' }], isBlocking: false }],
   ['The leader of term 2 had a different entry 2, and a follower takes its leader’s log.', { type: 'gaveUp', index: 2, term: 2 }],
-  ['Only n1 reaches a majority, and its log is too old.', { type: 'noElection', obstacle: { type: 'oldLogs', names: ['n1'] } }],
+  [
+    'Only n1 reaches a majority, and its log is too old.',
+    { type: 'noElection', obstacle: { type: 'oldLogs', names: ['n1'], claims: [] } },
+  ],
   ['n1 is down, so it cannot respond.', { type: 'request', state: { type: 'notRunning', member: 'n1', isPaused: false } }],
   ['n3 still led an older term, and became a follower when it saw term 4.', { type: 'sawLaterTerm', old: 'n3', term: 4 }],
   ['n2, n4 and n5 voted for n5: 3 of 5.', { type: 'wonVotes', leader: 'n5', voters: ['n2', 'n4', 'n5'], members: 5 }],

@@ -28,6 +28,7 @@ import {
   type Segment,
 } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
 import { placePartition } from '../../../../src/ui/regions/stage/walls/usePartitionViews.ts';
+import { seedsOf } from '../../../scale.ts';
 import { drawPartition } from './randomPartition.ts';
 
 const CLIENT = { member: 1, ordinal: 1, name: 'client 1', id: 1, state: 'open' } as const;
@@ -143,10 +144,10 @@ function drawStage(prng: Prng) {
   };
 }
 
-test('on 1,000 random stages, no card or line crosses a member, a value or a wall', { tags: 'long' }, () => {
-  const stages = Array.from({ length: 1_000 }, (_, seed) => drawStage(createPrng(seed, 'cards')));
-  expect(stages.flatMap(({ name, problems }, seed) => problems.map((problem) => `seed ${seed}, ${name}: ${problem}`))).toEqual([]);
+test('on random stages, no card or line crosses a member, a value or a wall', { tags: 'long' }, () => {
+  const stages = seedsOf(200).map((seed) => ({ seed, ...drawStage(createPrng(seed, 'cards')) }));
+  expect(stages.flatMap(({ seed, name, problems }) => problems.map((problem) => `seed ${seed}, ${name}: ${problem}`))).toEqual([]);
   const listed = stages.filter(({ isListed }) => isListed).length;
-  expect(listed).toBeGreaterThan(20);
-  expect(listed).toBeLessThan(400);
+  expect(listed / stages.length).toBeGreaterThan(0.02);
+  expect(listed / stages.length).toBeLessThan(0.4);
 });

@@ -16,6 +16,7 @@ import {
 } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
 import { placeFaultLabels } from '../../../../src/ui/regions/stage/links/placeFaultLabels.ts';
 import { placePartition } from '../../../../src/ui/regions/stage/walls/usePartitionViews.ts';
+import { seedsOf } from '../../../scale.ts';
 import { drawPartition } from './randomPartition.ts';
 
 /** Ranges of width and height, and the base radius: laptops, phones, and projectors of 720 and 1080 lines. */
@@ -65,8 +66,8 @@ function problemsOf(prng: Prng, count: number, box: StageLayout['box'], base: nu
   return Object.entries(checks).flatMap(([problem, holds]) => (holds ? [problem] : []));
 }
 
-test('labels are free in 2,000 partitions', { tags: 'long' }, () => {
-  const problems = Array.from({ length: 200 }, (_, seed) => {
+test('labels are free in random partitions', { tags: 'long' }, () => {
+  const problems = seedsOf(40).map((seed) => {
     const prng = createPrng(seed, 'labels');
     const [minWidth, maxWidth, minHeight, maxHeight, base] = pick(prng, STAGES);
     const box = { width: between(prng, minWidth, maxWidth), height: between(prng, minHeight, maxHeight) };

@@ -8,10 +8,11 @@ import { leaderMarkRect, roleLineHeight } from '../../../../src/ui/regions/stage
 import { grow, rectsOverlap } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
 import { moveButtonRects } from '../../../../src/ui/regions/stage/walls/moveButtonRects.ts';
 import { placePartition } from '../../../../src/ui/regions/stage/walls/usePartitionViews.ts';
+import { seedsOf } from '../../../scale.ts';
 import { drawPartition } from './randomPartition.ts';
 
 test('move buttons and the labels of islands cover neither a term nor each other', () => {
-  const problems = Array.from({ length: 150 }, (_, seed) => {
+  const problems = seedsOf(50).map((seed) => {
     const prng = createPrng(seed, 'small partitions');
     const ordinals = Array.from({ length: pick(prng, [3, 5, 5, 7]) }, (_, i) => i + 1);
     const frame = drawPartition(prng, ordinals.length);

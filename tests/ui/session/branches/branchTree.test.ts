@@ -11,6 +11,7 @@ import {
   singleBranchTree,
   switchBranch,
 } from '../../../../src/ui/session/branches/branchTree.ts';
+import { scaled } from '../../../scale.ts';
 
 /** For each second of a branch's history, the branch that created it. */
 type Lineage = readonly number[];
@@ -71,7 +72,7 @@ test('branches diverge where their histories do, even after others were deleted'
         }
       expect(branchOf(tree, tree.present)).toBeDefined();
     }),
-    { seed: 14, numRuns: 300 },
+    { numRuns: scaled(300) },
   );
 });
 
@@ -91,6 +92,6 @@ test('no fork runs through another branch', () => {
           expect(crossed.forkAt).toBeGreaterThanOrEqual(branch.forkAt);
       });
     }),
-    { seed: 14, numRuns: 300 },
+    { numRuns: scaled(300) },
   );
 });
