@@ -3,6 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { type Assignment, challengeItem, encodeDocumentLink, readDocuments } from '../../src/assignments/index.ts';
 import { below, createPrng, utf8Encode } from '../../src/base/index.ts';
 import { releasedLesson } from '../released/course.ts';
+import { seedsOf } from '../scale.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, inPage, openUnseeded, pauseWhenReady, SECOND } from './helpers.ts';
 import { chooseMenuItem, learnButton, linkField, whenAutosaving } from './navigation.ts';
@@ -78,7 +79,8 @@ test('a submission from either tab holds everything that was done in both', asyn
     await slowDownPlayback(tab);
     await openUnseeded(tab);
   }
-  for (const seed of [1, 2]) {
+  const seeds = seedsOf(1);
+  for (const seed of seeds) {
     const prng = createPrng(seed, 'tabs');
     const link = linkOf(`Seed ${seed}`);
     for (const tab of [page, other]) {
@@ -121,7 +123,7 @@ test('a submission from either tab holds everything that was done in both', asyn
     for (const tab of [page, other]) await attempt(tab, 2);
     await showTasks(page);
     await button(page, 'Start over…').click();
-    await expect.poll(() => handedIn(page)).toMatchObject({ name: 'Li 2' });
+    await expect.poll(() => handedIn(page)).toMatchObject({ name: `Li ${seeds.at(-1)}` });
     await page.getByRole('dialog').getByRole('button', { name: 'Delete and start over' }).click();
     for (const tab of [page, other]) {
       await expect(tab.locator('[data-challenge]')).toHaveCount(0);

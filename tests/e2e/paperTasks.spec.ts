@@ -160,17 +160,22 @@ async function crashS1AndRestartS5(page: Page, s1: number, s5: number): Promise<
   await advanceUntil(page, allAgree);
 }
 
-test('Figure 8 (d): an entry on a majority is overwritten', async ({ page }) => {
+test('Figure 8, with both endings', async ({ page }) => {
   const [s1, s2, s3, s4, s5] = await playFigure8(page);
-  await crashS1AndRestartS5(page, s1, s5);
-  await expectLogs(page, [s2, s3, s4, s5], '1 3 5 / 1 3 5 / 1 3 5 / 1 3 5');
-});
+  const beforeEnding = await inPage(page, (run) => ({ scenario: run.scenario, journal: run.journal(), openAt: run.live() }));
 
-test('Figure 8 (e): the entry is committed through a later one, and S5 cannot win', async ({ page }) => {
-  const [s1, , , , s5] = await playFigure8(page);
-  await untilCommitted(page, 3);
-  await crashS1AndRestartS5(page, s1, s5);
-  const { leader, term } = await leaderOf(page);
-  expect(leader).not.toBe(s5);
-  await expectLogs(page, [s5], `1 2 4 ${term}`);
+  await test.step('(d) an entry on a majority is overwritten', async () => {
+    await crashS1AndRestartS5(page, s1, s5);
+    await expectLogs(page, [s2, s3, s4, s5], '1 3 5 / 1 3 5 / 1 3 5 / 1 3 5');
+  });
+
+  await test.step('(e) the entry is committed through a later one, and S5 cannot win', async () => {
+    await page.evaluate((plan) => window.etcdscope?.open(plan).pause(), beforeEnding);
+    await ready(page);
+    await untilCommitted(page, 3);
+    await crashS1AndRestartS5(page, s1, s5);
+    const { leader, term } = await leaderOf(page);
+    expect(leader).not.toBe(s5);
+    await expectLogs(page, [s5], `1 2 4 ${term}`);
+  });
 });

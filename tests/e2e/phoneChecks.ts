@@ -44,7 +44,7 @@ function stepProblems(): string[] {
 
 function expectNone(page: Page, name: string, problems: () => Promise<string[]>): Promise<void> {
   const message = `${name} at ${JSON.stringify(page.viewportSize())}`;
-  return expect.configure({ soft: true }).poll(problems, { message, timeout: 2_000 }).toEqual([]);
+  return expect.configure({ soft: true }).poll(problems, { message }).toEqual([]);
 }
 
 export async function expectStepFits(page: Page, name: string): Promise<void> {

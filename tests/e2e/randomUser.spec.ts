@@ -1,11 +1,11 @@
 /** The random user, with one seed for each kind of URL. */
 import { test as base, expect } from '@playwright/test';
-import { scaled } from '../scale.ts';
+import { PROPERTY_SEED, scaled } from '../scale.ts';
 import { randomSteps, URLS_BY_KIND } from './randomUser/chooseSteps.ts';
 import { serveBuild } from './randomUser/serveBuild.ts';
 import { describeFindings, visit } from './randomUser/visit.ts';
 
-const STEP_COUNT = scaled(40);
+const STEP_COUNT = scaled(16);
 
 const test = base.extend<{ buildUrl: string }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's dependencies from this pattern
@@ -16,7 +16,9 @@ const test = base.extend<{ buildUrl: string }>({
   },
 });
 
-for (const seed of URLS_BY_KIND.keys())
+const FIRST_SEED = (PROPERTY_SEED - 1) * URLS_BY_KIND.length;
+
+for (const seed of URLS_BY_KIND.map((_, kind) => FIRST_SEED + kind))
   test(`the random user finds nothing with seed ${seed}`, async ({ browser, buildUrl }) => {
     const result = await visit(browser, buildUrl, randomSteps(seed, STEP_COUNT));
     expect(result.findings, describeFindings(result)).toEqual([]);

@@ -7,6 +7,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { below, createPrng } from '../../src/base/index.ts';
 import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
+import { PROPERTY_SEED } from '../scale.ts';
 import { test } from './fixtures.ts';
 import {
   advanceBy,
@@ -80,8 +81,7 @@ async function reload(page: Page): Promise<void> {
 }
 
 test('in a random sequence of replacements, undo and reload, every run that was worked in stays reachable', async ({ page }) => {
-  const seed = Number(process.env.SEED ?? 1);
-  const prng = createPrng(seed, 'recent');
+  const prng = createPrng(PROPERTY_SEED, 'recent');
   const replacements: Readonly<Record<string, () => Promise<unknown>>> = {
     reset: () => chooseMenuItem(page, 'cluster', 'reset'),
     size: () => chooseClusterSize(page, 3),
@@ -95,7 +95,7 @@ test('in a random sequence of replacements, undo and reload, every run that was 
     .map((step) => ({ step, order: below(prng, 1_000) }))
     .sort((a, b) => a.order - b.order)
     .map(({ step }) => step);
-  const failureContext = `SEED=${seed}: ${steps.join(', ')}`;
+  const failureContext = `PROPERTY_SEED=${PROPERTY_SEED}: ${steps.join(', ')}`;
 
   // The model: the names of the user's runs, ordered by when each was last on the page.
   let model = ['run0'];

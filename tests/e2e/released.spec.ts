@@ -7,10 +7,11 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, type Page } from '@playwright/test';
+import { IS_EXHAUSTIVE } from '../scale.ts';
 import { resetTab, test } from './fixtures.ts';
 import { advanceBy, consoleLines, drop, inPage, openPage, pause, ready, SECOND } from './helpers.ts';
 import { serveLesson } from './lessonFixtures.ts';
-import { chooseMenuItem, learnButton, leaveLessonButton, openFromCatalog, openMyRuns, openTimeline } from './navigation.ts';
+import { chooseMenuItem, learnButton, leaveLessonButton, openFromCatalog, openMyRuns, openView } from './navigation.ts';
 
 const fileOf = (path: string) => readFileSync(new URL(`../released/recorded/${path}`, import.meta.url));
 const jsonOf = (path: string) => JSON.parse(fileOf(path).toString());
@@ -61,6 +62,9 @@ const inLesson = (id: string): StoredActivities => ({
   },
 });
 
+/** The other releases have the same versions of the run file and of the databases as one of these. */
+const ONE_FOR_EACH_FORMAT = ['7237d82', '4eb0599c', '1fda3903'];
+
 function testStoredRuns(release: string, activities = inLesson('L02')): void {
   const { hash, current, otherBranch } = jsonOf(`${release}/run.json`);
 
@@ -78,10 +82,20 @@ function testStoredRuns(release: string, activities = inLesson('L02')): void {
   async function expectBothBranches(page: Page): Promise<void> {
     await expectRun(page, current);
     await expectConsole(page);
-    await openTimeline(page);
+    await openView(page, 'timeline');
     await page.getByRole('button', { name: 'n4 not crashed', exact: true }).click();
     await expectRun(page, otherBranch);
   }
+
+  for (const [name, checkAndLeave] of Object.entries(activities)) {
+    test(`a tab that was in a ${name} continues it, and returns to the run before it`, async ({ page }) => {
+      await openWithStorage(page, `${release}/storage-in-${name}.json`, true);
+      await checkAndLeave(page);
+      await expectBothBranches(page);
+    });
+  }
+
+  if (!IS_EXHAUSTIVE && !ONE_FOR_EACH_FORMAT.includes(release)) return;
 
   test('a link and a run file open with their console', async ({ page }) => {
     await page.goto(`./${hash}`);
@@ -104,14 +118,6 @@ function testStoredRuns(release: string, activities = inLesson('L02')): void {
     await page.getByRole('button', { name: /^Saved 了 \d/ }).click();
     await expectBothBranches(page);
   });
-
-  for (const [name, checkAndLeave] of Object.entries(activities)) {
-    test(`a tab that was in a ${name} continues it, and returns to the run before it`, async ({ page }) => {
-      await openWithStorage(page, `${release}/storage-in-${name}.json`, true);
-      await checkAndLeave(page);
-      await expectBothBranches(page);
-    });
-  }
 }
 
 for (const release of ['7237d82', '4eb0599c', 'ba615d7e', '2a0f1a36']) test.describe(release, () => testStoredRuns(release));
@@ -130,6 +136,28 @@ test.describe('c8514528', () =>
       await page.getByRole('button', { name: 'Leave the companion' }).click();
     },
   }));
+
+test.describe('b20cb4c2', () => {
+  // The release's own lesson, because a position in a rewritten lesson may move.
+  test.beforeEach(({ page }) => serveLesson(page, jsonOf('b20cb4c2/compiled-L01.json')));
+  testStoredRuns('b20cb4c2', {
+    async lesson(page) {
+      await expect(page.locator('[data-lesson="L01"][data-step]')).toHaveAttribute('data-step', '3');
+      await expect(page.locator('[data-answer="B"]')).toHaveAttribute('aria-pressed', 'true');
+      await leaveLessonButton(page).click();
+    },
+  });
+});
+
+test('b20cb4c2: two consoles return side by side, and the dividers stay where they were dragged', async ({ page }) => {
+  const divider = (region: string) => page.locator(`[data-edge="${region}"]`);
+  await openWithStorage(page, 'b20cb4c2/storage-with-layout.json', true);
+  await expect(page.getByRole('log')).toContainText(['get mine', 'put theirs 456']);
+  await expect(divider('column')).toHaveAttribute('aria-valuenow', '660');
+  await expect(divider('console')).toHaveAttribute('aria-valuenow', '340');
+  await openView(page, 'invariants');
+  await expect(divider('panels')).toHaveAttribute('aria-valuenow', '690');
+});
 
 test('4eb0599c: an assignment continues with its answers and its attempt; the draft and the path are kept', async ({ page }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true });

@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import { between, createPrng, type Prng, pick, utf8Encode, ZERO_ID } from '../../src/base/index.ts';
 import type { Action } from '../../src/workers/index.ts';
+import { IS_EXHAUSTIVE } from '../scale.ts';
 import { test } from './fixtures.ts';
 import { inPage, openPage, ready, SECOND } from './helpers.ts';
 import { chooseMenuItem, memberMenuItem } from './navigation.ts';
@@ -114,6 +115,8 @@ for (const [index, { presentation, sizes }] of WINDOWS.entries())
       const withMessages = new Set<number>();
       for (const [turn, members] of (language === 'en' ? [3, 5, 7, 9] : [4, 6, 7, 8]).entries()) {
         const { plan, clients } = drawSituation(prng, members, turn + (language === 'en' ? 0 : 4));
+        // The two modes take turns, so that together they show every number of members and every kind of fault.
+        if (!IS_EXHAUSTIVE && turn % 2 === index) continue;
         await page.evaluate((each) => window.etcdscope?.open(each).pause(), plan);
         await ready(page);
         await inPage(page, async (run) => {

@@ -1,30 +1,24 @@
 /**
  * The subjects and texts of lesson steps, challenges, drills and tutorial rows are marked or outlined, and unclipped, on a laptop and a phone.
  * That each subject is shown is a property of the arrangement (tests/ui/core/arrangement). Here the longest text of each kind and of
- * each region is measured; with TEST_SCALE, all are. SUBJECT_SHOTS=DIR saves a picture of each.
+ * each region is measured; with TEST_SCALE, all are. course.spec.ts measures the lesson steps on a laptop.
  */
 
-import { expect, type Page } from '@playwright/test';
+import { expect } from '@playwright/test';
 import type { Lesson } from '../../src/lessons/types.ts';
 import type { Subject } from '../../src/ui/core/views/subject.ts';
 import { type PlayerStep, stepsOf, subjectAt } from '../../src/ui/learn/lessons/player/steps.ts';
 import { subjectOfRow } from '../../src/ui/learn/tutorial/rows/row.ts';
 import { ROWS } from '../../src/ui/learn/tutorial/rows/table.ts';
-import { scaled } from '../scale.ts';
-import { test, whileVisible } from './fixtures.ts';
+import { IS_EXHAUSTIVE } from '../scale.ts';
+import { test } from './fixtures.ts';
 import { inPage, openUnseeded } from './helpers.ts';
 import { builtInLesson, continueLessonAt, DRILLS, LESSONS, walkTo } from './lessonFixtures.ts';
 import { openFromCatalog, openTutorialRow, phoneTab } from './navigation.ts';
 import { expectStepFits, expectTaskFits } from './phoneChecks.ts';
+import { expectInView, expectSubject } from './subjectChecks.ts';
 
 const SCREENS = { laptop: { width: 1366, height: 657 }, phone: { width: 390, height: 664 } };
-const SELECTORS: Readonly<Record<string, string>> = {
-  quorumCard: '[data-region="needed"]',
-  console: '[data-region="prompt"]',
-  timeline: '[data-region="lanes"], [data-form="tall"]',
-};
-/** In px. Other regions need 100. The whole log of a single member is lower than that. */
-const MIN_HEIGHTS: Readonly<Record<string, number>> = { sequence: 260, history: 200, log: 90, console: 80, quorumCard: 80 };
 
 interface Case {
   readonly name: string;
@@ -38,7 +32,7 @@ interface Case {
 const MAX_WALK = 6;
 
 function chosen<T extends Case>(cases: readonly T[]): readonly T[] {
-  if (scaled(1) > 1) return cases;
+  if (IS_EXHAUSTIVE) return cases;
   const byLength = cases.toSorted((a, b) => JSON.stringify(a.text).length - JSON.stringify(b.text).length);
   const longest = new Map(
     byLength.flatMap((each) => [each.kind, each.subject?.member ? 'member' : each.subject?.region].map((group) => [group, each])),
@@ -70,85 +64,39 @@ function casesOf(lesson: Lesson) {
   }));
 }
 
-/** Runs in the page. */
-function problemsOf({ selector, minHeight, isOutlined }: { selector: string; minHeight: number; isOutlined: boolean }): string[] {
-  const element = document.querySelector(selector);
-  if (element === null) return ['missing'];
-  const { left, top, right, bottom, height } = element.getBoundingClientRect();
-  const problems = height < minHeight ? [`${Math.round(height)} px high`] : [];
-  if (!element.checkVisibility({ visibilityProperty: true })) problems.push('hidden');
-  for (let parent = element.parentElement; parent !== null; parent = parent.parentElement) {
-    const isRoot = parent === document.documentElement;
-    if (!isRoot && getComputedStyle(parent).overflowY === 'visible') continue;
-    const box = isRoot ? new DOMRect(0, 0, innerWidth, innerHeight) : parent.getBoundingClientRect();
-    const excess = Math.max(box.left - left, box.top - top, right - box.right, bottom - box.bottom);
-    if (excess > 1) problems.push(`${Math.round(excess)} px clipped by ${parent.tagName}`);
+test('on a phone, lesson steps show their subjects', async ({ page }) => {
+  await page.setViewportSize(SCREENS.phone);
+  await openUnseeded(page);
+  const lessons = LESSONS.map(({ id }) => builtInLesson(id));
+  await phoneTab(page, 'Store').click();
+  let shown: { readonly lesson: Lesson; readonly at: number } | undefined;
+  for (const { lesson, at, from, name, subject } of chosen(lessons.flatMap(casesOf).filter((each) => each.subject !== undefined))) {
+    if (lesson !== shown?.lesson || from > shown.at + MAX_WALK) await continueLessonAt(page, lesson, from);
+    shown = { lesson, at };
+    await page.evaluate(walkTo, { id: lesson.id, at });
+    if (subject !== undefined) await expectSubject(page, name, subject);
+    await expect.soft(page.locator('[data-marked] h2'), name).toBeInViewport({ ratio: 0.9 });
+    await expectStepFits(page, name);
   }
-  const outlined = element.closest('[data-outlined]');
-  const hasOutline = outlined !== null && getComputedStyle(outlined, '::after').borderStyle === 'solid';
-  const hasMarks = (outlined ?? element.parentElement)?.querySelector('[data-mentioned]') != null;
-  if (isOutlined && !element.matches('[data-region="stage"]') && hasOutline === hasMarks)
-    problems.push(hasMarks ? 'an outline around marks' : 'neither an outline nor marks');
-  if ((document.querySelector('[data-region="prompt"]')?.getBoundingClientRect().bottom ?? 0) > innerHeight + 1)
-    problems.push('the console is cut off');
-  if (document.querySelector('[data-tone="done"]') !== null) problems.push('a toast');
-  return problems;
-}
-
-async function expectInView(page: Page, name: string, selector: string, minHeight: number, isOutlined = false): Promise<void> {
-  await page.evaluate(() => window.etcdscope?.whenIdle());
-  await expect
-    .configure({ soft: true })
-    .poll(() => page.evaluate(problemsOf, { selector, minHeight, isOutlined }), { message: `${name}: ${selector}`, timeout: 2_000 })
-    .toEqual([]);
-  if (!process.env.SUBJECT_SHOTS) return;
-  await expect(page.getByText(/^(Loading|Simulating)\s?…$/).filter({ visible: true })).toHaveCount(0);
-  const path = `${process.env.SUBJECT_SHOTS}/${page.viewportSize()?.width}-${name}.jpg`;
-  await whileVisible(page, () => page.screenshot({ path, quality: 60 }));
-}
-
-function expectSubject(page: Page, name: string, { region, member }: Subject): Promise<void> {
-  if (region === 'stage' && member !== undefined)
-    return expectInView(page, name, `[data-stage-member="${member}"][data-mentioned] > [data-halo]`, 30);
-  const selector = SELECTORS[region] ?? `[data-region="${region}"], [data-region="panel"][data-panel="${region}"]`;
-  return expectInView(page, name, selector, MIN_HEIGHTS[region] ?? 100, true);
-}
+  await test.step('a challenge shows its task, the cluster and the prompt', async () => {
+    const endings = lessons.flatMap((lesson) =>
+      lesson.challenge ? { lesson, name: lesson.id, subject: undefined, kind: 'challenge', text: lesson.challenge.text } : [],
+    );
+    for (const { lesson, name } of chosen(endings)) {
+      await openFromCatalog(page, lesson.id);
+      await page.evaluate(walkTo, { id: lesson.id, at: stepsOf(lesson).length - 1 });
+      await page.locator('[data-action="nextInLesson"]', { hasText: 'Try the challenge' }).click();
+      await page.locator('[data-challenge]').waitFor();
+      await expectTaskFits(page, name, '[data-task]', '[data-challenge] [data-action]');
+    }
+  });
+});
 
 for (const [screen, viewport] of Object.entries(SCREENS)) {
   test.describe(`on a ${screen}`, () => {
     test.use({ viewport, contextOptions: { reducedMotion: 'reduce' } });
     test.beforeEach(async ({ page }) => {
-      test.setTimeout(scaled(180_000));
       await openUnseeded(page);
-    });
-
-    test('lesson steps show their subjects', async ({ page }) => {
-      const lessons = LESSONS.map(({ id }) => builtInLesson(id));
-      if (screen === 'phone') await phoneTab(page, 'Store').click();
-      let shown: { readonly lesson: Lesson; readonly at: number } | undefined;
-      for (const { lesson, at, from, name, subject } of chosen(
-        lessons.flatMap(casesOf).filter((each) => each.subject !== undefined),
-      )) {
-        if (lesson !== shown?.lesson || from > shown.at + MAX_WALK) await continueLessonAt(page, lesson, from);
-        shown = { lesson, at };
-        await page.evaluate(walkTo, { id: lesson.id, at });
-        if (subject !== undefined) await expectSubject(page, name, subject);
-        await expect.soft(page.locator('[data-marked] h2'), name).toBeInViewport({ ratio: 0.9 });
-        if (screen === 'phone') await expectStepFits(page, name);
-      }
-      if (screen !== 'phone') return;
-      await test.step('a challenge shows its task, the cluster and the prompt', async () => {
-        const endings = lessons.flatMap((lesson) =>
-          lesson.challenge ? { lesson, name: lesson.id, subject: undefined, kind: 'challenge', text: lesson.challenge.text } : [],
-        );
-        for (const { lesson, name } of chosen(endings)) {
-          await openFromCatalog(page, lesson.id);
-          await page.evaluate(walkTo, { id: lesson.id, at: stepsOf(lesson).length - 1 });
-          await page.locator('[data-action="nextInLesson"]', { hasText: 'Try the challenge' }).click();
-          await page.locator('[data-challenge]').waitFor();
-          await expectTaskFits(page, name, '[data-task]', '[data-challenge] [data-action]');
-        }
-      });
     });
 
     test('tutorial rows and drills show their subjects', async ({ page }) => {

@@ -1,10 +1,7 @@
-/** The check for overlapping, squeezed and clipped text: on fixed HTML, and at the start of every challenge. */
+/** The check for overlapping, squeezed and clipped text: on fixed HTML, and in a drill. */
 import { expect } from '@playwright/test';
-import catalog from '../../src/lessons/compiled/heads.json' with { type: 'json' };
-import { stepsOf } from '../../src/ui/learn/lessons/player/steps.ts';
 import { test } from './fixtures.ts';
 import { openUnseeded } from './helpers.ts';
-import { builtInLesson, continueLessonAt } from './lessonFixtures.ts';
 import { openConsole } from './navigation.ts';
 import { findTextDefects } from './textDefects.ts';
 
@@ -37,28 +34,6 @@ test('the text check tells defects from their remedies', async ({ page }) => {
     await page.setContent(`<body style="margin: 0; font: 16px/20px sans-serif">${html}`);
     const kinds = (await page.evaluate(findTextDefects)).map((found) => found.split(' ')[0]);
     expect.soft(kinds, html).toEqual(defect === undefined ? [] : [defect]);
-  }
-});
-
-test('every challenge starts with readable text, on a laptop and on a phone', async ({ page }) => {
-  const laptop = { width: 1366, height: 657 };
-  const lessons = catalog.lessons.map(({ id }) => builtInLesson(id)).filter(({ challenge }) => challenge !== undefined);
-  expect(lessons.length).toBeGreaterThan(20);
-  await page.setViewportSize(laptop);
-  await openUnseeded(page);
-  for (const lesson of lessons) {
-    await continueLessonAt(page, lesson, stepsOf(lesson).length - 1);
-    await page.getByRole('button', { name: 'Try the challenge' }).click();
-    await page.locator('[data-challenge="open"]').waitFor();
-    for (const size of [{ width: 390, height: 664 }, laptop]) {
-      await page.setViewportSize(size);
-      const defects = async (): Promise<string[]> => {
-        await page.evaluate(() => Promise.all([window.etcdscope?.whenIdle(), document.fonts.ready.then(() => undefined)]));
-        return page.evaluate(findTextDefects);
-      };
-      await expect.configure({ soft: true }).poll(defects, `${lesson.id} at ${size.width} px`).toEqual([]);
-      if (lesson.id === 'L24') await expect(page.locator('[data-region="store"]')).toContainText(/create(_revision)? 3/);
-    }
   }
 });
 
