@@ -11,18 +11,16 @@ import {
   type StoreExercise,
   txnLines,
 } from '../../src/practice/index.ts';
-import { scaled } from '../scale.ts';
+import { seedsOf } from '../scale.ts';
 import { possibleValues } from './historyModel.ts';
 import { runStoreModel } from './storeModel.ts';
 
 /** Per kind: 2,000 exercises in all. */
-const COUNT = scaled(400);
-
 it.each([...STORE_KINDS, 'history'] as const)(
   '%s: the model chooses the answer, and no other option',
   { tags: ['long'] },
   (kind) => {
-    for (let seed = 0; seed < COUNT; seed++) {
+    for (const seed of seedsOf(400)) {
       const exercise = generateExercise(kind, seed);
       assert('store' in exercise || exercise.kind === 'history');
       for (const messages of [ENGLISH, zh]) {

@@ -15,18 +15,19 @@ import {
 import { RAFT_KINDS } from '../../src/practice/raftKindTable.ts';
 import { MAX_ANSWERS, readRunFile, runEndingAt, writeRunFile } from '../../src/runs/index.ts';
 import { createHistory, eventLogOf, replayHistory, SECOND } from '../../src/sim/index.ts';
-import { scaled } from '../scale.ts';
+import { scaled, seedsOf } from '../scale.ts';
 import { stepFigure2 } from './figure2Model.ts';
 
 /** Per kind; with TEST_SCALE=25, 5,000 exercises about messages. */
-const COUNT = scaled(50);
+const SEEDS = seedsOf(50);
+const COUNT = SEEDS.length;
 /** A small sample gets some room for chance. */
 const MAX_SHARE = COUNT < 500 ? 0.7 : 0.6;
 
 const samples = new Map<ExerciseKind, readonly Exercise[]>();
 
 function sampleOf(kind: ExerciseKind): readonly Exercise[] {
-  const sample = samples.get(kind) ?? Array.from({ length: COUNT }, (_, i) => generateExercise(kind, i + 1));
+  const sample = samples.get(kind) ?? SEEDS.map((seed) => generateExercise(kind, seed));
   samples.set(kind, sample);
   return sample;
 }

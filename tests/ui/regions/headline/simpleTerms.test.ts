@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { drawPlan, momentsOf } from '../../../../src/cli/sim/claims/moments.ts';
 import { ENGLISH, loadMessages } from '../../../../src/i18n/index.ts';
 import { explain } from '../../../../src/view/index.ts';
-import { scaled } from '../../../scale.ts';
+import { scaled, seedsOf } from '../../../scale.ts';
 import { headlineText } from '../../../view/headlineText.ts';
 
 const UNTAUGHT =
@@ -15,9 +15,9 @@ const UNTAUGHT =
 const CHINESE = await loadMessages('zh');
 
 test('Simple words the same facts without the terms that Detailed uses', { timeout: scaled(60_000) }, () => {
-  const explanations = Array.from({ length: scaled(12) }, (_, i) =>
-    Array.from(momentsOf(drawPlan(2_001 + i), 30), ({ frame }) => explain(frame, { resultsAfter: 0 })),
-  ).flat();
+  const explanations = seedsOf(12).flatMap((seed) =>
+    Array.from(momentsOf(drawPlan(2_000 + seed), 30), ({ frame }) => explain(frame, { resultsAfter: 0 })),
+  );
   const untaught = (isSimple: boolean) =>
     explanations
       .flatMap((each) => [ENGLISH, CHINESE].map((messages) => headlineText(each, messages, isSimple)))
