@@ -18,6 +18,8 @@ const CONFIGURATION = /^(package(-lock)?\.json|tsconfig.*\.json|vitest\.config\.
 /** Every test depends on this module and its imports. */
 const SETUP = 'tests/setup.ts';
 const COMMANDS = 'src/cli';
+/** The repository's checks scan these whole folders, which does not tell what a file in them is for. */
+const SCANNED_FOLDERS = ['src', 'tests', 'scripts', 'docs'];
 
 /**
  * Lists the files in which the working tree differs from a commit. New files count, and a renamed file has both names.
@@ -62,20 +64,24 @@ export function buildGraph(modules: ReadonlyMap<string, string>): DependencyGrap
 }
 
 export function affectedTests(graph: DependencyGraph, changed: readonly string[]): readonly string[] {
-  const isUnknown = (file: string): boolean => !MODULE.test(file) && dependentsOf(graph, file).length === 0;
-  if (changed.some((file) => CONFIGURATION.test(file) || isUnknown(file))) return graph.tests;
+  if (changed.some((file) => CONFIGURATION.test(file) || isUnknown(graph, file))) return graph.tests;
   const reached = new Set(changed);
   // The iteration also visits the files that it adds.
   for (const file of reached) {
-    for (const dependent of dependentsOf(graph, file)) reached.add(dependent);
+    for (const dependent of namesOf(file).flatMap((name) => graph.dependents.get(name) ?? [])) reached.add(dependent);
   }
   return reached.has(SETUP) ? graph.tests : graph.tests.filter((file) => reached.has(file));
 }
 
-function dependentsOf({ dependents }: DependencyGraph, file: string): readonly string[] {
+function isUnknown({ dependents }: DependencyGraph, file: string): boolean {
+  return !MODULE.test(file) && namesOf(file).every((name) => SCANNED_FOLDERS.includes(name) || !dependents.has(name));
+}
+
+/** The names by which a module can depend on a file. */
+function namesOf(file: string): readonly string[] {
   const names = MODULE.test(file) ? [] : [`*${posix.extname(file)}`];
   for (let path = file; path !== '.'; path = posix.dirname(path)) names.push(path);
-  return names.flatMap((name) => dependents.get(name) ?? []);
+  return names;
 }
 
 function dependenciesOf(file: string, text: string): readonly string[] {

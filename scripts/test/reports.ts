@@ -65,8 +65,8 @@ export function tallyOf(results: readonly TestResult[], exitCode: number): Tally
 }
 
 /**
- * Updates the names of the failed tests. A shard keeps the failures of the other shards, and a runner that could not start keeps all.
- * Any other run replaces them, so that a renamed test is forgotten.
+ * Updates the names of the failed tests. A shard keeps the failures of the other shards, and a runner that ran no test keeps all.
+ * Any other run replaces them.
  */
 export function failuresAfter(earlier: readonly string[], results: readonly TestResult[], isShard: boolean): readonly string[] {
   const notRun = earlier.filter((name) => !results.some((result) => result.name === name));

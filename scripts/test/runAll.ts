@@ -52,8 +52,9 @@ function slowSuite(args: readonly string[]): readonly Stage[] {
     options: { shard: { type: 'string' }, failed: { type: 'boolean' } },
   }).values;
   if (failed && shard !== undefined) throw new Error('--failed repeats the failures of all shards, so leave out --shard.');
-  if (failed) return failedTests();
+  if (shard !== undefined && !/^\d+\/\d+$/.test(shard)) throw new Error('--shard needs a value such as 2/3.');
   setUpChromium();
+  if (failed) return failedTests();
   const options = shard === undefined ? [] : ['--shard', shard];
   const long = unitStep('long', 'long', [...options, ...testFiles('tests', true)]);
   const browser = browserStep('browser', [...options, `--grep-invert=${MAIN_FLOW}`]);
@@ -65,7 +66,9 @@ function failedTests(): readonly Stage[] {
     unitStep('long', 'long', readFailures('long')),
     browserStep('browser', ['--test-list', failuresPath('browser')]),
   ].filter(({ name }) => readFailures(name).length > 0);
-  if (steps.length === 0) console.log('No failure of the slow suite is recorded, so there is nothing to repeat.');
+  if (steps.length === 0) throw new Error('No failed test is recorded. If a shard failed outside its tests, run that shard again.');
+  for (const { name } of steps)
+    console.log(`Repeating the tests in ${failuresPath(name)}. If you have renamed one, edit that file.`);
   return [[steps]];
 }
 

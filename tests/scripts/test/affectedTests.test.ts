@@ -11,6 +11,7 @@ const MODULES = {
   'src/ui/List.tsx': "import './List.css'; import type { Id } from '../engine/index.ts'; const label = 'data';",
   'src/lessons/catalog.ts': `const load = (id) => import(\`./compiled/\${id}.json\`);`,
   'src/cli/main.ts': "import '../engine/index.ts'; const type = '.css';",
+  'scripts/check.ts': "readdirSync('src');",
   'tests/setup.ts': "import './reset.ts';",
   'tests/engine.test.ts': "import '../src/engine/index.ts';",
   'tests/list.test.tsx': "await import('../src/ui/List.tsx');",
@@ -33,6 +34,7 @@ test.each([
   ['an import of the set-up', 'tests/reset.ts', ALL],
   ['the configuration', 'vitest.config.ts', ALL],
   ['a file that nothing names', 'unknown.bin', ALL],
+  ['a file that only a scan of all sources reads', 'src/unknown.bin', ALL],
 ])('a change of %s', (_, file, expected) => {
   const tests = affectedTests(buildGraph(new Map(Object.entries(MODULES))), [file]);
   expect(tests.map((path) => basename(path).split('.')[0])).toEqual(expected);
