@@ -57,6 +57,13 @@ function run(...args: string[]): string {
 test('installed from a tarball', async ({ page }) => {
   npm(folder, ['install', '--ignore-scripts', pack()]);
   expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['etcdscope']);
+  const filesOf = (root: string) =>
+    ['bin', 'dist'].map((part) =>
+      readdirSync(join(root, part), { recursive: true })
+        .filter((name) => name !== 'builds.txt')
+        .sort(),
+    );
+  expect(filesOf(join(folder, 'node_modules/etcdscope'))).toEqual(filesOf(ROOT));
 
   for (const [part, libraries] of Object.entries(BUNDLED)) {
     const notices = readFileSync(join(folder, 'node_modules/etcdscope', part, 'THIRD-PARTY-NOTICES.txt'), 'utf8');
