@@ -4,7 +4,7 @@ import { expect, type Page } from '@playwright/test';
 import { countCallsOfScenes } from '../../scripts/bench/callCounts.ts';
 import { test } from './fixtures.ts';
 import { openPage, ready } from './helpers.ts';
-import { openConsole } from './navigation.ts';
+import { openConsole, QUICK_ACTIONS } from './navigation.ts';
 
 declare global {
   interface Window {
@@ -129,7 +129,7 @@ test('a click or key renders, restyles and measures only a bounded part of the p
   }
 
   const item = '[role="menu"] [data-choice]';
-  const cut = 'button[data-cluster-action="cut"]';
+  const cut = `button${QUICK_ACTIONS.cutLink}`;
   const switchLanguage = click('[data-action="language"]');
   const menuWork = await expectWork('member', click('[data-stage-member="2"]'), item, {
     renders: 210,

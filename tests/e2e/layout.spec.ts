@@ -35,6 +35,8 @@ import {
   chooseClusterSize,
   closeConsole,
   closeView,
+  divider,
+  dragDivider,
   maximizeButton,
   menuButton,
   openConsole,
@@ -257,9 +259,9 @@ test('a lesson’s question, the annotation editor and a banner leave the ring i
   await expect(page.locator('[data-row-action]')).toBeVisible();
   await pauseWhenReady(page);
   await openConsole(page);
-  await page.locator('[data-edge="console"]').press('End');
+  await divider(page, 'console').press('End');
   await expectLayoutAt(page, 'the companion and the tallest dock', [SHORT]);
-  await page.locator('[data-edge="console"]').press('Enter');
+  await divider(page, 'console').press('Enter');
 
   await serveReleasedLesson(page, 'L02');
   await openFromCatalog(page, 'L02');
@@ -368,24 +370,15 @@ test(
     await setInitialSettings(page, { theme: 'light', hall: false, language: 'en', visits: 9, chipsDone: [], sizes });
     await page.goto('./?seed=1');
     await pauseWhenReady(page);
-    const edge = (name: string) => page.locator(`[data-edge="${name}"]`);
-    const expectSize = (name: string, size: number) => expect(edge(name)).toHaveAttribute('aria-valuenow', String(size));
-    const drag = async (name: string, offset: { readonly x: number; readonly y: number }) => {
-      const box = await edge(name).boundingBox();
-      if (box === null) throw new Error(`no edge of ${name}`);
-      await page.mouse.move(box.x + 4, box.y + 4);
-      await page.mouse.down();
-      await page.mouse.move(box.x + 4 + offset.x, box.y + 4 + offset.y, { steps: 2 });
-      await page.mouse.up();
-    };
+    const expectSize = (name: string, size: number) => expect(divider(page, name)).toHaveAttribute('aria-valuenow', String(size));
 
     await expectSize('column', 400);
-    await drag('column', { x: -100, y: 0 });
+    await dragDivider(page, 'column', -100, 0);
     await expectSize('column', 500);
-    await edge('column').press('Home');
+    await divider(page, 'column').press('Home');
     await expectSize('column', 320);
     await expectLayoutAt(page, 'the narrowest column', [DESKTOP]);
-    await edge('column').press('End');
+    await divider(page, 'column').press('End');
     await expectSize('column', 720);
     await openView(page, 'memberLog');
     await expect(region(page, 'panel'), 'the panel has loaded and taken the focus').toBeFocused();
@@ -393,9 +386,9 @@ test(
 
     await openView(page, 'timeline');
     await expectSize('console', 260);
-    await drag('console', { x: 0, y: -200 });
+    await dragDivider(page, 'console', 0, -200);
     await expectSize('console', 263);
-    await edge('console').press('ArrowDown');
+    await divider(page, 'console').press('ArrowDown');
     await expectSize('console', 247);
 
     await page.reload();
@@ -404,7 +397,7 @@ test(
     await expectSize('console', 247);
     await expectSize('column', 720);
     await expectSpaceForRing(page);
-    await edge('column').dblclick();
+    await divider(page, 'column').dblclick();
     await expectSize('column', 640);
   },
 );

@@ -1,6 +1,6 @@
 /** Recovery from a lost quorum: a new cluster is forced on the survivor, and the page's notice brings an old member back. */
 import { expect } from '@playwright/test';
-import { ENGLISH } from '../../src/i18n/index.ts';
+import { statementOf } from '../view/headlineText.ts';
 import { test } from './fixtures.ts';
 import { expectHeadline, headline } from './headline.ts';
 import { advanceBy, advanceUntil, advanceUntilAnswered, inPage, memberState, openPage, SECOND } from './helpers.ts';
@@ -20,7 +20,7 @@ test('a lost quorum is recovered with --force-new-cluster, and an old member joi
   await chooseInMemberMenu(page, 1, 'Data and start flags', 'Start as a new cluster');
   await advanceBy(page, 2 * SECOND);
   const forced = { type: 'newCluster', member: 'n1', lost: 0 } as const;
-  await expect(headline(page)).toContainText(ENGLISH.headline.activity(forced, ENGLISH.clientName, { isSimple: false }));
+  await expect(headline(page)).toContainText(statementOf(forced));
   const notice = page.getByRole('region', { name: 'Recovery' });
   await expect(notice).toContainText('n1 forced a new cluster and removed the other members. It kept every committed entry.');
 
@@ -70,7 +70,7 @@ test('the advice after a failed start works when it is followed at once', async 
     await advanceBy(page, SECOND / 10);
   }
   const failed = { type: 'exited', members: ['n1'], cause: 'alreadyBootstrapped' } as const;
-  await expect(headline(page)).toContainText(ENGLISH.headline.activity(failed, ENGLISH.clientName, { isSimple: false }));
+  await expect(headline(page)).toContainText(statementOf(failed));
   await expect(actionButton(page, 'start')).toHaveCount(0);
   const notice = page.getByRole('region', { name: 'Recovery' });
   async function press(name: string) {

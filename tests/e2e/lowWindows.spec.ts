@@ -1,6 +1,7 @@
 // What stays in view on a low projector, and above a tablet's keyboard.
 import { expect, type Locator, type Page } from '@playwright/test';
 import { ENGLISH } from '../../src/i18n/index.ts';
+import { statementOf } from '../view/headlineText.ts';
 import { test } from './fixtures.ts';
 import { expectHeadline, largeLine, smallLine } from './headline.ts';
 import { advanceBy, boxOf, openPage, prompt, runLine, SECOND, typeLine, waitForPrompt } from './helpers.ts';
@@ -69,7 +70,7 @@ test('a low Store keeps a watch’s lane, and the small line says that the watch
   await advanceBy(page, 300_000);
   await expectHeadline(page, 'result', ENGLISH.clientName(2, 'start'), '/app/settings/color', 'dark-green');
   const behind = { type: 'watchBehind', client: 1, count: 1 } as const;
-  await expect(smallLine(page)).toContainText(ENGLISH.headline.activity(behind, ENGLISH.clientName, { isSimple: false }));
+  await expect(smallLine(page)).toContainText(statementOf(behind));
   const isRepeated = () => smallLine(page).filter({ hasText: 'dark-green' }).isVisible();
   // The small line repeats the large one exactly if that is cut off, which depends on the font.
   await expect.poll(async () => (await isRepeated()) !== (await isWhole(largeLine(page)))).toBe(true);

@@ -14,7 +14,7 @@ import {
   STORE_DETAILS,
   type StoreDetailsId,
 } from '../../src/ui/core/views/viewIds.ts';
-import { ACTIVE_PANE, prompt, sessionTab, stageMember } from './helpers.ts';
+import { ACTIVE_PANE, boxOf, prompt, sessionTab, stageMember } from './helpers.ts';
 
 type Language = 'en' | 'zh';
 
@@ -239,6 +239,20 @@ export async function tabTo(page: Page, target: Locator, key: 'Tab' | 'Shift+Tab
     await page.keyboard.press(key);
   }
   throw new Error(`the keyboard does not reach ${target}`);
+}
+
+// Dividers
+
+export const divider = (page: Page, region: string) => page.locator(`[data-edge="${region}"]`);
+
+export async function dragDivider(page: Page, region: string, rightPx: number, downPx: number): Promise<void> {
+  const box = await boxOf(divider(page, region));
+  const x = box.x + 4;
+  const y = box.y + 4;
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  await page.mouse.move(x + rightPx, y + downPx, { steps: 2 });
+  await page.mouse.up();
 }
 
 // The console

@@ -11,7 +11,7 @@ import { IS_EXHAUSTIVE } from '../scale.ts';
 import { resetTab, test } from './fixtures.ts';
 import { advanceBy, consoleLines, drop, inPage, openPage, pause, ready, SECOND } from './helpers.ts';
 import { serveLesson } from './lessonFixtures.ts';
-import { chooseMenuItem, learnButton, leaveLessonButton, openFromCatalog, openMyRuns, openView } from './navigation.ts';
+import { chooseMenuItem, divider, learnButton, leaveLessonButton, openFromCatalog, openMyRuns, openView } from './navigation.ts';
 
 const fileOf = (path: string) => readFileSync(new URL(`../released/recorded/${path}`, import.meta.url));
 const jsonOf = (path: string) => JSON.parse(fileOf(path).toString());
@@ -150,13 +150,12 @@ test.describe('b20cb4c2', () => {
 });
 
 test('b20cb4c2: two consoles return side by side, and the dividers stay where they were dragged', async ({ page }) => {
-  const divider = (region: string) => page.locator(`[data-edge="${region}"]`);
   await openWithStorage(page, 'b20cb4c2/storage-with-layout.json', true);
   await expect(page.getByRole('log')).toContainText(['get mine', 'put theirs 456']);
-  await expect(divider('column')).toHaveAttribute('aria-valuenow', '660');
-  await expect(divider('console')).toHaveAttribute('aria-valuenow', '340');
+  await expect(divider(page, 'column')).toHaveAttribute('aria-valuenow', '660');
+  await expect(divider(page, 'console')).toHaveAttribute('aria-valuenow', '340');
   await openView(page, 'invariants');
-  await expect(divider('panels')).toHaveAttribute('aria-valuenow', '690');
+  await expect(divider(page, 'panels')).toHaveAttribute('aria-valuenow', '690');
 });
 
 test('4eb0599c: an assignment continues with its answers and its attempt; the draft and the path are kept', async ({ page }) => {

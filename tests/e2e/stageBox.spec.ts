@@ -6,7 +6,7 @@ import { stepsOf } from '../../src/ui/learn/lessons/player/steps.ts';
 import { test } from './fixtures.ts';
 import { boxOf, openPage, openUnseeded } from './helpers.ts';
 import { continueLessonAt, serveLesson } from './lessonFixtures.ts';
-import { openView } from './navigation.ts';
+import { divider, openView } from './navigation.ts';
 import { openCluster } from './typedSession.ts';
 
 const LAPTOP = { width: 1366, height: 657 };
@@ -30,7 +30,7 @@ test('one member leaves its room to the console and the Store, unless the user r
   expect((await regionBox(page, 'store')).height).toBeGreaterThan(480);
   expect((await regionBox(page, 'stage')).height).toBe(200);
 
-  await page.locator('[data-edge="console"]').press('Shift+ArrowDown');
+  await divider(page, 'console').press('Shift+ArrowDown');
   await expect.poll(async () => Math.round((await regionBox(page, 'stage')).height)).toBe(264);
 });
 

@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from '@playwright/test';
 import { CHROMIUM_ARGS, obtainChromium } from '../../scripts/test/findChromium.ts';
 import { serve } from '../../src/cli/page/staticServer.ts';
-import { advanceBy, boxOf, inPage, openUnseeded, pause, runLine, SECOND } from '../e2e/helpers.ts';
+import { advanceBy, inPage, openUnseeded, pause, runLine, SECOND } from '../e2e/helpers.ts';
 import { walkTo } from '../e2e/lessonFixtures.ts';
 import * as ui from '../e2e/navigation.ts';
 
@@ -75,26 +75,16 @@ async function recordLesson(page: Page): Promise<void> {
   await ui.leaveLessonButton(page).click();
 }
 
-async function dragDivider(page: Page, region: string, rightPx: number, downPx: number): Promise<void> {
-  const box = await boxOf(page.locator(`[data-edge="${region}"]`));
-  const x = box.x + box.width / 2;
-  const y = box.y + box.height / 2;
-  await page.mouse.move(x, y);
-  await page.mouse.down();
-  await page.mouse.move(x + rightPx, y + downPx, { steps: 4 });
-  await page.mouse.up();
-}
-
 /** All three dividers are dragged, and two consoles stand side by side. */
 async function recordLayout(page: Page): Promise<void> {
   await ui.openView(page, 'invariants');
-  await dragDivider(page, 'panels', 30, 0);
+  await ui.dragDivider(page, 'panels', 30, 0);
   await ui.closeView(page, 'invariants');
-  await dragDivider(page, 'column', 60, 0);
+  await ui.dragDivider(page, 'column', 60, 0);
   await ui.openConsole(page);
   await ui.splitConsole(page);
   await runLine(page, 'put theirs 456');
-  await dragDivider(page, 'console', 0, -50);
+  await ui.dragDivider(page, 'console', 0, -50);
   await saveStorage(page, 'storage-with-layout.json');
 }
 
