@@ -14,6 +14,10 @@ interface PaneSession {
   readonly session: SessionState;
 }
 
+export function isIdle({ session }: PaneSession): boolean {
+  return session.running === undefined;
+}
+
 /** Whether the session runs a command that does not exit by itself, such as `watch`, `lock` or `lease keep-alive`. */
 export function isBlocked({ session: { running } }: PaneSession): boolean {
   if (running === undefined) return false;

@@ -53,7 +53,7 @@ export interface Consoles {
   activateOtherPane(): void;
   /** Runs the lines that are queued in a session in an idle one, and shows that. */
   moveQueue(client: number): void;
-  /** Expands the console with an idle session on each side of the partition, and activates the one without a quorum. */
+  /** Expands the console with a session on each side of the partition. A command that waits for a reply stays in view. */
   openSides(): void;
   /** Closes the right pane. Its sessions keep running, as tabs of the left one. */
   unsplit(): void;

@@ -19,16 +19,25 @@ import {
   wantsInput,
   withMultilineInput,
 } from '../../../console/index.ts';
-import { BACKUP_FILE, canServe, type ManualOperation, memberAddHints, modelOf, procedureHint } from '../../../view/index.ts';
+import {
+  BACKUP_FILE,
+  canServe,
+  type Island,
+  type ManualOperation,
+  memberAddHints,
+  modelOf,
+  procedureHint,
+} from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { formatTimestamp } from '../format/formatTimestamp.ts';
 import { backupOf } from '../run/backup.ts';
 import { manualOperationOf } from '../run/manualOperation.ts';
-import { endpointOn, isFirstSideRight, isOnSameSide, opposingSides } from '../run/partitionSides.ts';
+import { endpointOn, isOnSameSide, opposingSides } from '../run/partitionSides.ts';
 import { openScripts, restoredSession } from './carriedSessions.ts';
 import {
   initialPanes,
   isBlocked,
+  isIdle,
   isUsed,
   singlePane,
   withoutSession,
@@ -40,7 +49,7 @@ import {
 import type { ConsoleStore, Consoles, ConsoleTab, Sessions } from './consoleState.ts';
 import { memberOfNamedClient } from './namedClients.ts';
 import { unreadError } from './sessionLines.ts';
-import { submitTyped } from './sideConsoles.ts';
+import { arrangeSides, reusableSession, submitTyped } from './sideConsoles.ts';
 
 export type { ConsoleStore, Consoles, ConsoleTab, Sessions };
 
@@ -143,12 +152,11 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       return spare;
     };
 
-    /** An idle session other than `taken` that is connected to the member: one that already was, if possible. */
-    const sessionAt = (member: number, taken?: number): number => {
-      const idle = get().tabs.filter((tab) => isIdle(tab) && tab.client !== taken);
-      const { client } = idle.find((tab) => tab.member === member) ?? idle[0] ?? append(member);
-      get().setMember(client, member);
-      return client;
+    /** The session for one of the opposing sides of a partition, connected to a member there. */
+    const sessionOn = (side: Island, taken?: number): number => {
+      const tab = reusableSession(get(), side, taken) ?? append(endpointOn(side));
+      if (isIdle(tab)) get().setMember(tab.client, endpointOn(side));
+      return tab.client;
     };
 
     /** Creates a session without adding its tab. */
@@ -292,10 +300,9 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       openSides: () => {
         const sides = opposingSides(run.drawnFrame());
         if (sides === undefined) return;
-        const first = sessionAt(endpointOn(sides[0]));
-        const second = sessionAt(endpointOn(sides[1]), first);
-        const [left, right] = isFirstSideRight(run.drawnFrame()) ? [second, first] : [first, second];
-        set({ sides: [first, second], panes: withSecondPane(singlePane(get().tabs, left), right), active: first });
+        const first = sessionOn(sides[0]);
+        const second = sessionOn(sides[1], first);
+        set(arrangeSides(run.drawnFrame(), get().tabs, [first, second], options.canSplit()));
         get().setOpen(true);
       },
       unsplit: () => {
@@ -357,10 +364,6 @@ export function onCommandFailure(store: ConsoleStore, client: number, command: n
     );
     if (error?.kind === 'stderr') onError(error.text);
   });
-}
-
-function isIdle({ session }: ConsoleTab): boolean {
-  return session.running === undefined;
 }
 
 /** Whether the session has been used or connected to another member, so that its member must not be changed automatically. */

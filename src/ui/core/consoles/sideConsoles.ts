@@ -3,10 +3,11 @@
  * a write on the second stays in its input until that side has elected a leader.
  */
 import { wantsInput } from '../../../console/index.ts';
-import type { Frame } from '../../../view/index.ts';
+import type { Frame, Island } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
-import { awaitsElection, isFirstSideRight, opposingSides, sideOf } from '../run/partitionSides.ts';
-import type { ConsoleStore, Consoles } from './consoleState.ts';
+import { awaitsElection, endpointOn, isFirstSideRight, opposingSides, sideOf } from '../run/partitionSides.ts';
+import { isBlocked, isIdle, singlePane, withSecondPane } from './consolePanes.ts';
+import type { ConsoleStore, Consoles, ConsoleTab } from './consoleState.ts';
 
 /** Virtual µs between two checks for a leader. */
 const POLL_INTERVAL = 20_000;
@@ -18,6 +19,33 @@ export function hasSideConsoles(frame: Frame, { sides, tabs, panes }: Consoles):
   const members = sides.map((client) => tabs.find((tab) => tab.client === client)?.member ?? 0);
   const isInOrder = panes.at(isFirstSideRight(frame) ? -1 : 0)?.clients.includes(sides[0] ?? 0) === true;
   return isInOrder && opposingSides(frame)?.every((side, at) => side.members.includes(members[at] ?? 0)) === true;
+}
+
+/**
+ * The existing session, other than `taken`, to show for a side: one whose command waits there, or else an idle one. An endless
+ * command, such as a watch, does not count, because the side would never get a prompt.
+ */
+export function reusableSession({ tabs, active }: Consoles, side: Island, taken?: number): ConsoleTab | undefined {
+  const usable = tabs.filter((tab) => tab.client !== taken && !isBlocked(tab));
+  const waiting = usable.filter((tab) => !isIdle(tab) && side.members.includes(tab.member));
+  if (waiting.length > 0) return waiting.find(({ client }) => client === active) ?? waiting[0];
+  const idle = usable.filter(isIdle);
+  return idle.find(({ member }) => member === endpointOn(side)) ?? idle[0];
+}
+
+/** Orders the two sessions as on the stage, and activates an idle one. If only one is visible, it prefers a waiting command. */
+export function arrangeSides(
+  frame: Frame,
+  tabs: readonly ConsoleTab[],
+  sides: readonly [number, number],
+  showsBothSides: boolean,
+): Pick<Consoles, 'sides' | 'panes' | 'active'> {
+  const [first, second] = sides;
+  const [left, right] = isFirstSideRight(frame) ? [second, first] : [first, second];
+  const panes = withSecondPane(singlePane(tabs, left), right);
+  const preferred = tabs.filter((tab) => (showsBothSides ? isIdle(tab) : !isIdle(tab)));
+  const active = sides.find((client) => preferred.some((tab) => tab.client === client)) ?? first;
+  return { sides, panes, active };
 }
 
 /** Submits a line that the user has entered. @param showsBothSides if not, the write's own session stays in view */
@@ -35,8 +63,8 @@ export function submitTyped(run: Run, store: ConsoleStore, client: number, text:
   submit(client, text);
   if (!showsBothSides || !isFirstWrite || client !== sides[0] || sideOf(run.drawnFrame(), tab.member)?.hasQuorum !== false) return;
   const [own, other] = sides.map(tabOf);
-  const isBlocked = own?.session.running !== undefined && !wantsInput(own.session);
-  if (isBlocked && other !== undefined && other.session.running === undefined) activate(other.client);
+  const isWaiting = own?.session.running !== undefined && !wantsInput(own.session);
+  if (isWaiting && other !== undefined && other.session.running === undefined) activate(other.client);
 }
 
 /** Editing the line, or closing its session, cancels the write. */

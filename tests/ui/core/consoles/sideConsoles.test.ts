@@ -171,3 +171,35 @@ test('Both sides follows a partition that waits for Play', () => {
   const { sides, tabs } = store.getState();
   expect(tabs.find(({ client }) => client === sides?.[0])?.member).toBe(5);
 });
+
+test.each([
+  ['the old leader', 0],
+  ['its follower', 1],
+])('Both sides keeps a put that waits on %s in view, and activates the other side', (_, position) => {
+  const { run, store, enter } = partitioned(5, 1);
+  const waiting = store.getState().active;
+  const member = minorityOf(run.frame())[position] ?? 0;
+  store.getState().setMember(waiting, member);
+  void enter('put name a');
+  store.getState().openSides();
+  const { sides, tabs, panes, active } = store.getState();
+  expect(panes.map(({ shown }) => shown)).toContain(waiting);
+  expect(tabs).toHaveLength(2);
+  expect(tabs[0]?.member).toBe(member);
+  expect(sides).toEqual([waiting, active]);
+});
+
+test.each([
+  ['put name a', true],
+  ['watch name', false],
+])('Both sides and a console that runs "%s" in the majority (kept: %s)', (line, isKept) => {
+  const { run, store, enter } = partitioned(5, 1);
+  const busy = store.getState().active;
+  const majority = run.frame().islands.find(({ hasQuorum }) => hasQuorum);
+  store.getState().setMember(busy, majority?.members.at(-1) ?? 0);
+  void enter(line);
+  store.getState().openSides();
+  const { sides, active } = store.getState();
+  expect(sides[1] === busy).toBe(isKept);
+  expect(active).toBe(sides[0]);
+});
