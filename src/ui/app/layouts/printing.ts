@@ -1,10 +1,13 @@
 /**
- * Prepares the page for printing. An open dialog is printed alone, over as many sheets as it needs. Otherwise the sheet gets the
- * window's size, and the browser scales it to the paper: no ResizeObserver runs during printing, so the regions cannot adapt.
+ * Prepares the page for printing. An open dialog is printed alone, over as many sheets as it needs. Otherwise the page keeps the
+ * window's layout, and is scaled to fit one sheet: no ResizeObserver runs during printing, so the regions cannot adapt.
  */
 import './printing.css';
 
 const MARGIN_PX = 32;
+
+const VIEWPORT_LENGTH = /(\d*\.?\d+)[dsl]?v([wh])\b/g;
+const DECLARATION = /([\w-]+):([^;!]+)/g;
 
 export function preparePrinting(): void {
   const selector = 'dialog[open][data-size]';
@@ -14,10 +17,8 @@ export function preparePrinting(): void {
 }
 
 function printAlone(dialog: Element): void {
-  for (const element of [document.body, dialog]) {
-    element.toggleAttribute('data-prints-dialog', true);
-    afterPrint(() => element.removeAttribute('data-prints-dialog'));
-  }
+  markWhilePrinting(document.body, 'data-prints-dialog');
+  markWhilePrinting(dialog, 'data-prints-dialog');
   // A dark theme would print black sheets.
   const { dataset } = document.documentElement;
   const { theme } = dataset;
@@ -26,29 +27,58 @@ function printAlone(dialog: Element): void {
 }
 
 function keepWindowLayout(): void {
-  const pageSize = new CSSStyleSheet();
-  pageSize.replaceSync(`@page { size: ${innerWidth + 2 * MARGIN_PX}px ${innerHeight + 2 * MARGIN_PX}px; margin: ${MARGIN_PX}px }`);
-  document.adoptedStyleSheets.push(pageSize);
+  const sizes = new CSSStyleSheet();
+  sizes.replaceSync(`
+    @page { size: ${innerWidth + 2 * MARGIN_PX}px ${innerHeight + 2 * MARGIN_PX}px; margin: ${MARGIN_PX}px }
+    body { --window-width: ${innerWidth}px; --window-height: ${innerHeight}px; --sheet-height: 100vh }
+  `);
+  document.adoptedStyleSheets.push(sizes);
   afterPrint(() => {
-    document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => sheet !== pageSize);
+    document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => sheet !== sizes);
   });
+  markWhilePrinting(document.documentElement, 'data-prints-window');
+  // The adopted sheet is not among these, so its `vh` still measures the paper.
   for (const sheet of document.styleSheets) {
     // The rules of another origin's sheet, such as a page translator's, cannot be read.
-    if (sheet.href === null || sheet.href.startsWith(`${window.origin}/`)) freezeSizeQueries(sheet.cssRules);
+    if (sheet.href === null || sheet.href.startsWith(`${window.origin}/`)) freezeRules(sheet.cssRules);
   }
 }
 
-/** Media queries measure the paper, whatever `@page` says, so each is replaced by its result in the window. */
-function freezeSizeQueries(rules: CSSRuleList): void {
+/** Media queries and viewport units would measure the paper, so each is replaced by its result in the window. */
+function freezeRules(rules: CSSRuleList): void {
   for (const rule of rules) {
-    if (rule instanceof CSSGroupingRule) freezeSizeQueries(rule.cssRules);
-    if (!(rule instanceof CSSMediaRule && /width|height/.test(rule.conditionText))) continue;
-    const query = rule.media.mediaText;
-    rule.media.mediaText = matchMedia(query).matches ? 'all' : 'not all';
-    afterPrint(() => {
-      rule.media.mediaText = query;
-    });
+    if ('cssRules' in rule && rule.cssRules instanceof CSSRuleList) freezeRules(rule.cssRules);
+    if ('style' in rule && rule.style instanceof CSSStyleDeclaration) freezeViewportUnits(rule.style);
+    if (rule instanceof CSSMediaRule) freezeSizeQuery(rule.media);
   }
+}
+
+function freezeSizeQuery(media: MediaList): void {
+  const query = media.mediaText;
+  if (!/width|height|orientation|aspect-ratio/.test(query)) return;
+  media.mediaText = matchMedia(query).matches ? 'all' : 'not all';
+  afterPrint(() => {
+    media.mediaText = query;
+  });
+}
+
+function freezeViewportUnits(style: CSSStyleDeclaration): void {
+  // Iterating over `style` would give only longhands, which are empty if their shorthand contains `var()`.
+  for (const [, property = '', value = ''] of style.cssText.matchAll(DECLARATION)) {
+    const frozen = value.replace(VIEWPORT_LENGTH, (_, percent: string, axis: string) => {
+      const windowPx = axis === 'w' ? innerWidth : innerHeight;
+      return `${(Number(percent) * windowPx) / 100}px`;
+    });
+    if (frozen === value) continue;
+    const priority = style.getPropertyPriority(property);
+    style.setProperty(property, frozen, priority);
+    afterPrint(() => style.setProperty(property, value, priority));
+  }
+}
+
+function markWhilePrinting(element: Element, attribute: string): void {
+  element.toggleAttribute(attribute, true);
+  afterPrint(() => element.removeAttribute(attribute));
 }
 
 function afterPrint(undo: () => void): void {
