@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import { networkAddresses } from '../../src/cli/page/networkAddresses.ts';
 import { serve } from '../../src/cli/page/staticServer.ts';
+import { share } from '../../src/i18n/en/share.ts';
 import { test } from './fixtures.ts';
 import { openUnseeded } from './helpers.ts';
 import { linkField, openShare } from './navigation.ts';
@@ -19,13 +20,21 @@ test('a server on all interfaces lists its network URLs, and one on loopback lis
 });
 
 test('the share dialog uses the first network URL, and offers the others', async ({ page }) => {
+  const qrCode = page.getByRole('img', { name: share.code });
+  await openUnseeded(page);
+  await test.step('without a network URL, it has a link but no QR code', async () => {
+    await openShare(page);
+    await expect(linkField(page)).toBeVisible();
+    expect(await qrCode.count()).toBe(0);
+    await page.keyboard.press('Escape');
+  });
   await page.route('**/network-addresses.txt', (route) =>
     route.fulfill({ body: 'http://192.0.2.5:8080/\nhttp://192.0.2.6:8080/' }),
   );
-  await openUnseeded(page);
   await openShare(page);
   const link = linkField(page);
   await expect(link).toHaveValue(/^http:\/\/192\.0\.2\.5:8080\/#run=1/);
+  await expect(qrCode).toBeVisible();
   await expect(page.getByText('only on this machine')).toHaveCount(0);
   await page.getByRole('combobox', { name: 'Network address' }).selectOption('192.0.2.6');
   await expect(link).toHaveValue(/^http:\/\/192\.0\.2\.6:8080\/#run=1/);

@@ -3,6 +3,9 @@
 import { SINGLE_FILE } from '../../workers/index.ts';
 import { hostParamsOf, withHostParams } from './hostQuery.ts';
 
+/** Loopback and unspecified addresses, as `URL` normalizes them. `::ffff:7f…` is 127.0.0.0/8 mapped to IPv6. */
+const LOCAL_HOSTNAME = /^(\[::1?\]|\[::ffff:7f\w\w:\w+\]|0\.0\.0\.0|127\.[\d.]+|(.*\.)?localhost\.?)$/;
+
 interface CopyFacts {
   readonly location: Pick<Location, 'origin' | 'protocol' | 'hostname' | 'pathname' | 'search'>;
   readonly isSingleFile: boolean;
@@ -37,7 +40,7 @@ export function thisCopy(): CopyAbilities {
 export function abilitiesOf({ location, isSingleFile, publishedUrl }: CopyFacts): CopyAbilities {
   const isServed = /^https?:$/.test(location.protocol);
   const isPrivate = isServed && isSingleFile && hostParamsOf(location.search).length > 0;
-  const isLocal = isServed && !isPrivate && /^(\[::1?\]|0\.0\.0\.0|127\.[\d.]+|(.*\.)?localhost)$/.test(location.hostname);
+  const isLocal = isServed && !isPrivate && LOCAL_HOSTNAME.test(location.hostname);
   const ownUrl = isServed && !isPrivate ? location.origin + location.pathname : undefined;
   const isSite = isServed && !isSingleFile;
   return {
@@ -49,6 +52,12 @@ export function abilitiesOf({ location, isSingleFile, publishedUrl }: CopyFacts)
     hasLocalLinks: isLocal && publishedUrl === undefined,
     schemaBaseUrl: isSite ? ownUrl : publishedUrl,
   };
+}
+
+/** Whether another device, such as a phone, may be able to open the URL. */
+export function opensOnOtherDevices(url: string): boolean {
+  const { protocol, hostname } = new URL(url);
+  return /^https?:$/.test(protocol) && !LOCAL_HOSTNAME.test(hostname);
 }
 
 /** The single file's text, or the URL at which the site has it. Undefined: the site was built without it. */

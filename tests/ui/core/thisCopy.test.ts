@@ -15,10 +15,10 @@ test.each(['file:///home/ann/a.html', 'file://server/ann/a.html', 'content://dow
   expect(at(url, true, PUBLIC)).toEqual({ ...onDisk, linkUrl: PUBLIC, schemaBaseUrl: PUBLIC });
 });
 
-test.each(['localhost', '127.0.0.1', '[::1]', '[::]', 'a.localhost', '0.0.0.0'])(
+test.each(['localhost', '127.0.0.1', '[::1]', '[::]', 'a.localhost', '0.0.0.0', 'localhost.', '[::ffff:127.0.0.1]'])(
   'only the site may have a server at %s',
   (host) => {
-    const url = `http://${host}:8080/`;
+    const url = new URL(`http://${host}:8080/`).href;
     expect(at(url, false)).toMatchObject({ mayHaveLocalServer: true, linkUrl: url, hasLocalLinks: true });
     expect(at(url, false, PUBLIC)).toMatchObject({ linkUrl: PUBLIC, hasLocalLinks: false });
     expect(at(url, true)).toMatchObject({ mayHaveLocalServer: false, isSite: false });

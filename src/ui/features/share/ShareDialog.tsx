@@ -1,4 +1,4 @@
-/** The share dialog: offers the current state of the run as a file and, if this copy makes links, as a link and a QR code. */
+/** The share dialog: offers the current state of the run as a file, as a link if this copy makes links, and as a QR code if a phone can open that. */
 
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { formatRunReadError } from '../../../i18n/index.ts';
@@ -14,7 +14,7 @@ import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { download } from '../../core/files/downloadFile.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useBranches, useRun } from '../../core/hooks.ts';
-import { thisCopy } from '../../core/thisCopy.ts';
+import { opensOnOtherDevices, thisCopy } from '../../core/thisCopy.ts';
 import { exportToPlayhead, exportWholeRun } from '../../persistence/importExport/exportRun.ts';
 import { addResultDigests } from '../../persistence/importExport/resultDigests.ts';
 import { encodeRunFile, fileNameOf } from '../../persistence/importExport/runFile.ts';
@@ -75,7 +75,7 @@ export function ShareDialog() {
     <Dialog title={title} size="content" onClose={close}>
       {(shownLink ?? noLinkReason) !== undefined && (
         <div className={styles.content}>
-          {shownLink !== undefined && <LinkQrCode link={shownLink} />}
+          {shownLink !== undefined && opensOnOtherDevices(shownLink) && <LinkQrCode link={shownLink} />}
           <div className={styles.actions}>
             <p>{noLinkReason ?? intro}</p>
             <PartialLessonNote className={styles.local} />
