@@ -76,15 +76,12 @@ export const log = {
 
   legend: {
     region: 'Legend',
-    colour: 'Colour',
-    colourIs: 'term',
-    shape: 'Shape',
-    shapeIs: 'role',
-    red: 'Red',
-    redIs: 'fault',
-    fill: 'Fill',
-    memory: 'memory',
-    disk: 'disk',
+    colour: 'Colour shows the term.',
+    shape: 'Shape shows the role.',
+    red: 'Red marks a fault.',
+    fill: 'Entries:',
+    memory: 'in memory',
+    disk: 'on disk',
     committed: 'committed',
   },
 };

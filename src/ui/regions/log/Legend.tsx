@@ -11,18 +11,12 @@ export function Legend() {
   return (
     <section className={styles.legend} aria-label={legend.region} data-region="legend" data-phone={isPhone || undefined}>
       <p className={styles.line}>
-        <span>
-          <b>{legend.colour}</b> {legend.colourIs}
-        </span>
-        <span>
-          <b>{legend.shape}</b> {legend.shapeIs}
-        </span>
-        <span>
-          <b className={styles.red}>{legend.red}</b> {legend.redIs}
-        </span>
+        <span>{legend.colour}</span>
+        <span>{legend.shape}</span>
+        <span className={styles.red}>{legend.red}</span>
       </p>
       <p className={styles.line} data-fills>
-        <b>{legend.fill}</b>
+        <span>{legend.fill}</span>
         {FILLS.map((fill) => (
           <span key={fill} className={styles.fill}>
             <i className={styles.swatch} data-fill={fill} />
