@@ -67,11 +67,10 @@ export interface DiagramTimes {
 
 export async function measureDiagram(page: Page): Promise<DiagramTimes> {
   await page.evaluate(`${HELPERS} etcdscope.whenIdle()`);
-  await page.click('[data-menu="panels"] > button');
-  await page.waitForSelector('[data-choice="sequence"]');
+  await page.waitForSelector('[data-switch-to="sequence"]');
   const open = await page.evaluate<number>(`(async () => {
     const start = performance.now();
-    document.querySelector('[data-choice="sequence"]').click();
+    document.querySelector('[data-switch-to="sequence"]').click();
     await frameWhen(() => document.querySelector('${SURFACE} canvas[width]') !== null);
     return performance.now() - start;
   })()`);

@@ -298,8 +298,7 @@ async function inspection(browser: Browser, url: string): Promise<BenchFigure[]>
   // The diagram's and the inspector's code is what opening them has loaded.
   const scripts = (await loadedScripts(page)).filter((url) => !scriptsBefore.includes(url));
   const openCalls = await countCalls(page, scripts);
-  await page.click('[data-menu="panels"] > button');
-  await page.click('[data-choice="sequence"]');
+  await page.click('[data-switch-to="log"]');
   const closedCalls = await countCalls(page, scripts);
   await page.context().close();
   return [

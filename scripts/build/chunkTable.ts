@@ -17,7 +17,7 @@ export const PAGE_CHUNKS: readonly Tier[] = [
         'session/importRun.ts',
         'session/recentRuns/manager.ts',
       ),
-      console: [...ui('regions/dock/DockConsole.tsx'), 'src/console/index.ts'],
+      console: [...ui('regions/console/ConsolePane.tsx'), 'src/console/index.ts'],
       popups: ui(
         'app/commands/menuItems.ts',
         'components/glossary/termFinder.ts',

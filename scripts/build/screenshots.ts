@@ -63,11 +63,11 @@ const SCENES: Readonly<Record<string, Scene>> = {
       await advance(page, 20);
       await numberRegions(page, {
         topbar: 0.72,
-        statement: 0.45,
+        statement: 0.96,
         stage: 0.96,
         log: 0.91,
         changes: 0.92,
-        prompt: 0.5,
+        prompt: 0.7,
         timeline: 0.35,
       });
     },

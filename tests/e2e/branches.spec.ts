@@ -24,11 +24,9 @@ import {
   openFromCatalog,
   openMyRuns,
   openView,
-  pressShortcut,
   recoverButton,
   savedRunList,
-  undoButton,
-  viewTab,
+  toastUndoButton,
 } from './navigation.ts';
 
 const digests = (page: Page) => inPage(page, async (run) => ({ live: run.live(), members: await run.digests() }));
@@ -84,7 +82,7 @@ test('stopping the leader in the past starts a branch, and Undo returns to the o
   // Earlier writes exist on the new branch.
   expect(await runLine(page, 'get color')).toEqual(['color', 'blue']);
 
-  await undoButton(page).click();
+  await toastUndoButton(page).click();
   await expect.poll(() => digests(page)).toEqual(old);
   expect(await inPage(page, (run) => run.playhead())).toBe(at);
 
@@ -133,10 +131,8 @@ test('two branches are compared side by side on one clock, and the list switches
 
 /** Opens the timeline of a run that may still be loading. */
 async function expectTwoBranches(page: Page): Promise<void> {
-  await expect(async () => {
-    if (!(await viewTab(page, 'timeline').isVisible())) await pressShortcut(page, 't');
-    await expect(page.getByText('2 branches')).toBeVisible({ timeout: 1_000 });
-  }).toPass();
+  await openView(page, 'timeline');
+  await expect(branchList(page).getByRole('listitem')).toHaveCount(2);
 }
 
 test('branches are stored with their run', async ({ page }) => {

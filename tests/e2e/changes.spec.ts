@@ -43,9 +43,8 @@ test('the list has actions, changes and Now, and goes to their moments', async (
   await expectAccessibleInBothThemes(page, '[data-region="changes"]');
 
   await test.step('a projector shows five rows and Now, also above two consoles', async () => {
-    for (const grid of ['columns', 'wideColumn']) {
-      if (grid === 'wideColumn') await splitConsole(page);
-      await expect(page.getByRole('main')).toHaveAttribute('data-grid', grid);
+    for (const isSplit of [false, true]) {
+      if (isSplit) await splitConsole(page);
       for (const row of [rows(page).nth(-5), rows(page).last(), nowRow(page)]) await expectWhole(row);
     }
   });

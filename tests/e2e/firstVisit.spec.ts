@@ -1,8 +1,9 @@
-// The first visit's banner, and links that name a lesson or scene.
+// The first visit's invitation, and links that name a lesson or scene.
 import { expect } from '@playwright/test';
+import { ENGLISH } from '../../src/i18n/index.ts';
 import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
-import { advanceBy, inPage, openPage, pauseWhenReady, storedKeys } from './helpers.ts';
-import { actionButton, openView } from './navigation.ts';
+import { advanceBy, boxOf, inPage, openPage, pauseWhenReady, storedKeys } from './helpers.ts';
+import { actionButton } from './navigation.ts';
 
 test('a first visit offers a start, and links open a scene or lesson that a reload continues', MEMBER_WORKERS, async ({ page }) => {
   const welcome = page.getByRole('region', { name: 'Welcome' });
@@ -15,10 +16,8 @@ test('a first visit offers a start, and links open a scene or lesson that a relo
   const started = await inPage(page, (run) => run.live());
   await expect.poll(() => inPage(page, (run) => run.live())).toBeGreaterThan(started);
   await expect(welcome.getByRole('button')).toHaveText(['Start the introduction']);
-  await page.locator('[data-region="stage"]').click({ position: { x: 4, y: 4 } });
+  await actionButton(page, 'put').click();
   await expect(welcome).toBeHidden();
-  await page.mouse.move(0, 0);
-  await expect(page.locator('[data-region="welcome"]'), 'its height is released').toHaveCount(0);
 
   await page.goto('./?scene=TWOleaders');
   await expect(task).toContainText('two leaders');
@@ -46,7 +45,7 @@ test('a first visit offers a start, and links open a scene or lesson that a relo
   await expect(task).toBeHidden();
 });
 
-test('a first visit has at most 25 controls; others appear once used, stay, and move no action button', async ({ page }) => {
+test('a first visit has every control from the start, at most 35, and no action moves a button', async ({ page }) => {
   await openPage(page, { firstVisit: true });
   await advanceBy(page, 3_000_000);
   await expect(page.locator('[data-region="prompt"] input')).toBeVisible();
@@ -63,8 +62,10 @@ test('a first visit has at most 25 controls; others appear once used, stay, and 
       // The start-up cells of all rows are one control.
       .filter((name, i, names) => name !== 'start-up' || names.indexOf(name) === i),
   );
-  expect(controls).toEqual(expect.arrayContaining(['Put a key', 'Store']));
-  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(25);
+  expect(controls).toEqual(
+    expect.arrayContaining(['Put a key', 'Faults', 'Undo', 'Store', ENGLISH.topbar.search, ENGLISH.workbench.maximize.view]),
+  );
+  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(35);
 
   const actions = page
     .getByRole('toolbar')
@@ -72,22 +73,32 @@ test('a first visit has at most 25 controls; others appear once used, stay, and 
   const boxes = () => actions.evaluateAll((all) => all.map((button) => JSON.stringify(button.getBoundingClientRect())));
   await page.evaluate(() => document.fonts.ready);
   const before = await boxes();
-  expect(before).toHaveLength(5);
-  const { x, y } = JSON.parse(before.at(-1) ?? '');
+  expect(before).toHaveLength(6);
   for (const action of ['split', 'put', 'stopLeader', 'heal', 'start'] as const) {
     await actionButton(page, action).click();
-    // The welcome bar closes once the pointer has rested on no control, as after a button that disappears.
-    await page.mouse.move(x + 5, y + 5);
     await advanceBy(page, 2_500_000);
     expect(await boxes(), `after ${action}`).toEqual(before);
   }
+});
 
-  const maximize = page.locator('[data-maximizable="stage"] [data-action="maximize"]');
-  await page.reload();
-  await expect(actionButton(page, 'faults')).toBeVisible();
-  await expect(maximize).toHaveCount(0);
-  await openView(page, 'memberLog');
-  await expect(maximize).toHaveCount(1);
-  await page.reload();
-  await expect(maximize).toHaveCount(1);
+test.describe('by touch', () => {
+  test.use({ hasTouch: true });
+
+  test('the invitation never moves the cluster after a tap', async ({ page }) => {
+    const welcome = page.getByRole('region', { name: 'Welcome' });
+    const stage = page.locator('[data-region="stage"]');
+    for (const width of [1024, 390]) {
+      await page.setViewportSize({ width, height: 700 });
+      await openPage(page, { firstVisit: true });
+      await expect(welcome.getByRole('button').first()).toBeInViewport({ ratio: 1 });
+      const before = await boxOf(stage);
+      await actionButton(page, 'stopLeader').tap();
+      await advanceBy(page, 100_000);
+      await expect(welcome).toBeVisible({ visible: width === 390 });
+      expect(await boxOf(stage)).toEqual(before);
+      await page.evaluate(() => localStorage.clear());
+    }
+    await welcome.getByRole('button', { name: 'Dismiss' }).tap();
+    await expect(welcome).toBeHidden();
+  });
 });

@@ -2,7 +2,7 @@
 // Tests resize one page rather than load another. The project `fallback font` repeats those that are not tagged @bundled-fonts.
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { headline, largeLine, nowRow } from './headline.ts';
+import { largeLine, nowRow } from './headline.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -24,6 +24,7 @@ import {
   expectLayout,
   expectSpaceForRing,
   expectUnscrolled,
+  lineCountOf,
   MIN_PRESENTATION_FONT_SIZE,
   recordCanvasFonts,
 } from './layoutChecks.ts';
@@ -33,12 +34,13 @@ import {
   actionButton,
   branchList,
   chooseClusterSize,
+  chooseMenuItem,
   closeConsole,
-  closeView,
   divider,
   dragDivider,
   maximizeButton,
   menuButton,
+  menuItem,
   openConsole,
   openFromCatalog,
   openSideConsoles,
@@ -48,6 +50,7 @@ import {
   splitConsole,
   switchLanguage,
   timeline,
+  undoButton,
   viewTab,
 } from './navigation.ts';
 
@@ -110,13 +113,7 @@ async function expectLayoutAt(
   }
 }
 
-/** The lines of output that the console has room for. */
-function outputLineCount(page: Page): Promise<number> {
-  return page.getByRole('log').evaluate((log) => {
-    const { paddingTop, lineHeight } = getComputedStyle(log);
-    return Math.floor((log.clientHeight - Number.parseFloat(paddingTop)) / Number.parseFloat(lineHeight));
-  });
-}
+const outputLineCount = (page: Page) => lineCountOf(page.getByRole('log'));
 
 async function expectPhoneTabs(page: Page): Promise<void> {
   await resize(page, PHONE);
@@ -138,6 +135,7 @@ for (const language of ['en', 'zh'] as const) {
     await openView(page, 'timeline');
     await openView(page, 'memberLog');
     await expectLayoutAt(page, 'the timeline and a panel', [DESKTOP, LARGE]);
+    await closeConsole(page);
     await expectPhoneTabs(page);
   });
 }
@@ -166,7 +164,7 @@ test(
     await splitConsole(page);
     await expect(page.getByRole('log')).toHaveCount(2);
     await expect(region(page, 'log').getByRole('row').last(), 'two consoles leave the log').toBeInViewport({ ratio: 1 });
-    expect((await boxOf(region(page, 'stage'))).height).toBeGreaterThanOrEqual(300);
+    expect((await boxOf(region(page, 'stage'))).height).toBeGreaterThanOrEqual(270);
     expect(
       await page
         .getByRole('log')
@@ -195,39 +193,35 @@ test('in presentation mode', async ({ page }) => {
   await typeLine(page, 'etcdctl help');
   await expectLayoutAt(page, 'the console', [DESKTOP]);
   const [stage, log] = await Promise.all(['stage', 'log'].map((name) => region(page, name).boundingBox()));
-  expect(stage?.width).toBeGreaterThanOrEqual(700);
-  expect(stage?.height).toBeGreaterThanOrEqual(530);
+  expect(stage?.width).toBeGreaterThanOrEqual(670);
   expect(log?.width).toBeGreaterThanOrEqual(520);
   expect(await outputLineCount(page)).toBeGreaterThanOrEqual(5);
-  await test.step('the console keeps its focus and its input in another grid', async () => {
+  await test.step('the console keeps its focus and its input under another view', async () => {
     await splitConsole(page);
     await page.keyboard.type('get na');
-    await expect(page.getByRole('main')).toHaveAttribute('data-grid', 'wideColumn');
     await viewTab(page, 'store').dispatchEvent('click');
-    await expect(page.getByRole('main')).toHaveAttribute('data-grid', 'columns');
+    await expect(region(page, 'store')).toBeVisible();
     await expect(prompt(page)).toBeFocused();
     await expect(prompt(page)).toHaveValue('get na');
-    await page.locator('[data-action="split-console"]').click();
+    await chooseMenuItem(page, 'view', 'split');
     await openView(page, 'log');
   });
   await expectLayoutAt(page, 'the console', [LARGE]);
   await openView(page, 'timeline');
-  await expect(page.getByRole('log'), 'the console stays above the timeline').toBeVisible();
+  await expect(page.getByRole('log'), 'the console stays below the timeline').toBeVisible();
   await expectLayoutAt(page, 'the console and the timeline', [LARGE]);
 
-  await test.step('the Store takes two thirds of the width, and the switch keeps the focus', async () => {
-    await closeView(page, 'timeline');
+  await test.step('the Store takes the room of the log and the list, and its tab keeps the focus', async () => {
     await viewTab(page, 'store').press('Enter');
-    await expect(region(page, 'store').getByRole('button', { name: 'Store', exact: true, pressed: true })).toBeFocused();
+    await expect(page.getByRole('button', { name: 'Store', exact: true, pressed: true })).toBeFocused();
     await expect(region(page, 'log').or(region(page, 'changes'))).toHaveCount(0);
     await expect(page.locator('[data-stage-member]')).toContainText(Array(5).fill(/rev \d/));
     await expectLayoutAt(page, 'the Store', [DESKTOP]);
     const store = await boxOf(region(page, 'store'));
-    expect(store.width / DESKTOP.width).toBeCloseTo(2 / 3, 1);
-    expect(store.height).toBeGreaterThanOrEqual(325);
+    expect(store.height).toBeGreaterThanOrEqual(290);
     expect(await outputLineCount(page)).toBeGreaterThanOrEqual(5);
     await page.keyboard.press('s');
-    await expect(page.getByRole('button', { name: 'Raft log', pressed: true })).toBeFocused();
+    await expect(page.getByRole('button', { name: 'Raft log', pressed: true })).toBeVisible();
   });
 });
 
@@ -260,7 +254,7 @@ test('a lesson’s question, the annotation editor and a banner leave the ring i
   await pauseWhenReady(page);
   await openConsole(page);
   await divider(page, 'console').press('End');
-  await expectLayoutAt(page, 'the companion and the tallest dock', [SHORT]);
+  await expectLayoutAt(page, 'the companion and the tallest console', [SHORT]);
   await divider(page, 'console').press('Enter');
 
   await serveReleasedLesson(page, 'L02');
@@ -379,23 +373,28 @@ test(
     await expectSize('column', 320);
     await expectLayoutAt(page, 'the narrowest column', [DESKTOP]);
     await divider(page, 'column').press('End');
-    await expectSize('column', 720);
+    await expectSize('column', 780);
     await openView(page, 'memberLog');
     await expect(region(page, 'panel'), 'the panel has loaded and taken the focus').toBeFocused();
+    await expectSize('column', 780);
+    await resize(page, LARGE);
     await expectSize('panels', 500);
+    await resize(page, DESKTOP);
 
     await openView(page, 'timeline');
+    await openConsole(page);
     await expectSize('console', 260);
-    await dragDivider(page, 'console', 0, -200);
-    await expectSize('console', 263);
+    await dragDivider(page, 'console', 0, -300);
+    await expectSize('console', 450);
     await divider(page, 'console').press('ArrowDown');
-    await expectSize('console', 247);
+    await expectSize('console', 434);
 
     await page.reload();
     await ready(page);
-    await expect(viewTab(page, 'timeline')).toHaveAttribute('aria-expanded', 'true');
-    await expectSize('console', 247);
-    await expectSize('column', 720);
+    await expect(region(page, 'lanes')).toBeVisible();
+    await openConsole(page);
+    await expectSize('console', 434);
+    await expectSize('column', 780);
     await expectSpaceForRing(page);
     await divider(page, 'column').dblclick();
     await expectSize('column', 640);
@@ -406,7 +405,7 @@ test('each region is maximized and restored, and a new branch leaves the timelin
   await openPage(page);
   const expectMaximized = async (name: string, hidden: string) => {
     await expect(region(page, hidden)).toBeHidden();
-    const box = await page.locator(`[data-maximizable="${name}"]`).boundingBox();
+    const box = await page.locator(`[data-maximizable="${name}"]`).last().boundingBox();
     expect(box?.width).toBeGreaterThan(DESKTOP.width - 70);
     await expect(timeline(page)).toBeVisible();
   };
@@ -420,19 +419,19 @@ test('each region is maximized and restored, and a new branch leaves the timelin
   await expect(prompt(page)).toBeFocused();
   await expect(region(page, 'log')).toBeVisible();
 
-  await maximizeButton(page, 'dock').click();
-  await expectMaximized('dock', 'stage');
+  await maximizeButton(page, 'console').click();
+  await expectMaximized('console', 'stage');
   await prompt(page).press('Escape');
   await expect(region(page, 'stage')).toBeVisible();
   await closeConsole(page);
 
   await region(page, 'log').hover({ position: { x: 30, y: 10 } });
   await page.keyboard.press('f');
-  await expectMaximized('log', 'stage');
-  await maximizeButton(page, 'log').click();
+  await expectMaximized('view', 'stage');
+  await maximizeButton(page, 'view').click();
   await maximizeButton(page, 'quorum').click();
   await expectMaximized('quorum', 'log');
-  await openView(page, 'memberLog');
+  await openView(page, 'rules');
   await expect(region(page, 'stage'), 'an opened panel restores the layout').toBeVisible();
   await maximizeButton(page, 'panel').click();
   await expectMaximized('panel', 'log');
@@ -444,14 +443,16 @@ test('each region is maximized and restored, and a new branch leaves the timelin
   await page.locator('[data-action="goOn"]').click();
   await expect(page.getByRole('status').getByText('(see Timeline). Press Play')).toBeVisible();
   await expect(branchList(page)).toHaveCount(0);
-  await openView(page, 'timeline');
-  await expect(viewTab(page, 'timeline')).toContainText('2 branches');
+  await menuButton(page, 'views').click();
+  await menuItem(page, 'timeline').filter({ hasText: '2 branches' }).click();
   await expect(branchList(page).getByRole('listitem')).toHaveCount(2);
 });
 
 test('a toast covers no control, member or timeline, and does not resize the cluster', BUNDLED_FONTS, async ({ page }) => {
   await openPage(page);
   await partitionAndElect(page);
+  await actionButton(page, 'stopLeader').click();
+  await undoButton(page).click();
   const toast = page.locator('[role="status"] > [data-tone]');
   async function expectClear(size: Size): Promise<void> {
     await resize(page, size);
@@ -507,9 +508,9 @@ test('a lesson’s Next button follows the text and keeps its place', BUNDLED_FO
   const answer = await boxOf(page.locator('[data-answer]').last());
   expect(first.y).toBeGreaterThan(answer.y + answer.height);
 
-  await test.step('after taking over, the quick actions are over the cluster and keep their place', async () => {
+  await test.step('after taking over, the quick actions are below the cluster and keep their place', async () => {
     await pressShortcut(page, '/');
-    await expect(headline(page).locator(actionButton(page, 'put'))).toBeVisible();
+    await expect(actionButton(page, 'put')).toBeVisible();
     await expect(largeLine(page), 'the state could give the answer away').toHaveCount(0);
     const boxes = () => Promise.all([actionButton(page, 'cutLink'), region(page, 'stage')].map(boxOf));
     const before = await boxes();

@@ -1,5 +1,5 @@
 /** Layout checks on the rendered page: overlaps, clipping, minimum font sizes and covered controls. */
-import { expect, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { whileVisible } from './fixtures.ts';
 
 /** Allowed overlap, px: a line of text has space above and below its glyphs. */
@@ -349,4 +349,9 @@ export function coveredMenuItems(page: Page): Promise<string[]> {
     };
     return choices.filter((choice) => !isUncovered(choice)).map((choice) => choice.textContent ?? '');
   });
+}
+
+/** The number of lines that a scrolling box has room for. */
+export function lineCountOf(list: Locator): Promise<number> {
+  return list.evaluate((box) => Math.floor(box.clientHeight / Number.parseFloat(getComputedStyle(box).lineHeight)));
 }

@@ -3,7 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { statementOf } from '../view/headlineText.ts';
 import { test } from './fixtures.ts';
-import { expectHeadline, largeLine, smallLine } from './headline.ts';
+import { expectHeadline, headline, largeLine, smallLine } from './headline.ts';
 import { advanceBy, boxOf, openPage, prompt, runLine, SECOND, typeLine, waitForPrompt } from './helpers.ts';
 import { actionButton, endpointButton, openSideConsoles, openView, pressShortcut, splitConsole } from './navigation.ts';
 
@@ -42,8 +42,8 @@ test('two consoles leave the log, the cluster and the commands, and the large li
   for (const size of [LOWEST, LOW, { width: 1024, height: 600 }, { width: 1280, height: 720 }]) {
     await page.setViewportSize(size);
     for (const row of [1, 5]) await expect(region(page, 'log').getByRole('row').nth(row)).toBeInViewport({ ratio: 1 });
-    await expect.poll(async () => (await boxOf(region(page, 'stage'))).height).toBeGreaterThanOrEqual(340);
-    await expect.poll(() => isWhole(largeLine(page))).toBe(true);
+    await expect.poll(async () => (await boxOf(region(page, 'stage'))).height).toBeGreaterThanOrEqual(315);
+    await expect.poll(() => isWhole(headline(page))).toBe(true);
     expect(await fontSizeOf(largeLine(page))).toBeGreaterThanOrEqual(23);
   }
 });
@@ -71,14 +71,10 @@ test('a low Store keeps a watch’s lane, and the small line says that the watch
   await expectHeadline(page, 'result', ENGLISH.clientName(2, 'start'), '/app/settings/color', 'dark-green');
   const behind = { type: 'watchBehind', client: 1, count: 1 } as const;
   await expect(smallLine(page)).toContainText(statementOf(behind));
-  const isRepeated = () => smallLine(page).filter({ hasText: 'dark-green' }).isVisible();
-  // The small line repeats the large one exactly if that is cut off, which depends on the font.
-  await expect.poll(async () => (await isRepeated()) !== (await isWhole(largeLine(page)))).toBe(true);
-  await page.setViewportSize(LOW);
-  await expect.poll(async () => [await isWhole(largeLine(page)), await isRepeated()]).toEqual([true, false]);
+  await expect.poll(() => isWhole(headline(page))).toBe(true);
 });
 
-test('a first lecture has the member menu, a whole small line above Undo, and the list’s last row', async ({ page }) => {
+test('a first lecture has the member menu, a whole small line, and the list’s last row', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openPage(page, { presentation: true, firstVisit: true });
   await expect(endpointButton(page)).toBeVisible();
@@ -94,8 +90,8 @@ test('a first lecture has the member menu, a whole small line above Undo, and th
 
   for (const size of [LOWEST, LOW]) {
     await page.setViewportSize(size);
-    await expect.poll(() => boxOf(smallLine(page))).toMatchObject({ x: (await boxOf(largeLine(page))).x, width: size.width - 32 });
-    expect(await isWhole(smallLine(page))).toBe(true);
+    await expect(smallLine(page)).toBeVisible();
+    await expect.poll(() => isWhole(headline(page))).toBe(true);
   }
   await expect(region(page, 'changes').getByRole('option').last()).toBeInViewport({ ratio: 0.95 });
 });

@@ -5,14 +5,14 @@
 import { expect, type FrameLocator, type Locator, type Page } from '@playwright/test';
 import { ENGLISH } from '../../src/i18n/index.ts';
 import {
-  type DockView,
-  isDockView,
   isPanel,
   isStoreDetails,
+  isTimeView,
   PANEL_KEYS,
   type PanelId,
   STORE_DETAILS,
   type StoreDetailsId,
+  type TimeView,
 } from '../../src/ui/core/views/viewIds.ts';
 import { ACTIVE_PANE, boxOf, prompt, sessionTab, stageMember } from './helpers.ts';
 
@@ -33,7 +33,7 @@ export async function switchLanguage(page: Page, to: Language): Promise<void> {
 
 // The top bar's menus
 
-type MenuName = 'cluster' | 'teach' | 'runs' | 'view' | 'more' | 'panels';
+type MenuName = 'cluster' | 'teach' | 'runs' | 'view' | 'more' | 'views';
 
 export const menuButton = (page: Page | FrameLocator, menu: MenuName) => page.locator(`[data-menu="${menu}"] > button`);
 /** @param id of a row in src/ui/app/commands/commandTable.ts */
@@ -138,7 +138,9 @@ export const actionBar = (page: Page) => page.getByRole('toolbar', { name: ENGLI
 export const actionButton = (page: Page, action: keyof typeof QUICK_ACTIONS) =>
   page.locator(`[role="toolbar"] ${QUICK_ACTIONS[action]}`).filter({ visible: true });
 /** Undoes the latest action on the run. Dialogs have Undo buttons of their own. */
-export const undoButton = (page: Page) => page.getByRole('status').getByRole('button', { name: ENGLISH.chrome.undo });
+export const undoButton = (page: Page) => page.locator('[data-action="undoLast"]');
+/** A phone has only this Undo button. A desktop has it for what is no fault, such as a new cluster. */
+export const toastUndoButton = (page: Page) => page.getByRole('status').getByRole('button', { name: ENGLISH.chrome.undo });
 
 // The member menu
 
@@ -173,7 +175,7 @@ export const backToLiveButton = (page: Page) => button(page, 'Back to live').fir
 // Views
 
 type TitledView = PanelId | StoreDetailsId;
-type ViewId = 'log' | 'store' | DockView | TitledView;
+type ViewId = 'log' | 'store' | TimeView | TitledView;
 
 const TITLES = { ...ENGLISH.panels.names, ...ENGLISH.storeDetails.names };
 
@@ -182,16 +184,13 @@ export function viewControls(
   page: Page | FrameLocator,
   id: Exclude<ViewId, StoreDetailsId>,
 ): readonly [Locator] | readonly [Locator, Locator] {
-  if (id === 'log' || id === 'store') return [viewTab(page, id)];
-  return [menuButton(page, id === 'timeline' ? 'view' : 'panels'), menuItem(page, id)];
+  if (id === 'log' || id === 'store' || id === 'sequence') return [viewTab(page, id)];
+  return [menuButton(page, 'views'), menuItem(page, id)];
 }
 
-/** The dock has its tabs only while one of its views is open. */
-export function viewTab(page: Page | FrameLocator, id: 'log' | 'store' | DockView): Locator {
-  return page.locator(isDockView(id) ? `[data-dock-tab="${id}"]` : `[data-switch-to="${id}"]`);
-}
+export const viewTab = (page: Page | FrameLocator, id: ViewId) => page.locator(`[data-switch-to="${id}"]`);
 
-function viewContent(page: Page, id: ViewId): Locator {
+export function viewContent(page: Page, id: ViewId): Locator {
   if (isPanel(id)) return page.locator(`[data-region="panel"][data-panel="${id}"]`);
   if (isStoreDetails(id)) return page.locator(`[data-details="${id}"]`);
   return page.locator(`[data-region="${id === 'timeline' ? 'lanes' : id}"]`);
@@ -206,14 +205,12 @@ async function toggleView(page: Page, id: ViewId): Promise<void> {
 /** Opens a view on a desktop, unless it is open, and waits for its content. A phone has {@link phoneTab}. */
 export async function openView(page: Page, id: ViewId): Promise<void> {
   await page.locator('[data-starting="false"]').waitFor();
-  // After a reload, the dock's tab is back before its content has loaded.
-  const opened = isDockView(id) ? viewTab(page, id).and(page.locator('[aria-expanded="true"]')) : viewContent(page, id);
-  if (!(await opened.isVisible())) await toggleView(page, id);
+  if (!(await viewContent(page, id).isVisible())) await toggleView(page, id);
   await expect(viewContent(page, id)).toBeVisible();
 }
 
-export async function closeView(page: Page, id: DockView | TitledView): Promise<void> {
-  await toggleView(page, id);
+export async function closeView(page: Page, id: TimeView | TitledView): Promise<void> {
+  await toggleView(page, isTimeView(id) ? 'log' : id);
   await expect(viewContent(page, id)).toBeHidden();
 }
 

@@ -37,7 +37,7 @@ import {
   recoverButton,
   runNameField,
   savedRunList,
-  undoButton,
+  toastUndoButton,
   whenAutosaving,
 } from './navigation.ts';
 
@@ -116,7 +116,7 @@ test('in a random sequence of replacements, undo and reload, every run that was 
       await expect.poll(async () => (await commandNamesOf(page))[0], failureContext).toBe(before);
     } else if (step === 'undo') {
       // Without a toast there is nothing to undo.
-      const [undo] = await undoButton(page).elementHandles();
+      const [undo] = await toastUndoButton(page).elementHandles();
       if (undo !== undefined) await replacing(page, () => undo.evaluate((button: HTMLElement) => button.click()));
     } else if (step === 'back' && previous !== undefined) {
       await replacing(page, () => backButton(page).click());

@@ -154,6 +154,7 @@ test('b20cb4c2: two consoles return side by side, and the dividers stay where th
   await expect(page.getByRole('log')).toContainText(['get mine', 'put theirs 456']);
   await expect(divider(page, 'column')).toHaveAttribute('aria-valuenow', '660');
   await expect(divider(page, 'console')).toHaveAttribute('aria-valuenow', '340');
+  await page.setViewportSize({ width: 2200, height: 900 });
   await openView(page, 'invariants');
   await expect(divider(page, 'panels')).toHaveAttribute('aria-valuenow', '690');
 });

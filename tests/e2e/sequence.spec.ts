@@ -1,4 +1,4 @@
-/** The sequence diagram in the dock: opening, selecting by keyboard, panning and exporting. */
+/** The sequence diagram: opening, selecting by keyboard, panning and exporting. */
 import { readFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';

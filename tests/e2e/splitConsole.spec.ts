@@ -87,7 +87,7 @@ test('with two consoles, a failed command shows its whole hint', async ({ page }
   await expect(hint).toBeInViewport({ ratio: 1 });
   await expect(log.locator('[data-kind="stderr"]').last()).toBeInViewport({ ratio: 0.9 });
 
-  await test.step('below a cluster without a log, they fit the window', async () => {
+  await test.step('beside a cluster without a log, they fit the window', async () => {
     await page.setViewportSize({ width: 820, height: 1180 });
     await openFromCatalog(page, 'L01');
     await page.getByRole('button', { name: 'Try it yourself' }).click();
@@ -95,7 +95,7 @@ test('with two consoles, a failed command shows its whole hint', async ({ page }
     await ready(page);
     await page.keyboard.press('/');
     await page.getByRole('button', { name: 'Split console' }).click();
-    await expect(page.locator('[data-grid="wideConsole"]')).toHaveAttribute('data-column', 'console');
+    await expect(page.getByRole('main')).toHaveAttribute('data-column', 'console');
     await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(820);
   });
 

@@ -26,12 +26,11 @@ test('one member leaves its room to the console and the Store, unless the user r
   await openPage(page);
   await openCluster(page, { members: 1 });
   await openView(page, 'store');
-  await expect.poll(async () => (await regionBox(page, 'prompt')).height).toBeGreaterThan(280);
-  expect((await regionBox(page, 'store')).height).toBeGreaterThan(480);
-  expect((await regionBox(page, 'stage')).height).toBe(200);
+  for (const name of ['store', 'prompt']) expect((await regionBox(page, name)).width).toBeGreaterThan(0.6 * LAPTOP.width);
 
-  await divider(page, 'console').press('Shift+ArrowDown');
-  await expect.poll(async () => Math.round((await regionBox(page, 'stage')).height)).toBe(264);
+  const { width } = await regionBox(page, 'stage');
+  await divider(page, 'column').press('Shift+ArrowRight');
+  await expect.poll(async () => (await regionBox(page, 'stage')).width).toBeCloseTo(width + 64, 0);
 });
 
 test('on a laptop, the stage has one box with the log, and the full height without it', async ({ page }) => {

@@ -106,7 +106,7 @@ test('Play stays in place, and a resize keeps the focus and typed text', async (
   const play = page.locator('[data-action="play"]');
   const before = await boxOf(play);
   await runLine(page, 'put a b');
-  await expect(page.locator('[data-action="again"]')).toBeVisible();
+  await expect(page.locator('[data-action="again"]')).toBeEnabled();
   await chooseClusterSize(page, 3);
   await expect(page.locator('[data-action="backToMyRun"]')).toBeVisible();
   await pauseWhenReady(page);

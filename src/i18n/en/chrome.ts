@@ -163,7 +163,7 @@ export const chrome = {
   },
   tabs: { stage: 'Cluster', log: 'Log', time: 'Timeline' },
   events: 'Events',
-  splitters: { column: 'Width of the log', panels: 'Width of the panels', console: 'Height of the dock' },
+  splitters: { column: 'Width of the right column', panels: 'Width of the panels', console: 'Height of the console' },
   splitterTitle: 'Drag or use the arrow keys to resize. Double-click to reset.',
   allControls: 'All controls',
   tabsLabel: 'Views',

@@ -5,7 +5,6 @@ export const commands = {
     page: 'Page',
     playback: 'Playback',
     quickActions: 'Quick action',
-    panels: 'Panel',
     members: 'Member',
     links: 'Link',
     lessons: 'Lesson',

@@ -137,7 +137,7 @@ export const legend = {
     ),
     matchIndex: row(
       'matchIndex',
-      'The leader knows that the log above matches its own up to here. Once logs differ, a button in the log’s header shows both markers.',
+      'The leader knows that the log above matches its own up to here. Once logs differ, a button above the log shows both markers.',
     ),
     conflict: row('Conflict', 'Struck out: another entry is committed at this index, so this one can never commit.'),
     compacted: row('Compacted', 'Hatched: the entry was discarded, and a snapshot contains its effect.'),

@@ -1,7 +1,6 @@
-/** Messages of the side panels, their menu and the server log. */
+/** Messages of the panels and the server log. */
 
 export const panels = {
-  menu: 'Panels',
   names: {
     inspector: 'Inspector',
     memberLog: 'Server log',

@@ -2,7 +2,7 @@
 import type { PastLock } from '../../view/index.ts';
 
 export const storeDetails = {
-  label: 'Details:',
+  label: 'Details',
   names: { keys: 'Keys', watches: 'Watches', leases: 'Leases' },
   defaultMember: 'Most up-to-date member',
   version: {

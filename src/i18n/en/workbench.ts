@@ -1,20 +1,20 @@
-/** The desktop layout: the dock's tabs, and maximizing regions. */
+/** The desktop layout: the tabs of the views, and maximizing regions. */
 export const workbench = {
-  dock: 'Dock',
   quorumCard: 'Quorum',
   store: 'Store',
-  regionSwitch: 'Choose a view',
+  moreViews: (selected?: string) => (selected === undefined ? 'More views' : `${selected}, more views`),
+  sequenceTab: 'Sequence',
+  chooseView: 'Choose a view',
   showInStore: 'Show in Store',
   tabs: { console: 'Console', timeline: 'Timeline', sequence: 'Sequence diagram', events: 'Events', history: 'Client history' },
   branches: (count: number) => `${count} branches`,
   maximize: {
     stage: 'Maximize the cluster diagram',
-    log: 'Maximize the Raft log',
-    store: 'Maximize the Store',
+    view: 'Maximize the view',
     quorum: 'Maximize the quorum card',
     changes: 'Maximize the list of changes',
     panel: 'Maximize the panel',
-    dock: 'Maximize the dock',
+    console: 'Maximize the console',
   },
   restore: 'Restore the layout',
 };

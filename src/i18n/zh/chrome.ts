@@ -153,7 +153,7 @@ export const chrome: typeof english = {
   },
   tabs: { stage: '集群图', log: '日志', time: '时间线' },
   events: '事件',
-  splitters: { column: '日志的宽度', panels: '面板的宽度', console: '底部面板高度' },
+  splitters: { column: '右栏的宽度', panels: '面板的宽度', console: '终端的高度' },
   splitterTitle: '拖动或用方向键调整大小，双击恢复默认。',
   allControls: '全部控件',
   tabsLabel: '视图',

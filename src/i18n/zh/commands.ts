@@ -6,7 +6,6 @@ export const commands: typeof english = {
     page: '页面',
     playback: '播放控制',
     quickActions: '快捷操作',
-    panels: '面板',
     members: '节点',
     links: '链路',
     lessons: '课程',

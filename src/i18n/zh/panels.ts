@@ -1,8 +1,7 @@
-/** Chinese messages of the side panels, their menu and the server log. */
+/** Chinese messages of the panels and the server log. */
 import type { panels as english } from '../en/panels.ts';
 
 export const panels: typeof english = {
-  menu: '面板',
   names: {
     inspector: '检查器',
     memberLog: '服务日志',

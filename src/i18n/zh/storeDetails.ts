@@ -2,7 +2,7 @@
 import type { storeDetails as english } from '../en/storeDetails.ts';
 
 export const storeDetails: typeof english = {
-  label: '详情：',
+  label: '详情',
   names: { keys: '键值', watches: 'Watch', leases: '租约' },
   defaultMember: '数据最新的节点',
   version: {

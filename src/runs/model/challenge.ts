@@ -36,7 +36,7 @@ export interface ChallengeRules {
   readonly story?: BilingualText | undefined;
   /** Shown when the challenge is passed. */
   readonly why?: BilingualText | undefined;
-  /** The panel or dock tab that opens with the challenge. */
+  /** The panel or view that opens with the challenge. */
   readonly show?: ShownView['view'] | undefined;
   /** The condition to make true. */
   readonly goal: string;

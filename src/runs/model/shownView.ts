@@ -1,7 +1,7 @@
 /** The view of the page that a caption or a question opens. */
 import type { SimTime } from '../../sim/index.ts';
 
-/** The panels, the Store and its tables, and the tabs of the dock, in the order of the released schemas. */
+/** The panels, the Store and its tables, and the time views, in the order of the released schemas. */
 export const VIEW_NAMES = [
   ...(['inspector', 'store', 'keys', 'watches', 'leases'] as const),
   ...(['memberLog', 'invariants'] as const),

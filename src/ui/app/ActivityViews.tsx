@@ -71,7 +71,7 @@ export function ActivityBanners() {
 }
 
 /** On a phone, the open console needs this banner's height. */
-export function WhileNotTyping({ children }: { readonly children: ReactNode }) {
+function WhileNotTyping({ children }: { readonly children: ReactNode }) {
   const isTyping = useArrangement(({ isPhone, isConsoleOpen, phoneTab }) => isPhone && isConsoleOpen && phoneTab === 'stage');
   return (
     <div style={{ display: isTyping ? 'none' : 'contents' }}>

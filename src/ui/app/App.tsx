@@ -18,8 +18,8 @@ import { applyFontWidth, applyTheme } from '../core/theme/applyTheme.ts';
 import { DARK, FORCED_COLORS } from '../core/theme/mediaQueries.ts';
 import { useClickGuard } from '../core/useClickGuard.ts';
 import { UnsafeBanner } from '../learn/lab/UnsafeBanner.tsx';
-import { WelcomeBar } from '../learn/welcome/WelcomeBar.tsx';
-import { ActivityBanners, WhileNotTyping } from './ActivityViews.tsx';
+import { WelcomeBar } from '../learn/welcome/Welcome.tsx';
+import { ActivityBanners } from './ActivityViews.tsx';
 import { FileDropTarget } from './files/FileDropTarget.tsx';
 import { openUserFiles } from './files/openUserFiles.ts';
 import { Sidebar } from './layouts/desktop/Sidebar.tsx';
@@ -86,9 +86,9 @@ function Page({ initialMessages }: { readonly initialMessages: Messages }) {
                 <UnsafeBanner hasLab={embed === undefined} />
               </ErrorBoundary>
             )}
-            <WhileNotTyping>
+            <ErrorBoundary isBanner>
               <WelcomeBar />
-            </WhileNotTyping>
+            </ErrorBoundary>
             <Workspace embed={embed} editor={<LessonEditorSlot />} />
             {!isOperatorView && (
               <ErrorBoundary isBanner>

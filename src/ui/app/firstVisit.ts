@@ -1,4 +1,4 @@
-/** Decides whether the page shows the welcome banner. The first paint and the app must agree on it. */
+/** Decides whether the page shows the invitation to the introduction. The first paint and the app must agree on it. */
 import { isDocumentLink, runParamOf } from '../persistence/importExport/runLink.ts';
 import { readUrlParams } from './urlParams.ts';
 

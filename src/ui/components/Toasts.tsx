@@ -7,11 +7,18 @@ import { DISMISS_AFTER_MS } from '../core/stores/toasts.ts';
 import { Icon } from './Icon.tsx';
 import styles from './Toasts.module.css';
 
-export function Toasts({ className }: { readonly className?: string | undefined }) {
+interface ToastsProps {
+  readonly className?: string | undefined;
+  /** The layout has its own Undo button, so a fault is only announced to screen readers. */
+  readonly hasUndo?: boolean;
+}
+
+export function Toasts({ className, hasUndo = false }: ToastsProps) {
   const messages = useMessages();
   const { toasts } = useApp();
   const toast = useToasts((state) => state.current);
   const [isTimerPaused, setTimerPaused] = useState(false);
+  const isHidden = hasUndo && toast?.isFault;
   const message = toast?.text(messages);
 
   useEffect(() => {
@@ -27,7 +34,8 @@ export function Toasts({ className }: { readonly className?: string | undefined 
 
   return (
     <div className={className} role="status" aria-live="polite">
-      {toast !== undefined && (
+      {isHidden && <span className="visually-hidden">{message}</span>}
+      {toast !== undefined && !isHidden && (
         <m.div
           key={toast.id}
           className={styles.toast}

@@ -4,7 +4,7 @@ import type { Arrangement } from './arrangement/arrange.ts';
 
 export const HasInspector = createContext(false);
 
-/** Simple itself, and not the picture of a stop or a challenge. Its menus lead to the inspector, although it has no Panels menu. */
+/** Simple itself, and not the picture of a stop or a challenge. Its menus lead to the inspector, although it has no More menu. */
 export function isSimpleView({ viewMode, labelsMessages }: Arrangement): boolean {
   return viewMode === 'simple' && !labelsMessages;
 }

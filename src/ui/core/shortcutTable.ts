@@ -79,7 +79,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { key: /^m$/, help: ['M', 'annotate'], run: (app) => app.actions.editAnnotation() },
   { key: /^\/$/, when: (press) => !isTyping(press), help: ['/', 'focusConsole'], run: focusConsole },
   { help: ['Ctrl \\', 'otherConsole'] },
-  { key: /^s$/, help: ['S', 'toggleStore'], run: (app) => app.arrangement.dispatch({ type: 'toggleStore' }) },
+  { key: /^s$/, help: ['S', 'toggleStore'], run: (app) => app.arrangement.dispatch({ type: 'toggleView', view: 'store' }) },
   { key: /^[1-3]$/, help: ['1 – 3', 'toggleStoreDetails'], run: toggleStoreDetails },
   { key: /^\d$/, help: ['4 – 6', 'togglePanel'], run: togglePanel },
   { key: /^r$/, help: ['R', 'again'], run: playAgain },
@@ -87,7 +87,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { key: /^z$/, ctrl: true, when: isUndoFree, help: ['Ctrl Z', 'undo'], run: (app) => app.actions.undo() },
   { key: /^i$/, help: ['I', 'toggleInspector'], run: togglePanel },
   { key: /^Backspace$/, help: ['Backspace', 'backFromCause'], run: 'backFromCause' },
-  { key: /^t$/, help: ['T', 'toggleTimeline'], run: (app) => app.arrangement.dispatch({ type: 'toggleDockTab', tab: 'timeline' }) },
+  { key: /^t$/, help: ['T', 'toggleTimeline'], run: (app) => app.arrangement.dispatch({ type: 'toggleView', view: 'timeline' }) },
   { key: /^f$/, help: ['F', 'maximize'], run: toggleMaximized },
   { key: LETTER, when: (press) => !isIn(press, `${FIELDS}, [role="menu"]`), help: ['A B C', 'chooseAnswer'], run: 'chooseAnswer' },
 
@@ -96,10 +96,10 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { key: ESCAPE, run: ({ overlay }) => 'help' in overlay.getState().opened && overlay.getState().close('help') },
   { key: ESCAPE, run: ({ stageTool }) => stageTool.getState().mode !== 'none' && stageTool.getState().leave() },
   // A remote's start button sends F5 and Esc in turn, which must neither close a stop's view nor jump to the end of the run.
-  { key: ESCAPE, when: (press) => isOnPage(press) && isEscapeFree(press), capture: isInDockOrPanel, run: 'classEscape' },
+  { key: ESCAPE, when: (press) => isOnPage(press) && isEscapeFree(press), capture: isInConsoleOrPanel, run: 'classEscape' },
   { key: ESCAPE, run: ({ selection }) => selection.getState().selected !== undefined && selection.getState().select(undefined) },
   // Before the console and a panel, which would close on Esc.
-  { key: ESCAPE, when: isEscapeFree, capture: isInDockOrPanel, run: restoreLayout },
+  { key: ESCAPE, when: isEscapeFree, capture: isInConsoleOrPanel, run: restoreLayout },
   { key: ESCAPE, help: ['Esc', 'leave'], run: returnToLive },
   { key: ESCAPE, run: closePanelOrDetails },
 
@@ -159,8 +159,8 @@ function isEscapeFree(press: KeyPress): boolean {
   return !isIn(press, `dialog, [role="dialog"], [role="menu"], ${openTerm}, [data-branch] input`);
 }
 
-function isInDockOrPanel(press: KeyPress): boolean {
-  return isIn(press, '[data-maximizable="dock"], [data-maximizable="panel"]');
+function isInConsoleOrPanel(press: KeyPress): boolean {
+  return isIn(press, '[data-maximizable="console"], [data-maximizable="panel"]');
 }
 
 /** @returns whether a region was maximized */

@@ -1,14 +1,16 @@
 // @vitest-environment happy-dom
-/** The headline in the Simple and the Detailed view. */
-import { act } from 'react';
+/** The headline and the tabs in the Simple and the Detailed view, and the toast beside an Undo button. */
+import { act, type ReactNode } from 'react';
 import { expect, onTestFinished, test } from 'vitest';
 import { ENGLISH } from '../../../src/i18n/index.ts';
 import { type Fault, freshScenario, MILLISECOND } from '../../../src/sim/index.ts';
 import { DrawnParts } from '../../../src/ui/app/layouts/parts/DrawnParts.tsx';
 import { PageText } from '../../../src/ui/app/layouts/parts/texts.tsx';
+import { Toasts } from '../../../src/ui/components/Toasts.tsx';
 import { AppProvider, type AppServices, createAppServices, MessagesProvider } from '../../../src/ui/core/appContext.tsx';
 import { HasInspector } from '../../../src/ui/core/inspectorContext.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
+import { ViewTabs } from '../../../src/ui/regions/views/ViewTabs.tsx';
 import { openInlineRun, put } from '../inlineRun.ts';
 import { createTestRoot } from '../testRoot.ts';
 
@@ -25,18 +27,16 @@ function visit(stored: object, ms = 2_900, faults: readonly Fault[] = []): AppSe
   return createAppServices(document.documentElement, settings, run, () => run);
 }
 
-function renderHeadline(app: AppServices): HTMLElement {
+function render(app: AppServices, content: ReactNode): HTMLElement {
   // happy-dom has no font loading.
-  Object.defineProperty(document, 'fonts', { value: new EventTarget(), configurable: true });
+  Object.defineProperty(document, 'fonts', { value: new EventTarget(), configurable: true, writable: true });
   const page = document.createElement('div');
   act(() =>
     createTestRoot(page).render(
       <AppProvider app={app}>
         <MessagesProvider messages={ENGLISH}>
           <HasInspector value>
-            <DrawnParts>
-              <PageText form="row" />
-            </DrawnParts>
+            <DrawnParts>{content}</DrawnParts>
           </HasInspector>
         </MessagesProvider>
       </AppProvider>,
@@ -45,15 +45,16 @@ function renderHeadline(app: AppServices): HTMLElement {
   return page;
 }
 
+const renderHeadline = (app: AppServices) => render(app, <PageText form="row" />);
 const headlineOf = (app: AppServices) => renderHeadline(app).textContent;
 
 test.each([
-  ['beside the Store', true, []],
-  ['beside the log', false, []],
-  ['with a member down', true, [{ type: 'crash', member: 3 }]],
-] as const)('the large line is the result %s', (_, isShown, faults) => {
+  ['beside the Store', 'store', []],
+  ['beside the log', 'log', []],
+  ['with a member down', 'store', [{ type: 'crash', member: 3 }]],
+] as const)('the large line is the result %s', (_, view, faults) => {
   const app = visit({}, 3_400, faults);
-  app.arrangement.dispatch({ type: 'set', showsStore: isShown });
+  app.arrangement.dispatch({ type: 'set', view });
   expect(renderHeadline(app).querySelector('h2')?.textContent).toMatch(/^Stored: pet = cat\./);
 });
 
@@ -61,4 +62,30 @@ test('the headline has the state or a result, but no heartbeats, Why? or Faults'
   expect(headlineOf(visit({}))).toMatch(/leads.*Why\?.*heartbeat.*Faults/);
   expect(headlineOf(visit({ view: 'simple' }))).not.toMatch(/Why\?|heartbeat|Faults/);
   expect(headlineOf(visit({ view: 'simple' }, 3_400))).toMatch(/Stored: pet = cat.*revision/);
+});
+
+test('Simple has tabs for the Raft log and the Store, and keeps one for a requested view', () => {
+  const app = visit({ view: 'simple' });
+  const page = render(app, <ViewTabs toolsRef={null} />);
+  const tabs = () => [...page.querySelectorAll<HTMLElement>('fieldset button')];
+  const ids = () => tabs().map(({ dataset }) => dataset.switchTo);
+  expect(ids()).toEqual(['log', 'store']);
+  const { run } = app.runs.getState();
+  act(() => {
+    run.setAnnotations({ title: '', marks: [{ type: 'caption', at: run.playhead(), text: '', show: { view: 'events' } }] });
+    app.arrangement.refresh();
+  });
+  act(() => tabs()[1]?.click());
+  expect([app.arrangement.getState().view, ids()]).toEqual(['store', ['log', 'store', 'events']]);
+});
+
+test.each([true, false])('a fault is only announced beside an Undo button (%s), but a refusal is always drawn', (hasUndo) => {
+  const app = visit({}, 3_500);
+  const page = render(app, <Toasts hasUndo={hasUndo} />);
+  act(() => app.actions.stop(2));
+  expect(page.querySelector('[role="status"]')?.textContent).toContain('n2');
+  expect(page.querySelector('.visually-hidden') !== null).toBe(hasUndo);
+  expect(page.querySelector('[data-action="undo"]') === null).toBe(hasUndo);
+  act(() => app.actions.refuse('Not now'));
+  expect(page.querySelector('[data-tone="refused"]')?.textContent).toBe('Not now');
 });

@@ -23,15 +23,15 @@ import { isComponentLoading } from '../../../src/ui/core/lazy/lazyComponent.tsx'
 import type { Activity } from '../../../src/ui/core/stores/activity.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
 import { hasPendingQuery } from '../../../src/ui/core/useHistoryQuery.ts';
-import { DOCK_VIEWS, PANELS } from '../../../src/ui/core/views/viewIds.ts';
+import { PANELS, TIME_VIEWS } from '../../../src/ui/core/views/viewIds.ts';
 import { ExportLayout } from '../../../src/ui/features/imageExport/ExportLayout.tsx';
 import { freezeRun } from '../../../src/ui/features/imageExport/freezeRun.ts';
 import { challengeSessionOf } from '../../../src/ui/learn/challenge/challengeSession.ts';
 import { loadLessonPlayer } from '../../../src/ui/learn/lessons/openLesson.ts';
 import { Changes } from '../../../src/ui/regions/changes/Changes.tsx';
-import { LazyView } from '../../../src/ui/regions/dock/LazyView.tsx';
 import { LazyPanel } from '../../../src/ui/regions/panels/LazyPanel.tsx';
 import { TimelineBar } from '../../../src/ui/regions/timeline/TimelineBar.tsx';
+import { LazyView } from '../../../src/ui/regions/views/LazyView.tsx';
 import { createBranchManager } from '../../../src/ui/session/branches/branchManager.ts';
 import { replaceRun } from '../../../src/ui/session/replaceRun.ts';
 import { timelineUntil } from '../../../src/view/index.ts';
@@ -95,7 +95,7 @@ async function playLesson(app: AppServices): Promise<void> {
 
 async function branch(app: AppServices): Promise<void> {
   await new Promise<void>((resolve) => app.runInNewBranch(resolve));
-  app.arrangement.dispatch({ type: 'chooseView', viewMode: 'detailed', dockView: undefined });
+  app.arrangement.dispatch({ type: 'chooseView', viewMode: 'detailed', timeView: undefined });
   expect(app.runs.getState().activity).toMatchObject({ where: 'branch' });
 }
 
@@ -149,8 +149,8 @@ const SECRETS: [surface: string, secret: string | RegExp, ...facts: Fact[]][] = 
   ['inspector on a member', 'won the election', 'explanations'],
   ['panels', 'Up-to-date check', 'internals'],
   ['panels', SWITCH, 'switches', 'internals'],
-  ['dock', 'put pet dog', 'internals'],
-  ['dock', /stale/i, 'outcomes'],
+  ['time views', 'put pet dog', 'internals'],
+  ['time views', /stale/i, 'outcomes'],
   ['menus', ENGLISH.persistence.exportImage, 'internals'],
   ['search', 'members/stop-n1', 'internals'],
   ['image', 'No fault tolerance', 'explanations'],
@@ -228,7 +228,7 @@ async function readSurfaces(app: AppServices): Promise<Record<string, string>> {
     suggestions: await complete('get unp'),
     changes: await alone(<Changes />),
     panels: await alone(PANELS.map((panel) => <LazyPanel key={panel} panel={panel} />)),
-    dock: await alone(DOCK_VIEWS.map((view) => <LazyView key={view} view={view} />)),
+    'time views': await alone(TIME_VIEWS.map((view) => <LazyView key={view} view={view} />)),
     menus: JSON.stringify(menuItemsOf('runs', context)),
     search: JSON.stringify(paletteEntries(context, [])),
     image: await alone(

@@ -2,7 +2,7 @@
 /** The ways into the Store, and the revisions that the members show beside it. */
 
 import { expect, it } from 'vitest';
-import { isStoreShown } from '../../../src/ui/core/arrangement/arrange.ts';
+import { isViewShown } from '../../../src/ui/core/arrangement/arrange.ts';
 import { handleShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
 import { deselectAtNextCommand, showCallInStore } from '../../../src/ui/core/storeNavigation.ts';
 import { memberRevision } from '../../../src/view/index.ts';
@@ -13,7 +13,7 @@ it.each([false, true])('keys 1 to 3 toggle its details, and S switches to the lo
   const app = createInlineApp(isPhone);
   const press = (key: string) => {
     handleShortcut(app, { key, shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, target: document.body });
-    return isStoreShown(app.arrangement.getState()) ? (app.arrangement.getState().storeDetails ?? 'chart') : 'hidden';
+    return isViewShown(app.arrangement.getState(), 'store') ? (app.arrangement.getState().storeDetails ?? 'chart') : 'hidden';
   };
   expect([...'912s233'].map(press)).toEqual(['hidden', 'keys', 'watches', 'hidden', 'watches', 'leases', 'chart']);
 });

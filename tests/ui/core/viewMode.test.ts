@@ -54,7 +54,7 @@ test.each([
 test('another attempt at a challenge keeps the chosen view', async () => {
   const app = createInlineApp(false);
   await openContent(app, { kind: 'drill', id: DRILLS[0]?.id ?? '' });
-  app.arrangement.dispatch({ type: 'chooseView', viewMode: 'simple', dockView: undefined });
+  app.arrangement.dispatch({ type: 'chooseView', viewMode: 'simple', timeView: undefined });
   challengeSessionOf(app).tryAgain();
   expect(viewOf(app)).toBe('simple');
 });

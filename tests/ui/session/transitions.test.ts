@@ -291,13 +291,13 @@ it('the previous cluster returns with its own lesson, not under the header of th
 it('a lesson that Undo has brought back reopens the panels when it ends', async () => {
   const app = await openPage(false);
   app.settings.setState({ visits: 2 });
-  app.arrangement.dispatch({ type: 'set', panels: ['memberLog'], showsStore: true });
+  app.arrangement.dispatch({ type: 'set', panels: ['memberLog'], view: 'store' });
   await open(app, 'lesson');
   await open(app, 'file');
   await swap(app);
   await lessonPlayerOf(app).leave();
   expect(app.arrangement.getState().panels).toEqual(['memberLog']);
-  expect(app.arrangement.getState().showsStore).toBe(true);
+  expect(app.arrangement.getState().view).toBe('store');
 });
 
 it.each([true, false])(
@@ -306,7 +306,7 @@ it.each([true, false])(
     const app = await openPage(false);
     const [player, current] = [lessonPlayerOf(app), () => app.runs.getState().run];
     app.settings.setState({ visits: 2 });
-    app.arrangement.dispatch({ type: 'set', showsStore: true, storeMember: 1, isConsoleOpen: true });
+    app.arrangement.dispatch({ type: 'set', view: 'store', storeMember: 1, isConsoleOpen: true });
     consolesOf(app);
     const before = app.arrangement.getState();
     if (isPlaying) current().play();

@@ -8,7 +8,6 @@ import { reconfigAllowedAt } from '../../../view/index.ts';
 import { CLUSTER_PRESETS, clusterKindOf, defaultScenario, PRESET_FIELDS } from '../../../workers/index.ts';
 import { chooseFile } from '../../components/chooseFile.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { isDockTabShown, isStoreShown } from '../../core/arrangement/arrange.ts';
 import type { Reveals } from '../../core/arrangement/disclose.ts';
 import { CLUSTER_SIZES } from '../../core/format/clusterSizes.ts';
 import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
@@ -16,7 +15,7 @@ import { isManual } from '../../core/run/drill.ts';
 import { canAnnotate } from '../../core/stores/runs.ts';
 import { RESIZABLE_REGIONS } from '../../core/stores/settings.ts';
 import { thisCopy } from '../../core/thisCopy.ts';
-import { DOCK_TABS, MAXIMIZABLE_REGIONS, PANEL_KEYS } from '../../core/views/viewIds.ts';
+import { MAXIMIZABLE_REGIONS, PANEL_KEYS } from '../../core/views/viewIds.ts';
 import { hasEditorTools } from '../../learn/editor/loadEditorTools.ts';
 import { distinctNames } from '../../session/branches/branchNames.ts';
 import { describeSettings } from '../../session/comparison/describeSettings.ts';
@@ -188,14 +187,6 @@ const view: CommandGroup = (context) => {
   const shown = app.arrangement.getState();
   return [
     {
-      id: 'store',
-      text: messages.workbench.store,
-      keys: 'S',
-      chosen: isStoreShown(shown),
-      isToggle: true,
-      run: () => app.arrangement.dispatch({ type: 'toggleStore' }),
-    },
-    {
       id: 'messageLabels',
       text: messages.commands.messageLabels,
       note: shown.labelsMessages ? undefined : messages.commands.onlyDetailed,
@@ -231,17 +222,10 @@ const layout: CommandGroup = ({ app, messages }) => {
   const { dispatch, getState } = app.arrangement;
   const shown = getState();
   const split = app.pageState.getState().prompt?.split;
-  const { log, card = shown.hasChanges } = shown.drawn;
-  const isPresent = { stage: true, store: true, dock: true, log, quorum: card, panel: shown.panels.length > 0 };
+  const { card = shown.hasChanges } = shown.drawn;
+  const hasView = shown.desktop.panels !== 'instead' && (shown.view !== 'log' || shown.drawn.log);
+  const isPresent = { stage: true, view: hasView, console: true, quorum: card, panel: shown.panels.length > 0 };
   return [
-    ...DOCK_TABS.map((id) => ({
-      id,
-      text: messages.workbench.tabs[id],
-      keys: id === 'timeline' ? 'T' : undefined,
-      chosen: isDockTabShown(shown, id),
-      isToggle: true,
-      run: () => dispatch({ type: 'toggleDockTab', tab: id }),
-    })),
     split !== undefined && { id: 'split', text: messages.console.split, chosen: split.isOn(), isToggle: true, run: split.toggle },
     split !== undefined && { id: 'goCode', text: messages.console.goTitle, run: () => app.overlay.getState().open('goCode') },
     {

@@ -2,10 +2,12 @@
 import type { Messages } from '../../../i18n/index.ts';
 import { DRILLS, LESSONS, numberedTitle, SCENES } from '../../../lessons/index.ts';
 import { glossarySections } from '../../components/glossary/glossary.ts';
+import { focusConsole } from '../../core/actions/focusConsole.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { playAgain, stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
 import { EXHIBITS } from '../../core/stores/overlay.ts';
-import { PANEL_KEYS, PANELS, STORE_DETAILS } from '../../core/views/viewIds.ts';
+import { PANEL_KEYS, PANELS, STORE_DETAILS, VIEW_KEYS, VIEWS } from '../../core/views/viewIds.ts';
+import { viewNamesOf } from '../../core/views/viewNames.ts';
 import { actionsOf, myLessons, titleOf } from '../../learn/editor/myLessons.ts';
 import { openLesson } from '../../learn/lessons/openLesson.ts';
 import { chosenPath } from '../../learn/lessons/storedPath.ts';
@@ -55,8 +57,15 @@ const playback: CommandGroup = ({ app, messages }) => {
   ];
 };
 
-/** The Store's details and the panels. The Rules panel is a row of the Teach menu. */
-const panels: CommandGroup = ({ app, messages }) => [
+/** The views, the console, the Store's details and the panels. The Rules panel is a row of the Teach menu. */
+const views: CommandGroup = ({ app, messages }) => [
+  ...VIEWS.map((id) => ({
+    id,
+    text: viewNamesOf(messages)[id],
+    keys: VIEW_KEYS[id],
+    run: () => app.arrangement.dispatch({ type: 'showRegion', region: id }),
+  })),
+  { id: 'console', text: messages.workbench.tabs.console, keys: '/', run: () => focusConsole(app) },
   ...STORE_DETAILS.map((id, at) => ({
     id,
     text: messages.storeDetails.names[id],
@@ -165,7 +174,7 @@ function groupsOf(messages: Messages): Readonly<Record<string, readonly [name: s
     view: [topbar.view, MENUS.view],
     runs: [topbar.runs, MENUS.runs],
     cluster: [topbar.cluster, MENUS.cluster],
-    panels: [groups.panels, panels],
+    views: [topbar.view, views],
     playback: [groups.playback, revealingNothing(playback)],
     speed: [chrome.speedMenu, MENUS.speed],
     mine: [messages.catalog.mine.title, revealingNothing(mine)],

@@ -5,13 +5,11 @@
 
 import { prestartBus } from '../../../workers/index.ts';
 import banner from '../../components/Banner.module.css';
-import { isHeadlineStacked } from '../../core/arrangement/desktopLayout.ts';
 import { parseSettings } from '../../core/stores/settings.ts';
 import { applyRegionSizes, applyTheme } from '../../core/theme/applyTheme.ts';
 import { createTokens } from '../../core/theme/cssTokens.ts';
 import { isPhoneWindow } from '../../core/theme/isPhoneWindow.ts';
 import { termHue } from '../../core/theme/termHue.ts';
-import type { DockView } from '../../core/views/viewIds.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import headline from '../../regions/headline/Headline.module.css';
 import quickActions from '../../regions/headline/QuickActions.module.css';
@@ -27,13 +25,12 @@ import member from '../../regions/stage/members/MemberNode.module.css';
 import { MemberShape } from '../../regions/stage/members/MemberShape.tsx';
 import type { MemberView } from '../../regions/stage/members/memberView.ts';
 import stage from '../../regions/stage/Stage.module.css';
-import timeline from '../../regions/timeline/TimelineBar.module.css';
 import topbar from '../../regions/topbar/TopBar.module.css';
 import { showsWelcome } from '../firstVisit.ts';
 import { initialRunSource } from '../initialRunSource.ts';
+import left from '../layouts/desktop/ClusterColumn.module.css';
+import right from '../layouts/desktop/DataColumn.module.css';
 import desktop from '../layouts/desktop/Desktop.module.css';
-import dock from '../layouts/desktop/Dock.module.css';
-import side from '../layouts/desktop/Sidebar.module.css';
 import phone from '../layouts/phone/Phone.module.css';
 import workspace from '../layouts/Workspace.module.css';
 import { readUrlParams, resumesStoredRun } from '../urlParams.ts';
@@ -65,7 +62,7 @@ function predictCluster(): readonly MemberView[] {
 }
 
 function draw(root: HTMLElement, members: readonly MemberView[]): void {
-  const { theme = 'system', hall = false, sizes = {}, dockView, view, visits = 0 } = parseSettings(WEB_STORAGE.settings.read());
+  const { theme = 'system', hall = false, sizes = {}, visits = 0 } = parseSettings(WEB_STORAGE.settings.read());
   const tokens = createTokens(root);
   applyTheme(root, { theme, isPresentationMode: hall }, tokens);
   applyRegionSizes(root, sizes);
@@ -73,7 +70,8 @@ function draw(root: HTMLElement, members: readonly MemberView[]): void {
   const placeholder = document.createElement('div');
   placeholder.id = 'opening';
   placeholder.ariaHidden = 'true';
-  if (showsWelcome(window.location, visits))
+  const isPhone = isPhoneWindow();
+  if (isPhone && showsWelcome(window.location, visits))
     placeholder.append(
       element(
         <div className={banner.welcome}>
@@ -81,20 +79,12 @@ function draw(root: HTMLElement, members: readonly MemberView[]): void {
         </div>,
       ),
     );
-  const isSimple = (readUrlParams(window.location.search).viewMode ?? view) === 'simple';
-  const isPhone = isPhoneWindow();
-  const container = element(<div className={isPhone ? phone.picture : desktop.stage} />);
+  const container = element(<div className={isPhone ? phone.picture : left.stage} />);
   placeholder.append(
     element(
       <div className={workspace.workspace}>
         <div className={workspace.layout}>
-          {isPhone ? (
-            <PhoneSkeleton>{container}</PhoneSkeleton>
-          ) : (
-            <DesktopSkeleton view={isSimple ? undefined : dockView} hasScrubber={!isSimple}>
-              {container}
-            </DesktopSkeleton>
-          )}
+          {isPhone ? <PhoneSkeleton>{container}</PhoneSkeleton> : <DesktopSkeleton>{container}</DesktopSkeleton>}
         </div>
       </div>,
     ),
@@ -111,27 +101,19 @@ function element(jsx: React.ReactNode): HTMLElement & React.ReactElement {
   return jsx as unknown as HTMLElement & React.ReactElement;
 }
 
-interface DesktopSkeletonProps {
-  readonly view: DockView | undefined;
-  readonly hasScrubber: boolean;
-  readonly children: React.ReactNode;
-}
-
 /** The regions of `src/ui/app/layouts/desktop/DesktopLayout.tsx`, empty. */
-function DesktopSkeleton({ view, hasScrubber, children }: DesktopSkeletonProps) {
+function DesktopSkeleton({ children }: { readonly children: React.ReactNode }) {
   return (
     <div className={desktop.desktop}>
       <header className={topbar.bar} />
-      <div className={desktop.grid} data-view={view}>
-        <div className={desktop.status}>
-          <BlankHeadline form={isHeadlineStacked(innerWidth, innerHeight) ? 'stack' : 'row'} />
+      <div className={desktop.grid} data-grid="columns">
+        <div className={left.column}>
+          <div className={left.headline} data-is-fixed />
+          {children}
+          <div className={left.actions} />
         </div>
-        {children}
-        <div className={side.column} />
-        <div className={dock.console} />
-        {view && <div className={dock.view} />}
+        <div className={right.column} />
       </div>
-      {hasScrubber && <footer className={timeline.bar} data-form="scrubber" />}
     </div>
   );
 }
@@ -141,7 +123,7 @@ function PhoneSkeleton({ children }: { readonly children: React.ReactNode }) {
     <div className={phone.phone} data-grid="stage">
       <div className={`${phone.top} ${topbar.bar}`} />
       <div className={phone.status}>
-        <BlankHeadline form="compact" />
+        <BlankHeadline />
       </div>
       <div className={`${phone.actions} ${quickActions.bar}`} data-form="tiles" />
       {children}
@@ -153,12 +135,11 @@ function PhoneSkeleton({ children }: { readonly children: React.ReactNode }) {
 }
 
 /** Reserves the headline's space. Its text appears when the app mounts. */
-function BlankHeadline({ form }: { readonly form: string }) {
+function BlankHeadline() {
   return (
-    <header className={headline.headline} data-form={form} data-content="lines" data-has-actions>
+    <header className={headline.headline} data-form="compact" data-content="lines" data-has-actions>
       <div className={headline.firstLine} />
       <div className={headline.secondLine} />
-      {form !== 'compact' && <div className={`${headline.actions} ${quickActions.bar}`} />}
     </header>
   );
 }

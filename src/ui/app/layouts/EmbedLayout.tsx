@@ -35,7 +35,7 @@ export function EmbedLayout({ embed }: { readonly embed: EmbedOptions }) {
   const isStarting = useIsStarting();
   const parts = useRunState(() => isDrill(run)) ? withDrillParts(embed.parts) : embed.parts;
   const isPhone = useArrangement((shown) => shown.isPhone);
-  const isStacked = useArrangement(({ desktop }) => desktop.isHeadlineStacked);
+  const isStacked = useMedia('(width < 800px) and (height >= 560px)');
   const isConsoleOpen = useArrangement((shown) => shown.isConsoleOpen) && parts.includes('console');
   const embedProps = useEmbedBehaviour(true);
   const { again, buttons, clock, live } = usePlaybackItems(true);

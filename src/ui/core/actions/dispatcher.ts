@@ -47,7 +47,8 @@ interface DispatcherDependencies {
 
 export function createDispatcher({ runs, toasts, settings, scheduler, undoStack, submit }: DispatcherDependencies): Dispatcher {
   const run = (): Run => runs.getState().run;
-  const show = (text: LocalizedText, undo: (() => void) | undefined) => toasts.getState().show({ text, undo, tone: 'done' });
+  const show = (text: LocalizedText, undo: (() => void) | undefined, isFault = false) =>
+    toasts.getState().show({ text, undo, isFault, tone: 'done' });
   const showRefusal = (text: LocalizedText) => toasts.getState().show({ text, undo: undefined, tone: 'refused' });
 
   function act(
@@ -73,26 +74,26 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack,
       return true;
     };
     const takeBack = undoStack.add({ run: currentRun, isReplacement: false, actions, undo });
-    announce(before, text, inverse.length === 0 ? undefined : takeBack);
+    announce(before, text, inverse.length === 0 ? undefined : takeBack, true);
   }
 
   function refuse(text: LocalizedText, caveat: UndoCaveat): void {
     showRefusal((messages) => `${messages.chrome.cannotUndo(text(messages))} ${messages.chrome.undoCaveats[caveat]}`);
   }
 
-  function announce(before: readonly Action[], text: LocalizedText, undo: (() => void) | undefined): void {
+  function announce(before: readonly Action[], text: LocalizedText, undo: (() => void) | undefined, isFault = false): void {
     const currentRun = run();
     const waiting = currentRun.state().waiting.filter((action) => !before.includes(action) && !isDrawnAtOnce(action));
     if (waiting.length === 0) {
-      show(text, undo);
+      show(text, undo, isFault);
       return;
     }
-    show((messages) => messages.chrome.onPlay(text(messages)), undo);
+    show((messages) => messages.chrome.onPlay(text(messages)), undo, isFault);
     const shown = toasts.getState().current;
     const stop = currentRun.subscribe(() => {
       if (waiting.some((action) => currentRun.state().waiting.includes(action))) return;
       stop();
-      if (toasts.getState().current === shown) show(text, undo);
+      if (toasts.getState().current === shown) show(text, undo, isFault);
     });
   }
 

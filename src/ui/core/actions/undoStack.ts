@@ -1,4 +1,4 @@
-/** The undo stack, shared by a toast's Undo button and Ctrl+Z. */
+/** The undo stack, shared by the Undo buttons and Ctrl+Z. */
 import type { Action, Run } from '../../../workers/index.ts';
 import type { RunStore } from '../stores/runs.ts';
 

@@ -2,18 +2,25 @@
 import type { Mark, ShownView } from '../../../workers/index.ts';
 import type { Selectable } from '../stores/selection.ts';
 import { type Drawn, drawnIn, isSimplified, labelsMessages } from '../views/drawnParts.ts';
-import { isViewInColumn, type Subject, type SubjectRegion, viewOfSubject } from '../views/subject.ts';
-import { type DockTab, isDockView, isPanel } from '../views/viewIds.ts';
-import { capacityOf, chooseLayout, type DesktopLayout, type LayoutInput, MAX_MEMBERS_ABOVE_LOG } from './desktopLayout.ts';
+import { type Subject, type SubjectRegion, viewOfSubject } from '../views/subject.ts';
+import { isPanel, isTimeView, type ViewId } from '../views/viewIds.ts';
+import {
+  chooseLayout,
+  type DesktopLayout,
+  hasPanelColumn,
+  type LayoutInput,
+  MAX_MEMBERS_ABOVE_LOG,
+  TALL_HEIGHT,
+} from './desktopLayout.ts';
 import type { Disclosure } from './disclose.ts';
-import { NO_STORE_CHOICES, type Opened, type OpenedState } from './opened.ts';
+import { closeDetails, NO_STORE_CHOICES, type Opened, type OpenedState } from './opened.ts';
 import type { ViewRequest } from './requests.ts';
 
 /** The window, and the facts about the run that take room in it. */
 export interface Surroundings
   extends Pick<LayoutInput, 'width' | 'height' | 'isPresentationMode' | 'text' | 'memberCount' | 'storeNeeds'> {
   readonly isPhone: boolean;
-  /** An embed has no panels or dock. */
+  /** An embed has no panels or tabs. */
   readonly isEmbedded: boolean;
   /** The window is a class's projector, whose controls are in the presenter notes. */
   readonly isProjected: boolean;
@@ -22,16 +29,15 @@ export interface Surroundings
   readonly notes: readonly Mark[];
   /** The lesson player or the article's companion has the text column. */
   readonly isInLesson: boolean;
-  readonly isConsoleSplit: boolean;
 }
 
-/** The fields of `Opened` hold what is shown: `panels` are those that fit, and `dockView` is undefined behind the console. */
+/** The fields of `Opened` hold what is shown: for example, `panels` are those that fit. */
 export interface Arrangement extends Opened, Pick<Surroundings, 'isPhone' | 'isProjected' | 'disclosure' | 'notes'> {
   /** There is a text that is too long for the headline. */
   readonly hasTask: boolean;
   readonly maxPanels: number;
-  /** The window has room for the open console together with a panel or a dock view. */
-  readonly canStack: boolean;
+  /** The region that the activity has opened, even if the user has chosen another tab since. */
+  readonly requested: SubjectRegion | undefined;
   /** A request isolates the user's changes: they are discarded when the activity or its stop ends. */
   readonly isIsolated: boolean;
   readonly subject: Subject | undefined;
@@ -57,15 +63,15 @@ const MIN_HEIGHT_FOR_KEYS = 600;
 
 export function arrange(state: OpenedState, requests: readonly ViewRequest[], surroundings: Surroundings): Arrangement {
   const { isPhone, isEmbedded, disclosure, isInLesson, isPresentationMode } = surroundings;
-  const { maxPanels, canStack } = capacityOf(surroundings);
+  const maxPanels = hasPanelColumn(surroundings) ? 2 : 1;
   const stopParts = requests.findLast((request) => request.stopParts)?.stopParts;
   const simpleParts = requests.findLast((request) => request.simpleParts)?.simpleParts;
   const subject = isEmbedded ? undefined : requests.findLast(({ view, isSubject }) => view && isSubject)?.view;
   function apply(hasRoomForTable: boolean): Opened {
     let opened = state.own;
     for (const request of requests) {
-      opened = { ...opened, ...request.opens };
-      const view = isEmbedded ? undefined : openView(request, opened, { isPhone, canStack, hasRoomForTable });
+      opened = { ...opened, ...(request.closesDetails && closeDetails(opened)), ...request.opens };
+      const view = isEmbedded ? undefined : openView(request, opened, { isPhone, hasRoomForTable });
       opened = { ...opened, ...view, ...state.overrides[request.key] };
     }
     return opened;
@@ -74,17 +80,16 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
   const plain = apply(false);
   const picture = { viewMode: plain.viewMode, stopParts, simpleParts };
   const drawn = drawnIn(picture);
+  const isCrowded = drawn.prompt && (isPresentationMode || requests.some(({ opens }) => opens?.isConsoleOpen));
   // A table must leave the chart its height. A phone's chart shows watches and leases, but only the table has create_revision.
   const hasRoomForTable = isPhone
     ? subject?.details === 'keys' && surroundings.height >= MIN_HEIGHT_FOR_KEYS
-    : !subject?.needsLog && (canStack || !(drawn.prompt && (plain.isConsoleOpen || isPresentationMode)));
+    : !subject?.needsLog && (surroundings.height >= TALL_HEIGHT || !isCrowded);
   const opened = hasRoomForTable ? apply(true) : plain;
 
-  const chosenView = opened.dockView;
-  const dockView = !isPhone && opened.isConsoleOpen && !canStack && !isViewInColumn(chosenView, subject) ? undefined : chosenView;
   const panels = isPhone ? [] : opened.panels.slice(-maxPanels);
-  const isEmpty = { dock: !opened.isConsoleOpen && dockView === undefined, panel: panels.length === 0 };
-  const isStale = (opened.maximized === 'dock' || opened.maximized === 'panel') && isEmpty[opened.maximized];
+  const isEmpty = { console: !opened.isConsoleOpen, panel: panels.length === 0 };
+  const isStale = (opened.maximized === 'console' || opened.maximized === 'panel') && isEmpty[opened.maximized];
   const maximized = isPhone || isStale ? undefined : opened.maximized;
   const isAuthored = (stopParts ?? simpleParts) !== undefined || surroundings.notes.length > 0 || surroundings.text === 'editor';
   const hasChanges = !isAuthored && subject?.region !== 'quorumCard' && !requests.some(({ keepsCard }) => keepsCard);
@@ -92,10 +97,9 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
     ...surroundings,
     drawn,
     subject,
-    showsStore: opened.showsStore,
-    panel: panels.at(-1),
-    console: !opened.isConsoleOpen ? 'closed' : surroundings.isConsoleSplit ? 'split' : 'open',
-    dockView,
+    view: opened.view,
+    panel: maximized === undefined || maximized === 'panel' ? panels.at(-1) : undefined,
+    isConsoleOpen: opened.isConsoleOpen,
     maximized,
   });
 
@@ -107,24 +111,21 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
   const inlineView = isPhone && !hasInlineLog ? (subjectView ?? (isTaskAboutLog ? 'log' : undefined)) : undefined;
 
   // Collapsed, the console would leave an empty column. The operator view has little else.
-  const fillsColumn = desktop.column === 'console' && drawn.prompt === true && !drawn.log && !drawn.card && dockView === undefined;
-  const fillsRoom = fillsColumn || (desktop.grid === 'consoleBelowStage' && drawn.prompt === true && !surroundings.isProjected);
-  const isConsoleFixed = isPhone ? inlineView === 'console' : !disclosure.internals || (fillsRoom && !isEmbedded);
+  const fillsColumn = desktop.column === 'console' && drawn.prompt === true;
+  const isConsoleFixed = isPhone ? inlineView === 'console' : !disclosure.internals || (fillsColumn && !isEmbedded);
   // A member or a line of the server log is marked instead, and a simplified stage needs no outline to be found.
   const needsOutline =
     subject?.region === 'stage' ? subject.member === undefined && drawn.panels : subject?.show?.line === undefined;
   return {
     ...opened,
-    showsStore: isPhone ? opened.phoneTab === 'store' : opened.showsStore,
     panels,
     isConsoleOpen: opened.isConsoleOpen || isConsoleFixed,
-    dockView,
     maximized,
     isPhone,
     isProjected: surroundings.isProjected,
     hasTask: surroundings.text !== undefined,
     maxPanels,
-    canStack,
+    requested: requests.flatMap(({ view, opens }) => [opens?.view, viewOfSubject(view)]).findLast(Boolean),
     isIsolated: requests.some(({ isolates }) => isolates),
     subject,
     outlined: needsOutline && !requests.some(({ omitsOutline }) => omitsOutline) ? subject?.region : undefined,
@@ -141,20 +142,17 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
   };
 }
 
-export function isDockTabShown({ isPhone, phoneTab, isConsoleOpen, dockView, maximized }: Arrangement, tab: DockTab): boolean {
-  if (tab === 'console') return isConsoleOpen && (isPhone ? phoneTab === 'stage' : (maximized ?? 'dock') === 'dock');
-  return isPhone ? phoneTab === 'time' && (dockView ?? 'timeline') === tab : dockView === tab && (maximized ?? 'dock') === 'dock';
-}
-
-export function isStoreShown({ showsStore, maximized }: Arrangement): boolean {
-  return showsStore && (maximized ?? 'store') === 'store';
+export function isViewShown({ isPhone, phoneTab, view, maximized = 'view', desktop }: Arrangement, id: ViewId): boolean {
+  if (!isPhone) return view === id && maximized === 'view' && desktop.panels !== 'instead';
+  if (!isTimeView(id)) return phoneTab === id;
+  return phoneTab === 'time' && id === (isTimeView(view) ? view : 'timeline');
 }
 
 /** Opens a request's view, and closes whatever would take its place. */
 function openView(
   { view, isSubject }: ViewRequest,
-  { panels, maximized }: Opened,
-  { isPhone, canStack, hasRoomForTable }: Readonly<Record<'isPhone' | 'canStack' | 'hasRoomForTable', boolean>>,
+  { panels, maximized, view: current }: Opened,
+  { isPhone, hasRoomForTable }: Readonly<Record<'isPhone' | 'hasRoomForTable', boolean>>,
 ): Partial<Opened> | undefined {
   if (view === undefined) return undefined;
   const { region, show, details } = view;
@@ -163,21 +161,24 @@ function openView(
     selected: show && selectableOf(show),
     panelMember: member,
     phoneTab: 'stage',
-    maximized: maximized === region ? maximized : undefined,
+    maximized: (maximized === 'view' ? current : maximized) === region ? maximized : undefined,
     ...(isSubject && { showsCluster: false }),
   };
   if (region === 'stage') return chosen;
-  if (region === 'log') return { ...chosen, showsStore: false };
+  if (region === 'log') return { ...chosen, view: region };
   if (region === 'store') {
     const storeDetails = hasRoomForTable ? details : undefined;
-    return { ...chosen, ...NO_STORE_CHOICES, showsStore: true, storeMember: member, storeDetails, panels: [] };
+    return { ...chosen, ...NO_STORE_CHOICES, view: region, storeMember: member, storeDetails, panels: [] };
   }
   if (isPhone) return chosen;
-  if (isPanel(region)) return { ...chosen, panels: [...panels.filter((other) => other !== region), region] };
+  if (isPanel(region)) {
+    const others = panels.filter((other) => other !== region);
+    return { ...chosen, panels: [...others, region], ...(view.needsLog && { view: 'log' }) };
+  }
   if (region === 'console') return { ...chosen, isConsoleOpen: true };
-  if (region === 'timeline') return { ...chosen, dockView: region, ...(!canStack && { isConsoleOpen: false }) };
-  // The quorum card, or a tall view, in the right column.
-  return { ...chosen, showsStore: false, panels: [], ...(isSubject && isDockView(region) && { dockView: region }) };
+  // While a lesson plays on, only the timeline stays open.
+  const isShown = isTimeView(region) && (isSubject || region === 'timeline' || region === current);
+  return { ...chosen, view: isShown ? region : 'log', panels: [] };
 }
 
 function selectableOf({ view, member, entry, call, message }: ShownView): Selectable | undefined {

@@ -15,6 +15,7 @@ import type { RecentStore } from '../stores/recentRuns.ts';
 import type { RunStore } from '../stores/runs.ts';
 import type { SettingsStore } from '../stores/settings.ts';
 import { PHONE } from '../theme/mediaQueries.ts';
+import { isTimeView } from '../views/viewIds.ts';
 import { type Arrangement, arrange, type Surroundings } from './arrange.ts';
 import { disclose } from './disclose.ts';
 import { NOTHING_OPENED, type OpenedState } from './opened.ts';
@@ -23,7 +24,7 @@ import { type RequestInput, requestsOf, type ViewRequest } from './requests.ts';
 
 export interface ArrangementStore extends Pick<StoreApi<Arrangement>, 'getState' | 'subscribe'> {
   dispatch(action: OpenedAction): void;
-  /** Reads the inputs again. Call it after a change that is in no store: the console's panes, or with `isResize`, the window. */
+  /** Reads the inputs again. With `isResize`, it also measures the window. */
   refresh(isResize?: boolean): void;
 }
 
@@ -48,9 +49,9 @@ const SHARE_BESIDE_EDITOR = 0.65;
 export function createArrangement(sources: Sources, openConsoles: WeakMap<Run, boolean>, isEmbedded: boolean): ArrangementStore {
   const { settings, runs, pageState, branches, overlay, recent, scheduler, sessions } = sources;
   const runId = () => recent.getState().infoOf(runs.getState().run).id;
-  const { viewMode: storedView, linkedViewMode: viewMode = storedView, dockView } = settings.getState();
+  const { viewMode: storedView, linkedViewMode: viewMode = storedView, timeView = 'log' } = settings.getState();
   let state: OpenedState = {
-    own: { ...NOTHING_OPENED, viewMode, dockView: viewMode === 'simple' ? undefined : dockView },
+    own: { ...NOTHING_OPENED, viewMode, view: viewMode === 'simple' ? 'log' : timeView },
     overrides: {},
     runId: runId(),
   };
@@ -96,9 +97,10 @@ export function createArrangement(sources: Sources, openConsoles: WeakMap<Run, b
       const before = state.own;
       publish(reduce(state, action, store.getState(), requests));
       // Simple only hides the stored view, and a phone always shows one.
-      const { viewMode, dockView } = state.own;
+      const { viewMode, view } = state.own;
       const isChosen = action.type !== 'chooseView' && viewMode === before.viewMode && !size.isPhone;
-      if (isChosen && dockView !== before.dockView) settings.getState().setDockView(dockView);
+      const hasOtherTimeView = view !== before.view && [view, before.view].some(isTimeView);
+      if (isChosen && hasOtherTimeView) settings.getState().setTimeView(isTimeView(view) ? view : undefined);
     },
   };
 }
@@ -149,7 +151,6 @@ function readInputs(sources: Sources, size: WindowSize, isEmbedded: boolean): Re
     memberCount: Math.max(run.scenario.members, run.publishedFrame().members.length),
     storeNeeds: lessonView?.storeNeeds,
     isInLesson,
-    isConsoleSplit: (sources.sessions(run)?.panes?.length ?? 1) > 1,
     activity,
     lesson: lessonView,
     rowSubject: activity.type === 'tutorial' && activity.row === tutorialSubject?.row ? tutorialSubject.subject : undefined,

@@ -1,7 +1,7 @@
 /** Chooses the desktop's grid and the place of each region, from the window, the activity and what is open. Pure. */
 import type { Drawn } from '../views/drawnParts.ts';
-import { isViewInColumn, type LessonView, type Subject } from '../views/subject.ts';
-import type { DockView, MaximizableRegion, PanelId } from '../views/viewIds.ts';
+import type { LessonView, Subject } from '../views/subject.ts';
+import type { MaximizableRegion, PanelId, ViewId } from '../views/viewIds.ts';
 
 export interface LayoutInput {
   readonly width: number;
@@ -12,124 +12,89 @@ export interface LayoutInput {
   readonly drawn: Drawn;
   readonly subject: Subject | undefined;
   readonly memberCount: number;
-  readonly showsStore: boolean;
+  readonly view: ViewId;
   readonly storeNeeds?: LessonView['storeNeeds'];
   /** The panel that was opened last. */
   readonly panel: PanelId | undefined;
-  readonly console: 'closed' | 'open' | 'split';
-  readonly dockView: DockView | undefined;
+  readonly isConsoleOpen: boolean;
   readonly maximized: MaximizableRegion | undefined;
 }
 
 export interface DesktopLayout {
-  /** A grid of `src/ui/app/layouts/desktop/Desktop.module.css`. */
-  readonly grid: 'stage' | 'columns' | 'wideColumn' | 'wideConsole' | 'consoleBelowStage' | 'storeBelowStage' | 'maximized';
-  /** The content of the left column. Without one, all text is above the cluster. */
+  /** A grid of `src/ui/app/layouts/desktop/Desktop.module.css`. Only a stop has a view below the stage. */
+  readonly grid: 'stage' | 'columns' | 'storeBelowStage' | 'timelineBelowStage' | 'maximized';
+  /** The content of a column left of the cluster. Without one, all text is above the cluster. */
   readonly text: LayoutInput['text'];
-  /** The top of the right column. `log` includes the list of changes or the quorum card, and `view` is a dock view that a step speaks of. */
-  readonly column: 'log' | 'largeLog' | 'store' | 'largeStore' | 'view' | 'panel' | 'console' | undefined;
-  /** In the right column, or in one of their own. */
-  readonly panels: 'below' | 'beside' | undefined;
-  /** The quick actions have a row of their own, below the headline. */
-  readonly isHeadlineStacked: boolean;
-  /** The stage has only the room that one member and its clients need. */
-  readonly isStageSmall: boolean;
+  /** The top of the right column. `log` includes the list of changes or the quorum card. */
+  readonly column: ViewId | 'largeLog' | 'largeStore' | 'panel' | 'console' | undefined;
+  /** The open panels stand below the view, in its place, or in a column of their own. */
+  readonly panels: 'below' | 'instead' | 'beside' | undefined;
+  /** The inspector would take the view's place. */
+  readonly isLowForPanel: boolean;
+  /** Beside a task, the cluster lacks width more than height, so its quick actions take two rows. */
+  readonly hasTwoActionRows: boolean;
   readonly isLogBelowStage: boolean;
   /** The Store has this height while it stands below the cluster, px. */
   readonly storeHeight: number | undefined;
-  readonly isCardFolded: boolean;
-  /** The view across the window. */
-  readonly dockView: DockView | undefined;
 }
 
-type Screen = Pick<LayoutInput, 'width' | 'height' | 'isPresentationMode'>;
-
-/** `canStack`: the window has room for the open console together with a panel or a dock view. */
-export function capacityOf({ width, height, isPresentationMode }: Screen): { maxPanels: number; canStack: boolean } {
-  return { maxPanels: width >= (isPresentationMode ? 2400 : 1600) ? 2 : 1, canStack: height >= 850 };
+export function isStoreColumn(column: DesktopLayout['column']): boolean {
+  return column === 'store' || column === 'largeStore';
 }
 
-/** A lower window gives height to the cluster before anything else, px. */
+/** The heights of a low and of a tall window, px. */
 const LOW_HEIGHT = 560;
-const LOW_PROJECTOR_HEIGHT = 700;
+export const TALL_HEIGHT = 850;
 
 /** The log of more members leaves the cluster above it too little height. */
 export const MAX_MEMBERS_ABOVE_LOG = 3;
 
-/** The width that the text column takes from the headline, px. */
-const TEXT_WIDTH = 370;
-
-export function isHeadlineStacked(width: number, height: number): boolean {
-  return width < 800 && height >= LOW_HEIGHT;
+/** Whether the window has room for a third column, which holds up to two panels. */
+export function hasPanelColumn({
+  width,
+  isPresentationMode,
+  text,
+}: Pick<LayoutInput, 'width' | 'isPresentationMode' | 'text'>): boolean {
+  return text === undefined && width >= (isPresentationMode ? 2400 : 1600);
 }
 
 export function chooseLayout(input: LayoutInput): DesktopLayout {
-  const { width, isPresentationMode, drawn, subject, showsStore, panel, maximized } = input;
-  const isLow = input.height < LOW_HEIGHT;
-  const text = width >= (isLow ? 900 : 1000) ? input.text : undefined;
-  const { maxPanels, canStack } = capacityOf(input);
-  const isViewSubject = isViewInColumn(input.dockView, subject);
-  const isConsoleOpen = input.console !== 'closed';
-  const isLogAlone = drawn.log === true && !drawn.card && !drawn.prompt && !showsStore;
+  const { width, height, drawn, subject, view, panel, maximized } = input;
+  const text = width >= (height < LOW_HEIGHT ? 900 : 1000) ? input.text : undefined;
+  const hasConsole = drawn.prompt || input.isConsoleOpen;
+  const isLogAlone = drawn.log === true && !drawn.card && !drawn.prompt && view !== 'store';
   const isLogBelowStage = isLogAlone && input.memberCount <= MAX_MEMBERS_ABOVE_LOG;
-  const hasLogOrCard = (drawn.log && !isLogBelowStage) || drawn.card;
-  const fitsBeside = showsStore ? width >= (text ? 1700 : 1200) : maxPanels > 1 && hasLogOrCard && !text;
-  const panels = panel && (fitsBeside ? 'beside' : 'below');
-  const isColumnNarrow = (isPresentationMode && !showsStore) || panels === 'beside' || text !== undefined || width < 1200;
-  const needsWidth = input.console === 'split' && isColumnNarrow;
-  const isSingle = input.memberCount === 1 && text !== 'editor';
-  const needsHeight = input.height < (isPresentationMode ? LOW_PROJECTOR_HEIGHT : LOW_HEIGHT) || (!isSingle && width >= 1000);
-  const canWiden = text === undefined || (text === 'task' && !isSingle && width >= 1280);
-  // Two consoles stay in the column, which gets wider, so that the cluster keeps its height. One member has height to spare.
-  const widensColumn = needsWidth && canWiden && needsHeight && panels !== 'beside' && !isViewSubject;
-  const isConsoleBelowStage = isSingle && (drawn.prompt || isConsoleOpen) && !needsWidth && input.dockView === undefined;
+  const hasView = view !== 'log' || (drawn.log && !isLogBelowStage) || drawn.card;
+  const isLowForPanel = !hasPanelColumn(input) && height < (input.isPresentationMode ? 680 : 600);
+
+  function placePanels(): DesktopLayout['panels'] {
+    if (!hasView) return 'instead';
+    if (hasPanelColumn(input)) return 'beside';
+    if (subject?.needsLog || height >= TALL_HEIGHT) return 'below';
+    // The server log does not refer to the view, and a subject gets all the room.
+    return isLowForPanel || panel === 'memberLog' || panel === subject?.region ? 'instead' : 'below';
+  }
+  const panels = panel && placePanels();
 
   function chooseColumn(): DesktopLayout['column'] {
-    // The panel takes the place of the log if the two would share too little height.
-    const demands = [
-      isConsoleBelowStage ? showsStore || isLow : isConsoleOpen,
-      input.dockView !== undefined && !isViewSubject,
-      panel === subject?.region,
-    ].filter(Boolean).length;
-    if (panels === 'below' && demands > (canStack ? 1 : 0) && !subject?.needsLog && !maximized) return 'panel';
-    if (showsStore) return input.memberCount === 1 && !drawn.clients && !drawn.prompt ? 'largeStore' : 'store';
-    if (panel !== undefined) return hasLogOrCard ? 'log' : 'panel';
-    if (isViewSubject) return 'view';
-    if (hasLogOrCard) return isLogAlone && !isConsoleOpen ? 'largeLog' : 'log';
-    return drawn.prompt || isConsoleOpen ? 'console' : undefined;
+    if (maximized === 'stage') return undefined;
+    if (panels === 'instead') return 'panel';
+    if (!hasView) return hasConsole ? 'console' : undefined;
+    if (view === 'store' && input.memberCount === 1 && !drawn.clients && !drawn.prompt) return 'largeStore';
+    return view === 'log' && isLogAlone && !hasConsole && !panel ? 'largeLog' : view;
   }
-  const column = maximized === 'stage' ? undefined : chooseColumn();
-  const isConsoleLarge = isSingle && column === 'console' && subject?.region === 'console';
-  const isStageSmall = isConsoleLarge || (isSingle && column !== undefined && column !== 'largeStore' && column !== 'console');
-
-  const isStoreAlone = column === 'store' && text === 'task' && !(drawn.prompt || isConsoleOpen || panel || input.dockView);
-  const storeHeight = isStoreAlone ? storeHeightBelowStage(input) : undefined;
+  const column = chooseColumn();
+  const isViewAlone = !hasConsole && !panel;
+  const storeHeight = column === 'store' && text === 'task' && isViewAlone ? storeHeightBelowStage(input) : undefined;
 
   function chooseGrid(): DesktopLayout['grid'] {
-    if (column === undefined && maximized !== 'dock') return 'stage';
+    if (column === undefined) return 'stage';
     if (maximized !== undefined) return 'maximized';
     if (storeHeight !== undefined) return 'storeBelowStage';
-    if (isConsoleLarge) return 'columns';
-    if (isConsoleBelowStage && isStageSmall) return 'consoleBelowStage';
-    if (widensColumn) return showsStore ? 'columns' : 'wideColumn';
-    return needsWidth ? 'wideConsole' : 'columns';
+    return column === 'timeline' && isViewAlone ? 'timelineBelowStage' : 'columns';
   }
-  const grid = chooseGrid();
-  const isCardFolded = isConsoleOpen && !canStack && (grid === 'columns' || grid === 'wideColumn');
-  const dockView = column === 'view' || (maximized ?? 'dock') !== 'dock' ? undefined : input.dockView;
-  const isStacked = isHeadlineStacked(width - (text ? TEXT_WIDTH : 0), input.height);
-  return {
-    grid,
-    text,
-    column,
-    panels,
-    isHeadlineStacked: isStacked,
-    isStageSmall: isStageSmall && storeHeight === undefined,
-    isLogBelowStage,
-    storeHeight,
-    isCardFolded,
-    dockView,
-  };
+  const hasTwoActionRows = text !== undefined && height >= LOW_HEIGHT;
+  return { grid: chooseGrid(), text, column, panels, isLowForPanel, hasTwoActionRows, isLogBelowStage, storeHeight };
 }
 
 /** The Store has a header, px. Its chart needs room for the ruler, a prefix and a request, and for each line, em. */

@@ -1,8 +1,15 @@
-/** The reducer's state: open panels, dock views and tabs, and the selection. It does not depend on the window. */
+/** The reducer's state: the open view, panels and tabs, and the selection. It does not depend on the window. */
 
 import type { Selectable } from '../stores/selection.ts';
 import type { ViewMode } from '../views/drawnParts.ts';
-import type { DockView, MaximizableRegion, PanelId, PhoneTab, StoreDetailsId } from '../views/viewIds.ts';
+import {
+  isTimeView,
+  type MaximizableRegion,
+  type PanelId,
+  type PhoneTab,
+  type StoreDetailsId,
+  type ViewId,
+} from '../views/viewIds.ts';
 
 /** One version of a key, which the Store's chart draws as a bar. */
 export interface SelectedBar {
@@ -12,13 +19,12 @@ export interface SelectedBar {
 
 export interface Opened {
   readonly viewMode: ViewMode;
-  /** The Store takes the place of the log and what is below it. A phone has a tab instead. */
-  readonly showsStore: boolean;
+  /** The desktop's selected tab. On a phone, it only chooses among the views of the `time` tab. */
+  readonly view: ViewId;
   readonly storeDetails: StoreDetailsId | undefined;
   /** The newest last. */
   readonly panels: readonly PanelId[];
   readonly isConsoleOpen: boolean;
-  readonly dockView: DockView | undefined;
   readonly maximized: MaximizableRegion | undefined;
   readonly phoneTab: PhoneTab;
   /** The panel in a phone's `inspect` tab. */
@@ -50,10 +56,12 @@ export const NO_STORE_CHOICES = { storeMember: 0, revision: undefined, selectedB
 /** The fields that a new cluster resets. */
 export const NEW_CLUSTER = { ...NO_STORE_CHOICES, selected: undefined, panelMember: 0, phoneTab: 'stage' } as const;
 
-/** The views that only Detailed has buttons for. */
-export const NO_DETAILS = { storeDetails: undefined, panels: [], dockView: undefined, maximized: undefined } as const;
+export const NO_VIEWS = { view: 'log', storeDetails: undefined, panels: [], maximized: undefined } as const;
 
-export const NO_VIEWS = { ...NO_DETAILS, showsStore: false } as const;
+/** Returns the change that closes the views which only Detailed has buttons for. */
+export function closeDetails({ view }: Opened): Partial<Opened> {
+  return { ...NO_VIEWS, view: isTimeView(view) ? 'log' : view };
+}
 
 export const NOTHING_OPENED: Opened = {
   ...NEW_CLUSTER,

@@ -4,36 +4,43 @@ import { unreachable } from '../../../base/index.ts';
 import type { Selectable } from '../stores/selection.ts';
 import type { ViewMode } from '../views/drawnParts.ts';
 import {
-  type DockTab,
-  type DockView,
   hasOwnTab,
+  isTimeView,
   type MaximizableRegion,
   type PanelId,
   type StoreDetailsId,
+  type TimeView,
+  type ViewId,
 } from '../views/viewIds.ts';
-import { type Arrangement, isDockTabShown, isStoreShown } from './arrange.ts';
-import { NEW_CLUSTER, NO_DETAILS, NO_STORE_CHOICES, NO_VIEWS, type Opened, type OpenedState, type SelectedBar } from './opened.ts';
+import { type Arrangement, isViewShown } from './arrange.ts';
+import {
+  closeDetails,
+  NEW_CLUSTER,
+  NO_STORE_CHOICES,
+  NO_VIEWS,
+  type Opened,
+  type OpenedState,
+  type SelectedBar,
+} from './opened.ts';
 import type { ViewRequest } from './requests.ts';
 
 export type OpenedAction =
   | ({ readonly type: 'set' } & Partial<Opened>)
-  /** @param dockView the stored one, which returns with Detailed */
-  | { readonly type: 'chooseView'; readonly viewMode: ViewMode; readonly dockView: DockView | undefined }
+  /** @param timeView the stored one, which returns with Detailed */
+  | { readonly type: 'chooseView'; readonly viewMode: ViewMode; readonly timeView: TimeView | undefined }
   /** Chooses Simple for the user's own cluster, whatever is on the page. */
   | { readonly type: 'preferSimple' }
-  | { readonly type: 'showRegion'; readonly region: 'stage' | 'log' | 'store' }
+  | { readonly type: 'showRegion'; readonly region: 'stage' | ViewId }
+  /** Shows a view, or returns from it to the log. */
+  | { readonly type: 'toggleView'; readonly view: ViewId }
   | { readonly type: 'showPanel' | 'togglePanel' | 'closePanel'; readonly panel: PanelId }
   | { readonly type: 'toggleStoreDetails'; readonly details: StoreDetailsId }
-  | { readonly type: 'showDockTab' | 'toggleDockTab'; readonly tab: DockTab }
-  /** Unlike the console's tab, the prompt only covers a dock view. */
   | { readonly type: 'setConsoleOpen'; readonly isOpen: boolean }
   | { readonly type: 'toggleMaximized'; readonly region: MaximizableRegion }
   /** @param revision that of the item, if it is a revision or a log entry */
   | { readonly type: 'select'; readonly item: Selectable | undefined; readonly revision?: number | undefined }
   | { readonly type: 'selectBar'; readonly bar: SelectedBar | undefined }
-  | { readonly type: 'toggleStore' | 'closeAll' };
-
-const SIMPLE = { viewMode: 'simple', ...NO_DETAILS, ...NO_STORE_CHOICES } as const;
+  | { readonly type: 'closeAll' };
 
 /** Writes the change to each request's override, from the innermost one up to the first that isolates, or else also to `own`. */
 export function reduce(
@@ -42,8 +49,10 @@ export function reduce(
   shown: Arrangement,
   requests: readonly ViewRequest[],
 ): OpenedState {
-  const change = changeOf(action, shown);
-  if (action.type === 'preferSimple') return { ...state, own: { ...state.own, ...change } };
+  if (action.type === 'preferSimple') return { ...state, own: { ...state.own, ...chooseSimple(state.own) } };
+  // A console that fills its column stays open when a view joins it.
+  const keptConsole = shown.desktop.column === 'console' && shown.isConsoleFixed && !shown.isPhone && { isConsoleOpen: true };
+  const change = { ...keptConsole, ...changeOf(action, shown) };
   const isolating = requests.findLastIndex(({ isolates }) => isolates);
   const overridden = requests.slice(Math.max(0, isolating)).map(({ key }) => [key, { ...state.overrides[key], ...change }]);
   // The console is stored with its run, which is then the activity's.
@@ -72,38 +81,32 @@ export function replaceCluster({ own, overrides, runId }: OpenedState, isConsole
   return { own: { ...own, isConsoleOpen }, overrides: Object.fromEntries(kept), runId };
 }
 
-function changeOf(action: OpenedAction, shown: Arrangement): Partial<Opened> {
+function changeOf(action: Exclude<OpenedAction, { type: 'preferSimple' }>, shown: Arrangement): Partial<Opened> {
   switch (action.type) {
     case 'set': {
       const { type: _, ...change } = action;
       return change;
     }
     case 'chooseView':
-      return action.viewMode === 'simple' ? SIMPLE : { viewMode: 'detailed', dockView: shown.dockView ?? action.dockView };
-    case 'preferSimple':
-      return SIMPLE;
+      if (action.viewMode === 'simple') return chooseSimple(shown);
+      return { viewMode: 'detailed', ...(shown.view === 'log' && action.timeView && { view: action.timeView }) };
     case 'showRegion':
       return showRegion(action.region, shown);
-    case 'toggleStore':
-      return showRegion(isStoreShown(shown) ? 'log' : 'store', shown);
+    case 'toggleView':
+      if (!isViewShown(shown, action.view)) return showRegion(action.view, shown);
+      return showRegion(shown.isPhone && isTimeView(action.view) ? 'stage' : 'log', shown);
     case 'toggleStoreDetails':
-      return isStoreShown(shown) && action.details === shown.storeDetails
+      return isViewShown(shown, 'store') && action.details === shown.storeDetails
         ? { storeDetails: undefined }
-        : { ...(!isStoreShown(shown) && showRegion('store', shown)), storeDetails: action.details, focusTarget: 'details' };
+        : { ...showRegion('store', shown), storeDetails: action.details, focusTarget: 'details' };
     case 'showPanel':
       return showPanel(action.panel, shown);
     case 'togglePanel':
       return shown.panels.includes(action.panel) ? closePanel(action.panel, shown) : showPanel(action.panel, shown);
     case 'closePanel':
       return closePanel(action.panel, shown);
-    case 'showDockTab':
-      return showDockTab(action.tab, shown);
-    case 'toggleDockTab':
-      return isDockTabShown(shown, action.tab) ? closeDockTab(action.tab, shown) : showDockTab(action.tab, shown);
-    case 'setConsoleOpen': {
-      const closesDock = !action.isOpen && shown.maximized === 'dock' && shown.dockView === undefined;
-      return { isConsoleOpen: action.isOpen, ...(closesDock && { maximized: undefined }) };
-    }
+    case 'setConsoleOpen':
+      return { isConsoleOpen: action.isOpen, ...(!action.isOpen && shown.maximized === 'console' && { maximized: undefined }) };
     case 'toggleMaximized':
       return action.region === shown.maximized ? { maximized: undefined } : maximize(action.region, shown);
     case 'select':
@@ -121,22 +124,25 @@ function changeOf(action: OpenedAction, shown: Arrangement): Partial<Opened> {
   }
 }
 
-function showRegion(region: 'stage' | 'log' | 'store', { isPhone, maximized }: Arrangement): Partial<Opened> {
-  if (isPhone) return { phoneTab: region };
+function chooseSimple(opened: Opened): Partial<Opened> {
+  return { viewMode: 'simple', ...closeDetails(opened), ...NO_STORE_CHOICES };
+}
+
+function showRegion(region: 'stage' | ViewId, { isPhone, maximized, desktop }: Arrangement): Partial<Opened> {
+  if (isPhone) return isTimeView(region) ? { phoneTab: 'time', view: region } : { phoneTab: region };
   if (region === 'stage') return maximized === 'stage' ? {} : { maximized: undefined };
-  // The Store and the log share a place, which stays maximized when they are switched.
-  return { showsStore: region === 'store', maximized: maximized === 'log' || maximized === 'store' ? region : undefined };
+  // The tabs share a place, which stays maximized when they are switched.
+  const isPanelTab = desktop.panels === 'instead';
+  const staysMaximized = maximized === (isPanelTab ? 'panel' : 'view');
+  return { view: region, maximized: staysMaximized ? 'view' : undefined, ...(isPanelTab && { panels: [] }) };
 }
 
 function showPanel(panel: PanelId, shown: Arrangement): Partial<Opened> {
   if (shown.isPhone) return hasOwnTab(panel) ? { phoneTab: panel } : { phoneTab: 'inspect', phonePanel: panel };
   const maximized = shown.maximized === 'panel' ? 'panel' : undefined;
   if (shown.panels.includes(panel)) return { maximized };
-  // Below the log of a short window, a panel takes the place of the console's output, unless it inspects a command there.
-  const hasRoom = shown.canStack || shown.maxPanels > 1 || shown.showsStore;
-  const keepsConsole = hasRoom || (panel === 'inspector' && shown.selected?.type === 'call');
   const panels = [...shown.panels, panel].slice(-shown.maxPanels);
-  return { panels, maximized, focusTarget: panel, ...(!keepsConsole && { isConsoleOpen: false }) };
+  return { panels, maximized, focusTarget: panel };
 }
 
 function closePanel(panel: PanelId, { panels, maximized }: Arrangement): Partial<Opened> {
@@ -144,23 +150,9 @@ function closePanel(panel: PanelId, { panels, maximized }: Arrangement): Partial
   return { panels: others, focusTarget: undefined, ...(maximized === 'panel' && others.length === 0 && { maximized: undefined }) };
 }
 
-/** Unless the window can stack them, the console and a view replace each other. */
-function showDockTab(tab: DockTab, { isPhone, canStack, maximized }: Arrangement): Partial<Opened> {
-  if (isPhone) return tab === 'console' ? { phoneTab: 'stage', isConsoleOpen: true } : { phoneTab: 'time', dockView: tab };
-  const restored = maximized === 'dock' ? {} : { maximized: undefined };
-  if (tab === 'console') return { ...restored, isConsoleOpen: true, ...(!canStack && { dockView: undefined }) };
-  return { ...restored, dockView: tab, ...(!canStack && { isConsoleOpen: false }) };
-}
-
-function closeDockTab(tab: DockTab, { isPhone, isConsoleOpen, dockView }: Arrangement): Partial<Opened> {
-  if (isPhone) return tab === 'console' ? { isConsoleOpen: false } : { phoneTab: 'stage' };
-  if (tab === 'console' && dockView !== undefined) return { isConsoleOpen: false };
-  if (tab !== 'console' && isConsoleOpen) return { dockView: undefined };
-  return { dockView: undefined, isConsoleOpen: false, maximized: undefined };
-}
-
-/** Maximizing a closed dock opens its console. */
-function maximize(region: MaximizableRegion, { dockView }: Arrangement): Partial<Opened> {
-  if (region === 'dock') return { maximized: region, ...(dockView === undefined && { isConsoleOpen: true }) };
-  return region === 'stage' || region === 'panel' ? { maximized: region } : { maximized: region, showsStore: region === 'store' };
+/** A region that is not shown is opened first. */
+function maximize(region: MaximizableRegion, shown: Arrangement): Partial<Opened> {
+  if (region === 'console') return { maximized: region, isConsoleOpen: true };
+  if (region === 'quorum') return { maximized: region, view: 'log' };
+  return { maximized: region === 'view' && shown.desktop.panels === 'instead' ? 'panel' : region };
 }

@@ -4,9 +4,9 @@ import { type Mark, type PicturePart, type RunChallenge, type ShownView, SIMPLE_
 import { type Activity, originOf } from '../stores/activity.ts';
 import { drawnOf, type ViewMode } from '../views/drawnParts.ts';
 import { type LessonView, type Subject, subjectOf } from '../views/subject.ts';
-import { isDockView, isPanel, isStoreDetails } from '../views/viewIds.ts';
+import { isPanel, isStoreDetails, isTimeView } from '../views/viewIds.ts';
 import type { Disclosure } from './disclose.ts';
-import { NEW_CLUSTER, NO_DETAILS, NO_STORE_CHOICES, NO_VIEWS, type Opened } from './opened.ts';
+import { NEW_CLUSTER, NO_STORE_CHOICES, NO_VIEWS, type Opened } from './opened.ts';
 
 export interface ViewRequest {
   /** The user's changes override a request for as long as there is one with this key. */
@@ -14,6 +14,8 @@ export interface ViewRequest {
   /** The user's changes end with this request. Otherwise they are also their own. */
   readonly isolates?: boolean;
   readonly opens?: Partial<Opened> | undefined;
+  /** The views that only Detailed has buttons for are closed first. */
+  readonly closesDetails?: boolean;
   /** Its view is opened. */
   readonly view?: Subject | undefined;
   /** The view is also outlined, and gets the room. On a phone it takes the cluster's place. */
@@ -66,7 +68,7 @@ export function requestsOf(input: RequestInput): readonly ViewRequest[] {
     input.isProjected ? { key: 'class', isolates: true, opens: NEW_CLUSTER } : undefined,
     ...(lesson === undefined ? [activityRequest(input)] : lessonRequests(lesson, input.isPhone)),
     challenge && challengeRequest(challenge, input),
-    noteParts && { key: 'notes', stopParts: noteParts, opens: drawnOf(noteParts).panels ? undefined : NO_DETAILS },
+    noteParts && { key: 'notes', stopParts: noteParts, closesDetails: !drawnOf(noteParts).panels },
     noteView && { key: `note ${JSON.stringify(noteView)}`, view: subjectOf({ show: noteView }), isSubject: true },
   ];
   return requests.filter((request) => request !== undefined);
@@ -98,12 +100,12 @@ function lessonRequests(lesson: LessonView, isPhone: boolean): readonly ViewRequ
   const opens = { ...NEW_CLUSTER, ...NO_VIEWS };
   const isStore = subject?.region === 'store';
   if (phase === 'challenge')
-    return [{ key: `${key} challenge`, isolates: true, keepsCard: true, opens: { ...opens, showsStore: isStore } }];
+    return [{ key: `${key} challenge`, isolates: true, keepsCard: true, opens: { ...opens, view: isStore ? 'store' : 'log' } }];
   const isAtStop = phase === 'stop' || phase === 'takenOver';
   // Playback leaves the Store or a panel its room. A phone shows the cluster instead, except between two stops on the Store.
   const keepsRoom = isPhone ? isStore && (isStoreNext || phase === 'branch') : isStore || isPanel(subject?.region);
   const hasPrompt = parts.includes('prompt');
-  const keptStore = !isPhone && keptStoreMember !== undefined && { showsStore: true, storeMember: keptStoreMember };
+  const keptStore = !isPhone && keptStoreMember !== undefined && { view: 'store' as const, storeMember: keptStoreMember };
   const stop = {
     key,
     isolates: true,
@@ -132,16 +134,16 @@ function challengeRequest({ text, draw, show, allowed }: RunChallenge, input: Re
   return {
     key: `challenge ${text.en}`,
     isolates: true,
+    closesDetails: viewMode === 'simple',
     opens: {
       ...NEW_CLUSTER,
-      ...(viewMode === 'simple' && NO_DETAILS),
       viewMode,
       showsCluster: view?.region !== 'store' || needsCluster,
       // Such a challenge is solved by typing.
       ...(!needsCluster && !input.isPhone && { isConsoleOpen: true }),
       // By default the server log follows the leader, which would name it.
       ...(!input.disclosure.roles && { panelMember: 1 }),
-      ...(isDockView(show) && { dockView: show }),
+      ...(isTimeView(show) && { view: show }),
     },
     view,
     isSubject: input.isPhone && view?.region === 'store' && !needsCluster,

@@ -80,7 +80,7 @@ export interface PageState {
   readonly isPracticePaused: boolean;
   /** Undefined: the ports are closed. */
   readonly portBridge: PortBridge | undefined;
-  /** The first visit's banner is shown. */
+  /** The first visit's invitation is shown. */
   readonly isWelcomeOpen: boolean;
   /** The `clusterKey` of the cluster whose challenge has been revealed, by its verdict or on request; 0 = none. */
   readonly revealedClusterKey: number;

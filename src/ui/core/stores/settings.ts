@@ -2,22 +2,18 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Language } from '../../../i18n/index.ts';
 import type { ViewMode } from '../views/drawnParts.ts';
-import { type DockView, isDockView } from '../views/viewIds.ts';
+import { isTimeView, type TimeView } from '../views/viewIds.ts';
 
 /** 'black': the dark theme with a black stage, for projectors in dark rooms. */
 export type ThemeChoice = 'light' | 'dark' | 'black' | 'system';
 /** The hints shown on first use. Only 'cut' is still shown, but stored settings may contain the others. */
 export type FirstRunHintId = 'cut' | 'split' | 'type';
 
-/** The right column, the column of an open panel, and the open dock (stored as `console`). */
+/** The right column, the panels' own column in a wide window, and the open console. */
 export const RESIZABLE_REGIONS = ['column', 'panels', 'console'] as const;
 export type ResizableRegion = (typeof RESIZABLE_REGIONS)[number];
 /** px, for the regions that the user has resized. */
 type RegionSizes = Readonly<Partial<Record<ResizableRegion, number>>>;
-
-/** Groups of controls that a new user does not see at first: those that come with a first panel or dock view, and the Faults button. */
-const CONTROL_GROUPS = ['panels', 'views', 'faults'] as const;
-export type ControlGroup = (typeof CONTROL_GROUPS)[number];
 
 export interface Settings {
   readonly theme: ThemeChoice;
@@ -36,11 +32,8 @@ export interface Settings {
   /** The hints whose action the user has performed. */
   readonly completedHints: readonly FirstRunHintId[];
   readonly sizes: RegionSizes;
-  /** The view that the user left open in the dock. Whether the console is open is stored with the run. */
-  readonly dockView: DockView | undefined;
-  readonly unusedControls: readonly ControlGroup[];
-  /** Shows a group of controls permanently. */
-  markUsed(group: ControlGroup): void;
+  /** The time view that the user left open. Whether the console is open is stored with the run. */
+  readonly timeView: TimeView | undefined;
   setViewMode(viewMode: ViewMode): void;
   setTheme(theme: ThemeChoice): void;
   setPresentationMode(isPresentationMode: boolean): void;
@@ -50,7 +43,7 @@ export interface Settings {
   completeHint(hint: FirstRunHintId): void;
   /** @param size px; undefined restores the default */
   resize(region: ResizableRegion, size: number | undefined): void;
-  setDockView(view: DockView | undefined): void;
+  setTimeView(view: TimeView | undefined): void;
 }
 
 export type SettingsStore = StoreApi<Settings>;
@@ -70,13 +63,12 @@ interface StoredSettings {
   /** The first-run hints that are done. */
   readonly chipsDone: readonly FirstRunHintId[];
   readonly sizes: RegionSizes;
-  readonly dockView?: DockView;
+  /** The time view that is open. */
+  readonly dockView?: TimeView;
   /** Omitted: detailed. */
   readonly view?: 'simple';
   /** Omitted while they are shown. */
   readonly messageLabels?: boolean;
-  /** Omitted once all are used, and by releases that showed all from the start. */
-  readonly unusedControls?: readonly ControlGroup[];
 }
 
 /**
@@ -100,13 +92,8 @@ export function createSettings(
     visits: (stored.visits ?? 0) + 1,
     completedHints: stored.chipsDone ?? [],
     sizes: stored.sizes ?? {},
-    dockView: stored.dockView,
-    unusedControls: stored.unusedControls ?? (stored.visits ? [] : CONTROL_GROUPS),
-    markUsed: (group) => {
-      const { unusedControls } = get();
-      if (unusedControls.includes(group)) set({ unusedControls: unusedControls.filter((other) => other !== group) });
-    },
-    setDockView: (dockView) => set({ dockView }),
+    timeView: stored.dockView,
+    setTimeView: (timeView) => set({ timeView }),
     setViewMode: (viewMode) => set({ viewMode, linkedViewMode: undefined, hasChosenView: true }),
     setTheme: (theme) => set({ theme }),
     setPresentationMode: (isPresentationMode) => set({ isPresentationMode }),
@@ -129,9 +116,8 @@ export function createSettings(
       chipsDone: settings.completedHints,
       sizes: settings.sizes,
       ...(settings.viewMode === 'simple' && { view: settings.viewMode }),
-      ...(settings.dockView && { dockView: settings.dockView }),
+      ...(settings.timeView && { dockView: settings.timeView }),
       ...(!settings.showsMessageLabels && { messageLabels: false }),
-      ...(settings.unusedControls.length > 0 && { unusedControls: settings.unusedControls }),
     });
   save(store.getState());
   store.subscribe(save);
@@ -141,10 +127,7 @@ export function createSettings(
 /** The stored settings, without invalid fields. */
 export function parseSettings(value: unknown): Partial<StoredSettings> {
   if (typeof value !== 'object' || value === null) return {};
-  const { theme, hall, language, visits, chipsDone, sizes, dockView, unusedControls, messageLabels, view } = value as Record<
-    string,
-    unknown
-  >; // checked above to be an object
+  const { theme, hall, language, visits, chipsDone, sizes, dockView, messageLabels, view } = value as Record<string, unknown>; // checked above to be an object
   return {
     ...(theme === 'light' || theme === 'dark' || theme === 'black' || theme === 'system' ? { theme } : {}),
     ...(view === 'simple' ? { view } : {}),
@@ -154,8 +137,7 @@ export function parseSettings(value: unknown): Partial<StoredSettings> {
     ...(typeof visits === 'number' && Number.isSafeInteger(visits) && visits >= 0 ? { visits } : {}),
     ...(Array.isArray(chipsDone) ? { chipsDone: chipsDone.filter(isHintId) } : {}),
     ...(typeof sizes === 'object' && sizes !== null ? { sizes: readSizes(sizes) } : {}),
-    ...(isDockView(dockView) ? { dockView } : {}),
-    ...(Array.isArray(unusedControls) ? { unusedControls: CONTROL_GROUPS.filter((group) => unusedControls.includes(group)) } : {}),
+    ...(isTimeView(dockView) ? { dockView } : {}),
   };
 }
 

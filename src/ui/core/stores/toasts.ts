@@ -16,6 +16,8 @@ export interface Toast {
   readonly undo: (() => void) | undefined;
   /** The button's label, if it is not Undo. */
   readonly button?: LocalizedText;
+  /** It only names a fault or a repair, so a layout that has its own Undo button does not draw it. */
+  readonly isFault?: boolean;
   /** 'refused' marks an error. */
   readonly tone: 'done' | 'refused';
 }

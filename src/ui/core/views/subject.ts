@@ -1,6 +1,6 @@
 /** The subject of a lesson step, a tutorial row or a caption: the part of the page that its text speaks of. Pure. */
 import type { Mark, PicturePart, ShownView } from '../../../workers/index.ts';
-import { type DockView, isStoreDetails, type StoreDetailsId } from './viewIds.ts';
+import { isStoreDetails, type StoreDetailsId } from './viewIds.ts';
 
 export type SubjectRegion = Exclude<ShownView['view'], StoreDetailsId> | 'stage' | 'log' | 'quorumCard';
 
@@ -27,16 +27,6 @@ export function subjectOf({ of, show }: { readonly of?: Mark['of']; readonly sho
 
 function isMember(topic: Mark['of']): topic is Extract<Mark['of'], `n${number}`> {
   return /^n\d$/.test(topic ?? '');
-}
-
-/** These views need more height than the dock has, so as a subject they take the right column. */
-export function isTallView(region: SubjectRegion | undefined): region is 'sequence' | 'events' | 'history' {
-  return region === 'sequence' || region === 'events' || region === 'history';
-}
-
-/** Whether the open dock view is a tall subject, and so in the right column. */
-export function isViewInColumn(dockView: DockView | undefined, subject: Subject | undefined): boolean {
-  return isTallView(dockView) && dockView === subject?.region;
 }
 
 /** The subject's region, unless that is the stage. */

@@ -1,6 +1,6 @@
 /** The ids of everything that the user can open. The type checker requires a label in the translations for each. */
 
-/** In the order of the Panels menu. Each has a row in `regions/panels/panelTable.ts`. */
+/** In the order of the More menu. Each has a row in `regions/panels/panelTable.ts`. */
 export const PANELS = ['inspector', 'memberLog', 'invariants', 'rules'] as const;
 export type PanelId = (typeof PANELS)[number];
 
@@ -12,18 +12,21 @@ export const PANEL_KEYS: Readonly<Record<PanelId, string>> = {
   rules: '6',
 };
 
-/** The dock's tabs other than the console. Each has a row in `regions/dock/dockTable.ts`. */
-export const DOCK_VIEWS = ['timeline', 'sequence', 'events', 'history'] as const;
-export type DockView = (typeof DOCK_VIEWS)[number];
+/** The views of the run over time. Each has a row in `regions/views/timeViewTable.ts`. */
+export const TIME_VIEWS = ['timeline', 'sequence', 'events', 'history'] as const;
+export type TimeView = (typeof TIME_VIEWS)[number];
 
-export const DOCK_TABS = ['console', ...DOCK_VIEWS] as const;
-export type DockTab = (typeof DOCK_TABS)[number];
+/** The desktop shows one of these at a time, at the top of its right column. */
+export const VIEWS = ['log', 'store', ...TIME_VIEWS] as const;
+export type ViewId = (typeof VIEWS)[number];
+
+export const VIEW_KEYS: Readonly<Partial<Record<ViewId, string>>> = { store: 'S', timeline: 'T' };
 
 /** The tables beside or below the Store's chart, in the order of their shortcuts, 1 to 3. */
 export const STORE_DETAILS = ['keys', 'watches', 'leases'] as const;
 export type StoreDetailsId = (typeof STORE_DETAILS)[number];
 
-export const MAXIMIZABLE_REGIONS = ['stage', 'log', 'store', 'quorum', 'panel', 'dock'] as const;
+export const MAXIMIZABLE_REGIONS = ['stage', 'view', 'quorum', 'panel', 'console'] as const;
 export type MaximizableRegion = (typeof MAXIMIZABLE_REGIONS)[number];
 
 export type PhoneTab = 'stage' | 'log' | 'store' | 'time' | 'inspect' | 'invariants';
@@ -32,8 +35,8 @@ export function isPanel(name: unknown): name is PanelId {
   return PANELS.some((panel) => panel === name);
 }
 
-export function isDockView(name: unknown): name is DockView {
-  return DOCK_VIEWS.some((view) => view === name);
+export function isTimeView(name: unknown): name is TimeView {
+  return TIME_VIEWS.some((view) => view === name);
 }
 
 export function isStoreDetails(name: unknown): name is StoreDetailsId {

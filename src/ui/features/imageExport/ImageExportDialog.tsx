@@ -8,7 +8,7 @@ import type { DisplayList } from '../../components/image/displayList.ts';
 import { type ImageType, toImageFile } from '../../components/image/imageFile.ts';
 import { rasterize } from '../../components/image/png.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { isStoreShown } from '../../core/arrangement/arrange.ts';
+import { isViewShown } from '../../core/arrangement/arrange.ts';
 import { DisclosureContext, useDisclosure } from '../../core/disclosureContext.tsx';
 import { downloadBlob } from '../../core/files/downloadFile.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
@@ -43,7 +43,7 @@ export function ImageExportDialog() {
     return parts;
   });
   const language = useLanguage();
-  const [layout, setLayout] = useState<ImageLayout>(lessonStop ? 'stop' : isStoreShown(arranged) ? 'store' : 'whole');
+  const [layout, setLayout] = useState<ImageLayout>(lessonStop ? 'stop' : isViewShown(arranged, 'store') ? 'store' : 'whole');
   const [theme, setTheme] = useState<ImageTheme>(() => themeOf(document.documentElement));
   const [outputWidth, setOutputWidth] = useState<number>(WIDTHS[0]);
   const [captured, setCaptured] = useState<{ readonly options: string; readonly displayList: DisplayList | undefined }>();

@@ -10,7 +10,7 @@ import type { Run } from '../../../workers/index.ts';
 import { type CanvasRecorder, createCanvasRecorder } from '../../components/image/canvasRecorder.ts';
 import { type DisplayList, parseColour } from '../../components/image/displayList.ts';
 import { AppProvider, type AppServices, createAppServices, useApp, useMessages } from '../../core/appContext.tsx';
-import { isStoreShown } from '../../core/arrangement/arrange.ts';
+import { isViewShown } from '../../core/arrangement/arrange.ts';
 import { isComponentLoading } from '../../core/lazy/lazyComponent.tsx';
 import type { PageState } from '../../core/stores/pageState.ts';
 import { createSettings } from '../../core/stores/settings.ts';
@@ -94,7 +94,8 @@ export function OffscreenFrame({ run, shown, layout, range, theme, language, onC
     const app = createAppServices(root, settings, run, () => run);
     const { followedKey, lessonView, lessonStop, showsProgress } = shown;
     app.pageState.setState({ followedKey, lessonView, lessonStop, showsProgress });
-    if (layout === 'stop' && isStoreShown(page.arrangement.getState())) app.arrangement.dispatch({ type: 'set', showsStore: true });
+    if (layout === 'stop' && isViewShown(page.arrangement.getState(), 'store'))
+      app.arrangement.dispatch({ type: 'set', view: 'store' });
     if (showsProgress) copyProgressMarkers(page, app, run);
     if (layout === 'store') copyStoreChoices(page, app);
     applyLanguage(root, language);

@@ -1,6 +1,6 @@
 /** The picture of a lesson's stop, with the regions that the page would choose for it in a window of the image's size. */
 import type { CSSProperties } from 'react';
-import { chooseLayout } from '../../core/arrangement/desktopLayout.ts';
+import { chooseLayout, isStoreColumn } from '../../core/arrangement/desktopLayout.ts';
 import { useArrangement, useFrame, usePageState } from '../../core/hooks.ts';
 import { HasInspector } from '../../core/inspectorContext.ts';
 import { useSlots } from '../../core/slots.ts';
@@ -21,11 +21,10 @@ export function StopLayout({ size }: { readonly size: Box }) {
     drawn: useDrawn(),
     subject: shown.subject,
     memberCount,
-    showsStore: shown.showsStore,
+    view: shown.view === 'timeline' ? 'log' : shown.view,
     storeNeeds: usePageState((page) => page.lessonView?.storeNeeds),
     panel: shown.panels.at(-1),
-    console: 'closed',
-    dockView: shown.desktop.column === 'view' ? shown.dockView : undefined,
+    isConsoleOpen: false,
     maximized: undefined,
   });
   const { column, panels, isLogBelowStage } = layout;
@@ -33,7 +32,7 @@ export function StopLayout({ size }: { readonly size: Box }) {
   return (
     <div className={styles.picture} style={style} data-grid={layout.grid} data-column={column} data-panels={panels}>
       <div className={styles.stage}>
-        <Stage hasRevisions={column === 'store' || column === 'largeStore'} />
+        <Stage hasRevisions={isStoreColumn(column)} />
         {isLogBelowStage && <ReplicatedLog form="belowStage" />}
       </div>
       {/* The Store draws its tables only in the full page. */}

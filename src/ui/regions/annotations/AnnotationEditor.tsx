@@ -34,7 +34,7 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
   const [showsBothLanguages, setShowsBothLanguages] = useState(() => isBilingual(draft));
   const view = mark === 'new' ? undefined : mark.show;
   const openedStore = subjectOf({ show: view })?.region === 'store';
-  const [opensStore, setOpensStore] = useState(mark === 'new' ? arrangement.getState().showsStore : openedStore);
+  const [opensStore, setOpensStore] = useState(mark === 'new' ? arrangement.getState().view === 'store' : openedStore);
   const [error, setError] = useState<DraftError>();
   const now = useTimedFrame(() => shownTime(run));
   const [chosen, setChosen] = useState(mark === 'new' ? undefined : mark.at);

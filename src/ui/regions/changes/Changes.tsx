@@ -1,10 +1,11 @@
 /** The list of changes: the user's actions and what changed after each, newest last. Below it, Now says what holds at the playhead. */
-import { type KeyboardEvent, memo, useEffect, useId, useMemo, useState } from 'react';
+import { type KeyboardEvent, memo, type ReactNode, useEffect, useId, useMemo, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { formatNow } from '../../../i18n/index.ts';
 import { changeRowsOf, nowOf } from '../../../view/index.ts';
 import { PAGE_CLIENT } from '../../../workers/index.ts';
 import { UserText, userTextsOf } from '../../components/UserText.tsx';
+import wholeLines from '../../components/wholeLines.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
@@ -15,18 +16,28 @@ import styles from './Changes.module.css';
 import { Row } from './Row.tsx';
 import { RowBlocks } from './RowBlocks.tsx';
 
+interface ChangesProps {
+  /** It is shown in place of the rows. */
+  readonly placeholder?: ReactNode;
+}
+
 /** It is no live region, because the headline announces the changes. */
-export const Changes = memo(function Changes() {
+export const Changes = memo(function Changes({ placeholder }: ChangesProps) {
   const { changes } = useMessages();
   const { explanations, outcomes } = useDisclosure();
   return (
     <section className={styles.changes} aria-label={changes.title} data-region="changes">
-      {explanations && outcomes && <Contents />}
+      {explanations && outcomes && (
+        <>
+          {placeholder || <Rows />}
+          <Now />
+        </>
+      )}
     </section>
   );
 });
 
-function Contents() {
+function Rows() {
   const { changes } = useMessages();
   const { scheduler } = useApp();
   const run = useRun();
@@ -66,8 +77,8 @@ function Contents() {
   }
 
   return (
-    <>
-      <div ref={scroller} className={styles.scroller}>
+    <div className={`${wholeLines.frame} ${styles.body}`}>
+      <div ref={scroller} className={wholeLines.lines}>
         <div>
           <h2 className={styles.title}>{changes.title}</h2>
           {(isTruncated || rows.every(({ type }) => type !== 'action')) && (
@@ -105,8 +116,7 @@ function Contents() {
           {card && <Tally className={styles.tally} keptFor={rows} />}
         </div>
       </div>
-      <Now />
-    </>
+    </div>
   );
 }
 

@@ -1,7 +1,6 @@
 /** The etcdctl console: one pane of sessions, or two side by side. Collapsed or in its touch form, it shows only the active pane. */
 import { type KeyboardEvent, useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import type { BarItem } from '../../components/bar/Bar.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isBlocked, singlePane } from '../../core/consoles/consolePanes.ts';
 import { hasSideConsoles } from '../../core/consoles/sideConsoles.ts';
@@ -19,14 +18,14 @@ import { useConsoles } from './useConsoles.ts';
 import { usePromptHandle } from './usePromptHandle.ts';
 
 interface ConsolePaneProps {
-  readonly isTouch?: boolean;
-  /** The layout's buttons in the row of tabs. */
-  readonly tools?: readonly BarItem[];
+  /** `column` fills the bottom of the desktop's right column, without a frame, and can be maximized. */
+  readonly form?: 'touch' | 'column' | undefined;
 }
 
-export function ConsolePane({ isTouch = false, tools = [] }: ConsolePaneProps) {
+export function ConsolePane({ form }: ConsolePaneProps) {
+  const isTouch = form === 'touch';
   const messages = useMessages().console;
-  const { arrangement, stageTool } = useApp();
+  const { stageTool } = useApp();
   const { store, consoles } = useConsoles();
   const { tabs, active } = consoles;
   const open = useArrangement((shown) => shown.isConsoleOpen);
@@ -67,11 +66,6 @@ export function ConsolePane({ isTouch = false, tools = [] }: ConsolePaneProps) {
   useLayoutEffect(() => {
     if (open) store.getState().markSeen();
   }, [open, store]);
-  // The arrangement depends on the number of panes, and cannot subscribe to this lazy-loaded store itself.
-  useLayoutEffect(() => {
-    arrangement.refresh();
-    return store.subscribe(({ panes }, before) => panes.length !== before.panes.length && arrangement.refresh());
-  }, [arrangement, store]);
 
   // On a phone the open console leaves little of the stage, which the Cut a link tool needs.
   const needsStage = useStageTool((tool) => isTouch && tool.mode !== 'none');
@@ -114,6 +108,7 @@ export function ConsolePane({ isTouch = false, tools = [] }: ConsolePaneProps) {
       className={styles.console}
       aria-label={messages.sessions}
       data-region="prompt"
+      data-form={form}
       data-open={open || undefined}
       data-split={isSplit || undefined}
       data-busy={(atLive && current?.session.running !== undefined) || undefined}
@@ -145,7 +140,7 @@ export function ConsolePane({ isTouch = false, tools = [] }: ConsolePaneProps) {
               toolbar={
                 (!isSplit || side === 'right') && (
                   <ConsoleToolbar
-                    tools={tools}
+                    canMaximize={form === 'column'}
                     open={open}
                     isSplit={isSplit}
                     onOpenSides={offersSides ? () => changePanes(consoles.openSides) : undefined}

@@ -1,7 +1,8 @@
-/** The buttons that act on the whole console: a console on each side, Go code, split, the layout's own, and collapse. */
+/** The buttons that act on the whole console: a console on each side, Go code, split, maximize, and collapse. */
 
 import { Button, IconButton } from '../../components/Button.tsx';
-import { Bar, type BarItem, FullForm } from '../../components/bar/Bar.tsx';
+import { Bar, FullForm } from '../../components/bar/Bar.tsx';
+import { MaximizeButton } from '../../components/MaximizeButton.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useSettings } from '../../core/hooks.ts';
 import { plainItem } from '../../core/menuItem.ts';
@@ -10,7 +11,7 @@ import styles from './ConsolePane.module.css';
 import { useIsTouchForm } from './prompt/touchForm.ts';
 
 interface ConsoleToolbarProps {
-  readonly tools: readonly BarItem[];
+  readonly canMaximize: boolean;
   readonly open: boolean;
   readonly isSplit: boolean;
   /** Undefined: there is no partition, or each side has its console. */
@@ -22,9 +23,17 @@ interface ConsoleToolbarProps {
   readonly onToggleOpen: (() => void) | undefined;
 }
 
-export function ConsoleToolbar({ tools, open, isSplit, onOpenSides, hasSides, onToggleSplit, onToggleOpen }: ConsoleToolbarProps) {
-  const { console: messages, chrome } = useMessages();
-  const { actions, overlay } = useApp();
+export function ConsoleToolbar({
+  canMaximize,
+  open,
+  isSplit,
+  onOpenSides,
+  hasSides,
+  onToggleSplit,
+  onToggleOpen,
+}: ConsoleToolbarProps) {
+  const { console: messages, chrome, workbench } = useMessages();
+  const { actions, arrangement, overlay } = useApp();
   const isTouch = useIsTouchForm();
   const isPresenting = useSettings((settings) => settings.isPresentationMode);
   const drawn = useDrawn();
@@ -41,7 +50,13 @@ export function ConsoleToolbar({ tools, open, isSplit, onOpenSides, hasSides, on
     hideAt: open ? undefined : 7,
     menuItems: () => [plainItem('sides', messages.sides, onOpenSides)],
     content: (
-      <Button kind="primary" data-action="side-consoles" title={messages.sides} onClick={onOpenSides}>
+      <Button
+        kind={isTouch ? 'primary' : 'quiet'}
+        className={styles.sides}
+        data-action="side-consoles"
+        title={messages.sides}
+        onClick={onOpenSides}
+      >
         {messages.sidesShort}
       </Button>
     ),
@@ -78,6 +93,13 @@ export function ConsoleToolbar({ tools, open, isSplit, onOpenSides, hasSides, on
       </Button>
     ),
   };
+  const toggleMaximized = () => arrangement.dispatch({ type: 'toggleMaximized', region: 'console' });
+  const maximize = {
+    id: 'maximize',
+    hideAt: 3,
+    menuItems: () => [plainItem('maximize', workbench.maximize.console, toggleMaximized)],
+    content: <MaximizeButton region="console" />,
+  };
   // On a phone, the open console takes the place of the quick actions.
   const healing = hasSides && {
     id: 'heal',
@@ -111,7 +133,7 @@ export function ConsoleToolbar({ tools, open, isSplit, onOpenSides, hasSides, on
       className={styles.toolbar}
       menuName="moreConsole"
       menuSubject={messages.sessions}
-      items={[sides, ...(open ? whileOpen : []), ...tools, toggle]}
+      items={[sides, ...(open ? whileOpen : []), open && canMaximize && maximize, toggle]}
     />
   );
 }

@@ -15,6 +15,7 @@ import {
 } from '../../../console/index.ts';
 import { type Frame, resultOf } from '../../../view/index.ts';
 import { FillPromptContext } from '../../components/proposal/ProposedCommand.tsx';
+import wholeLines from '../../components/wholeLines.module.css';
 import { fillPrompt } from '../../core/actions/fillPrompt.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { allows, type Reveals } from '../../core/arrangement/disclose.ts';
@@ -78,7 +79,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
 
   const disclosure = useDisclosure();
   const isOperatorView = useIsOperatorView();
-  const isInDock = useHasInspector() && !isTouch && !isOperatorView;
+  const canMaximize = useHasInspector() && !isTouch && !isOperatorView;
   const allLines = shownLines(tab.session, until).filter((line) =>
     allows(disclosure, revealedBy(line, messages.console.shellReset)),
   );
@@ -87,11 +88,6 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
   const inputLines = linesReadByCommands(allLines);
   const unknownOutcomes = shown.filter(isUnknownOutcome);
   const outcomes = useFrame((frame) => unknownOutcomes.map(({ hint }) => settledIndexOf(frame, hint)), shallow);
-  const waitingCalls = useFrame(
-    ({ calls }) =>
-      calls.filter((call) => call.client === tab.client && call.state === 'open' && call.kind !== 'watch').map(({ id }) => id),
-    shallow,
-  );
 
   // A full scrollback drops a line for each new one, so its size alone may not change.
   const contentOf = ({ clientWidth, clientHeight, scrollHeight }: HTMLElement): string =>
@@ -206,12 +202,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
           lines={shown}
         />
         {line.kind === 'echo' && target?.type === 'call' && !inputLines.has(line.number) && (
-          <InspectButton
-            isInLine
-            call={target.call}
-            command={line.text}
-            showsWhy={waitingCalls.includes(target.call) || hasFailed(tab.session, line.command, until)}
-          />
+          <InspectButton isInLine call={target.call} command={line.text} showsWhy={hasFailed(tab.session, line.command, until)} />
         )}
       </div>
     );
@@ -223,83 +214,85 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
   const showMore = (direction: number): void => {
     const element = log.current;
     if (element === null) return;
-    if (isInDock && arrangement.getState().maximized === undefined)
-      arrangement.dispatch({ type: 'toggleMaximized', region: 'dock' });
+    if (canMaximize && arrangement.getState().maximized === undefined)
+      arrangement.dispatch({ type: 'toggleMaximized', region: 'console' });
     else element.scrollBy({ top: direction * Math.max(edgeHeight(element), element.clientHeight - 3 * edgeHeight(element)) });
     element.focus({ preventScroll: true });
   };
 
   return (
     <FillPromptContext value={fill}>
-      {heading !== undefined && (
-        <div className={styles.edge} data-hidden-lines="top">
-          <span translate="no">
-            {heading.command && <ScrollbackLine line={heading.command} prompt={promptOf(heading.command)} lines={shown} />}
-          </span>
-          {heading.outputCount + heading.earlierCount > 0 && (
-            <button type="button" className={styles.more} onClick={() => showMore(-1)}>
-              ↑{' '}
-              <span>
-                {heading.outputCount > 0
-                  ? messages.console.moreLines(heading.outputCount)
-                  : messages.console.earlierLines(heading.earlierCount)}
-              </span>
+      <div className={wholeLines.frame}>
+        {heading !== undefined && (
+          <div className={styles.edge} data-hidden-lines="top">
+            <span translate="no">
+              {heading.command && <ScrollbackLine line={heading.command} prompt={promptOf(heading.command)} lines={shown} />}
+            </span>
+            {heading.outputCount + heading.earlierCount > 0 && (
+              <button type="button" className={styles.more} onClick={() => showMore(-1)}>
+                ↑{' '}
+                <span>
+                  {heading.outputCount > 0
+                    ? messages.console.moreLines(heading.outputCount)
+                    : messages.console.earlierLines(heading.earlierCount)}
+                </span>
+              </button>
+            )}
+          </div>
+        )}
+        <div
+          ref={log}
+          className={`${wholeLines.lines} ${styles.lines}`}
+          role="log"
+          data-arrows="own"
+          data-says-more={heading !== undefined || hidden.belowCount > 0 || undefined}
+          aria-live="polite"
+          aria-label={label}
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
+          tabIndex={0}
+          onScroll={() => {
+            hasScrolled.current = true;
+            requestLayoutCall();
+          }}
+          onKeyDown={onKeyDown}
+          onBlur={() => {
+            setCursor(undefined);
+            leave();
+          }}
+          onPointerLeave={leave}
+        >
+          {allLines.length > shown.length && (
+            <button type="button" className={styles.earlier} onClick={() => setPages(pages + 1)}>
+              {messages.console.earlier}
             </button>
           )}
+          {shown.length === 0 && until === Number.POSITIVE_INFINITY && <p className={styles.empty}>{messages.console.empty}</p>}
+          {groupTables(shown).map((group) =>
+            Array.isArray(group) ? (
+              <OutputTable
+                key={group[0]?.number}
+                lines={group}
+                hasCursor={group.some(({ number }) => number === cursor)}
+                onResize={follow}
+              >
+                {group.map(renderLine)}
+              </OutputTable>
+            ) : (
+              renderLine(group)
+            ),
+          )}
+          {tab.begun !== '' && (
+            <ContinuationLines id={pendingLinesId} pendingLines={tab.begun} prompt={`${names[tab.member - 1] ?? ''} $ `} />
+          )}
         </div>
-      )}
-      <div
-        ref={log}
-        className={styles.lines}
-        role="log"
-        data-arrows="own"
-        data-says-more={heading !== undefined || hidden.belowCount > 0 || undefined}
-        aria-live="polite"
-        aria-label={label}
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
-        tabIndex={0}
-        onScroll={() => {
-          hasScrolled.current = true;
-          requestLayoutCall();
-        }}
-        onKeyDown={onKeyDown}
-        onBlur={() => {
-          setCursor(undefined);
-          leave();
-        }}
-        onPointerLeave={leave}
-      >
-        {allLines.length > shown.length && (
-          <button type="button" className={styles.earlier} onClick={() => setPages(pages + 1)}>
-            {messages.console.earlier}
-          </button>
-        )}
-        {shown.length === 0 && until === Number.POSITIVE_INFINITY && <p className={styles.empty}>{messages.console.empty}</p>}
-        {groupTables(shown).map((group) =>
-          Array.isArray(group) ? (
-            <OutputTable
-              key={group[0]?.number}
-              lines={group}
-              hasCursor={group.some(({ number }) => number === cursor)}
-              onResize={follow}
-            >
-              {group.map(renderLine)}
-            </OutputTable>
-          ) : (
-            renderLine(group)
-          ),
-        )}
-        {tab.begun !== '' && (
-          <ContinuationLines id={pendingLinesId} pendingLines={tab.begun} prompt={`${names[tab.member - 1] ?? ''} $ `} />
+        {hidden.belowCount > 0 && (
+          <div className={styles.edge} data-hidden-lines="bottom">
+            <button type="button" className={styles.more} onClick={() => showMore(1)}>
+              ↓ <span>{messages.console.moreLines(hidden.belowCount)}</span>
+            </button>
+          </div>
         )}
       </div>
-      {hidden.belowCount > 0 && (
-        <div className={styles.edge} data-hidden-lines="bottom">
-          <button type="button" className={styles.more} onClick={() => showMore(1)}>
-            ↓ <span>{messages.console.moreLines(hidden.belowCount)}</span>
-          </button>
-        </div>
-      )}
     </FillPromptContext>
   );
 }

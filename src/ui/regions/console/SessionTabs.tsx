@@ -2,7 +2,7 @@
 import { type KeyboardEvent, useEffect, useRef } from 'react';
 import { Icon } from '../../components/Icon.tsx';
 import { useClientName, useMessages } from '../../core/appContext.tsx';
-import { isBlocked, isUsed } from '../../core/consoles/consolePanes.ts';
+import { isBlocked } from '../../core/consoles/consolePanes.ts';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
 import { useFrame, useRunState, useSettings } from '../../core/hooks.ts';
 import { EndpointMenu } from './endpoint/EndpointMenu.tsx';
@@ -15,8 +15,6 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
   const atLive = useRunState((state) => state.atLive);
   const isTouch = useIsTouchForm();
   const isPresenting = useSettings((settings) => settings.isPresentationMode);
-  const isFirstVisit = useSettings((settings) => settings.visits <= 1);
-  const hasMenu = isOpen || isPresenting || !isFirstVisit || tabs.some(isUsed);
   const clientName = useClientName();
   const shown = isOpen ? tabs : tabs.filter(({ client }) => client === active);
   const strip = useRef<HTMLDivElement>(null);
@@ -91,7 +89,7 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
                 </span>
               )}
             </button>
-            {isActive && hasMenu && (
+            {isActive && (
               <EndpointMenu
                 summaries={summaries}
                 client={tab.client}

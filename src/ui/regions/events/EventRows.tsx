@@ -3,6 +3,7 @@ import { type KeyboardEvent, memo, useId, useLayoutEffect, useMemo, useRef, useS
 import { formatEvent } from '../../../i18n/index.ts';
 import { positionOfId, type SequenceEvent, sequenceEventAt } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
+import wholeLines from '../../components/wholeLines.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useRun, useSelection } from '../../core/hooks.ts';
@@ -88,10 +89,10 @@ export function EventRows({ search, current }: { readonly search: EventSearch; r
   }
 
   return (
-    <div className={styles.container}>
+    <div className={`${wholeLines.frame} ${styles.container}`}>
       <div
         ref={list}
-        className={styles.rows}
+        className={`${wholeLines.lines} ${styles.rows}`}
         role="listbox"
         tabIndex={0}
         aria-label={texts.title}

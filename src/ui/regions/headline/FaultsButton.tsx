@@ -4,7 +4,6 @@ import { activeFaultsOf } from '../../../view/index.ts';
 import { ActionBarIcon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame } from '../../core/hooks.ts';
-import { useIsUsed } from '../../core/useIsUsed.ts';
 import styles from './QuickActions.module.css';
 
 const loadPopup = () => import('../faults/FaultsPopup.tsx');
@@ -13,7 +12,6 @@ export function FaultsButton() {
   const { chrome } = useMessages();
   const { actions } = useApp();
   const count = useFrame((frame) => activeFaultsOf(frame).length);
-  const isUsed = useIsUsed('faults', count > 0);
   const [popup, setPopup] = useState<{ readonly anchor: HTMLElement } & Awaited<ReturnType<typeof loadPopup>>>();
 
   function close(): void {
@@ -28,7 +26,6 @@ export function FaultsButton() {
         className={styles.button}
         data-action="faults"
         data-tone="fault"
-        data-unused={!isUsed || undefined}
         aria-label={count > 0 ? `${chrome.faults} ${count}` : chrome.faults}
         aria-haspopup="dialog"
         aria-expanded={popup !== undefined}

@@ -12,7 +12,7 @@ import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './Headline.module.css';
 import { BranchButton, PendingActions, ShowInStoreButton, usePendingActions, WhyButton } from './headlineLinks.tsx';
-import { useIsCutOff } from './useIsCutOff.ts';
+import { useOverflowCount } from './useOverflowCount.ts';
 import { useStatus } from './useStatus.ts';
 
 /** Lazy-loaded when a run has annotations. */
@@ -29,10 +29,10 @@ const FADE_FROM = { opacity: 0.3 };
 
 export interface HeadlineProps {
   /**
-   * `row` has one large line, and the toast beside the actions. `stack` has two, and the toast beside them. `compact` has a phone's type,
-   * and `brief` keeps only the statement. These four keep their height whatever the sentences are. `column` grows with them.
+   * `box` wraps within the height that the layout gives it. Embeds have `row`, with one large line, or `stack`, with two. `compact` has a
+   * phone's type, and `brief` keeps only the statement. These keep their height whatever the sentences are. `column` grows with them.
    */
-  readonly form: 'row' | 'stack' | 'compact' | 'brief' | 'column';
+  readonly form: 'box' | 'row' | 'stack' | 'compact' | 'brief' | 'column';
   /** `statement` leaves the reason out, and `blank` keeps the sentences' space. With `none`, only a tool's hint, the pending actions and the toast are left. */
   readonly sentences: 'shown' | 'statement' | 'blank' | 'none';
   readonly actions?: ReactNode;
@@ -47,9 +47,12 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
   const { chrome, diagnoses } = useMessages();
   const status = useStatus(!hasList);
   const { explanation, announcement, userTexts = [] } = status;
+  const isBox = form === 'box';
+  const [box, setBox] = useState<HTMLElement | null>(null);
   const [largeLine, setLargeLine] = useState<HTMLElement | null>(null);
   // The small line repeats a large line that does not fit its box.
-  const repeated = useIsCutOff(largeLine, status.statement) ? status.statement + diagnoses.sentenceSeparator : '';
+  const repeated =
+    useOverflowCount(isBox ? null : largeLine, status.statement, 1) > 0 ? status.statement + diagnoses.sentenceSeparator : '';
   const drawn = useDrawn();
   const mode = useStageTool((tool) => tool.mode);
   const notes = useArrangement((shown) => shown.notes);
@@ -58,10 +61,11 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
   const atLive = useRunState((state) => state.atLive);
   const pending = usePendingActions();
   // On a phone, the Store's tab has no headline. They are together only where the Store takes the place of the stage.
-  const isStoreShown = useArrangement((shown) => (shown.isPhone ? shown.inlineView === 'store' : shown.showsStore));
+  const isStoreShown = useArrangement((shown) => (shown.isPhone ? shown.inlineView === 'store' : shown.view === 'store'));
   const hasInspector = useHasInspector();
   // A brief headline has room for the toast or for links.
   const hasLinks = !useToasts(({ current }) => form === 'brief' && hasToast && current !== undefined);
+  const isWhyInline = isBox || form === 'column';
   const isSmall = form === 'compact' || form === 'brief';
 
   const isShown = sentences === 'shown' || sentences === 'statement';
@@ -76,6 +80,9 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
   const hasReason = showsReason && !(isSmall && pendingText) && form !== 'brief';
   const reason = mode !== 'none' ? (isSmall ? chrome.modesByTouch : chrome.modes)[mode] : hasReason ? repeated + status.reason : '';
 
+  // A box that is too full takes smaller type, in three steps.
+  const overflowCount = useOverflowCount(box, JSON.stringify([status.statement, reason, pendingText, atLive]), 3);
+
   // A change of leadership fades in. Activity changes at once, because the stage already animates its cause.
   const leadership = JSON.stringify(explanation?.leaderStatus);
   const firstLeadership = useRef<string>(undefined);
@@ -86,6 +93,8 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
 
   return (
     <header
+      ref={isBox ? setBox : undefined}
+      data-overflows={overflowCount}
       className={styles.headline}
       data-region="statement"
       data-form={form}
@@ -111,7 +120,7 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
             <Sentence text={status.statement} userTexts={userTexts} />
           </m.h2>
         )}
-        {why}
+        {!isWhyInline && why}
       </div>
       <div className={styles.secondLine}>
         {reason !== '' && (
@@ -125,6 +134,7 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
           </p>
         )}
         <div className={styles.links}>
+          {isWhyInline && why}
           {pendingText && <PendingActions {...pendingText} />}
           {hasLinks && result !== undefined && STORE_REQUEST.test(result.request) && hasInspector && !isStoreShown && (
             <ShowInStoreButton call={result.call} />

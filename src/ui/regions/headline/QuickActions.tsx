@@ -4,8 +4,9 @@ import { memo } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import type { Messages } from '../../../i18n/index.ts';
 import type { Site } from '../../../workers/index.ts';
+import { Button } from '../../components/Button.tsx';
 import { Bar, type BarItem, FullForm, ShortForm } from '../../components/bar/Bar.tsx';
-import { ActionBarIcon } from '../../components/Icon.tsx';
+import { ActionBarIcon, Icon } from '../../components/Icon.tsx';
 import { StableLabel } from '../../components/StableLabel.tsx';
 import { pendingWriteOf, sendEntry } from '../../core/actions/sendEntry.ts';
 import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
@@ -21,8 +22,11 @@ import styles from './QuickActions.module.css';
 const HIDING_ORDER: readonly ActionBarItem['type'][] = ['cut', 'split', 'put', 'stop', 'resume', 'startAll'];
 
 interface QuickActionsProps {
-  /** `start` and `end`: the edge at which the bar is anchored. Buttons come and go at the other one. `tiles` are for a finger. */
-  readonly form: 'start' | 'end' | 'tiles';
+  /**
+   * `start` and `end`: the edge at which the bar is anchored. Buttons come and go at the other one. `tiles` are for a finger.
+   * `belowStage` is anchored at the start, and ends with Undo. `twoRows` has Undo and the buttons that come and go in a second row.
+   */
+  readonly form: 'start' | 'end' | 'tiles' | 'belowStage' | 'twoRows';
 }
 
 export const QuickActions = memo(function QuickActions({ form }: QuickActionsProps) {
@@ -44,7 +48,7 @@ export const QuickActions = memo(function QuickActions({ form }: QuickActionsPro
   );
   const isExtra = (item: ActionBarItem) => item.type === 'send' || (undoesFault(item) && slotOf(item) !== 'split');
 
-  function barItemOf(item: ActionBarItem): BarItem {
+  function barItemOf(item: ActionBarItem, index: number): BarItem {
     const isDisabled = item.type === 'stop' && item.member === 0;
     const [label, title, shortLabel = label] = textsOf(messages, item, site);
     const rank = HIDING_ORDER.indexOf(item.type);
@@ -53,7 +57,8 @@ export const QuickActions = memo(function QuickActions({ form }: QuickActionsPro
     return {
       id: slotOf(item),
       className: styles.tile,
-      shortenAt: 0,
+      // A shorter label moves the buttons after it, so the last ones give way first.
+      shortenAt: form === 'end' ? 0 : -index,
       hideAt: rank < 0 ? undefined : 1 + rank,
       menuItems: () => [{ ...plainItem(item.type, label, choose), disabledReason }],
       content: (
@@ -93,22 +98,44 @@ export const QuickActions = memo(function QuickActions({ form }: QuickActionsPro
   const hasFaults = drawn.panels && isQuickActionOffered('faults', offered);
   const fixed = [
     ...items.filter((item) => !isExtra(item)).map(barItemOf),
-    hasFaults && { id: 'faults', className: styles.tile, content: <FaultsButton /> },
+    hasFaults && { id: 'faults', shortenAt: -items.length, className: styles.tile, content: <FaultsButton /> },
   ];
   const extras = items.filter(isExtra).map(barItemOf);
+  const undo = { id: 'undo', shortenAt: -items.length, className: styles.undo, content: <UndoButton /> };
+  const rows = {
+    start: [[...fixed, ...extras]],
+    tiles: [[...fixed, ...extras]],
+    end: [[...extras.toReversed(), ...fixed]],
+    belowStage: [[...fixed, ...extras, undo]],
+    twoRows: [fixed, [...extras, undo]],
+  };
   return (
-    <Bar
-      className={styles.bar}
-      role="toolbar"
-      aria-label={messages.chrome.quickActions}
-      data-form={form}
-      data-past={!atLive}
-      menuName="moreActions"
-      menuSubject={messages.chrome.quickActions}
-      items={form === 'end' ? [...extras.toReversed(), ...fixed] : [...fixed, ...extras]}
-    />
+    <div className={styles.toolbar} role="toolbar" aria-label={messages.chrome.quickActions} data-past={!atLive}>
+      {rows[form].map((row, index) => (
+        <Bar
+          // biome-ignore lint/suspicious/noArrayIndexKey: a row has no other identity
+          key={index}
+          className={styles.bar}
+          data-form={form}
+          menuName="moreActions"
+          menuSubject={messages.chrome.quickActions}
+          items={row}
+        />
+      ))}
+    </div>
   );
 });
+
+function UndoButton() {
+  const { undo } = useMessages().chrome;
+  const { actions } = useApp();
+  return (
+    <Button kind="quiet" data-action="undoLast" aria-label={undo} title={`${undo} (Ctrl+Z)`} onClick={actions.undo}>
+      <Icon name="undo" />
+      <FullForm>{undo}</FullForm>
+    </Button>
+  );
+}
 
 export function press(item: ActionBarItem, { actions, stageTool, runs }: AppServices): void {
   const { mode, enter } = stageTool.getState();

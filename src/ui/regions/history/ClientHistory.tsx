@@ -38,7 +38,7 @@ export function ClientHistory() {
   const canvas = useRef<HTMLCanvasElement>(null);
   const id = useId();
   const tooltipOf = useCallback((operation?: HistoryOperation) => (operation ? texts.describe(operation) : ''), [texts]);
-  const { surface, size, fillsWindow, rootAttributes, onKeyDown } = useDiagramSurface('history', controller, tooltipOf);
+  const { surface, size, hasCaption, rootAttributes, onKeyDown } = useDiagramSurface('history', controller, tooltipOf);
   usePainter(() => {
     if (canvas.current !== null && shown !== undefined) controller.paint(canvas.current, size.current, shown, texts);
     setCentre(controller.centre());
@@ -61,12 +61,7 @@ export function ClientHistory() {
   const captioned = selected ?? (latest !== undefined && texts.isStale(latest) ? latest : undefined);
 
   return (
-    <section
-      className={`${diagram.diagram} ${styles.history}`}
-      data-region="history"
-      {...rootAttributes}
-      aria-label={messages.workbench.tabs.history}
-    >
+    <section className={diagram.diagram} data-region="history" {...rootAttributes} aria-label={messages.workbench.tabs.history}>
       <div
         ref={surface}
         className={diagram.surface}
@@ -143,7 +138,7 @@ export function ClientHistory() {
         {!showsConflict && (
           <p data-described={captioned !== undefined}>{captioned === undefined ? historyMessages.hint : describe(captioned)}</p>
         )}
-        {fillsWindow && selected !== undefined && (
+        {hasCaption && selected !== undefined && (
           <Button className={diagram.inspect} onClick={() => app.inspect()}>
             {messages.sequence.inspect}
           </Button>

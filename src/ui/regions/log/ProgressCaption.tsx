@@ -16,7 +16,7 @@ export function ProgressCaption({ leader, selected }: ProgressCaptionProps) {
   const text = useMessages().progress;
   const { selection } = useApp();
   const isPlaying = useRunState((state) => state.playing);
-  const isMaximized = useArrangement(({ maximized }) => maximized === 'log');
+  const isMaximized = useArrangement(({ maximized }) => maximized === 'view');
   const leaders = useFrame(
     (frame) => frame.members.flatMap(({ ordinal, name, term, role }) => (role === 'leader' ? { ordinal, name, term } : [])),
     deepEqual,

@@ -4,7 +4,6 @@ import {
   type FocusEvent,
   type KeyboardEvent,
   type PointerEvent,
-  type ReactNode,
   useCallback,
   useEffect,
   useId,
@@ -22,12 +21,12 @@ import {
   markedLeader,
   needsRepair,
 } from '../../../view/index.ts';
+import { ViewHeader } from '../../components/ViewHeader.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { useArrangement, useFrame, usePageState, useRun, useSelection } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
-import { useIsUsed } from '../../core/useIsUsed.ts';
 import { useNamed } from '../../core/useMention.ts';
 import { DrawnContext, useDrawn } from '../../core/views/drawnContext.ts';
 import { isSimplified } from '../../core/views/drawnParts.ts';
@@ -49,8 +48,6 @@ import { type LogScroll, useLogLayout } from './useLogLayout.ts';
 interface ReplicatedLogProps {
   /** Shows exactly these indexes, without controls, as in an exported image. */
   readonly range?: IndexRange;
-  /** Shown instead of the title. */
-  readonly regionSwitch?: ReactNode;
   /** The type is as large as the width allows. */
   readonly isEnlarged?: boolean;
   /**
@@ -60,7 +57,7 @@ interface ReplicatedLogProps {
   readonly form?: 'compact' | 'belowStage' | 'touch' | 'bare' | undefined;
 }
 
-export function ReplicatedLog({ range, regionSwitch, isEnlarged = false, form }: ReplicatedLogProps) {
+export function ReplicatedLog({ range, isEnlarged = false, form }: ReplicatedLogProps) {
   const messages = useMessages();
   const { arrangement, selection, inspect, pageState } = useApp();
   const hasInspector = useHasInspector();
@@ -72,7 +69,6 @@ export function ReplicatedLog({ range, regionSwitch, isEnlarged = false, form }:
   const namedEntries = useNamed('entry');
   // A text that names entries takes the log back from wherever the user has scrolled it.
   useEffect(() => setScroll((own) => (namedEntries.length > 0 ? undefined : own)), [namedEntries]);
-  const hasUsedPanels = useIsUsed('panels');
   const [isZoomed, setZoomed] = useState(false);
   const selected = useSelection((state) => (state.selected?.type === 'entry' ? state.selected : undefined));
   const showsProgress = usePageState((page) => page.showsProgress);
@@ -233,11 +229,7 @@ export function ReplicatedLog({ range, regionSwitch, isEnlarged = false, form }:
       data-form={form}
       data-progress={showsProgress || undefined}
     >
-      <header className={styles.header}>
-        <h2 id={titleId} className={regionSwitch ? 'visually-hidden' : styles.title}>
-          {drawn.notes ? messages.log.title : messages.log.plainTitle}
-        </h2>
-        {regionSwitch}
+      <ViewHeader className={styles.header} titleId={titleId} title={drawn.notes ? messages.log.title : messages.log.plainTitle}>
         {hasScrollbar ? (
           <LogScrollbar
             first={grid.first === folded ? 1 : grid.first}
@@ -248,7 +240,7 @@ export function ReplicatedLog({ range, regionSwitch, isEnlarged = false, form }:
             onFollow={scroll === undefined ? undefined : () => setScroll(undefined)}
           />
         ) : (
-          <small className={styles.note}>{drawn.terms && drawn.notes && messages.log.cellNumber}</small>
+          <small className={styles.note}>{drawn.terms && drawn.notes && <span>{messages.log.cellNumber}</span>}</small>
         )}
         {!hasScrollbar && grid.entriesAfter > 0 && (
           <small className={styles.offscreen}>{messages.log.moreEntries(grid.entriesAfter)}</small>
@@ -265,7 +257,7 @@ export function ReplicatedLog({ range, regionSwitch, isEnlarged = false, form }:
             nextIndex
           </button>
         )}
-        {range === undefined && drawn.panels && (phone || hasUsedPanels || isZoomed) && (
+        {range === undefined && drawn.panels && (
           <button
             type="button"
             className={styles.zoom}
@@ -276,7 +268,7 @@ export function ReplicatedLog({ range, regionSwitch, isEnlarged = false, form }:
             <ZoomIcon direction={isZoomed ? 'out' : 'in'} />
           </button>
         )}
-      </header>
+      </ViewHeader>
       <div
         ref={body}
         className={styles.body}

@@ -1,4 +1,4 @@
-/** The indicator of the invariants at the playhead. It is the content of their panel's button, beside Panels and in the phone's tab bar. */
+/** The indicator of the invariants at the playhead. It is the content of their panel's button, in the row of tabs. */
 import { useMessages } from '../../core/appContext.tsx';
 import { useRunState } from '../../core/hooks.ts';
 import { useIsMonitored } from '../../core/useIsMonitored.ts';

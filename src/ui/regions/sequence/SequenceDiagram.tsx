@@ -29,7 +29,7 @@ export function SequenceDiagram() {
       event === undefined ? '' : `${formatTick(event.at, 1)} ${formatEvent(messages, event)}`,
     [messages],
   );
-  const { surface, size, fillsWindow, rootAttributes, onKeyDown } = useDiagramSurface('sequence', controller, describe);
+  const { surface, size, hasCaption, rootAttributes, onKeyDown } = useDiagramSurface('sequence', controller, describe);
 
   usePainter(() => {
     if (canvas.current !== null) controller.paint(canvas.current, size.current, labels);
@@ -55,10 +55,10 @@ export function SequenceDiagram() {
         <canvas ref={canvas} className={styles.canvas} />
       </div>
       <DiagramTools controller={controller} />
-      <div className={fillsWindow ? styles.caption : 'visually-hidden'}>
+      <div className={hasCaption ? styles.caption : 'visually-hidden'}>
         <p role="status">{caption}</p>
         {caption === '' && <p>{isFolded ? texts.folded : texts.hint}</p>}
-        {fillsWindow && caption !== '' && (
+        {hasCaption && caption !== '' && (
           <Button className={styles.inspect} onClick={() => app.inspect()}>
             {texts.inspect}
           </Button>

@@ -42,7 +42,7 @@ export function createDiagramCanvas(tokens: Tokens): DiagramCanvas {
   };
 }
 
-/** Text, and everything with it, grows by up to half where there is room, as in a maximized dock on a projector. */
+/** Text, and everything with it, grows by up to half where there is room, as in a maximized view on a projector. */
 export function fontSizeOf(tokens: Tokens, width: number, rowHeight: number): number {
   const minSize = tokens.px('--fs-0');
   return Math.round(Math.max(minSize, Math.min(1.5 * minSize, width / 80, rowHeight / 4)));

@@ -2,7 +2,6 @@
 import { type KeyboardEvent, useEffect, useRef } from 'react';
 import { useApp } from '../../core/appContext.tsx';
 import { useArrangement } from '../../core/hooks.ts';
-import { isViewInColumn } from '../../core/views/subject.ts';
 import type { Size } from './diagramCanvas.ts';
 import { attachGestures, type GestureTarget, handleKey } from './gestures.ts';
 
@@ -15,12 +14,12 @@ export function useDiagramSurface<Item>(
   const { showDetails, scheduler, selection } = useApp();
   const surface = useRef<HTMLDivElement>(null);
   const size = useRef<Size>({ width: 0, height: 0 });
-  // The inspector would replace a diagram that fills the window, so there a click only selects.
-  const fillsWindow = useArrangement((shown) => shown.isPhone || shown.maximized === 'dock');
+  // Where the inspector would replace the diagram, a click only selects, and a caption describes the selection.
+  const hasCaption = useArrangement((shown) => shown.isPhone || shown.maximized === 'view' || shown.desktop.isLowForPanel);
   const isSubject = useArrangement((shown) =>
     shown.isPhone
       ? shown.inlineView === view && shown.phoneTab === 'stage'
-      : shown.desktop.column === 'view' && isViewInColumn(view, shown.subject),
+      : shown.subject?.region === view && !shown.drawn.quickActions,
   );
 
   useEffect(() => {
@@ -40,16 +39,16 @@ export function useDiagramSurface<Item>(
     const element = surface.current;
     if (element === null) return;
     return attachGestures(element, controller, {
-      onClick: () => fillsWindow || showDetails(),
+      onClick: () => hasCaption || showDetails(),
       onHover: (item) => element.setAttribute('title', describe(item)),
     });
-  }, [showDetails, controller, describe, fillsWindow]);
+  }, [showDetails, controller, describe, hasCaption]);
 
   function onKeyDown(event: KeyboardEvent): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (handleKey(controller, event.key, event.shiftKey, showDetails)) event.preventDefault();
   }
 
-  const rootAttributes = { 'data-fills-window': fillsWindow || undefined, 'data-is-subject': isSubject || undefined };
-  return { surface, size, fillsWindow, rootAttributes, onKeyDown };
+  const rootAttributes = { 'data-is-subject': isSubject || undefined };
+  return { surface, size, hasCaption, rootAttributes, onKeyDown };
 }

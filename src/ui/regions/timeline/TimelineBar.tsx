@@ -20,7 +20,6 @@ import {
 } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { canAnnotate } from '../../core/stores/runs.ts';
-import { useIsUsed } from '../../core/useIsUsed.ts';
 import type { ScaleListener } from './branches/BranchTracks.tsx';
 import {
   type MarkerTarget,
@@ -87,8 +86,11 @@ export const TimelineBar = memo(function TimelineBar({
   const { actions, scheduler, tokens } = useApp();
   // A lesson presents its annotations step by step, so the timeline must not reveal them.
   const isInLesson = useActivity(({ type }) => type === 'lesson');
-  const hasUsedViews = useIsUsed('views');
   const isProjected = useArrangement((shown) => shown.isProjected);
+  // Where the console separates the lanes from the scrubber, they need labels of their own.
+  const paintedForm = useArrangement(({ desktop }) => (form === 'lanes' && desktop.grid === 'columns' ? 'full' : form));
+  // The top bar's clock has the time, and the scrubber needs its width for the labels.
+  const showsTime = useArrangement(({ drawn }) => form !== 'scrubber' || !drawn.timeline) || isProjected;
   const offersNote = useRuns(canAnnotate) && !isReadOnly && !isProjected;
   const marks = useRunState((state) => state.annotations.marks);
   const hasAnnotations = marks.length > 0 && !isInLesson && !isProjected && !hidesAnnotations;
@@ -156,13 +158,13 @@ export const TimelineBar = memo(function TimelineBar({
     targets.current = paintTimeline(
       ctx,
       {
-        form,
+        form: paintedForm,
         pins: form === 'scrubber' && hasAnnotations ? marks.map(({ at }) => at) : [],
         timeline: disclosedTimeline(shown, disclosure),
         violations: violations.filter(({ time }) => future || time <= playhead),
         names,
         playhead,
-        timeText,
+        timeText: showsTime ? timeText : '',
         missing,
         request: excerpt?.request,
         plot: plot.current,
@@ -207,7 +209,7 @@ export const TimelineBar = memo(function TimelineBar({
   function targetUnder(event: PointerEvent<HTMLDivElement>): MarkerTarget | undefined {
     const { x, y } = pointerPosition(event);
     const hitRadius = event.pointerType === 'touch' ? TOUCH_RADIUS : MOUSE_RADIUS;
-    return targetAt(targets.current, x, form !== 'lanes' && y < LABELS_HEIGHT, hitRadius);
+    return targetAt(targets.current, x, paintedForm !== 'lanes' && y < LABELS_HEIGHT, hitRadius);
   }
 
   function onKeyDown(event: KeyboardEvent): void {
@@ -260,7 +262,7 @@ export const TimelineBar = memo(function TimelineBar({
       style={rows}
     >
       {hasBranches && <Tracks onScale={onScale} tall={tall} />}
-      {!tall && !isLanes && offersNote && hasUsedViews && (
+      {!tall && !isLanes && offersNote && (
         <IconButton
           icon="mark"
           className={styles.annotate}

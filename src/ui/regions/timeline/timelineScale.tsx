@@ -1,4 +1,4 @@
-/** A timeline's visible span and zoom, which the scrubber shares with the dock's lanes so that their playheads are one line. */
+/** A timeline's visible span and zoom, which the scrubber shares with the Timeline tab so that their playheads are one line. */
 import { createContext, type ReactNode, type RefObject, useContext, useState } from 'react';
 import type { Span } from './geometry.ts';
 

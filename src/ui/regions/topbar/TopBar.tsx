@@ -6,7 +6,7 @@ import { Button, IconButton } from '../../components/Button.tsx';
 import { Bar, type BarItem, FullForm, ShortForm, spacer } from '../../components/bar/Bar.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useActivity, useFrame, useLanguage, usePageState, useRecent, useSettings } from '../../core/hooks.ts';
+import { useActivity, useFrame, useLanguage, useRecent, useSettings } from '../../core/hooks.ts';
 import { plainItem } from '../../core/menuItem.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { openRecentRun } from '../../session/replaceRun.ts';
@@ -116,8 +116,6 @@ function useBackToMyRun(isCompact: boolean): BarItem | false {
 function useTools(): Readonly<Record<'search' | 'share' | 'help', BarItem>> {
   const { chrome, persistence, topbar } = useMessages();
   const { open } = useApp().overlay.getState();
-  // The welcome bar offers a new user's first steps. The shortcut works meanwhile.
-  const hasSearch = usePageState((page) => !page.isWelcomeOpen);
   const [search, share, help] = [() => open('palette', { query: '' }), () => open('share'), () => open('help')];
   const priorities = { shortenAt: priorityOf('ornaments'), hideAt: priorityOf('tools') };
   return {
@@ -127,7 +125,6 @@ function useTools(): Readonly<Record<'search' | 'share' | 'help', BarItem>> {
       menuItems: () => [plainItem('search', topbar.search, search)],
       content: (
         <Button
-          className={hasSearch ? undefined : styles.reserved}
           kind="quiet"
           data-action="search"
           aria-label={topbar.search}

@@ -24,7 +24,7 @@ export function usePlaybackItems(isCompact: boolean): PlaybackItems {
   const app = useApp();
   const itemsOf = useCommandItems();
   const hasUserAction = useRunState((state) => state.hasUserAction);
-  const offersAgain = usePageState((page) => page.challengeActions === undefined) && hasUserAction;
+  const offersAgain = usePageState((page) => page.challengeActions === undefined) && (hasUserAction || !isCompact);
 
   function again(): void {
     if (!playAgain(app)) app.actions.refuse(chrome.nothingToReplay);
@@ -37,12 +37,13 @@ export function usePlaybackItems(isCompact: boolean): PlaybackItems {
       shortenAt: priorityOf('againLabel'),
       hideAt: priorityOf('again'),
       menuItems: offersAgain ? () => [plainItem('again', chrome.again, again)] : undefined,
-      // In a top bar it keeps its space until it is offered, so that Play does not move.
+      // In a top bar it keeps its space during a challenge, so that Play does not move.
       content: (offersAgain || !isCompact) && (
         <Button
           className={offersAgain ? undefined : styles.reserved}
           data-action={offersAgain ? 'again' : undefined}
           aria-label={chrome.again}
+          aria-disabled={!hasUserAction}
           title={`${chrome.againTitle} (R)`}
           onClick={again}
         >

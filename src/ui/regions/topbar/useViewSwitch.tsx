@@ -1,13 +1,12 @@
 /** The switch "Simple | Detailed", as an item of a bar. A stop chooses its own parts, and has none. */
 import type { BarItem } from '../../components/bar/Bar.tsx';
-import styles from '../../components/RegionSwitch.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useIsOperatorView } from '../../core/disclosureContext.tsx';
 import { useArrangement } from '../../core/hooks.ts';
 import { VIEW_MODES, type ViewMode } from '../../core/views/drawnParts.ts';
 import { removeUrlParams } from '../../persistence/removeUrlParams.ts';
 import { priorityOf } from './priorities.ts';
-import bar from './TopBar.module.css';
+import styles from './ViewSwitch.module.css';
 
 export function useViewSwitch(): BarItem | undefined {
   const { topbar } = useMessages();
@@ -16,7 +15,7 @@ export function useViewSwitch(): BarItem | undefined {
   if (useIsOperatorView() || current === undefined) return undefined;
 
   function choose(viewMode: ViewMode): void {
-    arrangement.dispatch({ type: 'chooseView', viewMode, dockView: settings.getState().dockView });
+    arrangement.dispatch({ type: 'chooseView', viewMode, timeView: settings.getState().timeView });
     if (arrangement.getState().isIsolated) return;
     // A reload would bring the link's view back.
     if (settings.getState().linkedViewMode !== undefined) removeUrlParams(['view']);
@@ -25,7 +24,6 @@ export function useViewSwitch(): BarItem | undefined {
 
   return {
     id: 'viewSwitch',
-    className: bar.viewSwitch,
     shortenAt: priorityOf('padding'),
     hideAt: priorityOf('viewSwitch'),
     menuItems: () => VIEW_MODES.map((id) => ({ id, text: topbar.viewModes[id], chosen: id === current, choose: () => choose(id) })),

@@ -76,9 +76,9 @@ describe('the command table', { tags: 'long' }, () => {
       图8: 'learn/figure8',
       'lesson 4': 'lessons/L05',
       '1/50': 'speed/1/50',
-      timeline: 'view/timeline',
-      'maximize log': 'view/maximize-log',
-      leases: 'panels/leases',
+      timeline: 'views/timeline',
+      'maximize view': 'view/maximize-view',
+      leases: 'views/leases',
       rules: 'teach/rules',
       'Figure 2': 'teach/rules',
       '图 2': 'teach/rules',
@@ -138,9 +138,9 @@ describe('the command table', { tags: 'long' }, () => {
     const app = createApp();
     const view = () => menuItemsOf('view', english(app)).flatMap(leavesOf);
     const runIds = () => menuItemsOf('runs', english(app)).map(({ id }) => id);
-    for (const { id, choose } of view()) if (id === 'black' || id === 'timeline') choose();
-    expect(view().flatMap(({ id, chosen }) => (chosen === true ? id : []))).toEqual(['messageLabels', 'black', 'en', 'timeline']);
-    expect(view().flatMap(({ id, heading }) => (heading === undefined ? [] : id))).toEqual(['console']);
+    for (const { id, choose } of view()) if (id === 'black') choose();
+    expect(view().flatMap(({ id, chosen }) => (chosen === true ? id : []))).toEqual(['messageLabels', 'black', 'en']);
+    expect(menuItemsOf('view', english(app)).flatMap(({ id, heading }) => (heading === undefined ? [] : id))).toEqual(['maximize']);
     resetCluster(app, 1);
     expect(runIds()).not.toContain('backToMyRun');
   });

@@ -1,19 +1,21 @@
 // @vitest-environment happy-dom
-/** The reducer's actions on the dock, the panels and maximized regions, and the persisted dock view. */
+/** The reducer's actions on the views, the console, the panels and maximized regions, and the stored time view. */
 import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { isDockTabShown, isStoreShown } from '../../../../src/ui/core/arrangement/arrange.ts';
+import { isViewShown } from '../../../../src/ui/core/arrangement/arrange.ts';
 import { NOTHING_OPENED } from '../../../../src/ui/core/arrangement/opened.ts';
-import { followRequests } from '../../../../src/ui/core/arrangement/reducer.ts';
-import { DOCK_TABS, type DockTab } from '../../../../src/ui/core/views/viewIds.ts';
-import { LAPTOP, TALL, visit, WIDE } from './page.ts';
+import { followRequests, type OpenedAction } from '../../../../src/ui/core/arrangement/reducer.ts';
+import { PANELS, STORE_DETAILS, VIEWS, type ViewId } from '../../../../src/ui/core/views/viewIds.ts';
+import { scaled } from '../../../scale.ts';
+import { LAPTOP, openRun, PHONE, TALL, visit, WIDE } from './page.ts';
 
 type Page = ReturnType<typeof visit>;
 
-const tabsOf = ({ shown }: Page) => DOCK_TABS.filter((tab) => isDockTabShown(shown(), tab));
+const tabsOf = ({ shown }: Page) => VIEWS.filter((view) => isViewShown(shown(), view));
 
-function toggle(page: Page, tab: DockTab) {
-  page.dispatch({ type: 'toggleDockTab', tab });
+function toggle(page: Page, view: ViewId) {
+  page.dispatch({ type: 'toggleView', view });
   return tabsOf(page);
 }
 
@@ -24,40 +26,63 @@ test('the selection ends with the user’s run, but outlasts an activity', () =>
   expect(followRequests(inLesson, [], 'other')).toEqual({ own: NOTHING_OPENED, overrides: {}, runId: 'other' });
 });
 
-describe('the dock', () => {
-  test('shows one tab at a time in a short window, and closes with its last tab', () => {
+test('the console and the views never open or close each other', () => {
+  const { constantFrom: oneOf } = fc;
+  const action = fc.oneof<fc.Arbitrary<OpenedAction>[]>(
+    fc.record({ type: oneOf('setConsoleOpen'), isOpen: fc.boolean() }),
+    fc.record({ type: oneOf('showRegion'), region: oneOf(...VIEWS) }),
+    fc.record({ type: oneOf('toggleView'), view: oneOf(...VIEWS) }),
+    fc.record({ type: oneOf('showPanel', 'togglePanel'), panel: oneOf(...PANELS) }),
+    fc.record({ type: oneOf('toggleStoreDetails'), details: oneOf(...STORE_DETAILS) }),
+  );
+  const size = oneOf(LAPTOP, TALL, WIDE, PHONE, { width: 1280, height: 551 });
+  const stored = fc.record({ view: oneOf('simple', undefined), hall: fc.boolean() });
+  const run = openRun();
+  fc.assert(
+    fc.property(size, stored, fc.array(action, { minLength: 10 }), (window, value, actions) => {
+      const { dispatch, shown } = visit(window, { value }, run);
+      for (const next of actions) {
+        const { isConsoleOpen, view, panels, storeDetails } = shown();
+        dispatch(next);
+        expect(shown()).toMatchObject(next.type === 'setConsoleOpen' ? { view, panels, storeDetails } : { isConsoleOpen });
+      }
+    }),
+    { numRuns: scaled(25) },
+  );
+});
+
+describe('the right column', () => {
+  test('shows one view at a time, and returns to the log when that is toggled', () => {
     const page = visit();
-    const tabs = ['console', 'timeline', 'console', 'console'] as const;
-    expect(tabs.map((tab) => toggle(page, tab))).toEqual([['console'], ['timeline'], ['console'], []]);
+    const views = ['store', 'timeline', 'timeline'] as const;
+    expect(views.map((view) => toggle(page, view))).toEqual([['store'], ['timeline'], ['log']]);
   });
 
-  test('stacks the console on a view in a tall window, and keeps the console when the window gets short', () => {
+  test('keeps the view and the console when the window gets short', () => {
     const page = visit(TALL);
-    toggle(page, 'console');
-    expect(toggle(page, 'timeline')).toEqual(['console', 'timeline']);
-    page.resize(LAPTOP);
-    expect(tabsOf(page)).toEqual(['console']);
-  });
-
-  test('returns to the view after a command was typed at the prompt', () => {
-    const page = visit();
+    page.dispatch({ type: 'setConsoleOpen', isOpen: true });
     toggle(page, 'timeline');
-    page.dispatch({ type: 'set', isConsoleOpen: true });
-    expect(tabsOf(page)).toEqual(['console']);
-    page.dispatch({ type: 'set', isConsoleOpen: false });
-    expect(tabsOf(page)).toEqual(['timeline']);
+    page.resize(LAPTOP);
+    expect([tabsOf(page), page.shown().isConsoleOpen]).toEqual([['timeline'], true]);
   });
 
   test('stores a view that the user opened, and ignores an unknown one', () => {
     const storage = { value: { dockView: 'diagram' } };
-    expect(tabsOf(visit(LAPTOP, storage))).toEqual([]);
+    expect(tabsOf(visit(LAPTOP, storage))).toEqual(['log']);
     toggle(visit(LAPTOP, storage), 'timeline');
     expect(tabsOf(visit(LAPTOP, storage))).toEqual(['timeline']);
     visit(LAPTOP, storage).dispatch({ type: 'closeAll' });
-    expect(tabsOf(visit(LAPTOP, storage))).toEqual([]);
+    expect(tabsOf(visit(LAPTOP, storage))).toEqual(['log']);
   });
 
-  test('starts closed from the settings of release 7237d82, which are written back whole', () => {
+  test('opens the `dockView` of an older release, and drops its `unusedControls`', () => {
+    const storage = { value: { visits: 2, dockView: 'sequence', unusedControls: ['panels', 'faults'] } };
+    expect(tabsOf(visit(LAPTOP, storage))).toEqual(['sequence']);
+    expect(storage.value).toMatchObject({ visits: 3, dockView: 'sequence' });
+    expect(storage.value).not.toHaveProperty('unusedControls');
+  });
+
+  test('starts with the log from the settings of release 7237d82, which are written back whole', () => {
     const recorded: { localStorage: { name: string; value: string }[] } = JSON.parse(
       readFileSync('tests/released/recorded/7237d82/storage.json', 'utf8'),
     );
@@ -66,7 +91,7 @@ describe('the dock', () => {
       sizes: { column: 420, panels: 500, console: 260 },
     };
     const storage = { value: released };
-    expect(tabsOf(visit(LAPTOP, storage))).toEqual([]);
+    expect(tabsOf(visit(LAPTOP, storage))).toEqual(['log']);
     expect(storage.value).toEqual({ ...released, visits: released.visits + 1 });
   });
 });
@@ -83,13 +108,16 @@ describe('panels', () => {
     expect(shown().panels).toEqual([]);
   });
 
-  test('take the place of the output in a short window, unless they inspect a command', () => {
-    const { dispatch, shown, inspect } = visit();
-    dispatch({ type: 'set', isConsoleOpen: true });
-    inspect({ type: 'call', call: 1 });
-    expect(shown().isConsoleOpen).toBe(true);
-    dispatch({ type: 'showPanel', panel: 'rules' });
-    expect(shown().isConsoleOpen).toBe(false);
+  test.each([
+    ['instead', LAPTOP, []],
+    ['below', TALL, ['memberLog']],
+    ['beside', WIDE, ['memberLog']],
+  ])('are closed by a tab only if they stand in the view’s place: %s', (place, size, panels) => {
+    const page = visit(size);
+    page.dispatch({ type: 'showPanel', panel: 'memberLog' });
+    expect(page.shown().desktop.panels).toBe(place);
+    page.dispatch({ type: 'showRegion', region: 'store' });
+    expect([tabsOf(page), page.shown().panels]).toEqual([['store'], panels]);
   });
 });
 
@@ -97,52 +125,47 @@ test('Simple closes what only Detailed has buttons for, until the user asks, and
   const page = visit(LAPTOP, { value: { view: 'simple', dockView: 'events' } });
   const { dispatch, shown, settings } = page;
   const choose = (viewMode: 'simple' | 'detailed') =>
-    dispatch({ type: 'chooseView', viewMode, dockView: settings.getState().dockView });
+    dispatch({ type: 'chooseView', viewMode, timeView: settings.getState().timeView });
   const views = () => [...tabsOf(page), ...shown().panels, shown().storeMember];
-  expect(views()).toEqual([0]);
+  expect(views()).toEqual(['log', 0]);
   choose('detailed');
   dispatch({ type: 'showPanel', panel: 'rules' });
   dispatch({ type: 'set', storeMember: 1 });
   expect(views()).toEqual(['events', 'rules', 1]);
   choose('simple');
-  expect([views(), settings.getState().dockView]).toEqual([[0], 'events']);
+  expect([views(), settings.getState().timeView]).toEqual([['log', 0], 'events']);
   toggle(page, 'history');
   dispatch({ type: 'togglePanel', panel: 'rules' });
   expect(views()).toEqual(['history', 'rules', 0]);
 });
 
 describe('a maximized region', () => {
-  test('is restored by the same action, or by opening a tab of the dock', () => {
+  test('is restored by the same action, or by opening a view', () => {
     const page = visit();
-    page.dispatch({ type: 'toggleMaximized', region: 'log' });
-    page.dispatch({ type: 'toggleMaximized', region: 'log' });
+    page.dispatch({ type: 'toggleMaximized', region: 'view' });
+    page.dispatch({ type: 'toggleMaximized', region: 'view' });
     expect(page.shown().maximized).toBeUndefined();
     toggle(page, 'timeline');
     page.dispatch({ type: 'toggleMaximized', region: 'stage' });
     expect([toggle(page, 'timeline'), page.shown().maximized]).toEqual([['timeline'], undefined]);
   });
 
-  test('is never a closed dock', () => {
+  test('is never a closed console', () => {
     const page = visit();
-    page.dispatch({ type: 'toggleMaximized', region: 'dock' });
-    expect(tabsOf(page)).toEqual(['console']);
-    toggle(page, 'timeline');
-    expect(page.shown().maximized).toBe('dock');
-    toggle(page, 'timeline');
-    expect(page.shown().maximized).toBeUndefined();
-    page.dispatch({ type: 'toggleMaximized', region: 'dock' });
+    page.dispatch({ type: 'toggleMaximized', region: 'console' });
+    expect(page.shown()).toMatchObject({ isConsoleOpen: true, maximized: 'console' });
     for (const isOpen of [false, true]) page.dispatch({ type: 'setConsoleOpen', isOpen });
     expect(page.shown().maximized).toBeUndefined();
   });
 
   test('is shared by the log and the Store, which is never hidden behind another region', () => {
     const { dispatch, shown } = visit();
-    dispatch({ type: 'toggleMaximized', region: 'log' });
+    dispatch({ type: 'toggleMaximized', region: 'view' });
     dispatch({ type: 'showRegion', region: 'store' });
-    expect(shown().maximized).toBe('store');
+    expect(shown()).toMatchObject({ maximized: 'view', view: 'store' });
     dispatch({ type: 'toggleMaximized', region: 'quorum' });
-    expect(shown().showsStore).toBe(false);
+    expect(shown().view).toBe('log');
     dispatch({ type: 'showRegion', region: 'store' });
-    expect([shown().maximized, isStoreShown(shown())]).toEqual([undefined, true]);
+    expect([shown().maximized, isViewShown(shown(), 'store')]).toEqual([undefined, true]);
   });
 });

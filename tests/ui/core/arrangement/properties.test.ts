@@ -8,11 +8,11 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
 import { VIEW_NAMES } from '../../../../src/runs/model/shownView.ts';
-import { type Arrangement, isDockTabShown } from '../../../../src/ui/core/arrangement/arrange.ts';
+import type { Arrangement } from '../../../../src/ui/core/arrangement/arrange.ts';
 import type { OpenedAction } from '../../../../src/ui/core/arrangement/reducer.ts';
 import type { Activity } from '../../../../src/ui/core/stores/activity.ts';
-import { isTallView, type Subject, subjectOf } from '../../../../src/ui/core/views/subject.ts';
-import { DOCK_TABS, isPanel, MAXIMIZABLE_REGIONS, PANELS, STORE_DETAILS } from '../../../../src/ui/core/views/viewIds.ts';
+import { type Subject, subjectOf } from '../../../../src/ui/core/views/subject.ts';
+import { isPanel, MAXIMIZABLE_REGIONS, PANELS, STORE_DETAILS, VIEWS } from '../../../../src/ui/core/views/viewIds.ts';
 import { stepsOf, subjectAt } from '../../../../src/ui/learn/lessons/player/steps.ts';
 import { subjectOfRow } from '../../../../src/ui/learn/tutorial/rows/row.ts';
 import { ROWS } from '../../../../src/ui/learn/tutorial/rows/table.ts';
@@ -30,11 +30,12 @@ const stored = fc.record({ view: oneOf('simple', undefined), hall: fc.boolean(),
 const actions = fc.array(
   fc.oneof<fc.Arbitrary<OpenedAction>[]>(
     fc.record({ type: oneOf('showPanel', 'togglePanel'), panel: oneOf(...PANELS) }),
-    fc.record({ type: oneOf('showDockTab', 'toggleDockTab'), tab: oneOf(...DOCK_TABS) }),
+    fc.record({ type: oneOf('toggleView'), view: oneOf(...VIEWS) }),
+    fc.record({ type: oneOf('setConsoleOpen'), isOpen: fc.boolean() }),
     fc.record({ type: oneOf('toggleMaximized'), region: oneOf(...MAXIMIZABLE_REGIONS) }),
     fc.record({ type: oneOf('toggleStoreDetails'), details: oneOf(...STORE_DETAILS) }),
-    fc.record({ type: oneOf('showRegion'), region: oneOf('stage', 'log', 'store') }),
-    fc.record({ type: oneOf('chooseView'), viewMode: oneOf('simple', 'detailed'), dockView: oneOf(undefined) }),
+    fc.record({ type: oneOf('showRegion'), region: oneOf('stage', ...VIEWS) }),
+    fc.record({ type: oneOf('chooseView'), viewMode: oneOf('simple', 'detailed'), timeView: oneOf(undefined) }),
     oneOf(
       { type: 'set', isConsoleOpen: true },
       { type: 'set', storeMember: 2, panelMember: 3, showsCluster: true },
@@ -116,7 +117,8 @@ function isVisible({ region, needsLog }: Subject, shown: Arrangement): boolean {
     return shown.phoneTab === 'stage' && ((inline ?? 'stage') === region || (region === 'log' && shown.hasInlineLog));
   }
   const hasLog = isLogBelowStage || ((column === 'log' || column === 'largeLog') && shown.drawn.log === true);
-  if (grid === 'maximized') return shown.maximized === region;
+  if (grid === 'maximized')
+    return shown.maximized === 'view' ? shown.view === region && column !== 'panel' : shown.maximized === region;
   if (region === 'stage') return true;
   if (shown.maximized !== undefined) return false;
   if (region === 'log') return hasLog;
@@ -124,7 +126,7 @@ function isVisible({ region, needsLog }: Subject, shown: Arrangement): boolean {
     return column === 'log' && shown.drawn.card === true && !shown.hasChanges && shown.desktop.panels !== 'below';
   if (region === 'store') return column === 'store' || column === 'largeStore';
   if (isPanel(region)) return shown.panels.includes(region) && (hasLog || !needsLog);
-  return isTallView(region) ? column === 'view' : isDockTabShown(shown, region);
+  return region === 'console' ? shown.isConsoleOpen : column === region;
 }
 
 function act(page: Page, list: readonly OpenedAction[]): void {

@@ -83,12 +83,12 @@ it.each([false, true])('begins at the first note, and ends where the teacher was
   expect([run().playhead(), answers(), app.arrangement.getState().disclosure.future]).toEqual([FIRST.at, undefined, false]);
   expect(classRecord.read()?.name).toBe(beginClass(app));
   await press('s');
-  expect(app.arrangement.getState().showsStore).toBe(true);
+  expect(app.arrangement.getState().view).toBe('store');
   if (isBranched) await new Promise<void>((resolve) => manager.startBranch(resolve));
   await end();
   await until(() => run() === own);
   expect(own.playhead()).toBe(2_500_000);
-  expect([app.arrangement.getState().showsStore, app.settings.getState().isPresentationMode]).toEqual([false, false]);
+  expect([app.arrangement.getState().view, app.settings.getState().isPresentationMode]).toEqual(['log', false]);
 });
 
 it('blanks the screen and pauses, and any key only returns', async () => {

@@ -2,6 +2,7 @@
 /** The views of a lesson's stops, during playback, and after the student has taken over. */
 import { expect, it } from 'vitest';
 import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
+import { isViewShown } from '../../../../src/ui/core/arrangement/arrange.ts';
 import { createPageState } from '../../../../src/ui/core/stores/pageState.ts';
 import { followFirstKey } from '../../../../src/ui/learn/lessons/player/followFirstKey.ts';
 import { stateAt } from '../../../../src/ui/learn/lessons/player/lessonState.ts';
@@ -34,9 +35,9 @@ it('keeps what the user opens at a stop while they take over, but not for the ne
   dispatch({ type: 'showPanel', panel: 'rules' });
   go(0, { where: 'branch' });
   dispatch({ type: 'showRegion', region: 'store' });
-  expect(shown()).toMatchObject({ panels: ['rules'], showsStore: true });
+  expect(shown()).toMatchObject({ panels: ['rules'], view: 'store' });
   go(0);
-  expect(shown()).toMatchObject({ panels: ['rules'], showsStore: false });
+  expect(shown()).toMatchObject({ panels: ['rules'], view: 'log' });
   go(1);
   expect(shown().panels).toEqual([]);
 });
@@ -67,7 +68,7 @@ it('keeps the Store for later stops about the cluster, but not on a phone, in pl
   const storesIn = ({ goTo, shown }: ReturnType<typeof visit>) =>
     stepsOf({ scenes }).map((_, at) => {
       goTo({ ...released, scenes }, at);
-      return shown().showsStore || shown().inlineView === 'store' ? shown().storeMember : '-';
+      return isViewShown(shown(), 'store') || shown().inlineView === 'store' ? shown().storeMember : '-';
     });
   expect(storesIn(visit(LAPTOP)).join('')).toBe('-222--2--');
   expect(storesIn(visit(PHONE)).join('')).toBe('-2----2--');
@@ -76,9 +77,9 @@ it('keeps the Store for later stops about the cluster, but not on a phone, in pl
 it('shows the member’s store and the request that a stop names, until the student acts', () => {
   const store = playerOf('L23');
   store.go(store.firstStopOn('store'), { isTakenOver: true });
-  expect(store.shown()).toMatchObject({ showsStore: true, storeMember: 3 });
+  expect(store.shown()).toMatchObject({ view: 'store', storeMember: 3 });
   store.go(store.firstStopOn('store'), { where: 'branch' });
-  expect(store.shown()).toMatchObject({ showsStore: true, storeMember: 0, drawn: { clients: true, headline: true } });
+  expect(store.shown()).toMatchObject({ view: 'store', storeMember: 0, drawn: { clients: true, headline: true } });
   const request = playerOf('L16');
   request.go(3, { where: 'branch' });
   expect(request.selection.getState().selected).toBeUndefined();
@@ -89,12 +90,15 @@ it.each([
   [LAPTOP, true, undefined],
   [TALL, true, 'leases'],
 ])(
-  'opens the table that a step names only if the chart keeps its height (%o, console: %s)',
-  (size, isConsoleOpen, storeDetails) => {
-    const { shown, dispatch, go } = playerOf('L20', size);
+  'opens the table that a step names only if the chart keeps its height (%o, presentation mode: %s)',
+  (size, isOn, storeDetails) => {
+    const { shown, dispatch, settings, go } = playerOf('L20', size);
+    settings.getState().setPresentationMode(isOn);
     go(0);
-    dispatch({ type: 'set', isConsoleOpen });
-    expect(shown()).toMatchObject({ showsStore: true, storeDetails });
+    for (const isOpen of [false, true]) {
+      dispatch({ type: 'setConsoleOpen', isOpen });
+      expect(shown()).toMatchObject({ view: 'store', storeDetails });
+    }
   },
 );
 

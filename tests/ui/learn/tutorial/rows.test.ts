@@ -29,12 +29,10 @@ function isTrue(app: AppServices, condition: string): boolean {
 
 /** Everything that is in view besides the cluster. A laptop always shows the Raft log, so the phone's state stands for it. */
 function viewsOf({ arrangement }: AppServices, isPhone: boolean): readonly string[] {
-  const { phoneTab: tab, subject, dockView, maximized, showsStore, panels } = arrangement.getState();
+  const { phoneTab: tab, subject, view, maximized, panels } = arrangement.getState();
   const inlineView = subject?.region === 'console' || subject?.region === 'stage' ? undefined : subject?.region;
-  const shown = isPhone
-    ? [inlineView]
-    : [...panels, dockView, maximized, showsStore ? 'store' : inlineView === 'log' ? 'log' : undefined];
-  return [...shown, tab === 'stage' ? undefined : tab].filter((view) => view !== undefined);
+  const shown = isPhone ? [inlineView] : [...panels, maximized, view !== 'log' || inlineView === 'log' ? view : undefined];
+  return [...shown, tab === 'stage' ? undefined : tab].filter((name) => name !== undefined);
 }
 
 async function expectOpened(app: AppServices, number: number, isPhone: boolean): Promise<Expectation> {
@@ -71,7 +69,7 @@ async function expectOpened(app: AppServices, number: number, isPhone: boolean):
 
 /** What a user may leave behind in a row. */
 function changePageState({ actions, arrangement }: AppServices): void {
-  arrangement.dispatch({ type: 'set', phoneTab: 'time', panels: ['invariants'], dockView: 'events', maximized: 'log' });
+  arrangement.dispatch({ type: 'set', phoneTab: 'time', panels: ['invariants'], view: 'events', maximized: 'view' });
   actions.refuse('an old toast');
 }
 

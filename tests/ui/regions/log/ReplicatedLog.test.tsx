@@ -150,7 +150,6 @@ it.each(['note', 'challenge'])('shows each start-up entry beside a %s', { tags: 
 });
 
 it('zooms in to the text of every entry, and only then needs its scrollbar', { tags: 'long' }, async () => {
-  await act(async () => app.settings.getState().markUsed('panels'));
   // Opens the start-up entries, which have no room for their texts.
   await act(async () => app.selection.getState().select({ type: 'entry', term: 2, index: 12 }));
   const zoom = () => act(async () => page.querySelector<HTMLElement>('button[aria-label^="Zoom"]')?.click());

@@ -85,7 +85,7 @@ describe('the sequence diagram', { tags: 'long' }, () => {
     expect(dashedAt(Math.min(...losses) - 1)).toEqual([]);
   });
 
-  it('writes a new term and role on the member’s own lane, also in a low dock', () => {
+  it('writes a new term and role on the member’s own lane, also in a low view', () => {
     const { clipped, frame } = layoutDiagram(inputOf({ range: { from: 2_900_000, to: 3_500_000 } }));
     const laneAt = (y: number) => frame.flatMap((each) => (each.type === 'text' && each.y === y ? each.text : []))[0];
     const terms = clipped.flatMap((each) =>

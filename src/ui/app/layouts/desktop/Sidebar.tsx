@@ -1,83 +1,123 @@
-/** The right column above the console: the log with the list of changes or the quorum card, or the Store, and the open panels below or beside them. */
+/** The right column above the console: the tabs, the chosen view, and the open panels below it or in its place. */
+import { memo, useState } from 'react';
+import { CloseButton } from '../../../components/Button.tsx';
 import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
-import { RegionSwitch } from '../../../components/RegionSwitch.tsx';
-import { ResizeHandle } from '../../../components/ResizeHandle.tsx';
-import type { DesktopLayout } from '../../../core/arrangement/desktopLayout.ts';
+import { ToolsSlot, ViewHeader } from '../../../components/ViewHeader.tsx';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { type DesktopLayout, isStoreColumn } from '../../../core/arrangement/desktopLayout.ts';
 import { useArrangement, usePageState } from '../../../core/hooks.ts';
 import { useAfterFirstPaint } from '../../../core/lazy/afterFirstPaint.ts';
-import { useIsUsed } from '../../../core/useIsUsed.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { isSimplified } from '../../../core/views/drawnParts.ts';
-import { isTallView } from '../../../core/views/subject.ts';
+import { isTimeView, type TimeView } from '../../../core/views/viewIds.ts';
+import { useIsWelcomeShown, Welcome } from '../../../learn/welcome/Welcome.tsx';
 import { Changes } from '../../../regions/changes/Changes.tsx';
 import { Legend } from '../../../regions/log/Legend.tsx';
 import { ReplicatedLog } from '../../../regions/log/ReplicatedLog.tsx';
 import { LazyPanel } from '../../../regions/panels/LazyPanel.tsx';
 import { QuorumStatus } from '../../../regions/quorum/QuorumStatus.tsx';
 import { LazyStore } from '../../../regions/store/LazyStore.tsx';
+import { LazyView } from '../../../regions/views/LazyView.tsx';
+import { ViewTabs } from '../../../regions/views/ViewTabs.tsx';
 import { Area } from '../parts/areas.tsx';
 import styles from './Sidebar.module.css';
-import { SubjectView } from './SubjectView.tsx';
 
-export function Sidebar({ layout }: { readonly layout: DesktopLayout }) {
-  const { column, panels: place } = layout;
-  const shown = useArrangement(({ panels }) => panels);
-  const showsProgress = usePageState((page) => page.showsProgress);
-  const subject = useArrangement((arrangement) => arrangement.subject);
-  const hasChanges = useArrangement((arrangement) => arrangement.hasChanges);
+export function Sidebar({ layout: { column, panels } }: { readonly layout: DesktopLayout }) {
   const drawn = useDrawn();
-  const card = hasChanges ? 'changes' : !drawn.card ? 'none' : layout.isCardFolded ? 'folded' : undefined;
+  const hasTabs = drawn.prompt && (drawn.log || drawn.panels || column !== 'console');
+  const [tools, setTools] = useState<HTMLElement | null>(null);
+  const slot = hasTabs ? tools : undefined;
   const hasLog = useAfterFirstPaint() && (column === 'log' || column === 'largeLog');
-  const hasRoomToSpare = useArrangement(({ isStop, maximized }) => isStop || maximized === 'log') || column === 'largeLog';
-  const hasStore = column === 'store' || column === 'largeStore';
-  useIsUsed('panels', shown.length > 0);
-  const panels = (
+  const hasCard = useArrangement((shown) => shown.hasChanges) || drawn.card;
+  return (
+    <div className={styles.sidebar}>
+      {hasTabs && <ViewTabs toolsRef={setTools} />}
+      <div className={styles.views}>
+        <ToolsSlot value={slot}>
+          {hasLog && drawn.log && <LogView isEnlarged={column === 'largeLog'} />}
+          {isStoreColumn(column) && <StoreView />}
+          {isTimeView(column) && <TimeViewArea view={column} hasHeader={!hasTabs} />}
+        </ToolsSlot>
+        {hasLog && hasCard && panels !== 'below' && <ListOrCard />}
+        {(panels === 'below' || panels === 'instead') && (
+          <ToolsSlot value={panels === 'instead' ? slot : undefined}>
+            <OpenPanels />
+          </ToolsSlot>
+        )}
+      </div>
+    </div>
+  );
+}
+
+const LogView = memo(function LogView({ isEnlarged }: { readonly isEnlarged: boolean }) {
+  const showsProgress = usePageState((page) => page.showsProgress);
+  const hasChanges = useArrangement((shown) => shown.hasChanges);
+  const hasRoomToSpare = useArrangement(({ isStop, maximized }) => isStop || maximized === 'view') || isEnlarged;
+  return (
+    <Area
+      region="log"
+      className={styles.log}
+      data-maximizable="view"
+      data-has-changes={hasChanges || undefined}
+      data-tall={showsProgress || undefined}
+    >
+      <ReplicatedLog isEnlarged={isEnlarged} form={hasRoomToSpare ? undefined : 'compact'} />
+    </Area>
+  );
+});
+
+function ListOrCard() {
+  const hasChanges = useArrangement((shown) => shown.hasChanges);
+  const isWelcomeShown = useIsWelcomeShown();
+  const drawn = useDrawn();
+  return (
+    <Area region="quorumCard" className={styles.quorum} data-maximizable="quorum">
+      {!hasChanges && <QuorumStatus />}
+      <div className={styles.legend}>{!isSimplified(drawn) && <Legend />}</div>
+      {hasChanges && <Changes placeholder={isWelcomeShown && <Welcome />} />}
+      <MaximizeButton region="quorum" isInCorner />
+    </Area>
+  );
+}
+
+/** A text that speaks of both has the log below the Store, with a heading of its own. */
+function StoreView() {
+  const needsLog = useArrangement(({ subject }) => subject?.region === 'store' && subject.needsLog);
+  return (
+    <Area region="store" className={styles.store} data-maximizable="view">
+      <LazyStore />
+      <ToolsSlot value={undefined}>{needsLog && <ReplicatedLog />}</ToolsSlot>
+    </Area>
+  );
+}
+
+function TimeViewArea({ view, hasHeader }: { readonly view: TimeView; readonly hasHeader: boolean }) {
+  const { panels, workbench } = useMessages();
+  const { dispatch } = useApp().arrangement;
+  const title = workbench.tabs[view];
+  return (
+    <>
+      {hasHeader && (
+        <ViewHeader className={styles.header} title={title}>
+          <CloseButton label={panels.close(title)} onClick={() => dispatch({ type: 'showRegion', region: 'log' })} />
+        </ViewHeader>
+      )}
+      <Area region={view} className={styles.timeView} data-maximizable="view">
+        <LazyView view={view} />
+      </Area>
+    </>
+  );
+}
+
+export function OpenPanels() {
+  const panels = useArrangement((shown) => shown.panels);
+  return (
     <div className={styles.panels} data-maximizable="panel">
-      {shown.map((panel) => (
+      {panels.map((panel) => (
         <Area key={panel} region={panel === 'rules' ? undefined : panel} className={styles.panel}>
           <LazyPanel panel={panel} />
         </Area>
       ))}
     </div>
-  );
-  return (
-    <>
-      <div className={styles.column} data-card={card}>
-        {(hasLog || column === 'panel') && <ResizeHandle region={place === 'below' ? 'panels' : 'column'} side="left" />}
-        {column === 'view' && isTallView(subject?.region) && <SubjectView view={subject.region} />}
-        {hasStore && (
-          <Area region="store" className={styles.store} data-maximizable="store">
-            <LazyStore regionSwitch={drawn.prompt && drawn.log && <RegionSwitch current="store" />} />
-            {subject?.region === 'store' && subject.needsLog && <ReplicatedLog />}
-            <MaximizeButton region="store" />
-          </Area>
-        )}
-        {hasLog && drawn.log && (
-          <Area region="log" className={styles.log} data-maximizable="log" data-tall={showsProgress || undefined}>
-            <ReplicatedLog
-              regionSwitch={drawn.prompt && <RegionSwitch current="log" />}
-              isEnlarged={column === 'largeLog'}
-              form={hasRoomToSpare ? undefined : 'compact'}
-            />
-            <MaximizeButton region="log" />
-          </Area>
-        )}
-        {hasLog && card !== 'none' && place !== 'below' && (
-          <Area region="quorumCard" className={styles.quorum} data-maximizable="quorum">
-            {!hasChanges && <QuorumStatus />}
-            <div className={styles.legend}>{!isSimplified(drawn) && <Legend />}</div>
-            {hasChanges && <Changes />}
-            <MaximizeButton region="quorum" />
-          </Area>
-        )}
-        {place === 'below' && panels}
-      </div>
-      {place === 'beside' && (
-        <div className={`${styles.column} ${styles.second}`}>
-          <ResizeHandle region="panels" side="left" />
-          {panels}
-        </div>
-      )}
-    </>
   );
 }

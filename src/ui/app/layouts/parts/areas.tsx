@@ -10,7 +10,7 @@ import styles from './areas.module.css';
 
 /** Lazy-loaded: the shell and etcdctl are large, and are not needed until the cluster is on screen. */
 export const Console = lazyComponent(
-  () => import('../../../regions/dock/DockConsole.tsx').then((module) => module.DockConsole),
+  () => import('../../../regions/console/ConsolePane.tsx').then((module) => module.ConsolePane),
   ChunkError,
 );
 

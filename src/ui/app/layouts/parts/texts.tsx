@@ -106,10 +106,10 @@ export function useHeadlineParts(): Pick<HeadlineProps, 'sentences'> & Readonly<
   return { sentences, hasActions, hasToast: !isProjected };
 }
 
-const ACTIONS_FORMS = { row: 'end', stack: 'start', compact: 'tiles', brief: undefined, column: undefined } as const;
+const ACTIONS_FORMS = { row: 'end', stack: 'start', compact: 'tiles', brief: undefined } as const;
 
 /** The task above the headline, without a toast. @param form omitted: for an exported image, without the quick actions */
-export function PageText({ form, hasList = false }: Partial<Pick<HeadlineProps, 'form' | 'hasList'>>) {
+export function PageText({ form, hasList = false }: { readonly form?: keyof typeof ACTIONS_FORMS; readonly hasList?: boolean }) {
   const { sentences, hasActions } = useHeadlineParts();
   const actionsForm = form && ACTIONS_FORMS[form];
   const actions = hasActions && actionsForm && <QuickActions form={actionsForm} />;

@@ -5,7 +5,7 @@ import { useArrangement, useStageTool } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { SubjectRegion } from '../../../core/views/subject.ts';
 import { isPanel } from '../../../core/views/viewIds.ts';
-import { LazyView } from '../../../regions/dock/LazyView.tsx';
+import { viewNamesOf } from '../../../core/views/viewNames.ts';
 import { ReplicatedLog } from '../../../regions/log/ReplicatedLog.tsx';
 import { LazyPanel } from '../../../regions/panels/LazyPanel.tsx';
 import { ViewChoice } from '../../../regions/panels/PhoneTabs.tsx';
@@ -14,6 +14,7 @@ import { WatchAndLeaseCards } from '../../../regions/stage/clients/ClientList.ts
 import { StageFooter } from '../../../regions/stage/StageFooter.tsx';
 import { LazyStore } from '../../../regions/store/LazyStore.tsx';
 import { TimelineBar } from '../../../regions/timeline/TimelineBar.tsx';
+import { LazyView } from '../../../regions/views/LazyView.tsx';
 import { Area, Console } from '../parts/areas.tsx';
 import styles from './PhonePicture.module.css';
 
@@ -26,24 +27,17 @@ interface InlineViewProps {
 }
 
 export function InlineView({ view, cluster, hasChoice }: InlineViewProps) {
-  const { chrome, log, panels, workbench } = useMessages();
+  const messages = useMessages();
   const { arrangement } = useApp();
   const isClusterChosen = useArrangement((shown) => shown.showsCluster);
   // The Cut a link tool acts on the diagram.
   const showsCluster = useStageTool(({ mode }) => mode !== 'none') || isClusterChosen;
-  const names = {
-    stage: chrome.tabs.stage,
-    ...panels.names,
-    ...workbench.tabs,
-    log: log.title,
-    store: workbench.store,
-    quorumCard: workbench.quorumCard,
-  };
+  const names = { ...viewNamesOf(messages), stage: messages.chrome.tabs.stage, quorumCard: messages.workbench.quorumCard };
   return (
     <ViewChoice
       className={styles.inline}
       isFixed={!hasChoice}
-      label={panels.inspect}
+      label={messages.panels.inspect}
       ids={[view, 'stage']}
       names={names}
       chosen={showsCluster ? 'stage' : view}

@@ -26,7 +26,7 @@ export function InvariantsPanel() {
   const texts = useMessages().invariants;
   const { arrangement, overlay } = useApp();
   const run = useRun();
-  const showHistory = () => arrangement.dispatch({ type: 'showDockTab', tab: 'history' });
+  const showHistory = () => arrangement.dispatch({ type: 'showRegion', region: 'history' });
   const playhead = useTimedFrame((frame) => frame.time);
   const atLive = useRunState((state) => state.atLive && state.revision);
   const queried = useHistoryQuery(`${playhead} ${atLive}`, async (history, time) => ({

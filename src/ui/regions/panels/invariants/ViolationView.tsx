@@ -22,7 +22,7 @@ export function ViolationView({ first: { invariant, isRisk, violation } }: { rea
   const app = useApp();
   const run = useRun();
   const playing = useRunState((state) => state.playing);
-  const showHistory = () => app.arrangement.dispatch({ type: 'showDockTab', tab: 'history' });
+  const showHistory = () => app.arrangement.dispatch({ type: 'showRegion', region: 'history' });
   const unsafe = useShownSwitches(run.scenario.unsafe);
   const root = useRef<HTMLElement>(null);
   useEffect(() => void root.current?.parentElement?.scrollTo(0, 0), []);

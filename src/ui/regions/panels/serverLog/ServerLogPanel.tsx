@@ -16,6 +16,7 @@ import { Button } from '../../../components/Button.tsx';
 import controls from '../../../components/controls.module.css';
 import { Icon } from '../../../components/Icon.tsx';
 import { Menu } from '../../../components/popups/Menu.tsx';
+import wholeLines from '../../../components/wholeLines.module.css';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useIsOperatorView } from '../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
@@ -119,44 +120,46 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
 
   if (answer.lines.length === 0) return <p className={shared.secondary}>{isFiltered ? messages.none : messages.empty}</p>;
   return (
-    <ol
-      ref={scroller}
-      className={styles.lines}
-      aria-label={messages.lines}
-      data-form={isJson ? 'json' : 'pretty'}
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
-      tabIndex={0}
-    >
-      {answer.lines.map((line) => (
-        <li
-          key={line.number}
-          className={styles.line}
-          translate="no"
-          data-level={line.level}
-          data-time={line.time}
-          data-quiet={highlighted !== undefined || undefined}
-          aria-current={line.number === highlighted || undefined}
-          data-mentioned={line.number === highlighted || undefined}
-        >
-          <button
-            type="button"
-            className={styles.seekButton}
-            tabIndex={-1}
-            title={canSeek ? messages.jumpToTime : undefined}
-            onClick={() => {
-              if (canSeek) run.seek(line.time);
-              scheduler.wake();
-            }}
+    <div className={`${wholeLines.frame} ${styles.frame}`}>
+      <ol
+        ref={scroller}
+        className={`${wholeLines.lines} ${styles.lines}`}
+        aria-label={messages.lines}
+        data-form={isJson ? 'json' : 'pretty'}
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
+        tabIndex={0}
+      >
+        {answer.lines.map((line) => (
+          <li
+            key={line.number}
+            className={styles.line}
+            translate="no"
+            data-level={line.level}
+            data-time={line.time}
+            data-quiet={highlighted !== undefined || undefined}
+            aria-current={line.number === highlighted || undefined}
+            data-mentioned={line.number === highlighted || undefined}
           >
-            {isJson ? (
-              jsonLine(line, formatTimestamp(run.scenario.epoch, line.wallTime))
-            ) : (
-              <PrettyLine line={line} names={answer.names} />
-            )}
-          </button>
-        </li>
-      ))}
-    </ol>
+            <button
+              type="button"
+              className={styles.seekButton}
+              tabIndex={-1}
+              title={canSeek ? messages.jumpToTime : undefined}
+              onClick={() => {
+                if (canSeek) run.seek(line.time);
+                scheduler.wake();
+              }}
+            >
+              {isJson ? (
+                jsonLine(line, formatTimestamp(run.scenario.epoch, line.wallTime))
+              ) : (
+                <PrettyLine line={line} names={answer.names} />
+              )}
+            </button>
+          </li>
+        ))}
+      </ol>
+    </div>
   );
 }
 

@@ -1,11 +1,13 @@
 /** The frame of every panel: title, tools and close button. Takes the focus on opening and restores it on closing. */
 
-import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
+import { type ReactNode, useContext, useId, useLayoutEffect, useRef } from 'react';
 import { CloseButton } from '../../../components/Button.tsx';
 import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
+import { ToolsSlot, ViewHeader } from '../../../components/ViewHeader.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useIsOperatorView } from '../../../core/disclosureContext.tsx';
 import { useArrangement } from '../../../core/hooks.ts';
+import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { PanelId } from '../../../core/views/viewIds.ts';
 import styles from './Panel.module.css';
 
@@ -25,6 +27,8 @@ export function Panel({ panel, tools, note, children }: PanelProps) {
   const phone = useArrangement((shown) => shown.isPhone);
   const isMaximized = useArrangement(({ maximized }) => maximized === 'panel');
   const isClosable = !useIsOperatorView() && !phone;
+  const isTab = useContext(ToolsSlot) !== undefined;
+  const hasPanels = useDrawn().panels;
   const titleId = useId();
   const root = useRef<HTMLElement>(null);
 
@@ -57,15 +61,12 @@ export function Panel({ panel, tools, note, children }: PanelProps) {
         close();
       }}
     >
-      <header className={styles.header}>
-        <h2 id={titleId} className={styles.title}>
-          {messages.names[panel]}
-        </h2>
+      <ViewHeader titleId={titleId} title={messages.names[panel]}>
         {tools}
         <span className={styles.note}>{note}</span>
-        {isClosable && <MaximizeButton region="panel" className={styles.maximize} />}
+        {isClosable && !isTab && (hasPanels || isMaximized) && <MaximizeButton region="panel" />}
         {isClosable && <CloseButton className={styles.close} label={messages.close(messages.names[panel])} onClick={close} />}
-      </header>
+      </ViewHeader>
       {children}
     </section>
   );

@@ -55,7 +55,7 @@ export function placeClientCards(views: readonly ClientView[], scene: CardScene)
     };
     for (const rows of isShort ? [] : [3, 2]) {
       const forms = FORMS.filter((each) => each.rows === rows).map((each) => formOf(each.isSmall ? small : layout, each.ems, each));
-      for (const freedom of [OUTSIDE, INSIDE]) for (const form of forms) yield { form, freedom };
+      for (const freedom of [OUTSIDE, INSIDE]) for (const form of forms) yield { form, freedom, lacksRow: rows < 3 };
     }
     const size = smallestSize(outlineOf(view), layout);
     const form = { view, font: small, rows: cardRows(view, size.width, { wraps: false, rows: 2 }, small), ...size };
@@ -108,15 +108,15 @@ function smallestForms<Form>(form: Form) {
 
 interface CardRequest<Form extends Box> extends CardOwner {
   /** In order of preference. */
-  forms(): Iterable<{ readonly form: Form; readonly freedom: number }>;
+  forms(): Iterable<{ readonly form: Form; readonly freedom: number; readonly lacksRow?: boolean }>;
 }
 
-type Placed<Form> = Form & CardPlace & { readonly freedom?: number };
+type Placed<Form> = Form & CardPlace & { readonly flaws?: number };
 
 /** An early card may take the best place of a later one, so the opposite order is tried too. */
 function placeAll<Form extends Box>(requests: readonly CardRequest<Form>[], scene: CardScene): readonly Placed<Form>[] {
   const flawsOf = (placed: readonly Placed<Form>[]) =>
-    (requests.length - placed.length) * requests.length * 3 + placed.reduce((sum, { freedom = OUTSIDE }) => sum + freedom, 0);
+    (requests.length - placed.length) * requests.length * 3 + placed.reduce((sum, { flaws = 0 }) => sum + flaws, 0);
   const cards = placeInOrder(requests, scene, []);
   const others = flawsOf(cards) > 0 && requests.length > 1 ? placeInOrder(requests.toReversed(), scene, []) : cards;
   return flawsOf(others) < flawsOf(cards) ? others : cards;
@@ -129,10 +129,10 @@ function placeInOrder<Form extends Box>(
 ): readonly Placed<Form>[] {
   const cards = [...before];
   for (const request of requests)
-    for (const { form, freedom } of request.forms()) {
+    for (const { form, freedom, lacksRow = false } of request.forms()) {
       const place = bestPlace(form, request, freedom, scene, cards);
       if (place === undefined) continue;
-      cards.push({ ...form, ...place, freedom });
+      cards.push({ ...form, ...place, flaws: freedom + Number(lacksRow) });
       break;
     }
   return cards;

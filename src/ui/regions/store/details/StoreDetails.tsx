@@ -35,8 +35,7 @@ export function StoreControls({ member }: { readonly member: number }) {
         onChoose={(storeMember) => dispatch({ type: 'set', storeMember })}
       />
       {hasDetails && (
-        <div className={styles.buttons}>
-          <span>{text.label}</span>
+        <fieldset className={styles.buttons} aria-label={text.label}>
           {STORE_DETAILS.map((id, at) => (
             <button
               key={id}
@@ -49,7 +48,7 @@ export function StoreControls({ member }: { readonly member: number }) {
               {text.names[id]}
             </button>
           ))}
-        </div>
+        </fieldset>
       )}
     </>
   );

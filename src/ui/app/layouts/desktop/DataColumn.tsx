@@ -1,0 +1,65 @@
+/** The desktop's right column: the chosen view, the console, and the scrubber. */
+import { memo } from 'react';
+import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
+import { ResizeHandle } from '../../../components/ResizeHandle.tsx';
+import { useApp } from '../../../core/appContext.tsx';
+import { isStoreColumn } from '../../../core/arrangement/desktopLayout.ts';
+import { useArrangement, useHasChallenge } from '../../../core/hooks.ts';
+import { useDrawn } from '../../../core/views/drawnContext.ts';
+import { TimelineBar } from '../../../regions/timeline/TimelineBar.tsx';
+import { SharedTimelineScale } from '../../../regions/timeline/timelineScale.tsx';
+import { Area, Console } from '../parts/areas.tsx';
+import styles from './DataColumn.module.css';
+import { Sidebar } from './Sidebar.tsx';
+
+export const DataColumn = memo(function DataColumn() {
+  const layout = useArrangement((shown) => shown.desktop);
+  const drawn = useDrawn();
+  const hasLanes = layout.column === 'timeline';
+  // A stop gives the Store the width that its keys need.
+  const isResizable = layout.grid === 'columns' && (drawn.quickActions || !isStoreColumn(layout.column));
+  return (
+    <SharedTimelineScale>
+      <div className={styles.column}>
+        {isResizable && <ResizeHandle region="column" side="left" />}
+        <div className={styles.regions}>
+          <ErrorBoundary>{layout.column !== undefined && <Sidebar layout={layout} />}</ErrorBoundary>
+          <ConsoleArea />
+        </div>
+        {/* The annotations move from the scrubber to the lanes while those are visible. */}
+        <ErrorBoundary>{(drawn.timeline || hasLanes) && <TimelineBar form="scrubber" hidesAnnotations={hasLanes} />}</ErrorBoundary>
+      </div>
+    </SharedTimelineScale>
+  );
+});
+
+const ConsoleArea = memo(function ConsoleArea() {
+  const { arrangement } = useApp();
+  const isOpen = useArrangement((shown) => shown.isConsoleOpen);
+  const isCovered = useArrangement(({ maximized = 'console' }) => maximized !== 'console');
+  const fillsColumn = useArrangement(({ desktop, maximized }) => desktop.column === 'console' || maximized === 'console');
+  const isProjected = useArrangement((shown) => shown.isProjected);
+  const hasChanges = useArrangement((shown) => shown.hasChanges);
+  // A projector shows the closed console only in a challenge. Pressing / opens it, for the whole class to see.
+  const isUnseen = !useHasChallenge() && isProjected && !isOpen;
+  const { prompt } = useDrawn();
+  return (
+    <Area
+      region="console"
+      className={styles.console}
+      data-surface
+      data-is-open={isOpen || undefined}
+      data-fills-column={fillsColumn || undefined}
+      data-has-changes={hasChanges || undefined}
+      data-is-covered={isCovered || undefined}
+      data-unseen={isUnseen || undefined}
+      data-maximizable="console"
+      hidden={!prompt && !isOpen}
+      // A maximized region hides the console, but the prompt can still be given the focus.
+      onFocusCapture={() => isCovered && arrangement.dispatch({ type: 'set', maximized: undefined })}
+    >
+      {isOpen && !fillsColumn && !isCovered && <ResizeHandle region="console" side="top" />}
+      <Console form="column" />
+    </Area>
+  );
+});

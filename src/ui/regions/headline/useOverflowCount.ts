@@ -1,0 +1,29 @@
+/** Measures whether a text fits its box, so that the caller can try other forms of it, one after the other. */
+import { useLayoutEffect, useState } from 'react';
+
+/** Glyphs and the targets of links reach this far beyond their lines, px. */
+const TOLERANCE = 2;
+
+/** Returns how many forms of this text have overflowed the box, up to `maxCount`. Another text or size starts again from 0. */
+export function useOverflowCount(box: HTMLElement | null, text: string, maxCount: number): number {
+  const [last, setLast] = useState<{ readonly text: string; readonly size: string; readonly count: number }>();
+  const overflow = last?.text === text ? last : undefined;
+  useLayoutEffect(() => {
+    if (!box) return;
+    const measure = () => {
+      const size = `${box.offsetWidth} ${box.offsetHeight} ${document.fonts.status}`;
+      const count = overflow?.count ?? 0;
+      if (overflow !== undefined && overflow.size !== size) setLast(undefined);
+      else if (count < maxCount && box.scrollHeight > box.clientHeight + TOLERANCE) setLast({ text, size, count: count + 1 });
+    };
+    // A new observer reports once after the next layout, so it forces none.
+    const observer = new ResizeObserver(measure);
+    observer.observe(box);
+    document.fonts.addEventListener('loadingdone', measure);
+    return () => {
+      observer.disconnect();
+      document.fonts.removeEventListener('loadingdone', measure);
+    };
+  }, [box, text, maxCount, overflow]);
+  return overflow?.count ?? 0;
+}

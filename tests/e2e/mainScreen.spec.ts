@@ -1,0 +1,125 @@
+// The desktop's two columns: the room that each region has, and the cluster's box, which no view changes.
+import { expect, type Locator, type Page } from '@playwright/test';
+import { isPanel, PANELS, VIEWS } from '../../src/ui/core/views/viewIds.ts';
+import { test } from './fixtures.ts';
+import { changeList, headline, largeLine, nowRow } from './headline.ts';
+import { advanceBy, boxOf, leaderOf, openPage, prompt, runLine, SECOND, typeLine } from './helpers.ts';
+import { lineCountOf } from './layoutChecks.ts';
+import {
+  actionButton,
+  chooseEndpoint,
+  maximizeButton,
+  openConsole,
+  openView,
+  splitConsole,
+  undoButton,
+  viewContent,
+  viewTab,
+} from './navigation.ts';
+
+const LAPTOP = { width: 1366, height: 657 };
+
+const stageBox = (page: Page) => boxOf(page.locator('[data-region="stage"]'));
+const listScroller = (page: Page) => changeList(page).getByRole('listbox').locator('../..');
+
+/** Expects that a list has scrolled, and that its upper edge cuts through no line of text. */
+async function expectWholeLines(list: Locator): Promise<void> {
+  const slicedTexts = () =>
+    list.evaluate((box) => {
+      if (box.scrollTop === 0) return ['the list has not scrolled'];
+      const edge = box.getBoundingClientRect().top;
+      const walker = document.createTreeWalker(box, NodeFilter.SHOW_TEXT);
+      const range = new Range();
+      const sliced = [];
+      while (walker.nextNode()) {
+        range.selectNode(walker.currentNode);
+        if ([...range.getClientRects()].some(({ top, bottom }) => top < edge - 2 && bottom > edge + 2))
+          sliced.push(range.toString());
+      }
+      return sliced;
+    });
+  await expect.poll(slicedTexts).toEqual([]);
+}
+
+/** `releasedHeight` is that of the cluster in release b20cb4c2. */
+const ROOM = [
+  { size: LAPTOP, presentation: false, outputLines: 10, listLines: 4, releasedHeight: 500 },
+  { size: { width: 1280, height: 720 }, presentation: true, outputLines: 7, listLines: 4, releasedHeight: 534 },
+  { size: { width: 1280, height: 551 }, presentation: true, outputLines: 4, listLines: 2, releasedHeight: 396 },
+];
+
+for (const { size, presentation, outputLines, listLines, releasedHeight } of ROOM)
+  test(`at ${size.width}×${size.height}, the console, the list and the cluster have room, and show whole lines`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(size);
+    await openPage(page, { presentation });
+    await openConsole(page);
+    if (presentation) await splitConsole(page);
+    for (const key of ['a', 'b', 'c']) await runLine(page, `put ${key} 1`);
+    await runLine(page, 'get "" --prefix');
+    await typeLine(page, 'gett a');
+    await runLine(page, 'put d 1');
+    // A partition makes the log higher.
+    await actionButton(page, 'split').click();
+    await advanceBy(page, 3 * SECOND);
+
+    const outputs = await page.getByRole('log').all();
+    expect(outputs).toHaveLength(presentation ? 2 : 1);
+    for (const output of outputs) expect(await lineCountOf(output)).toBeGreaterThanOrEqual(outputLines);
+    expect(await lineCountOf(listScroller(page))).toBeGreaterThanOrEqual(listLines);
+    await expect(nowRow(page)).toBeInViewport({ ratio: 1 });
+    expect((await stageBox(page)).height).toBeGreaterThanOrEqual(0.9 * releasedHeight);
+
+    await page.setViewportSize({ ...size, height: size.height + 13 });
+    await expectWholeLines(listScroller(page));
+    await expectWholeLines(page.getByRole('log').last());
+    await openView(page, 'events');
+    await expectWholeLines(viewContent(page, 'events').getByRole('listbox'));
+    await openView(page, 'memberLog');
+    await expectWholeLines(viewContent(page, 'memberLog').getByRole('list'));
+  });
+
+test('each view works beside the open console, is maximized, and moves neither the cluster nor the tabs', async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
+  await openPage(page);
+  const boxes = async () => [await stageBox(page), await boxOf(viewTab(page, 'store')), await boxOf(undoButton(page))];
+  await page.evaluate(() => document.fonts.ready);
+  const before = await boxes();
+  await openConsole(page);
+  await splitConsole(page);
+  for (const id of [...PANELS, ...VIEWS])
+    await test.step(id, async () => {
+      await openView(page, id);
+      await expect(page.getByRole('log')).toHaveCount(2);
+      await prompt(page).click();
+      expect((await boxOf(viewContent(page, id))).height).toBeGreaterThan(120);
+      expect(await boxes()).toEqual(before);
+      const maximize = maximizeButton(page, isPanel(id) ? 'panel' : 'view');
+      await maximize.click();
+      await expect.poll(async () => (await boxOf(viewContent(page, id))).width).toBe(LAPTOP.width);
+      await maximize.click();
+    });
+
+  await test.step('a fault has no toast, and Undo repairs it', async () => {
+    await actionButton(page, 'split').click();
+    await advanceBy(page, 10_000);
+    await expect(page.locator('[role="status"] > [data-tone]')).toHaveCount(0);
+    await undoButton(page).click();
+    await expect(actionButton(page, 'split')).toBeVisible();
+    expect(await boxes()).toEqual(before);
+  });
+});
+
+test('a long headline keeps its box, and shortens only the user’s key', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 700 });
+  await openPage(page, { presentation: true });
+  const before = await stageBox(page);
+  await chooseEndpoint(page, `n${(await leaderOf(page)).leader}`);
+  await actionButton(page, 'split').click();
+  await typeLine(page, `put ${'/WIDE'.repeat(30)} ${'W'.repeat(60)}`);
+  await advanceBy(page, 3 * SECOND);
+  await expect(largeLine(page)).toContainText(/WIDE.*… can never be committed/);
+  await expect.poll(() => headline(page).evaluate((box) => box.scrollHeight - box.clientHeight)).toBeLessThanOrEqual(3);
+  expect(await stageBox(page)).toEqual(before);
+});
