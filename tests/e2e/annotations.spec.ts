@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
 import { resetBrowser, test } from './fixtures.ts';
 import { advanceBy, drop, inPage, openUnseeded, ready, SECOND, storedValue } from './helpers.ts';
-import { actionButton, linkField, openShare, toastUndoButton, whenAutosaving } from './navigation.ts';
+import { actionButton, linkField, openShare, undoButton, whenAutosaving } from './navigation.ts';
 
 /** Adds a note at the playhead. */
 async function addNote(page: Page, text: string): Promise<void> {
@@ -127,7 +127,7 @@ test('playback pauses at a note, also after a reload; notes can be moved and del
   await page.keyboard.press('m');
   await page.getByRole('button', { name: 'Delete' }).click();
   await expect(page.getByRole('heading', { name: 'Here it begins.' })).toBeHidden();
-  await toastUndoButton(page).click();
+  await undoButton(page).click();
   await expect(page.getByRole('heading', { name: 'Here it begins.' })).toBeVisible();
 
   await test.step('the notes before and after an action each have a pin', async () => {

@@ -26,7 +26,7 @@ import {
   openView,
   recoverButton,
   savedRunList,
-  toastUndoButton,
+  undoButton,
 } from './navigation.ts';
 
 const digests = (page: Page) => inPage(page, async (run) => ({ live: run.live(), members: await run.digests() }));
@@ -82,7 +82,7 @@ test('stopping the leader in the past starts a branch, and Undo returns to the o
   // Earlier writes exist on the new branch.
   expect(await runLine(page, 'get color')).toEqual(['color', 'blue']);
 
-  await toastUndoButton(page).click();
+  await undoButton(page).click();
   await expect.poll(() => digests(page)).toEqual(old);
   expect(await inPage(page, (run) => run.playhead())).toBe(at);
 

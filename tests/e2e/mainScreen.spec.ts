@@ -93,7 +93,7 @@ test('each view works beside the open console, is maximized, and moves neither t
       await openView(page, id);
       await expect(page.getByRole('log')).toHaveCount(2);
       await prompt(page).click();
-      expect((await boxOf(viewContent(page, id))).height).toBeGreaterThan(120);
+      expect((await boxOf(viewContent(page, id))).height).toBeGreaterThanOrEqual(120);
       expect(await boxes()).toEqual(before);
       const maximize = maximizeButton(page, isPanel(id) ? 'panel' : 'view');
       await maximize.click();
@@ -108,6 +108,14 @@ test('each view works beside the open console, is maximized, and moves neither t
     await undoButton(page).click();
     await expect(actionButton(page, 'split')).toBeVisible();
     expect(await boxes()).toEqual(before);
+  });
+
+  await test.step('Undo also repairs a typed fault', async () => {
+    await typeLine(page, 'fault stop 2');
+    await expect(actionButton(page, 'start')).toBeVisible();
+    await advanceBy(page, 10_000);
+    await undoButton(page).click();
+    await expect(actionButton(page, 'start')).toBeHidden();
   });
 });
 

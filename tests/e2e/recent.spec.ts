@@ -38,6 +38,7 @@ import {
   runNameField,
   savedRunList,
   toastUndoButton,
+  undoButton,
   whenAutosaving,
 } from './navigation.ts';
 
@@ -115,9 +116,9 @@ test('in a random sequence of replacements, undo and reload, every run that was 
       await reload(page);
       await expect.poll(async () => (await commandNamesOf(page))[0], failureContext).toBe(before);
     } else if (step === 'undo') {
-      // Without a toast there is nothing to undo.
-      const [undo] = await toastUndoButton(page).elementHandles();
-      if (undo !== undefined) await replacing(page, () => undo.evaluate((button: HTMLElement) => button.click()));
+      // Without a toast there is nothing to undo. A toast has its own button only for what the undo stack does not hold.
+      const undo = toastUndoButton(page).or(undoButton(page)).first();
+      if (await page.locator('[data-tone="done"]').isVisible()) await replacing(page, () => undo.dispatchEvent('click'));
     } else if (step === 'back' && previous !== undefined) {
       await replacing(page, () => backButton(page).click());
       expect(mayKeepUnused ? [[previous], []] : [[previous]], failureContext).toContainEqual(await commandNamesOf(page));

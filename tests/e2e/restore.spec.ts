@@ -18,7 +18,7 @@ import {
   SECOND,
   typeLine,
 } from './helpers.ts';
-import { backToLiveButton, chooseMenuItem, menuButton, menuItem, openConsole, toastUndoButton } from './navigation.ts';
+import { backToLiveButton, chooseMenuItem, menuButton, menuItem, openConsole, undoButton } from './navigation.ts';
 
 /** Runs a command that may send several requests, and returns etcdctl's output. */
 async function runCommand(page: Page, line: string): Promise<readonly string[]> {
@@ -170,7 +170,7 @@ test('a dropped snapshot', async ({ page }) => {
       .click();
     await expect(page.getByText('Restored from cluster.db')).toBeVisible();
     await pauseWhenReady(page);
-    await toastUndoButton(page).click();
+    await undoButton(page).click();
     await pauseWhenReady(page);
     expect(await inPage(page, (run) => run.scenario.snapshot === undefined)).toBe(true);
   });

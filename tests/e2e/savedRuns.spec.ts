@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, consoleLines, inPage, openPage, openUnseeded, ready, runLine, SECOND } from './helpers.ts';
-import { openMyRuns, openShare, runNameField, savedRunList, toastUndoButton } from './navigation.ts';
+import { openMyRuns, openShare, runNameField, savedRunList, undoButton } from './navigation.ts';
 
 function stateOf(page: Page): Promise<unknown> {
   return inPage(page, async (run) => ({ live: run.live(), hash: run.traceHash(), digests: await run.digests() }));
@@ -40,7 +40,7 @@ test('a run is saved under a name, deleted, undeleted and opened after a reload'
   expect(await stateOf(page)).toEqual(saved);
   expect(await consoleLines(page)).toEqual(lines);
   // Undo returns to the previous run.
-  await toastUndoButton(page).click();
+  await undoButton(page).click();
   await expect.poll(() => inPage(page, (run) => run.scenario.seed)).toBe(3);
 });
 

@@ -27,7 +27,7 @@ import {
   storedValue,
   typeLine,
 } from './helpers.ts';
-import { linkField, openSecondConsole, openShare, shareLink, toastUndoButton, whenAutosaving } from './navigation.ts';
+import { linkField, openSecondConsole, openShare, shareLink, toastUndoButton, undoButton, whenAutosaving } from './navigation.ts';
 
 /** A link to three members at six seconds, one of them stopped. */
 function preparedLink(): string {
@@ -329,7 +329,7 @@ test('a link or file replaces the run of a tab, with Undo', async ({ page }) => 
     await expect(page.getByRole('status')).toContainText('Opened a run');
     await ready(page);
     expect((await summaryOf(page)).live).toBe(later.live - SECOND);
-    await toastUndoButton(page).click();
+    await undoButton(page).click();
     expect(await summaryOf(page)).toEqual(later);
   });
 
@@ -341,7 +341,7 @@ test('a link or file replaces the run of a tab, with Undo', async ({ page }) => 
     await expect(page.getByRole('status')).toContainText('Opened a run');
     await ready(page);
     expect(await inPage(page, (run) => [run.live(), run.scenario.members])).toEqual([6_000_000, 3]);
-    await toastUndoButton(page).click();
+    await undoButton(page).click();
     await ready(page);
     expect(await summaryOf(page)).toEqual(own);
   });

@@ -9,7 +9,7 @@ import styles from './Toasts.module.css';
 
 interface ToastsProps {
   readonly className?: string | undefined;
-  /** The layout has its own Undo button, so a fault is only announced to screen readers. */
+  /** The layout has its own Undo button, which the toast does not repeat. A fault is then only announced to screen readers. */
   readonly hasUndo?: boolean;
 }
 
@@ -49,7 +49,7 @@ export function Toasts({ className, hasUndo = false }: ToastsProps) {
           onBlur={() => setTimerPaused(false)}
         >
           <span className={styles.text}>{message}</span>
-          {toast.undo !== undefined && (
+          {toast.undo !== undefined && !(hasUndo && toast.isOnUndoStack) && (
             <button
               type="button"
               className={styles.undo}

@@ -128,7 +128,14 @@ function openPage(run: Run) {
   const ignore = () => undefined;
   let inverse: readonly Action[] = [];
   const dispatcher: Dispatcher = {
-    ...{ recordIrreversible: ignore, announce: ignore, showToast: ignore, showError: ignore, cancelPending: () => false },
+    ...{
+      record: () => () => undefined,
+      recordIrreversible: ignore,
+      announce: ignore,
+      showToast: ignore,
+      showError: ignore,
+      cancelPending: () => false,
+    },
     run: () => run,
     name: (member) => `n${member}`,
     dispatch(_, actions, undo) {

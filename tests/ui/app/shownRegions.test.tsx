@@ -86,6 +86,8 @@ test.each([true, false])('a fault is only announced beside an Undo button (%s), 
   expect(page.querySelector('[role="status"]')?.textContent).toContain('n2');
   expect(page.querySelector('.visually-hidden') !== null).toBe(hasUndo);
   expect(page.querySelector('[data-action="undo"]') === null).toBe(hasUndo);
+  act(() => app.actions.setAnnotations(() => 'Note deleted', []));
+  expect(page.querySelector('[data-tone="done"]')?.textContent).toBe(`Note deleted${hasUndo ? '' : ENGLISH.chrome.undo}`);
   act(() => app.actions.refuse('Not now'));
   expect(page.querySelector('[data-tone="refused"]')?.textContent).toBe('Not now');
 });

@@ -3,7 +3,8 @@
  * inverse for undo. In the past, or in a read-only run, an action starts a branch and is applied there.
  */
 
-import type { Action, Mark } from '../../../workers/index.ts';
+import type { Frame } from '../../../view/index.ts';
+import type { Action, Fault, Mark } from '../../../workers/index.ts';
 import type { ArrangementStore } from '../arrangement/arrangementStore.ts';
 import type { Scheduler } from '../rendering/frameScheduler.ts';
 import { shownAnnotations } from '../run/annotationNavigation.ts';
@@ -15,7 +16,7 @@ import type { StageToolStore } from '../stores/stageTool.ts';
 import type { LocalizedText, ToastStore } from '../stores/toasts.ts';
 import { type ClusterRequests, createClusterRequests } from './clusterRequests.ts';
 import { createDispatcher, type Dispatcher } from './dispatcher.ts';
-import { createFaultActions, type FaultActions } from './faultActions.ts';
+import { createFaultActions, type FaultActions, inverseOf } from './faultActions.ts';
 import { type BranchingActions, matchersOf } from './stepAction.ts';
 import { createUndoStack, type UndoStack } from './undoStack.ts';
 import { updatePage } from './updatePage.ts';
@@ -30,6 +31,8 @@ interface AnnotationActions {
 export interface AppActions extends ClusterRequests, FaultActions, AnnotationActions {
   /** Shows a toast with Undo after the run was replaced. @param undo returns false if it is not possible */
   announceReplacement(text: LocalizedText, undo: () => boolean): void;
+  /** Lets Undo repair the faults that `fault LINE` has applied to the frame `before`. */
+  recordTypedFaults(line: string, faults: readonly Fault[], before: Frame): void;
   /** Shows why an action is not possible now. */
   refuse(reason: string): void;
   /** Shows that a lazy chunk failed to load. */
@@ -84,6 +87,9 @@ export function createAppActions(options: AppActionsOptions): AppActions {
     announceReplacement(text, undo) {
       const { previousRun } = runs.getState();
       dispatcher.showToast(text, previousRun && undoStack.add({ run: previousRun, isReplacement: true, actions: [], undo }));
+    },
+    recordTypedFaults(line, faults, before) {
+      dispatcher.record(() => `fault ${line}`, faults, inverseOf(faults, before), 'meanwhile');
     },
     refuse: (reason) => dispatcher.showError(() => reason),
     reportChunkError: () =>

@@ -25,6 +25,8 @@ export interface Dispatcher {
     caveat: UndoCaveat,
     hintId?: FirstRunHintId,
   ): void;
+  /** Records actions that have been applied, for Undo. @returns a function that undoes them */
+  record(text: LocalizedText, actions: readonly Action[], inverse: readonly Action[], caveat: UndoCaveat): () => void;
   /** Records a request that cannot be undone because it is in the Raft log. */
   recordIrreversible(text: LocalizedText): void;
   /** Withdraws actions that are pending while the run is paused. @returns whether any were withdrawn */
@@ -48,7 +50,7 @@ interface DispatcherDependencies {
 export function createDispatcher({ runs, toasts, settings, scheduler, undoStack, submit }: DispatcherDependencies): Dispatcher {
   const run = (): Run => runs.getState().run;
   const show = (text: LocalizedText, undo: (() => void) | undefined, isFault = false) =>
-    toasts.getState().show({ text, undo, isFault, tone: 'done' });
+    toasts.getState().show({ text, undo, isFault, isOnUndoStack: true, tone: 'done' });
   const showRefusal = (text: LocalizedText) => toasts.getState().show({ text, undo: undefined, tone: 'refused' });
 
   function act(
@@ -58,10 +60,15 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack,
     caveat: UndoCaveat,
     hintId?: FirstRunHintId,
   ): void {
-    const currentRun = run();
-    const before = currentRun.state().waiting;
+    const before = run().state().waiting;
     if (!perform(actions)) return;
     if (hintId !== undefined) settings.getState().completeHint(hintId);
+    const takeBack = record(text, actions, inverse, caveat);
+    announce(before, text, inverse.length === 0 ? undefined : takeBack, true);
+  }
+
+  function record(text: LocalizedText, actions: readonly Action[], inverse: readonly Action[], caveat: UndoCaveat): () => void {
+    const currentRun = run();
     const undoneText: LocalizedText = (messages) => messages.chrome.undone(text(messages));
     const undo = () => {
       // Undo applies at the live edge, wherever the playhead is.
@@ -73,8 +80,7 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack,
         announce(waiting, (messages) => `${undoneText(messages)} ${messages.chrome.undoCaveats[caveat]}`, undefined);
       return true;
     };
-    const takeBack = undoStack.add({ run: currentRun, isReplacement: false, actions, undo });
-    announce(before, text, inverse.length === 0 ? undefined : takeBack, true);
+    return undoStack.add({ run: currentRun, isReplacement: false, actions, undo });
   }
 
   function refuse(text: LocalizedText, caveat: UndoCaveat): void {
@@ -115,6 +121,7 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack,
     run,
     name: (member) => run().frame().members[member - 1]?.name ?? `n${member}`,
     dispatch: act,
+    record,
     recordIrreversible(text) {
       const undo = () => {
         refuse(text, 'log');

@@ -4,6 +4,7 @@ import { formatAction } from '../../../i18n/index.ts';
 import {
   cutState,
   describeFault,
+  type Frame,
   isCut,
   isPresent,
   linksWithRules,
@@ -92,13 +93,17 @@ interface Injector extends Dispatcher {
   ): void;
 }
 
+/** @param before the frame before the faults */
+export function inverseOf(faults: readonly Fault[], before: Frame): readonly Fault[] {
+  return faults.toReversed().flatMap((fault) => undoFault(fault, before));
+}
+
 export function createFaultActions(dispatcher: Dispatcher, stageTool: StageToolStore): FaultActions {
   const injector: Injector = {
     ...dispatcher,
     toastOf: (fault) => (messages) => formatAction(messages, describeFault(fault), dispatcher.name).done,
     inject(faults, caveat, { text = injector.toastOf(faults[0]), hint } = {}) {
-      const frame = dispatcher.run().drawnFrame();
-      const inverse = faults.toReversed().flatMap((fault) => undoFault(fault, frame));
+      const inverse = inverseOf(faults, dispatcher.run().drawnFrame());
       dispatcher.dispatch(text, faults, inverse, caveat, hint);
     },
   };

@@ -4,7 +4,7 @@ import type { RestoreFlags } from '../../../console/index.ts';
 import { describeHelp, type Language, type Messages } from '../../../i18n/index.ts';
 import { loadSnapshotReader, type Run } from '../../../workers/index.ts';
 import { download } from '../files/downloadFile.ts';
-import { loadFaultCommand } from '../run/faultCommand.ts';
+import { type FaultPrompt, loadFaultCommand } from '../run/faultCommand.ts';
 import { type ConsoleOptions, type ConsoleStore, createConsoles, type Sessions } from './consoles.ts';
 
 export interface ConsoleRegistry {
@@ -18,6 +18,7 @@ export interface ConsoleRegistry {
 
 interface ConsoleRegistryOptions extends Pick<ConsoleOptions, 'isOpen' | 'setOpen' | 'offerToLesson' | 'restrictHint'> {
   readonly followKey: (key: string) => void;
+  readonly onFaultsInjected?: FaultPrompt['onInjected'];
   readonly wake: () => void;
   /** Whether the screen is wide enough for two panes. */
   readonly canSplit: () => boolean;
@@ -49,6 +50,7 @@ export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMe
             messages,
             language,
             manual,
+            onInjected: options.onFaultsInjected,
             hasClient: (client) => storeFor(run).getState().shell(client) !== undefined,
           })),
         save: download,

@@ -20,18 +20,20 @@ import { isDrill } from './drill.ts';
 /** In a drill, `heal` has the same answer for every link, so that it cannot be used to find the faulty one. */
 const ANY_LINK_FAULTY: Partial<FaultContext> = { isCut: () => true, isSlowed: () => true };
 
-interface FaultPrompt {
+export interface FaultPrompt {
   readonly messages: Messages;
   readonly language: Language;
   readonly manual?: ManualOperation | undefined;
   readonly hasClient: (client: number) => boolean;
+  /** It is not called in a drill or a manual challenge, where the user makes every repair by hand. */
+  readonly onInjected?: ((line: string, faults: readonly Fault[], before: Frame) => void) | undefined;
 }
 
 /** @param prompt read for each line */
 export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Promise<(line: string) => FaultResult> {
   const { readFaultCommand } = await loadRunFormat();
   return (line) => {
-    const { messages, language, hasClient, manual } = prompt();
+    const { messages, language, hasClient, manual, onInjected } = prompt();
     const frame = frameAfter(run.frame(), run.state().waiting);
     const context = faultContextOf(frame, manual);
     const running = frame.members.map(({ ordinal }) => ordinal).filter(context.isRunning);
@@ -54,6 +56,7 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
       return { output: `fault: ${!atLive ? faultInPast : limit === undefined ? faultForbidden : faultAtLimit}\n`, exit: 1 };
     }
     const { faults, hint } = injected.value;
+    if (manual === undefined && !isDrill(run) && faults.length > 0) onInjected?.(line, faults, frame);
     const nameOf = (member: number) => frame.members[member - 1]?.name ?? `n${member}`;
     // While paused, the command exits at once, so that the next line lands at the same instant.
     const isHeld = !run.state().playing || run.state().isClockHeld === true;

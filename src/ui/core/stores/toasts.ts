@@ -18,6 +18,8 @@ export interface Toast {
   readonly button?: LocalizedText;
   /** It only names a fault or a repair, so a layout that has its own Undo button does not draw it. */
   readonly isFault?: boolean;
+  /** `undo` undoes an entry of the undo stack, as a layout's own Undo button does. */
+  readonly isOnUndoStack?: boolean;
   /** 'refused' marks an error. */
   readonly tone: 'done' | 'refused';
 }

@@ -16,6 +16,7 @@ export function consoleRegistryOf(app: AppServices, messages: Messages): Console
     createConsoleRegistry(
       {
         followKey: (key) => pageState.getState().followKey(key),
+        onFaultsInjected: app.actions.recordTypedFaults,
         wake: () => scheduler.wake(),
         canSplit: () => !arrangement.getState().isPhone,
         isOpen: () => arrangement.getState().isConsoleOpen,

@@ -205,9 +205,8 @@ export function drawPlayhead(ctx: Context2D, view: TimelineView, lanes: Lanes, x
   ctx.lineTo(x - 7, 12);
   ctx.closePath();
   ctx.fill();
-  const text = view.timeText;
-  if (text === '') return;
   ctx.font = timeFont(tokens);
+  const text = view.timeText;
   const width = widthOf(ctx, timeFont(tokens), text.replace(/\d/g, '0'), view.widths);
   ctx.fillStyle = tokens.text('--panel');
   ctx.fillRect(timeX - 3, 4, width + 6, 17);
