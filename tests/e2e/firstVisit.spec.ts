@@ -45,13 +45,14 @@ test('a first visit offers a start, and links open a scene or lesson that a relo
   await expect(task).toBeHidden();
 });
 
-test('a first visit has every control from the start, at most 35, and no action moves a button', async ({ page }) => {
+test('a first visit has every control from the start, at most 34, and no action moves a button', async ({ page }) => {
   await openPage(page, { firstVisit: true });
   await advanceBy(page, 3_000_000);
   await expect(page.locator('[data-region="prompt"] input')).toBeVisible();
+  await page.mouse.move(0, 0);
   const controls = await page.locator('button, input, select, [role="button"], [role="tab"]').evaluateAll((all) =>
     all
-      .filter((control) => control.checkVisibility({ visibilityProperty: true }))
+      .filter((control) => control.checkVisibility({ visibilityProperty: true }) && getComputedStyle(control).opacity !== '0')
       // The two halves of the switch are one control.
       .filter((control) => !control.matches('[data-view-mode="detailed"]'))
       // Members and links are drawn in SVG, and glossary words are part of a sentence.
@@ -65,7 +66,7 @@ test('a first visit has every control from the start, at most 35, and no action 
   expect(controls).toEqual(
     expect.arrayContaining(['Put a key', 'Faults', 'Undo', 'Store', ENGLISH.topbar.search, ENGLISH.workbench.maximize.view]),
   );
-  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(35);
+  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(34);
 
   const actions = page
     .getByRole('toolbar')

@@ -72,7 +72,7 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
       await expect(inspector.locator('[data-branch="else"]')).toBeInViewport();
       await expect(inspector.locator('[data-holds="false"]')).toContainText('version("stock") > "0"');
       await expect(inspector.locator('[data-taken="true"]')).toContainText('put refused yes');
-      // The console stays open, and the inspector has the place of the log.
+      // The console stays open, below the inspector.
       const [box, output] = [await inspector.boundingBox(), await scrollback.boundingBox()];
       if (box === null || output === null) throw new Error('the inspector or the console has no box');
       expect(box.y + box.height).toBeLessThan(output.y);

@@ -95,7 +95,10 @@ test('in free play a row is one line, and the start-up entries are one cell that
 test('the writes on both sides of a partition can be read in full', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openPage(page, { presentation: true });
-  await expect(page.locator('[data-region="log"] header').locator('button:not([data-switch-to]), [role="slider"]')).toHaveCount(1);
+  await expect(
+    page.locator('[data-region="viewTabs"] :is(button, [role="slider"]):not(fieldset *)'),
+    'zoom and Maximize',
+  ).toHaveCount(2);
   await openConsole(page);
   for (const [members, language] of [
     [3, 'en'],

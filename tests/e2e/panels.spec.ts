@@ -228,7 +228,7 @@ test('a stopped member has no store to show, but its earlier state is available'
   });
   await openView(page, 'keys');
   const keys = panel(page, 'keys');
-  await store(page).getByRole('button', { name: 'Member to inspect' }).click();
+  await page.locator('[data-menu="storeMember"] > button').click();
   await page.getByRole('menuitemradio', { name: `n${leader}, down` }).click();
   await expect(keys.locator('[data-empty]')).toContainText(`n${leader} is down`);
   await openView(page, 'memberLog');

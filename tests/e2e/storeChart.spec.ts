@@ -3,7 +3,7 @@ import { expect, type Locator } from '@playwright/test';
 import { expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
 import { ACTIVE_PANE, advanceBy, boxOf, openPage, runLine, SECOND, typeLine } from './helpers.ts';
-import { newSessionButton, openView, phoneTab } from './navigation.ts';
+import { divider, newSessionButton, openView, phoneTab } from './navigation.ts';
 import { findTextDefects } from './textDefects.ts';
 
 const NAMES = ['job1', 'job2', 'job3', 'job4'];
@@ -35,7 +35,7 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
   const selected = grid.getByRole('gridcell', { selected: true });
   const column = (revision: number) => chart.locator(`[data-column="${revision}"]`);
 
-  await test.step('four keys, six revisions and a watch are whole at 16 px', async () => {
+  await test.step('four keys, five revisions and a watch are whole at 16 px, and the divider makes room for more', async () => {
     for (const key of [...JOBS, 'zone']) await runLine(page, `put ${key} daily`);
     await typeLine(page, 'watch /cron/jobs/ --prefix');
     await advanceBy(page, SECOND / 10);
@@ -46,6 +46,9 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
     await expect(chart.locator('[data-lane]')).toContainText('1 event received');
     await expect(keys).toContainText(NAMES);
     await expect(chart.locator('[data-prefix]')).toHaveText('/cron/jobs/');
+    await expect(chart.locator('[data-column] b')).toContainText(['5', '6', '7', '8', '9']);
+    await expect.poll(() => unreadableTexts(chart, 16)).toEqual([]);
+    await divider(page, 'column').press('End');
     await expect(chart.locator('[data-column] b')).toContainText(['4', '5', '6', '7', '8', '9']);
     await expect.poll(() => unreadableTexts(chart, 16)).toEqual([]);
     await expectAccessibleInBothThemes(page, '[data-chart]');
@@ -65,6 +68,8 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
     await runLine(page, `get ${JOBS[0]}`);
     await expect(keys.first()).toHaveText(/job1/);
     await grid.hover();
+    await page.mouse.wheel(0, 600);
+    await expect(keys.first()).not.toHaveText(/job1/);
     await page.mouse.wheel(0, 600);
     await expect(keys.last()).toHaveText('zone');
     await selected.click();

@@ -142,6 +142,11 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
   };
 }
 
+/** Whether the desktop shows the list of changes together with the headline and the console. */
+export function isListShown({ hasChanges, desktop }: Arrangement): boolean {
+  return hasChanges && desktop.grid === 'columns' && desktop.column === 'log' && desktop.panels !== 'below';
+}
+
 export function isViewShown({ isPhone, phoneTab, view, maximized = 'view', desktop }: Arrangement, id: ViewId): boolean {
   if (!isPhone) return view === id && maximized === 'view' && desktop.panels !== 'instead';
   if (!isTimeView(id)) return phoneTab === id;

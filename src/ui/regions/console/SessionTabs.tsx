@@ -2,7 +2,7 @@
 import { type KeyboardEvent, useEffect, useRef } from 'react';
 import { Icon } from '../../components/Icon.tsx';
 import { useClientName, useMessages } from '../../core/appContext.tsx';
-import { isBlocked } from '../../core/consoles/consolePanes.ts';
+import { isBlocked, isUsed } from '../../core/consoles/consolePanes.ts';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
 import { useFrame, useRunState, useSettings } from '../../core/hooks.ts';
 import { EndpointMenu } from './endpoint/EndpointMenu.tsx';
@@ -15,6 +15,9 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
   const atLive = useRunState((state) => state.atLive);
   const isTouch = useIsTouchForm();
   const isPresenting = useSettings((settings) => settings.isPresentationMode);
+  const isFirstVisit = useSettings((settings) => settings.visits <= 1);
+  // On a phone, a newcomer's example command needs the menu's width.
+  const hasMenu = isOpen || !isTouch || !isFirstVisit || tabs.some(isUsed);
   const clientName = useClientName();
   const shown = isOpen ? tabs : tabs.filter(({ client }) => client === active);
   const strip = useRef<HTMLDivElement>(null);
@@ -89,7 +92,7 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
                 </span>
               )}
             </button>
-            {isActive && (
+            {isActive && hasMenu && (
               <EndpointMenu
                 summaries={summaries}
                 client={tab.client}

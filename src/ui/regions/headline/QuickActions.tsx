@@ -19,7 +19,7 @@ import { FaultsButton } from './FaultsButton.tsx';
 import styles from './QuickActions.module.css';
 
 /** The first to move into the menu. Heal and Start stay. */
-const HIDING_ORDER: readonly ActionBarItem['type'][] = ['cut', 'split', 'put', 'stop', 'resume', 'startAll'];
+const HIDING_ORDER: readonly ActionBarItem['type'][] = ['cut', 'split', 'stop', 'put', 'resume', 'startAll'];
 
 interface QuickActionsProps {
   /**
@@ -126,7 +126,7 @@ export const QuickActions = memo(function QuickActions({ form }: QuickActionsPro
   );
 });
 
-function UndoButton() {
+const UndoButton = memo(function UndoButton() {
   const { undo } = useMessages().chrome;
   const { actions } = useApp();
   return (
@@ -135,7 +135,7 @@ function UndoButton() {
       <FullForm>{undo}</FullForm>
     </Button>
   );
-}
+});
 
 export function press(item: ActionBarItem, { actions, stageTool, runs }: AppServices): void {
   const { mode, enter } = stageTool.getState();

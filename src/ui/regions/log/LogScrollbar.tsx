@@ -60,7 +60,7 @@ export function LogScrollbar({ first, last, end, runs, onFollow, onScroll }: Log
   return (
     <div className={styles.overview}>
       <small className={styles.range} aria-hidden="true">
-        {messages.log.shownRange(first, last, end)}
+        <span>{messages.log.shownRange(first, last, end)}</span>
       </small>
       <div
         ref={track}

@@ -25,6 +25,7 @@ import {
   type MarkerTarget,
   MIN_SPAN,
   type Plot,
+  RIGHT_MARGIN,
   type Span,
   spanFor,
   type TimelineExcerpt,
@@ -89,8 +90,6 @@ export const TimelineBar = memo(function TimelineBar({
   const isProjected = useArrangement((shown) => shown.isProjected);
   // Where the console separates the lanes from the scrubber, they need labels of their own.
   const paintedForm = useArrangement(({ desktop }) => (form === 'lanes' && desktop.grid === 'columns' ? 'full' : form));
-  // The top bar's clock has the time, and the scrubber needs its width for the labels.
-  const showsTime = useArrangement(({ drawn }) => form !== 'scrubber' || !drawn.timeline) || isProjected;
   const offersNote = useRuns(canAnnotate) && !isReadOnly && !isProjected;
   const marks = useRunState((state) => state.annotations.marks);
   const hasAnnotations = marks.length > 0 && !isInLesson && !isProjected && !hidesAnnotations;
@@ -143,7 +142,10 @@ export const TimelineBar = memo(function TimelineBar({
     const playhead = shown.playhead();
     const { live } = shown.timeline();
     span.current = excerpt?.span ?? spanFor(playhead, live, zoom.current, span.current);
-    plot.current = { ...span.current, left: NAMES_WIDTH, right: width };
+    // In a column, the span's margin alone is too narrow for the playhead's time, which would cover the newest markers.
+    const timeWidth = form === 'scrubber' || form === 'lanes' ? 5 * tokens.px('--fs-0') : 0;
+    const right = Math.min(width, (width - timeWidth) / (1 - RIGHT_MARGIN));
+    plot.current = { ...span.current, left: NAMES_WIDTH, right };
     const ratio = window.devicePixelRatio;
     const { playing } = shown.state();
     const timeText = formatPlayhead(playhead, playing ? 1 : 3);
@@ -164,7 +166,7 @@ export const TimelineBar = memo(function TimelineBar({
         violations: violations.filter(({ time }) => future || time <= playhead),
         names,
         playhead,
-        timeText: showsTime ? timeText : '',
+        timeText,
         missing,
         request: excerpt?.request,
         plot: plot.current,

@@ -29,7 +29,7 @@ const MIN_AUTO_SPAN = 5_000_000;
 /** The whole run is shown up to this length; after that the span scrolls with live time. */
 const MAX_AUTO_SPAN = 45_000_000;
 /** Fraction of the width that stays empty to the right of live time. */
-const RIGHT_MARGIN = 0.09;
+export const RIGHT_MARGIN = 0.09;
 
 /**
  * The span to show. Without `zoom`, it starts at 0 while the run is short. With the playhead in the past, the span stays as it

@@ -39,8 +39,8 @@ export const ViewTabs = memo(function ViewTabs({ toolsRef }: { readonly toolsRef
 
   function choose(id: TabId): void {
     if (isPanel(id)) dispatch({ type: 'showPanel', panel: id });
-    else if (hasTab('log')) dispatch({ type: 'showRegion', region: id });
-    // Without the log's tab to return to, a second press closes the view.
+    else if (hasTab('log') || id === requested) dispatch({ type: 'showRegion', region: id });
+    // Without the log's tab to return to, a second press closes a view that the user has opened.
     else dispatch({ type: 'toggleView', view: id });
   }
 

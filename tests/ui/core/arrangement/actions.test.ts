@@ -52,6 +52,20 @@ test('the console and the views never open or close each other', () => {
 });
 
 describe('the right column', () => {
+  test('keeps a maximized view when the window gets too low for a panel below it', () => {
+    const page = visit(TALL);
+    page.dispatch({ type: 'showPanel', panel: 'memberLog' });
+    page.dispatch({ type: 'toggleMaximized', region: 'view' });
+    page.resize(LAPTOP);
+    expect(tabsOf(page)).toEqual(['log']);
+  });
+
+  test('keeps the stored time view while Simple switches its own tabs', () => {
+    const page = visit(LAPTOP, { value: { view: 'simple', dockView: 'events' } });
+    toggle(page, 'store');
+    expect(page.settings.getState().timeView).toBe('events');
+  });
+
   test('shows one view at a time, and returns to the log when that is toggled', () => {
     const page = visit();
     const views = ['store', 'timeline', 'timeline'] as const;

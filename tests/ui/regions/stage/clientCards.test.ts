@@ -60,6 +60,16 @@ test.each([
   }
 });
 
+test('on a projector, a watch’s card moves aside so that its neighbour keeps the client’s name', () => {
+  const layout = withLabels(layoutStage(5, { width: 678, height: 500 }, 70), true);
+  const views = [
+    { ...WATCH, request: 'watch color', result: 'PUT red' },
+    { ...WATCH, member: 2, ordinal: 2, name: 'client 2', request: 'put color red', result: 'OK · rev 7' },
+  ];
+  const cards = placeClientCards(views, { layout, ...NO_OBSTACLES });
+  expect(cards.map(({ rows }) => rows[0]?.name)).toEqual(['client 1', 'client 2']);
+});
+
 test('a finished request’s card covers no cut link, and an open one stays', () => {
   const layout = layoutStage(5, { width: 350, height: 325 }, 56, 1, { hasRevisions: true });
   const cutLinks = memberPairs(5).map(([a, b]) => linkSegment(layout, a, b));

@@ -2,6 +2,7 @@
 import { memo } from 'react';
 import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
 import { Toasts } from '../../../components/Toasts.tsx';
+import { isListShown } from '../../../core/arrangement/arrange.ts';
 import { isStoreColumn } from '../../../core/arrangement/desktopLayout.ts';
 import { useArrangement } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
@@ -47,7 +48,7 @@ export const ClusterColumn = memo(function ClusterColumn({ hasHeadline }: { read
 export function HeadlineArea({ form }: { readonly form: 'box' | 'column' }) {
   const parts = useHeadlineParts();
   const isCovered = useArrangement(({ desktop }) => desktop.grid === 'maximized');
-  const hasList = useArrangement(({ hasChanges, desktop }) => hasChanges && desktop.column === 'log' && desktop.panels !== 'below');
+  const hasList = useArrangement(isListShown);
   const sentences = isCovered ? 'none' : parts.sentences;
   const hasActions = parts.hasActions && !isCovered;
   const hasSentences = useDrawn().headline && sentences !== 'none';

@@ -73,7 +73,7 @@ function ListOrCard() {
   return (
     <Area region="quorumCard" className={styles.quorum} data-maximizable="quorum">
       {!hasChanges && <QuorumStatus />}
-      <div className={styles.legend}>{!isSimplified(drawn) && <Legend />}</div>
+      <div className={styles.legend}>{!isSimplified(drawn) && !isWelcomeShown && <Legend />}</div>
       {hasChanges && <Changes placeholder={isWelcomeShown && <Welcome />} />}
       <MaximizeButton region="quorum" isInCorner />
     </Area>
