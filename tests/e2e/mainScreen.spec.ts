@@ -115,6 +115,7 @@ test('each view works beside the open console, is maximized, and moves neither t
     await expect(actionButton(page, 'start')).toBeVisible();
     await advanceBy(page, 10_000);
     await undoButton(page).click();
+    await advanceBy(page, 100_000);
     await expect(actionButton(page, 'start')).toBeHidden();
   });
 });
