@@ -164,7 +164,7 @@ test(
     await splitConsole(page);
     await expect(page.getByRole('log')).toHaveCount(2);
     await expect(region(page, 'log').getByRole('row').last(), 'two consoles leave the log').toBeInViewport({ ratio: 1 });
-    expect((await boxOf(region(page, 'stage'))).height).toBeGreaterThanOrEqual(270);
+    expect((await boxOf(region(page, 'stage'))).height).toBeGreaterThanOrEqual(300);
     expect(
       await page
         .getByRole('log')

@@ -42,7 +42,7 @@ test('two consoles leave the log, the cluster and the commands, and the large li
   for (const size of [LOWEST, LOW, { width: 1024, height: 600 }, { width: 1280, height: 720 }]) {
     await page.setViewportSize(size);
     for (const row of [1, 5]) await expect(region(page, 'log').getByRole('row').nth(row)).toBeInViewport({ ratio: 1 });
-    await expect.poll(async () => (await boxOf(region(page, 'stage'))).height).toBeGreaterThanOrEqual(315);
+    await expect.poll(async () => (await boxOf(region(page, 'stage'))).height).toBeGreaterThanOrEqual(340);
     await expect.poll(() => isWhole(headline(page))).toBe(true);
     expect(await fontSizeOf(largeLine(page))).toBeGreaterThanOrEqual(23);
   }
