@@ -73,6 +73,7 @@ export { type MultilineShell, withMultilineInput } from './session/multilineInpu
 export type { PasteChecker, Script, ScriptShell, Scripts } from './session/scriptRunnerInterface.ts';
 export { createShell, type Shell, type ShellOptions } from './session/sessionDriver.ts';
 export * from './session/sessionReducer.ts';
+export * from './session/sessionState.ts';
 export { countCommands, type SyntaxVerdict } from './session/splitInput.ts';
 export { type Suggestion, type SuggestionData, type Suggestions, suggest } from './session/suggestions.ts';
 export * from './session/tabCompletion.ts';

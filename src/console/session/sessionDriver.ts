@@ -1,23 +1,23 @@
 /** Drives a console session: dispatches actions to the reducer, compiles each entry, and runs it against a target. */
-import { type Bytes, unreachable, utf8Encode } from '../../base/index.ts';
-import { reportTokenizeError } from '../commands/builtInPrograms.ts';
+import { type Bytes, unreachable } from '../../base/index.ts';
 import type { ConsoleTarget } from '../program/consoleTarget.ts';
-import { type ExitCode, emitHint, type Program, printError } from '../program/effects.ts';
+import type { ExitCode, Program } from '../program/effects.ts';
 import { withLocalhostAs } from '../program/endpointAddress.ts';
 import type { Hint } from '../program/hints.ts';
 import { runProgram } from '../program/interpretEffects.ts';
 import { pausable } from '../program/pausableClient.ts';
 import type { ProgramIo, RunningProgram } from '../program/programIo.ts';
 import { type CommandOptions, compileLine } from './compileCommandLine.ts';
+import { loadingPlaceholder, reportRejected, reportShellNotLoaded, reportUnreadInput } from './fallbackPrograms.ts';
 import { type SubmittedInput, withScriptedRequests } from './scriptedRequests.ts';
 import type { PasteChecker, Script, ScriptShell, Scripts } from './scriptRunnerInterface.ts';
-import { createSession, type SessionAction, type SessionCommand, type SessionState, stepSession } from './sessionReducer.ts';
+import { type SessionAction, type SessionCommand, stepSession } from './sessionReducer.ts';
+import { createSession, type SessionState } from './sessionState.ts';
 import {
   countCommands,
   createSyntaxChecker,
   nonEtcdctlCommandIn,
   type QueuedInput,
-  type RejectedInput,
   readEntries,
   type SyntaxChecker,
 } from './splitInput.ts';
@@ -326,56 +326,6 @@ function combineCheckers(check: SyntaxChecker, checkScript: PasteChecker): Synta
     const verdict = check(text);
     return verdict.is === 'shell' || verdict.is === 'complete' ? checkScript(text, verdict.is === 'complete') : verdict;
   };
-}
-
-/** A placeholder program that stands in while the shell is loading. */
-function loadingPlaceholder(
-  loading: Promise<ScriptShell>,
-  io: ProgramIo,
-  onLoaded: (shell: ScriptShell | undefined) => void,
-): RunningProgram {
-  let isSettled = false;
-  const end = (signal: 'SIGINT' | 'SIGKILL'): void => {
-    if (isSettled) return;
-    isSettled = true;
-    io.exited({ code: undefined, signal });
-  };
-  const settle = (shell: ScriptShell | undefined): void => {
-    if (isSettled) return;
-    isSettled = true;
-    onLoaded(shell);
-  };
-  loading.then(settle, () => settle(undefined));
-  return {
-    waiting: () => undefined,
-    write: () => {},
-    closeInput: () => {},
-    interrupt: () => end('SIGINT'),
-    kill: () => end('SIGKILL'),
-  };
-}
-
-function* reportRejected({ fault, line, isPart }: RejectedInput): Program {
-  let exit: ExitCode = 2;
-  if (fault.code === 'shell') {
-    yield* printError(utf8Encode(`bash: ${isPart ? `line ${line}: ` : ''}${fault.text}\n`));
-    yield* emitHint(fault.hint);
-  } else exit = yield* reportTokenizeError(fault, 'Error', isPart ? line : undefined);
-  if (isPart) yield* emitHint({ code: 'nothingRan' });
-  return exit;
-}
-
-/** Reports an unread input line as bash would: command not found. */
-function* reportUnreadInput(name: string, isKnown: boolean): Program {
-  yield* printError(utf8Encode(`bash: ${name}: command not found\n`));
-  if (!isKnown) yield* emitHint({ code: 'unread' });
-  return 127;
-}
-
-function* reportShellNotLoaded(): Program {
-  yield* printError('bash: not loaded\n');
-  yield* emitHint({ code: 'notLoaded' });
-  return 126;
 }
 
 /** Returns `$?`: the last command's exit code, or 128 plus the number of the signal that killed it. */

@@ -6,7 +6,7 @@ import type { ProgramIo } from '../program/programIo.ts';
 import { hintForMissingKey, withInputHint } from './inputHints.ts';
 import { withLabelHint } from './labelHints.ts';
 import { withLookalikeHint } from './lookalikeHints.ts';
-import type { SessionState } from './sessionReducer.ts';
+import type { SessionState } from './sessionState.ts';
 
 /** The session state when the line starts. */
 type LineContext = Pick<SessionState, 'env' | 'endpoints' | 'queue'>;
