@@ -96,9 +96,12 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
     case 'endless':
       return hints.endless(hint.command);
     case 'leftOut':
-      return hints.leftOut(hint.count);
+      if (hint.commands === undefined) return hints.leftOut(hint.count);
+      return withNotRun(hints, hints.shellExited, hint.commands);
     case 'interrupted':
-      return hints.interrupted(hint.seconds, hint.count);
+      return withNotRun(hints, hints.interrupted(hint.seconds, hint.commands.length), hint.commands);
+    case 'notRun':
+      return hints.notRun(listCommands(hints, hint.commands));
     case 'notHere':
     case 'noFile': {
       if (hint.code === 'notHere' && hint.shownBy === undefined) return hints.notHere(hint.name);
@@ -199,6 +202,29 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
       return joinSentences(hints, formatCause(messages, hints, hint) || formatRequestError(hints, hint), outcome);
     }
   }
+}
+
+/** A console may have only four lines. */
+const MAX_LISTED_COMMANDS = 4;
+const MAX_LABEL_LENGTH = 48;
+
+/** Proposes the first commands one by one, and the rest together. */
+function listCommands(hints: Hints, commands: readonly string[]): RichText {
+  const proposals = commands.slice(0, MAX_LISTED_COMMANDS).map((command) => proposeAs(labelOf(command), command));
+  const rest = commands.slice(MAX_LISTED_COMMANDS);
+  if (rest.length > 0) proposals.push(proposeAs(hints.andMore(rest.length), rest.join('\n')));
+  return joinRich(proposals, ' · ');
+}
+
+function labelOf(command: string): string {
+  const characters = [...command.trim().replace(/\n\s*/g, ' ⏎ ')];
+  const label = characters.slice(0, MAX_LABEL_LENGTH).join('');
+  return characters.length > MAX_LABEL_LENGTH ? `${label}…` : label;
+}
+
+function withNotRun(hints: Hints, cause: string, commands: readonly string[]): RichText {
+  if (commands.length === 0) return cause;
+  return joinSentences(hints, cause, hints.notRun(listCommands(hints, commands)));
 }
 
 /** A replacement may also be a flag, a comparison of a txn, the program's name, or the two commands that give a key a TTL. */

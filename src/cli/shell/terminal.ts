@@ -3,13 +3,13 @@ import { setImmediate } from 'node:timers/promises';
 import { type Bytes, formatHex, utf8Decode, utf8Encode } from '../../base/index.ts';
 import {
   type CompletionData,
-  countCommands,
   createShell,
   diagnoseHint,
   type FaultResult,
   type Hint,
   isRepeatedHint,
   memberAt,
+  queuedCommands,
   type SessionState,
   type Shell,
 } from '../../console/index.ts';
@@ -185,10 +185,11 @@ export class Terminal {
       // A command that has its response exits now; a script may continue.
       await this.advanceBy(1, isDone);
       if (isDone()) continue;
-      const count = countCommands(this.#state().queue);
+      const commands = queuedCommands(this.#state().queue);
       // A single `watch` or `lock` is expected to end this way.
-      if (count > 0 || waiting?.for === 'sleep' || /;|&&|\|\|/.test(running.line))
-        this.#giveHint({ code: 'interrupted', seconds: Math.round((this.now() - startedAt) / SECOND), count });
+      if (commands.length > 0 || waiting?.for === 'sleep' || /;|&&|\|\|/.test(running.line))
+        this.#giveHint({ code: 'interrupted', seconds: Math.round((this.now() - startedAt) / SECOND), commands });
+      this.shell.clearQueue();
       this.shell.interrupt();
       await this.advanceBy(timeout, isDone);
       // A script may trap the first interrupt, but not the second.

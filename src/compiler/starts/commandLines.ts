@@ -1,6 +1,6 @@
 /** Writes a run's requests as commands: as they were typed if a console has the whole line, and otherwise from the journal. */
 import { formatHex } from '../../base/index.ts';
-import { etcdctlCommand, shellWord } from '../../console/index.ts';
+import { etcdctlCommand, isAbandonedLine, shellWord } from '../../console/index.ts';
 import type { SavedConsoleTab, SavedRun } from '../../runs/index.ts';
 import { type CallAction, isFault, isPageLookUp, SECOND, type SimTime } from '../../sim/index.ts';
 import { clientName, durationText } from './faultLines.ts';
@@ -87,6 +87,7 @@ function typedCommands(
     const next = input[i + 1];
     if (!('typed' in line) || line.typed.trim() === '' || (next !== undefined && 'read' in next)) return [];
     const { at, until, signal } = line;
+    if (until === undefined && isAbandonedLine(line.typed)) return [];
     if (until === undefined && (next ?? running) !== undefined) return [];
     const command = { at, source: line, client, member: line.member ?? member, line: line.typed.trim() };
     return [{ ...command, calls: until === undefined ? callsFrom(at) : line.calls, interruptedAt: signal && until }];

@@ -46,6 +46,7 @@ const REVEALS: Readonly<Record<Hint['code'], HintReveals>> = {
   longArgument: 'nothing',
   leftOut: 'nothing',
   interrupted: 'nothing',
+  notRun: 'nothing',
   unread: 'nothing',
   notHere: 'nothing',
   faultInstead: 'nothing',

@@ -68,10 +68,12 @@ export type Hint =
   | { readonly code: 'nothingRan' }
   /** An argument exceeds the operating system's length limit; standard input has no such limit. */
   | { readonly code: 'longArgument' }
-  /** The shell exited in the middle of a paste, e.g. by `exit`. `count` is the number of commands skipped. */
-  | { readonly code: 'leftOut'; readonly count: number }
-  /** A command ran too long and was interrupted. `count` is the number of later commands skipped. */
-  | { readonly code: 'interrupted'; readonly seconds: number; readonly count: number }
+  /** The shell exited in the middle of a paste, e.g. by `exit`. Earlier releases stored only the `count` of skipped commands. */
+  | { readonly code: 'leftOut'; readonly count: number; readonly commands?: readonly string[] }
+  /** A command ran too long and was interrupted. `commands` were queued behind it. Only `etcdscope shell` has this hint. */
+  | { readonly code: 'interrupted'; readonly seconds: number; readonly commands: readonly string[] }
+  /** Ctrl-C discarded these commands, which were waiting for the running one. */
+  | { readonly code: 'notRun'; readonly commands: readonly string[] }
   /** The line was pasted as input for a command that exited before reading it. */
   | { readonly code: 'unread' }
   /** A program that exists only on a real host. `shownBy` names the equivalent feature of the page, and `addresses` the members. */

@@ -16,7 +16,7 @@ export interface MultilineOptions {
   readonly onPendingLines?: (pending: string) => void;
 }
 
-/** Wraps a shell. Ctrl-C discards the buffered lines, and Ctrl-D submits them as they are. */
+/** Wraps a shell. Ctrl-C abandons the buffered lines, and Ctrl-D submits them as they are. */
 export function withMultilineInput(
   shell: Shell,
   { submit = shell.submit, onPendingLines = () => {} }: MultilineOptions = {},
@@ -52,8 +52,8 @@ export function withMultilineInput(
     interrupt: () => {
       if (pending === '') shell.interrupt();
       else {
+        shell.abandon(pending + shell.state().input);
         setPending('');
-        shell.edit('');
       }
     },
     endOfInput: () => {

@@ -1,5 +1,6 @@
 /** Drives a console session: dispatches actions to the reducer, compiles each entry, and runs it against a target. */
 import { type Bytes, unreachable } from '../../base/index.ts';
+import { decodeNewlines } from '../parse/newlineSymbol.ts';
 import type { ConsoleTarget } from '../program/consoleTarget.ts';
 import type { ExitCode, Program } from '../program/effects.ts';
 import { withLocalhostAs } from '../program/endpointAddress.ts';
@@ -9,18 +10,12 @@ import { pausable } from '../program/pausableClient.ts';
 import type { ProgramIo, RunningProgram } from '../program/programIo.ts';
 import { type CommandOptions, compileLine } from './compileCommandLine.ts';
 import { loadingPlaceholder, reportRejected, reportShellNotLoaded, reportUnreadInput } from './fallbackPrograms.ts';
+import { queuedCommands, readEntriesAfter } from './queuedCommands.ts';
 import { type SubmittedInput, withScriptedRequests } from './scriptedRequests.ts';
 import type { PasteChecker, Script, ScriptShell, Scripts } from './scriptRunnerInterface.ts';
 import { type SessionAction, type SessionCommand, stepSession } from './sessionReducer.ts';
 import { createSession, type SessionState } from './sessionState.ts';
-import {
-  countCommands,
-  createSyntaxChecker,
-  nonEtcdctlCommandIn,
-  type QueuedInput,
-  readEntries,
-  type SyntaxChecker,
-} from './splitInput.ts';
+import { createSyntaxChecker, nonEtcdctlCommandIn, type QueuedInput, readEntries, type SyntaxChecker } from './splitInput.ts';
 import { withLineHints } from './unsetVariableHints.ts';
 
 /** A console with its session. */
@@ -38,8 +33,12 @@ export interface Shell {
   historyUp(): void;
   historyDown(): void;
   clear(): void;
+  /** Empties the queue without a hint, for a caller that runs or names its commands itself. */
   clearQueue(): void;
+  /** Ctrl-C. The transcript names what it discards: the queue, or the text at an idle prompt. */
   interrupt(): void;
+  /** Ctrl-C on a command that is still being typed: clears the prompt, and leaves `text` in the transcript. */
+  abandon(text: string): void;
   endOfInput(): void;
   setEndpoints(endpoints: readonly string[], env?: SessionState['env']): void;
   /** Runs the queue of a restored session. */
@@ -147,7 +146,7 @@ export function createShell(
   };
 
   const submit = (text: string): void => {
-    const entries = readEntries(text, checkWithFallback);
+    const entries = readEntriesAfter(state.queue, text, checkWithFallback);
     addToSubmission(entries, { hasSentRequest: false });
     dispatch({ type: 'submit', text, entries, at: target.now() });
   };
@@ -165,6 +164,23 @@ export function createShell(
     waiting: () => {},
   };
 
+  const reportNotRun = (commands: readonly string[]): void => {
+    if (commands.length > 0) backgroundIo.hint({ code: 'notRun', commands });
+  };
+
+  const abandon = (text: string): void => {
+    // Below a running command, an echo would read as its input.
+    if (state.running !== undefined) reportNotRun([text.trimEnd()]);
+    else dispatch({ type: 'abandon', text, at: target.now() });
+    dispatch({ type: 'edit', input: '' });
+  };
+
+  const interrupt = (): void => {
+    if (state.running === undefined && state.input !== '') abandon(decodeNewlines(state.input));
+    reportNotRun(queuedCommands(state.queue));
+    dispatch({ type: 'interrupt', at: target.now() });
+  };
+
   const start = (command: number, entry: QueuedInput): void => {
     scripts?.startClock(wallTime);
     // Ignore late output from a command that a `cut` removed; another command may be running by now.
@@ -180,8 +196,9 @@ export function createShell(
     let hasShellExited = false;
     const leaveShell = (): void => {
       hasShellExited = true;
-      const count = countCommands(state.queue);
-      if (count > 0) report({ type: 'hint', hint: { code: 'leftOut', count }, at: target.now() });
+      const commands = queuedCommands(state.queue);
+      const count = commands.length;
+      if (count > 0) report({ type: 'hint', hint: { code: 'leftOut', count, commands }, at: target.now() });
     };
     const io = withLineHints(entry.text, state, {
       stdout: (data, revision) => report({ type: 'output', to: 'stdout', data, revision, at: target.now() }),
@@ -301,7 +318,8 @@ export function createShell(
     historyDown: () => dispatch({ type: 'historyDown' }),
     clearQueue: () => dispatch({ type: 'clearQueue' }),
     clear: () => dispatch({ type: 'clear' }),
-    interrupt: () => dispatch({ type: 'interrupt', at: target.now() }),
+    interrupt,
+    abandon,
     endOfInput: () => dispatch({ type: 'endOfInput' }),
     setEndpoints: (next, env = state.env) => dispatch({ type: 'setEndpoints', endpoints: next, env }),
     resume: () => dispatch({ type: 'resume', at: target.now() }),

@@ -3,6 +3,7 @@
  * Lines carry the virtual time at which they appeared, so the page can hide those after the playhead.
  */
 import { type Bytes, unreachable, utf8Decode, utf8Encode } from '../../base/index.ts';
+import { markAbandoned } from '../parse/abandonedLine.ts';
 import { isCommandLine } from '../parse/classifyLine.ts';
 import { type Hint, repetitionScopeOf } from '../program/hints.ts';
 import type { ProgramExit, Waiting } from '../program/programIo.ts';
@@ -27,6 +28,8 @@ export type SessionAction =
   | { readonly type: 'clearQueue' }
   /** Ctrl-C: interrupts the running command and clears the queue, or clears the input if nothing is running. */
   | { readonly type: 'interrupt'; readonly at: number }
+  /** From the driver: echoes a text that Ctrl-C abandoned at the idle prompt. */
+  | { readonly type: 'abandon'; readonly text: string; readonly at: number }
   /** Ctrl-D: closes the running command's standard input. */
   | { readonly type: 'endOfInput' }
   | { readonly type: 'setEndpoints'; readonly endpoints: readonly string[]; readonly env?: SessionState['env'] }
@@ -85,7 +88,10 @@ export function stepSession(state: SessionState, action: SessionAction): Session
       return withoutCommands({ ...state, queue: [] });
     case 'interrupt':
       if (state.running === undefined) return withoutCommands({ ...state, input: '', historyAt: undefined, queue: [] });
-      return { state: { ...state, queue: [] }, commands: [{ type: 'interrupt' }] };
+      // A partly typed password would become visible at the next prompt.
+      return { state: { ...state, queue: [], input: wantsSecret(state) ? '' : state.input }, commands: [{ type: 'interrupt' }] };
+    case 'abandon':
+      return withoutCommands(addAbandonedLine(state, action.text, action.at));
     case 'endOfInput':
       return { state, commands: state.running === undefined ? [] : [{ type: 'closeInput' }] };
     case 'setEndpoints':
@@ -238,10 +244,25 @@ function exited(state: SessionState, exit: ProgramExit, at: number): SessionStep
   const { running } = state;
   if (running === undefined) return withoutCommands(state);
   let next = closeOpenLine(state);
-  if (exit.code !== 0) next = addLine(next, (base) => ({ ...base, kind: 'exit', exit }), at);
+  if (exit.code !== 0) next = addExitLine(next, exit, at);
   const { command, line, since, calls } = running;
   const finished = [...next.finished, { command, line, since, until: at, exit, calls }].slice(-MAX_HISTORY);
   return runNext({ ...next, running: undefined, finished }, at);
+}
+
+/** The hint about a discarded queue appears at once, because a program may outlive Ctrl-C. If it does not, its ^C comes first. */
+function addExitLine(state: SessionState, exit: ProgramExit, at: number): SessionState {
+  const exitLine = (base: LineBase): SessionLine => ({ ...base, kind: 'exit', exit });
+  const last = state.lines.at(-1);
+  if (last?.kind !== 'hint' || last.hint.code !== 'notRun') return addLine(state, exitLine, at);
+  const withExit = addLine({ ...state, lines: state.lines.slice(0, -1) }, exitLine, at);
+  return addLine(withExit, (base) => ({ ...last, ...base }), at);
+}
+
+/** The line uses up a command number, or the next command would count as its input. */
+function addAbandonedLine(state: SessionState, text: string, at: number): SessionState {
+  const next = addLine(state, (base) => ({ ...base, kind: 'echo', text: markAbandoned(text) }), at);
+  return { ...next, nextCommand: next.nextCommand + 1 };
 }
 
 function cut(state: SessionState, at: number): SessionStep {

@@ -225,11 +225,6 @@ export function nonEtcdctlCommandIn(line: string): string | undefined {
   return name === undefined || isEtcdctl(name) ? undefined : name;
 }
 
-/** Counts the queued commands, excluding comments and input lines. */
-export function countCommands(entries: readonly QueuedInput[]): number {
-  return entries.filter(({ is, text }) => is !== 'input' && /^\s*[^\s#]/.test(text)).length;
-}
-
 /** Splits at any line ending. A trailing newline does not produce an empty last line. */
 export function splitLines(text: string): string[] {
   const lines = text.split(/\r\n|\n|\r/);

@@ -57,10 +57,13 @@ export const consoleHints = {
   endless: (command: string) =>
     `${command} never exits, and the command that reads its output waits for the end. Use timeout 5 ${command} …, or pipe it to a command that reads line by line: grep, jq, head, while read.`,
   longArgument: 'An argument is limited to 128 KiB. Pass the value on standard input: … | etcdctl put KEY',
+  shellExited: 'The shell exited here, but you can keep using this console.',
   leftOut: (count: number) =>
     `The shell exited here, so the remaining ${count === 1 ? 'command' : `${count} commands`} did not run. You can keep using this console.`,
   interrupted: (seconds: number, count: number) =>
     `It was interrupted with Ctrl-C after ${seconds < 120 ? `${seconds} seconds` : `${Math.round(seconds / 60)} minutes`} of virtual time${count === 0 ? '. --wait SECONDS gives it longer.' : `, and the remaining ${count === 1 ? 'command' : `${count} commands`} did not run. Append & to run it in the background.`}`,
+  notRun: (commands: RichText) => rich`Not run: ${commands}`,
+  andMore: (count: number) => `and ${count} more`,
   nothingRan: 'None of the pasted commands ran.',
   unread: 'The previous command exited before reading this line. To run it, prefix it with etcdctl.',
   noPager: 'This console does not page: it prints everything at once, as cat does.',

@@ -57,7 +57,10 @@ export const consoleHints: typeof english = {
   longArgument: '单个参数不能超过 128 KiB，请通过标准输入传值：… | etcdctl put KEY',
   interrupted: (seconds, count) =>
     `该命令运行 ${seconds < 120 ? `${seconds} 秒` : `${Math.round(seconds / 60)} 分钟`}（虚拟时间）后被 Ctrl-C 中断${count === 0 ? '。可用 --wait SECONDS 延长等待时间。' : `，其后的 ${count} 条命令未执行。在末尾加 & 可让它在后台运行。`}`,
+  shellExited: 'shell 已在此处退出，终端仍可继续使用。',
   leftOut: (count) => `shell 已在此处退出，其后的 ${count} 条命令未执行。终端仍可继续使用。`,
+  notRun: (commands) => rich`未执行：${commands}`,
+  andMore: (count) => `另有 ${count} 条`,
   nothingRan: '粘贴的命令均未执行。',
   unread: '上一条命令没读到这一行就退出了。要单独执行，请在前面加 etcdctl。',
   noPager: '这个终端不支持分页，会像 cat 一样一次输出全部内容。',

@@ -1,0 +1,42 @@
+/** Reads the session's queue as the commands that the user entered, and keeps passwords out of them. */
+import { pastedInputOf } from '../parse/pastedInput.ts';
+import { type QueuedInput, readEntries, type SyntaxChecker, splitLines } from './splitInput.ts';
+
+/** Each command with its input lines. Comments and passwords are left out. A paste that is not split yet is one command. */
+export function queuedCommands(queue: readonly QueuedInput[]): readonly string[] {
+  const commands: string[][] = [];
+  for (const entry of queue) {
+    if (entry.is === 'command') commands.push([entry.text]);
+    else if (entry.is !== 'input') commands.push(withoutPasswords(splitLines(entry.text)));
+    else if (!entry.isSecret) commands.at(-1)?.push(entry.text);
+  }
+  return commands.map((lines) => lines.join('\n')).filter((text) => /^[ \t]*[^\s#]/m.test(text));
+}
+
+/** Like {@link readEntries}, but recognizes the passwords that are typed ahead for the last queued command. */
+export function readEntriesAfter(queue: readonly QueuedInput[], text: string, check: SyntaxChecker): readonly QueuedInput[] {
+  const commandIndex = queue.findLastIndex((entry) => entry.is !== 'input');
+  const command = queue[commandIndex]?.text ?? '';
+  const queuedInput = queue.slice(commandIndex + 1).map((entry) => entry.text);
+  const lines = splitLines(text);
+  const count = countPasswords(command, () => [...queuedInput, ...lines]) - queuedInput.length;
+  if (count <= 0) return readEntries(text, check);
+  const passwords = lines.slice(0, count).map((line): QueuedInput => ({ is: 'input', text: line, isSecret: true }));
+  if (count === lines.length) return passwords;
+  return [...passwords, ...readEntries(lines.slice(count).join('\n'), check)];
+}
+
+function withoutPasswords(lines: readonly string[]): string[] {
+  const kept: string[] = [];
+  for (let at = 0; at < lines.length; at++) {
+    const line = lines[at] ?? '';
+    kept.push(line);
+    at += countPasswords(line, () => lines.slice(at + 1));
+  }
+  return kept;
+}
+
+function countPasswords(command: string, linesBelow: () => readonly string[]): number {
+  const input = pastedInputOf(command, linesBelow);
+  return input.isSecret ? input.count : 0;
+}
