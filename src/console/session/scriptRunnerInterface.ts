@@ -59,6 +59,8 @@ export interface Script {
   readonly status: ExitCode;
   /** Called before exit with the variables for later lines. */
   setEnv(env: CommandOptions['env']): void;
+  /** The session's history, oldest first. */
+  readonly history: { list(): readonly string[]; clear(): void };
   /** Receives the output of background jobs that outlive the command. */
   readonly backgroundIo: Pick<ProgramIo, 'stdout' | 'stderr' | 'hint' | 'started' | 'waiting'>;
   /** Called before exit if the shell itself terminated: by `exit`, by `set -e`, or on an unset variable. */

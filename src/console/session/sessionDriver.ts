@@ -10,6 +10,7 @@ import { pausable } from '../program/pausableClient.ts';
 import type { ProgramIo, RunningProgram } from '../program/programIo.ts';
 import { type CommandOptions, compileLine } from './compileCommandLine.ts';
 import { loadingPlaceholder, reportRejected, reportShellNotLoaded, reportUnreadInput } from './fallbackPrograms.ts';
+import { startedHistory } from './history.ts';
 import { queuedCommands, readEntriesAfter } from './queuedCommands.ts';
 import { type SubmittedInput, withScriptedRequests } from './scriptedRequests.ts';
 import type { PasteChecker, Script, ScriptShell, Scripts } from './scriptRunnerInterface.ts';
@@ -164,6 +165,11 @@ export function createShell(
     waiting: () => {},
   };
 
+  const history: Script['history'] = {
+    list: () => startedHistory(state),
+    clear: () => dispatch({ type: 'clearHistory' }),
+  };
+
   const reportNotRun = (commands: readonly string[]): void => {
     if (commands.length > 0) backgroundIo.hint({ code: 'notRun', commands });
   };
@@ -262,7 +268,7 @@ export function createShell(
       if (entries.length === 1 && first?.is === 'refused') program = run(reportRejected(first.refusal));
       else if (entries.length === 1 && first?.text === entry.text)
         program = script = shell.run(
-          { text: entry.text, options, status: statusOf(state), setEnv, backgroundIo, onShellExit: leaveShell },
+          { text: entry.text, options, status: statusOf(state), setEnv, history, backgroundIo, onShellExit: leaveShell },
           withScriptedRequests(localTarget, submission, true),
           io,
         );

@@ -7,12 +7,12 @@ import { markAbandoned } from '../parse/abandonedLine.ts';
 import { isCommandLine } from '../parse/classifyLine.ts';
 import { type Hint, repetitionScopeOf } from '../program/hints.ts';
 import type { ProgramExit, Waiting } from '../program/programIo.ts';
+import { addToHistory, expandInHistory, MAX_HISTORY } from './history.ts';
 import type { FinishedCommand, LineBase, RunningCommand, SessionLine, SessionState } from './sessionState.ts';
 import { type QueuedInput, splitLines } from './splitInput.ts';
 
 /** The oldest scrollback lines beyond this limit are dropped. */
 const MAX_LINES = 5000;
-const MAX_HISTORY = 1000;
 
 export type SessionAction =
   /** The prompt's text changed. */
@@ -23,6 +23,8 @@ export type SessionAction =
   | { readonly type: 'expandScript'; readonly entries: readonly QueuedInput[]; readonly at: number }
   | { readonly type: 'historyUp' }
   | { readonly type: 'historyDown' }
+  /** `history -c`. */
+  | { readonly type: 'clearHistory' }
   /** Ctrl-L. */
   | { readonly type: 'clear' }
   | { readonly type: 'clearQueue' }
@@ -82,6 +84,8 @@ export function stepSession(state: SessionState, action: SessionAction): Session
       return withoutCommands(walkHistory(state, -1));
     case 'historyDown':
       return withoutCommands(walkHistory(state, 1));
+    case 'clearHistory':
+      return withoutCommands({ ...state, history: addToHistory([], state.queue), historyAt: undefined });
     case 'clear':
       return withoutCommands({ ...state, lines: [] });
     case 'clearQueue':
@@ -174,23 +178,11 @@ function submit(state: SessionState, { text, entries, at }: Extract<SessionActio
   return next.running === undefined ? runNext(next, at) : withoutCommands(next);
 }
 
-/** Adds entries to the history, except input lines. A script with several commands is stored as those commands. */
-function addToHistory(history: readonly string[], entries: readonly QueuedInput[]): readonly string[] {
-  const updated = [...history];
-  for (const entry of entries)
-    if (entry.is !== 'input' && entry.text.trim() !== '' && updated.at(-1) !== entry.text) updated.push(entry.text);
-  return updated.slice(-MAX_HISTORY);
-}
-
 function expandScript(state: SessionState, entries: readonly QueuedInput[], at: number): SessionStep {
   const { running } = state;
   if (running === undefined) return withoutCommands(state);
   const lines = state.lines.filter((line) => line.command !== running.command);
-  const historyIndex = state.history.lastIndexOf(running.line);
-  const history = addToHistory(
-    state.history.filter((_, index) => index !== historyIndex),
-    entries,
-  );
+  const history = expandInHistory(state.history, running.line, entries);
   const queue = [...entries, ...state.queue];
   return runNext({ ...state, running: undefined, nextCommand: running.command, lines, history, queue }, at);
 }

@@ -119,7 +119,7 @@ const ARGUMENTS: Readonly<Record<string, readonly CandidateSource[]>> = {
 };
 
 /** Programs offered at the prompt in addition to etcdctl's commands. */
-const PROGRAMS = ['clear', 'curl', 'etcdctl', 'fault'];
+const PROGRAMS = ['clear', 'curl', 'etcdctl', 'fault', 'history'];
 
 /**
  * Completes the word at the cursor.

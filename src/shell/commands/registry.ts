@@ -46,6 +46,7 @@ import { runConsoleProgram } from './etcdCommands.ts';
 import { runReleaseStep } from './etcdRelease.ts';
 import { runForEvents, runWithExecCommand } from './execCommand.ts';
 import { runLocked } from './flock.ts';
+import { runHistory } from './history.ts';
 import { killJobs, resumeInBackground, resumeInForeground, waitForJobs, whenBlocked } from './jobControl.ts';
 import { OutputStream } from './outputStream.ts';
 import { withSharedFiles } from './sharedFiles.ts';
@@ -196,6 +197,7 @@ export function commandsOf(
       const readDevice = (path: string, size: number) => host.session.fs.readDevice(path, size);
       return host.show(await runDd(args, stdinBytes(stdin, streams), fs, cwd, readDevice), streams);
     }),
+    define('history', async (args, context) => host.show(runHistory(host.script.history, args), host.streamsOf(context))),
     define('flock', (args, context) => runLocked(host, args, context)),
     define(INTERNAL_COMMANDS.look, async (_args, context) => exitWith(statusIn(context))),
     define(INTERNAL_COMMANDS.exportFunction, async ([flag = '', ...names]) => {
