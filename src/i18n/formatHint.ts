@@ -16,7 +16,7 @@ export function formatHint(messages: Messages, hint: Hint, corrections: readonly
 
 /** The same with its proposed commands. @param corrections the typed line with the hint applied; see `correctedLines` */
 export function formatRichHint(messages: Messages, hint: Hint, corrections: readonly string[]): RichText {
-  if (hint.code === 'unknownCommand' && corrections.length > 0) return messages.consoleHints.unknownCommand(corrections);
+  if (hint.code === 'unknownCommand' && corrections.length > 0) return messages.consoleHints.tryInstead(corrections);
   return joinRich([sentencesOf(messages, hint), ...corrections.map(propose)], ' ');
 }
 
@@ -63,8 +63,11 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
       return hints.noEndpoints(hint.endpoints.join(','));
     case 'unset':
       return hints.unset(hint.names, hint.line);
-    case 'unknownCommand':
-      return hints.unknownCommand(hint.suggestions);
+    case 'unknownCommand': {
+      if (hint.line !== undefined) return hints.tryInstead([hint.line]);
+      const [name, ...others] = hint.suggestions;
+      return name === undefined || others.length > 0 ? hints.unknownCommand : hints.usage(name);
+    }
     case 'unknownFlag':
       return hints.unknownFlag(hint.command, hint.suggestion);
     case 'meant':

@@ -116,7 +116,7 @@ test.each([
   ['etcdctl --endpoints=$ENDPOINTS put $KEY v', `ENDPOINTS and KEY are ${FIRST}ENDPOINTS=n1:2379 KEY=VALUE`],
   ['get $KEY', `KEY is ${FIRST}KEY=VALUE`],
   ['put "$KEY" "$WHAT"', `KEY and WHAT are ${FIRST}KEY=VALUE WHAT=VALUE`],
-  ['etcdctl $FLAGS gett a', 'Did you mean get?'],
+  ['etcdctl $FLAGS gett a', 'get --help shows its usage.'],
   ['etcdctl --endpoints= get a', '--endpoints names no member. Omit it, or use --endpoints=n1:2379'],
   ["ENDPOINTS=''; etcdctl --endpoints=$ENDPOINTS get a", '--endpoints names no member. Omit it, or use --endpoints=n1:2379'],
 ])('an unset variable: %s', async (line, hint) => {

@@ -18,6 +18,7 @@ function isCommand(line: string): boolean {
 function candidates(line: string, hint: Hint): readonly string[] {
   switch (hint.code) {
     case 'unknownCommand':
+      if (hint.line !== undefined) return [];
       return hint.suggestions.map((name) => replaceWord(line, hint.typed, name));
     case 'unknownFlag':
       return hint.suggestion === undefined ? [] : [replaceWord(line, hint.typed, hint.suggestion)];

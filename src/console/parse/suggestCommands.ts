@@ -28,6 +28,9 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ['campaign', 'elect'],
 ]);
 
+const LONG_PROGRAMS: readonly string[] = ['etcdctl', 'etcdutl', 'history'];
+const SHORT_PROGRAMS: readonly string[] = ['clear', 'curl', 'fault'];
+
 /** Calls of the client libraries, and the command that makes them when it is interrupted. */
 const ENDED_COMMANDS: ReadonlyMap<string, 'lock' | 'elect' | 'watch'> = new Map([
   ['unlock', 'lock'],
@@ -60,14 +63,22 @@ export function hintForNewer(command: string, typed = ''): Hint | undefined {
   return name === undefined ? undefined : { code: 'newerApi', name };
 }
 
-/** A command in capitals, or by another name. @param words the command and its arguments */
+/** A command in capitals or by another name, or a misspelled program. @param words the command and its arguments */
 export function hintForCommand([typed = '', ...rest]: readonly string[]): Hint | undefined {
   const lower = typed.toLowerCase();
   const ended = ENDED_COMMANDS.get(lower);
   if (ended !== undefined) return { code: 'endsByInterrupt', command: ended };
-  const command = COMMAND_NAMES.includes(lower) ? lower : SYNONYMS.get(lower);
+  const command = COMMAND_NAMES.includes(lower) ? lower : (SYNONYMS.get(lower) ?? suggestProgram(lower));
   if (command === undefined || command === typed) return undefined;
   return { code: 'meant', line: command.includes('""') ? command : `${command} ${lineOf(rest)}`.trim() };
+}
+
+/** Short names match only with their letters in another order, because two edits lead to unrelated words. */
+function suggestProgram(path: string): string | undefined {
+  const typed = path.slice(path.lastIndexOf('/') + 1);
+  const lettersOf = (name: string): string => [...name].sort().join('');
+  const reordered = [...LONG_PROGRAMS, ...SHORT_PROGRAMS].find((name) => lettersOf(name) === lettersOf(typed));
+  return reordered ?? nearest(typed, LONG_PROGRAMS);
 }
 
 /** A misspelled subcommand, or one by another name. @param words all arguments, including `typed` */
@@ -139,5 +150,5 @@ export function withFlags(line: string, { values, lists }: ParsedFlags): string 
 }
 
 function lineOf(words: readonly string[]): string {
-  return words.map(quoteFlag).join(' ');
+  return words.map((word) => (word === '' ? '""' : quoteFlag(word))).join(' ');
 }

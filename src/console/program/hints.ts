@@ -28,8 +28,8 @@ export type Hint =
   | { readonly code: 'storeAsMemory' }
   /** The mirror's destination prefix is inside its source prefix, so every copy is mirrored again. */
   | { readonly code: 'mirrorsItself' }
-  /** An unknown command; `suggestions` as in "Did you mean". */
-  | { readonly code: 'unknownCommand'; readonly typed: string; readonly suggestions: readonly string[] }
+  /** An unknown command; `suggestions` as in etcdctl's "Did you mean". `line` is the command that was meant, if known. */
+  | { readonly code: 'unknownCommand'; readonly typed: string; readonly suggestions: readonly string[]; readonly line?: string }
   /** An unknown flag; `suggestion` is the closest known one. */
   | { readonly code: 'unknownFlag'; readonly command: string; readonly typed: string; readonly suggestion: string | undefined }
   /** `line` is the command that was probably meant. */

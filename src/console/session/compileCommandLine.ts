@@ -43,7 +43,7 @@ import { watch } from '../commands/watch.ts';
 import { type CommandSpec, HELP_FLAG, ROOT } from '../parse/commandTable.ts';
 import { serverArgumentsOf } from '../parse/etcdRelease.ts';
 import { escapeFaultOperators } from '../parse/faultOperators.ts';
-import { commandName, findCommand, visibleFlags } from '../parse/findCommand.ts';
+import { commandName, findCommand, type UnknownCommand, visibleFlags } from '../parse/findCommand.ts';
 import { boolFlag, type FlagError, parseFlags } from '../parse/flags.ts';
 import { goBackquote, goQuote } from '../parse/goText.ts';
 import { API_VERSION, ETCDCTL_VERSION, fallbackHelpTexts, renderHelp } from '../parse/help.ts';
@@ -179,7 +179,7 @@ export function* etcdctl(args: readonly string[], options: CommandOptions): Prog
     const suggestionText =
       suggestions.length === 0 ? '' : `\n\nDid you mean this?\n${suggestions.map((name) => `\t${name}\n`).join('')}`;
     yield* printError(`Error: unknown command ${goQuote(typed)} for "etcdctl"${suggestionText}\nRun 'etcdctl --help' for usage.\n`);
-    yield* emitHint(hintForOtherName(args, utf8Decode(typed)) ?? { code: 'unknownCommand', typed, suggestions });
+    yield* emitHint(hintForUnknownCommand(args, found.error));
     return EXIT.error;
   }
   const { path, firstArgument } = found.value;
@@ -231,6 +231,13 @@ function* reportMissingProgram(words: readonly string[]): Program {
   yield* printError(utf8Encode(formatMissingProgram(words)));
   yield* emitHint(hintForProgram(words));
   return 127;
+}
+
+function hintForUnknownCommand(args: readonly string[], unknown: UnknownCommand): Hint {
+  const hint = hintForOtherName(args, utf8Decode(unknown.typed));
+  // etcdctl has already asked "Did you mean".
+  if (hint?.code === 'meant' && unknown.suggestions.length > 0) return { code: 'unknownCommand', ...unknown, line: hint.line };
+  return hint ?? { code: 'unknownCommand', ...unknown };
 }
 
 /** A legacy command or a synonym. Its replacement keeps the global flags that precede it. */

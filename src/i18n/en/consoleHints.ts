@@ -22,10 +22,8 @@ export const consoleHints = {
     more: rich`All commands: ${propose('etcdctl help')}`,
   },
   leaseGranted: (steps: RichText) => rich`Next: ${steps}`,
-  unknownCommand: (suggestions: readonly string[]) =>
-    suggestions.length === 0
-      ? rich`${propose('etcdctl help')} lists every command.`
-      : rich`Did you mean ${joinRich(suggestions.map(propose), ' or ')}?`,
+  unknownCommand: rich`${propose('etcdctl help')} lists every command.`,
+  tryInstead: (lines: readonly string[]) => rich`Try: ${joinRich(lines.map(propose), ' or ')}`,
   unknownFlag: (command: string, suggestion: string | undefined) =>
     suggestion === undefined ? rich`${propose(`${command} --help`)} lists its flags.` : `Did you mean ${suggestion}?`,
   didYouMean: (line: RichText) => rich`Did you mean: ${line}`,

@@ -23,10 +23,8 @@ export const consoleHints: typeof english = {
     more: rich`全部命令：${propose('etcdctl help')}`,
   },
   leaseGranted: (steps) => rich`下一步：${steps}`,
-  unknownCommand: (suggestions) =>
-    suggestions.length === 0
-      ? rich`输入 ${propose('etcdctl help')} 可查看所有命令。`
-      : rich`是不是想用 ${joinRich(suggestions.map(propose), ' 或 ')}？`,
+  unknownCommand: rich`输入 ${propose('etcdctl help')} 可查看所有命令。`,
+  tryInstead: (lines) => rich`试试：${joinRich(lines.map(propose), ' 或 ')}`,
   unknownFlag: (command, suggestion) =>
     suggestion === undefined ? rich`用 ${propose(`${command} --help`)} 查看可用选项。` : `是不是想用 ${suggestion}？`,
   didYouMean: (line) => rich`你要输入的可能是：${line}`,
