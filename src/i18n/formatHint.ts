@@ -35,6 +35,7 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
     case 'mirrorsItself':
     case 'nothingRan':
     case 'longArgument':
+    case 'historyExpansion':
     case 'unread':
     case 'notLoaded':
     case 'noInternet':
@@ -105,6 +106,8 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
       return withNotRun(hints, hints.interrupted(hint.seconds, hint.commands.length), hint.commands);
     case 'notRun':
       return hints.notRun(listCommands(hints, hint.commands));
+    case 'foreignComment':
+      return hints.foreignComment(hint.line);
     case 'notHere':
     case 'noFile': {
       if (hint.code === 'notHere' && hint.shownBy === undefined) return hints.notHere(hint.name);
@@ -332,7 +335,7 @@ function lookalikeKind(found: string, intended: string): keyof Hints['lookalike'
   if (found.startsWith('&')) return 'entity';
   if (intended === ' ') return 'blank';
   if (intended.startsWith('-') && intended.length > 1) return 'flag';
-  return /[\uff01-\uff5e]/.test(found) && !/["']/.test(intended) ? 'fullWidth' : 'quote';
+  return /[、。\uff01-\uff5e]/.test(found) && !/["']/.test(intended) ? 'fullWidth' : 'quote';
 }
 
 /** Lists the endpoints by member name, without the scheme and the default client port. */

@@ -2,6 +2,7 @@
 import type { Hint } from '../program/hints.ts';
 import { parseEtcdctlLine } from './classifyLine.ts';
 import { maskQuoted } from './detectExpansions.ts';
+import { replaceImePunctuation } from './foreignSyntax.ts';
 import { replaceLookalikes } from './lookalikeCharacters.ts';
 import { quoteWord } from './tokenize.ts';
 
@@ -31,7 +32,7 @@ function candidates(line: string, hint: Hint): readonly string[] {
     case 'decimalId':
       return [replaceWord(line, BigInt(`0x${hint.hex}`).toString(), hint.hex)];
     case 'lookalike':
-      return [replaceLookalikes(hint.meant === ' ' ? withAsciiSpaces(line) : line)];
+      return [replaceLookalikes(hint.meant === ' ' ? withAsciiSpaces(line) : replaceImePunctuation(line))];
     case 'dropped':
       return hint.instead === undefined ? [line.replace(/(?<= )[{[].*[}\]](?= -|$)/, quoteWord)] : [];
     case 'noSuchKey':

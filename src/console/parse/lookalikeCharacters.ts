@@ -23,7 +23,7 @@ const SPACE = /[\u00a0\u1680\u2000-\u200b\u202f\u205f\u2060\u3000\ufeff]/;
 const FULL_WIDTH = /[\uff01-\uff5e]/;
 const FULL_WIDTH_OFFSET = 0xfee0;
 /** In Chinese, Japanese or Korean words, full-width characters are intentional. */
-const CJK = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}]/u;
+export const CJK = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}]/u;
 /**
  * A comment, a here-document, or an ideographic space between two words of the value of a `put`.
  * Each lookbehind follows the character it applies to and has a bound, which keeps the search linear.

@@ -47,6 +47,8 @@ const REVEALS: Readonly<Record<Hint['code'], HintReveals>> = {
   leftOut: 'nothing',
   interrupted: 'nothing',
   notRun: 'nothing',
+  foreignComment: 'nothing',
+  historyExpansion: 'nothing',
   unread: 'nothing',
   notHere: 'nothing',
   faultInstead: 'nothing',

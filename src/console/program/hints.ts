@@ -74,6 +74,10 @@ export type Hint =
   | { readonly code: 'interrupted'; readonly seconds: number; readonly commands: readonly string[] }
   /** Ctrl-C discarded these commands, which were waiting for the running one. */
   | { readonly code: 'notRun'; readonly commands: readonly string[] }
+  /** A comment such as `// note` was read as arguments. `line` has `#` instead. */
+  | { readonly code: 'foreignComment'; readonly line: string }
+  /** `!!` or the like was read as ordinary text. */
+  | { readonly code: 'historyExpansion' }
   /** The line was pasted as input for a command that exited before reading it. */
   | { readonly code: 'unread' }
   /** A program that exists only on a real host. `shownBy` names the equivalent feature of the page, and `addresses` the members. */

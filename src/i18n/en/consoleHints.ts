@@ -62,6 +62,8 @@ export const consoleHints = {
     `It was interrupted with Ctrl-C after ${seconds < 120 ? `${seconds} seconds` : `${Math.round(seconds / 60)} minutes`} of virtual time${count === 0 ? '. --wait SECONDS gives it longer.' : `, and the remaining ${count === 1 ? 'command' : `${count} commands`} did not run. Append & to run it in the background.`}`,
   notRun: (commands: RichText) => rich`Not run: ${commands}`,
   andMore: (count: number) => `and ${count} more`,
+  foreignComment: (line: string) => rich`Comments begin with # here: ${propose(line)}`,
+  historyExpansion: rich`!!, !$ and !N are ordinary text here. To recall a command, press ↑ or run ${propose('history')}.`,
   nothingRan: 'None of the pasted commands ran.',
   unread: 'The previous command exited before reading this line. To run it, prefix it with etcdctl.',
   noPager: 'This console does not page: it prints everything at once, as cat does.',

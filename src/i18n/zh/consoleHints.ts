@@ -59,6 +59,8 @@ export const consoleHints: typeof english = {
   leftOut: (count) => `shell 已在此处退出，其后的 ${count} 条命令未执行。终端仍可继续使用。`,
   notRun: (commands) => rich`未执行：${commands}`,
   andMore: (count) => `另有 ${count} 条`,
+  foreignComment: (line) => rich`注释要以 # 开头：${propose(line)}`,
+  historyExpansion: rich`这里不会展开 !!、!$ 和 !N。要找之前的命令，请按 ↑ 或输入 ${propose('history')}。`,
   nothingRan: '粘贴的命令均未执行。',
   unread: '上一条命令没读到这一行就退出了。要单独执行，请在前面加 etcdctl。',
   noPager: '这个终端不支持分页，会像 cat 一样一次输出全部内容。',
