@@ -108,6 +108,8 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
       return hints.notRun(listCommands(hints, hint.commands));
     case 'foreignComment':
       return hints.foreignComment(hint.line);
+    case 'takenForOutput':
+      return withNotRun(hints, hints.takenForOutput, hint.commands);
     case 'notHere':
     case 'noFile': {
       if (hint.code === 'notHere' && hint.shownBy === undefined) return hints.notHere(hint.name);

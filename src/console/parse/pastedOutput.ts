@@ -2,7 +2,9 @@
 import { utf8Decode } from '../../base/index.ts';
 import { isCommandLine, parseEtcdctlLine } from './classifyLine.ts';
 import { GET } from './commandTable.ts';
+import { mayBeIncomplete } from './detectContinuation.ts';
 import { boolFlag, type ParsedFlags } from './flags.ts';
+import { pastedInputOf } from './pastedInput.ts';
 
 /** Patterns of output lines. None of them is a valid etcdctl or shell command. */
 const OUTPUT_PATTERNS = [
@@ -29,10 +31,41 @@ const OUTPUT_PATTERNS = [
   /^etcd-v\d[\w.-]*\/(?:README\S*|Documentation\/\S*|etcd(?:ctl|utl)?)?$/,
 ];
 
+/** Output that begins like a command: the variables of `member add`, lines of help, and the sentences of hints. */
+const COMMAND_LIKE_OUTPUT = /^ETCD_\w+="[^"]*"$|^\s+\S.*(?:\t| - )|\[flags\]|^(?:\S+ ){4,}[a-z]+\.$|^[^#]*help .*。$/;
+/** Commands that `isCommandLine` leaves out, because they might be passwords or are rare in scripts. */
+const OTHER_COMMANDS =
+  /^(?:(?:version|defrag|txn|help|ls|pwd|date|history|jobs|wait)(?: |$)|\.\/\S|--endpoints\b)|[|;&(] *etcdctl /;
+
+function isOutput(line: string): boolean {
+  return OUTPUT_PATTERNS.some((pattern) => pattern.test(line));
+}
+
+/** Whether a line of a copied session is more likely a command than output or a comment. */
+export function looksLikeCommand(line: string): boolean {
+  const text = line.trim();
+  if (text.startsWith('#') || isOutput(text) || COMMAND_LIKE_OUTPUT.test(line)) return false;
+  return isCommandLine(text) || OTHER_COMMANDS.test(text);
+}
+
+/** Finds the commands among lines that were taken for output. Each has its continuation lines and input, but no passwords. */
+export function commandsAmong(lines: readonly string[]): readonly string[] {
+  const commands: string[] = [];
+  for (let next = 0; next < lines.length; ) {
+    let text = lines[next++] ?? '';
+    if (!looksLikeCommand(text)) continue;
+    while (next < lines.length && mayBeIncomplete(text)) text += `\n${lines[next++]}`;
+    const input = pastedInputOf(text, () => lines.slice(next));
+    const inputLines = input.isSecret ? [] : input.lines;
+    commands.push([text.trim(), ...inputLines].join('\n'));
+    next += input.count;
+  }
+  return commands;
+}
+
 /** Counts the lines below a command that are its pasted output. @param below the lines pasted after the command */
 export function countOutputLines(command: string, below: readonly string[]): number {
   const parsed = parseEtcdctlLine(command, () => 'x');
-  const isOutput = (line: string) => OUTPUT_PATTERNS.some((pattern) => pattern.test(line));
   let length = 0;
   for (let at = 0; at < below.length; ) {
     const line = below[at] ?? '';

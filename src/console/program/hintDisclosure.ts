@@ -49,6 +49,7 @@ const REVEALS: Readonly<Record<Hint['code'], HintReveals>> = {
   notRun: 'nothing',
   foreignComment: 'nothing',
   historyExpansion: 'nothing',
+  takenForOutput: 'nothing',
   unread: 'nothing',
   notHere: 'nothing',
   faultInstead: 'nothing',

@@ -78,6 +78,8 @@ export type Hint =
   | { readonly code: 'foreignComment'; readonly line: string }
   /** `!!` or the like was read as ordinary text. */
   | { readonly code: 'historyExpansion' }
+  /** These lines of a copied session look like commands, but lack its prompt. */
+  | { readonly code: 'takenForOutput'; readonly commands: readonly string[] }
   /** The line was pasted as input for a command that exited before reading it. */
   | { readonly code: 'unread' }
   /** A program that exists only on a real host. `shownBy` names the equivalent feature of the page, and `addresses` the members. */

@@ -1,6 +1,6 @@
 /** Reads the session's queue as the commands that the user entered, and keeps passwords out of them. */
 import { pastedInputOf } from '../parse/pastedInput.ts';
-import { type QueuedInput, readEntries, type SyntaxChecker, splitLines } from './splitInput.ts';
+import { type QueuedInput, readEntries, type SyntaxChecker, skippedCommandsOf, splitLines } from './splitInput.ts';
 
 /** Each command with its input lines. Comments and passwords are left out. A paste that is not split yet is one command. */
 export function queuedCommands(queue: readonly QueuedInput[]): readonly string[] {
@@ -10,7 +10,8 @@ export function queuedCommands(queue: readonly QueuedInput[]): readonly string[]
     else if (entry.is !== 'input') commands.push(withoutPasswords(splitLines(entry.text)));
     else if (!entry.isSecret) commands.at(-1)?.push(entry.text);
   }
-  return commands.map((lines) => lines.join('\n')).filter((text) => /^[ \t]*[^\s#]/m.test(text));
+  const texts = commands.map((lines) => lines.join('\n')).filter((text) => /^[ \t]*[^\s#]/m.test(text));
+  return [...texts, ...queue.flatMap(skippedCommandsOf)];
 }
 
 /** Like {@link readEntries}, but recognizes the passwords that are typed ahead for the last queued command. */

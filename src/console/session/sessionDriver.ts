@@ -16,7 +16,14 @@ import { type SubmittedInput, withScriptedRequests } from './scriptedRequests.ts
 import type { PasteChecker, Script, ScriptShell, Scripts } from './scriptRunnerInterface.ts';
 import { type SessionAction, type SessionCommand, stepSession } from './sessionReducer.ts';
 import { createSession, type SessionState } from './sessionState.ts';
-import { createSyntaxChecker, nonEtcdctlCommandIn, type QueuedInput, readEntries, type SyntaxChecker } from './splitInput.ts';
+import {
+  createSyntaxChecker,
+  nonEtcdctlCommandIn,
+  type QueuedInput,
+  readEntries,
+  type SyntaxChecker,
+  skippedCommandsOf,
+} from './splitInput.ts';
 import { withLineHints } from './unsetVariableHints.ts';
 
 /** A console with its session. */
@@ -222,7 +229,11 @@ export function createShell(
       hint: (hint) => report({ type: 'hint', hint: enrichHint(hint, ownEndpoint), at: target.now() }),
       started: (id) => report({ type: 'started', id }),
       waiting: (waiting) => report({ type: 'waiting', waiting, at: target.now() }),
-      exited: (exit) => report({ type: 'exited', exit, hasShellExited, at: target.now() }),
+      exited: (exit) => {
+        const commands = skippedCommandsOf(entry);
+        if (commands.length > 0) report({ type: 'hint', hint: { code: 'takenForOutput', commands }, at: target.now() });
+        report({ type: 'exited', exit, hasShellExited, at: target.now() });
+      },
     });
     const run = (toRun: Program) => runProgram(toRun, withScriptedRequests(localTarget, submission, false), io);
     const options = {

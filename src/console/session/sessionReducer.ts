@@ -9,7 +9,7 @@ import { type Hint, repetitionScopeOf } from '../program/hints.ts';
 import type { ProgramExit, Waiting } from '../program/programIo.ts';
 import { addToHistory, expandInHistory, MAX_HISTORY } from './history.ts';
 import type { FinishedCommand, LineBase, RunningCommand, SessionLine, SessionState } from './sessionState.ts';
-import { type QueuedInput, splitLines } from './splitInput.ts';
+import { type QueuedInput, skippedCommandsOf, splitLines } from './splitInput.ts';
 
 /** The oldest scrollback lines beyond this limit are dropped. */
 const MAX_LINES = 5000;
@@ -225,7 +225,7 @@ function runNext(state: SessionState, at: number): SessionStep {
     }
     const command = next.nextCommand;
     next = addLine({ ...next, queue }, (base) => ({ ...base, command, kind: 'echo', text: line }), at);
-    if (line.trim() === '') continue;
+    if (line.trim() === '' && skippedCommandsOf(entry).length === 0) continue;
     const running: RunningCommand = { command, line, since: at, waiting: undefined, calls: [] };
     return { state: { ...next, nextCommand: command + 1, running }, commands: [{ type: 'run', command, entry }] };
   }

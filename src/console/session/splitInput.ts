@@ -1,14 +1,23 @@
 /** Splits typed or pasted text into entries: commands, which may span several lines, and the input lines that they read. */
 
+import { isAbandonedLine } from '../parse/abandonedLine.ts';
 import { needsShell, needsShellEcho, placeholdersIn } from '../parse/detectExpansions.ts';
 import { releaseStepOf } from '../parse/etcdRelease.ts';
 import { escapeFaultOperators } from '../parse/faultOperators.ts';
 import { bypassesShell, hintForProgram, isHostProgram } from '../parse/hostPrograms.ts';
 import { entityIn } from '../parse/lookalikeCharacters.ts';
+import { encodeNewlines } from '../parse/newlineSymbol.ts';
 import { isEtcdctl, stripWrappers } from '../parse/normalizeInvocation.ts';
 import { pastedInputOf } from '../parse/pastedInput.ts';
-import { countOutputLines } from '../parse/pastedOutput.ts';
-import { parsePastedSession, stripContinuationPrompt, withoutFences } from '../parse/pastedSession.ts';
+import { commandsAmong, countOutputLines } from '../parse/pastedOutput.ts';
+import {
+  beginsSession,
+  type PromptedLine,
+  parsePastedSession,
+  stripContinuationPrompt,
+  withoutFences,
+  withoutPrompt,
+} from '../parse/pastedSession.ts';
 import { type TokenizeError, tokenize } from '../parse/tokenize.ts';
 import { changeVariables } from '../parse/variables.ts';
 import {
@@ -25,7 +34,13 @@ import type { Hint } from '../program/hints.ts';
 /** One item in the session's queue. */
 export type QueuedInput =
   /** `isUnread`: the previous command must not consume this entry as input, even if it is still reading. */
-  | { readonly is: 'command'; readonly text: string; readonly isUnread: boolean }
+  | {
+      readonly is: 'command';
+      readonly text: string;
+      readonly isUnread: boolean;
+      /** On the last command of a paste: its commands that were taken for output. */
+      readonly skipped?: readonly string[];
+    }
   /** A line pasted as input for the command above it. If left unread, it runs only if it calls etcdctl. */
   | { readonly is: 'input'; readonly text: string; readonly isSecret: boolean }
   /** A whole paste that needs the shell's parser. */
@@ -71,28 +86,55 @@ export type SyntaxChecker = (text: string) => SyntaxVerdict;
  */
 export function readEntries(text: string, check: SyntaxChecker): readonly QueuedInput[] {
   const lines = withoutFences(splitLines(text));
-  const screen = parsePastedSession(lines);
   const entries: QueuedInput[] = [];
-  if (screen === undefined) {
-    let isUnread = false;
-    let isWindows = false;
-    for (let at = 0; at < lines.length; ) {
-      isWindows ||= isWindowsLine(lines[at] ?? '');
-      const taken = takeCommand(lines, at, check, { isCopied: false, isWindows });
-      if ('verdict' in taken) return [rejectPaste(text, taken, at + 1, entries.length > 0 || taken.next < lines.length)];
-      const [command, ...read] = taken.entries;
-      if (command !== undefined) entries.push(isUnread && command.is === 'command' ? { ...command, isUnread } : command, ...read);
-      isUnread = taken.isShort;
-      at = taken.next;
+  let isUnread = false;
+  let isWindows = false;
+  for (let at = 0; at < lines.length; ) {
+    const line = lines[at] ?? '';
+    // A selection often begins after the first prompt.
+    const screen = at === 0 || beginsSession(line) ? parsePastedSession(lines.slice(at)) : undefined;
+    if (screen !== undefined) {
+      const session = readSession(lines.slice(at), screen, check);
+      if ('failure' in session) return [rejectPaste(text, session.failure, at + session.line, at > 0 || screen.length > 1)];
+      return [...entries, ...session];
     }
-    return entries;
-  }
-  for (const { text: typed, below, line, isWindowsPrompt: isWindows } of screen) {
-    const taken = takeCommand([typed, ...below], 0, check, { isCopied: true, isWindows: isWindows || isWindowsLine(typed) });
-    if ('verdict' in taken) return [rejectPaste(text, taken, line, screen.length > 1)];
-    entries.push(...taken.entries);
+    isWindows ||= isWindowsLine(line);
+    const taken = takeCommand(lines, at, check, { isCopied: false, isWindows });
+    if ('verdict' in taken) return [rejectPaste(text, taken, at + 1, entries.length > 0 || taken.next < lines.length)];
+    const [command, ...read] = taken.entries;
+    if (command !== undefined) entries.push(isUnread && command.is === 'command' ? { ...command, isUnread } : command, ...read);
+    isUnread = taken.isShort;
+    at = taken.next;
   }
   return entries;
+}
+
+/** Only the commands at a prompt run. Any other may be output, such as a value or the text of a script, so it is only offered. */
+function readSession(
+  lines: readonly string[],
+  screen: readonly PromptedLine[],
+  check: SyntaxChecker,
+): readonly QueuedInput[] | { readonly failure: ParseFailure; readonly line: number } {
+  const entries: QueuedInput[] = [];
+  const aboveFirstPrompt = lines.slice(0, (screen[0]?.line ?? 1) - 1);
+  const outputs: (readonly string[])[] = [aboveFirstPrompt];
+  for (const { text, below, line, isWindowsPrompt } of screen) {
+    const block = [text, ...below];
+    const taken = takeCommand(block, 0, check, { isCopied: true, isWindows: isWindowsPrompt || isWindowsLine(text) });
+    if ('verdict' in taken) return { failure: taken, line };
+    entries.push(...taken.entries);
+    outputs.push(block.slice(taken.next));
+  }
+  const skipped = outputs.flatMap((output) => commandsAmong(output.map(withoutPrompt)));
+  return skipped.length === 0 ? entries : withSkipped(entries, skipped);
+}
+
+/** Makes the last command report the skipped ones. `clear` prints nothing, so an empty command follows it. */
+function withSkipped(entries: readonly QueuedInput[], skipped: readonly string[]): readonly QueuedInput[] {
+  const index = entries.findLastIndex((entry) => entry.is === 'command');
+  const last = entries[index];
+  if (last?.is === 'command' && last.text.trim() !== 'clear') return entries.with(index, { ...last, skipped });
+  return [...entries, { is: 'command', text: '', isUnread: true, skipped }];
 }
 
 interface ParsedCommand {
@@ -138,6 +180,10 @@ function takeCommand(
       found = until === '"' ? QUOTE.test(line) : line.includes(until);
     }
     verdict = check(text);
+  }
+  if (isCopied && isAbandonedLine(text)) {
+    const comment: QueuedInput = { is: 'command', text: `# ${encodeNewlines(text)}`, isUnread: true };
+    return { entries: [comment], next, isShort: false };
   }
   if (verdict.is !== 'complete') return { verdict, next };
   const { lines: read, count, isSecret, isDistinguishable, isShort = false } = pastedInputOf(text, () => lines.slice(next));
@@ -223,6 +269,11 @@ export function nonEtcdctlCommandIn(line: string): string | undefined {
   const tokens = tokenize(line, () => 'x');
   const name = tokens.ok ? stripWrappers(tokens.value).words[0] : /^\s*([^\s()<>|&;]+)/.exec(line)?.[1];
   return name === undefined || isEtcdctl(name) ? undefined : name;
+}
+
+/** The commands of a paste that were taken for output, if this entry is the one that reports them. */
+export function skippedCommandsOf(entry: QueuedInput): readonly string[] {
+  return entry.is === 'command' ? (entry.skipped ?? []) : [];
 }
 
 /** Splits at any line ending. A trailing newline does not produce an empty last line. */

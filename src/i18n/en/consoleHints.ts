@@ -64,6 +64,7 @@ export const consoleHints = {
   andMore: (count: number) => `and ${count} more`,
   foreignComment: (line: string) => rich`Comments begin with # here: ${propose(line)}`,
   historyExpansion: rich`!!, !$ and !N are ordinary text here. To recall a command, press ↑ or run ${propose('history')}.`,
+  takenForOutput: 'Pasted lines without the prompt count as output.',
   nothingRan: 'None of the pasted commands ran.',
   unread: 'The previous command exited before reading this line. To run it, prefix it with etcdctl.',
   noPager: 'This console does not page: it prints everything at once, as cat does.',

@@ -61,6 +61,7 @@ export const consoleHints: typeof english = {
   andMore: (count) => `另有 ${count} 条`,
   foreignComment: (line) => rich`注释要以 # 开头：${propose(line)}`,
   historyExpansion: rich`这里不会展开 !!、!$ 和 !N。要找之前的命令，请按 ↑ 或输入 ${propose('history')}。`,
+  takenForOutput: '粘贴内容中不带提示符的行会被当作输出。',
   nothingRan: '粘贴的命令均未执行。',
   unread: '上一条命令没读到这一行就退出了。要单独执行，请在前面加 etcdctl。',
   noPager: '这个终端不支持分页，会像 cat 一样一次输出全部内容。',
