@@ -145,6 +145,8 @@ export function hintForFailedProgram(
     // diff and grep also fail when the file exists, so check the message.
     if (feature !== undefined && (isEmptyList || /No such file/.test(stderr))) return { code: 'noFile', shownBy: feature };
   }
+  // The shell runs `./etcdclt` as a script.
+  if (name === 'bash' && stderr.includes(`${args[0]}: No such file`)) return hintForCommand(args);
   const replacement = /^(?:ls|rm|rmdir)$/.test(name) ? replacementCommand([name, ...args]) : undefined;
   return replacement === undefined ? undefined : { code: 'keysInstead', today: replacement };
 }

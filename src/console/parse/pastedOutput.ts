@@ -34,8 +34,17 @@ const OUTPUT_PATTERNS = [
 /** Output that begins like a command: the variables of `member add`, lines of help, and the sentences of hints. */
 const COMMAND_LIKE_OUTPUT = /^ETCD_\w+="[^"]*"$|^\s+\S.*(?:\t| - )|\[flags\]|^(?:\S+ ){4,}[a-z]+\.$|^[^#]*help .*。$/;
 /** Commands that `isCommandLine` leaves out, because they might be passwords or are rare in scripts. */
-const OTHER_COMMANDS =
-  /^(?:(?:version|defrag|txn|help|ls|pwd|date|history|jobs|wait)(?: |$)|\.\/\S|--endpoints\b)|[|;&(] *etcdctl /;
+const OTHER_COMMANDS = [
+  /^(?:version|defrag|txn|help|ls|pwd|date|history|jobs|wait)(?: |$)/,
+  /^(?:(?:head|tail|touch|chmod|sed|awk|wc|tee|env) |\.\/\S|--endpoints\b)/,
+  /[|;&(] *etcdctl /,
+  // An alias, a variable or a misspelling in place of etcdctl.
+  /^[$a-z][\w{}-]* (?:put|get|del|watch) /,
+];
+/** Limits the search for the end of a command, which takes quadratic time. */
+const MAX_COMMAND_LINES = 100;
+/** Also a here-string. `mayBeIncomplete` takes both for open. */
+const CLOSED_HERE_DOCUMENT = /<<<|<<-? *['"]?(\w+)['"]?[\s\S]*?\n\s*\1$/gm;
 
 function isOutput(line: string): boolean {
   return OUTPUT_PATTERNS.some((pattern) => pattern.test(line));
@@ -45,7 +54,7 @@ function isOutput(line: string): boolean {
 export function looksLikeCommand(line: string): boolean {
   const text = line.trim();
   if (text.startsWith('#') || isOutput(text) || COMMAND_LIKE_OUTPUT.test(line)) return false;
-  return isCommandLine(text) || OTHER_COMMANDS.test(text);
+  return isCommandLine(text) || OTHER_COMMANDS.some((pattern) => pattern.test(text));
 }
 
 /** Finds the commands among lines that were taken for output. Each has its continuation lines and input, but no passwords. */
@@ -54,7 +63,8 @@ export function commandsAmong(lines: readonly string[]): readonly string[] {
   for (let next = 0; next < lines.length; ) {
     let text = lines[next++] ?? '';
     if (!looksLikeCommand(text)) continue;
-    while (next < lines.length && mayBeIncomplete(text)) text += `\n${lines[next++]}`;
+    const end = Math.min(lines.length, next + MAX_COMMAND_LINES);
+    while (next < end && mayBeIncomplete(text.replace(CLOSED_HERE_DOCUMENT, ''))) text += `\n${lines[next++]}`;
     const input = pastedInputOf(text, () => lines.slice(next));
     const inputLines = input.isSecret ? [] : input.lines;
     commands.push([text.trim(), ...inputLines].join('\n'));

@@ -183,7 +183,7 @@ export function createShell(
 
   const abandon = (text: string): void => {
     // Below a running command, an echo would read as its input.
-    if (state.running !== undefined) reportNotRun([text.trimEnd()]);
+    if (state.running !== undefined) reportNotRun(queuedCommands([{ is: 'script', text }]));
     else dispatch({ type: 'abandon', text, at: target.now() });
     dispatch({ type: 'edit', input: '' });
   };
