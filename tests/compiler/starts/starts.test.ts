@@ -70,6 +70,14 @@ describe('a lesson from a run', () => {
     expect((await compileOwnLesson(text.replace('stop n4', 'stop n2'))).problems[0]?.message).toContain('leader() == 0');
   });
 
+  test('a line abandoned with Ctrl+C is no command', async () => {
+    const run = recorded('sixStops');
+    const abandoned = { at: run.end, typed: 'export A=1^C', exit: 0, calls: [] };
+    const tabs = run.consoles.tabs.map((tab) => ({ ...tab, lines: [...tab.lines, abandoned] }));
+    const { text, remarks } = await convert({ ...run, consoles: { ...run.consoles, tabs } });
+    expect(text + remarks.join()).not.toContain('^C');
+  });
+
   test('leases, Ctrl+C, scripts and a running lock keep their outcome, without any note', async () => {
     const { text, remarks } = await convert(recorded('consoles'));
     expect(remarks).toEqual([]);

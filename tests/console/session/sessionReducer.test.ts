@@ -133,7 +133,7 @@ describe('a session', () => {
     shell.submit('watch a\nversion');
     shell.interrupt();
     expect(shell.state().running).toBeUndefined();
-    expect(texts(shell)).toEqual(['echo: watch a', 'exit']);
+    expect(texts(shell)).toEqual(['echo: watch a', 'exit', 'hint: notRun']);
     shell.edit('get a');
     shell.interrupt();
     expect(shell.state().input).toBe('');
