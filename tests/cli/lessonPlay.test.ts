@@ -164,6 +164,7 @@ it.each([
   ['put x 「多数 派」', '“「” (U+300C)'],
   ['put x', 'waits for typed input'],
   ['lease grnat 5', 'Did you mean: lease grant 5'],
+  ['put a 1 //note', 'Comments begin with #'],
   ['lease frobnicate 5', 'the subcommand is unknown'],
   ['lease grant soon', 'bad TTL'],
   ['get x | frobnicate', 'frobnicate'],

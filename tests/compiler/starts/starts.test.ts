@@ -72,7 +72,7 @@ describe('a lesson from a run', () => {
 
   test('a line abandoned with Ctrl+C is no command', async () => {
     const run = recorded('sixStops');
-    const abandoned = { at: run.end, typed: 'export A=1^C', exit: 0, calls: [] };
+    const abandoned = { at: SECOND, typed: 'export A=1^C', exit: 0, calls: [] };
     const tabs = run.consoles.tabs.map((tab) => ({ ...tab, lines: [...tab.lines, abandoned] }));
     const { text, remarks } = await convert({ ...run, consoles: { ...run.consoles, tabs } });
     expect(text + remarks.join()).not.toContain('^C');
