@@ -4,8 +4,9 @@ import { expect } from '@playwright/test';
 import { PNG } from 'pngjs';
 import { ACTIVE_PANE, allAgree } from '../e2e/helpers.ts';
 import { builtInLesson } from '../e2e/lessonFixtures.ts';
-import { QUICK_ACTIONS, SIDE_CONSOLES } from '../e2e/navigation.ts';
+import { MORE_LINES, QUICK_ACTIONS, SIDE_CONSOLES } from '../e2e/navigation.ts';
 import { replayInNode } from '../e2e/replayInNode.ts';
+import { settledView } from '../e2e/scrolling.ts';
 import { test } from './fixtures.ts';
 import type { Tab } from './tab.ts';
 
@@ -162,4 +163,32 @@ test('the main flows', async ({ tab, source }) => {
     await tab.type('typed here');
     await expect.poll(async () => (await tab.texts('[data-marked]')).join()).toContain('typed here');
   });
+});
+
+test('the console rests at a tall answer, follows a stream, and keeps the reader’s position', async ({ tab }) => {
+  const view = () => tab.evaluate(settledView, '[role="log"] [data-line]');
+  const advance = () => tab.withRun((run) => run.advanceTo(run.live() + 16_000_000));
+  await tab.ready();
+  await typeLine(tab, 'get --help');
+  await expect.poll(() => tab.texts(MORE_LINES)).toHaveLength(1);
+  expect((await view()).text).toBe('n1 $ get --help');
+
+  await tab.type('fault workload 10/s reads 0%\nwatch "" --prefix\n');
+  await expectInTime(tab, () => tab.texts(STDOUT)).toContain('PUT');
+  await advance();
+  await expect.poll(() => tab.texts(MORE_LINES)).toHaveLength(0);
+  await tab.wheel('[role="log"]', -120);
+  await expect.poll(() => tab.texts(MORE_LINES)).toHaveLength(1);
+  const before = await view();
+  await advance();
+  expect(await view()).toEqual(before);
+  // Show earlier lines adds rows above the reader.
+  const rowCount = (await tab.texts(STDOUT)).length;
+  await tab.evaluate(() => document.querySelector<HTMLElement>('[role="log"] > button')?.click());
+  await expect.poll(async () => (await tab.texts(STDOUT)).length).toBeGreaterThan(rowCount);
+  expect(await view()).toEqual(before);
+
+  await tab.click(MORE_LINES);
+  await advance();
+  await expect.poll(() => tab.texts(MORE_LINES)).toHaveLength(0);
 });

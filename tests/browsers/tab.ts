@@ -43,6 +43,11 @@ export class Tab {
     await this.driver.perform({ type: 'pointer', id: 'mouse', actions: [{ type: 'pointerMove', ...point }, ...press] });
   }
 
+  async wheel(selector: string, deltaY: number): Promise<void> {
+    const point = await this.evaluate(clickablePoint, selector, '');
+    await this.driver.perform({ type: 'wheel', id: 'wheel', actions: [{ type: 'scroll', ...point, deltaX: 0, deltaY }] });
+  }
+
   async type(text: string): Promise<void> {
     const actions = [...text].flatMap((key) => ['keyDown', 'keyUp'].map((type) => ({ type, value: KEY_CODES[key] ?? key })));
     await this.driver.perform({ type: 'key', id: 'keyboard', actions });

@@ -5,7 +5,7 @@ import { expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
 import { changeList } from './headline.ts';
 import { advanceBy, advanceUntilAnswered, inPage, openPage, pause, ready, SECOND, typeLine } from './helpers.ts';
-import { actionButton, branchList, closeView, menuItem, openView, panel } from './navigation.ts';
+import { actionButton, branchList, closeView, menuItem, moreLinesButton, openView, panel } from './navigation.ts';
 
 declare global {
   interface Window {
@@ -187,7 +187,7 @@ test('a full scrollback keeps following a watch, and End resumes that', async ({
   await expect(lastLine).toBeInViewport();
 
   await scrollback.evaluate((element) => element.scrollTo(0, 1_000));
-  await expect(page.locator('[data-hidden-lines="bottom"]')).toBeVisible();
+  await expect(moreLinesButton(page)).toBeVisible();
   await printEvents(3_000, 1, 5);
   await ready(page);
   await expect(lastLine).not.toBeInViewport();

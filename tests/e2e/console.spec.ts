@@ -2,7 +2,7 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, consoleLines, inPage, openPage, prompt, runLine, SECOND, typeLine } from './helpers.ts';
-import { actionButton } from './navigation.ts';
+import { actionButton, moreLinesButton } from './navigation.ts';
 
 // Tests share a context.
 test.afterEach(({ context }) => context.setOffline(false));
@@ -79,9 +79,10 @@ test('output', async ({ page, context }) => {
     await typeLine(page, 'endpoint status --cluster -w table');
     await expect.poll(() => advanceBy(page, SECOND / 10).then(() => log.getByRole('row').count()), { intervals: [0] }).toBe(6);
     const printed = await log.locator('[data-form="table"]').allTextContents();
+    await expect(log.getByRole('row').first()).toBeInViewport({ ratio: 1 });
+    await moreLinesButton(page).click();
     await expect(log.getByRole('cell', { name: 'true' })).toBeInViewport({ ratio: 1 });
     expect(await log.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
-    await expect(log.getByText('Leader: n4')).toBeInViewport({ ratio: 1 });
     await context.grantPermissions(['clipboard-read']);
     await log.focus();
     await log.getByRole('table').selectText();
@@ -90,13 +91,6 @@ test('output', async ({ page, context }) => {
     await log.getByRole('button', { name: '11 more columns' }).click();
     await log.getByRole('button', { name: /more columns →/ }).click();
     await expect(log.getByRole('button', { name: /← \d more column/ })).toBeVisible();
-  });
-
-  await test.step('the count of hidden lines maximizes the console', async () => {
-    await page.setViewportSize({ width: 1366, height: 657 });
-    await expect(page.getByRole('tabpanel', { name: 'Cluster' })).toBeHidden();
-    await page.locator('[data-hidden-lines="top"]').getByRole('button').click();
-    await expect(page.locator('[data-region="stage"]')).toBeHidden();
   });
 });
 
@@ -143,10 +137,6 @@ test('input and completion', async ({ page }) => {
   await test.step('typing in the scrollback goes to the input, and completions hide no line', async () => {
     await typeLine(page, 'help get');
     const log = page.getByRole('log');
-    await expect(log.locator('[data-kind]').last()).toBeInViewport();
-    await expect(page.locator('[data-hidden-lines="top"]')).toHaveText(/^n1 \$ help get↑ \d+ more lines$/);
-    await log.evaluate((element) => element.scrollTo(0, 0));
-    await expect(page.locator('[data-hidden-lines]')).toHaveText([/^↓ \d+ more lines$/]);
     // A hint at the end of the output is scrolled into view.
     await typeLine(page, 'set name maya');
     await expect(log.getByText('Use: put name maya')).toBeInViewport({ ratio: 1 });

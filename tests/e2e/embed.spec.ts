@@ -96,14 +96,13 @@ test.describe('on a phone', () => {
   });
 });
 
-test('the console beside the cluster has room for a waiting request and the way back to live', async ({ page }) => {
+test('the console beside the cluster has room for the way back to live', async ({ page }) => {
   await page.setViewportSize({ width: 560, height: 500 });
   await openUnseeded(page, './?embed=statement,stage,needed,timeline,console&seed=1');
   await typeLine(page, 'put a 1');
   await advanceUntilAnswered(page);
   await inPage(page, (run) => run.seek((run.journal().at(-1)?.at ?? 0) + 12_000));
   const pane = page.locator('[data-region="prompt"]');
-  await expect(pane.locator('[data-call] [role="img"]')).toBeVisible();
   await expect(pane.getByRole('button', { name: 'Back to live' })).toBeInViewport({ ratio: 1 });
   await expect.poll(() => page.evaluate(findTextDefects)).toEqual([]);
 });

@@ -329,7 +329,7 @@ test('neither output, the headline’s length nor pending actions move the ring 
     await resize(page, { width: 1440, height: 780 });
     await typeLine(page, 'help');
     await page.getByRole('log').getByRole('button', { name: 'etcdctl help' }).click();
-    await expect(page.locator('[data-hidden-lines]')).toHaveCount(0);
+    for (const line of await page.locator('[role="log"] [data-line]').all()) await expect(line).toBeInViewport({ ratio: 0.98 });
     await page.keyboard.press('Enter');
     await expect(page.getByRole('log')).toContainText('alarm disarm');
     await resize(page, LAPTOP);

@@ -149,11 +149,9 @@ function measure(page: Page, minFontSize: number): Promise<Measurements> {
               bottom: Math.min(visible.bottom, box.bottom),
             };
           }
-          // The console's output scrolls behind its opaque heading.
-          const heading = element.closest('[role="log"]')?.parentElement?.querySelector('[data-hidden-lines="top"]');
           visible = {
             left: Math.max(0, visible.left),
-            top: Math.max(heading?.getBoundingClientRect().bottom ?? 0, visible.top),
+            top: Math.max(0, visible.top),
             right: Math.min(innerWidth, visible.right),
             bottom: Math.min(innerHeight, visible.bottom),
           };

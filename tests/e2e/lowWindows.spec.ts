@@ -32,8 +32,7 @@ test('two consoles leave the log, the cluster and the commands, and the large li
   const before = await sizes();
   await advanceBy(page, 8 * SECOND);
   await expect(page.getByRole('log').first().getByText('Error: context deadline exceeded')).toBeInViewport();
-  const command = page.locator('[data-hidden-lines="top"] > span').filter({ hasText: 'put color blue' });
-  expect(await isWhole(command)).toBe(true);
+  await expect(page.getByRole('log').first().locator('[data-kind="hint"]')).toBeInViewport();
   await actionButton(page, 'heal').click();
   await advanceBy(page, 300_000);
   await expectHeadline(page, 'writeDiscarded', 'color = blue');

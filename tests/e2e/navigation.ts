@@ -14,7 +14,7 @@ import {
   type StoreDetailsId,
   type TimeView,
 } from '../../src/ui/core/views/viewIds.ts';
-import { ACTIVE_PANE, boxOf, prompt, sessionTab, stageMember } from './helpers.ts';
+import { ACTIVE_PANE, boxOf, prompt, stageMember } from './helpers.ts';
 
 type Language = 'en' | 'zh';
 
@@ -33,7 +33,7 @@ export async function switchLanguage(page: Page, to: Language): Promise<void> {
 
 // The top bar's menus
 
-type MenuName = 'cluster' | 'teach' | 'runs' | 'view' | 'more' | 'views';
+type MenuName = 'cluster' | 'teach' | 'runs' | 'view' | 'more' | 'moreConsole' | 'views';
 
 export const menuButton = (page: Page | FrameLocator, menu: MenuName) => page.locator(`[data-menu="${menu}"] > button`);
 /** @param id of a row in src/ui/app/commands/commandTable.ts */
@@ -267,8 +267,17 @@ export async function closeConsole(page: Page): Promise<void> {
   await expect(page.getByRole('log')).toBeHidden();
 }
 
-/** Shows the console of client 2 in place of the active one. */
-export const openSecondConsole = (page: Page) => sessionTab(page, 2).click();
+/** Adds the console of client 2, connected to n2, in place of the active one. */
+export async function openSecondConsole(page: Page): Promise<void> {
+  await openConsole(page);
+  await newSessionButton(page).click();
+  await expect(prompt(page)).toBeFocused();
+  await chooseEndpoint(page, 'n2');
+  await prompt(page).focus();
+}
+
+export const MORE_LINES = '[data-action="more-lines"]';
+export const moreLinesButton = (page: Page) => page.locator(MORE_LINES);
 
 /** Shows two consoles side by side. The second one takes the input. */
 export async function splitConsole(page: Page): Promise<void> {

@@ -98,7 +98,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', MAIN_FLOW,
   await expect(memberState(page, second.leader)).toHaveAttribute('data-role', 'leader');
 
   await test.step('the majority commits', async () => {
-    await openSecondConsole(page);
+    await sessionTab(page, 2).click();
     await chooseEndpoint(page, `n${second.leader}`);
     expect(await runLine(page, 'put color amber')).toEqual(['OK']);
     await advanceUntil(
@@ -169,7 +169,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', MAIN_FLOW,
       { arg: crashedTerm },
     );
     expect((await leaderOf(page)).leader).not.toBe(crashed);
-    await openSecondConsole(page);
+    await sessionTab(page, 2).click();
     await chooseEndpoint(page, `n${(await leaderOf(page)).leader}`);
     expect(await runLine(page, 'put color violet')).toEqual(['OK']);
   });

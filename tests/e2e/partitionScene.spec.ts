@@ -55,9 +55,7 @@ for (const [name, viewport, presentation] of [
       await expect(stored).toContainText(ENGLISH.clientName(2, 'start'));
       await expect(stored).toBeInViewport({ ratio: 0.95 });
       await advanceUntilAnswered(page, 6 * SECOND);
-      // The narrow console pins the command above its error.
-      const command = consoles.getByText('put color blue').and(page.locator(':not([data-line], [data-line] *)'));
-      await expect(command.first()).toBeInViewport({ ratio: 0.9 });
+      await expect(consoles.locator('[data-kind="hint"]')).toBeInViewport({ ratio: 0.9 });
       await expect(consoles.locator('[data-line]', { hasText: 'Error: context deadline' })).toBeInViewport({ ratio: 0.9 });
       await expect(consoles.getByRole('button', { name: /Go code|Inspect/ })).toHaveCount(0);
     }

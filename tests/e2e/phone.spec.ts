@@ -3,7 +3,7 @@ import { expect, type Locator } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, inPage, memberState, openPage, prompt, sessionTab, typeLine } from './helpers.ts';
 import { coveredMenuItems } from './layoutChecks.ts';
-import { backToLiveButton, endpointButton, newSessionButton, timeline } from './navigation.ts';
+import { backToLiveButton, endpointButton, moreLinesButton, newSessionButton, timeline } from './navigation.ts';
 
 test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
@@ -95,13 +95,15 @@ test('the console fits above the keyboard, with all session tabs and the member 
   expect(await bottom(prompt(page))).toBeLessThan(visibleHeight);
   await typeLine(page, 'watch "/cron/jobs/" --prefix');
   await advanceBy(page, 100_000);
-  await expect(sessionTab(page, 1)).toContainText('watch "/cron/jobs/" --prefix');
-  for (const other of [sessionTab(page, 2), newSessionButton(page)]) await expect(other).toBeInViewport({ ratio: 1 });
+  await newSessionButton(page).tap();
+  await expect(prompt(page)).toBeFocused();
+  for (const other of [sessionTab(page, 1), sessionTab(page, 2), newSessionButton(page)])
+    await expect(other).toBeInViewport({ ratio: 1 });
   await endpointButton(page).tap();
   await expect.poll(() => coveredMenuItems(page)).toEqual([]);
 });
 
-test('a put, its response and the end of the help are visible above the keyboard', async ({ page }) => {
+test('a put, its response and the start of the help are visible above the keyboard', async ({ page }) => {
   await page.addInitScript(() => {
     const viewport = Object.assign(new EventTarget(), { height: 480, offsetTop: 0 });
     Object.defineProperty(window, 'visualViewport', { value: viewport });
@@ -118,8 +120,8 @@ test('a put, its response and the end of the help are visible above the keyboard
   await expect(log.getByText('OK', { exact: true })).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('button', { name: 'Show in Store' })).toBeInViewport({ ratio: 1 });
   await typeLine(page, 'etcdctl help');
-  await expect(page.locator('[data-hidden-lines="top"]').getByText('n1 $ etcdctl help')).toBeInViewport();
-  await expect(log.locator('[data-kind]').last()).toBeInViewport();
+  await expect(log.getByText('n1 $ etcdctl help')).toBeInViewport();
+  await expect(moreLinesButton(page)).toBeInViewport({ ratio: 1 });
 
   // In landscape a response still fits, and so do the buttons.
   await page.setViewportSize({ width: 844, height: 340 });

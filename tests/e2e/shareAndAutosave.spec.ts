@@ -22,6 +22,7 @@ import {
   ready,
   runLine,
   SECOND,
+  sessionTab,
   setInitialSettings,
   storedKeys,
   storedValue,
@@ -102,16 +103,16 @@ test('a link opens the same state in another browser, with command history and w
   await expect(prompt(page)).toHaveValue('put color gold');
   await prompt(page).fill('');
   // The watch continues, and the cluster works.
-  await page.getByRole('tab', { name: 'watch color' }).click();
+  await sessionTab(page, 1).click();
   await expect.poll(async () => (await consoleLines(page)).map(({ text }) => text)).toContain('gold');
   await inPage(page, (run) => run.act({ type: 'heal', cause: 'all', links: run.frame().walls.flatMap((wall) => wall.links) }));
-  await openSecondConsole(page);
+  await sessionTab(page, 2).click();
   await advanceUntil(page, (run) => run.frame().islands.length === 1 && run.frame().members.every((m) => m.leader > 0));
   await runLine(page, 'put color green');
   // The watch is on another member, which may apply the write later.
   await advanceUntil(page, allAgree);
   await advanceBy(page, 10_000);
-  await page.getByRole('tab', { name: 'watch color' }).click();
+  await sessionTab(page, 1).click();
   await expect.poll(async () => (await consoleLines(page)).map(({ text }) => text)).toContain('green');
 
   await resetBrowser(page);
@@ -131,7 +132,7 @@ test('a partition and its consoles survive reloads and an upgrade of the databas
     expect(await summaryOf(page)).toEqual(before);
     expect(await consoleLines(page)).toEqual(lines);
     await expect(page.locator('[data-wall]').first()).toBeVisible();
-    await page.getByRole('tab', { name: 'watch color' }).click();
+    await sessionTab(page, 1).click();
     await expect.poll(async () => (await consoleLines(page)).map(({ text }) => text)).toContain('gold');
     // Reload the restored run again, this time before IndexedDB can write.
     await blockStoreWrites(page, 'etcdscope', 'places');

@@ -48,7 +48,7 @@ test('a watch on an isolated member stays beside its writer, catches up after he
   await ready(page);
   await expect(left).toHaveAttribute('data-active');
   await expect(left.getByRole('log')).toContainText('gold');
-  await page.getByRole('button', { name: 'Split console', pressed: true }).click();
+  await chooseMenuItem(page, 'moreConsole', 'split');
   await expect(page.getByRole('log')).toHaveCount(1);
   await expect(page.getByRole('log')).toContainText('watch color');
 
@@ -94,13 +94,13 @@ test('with two consoles, a failed command shows its whole hint', async ({ page }
     await page.getByRole('button', { name: 'Back to the lesson' }).waitFor();
     await ready(page);
     await page.keyboard.press('/');
-    await page.getByRole('button', { name: 'Split console' }).click();
+    await chooseMenuItem(page, 'moreConsole', 'split');
     await expect(page.getByRole('main')).toHaveAttribute('data-column', 'console');
     await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(820);
   });
 
   await test.step('beside the lesson editor, the column of a single console keeps its minimum width', async () => {
-    await page.getByRole('button', { name: 'Split console', pressed: true }).click();
+    await chooseMenuItem(page, 'moreConsole', 'split');
     await chooseMenuItem(page, 'teach', 'writeLesson');
     await page.getByRole('button', { name: 'Start with an example' }).waitFor();
     await expect(page.locator('[data-grid]')).toHaveCSS('grid-template-columns', '0px 213px 320px 0px');

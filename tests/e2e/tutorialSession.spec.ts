@@ -52,7 +52,7 @@ async function playSession(page: Page, { name, value, folder, jobs, values, chan
   });
   await advanceUntilAnswered(page);
   await advanceBy(page, 10_000);
-  await page.getByRole('tab', { name: watch }).click();
+  await sessionTab(page, 2).click();
   const [echo, ...seen] = await consoleLines(page);
   expect(echo?.text).toBe(`n2 $ ${watch}`);
   expect(seen).toEqual(['PUT', second, changed, 'DELETE', second, ''].map((text) => ({ kind: 'stdout', text })));

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { withMachineFault } from '../../src/sim/index.ts';
-import { countedDisks, explain, type Flight, type MemberFrame, NO_FAULTS, quorumStatusOf } from '../../src/view/index.ts';
+import { explain, type Flight, type MemberFrame, NO_FAULTS, quorumStatusOf } from '../../src/view/index.ts';
 import { callOf as call, cutBetween, cutLinks, frameOf, islandOf, memberOf, quietFrame, withChangeList } from './buildFrame.ts';
 
 const follower = (match: number) => ({ match, next: match + 1, state: 'replicate' as const });
@@ -295,19 +295,4 @@ describe('otherwise', () => {
     members[1] = memberOf(2, '1 1 1', 3);
     expect(quorumStatusOf(frameOf(members))).toMatchObject({ type: 'idle', leader: 'n1', tolerated: 1, index: 3 });
   });
-});
-
-it('an entry has the disks that its leader counts, and without a leader those that hold it', () => {
-  const members = [
-    leaderOf(5, '1 1', 1, [2, 1, 1, 1]),
-    memberOf(2, '1 1', 1),
-    memberOf(3, '1 1', 1),
-    memberOf(4, '1 1', 1, { durableIndex: 1 }),
-    memberOf(5, '1', 1),
-  ];
-  expect(countedDisks(frameOf(members), 1, 2)).toBe(2);
-  members[0] = memberOf(1, '1 1', 1);
-  expect(countedDisks(frameOf(members), 1, 2)).toBe(3);
-  members[0] = memberOf(1, '1 1', 1, { health: 'stopped' });
-  expect(countedDisks(frameOf(members), 1, 2)).toBe(2);
 });

@@ -3,15 +3,19 @@ import { pastedInputOf } from '../parse/pastedInput.ts';
 import { type QueuedInput, readEntries, type SyntaxChecker, skippedCommandsOf, splitLines } from './splitInput.ts';
 
 /** Each command with its input lines. Comments and passwords are left out. A paste that is not split yet is one command. */
-export function queuedCommands(queue: readonly QueuedInput[]): readonly string[] {
+export function waitingCommands(queue: readonly QueuedInput[]): readonly string[] {
   const commands: string[][] = [];
   for (const entry of queue) {
     if (entry.is === 'command') commands.push([entry.text]);
     else if (entry.is !== 'input') commands.push(withoutPasswords(splitLines(entry.text)));
     else if (!entry.isSecret) commands.at(-1)?.push(entry.text);
   }
-  const texts = commands.map((lines) => lines.join('\n')).filter((text) => /^[ \t]*[^\s#]/m.test(text));
-  return [...texts, ...queue.flatMap(skippedCommandsOf)];
+  return commands.map((lines) => lines.join('\n')).filter((text) => /^[ \t]*[^\s#]/m.test(text));
+}
+
+/** The commands that are lost with the queue, including those that a queued paste has yet to offer. */
+export function queuedCommands(queue: readonly QueuedInput[]): readonly string[] {
+  return [...waitingCommands(queue), ...queue.flatMap(skippedCommandsOf)];
 }
 
 /** Like {@link readEntries}, but recognizes the passwords that are typed ahead for the last queued command. */

@@ -56,8 +56,8 @@ export const SHORTCUTS: readonly Shortcut[] = [
   },
   { key: /^(.|Enter|Escape)$/, when: isOutsideDialogs, capture: always, run: typeIntoLoadingPalette },
   // The keys of a presentation remote, in both windows of a class.
-  { key: /^PageDown$/, when: isOutsideDialogs, capture: always, run: 'classNext' },
-  { key: /^PageUp$/, when: isOutsideDialogs, capture: always, run: 'classBack' },
+  { key: /^PageDown$/, when: isRemotePageKey, capture: always, run: 'classNext' },
+  { key: /^PageUp$/, when: isRemotePageKey, capture: always, run: 'classBack' },
   { key: /^Arrow(Right|Down)$/, when: isRemoteArrow, capture: hasPointerFocus, run: 'classNext' },
   { key: /^Arrow(Left|Up)$/, when: isRemoteArrow, capture: hasPointerFocus, run: 'classBack' },
   { key: /^[b.]$/, when: (press) => !isIn(press, FIELDS), capture: always, run: 'classBlank' },
@@ -69,7 +69,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
   // A remote also works in a lesson or among notes, unless the user has tabbed to a list or a slider that has a use for them.
   {
     key: /^Page(Up|Down)$/,
-    when: isOutsideDialogs,
+    when: isRemotePageKey,
     capture: hasPointerFocus,
     help: ['PgUp PgDn', 'goToAnnotation'],
     run: pressClicker,
@@ -140,6 +140,11 @@ function areArrowsFree(press: KeyPress): boolean {
   const widgets = '[role="grid"], [role="tablist"], [role="group"][data-walk], [data-arrows="own"]';
   const movesInList = /Up|Down/.test(press.key) && isIn(press, '[role="listbox"]');
   return isOnPage(press) && !isIn(press, widgets) && !movesInList;
+}
+
+/** With Shift, the page keys scroll the console. */
+function isRemotePageKey(press: KeyPress): boolean {
+  return !press.shiftKey && isOutsideDialogs(press);
 }
 
 /** With Shift, the arrows still step through the run. */

@@ -1,4 +1,3 @@
 /** Public API of the quorum status. */
-export { countedDisks } from './nextCommit.ts';
 export { openTallyOf, quorumStatusOf } from './selectStatus.ts';
 export type { ConflictingEntry, DiskState, Half, QuorumStatusData, StuckCall, VoterTally } from './types.ts';

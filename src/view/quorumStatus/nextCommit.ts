@@ -5,7 +5,6 @@ import {
   blockingRule,
   commitsEntry,
   isActive,
-  isCounted,
   lacksOwnEntry,
   modelOf,
   obstaclesTo,
@@ -14,7 +13,6 @@ import {
 } from '../availability/index.ts';
 import type { Flight, Frame, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
-import { votersOf } from '../frame/membership.ts';
 import { isRoutineTraffic } from '../frame/workload.ts';
 import type { DiskState, QuorumStatusData } from './types.ts';
 import { halvesOf, nameEntry, tallyOf } from './voterLists.ts';
@@ -120,15 +118,4 @@ function firstAck(frame: Frame, leader: MemberFrame, index: number, test: (membe
       ({ from, lostAt, fault }) => lostAt === undefined && fault !== 'held' && frame.members[from - 1]?.isVoter && test(from),
     );
   return acks.sort((a, b) => a.arrivesAt - b.arrivesAt)[0]?.from ?? 0;
-}
-
-/**
- * Number of durable replicas of an entry: those that its leader counts (its own, and those acknowledged), or if no leader holds the
- * entry, the running voters that have it on disk.
- */
-export function countedDisks(frame: Frame, term: number, index: number): number {
-  const holders = frame.members.filter((member) => member.health === 'up' && logTerm(member.log, index) === term);
-  const leaders = holders.filter((member) => member.role === 'leader');
-  if (leaders.length === 0) return holders.filter((member) => member.isVoter && member.durableIndex >= index).length;
-  return Math.max(...leaders.map((leader) => votersOf(frame).filter((voter) => isCounted(leader, voter, index)).length));
 }

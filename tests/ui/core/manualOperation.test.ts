@@ -81,6 +81,7 @@ const ADD_N3 = 'member add n3 --peer-urls=http://n3:2380';
 describe('the restore of etcd’s guide', () => {
   it('becomes one action at the last start, across consoles and a reload', async () => {
     const before = open();
+    before.store.getState().add();
     await before.type(`del /config/db\n${STOP_AND_WIPE}`);
     for (const member of ALL)
       expect(await before.type(restore(member, '--bump-revision 1_000 --mark-compacted'), 1 + (member % 2))).toMatchObject({

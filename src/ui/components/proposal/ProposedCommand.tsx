@@ -48,7 +48,8 @@ export function TextWithProposals({ text, tabStopCount }: { readonly text: RichT
     if (typeof part === 'string') return typeof parts[i - 1] === 'object' ? part.slice(closingPunctuation(part).length) : part;
     const next = parts[i + 1];
     return (
-      <Punctuated key={part.line} punctuation={typeof next === 'string' ? closingPunctuation(next) : ''}>
+      // biome-ignore lint/suspicious/noArrayIndexKey: the parts never move, and a command may be proposed twice
+      <Punctuated key={i} punctuation={typeof next === 'string' ? closingPunctuation(next) : ''}>
         <ProposedCommand {...part} isTabStop={tabStops.includes(part)} />
       </Punctuated>
     );

@@ -19,7 +19,7 @@ export function isIdle({ session }: PaneSession): boolean {
 }
 
 /** Whether the session runs a command that does not exit by itself, such as `watch`, `lock` or `lease keep-alive`. */
-export function isBlocked({ session: { running } }: PaneSession): boolean {
+export function isBlocked({ session: { running } }: Pick<PaneSession, 'session'>): boolean {
   if (running === undefined) return false;
   if (running.waiting?.for === 'stream') return true;
   // `waiting` is unset in a restored session, and `lock` and `lease keep-alive` also wait for calls and timers.

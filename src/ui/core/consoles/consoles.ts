@@ -10,7 +10,6 @@ import {
   type HelpKey,
   type Hint,
   hintWithoutConsole,
-  isLogOrProgressLine,
   keyOfLine,
   type MemberStart,
   type MultilineShell,
@@ -47,8 +46,8 @@ import {
   withShown,
 } from './consolePanes.ts';
 import type { ConsoleStore, Consoles, ConsoleTab, Sessions } from './consoleState.ts';
-import { memberOfNamedClient } from './namedClients.ts';
-import { unreadError } from './sessionLines.ts';
+import { initialMembers, memberOfNamedClient } from './namedClients.ts';
+import { isErrorLine, unreadError } from './sessionLines.ts';
 import { arrangeSides, reusableSession, submitTyped } from './sideConsoles.ts';
 
 export type { ConsoleStore, Consoles, ConsoleTab, Sessions };
@@ -89,7 +88,7 @@ export interface ConsoleOptions {
 }
 
 /**
- * Creates two sessions, connected to the first and (if there is one) the second member.
+ * Creates the run's first sessions.
  *
  * @param stored sessions to continue instead, with their running commands
  */
@@ -218,7 +217,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
     const [first, ...others] = stored?.tabs ?? [];
     const tabs =
       first === undefined
-        ? [startSession(1), startSession(run.scenario.members > 1 ? 2 : 1)]
+        ? initialMembers(run).map((member) => startSession(member))
         : [first, ...others].map((tab) => startSession(tab.member, tab));
     const active = stored?.active ?? options.firstClient;
     return {
@@ -359,9 +358,7 @@ export function onCommandFailure(store: ConsoleStore, client: number, command: n
     if (session !== undefined && end === undefined) return;
     stop();
     if (session === undefined || end === undefined || end.exit.code === 0) return;
-    const error = session.lines.findLast(
-      (line) => line.command === command && line.kind === 'stderr' && line.text !== '' && !isLogOrProgressLine(line.text),
-    );
+    const error = session.lines.findLast((line) => line.command === command && isErrorLine(line));
     if (error?.kind === 'stderr') onError(error.text);
   });
 }

@@ -16,3 +16,9 @@ export function memberOfNamedClient(run: Run, client: number): number | undefine
     .flatMap(({ at, action }) => (action.type === 'call' && action.client === client ? { at, member: action.endpoints[0] } : []));
   return (calls.findLast(({ at }) => at <= run.playhead()) ?? calls[0])?.member;
 }
+
+/** The members of a run's first sessions. Only a lesson that names a second client opens a console for it. */
+export function initialMembers(run: Run): readonly number[] {
+  const hasSecondClient = run.state().annotations.clients?.some(({ client }) => client === 2);
+  return hasSecondClient ? [1, Math.min(2, run.scenario.members)] : [1];
+}

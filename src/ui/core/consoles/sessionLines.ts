@@ -2,10 +2,15 @@
 import { isLogOrProgressLine, type SessionLine } from '../../../console/index.ts';
 import type { ConsoleTab } from './consoleState.ts';
 
+/** Whether the line is an error message. Stderr also has blank lines, progress bars and the client's log. */
+export function isErrorLine(line: SessionLine): boolean {
+  return line.kind === 'stderr' && line.text !== '' && !isLogOrProgressLine(line.text);
+}
+
 /** The latest command's last line on stderr, if the user has not seen it. */
 export function unreadError({ session, seen }: ConsoleTab): string | undefined {
   const command = session.lines.at(-1)?.command;
-  const error = session.lines.findLast((line) => line.kind === 'stderr' && line.text !== '' && !isLogOrProgressLine(line.text));
+  const error = session.lines.findLast(isErrorLine);
   return error?.kind === 'stderr' && error.command === command && error.number >= seen ? error.text : undefined;
 }
 

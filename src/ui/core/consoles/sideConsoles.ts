@@ -53,7 +53,7 @@ export function submitTyped(run: Run, store: ConsoleStore, client: number, text:
   const { sides, tabs, postponed, submit, activate } = store.getState();
   const tabOf = (wanted: number | undefined) => store.getState().tabs.find((tab) => tab.client === wanted);
   const tab = tabs.find((each) => each.client === client);
-  const isFirstWrite = tab !== undefined && tab.session.running === undefined && run.state().atLive && WRITE.test(text);
+  const isFirstWrite = tab !== undefined && isIdle(tab) && run.state().atLive && WRITE.test(text);
   // A second Enter sends a postponed write at once.
   if (postponed?.client === client) store.setState({ postponed: undefined });
   else if (isFirstWrite && client === sides[1] && awaitsElection(run.drawnFrame(), tab.member)) {
@@ -64,7 +64,7 @@ export function submitTyped(run: Run, store: ConsoleStore, client: number, text:
   if (!showsBothSides || !isFirstWrite || client !== sides[0] || sideOf(run.drawnFrame(), tab.member)?.hasQuorum !== false) return;
   const [own, other] = sides.map(tabOf);
   const isWaiting = own?.session.running !== undefined && !wantsInput(own.session);
-  if (isWaiting && other !== undefined && other.session.running === undefined) activate(other.client);
+  if (isWaiting && other !== undefined && isIdle(other)) activate(other.client);
 }
 
 /** Editing the line, or closing its session, cancels the write. */

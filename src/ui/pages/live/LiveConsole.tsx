@@ -1,6 +1,6 @@
 /** The live page's console: one etcdctl session against the real cluster. */
 
-import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand/react';
 import { utf8Decode, utf8Encode } from '../../../base/index.ts';
@@ -10,7 +10,6 @@ import {
   EMPTY_COMPLETION_DATA,
   type HelpKey,
   type Hint,
-  isLogOrProgressLine,
   keyRange,
   type MultilineShell,
   rangeRequest,
@@ -20,15 +19,24 @@ import {
 import { describeHelp, type Messages } from '../../../i18n/index.ts';
 import { createScripts } from '../../../shell/index.ts';
 import { FillPromptContext } from '../../components/proposal/ProposedCommand.tsx';
+import wholeLines from '../../components/wholeLines.module.css';
 import { useMessages } from '../../core/appContext.tsx';
+import { linesReadByCommands } from '../../core/consoles/sessionLines.ts';
 import { download } from '../../core/files/downloadFile.ts';
-import { InputLine, isInterrupt } from '../../regions/console/InputLine.tsx';
+import { InputLine } from '../../regions/console/InputLine.tsx';
+import { HintText } from '../../regions/console/output/HintText.tsx';
+import { MoreLinesButton } from '../../regions/console/output/MoreLinesButton.tsx';
+import { PendingLines } from '../../regions/console/output/PendingLines.tsx';
+import { landmarksOf } from '../../regions/console/output/restingPosition.ts';
 import lines from '../../regions/console/output/Scrollback.module.css';
-import { hangingIndent, lineFormat, lineTranslation, ScrollbackLine } from '../../regions/console/output/ScrollbackLine.tsx';
+import { ScrollbackLine } from '../../regions/console/output/ScrollbackLine.tsx';
+import { transcriptOf } from '../../regions/console/output/transcript.ts';
+import { useOutputScroll } from '../../regions/console/output/useOutputScroll.ts';
 import { placeholderOf } from '../../regions/console/placeholder.ts';
 import { SuggestionRow } from '../../regions/console/prompt/SuggestionRow.tsx';
 import { useLineEditor } from '../../regions/console/prompt/useLineEditor.ts';
 import { selectFirstPlaceholder } from '../../regions/console/selectPlaceholder.ts';
+import { handleTerminalKey } from '../../regions/console/terminalKeys.ts';
 import styles from './LivePage.module.css';
 import { limitScrollback } from './limitScrollback.ts';
 import type { LiveCluster, LiveClusterProps } from './liveCluster.ts';
@@ -52,6 +60,10 @@ const SYNTAX_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
   'endless',
   'nothingRan',
   'leftOut',
+  'notRun',
+  'takenForOutput',
+  'foreignComment',
+  'historyExpansion',
   'interrupted',
   'unread',
   'oldApi',
@@ -73,20 +85,18 @@ const SYNTAX_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
 ]);
 /** Maximum number of keys fetched for Tab completion. */
 const MAX_COMPLETION_KEYS = 100;
-/** The scrollback follows new output while it is scrolled to within this many px of the bottom. */
-const FOLLOW_THRESHOLD_PX = 24;
 
 export function LiveConsole({ live }: LiveClusterProps) {
   const allMessages = useMessages();
   const messages = allMessages.live.prompt;
   const { shell, session, begun } = useShell(live, allMessages);
   const input = useRef<HTMLInputElement>(null);
-  const log = useRef<HTMLDivElement>(null);
-  const atEnd = useRef(true);
+  const tab = { session, begun };
+  const scroll = useOutputScroll(tab);
   const endpoints = useStore(live.connection, ({ info }) => info?.endpoints) ?? [];
   const editor = useLineEditor({
     inputRef: input,
-    tab: { session, begun },
+    tab,
     shell,
     source: {
       known: { ...EMPTY_COMPLETION_DATA, endpoints },
@@ -98,19 +108,14 @@ export function LiveConsole({ live }: LiveClusterProps) {
     isAutomatic: false,
   });
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever the lines change
-  useLayoutEffect(() => {
-    if (log.current !== null && atEnd.current) log.current.scrollTop = log.current.scrollHeight;
-  }, [session.lines]);
-
+  const shown = transcriptOf(limitScrollback(session.lines)).filter(
+    (line) => line.kind !== 'hint' || SYNTAX_HINTS.has(line.hint.code),
+  );
+  const inputLines = linesReadByCommands(shown);
+  const landmarks = landmarksOf(shown, tab, scroll.submittedFrom);
   const fill = (line: string) => {
     flushSync(() => shell.edit(line));
     if (input.current !== null) selectFirstPlaceholder(input.current);
-  };
-  const onKeyDown = (event: KeyboardEvent) => {
-    if (!isInterrupt(event) || event.defaultPrevented) return;
-    event.preventDefault();
-    shell.interrupt();
   };
   const [isTyping, setTyping] = useState(false);
   return (
@@ -120,52 +125,44 @@ export function LiveConsole({ live }: LiveClusterProps) {
       data-typing={isTyping || undefined}
       onFocus={({ target }) => setTyping(target instanceof HTMLInputElement)}
       onBlur={() => setTyping(false)}
-      onKeyDown={onKeyDown}
+      onKeyDownCapture={(event) => handleTerminalKey(event, input.current, scroll)}
     >
-      <div
-        ref={log}
-        className={lines.lines}
-        role="log"
-        aria-label={messages.output}
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
-        tabIndex={0}
-        onScroll={({ currentTarget: { scrollTop, scrollHeight, clientHeight } }) => {
-          atEnd.current = scrollHeight - clientHeight - scrollTop < FOLLOW_THRESHOLD_PX;
-        }}
-      >
-        {session.lines.length === 0 && <p className={lines.empty}>{messages.empty}</p>}
-        {limitScrollback(session.lines)
-          .filter((line) => line.kind !== 'hint' || SYNTAX_HINTS.has(line.hint.code))
-          .filter((line) => line.kind !== 'exit' || line.exit.signal !== undefined)
-          .map((line) => (
-            <div
-              key={line.number}
-              className={lines.line}
-              data-kind={line.kind}
-              translate={lineTranslation(line)}
-              data-form={lineFormat(line)}
-              data-diagnostic={line.kind === 'stderr' && isLogOrProgressLine(line.text) ? 'complete' : undefined}
-              style={hangingIndent(line)}
-            >
-              <FillPromptContext value={session.running === undefined && begun === '' ? fill : undefined}>
-                <ScrollbackLine line={line} prompt="$ " lines={session.lines} />
-              </FillPromptContext>
-            </div>
-          ))}
+      <div className={wholeLines.frame}>
+        <div
+          ref={scroll.attach}
+          className={`${wholeLines.lines} ${lines.lines}`}
+          role="log"
+          aria-label={messages.output}
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
+          tabIndex={0}
+        >
+          {session.lines.length === 0 && <p className={lines.empty}>{messages.empty}</p>}
+          <FillPromptContext value={session.running === undefined && begun === '' ? fill : undefined}>
+            {shown.map((line) => (
+              <ScrollbackLine
+                key={line.number}
+                line={line}
+                prompt={inputLines.has(line.number) ? '' : '$ '}
+                landmark={landmarks.get(line.number)}
+              >
+                {line.kind === 'hint' && <HintText line={line} lines={shown} />}
+              </ScrollbackLine>
+            ))}
+          </FillPromptContext>
+          <PendingLines tab={tab} prompt="$ " isLive />
+        </div>
       </div>
       {editor.isListed && <SuggestionRow editor={editor} />}
       <div className={styles.line}>
-        <span aria-hidden="true">{begun !== '' ? '>' : session.running === undefined ? '$' : '·'}</span>
         <InputLine
           editor={editor}
+          sign={session.running === undefined ? '$' : ''}
           label={messages.label}
           above={undefined}
-          placeholder={placeholderOf(allMessages, { session, begun }, 'live', 'name', true)}
-          onOpen={() => {
-            atEnd.current = true;
-          }}
+          placeholder={placeholderOf(allMessages, tab, { time: 'live', example: 'name', isOpen: true })}
           suggestsOnTab={false}
         />
+        <MoreLinesButton scroll={scroll} session={session} />
         {session.running !== undefined && (
           <button
             type="button"

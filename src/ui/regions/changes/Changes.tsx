@@ -16,6 +16,8 @@ import styles from './Changes.module.css';
 import { Row } from './Row.tsx';
 import { RowBlocks } from './RowBlocks.tsx';
 
+const FOLLOW_OPTIONS = { rowSelector: '[data-row]', pausesUnderPointer: true };
+
 interface ChangesProps {
   /** It is shown in place of the rows. */
   readonly placeholder?: ReactNode;
@@ -45,20 +47,20 @@ function Rows() {
   const { rows, isTruncated } = useRows();
   const namesClients = rows.some((row) => row.type === 'action' && ![undefined, 1, PAGE_CLIENT].includes(row.client));
   const prefix = useId();
-  const { scroller, follow, reveal } = useFollowEnd<HTMLDivElement>({ pausesUnderPointer: true });
+  const { attach, box, setMode } = useFollowEnd(FOLLOW_OPTIONS);
   const [chosenId, choose] = useState<number>();
   const active = rows.find(({ id }) => id === chosenId) ?? rows.at(-1);
   const atLive = useRunState((state) => state.atLive);
   // Back at live, the list shows its end again, wherever the user had scrolled or moved in the past.
   useEffect(() => {
-    if (atLive) follow();
-  }, [atLive, follow]);
+    if (atLive) setMode('end');
+  }, [atLive, setMode]);
 
   function goTo(row: typeof active): void {
     if (row === undefined) return;
     choose(undefined);
     run.seek(row.at);
-    follow();
+    setMode('end');
     scheduler.wake();
   }
 
@@ -72,13 +74,13 @@ function Rows() {
       // At the end, the selection follows the newest row.
       const isLast = next === rows.length - 1;
       choose(isLast ? undefined : rows[next].id);
-      reveal(prefix + rows[next].id, isLast);
+      setMode(isLast ? 'end' : 'reading', prefix + rows[next].id);
     }
   }
 
   return (
     <div className={`${wholeLines.frame} ${styles.body}`}>
-      <div ref={scroller} className={wholeLines.lines}>
+      <div ref={attach} className={wholeLines.lines}>
         <div>
           <h2 className={styles.title}>{changes.title}</h2>
           {(isTruncated || rows.every(({ type }) => type !== 'action')) && (
@@ -93,7 +95,7 @@ function Rows() {
             onKeyDown={onKeyDown}
             onClick={({ target }) => goTo(rows.find(({ id }) => prefix + id === (target as Element).closest('[data-row]')?.id))} // a click's target is an element
           >
-            <RowBlocks rows={rows} activeId={active?.id} scroller={scroller}>
+            <RowBlocks rows={rows} activeId={active?.id} scroller={box}>
               {(row, index) => (
                 // biome-ignore lint/a11y/useFocusableInteractive: the listbox has the focus, and names its option with aria-activedescendant
                 <div

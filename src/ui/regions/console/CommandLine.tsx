@@ -8,6 +8,7 @@ import { openTxnForm } from '../../core/actions/openTxnForm.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
 import { unreadError } from '../../core/consoles/sessionLines.ts';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame, usePageState, useRun, useRunState, useSettings } from '../../core/hooks.ts';
 import { exampleKeyOf } from '../../core/run/drill.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
@@ -15,13 +16,17 @@ import styles from './CommandLine.module.css';
 import type { MemberSummary } from './endpoint/RoleGlyph.tsx';
 import { addressesOf } from './endpoint/useMemberSummaries.ts';
 import { InputLine } from './InputLine.tsx';
+import { InspectButton } from './InspectButton.tsx';
 import { LineButtons } from './LineButtons.tsx';
+import { MoreLinesButton } from './output/MoreLinesButton.tsx';
+import type { OutputScroll } from './output/useOutputScroll.ts';
 import { placeholderOf } from './placeholder.ts';
 import { AccessoryKeys } from './prompt/AccessoryKeys.tsx';
-import { SuggestionRow } from './prompt/SuggestionRow.tsx';
+import { SuggestionRow, useHasSuggestionRow } from './prompt/SuggestionRow.tsx';
 import { useIsTouchForm } from './prompt/touchForm.ts';
 import { useClusterNames } from './prompt/useClusterNames.ts';
 import { useLineEditor } from './prompt/useLineEditor.ts';
+import { usePendingRequest } from './usePendingRequest.ts';
 
 interface CommandLineProps {
   readonly inputRef: React.RefObject<HTMLInputElement | null>;
@@ -35,8 +40,7 @@ interface CommandLineProps {
   readonly pendingLinesId: string;
   /** Opens or focuses the other pane. Undefined: it is not offered. */
   readonly onSecondPane: (() => void) | undefined;
-  /** Shown after the input. */
-  readonly children?: React.ReactNode;
+  readonly scroll: OutputScroll;
 }
 
 export function CommandLine({
@@ -48,7 +52,7 @@ export function CommandLine({
   name,
   pendingLinesId,
   onSecondPane,
-  children,
+  scroll,
 }: CommandLineProps) {
   const messages = useMessages();
   // With the current input. A session that has just been closed is no longer in the store.
@@ -86,13 +90,16 @@ export function CommandLine({
     onTyping: (isTyping) => run.setTyping(isTyping),
     onTxnForm: () => openTxnForm(app),
   });
+  const hasSuggestionRow = useHasSuggestionRow(editor);
+  const pending = usePendingRequest(tab.client);
+  const { diagnoses } = useDisclosure();
 
   const placeholder = (): string => {
     if (removed !== undefined && atLive && !busy) return isTouch ? messages.console.removedShort : messages.console.removed(name);
     if (isPaused && busy) return messages.console.pausedPlaceholder;
     const error = open || busy || !atLive ? undefined : unreadError(tab);
     const time = !atLive ? 'past' : isWaitingForPlay ? 'paused' : 'live';
-    return error ?? placeholderOf(messages, tab, time, example, open);
+    return error ?? placeholderOf(messages, tab, { time, example, isOpen: open, waiting: pending?.status });
   };
 
   // Only a short note in a wide pane leaves the command its room.
@@ -104,22 +111,21 @@ export function CommandLine({
   );
 
   return (
-    <div className={styles.prompt}>
+    <div className={styles.prompt} data-surface>
       <div className={styles.line} data-busy={busy || undefined}>
-        <span className={styles.sign} translate="no" aria-hidden="true">
-          {tab.begun !== '' ? '>' : busy ? '·' : `${name} $`}
-        </span>
         <InputLine
           key={tab.client}
           editor={editor}
+          sign={busy ? '' : `${name} $`}
           label={messages.console.input(name)}
           above={open && tab.begun !== '' ? pendingLinesId : undefined}
           placeholder={placeholder()}
           onOpen={() => open || store.getState().setOpen(true)}
-          suggestsOnTab={open}
+          suggestsOnTab={open && !editor.isAutomatic && !editor.isListed}
         />
         {!hasNoteRow && noteText}
-        {children}
+        {open && <MoreLinesButton scroll={scroll} session={tab.session} />}
+        {diagnoses && pending !== undefined && <InspectButton call={pending.call} command={pending.command} showsWhy />}
         {onSecondPane !== undefined && (
           <Button className={styles.second} data-action="second-console" aria-keyshortcuts="Control+\" onClick={onSecondPane}>
             {messages.console.second}
@@ -140,12 +146,8 @@ export function CommandLine({
         />
       </div>
       {hasNoteRow && noteText}
-      {open &&
-        (isTouch ? (
-          <AccessoryKeys editor={editor} />
-        ) : (
-          (editor.isAutomatic || editor.isListed) && <SuggestionRow editor={editor} />
-        ))}
+      {open && isTouch && <AccessoryKeys editor={editor} />}
+      {open && !isTouch && hasSuggestionRow && <SuggestionRow editor={editor} />}
     </div>
   );
 }

@@ -1,10 +1,9 @@
-/** The buttons that act on the whole console: a console on each side, Go code, split, maximize, and collapse. */
+/** The controls of the whole console: a console on each side, maximize and collapse, and a menu with split and Go code. */
 
 import { Button, IconButton } from '../../components/Button.tsx';
-import { Bar, FullForm } from '../../components/bar/Bar.tsx';
+import { Bar } from '../../components/bar/Bar.tsx';
 import { MaximizeButton } from '../../components/MaximizeButton.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useSettings } from '../../core/hooks.ts';
 import { plainItem } from '../../core/menuItem.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './ConsolePane.module.css';
@@ -35,7 +34,6 @@ export function ConsoleToolbar({
   const { console: messages, chrome, workbench } = useMessages();
   const { actions, arrangement, overlay } = useApp();
   const isTouch = useIsTouchForm();
-  const isPresenting = useSettings((settings) => settings.isPresentationMode);
   const drawn = useDrawn();
   const showGoCode = () => overlay.getState().open('goCode');
 
@@ -61,37 +59,10 @@ export function ConsoleToolbar({
       </Button>
     ),
   };
-  const goCode = {
-    id: 'goCode',
-    hideAt: 2,
-    menuItems: () => [plainItem('goCode', messages.goTitle, showGoCode)],
-    content: (
-      <Button kind="quiet" data-action="go" title={messages.goTitle} aria-label={messages.goTitle} onClick={showGoCode}>
-        {messages.go}
-      </Button>
-    ),
-  };
+  const goCode = { id: 'goCode', menuItems: () => [plainItem('goCode', messages.goTitle, showGoCode)] };
   const split = {
     id: 'split',
-    shortenAt: 1,
-    hideAt: 4,
     menuItems: () => [{ ...plainItem('split', messages.split, onToggleSplit), chosen: isSplit, isToggle: true }],
-    content: (
-      <Button
-        kind="quiet"
-        data-action="split-console"
-        title={messages.splitTitle}
-        aria-label={messages.split}
-        aria-pressed={isSplit}
-        onClick={onToggleSplit}
-      >
-        <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
-          <path d="M1.75 3h12.5v10H1.75zM8 3v10" fill="none" stroke="currentColor" strokeWidth="1.5" strokeLinejoin="round" />
-          {isSplit && <path d="M8 3h6v10H8z" fill="currentColor" />}
-        </svg>
-        {!isPresenting && !isSplit && <FullForm>{messages.split}</FullForm>}
-      </Button>
-    ),
   };
   const toggleMaximized = () => arrangement.dispatch({ type: 'toggleMaximized', region: 'console' });
   const maximize = {
@@ -127,7 +98,7 @@ export function ConsoleToolbar({
         />
       ),
   };
-  const whileOpen = isTouch ? [healing] : [drawn.panels && !isPresenting && !isSplit && goCode, (isSplit || !sides) && split];
+  const whileOpen = isTouch ? [healing] : [split, drawn.panels && goCode];
   return (
     <Bar
       className={styles.toolbar}

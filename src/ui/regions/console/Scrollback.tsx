@@ -1,10 +1,9 @@
-/** The scrollback of one console session up to the playhead. It follows new output unless the user has scrolled up. */
+/** The scrollback of one console session up to the playhead. Pointing at a line highlights its request or revision elsewhere on the page. */
 
-import { type KeyboardEvent, useCallback, useLayoutEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, type MouseEvent, type ReactNode, useCallback, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { deepEqual } from '../../../base/index.ts';
 import {
-  isLogOrProgressLine,
   isUnknownOutcomeHint,
   revealedByHint,
   type SessionLine,
@@ -21,27 +20,25 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { allows, type Reveals } from '../../core/arrangement/disclose.ts';
 import type { ConsoleTab } from '../../core/consoles/consoles.ts';
 import { linesReadByCommands, memberAtLine } from '../../core/consoles/sessionLines.ts';
-import { useDisclosure, useIsOperatorView } from '../../core/disclosureContext.tsx';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame, useRun, useSelection } from '../../core/hooks.ts';
-import { useHasInspector } from '../../core/inspectorContext.ts';
-import { useAfterLayout } from '../../core/rendering/useAfterLayout.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { type Highlight, useHighlight } from '../log/highlight.ts';
-import { ContinuationLines } from './ContinuationLines.tsx';
 import { InspectButton } from './InspectButton.tsx';
-import { edgeHeight, headingOf, measureHiddenLines, NO_HIDDEN_LINES } from './output/hiddenLines.ts';
+import { HintText, type SessionHintLine } from './output/HintText.tsx';
 import { OutputTable } from './output/OutputTable.tsx';
 import { groupTables } from './output/outputTables.ts';
+import { landmarksOf } from './output/restingPosition.ts';
 import styles from './output/Scrollback.module.css';
-import { hangingIndent, lineFormat, lineTranslation, ScrollbackLine } from './output/ScrollbackLine.tsx';
-import { useIsTouchForm } from './prompt/touchForm.ts';
+import { isDiagnostic, ScrollbackLine } from './output/ScrollbackLine.tsx';
+import { transcriptOf } from './output/transcript.ts';
+import type { OutputScroll } from './output/useOutputScroll.ts';
+import { hasSelectedText } from './terminalKeys.ts';
 import { TxnFormOffer } from './txnForm/TxnFormOffer.tsx';
 
 /** Number of lines rendered at first, and added each time the user asks for earlier ones. */
 const PAGE = 400;
-/** Within this distance of the bottom, the scrollback follows new output; px. */
-const FOLLOW_THRESHOLD_PX = 12;
 
 interface ScrollbackProps {
   readonly tab: ConsoleTab;
@@ -49,24 +46,18 @@ interface ScrollbackProps {
   /** Virtual µs up to which lines are shown. */
   readonly until: number;
   readonly label: string;
-  /** DOM id for the lines entered so far of a multi-line command. */
-  readonly pendingLinesId: string;
+  readonly scroll: OutputScroll;
+  /** Shown after the last line. */
+  readonly children?: ReactNode;
 }
 
-export function Scrollback({ tab, names, until, label, pendingLinesId }: ScrollbackProps) {
+export function Scrollback({ tab, names, until, label, scroll, children }: ScrollbackProps) {
   const messages = useMessages();
   const app = useApp();
   const run = useRun();
-  const { selection, inspect, arrangement } = app;
+  const { selection, inspect } = app;
   const fill = useCallback((line: string) => fillPrompt(app, line, tab.client), [app, tab.client]);
   const drawn = useDrawn();
-  const isTouch = useIsTouchForm();
-  const log = useRef<HTMLDivElement>(null);
-  const [pages, setPages] = useState(1);
-  const atEnd = useRef(true);
-  const hasScrolled = useRef(false);
-  const followedContent = useRef('');
-  const [hidden, setHidden] = useState(NO_HIDDEN_LINES);
   const highlighted = useHighlight();
   const selected = useSelection((state) => state.selected);
   /** Number of the line that the arrow keys have reached. */
@@ -78,49 +69,21 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
     setOpened(new Set(opened.has(line) ? [...opened].filter((one) => one !== line) : [...opened, line]));
 
   const disclosure = useDisclosure();
-  const isOperatorView = useIsOperatorView();
-  const canMaximize = useHasInspector() && !isTouch && !isOperatorView;
-  const allLines = shownLines(tab.session, until).filter((line) =>
-    allows(disclosure, revealedBy(line, messages.console.shellReset)),
+  const allLines = transcriptOf(tab.session.lines).filter(
+    (line) => line.at <= until && allows(disclosure, revealedBy(line, messages.console.shellReset)),
   );
-  const shown = allLines.slice(-pages * PAGE);
-  const newest = shown.at(-1);
+  const landmarks = landmarksOf(allLines, tab, scroll.submittedFrom);
+  const newestStart = Math.min(allLines.at(-PAGE)?.number ?? 0, ...landmarks.keys());
+  /** While the user reads earlier output, the lines from this number on stay rendered. */
+  const [keptStart, setKeptStart] = useState<number>();
+  if (scroll.isFollowing && keptStart !== undefined) setKeptStart(undefined);
+  if (!scroll.isFollowing && keptStart === undefined) setKeptStart(newestStart);
+  const start = Math.min(newestStart, keptStart ?? newestStart);
+  const shown = allLines.filter(({ number }) => number >= start);
+  const showEarlier = (): void => setKeptStart(allLines.at(-shown.length - PAGE)?.number ?? 0);
   const inputLines = linesReadByCommands(allLines);
   const unknownOutcomes = shown.filter(isUnknownOutcome);
   const outcomes = useFrame((frame) => unknownOutcomes.map(({ hint }) => settledIndexOf(frame, hint)), shallow);
-
-  // A full scrollback drops a line for each new one, so its size alone may not change.
-  const contentOf = ({ clientWidth, clientHeight, scrollHeight }: HTMLElement): string =>
-    `${clientWidth} ${clientHeight} ${scrollHeight} ${newest?.number}`;
-  const measure = (element: HTMLElement): void => {
-    const now = measureHiddenLines(element);
-    setHidden((before) => (deepEqual(before, now) ? before : now));
-  };
-  const follow = (): void => {
-    const element = log.current;
-    if (element === null) return;
-    if (atEnd.current) element.scrollTop = endOffset(element);
-    followedContent.current = contentOf(element);
-    measure(element);
-  };
-
-  const lastCommandLine = shown.findLast((line) => line.kind === 'echo')?.number;
-  const lastHintLine = shown.findLast((line) => line.kind === 'hint')?.number;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: an entered line or a hint resumes following, wherever the user had scrolled
-  useLayoutEffect(() => {
-    atEnd.current = true;
-    hasScrolled.current = false;
-  }, [lastCommandLine, lastHintLine, tab.begun]);
-
-  function onLayout(element: HTMLElement): void {
-    // New content and a change of size also scroll, but only the user stops the following.
-    if (hasScrolled.current && contentOf(element) === followedContent.current) {
-      atEnd.current = endOffset(element) - element.scrollTop < FOLLOW_THRESHOLD_PX;
-      measure(element);
-    } else follow();
-    hasScrolled.current = false;
-  }
-  const requestLayoutCall = useAfterLayout(log, onLayout, [newest, tab.begun, outcomes, opened, pages, messages]);
 
   const targetOf = (line: SessionLine | undefined) => lineTarget(run.frame(), tab.session, line);
   const choose = (target: Selectable | undefined) => {
@@ -145,115 +108,74 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
       if (line === undefined) return;
       setCursor(line.number);
       selection.getState().hover(targetOf(line));
-      log.current?.querySelector(`[data-line="${line.number}"]`)?.scrollIntoView({ block: 'nearest' });
-    } else if (event.key === 'End') {
-      // The browser's smooth scrolling would stop short of output that arrives meanwhile. It still scrolls to the end of a long hint.
-      atEnd.current = true;
-      follow();
-      return;
+      event.currentTarget.querySelector(`[data-line="${line.number}"]`)?.scrollIntoView({ block: 'nearest' });
     } else if (event.key === 'ArrowLeft' && !event.altKey && !event.metaKey && event.target === event.currentTarget) {
       [...event.currentTarget.querySelectorAll<HTMLElement>('[data-proposal]')].at(-1)?.focus();
     } else return;
     event.preventDefault();
   };
   const leave = () => selection.getState().hover(undefined);
+  const lineAt = ({ target }: MouseEvent): SessionLine | undefined => {
+    const row = target instanceof Element ? target.closest<HTMLElement>('[data-line]') : null;
+    return shown.find(({ number }) => number === Number(row?.dataset.line));
+  };
+  const onClick = (event: MouseEvent): void => {
+    const line = lineAt(event);
+    // A drag that selected text is not a click. The second click of a double click undoes the first.
+    if (line === undefined || (hasSelectedText() && event.detail !== 2)) return;
+    if (isDiagnostic(line)) toggle(line.number);
+    else choose(targetOf(line));
+  };
 
   const promptOf = ({ number }: SessionLine): string =>
     inputLines.has(number) ? '' : `${names[memberAtLine(tab, number) - 1] ?? ''} $ `;
   const typedInput = shown.filter(({ number }) => inputLines.has(number));
   const inputOf = ({ command }: SessionLine): readonly string[] =>
     typedInput.flatMap((line) => (line.command === command && line.kind === 'echo' ? line.text : []));
-  const renderLine = (line: SessionLine) => {
-    const target = targetOf(line);
-    const isDiagnostic = line.kind === 'stderr' && isLogOrProgressLine(line.text);
-    return (
-      // The scrollback handles the arrow keys and Enter for its lines.
-      <div
-        key={line.number}
-        className={styles.line}
-        translate={lineTranslation(line)}
-        data-kind={line.kind === 'said' ? 'hint' : line.kind}
-        data-diagnostic={isDiagnostic ? (opened.has(line.number) ? 'whole' : 'collapsed') : undefined}
-        // The client's warning is a line of JSON, and the error after it says the same.
-        aria-hidden={(isDiagnostic && line.text.includes('retrying of unary invoker failed')) || undefined}
-        data-line={line.number}
-        data-form={lineFormat(line)}
-        style={hangingIndent(line)}
-        data-revision={target?.type === 'revision' ? target.revision : undefined}
-        data-related={isLineHighlighted(highlighted, tab.session, line) || undefined}
-        data-selected={(target !== undefined && deepEqual(target, selected)) || undefined}
-        data-cursor={line.number === cursor || undefined}
-        onPointerEnter={() => selection.getState().hover(target)}
-        onClick={() => {
-          // A drag that selected text is not a click.
-          if (window.getSelection()?.isCollapsed === false) return;
-          if (isDiagnostic) toggle(line.number);
-          else choose(target);
-        }}
-      >
-        {line.kind === 'hint' && (
+  const withOutcome = (line: SessionHintLine): SessionHintLine =>
+    isUnknownOutcome(line) ? { ...line, hint: withSettledIndex(line.hint, outcomes[unknownOutcomes.indexOf(line)]) } : line;
+  const childrenOf = (line: SessionLine): ReactNode => {
+    if (line.kind === 'hint')
+      return (
+        <>
           <TxnFormOffer hint={line.hint} input={inputOf(line)} isTabStop={line.command === shown.at(-1)?.command} />
-        )}
-        <ScrollbackLine
-          line={
-            isUnknownOutcome(line) ? { ...line, hint: withSettledIndex(line.hint, outcomes[unknownOutcomes.indexOf(line)]) } : line
-          }
-          prompt={promptOf(line)}
-          lines={shown}
-        />
-        {line.kind === 'echo' && target?.type === 'call' && !inputLines.has(line.number) && (
-          <InspectButton isInLine call={target.call} command={line.text} showsWhy={hasFailed(tab.session, line.command, until)} />
-        )}
-      </div>
-    );
+          <HintText line={withOutcome(line)} lines={shown} />
+        </>
+      );
+    if (line.kind !== 'echo' || line.text === '' || inputLines.has(line.number)) return undefined;
+    const target = targetOf(line);
+    const showsWhy = hasFailed(tab.session, line.command, until);
+    return target?.type === 'call' && <InspectButton isInLine call={target.call} command={line.text} showsWhy={showsWhy} />;
   };
-
-  const unrendered = allLines.slice(0, -shown.length).map(({ number }) => number);
-  const heading = hidden.above.length === 0 ? undefined : headingOf(allLines, [...unrendered, ...hidden.above]);
-  /** Maximizes the console, or if that is not possible, scrolls by a page. */
-  const showMore = (direction: number): void => {
-    const element = log.current;
-    if (element === null) return;
-    if (canMaximize && arrangement.getState().maximized === undefined)
-      arrangement.dispatch({ type: 'toggleMaximized', region: 'console' });
-    else element.scrollBy({ top: direction * Math.max(edgeHeight(element), element.clientHeight - 3 * edgeHeight(element)) });
-    element.focus({ preventScroll: true });
-  };
+  const renderLine = (line: SessionLine): ReactNode => (
+    <ScrollbackLine
+      key={line.number}
+      line={line}
+      prompt={promptOf(line)}
+      landmark={landmarks.get(line.number)}
+      isCollapsed={!opened.has(line.number)}
+      isRelated={isLineHighlighted(highlighted, tab.session, line)}
+      isSelected={selected !== undefined && deepEqual(targetOf(line), selected)}
+      hasCursor={line.number === cursor}
+    >
+      {childrenOf(line)}
+    </ScrollbackLine>
+  );
 
   return (
     <FillPromptContext value={fill}>
       <div className={wholeLines.frame}>
-        {heading !== undefined && (
-          <div className={styles.edge} data-hidden-lines="top">
-            <span translate="no">
-              {heading.command && <ScrollbackLine line={heading.command} prompt={promptOf(heading.command)} lines={shown} />}
-            </span>
-            {heading.outputCount + heading.earlierCount > 0 && (
-              <button type="button" className={styles.more} onClick={() => showMore(-1)}>
-                ↑{' '}
-                <span>
-                  {heading.outputCount > 0
-                    ? messages.console.moreLines(heading.outputCount)
-                    : messages.console.earlierLines(heading.earlierCount)}
-                </span>
-              </button>
-            )}
-          </div>
-        )}
         <div
-          ref={log}
+          ref={scroll.attach}
           className={`${wholeLines.lines} ${styles.lines}`}
           role="log"
           data-arrows="own"
-          data-says-more={heading !== undefined || hidden.belowCount > 0 || undefined}
           aria-live="polite"
           aria-label={label}
           // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
           tabIndex={0}
-          onScroll={() => {
-            hasScrolled.current = true;
-            requestLayoutCall();
-          }}
+          onClick={onClick}
+          onPointerOver={(event) => selection.getState().hover(targetOf(lineAt(event)))}
           onKeyDown={onKeyDown}
           onBlur={() => {
             setCursor(undefined);
@@ -262,59 +184,25 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
           onPointerLeave={leave}
         >
           {allLines.length > shown.length && (
-            <button type="button" className={styles.earlier} onClick={() => setPages(pages + 1)}>
+            <button type="button" className={styles.earlier} onClick={showEarlier}>
               {messages.console.earlier}
             </button>
           )}
           {shown.length === 0 && until === Number.POSITIVE_INFINITY && <p className={styles.empty}>{messages.console.empty}</p>}
           {groupTables(shown).map((group) =>
             Array.isArray(group) ? (
-              <OutputTable
-                key={group[0]?.number}
-                lines={group}
-                hasCursor={group.some(({ number }) => number === cursor)}
-                onResize={follow}
-              >
+              <OutputTable key={group[0]?.number} lines={group} hasCursor={group.some(({ number }) => number === cursor)}>
                 {group.map(renderLine)}
               </OutputTable>
             ) : (
               renderLine(group)
             ),
           )}
-          {tab.begun !== '' && (
-            <ContinuationLines id={pendingLinesId} pendingLines={tab.begun} prompt={`${names[tab.member - 1] ?? ''} $ `} />
-          )}
+          {children}
         </div>
-        {hidden.belowCount > 0 && (
-          <div className={styles.edge} data-hidden-lines="bottom">
-            <button type="button" className={styles.more} onClick={() => showMore(1)}>
-              ↓ <span>{messages.console.moreLines(hidden.belowCount)}</span>
-            </button>
-          </div>
-        )}
       </div>
     </FillPromptContext>
   );
-}
-
-/** The scroll offset that shows the newest output. A hint gives way to the line that it is about. */
-function endOffset(log: HTMLElement): number {
-  const end = log.scrollHeight - log.clientHeight;
-  const subject = log.lastElementChild?.previousElementSibling;
-  if (!subject || !log.lastElementChild?.matches('[data-kind] + [data-kind="hint"]')) return end;
-  // A command that has scrolled out stays visible as the heading, and a correction matters more than its error.
-  const isCorrected = subject.matches('[data-kind="stderr"]') && log.lastElementChild.querySelector('[data-proposal]') !== null;
-  const first = isCorrected || subject.matches('[data-kind="echo"]') ? log.lastElementChild : subject;
-  return Math.min(end, offsetIn(log, first) - edgeHeight(log));
-}
-
-function offsetIn(log: HTMLElement, line: Element): number {
-  return log.scrollTop + line.getBoundingClientRect().top - log.getBoundingClientRect().top;
-}
-
-/** The lines up to `until`. Exit lines are shown only for commands ended by Ctrl-C. */
-function shownLines(session: SessionState, until: number): readonly SessionLine[] {
-  return session.lines.filter((line) => line.at <= until && (line.kind !== 'exit' || line.exit.signal !== undefined));
 }
 
 /** A file or a link has only the texts of its hints, so any of those may be a diagnosis. @param notice the one other text of that kind */
@@ -323,10 +211,8 @@ function revealedBy(line: SessionLine, notice: string): Reveals {
   return line.kind === 'hint' ? revealedByHint(line.hint) : 'nothing';
 }
 
-type HintLine = Extract<SessionLine, { readonly kind: 'hint' }>;
-
 /** Whether the line is a hint about a write whose outcome was unknown. */
-function isUnknownOutcome(line: SessionLine): line is HintLine & { readonly hint: UnknownOutcomeHint } {
+function isUnknownOutcome(line: SessionLine): line is SessionHintLine & { readonly hint: UnknownOutcomeHint } {
   return line.kind === 'hint' && isUnknownOutcomeHint(line.hint);
 }
 

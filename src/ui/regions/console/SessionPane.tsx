@@ -1,22 +1,21 @@
 /** One pane of the console: a header with its session tabs, then the scrollback and prompt of the selected session. */
 
-import { type KeyboardEvent, type ReactNode, useId, useRef } from 'react';
-import { Button } from '../../components/Button.tsx';
+import { type PointerEvent, type ReactNode, useId, useRef } from 'react';
 import { useMessages } from '../../core/appContext.tsx';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { usePublishedFrame, useRun } from '../../core/hooks.ts';
-import { shortcutKeyOf } from '../../core/keyEvents.ts';
 import { CommandLine } from './CommandLine.tsx';
 import styles from './ConsolePane.module.css';
 import { EndpointStatus } from './EndpointStatus.tsx';
 import { useMemberSummaries } from './endpoint/useMemberSummaries.ts';
-import { isInterrupt } from './InputLine.tsx';
-import { PendingRequest } from './PendingRequest.tsx';
+import { PendingLines } from './output/PendingLines.tsx';
+import { useOutputScroll } from './output/useOutputScroll.ts';
 import { useIsTouchForm } from './prompt/touchForm.ts';
 import { Scrollback } from './Scrollback.tsx';
 import { SessionTabs } from './SessionTabs.tsx';
 import { SlowPlaybackNotice } from './SlowPlaybackNotice.tsx';
+import { handleTerminalKey, hasSelectedText } from './terminalKeys.ts';
 
 interface SessionPaneProps {
   readonly store: ConsoleStore;
@@ -54,11 +53,11 @@ export function SessionPane({
   const isTouch = useIsTouchForm();
   const until = usePublishedFrame((frame) => (run.state().atLive ? Number.POSITIVE_INFINITY : frame.time));
   const summaries = useMemberSummaries();
-  const { roles, diagnoses } = useDisclosure();
+  const { roles } = useDisclosure();
   const input = useRef<HTMLInputElement>(null);
   const id = useId();
+  const scroll = useOutputScroll(tab, tab.client);
 
-  const shell = store.getState().shell(tab.client);
   const summary = summaries[tab.member - 1];
   const name = summary?.name ?? `n${tab.member}`;
   const pendingLinesId = `${id}-begun`;
@@ -68,16 +67,9 @@ export function SessionPane({
     if (!tabs.some(({ client }) => client === active)) store.getState().activate(tab.client);
   };
 
-  const onKeyDown = (event: KeyboardEvent): void => {
-    if (isInterrupt(event) && !event.defaultPrevented) {
-      // Ctrl-C also works with the focus on a tab or the scrollback, as in a terminal.
-      event.preventDefault();
-      shell?.interrupt();
-    } else if (isTypedIntoLog(event)) {
-      // Typing in the scrollback goes to the input instead of triggering page shortcuts.
-      event.stopPropagation();
-      input.current?.focus();
-    }
+  /** A click on the empty part of the output puts the caret into the prompt. A tap would open the keyboard. */
+  const onPointerUp = ({ target, pointerType }: PointerEvent): void => {
+    if (target === scroll.box.current && pointerType === 'mouse' && !hasSelectedText()) input.current?.focus();
   };
 
   return (
@@ -88,7 +80,8 @@ export function SessionPane({
       aria-label={side === undefined ? undefined : messages.panes[side]}
       data-pane={side ?? 'only'}
       data-active={isActive || undefined}
-      onKeyDown={onKeyDown}
+      onKeyDownCapture={(event) => open && handleTerminalKey(event, input.current, scroll)}
+      onPointerUp={onPointerUp}
     >
       <div className={styles.row}>
         <SessionTabs
@@ -112,25 +105,26 @@ export function SessionPane({
         onFocus={activate}
         onKeyDownCapture={activate}
       >
-        {/* The notice about queued lines needs its row. */}
-        {isTouch && open && roles && onMoveQueue === undefined && <EndpointStatus summary={summary} member={tab.member} />}
+        {isTouch && open && roles && <EndpointStatus summary={summary} member={tab.member} />}
         {open && (
           <Scrollback
             key={tab.client}
             tab={tab}
             names={summaries.map((each) => each.name)}
             until={until}
-            pendingLinesId={pendingLinesId}
             label={messages.output(name)}
-          />
+            scroll={scroll}
+          >
+            <PendingLines
+              id={pendingLinesId}
+              tab={tab}
+              prompt={`${name} $ `}
+              isLive={until === Number.POSITIVE_INFINITY}
+              onMoveQueue={onMoveQueue}
+            />
+          </Scrollback>
         )}
         {open && <SlowPlaybackNotice session={tab.session} />}
-        {open && onMoveQueue !== undefined && (
-          <p className={styles.queued} role="status">
-            <span>{messages.busy}</span>
-            <Button onClick={onMoveQueue}>{messages.moveQueue}</Button>
-          </p>
-        )}
         <CommandLine
           inputRef={input}
           store={store}
@@ -140,16 +134,9 @@ export function SessionPane({
           name={name}
           pendingLinesId={pendingLinesId}
           onSecondPane={onSecondPane}
-        >
-          {diagnoses && <PendingRequest client={tab.client} ownOnly={open && !isTouch} />}
-        </CommandLine>
+          scroll={scroll}
+        />
       </div>
     </div>
   );
-}
-
-/** Whether a letter, with which every command begins, was typed in the scrollback. */
-function isTypedIntoLog({ key, code, target, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
-  const isLetter = /^[a-z]$/.test(shortcutKeyOf({ key, code })) && !ctrlKey && !metaKey && !altKey;
-  return isLetter && target instanceof Element && target.getAttribute('role') === 'log';
 }

@@ -1,12 +1,12 @@
-/** The session tabs of one pane, each with its member or watch command and an indicator of unread output. */
+/** The session tabs of one pane, each with its client, its member and an indicator of unread output. */
 import { type KeyboardEvent, useEffect, useRef } from 'react';
 import { Icon } from '../../components/Icon.tsx';
 import { useClientName, useMessages } from '../../core/appContext.tsx';
-import { isBlocked, isUsed } from '../../core/consoles/consolePanes.ts';
+import { isUsed } from '../../core/consoles/consolePanes.ts';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
 import { useFrame, useRunState, useSettings } from '../../core/hooks.ts';
 import { EndpointMenu } from './endpoint/EndpointMenu.tsx';
-import { type MemberSummary, RoleGlyph } from './endpoint/RoleGlyph.tsx';
+import type { MemberSummary } from './endpoint/RoleGlyph.tsx';
 import { useIsTouchForm } from './prompt/touchForm.ts';
 import styles from './SessionTabs.module.css';
 
@@ -20,6 +20,7 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
   const hasMenu = isOpen || !isTouch || !isFirstVisit || tabs.some(isUsed);
   const clientName = useClientName();
   const shown = isOpen ? tabs : tabs.filter(({ client }) => client === active);
+  const isCrowded = isTouch && shown.length > 1;
   const strip = useRef<HTMLDivElement>(null);
   // Keeps the active tab in view as the tabs' names change. `scrollIntoView` would also scroll an embedding page.
   // biome-ignore lint/correctness/useExhaustiveDependencies: they determine the elements to observe
@@ -45,21 +46,26 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
   };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: it only observes the focus of the buttons in it
-    <div ref={strip} className={styles.tabs} data-closed={!isOpen || undefined} onFocus={onFocus}>
+    <div
+      ref={strip}
+      className={styles.tabs}
+      data-crowded={isCrowded || undefined}
+      data-closed={!isOpen || undefined}
+      onFocus={onFocus}
+    >
       {/* A tablist may contain only tabs, so it owns them by id and the menu and close buttons stay outside it. */}
       <div role="tablist" aria-label={messages.sessions} aria-owns={shown.map((tab) => `${panel}-${tab.client}`).join(' ')} />
       {shown.map((tab) => {
         const summary = summaries[tab.member - 1];
         const isActive = tab.client === active;
-        const name = tabName(tab, summary, isTouch);
-        // The side's letter, or on a phone the command, needs the width.
-        const namesClient = isOpen && (isBlocked(tab) ? isActive || !isTouch : !isTouch && summary?.side === undefined);
+        const member = summary?.name ?? '';
+        const client = messages.clientAt(clientName(tab.client));
         return (
           <div
             key={tab.client}
             className={styles.tab}
             data-active={isActive || undefined}
-            data-blocked={isBlocked(tab) || undefined}
+            data-has-side={summary?.side !== undefined || undefined}
           >
             <button
               type="button"
@@ -69,6 +75,7 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
               aria-selected={isActive}
               aria-controls={panel}
               tabIndex={isActive ? 0 : -1}
+              title={tab.session.running?.line}
               data-client={tab.client}
               data-busy={tab.session.running !== undefined || undefined}
               onClick={(event) => {
@@ -77,14 +84,13 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
               }}
               onKeyDown={onKeyDown}
             >
-              {summary !== undefined && <RoleGlyph summary={summary} />}
-              <span className={styles.tabName}>
-                <span>{name}</span>
+              <span>
+                <span className={styles.client}>{client}</span>
+                {member}
+                {summary?.side !== undefined && (
+                  <span className={styles.side}>{isCrowded ? ` ${summary.side}` : messages.onSide(summary.side)}</span>
+                )}
               </span>
-              {summary?.side !== undefined && (
-                <span className={styles.side}>{isTouch ? summary.side : messages.side(summary.side)}</span>
-              )}
-              {namesClient && <span className={styles.client}>{clientName(tab.client)}</span>}
               <ClientFaults client={tab.client} />
               {atLive && tab.session.nextLine > tab.seen && (
                 <span className={styles.unread}>
@@ -104,7 +110,7 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
               <button
                 type="button"
                 className={styles.icon}
-                aria-label={messages.close(name)}
+                aria-label={messages.close(client + member)}
                 onClick={() => {
                   store.getState().close(tab.client);
                   if (!isTouch) onPick();
@@ -163,20 +169,4 @@ interface SessionTabsProps {
   readonly canClose: boolean;
   readonly onFocus: () => void;
   readonly onPick: () => void;
-}
-
-/** A session is named after its member and its blocking command, such as a watch. A phone has room for only one of them. */
-function tabName(tab: ConsoleTab, summary: MemberSummary | undefined, isTouch: boolean): string {
-  const { running } = tab.session;
-  const member = summary?.name ?? '';
-  if (running === undefined || !isBlocked(tab)) return member;
-  return isTouch ? plainLine(running.line) : `${member}: ${plainLine(running.line)}`;
-}
-
-/** A command without the optional `etcdctl` prefix, cut to its first line. */
-export function plainLine(text: string): string {
-  return text
-    .trim()
-    .replace(/^etcdctl\s+/, '')
-    .replace(/\s*\n[\s\S]*/, ' …');
 }

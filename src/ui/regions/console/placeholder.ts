@@ -1,17 +1,23 @@
 /** Chooses the placeholder of the console's input: an example command, or the status of the running one. */
-import { unclosedQuoteIn, wantsInput, wantsSecret } from '../../../console/index.ts';
+import { unclosedQuoteIn, waitingCommands, wantsInput, wantsSecret } from '../../../console/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import type { ConsoleTab } from '../../core/consoles/consoles.ts';
-import { plainLine } from './SessionTabs.tsx';
 
-/** @param isOpen a closed console may have no room for the prompt sign */
+interface PlaceholderOptions {
+  readonly time: 'live' | 'paused' | 'past';
+  readonly example: string;
+  /** A closed console shows neither the running command nor the queue, and may have no room for the prompt sign. */
+  readonly isOpen: boolean;
+  /** The status of a request that has waited for long. */
+  readonly waiting?: string | undefined;
+}
+
 export function placeholderOf(
   messages: Messages,
   { session, begun }: Pick<ConsoleTab, 'session' | 'begun'>,
-  time: 'live' | 'paused' | 'past',
-  example: string,
-  isOpen: boolean,
+  options: PlaceholderOptions,
 ): string {
+  const { time, example, isOpen, waiting } = options;
   const { console } = messages;
   if (time === 'past') return console.past;
   if (begun !== '') {
@@ -22,13 +28,17 @@ export function placeholderOf(
   if (running === undefined) return session.lines.length === 0 ? example : isOpen ? '' : 'etcdctl …';
   if (wantsSecret(session)) return console.passwordInput;
   if (wantsInput(session)) return console.readingInput;
-  const line = plainLine(running.line);
-  const isStream = running.waiting?.for === 'stream';
-  if (time === 'paused' && !isStream) {
-    // Omits queued input for a command, which is not a command itself and may be a password.
-    const next = queue.filter((entry) => entry.is !== 'input').map(({ text }) => plainLine(text));
-    return console.pendingCommands([line, ...next]);
-  }
-  if (queue.length > 0) return console.queued(queue.length);
-  return console.running(line);
+  const next = isOpen ? [] : waitingCommands(queue);
+  const commands = console.commandList([running.line, ...next].map(plainLine));
+  if (waiting !== undefined) return isOpen ? waiting : `${commands} · ${waiting}`;
+  const waitsForPlay = time === 'paused' && running.waiting?.for !== 'stream';
+  return waitsForPlay ? messages.chrome.onPlay(commands) : console.running(commands);
+}
+
+/** A command without the optional `etcdctl` prefix, cut to its first line. */
+function plainLine(text: string): string {
+  return text
+    .trim()
+    .replace(/^etcdctl\s+/, '')
+    .replace(/\s*\n[\s\S]*/, ' …');
 }

@@ -24,6 +24,7 @@ export function startMember(app: AppServices, { urls, restored, hint }: MemberSt
   }
   const shell = consoles.shell(client);
   const { queue = [] } = shell?.state() ?? {};
+  shell?.clearQueue();
   if (queue.length > 0) shell?.interrupt();
   const scenario = {
     ...defaultScenario(1),

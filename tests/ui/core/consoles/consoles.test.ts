@@ -13,6 +13,7 @@ import {
   onCommandFailure,
   type Sessions,
 } from '../../../../src/ui/core/consoles/consoles.ts';
+import { initialMembers } from '../../../../src/ui/core/consoles/namedClients.ts';
 import { memberAtLine } from '../../../../src/ui/core/consoles/sessionLines.ts';
 import { createSceneRun, openInlineRun, put } from '../../inlineRun.ts';
 
@@ -97,6 +98,24 @@ const texts = (client: number) =>
       line.kind === 'echo' || line.kind === 'stdout' || line.kind === 'stderr' ? line.text : line.kind,
     );
 
+/** Adds client 2 at n2, in the background. */
+function addSecondSession(): void {
+  store.getState().add();
+  store.getState().setMember(2, 2);
+  store.getState().activate(1);
+}
+
+it.each([
+  [[], 3, [1]],
+  [[1, 3], 3, [1]],
+  [[2], 3, [1, 2]],
+  [[1, 2], 1, [1, 1]],
+])('a run that names the clients %j and has %i members starts with sessions at %j', (named, members, expected) => {
+  const run = openInlineRun(freshScenario(members, 1), [], 1);
+  run.setAnnotations({ ...run.state().annotations, clients: named.map((client) => ({ client, name: { en: 'App', zh: 'App' } })) });
+  expect(initialMembers(run)).toEqual(expected);
+});
+
 it('connects a named client to its member at the playhead, until the user chooses one', () => {
   const calls = [
     [1, 3],
@@ -141,7 +160,15 @@ describe('a restored session', () => {
 });
 
 describe('sessions', () => {
-  it('are two at first, each with its own client and member', () => {
+  it('are one at first, but an unused second one is restored', () => {
+    expect(store.getState().tabs).toMatchObject([{ client: 1, member: 1 }]);
+    addSecondSession();
+    restore();
+    expect(store.getState().tabs.map(({ member }) => member)).toEqual([1, 2]);
+  });
+
+  it('each have their own client and member', () => {
+    addSecondSession();
     store.getState().submit(1, 'put color red');
     store.getState().submit(2, 'get name');
     expect(pendingCalls.map(({ client, call }) => [client, call.endpoints, call.request.type])).toEqual([
@@ -152,6 +179,7 @@ describe('sessions', () => {
   });
 
   it('track output that arrived while they were in the background', () => {
+    addSecondSession();
     const hasUnseenOutput = () => store.getState().tabs.map((tab) => tab.session.nextLine > tab.seen);
     expect(hasUnseenOutput()).toEqual([false, false]);
     store.getState().submit(1, 'put color red');
@@ -186,6 +214,7 @@ describe('sessions', () => {
   });
 
   it('cancel their command when their tab is closed, and the last one cannot be closed', () => {
+    addSecondSession();
     store.getState().submit(1, 'put a 1');
     store.getState().close(1);
     expect(pendingCalls[0]?.canceled).toBe(true);
@@ -196,6 +225,7 @@ describe('sessions', () => {
   });
 
   it('are skipped while waiting or watching when an idle one is requested', () => {
+    addSecondSession();
     store.getState().activateIdle(3);
     expect([store.getState().active, store.getState().tabs[0]?.member]).toEqual([1, 3]);
     store.getState().submit(1, 'put a 1');
@@ -212,6 +242,7 @@ describe('sessions', () => {
   });
 
   it('get unique client ids', () => {
+    addSecondSession();
     store.getState().add();
     store.getState().close(3);
     store.getState().add();
@@ -220,6 +251,7 @@ describe('sessions', () => {
   });
 
   it('stay collapsed on an error, which activates that session and marks it until the console is opened', () => {
+    addSecondSession();
     const hasUnseenOutput = () => store.getState().tabs.map((tab) => tab.session.nextLine > tab.seen);
     store.getState().submit(1, 'put a 1');
     pendingCalls.splice(0)[0]?.answer(true);
@@ -271,6 +303,7 @@ describe('panes', () => {
   });
 
   it('add a session for the second pane instead of reconnecting one that the user has set up', () => {
+    addSecondSession();
     store.getState().setMember(2, 1);
     store.getState().activateOtherPane();
     expect([layout(), members()]).toEqual(['1 2 | [3]', [1, 1, 2]]);
@@ -283,6 +316,7 @@ describe('panes', () => {
   });
 
   it('bring a background watch beside an idle session', () => {
+    addSecondSession();
     store.getState().add();
     store.getState().submit(3, 'watch a');
     store.getState().activate(1);
@@ -348,6 +382,7 @@ describe('panes', () => {
     [['watch a'], 1, '[1] 2'],
     [['put a 1', 'put a 2'], 2, '[2] 1'],
   ])('are derived for a link or an older record that ran %j, with session %i active', (lines, active, expected) => {
+    addSecondSession();
     for (const [at, line] of lines.entries()) store.getState().submit(at + 1, line);
     restore({ active, panes: undefined });
     expect(layout()).toBe(expected);

@@ -143,7 +143,11 @@ test.each([false, true])('splitting the console puts the panes on different side
     const side = sideOf(run.frame(), member)?.members ?? [];
     expect(side).toContain(member);
     store.getState().setMember(1, member);
-    if (isChosen) store.getState().setMember(2, side.find((other) => other !== member) ?? member);
+    if (isChosen) {
+      store.getState().add();
+      store.getState().setMember(2, side.find((other) => other !== member) ?? member);
+      store.getState().activate(1);
+    }
     store.getState().activateOtherPane();
     expect(store.getState().panes).toHaveLength(2);
     expect(side).not.toContain(active()?.member);

@@ -139,7 +139,8 @@ test.each(['title', 'rules'])(
     await pass(app, 3);
     runOf(app).act({ type: 'restart', member: 1 });
     await pass(app, 1);
-    consolesOf(app).getState().submit(2, 'put /status ok');
+    const { submit, activateIdle } = consolesOf(app).getState();
+    submit(activateIdle(2), 'put /status ok');
     await pass(app, 0.2);
     await until(() => expect(outcomeOf(app)).toBe('solved'));
     await until(() => expect(readProgress()).toEqual({ oneWayPartition: { step: 0, isDone: true, isMet: true } }));

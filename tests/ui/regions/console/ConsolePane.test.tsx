@@ -2,10 +2,12 @@
 /** The console rendered in a DOM and driven by role and label: focus, running commands, tabs, rewinding and completion. */
 
 import { act } from 'react';
-import { beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { loadDrill, playingChallenge } from '../../../../src/lessons/index.ts';
 import { AppProvider, type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { PageDisclosure } from '../../../../src/ui/core/disclosureContext.tsx';
+import { HasInspector } from '../../../../src/ui/core/inspectorContext.ts';
 import { useKeyboardShortcuts } from '../../../../src/ui/core/keyboardShortcuts.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { ConsolePane } from '../../../../src/ui/regions/console/ConsolePane.tsx';
@@ -32,7 +34,9 @@ beforeEach(async () => {
     root.render(
       <AppProvider app={app}>
         <PageDisclosure>
-          <ConsoleWithShortcuts />
+          <HasInspector value>
+            <ConsoleWithShortcuts />
+          </HasInspector>
         </PageDisclosure>
       </AppProvider>,
     ),
@@ -48,7 +52,29 @@ const type = (text: string) =>
     Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set?.call(input(), text);
     input().dispatchEvent(new Event('input', { bubbles: true }));
   });
+const textsOf = (selector: string) => [...page.querySelectorAll(selector)].map((element) => element.textContent.trim());
 const output = () => [...page.querySelectorAll('[role="log"] > [data-kind]')].map((line) => line.textContent);
+const queued = () => textsOf('[role="log"] [data-queued] > :first-child');
+const advanceBy = (time: number) => act(() => run.advanceTo(run.live() + time));
+
+async function enter(...lines: string[]): Promise<void> {
+  for (const line of lines) {
+    await type(line);
+    await press('Enter');
+  }
+}
+
+async function paste(text: string): Promise<void> {
+  const event = new Event('paste', { bubbles: true, cancelable: true });
+  await act(async () => input().dispatchEvent(Object.assign(event, { clipboardData: { getData: () => text } })));
+}
+
+function consoles() {
+  const registry = app.consoles(() => {
+    throw new Error('the prompt has made it');
+  });
+  return registry.storeFor(run).getState();
+}
 
 it('is not focused at first; / focuses and opens it', { tags: 'long' }, async () => {
   expect(document.activeElement).not.toBe(input());
@@ -83,14 +109,30 @@ it.each([
   ['a Russian layout', 'с', 'к'],
   ['a Greek layout', 'ψ', 'ρ'],
 ])('supports Ctrl-C and Ctrl-R with %s', { tags: 'long' }, async (_, c, r) => {
+  // happy-dom lacks it.
+  const execCommand = vi.fn();
+  Object.assign(document, { execCommand });
+  onTestFinished(() => void Reflect.deleteProperty(document, 'execCommand'));
   await type('put name raft');
   await press('Enter');
   await press(c, { code: 'KeyC', ctrlKey: true, shiftKey: true });
+  expect(execCommand).toHaveBeenCalledWith('copy');
   expect(output()).toEqual(['n1 $ put name raft']);
   await press(c, { code: 'KeyC', ctrlKey: true });
   expect(output()).toEqual(['n1 $ put name raft', '^C']);
   await press(r, { code: 'KeyR', ctrlKey: true });
+  await type('name');
+  await press('Escape');
   expect(input().value).toBe('put name raft');
+});
+
+it.each([false, true])('Enter runs the match of a search, not its query (with Shift: %s)', { tags: 'long' }, async (shiftKey) => {
+  await enter('version');
+  await press('l', { ctrlKey: true });
+  await press('r', { ctrlKey: true });
+  await type('ers');
+  await press('Enter', { shiftKey });
+  expect([output()[0], input().value]).toEqual(['n1 $ version', '']);
 });
 
 it('opens for text that arrives without a key press', { tags: 'long' }, async () => {
@@ -98,12 +140,12 @@ it('opens for text that arrives without a key press', { tags: 'long' }, async ()
   expect(page.querySelector('[role="log"]')).not.toBeNull();
 });
 
-it('lists the commands that wait for Play while paused', { tags: 'long' }, async () => {
+it('lists the commands that wait for Play while paused and collapsed', { tags: 'long' }, async () => {
   await act(async () => input().focus());
   const shown: string[] = [];
   for (const line of ['put color blue', 'etcdctl put size 3', 'get size', 'get color']) {
-    await type(line);
-    await press('Enter');
+    await enter(line);
+    await act(async () => consoles().setOpen(false));
     shown.push(input().placeholder);
   }
   expect(shown).toEqual([
@@ -114,11 +156,48 @@ it('lists the commands that wait for Play while paused', { tags: 'long' }, async
   ]);
 });
 
+it('shows queued lines in the output until they run, but not in the past', { tags: 'long' }, async () => {
+  await enter('put a 1', 'put b 2', '', 'put c 3');
+  expect([output(), queued()]).toEqual([['n1 $ put a 1'], ['n1 $ put b 2', 'n1 $ put c 3']]);
+  expect(input().placeholder).toBe(ENGLISH.chrome.onPlay('put a 1'));
+  await act(async () => run.seek(1_000_000));
+  expect(queued()).toEqual([]);
+  await act(async () => run.backToLive());
+  await advanceBy(400_000);
+  expect([output().slice(-2), queued()]).toEqual([['n1 $ put c 3', 'OK'], []]);
+});
+
+it('never shows a pasted password that is queued', { tags: 'long' }, async () => {
+  await enter('put a 1');
+  await paste('user add alice\nhunter2\nhunter2\n');
+  expect(queued()).toEqual(['n1 $ user add alice']);
+  expect(page.innerHTML).not.toContain('hunter2');
+  await act(async () => consoles().setOpen(false));
+  expect(input().placeholder).toBe(ENGLISH.chrome.onPlay(ENGLISH.console.commandList(['put a 1', 'user add alice'])));
+});
+
+it('gives a command one status and one Why?, once it has waited for long', { tags: 'long' }, async () => {
+  const { running, waiting, elapsedOfTimeout } = ENGLISH.console;
+  const whyCount = () => page.querySelectorAll('[data-why]').length;
+  await advanceBy(200_000);
+  for (const member of [3, 4, 5]) await act(async () => run.act({ type: 'crash', member }));
+  await enter('put a 1');
+  await advanceBy(300_000);
+  expect([input().placeholder, whyCount()]).toEqual([running('put a 1'), 0]);
+  await advanceBy(300_000);
+  const elapsed = elapsedOfTimeout('0.6', '5');
+  expect([input().placeholder, whyCount()]).toEqual([waiting(elapsed), 1]);
+  expect(page.textContent).not.toContain(elapsed);
+  await act(async () => consoles().setOpen(false));
+  expect(input().placeholder).toBe(`put a 1 · ${waiting(elapsed)}`);
+  await act(async () => consoles().setOpen(true));
+  await advanceBy(5_000_000);
+  expect([input().placeholder, whyCount()]).toEqual(['', 1]);
+});
+
 it('runs a multi-line paste, starting the first line at once', { tags: 'long' }, async () => {
   await act(async () => input().focus());
-  const paste = new Event('paste', { bubbles: true, cancelable: true });
-  Object.assign(paste, { clipboardData: { getData: () => 'version\nversion\n' } });
-  await act(async () => input().dispatchEvent(paste));
+  await paste('version\nversion\n');
   expect(output().filter((line) => line === 'n1 $ version')).toHaveLength(2);
 });
 
@@ -135,19 +214,22 @@ it('explains what a command does in the past, and hides later output', { tags: '
 });
 
 it('marks unread output on a background tab, but only at live time', { tags: 'long' }, async () => {
-  const registry = app.consoles(() => {
-    throw new Error('the prompt has made it');
+  expect(textsOf('[role="tab"]')).toEqual(['client 1 at n1']);
+  await act(async () => {
+    consoles().add();
+    consoles().setMember(2, 2);
+    consoles().activate(1);
   });
   const tab = () => page.querySelector<HTMLElement>('[role="tab"][data-client="2"]');
   await act(async () => input().focus());
-  expect(tab()?.textContent).toBe('n2client 2');
-  await act(async () => registry.storeFor(run).getState().submit(2, 'version'));
-  expect(tab()?.textContent).toBe('n2client 2new output');
+  expect(tab()?.textContent).toBe('client 2 at n2');
+  await act(async () => consoles().submit(2, 'version'));
+  expect(tab()?.textContent).toBe('client 2 at n2new output');
   await act(async () => run.seek(1_000_000));
-  expect(tab()?.textContent).toBe('n2client 2');
+  expect(tab()?.textContent).toBe('client 2 at n2');
   await act(async () => run.backToLive());
   await act(async () => tab()?.click());
-  expect(tab()?.textContent).toBe('n2client 2');
+  expect(tab()?.textContent).toBe('client 2 at n2');
 });
 
 it('Tab completes a unique match and lists ambiguous ones', { tags: 'long' }, async () => {
@@ -220,6 +302,24 @@ it('suggestions write a command, count as typing, and neither run nor announce i
   expect(output()).toEqual(['n1 $ get se']);
 });
 
+it('suggests in an empty console, and from the first completion until the line is erased', { tags: 'long' }, async () => {
+  const hasRow = () => page.querySelector('[data-suggestions]') !== null;
+  stubNames();
+  await act(async () => input().click());
+  expect(suggested()).toContain('put');
+  await enter('get col');
+  await advanceBy(200_000);
+  expect(hasRow()).toBe(false);
+  await press('ArrowUp');
+  expect([input().value, hasRow()]).toEqual(['get col', false]);
+  const shown: boolean[] = [];
+  for (const text of ['zzz', 'ge', 'gezzz', '']) {
+    await type(text);
+    shown.push(hasRow());
+  }
+  expect(shown).toEqual([false, true, true, false]);
+});
+
 it('presentation mode suggests only on Tab, which then writes each suggestion in turn', { tags: 'long' }, async () => {
   stubNames();
   await act(async () => app.settings.setState({ isPresentationMode: true }));
@@ -236,7 +336,7 @@ it('presentation mode suggests only on Tab, which then writes each suggestion in
 
 it('a drill suggests only the names that the session has printed', { tags: 'long' }, async () => {
   await act(async () => app.pageState.getState().prompt?.submit('put color 1\nget color'));
-  await act(() => run.advanceTo(run.live() + 400_000));
+  await advanceBy(400_000);
   stubNames();
   const { challenge, story } = await loadDrill('noSpace');
   act(() => run.setAnnotations({ ...run.state().annotations, challenge: playingChallenge({ ...challenge, story }).challenge }));
@@ -281,12 +381,9 @@ it('does not move the caret during typing, even after a key that changed nothing
 });
 
 it('offers to run a line that is queued behind a watch in a second console', { tags: 'long' }, async () => {
-  for (const line of ['watch size', 'put size 3']) {
-    await type(line);
-    await press('Enter');
-  }
+  await enter('watch size', 'put size 3');
   await act(async () => page.querySelector<HTMLElement>('[role="status"] button')?.click());
-  await act(() => run.advanceTo(run.live() + 200_000));
+  await advanceBy(200_000);
   await press('c', { ctrlKey: true });
   expect(output()).toEqual(['n1 $ watch size', 'PUT', 'size', '3', '^C', 'n2 $ put size 3', 'OK']);
 });
@@ -294,7 +391,7 @@ it('offers to run a line that is queued behind a watch in a second console', { t
 it('announces results while collapsed, and a timeout without its JSON', { tags: 'long' }, async () => {
   const announced = async (line: string) => {
     await act(async () => app.actions.runCommand(line));
-    await act(() => run.advanceTo(run.live() + 200_000));
+    await advanceBy(200_000);
     return page.querySelector('[aria-live]')?.textContent;
   };
   expect(await announced('put a 1')).toBe('put a 1\nOK');

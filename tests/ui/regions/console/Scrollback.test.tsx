@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { createSession } from '../../../../src/console/index.ts';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { useOutputScroll } from '../../../../src/ui/regions/console/output/useOutputScroll.ts';
 import { Scrollback } from '../../../../src/ui/regions/console/Scrollback.tsx';
 import type { Frame } from '../../../../src/view/index.ts';
 import { frameOf, memberOf } from '../../../view/buildFrame.ts';
@@ -25,12 +26,13 @@ it('shows the outcome of a write as of the playhead', { tags: 'long' }, async ()
   const hint = { code: 'refused', error: 'timeout', outcome: 'open', open: { call: 7 } } as const;
   const session = { ...createSession([]), lines: [{ number: 0, command: 0, at: 0, kind: 'hint', hint } as const] };
   const tab = { client: 1, member: 1, session, begun: '', asked: [], seen: 0 };
+  const Output = () => <Scrollback tab={tab} names={['n1']} until={1} label="" scroll={useOutputScroll(tab)} />;
   const page = document.createElement('div');
   const root = createTestRoot(page);
   await act(async () =>
     root.render(
       <AppProvider app={app}>
-        <Scrollback tab={tab} names={['n1']} until={1} label="" pendingLinesId="" />
+        <Output />
       </AppProvider>,
     ),
   );

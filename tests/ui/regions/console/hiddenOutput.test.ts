@@ -1,14 +1,12 @@
-/** The summary of a status table, and the counts of hidden lines and columns. */
+/** The summary of a status table, and the count of hidden columns. */
 import { expect, it } from 'vitest';
 import { renderTable } from '../../../../src/console/print/printTable.ts';
 import { importLines } from '../../../../src/ui/persistence/importExport/consoleLines.ts';
-import { headingOf } from '../../../../src/ui/regions/console/output/hiddenLines.ts';
 import { columnsOutside, groupTables, summarizeStatus } from '../../../../src/ui/regions/console/output/outputTables.ts';
 
-/** Numbered from 1. A command begins with `$`. */
 const linesOf = (text: string) =>
   importLines(
-    text.split('\n').map((out) => (out.startsWith('$') ? { at: 0, typed: out, exit: 0, calls: [] } : { at: 0, out })),
+    text.split('\n').map((out) => ({ at: 0, out })),
     1,
   ).lines;
 
@@ -37,11 +35,4 @@ it('summarizes a status table with one row for each member, and no other table',
 it('counts the columns that are not wholly in view', () => {
   expect(columnsOutside('+---+---+---+', 0, 13)).toEqual({ left: 0, right: 0 });
   expect(columnsOutside('| a | b | c |', 3, 7)).toEqual({ left: 1, right: 2 });
-});
-
-it('counts a command’s hidden output apart from earlier lines', () => {
-  const lines = linesOf('$ put a 1\nOK\n$ get a\na\n1');
-  expect(headingOf(lines, [1, 2, 3, 4])).toMatchObject({ command: { text: '$ get a' }, outputCount: 1, earlierCount: 2 });
-  expect(headingOf(lines, [1, 1, 1]), 'a command of several lines').toMatchObject({ outputCount: 2, earlierCount: 0 });
-  expect(headingOf(lines, [1])).toMatchObject({ command: { text: '$ put a 1' }, outputCount: 0, earlierCount: 0 });
 });

@@ -2,36 +2,41 @@
 import { describe, expect, it } from 'vitest';
 import { describeHelp, ENGLISH, formatHint, loadMessages } from '../../../../src/i18n/index.ts';
 import { followedKeyOf } from '../../../../src/ui/core/consoles/consoles.ts';
-import { formatWait } from '../../../../src/ui/regions/console/PendingRequest.tsx';
-import { editByControl, type HistoryMatch, insert, searchHistory } from '../../../../src/ui/regions/console/prompt/lineEditing.ts';
+import { editByChord, insert } from '../../../../src/ui/regions/console/prompt/lineEditing.ts';
+import { formatWait } from '../../../../src/ui/regions/console/usePendingRequest.ts';
 import { helpKeys } from '../../../console/helpKeys.ts';
 
 describe('line editing', () => {
   const line = { text: 'put color red', from: 4, to: 9 };
 
   it('Ctrl-A, E, U and K move the caret and delete around it', () => {
-    expect(editByControl('a', line)).toEqual({ text: 'put color red', from: 0, to: 0 });
-    expect(editByControl('E', line)).toEqual({ text: 'put color red', from: 13, to: 13 });
-    expect(editByControl('u', line)).toEqual({ text: ' red', from: 0, to: 0 });
-    expect(editByControl('k', line)).toEqual({ text: 'put ', from: 4, to: 4 });
-    expect(editByControl('t', line)).toBeUndefined();
+    expect(editByChord('Ctrl+a', line, '')).toEqual({ text: 'put color red', from: 0, to: 0 });
+    expect(editByChord('Ctrl+e', line, '')).toEqual({ text: 'put color red', from: 13, to: 13 });
+    expect(editByChord('Ctrl+u', line, '')).toEqual({ text: ' red', from: 0, to: 0, killed: 'put color' });
+    expect(editByChord('Ctrl+k', line, '')).toEqual({ text: 'put ', from: 4, to: 4, killed: 'color red' });
+    expect(editByChord('Ctrl+t', line, '')).toBeUndefined();
   });
 
-  it('Ctrl-R steps through earlier lines that contain the typed text', () => {
-    const history = ['put color red', 'get color', 'put name etcd', 'get name'];
-    const search = (typed: string, times: number): string[] => {
-      const found: HistoryMatch[] = [];
-      for (let time = 0; time < times; time++) {
-        const next = searchHistory(history, found.at(-1)?.text ?? typed, found.at(-1));
-        if (next !== undefined) found.push(next);
-      }
-      return found.map(({ text }) => text);
-    };
-    expect(search('put', 3)).toEqual(['put name etcd', 'put color red']);
-    expect(search('', 2)).toEqual(['get name', 'put name etcd']);
-    expect(search('watch', 1)).toEqual([]);
-    // Editing the line starts a new search.
-    expect(searchHistory(history, 'color', { query: 'put', at: 2, text: 'put name etcd' })?.text).toBe('get color');
+  const atBar = (text: string) => ({ text: text.replace('|', ''), from: text.indexOf('|'), to: text.indexOf('|') });
+
+  it.each([
+    ['Alt+b', 'get /cfg/|a', 'get /|cfg/a', undefined],
+    ['Alt+b', ' |get', '| get', undefined],
+    ['Alt+f', 'get| /cfg/a', 'get /cfg|/a', undefined],
+    ['Alt+f', 'get| /', 'get /|', undefined],
+    ['Ctrl+w', 'put /cfg/a |1', 'put |1', '/cfg/a '],
+    ['Alt+Backspace', 'get /cfg/颜色2|', 'get /cfg/|', '颜色2'],
+    ['Alt+d', 'get |/cfg/a', 'get |/a', '/cfg'],
+    ['Ctrl+d', 'get |😀a', 'get |a', undefined],
+    ['Ctrl+d', 'get|', 'get|', undefined],
+    ['Ctrl+y', 'put | 1', 'put cut| 1', undefined],
+  ])('%s turns `%s` into `%s`', (chord, before, after, killed) => {
+    expect(editByChord(chord, atBar(before), 'cut')).toEqual({ ...atBar(after), killed });
+  });
+
+  it('Ctrl-D deletes a selection, and is left to the shell on an empty line', () => {
+    expect(editByChord('Ctrl+d', line, '')).toEqual(atBar('put | red'));
+    expect(editByChord('Ctrl+d', atBar('|'), '')).toBeUndefined();
   });
 
   it('inserted text replaces the selection', () => {
@@ -61,11 +66,10 @@ it('rejected requests and unclosed input have hint texts', () => {
   expect(formatHint(ENGLISH, { code: 'unclosedQuote', quote: '"', at: 0 })).toBe('Close it with another ", or escape it: \\"');
 });
 
-it('a pending request shows its elapsed time only above a threshold', () => {
+it('a pending request shows its elapsed time, and its timeout if it has one', () => {
   const wait = { startedAt: 1_000_000, deadline: 6_000_000 };
-  expect(formatWait(ENGLISH.console, 1_300_000, wait)).toBe('');
-  expect(formatWait(ENGLISH.console, 2_600_000, wait)).toBe('1.6 of 5 s');
-  expect(formatWait(ENGLISH.console, 2_600_000, { ...wait, deadline: 0 })).toBe('1.6 s');
+  expect(formatWait(ENGLISH.console, 2_600_000, wait)).toBe('waiting, 1.6 of 5 s');
+  expect(formatWait(ENGLISH.console, 2_600_000, { ...wait, deadline: 0 })).toBe('waiting, 1.6 s');
 });
 
 it('every help topic is described in both languages', async () => {

@@ -78,7 +78,7 @@ it('replaces a put that waits for its value, but leaves a watch running', { tags
   const sessions = () => consoles().tabs.map(({ session }) => session.running?.line ?? session.input);
   await enter('put a');
   await press('put a');
-  expect(sessions()).toEqual(['put a VALUE', '']);
+  expect(sessions()).toEqual(['put a VALUE']);
   await enter('watch a');
   await press('put KEY');
   expect(sessions()).toEqual(['watch a', 'put KEY VALUE']);

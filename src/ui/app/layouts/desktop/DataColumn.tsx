@@ -3,7 +3,6 @@ import { memo } from 'react';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
 import { ResizeHandle } from '../../../components/ResizeHandle.tsx';
 import { useApp } from '../../../core/appContext.tsx';
-import { isListShown } from '../../../core/arrangement/arrange.ts';
 import { isStoreColumn } from '../../../core/arrangement/desktopLayout.ts';
 import { useArrangement, useHasChallenge } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
@@ -40,7 +39,6 @@ const ConsoleArea = memo(function ConsoleArea() {
   const isCovered = useArrangement(({ maximized = 'console' }) => maximized !== 'console');
   const fillsColumn = useArrangement(({ desktop, maximized }) => desktop.column === 'console' || maximized === 'console');
   const isProjected = useArrangement((shown) => shown.isProjected);
-  const hasList = useArrangement(isListShown);
   // A projector shows the closed console only in a challenge. Pressing / opens it, for the whole class to see.
   const isUnseen = !useHasChallenge() && isProjected && !isOpen;
   const { prompt } = useDrawn();
@@ -51,7 +49,6 @@ const ConsoleArea = memo(function ConsoleArea() {
       data-surface
       data-is-open={isOpen || undefined}
       data-fills-column={fillsColumn || undefined}
-      data-has-list={hasList || undefined}
       data-is-covered={isCovered || undefined}
       data-unseen={isUnseen || undefined}
       data-maximizable="console"

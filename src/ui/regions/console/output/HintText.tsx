@@ -1,13 +1,22 @@
 /** A hint of the scrollback, with the commands that it proposes. Only the first command of the newest hint is in the tab order. */
 import { memo } from 'react';
-import { correctedLines, type Hint } from '../../../../console/index.ts';
+import { correctedLines, type Hint, type SessionLine } from '../../../../console/index.ts';
 import { formatRichHint } from '../../../../i18n/index.ts';
 import { ProposedCommand, TextWithProposals } from '../../../components/proposal/ProposedCommand.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { typedLineOf } from '../../../core/consoles/sessionLines.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
 import styles from './Scrollback.module.css';
 
-interface HintTextProps {
+export type SessionHintLine = Extract<SessionLine, { readonly kind: 'hint' }>;
+
+/** @param lines those that are shown with it */
+export function HintText({ line, lines }: { readonly line: SessionHintLine; readonly lines: readonly SessionLine[] }) {
+  const isNewest = lines.findLast(({ kind }) => kind === 'hint')?.number === line.number;
+  return <FormattedHint hint={line.hint} typed={typedLineOf(lines, line.command)} isNewest={isNewest} />;
+}
+
+interface FormattedHintProps {
   readonly hint: Hint;
   /** The command line that it is about; '' if unknown. */
   readonly typed: string;
@@ -15,7 +24,7 @@ interface HintTextProps {
 }
 
 /** Memoized, because the scrollback renders with each line of output. */
-export const HintText = memo(function HintText({ hint, typed, isNewest }: HintTextProps) {
+const FormattedHint = memo(function FormattedHint({ hint, typed, isNewest }: FormattedHintProps) {
   const messages = useMessages();
   const { arrangement } = useApp();
   if (hint.code === 'basicHelp') return <BasicHelp isNewest={isNewest} />;

@@ -11,12 +11,11 @@ interface OutputTableProps {
   readonly lines: readonly TableLine[];
   /** The arrow keys have reached one of its lines, which must then be visible. */
   readonly hasCursor: boolean;
-  readonly onResize: () => void;
   /** The rendered `lines`. */
   readonly children: ReactNode;
 }
 
-export function OutputTable({ lines, hasCursor, onResize, children }: OutputTableProps) {
+export function OutputTable({ lines, hasCursor, children }: OutputTableProps) {
   const messages = useMessages().console;
   const root = useRef<HTMLDivElement>(null);
   const original = useRef<HTMLDivElement>(null);
@@ -33,10 +32,7 @@ export function OutputTable({ lines, hasCursor, onResize, children }: OutputTabl
     setOffset(from);
     setWidth(Math.round((original.current.scrollLeft + root.current.clientWidth) / characterPx) - from);
   };
-  const onLayout = useEffectEvent(() => {
-    measure();
-    onResize();
-  });
+  const onLayout = useEffectEvent(measure);
   useLayoutEffect(() => {
     const observer = new ResizeObserver(() => onLayout());
     if (root.current !== null) observer.observe(root.current);
@@ -46,9 +42,6 @@ export function OutputTable({ lines, hasCursor, onResize, children }: OutputTabl
 
   const summary = width < text.length ? summarizeStatus(lines) : undefined;
   const isSummarized = summary !== undefined && !isExpanded && !hasCursor;
-  const leaders = (summary?.rows ?? [])
-    .flatMap(({ cells, isLeader }) => (isLeader ? cells[0]?.replace(/^\w+:\/\/|:2379$/g, '') : []))
-    .join(', ');
   useCopyOriginal(root, isSummarized);
   const { left, right } = isSummarized ? { left: 0, right: 0 } : columnsOutside(text, offset, offset + width);
   const scroll = (direction: number): void => original.current?.scrollBy({ left: direction * 0.8 * original.current.clientWidth });
@@ -66,8 +59,6 @@ export function OutputTable({ lines, hasCursor, onResize, children }: OutputTabl
         {children}
       </div>
       {isSummarized && <StatusTable summary={summary} hasErrorColumn={summary.hasErrors && width >= MIN_WIDTH_FOR_ERRORS} />}
-      {/* In a low console, the leader's row and the headings may be scrolled out. */}
-      {isSummarized && leaders !== '' && <b className={styles.leaders}>{messages.leaders(leaders)}</b>}
       {summary !== undefined && (
         <button type="button" className={styles.more} aria-expanded={!isSummarized} onClick={() => setExpanded(isSummarized)}>
           {isSummarized ? messages.moreColumns(summary.omittedColumnCount) : messages.fewerColumns}

@@ -1,8 +1,8 @@
-/** Renders the text of one scrollback line, and classifies lines by how they wrap. */
-import type { CSSProperties } from 'react';
-import type { SessionLine } from '../../../../console/index.ts';
-import { typedLineOf } from '../../../core/consoles/sessionLines.ts';
-import { HintText } from './HintText.tsx';
+/** Renders one scrollback line, and classifies lines by how they wrap. */
+
+import { type CSSProperties, memo, type ReactNode } from 'react';
+import { isLogOrProgressLine, type SessionLine } from '../../../../console/index.ts';
+import type { Landmark } from './restingPosition.ts';
 import styles from './Scrollback.module.css';
 
 /** Lines with their own wrapping rules: rows and borders of etcdctl tables, JSON, name-description pairs in help output, and a txn's here-document. */
@@ -19,13 +19,56 @@ interface ScrollbackLineProps {
   readonly line: SessionLine;
   /** The prompt at which the line was typed; '' if a running command read it as input. */
   readonly prompt: string;
-  /** The lines that are shown with it. */
-  readonly lines: readonly SessionLine[];
+  readonly landmark: Landmark | undefined;
+  /** A log line of the client takes only one row. */
+  readonly isCollapsed?: boolean;
+  /** It belongs to what the user points at or has selected, anywhere on the page. */
+  readonly isRelated?: boolean;
+  readonly isSelected?: boolean;
+  /** The arrow keys have reached it. */
+  readonly hasCursor?: boolean;
+  /** A hint's content, or a button after the text. */
+  readonly children?: ReactNode;
 }
 
-export function ScrollbackLine({ line, prompt, lines }: ScrollbackLineProps) {
+/** Memoized, because the scrollback renders with each line of output. */
+export const ScrollbackLine = memo(function ScrollbackLine(props: ScrollbackLineProps) {
+  const { line, prompt, landmark, isCollapsed, isRelated, isSelected, hasCursor, children } = props;
+  const kind = line.kind === 'said' ? 'hint' : line.kind;
+  const diagnosticForm = isCollapsed ? 'collapsed' : 'whole';
+  // The client's warning is a line of JSON, and the error after it says the same.
+  const isRedundant = line.kind === 'stderr' && line.text.includes('retrying of unary invoker failed');
+  return (
+    <div
+      className={styles.line}
+      // A browser may translate the page's own hints, but not commands or output.
+      translate={kind === 'hint' ? 'yes' : 'no'}
+      aria-hidden={isRedundant || undefined}
+      style={hangingIndent(line)}
+      data-kind={kind}
+      data-line={line.number}
+      data-form={lineFormat(line)}
+      data-diagnostic={isDiagnostic(line) ? diagnosticForm : undefined}
+      data-revision={line.kind === 'stdout' ? line.revision : undefined}
+      data-landmark={landmark}
+      data-related={isRelated || undefined}
+      data-selected={isSelected || undefined}
+      data-cursor={hasCursor || undefined}
+    >
+      {textOf(line, prompt)}
+      {children}
+    </div>
+  );
+});
+
+export function isDiagnostic(line: SessionLine): boolean {
+  return line.kind === 'stderr' && isLogOrProgressLine(line.text);
+}
+
+function textOf(line: SessionLine, prompt: string): ReactNode {
   switch (line.kind) {
     case 'echo':
+      if (prompt + line.text === '') return <br />;
       return (
         <>
           {prompt !== '' && <span className={styles.prompt}>{prompt}</span>}
@@ -38,13 +81,7 @@ export function ScrollbackLine({ line, prompt, lines }: ScrollbackLineProps) {
     case 'said':
       return line.text;
     case 'hint':
-      return (
-        <HintText
-          hint={line.hint}
-          typed={typedLineOf(lines, line.command)}
-          isNewest={lines.findLast(({ kind }) => kind === 'hint')?.number === line.number}
-        />
-      );
+      return undefined;
     case 'exit':
       return '^C';
   }
@@ -76,16 +113,11 @@ function Help({ text }: { readonly text: string }) {
 }
 
 /** The hanging indent of a help line: the column at which a terminal's tab stops would start its description. */
-export function hangingIndent(line: SessionLine): CSSProperties | undefined {
+function hangingIndent(line: SessionLine): CSSProperties | undefined {
   if (lineFormat(line) !== 'help' || !('text' in line)) return undefined;
   const [name = '', tabs = ''] = line.text.split(TABS);
   const column = 8 * (Math.floor(name.length / 8) + tabs.length);
   return { '--hang': `${column}ch` } as CSSProperties; // React passes custom properties through, but its types omit them
-}
-
-/** A browser may translate the page's own hints, but not commands or output. */
-export function lineTranslation({ kind }: SessionLine): 'yes' | 'no' {
-  return kind === 'hint' || kind === 'said' ? 'yes' : 'no';
 }
 
 export function lineFormat(line: SessionLine): keyof typeof FORMATS | undefined {

@@ -1,11 +1,22 @@
 /** The prompt's suggestions: one row that is a single tab stop, or after Tab a list that screen readers announce. */
-import { type KeyboardEvent, useLayoutEffect, useRef } from 'react';
+import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
 import { useMessages } from '../../../core/appContext.tsx';
 import styles from './SuggestionRow.module.css';
 import type { LineEditor } from './useLineEditor.ts';
 
 /** Before Tab lists them all. */
 const MAX_SHOWN = 12;
+
+/**
+ * The row shows in an empty console, and once it has something to complete. It then keeps its height until the line is entered or
+ * erased, so that the output does not move with each word.
+ */
+export function useHasSuggestionRow({ tab: { session }, items, isListed }: LineEditor): boolean {
+  const [wasCompleting, setCompleting] = useState(false);
+  const isCompleting = session.input !== '' && (wasCompleting || (items.length > 0 && session.historyAt === undefined));
+  if (isCompleting !== wasCompleting) setCompleting(isCompleting);
+  return isListed || isCompleting || (session.lines.length === 0 && items.length > 0);
+}
 
 export function SuggestionRow({ editor }: { readonly editor: LineEditor }) {
   const { items, isListed, current, inputRef } = editor;
@@ -24,8 +35,7 @@ export function SuggestionRow({ editor }: { readonly editor: LineEditor }) {
   function onKeyDown(event: KeyboardEvent<HTMLButtonElement>): void {
     const { key, currentTarget } = event;
     const neighbour = { ArrowLeft: currentTarget.previousSibling, ArrowRight: currentTarget.nextSibling }[key];
-    const isTyped = /^\S$/.test(key) && !event.ctrlKey && !event.metaKey;
-    if (neighbour === undefined && !isTyped && key !== 'Escape') return;
+    if (neighbour === undefined && key !== 'Escape') return;
     event.stopPropagation();
     if (neighbour === undefined) inputRef.current?.focus();
     else if (neighbour instanceof HTMLButtonElement) neighbour.focus();

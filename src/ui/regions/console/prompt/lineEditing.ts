@@ -1,4 +1,4 @@
-/** Shell-style line editing as pure functions of text and selection: Ctrl-A, E, U, K and the Ctrl-R history search. */
+/** Shell-style line editing as pure functions of text and selection: readline's keys, and completion. */
 import { commonPrefix, decodeNewlines, findPlaceholder, tokenize, unclosedQuoteIn } from '../../../../console/index.ts';
 
 export interface EditableLine {
@@ -8,37 +8,61 @@ export interface EditableLine {
   readonly to: number;
 }
 
-/** Applies Ctrl-A, E, U or K as a shell does; undefined for any other key. */
-export function editByControl(key: string, line: EditableLine): EditableLine | undefined {
+export interface EditedLine extends EditableLine {
+  /** The text that the key has cut, which Ctrl-Y inserts again. */
+  readonly killed?: string;
+}
+
+/** Readline's words consist of letters and digits, so that a key's path is deleted one segment at a time. */
+const WORDS = /[\p{L}\p{N}]+/gu;
+
+/** Applies an editing key as bash does; undefined for any other key. @param killed the text that was cut last */
+export function editByChord(chord: string, line: EditableLine, killed: string): EditedLine | undefined {
   const { text, from, to } = line;
-  switch (key.toLowerCase()) {
-    case 'a':
-      return { text, from: 0, to: 0 };
-    case 'e':
-      return { text, from: text.length, to: text.length };
-    case 'u':
-      return { text: text.slice(to), from: 0, to: 0 };
-    case 'k':
-      return { text: text.slice(0, from), from, to: from };
+  const moveTo = (at: number): EditedLine => ({ text, from: at, to: at });
+  const kill = (start: number, end: number): EditedLine => ({
+    ...insert({ text, from: start, to: end }, ''),
+    killed: text.slice(start, end),
+  });
+  switch (chord) {
+    case 'Ctrl+a':
+      return moveTo(0);
+    case 'Ctrl+e':
+      return moveTo(text.length);
+    case 'Alt+b':
+      return moveTo(wordStart(line, WORDS));
+    case 'Alt+f':
+      return moveTo(wordEnd(line, WORDS));
+    case 'Ctrl+u':
+      return kill(0, to);
+    case 'Ctrl+k':
+      return kill(from, text.length);
+    case 'Ctrl+w':
+      return kill(wordStart(line, /\S+/g), to);
+    case 'Alt+Backspace':
+      return kill(wordStart(line, WORDS), to);
+    case 'Alt+d':
+      return kill(from, wordEnd(line, WORDS));
+    case 'Ctrl+d':
+      return text === '' ? undefined : insert({ ...line, to: from < to ? to : wordEnd(line, /./gsu) }, '');
+    case 'Ctrl+y':
+      return insert(line, killed);
     default:
       return undefined;
   }
 }
 
-/** A match of a history search, with its search term. */
-export interface HistoryMatch {
-  readonly query: string;
-  /** Its index in the history. */
-  readonly at: number;
-  readonly text: string;
+export function isEditingChord(chord: string): boolean {
+  return editByChord(chord, { text: ' ', from: 0, to: 0 }, '') !== undefined;
 }
 
-/** Ctrl-R: the newest history line that contains the typed text. Repeating it finds older ones. @param last the previous match */
-export function searchHistory(history: readonly string[], typed: string, last: HistoryMatch | undefined): HistoryMatch | undefined {
-  const { query, at: before } = last?.text === typed ? last : { query: typed, at: history.length };
-  const at = history.findLastIndex((line, i) => i < before && line !== typed && line.includes(query));
-  const text = history[at];
-  return text === undefined ? undefined : { query, at, text };
+function wordStart({ text, from }: EditableLine, words: RegExp): number {
+  return [...text.slice(0, from).matchAll(words)].at(-1)?.index ?? 0;
+}
+
+function wordEnd({ text, to }: EditableLine, words: RegExp): number {
+  const [word] = text.slice(to).matchAll(words);
+  return word === undefined ? text.length : to + word.index + word[0].length;
 }
 
 /** Replaces the selection with `inserted`. */

@@ -14,6 +14,7 @@ import { loadRunFormat } from '../../../../workers/index.ts';
 import type { ConsoleTab } from '../../../core/consoles/consoles.ts';
 import { createQueryThrottle } from '../../../core/useHistoryQuery.ts';
 import { applyCompletion, type EditableLine, insert, lineOf } from './lineEditing.ts';
+import { type HistorySearcher, useHistorySearch } from './useHistorySearch.ts';
 
 type Names = Partial<SuggestionData>;
 
@@ -48,6 +49,7 @@ export interface LineEditor extends LineEditorOptions {
   /** The item that Tab has written. */
   readonly current: Suggestion | undefined;
   readonly usage: string;
+  readonly search: HistorySearcher;
   write(line: EditableLine): void;
   /** Sets the selection once React has rendered the next text. Undefined cancels that. */
   selectAfterRender(line: EditableLine | undefined): void;
@@ -71,6 +73,7 @@ const NONE: Suggestions = { from: 0, to: 0, query: undefined, items: [], usage: 
 export function useLineEditor(options: LineEditorOptions): LineEditor {
   const { inputRef, tab, shell, source, isAutomatic, onTyping, onTxnForm } = options;
   const { input } = tab.session;
+  const search = useHistorySearch(tab.session, shell, inputRef);
   const pendingSelection = useRef<EditableLine>(undefined);
   /** Undefined while the caret is at the end, so that typing renders only once. */
   const [selection, setSelection] = useState<EditableLine>();
@@ -80,7 +83,7 @@ export function useLineEditor(options: LineEditorOptions): LineEditor {
 
   function suggestFor({ text, from, to }: EditableLine, names: Names | undefined): Suggestions {
     const isInsideWord = /\S/.test(text.charAt(to));
-    if (isInsideWord || wantsInput(tab.session)) return NONE;
+    if (isInsideWord || search.current !== undefined || wantsInput(tab.session)) return NONE;
     // After a trailing backslash, the line continues those above it.
     const above = tab.begun.endsWith('\\\n') ? tab.begun : '';
     const all = suggest(above + text, above.length + from, { ...source.known, ...names });
@@ -155,6 +158,7 @@ export function useLineEditor(options: LineEditorOptions): LineEditor {
     isListed: listing !== undefined,
     current: listing?.current,
     usage: listing === undefined && line.from === input.length ? suggestions.usage : '',
+    search,
     write,
     trackSelection,
     selectAfterRender(next) {

@@ -1,6 +1,6 @@
 /** The server log panel: the lines that one etcd member has logged up to the playhead. Clicking a line seeks to its time. */
 
-import { Fragment, useDeferredValue, useState } from 'react';
+import { Fragment, useDeferredValue, useLayoutEffect, useState } from 'react';
 import {
   jsonLine,
   LINE_LEVELS,
@@ -22,7 +22,6 @@ import { useIsOperatorView } from '../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import { formatTimestamp } from '../../../core/format/formatTimestamp.ts';
 import { useArrangement, useFrame, useRun, useRunState } from '../../../core/hooks.ts';
-import { useAfterLayout } from '../../../core/rendering/useAfterLayout.ts';
 import { useFollowEnd } from '../../../core/rendering/useFollowEnd.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import shared from '../shared/List.module.css';
@@ -30,6 +29,8 @@ import { MemberSelect, usePanelMember } from '../shared/MemberSelect.tsx';
 import { Panel } from '../shared/Panel.tsx';
 import { PanelPending } from '../shared/QueryPending.tsx';
 import styles from './ServerLog.module.css';
+
+const FOLLOW_OPTIONS = { rowSelector: 'li', limitOf: highlightedTop };
 
 export function ServerLogPanel() {
   const messages = useMessages().panels;
@@ -45,7 +46,7 @@ export function ServerLogPanel() {
     return memberFrame === undefined || memberFrame.health === 'up' ? undefined : memberFrame.since + 1;
   });
   const answer = useHistoryQuery(`${member} ${level} ${deferredText} ${stoppedAt ?? revision}`, async (run, time) => ({
-    member,
+    subject: `${member} ${level} ${deferredText}`,
     ...(await run.query('logLines', stoppedAt ?? time, member, { level, text: deferredText })),
   }));
   const isInline = useArrangement((shown) => shown.inlineView === 'memberLog' && shown.phoneTab === 'stage');
@@ -94,35 +95,39 @@ export function ServerLogPanel() {
       {answer === undefined ? (
         <PanelPending />
       ) : (
-        <Lines key={answer.member} answer={answer} isJson={isJson} isFiltered={deferredText !== ''} />
+        <Lines key={answer.subject} newest={answer} isJson={isJson} isFiltered={deferredText !== ''} />
       )}
     </Panel>
   );
 }
 
 interface LinesProps {
-  readonly answer: PastLines;
+  readonly newest: PastLines;
   readonly isJson: boolean;
   readonly isFiltered: boolean;
 }
 
-function Lines({ answer, isJson, isFiltered }: LinesProps) {
+function Lines({ newest, isJson, isFiltered }: LinesProps) {
   const messages = useMessages().panels.memberLog;
   const run = useRun();
   const { scheduler } = useApp();
   // In the operator view there is nothing else to see at a line's time, and a command typed there would change the drill's start.
   const canSeek = !useIsOperatorView();
+  const { attach, isFollowing, setMode } = useFollowEnd(FOLLOW_OPTIONS);
+  // A query returns only the newest lines. An answer that has dropped some waits until the reader is back at the end.
+  const [answer, setAnswer] = useState(newest);
+  if (answer !== newest && (isFollowing || newest.earlier <= answer.earlier)) setAnswer(newest);
   const text = useArrangement(({ subject }) => subject?.show?.line);
   const highlighted = answer.lines.findLast((line) => text && passesFilter(line, { level: 'info', text }, answer.names))?.number;
 
-  const { scroller } = useFollowEnd<HTMLOListElement>({ isEnabled: answer.lines.length > 0 && highlighted === undefined });
-  useAfterLayout(scroller, centerHighlightedLine, [highlighted]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the list scrolls to each newly highlighted line
+  useLayoutEffect(() => setMode('limit'), [setMode, highlighted]);
 
   if (answer.lines.length === 0) return <p className={shared.secondary}>{isFiltered ? messages.none : messages.empty}</p>;
   return (
     <div className={`${wholeLines.frame} ${styles.frame}`}>
       <ol
-        ref={scroller}
+        ref={attach}
         className={`${wholeLines.lines} ${styles.lines}`}
         aria-label={messages.lines}
         data-form={isJson ? 'json' : 'pretty'}
@@ -163,10 +168,10 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
   );
 }
 
-/** `scrollIntoView` would also scroll the page. */
-function centerHighlightedLine(list: HTMLElement): void {
+/** The scroll position that centres the highlighted line, or else the end. */
+function highlightedTop(list: HTMLElement): number {
   const line = list.querySelector<HTMLElement>('[aria-current]');
-  if (line !== null) list.scrollTop = line.offsetTop - Math.max(0, (list.clientHeight - line.offsetHeight) / 2);
+  return line === null ? list.scrollHeight : line.offsetTop - Math.max(0, (list.clientHeight - line.offsetHeight) / 2);
 }
 
 /** The readable format, with member names. The JSON format has member ids, as etcd writes them. */
