@@ -101,6 +101,7 @@ export {
 } from './frame/membership.ts';
 export { describeMessageFault, rulesBetween } from './frame/messageRules.ts';
 export { MESSAGE_TYPE_OF } from './frame/messageTypes.ts';
+export { areTogether, type Groups, type NetworkShape, networkOf, networkShape } from './frame/networkShape.ts';
 export { initialConfig } from './frame/quorum.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
 export { tablesOn } from './frame/tablesAt.ts';

@@ -1,0 +1,94 @@
+/**
+ * Derives the shape of the network from the links that work. The picture and every sentence about the network use this one shape,
+ * whichever actions have led to it. A crashed member keeps its links, so a crash does not change the shape.
+ */
+import { connectedComponents, isCut, isLinked, type Links, linkTable } from '../../sim/index.ts';
+import type { Frame } from './frame.ts';
+import type { Sides } from './links.ts';
+import { presentOrdinals } from './membership.ts';
+
+/** Groups, and the members in each, are sorted by ordinal. */
+export type Groups = readonly (readonly number[])[];
+
+type Outline =
+  /** No message passes between two groups, in either direction. */
+  | { readonly type: 'groups'; readonly groups: Groups }
+  /** All links within a side work, and so does one between the sides. Its lower ordinal is first. */
+  | { readonly type: 'joinedByLink'; readonly sides: Sides; readonly link: Links[number] }
+  /** All links within a side work, and so do all those of one member, which is on neither side. */
+  | { readonly type: 'joinedByMember'; readonly sides: Sides; readonly member: number }
+  /** Every link of one member works in the same single direction. */
+  | { readonly type: 'oneWay'; readonly member: number; readonly canOnly: 'send' | 'receive' }
+  /** Anything else. Without `otherCuts`, the network is whole. */
+  | { readonly type: 'links' };
+
+export type NetworkShape = Outline & {
+  /** The directed links that are cut besides those that the type implies, such as a link within a group. */
+  readonly otherCuts: Links;
+};
+
+export function networkOf(frame: Frame): NetworkShape {
+  return networkShape(frame.cut, presentOrdinals(frame));
+}
+
+/** @param members ascending ordinals */
+export function networkShape(cut: Frame['cut'], members: readonly number[]): NetworkShape {
+  const links = members.flatMap((from) => without(members, from).map((to) => [from, to] as const));
+  const cuts = links.filter((link) => isCut(cut, ...link));
+  if (cuts.length === 0) return { type: 'links', otherCuts: [] };
+
+  const cutBothWays = linkTable((from, to) => isCut(cut, from, to) && isCut(cut, to, from));
+  const groups = connectedComponents(cutBothWays, members);
+  if (groups.length > 1) return { type: 'groups', groups, otherCuts: cuts.filter((link) => areTogether(groups, ...link)) };
+
+  const oneWay = oneWayMember(cut, members);
+  if (oneWay !== undefined) return { ...oneWay, otherCuts: cuts.filter((link) => !link.includes(oneWay.member)) };
+
+  const joined = joiningLink(cut, members, links) ?? joiningMember(cut, members);
+  return joined === undefined ? { type: 'links', otherCuts: cuts } : { ...joined, otherCuts: [] };
+}
+
+export function areTogether(groups: Groups, a: number, b: number): boolean {
+  return groups.some((group) => group.includes(a) && group.includes(b));
+}
+
+function oneWayMember(cut: Frame['cut'], members: readonly number[]): Extract<Outline, { type: 'oneWay' }> | undefined {
+  const worksOnly = (from: number, to: number): boolean => !isCut(cut, from, to) && isCut(cut, to, from);
+  for (const member of members) {
+    const others = without(members, member);
+    if (others.every((other) => worksOnly(member, other))) return { type: 'oneWay', member, canOnly: 'send' };
+    if (others.every((other) => worksOnly(other, member))) return { type: 'oneWay', member, canOnly: 'receive' };
+  }
+  return undefined;
+}
+
+function joiningLink(cut: Frame['cut'], members: readonly number[], links: Links): Outline | undefined {
+  // In a chain of three, either link would qualify. The member in the middle describes it better.
+  if (members.length <= 3) return undefined;
+  for (const link of links.filter(([a, b]) => a < b && isLinked(cut, a, b))) {
+    const cutWithLink = linkTable((from, to) => isCut(cut, from, to) || areTogether([link], from, to));
+    const sides = cleanSides(cutWithLink, members);
+    if (sides !== undefined) return { type: 'joinedByLink', sides, link };
+  }
+  return undefined;
+}
+
+function joiningMember(cut: Frame['cut'], members: readonly number[]): Outline | undefined {
+  const member = members.find((each) => without(members, each).every((other) => isLinked(cut, each, other)));
+  if (member === undefined) return undefined;
+  const sides = cleanSides(cut, without(members, member));
+  return sides && { type: 'joinedByMember', sides, member };
+}
+
+/** Undefined unless the members form two groups, and exactly the links between those are cut. */
+function cleanSides(cut: Frame['cut'], members: readonly number[]): Sides | undefined {
+  const [one, other, third] = connectedComponents(cut, members);
+  if (one === undefined || other === undefined || third !== undefined) return undefined;
+  const sides: Sides = [one, other];
+  const isClean = members.every((a) => without(members, a).every((b) => isCut(cut, a, b) !== areTogether(sides, a, b)));
+  return isClean ? sides : undefined;
+}
+
+function without(members: readonly number[], member: number): readonly number[] {
+  return members.filter((other) => other !== member);
+}
