@@ -198,7 +198,7 @@ test('a command, its log entry, its revision and its watch event are highlighted
   });
 
   await test.step('by keyboard', async () => {
-    await page.getByRole('log').focus();
+    await prompt(page).press('Shift+Tab');
     for (let up = 0; up < 6; up++) await page.keyboard.press('ArrowUp');
     await expectHighlighted(1);
     await page.keyboard.press('Enter');

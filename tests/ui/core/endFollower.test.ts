@@ -49,7 +49,7 @@ async function createList(options: Partial<FollowOptions> = {}) {
   /** In one frame, the user scrolls, and rows are added, dropped at the start or cut at the end. @returns the first visible row */
   async function frame({ scroll = 0, add = 0, drop = 0, cut = 0 } = {}): Promise<number> {
     box.scrollTop += scroll * ROW_PX;
-    if (scroll !== 0) box.dispatchEvent(new Event('scroll'));
+    if (scroll !== 0) for (const type of ['touchmove', 'scroll']) box.dispatchEvent(new Event(type));
     for (let count = 0; count < add; count++) addRow();
     for (let count = 0; count < drop; count++) box.firstElementChild?.remove();
     for (let count = 0; count < cut; count++) box.lastElementChild?.remove();
@@ -154,4 +154,10 @@ test('a disposed follower leaves the box alone', async () => {
   const { follower, frame } = await createList();
   follower.dispose();
   expect(await frame({ add: 3 })).toBe(15);
+});
+
+test('a box keeps following when WebKit moves it up between the removal of a row and the addition of others', async () => {
+  const { box, frame } = await createList();
+  box.scrollTop -= ROW_PX;
+  expect(await frame({ drop: 1, add: 2 })).toBe(17);
 });

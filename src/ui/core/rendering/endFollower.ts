@@ -44,6 +44,9 @@ export function createEndFollower(box: HTMLElement, options: FollowOptions, onUp
   let isModeRequested = false;
   let revealedId: string | undefined;
   let isPointedAt = false;
+  /** Both are about the time since the previous update. */
+  let hasRemovedNodes = false;
+  let hasUserInput = false;
   let anchors: readonly Anchor[] = [];
   let previous = { top: 0, end: 0, size: '' };
 
@@ -56,7 +59,9 @@ export function createEndFollower(box: HTMLElement, options: FollowOptions, onUp
     const end = box.scrollHeight - box.clientHeight;
     const size = `${box.clientWidth} ${box.clientHeight}`;
     // The browser also moves a box that is resized, or whose content has become shorter.
-    const distance = size === previous.size ? box.scrollTop - Math.min(previous.top, end) : 0;
+    // WebKit does so even if other rows replace the removed ones at once.
+    const isBrowserMove = size !== previous.size || (hasRemovedNodes && !hasUserInput && mode !== 'reading');
+    const distance = isBrowserMove ? 0 : box.scrollTop - Math.min(previous.top, end);
     if (!isModeRequested) onUserScroll(distance, end);
     const top = mode === 'reading' || isPointedAt ? previous.top + distance + shiftOf(box, anchors) : followedTop(end);
     // Any assignment would end a smooth scroll.
@@ -65,6 +70,8 @@ export function createEndFollower(box: HTMLElement, options: FollowOptions, onUp
     const hasMoreBelow = end - box.scrollTop > TOLERANCE_PX;
     // The rows below the reader have gone, as after clearing or rewinding.
     if (mode === 'reading' && !hasMoreBelow && end < previous.end) mode = 'end';
+    hasRemovedNodes = false;
+    hasUserInput = false;
     isModeRequested = false;
     revealedId = undefined;
     previous = { top: box.scrollTop, end, size };
@@ -98,6 +105,10 @@ export function createEndFollower(box: HTMLElement, options: FollowOptions, onUp
     else if (deltaY > 0 && mode === 'reading' && previous.top + deltaY >= previous.end) followToEnd();
   }
 
+  function onUserInput(): void {
+    hasUserInput = true;
+  }
+
   function trackPointer({ type }: Event): void {
     const wasPointedAt = isPointedAt;
     isPointedAt = type === 'pointermove';
@@ -113,7 +124,10 @@ export function createEndFollower(box: HTMLElement, options: FollowOptions, onUp
   }
 
   const sizes = new ResizeObserver(update);
-  const mutations = new MutationObserver(requestUpdate);
+  const mutations = new MutationObserver((records) => {
+    hasRemovedNodes ||= records.some(({ removedNodes }) => removedNodes.length > 0);
+    requestUpdate();
+  });
   mutations.observe(box, {
     childList: true,
     characterData: true,
@@ -124,6 +138,7 @@ export function createEndFollower(box: HTMLElement, options: FollowOptions, onUp
   const passive = { signal: listeners.signal, passive: true };
   box.addEventListener('scroll', requestUpdate, passive);
   box.addEventListener('wheel', onWheel, passive);
+  for (const type of ['pointerdown', 'touchmove', 'keydown']) box.addEventListener(type, onUserInput, passive);
   if (options.pausesUnderPointer) {
     box.addEventListener('pointermove', trackPointer, passive);
     box.addEventListener('pointerleave', trackPointer, passive);
