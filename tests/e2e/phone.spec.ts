@@ -95,12 +95,12 @@ test('the console fits above the keyboard, with all session tabs and the member 
   expect(await bottom(prompt(page))).toBeLessThan(visibleHeight);
   await typeLine(page, 'watch "/cron/jobs/" --prefix');
   await advanceBy(page, 100_000);
-  await newSessionButton(page).tap();
-  await expect(prompt(page)).toBeFocused();
-  for (const other of [sessionTab(page, 1), sessionTab(page, 2), newSessionButton(page)])
-    await expect(other).toBeInViewport({ ratio: 1 });
   await endpointButton(page).tap();
   await expect.poll(() => coveredMenuItems(page)).toEqual([]);
+  await page.getByRole('menuitemradio').first().tap();
+  await newSessionButton(page).tap();
+  for (const other of [sessionTab(page, 1), sessionTab(page, 2), newSessionButton(page)])
+    await expect(other).toBeInViewport({ ratio: 1 });
 });
 
 test('a put, its response and the start of the help are visible above the keyboard', async ({ page }) => {

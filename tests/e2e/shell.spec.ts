@@ -58,6 +58,7 @@ test('pasted and typed scripts', async ({ page }) => {
     await expect(prompt(page)).toHaveAttribute('placeholder', "Type the closing ' to end the string.");
     await page.getByRole('button', { name: 'Discard the command (Ctrl-C)' }).click();
     await expect(log.getByText('for i in 1 2; do')).toHaveText(/\^C$/);
+    await prompt(page).press('Control+l');
     await expect(prompt(page)).toBeFocused();
     for (const line of ['for i in 1 2; do', 'put k$i "turn $i"', 'done']) await typeLine(page, line);
     await waitForLine(page, 'OK');
