@@ -57,6 +57,7 @@ export { type Now, nowOf } from './explain/now.ts';
 export type { ClusterActivity, Explanation, LeaderStatus, Rationale } from './explainHeadline.ts';
 export { explain, type HeadlineOptions } from './explainHeadline.ts';
 export { type FlightSummary, summarizeFlights, topicOf } from './flightSummaries.ts';
+export { cutsOn } from './fold/faults/links.ts';
 export { repairOf } from './fold/faults/messages.ts';
 export { activeFaultsOf, describeAction, describeFault, undoFault } from './fold/faults/table.ts';
 export { STOP_WORKLOAD } from './fold/faults/workload.ts';
@@ -82,7 +83,17 @@ export type { MessageActionName } from './frame/faultTypes.ts';
 export { type ActionDescription, type ActiveFault, NO_FAULTS } from './frame/faultTypes.ts';
 export { progressOf } from './frame/flightProgress.ts';
 export type * from './frame/frame.ts';
-export { type CutState, cutPairs, cutState, isCut, isLinked, isWalled, type Sides, sidesOfWall } from './frame/links.ts';
+export {
+  type CutState,
+  cutPairs,
+  cutState,
+  groupsAcross,
+  isCut,
+  isLinked,
+  isWalled,
+  type Sides,
+  sidesOfWall,
+} from './frame/links.ts';
 export { contenderOf } from './frame/lockContenders.ts';
 export type { LockDeparture, LockOwner, LockStatus } from './frame/lockTypes.ts';
 export type { EntryKind, EntryText } from './frame/logTypes.ts';

@@ -65,7 +65,11 @@ export function inspectRing(page: Page): Promise<RingReport> {
       name: element.getAttribute('data-link') ?? '',
       ...endsOf([...element.querySelectorAll('path')].at(-1)),
     }));
-    const walls = all<SVGPathElement>('[data-wall] > path').map(endsOf);
+    const walls = all<SVGPathElement>('[data-wall] > path').flatMap((path) => {
+      const pieces = (path.getAttribute('d') ?? '').matchAll(/([-\d.]+) ([-\d.]+)(?=L([-\d.]+) ([-\d.]+))/g);
+      const onScreen = (x = '', y = ''): Point => ({ x: box.x + Number(x), y: box.y + Number(y) });
+      return [...pieces].map(([, x1, y1, x2, y2]) => ({ from: onScreen(x1, y1), to: onScreen(x2, y2) }));
+    });
     const shadings = all<SVGPathElement>('[data-shading]');
     const problems: string[] = [];
 
@@ -146,7 +150,7 @@ export function inspectRing(page: Page): Promise<RingReport> {
       width: box.width,
       height: box.height,
       centres: members.map(({ x, y }) => [Math.round(x - box.x), Math.round(y - box.y)] as const),
-      walls: walls.length,
+      walls: all('[data-wall]').length,
       shadings: shadings.length,
       letters: all('[data-badge="island"]')
         .map((badge) => badge.textContent)

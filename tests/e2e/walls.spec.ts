@@ -1,8 +1,10 @@
-// Choosing the sides of a partition: by moving members to the other side, and by dragging the wall.
+// Choosing the sides of a partition: by moving members, by a loop, and by dragging the wall.
+
 import { expect, type Page } from '@playwright/test';
+import { centreOf, corners, type Point } from '../../src/ui/regions/stage/geometry/primitives.ts';
 import { test } from './fixtures.ts';
-import { advanceBy, advanceUntilAnswered, inPage, openPage, prompt, ready, stageMember } from './helpers.ts';
-import { actionButton, undoButton } from './navigation.ts';
+import { advanceBy, advanceUntilAnswered, boxOf, inPage, openPage, prompt, ready, stageMember } from './helpers.ts';
+import { actionButton, memberMenu, undoButton } from './navigation.ts';
 import { inspectRing } from './ringChecks.ts';
 
 test.use({ reducedMotion: 'no-preference' });
@@ -117,3 +119,61 @@ test('choosing the sides', async ({ page }) => {
     await expect(page.locator('[data-wall]')).toHaveCount(0);
   });
 });
+
+for (const pointer of ['mouse', 'touch'] as const)
+  test(`by ${pointer}, a drag and a loop cut members off with one row and one Undo, and a sloppy click opens the menu`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(pointer === 'mouse' ? { width: 1366, height: 657 } : { width: 1024, height: 768 });
+    await openPage(page);
+    await advanceUntilAnswered(page);
+    const cdp = await page.context().newCDPSession(page);
+    const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', ...touchPoints: Point[]) =>
+      cdp.send('Input.dispatchTouchEvent', { type, touchPoints });
+    async function drag([start = { x: 0, y: 0 }, ...rest]: readonly Point[], previewedLinkCount: number) {
+      await (pointer === 'touch' ? touch('touchStart', start) : page.mouse.move(start.x, start.y).then(() => page.mouse.down()));
+      for (const point of rest) await (pointer === 'touch' ? touch('touchMove', point) : page.mouse.move(point.x, point.y));
+      await expect(page.locator('[data-would-cut="true"]')).toHaveCount(previewedLinkCount);
+      await expect(page.locator('[data-draft-wall]')).toHaveCount(Math.sign(previewedLinkCount));
+      await (pointer === 'touch' ? touch('touchEnd') : page.mouse.up());
+    }
+    const placeOf = async (member: number) =>
+      centreOf(await boxOf(stageMember(page, member).getByText(`n${member}`, { exact: true })));
+    const actionRows = page.locator('[data-row="action"]');
+
+    const left = await placeOf(5);
+    await drag([left, { ...left, x: left.x - 20 }], 0);
+    await expect(memberMenu(page, 5)).toBeVisible();
+    await page.keyboard.press('Escape');
+
+    await drag(
+      [0, 30, 60].map((distance) => ({ ...left, x: left.x - distance })),
+      4,
+    );
+    await advanceBy(page, 10_000);
+    await expect.poll(() => islands(page)).toEqual(['1 2 3 4', '5']);
+    await expect(actionRows).toHaveCount(1);
+
+    const top = await placeOf(1);
+    const right = await placeOf(2);
+    await drag(
+      corners({ x: top.x - 75, y: top.y - 40, width: right.x - top.x + 120, height: right.y - top.y + 90 }).concat({
+        x: top.x - 75,
+        y: top.y,
+      }),
+      4,
+    );
+    await advanceBy(page, 10_000);
+    await expect.poll(() => islands(page)).toEqual(['1 2', '3 4', '5']);
+    await expect.poll(() => inspectRing(page)).toMatchObject({ walls: 2, shadings: 3, letters: '', problems: [] });
+    await expect(actionRows).toHaveCount(2);
+
+    await drag([await placeOf(2), await placeOf(3)], 1);
+    await advanceBy(page, 10_000);
+    await expect.poll(() => islands(page)).toEqual(['1', '2 3 4', '5']);
+    await expect(actionRows).toHaveCount(3);
+    await undoButton(page).click();
+    await expect.poll(() => islands(page)).toEqual(['1 2', '3 4', '5']);
+    await undoButton(page).click();
+    await expect.poll(() => islands(page)).toEqual(['1 2 3 4', '5']);
+  });

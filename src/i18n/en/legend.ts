@@ -110,8 +110,11 @@ export const legend = {
       'It drops, holds, duplicates or reorders messages, as the label on it or inside the ring says.',
     ),
     cut: row('Cut link', 'Messages are lost in both directions.'),
-    oneWay: row('Cut one way', 'The dotted lane loses messages; the solid one delivers them.'),
-    wall: row('Partition', 'A red line, in place of the links that it cuts. Point at one to see it.'),
+    oneWay: row(
+      'Cut one way',
+      'The dotted lane loses messages; the solid one delivers them. A red arc stands for all such cuts of one member.',
+    ),
+    wall: row('Partition', 'A red line, in place of the links that it cuts. Point at one to see it. A link in a gap still works.'),
     group: row('Group', 'Members that are still connected share a letter. A shaded group has no quorum.'),
   },
   fills: {

@@ -68,14 +68,8 @@ export const stage = {
   willShutDown: 'stops on play',
   willStart: 'starts on play',
   votes: (have: number, need: number, isPreVote: boolean) => `${plural(have, isPreVote ? 'pre-vote' : 'vote')}, needs ${need}`,
-  /** Beside a candidate. A joint configuration has two quorums, so only the granted votes are counted. */
-  tally: {
-    saving: 'saving its vote',
-    savingShort: 'saving',
-    short: (have: number, need: number) => `has ${have}, needs ${need}`,
-    shortest: (have: number, need: number) => `${have}, needs ${need}`,
-    joint: (have: number, isPreVote: boolean) => plural(have, isPreVote ? 'pre-vote' : 'vote'),
-  },
+  voteCount: (count: number) => plural(count, 'vote'),
+  savingVote: 'saving its vote',
 
   /** Separator between the parts of a line. */
   comma: ', ',
@@ -200,6 +194,8 @@ export const stage = {
   memberActions: (name: string) => `Actions for ${name}`,
 
   moveToOtherSide: (name: string) => `Move ${name} to the other side`,
+  howToCutOff: 'To cut members off, drag one away from the others, or draw a loop around some.',
+  oneWay: 'one way',
   howToChooseSides: 'Move a member with ⇄, or draw a line.',
   clockWaits: 'The clock waits while you choose.',
   removeWall: (sides: string) => `Heal partition ${sides}`,

@@ -57,13 +57,8 @@ export const stage: typeof english = {
   removed: '已移除',
   catchingUp: '追赶中',
   votes: (have, need, isPreVote) => `${isPreVote ? 'PreVote ' : ''}得 ${have} 票，需 ${need} 票`,
-  tally: {
-    saving: '自己的票落盘中',
-    savingShort: '落盘中',
-    short: (have, need) => `${have} 票，需 ${need} 票`,
-    shortest: (have, need) => `得 ${have} 需 ${need}`,
-    joint: (have, isPreVote) => `${isPreVote ? 'PreVote' : '已得'} ${have} 票`,
-  },
+  voteCount: (count) => `${count} 票`,
+  savingVote: '自己的票落盘中',
 
   comma: '，',
   lastIndex: (last) => `最后日志索引 ${last}`,
@@ -179,6 +174,8 @@ export const stage: typeof english = {
   memberActions: (name) => `${name} 的操作`,
 
   moveToOtherSide: (name) => `将 ${name} 移到另一侧`,
+  howToCutOff: '把节点拖离其他节点，或圈出部分节点，即可将其隔离。',
+  oneWay: '单向',
   howToChooseSides: '点 ⇄ 移动节点，或拖出分区线。',
   clockWaits: '调整分区期间，时钟暂停。',
   removeWall: (sides) => `修复分区 ${sides}`,

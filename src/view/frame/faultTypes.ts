@@ -7,7 +7,7 @@ export interface ActiveFaults {
   readonly pausedClients: readonly number[];
   readonly isolatedClients: readonly number[];
   /** The cuts other than walls: one entry for each isolated member, and one for all cuts by hand. */
-  readonly cuts: readonly Pick<FaultOf<'cut'>, 'cause' | 'links'>[];
+  readonly cuts: readonly (Pick<FaultOf<'cut'>, 'cause' | 'links'> & PartitionOrigin)[];
   readonly workload?: Workload | undefined;
   /** Ordinals of the members whose process is paused. Query it with `isPaused`. */
   readonly paused: readonly number[];
@@ -19,6 +19,11 @@ export interface ActiveFaults {
   readonly machines?: Machines;
   /** By ordinal: the fsync in progress on a slow or stalled disk. Query it with `isInFaultySync`. */
   readonly syncs?: Readonly<Partial<Record<number, FaultySync>>>;
+}
+
+export interface PartitionOrigin {
+  /** The links of the one action that partitioned the network, also if some have been healed since. They decide the members' seats. */
+  readonly originalLinks?: Links;
 }
 
 export interface FaultySync {

@@ -17,7 +17,7 @@ import type {
 import type { CallIndex } from './callIndex.ts';
 import type { CallPhase } from './callPhase.ts';
 import type { Change, ClusterFacts, LeaseTimer, WatchProgress } from './changeTypes.ts';
-import type { ActionDescription, ActiveFaults } from './faultTypes.ts';
+import type { ActionDescription, ActiveFaults, PartitionOrigin } from './faultTypes.ts';
 import type { FlightCourse } from './flightProgress.ts';
 import type { LockContender, LockSession, LockStep } from './lockContenders.ts';
 import type { CommittedLoss, EntryText, NewCluster } from './logTypes.ts';
@@ -294,7 +294,7 @@ export interface Island {
 }
 
 /** The line that draws an active partition (in fractions of the stage), and the links that it cuts. */
-export interface WallFrame {
+export interface WallFrame extends PartitionOrigin {
   readonly id: number;
   readonly line: { readonly x1: number; readonly y1: number; readonly x2: number; readonly y2: number };
   readonly links: readonly (readonly [number, number])[];

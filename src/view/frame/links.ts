@@ -2,7 +2,7 @@
  * Selectors for a frame's links: which are cut, in which direction, and whether by a partition. Only `sim` knows the table's
  * layout.
  */
-import { isCut as isCutIn, isLinked as isLinkedIn } from '../../sim/index.ts';
+import { connectedComponents, hasLink, isCut as isCutIn, isLinked as isLinkedIn, type Links, linkTable } from '../../sim/index.ts';
 import type { Frame, WallFrame } from './frame.ts';
 import { presentOrdinals } from './membership.ts';
 
@@ -35,6 +35,12 @@ export function cutPairs(frame: Frame): number {
 /** Whether a partition cuts the link. Its wall is drawn anyway, so the link needs no cut marker of its own. */
 export function isWalled(frame: { readonly walls: readonly Pick<WallFrame, 'links'>[] }, a: number, b: number): boolean {
   return frame.walls.some((wall) => wall.links.some(([from, to]) => (from === a && to === b) || (from === b && to === a)));
+}
+
+/** The groups that cutting these links would make of a whole network. */
+export function groupsAcross(links: Links, members: readonly number[]): readonly (readonly number[])[] {
+  const cut = linkTable((from, to) => hasLink(links, from, to) && hasLink(links, to, from));
+  return connectedComponents(cut, members);
 }
 
 export type Sides = readonly [readonly number[], readonly number[]];

@@ -1,22 +1,36 @@
 /** The user's faults and repairs. Toasts and inverses come from `view/fold/faults/table.ts`, unless an action combines several faults. */
 
+import { deepEqual } from '../../../base/index.ts';
 import { formatAction } from '../../../i18n/index.ts';
 import {
+  areTogether,
   cutState,
+  cutsOn,
   describeFault,
   type Frame,
+  type Groups,
   isCut,
   isPresent,
   linksWithRules,
   type MemberFrame,
   type MessageDetails,
+  networkOf,
   presentOrdinals,
   singleMessageFault,
   undoFault,
 } from '../../../view/index.ts';
 import { type Fault, type Links, MIDDLE_LINE, type Run, sitesOf } from '../../../workers/index.ts';
 import { frameAfterPending } from '../run/frameAfterPending.ts';
-import { allLinks, bothWays, causesPartition, linksOf, pendingOnLink } from '../run/linkLists.ts';
+import {
+  allLinks,
+  bothWays,
+  causesPartition,
+  groupsOf,
+  linksAcross,
+  linksOf,
+  pendingOnLink,
+  withMemberMoved,
+} from '../run/linkLists.ts';
 import { leaderSideOf } from '../run/partitionSides.ts';
 import { isAlone, movableSides } from '../run/seats.ts';
 import type { FirstRunHintId } from '../stores/settings.ts';
@@ -67,11 +81,14 @@ interface WallActions {
   partition(): void;
   /** Moves a member across the only wall, unless it is alone on its side. Moves that wait for the clock are merged into one step. */
   moveToOtherSide(member: number): void;
+  /** Moves a member into the group of `host`, among any number of groups. */
+  joinGroup(member: number, host: number): void;
   /** Cuts the links that the line crosses. A wall is created only if that partitions the cluster. */
   buildWall(plan: WallPlan): void;
-  removeWall(wall: number): void;
+  /** Heals the links that a wall stands for, whatever has cut them. */
+  removeWall(links: Links): void;
   /** Moves an existing wall. */
-  moveWall(wall: number, plan: WallPlan): void;
+  moveWall(links: Links, plan: WallPlan): void;
 }
 
 export interface FaultActions extends MemberActions, LinkActions, WallActions {
@@ -205,31 +222,37 @@ function wallActions(injector: Injector, stageTool: StageToolStore): WallActions
     return { type: 'cut', cause: `wall:${lastId}`, links, wall: line };
   }
 
-  function wallAround(side: readonly number[]): Fault {
-    const others = presentOrdinals(run().drawnFrame()).filter((member) => !side.includes(member));
-    return newWall({ line: MIDDLE_LINE, links: bothWays(side.flatMap((a) => others.map((b) => [a, b] as const))) });
+  const wallBetween = (groups: Groups): Fault => newWall({ line: MIDDLE_LINE, links: linksAcross(groups) });
+  const groupsNow = (): Groups => groupsOf(networkOf(run().drawnFrame()), presentOrdinals(run().drawnFrame()));
+
+  /** Heals each current cause on its own, so that a new wall on the same links stays. */
+  function removalOf(links: Links): readonly Fault[] {
+    return cutsOn(run().drawnFrame(), links).map((cut) => ({ type: 'heal', cause: cut.cause, links: cut.links }));
   }
 
-  /** Makes `side` one side of the only wall. */
-  function regroup(side: readonly number[], text: LocalizedText): void {
+  function removeWall(links: Links): void {
+    const [first, ...rest] = removalOf(links);
+    if (first !== undefined) inject([first, ...rest], 'since');
+  }
+
+  function regroup(groups: Groups, text: LocalizedText): void {
     if (run().state().waiting.at(-1) === lastMove.at(-1)) cancelPending(lastMove);
-    const frame = run().drawnFrame();
-    const removal = removalOf(frame.walls[0]?.id ?? 0);
-    const isAsBefore = movableSides(frame)?.some((old) => old.length === side.length && old.every((each) => side.includes(each)));
-    if (removal === undefined || isAsBefore) {
+    const before = groupsNow();
+    if (deepEqual(groups.toSorted(), before.toSorted())) {
       showToast(text, undefined);
       return;
     }
-    const faults = [wallAround(side), removal] as const;
+    const faults = [wallBetween(groups), ...removalOf(linksAcross(before))] as const;
     lastMove = faults;
     inject(faults, 'messages', { text });
   }
 
-  /** Undefined if the wall no longer exists. */
-  function removalOf(id: number): Fault | undefined {
-    const { walls } = run().drawnFrame();
-    const wall = walls.find((each) => each.id === id);
-    return wall && { type: 'heal', cause: `wall:${id}`, links: wall.links };
+  function joinGroup(member: number, host: number): void {
+    const before = groupsNow();
+    if (areTogether(before, member, host)) return;
+    const groups = withMemberMoved(before, member, host);
+    if (groups.length === 1) removeWall(linksAcross(before));
+    else stageTool.getState().continueMoves(run(), () => regroup(groups, ({ chrome }) => chrome.movedToOtherSide(name(member))));
   }
 
   /** A line that does not partition the cluster cuts the links that it crosses as individual cuts. */
@@ -248,28 +271,26 @@ function wallActions(injector: Injector, stageTool: StageToolStore): WallActions
 
   return {
     partition() {
-      inject([wallAround(leaderSideOf(run().drawnFrame(), sitesOf(run().scenario)))], 'messages');
+      const side = leaderSideOf(run().drawnFrame(), sitesOf(run().scenario));
+      const others = presentOrdinals(run().drawnFrame()).filter((member) => !side.includes(member));
+      inject([wallBetween([side, others])], 'messages');
       stageTool.setState({ showsMoveButtons: true });
     },
     moveToOtherSide(member) {
       const sides = movableSides(run().drawnFrame());
-      const own = sides?.find((side) => side.includes(member));
-      if (sides === undefined || own === undefined || isAlone(sides, member)) return;
-      const rest = own.filter((other) => other !== member);
-      stageTool.getState().continueMoves(run(), () => regroup(rest, ({ chrome }) => chrome.movedToOtherSide(name(member))));
+      const [host] = sides?.find((side) => !side.includes(member)) ?? [];
+      if (sides !== undefined && host !== undefined && !isAlone(sides, member)) joinGroup(member, host);
     },
     buildWall(plan) {
-      if (causesPartition(run().drawnFrame(), plan.links)) inject([newWall(plan)], 'messages');
+      const cutsAny = plan.links.some((link) => !isCut(run().drawnFrame(), ...link));
+      if (cutsAny && causesPartition(run().drawnFrame(), plan.links)) inject([newWall(plan)], 'messages');
       else cutAcross(plan.links);
     },
-    removeWall(id) {
-      const removal = removalOf(id);
-      if (removal !== undefined) inject([removal], 'since');
-    },
-    moveWall(id, plan) {
-      const removal = removalOf(id);
+    joinGroup,
+    removeWall,
+    moveWall(links, plan) {
       // Cut before healing, so that no message slips through on links that both walls cross.
-      if (removal !== undefined) inject([newWall(plan), removal], 'messages', { text: ({ chrome }) => chrome.partitionMoved });
+      inject([newWall(plan), ...removalOf(links)], 'messages', { text: ({ chrome }) => chrome.partitionMoved });
     },
   };
 }

@@ -38,7 +38,7 @@ export function matchersOf(action: Action): Matchers {
     slowLink: onLink('slow'),
     restoreLinkSpeed: onLink('slow'),
     buildWall: (plan) => plan.links.length === links.length && plan.links.every(([a, b]) => onLink('cut')(a, b)),
-    removeWall: (wall) => action.type === 'heal' && (action.cause === 'all' || action.cause === `wall:${wall}`),
+    removeWall: (crossed) => crossed.some(([a, b]) => onLink('heal')(a, b)),
     rejoin: (member) => action.type === 'heal' && links.some((link) => link.includes(member)),
     healAll: () => action.type === 'heal',
     inject: (fault) => deepEqual(action, fault),

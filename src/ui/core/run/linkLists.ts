@@ -1,5 +1,5 @@
-/** Helpers for lists of directed links. */
-import { type Frame, isCut, presentOrdinals } from '../../../view/index.ts';
+/** Helpers for lists of directed links, and for the groups between which they are cut. */
+import { type Frame, type Groups, isCut, type NetworkShape, presentOrdinals } from '../../../view/index.ts';
 import type { Action, Links } from '../../../workers/index.ts';
 
 /** Whether cutting these links leaves the ends of one of them with no path between them, not even through other members. */
@@ -39,4 +39,26 @@ export function linksOf(frame: Frame, member: number): Links {
 export function allLinks(frame: Frame): Links {
   const ordinals = frame.members.map((member) => member.ordinal);
   return ordinals.flatMap((from) => ordinals.filter((to) => to !== from).map((to): readonly [number, number] => [from, to]));
+}
+
+/** Both directions of every link between two of the groups. */
+export function linksAcross(groups: Groups): Links {
+  const pairs = groups.flatMap((group, i) => {
+    const later = groups.slice(i + 1).flat();
+    return group.flatMap((a) => later.map((b) => [a, b] as const));
+  });
+  return bothWays(pairs);
+}
+
+/** A network that is not split is one group. */
+export function groupsOf(shape: NetworkShape, members: readonly number[]): Groups {
+  return shape.type === 'groups' ? shape.groups : [members];
+}
+
+/** Moves a member into the group of `host`. The rest of its old group comes first. */
+export function withMemberMoved(groups: Groups, member: number, host: number): Groups {
+  const rest = groups.find((group) => group.includes(member))?.filter((other) => other !== member) ?? [];
+  const others = groups.filter((group) => !group.includes(member));
+  const joined = others.map((group) => (group.includes(host) ? [...group, member].sort((a, b) => a - b) : group));
+  return rest.length === 0 ? joined : [rest, ...joined];
 }

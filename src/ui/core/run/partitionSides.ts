@@ -1,7 +1,15 @@
 /** The two sides of a partition: which members the Partition button cuts off, and which member a console connects to on each. */
-import { type Frame, highestTermLeader, type Island, isPresent, presentOrdinals } from '../../../view/index.ts';
+import {
+  type Frame,
+  highestTermLeader,
+  type Island,
+  isPresent,
+  type NetworkShape,
+  networkOf,
+  presentOrdinals,
+} from '../../../view/index.ts';
 import type { Site } from '../../../workers/index.ts';
-import { seatingOf, sitsRightOf } from './seats.ts';
+import { partitionsOf, seatingOf, sitsRightOf } from './seats.ts';
 
 /** Whom Partition cuts off: the leader's site, which may be the majority. Without a second site, the leader's minority. */
 export function leaderSideOf(frame: Frame, sites: readonly Site[]): readonly number[] {
@@ -27,9 +35,14 @@ export function minorityOf(frame: Frame): readonly number[] {
   return ring.slice(0, size).map(({ ordinal }) => ordinal);
 }
 
+/** The islands that the page names by letters. A member whose links work one way is an island too, but the network is not split. */
+export function namedIslands({ islands }: Pick<Frame, 'islands'>, shape: NetworkShape): readonly Island[] {
+  return islands.length < (shape.type === 'oneWay' ? 3 : 2) ? [] : islands;
+}
+
 /** The group of a running member. Undefined unless the cluster is partitioned. */
-export function sideOf({ islands }: Frame, member: number): Island | undefined {
-  return islands.length < 2 ? undefined : islands.find(({ members }) => members.includes(member));
+export function sideOf(frame: Frame, member: number): Island | undefined {
+  return namedIslands(frame, networkOf(frame)).find(({ members }) => members.includes(member));
 }
 
 /** False unless the cluster is partitioned. */
@@ -38,7 +51,8 @@ export function isOnSameSide(frame: Frame, a: number, b: number): boolean {
 }
 
 /** A group without a quorum, preferably a leader's, and another one, preferably with a quorum. Undefined: there is no partition. */
-export function opposingSides({ islands }: Frame): readonly [Island, Island] | undefined {
+export function opposingSides(frame: Frame): readonly [Island, Island] | undefined {
+  const islands = namedIslands(frame, networkOf(frame));
   const minorities = islands.filter(({ hasQuorum }) => !hasQuorum);
   const first = minorities.find(({ leader }) => leader !== 0) ?? minorities[0];
   const others = islands.filter((island) => island !== first);
@@ -50,7 +64,8 @@ export function opposingSides({ islands }: Frame): readonly [Island, Island] | u
 export function isFirstSideRight(frame: Frame): boolean {
   const sides = opposingSides(frame);
   return (
-    sides !== undefined && sitsRightOf(seatingOf(presentOrdinals(frame), frame.walls).seats, sides[0].members, sides[1].members)
+    sides !== undefined &&
+    sitsRightOf(seatingOf(presentOrdinals(frame), partitionsOf(frame)).seats, sides[0].members, sides[1].members)
   );
 }
 

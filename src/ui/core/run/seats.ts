@@ -1,12 +1,18 @@
-/** The seats on the ring that let a straight line separate the two sides of a wall. Pure. */
-import { type Frame, presentOrdinals, type Sides, sidesOfWall, type WallFrame } from '../../../view/index.ts';
+/** The seats on the ring that let straight walls separate the groups of a partition. Pure. */
+import { type Frame, type Groups, groupsAcross, networkOf, type Sides, type WallFrame } from '../../../view/index.ts';
 
-type Walls = readonly Pick<WallFrame, 'links'>[];
+export type Partitions = readonly Pick<WallFrame, 'links'>[];
 
-/** The sides between which a member can be moved. With several walls there is no single other side. */
+/** The partitions that were each made by one action. Cutting or healing a single link is none, so it moves nobody. */
+export function partitionsOf({ walls, faults }: Frame): Partitions {
+  return [...walls, ...faults.cuts].flatMap(({ originalLinks }) => (originalLinks === undefined ? [] : { links: originalLinks }));
+}
+
+/** The sides between which a member can be moved. With more groups there is no single other side. */
 export function movableSides(frame: Frame): Sides | undefined {
-  const [wall, another] = frame.walls;
-  return wall === undefined || another !== undefined ? undefined : sidesOfWall(presentOrdinals(frame), wall);
+  const shape = networkOf(frame);
+  const [one, other, third] = shape.type === 'groups' ? shape.groups : [];
+  return third === undefined ? one && other && [one, other] : undefined;
 }
 
 /** Moving such a member would end the partition. */
@@ -17,23 +23,47 @@ export function isAlone(sides: Sides, member: number): boolean {
 interface Seating {
   /** The ordinals, clockwise from the top. */
   readonly seats: readonly number[];
-  /** One side of the partition, whose members are neighbours. Empty without a partition in two. */
+  /** The neighbours on one side of the first wall, which needs room between the members. Empty without a partition. */
   readonly side: readonly number[];
 }
 
 /**
- * The oldest partition in two decides, so that a line drawn across it moves nobody. One of its sides takes the adjacent seats on
- * which most of its members already are, and its other members swap with the occupants. No seating moves fewer members.
+ * Each partition moves members only if two groups would otherwise alternate, so a line drawn across the ring moves nobody.
  *
  * @param ordinals ascending
  */
-export function seatingOf(ordinals: readonly number[], walls: Walls): Seating {
-  const [side = []] = walls.map((wall) => sidesOfWall(ordinals, wall)).find((sides) => sides !== undefined) ?? [];
+export function seatingOf(ordinals: readonly number[], partitions: Partitions): Seating {
+  const steps = partitions.map((_, i) => {
+    const links = partitions.slice(0, i + 1).flatMap((partition) => partition.links);
+    return groupsAcross(links, ordinals);
+  });
+  const seats = steps.reduce(seatedApart, ordinals);
+  const candidates = steps.flatMap((groups) => (groups.length > 2 ? groups.toSorted((a, b) => b.length - a.length) : groups));
+  return { seats, side: candidates.find((group) => countArcs(seats, group) === 1) ?? [] };
+}
+
+function seatedApart(seats: readonly number[], groups: Groups): readonly number[] {
+  const alternate = (one: readonly number[], other: readonly number[]): boolean => {
+    const both = seats.filter((member) => one.includes(member) || other.includes(member));
+    return countArcs(both, one) > 1;
+  };
+  if (!groups.some((one) => groups.some((other) => alternate(one, other)))) return seats;
+  if (groups.length === 2) return withSideTogether(seats, groups[0] ?? []);
+  return [...new Set(seats.flatMap((member) => groups.find((group) => group.includes(member)) ?? []))];
+}
+
+/** The number of runs of neighbours that a group has on the ring; 0 if it fills the ring. */
+function countArcs(seats: readonly number[], group: readonly number[]): number {
+  return seats.filter((member, i) => group.includes(member) && !group.includes(seats.at(i - 1) ?? 0)).length;
+}
+
+/** The side takes the adjacent seats on which most of its members already are, and the rest swap. No seating moves fewer members. */
+function withSideTogether(ordinals: readonly number[], side: readonly number[]): readonly number[] {
   const arcs = ordinals.map((_, first) => [...ordinals, ...ordinals].slice(first, first + side.length));
   const strangersIn = (arc: readonly number[]) => arc.filter((member) => !side.includes(member));
   const [arc = []] = arcs.toSorted((a, b) => strangersIn(a).length - strangersIn(b).length);
   const movers = [...strangersIn(arc), ...side.filter((member) => !arc.includes(member))];
-  return { seats: ordinals.map((member) => movers.toReversed()[movers.indexOf(member)] ?? member), side };
+  return ordinals.map((member) => movers.toReversed()[movers.indexOf(member)] ?? member);
 }
 
 /** Whether one group sits further right than another, on average. */

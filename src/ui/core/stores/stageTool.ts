@@ -2,9 +2,10 @@
  * What the user is doing on the stage: cutting a link, or choosing the sides of a partition. For the Cut tool, the stage highlights
  * valid targets and fades the rest; Esc cancels.
  */
+
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { WallFrame } from '../../../view/index.ts';
 import type { Run, WallLine } from '../../../workers/index.ts';
+import { type Partitions, partitionsOf } from '../run/seats.ts';
 
 /** 'cut' waits for a link. */
 type StageToolMode = 'none' | 'cut';
@@ -24,7 +25,7 @@ export interface StageToolState {
   /** Every member shows its button for changing sides, and not only on hover or focus. */
   readonly showsMoveButtons: boolean;
   /** During a series of moves, the walls from before it, which still decide the seats. */
-  readonly wallsBeforeMoves: readonly WallFrame[] | undefined;
+  readonly wallsBeforeMoves: Partitions | undefined;
   enter(mode: StageToolMode): void;
   leave(): void;
   /**
@@ -61,7 +62,7 @@ export function createStageToolStore(): StageToolStore {
       leave: () => enter('none'),
       continueMoves(run, move) {
         series?.stopWatching();
-        set({ showsMoveButtons: true, wallsBeforeMoves: get().wallsBeforeMoves ?? run.drawnFrame().walls });
+        set({ showsMoveButtons: true, wallsBeforeMoves: get().wallsBeforeMoves ?? partitionsOf(run.drawnFrame()) });
         run.holdClock(true);
         move();
         const wallIds = () => String(run.drawnFrame().walls.map(({ id }) => id));

@@ -1,5 +1,5 @@
 /** Chooses and orders the quick actions, as a pure function of the frame. Each keeps its place, whatever the faults. */
-import { cutPairs, type Frame, presentOrdinals, recoveryOf } from '../../../view/index.ts';
+import { cutPairs, type Frame, networkOf, presentOrdinals, recoveryOf } from '../../../view/index.ts';
 import { isStartable } from '../../core/actions/faultActions.ts';
 
 export type ActionBarItem =
@@ -26,7 +26,7 @@ export function actionBarItems(frame: Frame, hasPendingWrite = false): readonly 
   const leader = leaders.sort((a, b) => b.term - a.term)[0];
   items.push({ type: 'stop', member: leader?.ordinal ?? 0, name: leader?.name ?? '', named: leaders.length > 1 });
   if (count > 1) items.push({ type: 'cut' });
-  const isPartitioned = frame.walls.length > 0;
+  const isPartitioned = ['groups', 'joinedByLink'].includes(networkOf(frame).type);
   if (isPartitioned) items.push({ type: 'heal', what: 'split' });
   else if (count > 2) items.push({ type: 'split' });
   items.push({ type: 'put' });

@@ -25,7 +25,7 @@ import { ClientCards, ClientCardsProvider, ClientLines } from './clients/ClientL
 import { ClientList } from './clients/ClientList.tsx';
 import { hintOnLink } from './geometry/hintPositions.ts';
 import { placedOrdinals, type StageLayout } from './geometry/layout.ts';
-import type { Box, Segment } from './geometry/primitives.ts';
+import type { Box } from './geometry/primitives.ts';
 import { useBox } from './geometry/useBox.ts';
 import { LinkLayer } from './links/LinkLayer.tsx';
 import { MemberBadges } from './members/Badges.tsx';
@@ -39,8 +39,8 @@ import { useLayout } from './useLayout.ts';
 import { MoveButtons, useSideMoves } from './walls/MoveButtons.tsx';
 import { SidesNote, useSidesNote } from './walls/SidesNote.tsx';
 import { usePartitionViews } from './walls/usePartitionViews.ts';
-import { useWallDrag } from './walls/useWallDrag.ts';
-import { DraftWall, DraggedMember, IslandLabels, IslandShading, WallGrips, Walls } from './walls/Walls.tsx';
+import { useStageDrag } from './walls/useStageDrag.ts';
+import { DraftWalls, DraggedMember, IslandLabels, IslandShading, OneWayArc, WallGrip, Walls } from './walls/Walls.tsx';
 
 const Nothing = () => undefined;
 const StageMenus = lazyComponent(() => import('./menus/StageMenus.tsx').then((module) => module.StageMenus), Nothing);
@@ -102,12 +102,12 @@ function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<St
   const menus = useMenus(layout);
   const moves = useSideMoves();
   const showsMoves = useStageTool((tool) => tool.showsMoveButtons) && moves !== undefined;
-  const { note, captions } = useSidesNote(layout, partitions.walls, partitions.captions, showsMoves);
+  const { note, captions } = useSidesNote(layout, partitions.lines, partitions.captions, showsMoves);
   const isChoosing = useStageTool((state) => state.wallsBeforeMoves !== undefined);
-  const wall = useWallDrag(layout, partitions.walls, moves);
+  const drag = useStageDrag(layout);
   const tip = useFlightTooltip(layout, menus.setMessage);
   const pressTarget = useActionTarget();
-  const { draft } = wall;
+  const { preview } = drag;
   const { shaded } = partitions;
   const showsTooltip = tip.flight !== undefined || tip.clicked !== undefined;
   const highlighted = menus.message?.flight.id ?? tip.flight ?? (selected?.type === 'flight' ? selected.flight : 0);
@@ -119,22 +119,22 @@ function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<St
       data-tool={mode}
       data-on-message={mode === 'none' && tip.flight !== undefined}
       data-past={!atLive}
-      data-drawing={wall.draft !== undefined}
+      data-drawing={preview !== undefined}
       title={atLive || !drawn.quickActions ? undefined : messages.past}
       onPointerDown={(event) => {
-        wall.start(event);
+        drag.start(event);
         tip.press(event);
       }}
       onPointerMove={(event) => {
-        wall.move(event);
+        drag.move(event);
         tip.hover(event);
       }}
       onPointerLeave={tip.leave}
-      onPointerUp={(event) => wall.end(event)}
-      onPointerCancel={wall.cancel}
+      onPointerUp={(event) => drag.end(event)}
+      onPointerCancel={drag.cancel}
       onKeyDownCapture={(event) => (event.key === 'Enter' || event.key === ' ') && pressTarget(event)}
       onClickCapture={(event) => {
-        if (wall.swallowClick(event) || pressTarget(event)) return;
+        if (drag.swallowClick(event) || pressTarget(event)) return;
         // While a tool is active, a click targets the link and not a message on it.
         if (mode === 'none' && tip.click()) event.stopPropagation();
       }}
@@ -145,20 +145,21 @@ function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<St
       }}
     >
       {moves !== undefined && <MoveButtons layout={layout} moves={moves} />}
-      <ClientCardsProvider layout={layout} walls={partitions.walls} occupied={captions} isListed={isListed}>
+      <ClientCardsProvider layout={layout} walls={partitions.lines} occupied={captions} isListed={isListed}>
         <svg className={styles.picture} width={width} height={height} viewBox={`0 0 ${width} ${height}`} role="presentation">
           <IslandShading islands={partitions.islands} />
           <ClientLines />
-          <WallGrips walls={partitions.walls} />
+          <WallGrip walls={partitions.walls} />
           <LinkLayer
             className={styles.links}
             layout={layout}
             menus={menus}
-            draft={draft}
-            walls={partitions.walls}
+            draft={preview?.gesture.links}
+            walls={partitions.lines}
             captions={captions}
           >
-            {draft !== undefined && <DraftWall segment={draft} />}
+            {preview !== undefined && <DraftWalls {...preview} />}
+            {partitions.oneWay && <OneWayArc {...partitions.oneWay} fontSize={layout.fontSize} />}
             <Walls walls={partitions.walls} onRemove={actions.removeWall} />
             <MemberLayer
               className={styles.members}
@@ -174,11 +175,11 @@ function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<St
         </svg>
         <StageCanvas className={styles.canvas} layout={layout} shaded={shaded} highlighted={highlighted} labels={tip.labels}>
           {(onLabels) =>
-            showsLabels && <FlightLabels layout={layout} walls={partitions.walls} occupied={captions} onChange={onLabels} />
+            showsLabels && <FlightLabels layout={layout} walls={partitions.lines} occupied={captions} onChange={onLabels} />
           }
         </StageCanvas>
       </ClientCardsProvider>
-      {isListed && <ClientList layout={layout} walls={partitions.walls} height={listHeight} />}
+      {isListed && <ClientList layout={layout} walls={partitions.lines} height={listHeight} />}
       <svg className={styles.badges} width={width} height={height} aria-hidden="true">
         {layout.members.map((position) => (
           <MemberBadges
@@ -188,15 +189,15 @@ function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<St
             layout={layout}
           />
         ))}
-        {wall.member !== undefined && <DraggedMember {...wall.member} radius={layout.radius} />}
+        {preview?.member !== undefined && <DraggedMember {...preview.member} radius={layout.radius} />}
       </svg>
       {drawn.quorum && <IslandLabels islands={partitions.islands} layout={layout} />}
       {note !== undefined && <SidesNote rect={note} fontSize={layout.fontSize} />}
       <ActionTarget layout={layout} />
-      {showsTooltip && menus.message === undefined && wall.draft === undefined && (
+      {showsTooltip && menus.message === undefined && preview === undefined && (
         <WithFrame>{(now) => <FlightTooltip tip={tip} frame={now} layout={layout} />}</WithFrame>
       )}
-      <StageHint layout={layout} menus={menus} drawn={wall.draft} isHidden={showsTooltip || !drawn.quickActions} />
+      <StageHint layout={layout} menus={menus} isDragging={preview !== undefined} isHidden={showsTooltip || !drawn.quickActions} />
       {isReady && <StageMenus layout={layout} menus={menus} />}
       <A11yDescription past={!atLive} />
       <FollowNewestPut />
@@ -238,18 +239,18 @@ const A11yDescription = memo(function A11yDescription({ past }: { readonly past:
 interface StageHintProps {
   readonly layout: StageLayout;
   readonly menus: Menus;
-  readonly drawn: Segment | undefined;
+  readonly isDragging: boolean;
   /** A message's tooltip is open. The hint would cover it, and a click on a message selects it instead of cutting its link. */
   readonly isHidden: boolean;
 }
 
 /** On first visits, a hint that explains how to cut the hovered link. */
-function StageHint({ layout, menus, drawn, isHidden }: StageHintProps) {
+function StageHint({ layout, menus, isDragging, isHidden }: StageHintProps) {
   const atLive = useRunState((state) => state.atLive);
   const hovered = useSelection((state) => (state.hovered?.type === 'link' ? state.hovered : undefined));
   // A member can leave the stage while its link is hovered or focused.
   const isOnStage = hovered !== undefined && [hovered.a, hovered.b].every((member) => placedOrdinals(layout).includes(member));
-  const hoveredLink = isOnStage && drawn === undefined && menus.link === undefined ? hovered : undefined;
+  const hoveredLink = isOnStage && !isDragging && menus.link === undefined ? hovered : undefined;
   const isOpen = useFrame((frame) => hoveredLink !== undefined && cutState(frame, hoveredLink.a, hoveredLink.b) === 'none');
   const hintId = useFirstRunHint(atLive && !isHidden && isOpen ? 'cut' : undefined);
   const at = hoveredLink === undefined ? { x: 0, y: 0 } : hintOnLink(layout, hoveredLink.a, hoveredLink.b);

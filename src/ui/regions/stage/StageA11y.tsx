@@ -164,7 +164,7 @@ function describeMember(
   if (votes.length > 0)
     parts.push(
       granted === 0 && member.role === 'candidate'
-        ? messages.tally.saving
+        ? messages.savingVote
         : messages.votes(granted, frame.quorum, member.role === 'preCandidate'),
     );
   if (drawn.values && health === 'up' && followedKey !== '')

@@ -5,7 +5,7 @@ import { presentOrdinals } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useHasShownKey } from '../../core/followedKey.ts';
 import { useFrame, useRun, useRunState, useStageTool } from '../../core/hooks.ts';
-import { seatingOf } from '../../core/run/seats.ts';
+import { partitionsOf, seatingOf } from '../../core/run/seats.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { isSimplified } from '../../core/views/drawnParts.ts';
 import { type CardOutline, fitsAll, outlineOf } from './clients/clientCards.ts';
@@ -61,7 +61,7 @@ function useLayoutOfBox(hasMiniLogs: boolean, hasRevisions: boolean): (box: Box,
   const { tokens } = useApp();
   const wallsBeforeMoves = useStageTool((tool) => tool.wallsBeforeMoves);
   const { seats: ordinals, side } = useFrame(
-    (frame) => seatingOf(presentOrdinals(frame), wallsBeforeMoves ?? frame.walls),
+    (frame) => seatingOf(presentOrdinals(frame), wallsBeforeMoves ?? partitionsOf(frame)),
     deepEqual,
   );
   const drawn = useDrawn();
@@ -101,7 +101,7 @@ function useLayoutOfBox(hasMiniLogs: boolean, hasRevisions: boolean): (box: Box,
 function useIsCrowded(layout: StageLayout, outlines: readonly CardOutline[]): boolean {
   const frame = useFrame(
     (current) => current,
-    (a, b) => a.walls === b.walls && islandsKey(a) === islandsKey(b),
+    (a, b) => a.walls === b.walls && a.cut === b.cut && islandsKey(a) === islandsKey(b),
   );
   const faults = useFaultLabels();
   const messages = useMessages().stage;
@@ -109,7 +109,7 @@ function useIsCrowded(layout: StageLayout, outlines: readonly CardOutline[]): bo
   return useMemo(() => {
     if (outlines.length === 0) return false;
     const partition = placePartition(frame, layout, messages, quorum);
-    const walls = partition.walls.map(({ segment }) => segment);
+    const walls = partition.lines;
     const labels = [...partition.captions, ...placeFaultLabels(faults, layout, walls, partition.captions)];
     return !fitsAll(outlines, { layout, walls, labels });
   }, [outlines, frame, layout, faults, messages, quorum]);

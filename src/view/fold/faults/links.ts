@@ -3,7 +3,7 @@
 import { type FaultOf, hasLink, type Links, MIDDLE_LINE, MILLISECOND } from '../../../sim/index.ts';
 import type { ActionDescription } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
-import { isCut, sidesOfWall } from '../../frame/links.ts';
+import { groupsAcross, isCut, sidesOfWall } from '../../frame/links.ts';
 import { activeCuts, activeLatencies } from './activeLinks.ts';
 import { linkKey } from './conditions.ts';
 import { endsOf, type FaultViews } from './faultView.ts';
@@ -24,10 +24,14 @@ export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
       const isPartition = () =>
         links.every(([from, to]) => hasLink(links, to, from)) && sidesOfWall(fold.config.voters, { links }) !== undefined;
       const line = wall ?? (cause.startsWith('wall') && isPartition() ? MIDDLE_LINE : undefined);
-      if (line !== undefined) fold.walls = [...fold.walls, { id: Number(cause.slice('wall:'.length)), line, links, since }];
+      const id = Number(cause.slice('wall:'.length));
+      const standing = fold.walls.find((each) => each.id === id && cause.startsWith('wall'));
+      if (standing !== undefined) fold.walls = fold.walls.map((each) => (each === standing ? withLinks(each, links) : each));
+      else if (line !== undefined) fold.walls = [...fold.walls, { id, line, links, originalLinks: links, since }];
       else {
-        const earlier = fold.faults.cuts.find((cut) => cut.cause === cause)?.links ?? [];
-        const merged = { cause, links: [...earlier, ...links.filter((link) => !hasLink(earlier, ...link))] };
+        const earlier = fold.faults.cuts.find((cut) => cut.cause === cause) ?? { cause, links: [] };
+        const isSplit = groupsAcross(links, fold.config.voters).length > 1;
+        const merged = { ...withLinks(earlier, links), ...(isSplit && { originalLinks: links }) };
         fold.faults = { ...fold.faults, cuts: [...fold.faults.cuts.filter((cut) => cut.cause !== cause), merged] };
       }
     },
@@ -49,13 +53,13 @@ export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
     },
     isHarmful: () => false,
     fold(fold, { cause, links }) {
-      const cuts = fold.faults.cuts.map((cut) =>
-        cause === 'all' || cause === cut.cause ? { ...cut, links: cut.links.filter((link) => !hasLink(links, ...link)) } : cut,
-      );
-      fold.faults = { ...fold.faults, cuts: cuts.filter((cut) => cut.links.length > 0) };
-      fold.walls = fold.walls.filter((wall) =>
-        cause === 'all' ? !wall.links.every((link) => hasLink(links, ...link)) : cause !== `wall:${wall.id}`,
-      );
+      const restOf = <Cut extends { readonly links: Links }>(cut: Cut, itsCause: string): readonly Cut[] => {
+        if (cause !== 'all' && cause !== itsCause) return [cut];
+        const rest = cut.links.filter((link) => !hasLink(links, ...link));
+        return rest.length === 0 ? [] : [{ ...cut, links: rest }];
+      };
+      fold.faults = { ...fold.faults, cuts: fold.faults.cuts.flatMap((cut) => restOf(cut, cut.cause)) };
+      fold.walls = fold.walls.flatMap((wall) => restOf(wall, `wall:${wall.id}`));
     },
     undo: ({ cause, links }, frame) => cutsOn(frame, links).filter((cut) => cause === 'all' || cut.cause === cause),
   },
@@ -96,12 +100,16 @@ function directedEndsOf(links: Links): Pick<ActionDescription, 'members' | 'vari
   return only !== undefined && another === undefined ? { members: only, variant: 'oneWay' } : { members: endsOf(links) };
 }
 
-/** The actions that recreate the current cuts on these links: the walls, and every other cut as one by hand. */
-function cutsOn(frame: Frame, links: Links): readonly FaultOf<'cut'>[] {
+function withLinks<Cut extends { readonly links: Links }>(cut: Cut, added: Links): Cut {
+  return { ...cut, links: [...cut.links, ...added.filter((link) => !hasLink(cut.links, ...link))] };
+}
+
+/** The actions that recreate the current cuts on these links, one for each cause. */
+export function cutsOn(frame: Frame, links: Links): readonly FaultOf<'cut'>[] {
+  const among = (cut: { readonly links: Links }): Links => cut.links.filter((link) => hasLink(links, ...link));
   const walls = frame.walls.map(
-    ({ id, line, links: crossed }) =>
-      ({ type: 'cut', cause: `wall:${id}`, links: crossed.filter((link) => hasLink(links, ...link)), wall: line }) as const,
+    (wall) => ({ type: 'cut', cause: `wall:${wall.id}`, links: among(wall), wall: wall.line }) as const,
   );
-  const byHand = links.filter((link) => isCut(frame, ...link) && !walls.some((wall) => hasLink(wall.links, ...link)));
-  return [...walls, { type: 'cut', cause: 'hand', links: byHand } as const].filter((cut) => cut.links.length > 0);
+  const others = frame.faults.cuts.map((cut) => ({ type: 'cut', cause: cut.cause, links: among(cut) }) as const);
+  return [...walls, ...others].filter((cut) => cut.links.length > 0);
 }

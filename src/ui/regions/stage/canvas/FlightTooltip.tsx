@@ -1,4 +1,5 @@
 /** Pointer handling and tooltip for in-flight messages. The tooltip gives kind, sender, receiver and term; a click inspects, or opens a menu. */
+
 import { type PointerEvent, type RefObject, useRef, useState } from 'react';
 import { type Flight, type Frame, toVoteRejection } from '../../../../view/index.ts';
 import { usePopups } from '../../../components/popups/usePopups.ts';
@@ -7,8 +8,9 @@ import { useRun, useSelection } from '../../../core/hooks.ts';
 import { isSimpleView, useHasInspector } from '../../../core/inspectorContext.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { type FlightHit, hitTestFlights } from '../geometry/flightHitTest.ts';
-import { flightPosition, placeWalls } from '../geometry/flightPosition.ts';
+import { flightPosition } from '../geometry/flightPosition.ts';
 import { type StageLayout, scissorsPosition } from '../geometry/layout.ts';
+import { placeNetwork } from '../geometry/networkPicture.ts';
 import { distanceTo, type Point } from '../geometry/primitives.ts';
 import { StageAnchor } from '../geometry/StageAnchor.tsx';
 import { drawnFlights } from './drawnFlights.ts';
@@ -47,10 +49,10 @@ export function useFlightTooltip(layout: StageLayout, openMenu: (hit: FlightHit)
     const { playing, factor } = run.state();
     const isInspecting = arrangement.getState().panels.includes('inspector');
     const lag = playing ? factor * 1000 * (isInspecting ? INSPECTING_LAG_MS : LAG_MS) : 0;
-    const { flights, walls } = run.drawnFrame();
+    const { flights, cut, walls } = run.drawnFrame();
     const time = run.playhead();
     const among = (isIncluded: (flight: Flight) => boolean, radius = hitRadius) =>
-      hitTestFlights({ flights: drawnFlights(flights, drawn).filter(isIncluded), walls, time }, layout, point, radius, lag);
+      hitTestFlights({ flights: drawnFlights(flights, drawn).filter(isIncluded), cut, walls, time }, layout, point, radius, lag);
     const isOn = (selector: string) => event.target instanceof Element && event.target.closest(selector) !== null;
     const isOnLabel = isOn(LABELS_SELECTOR);
     const isOnScissors = isOn('[data-offer]') || isNearScissors(point);
@@ -137,7 +139,7 @@ export function FlightTooltip({ tip, frame, layout }: FlightTooltipProps) {
   const popups = usePopups();
   const hasInspector = useHasInspector();
   const flight = frame.flights.find((each) => each.id === tip.flight);
-  const place = flight && flightPosition(flight, run.playhead(), layout, placeWalls(frame.walls, layout), false);
+  const place = flight && flightPosition(flight, run.playhead(), layout, placeNetwork(frame, layout).barriers, false);
   const hit = flight === undefined || place === undefined ? tip.clicked : { flight, at: place };
   // The user may have rewound to before the message was sent.
   if (popups === undefined || hit === undefined || frame.time < hit.flight.sentAt) return undefined;

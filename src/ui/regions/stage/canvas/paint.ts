@@ -1,9 +1,11 @@
 /**
  * Paints in-flight messages and timer rings on the stage's canvas, as a pure function of frame, playhead and layout.
  */
+
 import { type Flight, isCut } from '../../../../view/index.ts';
-import { type FlightPosition, flightPosition, placeWalls } from '../geometry/flightPosition.ts';
+import { type FlightPosition, flightPosition } from '../geometry/flightPosition.ts';
 import { linkSegment, type StageLayout } from '../geometry/layout.ts';
+import { placeNetwork } from '../geometry/networkPicture.ts';
 import { along, type Point } from '../geometry/primitives.ts';
 import type { CanvasState, StageColours } from './canvasState.ts';
 import type { Pen } from './glyphShapes.ts';
@@ -52,7 +54,7 @@ export function paintStage(pen: StagePen, scene: StageScene): void {
   paintRings(pen, state.rings, time, layout, palette);
   const labels = scene.labels.flatMap((label) => {
     const flight = state.flights.find(({ id }) => id === label.flight);
-    const mark = flight && flightPosition(flight, time, layout, placeWalls(state.walls, layout), true);
+    const mark = flight && flightPosition(flight, time, layout, placeNetwork(state, layout).barriers, true);
     return flight === undefined || mark === undefined ? [] : { label, mark, term: flight.term, rect: labelRectAt(label, time) };
   });
   for (const { rect, mark, term } of labels) paintLeaderLine(pen, rect, mark, palette.hue(term));
@@ -63,12 +65,12 @@ export function paintStage(pen: StagePen, scene: StageScene): void {
 /** Paints the messages between members. */
 function paintFlights(pen: StagePen, scene: StageScene): void {
   const { state, layout } = scene;
-  const walls = placeWalls(state.walls, layout);
+  const { barriers } = placeNetwork(state, layout);
   const placed: { readonly flight: Flight; readonly at: FlightPosition }[] = [];
   /** The messages that wait at the same point of a link are drawn as the oldest, with their count. */
   const queues = new Map<string, { readonly flight: Flight; readonly at: FlightPosition; count: number }>();
   for (const flight of state.flights) {
-    const at = flightPosition(flight, scene.time, layout, walls, isLossExplained(state, flight));
+    const at = flightPosition(flight, scene.time, layout, barriers, isLossExplained(state, flight));
     if (at === undefined) continue;
     if (faultBadgeOf(flight) === 'held' && scene.time >= (flight.course?.until ?? 0)) {
       const point = `${flight.from}>${flight.to} ${flight.course?.end}`;

@@ -1,9 +1,11 @@
 /** The clients' cards beside the members. */
+
 import { createContext, type ReactNode, useContext, useMemo } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
 import { cutState, isWalled } from '../../../../view/index.ts';
 import { useFrame } from '../../../core/hooks.ts';
 import { linkSegment, memberPairs, placedOrdinals } from '../geometry/layout.ts';
+import { placeNetwork } from '../geometry/networkPicture.ts';
 import { type FaultLabelsProps, usePlacedFaultLabels } from '../links/FaultLabels.tsx';
 import { Card } from './Card.tsx';
 import { CardLines } from './CardLines.tsx';
@@ -25,14 +27,17 @@ export function ClientCardsProvider({ children, isListed, ...stage }: ProviderPr
   // Beside moving members, a card would find another place in every frame.
   const views = useClientViews((all) => (isListed || layout.isMoving ? [] : all));
   const cut = useFrame(
-    (frame) => memberPairs(placedOrdinals(layout)).filter(([a, b]) => cutState(frame, a, b) !== 'none' && !isWalled(frame, a, b)),
+    (frame) =>
+      memberPairs(placedOrdinals(layout)).filter(
+        ([a, b]) => cutState(frame, a, b) !== 'none' && !isWalled(placeNetwork(frame, layout), a, b),
+      ),
     deepEqual,
   );
   const cards = useMemo(
     () =>
       placeClientCards(views, {
         layout,
-        walls: walls.map(({ segment }) => segment),
+        walls,
         labels: [...occupied, ...faults],
         cutLinks: cut.map(([a, b]) => linkSegment(layout, a, b)),
       }),

@@ -17,11 +17,8 @@ import { useListedClients, useListFont } from './useListedClients.ts';
 export function ClientList({ layout, walls, height }: Pick<FaultLabelsProps, 'layout' | 'walls'> & { readonly height: number }) {
   const clients = useListedClients();
   const [font, { knownKeys }] = [useListFont(), useMessages().stage];
-  const segments = walls.map(({ segment }) => segment);
   const cards =
-    height > 0
-      ? listCards(clients, layout, segments, height, font, knownKeys)
-      : sideCards(clients, layout, segments, font, knownKeys);
+    height > 0 ? listCards(clients, layout, walls, height, font, knownKeys) : sideCards(clients, layout, walls, font, knownKeys);
   return <Cards clients={clients} cards={cards} width={layout.box.width} />;
 }
 

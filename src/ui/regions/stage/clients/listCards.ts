@@ -116,7 +116,8 @@ export function listCards(
     clients.filter(({ view }) => view.member === ordinal),
   );
   const cards = stackCards(ordered, { x: middle - width / 2, y: box.height + 1, width, height }, font, messages);
-  const endless = walls.map((wall) => extendToBox(wall, box, -box.width));
+  // A single straight wall also divides the list below the stage.
+  const endless = walls.length > 1 ? walls : walls.map((wall) => extendToBox(wall, box, -box.width));
   return cards.map((card) => {
     const owner = owners.find(({ ordinal }) => ordinal === card.view.member);
     if (owner === undefined) return card;

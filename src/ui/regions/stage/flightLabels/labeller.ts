@@ -1,10 +1,12 @@
 /** Keeps the labels of messages up to date. While playing, a label stays as it was placed until its message has arrived. */
+
 import type { Messages } from '../../../../i18n/index.ts';
 import type { Flight, Frame } from '../../../../view/index.ts';
 import { DEFAULT_DRAWN, type Drawn } from '../../../core/views/drawnParts.ts';
 import { drawnFlights } from '../canvas/drawnFlights.ts';
-import { flightPosition, placeWalls } from '../geometry/flightPosition.ts';
+import { flightPosition } from '../geometry/flightPosition.ts';
 import type { StageLayout } from '../geometry/layout.ts';
+import { placeNetwork } from '../geometry/networkPicture.ts';
 import type { Point, Rect } from '../geometry/primitives.ts';
 import { type FlightGroup, groupFlights, readableFlights } from './groupFlights.ts';
 import { type PlacedFlightLabel, placeFlightLabel } from './placeFlightLabel.ts';
@@ -42,8 +44,8 @@ export function createLabeller(
       return groups;
     const isContinued = isPlaying && last?.isPlaying === true && time >= last.time;
     last = { flights: frame.flights, time, isPlaying, cards };
-    const walls = placeWalls(frame.walls, layout);
-    const positionAt = (flight: Flight, at: number) => flightPosition(flight, at, layout, walls, true);
+    const { barriers } = placeNetwork(frame, layout);
+    const positionAt = (flight: Flight, at: number) => flightPosition(flight, at, layout, barriers, true);
     const fateOf = (flight: Flight) => {
       const fate = positionAt(flight, time)?.fate;
       // While playing, a lost message fades before a new label could be read.
@@ -60,7 +62,7 @@ export function createLabeller(
     const scene = {
       layout,
       occupied: [...occupied, ...(cards ?? [])],
-      walls: walls.map(({ segment }) => segment),
+      walls: barriers.flatMap(({ pieces }) => pieces),
       marksAt(at: number) {
         const found = marks.get(at) ?? drawnFlights(frame.flights, drawn).flatMap((each) => positionAt(each, at) ?? []);
         marks.set(at, found);

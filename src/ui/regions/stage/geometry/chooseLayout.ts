@@ -3,7 +3,7 @@ import { layoutStage, type StageLayout } from './layout.ts';
 import type { RingLayout } from './layoutTypes.ts';
 import type { Box } from './primitives.ts';
 import type { RingOptions } from './ring.ts';
-import { hasRoomForWall } from './wallPosition.ts';
+import { hasRoomForWall, linesAround } from './wallPosition.ts';
 
 /** See `layoutStage`. */
 interface LayoutRequest extends Omit<RingOptions, 'apart'> {
@@ -30,7 +30,10 @@ export function chooseLayout({ ordinals, side, box, base, charWidth, mayEnlarge,
       return layout.detail === 'value' && layout.radius >= MIN_RADIUS_SHARE * each && mayEnlarge?.(layout);
     }) ?? base;
   const regular = layoutStage(ordinals, box, size, charWidth, options);
-  const isEnough = (ring: RingLayout) => hasRoomForWall(ring, side);
+  const others = ordinals.filter((member) => !side.includes(member));
+  const [single] = [side, others].find((group) => group.length === 1) ?? [];
+  const isEnough = (ring: RingLayout) =>
+    hasRoomForWall(ring, side) || (single !== undefined && linesAround(single, ring) !== undefined);
   return isEnough(regular)
     ? regular
     : layoutStage(ordinals, box, size, charWidth, { ...options, apart: { members: side, isEnough } });

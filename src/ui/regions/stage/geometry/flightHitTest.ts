@@ -1,7 +1,9 @@
 /** Finds the message under the pointer, allowing for the distance that it has moved since the user aimed. */
+
 import type { Flight, Frame } from '../../../../view/index.ts';
-import { type FlightPosition, flightPosition, placeWalls } from './flightPosition.ts';
+import { type FlightPosition, flightPosition } from './flightPosition.ts';
 import type { StageLayout } from './layout.ts';
+import { placeNetwork } from './networkPicture.ts';
 import type { Point } from './primitives.ts';
 
 /** A message and its position at the time of the hit test. */
@@ -14,19 +16,19 @@ export interface FlightHit {
  * Of the messages that are within `hitRadius` px of the point, or were during the last `lag` virtual µs, the one that is nearest now.
  */
 export function hitTestFlights(
-  { flights, walls, time }: Pick<Frame, 'flights' | 'walls' | 'time'>,
+  { flights, cut, walls, time }: Pick<Frame, 'flights' | 'cut' | 'walls' | 'time'>,
   layout: StageLayout,
   point: Point,
   hitRadius: number,
   lag: number,
 ): FlightHit | undefined {
-  const placed = placeWalls(walls, layout);
+  const { barriers } = placeNetwork({ cut, walls }, layout);
   let best: FlightHit | undefined;
   let bestDistance = Number.POSITIVE_INFINITY;
   for (const flight of flights) {
-    const at = flightPosition(flight, time, layout, placed, false);
+    const at = flightPosition(flight, time, layout, barriers, false);
     if (at === undefined) continue;
-    const earlier = flightPosition(flight, Math.max(flight.sentAt, time - lag), layout, placed, false) ?? at;
+    const earlier = flightPosition(flight, Math.max(flight.sentAt, time - lag), layout, barriers, false) ?? at;
     const [x, y] = [at.x - point.x, at.y - point.y];
     // How far back along its path the message passed the point most closely.
     const lagDistance = Math.min(Math.max(0, x * at.dx + y * at.dy), at.travelled - earlier.travelled);

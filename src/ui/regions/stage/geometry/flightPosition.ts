@@ -1,8 +1,9 @@
 /** Computes the position of an in-flight message at a given time, and the point at which a lost message stops. */
-import { type Flight, progressOf, type WallFrame } from '../../../../view/index.ts';
+
+import { type Flight, progressOf } from '../../../../view/index.ts';
+import type { Barrier } from './divideStage.ts';
 import { isPlaced, linkSegment, positionOf, type StageLayout, scissorsFraction } from './layout.ts';
-import { along, crossing, type Segment } from './primitives.ts';
-import { placeWall, trimWall } from './wallPosition.ts';
+import { along, crossing, distanceBetween, nearestOn, type Segment } from './primitives.ts';
 
 export interface FlightPosition {
   readonly x: number;
@@ -15,29 +16,6 @@ export interface FlightPosition {
   readonly fate: 'inFlight' | 'doomed' | 'dead';
   /** Opacity: fades from 1 to 0 after the message is lost. */
   readonly opacity: number;
-}
-
-/** A wall with its position on this stage. */
-interface PlacedWall {
-  readonly id: number;
-  readonly segment: Segment;
-  readonly since: number;
-  /** Directed links that it cuts. */
-  readonly links: readonly (readonly [number, number])[];
-}
-
-const placedWalls = new WeakMap<readonly WallFrame[], { readonly layout: StageLayout; readonly placed: readonly PlacedWall[] }>();
-
-/** The walls that can be drawn in this layout. Memoized, because the canvas needs them in every frame. */
-export function placeWalls(walls: readonly WallFrame[], layout: StageLayout): readonly PlacedWall[] {
-  const cached = placedWalls.get(walls);
-  if (cached?.layout === layout) return cached.placed;
-  const placed = walls.flatMap((wall) => {
-    const segment = placeWall(wall, layout);
-    return segment === undefined ? [] : [{ id: wall.id, segment: trimWall(segment, layout), since: wall.since, links: wall.links }];
-  });
-  placedWalls.set(walls, { layout, placed });
-  return placed;
 }
 
 /** A lost message fades for as long as its flight would have taken, so that it is gone when the next round ends, and at most this; µs. */
@@ -53,7 +31,7 @@ export function flightPosition(
   flight: Flight,
   time: number,
   layout: StageLayout,
-  walls: readonly PlacedWall[],
+  barriers: readonly Barrier[],
   isLossExplained: boolean,
 ): FlightPosition | undefined {
   if (!isPlaced(layout, flight.from) || !isPlaced(layout, flight.to)) return undefined; // the member has been removed
@@ -69,7 +47,7 @@ export function flightPosition(
   } else {
     const isSteady = flight.course === undefined;
     const end = isSteady
-      ? lossFraction(flight, layout, segment, walls, layout.glyph / 2 / length)
+      ? lossFraction(flight, layout, segment, barriers, layout.glyph / 2 / length)
       : Math.min(1, progressOf(flight, flight.lostAt));
     const droppedAt = isSteady ? flight.sentAt + end * duration : flight.lostAt;
     if (isSteady ? progress >= end : time >= droppedAt) {
@@ -92,27 +70,18 @@ export function flightPosition(
 }
 
 /** How far a lost message travels, 0 … 1 of its link. `half` is half a glyph's width: it stops before the wall, not on it. */
-function lossFraction(flight: Flight, layout: StageLayout, segment: Segment, walls: readonly PlacedWall[], half: number): number {
-  for (const wall of walls) {
-    // A message that was in flight when the wall was built is lost where it was.
-    if (wall.since > flight.sentAt || !wall.links.some(([from, to]) => from === flight.from && to === flight.to)) continue;
-    const centres = { from: positionOf(layout, flight.from), to: positionOf(layout, flight.to) };
-    const at = crossing(centres, wall.segment);
-    if (at === undefined) continue;
-    const { from, to } = segment;
-    const crossingPoint = along(centres, at);
-    const length = (to.x - from.x) ** 2 + (to.y - from.y) ** 2;
-    // As a fraction of the distance from ring to ring. A wall close to a member stops messages at its ring.
-    const fraction =
-      ((crossingPoint.x - from.x) * (to.x - from.x) + (crossingPoint.y - from.y) * (to.y - from.y)) / Math.max(1, length);
-    return Math.max(0.02, Math.min(0.98, fraction) - half - 0.01);
-  }
+function lossFraction(flight: Flight, layout: StageLayout, segment: Segment, barriers: readonly Barrier[], half: number): number {
   const lostAt = flight.lostAt ?? flight.arrivesAt;
   const at = (lostAt - flight.sentAt) / Math.max(1, flight.arrivesAt - flight.sentAt);
-  // Lost on sending, or half-way, which means on a cut link: it stops before the bars, or they would hide it.
-  if (at <= 0 || Math.abs(at - 0.5) < 0.002) {
-    const cutFraction = scissorsFraction(layout, flight.from, flight.to);
-    return Math.max(0.02, cutFraction - half - 10 / Math.hypot(segment.to.x - segment.from.x, segment.to.y - segment.from.y));
-  }
-  return Math.min(1, at);
+  // A message that is sent on a cut link is lost at once, or half-way. Any other is lost where it was.
+  if (at > 0 && Math.abs(at - 0.5) >= 0.002) return Math.min(1, at);
+  const barrier = barriers.find(({ links }) => links.some(([from, to]) => from === flight.from && to === flight.to));
+  const centres = { from: positionOf(layout, flight.from), to: positionOf(layout, flight.to) };
+  const [crossed] = barrier?.pieces.flatMap((piece) => crossing(centres, piece) ?? []) ?? [];
+  const length = Math.max(1, distanceBetween(segment.from, segment.to));
+  // It stops before the bars of a single cut, or they would hide it.
+  if (crossed === undefined) return Math.max(0.02, scissorsFraction(layout, flight.from, flight.to) - half - 10 / length);
+  // A wall close to a member stops messages at its ring.
+  const fraction = distanceBetween(segment.from, nearestOn(segment, along(centres, crossed))) / length;
+  return Math.max(0.02, Math.min(0.98, fraction) - half - 0.01);
 }

@@ -3,8 +3,8 @@
  * at the top left. Positions depend only on the seats, the box and a wall's need for room, so members do not move on an election or a crash.
  */
 import type { MemberPosition, RingLayout } from './layoutTypes.ts';
-import { labelDepth } from './memberBounds.ts';
-import { along, type Box, distanceToSegment, type Point, type Segment } from './primitives.ts';
+import { labelDepth, roleLineRect } from './memberBounds.ts';
+import { along, type Box, distanceTo, distanceToSegment, type Point, type Segment } from './primitives.ts';
 import { fitRing, type RingOptions } from './ring.ts';
 
 export type { MemberPosition } from './layoutTypes.ts';
@@ -45,15 +45,18 @@ const SCISSORS_CLEARANCE = 12;
 /** Candidate positions along a link, from its middle outwards. */
 const SCISSORS_FRACTIONS = Array.from({ length: 25 }, (_, i) => 0.5 + (i % 2 === 0 ? i : -i - 1) * 0.0125);
 
-/** Moves the scissors off the middle of a link where other links cross it, as all diameters of an even ring do. */
+/** Moves the scissors off the middle of a link where other links cross it, as all diameters of an even ring do, or where a role would cover its cut. */
 function placeScissors(ring: RingLayout): StageLayout['scissors'] {
   const links = memberPairs(placedOrdinals(ring)).map(([a, b]) => ({ key: `${a}-${b}`, ...linkSegment(ring, a, b) }));
+  const roles = ring.members.map((place) => roleLineRect(ring, place));
   return Object.fromEntries(
     links.map((link) => {
-      let best = { fraction: 0.5, clearance: -1 };
+      let best = { fraction: 0.5, clearance: Number.NEGATIVE_INFINITY };
       for (const fraction of SCISSORS_FRACTIONS) {
         const at = along(link, fraction);
-        const clearance = Math.min(...links.map((other) => (other === link ? SCISSORS_CLEARANCE : distanceToSegment(other, at))));
+        const toLinks = Math.min(...links.map((other) => (other === link ? SCISSORS_CLEARANCE : distanceToSegment(other, at))));
+        const underRole = Math.max(0, ...roles.map((role) => SCISSORS_CLEARANCE - distanceTo(role, at)));
+        const clearance = toLinks - 2 * underRole;
         if (clearance > best.clearance + 1) best = { fraction, clearance };
         if (best.clearance >= SCISSORS_CLEARANCE - 1) break;
       }

@@ -48,7 +48,7 @@ export function hasOneRoleLine({ detail }: MemberSizes): boolean {
   return detail === 'tight' || detail === 'tiny' || detail === 'role';
 }
 
-/** The place of a member's role: one or two lines. Without room for words, that of the crown. */
+/** The place of a member's role: a line of text, and usually another for a crown above it. Without room for words, that of the crown. */
 export function roleRect(sizes: MemberSizes, { x, y }: Point): Rect {
   const crown = leaderMarkRect(sizes, { x, y });
   if (sizes.detail === 'none') return crown;
@@ -56,6 +56,16 @@ export function roleRect(sizes: MemberSizes, { x, y }: Point): Rect {
   const ems = sizes.small && sizes.detail === 'role' ? SMALL_ROLE_WIDTH : WIDTHS[sizes.detail][0];
   const [width, height] = [Math.round(ems * sizes.fontSize), (hasOneRoleLine(sizes) ? 1 : 2) * line];
   return { x: x - width / 2, y: y - sizes.outer - height, width, height };
+}
+
+/** The longest usual role, "pre-candidate", with its padding; em. */
+const ROLE_TEXT_WIDTH = 8;
+
+/** The part of that place that a usual role's text takes. */
+export function roleLineRect(sizes: MemberSizes, place: Point): Rect {
+  const width = Math.min(roleRect(sizes, place).width, ROLE_TEXT_WIDTH * sizes.smallFontSize);
+  const height = roleLineHeight(sizes);
+  return { x: place.x - width / 2, y: place.y - sizes.outer - height, width, height };
 }
 
 export function valueHeight({ fontSize }: MemberSizes): number {

@@ -29,6 +29,16 @@ export function distanceTo(rect: Rect, point: Point): number {
   return Math.sqrt(x * x + y * y); // much faster than `Math.hypot`
 }
 
+export function distanceBetween(a: Point, b: Point): number {
+  return Math.hypot(a.x - b.x, a.y - b.y);
+}
+
+/** The clockwise turn from one point to another, as seen from `centre`: −π … π. */
+export function angleAt(centre: Point, from: Point, to: Point): number {
+  const turn = Math.atan2(to.y - centre.y, to.x - centre.x) - Math.atan2(from.y - centre.y, from.x - centre.x);
+  return Math.atan2(Math.sin(turn), Math.cos(turn));
+}
+
 /** The segments between consecutive points. */
 export function segmentsOf(points: readonly Point[]): readonly Segment[] {
   return points.slice(1).map((to, i) => ({ from: points[i] ?? to, to }));
@@ -146,6 +156,15 @@ export function clipPolygon(polygon: readonly Point[], line: Segment, keep: Poin
     if ((a > 0 && b < 0) || (a < 0 && b > 0)) result.push(along({ from: p, to: q }, a / (a - b)));
   });
   return result;
+}
+
+/** The same for a segment and several lines. Undefined if nothing of it is left. */
+export function clipSegment(segment: Segment, lines: readonly Segment[], keep: Point): Segment | undefined {
+  let ends: readonly Point[] = [segment.from, segment.to];
+  // As a polygon, a segment has two edges, so it meets a line twice.
+  for (const line of lines) ends = clipPolygon(ends, line, keep).slice(0, 2);
+  const [from, to] = ends;
+  return from && to && { from, to };
 }
 
 export function inside(polygon: readonly Point[], point: Point): boolean {

@@ -1,5 +1,5 @@
 /** Builds SVG path data for arcs, crowns and polygons. */
-import { type Box, type Point, polar, towards } from './primitives.ts';
+import { type Box, type Point, polar, type Segment, towards } from './primitives.ts';
 
 /** Icons in an 18-unit square, for a member's badges and menu. */
 export const DISK_PATH = 'M3.5 4.6C3.5 1.8 14.5 1.8 14.5 4.6S3.5 7.4 3.5 4.6V13.4C3.5 16.2 14.5 16.2 14.5 13.4V4.6';
@@ -52,3 +52,12 @@ export function round(value: number): number {
 
 /** Two opposite arrows, in a box of 18. */
 export const SWAP_PATH = 'M3 5.8H15M12.2 3L15 5.8L12.2 8.6M15 12.2H3M5.8 9.4L3 12.2L5.8 15';
+
+/** Segments that share an end form one line, so that its dashes continue. */
+export function segmentsPath(segments: readonly Segment[]): string {
+  const commands = segments.map(({ from, to }, i) => {
+    const move = segments[i - 1]?.to === from ? '' : `M${round(from.x)} ${round(from.y)}`;
+    return `${move}L${round(to.x)} ${round(to.y)}`;
+  });
+  return commands.join('');
+}

@@ -6,7 +6,16 @@ import type { WallLine } from '../../../../workers/index.ts';
 import { isObstructed, WALL_CLEARANCE } from './labelPlacer.ts';
 import { isPlaced, memberPairs, placedOrdinals, positionOf, type StageLayout } from './layout.ts';
 import type { RingLayout } from './layoutTypes.ts';
-import { discOutline, hasTermInside, labelRects, leaderMarkRect, memberOutline, roleRect, valueRect } from './memberBounds.ts';
+import {
+  discOutline,
+  hasTermInside,
+  labelRects,
+  leaderMarkRect,
+  memberOutline,
+  roleLineRect,
+  roleRect,
+  valueRect,
+} from './memberBounds.ts';
 import {
   along,
   type Box,
@@ -18,6 +27,7 @@ import {
   hull,
   nearestOn,
   type Point,
+  rectAround,
   type Segment,
   sideOf,
 } from './primitives.ts';
@@ -45,7 +55,7 @@ export function placeWall(wall: Pick<WallFrame, 'line' | 'links'>, layout: Stage
   const coversRole = layout.members.some((place) => labelRects(layout, place).some((rect) => isObstructed(rect, place, drawn, 0)));
   if (isValid && !coversRole && isClearOfValues(drawn, layout)) return drawn;
   const sides = sidesOfWall(placedOrdinals(layout), wall);
-  const separator = sides && separate(...sides, layout, [withRole, withValue, discOutline]);
+  const separator = sides && separate(...sides, layout, [withRole, withRoleLine, withValue, discOutline]);
   if (isValid && (separator === undefined || separator.outline === discOutline)) return drawn;
   if (separator === undefined) return undefined;
   const line = extendToBox(separator.line, layout.box, 8);
@@ -69,6 +79,35 @@ export function isClearOfValues(wall: Segment, layout: RingLayout): boolean {
 export function hasRoomForWall(ring: RingLayout, side: readonly number[]): boolean {
   const others = placedOrdinals(ring).filter((member) => !side.includes(member));
   return side.length === 0 || separate(side, others, ring, [withValue]) !== undefined;
+}
+
+/**
+ * Three lines that enclose a member: one towards each neighbour, and one towards the others' links. Undefined if one has no room.
+ *
+ * @param enclosed all members that get such lines. Two neighbours share the one between them.
+ */
+export function linesAround(member: number, ring: RingLayout, enclosed: readonly number[] = []): readonly Segment[] | undefined {
+  const place = positionOf(ring, member);
+  const seat = ring.members.indexOf(place);
+  const others = [...ring.members.slice(seat + 1), ...ring.members.slice(0, seat)];
+  const outlines = [withRoleLine, withValue];
+  const neighbours = [...others.slice(0, 1), ...others.slice(-1)];
+  const isOnTop = neighbours.every(({ y }) => y > place.y + ring.outer);
+  const [next, previous] = neighbours.map((neighbour) => {
+    // The member at the top needs the corners above its neighbours, for its label and its clients.
+    const corner = isOnTop && !enclosed.includes(neighbour.ordinal) && lineBelowCorner(place, neighbour, ring);
+    return corner || separate([member], [neighbour.ordinal], ring, outlines)?.line;
+  });
+  // A message on the nearest link must not touch the wall.
+  const linkEnds = others.flatMap((other) => corners(rectAround(other, { width: ring.glyph / 2, height: ring.glyph / 2 })));
+  const inner = outlines.map((outline) => widestGap(outline(ring, place), linkEnds)).find((line) => line !== undefined);
+  return next && inner && previous && [next, inner, previous].map((line) => extendToBox(line, ring.box, 8));
+}
+
+function lineBelowCorner(place: Point, neighbour: Point, ring: RingLayout): Segment | undefined {
+  const points = [1, 0.5, 0].map((share) => ({ x: neighbour.x, y: place.y + share * ring.outer }));
+  const lines = points.map((corner) => widestGap([...withRoleLine(ring, place), corner], withRoleLine(ring, neighbour)));
+  return lines.find((line) => line !== undefined);
 }
 
 /** The part of a wall that crosses the ring, and continues on both sides up to the first value in its way. */
@@ -96,6 +135,7 @@ const withValue: Outline = (sizes, place) => {
   const rects = [{ ...crown, y: top }, value ? grow(value, VALUE_CLEARANCE * sizes.scale) : []].flat();
   return [...discOutline(sizes, place), ...rects.flatMap(corners)];
 };
+const withRoleLine: Outline = (sizes, place) => [...withValue(sizes, place), ...corners(roleLineRect(sizes, place))];
 const withRole: Outline = (sizes, place) => [...withValue(sizes, place), ...memberOutline(sizes, place)];
 
 /** The line between two groups with the widest margin to the first of the outlines that leaves room for one. */

@@ -10,23 +10,14 @@ import { useFaultLabels } from './useFaultLabels.ts';
 
 export interface FaultLabelsProps {
   readonly layout: StageLayout;
-  readonly walls: readonly { readonly segment: Segment }[];
+  readonly walls: readonly Segment[];
   /** The labels of walls and islands. */
   readonly occupied: readonly Rect[];
 }
 
 export function usePlacedFaultLabels({ layout, walls, occupied }: FaultLabelsProps): ReturnType<typeof placeFaultLabels> {
   const labels = useFaultLabels();
-  return useMemo(
-    () =>
-      placeFaultLabels(
-        labels,
-        layout,
-        walls.map(({ segment }) => segment),
-        occupied,
-      ),
-    [labels, layout, walls, occupied],
-  );
+  return useMemo(() => placeFaultLabels(labels, layout, walls, occupied), [labels, layout, walls, occupied]);
 }
 
 export function FaultLabels(props: FaultLabelsProps) {

@@ -1,7 +1,9 @@
 /** The SVG layer of all links, with the handlers that cut and heal them. */
+
 import { type CSSProperties, type ReactNode, useCallback } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
-import { cutState, type WallFrame } from '../../../../view/index.ts';
+import { cutState } from '../../../../view/index.ts';
+import type { Links } from '../../../../workers/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, useRun, useSelection } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
@@ -17,10 +19,10 @@ interface LinkLayerProps {
   readonly className: string | undefined;
   readonly layout: StageLayout;
   readonly menus: Menus;
-  /** The wall that is being drawn. */
-  readonly draft: Segment | undefined;
+  /** The links that the current drag would cut. */
+  readonly draft: Links | undefined;
   /** The walls that are drawn. */
-  readonly walls: readonly (Pick<WallFrame, 'links'> & { readonly segment: Segment })[];
+  readonly walls: readonly Segment[];
   /** The labels of walls and islands. */
   readonly captions: readonly Rect[];
   /** Drawn above the links and below the controls of the hovered link. */
@@ -42,7 +44,7 @@ export function LinkLayer({ className, layout, menus, draft, walls, captions, ch
   const views = useFrame(
     (frame) =>
       memberPairs(drawn.links ? layout.members.map((place) => place.ordinal) : []).map(([a, b]) =>
-        linkView(frame, a, b, { layout, showsControls: showsControls(a, b), hasRoles, draft, walls, messages: all }),
+        linkView(frame, a, b, { layout, showsControls: showsControls(a, b), hasRoles, draft, messages: all }),
       ),
     sameViews,
   );

@@ -19,12 +19,15 @@ export function lengthOf({ from, to }: Segment): number {
 export function LinkLine({
   cut,
   walled,
+  arrowAt,
   length,
   fraction = 0.5,
   showsControls,
 }: {
   readonly cut: CutState;
   readonly walled: boolean;
+  /** See `LinkView`. */
+  readonly arrowAt?: number | undefined;
   readonly length: number;
   /** Position of the scissors or the cut bars, 0 … 1. */
   readonly fraction?: number;
@@ -32,6 +35,10 @@ export function LinkLine({
 }) {
   const middle = round(length * (cut === 'forward' ? 1 - fraction : fraction));
   const end = round(length);
+  if (arrowAt !== undefined) {
+    const head = cut === 'backward' ? 'm6 0l-12 -5v10z' : 'm-6 0l12 -5v10z';
+    return <path className={`${styles.line} ${styles.directed}`} d={`M0 0H${end}M${round(length * arrowAt)} 0${head}`} />;
+  }
   switch (cut) {
     case 'none':
       return <path className={styles.line} d={showsControls ? `M0 0H${middle - 18}M${middle + 18} 0H${end}` : `M0 0H${end}`} />;

@@ -133,7 +133,14 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
     >
       <g transform={linkTransform(segment)}>
         {view.showsControls && <path className={styles.underlay} d={`M0 0H${round(length)}`} />}
-        <LinkLine cut={cut} walled={view.walled} length={length} fraction={fraction} showsControls={view.showsControls} />
+        <LinkLine
+          cut={cut}
+          walled={view.walled}
+          arrowAt={view.arrowAt}
+          length={length}
+          fraction={fraction}
+          showsControls={view.showsControls}
+        />
         <path className={styles.focus} d={`M-4 -15H${round(length + 4)}V15H-4Z`} />
         <path className={styles.hit} d={`M0 0H${round(length)}`} />
       </g>

@@ -1,6 +1,8 @@
 /** The view model of a link, and its accessible label. */
+
 import { formatAction, type Messages } from '../../../../i18n/index.ts';
 import {
+  areTogether,
   type CutState,
   cutState,
   describeMessageFault,
@@ -9,14 +11,17 @@ import {
   isWalled,
   linkDelayOf,
   rulesBetween,
-  type WallFrame,
 } from '../../../../view/index.ts';
-import { positionOf, type StageLayout } from '../geometry/layout.ts';
-import { crossing, type Segment } from '../geometry/primitives.ts';
+import type { Links } from '../../../../workers/index.ts';
+import type { StageLayout } from '../geometry/layout.ts';
+import { placeNetwork } from '../geometry/networkPicture.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
 
-/** How strongly an open link is drawn. `plain`: the picture has no roles, so all are alike. `down`: a member is not running. */
-export type LinkEmphasis = 'leader' | 'plain' | 'quiet' | 'down';
+/** How strongly an open link is drawn. `plain`: the picture has no roles, so all are alike. `down`: a member is not running. `joining`: it alone joins two sides. */
+export type LinkEmphasis = 'leader' | 'plain' | 'quiet' | 'down' | 'joining';
+
+/** An arrow stands away from the arc, which is around member a or around member b. */
+const ARROW_FRACTIONS = [0.75, 0.25];
 
 export interface LinkView {
   /** a < b, ordinals. */
@@ -25,6 +30,8 @@ export interface LinkView {
   readonly cut: CutState;
   /** A wall cuts it, and is drawn in its place. */
   readonly walled: boolean;
+  /** An arc marks its cut direction, so it only has an arrow for the other, at this fraction of its length. */
+  readonly arrowAt: number | undefined;
   /** Latency in µs, if the link has been slowed. */
   readonly latency: number | undefined;
   /** Short labels of its message rules, oldest first, joined by newlines; '' if it has none. */
@@ -32,7 +39,7 @@ export interface LinkView {
   readonly emphasis: LinkEmphasis;
   /** Shows the hover controls for cutting or healing. */
   readonly showsControls: boolean;
-  /** The wall that is being drawn would cut it. */
+  /** The current drag would cut it. */
   readonly wouldCut: boolean;
 }
 
@@ -42,10 +49,8 @@ interface LinkViewOptions {
   readonly hasRoles: boolean;
   /** Omitted: rules are not shown. */
   readonly messages?: Messages;
-  /** The wall that is being drawn. */
-  readonly draft: Segment | undefined;
-  /** The walls that are drawn. */
-  readonly walls: readonly Pick<WallFrame, 'links'>[];
+  /** The links that the current drag would cut. */
+  readonly draft: Links | undefined;
 }
 
 export type LinkFaults = Pick<LinkView, 'a' | 'b' | 'cut' | 'latency' | 'rules'>;
@@ -68,18 +73,19 @@ export function linkFaults(frame: Frame, a: number, b: number, messages: Message
 }
 
 export function linkView(frame: Frame, a: number, b: number, options: LinkViewOptions): LinkView {
-  const { layout, showsControls, hasRoles, draft, walls, messages } = options;
+  const { layout, showsControls, hasRoles, draft, messages } = options;
   const faults = linkFaults(frame, a, b, messages);
   const { cut } = faults;
+  const { shape, walls } = placeNetwork(frame, layout);
+  const emphasis = emphasisOf(frame, [a, b], hasRoles);
+  const joinsSides = shape.type === 'joinedByLink' && areTogether([shape.link], a, b);
   return {
     ...faults,
-    walled: cut === 'both' && isWalled({ walls }, a, b),
-    emphasis: emphasisOf(frame, [a, b], hasRoles),
+    walled: isWalled({ walls }, a, b),
+    arrowAt: shape.type === 'oneWay' ? ARROW_FRACTIONS[[a, b].indexOf(shape.member)] : undefined,
+    emphasis: joinsSides && emphasis !== 'down' ? 'joining' : emphasis,
     showsControls,
-    wouldCut:
-      draft !== undefined &&
-      crossing({ from: positionOf(layout, a), to: positionOf(layout, b) }, draft) !== undefined &&
-      cut !== 'both',
+    wouldCut: cut !== 'both' && areTogether(draft ?? [], a, b),
   };
 }
 

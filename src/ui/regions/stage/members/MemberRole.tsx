@@ -1,16 +1,16 @@
-/** The place above a member: the leader's crown, and a word for any role but follower or for a fault, with a candidate's votes. */
+/** The place above a member: the leader's crown, and one line for any role but follower, or for a fault. */
 import { AnimatedChange } from '../../../components/AnimatedChange.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
 import { textWidth } from '../../../core/format/textWidth.ts';
 import { shorten } from '../geometry/fitText.ts';
 import type { StageLayout } from '../geometry/layout.ts';
-import { crownBand, hasOneRoleLine, hasTermInside, leaderMarkRect, roleLineHeight, roleRect } from '../geometry/memberBounds.ts';
+import { crownBand, hasTermInside, leaderMarkRect, roleLineHeight, roleRect } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
 import { FittedText } from './FittedText.tsx';
 import { LeaderMark } from './LeaderMarkAndName.tsx';
 import styles from './MemberLabel.module.css';
-import { describeVotes, type MemberView } from './memberView.ts';
+import type { MemberView } from './memberView.ts';
 import { ABBREVIATIONS } from './NumberText.tsx';
 
 export interface MemberPlaceProps {
@@ -29,16 +29,16 @@ export function MemberRole({ view, layout, rim }: MemberPlaceProps) {
   const room = roleRect(layout, { x: 0, y: 0 }).width - PADDING;
   const leads = view.role === 'leader' && view.health === 'up';
   const word = view.roleText || (view.health === 'up' ? '' : view.membership === 'joining' ? messages.joining : messages.down);
-  const lines =
-    layout.detail === 'none' ? [] : linesOf(view, word, leads, layout, messages).map((forms) => shorten(forms, room, font));
+  const forms = layout.detail === 'none' ? [] : formsOf(view, word, layout, messages);
+  const text = forms.length === 0 ? '' : shorten(forms, room, font);
   const line = roleLineHeight(layout);
-  const width = Math.min(room + 2 * PADDING, Math.max(...lines.map((text) => textWidth(text, font, 600))) + 2 * PADDING);
+  const width = Math.min(room + 2 * PADDING, textWidth(text, font, 600) + 2 * PADDING);
   // The word "leader" is in the crown if it fits. Otherwise a word lifts the crown into the second line, and a term stands above it.
   const band = leads && word === messages.leader ? crownBand(layout) : undefined;
-  const isRaised = leads && word !== '' && lines.length > 0 && !band;
+  const isRaised = leads && word !== '' && text !== '' && !band;
   const crown = leaderMarkRect(layout, { x: 0, y: 0 });
   const bottom = band ? -layout.radius : leads && !isRaised ? crown.y : -rim;
-  const top = bottom - lines.length * line;
+  const top = bottom - line;
   const raised = `translate(0 ${round(top + 1)}) scale(${Math.min(1, (line + 4) / crown.height)}) translate(0 ${round(layout.radius * 0.95)})`;
   const isOnFill = band && view.leaderMark !== 'stale';
   const tone = view.isFaulty ? 'fault' : isOnFill ? 'crown' : word === '' ? 'quiet' : undefined;
@@ -51,38 +51,23 @@ export function MemberRole({ view, layout, rim }: MemberPlaceProps) {
           </g>
         )}
       </AnimatedChange>
-      {lines.length > 0 && (
+      {text !== '' && (
         <g className={styles.role} data-member-role data-tone={tone}>
-          {!band && <rect x={round(-width / 2)} y={round(top)} width={round(width)} height={lines.length * line} rx={line / 2} />}
-          {lines.map((text, i) => (
-            <FittedText
-              key={text}
-              text={text}
-              y={round(top + (i + 0.5) * line + font.fontSize * 0.35)}
-              maxWidth={room}
-              layout={font}
-            />
-          ))}
+          {!band && <rect x={round(-width / 2)} y={round(top)} width={round(width)} height={line} rx={line / 2} />}
+          <FittedText text={text} y={round(top + line / 2 + font.fontSize * 0.35)} maxWidth={room} layout={font} />
         </g>
       )}
     </>
   );
 }
 
-/** The forms of each line, from the longest. A member that is too small for its term or revision has it here. */
-function linesOf(
-  view: MemberView,
-  word: string,
-  leads: boolean,
-  layout: StageLayout,
-  messages: StageMessages,
-): readonly (readonly string[])[] {
-  const [kind, number] = view.revision === undefined ? (['term', view.term] as const) : (['revision', view.revision] as const);
+/** From the longest. A member that is too small for its term or revision has it here, in place of a candidate's votes. */
+function formsOf(view: MemberView, word: string, layout: StageLayout, messages: StageMessages): readonly string[] {
+  const kind = view.revision === undefined ? 'term' : 'revision';
+  const number = view.revision ?? view.term;
   const numbers = view.showsTerm && !hasTermInside(layout) ? [messages[kind](number), ABBREVIATIONS[kind] + number] : [];
-  const isTight = hasOneRoleLine(layout);
-  const votes = isTight ? [] : describeVotes(view, messages);
-  // Otherwise the second line is taken by the crown or the votes.
-  const hasOwnLine = word === '' || !(isTight || leads || votes.length > 0);
-  const shared = [...numbers.map((each) => word + messages.comma + each), word];
-  return (hasOwnLine ? [[word], numbers, votes] : [shared, votes]).filter(([longest = '']) => longest !== '');
+  if (word === '') return numbers;
+  const granted = view.votes.filter((vote) => vote === 'granted').length;
+  const votes = view.role === 'candidate' && granted > 0 ? [messages.voteCount(granted)] : [];
+  return [...[...numbers, ...votes].map((detail) => word + messages.comma + detail), word];
 }

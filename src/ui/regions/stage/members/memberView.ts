@@ -50,8 +50,6 @@ export interface MemberView {
   /** That text names a fault. */
   readonly isFaulty: boolean;
   readonly votes: readonly VoteMark[];
-  /** Undefined in a joint configuration, where no single number of votes wins. */
-  readonly needed: number | undefined;
   readonly cells: readonly MiniCell[];
   readonly followedKey: string;
   readonly value: string | undefined;
@@ -91,7 +89,6 @@ export function memberView(frame: Frame, member: MemberFrame, options: MemberVie
     roleText: options.roleText(roleLabelOf(frame, member)),
     isFaulty: (member.health !== 'up' && member.hasStarted) || isPaused(frame, member.ordinal),
     votes: member.health === 'up' ? voteMarks(frame, member) : [],
-    needed: frame.config.votersOutgoing.length === 0 ? frame.quorum : undefined,
     membership: membershipStatusOf(member),
     catchingUp: options.hidesNotes ? undefined : catchUp(frame, member),
     cells: miniCells(member, options.window),
@@ -146,17 +143,6 @@ export function describeState(view: MemberView, messages: StageMessages): string
   if (view.membership !== 'voter') return messages[view.membership];
   if (view.health === 'stopped' && view.roleText !== '') return view.roleText;
   return view.health === 'up' ? messages.role[view.role] : messages[view.health];
-}
-
-/** A candidate's votes in words: in full, and shorter. Empty for any other member. */
-export function describeVotes({ votes, needed, role }: MemberView, messages: StageMessages): readonly string[] {
-  const { tally } = messages;
-  if (votes.length < 2) return [];
-  const granted = votes.filter((vote) => vote === 'granted').length;
-  const isPreVote = role === 'preCandidate';
-  if (granted === 0 && !isPreVote) return [tally.saving, tally.savingShort];
-  if (needed === undefined) return [tally.joint(granted, isPreVote)];
-  return [messages.votes(granted, needed, isPreVote), tally.short(granted, needed), tally.shortest(granted, needed)];
 }
 
 /** Describes a member's start or shutdown that waits for Play; undefined if there is none. */

@@ -6,10 +6,9 @@ import { useFrame, useRunState, useTimedFrame } from '../../../core/hooks.ts';
 import { createPlacer, maximizeButtonRect } from '../geometry/labelPlacer.ts';
 import { linkSegments, type StageLayout } from '../geometry/layout.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
-import { gridOver, type Rect } from '../geometry/primitives.ts';
+import { gridOver, type Rect, type Segment } from '../geometry/primitives.ts';
 import { moveButtonRects } from './moveButtonRects.ts';
 import styles from './Walls.module.css';
-import type { WallView } from './Walls.tsx';
 
 /**
  * While the move buttons are shown: the free space for the note, near the top, or else on links, if there is any. `captions`
@@ -17,7 +16,7 @@ import type { WallView } from './Walls.tsx';
  */
 export function useSidesNote(
   layout: StageLayout,
-  walls: readonly WallView[],
+  walls: readonly Segment[],
   captions: readonly Rect[],
   isShown: boolean,
 ): { readonly note?: Rect; readonly captions: readonly Rect[] } {
@@ -35,7 +34,7 @@ export function useSidesNote(
     const place = createPlacer({
       ring: layout,
       links: linkSegments(layout),
-      walls: walls.map(({ segment }) => segment),
+      walls,
       labels: [maximizeButtonRect(layout), ...occupied],
     });
     const note = place({ candidates: candidates() }) ?? place({ candidates: candidates(), isOpaque: true });

@@ -1,14 +1,19 @@
-/** Draws partitions: the shading and labels of islands, and walls with their remove buttons. */
+/** Draws partitions: the shading and labels of islands, walls with their remove buttons, the one-way arc, and a drag's preview. */
+
 import { AnimatePresence, m } from 'framer-motion';
-import type { IslandAbility, WallFrame } from '../../../../view/index.ts';
+import type { IslandAbility } from '../../../../view/index.ts';
+import type { Links } from '../../../../workers/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
+import { linksAcross } from '../../../core/run/linkLists.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
+import type { Barrier, PlacedWall } from '../geometry/divideStage.ts';
 import type { StageLayout } from '../geometry/layout.ts';
-import type { Point, Rect, Segment } from '../geometry/primitives.ts';
-import { polygonPath, round, roundedPath } from '../geometry/svgPaths.ts';
+import { type Point, type Rect, segmentsOf } from '../geometry/primitives.ts';
+import { round, roundedPath, segmentsPath } from '../geometry/svgPaths.ts';
 import type { IslandArea } from './islandLayout.ts';
 import type { IslandCaption } from './partitionLabels.ts';
+import type { DragPreview } from './useStageDrag.ts';
 import styles from './Walls.module.css';
 
 export interface IslandView extends IslandArea {
@@ -82,17 +87,15 @@ export function IslandLabels({ islands, layout }: { readonly islands: readonly I
   );
 }
 
-export interface WallView {
-  readonly id: number;
-  readonly segment: Segment;
+export interface WallView extends PlacedWall {
   /** The islands that it separates, as `A | B`; '' if none. */
-  readonly sides: string;
-  readonly links: WallFrame['links'];
-  /** Its remove button; undefined if there is no room for one. */
+  readonly name: string;
+  /** Its remove button. Only an innermost wall has one, if there is room. */
   readonly label: Rect | undefined;
+  readonly isMovable: boolean;
 }
 
-export function Walls({ walls, onRemove }: { readonly walls: readonly WallView[]; readonly onRemove: (id: number) => void }) {
+export function Walls({ walls, onRemove }: { readonly walls: readonly WallView[]; readonly onRemove: (links: Links) => void }) {
   const messages = useMessages().stage;
   const { tokens } = useApp();
   const duration = tokens.ms('--dur-wall') / 1000;
@@ -100,12 +103,15 @@ export function Walls({ walls, onRemove }: { readonly walls: readonly WallView[]
     <AnimatePresence>
       {walls.map((wall) => {
         const { label } = wall;
-        const { from, to } = wall.segment;
+        const id = wall.sides
+          .map((side) => side.toSorted())
+          .sort()
+          .join('|');
         return (
-          <m.g key={wall.id} data-wall={wall.id} exit={{ opacity: 1 }} transition={{ duration }}>
+          <m.g key={id} data-wall={id} data-wall-grip={wall.isMovable || undefined} exit={{ opacity: 1 }} transition={{ duration }}>
             <m.path
               className={styles.wall}
-              d={`M${round(from.x)} ${round(from.y)}L${round(to.x)} ${round(to.y)}`}
+              d={segmentsPath(wall.pieces)}
               initial={{ pathLength: 0 }}
               animate={{ pathLength: 1 }}
               exit={{ pathLength: 0 }}
@@ -116,16 +122,16 @@ export function Walls({ walls, onRemove }: { readonly walls: readonly WallView[]
                 className={styles.label}
                 role="button"
                 tabIndex={0}
-                aria-label={messages.removeWall(wall.sides)}
+                aria-label={messages.removeWall(wall.name)}
                 initial={{ opacity: 0 }}
                 animate={{ opacity: 1 }}
                 exit={{ opacity: 0 }}
                 transition={{ duration }}
-                onClick={() => onRemove(wall.id)}
+                onClick={() => onRemove(linksAcross(wall.sides))}
                 onKeyDown={(event) => {
                   if (event.key !== 'Enter' && event.key !== ' ' && event.key !== 'Delete') return;
                   event.preventDefault();
-                  onRemove(wall.id);
+                  onRemove(linksAcross(wall.sides));
                 }}
               >
                 <g transform={`translate(${round(label.x)} ${round(label.y)}) scale(${round(label.width / 24)})`}>
@@ -141,11 +147,28 @@ export function Walls({ walls, onRemove }: { readonly walls: readonly WallView[]
   );
 }
 
-/** The invisible areas by which walls are dragged. They lie below the links, so that a link can be clicked where a wall crosses it. */
-export function WallGrips({ walls }: { readonly walls: readonly WallView[] }) {
-  return walls.map(({ id, segment: { from, to } }) => (
-    <line key={id} className={styles.grip} data-wall-grip={id} x1={from.x} y1={from.y} x2={to.x} y2={to.y} />
-  ));
+/** The invisible area by which a wall is dragged. It lies below the links, so that a link can be clicked where the wall crosses it. */
+export function WallGrip({ walls: [wall] }: { readonly walls: readonly WallView[] }) {
+  return wall?.isMovable && <path className={styles.grip} data-wall-grip d={segmentsPath(wall.pieces)} />;
+}
+
+export interface OneWayView extends Barrier {
+  readonly label: Rect | undefined;
+}
+
+/** The one mark for all that a member cannot send, or cannot receive. */
+export function OneWayArc({ pieces, label, fontSize }: OneWayView & { readonly fontSize: number }) {
+  const messages = useMessages().stage;
+  return (
+    <g className={styles.oneWay} data-one-way>
+      <path d={segmentsPath(pieces)} />
+      {label && (
+        <text x={label.x} y={label.y + fontSize} fontSize={fontSize}>
+          {messages.oneWay}
+        </text>
+      )}
+    </g>
+  );
 }
 
 /** The outline that follows the pointer while a member is dragged. */
@@ -158,7 +181,12 @@ export function DraggedMember({ ordinal, x, y, radius }: Point & { readonly ordi
   );
 }
 
-/** A wall that is being drawn or moved. */
-export function DraftWall({ segment }: { readonly segment: Segment }) {
-  return <path className={styles.draft} d={polygonPath([segment.from, segment.to]).replace('Z', '')} />;
+/** The walls that a drag would leave, and the path that the pointer has drawn. */
+export function DraftWalls({ gesture, trail }: DragPreview) {
+  return (
+    <>
+      <path className={styles.trail} d={segmentsPath(segmentsOf(trail))} />
+      {gesture.lines.length > 0 && <path className={styles.draft} data-draft-wall d={segmentsPath(gesture.lines)} />}
+    </>
+  );
 }

@@ -1,22 +1,13 @@
 /** Computes the area of each island on the stage, as a pure function of the layout and the walls. */
-import type { Island } from '../../../../view/index.ts';
+
+import type { Island, Sides } from '../../../../view/index.ts';
+import { cellAt, type StageCell } from '../geometry/divideStage.ts';
 import { positionOf, type StageLayout } from '../geometry/layout.ts';
 import { discOutline, memberOutline } from '../geometry/memberBounds.ts';
-import {
-  clipPolygon,
-  corners,
-  distanceToPolygon,
-  extendToBox,
-  hull,
-  inside,
-  type Point,
-  type Segment,
-  sideOf,
-} from '../geometry/primitives.ts';
-import { isClearOfValues } from '../geometry/wallPosition.ts';
+import { clipPolygon, corners, distanceToPolygon, hull, meanOf, type Point } from '../geometry/primitives.ts';
 
 export interface IslandArea {
-  /** Convex, and touches no member of another island. Undefined if there is no such area, as for interleaved islands. */
+  /** Convex. It touches no member of another island, except one that a wall bends around. Undefined if there is no such area, as for interleaved islands. */
   readonly polygon: readonly Point[] | undefined;
   /** The area is bounded by walls; otherwise it is a hull around the members. */
   readonly walled: boolean;
@@ -28,10 +19,10 @@ type Group = Pick<Island, 'members'>;
 const HULL_PADDING = 5;
 
 /**
- * The stage clipped by every wall that has the whole island on one side, if that excludes all other islands. Otherwise the convex
- * hull of the island's members, if they are neighbours on the ring: with their labels, if that touches no other member.
+ * The island's cell, if it has no other island. Otherwise the convex hull of the island's members, if they are neighbours on the ring:
+ * with their labels, if that touches no other member.
  */
-export function islandArea(island: Group, islands: readonly Group[], walls: readonly Segment[], layout: StageLayout): IslandArea {
+export function islandArea(island: Group, islands: readonly Group[], cells: readonly StageCell[], layout: StageLayout): IslandArea {
   const { box, members, outer } = layout;
   const own = members.filter(({ ordinal }) => island.members.includes(ordinal));
   // A crashed member is in no island, and may lie in any area.
@@ -41,12 +32,10 @@ export function islandArea(island: Group, islands: readonly Group[], walls: read
   if (first === undefined) return { polygon: undefined, walled: false };
 
   let side = corners({ x: 2, y: 2, width: box.width - 4, height: box.height - 4 });
-  for (const wall of walls) {
-    const isClear =
-      members.every((place) => Math.abs(sideOf(wall, place)) > outer) && isClearOfValues(extendToBox(wall, box, 8), layout);
-    if (isClear && own.every((place) => sideOf(wall, place) * sideOf(wall, first) > 0)) side = clipPolygon(side, wall, first);
-  }
-  if (!others.some((place) => inside(side, place))) return { polygon: side, walled: true };
+  const cell = cells.find((each) => each.members.includes(first.ordinal));
+  for (const line of cell?.bounds ?? []) side = clipPolygon(side, line, first);
+  const hasCellAlone = running.every((place) => (cellAt(place, cells, layout) === cell) === own.includes(place));
+  if (hasCellAlone) return { polygon: side, walled: true };
 
   const arcs = running.filter((place, i) => own.includes(place) && !own.includes(running.at(i - 1) ?? place)).length;
   if (arcs > 1) return { polygon: undefined, walled: false };
@@ -59,23 +48,13 @@ export function islandArea(island: Group, islands: readonly Group[], walls: read
 }
 
 /** The islands on either side of a wall as `A | B`, in screen order; '' if it separates none. */
-export function separatedIslands(
-  wall: Segment,
-  islands: readonly Pick<Island, 'label' | 'members'>[],
-  layout: StageLayout,
-): string {
-  const sides = [1, -1].map((sign) => {
-    const onSide = islands.flatMap(({ label, members }) =>
-      members
-        .map((member) => ({ label, place: positionOf(layout, member) }))
-        .filter(({ place }) => sideOf(wall, place) > 0 === sign > 0),
-    );
-    const middle = (axis: 'x' | 'y') => onSide.reduce((sum, { place }) => sum + place[axis], 0) / onSide.length;
-    return { letters: [...new Set(onSide.map(({ label }) => label))].sort().join(''), x: middle('x'), y: middle('y') };
+export function separatedIslands(sides: Sides, islands: readonly Pick<Island, 'label' | 'members'>[], layout: StageLayout): string {
+  const [one, other] = sides.map((side) => {
+    const onSide = islands.filter(({ members }) => members.some((member) => side.includes(member)));
+    const middle = meanOf(side.map((member) => positionOf(layout, member)));
+    return { ...middle, letters: onSide.map(({ label }) => label).join('') };
   });
-  const [one, other] = sides;
-  if (one === undefined || other === undefined || one.letters === '' || other.letters === '' || one.letters === other.letters)
-    return '';
+  if (!one?.letters || !other?.letters || one.letters === other.letters) return '';
   // Left before right; if they are stacked vertically, upper before lower.
   const isFirst = Math.abs(one.x - other.x) > layout.radius ? one.x < other.x : one.y < other.y;
   return isFirst ? `${one.letters} | ${other.letters}` : `${other.letters} | ${one.letters}`;

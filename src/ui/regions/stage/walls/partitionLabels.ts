@@ -1,6 +1,8 @@
 /** The forms and candidate positions of the labels of walls and islands. */
+
 import type { Island } from '../../../../view/index.ts';
 import { textWidth } from '../../../core/format/textWidth.ts';
+import type { Barrier } from '../geometry/divideStage.ts';
 import type { Label } from '../geometry/labelPlacer.ts';
 import { memberPairs, placedOrdinals, type StageLayout, scissorsPosition } from '../geometry/layout.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
@@ -20,25 +22,35 @@ import {
 import type { IslandArea } from './islandLayout.ts';
 import { moveButtonRects } from './moveButtonRects.ts';
 
-/** The button that removes a wall: on the wall, as near to one of its ends as possible, or else beside it; preferably clear of other controls. */
-export function wallButton(wall: Segment, layout: StageLayout): Label<Rect> {
+/** The button that removes a wall: on the wall, as near to the stage's edge as possible, or else beside it; preferably clear of other controls. */
+export function wallButton(pieces: readonly Segment[], layout: StageLayout): Label<Rect> {
   const { box, scale } = layout;
-  const downwards = wall.from.y <= wall.to.y ? wall : { from: wall.to, to: wall.from };
-  const fractions = Array.from({ length: 61 }, (_, i) => (i % 2 === 0 ? i / 120 : 1 - i / 120));
+  const fractions = Array.from({ length: 61 }, (_, i) => i / 60);
+  // Of two ends, the upper one is preferred.
+  const depthOf = ({ x, y }: Point): number => Math.min(x, y, box.width - x, box.height - y) + y / 20;
+  const points = pieces.flatMap((piece) => fractions.map((fraction) => along(piece, fraction)));
   const size = { width: 24 * scale, height: 24 * scale };
   const scissors = memberPairs(placedOrdinals(layout)).map(([a, b]) => scissorsPosition(layout, a, b));
   const buttons = moveButtonRects(layout);
   function* candidates() {
-    const onWall = fractions.map((fraction) => rectAround(along(downwards, fraction), size));
+    const onWall = points.toSorted((a, b) => depthOf(a) - depthOf(b)).map((point) => rectAround(point, size));
     const isClear = (rect: Rect) =>
       scissors.every((point) => distanceTo(rect, point) > 0) && !buttons.some((button) => rectsOverlap(rect, button));
     yield* onWall.filter(isClear);
-    const distanceOf = (rect: Rect) => distanceToSegment(wall, centreOf(rect));
+    const distanceOf = (rect: Rect) => Math.min(...pieces.map((piece) => distanceToSegment(piece, centreOf(rect))));
     const others = gridOver(box, size, distanceOf);
     yield* others.filter((rect) => distanceOf(rect) < size.width && isClear(rect));
     yield* [...onWall, ...others];
   }
   return { candidates: candidates(), isOpaque: true };
+}
+
+/** The words beside either end of the arc around a member. */
+export function oneWayLabel({ pieces }: Barrier, text: string, layout: StageLayout): Label<Rect> {
+  const ends = [pieces[0]?.from ?? [], pieces.at(-1)?.to ?? []].flat();
+  const size = { width: textWidth(text, layout), height: lineHeight(layout) };
+  const distanceOf = (rect: Rect): number => Math.min(...ends.map((end) => distanceTo(rect, end)));
+  return { candidates: gridOver(layout.box, size, distanceOf).filter((rect) => distanceOf(rect) < size.width) };
 }
 
 /** An island's label has its letter, its quorum dots and its status: on one line or two; or without the dots, or the status. */
@@ -61,6 +73,8 @@ export function islandLabel(
   const { box, members, fontSize } = layout;
   const own = members.filter(({ ordinal }) => island.members.includes(ordinal));
   const others = members.filter((place) => !own.includes(place));
+  // The area around a bent wall includes the member within it.
+  const foreignAreas = areas.filter((area) => !own.some((place) => inside(area, place)));
   const distanceFrom = (places: readonly Point[], rect: Rect) => Math.min(...places.map((place) => distanceTo(rect, place)));
   const [letter, dots, line] = [1.2 * fontSize, island.needed * fontSize, lineHeight(layout)];
   const status = Math.max(...statuses.map((text) => textWidth(text, layout)));
@@ -80,7 +94,7 @@ export function islandLabel(
           ? inside(island.polygon ?? [], centreOf(rect))
           : distanceFrom(own, rect) < distanceFrom(others, rect);
         const isCovered = buttons.some((button) => rectsOverlap(rect, button));
-        if (isOwn && !isCovered && !areas.some((area) => inside(area, centreOf(rect)))) yield { ...rect, form };
+        if (isOwn && !isCovered && !foreignAreas.some((area) => inside(area, centreOf(rect)))) yield { ...rect, form };
       }
   }
   return { candidates: candidates() };

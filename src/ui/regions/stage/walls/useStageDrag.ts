@@ -1,21 +1,28 @@
-/** Drags on the stage: across it to draw a wall, of a wall to move it, and of a member to move it to the other side. */
+/** Follows a drag on the stage, and carries out its gesture (gestures.ts) when it ends. */
+
 import { type MouseEvent, type PointerEvent, useRef, useState } from 'react';
-import { useApp } from '../../../core/appContext.tsx';
-import { isPlaced, positionOf, type StageLayout } from '../geometry/layout.ts';
-import { extendToBox, type Point, type Segment, sideOf } from '../geometry/primitives.ts';
-import { crossedLinks, wallLine } from '../geometry/wallPosition.ts';
-import type { SideMoves } from './MoveButtons.tsx';
-import type { WallView } from './Walls.tsx';
+import { unreachable } from '../../../../base/index.ts';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useRun } from '../../../core/hooks.ts';
+import type { PlacedWall } from '../geometry/divideStage.ts';
+import { isPlaced, type StageLayout } from '../geometry/layout.ts';
+import { placeNetwork } from '../geometry/networkPicture.ts';
+import { distanceBetween, type Point } from '../geometry/primitives.ts';
+import { type Gesture, memberGesture, strokeGesture, wallGesture } from './gestures.ts';
 
 /** A pointer that moves less than this is a click, px. */
 const DRAG_THRESHOLD = 7;
-/** A shorter wall is ignored as accidental, px. */
-const MIN_WALL_LENGTH = 40;
 
-interface WallDrag {
-  readonly draft: Segment | undefined;
+export interface DragPreview {
+  readonly gesture: Gesture;
+  /** The pointer's path, if it draws. */
+  readonly trail: readonly Point[];
   /** The member that is being dragged, and where the pointer is. */
   readonly member: (Point & { readonly ordinal: number }) | undefined;
+}
+
+interface StageDrag {
+  readonly preview: DragPreview | undefined;
   start(event: PointerEvent): void;
   move(event: PointerEvent): void;
   end(event: PointerEvent): void;
@@ -25,93 +32,94 @@ interface WallDrag {
 }
 
 interface Drag {
-  readonly from: Point;
-  /** The wall being moved; undefined while a new one is drawn. */
-  readonly wall: WallView | undefined;
-  /** The member being moved instead; 0 if none. */
+  readonly pressed: Element;
+  readonly path: [Point, ...Point[]];
+  /** The wall or the member that is being moved. Without either, the pointer draws. */
+  readonly wall: PlacedWall | undefined;
   readonly member: number;
 }
 
-/** A new wall may begin on a link, never on a member or a button. */
-export function useWallDrag(layout: StageLayout, walls: readonly WallView[], moves: SideMoves | undefined): WallDrag {
+/** A line may begin on a link, never on a member or a button. */
+export function useStageDrag(layout: StageLayout): StageDrag {
   const { actions, stageTool } = useApp();
-  const [draft, setDraft] = useState<Segment | undefined>(undefined);
-  const [member, setMember] = useState<WallDrag['member']>(undefined);
-  const drag = useRef<Drag | undefined>(undefined);
+  const messages = useMessages().stage;
+  const run = useRun();
+  const [preview, setPreview] = useState<DragPreview>();
+  const drag = useRef<Drag>(undefined);
   const dragged = useRef(false);
-  const at = (event: PointerEvent): Point => {
-    const rect = event.currentTarget.getBoundingClientRect();
-    return { x: event.clientX - rect.left, y: event.clientY - rect.top };
-  };
-  /** The new line, or the moved wall, with the pointer at `to`. */
-  const lineTo = (to: Point, { from, wall }: Drag): Segment =>
-    wall === undefined ? { from, to } : movedBy(wall.segment, to.x - from.x, to.y - from.y, layout);
-  const cancel = () => {
+
+  function previewAt(to: Point, { path, wall, member }: Drag): DragPreview | undefined {
+    const line = { from: path[0], to };
+    if (wall !== undefined) return { gesture: wallGesture(wall, line, layout), trail: [], member: undefined };
+    if (member === 0) return { gesture: strokeGesture(path, line, layout), trail: [...path], member: undefined };
+    // The member may have been removed meanwhile.
+    if (!isPlaced(layout, member)) return undefined;
+    const gesture = memberGesture(member, line, placeNetwork(run.drawnFrame(), layout), layout);
+    return { gesture, trail: [], member: { ...to, ordinal: member } };
+  }
+
+  function perform(gesture: Gesture, pressed: Element): void {
+    switch (gesture.type) {
+      case 'none':
+        break;
+      case 'click':
+        // The stage has captured the pointer, so the browser's own click does not reach the member.
+        pressed.dispatchEvent(new window.MouseEvent('click', { bubbles: true }));
+        break;
+      case 'missed':
+        actions.refuse(messages.howToCutOff);
+        break;
+      case 'buildWall':
+        actions.buildWall(gesture.plan);
+        stageTool.getState().leave();
+        break;
+      case 'moveWall':
+        // Moving a wall off all links removes it.
+        if (gesture.links.length === 0) actions.removeWall(gesture.wall.links);
+        else actions.moveWall(gesture.wall.links, gesture.plan);
+        break;
+      case 'joinGroup':
+        actions.joinGroup(gesture.member, gesture.host);
+        break;
+      default:
+        unreachable(gesture);
+    }
+  }
+
+  function cancel(): void {
     drag.current = undefined;
-    setMember(undefined);
-    setDraft(undefined);
-  };
-  const planOf = (line: Segment) => ({ line: wallLine(line, layout.box), links: crossedLinks(layout, line) });
-  const moveTo = (id: number, line: Segment) => {
-    const plan = planOf(line);
-    // Moving a wall off all links removes it.
-    if (plan.links.length === 0) actions.removeWall(id);
-    else actions.moveWall(id, plan);
-  };
-  /** While the sides are interleaved they have no wall, and the nearest member decides. */
-  const isOnOtherSide = (ordinal: number, to: Point): boolean => {
-    const [wall] = walls;
-    if (wall !== undefined) return sideOf(wall.segment, to) * sideOf(wall.segment, positionOf(layout, ordinal)) < 0;
-    const distanceOf = ({ x, y }: Point) => Math.hypot(x - to.x, y - to.y);
-    const [nearest] = layout.members.toSorted((a, b) => distanceOf(a) - distanceOf(b));
-    return moves?.sides.some((side) => side.includes(ordinal) && !side.includes(nearest?.ordinal ?? 0)) === true;
-  };
+    setPreview(undefined);
+  }
+
   return {
-    draft,
-    member,
+    preview,
     start(event) {
       dragged.current = false;
-      if (event.button !== 0 || !event.isPrimary || !(event.target instanceof Element)) return;
-      const grabbedId =
-        event.target.getAttribute('data-wall-grip') ?? event.target.closest('[data-wall]')?.getAttribute('data-wall');
-      const wall = walls.find(({ id }) => String(id) === grabbedId);
-      const { stageMember, moveMember } =
-        event.target.closest<HTMLElement>('[data-stage-member],[data-move-member]')?.dataset ?? {};
-      const grabbed = moves === undefined ? 0 : Number(stageMember ?? moveMember ?? 0);
-      if (wall === undefined && grabbed === 0 && event.target.closest('[data-stage-member],[data-wall],button') !== null) return;
-      drag.current = { from: at(event), wall, member: grabbed };
+      const pressed = event.target;
+      if (event.button !== 0 || !event.isPrimary || !(pressed instanceof Element)) return;
+      const wall = pressed.closest('[data-wall-grip]') ? placeNetwork(run.drawnFrame(), layout).walls[0] : undefined;
+      const { stageMember, moveMember } = pressed.closest<HTMLElement>('[data-stage-member],[data-move-member]')?.dataset ?? {};
+      const member = Number(stageMember ?? moveMember ?? 0);
+      if (wall === undefined && member === 0 && pressed.closest('[data-wall],button') !== null) return;
+      drag.current = { pressed, path: [pointOf(event)], wall, member };
     },
     move(event) {
       if (drag.current === undefined) return;
       // The button was released outside the stage, before the pointer had been captured.
       if (event.buttons === 0) return cancel();
-      const { from, member: ordinal } = drag.current;
-      const to = at(event);
-      // An unsteady press on a member or its button is still a click.
-      const threshold = ordinal === 0 ? DRAG_THRESHOLD : 2 * DRAG_THRESHOLD;
-      if (!dragged.current && Math.hypot(to.x - from.x, to.y - from.y) < threshold) return;
-      if (!dragged.current) {
-        dragged.current = true;
-        event.currentTarget.setPointerCapture(event.pointerId);
-      }
-      if (ordinal === 0) setDraft(lineTo(to, drag.current));
-      else setMember({ ...to, ordinal });
+      const to = pointOf(event);
+      if (!dragged.current && distanceBetween(drag.current.path[0], to) < DRAG_THRESHOLD) return;
+      if (!dragged.current) event.currentTarget.setPointerCapture(event.pointerId);
+      dragged.current = true;
+      drag.current.path.push(to);
+      setPreview(previewAt(to, drag.current));
     },
     end(event) {
-      const activeDrag = drag.current;
+      const ended = drag.current;
       cancel();
-      if (activeDrag === undefined || !dragged.current) return;
-      if (activeDrag.member !== 0) {
-        if (isPlaced(layout, activeDrag.member) && isOnOtherSide(activeDrag.member, at(event))) moves?.move(activeDrag.member);
-        return;
-      }
-      const line = lineTo(at(event), activeDrag);
-      if (activeDrag.wall !== undefined) return moveTo(activeDrag.wall.id, line);
-      const plan = planOf(line);
-      if (plan.links.length > 0 && Math.hypot(line.to.x - line.from.x, line.to.y - line.from.y) >= MIN_WALL_LENGTH) {
-        actions.buildWall(plan);
-        stageTool.getState().leave();
-      }
+      if (ended === undefined || !dragged.current) return;
+      const gesture = previewAt(pointOf(event), ended)?.gesture;
+      if (gesture !== undefined) perform(gesture, ended.pressed);
     },
     cancel,
     swallowClick(event) {
@@ -126,9 +134,7 @@ export function useWallDrag(layout: StageLayout, walls: readonly WallView[], mov
   };
 }
 
-/** Translates a wall. One that spanned the stage is extended to span it again. */
-function movedBy({ from, to }: Segment, x: number, y: number, { box }: StageLayout): Segment {
-  const moved = { from: { x: from.x + x, y: from.y + y }, to: { x: to.x + x, y: to.y + y } };
-  const isAtEdge = (point: Point) => Math.min(point.x, point.y, box.width - point.x, box.height - point.y) < 12;
-  return isAtEdge(from) && isAtEdge(to) ? extendToBox(moved, box, 8) : moved;
+function pointOf({ currentTarget, clientX, clientY }: PointerEvent): Point {
+  const { left, top } = currentTarget.getBoundingClientRect();
+  return { x: clientX - left, y: clientY - top };
 }
