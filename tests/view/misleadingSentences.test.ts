@@ -30,12 +30,15 @@ function scene() {
   };
 }
 
-test('the headline names a transfer to a paused member and the pause', () => {
+test('the headline names a transfer to a paused member and the pause, until the leader gives up', () => {
   const { run, play, page } = scene();
   play(10, { type: 'pause', member: 2 });
   play(200, askAt(1, 1, { type: 'moveLeader', targetId: memberOf(run.kernel, 2).id }));
   expect(page()).toContain(statementOf({ type: 'transfer', to: 'n2' }));
   expect(page()).toContain('n2 is paused');
+  play(1000);
+  expect(page()).not.toContain(statementOf({ type: 'transfer', to: 'n2' }));
+  expect(page()).toContain(statementOf({ type: 'transferFailed', from: 'n1', to: 'n2', isTimedOut: true }));
 });
 
 test('a read at a member that is blocked in fsync is not said to wait for other members', () => {

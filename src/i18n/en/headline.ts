@@ -208,6 +208,9 @@ function activity(news: HeadlineActivity, client: ClientName, style: ActivitySty
       return tense(`${are} behind.`, `${list(members)} fell behind.`);
     case 'transfer':
       return `The leader began to hand over to ${news.to}.`;
+    case 'transferFailed':
+      if (news.isTimedOut) return `${news.from} gave up handing over to ${news.to}.`;
+      return `${news.from}’s handover to ${news.to} did not complete.`;
     case 'alarm':
       if (news.alarm === undefined) return 'The alarm was cleared.';
       if (isPast) return `The ${news.alarm.toUpperCase()} alarm was raised.`;

@@ -160,6 +160,8 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
       return `${list(news.members)} ${tense('落后了', '开始落后')}。`;
     case 'transfer':
       return `开始把 Leader 转移给 ${news.to}。`;
+    case 'transferFailed':
+      return `${news.from} ${news.isTimedOut ? '已放弃' : '未能'}把 Leader 转移给 ${news.to}。`;
     case 'alarm':
       if (news.alarm === undefined) return '告警已解除。';
       if (isPast) return `触发了 ${news.alarm.toUpperCase()} 告警。`;

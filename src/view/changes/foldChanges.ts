@@ -2,6 +2,7 @@
  * Folds the list of changes. A row that may change a fact marks its instant, and the facts are compared once all rows of that instant
  * are folded. Lateness is checked at a deadline that the rows determine. So the list does not depend on where the playhead has stopped.
  */
+
 import { cloneChunks } from '../../base/index.ts';
 import {
   AnswerRow,
@@ -34,6 +35,7 @@ import { beginCommandCall, endCommandCall, waitingRequests, withTimeoutCause } f
 import { addChange, type Instant } from './instant.ts';
 import { failedCampaigns, followCampaigns, stageCampaigns } from './stagedCampaigns.ts';
 import { applyEntries, replicaChanges, rewindReplicas, startLeaseTimer } from './storeChanges.ts';
+import { beginTransfer, endTransfer } from './transferChanges.ts';
 import { noteConnection, receiveOnWatch, watchChanges } from './watchChanges.ts';
 import { endWriteCall, noteOverwrite, trackWrites, withLeaderTerm, writeChanges } from './writeChanges.ts';
 
@@ -77,7 +79,7 @@ export function afterRow(fold: Fold, row: Row, context: FoldContext): void {
   const member = fold.members[row.a - 1];
   const call = row.kind === ROW_KIND.end || row.kind === ROW_KIND.receive ? fold.calls.get(row.ref) : undefined;
   let isMarked = false;
-  if (followCampaigns(fold, row)) state.instant = row.time;
+  if (followCampaigns(fold, row) || state.cluster.transfer !== undefined) state.instant = row.time;
   switch (row.kind) {
     case ROW_KIND.action: {
       const action = context.actions.get(row.ref);
@@ -101,8 +103,7 @@ export function afterRow(fold: Fold, row: Row, context: FoldContext): void {
       break;
     case ROW_KIND.send:
       if (SendRow.code(row) !== MESSAGE_CODE.timeoutNow) return;
-      state.cluster = { ...state.cluster, transfer: { from: `n${row.a}`, to: `n${row.b}`, term: row.term } };
-      addChange(fold, { type: 'transfer', to: `n${row.b}` });
+      beginTransfer(fold, row);
       break;
     case ROW_KIND.refusal: {
       const { rejections } = state.cluster;
@@ -195,6 +196,7 @@ function listChanges(fold: Fold, time: number, context: FoldContext): void {
     ...first,
     ...state.found.map((change) => withLeaderTerm(instant, withTimeoutCause(instant, change))),
     ...failedCampaigns(instant),
+    ...endTransfer(instant),
     ...replicaChanges(instant),
     ...writeChanges(instant),
     ...watchChanges(instant),

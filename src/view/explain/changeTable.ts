@@ -47,6 +47,7 @@ const CHANGE_TABLE: Readonly<Record<Change['type'] | 'command', ChangeTraits>> =
   leasesRestarted: { rank: 'client', isWithheld: true },
   autoCompacted: { rank: 'client', isWithheld: false },
   membership: { rank: 'member', isWithheld: false },
+  transferFailed: { rank: 'member', isWithheld: false },
   joint: { rank: 'member', isWithheld: false },
   shuttingDown: { rank: 'member', isWithheld: false },
   starting: { rank: 'member', isWithheld: false },

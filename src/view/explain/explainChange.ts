@@ -51,8 +51,8 @@ export function explainChange(change: Change, situation: Situation): Finding | u
         activity: isWithheld ? { ...change, cause: undefined } : activity,
         why: change.refused ? { type: 'refused', refused: change.refused } : NO_REASON,
       };
-    case 'transfer':
-      return event(leader ? explainTransfer(frame, leader) : leadership.why);
+    case 'transferFailed':
+      return leader && event(change.isTimedOut ? { type: 'transferTimeout' } : undefined);
     case 'caughtUp':
       // A distant member catches up all the time, which is no news in an undisturbed cluster.
       return frame.lastFault && event({ type: 'resent', isSnapshot: change.entries === undefined });
@@ -102,6 +102,8 @@ export function explainChange(change: Change, situation: Situation): Finding | u
       const session = frame.lockSessions?.findLast(({ key }) => key === change.contender.key);
       return explainLock(frame, session) ?? explainCommand(session?.calls[0] ?? 0, situation);
     }
+    case 'transfer':
+      return frame.clusterFacts.transfer && event(leader ? explainTransfer(frame, leader) : leadership.why);
     case 'shuttingDown':
       return explainShutdown(frame);
     case 'breach':

@@ -105,6 +105,8 @@ export type StatedChange =
   | { readonly type: 'splitVote'; readonly term: number }
   /** The leader sent MsgTimeoutNow to its successor. Thesis §3.10. */
   | { readonly type: 'transfer'; readonly to: string }
+  /** A transfer ended without the election of `to`. With `isTimedOut`, `from` gave up after an election timeout, and still led. */
+  | { readonly type: 'transferFailed'; readonly from: string; readonly to: string; readonly isTimedOut: boolean }
   | ({ readonly type: 'majorityLost' } & VoterShortage)
   | { readonly type: 'majorityBack' }
   /** `added` includes promoted learners. */
@@ -278,6 +280,12 @@ export interface ClusterFacts {
   readonly rejections: readonly { readonly voter: number; readonly candidate: number }[];
   /** Each campaign since the last election adds its term. Only those of the latest two terms are kept. */
   readonly campaigns: readonly number[];
-  /** The latest MsgTimeoutNow began this transfer. */
-  readonly transfer?: { readonly from: string; readonly to: string; readonly term: number };
+  readonly transfer?: OpenTransfer | undefined;
+}
+
+/** The leader of `term` has sent a MsgTimeoutNow, and the transfer has no outcome yet. */
+export interface OpenTransfer {
+  readonly from: string;
+  readonly to: string;
+  readonly term: number;
 }

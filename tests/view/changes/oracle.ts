@@ -2,6 +2,7 @@
  * Compares each field of a change with the real members, links and clients at its instant. It shares no code with `src/view/changes`.
  * A new type or field does not compile without its check.
  */
+
 import { deepEqual } from '../../../src/base/index.ts';
 import {
   isFailedStart,
@@ -21,6 +22,7 @@ import { checkShortage, isBreach, isCountable, isCutOff } from './clusterOracle.
 import { type FieldChecks, unchecked } from './fieldChecks.ts';
 import { memberIn, namesOf, ordinalOf, type RealMember, termAt } from './realCluster.ts';
 import { highestApplied, type Instant, tookEffect, watchesOf } from './realHistory.ts';
+import { checkFailedTransfer } from './transferOracle.ts';
 
 export const CHANGE_CHECKS: FieldChecks<Change, 'id' | 'at' | 'history'> = {
   action: checkAction,
@@ -94,6 +96,7 @@ export const CHANGE_CHECKS: FieldChecks<Change, 'id' | 'at' | 'history'> = {
   transfer: ({ to }, { before, after }) => ({
     to: [...before.members, ...after.members].some(({ transferee }) => transferee === memberIn(after, to)?.id),
   }),
+  transferFailed: checkFailedTransfer,
   majorityLost: checkShortage,
   majorityBack: (_, instant) => ({ type: !isCountable(instant) || instant.after.hasMajority }),
   membership({ added, learners, removed, needed, voters }, { before, after, past }) {

@@ -17,7 +17,7 @@ import { stagedRun } from './stagedRuns.ts';
 const RUNS = [
   ...seedsOf(1, [4, 31, 537]).map((seed) => ({ kind: 'random', seed, play: randomRun, part: 'page' })),
   // These reach the rare types of change.
-  ...[2, 20, 22, 23, 37, 41, 77, 84, 99].map((seed) => ({ kind: 'random', seed, play: randomRun, part: 'list' })),
+  ...[2, 20, 22, 23, 37, 41, 77, 84, 99, 124].map((seed) => ({ kind: 'random', seed, play: randomRun, part: 'list' })),
   ...seedsOf(1, [1, 2]).map((seed) => ({ kind: 'staged', seed, play: stagedRun, part: 'page' })),
 ];
 const verdicts = new Map<object, Verdict>();

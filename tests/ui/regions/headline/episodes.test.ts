@@ -98,6 +98,7 @@ test('move-leader follows the handover, and says who leads after a timeout', asy
   expect(await type(`move-leader ${idOf('n2')}`, 6, 3)).toMatchObject([
     running,
     { type: 'transfer', to: 'n2' },
+    { type: 'transferFailed', from: 'n3', to: 'n2', isTimedOut: true },
     { type: 'failed', request: 'moveLeader', cause: 'timeout', effect: 'none', typed: 'move-leader', owner: 3 },
   ]);
   expect(smallLine()).toMatchObject({ type: 'faults', faults: [{ is: 'stop', members: [2], text: '' }], isBlocking: false });

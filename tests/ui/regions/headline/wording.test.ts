@@ -108,6 +108,8 @@ test.each<Sentence>([
   ['n1 was not elected: others had not given up on their leader.', { type: 'notElected', candidate: 'n1', cause: 'hearsLeader' }],
   ['n2 is running, and knows no leader yet.', { type: 'starting', members: ['n2'] }],
   ['n3 stepped down: it saw a later term.', { type: 'steppedDown', member: 'n3', term: 4, cause: 'laterTerm' }],
+  ['n4 gave up handing over to n2.', { type: 'transferFailed', from: 'n4', to: 'n2', isTimedOut: true }],
+  ['n4’s handover to n2 did not complete.', { type: 'transferFailed', from: 'n4', to: 'n2', isTimedOut: false }],
   ['The leader began to hand over to n2.', { type: 'transfer', to: 'n2' }],
   ['Client 2’s watch was cancelled: n2 had no leader.', { type: 'watchCanceled', client: 2, member: 'n2' }],
   ['Client 2’s watch got 2 late events.', { type: 'watchEvents', clients: [2], count: 2, isLate: true }],
