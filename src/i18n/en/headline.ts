@@ -84,6 +84,7 @@ const CAMPAIGN_FAILURES = {
   voted: 'votes had gone to another member',
   hasVote: 'votes had gone to another member',
   laterTerm: 'its term was too old',
+  leaderContact: 'it heard from the leader, and gave up',
   leads: 'the leader ignored it',
   hearsLeader: 'others had not given up on their leader',
   noQuorum: 'it reached no majority',

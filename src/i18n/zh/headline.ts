@@ -54,6 +54,7 @@ const CAMPAIGN_FAILURES = {
   voted: '选票已投给别的节点',
   hasVote: '选票已投给别的节点',
   laterTerm: '当时它的任期太旧',
+  leaderContact: '它收到 Leader 的消息，退出了竞选',
   leads: 'Leader 忽略了它的请求',
   hearsLeader: '当时其他节点还没有放弃原来的 Leader',
   noQuorum: '当时它连不上多数派',

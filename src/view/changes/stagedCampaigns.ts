@@ -37,6 +37,7 @@ export function failedCampaigns({ fold, frame: frameOf }: Instant): readonly Cha
     const refused = mainVoteRejection(frame, member);
     // It has given its vote to a rival, whose election is the outcome.
     if (refused === undefined && member.role === 'follower' && member.leader === 0) return [];
-    return { type: 'notElected', candidate: member.name, cause: refused?.type, refused };
+    const interruption = member.leader > 0 ? 'leaderContact' : undefined;
+    return { type: 'notElected', candidate: member.name, cause: refused?.type ?? interruption, refused };
   });
 }

@@ -94,7 +94,8 @@ export type StatedChange =
   | {
       readonly type: 'notElected';
       readonly candidate: string;
-      readonly cause: VoteRejection['type'] | 'noQuorum' | undefined;
+      /** With `leaderContact`, a leader's message ended the campaign before any voter had refused. */
+      readonly cause: VoteRejection['type'] | 'noQuorum' | 'leaderContact' | undefined;
       readonly refused?: VoteRejection | undefined;
     }
   /** Too many voters rejected these members' logs. The change is listed with the election of another member. Raft §5.4.1. */

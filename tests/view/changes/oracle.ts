@@ -52,9 +52,10 @@ export const CHANGE_CHECKS: FieldChecks<Change, 'id' | 'at' | 'history'> = {
         ? action.member === ordinal
         : action.type === 'electionTimeout' && action.members.includes(ordinal),
     );
+    const interruption = memberIn(after, candidate)?.knowsNoLeader ? undefined : 'leaderContact';
     return {
       candidate: isStaged && memberIn(after, candidate)?.leads === false,
-      cause: cause === 'noQuorum' ? isCutOff(ordinal, 'majority', instant) : cause === refused?.type,
+      cause: cause === 'noQuorum' ? isCutOff(ordinal, 'majority', instant) : cause === (refused?.type ?? interruption),
       refused: refused === undefined || (refused.candidate === candidate && wasRefused(refused, instant)),
     };
   },
