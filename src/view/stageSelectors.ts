@@ -9,7 +9,7 @@ import { reaches } from './availability/index.ts';
 import { entryText, entryTextOn } from './frame/entryTexts.ts';
 import type { CallFrame, Fill, Frame, MemberFrame } from './frame/frame.ts';
 import { highestTermLeader, logEnd, logTerm } from './frame/lookup.ts';
-import { syncTimeOf } from './frame/machineSelectors.ts';
+import { isBlocked, syncTimeOf } from './frame/machineSelectors.ts';
 import { freeSlot, membershipStatusOf, votersOf } from './frame/membership.ts';
 import { refusalsOf } from './frame/recentVoteRefusals.ts';
 import { tablesOn, textsOn } from './frame/tablesAt.ts';
@@ -58,6 +58,8 @@ export function roleLabelOf(frame: Frame, member: MemberFrame): RoleLabel | unde
     case 'preCandidate':
       return { type: 'preCandidate' };
     case 'follower': {
+      // Its disk is why it does not respond, and the stage names that fault in place of a label.
+      if (isBlocked(frame, member)) return undefined;
       const voted =
         member.leader === 0 && member.vote !== 0 && member.vote !== member.ordinal ? frame.members[member.vote - 1] : undefined;
       if (voted !== undefined) return { type: 'voted', name: voted.name };
