@@ -175,12 +175,16 @@ function activity(news: HeadlineActivity, client: ClientName, style: ActivitySty
       if (news.isLate) return `${subject} got ${plural(news.count, 'late event')}.`;
       return `${subject} got ${news.count === 1 ? 'the change' : `${news.count} events`}.`;
     }
+    case 'watchReplayed': {
+      const share = news.older < news.count ? `, ${news.older} of them` : '';
+      return `${client(news.clients[0] ?? 0, 'start')}’s watch got ${plural(news.count, 'event')}${share} from before it began.`;
+    }
     case 'watchMissed':
       return `${client(news.client, 'start')}’s watch fell behind.`;
     case 'watchBehind':
       return `${client(news.client, place)}’s watch is ${plural(news.count, 'event')} behind.`;
     case 'watchBroken':
-      return `${client(news.client, 'start')}’s watch lost its connection to ${news.member}.`;
+      return `${client(news.client, 'start')}’s watch noticed that its connection to ${news.member} had broken.`;
     case 'watchResumed':
       return `${client(news.client, 'start')}’s watch resumed at ${news.member}, from revision ${news.revision}.`;
     case 'watchCanceled':

@@ -127,12 +127,16 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
       const subject = second === undefined ? spaced`${client(first)}的 watch` : `${news.clients.length} 个 watch`;
       return `${subject} 收到${news.isLate ? ` ${news.count} 个延迟的事件` : news.count === 1 ? '这次变更' : ` ${news.count} 个事件`}。`;
     }
+    case 'watchReplayed': {
+      const share = news.older < news.count ? `其中 ${news.older} 个` : '';
+      return spaced`${client(news.clients[0] ?? 0)}的 watch 收到 ${news.count} 个事件，${share}是它创建之前的变更。`;
+    }
     case 'watchMissed':
       return spaced`${client(news.client)}的 watch 开始落后。`;
     case 'watchBehind':
       return spaced`${client(news.client)}的 watch 落后 ${news.count} 个事件。`;
     case 'watchBroken':
-      return spaced`${client(news.client)}的 watch 与 ${news.member} 断开了。`;
+      return spaced`${client(news.client)}的 watch 发现与 ${news.member} 的连接已断开。`;
     case 'watchResumed':
       return spaced`${client(news.client)}的 watch 已连上 ${news.member}，从 revision ${news.revision} 继续。`;
     case 'watchCanceled':

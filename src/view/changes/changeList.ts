@@ -61,7 +61,9 @@ function merge(earlier: Change, later: ChangeData, elapsed: number, { electionTi
   if (earlier.type === 'majorityLost' && (later.type === 'majorityLost' || later.type === 'majorityBack') && elapsed < ONE_ACTION)
     return later;
   if (earlier.type === 'watchEvents' && later.type === 'watchEvents' && earlier.isLate === later.isLate) {
-    if (deepEqual(earlier.clients, later.clients)) return { ...later, count: earlier.count + later.count };
+    const resumedCall = earlier.resumedCall ?? later.resumedCall;
+    if (deepEqual(earlier.clients, later.clients)) return { ...later, count: earlier.count + later.count, resumedCall };
+    if (resumedCall !== undefined) return undefined;
     return earlier.count === later.count ? { ...later, clients: union(earlier.clients, later.clients) } : undefined;
   }
   if (earlier.type === 'leaseExpired' && later.type === 'leaseExpired') {

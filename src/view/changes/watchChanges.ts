@@ -29,11 +29,29 @@ export function receiveOnWatch(fold: Fold, call: CallFrame, row: Row): void {
   const unread = watch.unread + (isPaused ? count : 0);
   const awaited = nextRevision > watch.latestChange ? 0 : Math.max(1, watch.awaited - count);
   const late = watch.isBehind || count === 0 ? (watch.late ?? 0) + (isPaused ? 0 : count) : 0;
-  update(fold, call, { nextRevision, awaited, unread, late, ...(isComplete && { awaitedSince: undefined, isBehind: false }) });
+  // Like etcd's client, a watch that resumes before its first event starts at the revision of its creation.
+  const mayReplay =
+    count > 0 && watch.hasResumed === true && call.watched.startRevision === 0 && watch.nextRevision <= watch.createdAt;
+  const hasUnreadReplay = watch.hasUnreadReplay === true || (isPaused && mayReplay);
+  update(fold, call, {
+    nextRevision,
+    awaited,
+    unread,
+    late,
+    hasUnreadReplay,
+    ...(isComplete && { awaitedSince: undefined, isBehind: false }),
+  });
   if (count === 0 || isPaused) return;
+  const isOnlyReplay = mayReplay && nextRevision <= watch.createdAt + 1;
   // A change that another member had applied before the watch was created is not awaited, and may be the workload's.
-  if (isAwaited || (nextRevision > watch.createdAt + 1 && fold.faults.workload === undefined))
-    addChange(fold, { type: 'watchEvents', clients: [client], count, isLate: watch.isBehind });
+  if (isAwaited || isOnlyReplay || (nextRevision > watch.createdAt + 1 && fold.faults.workload === undefined))
+    addChange(fold, {
+      type: 'watchEvents',
+      clients: [client],
+      count,
+      isLate: watch.isBehind,
+      ...(mayReplay && { resumedCall: id }),
+    });
   else if (nextRevision <= watch.createdAt + 1 && call.watched.startRevision > 0) addChange(fold, started);
 }
 
@@ -41,7 +59,7 @@ export function receiveOnWatch(fold: Fold, call: CallFrame, row: Row): void {
 export function noteConnection(fold: Fold, call: CallFrame, isResponse: boolean): void {
   const { client, watch } = call;
   if (watch === undefined || watch.isBroken !== isResponse || (isResponse && call.answer !== undefined)) return;
-  update(fold, call, { isBroken: !isResponse });
+  update(fold, call, { isBroken: !isResponse, hasResumed: isResponse });
   const at = { client, member: `n${call.member}` };
   if (isResponse) addChange(fold, { type: 'watchResumed', ...at, revision: watch.nextRevision });
   else if (!fold.faults.isolatedClients.includes(client) && call.answer !== undefined)
@@ -69,8 +87,19 @@ export function watchChanges({ fold, isLate }: Instant): readonly ChangeData[] {
     const cause = watchObstacleOf(fold.faults, fold.changeState.cluster, call);
     if (watch.unread > 0 && cause !== 'clientPaused') {
       const isComplete = watch.nextRevision > watch.latestChange;
-      update(fold, call, { unread: 0, late: watch.unread, ...(isComplete && { awaitedSince: undefined, isBehind: false }) });
-      changes.push({ type: 'watchEvents', clients: [client], count: watch.unread, isLate: true });
+      update(fold, call, {
+        unread: 0,
+        hasUnreadReplay: false,
+        late: watch.unread,
+        ...(isComplete && { awaitedSince: undefined, isBehind: false }),
+      });
+      changes.push({
+        type: 'watchEvents',
+        clients: [client],
+        count: watch.unread,
+        isLate: true,
+        ...(watch.hasUnreadReplay && { resumedCall: id }),
+      });
     } else if (watch.awaitedSince !== undefined && isLate(watch.awaitedSince, cause !== 'behind' || lacksAppends(fold, call))) {
       update(fold, call, { awaitedSince: undefined, isBehind: true, ...(!watch.isBehind && { late: 0 }) });
       changes.push({ type: 'watchMissed', client, member: `n${call.member}`, cause });

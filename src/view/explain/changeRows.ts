@@ -1,4 +1,5 @@
 /** The list of changes as the page shows it. Each row says what was true at its time. */
+
 import { PAGE_CLIENT } from '../../sim/index.ts';
 import { MAX_CHANGES, ONE_ACTION } from '../changes/changeList.ts';
 import { textsOf } from '../fold/state.ts';
@@ -11,6 +12,7 @@ import { resultOf } from '../results/selectResult.ts';
 import { lockStatusOf } from '../selectors/lockStatus.ts';
 import { describeLoss } from '../selectors/lostWrite.ts';
 import type { ClusterActivity } from './explanation.ts';
+import { watchReplayOf } from './watchReplays.ts';
 
 export type ChangeRow = Pick<Change, 'id' | 'at'> &
   /** `member` names the member that its `memberRequest` is about, if that is known. */
@@ -148,7 +150,7 @@ export function activityOf(frame: Frame, change: Exclude<Change, ActionChange>):
     }
     default: {
       const { id: _, at: __, ...activity } = change;
-      return activity;
+      return watchReplayOf(frame, change) ?? activity;
     }
   }
 }

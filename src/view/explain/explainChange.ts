@@ -57,6 +57,7 @@ export function explainChange(change: Change, situation: Situation): Finding | u
       // A distant member catches up all the time, which is no news in an undisturbed cluster.
       return frame.lastFault && event({ type: 'resent', isSnapshot: change.entries === undefined });
     case 'watchEvents':
+      if (activity?.type === 'watchReplayed') return event({ type: 'watchResumes' });
       return event(change.isLate ? { type: 'lateEvents' } : undefined);
     case 'watchBroken':
       return event({ type: 'watchObstacle', member: change.member, cause: 'disconnected' });

@@ -53,6 +53,8 @@ export type ClusterActivity =
   | { readonly type: 'lock'; readonly status: LockStatus }
   /** The watch's member had no leader for three election timeouts. */
   | ({ readonly type: 'watchCanceled' } & WatchAt)
+  /** A resumed watch got `count` events, of which `older` had happened before its creation. */
+  | { readonly type: 'watchReplayed'; readonly clients: readonly number[]; readonly count: number; readonly older: number }
   | { readonly type: 'lostWrite'; readonly write: LostWrite }
   /** A command is open. `completes` is `uncertain` while a fault or an election holds it up. */
   | ({

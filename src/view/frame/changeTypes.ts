@@ -156,7 +156,14 @@ export type StatedChange =
   | { readonly type: 'breach'; readonly breach: SafetyBreach }
   /** A request has had no response for longer than a healthy cluster takes. */
   | { readonly type: 'waits'; readonly call: number; readonly command: string; readonly state: RequestState | undefined }
-  | { readonly type: 'watchEvents'; readonly clients: readonly number[]; readonly count: number; readonly isLate: boolean }
+  | {
+      readonly type: 'watchEvents';
+      readonly clients: readonly number[];
+      readonly count: number;
+      readonly isLate: boolean;
+      /** The watch with this call had resumed at the revision of its creation, so some events may be older than the watch. */
+      readonly resumedCall?: number | undefined;
+    }
   /** A change in the watch's range did not arrive in time. */
   | ({ readonly type: 'watchMissed'; readonly cause: WatchObstacle } & WatchAt)
   | ({ readonly type: 'watchBroken' } & WatchAt)
@@ -221,10 +228,13 @@ export interface WatchProgress {
   readonly awaited: number;
   /** A paused client has not read this many events. */
   readonly unread: number;
+  /** The unread events may include some that are older than the watch. */
+  readonly hasUnreadReplay?: boolean;
   /** This many of the latest events arrived while it was behind. */
   readonly late?: number;
   /** The client is opening the watch again. */
   readonly isBroken: boolean;
+  readonly hasResumed?: boolean;
 }
 
 /** The latest leader that has started a lease counts it down, but only while it leads `term`. */

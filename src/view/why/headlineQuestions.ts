@@ -84,7 +84,7 @@ const expiry: Topic = ({ frame, activity }) =>
 
 const watchEvent: Topic = ({ frame, activity }) => {
   const call = frame.calls.findLast(
-    ({ client, watch }) => watch && activity?.type === 'watchEvents' && client === activity.clients[0],
+    ({ client, watch }) => watch && activity && 'clients' in activity && client === activity.clients[0],
   );
   const { latestChange: revision = 0, nextRevision = 0 } = call?.watch ?? {};
   return call && revision > 0 && revision < nextRevision && { type: 'watchEvent', call: call.id, revision };
@@ -130,6 +130,7 @@ const ACTIVITY_TOPICS: Readonly<Partial<Record<ClusterActivity['type'], readonly
   writeLost: [statedEntry],
   tookEffect: [statedEntry],
   watchEvents: [watchEvent],
+  watchReplayed: [watchEvent],
   watchBehind: [lag],
   watchCanceled: [canceledWatch],
   leaseExpired: [expiry],

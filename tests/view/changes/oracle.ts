@@ -244,7 +244,8 @@ export const CHANGE_CHECKS: FieldChecks<Change, 'id' | 'at' | 'history'> = {
     client: client === past.calls.get(call)?.client,
     member: member === past.endpoints.get(call),
   }),
-  watchEvents: ({ clients, count, isLate }, { past, replaced }) => ({
+  watchEvents: ({ clients, count, isLate, resumedCall }, { past, replaced }) => ({
+    resumedCall: resumedCall === undefined || deepEqual(clients, [past.calls.get(resumedCall)?.client]),
     clients: clients.every(
       (client) =>
         !past.pausedClients.has(client) || replaced.some((old) => old.type === 'watchEvents' && old.clients.includes(client)),

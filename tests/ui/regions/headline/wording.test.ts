@@ -112,6 +112,9 @@ test.each<Sentence>([
   ['n4’s handover to n2 did not complete.', { type: 'transferFailed', from: 'n4', to: 'n2', isTimedOut: false }],
   ['The leader began to hand over to n2.', { type: 'transfer', to: 'n2' }],
   ['Client 2’s watch was cancelled: n2 had no leader.', { type: 'watchCanceled', client: 2, member: 'n2' }],
+  ['Client 2’s watch noticed that its connection to n1 had broken.', { type: 'watchBroken', client: 2, member: 'n1' }],
+  ['Client 2’s watch got 2 events, 1 of them from before it began.', { type: 'watchReplayed', clients: [2], count: 2, older: 1 }],
+  ['Client 2’s watch got 1 event from before it began.', { type: 'watchReplayed', clients: [2], count: 1, older: 1 }],
   ['Client 2’s watch got 2 late events.', { type: 'watchEvents', clients: [2], count: 2, isLate: true }],
   ['Client 2’s watch got 1 late event.', { type: 'watchEvents', clients: [2], count: 1, isLate: true }],
   [
