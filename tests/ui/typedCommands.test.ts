@@ -77,7 +77,7 @@ test('endpoint health counts the healthy members, and its result leads to the re
   run.act({ type: 'crash', member: 2 });
   await wait(1);
   expect(await type('endpoint health --cluster')).toBe(
-    '2 of 3 members were healthy. No answer from n2. A healthy member reached a majority, so the cluster worked.',
+    '2 of 3 members were healthy. No answer from n2. A healthy member reached a leader with a majority, so the cluster worked.',
   );
   const frame = run.frame();
   const failed = frame.calls.find(({ id }) => id === latestResult(frame)?.call);
@@ -86,7 +86,7 @@ test('endpoint health counts the healthy members, and its result leads to the re
   expect(hints()).toEqual([expect.stringContaining('at least one endpoint'), expect.stringContaining('n2 was not running')]);
   expect(marks()).toEqual(['endpoint health', 'endpoint health']);
   const entry = [...frame.texts.values()].at(-1);
-  expect(entry && cellText(ENGLISH, entry, 8)).toBe('alarm');
+  expect([8, 12].map((width) => entry && cellText(ENGLISH, entry, width))).toEqual(['query', 'alarm query']);
   expect(await type('endpoint health --cluster', 1)).toBe('“endpoint health” was cancelled.');
   expect(await type('endpoint health --endpoints=n1:2379,n9:2379')).toMatch(/^1 of 2 endpoints was healthy/);
 });

@@ -73,9 +73,9 @@ function describeEndpoints({ typed, reports }: ResultOfType<'endpoints'>): Resul
     return state(
       'healthy',
       passed > 0
-        ? 'A healthy member reached a majority, so the cluster worked.'
+        ? 'A healthy member reached a leader with a majority, so the cluster worked.'
         : silent.length > 0
-          ? 'To pass, a member must reach a majority.'
+          ? 'To pass, a member must reach a leader that has a majority.'
           : '',
     );
   if (typed === 'move-leader')

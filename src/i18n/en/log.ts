@@ -31,7 +31,17 @@ export const log = {
     election: { asked: 'elect: ', holding: 'won: ', waiting: 'wait: ', released: 'resign: ' },
   },
   /** The text of a cell that has no key; at most 7 characters. */
-  short: { noop: 'no-op', txn: 'txn', lease: 'lease', revoke: 'revoke', conf: 'config', compact: 'compact', other: '' },
+  short: {
+    noop: 'no-op',
+    txn: 'txn',
+    lease: 'lease',
+    revoke: 'revoke',
+    conf: 'config',
+    compact: 'compact',
+    query: 'query',
+    other: '',
+  },
+  alarmQuery: 'alarm query',
   /** Cell labels for etcd's internal entries, by entry kind. */
   internalEntries: { memberAttributes: 'attrs', clusterVersion: 'version' },
   roles: {
@@ -52,7 +62,8 @@ export const log = {
     revoke: (lease: string) => `revoke lease ${lease}`,
     conf: 'membership change',
     compact: 'compaction',
-    alarm: 'a query or change of alarms; endpoint health makes one',
+    alarm: 'a query or change of alarms',
+    alarmQuery: 'a query for active alarms, which changes nothing; endpoint health makes one',
     other: 'entry',
     memberAttributes: (name: string) => `member attributes: ${name}’s name and client URLs`,
     clusterVersion: (version: string) => `cluster version ${version}`,

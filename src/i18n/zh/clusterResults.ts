@@ -44,7 +44,11 @@ function describeEndpoints({ typed, reports }: ResultOfType<'endpoints'>): Resul
     return state(
       '健康',
       '不健康',
-      passed > 0 ? '有节点健康，说明多数派仍在工作。' : silent.length > 0 ? '节点要连通多数派才能通过检查。' : '',
+      passed > 0
+        ? '有节点健康，说明多数派仍在工作。'
+        : silent.length > 0
+          ? '节点要连上获得多数派支持的 Leader，才能通过检查。'
+          : '',
     );
   if (typed === 'move-leader') return ['失败', 'Leader 没有转移：move-leader 必须发给 Leader。', `这次发给了 ${all.join('、')}。`];
   const short = `${count}已响应`;

@@ -12,7 +12,7 @@ import type { ChangeNote, EntryNote, Host, StatusNote, StoreNote } from './state
 export function noteEntries(raft: Raft, from: number, to: number, notes: EntryNote[]): void {
   for (let index = from; index <= to; index++) {
     const entry = raftEntryAt(raft, index);
-    if (entry !== undefined && entry.term === raft.term) notes.push(noteOf(entry));
+    if (entry !== undefined && entry.term === raft.term) notes.push(logNoteOf(entry));
   }
 }
 
@@ -78,6 +78,14 @@ export function bootstrapEntries(raft: Raft, after: number): Entry[] {
     if (entry !== undefined) entries.push(entry);
   }
   return entries;
+}
+
+/** Adds an alarm's action, so that the log can tell a query from a raised alarm. Exported traces use `noteOf`, and lack it. */
+function logNoteOf(entry: Entry): EntryNote {
+  const note = noteOf(entry);
+  if (note.kind !== 'other' || note.key !== 'alarm') return note;
+  const { request } = decodeCommand(entry.data ?? '');
+  return request.type === 'alarm' ? { ...note, value: String(request.action) } : note;
 }
 
 export function noteOf(entry: Entry): EntryNote {

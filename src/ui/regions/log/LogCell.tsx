@@ -10,7 +10,7 @@ import { termHue } from '../../core/theme/termHue.ts';
 import { CHANGE_TRANSITION } from '../../core/useAnimatesChanges.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { DEFAULT_DRAWN, type Drawn } from '../../core/views/drawnParts.ts';
-import { BADGE_CHARS, cellText, isInternal, isPlaceholder, isWrite } from './cellText.ts';
+import { BADGE_CHARS, cellText, isAlarmQuery, isInternal, isPlaceholder, isWrite } from './cellText.ts';
 import { SnapshotIcon } from './icons.tsx';
 import styles from './LogCell.module.css';
 import { GAP, type LogColumn, NOTE_CHARS } from './layout.ts';
@@ -198,7 +198,9 @@ export function describeEntry(
     case 'noop':
       return entry.noop(term);
     case 'other':
-      return isInternal(key) ? entry[key](value) : key === 'alarm' ? entry.alarm : entry.other;
+      if (isInternal(key)) return entry[key](value);
+      if (isAlarmQuery({ kind, key, value })) return entry.alarmQuery;
+      return key === 'alarm' ? entry.alarm : entry.other;
     case 'lease':
       return isLeaseRevoke({ kind, value }) ? entry.revoke(key) : entry.lease;
     default:

@@ -15,6 +15,7 @@ export function cellText({ log, clientName }: Messages, entry: Command, maxWidth
   const { kind, key, value, lock } = entry;
   if (lock !== undefined) return log.lockSteps[lock.kind][lock.step] + clientName(lock.client);
   if (isPlaceholder(entry)) return '';
+  if (isAlarmQuery(entry)) return columnCount(log.alarmQuery) <= maxWidth ? log.alarmQuery : log.short.query;
   if (kind === 'other') return isInternal(key) ? log.internalEntries[key] : (/^(?:alarm|auth)/.exec(key)?.[0] ?? log.short.other);
   if (isLeaseRevoke(entry)) return log.short.revoke;
   if (kind === 'put' && value !== '') return keyAndValue(key, value, maxWidth);
@@ -28,6 +29,10 @@ export function cellText({ log, clientName }: Messages, entry: Command, maxWidth
 /** Whether the entry only fills an index of a preset log (`src/sim/run/initialCluster.ts`). It shows just its term, as in the paper. */
 export function isPlaceholder({ kind, key, call }: Pick<LogCell, 'kind' | 'key' | 'call'>): boolean {
   return kind === 'put' && call === 0 && /^i\d+$/.test(key);
+}
+
+export function isAlarmQuery({ kind, key, value }: Pick<LogCell, 'kind' | 'key' | 'value'>): boolean {
+  return kind === 'other' && key === 'alarm' && value === 'get';
 }
 
 export function isWrite(entry: Pick<LogCell, 'kind' | 'key' | 'value' | 'call'>): boolean {
