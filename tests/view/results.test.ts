@@ -220,7 +220,7 @@ describe('a read', () => {
     const { ask, act, hint } = start();
     act(isolate(1));
     ask(put('/a/\xff', 'v'), 3, 2);
-    expect(ask(localGet('/a/', PREFIX), 1, 4)).toBe('n1 found no such key. At revision 4.');
+    expect(ask(localGet('/a/', PREFIX), 1, 4)).toBe('n1 found no key in that range. At revision 4.');
     expect(ask(localGet('color'), 1, 100)).toMatch(/revision 5, version 1/);
     expect(ask(localGet('color'))).toMatch(/^n1 answered: color = green/);
     expect(ask(localGet('/a/\xfe'))).toMatch(/found no such key/);

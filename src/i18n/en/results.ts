@@ -27,6 +27,8 @@ export const RESULT_COMMANDS: Readonly<Partial<Record<CommandResult['request'], 
   watch: 'watch',
 };
 
+const EMPTY_RANGE = 'The end of a range must sort after its start.';
+
 function describe(result: CommandResult, names: Names): ResultWording {
   const [short, statement, detail = ''] = describeOutcome(result, names);
   return [short, statement, (detail + describeNote(result, names.member(result.member))).trim()];
@@ -76,6 +78,11 @@ export function isRefusedChange(result: CommandResult): result is CommandResult 
   return result.type === 'failed' && result.error === 'unhealthy cluster' && /^member(?:Add|Remove)$/.test(result.request);
 }
 
+/** Whether no key can be in the range, whatever the store holds. */
+export function isEmptyRange(range: CommandResult['range']): boolean {
+  return range !== undefined && range.rangeEnd > '\0' && range.rangeEnd <= range.key;
+}
+
 function describeOutcome(result: CommandResult, names: Names): ResultWording {
   const member = names.member(result.member);
   const { revision } = result;
@@ -91,6 +98,7 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
     case 'get':
       return orStale(describeGet(result, member), result, member);
     case 'delete':
+      if (isEmptyRange(result.range)) return ['0 deleted', 'The range was empty, so nothing was deleted.', EMPTY_RANGE];
       return result.count === 0
         ? ['0 deleted', 'No key matched, so nothing was deleted.', `The revision stays ${revision}.`]
         : [`${result.count} deleted`, `Deleted ${plural(result.count, 'key')}.`, at];
@@ -161,7 +169,8 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
 
 function describeGet({ count, returned, pair, range, revision, isPast }: ResultOfType<'get'>, member: string): ResultWording {
   const [keys, at] = [plural(count, 'key'), `At revision ${revision}`];
-  if (count === 0) return ['no key', `${member} found no such key.`, `${at}.`];
+  if (isEmptyRange(range)) return ['empty range', `The range was empty, so ${member} returned no key.`, EMPTY_RANGE];
+  if (count === 0) return ['no key', `${member} found ${range?.rangeEnd ? 'no key in that range' : 'no such key'}.`, `${at}.`];
   if (returned === undefined) return [keys, `${member} counted ${keys}.`, `${at}.`];
   const some = returned < count ? `${returned} of ${keys}` : keys;
   if (pair === undefined || returned < count) return [some, `${member} answered with ${some}.`, `${at}.`];

@@ -4,6 +4,7 @@ import type { CommandResult, KeyChanges } from '../../view/index.ts';
 import type { Names } from '../en/clientName.ts';
 import {
   type results as english,
+  isEmptyRange,
   isRefusedChange,
   namesItsClient,
   RESULT_COMMANDS,
@@ -17,6 +18,8 @@ import { describeCluster } from './clusterResults.ts';
 import { consoleHints } from './consoleHints.ts';
 
 export const results: typeof english = { describe, describeLock, withClient };
+
+const EMPTY_RANGE = '范围的终点必须排在起点之后。';
 
 function describe(result: CommandResult, names: Names): ResultWording {
   const [short, statement, detail = ''] = describeOutcome(result, names);
@@ -61,6 +64,7 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
     case 'get':
       return orStale(describeGet(result, member), result, member);
     case 'delete':
+      if (isEmptyRange(result.range)) return ['删除 0 个', '范围为空，什么也没删除。', EMPTY_RANGE];
       return result.count === 0
         ? ['删除 0 个', '没有匹配的 key，什么也没删除。', `revision 仍是 ${revision}。`]
         : [`删除 ${result.count} 个`, `删除了 ${result.count} 个 key。`, at];
@@ -119,6 +123,7 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
 
 function describeGet({ count, returned, pair, range, revision, isPast }: ResultOfType<'get'>, member: string): ResultWording {
   const [keys, at] = [`${count} 个 key`, `读自 revision ${revision}`];
+  if (isEmptyRange(range)) return ['范围为空', `范围为空，${member} 没有返回任何 key。`, EMPTY_RANGE];
   if (count === 0) return ['没有查到 key', `${member} 没有查到匹配的 key。`, `${at}。`];
   if (returned === undefined) return [keys, `${member} 上共匹配 ${keys}。`, `${at}。`];
   if (returned < count) return [`${count} 个中的 ${returned} 个`, `${member} 返回了 ${keys} 中的 ${returned} 个。`, `${at}。`];
