@@ -1,5 +1,5 @@
 /** Formats the diagnosis of a request without a response: where it is, the obstacle or the active faults, and the advice. */
-import type { ActionDescription, Advice, Diagnosis, Remedy } from '../view/index.ts';
+import type { ActionDescription, Diagnosis, Remedy } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
 import { formatAction } from './formatAction.ts';
 import { resultNames } from './formatResult.ts';
@@ -12,27 +12,26 @@ const MAX_NAMED_FAULTS = 4;
  *
  * @param isPast for the scrollback, which must stay true after the cluster changes
  */
-export function formatDiagnosis(
-  messages: Messages,
-  { member, request, obstacle, advice, faults }: Diagnosis,
-  isPast: boolean,
-): string {
+export function formatDiagnosis(messages: Messages, diagnosis: Diagnosis, isPast: boolean): string {
   const { diagnoses } = messages;
+  const { member, request, obstacle, faults } = diagnosis;
   const named = faults.slice(0, MAX_NAMED_FAULTS).map((fault) => describeFault(messages, fault));
   const sentences = [
     request && diagnoses.request(request, isPast),
     obstacle && diagnoses.obstacle(member, obstacle, isPast),
     named.length === 0 ? undefined : diagnoses.faults(named, faults.length - named.length, isPast),
-    formatAdvice(messages, member, advice, isPast),
+    formatAdvice(messages, diagnosis, isPast),
   ];
   return diagnoses.paragraph(sentences.filter((sentence) => sentence !== undefined));
 }
 
-function formatAdvice(messages: Messages, member: string, advice: readonly Advice[], isPast: boolean): string | undefined {
+function formatAdvice(messages: Messages, { member, advice, hasRejoined }: Diagnosis, isPast: boolean): string | undefined {
   const { diagnoses } = messages;
   const [first] = advice;
   if (first === undefined) return undefined;
-  if (first.remedy === undefined && first.retryAt === undefined) return diagnoses.retry(member, first.isAtOnce, isPast);
+  const needsOnlyRetry = first.remedy === undefined && first.retryAt === undefined;
+  if (needsOnlyRetry && isPast && hasRejoined && first.isAtOnce) return diagnoses.rejoined(member);
+  if (needsOnlyRetry) return diagnoses.retry(member, first.isAtOnce, isPast);
   return diagnoses.advice(
     advice.map(({ remedy, retryAt }) => describeSteps(messages, remedy, retryAt)),
     isPast,

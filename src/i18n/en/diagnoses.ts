@@ -143,11 +143,12 @@ export const diagnoses = {
     const text = options.join(', or ');
     return isPast ? `To recover from this, ${text}.` : `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`;
   },
+  rejoined: (member: string) => `${member} has rejoined the cluster since. Retry.`,
   retry: (member: string, isAtOnce: boolean, isPast: boolean): string => {
     if (!isPast) return isAtOnce ? 'Send it again.' : 'Send it again; it may take several attempts.';
     return isAtOnce
-      ? `By then, ${member} had a leader and a quorum. Retry.`
-      : `By then, ${member} could reach a quorum. Retry; it may take several attempts.`;
+      ? `By the time the command ended, ${member} had a leader and a quorum. Retry.`
+      : `By the time the command ended, ${member} could reach a quorum. Retry; it may take several attempts.`;
   },
   /** By the outcome of a write whose client still waits. */
   pendingWrite: {

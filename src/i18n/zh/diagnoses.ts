@@ -121,9 +121,12 @@ export const diagnoses: typeof english = {
   allSteps: (repairs, isMinimal, ask) =>
     `${[...repairs, ...(ask === undefined ? [] : [`改连 ${ask}`])].join('，并')}${isMinimal ? '' : '（不一定每项都需要）'}`,
   advice: (ways, isPast) => `${isPast ? '可以' : '请'}${ways.join('，或')}。`,
+  rejoined: (member) => `此后 ${member} 已重新连上集群，请重试。`,
   retry: (member, isAtOnce, isPast) => {
     if (!isPast) return isAtOnce ? '请重新发送。' : '请重新发送，可能要试几次。';
-    return isAtOnce ? `当时 ${member} 能连上 Leader 和多数派，请重试。` : `当时 ${member} 能连通多数派，请重试，可能要试几次。`;
+    return isAtOnce
+      ? `命令结束时，${member} 能连上 Leader 和多数派，请重试。`
+      : `命令结束时，${member} 能连通多数派，请重试，可能要试几次。`;
   },
   pendingWrite: {
     open: '这次写入可能提交，也可能丢失。',

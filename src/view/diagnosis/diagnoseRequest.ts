@@ -29,8 +29,15 @@ export function diagnoseRequest(
     member: member.name,
     request: state?.type === 'notRunning' ? undefined : state,
     obstacle,
+    hasRejoined: call !== undefined && hasRejoinedSince(frame, member, call.begunAt),
     advice: options,
     faults: isExplained ? [] : memberFaultsOf(model, (repaired) => canServe(repaired, member, kind)),
     claims: options.flatMap(({ claims }) => claims),
   };
+}
+
+function hasRejoinedSince({ changeList }: Frame, { name }: MemberFrame, time: number): boolean {
+  return changeList.some(
+    (change) => change.type === 'follows' && change.arrival === 'back' && change.at > time && change.members.includes(name),
+  );
 }

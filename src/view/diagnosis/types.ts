@@ -9,6 +9,8 @@ export interface Diagnosis extends WithClaims {
   /** Where the request is, as recorded; undefined if that is unknown, or says no more than `obstacle`. */
   readonly request: RequestState | undefined;
   readonly obstacle: Obstacle | undefined;
+  /** The member has come back to a leader since the request began. */
+  readonly hasRejoined?: boolean;
   /** Alternatives. Empty if the model is certain of none. */
   readonly advice: readonly Advice[];
   /** The active faults; empty if the obstacle and the advice explain enough, or if the member serves requests in spite of them. */

@@ -149,7 +149,7 @@ it('joint consensus needs both majorities', () => {
 
 it('advises a retry when the fault is over, and a longer timeout when it was too short', () => {
   const { hintOf, deadline } = cluster();
-  expect(hintOf(deadline(2))).toContain('By then, n2 had a leader and a quorum. Retry.');
+  expect(hintOf(deadline(2))).toContain('By the time the command ended, n2 had a leader and a quorum. Retry.');
   expect(hintOf(deadline(2, 'moveLeader'))).toBe('n2 did not respond within 5 s.');
   expect(hintOf(deadline(2, 'put', { timeout: 1_000 }))).toContain('0.001 s is too short: try --command-timeout=5s');
 });
