@@ -33,6 +33,7 @@ export {
   type HostResult,
   hostDigest,
   hostLines,
+  MAX_NOTED_VALUE_SIZE,
   noteOf,
   ordinalOf,
   runHost,

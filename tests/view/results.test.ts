@@ -139,9 +139,11 @@ describe('a result', () => {
   it('names the branch of the latest txn', () => {
     const { ask } = start();
     expect(ask(txn(0))).toBe(
-      'No compare was false, so the success branch ran. It put keys a and b, and deleted key color: revision 5 (entry 16).',
+      'The compare held, so the success branch ran. It put keys a and b, and deleted key color: revision 5 (entry 16).',
     );
-    expect(ask(txn(0))).toBe('A compare was false, so the failure branch ran. It changed no key: the revision stays 5 (entry 17).');
+    expect(ask(txn(0))).toBe(
+      'version("a") = "0" was false, so the failure branch ran. It changed no key: the revision stays 5 (entry 17).',
+    );
   });
 
   it('says why a compaction or a read of the past was refused', () => {

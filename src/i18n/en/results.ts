@@ -104,10 +104,8 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
         : [`${result.count} deleted`, `Deleted ${plural(result.count, 'key')}.`, at];
     case 'txn': {
       if (result.isEnqueue) return ['queued', `“${result.command}” has its key in the queue.`, `${at} The oldest key goes first.`];
-      const [short, statement] = result.succeeded
-        ? ['SUCCESS', 'No compare was false, so the success branch ran.']
-        : ['FAILURE', 'A compare was false, so the failure branch ran.'];
-      return orStale([short, statement, describeEffect(result.changes, revision, entry) ?? at], result, member);
+      const short = result.succeeded ? 'SUCCESS' : 'FAILURE';
+      return orStale([short, describeBranch(result), describeEffect(result.changes, revision, entry) ?? at], result, member);
     }
     case 'compaction':
       return [
@@ -165,6 +163,12 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
     default:
       return describeCluster(result, member);
   }
+}
+
+function describeBranch({ succeeded, compareCount, falseCompare }: ResultOfType<'txn'>): string {
+  if (!succeeded) return `${falseCompare ?? 'A compare'} was false, so the failure branch ran.`;
+  if (compareCount === 0) return 'With no compare, the success branch ran.';
+  return `${compareCount === 1 ? 'The compare' : 'All compares'} held, so the success branch ran.`;
 }
 
 function describeGet({ count, returned, pair, range, revision, isPast }: ResultOfType<'get'>, member: string): ResultWording {

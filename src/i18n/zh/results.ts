@@ -70,10 +70,8 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
         : [`删除 ${result.count} 个`, `删除了 ${result.count} 个 key。`, at];
     case 'txn': {
       if (result.isEnqueue) return ['已排队', `“${result.command}”的 key 已在队列中。`, `${at}先创建的 key 排在前面。`];
-      const [short, statement] = result.succeeded
-        ? ['SUCCESS', 'compare 全部成立，执行了 success 分支。']
-        : ['FAILURE', 'compare 不成立，执行了 failure 分支。'];
-      return orStale([short, statement, describeEffect(result.changes, revision, entry) ?? at], result, member);
+      const short = result.succeeded ? 'SUCCESS' : 'FAILURE';
+      return orStale([short, describeBranch(result), describeEffect(result.changes, revision, entry) ?? at], result, member);
     }
     case 'compaction':
       return [`已压缩到 ${revision}`, ...describeCompaction(revision)];
@@ -119,6 +117,12 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
     default:
       return describeCluster(result, member);
   }
+}
+
+function describeBranch({ succeeded, compareCount, falseCompare }: ResultOfType<'txn'>): string {
+  if (!succeeded) return `${falseCompare ?? 'compare'} 不成立，执行了 failure 分支。`;
+  if (compareCount === 0) return '没有 compare，直接执行了 success 分支。';
+  return `compare ${compareCount === 1 ? '' : '全部'}成立，执行了 success 分支。`;
 }
 
 function describeGet({ count, returned, pair, range, revision, isPast }: ResultOfType<'get'>, member: string): ResultWording {

@@ -17,7 +17,7 @@ export function noteEntries(raft: Raft, from: number, to: number, notes: EntryNo
 }
 
 /** Values in change notes are truncated to this length, which is more than the stage shows. */
-const MAX_VALUE_BYTES = 128;
+export const MAX_NOTED_VALUE_SIZE = 128;
 
 export function noteChanges(
   { config }: Host,
@@ -27,7 +27,7 @@ export function noteChanges(
   notes: ChangeNote[],
 ): void {
   for (const { key, version, value, lease } of changes) {
-    const text = version === 0 ? undefined : utf8Decode(value.slice(0, MAX_VALUE_BYTES));
+    const text = version === 0 ? undefined : utf8Decode(value.slice(0, MAX_NOTED_VALUE_SIZE));
     notes.push({
       index,
       key: utf8Decode(key),

@@ -1,5 +1,5 @@
 /** Public API of the host, which runs one member. */
-export { noteOf, requestIdOf } from './displayNotes.ts';
+export { MAX_NOTED_VALUE_SIZE, noteOf, requestIdOf } from './displayNotes.ts';
 export { ordinalOf } from './emitRows.ts';
 export { clockOf, faultySync, tickLengthOf, timeAfterRaftTicks } from './machineTiming.ts';
 export { bootHost, cloneHost, hostDigest, hostLines, runHost } from './runHost.ts';

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { escapeRegExp } from '../../base/index.ts';
 
 /** The fields of `view` that hold keys, values, the names of locks and elections, and command lines. */
-const USER_FIELDS = ['key', 'value', 'names', 'name', 'write', 'command', 'typed', 'text'];
+const USER_FIELDS = ['falseCompare', 'key', 'value', 'names', 'name', 'write', 'command', 'typed', 'text'];
 
 export function userTextsOf(facts: unknown, field = ''): readonly string[] {
   if (typeof facts === 'string') return USER_FIELDS.includes(field) ? [facts] : [];

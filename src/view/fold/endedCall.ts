@@ -7,10 +7,13 @@ import {
   type ApiRequest,
   describeApiError,
   stripStatusPrefix,
+  type TxnOperationResponse,
+  type TxnRequest,
+  type TxnResponse,
   type UnaryResponse,
 } from '../../engine/server/index.ts';
-import { COMMAND_NAMES, type HistoryOperation, isRefusal } from '../../sim/index.ts';
-import type { BegunCall, EndedCall } from '../frame/callIndex.ts';
+import { COMMAND_NAMES, type HistoryOperation, isRefusal, MAX_NOTED_VALUE_SIZE } from '../../sim/index.ts';
+import type { BegunCall, EndedCall, FailedTxn } from '../frame/callIndex.ts';
 import type { ResultFacts } from '../frame/commandResult.ts';
 import { MAX_VALUE_LENGTH, shortKey, shortValue } from '../frame/keyChanges.ts';
 import { clusterFacts, commandStep } from './commandSteps.ts';
@@ -47,8 +50,22 @@ export function endCall(begun: BegunCall, outcome: Outcome, at: number): EndedCa
     applied,
     ...(watch && { watch }),
     ...(request.type === 'leaseKeepAlive' && { lease: formatHex(request.id) }),
+    ...(request.type === 'txn' && response?.type === 'txn' && { failedTxn: failedTxnOf(request, response) }),
     reads: currentReads(request, response).map(({ key, rangeEnd }) => ({ key, rangeEnd })),
   };
+}
+
+function failedTxnOf(request: TxnRequest, response: TxnResponse): FailedTxn | undefined {
+  if (response.succeeded) return undefined;
+  const compares = request.compare.map((each) =>
+    each.target === 'value' ? { ...each, value: each.value.slice(0, MAX_NOTED_VALUE_SIZE) } : each,
+  );
+  return { compares, revision: response.header.revision - (hasWritten(response) ? 1 : 0) };
+}
+
+function hasWritten(response: TxnOperationResponse): boolean {
+  if (response.type === 'txn') return response.responses.some(hasWritten);
+  return response.type === 'put' || (response.type === 'deleteRange' && response.deleted > 0);
 }
 
 function currentReads(request: ApiRequest, response: UnaryResponse | undefined): readonly KeyRange[] {
@@ -74,11 +91,11 @@ function responseFacts(request: ApiRequest, response: UnaryResponse): ResultFact
       ...(request.revision > 0 && { isPast: true }),
     };
   }
+  if (request.type === 'txn' && response.type === 'txn')
+    return { type: 'txn', succeeded: response.succeeded, compareCount: request.compare.length };
   switch (response.type) {
     case 'deleteRange':
       return { type: 'delete', count: response.deleted };
-    case 'txn':
-      return { type: 'txn', succeeded: response.succeeded };
     case 'compaction':
       return { type: 'compaction' };
     case 'leaseGrant':

@@ -1,6 +1,6 @@
 /** The records from which results are derived. `src/view/fold/callLog.ts` writes them. */
 import type { Chunks, Id64 } from '../../base/index.ts';
-import type { KeyRange } from '../../engine/kv/index.ts';
+import type { Compare, KeyRange } from '../../engine/kv/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 import type { CommandPart, EntryRecord } from '../../sim/index.ts';
 import type { CommandResult, EndpointReport, ResultContext } from './commandResult.ts';
@@ -56,10 +56,17 @@ export interface EndedCall extends Pick<BegunCall, 'applied' | 'watch'> {
   readonly generation: number;
   /** The ranges that a get or a read-only txn has read at its member's current revision. */
   readonly reads: readonly KeyRange[];
+  readonly failedTxn?: FailedTxn | undefined;
   /** Of a keep-alive, in hex. */
   readonly lease?: string;
   /** Set if `result.typed` is. */
   readonly step?: CommandStep;
+}
+
+/** A txn whose failure branch ran. Its compares were evaluated at `revision`, and their values are shortened. */
+export interface FailedTxn {
+  readonly compares: readonly Compare[];
+  readonly revision: number;
 }
 
 export interface CommandStep {

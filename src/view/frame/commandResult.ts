@@ -56,6 +56,9 @@ export type ResultFacts =
   | {
       readonly type: 'txn';
       readonly succeeded: boolean;
+      readonly compareCount: number;
+      /** A compare that was certainly false, as etcdctl spells it. */
+      readonly falseCompare?: string | undefined;
       /** It puts the key of a `lock` or `elect` command, which says nothing about who holds it. */
       readonly isEnqueue?: boolean;
       readonly changes?: KeyChanges | undefined;

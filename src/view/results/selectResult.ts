@@ -1,4 +1,5 @@
 /** Selects results at a frame, and adds the facts that a response lacks: entry, version, staleness, and the effect of a failed write. */
+
 import { firstWhere } from '../../base/index.ts';
 import type { EntryRecord, HistoryOperation } from '../../sim/index.ts';
 import { endCall } from '../fold/endedCall.ts';
@@ -11,6 +12,7 @@ import { tablesOfCall } from '../frame/tablesAt.ts';
 import { finalFateOf } from '../selectors/entryFate.ts';
 import { blockingResultOf, contenderResults } from './blockingResults.ts';
 import { divergentTxns, entryOf, isMissedBy, isOverwritten, settledFateOf, tookEffectBefore } from './entryEffects.ts';
+import { falseCompareOf } from './falseCompare.ts';
 import { detachedKey, missedLeaseChange, restartingTerm } from './leaseFacts.ts';
 import { missedChange, timeOf } from './staleness.ts';
 import { changedMember, wholeResultOf } from './typedCommands.ts';
@@ -102,8 +104,11 @@ function withLogFacts(frame: Frame, call: EndedCall, hasDiverged: boolean): Comm
       return { ...result, entry, version: tables.changesAt.get(entry.index)?.[0]?.version, detached: detached() };
     case 'get':
       return { ...result, stale: stale(), missedCompaction: isOneHistory ? missedCompaction(frame, call) : undefined };
-    case 'txn':
-      return { ...result, entry, changes: changes(), detached: detached(), stale: stale() };
+    case 'txn': {
+      const hasEveryChange = isOneHistory && generation === 0 && frame.initialStore.index === 0 && frame.unsafe.length === 0;
+      const falseCompare = call.failedTxn && falseCompareOf(call.failedTxn, hasEveryChange ? tables : undefined);
+      return { ...result, entry, changes: changes(), detached: detached(), stale: stale(), falseCompare };
+    }
     case 'leaseList':
       return { ...result, stale: isOneHistory ? missedLeaseChange(frame, call) : undefined };
     case 'leaseRemaining':
