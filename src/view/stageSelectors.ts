@@ -185,8 +185,9 @@ export function appliedValue(frame: Frame, member: MemberFrame, key: string): Ap
   return valueAtIndex(frame, tablesOn(frame, member), member.appliedIndex, key);
 }
 
-/** Whether any running member has a value of the key, or an uncommitted put of it. */
+/** Whether a put of the key is in progress, or any running member has a value or an uncommitted put of it. */
 export function isKeyKnown(frame: Frame, key: string): boolean {
+  if (frame.calls.some((call) => call.kind === 'put' && call.key === key && call.state === 'open')) return true;
   return frame.members.some(
     (member) =>
       member.health === 'up' && (appliedValue(frame, member, key).value ?? uncommittedPut(frame, member, key)) !== undefined,

@@ -18,6 +18,7 @@ import {
   type Frame,
   followedRange,
   islandAbility,
+  keyInQuestion,
   leaderHeardByOthers,
   logGrid,
   nowOf,
@@ -30,6 +31,7 @@ import { pageSentences } from './pageSentences.tsx';
 
 const SELECTORS: Record<string, (frame: Frame) => unknown> = {
   headline: (frame) => explain(frame, { resultsAfter: 0 }),
+  key: (frame) => keyInQuestion(frame, false),
   quorumCard: quorumStatusOf,
   now: (frame) => [nowOf(frame), recoveryOf(frame)],
   log: (frame) => [logGrid(frame, { columns: 4, last: undefined }), followedRange(frame, 3)],

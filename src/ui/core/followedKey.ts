@@ -1,9 +1,10 @@
 /** The followed key: that of the newest put. It can change with every put, so only the components that use it subscribe to it. */
 
 import { useEffect } from 'react';
-import { type Frame, followedKey, hasPassed, isKeyKnown } from '../../view/index.ts';
+import { type Frame, followedKey, hasPassed, isKeyKnown, keyInQuestion } from '../../view/index.ts';
 import { clusterKindOf, stopsOf } from '../../workers/index.ts';
 import { useApp } from './appContext.tsx';
+import { useDisclosure } from './disclosureContext.tsx';
 import { useFrame, usePageState, useRun, useRunState } from './hooks.ts';
 
 /** The key that "Put a key here" writes. */
@@ -33,8 +34,9 @@ function useShownKeySelector(): (frame: Frame) => string {
   const hasPutKey = useFrame((frame) => followedKey(frame) !== undefined);
   const storedKey = usePageState((state) => (isAboutLogs || hasPutKey ? '' : state.followedKey));
   const lastStop = useRunState(({ annotations }) => stopsOf(annotations.marks).at(-1)?.at ?? -1);
+  const isWithheld = !useDisclosure().outcomes;
   return (frame) => {
-    const key = (hasPassed(frame, lastStop + 1) ? frame.askedKey : undefined) ?? followedKey(frame) ?? storedKey;
+    const key = (hasPassed(frame, lastStop + 1) ? keyInQuestion(frame, isWithheld) : undefined) ?? followedKey(frame) ?? storedKey;
     return key !== '' && isKeyKnown(frame, key) ? key : '';
   };
 }

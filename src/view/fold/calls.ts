@@ -1,5 +1,8 @@
 /** Folds client calls, from the action that starts one until shortly after its end. */
+
 import { readableKey, replaceControlChars, utf8Decode } from '../../base/index.ts';
+import type { KeyRange } from '../../engine/kv/index.ts';
+import type { TxnOperation } from '../../engine/server/index.ts';
 import {
   type Action,
   AppendRow,
@@ -75,11 +78,18 @@ function askedKeyAfter(
   timeout: number | undefined,
 ): string | undefined {
   if (command !== undefined && request.type === 'leaseGrant') return '';
-  if (request.type === 'put') return undefined;
-  const named = request.type === 'txn' ? request.success.find(({ type }) => type === 'put') : request;
+  if (request.type === 'put') return singleKeyOf(request);
+  const named = request.type === 'txn' ? (request.success.find(({ type }) => type === 'put') ?? request.compare[0]) : request;
   // The requests of a `lock` or `elect` have no timeout.
   const isTyped = command === undefined && (timeout !== undefined || request.type === 'watch');
-  return isTyped && named && 'key' in named && !('rangeEnd' in named && named.rangeEnd) ? readableKey(named.key) : before;
+  if (!isTyped || named === undefined) return before;
+  return singleKeyOf(named) ?? before;
+}
+
+/** The key as the tables of keys spell it. Undefined for a range, and for a request without a key. */
+export function singleKeyOf(named: Request | TxnOperation | KeyRange): string | undefined {
+  const isRange = 'rangeEnd' in named && named.rangeEnd !== '';
+  return 'key' in named && !isRange ? utf8Decode(named.key) : undefined;
 }
 
 /** Links the entries that a leader appends to the calls that proposed them. */

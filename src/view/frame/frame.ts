@@ -356,7 +356,7 @@ export interface Frame {
   readonly lockSessions?: readonly LockSession[] | undefined;
   /** The key of the latest put that a leader appended for a client other than the workload. */
   readonly lastPutKey?: string | undefined;
-  /** The one key that a get, del, watch or txn has named since the latest put was sent; '' after a `lock` or `elect`. */
+  /** The latest single key that a put, get, del, watch or txn has named; '' after a `lock` or `elect`. */
   readonly askedKey?: string | undefined;
   /** The latest few, oldest first. */
   readonly internalWrites: readonly InternalWrite[];

@@ -1,0 +1,44 @@
+/** Chooses the key whose value the members show, so that the picture and the headline have one subject. */
+
+import { type ClusterActivity, explain } from './explainHeadline.ts';
+import { singleKeyOf } from './fold/calls.ts';
+import { memoize } from './frame/discreteState.ts';
+import type { Frame } from './frame/frame.ts';
+
+/** The key that the headline speaks of, or else the one that a command has named last. It is '' after a `lock` or `elect`. */
+export const keyInQuestion = memoize((frame: Frame, isWithheld: boolean): string | undefined => {
+  if (frame.askedKey === '') return '';
+  const { activity } = explain(frame, { isWithheld });
+  return (activity && keyOf(frame, activity)) ?? frame.askedKey;
+});
+
+function keyOf(frame: Frame, activity: ClusterActivity): string | undefined {
+  switch (activity.type) {
+    case 'lostWrite':
+      return activity.write.key;
+    case 'leaseExpired':
+      return changedKey(frame, activity.index);
+    case 'result': {
+      const { call, command, entry } = activity.result;
+      if (command !== undefined) return undefined;
+      return requestedKey(frame, call) ?? (entry && changedKey(frame, entry.index));
+    }
+    default:
+      return 'call' in activity ? requestedKey(frame, activity.call) : undefined;
+  }
+}
+
+/** A key that an applied entry has put, or else one that it has deleted. */
+function changedKey({ changesAt }: Frame, index: number): string | undefined {
+  const changes = changesAt.get(index) ?? [];
+  return (changes.find(({ value }) => value !== undefined) ?? changes[0])?.key;
+}
+
+/** The single key of a call. The requests that `endpoint health` or `lock` make for themselves do not count. */
+function requestedKey({ callIndex }: Frame, call: number): string | undefined {
+  const open = callIndex.log.open.get(call);
+  const ended = callIndex.byCall.get(call)?.result;
+  if (open?.part || open?.command || ended?.typed || ended?.command) return undefined;
+  const named = open?.request ?? ended?.range;
+  return named && singleKeyOf(named);
+}
