@@ -66,5 +66,5 @@ export function openCluster(members: number, settings: Partial<Scenario> = {}) {
     if (fact.type !== 'leaseGranted') throw new Error('no lease was granted');
     return fact.lease;
   }
-  return { run, type, largeLine, smallLine, latest, now, idOf, grantedLease };
+  return { run, consoles, type, largeLine, smallLine, latest, now, idOf, grantedLease };
 }
