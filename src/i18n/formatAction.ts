@@ -30,7 +30,7 @@ export function simplifyAction(action: ActionDescription, isSimple = false): Act
 }
 
 /** The labels of these faults leave out a part of them, so their rows have the text of the list of active faults. */
-const PARTIAL_LABELS: readonly ActionDescription['is'][] = ['split', 'first', 'diskSlow', 'clockRate', 'clockJump', 'workload'];
+const PARTIAL_LABELS: readonly ActionDescription['is'][] = ['first', 'diskSlow', 'clockRate', 'clockJump', 'workload'];
 
 /** Words an action for the list of changes. */
 export function formatActionRow(messages: Messages, row: Extract<ChangeRow, { type: 'action' }>): string {

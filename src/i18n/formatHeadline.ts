@@ -1,8 +1,10 @@
 /** Puts the headline and the list of changes into words. Results and faults have the wording that they have elsewhere on the page. */
+
 import type { ChangeRow, ClusterActivity, Explanation, Now, Rationale } from '../view/index.ts';
 import type { ActivityStyle } from './en/headline.ts';
 import type { Messages } from './en/messages.ts';
 import { formatAction, formatActionRow, simplifyAction } from './formatAction.ts';
+import { formatNetwork, formatNetworkEffect, networkClause } from './formatNetwork.ts';
 import { resultNames } from './formatResult.ts';
 
 export interface HeadlineTexts {
@@ -34,6 +36,8 @@ function formatActivity(messages: Messages, activity: ClusterActivity, style: Ac
       return style.owner === undefined ? results.describe(activity.result, names)[1] : results.withClient(activity.result, names);
     case 'lock':
       return results.describeLock(activity.status, names.client, style.isPast)[1];
+    case 'network':
+      return formatNetwork(messages, activity.shape).statement;
     case 'fault':
       return headline.sentence(
         formatAction(messages, simplifyAction(activity.fault, style.isSimple), names.member)[activity.isActive ? 'active' : 'done'],
@@ -49,6 +53,12 @@ function formatDuration({ headline }: Messages, activity: ClusterActivity | unde
 
 function formatReason(messages: Messages, why: Rationale, isSimple: boolean): string {
   if (why.type === 'condition') return formatActivity(messages, why.condition, { isSimple });
+  if (why.type === 'network')
+    return join(
+      messages,
+      formatNetwork(messages, why.shape).details,
+      why.effect && formatActivity(messages, why.effect, { isSimple }),
+    );
   if (why.type !== 'result') return messages.headline.why(why, isSimple);
   const [, , detail] = messages.results.describe(why.result, resultNames(messages));
   const request = why.request && messages.diagnoses.request(why.request, true, isSimple);
@@ -69,6 +79,7 @@ export function formatChangeRow(messages: Messages, row: ChangeRow, isSimple = f
         messages.results.describe(activity.result, resultNames(messages))[2],
     );
   }
+  if (row.network) return formatNetworkEffect(messages, row.network, true);
   return formatActionRow(messages, { ...row, action: simplifyAction(row.action, isSimple) });
 }
 
@@ -81,6 +92,7 @@ export function formatNow(messages: Messages, now: Now, isSimple = false): reado
     : messages.headline.leaderStatus(status);
   return [
     status.type === 'leads' ? texts.leads(status.leader, status.term, now.stillLeads) : sentence,
+    now.clients.length === 0 && now.network && networkClause(messages, now.network),
     now.isRemoved && texts.removed,
     alarm && texts.alarm(alarm.toUpperCase()),
     ...now.clients.map(({ activity, owner }) => formatActivity(messages, activity, { owner, isSimple, place: 'within' })),

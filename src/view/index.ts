@@ -49,6 +49,7 @@ export {
   type Waits,
 } from './autoSpeed.ts';
 export * from './availability/index.ts';
+export { isCutOrHeal, networkEffectOf } from './changes/networkChanges.ts';
 export * from './clientHistory/index.ts';
 export * from './diagnosis/index.ts';
 export * from './electionTimers.ts';
@@ -74,7 +75,7 @@ export {
 export { formatCallFrame } from './formatCall.ts';
 export { alarmAt, nextSpaceRecoveryStep } from './frame/alarms.ts';
 export type { CallPhase, RequestState } from './frame/callPhase.ts';
-export type { Change, VoterShortage } from './frame/changeTypes.ts';
+export type { Change, NetworkEffect, VoterShortage } from './frame/changeTypes.ts';
 export { hasPassed, hasSameState, isValidAt, memoize, withHeartbeats } from './frame/discreteState.ts';
 export { entryText, isLeaseRevoke, isRequestOrInternalWrite } from './frame/entryTexts.ts';
 export { isPaused, lastFaultOrElectionAt, linkDelayOf } from './frame/faultSelectors.ts';
@@ -101,6 +102,7 @@ export {
 } from './frame/membership.ts';
 export { describeMessageFault, rulesBetween } from './frame/messageRules.ts';
 export { MESSAGE_TYPE_OF } from './frame/messageTypes.ts';
+export { countLinks, groupsIn } from './frame/networkChange.ts';
 export { areTogether, type Groups, type NetworkShape, networkOf, networkShape } from './frame/networkShape.ts';
 export { initialConfig } from './frame/quorum.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
@@ -152,6 +154,7 @@ export type { LeaderMarkStyle, LogCell, LogGrid, LogRow } from './selectors/logG
 export { fillAt, leaderMarkOf, logGrid, logWindow, newestIndex, type TermRun, termRuns } from './selectors/logGrid.ts';
 export { lostWriteOf } from './selectors/lostWrite.ts';
 export { requestStateOf, type WriteOutcome, writeOutcomeOf } from './selectors/requestState.ts';
+export { statedNetworkOf } from './selectors/statedNetwork.ts';
 export { memberRevision, type StoreLag, storeLagOf } from './selectors/storeLag.ts';
 export { mainVoteRejection, toVoteRejection } from './selectors/voteRejections.ts';
 export * from './sequence/index.ts';

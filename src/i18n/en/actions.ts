@@ -123,7 +123,7 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
   split: {
     active: ({ names }) => `Partition: ${names.join(', ')} cut off from the others`,
     label: () => ['partition'],
-    done: (subject) => (subject.links ? `Cut ${linksOf(subject)}` : 'Network partitioned'),
+    done: () => 'Network partitioned',
     branch: () => 'partitioned',
     branchWithout: () => 'not partitioned',
   },

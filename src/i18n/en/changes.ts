@@ -1,5 +1,5 @@
 /** The list of changes. Its changes have the sentences of the headline. */
-import { listWithVerb } from './lists.ts';
+import { capitalized, listWithVerb } from './lists.ts';
 
 export const changes = {
   title: 'What happened',
@@ -9,8 +9,7 @@ export const changes = {
   actors: { user: 'You', script: 'Script', chaos: 'Chaos' },
   atLive: 'Now',
   inPast: 'Then',
-  action: (text: string, isLeader: boolean) =>
-    `${text.replace(/^(?!n\d)./, (first) => first.toUpperCase())}${isLeader ? ' (the leader)' : ''}`,
+  action: (text: string, isLeader: boolean) => `${capitalized(text)}${isLeader ? ' (the leader)' : ''}`,
   memberRequests: (member: string, added?: string) => ({
     moveLeader: `Transfer leadership to ${member}`,
     memberAdd: `Add ${member}`,

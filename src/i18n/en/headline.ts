@@ -5,12 +5,12 @@ import type { ClusterActivity, LeaderStatus } from '../../view/explainHeadline.t
 import type { ClientName } from './clientName.ts';
 import { noMajority } from './diagnoses.ts';
 import { describeBreach, refused, seconds, why } from './headlineReasons.ts';
-import { list, listWithVerb, plural, uncapitalized } from './lists.ts';
+import { list, listWithVerb, NUMBERS, plural, uncapitalized } from './lists.ts';
 import { FAILED_STARTS } from './recovery.ts';
 import { describeChanges } from './results.ts';
 
-/** Results and faults have their own messages. */
-export type HeadlineActivity = Exclude<ClusterActivity, { type: 'result' | 'lock' | 'fault' }>;
+/** Results, faults and the network have their own messages. */
+export type HeadlineActivity = Exclude<ClusterActivity, { type: 'result' | 'lock' | 'fault' | 'network' }>;
 
 export interface ActivityStyle {
   /** The sentence names this client as the one whose request it is about. */
@@ -33,8 +33,6 @@ export const headline = {
   /** Introduces what a client cannot know. */
   weSee: (fact: string) => `We can see: ${fact}`,
 };
-
-const NUMBERS = ['', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight'];
 
 /** A sentence does not begin with a digit. */
 function counted(count: number): string {

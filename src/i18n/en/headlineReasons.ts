@@ -9,7 +9,7 @@ import { type ChooseWords, termsFor } from './simpleTerms.ts';
 
 type Reason<Type extends Rationale['type']> = Rationale & { readonly type: Type };
 
-export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' }>, isSimple = false): string {
+export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 'network' }>, isSimple = false): string {
   const term = termsFor(isSimple);
   const fsync = term('fsync', 'disk write');
   switch (reason.type) {

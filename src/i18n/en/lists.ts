@@ -19,3 +19,14 @@ export function plural(count: number, one: string, many = `${one}s`): string {
 export function uncapitalized(sentence: string): string {
   return sentence.charAt(0).toLowerCase() + sentence.slice(1);
 }
+
+/** Lets a clause begin a sentence. A member's name keeps its case. */
+export function capitalized(clause: string): string {
+  return clause.replace(/^(?!n\d)./, (first) => first.toUpperCase());
+}
+
+export const NUMBERS: readonly string[] = ['', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight'];
+
+export function numberWord(count: number): string {
+  return NUMBERS[count] ?? `${count}`;
+}

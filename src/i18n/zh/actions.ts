@@ -128,7 +128,7 @@ export const actions: typeof english = {
   split: {
     active: ({ names }) => `网络分区：${names.join('、')} 与其他节点断开`,
     label: () => ['分区'],
-    done: (subject) => (subject.links ? spaced`已切断${linksOf(subject)}` : '网络已分区'),
+    done: () => '网络已分区',
     branch: () => '网络分区',
     branchWithout: () => '未分区',
   },

@@ -45,6 +45,7 @@ export { live } from './live.ts';
 export { log } from './log.ts';
 export { logEditor } from './logEditor.ts';
 export { mystery } from './mystery.ts';
+export { network } from './network.ts';
 export { panels } from './panels.ts';
 export { persistence } from './persistence.ts';
 export { practice } from './practice.ts';

@@ -8,7 +8,7 @@ import { describeRequest } from './requestStates.ts';
 
 type Reason<Type extends Rationale['type']> = Rationale & { readonly type: Type };
 
-export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' }>, isSimple = false): string {
+export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 'network' }>, isSimple = false): string {
   const term = termsFor(isSimple);
   const fsync = term(' fsync', '落盘');
   switch (reason.type) {

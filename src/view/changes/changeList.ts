@@ -94,7 +94,8 @@ function isSettledBy(earlier: Change, later: ChangeData): boolean {
   }
 }
 
-function mergeActions(earlier: Change & ActionChange, { action: other, sources }: ActionChange): Change | undefined {
+function mergeActions(earlier: Change & ActionChange, { action: other, sources, network }: ActionChange): Change | undefined {
+  if (earlier.network || network) return undefined;
   const { id, at, action: one } = earlier;
   // Deliver only this one drops the other copies of a broadcast.
   const isCopy = ({ is, text, members }: ActionDescription) =>

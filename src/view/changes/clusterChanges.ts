@@ -1,4 +1,5 @@
 /** Compares a frame's members, leadership, majority and configuration with the facts from before. It does not ask what caused a difference. */
+
 import { hasLink, isFailedStart } from '../../sim/index.ts';
 import { absenceOf, countVoters, hears, leaderWithQuorum, reaches, reachesQuorum, voterShortageOf } from '../availability/index.ts';
 import { activeFaultsOf } from '../fold/faults/table.ts';
@@ -8,6 +9,7 @@ import { hasNewerLog } from '../frame/lookup.ts';
 import { membershipStatusOf, presentOrdinals } from '../frame/membership.ts';
 import { existingLinks } from '../frame/messageRules.ts';
 import { safetyBreachOf } from '../selectors/safetyBreach.ts';
+import { withNetworkAction } from './networkChanges.ts';
 
 const NO_REPAIRS: readonly string[] = ['cut', 'isolate', 'stop', 'pause', 'shutdown', 'call'];
 const NEW_MEMBER: MemberFacts = { presence: 'absent', since: 0, arrival: 'joined', leads: 0, campaigns: 0 };
@@ -37,6 +39,7 @@ export function compareCluster(
     ...(winner && { rejections: [], campaigns: [] }),
     members: pairs.map(({ now }) => now),
     shortage,
+    cut: frame.cut.slice(),
     hasHadLeader: before.hasHadLeader || frame.lastLedTerm > 0,
     ...(!isJoint && { voters: config.voters, learners: config.learners }),
     isJoint,
@@ -47,10 +50,11 @@ export function compareCluster(
   // A restore, or a bootstrap after wipes, also begins a generation.
   const forced =
     facts.generation > before.generation && actions.some(({ action }) => action.is === 'forceNewCluster') && newCluster;
+  const listed = withNetworkAction(actions, before.cut, frame);
   // A command that follows the faults of its instant is listed after their effects, which it has not caused.
-  const faultsEnd = actions.findLastIndex(({ call }) => call === undefined) + 1;
+  const faultsEnd = listed.findLastIndex(({ call }) => call === undefined) + 1;
   const changes: readonly (ChangeData | false | undefined)[] = [
-    ...actions.slice(0, faultsEnd).map((action) => withEffect(action, before, frame)),
+    ...listed.slice(0, faultsEnd).map((action) => withEffect(action, before, frame)),
     forced && { type: 'newCluster', member: `n${forced.member}`, lost: forced.lost },
     isJoint && !before.isJoint && { type: 'joint' },
     membershipChange(before, facts, frame),
@@ -63,7 +67,7 @@ export function compareCluster(
     ...pairs.map(({ member, old, now }) => electionChange(frame, member, old, now, before)),
     facts.loss && facts.loss.since !== before.loss?.since && { type: 'committedLoss', loss: facts.loss },
     breach && breach.type !== before.breach && { type: 'breach', breach },
-    ...actions.slice(faultsEnd),
+    ...listed.slice(faultsEnd),
   ];
   return { facts, changes: changes.flatMap((change) => change || []) };
 }
@@ -209,19 +213,19 @@ function membershipChange(before: ClusterFacts, after: ClusterFacts, { quorum, c
   );
 }
 
-/** Adds what only the frame knows of a fault: whether it lasts, the sides of a partition, and which of its links exist. */
+/** Adds what only the frame knows of a fault: whether it lasts, and which of its links exist. */
 function withEffect(change: ActionChange, before: ClusterFacts, frame: Frame): ActionChange {
   const { action: described, sources } = change;
   const links = sources.flatMap((source) => ('links' in source ? source.links : []));
   const { is, text, members } = described;
-  if (is === 'call') return change;
-  const active = activeFaultsOf(frame).findLast(({ description: each, undo: [undo] }) => {
+  if (is === 'call' || change.network !== undefined) return change;
+  const isActive = activeFaultsOf(frame).some(({ description: each, undo: [undo] }) => {
     const hasSameLinks = undo !== undefined && 'links' in undo && undo.links.every((link) => hasLink(links, ...link));
     return each.is === is && each.text === text && (`${each.members}` === `${members}` || (members.length === 0 && hasSameLinks));
-  })?.description;
-  const named = is === 'isolate' ? described : is === 'split' ? active : undefined;
-  const action = named ?? (links.length > 0 ? { ...described, links: existingLinks(links, presentOrdinals(frame)) } : described);
+  });
+  const namesLinks = is !== 'isolate' && links.length > 0;
+  const action = namesLinks ? { ...described, links: existingLinks(links, presentOrdinals(frame)) } : described;
   const leads = members.length === 1 ? (before.members[(members[0] ?? 0) - 1]?.leads ?? 0) : 0;
   const isLeader = leads > 0 && before.members.every((other) => other.leads <= leads);
-  return { ...change, action, isActive: active !== undefined, isLeader };
+  return { ...change, action, isActive, isLeader };
 }

@@ -2,7 +2,19 @@
 import type { Change } from '../frame/changeTypes.ts';
 
 /** The ranks ascend. They decide only among changes that happen together, and the newer of two equal ones wins. */
-const RANKS = ['none', 'fault', 'member', 'client', 'absence', 'request', 'role', 'outcome', 'availability', 'lostData'] as const;
+const RANKS = [
+  'none',
+  'fault',
+  'member',
+  'client',
+  'absence',
+  'network',
+  'request',
+  'role',
+  'outcome',
+  'availability',
+  'lostData',
+] as const;
 
 interface ChangeTraits {
   /** A change with the rank `none` is only listed, and never takes the large line. */
@@ -13,8 +25,8 @@ interface ChangeTraits {
   readonly isLasting?: true;
 }
 
-/** An action has the row `command` if it makes a request, and the row `action` if it is a fault or a repair. */
-const CHANGE_TABLE: Readonly<Record<Change['type'] | 'command', ChangeTraits>> = {
+/** An action has the row `command` if it makes a request, `network` if it leaves a shape that needs words, and otherwise `action`. */
+const CHANGE_TABLE: Readonly<Record<Change['type'] | 'command' | 'network', ChangeTraits>> = {
   committedLoss: { rank: 'lostData', isWithheld: true, isLasting: true },
   writeLost: { rank: 'lostData', isWithheld: true, isLasting: true },
   writeDiscarded: { rank: 'lostData', isWithheld: true, isLasting: true },
@@ -36,6 +48,7 @@ const CHANGE_TABLE: Readonly<Record<Change['type'] | 'command', ChangeTraits>> =
   notElected: { rank: 'role', isWithheld: false },
   command: { rank: 'request', isWithheld: false },
   waits: { rank: 'request', isWithheld: false },
+  network: { rank: 'network', isWithheld: false },
   stopped: { rank: 'absence', isWithheld: false },
   paused: { rank: 'absence', isWithheld: false },
   blocked: { rank: 'absence', isWithheld: false },
@@ -63,7 +76,9 @@ const CHANGE_TABLE: Readonly<Record<Change['type'] | 'command', ChangeTraits>> =
 };
 
 export function traitsOf(change: Change): ChangeTraits {
-  return CHANGE_TABLE[change.type === 'action' && change.call !== undefined ? 'command' : change.type];
+  if (change.type !== 'action') return CHANGE_TABLE[change.type];
+  if (change.call !== undefined) return CHANGE_TABLE.command;
+  return change.network?.shape ? CHANGE_TABLE.network : CHANGE_TABLE.action;
 }
 
 export function outranks(one: Change, other: Change): boolean {

@@ -2,6 +2,7 @@
  * Gives the headline's two lines for one change. An event is explained only by what the fold has recorded with it, so both lines stay
  * true. For a change that begins a condition, both lines are read from the frame, and there are none once the condition is over.
  */
+
 import { unreachable } from '../../base/index.ts';
 import type { Change } from '../frame/changeTypes.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
@@ -19,6 +20,7 @@ import {
   explainShutdown,
   explainTransfer,
 } from './members.ts';
+import { explainNetworkAction, explainShapeWithoutMajority } from './network.ts';
 import { explainLock, explainResult, explainWatch } from './results.ts';
 import type { Situation } from './situation.ts';
 
@@ -26,6 +28,7 @@ const NO_REASON: Rationale = { type: 'none' };
 
 export function explainChange(change: Change, situation: Situation): Finding | undefined {
   const { frame, leader, leadership, isWithheld } = situation;
+  if (change.type === 'action' && change.network) return explainNetworkAction(change.network, situation);
   if (change.type === 'action')
     return change.call === undefined ? explainAction(change, situation) : explainCommand(change.call, situation);
   const activity = activityOf(frame, change);
@@ -81,7 +84,7 @@ export function explainChange(change: Change, situation: Situation): Finding | u
 
     // These changes begin a condition.
     case 'majorityLost':
-      return explainShortage(frame);
+      return explainShapeWithoutMajority(situation) ?? explainShortage(frame);
     case 'majorityBack':
       return isStuck(situation) ? undefined : { activity };
     case 'elected': {

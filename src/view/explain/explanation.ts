@@ -13,6 +13,7 @@ import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { LockStatus } from '../frame/lockTypes.ts';
 import type { SafetyBreach } from '../frame/logTypes.ts';
 import type { VoteRejection } from '../frame/missingVotes.ts';
+import type { NetworkShape } from '../frame/networkShape.ts';
 import type { SnapshotNeed } from '../selectors/catchUp.ts';
 import type { SplitTally, VoteLosses } from '../selectors/election.ts';
 import type { LostWrite } from '../selectors/lostWrite.ts';
@@ -64,6 +65,7 @@ export type ClusterActivity =
     } & Prospect)
   /** A fault or repair has changed no fact. With `isActive`, it is in the list of active faults. */
   | { readonly type: 'fault'; readonly fault: ActionDescription; readonly isActive: boolean }
+  | { readonly type: 'network'; readonly shape: NetworkShape }
   /** These members ask for pre-votes or votes. */
   | { readonly type: 'campaigns'; readonly candidates: readonly string[] }
   /** These members have entries that differ from the leader's. */
@@ -117,6 +119,8 @@ export type Rationale =
       readonly electionTimeout: number;
     }
   | { readonly type: 'wallClock' }
+  /** The small line names the parts of the shape, and then states its `effect` on the cluster. */
+  | { readonly type: 'network'; readonly shape: NetworkShape; readonly effect: ClusterActivity | undefined }
   /** A fault is active, or no member may fail. */
   | ({ readonly type: 'faultTolerance'; readonly running: number; readonly needed: number } & ToleranceCount)
   | { readonly type: 'noElection'; readonly obstacle: ElectionObstacle }

@@ -1,12 +1,15 @@
 /** Computes the "Now" section below the list of changes, which states the conditions that hold at the playhead. */
+
 import { isWorkloadCall } from '../../sim/index.ts';
 import { claimTolerance, modelOf, toleranceOf, type WithClaims } from '../availability/index.ts';
 import { type Alarm, alarmAt } from '../frame/alarms.ts';
 import type { VoterShortage } from '../frame/changeTypes.ts';
 import type { Frame } from '../frame/frame.ts';
 import { membershipStatusOf } from '../frame/membership.ts';
+import type { NetworkShape } from '../frame/networkShape.ts';
 import { lockStatusOf } from '../selectors/lockStatus.ts';
 import { lostWriteOf } from '../selectors/lostWrite.ts';
+import { complexNetworkOf } from '../selectors/statedNetwork.ts';
 import { ownerOf } from './changeRows.ts';
 import { explainCommand } from './clientRequests.ts';
 import { explainLateWatches } from './conditions.ts';
@@ -22,6 +25,8 @@ export interface Now {
   /** The leader has been removed from the cluster, and has not exited yet. */
   readonly isRemoved: boolean;
   readonly shortage: VoterShortage | undefined;
+  /** The network's shape, unless it is plain to see or only a list of links. */
+  readonly network: NetworkShape | undefined;
   /** How many members may fail, or undefined if that is uncertain. `isMore` means that some have failed already. */
   readonly tolerance: (WithClaims & { readonly count: number; readonly isMore: boolean }) | undefined;
   readonly oldData: readonly string[];
@@ -48,11 +53,13 @@ export function nowOf(frame: Frame): Now {
   const isInQuestion =
     writtenAt !== undefined && (leader === undefined || leadershipChangedAt > Math.max(writtenAt, (lastFault?.at ?? 0) - 1));
   const clients = [waitingCommand(situation), explainLateWatches(frame)[0]?.activity];
+  const network = complexNetworkOf(frame);
   return {
     leaderStatus,
     stillLeads: leader !== undefined && lastFault !== undefined && leader.changedAt < lastFault.at,
     isRemoved,
     shortage: frame.clusterFacts.shortage,
+    network: network?.type === 'links' ? undefined : network,
     tolerance: tolerance?.isServing
       ? {
           count: tolerance.tolerated,

@@ -1,5 +1,5 @@
 /** The fold's state for the list of changes. The values in it are immutable, so keyframes and frames share them. */
-import { ordinalsUpTo, type StoreNote } from '../../sim/index.ts';
+import { linkTable, ordinalsUpTo, type StoreNote } from '../../sim/index.ts';
 import type { RequestState } from '../frame/callPhase.ts';
 import type { ActionChange, Change, ChangeData, ClusterFacts, LeaseTimer, WriteEntry } from '../frame/changeTypes.ts';
 
@@ -81,6 +81,7 @@ export function createChangeState(members: number): ChangeState {
     cluster: {
       members: voters.map(() => ({ presence: 'present', since: 0, arrival: 'back', leads: 0, campaigns: 0 })),
       shortage: undefined,
+      cut: linkTable(() => false),
       hasHadLeader: false,
       clients: [],
       voters,

@@ -1,4 +1,5 @@
 /** The types of the list of changes. `../changes` computes it. Members are identified by name, and times are virtual µs. */
+
 import type { Chunks } from '../../base/index.ts';
 import type { Action, FailedStart, StoreNote } from '../../sim/index.ts';
 import type { RequestState } from './callPhase.ts';
@@ -8,6 +9,8 @@ import type { LockContender } from './lockContenders.ts';
 import type { CommittedLoss, NewCluster, SafetyBreach } from './logTypes.ts';
 import type { MembershipRequest } from './memberRequests.ts';
 import type { VoteRejection } from './missingVotes.ts';
+import type { NetworkChange } from './networkChange.ts';
+import type { NetworkShape } from './networkShape.ts';
 
 /** A change is a user's action, or a fact that became different. Ids ascend along the list. */
 export type Change = { readonly id: number; readonly at: number; readonly history?: CommittedHistory } & ChangeData;
@@ -28,12 +31,20 @@ export interface ActionChange {
   /** The change stands for these actions of the journal, or for pending ones. */
   readonly sources: readonly Action[];
   readonly memberRequest?: MembershipRequest | undefined;
+  /** The cuts and heals of one instant are one action, which is worded from this. */
+  readonly network?: NetworkEffect;
   /** A fault is active if it joined the list of active faults. With `isLeader`, it names only the member that led. */
   readonly isActive?: boolean;
   readonly isLeader?: boolean;
   /** A command began with this call. */
   readonly call?: number;
   readonly client?: number;
+}
+
+export interface NetworkEffect {
+  readonly change: NetworkChange;
+  /** The shape that resulted, if it needs words (`complexNetworkOf`). */
+  readonly shape: NetworkShape | undefined;
 }
 
 /** The fold has no responses and no tables of keys, so these changes only point at them. */
@@ -264,6 +275,8 @@ export interface ClusterFacts {
   readonly members: readonly MemberFacts[];
   /** The shortage is undefined while there is a majority. */
   readonly shortage: VoterShortage | undefined;
+  /** The table of cut links, as in `Frame`. */
+  readonly cut: readonly boolean[];
   readonly hasHadLeader: boolean;
   /** These are the first two clients that have sent a command. */
   readonly clients: readonly number[];

@@ -163,6 +163,7 @@ const REASON_TOPICS: Readonly<Partial<Record<Rationale['type'], readonly Topic[]
   overwrites: [conflict],
   alarm: [alarm],
 
+  network: [quorum, candidates, faults],
   noHeartbeats: [timer, faults],
   waitsForSync: [faults],
   disk: [faults],

@@ -2,16 +2,18 @@
 
 import { fail, ok } from '../../../base/index.ts';
 import type { FaultResult } from '../../../console/index.ts';
-import { formatAction, type Language, type Messages } from '../../../i18n/index.ts';
+import { formatAction, formatNetworkEffect, type Language, type Messages } from '../../../i18n/index.ts';
 import {
   describeFault,
   type Frame,
   frameAfter,
   highestTermLeader,
   isCut,
+  isCutOrHeal,
   isDrawnAtOnce,
   isPresent,
   type ManualOperation,
+  networkEffectOf,
   presentOrdinals,
 } from '../../../view/index.ts';
 import { type Fault, type FaultContext, loadRunFormat, type Run } from '../../../workers/index.ts';
@@ -60,7 +62,11 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
     const nameOf = (member: number) => frame.members[member - 1]?.name ?? `n${member}`;
     // While paused, the command exits at once, so that the next line lands at the same instant.
     const isHeld = !run.state().playing || run.state().isClockHeld === true;
+    // In a drill, the network's shape would give away the faulty link.
+    const network = isDrill(run) ? undefined : networkEffectOf(faults, frame.cut, frameAfter(frame, faults));
     const confirmations = faults.map((fault) => {
+      if (network !== undefined && isCutOrHeal(fault))
+        return fault === faults.find(isCutOrHeal) ? `${formatNetworkEffect(messages, network, false)}\n` : '';
       if (fault.type === 'crash' && !running.includes(fault.member))
         return `${messages.console.alreadyStopped(nameOf(fault.member))}\n`;
       if (fault.type === 'restart' && running.includes(fault.member))

@@ -1,5 +1,6 @@
-/** A visually hidden text version of the stage for screen readers and tests: members, links, islands, calls and message count. */
+/** A visually hidden text version of the stage for screen readers and tests: members, the network's shape, slow links, islands, calls and message count. */
 
+import { formatNetwork } from '../../../i18n/index.ts';
 import {
   appliedValue,
   catchUp,
@@ -14,6 +15,7 @@ import {
   type MemberFrame,
   membershipStatusOf,
   presentOrdinals,
+  statedNetworkOf,
   stopLabelOf,
   voteMarks,
 } from '../../../view/index.ts';
@@ -54,6 +56,8 @@ export function StageA11y({ frame, past, followedKey, clients, sites = [] }: Sta
   const calls = drawn.clients ? frame.calls : [];
   const flights = drawnFlights(frame.flights, drawn).length;
   const name = (ordinal: number) => frame.members[ordinal - 1]?.name ?? '';
+  const shape = statedNetworkOf(frame);
+  const network = shape && formatNetwork(allMessages, shape);
   return (
     <div className="visually-hidden">
       <ul aria-label={messages.title} data-flights={flights}>
@@ -80,9 +84,14 @@ export function StageA11y({ frame, past, followedKey, clients, sites = [] }: Sta
               .join(messages.comma)}
           </li>
         ))}
+        {network && (
+          <li data-network={shape.type}>
+            {network.statement} {network.details}
+          </li>
+        )}
         {memberPairs(presentOrdinals(frame))
           .map(([a, b]) => ({ a, b, cut: cutState(frame, a, b), latency: linkDelayOf(frame, a, b) }))
-          .filter(({ cut, latency }) => cut !== 'none' || latency !== undefined)
+          .filter(({ latency }) => latency !== undefined)
           .map((link) => (
             <li key={`${link.a}-${link.b}`}>{describeLink(link, name, messages).split(/[.。]/)[0]}</li>
           ))}

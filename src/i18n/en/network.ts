@@ -1,0 +1,28 @@
+/** The network's shape, and what a gesture did to it. These are clauses, of which `formatNetwork.ts` makes sentences and rows. */
+import { list, numberWord } from './lists.ts';
+
+type Names = readonly string[];
+
+export const network = {
+  groups: (count: number, isPast: boolean) =>
+    isPast ? `${numberWord(count)} groups remained` : `the network is split into ${numberWord(count)} groups`,
+  joinedByLink: (link: string, isPast: boolean) => `only the link ${link} ${isPast ? 'joined' : 'joins'} the two sides`,
+  joinedByMember: (member: string, isPast: boolean) => `only ${member} ${isPast ? 'reached' : 'reaches'} both sides`,
+  canOnly: {
+    send: (member: string, isPast: boolean) => `${member} ${isPast ? 'could send, but heard' : 'can send, but hears'} no one`,
+    receive: (member: string, isPast: boolean) =>
+      `${member} ${isPast ? 'could receive, but no one heard' : 'can receive, but no one hears'} it`,
+  },
+  /** `links` is undefined if they are too many to name. */
+  cutLinks: (count: number, links: string | undefined) =>
+    count === 1 ? `link ${links} is cut` : `${numberWord(count)} links are cut${links ? `: ${links}` : ''}`,
+  group: (members: Names) => list(members),
+  oneDirection: 'its links are cut in one direction',
+  alsoCut: (links: string) => `also cut: ${links}`,
+  moved: (member: string, to: Names) => `Moved ${member} to the side of ${list(to)}`,
+  partitioned: (groups: readonly Names[]) =>
+    `Partition into ${numberWord(groups.length)} groups: ${groups.map((group) => group.join(', ')).join(' | ')}`,
+  cutAndHealed: (cut: string, healed: string) => `Cut ${cut}, and restored ${healed}`,
+  unchanged: 'The links stayed as they were',
+  withShape: (change: string, shape: string) => `${change}: ${shape}`,
+};

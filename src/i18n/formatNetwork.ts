@@ -1,0 +1,73 @@
+/** Puts the network's shape into words, for the headline, the list of changes, Now, the console and screen readers. */
+import { unreachable } from '../base/index.ts';
+import { type ActionDescription, countLinks, groupsIn, type NetworkEffect, type NetworkShape } from '../view/index.ts';
+import { groupLinks } from './en/actionTexts.ts';
+import { capitalized } from './en/lists.ts';
+import type { Messages } from './en/messages.ts';
+import { type FormattedAction, formatAction } from './formatAction.ts';
+
+type Links = NetworkShape['otherCuts'];
+
+/** A list of links with more characters than this moves from the statement to the details. */
+const MAX_STATED_LENGTH = 36;
+
+const nameOf = (member: number): string => `n${member}`;
+const nameLinks = (links: Links): string => groupLinks(links, nameOf).join('; ');
+const fitsStatement = (links: Links): boolean => nameLinks(links).length <= MAX_STATED_LENGTH;
+
+/** `statement` is one sentence. `details` names the groups and the remaining cuts, and may be empty. */
+export function formatNetwork(messages: Messages, shape: NetworkShape): { readonly statement: string; readonly details: string } {
+  const sentence = (clause: string): string => messages.headline.sentence(capitalized(clause));
+  return {
+    statement: sentence(networkClause(messages, shape)),
+    details: detailClauses(messages, shape).map(sentence).join(messages.diagnoses.sentenceSeparator),
+  };
+}
+
+export function networkClause({ network }: Messages, shape: NetworkShape, isPast = false): string {
+  switch (shape.type) {
+    case 'groups':
+      return network.groups(shape.groups.length, isPast);
+    case 'joinedByLink':
+      return network.joinedByLink(shape.link.map(nameOf).join(' – '), isPast);
+    case 'joinedByMember':
+      return network.joinedByMember(nameOf(shape.member), isPast);
+    case 'oneWay':
+      return network.canOnly[shape.canOnly](nameOf(shape.member), isPast);
+    case 'links':
+      return network.cutLinks(countLinks(shape.otherCuts), fitsStatement(shape.otherCuts) ? nameLinks(shape.otherCuts) : undefined);
+    default:
+      return unreachable(shape);
+  }
+}
+
+function detailClauses({ network }: Messages, shape: NetworkShape): readonly string[] {
+  const { type, otherCuts } = shape;
+  if (type === 'links') return fitsStatement(otherCuts) ? [] : [nameLinks(otherCuts)];
+  const groups = groupsIn(shape).map((group) => network.group(group.map(nameOf)));
+  const outline = type === 'oneWay' ? network.oneDirection : groups.join(' · ');
+  return otherCuts.length === 0 ? [outline] : [outline, network.alsoCut(nameLinks(otherCuts))];
+}
+
+/** Words what a gesture did, and the shape that resulted unless that is said already. */
+export function formatNetworkEffect(messages: Messages, { change, shape }: NetworkEffect, isPast: boolean): string {
+  const text = formatChange(messages, change);
+  if (shape === undefined || shape.type === 'links' || change.type === 'partitioned') return text;
+  return messages.network.withShape(text, networkClause(messages, shape, isPast));
+}
+
+function formatChange(messages: Messages, change: NetworkEffect['change']): string {
+  const { network } = messages;
+  const action = (is: ActionDescription['is'], subject: Partial<ActionDescription>): FormattedAction =>
+    formatAction(messages, { is, members: [], text: '', ...subject }, nameOf);
+  if (change.type === 'moved') return network.moved(nameOf(change.member), change.to.map(nameOf));
+  if (change.type === 'partitioned') {
+    if (change.groups.length > 2) return network.partitioned(change.groups.map((group) => group.map(nameOf)));
+    const [smaller = []] = change.groups.toSorted((a, b) => a.length - b.length);
+    return action('split', { members: smaller }).active;
+  }
+  const { cut, healed } = change;
+  if (healed.length === 0) return cut.length === 0 ? network.unchanged : action('cut', { links: cut }).done;
+  if (healed === 'all' || cut.length === 0) return action('heal', { links: healed }).done;
+  return network.cutAndHealed(nameLinks(cut), nameLinks(healed));
+}
