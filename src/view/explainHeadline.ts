@@ -10,8 +10,8 @@ import { outranks, traitsOf } from './explain/changeTable.ts';
 import { mainCondition, otherCondition } from './explain/conditions.ts';
 import { explainChange } from './explain/explainChange.ts';
 import type { Explanation } from './explain/explanation.ts';
-import { explainTolerance } from './explain/faultTolerance.ts';
 import { situationOf } from './explain/leadership.ts';
+import { quorumReason } from './explain/quorumReason.ts';
 import type { Situation } from './explain/situation.ts';
 import { withUnsafeSwitches } from './explain/unsafeRuns.ts';
 import type { Change } from './frame/changeTypes.ts';
@@ -34,7 +34,7 @@ export interface HeadlineOptions {
 
 export function explain(frame: Frame, { resultsAfter = 0, isWithheld = false, standsAlone }: HeadlineOptions = {}): Explanation {
   const situation = situationOf(frame, isWithheld);
-  const { leader, leadership } = situation;
+  const { leadership } = situation;
   if (leadership.leaderStatus.type === 'splitBrain') return leadership;
   const change = chooseChange(situation, resultsAfter);
   const { activity, why } = (change && explainChange(change, situation)) ?? mainCondition(situation, resultsAfter);
@@ -43,7 +43,7 @@ export function explain(frame: Frame, { resultsAfter = 0, isWithheld = false, st
     leaderStatus: leadership.leaderStatus,
     activity,
     owner: activity && ownerOf(frame, activity),
-    why: other ?? why ?? (leader === undefined ? leadership.why : explainTolerance(frame, leader)),
+    why: other ?? why ?? quorumReason(activity, situation),
   });
 }
 

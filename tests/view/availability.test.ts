@@ -14,6 +14,7 @@ import { controlContextOf } from '../../src/runs/faults/controlContext.ts';
 import { readFaultCommand } from '../../src/runs/index.ts';
 import { actInline, createInlineRun, freshScenario, type Scenario, SECOND } from '../../src/sim/index.ts';
 import { memberOf } from '../../src/sim/kernel/state.ts';
+import { explainActiveFaults } from '../../src/view/explain/faults.ts';
 import {
   activeFaultsOf,
   canServe,
@@ -250,7 +251,7 @@ it('names the fault in the way before others', () => {
   fault(`slow ${one} 20ms`, `slow ${other} 30ms`, 'loss all 70%');
   wait(0.01);
   expect(activeFaultsOf(frame())[0]?.description.is).not.toBe('loss');
-  expect(pageSentences(frame(), ['statement']).join()).toMatch(/Active faults: [^;]*70/);
+  expect(explainActiveFaults(frame())).toHaveProperty('faults.0.is', 'loss');
 });
 
 it.each([

@@ -166,7 +166,7 @@ test.each<Action>([
 ])('a bare quorum has no fault tolerance, also with $type', (fault) => {
   const { play, page } = scene(4, 43, 'etcd');
   play(8000, crash(1), fault);
-  expect(page()).toMatch(/Active faults: .* No fault tolerance\. The quorum is lost if n2, n3 or n4 fails/);
+  expect(page()).toMatch(/No fault tolerance\. The quorum is lost if n2, n3 or n4 fails/);
   expect(page(zh)).toContain('n2、n3、n4 中任何一个故障');
 });
 

@@ -7,7 +7,6 @@ import { MESSAGE_TYPE_OF } from '../frame/messageTypes.ts';
 import { canSucceed } from '../selectors/election.ts';
 import { explainElection } from './election.ts';
 import type { Finding } from './explanation.ts';
-import { explainTolerance } from './faultTolerance.ts';
 import { explainMachine } from './machines.ts';
 import { explainLogConflict } from './members.ts';
 import { explainLock, explainWatch } from './results.ts';
@@ -28,9 +27,7 @@ export function explainAction({ action, at, isActive = false }: Change & ActionC
   // The lack of a working leader matters more than a fault without an effect.
   if (effect !== undefined || leader === undefined) return effect;
   const state = isActive ? members[0] && explainMachine(situation, members[0], action) : explainLogConflict(frame, leader);
-  const why = explainTolerance(frame, leader);
-  const addsNothing = why.type === 'heartbeats' || (why.type === 'faults' && why.faults.every(({ is }) => is === action.is));
-  return state ?? { activity: { type: 'fault', fault: action, isActive }, why: addsNothing ? { type: 'none' } : why };
+  return state ?? { activity: { type: 'fault', fault: action, isActive } };
 }
 
 /** While a client's fault is active, explains its delayed watch. After the repair, explains any lock that the client lost. */

@@ -3,7 +3,7 @@ import { watchObstacleOf } from '../changes/watchChanges.ts';
 import { alarmAt } from '../frame/alarms.ts';
 import type { Frame } from '../frame/frame.ts';
 import { isStale } from '../results/index.ts';
-import { explainCommand, explainFirstEntry } from './clientRequests.ts';
+import { explainFirstEntry } from './clientRequests.ts';
 import { explainElection } from './election.ts';
 import type { ClusterActivity, Finding, Rationale } from './explanation.ts';
 import { explainAbsent, explainCutOff, explainJoint, explainLag, explainLogConflict } from './members.ts';
@@ -11,7 +11,7 @@ import type { Situation } from './situation.ts';
 
 /**
  * Returns the condition that the headline states when there is no change to report. The example request that the page sends at
- * startup appears only in the small line.
+ * startup is not reported, and neither is the lag that it causes.
  */
 export function mainCondition(situation: Situation, exampleCalls = 0): Finding {
   const { frame, leader } = situation;
@@ -19,8 +19,7 @@ export function mainCondition(situation: Situation, exampleCalls = 0): Finding {
     const election = explainElection(frame);
     return explainShortage(frame) ?? (election?.activity?.type === 'splitVote' ? election : {});
   }
-  const example = frame.calls.findLast(({ id, state }) => id <= exampleCalls && state === 'open');
-  if (example !== undefined) return { why: explainCommand(example.id, situation)?.why };
+  if (frame.calls.some(({ id, state }) => id <= exampleCalls && state === 'open')) return {};
   return (
     explainAlarm(situation) ??
     explainJoint(frame) ??

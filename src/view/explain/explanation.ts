@@ -176,7 +176,7 @@ export type Rationale =
   | { readonly type: 'lostWrite'; readonly write: LostWrite }
   /** These are general rules, each of which explains one type of change. */
   | { readonly type: 'leasesRestarted' | 'lateEvents' | 'watchResumes' | 'watchNeedsLeader' | 'timeoutIsNoFailure' | 'checkQuorum' }
-  /** Instead of a reason, the small line states a condition that the page shows nowhere else. */
+  /** The small line states a condition: the cause of the large line, or one that the page shows nowhere else. */
   | { readonly type: 'condition'; readonly condition: ClusterActivity }
   | { readonly type: 'watchObstacle'; readonly member: string; readonly cause: WatchObstacle }
   /** The entry has revoked an expired lease. */
@@ -224,7 +224,7 @@ export type Rationale =
   | { readonly type: 'shuttingDown'; readonly member: string; readonly isLeader: boolean }
   | { readonly type: 'none' };
 
-/** The data of the two lines. Without an activity, the large line says who leads. Without a reason, the small line gives the state of the quorum. */
+/** The data of the two lines. Without an activity, the large line says who leads. Without a reason, `quorumReason` decides the small line. */
 export interface Finding {
   readonly activity?: ClusterActivity | undefined;
   readonly why?: Rationale | undefined;

@@ -23,8 +23,9 @@ import {
 import { memoize } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { timingOf } from '../frame/machineSelectors.ts';
-import { hasFailedEarlier } from '../selectors/election.ts';
+import { canSucceed, hasFailedEarlier } from '../selectors/election.ts';
 import { oldClusterLeader } from '../selectors/safetyBreach.ts';
+import { isSplitInTwo } from '../selectors/statedNetwork.ts';
 import { mainVoteRejection } from '../selectors/voteRejections.ts';
 import { explainElection, explainUnelectable } from './election.ts';
 import type { Explanation, LeaderStatus, Rationale } from './explanation.ts';
@@ -129,7 +130,9 @@ function explainCutOffLeader(frame: Frame, leader: MemberFrame): Explanation {
   const { name, term } = leader;
   const claims = claimNoCommit(modelOf(frame), [leader]);
   const leaderStatus: LeaderStatus = { type: 'cutOffLeader', leader: name, term, claims };
-  const election = frame.clusterFacts.shortage ? undefined : explainElection(frame);
+  // Across a clean split, the majority that it has lost is replacing it. Any other campaign is another subject.
+  const successors = frame.members.filter((member) => reachesQuorum(frame, member) && canSucceed(frame, member));
+  const election = isSplitInTwo(frame) && !frame.clusterFacts.shortage ? explainElection(frame, successors) : undefined;
   if (election !== undefined) return { leaderStatus, why: election.why };
   const sinceQuorumContact = timeSinceQuorumContact(frame, leader);
   const shortage = memberShortageOf(frame, leader);
