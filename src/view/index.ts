@@ -75,7 +75,7 @@ export {
 export { formatCallFrame } from './formatCall.ts';
 export { alarmAt, nextSpaceRecoveryStep } from './frame/alarms.ts';
 export type { CallPhase, RequestState } from './frame/callPhase.ts';
-export type { Change, NetworkEffect, VoterShortage } from './frame/changeTypes.ts';
+export type { Change, VoterShortage } from './frame/changeTypes.ts';
 export { hasPassed, hasSameState, isValidAt, memoize, withHeartbeats } from './frame/discreteState.ts';
 export { entryText, isLeaseRevoke, isRequestOrInternalWrite } from './frame/entryTexts.ts';
 export { isPaused, lastFaultOrElectionAt, linkDelayOf } from './frame/faultSelectors.ts';
@@ -104,6 +104,7 @@ export { describeMessageFault, rulesBetween } from './frame/messageRules.ts';
 export { MESSAGE_TYPE_OF } from './frame/messageTypes.ts';
 export { countLinks, groupsIn } from './frame/networkChange.ts';
 export { areTogether, type Groups, type NetworkShape, networkOf, networkShape } from './frame/networkShape.ts';
+export type { NetworkEffect } from './frame/networkTypes.ts';
 export { initialConfig } from './frame/quorum.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
 export { tablesOn } from './frame/tablesAt.ts';

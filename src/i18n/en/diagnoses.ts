@@ -44,11 +44,12 @@ export function tooFewReached(member: string, shortage: MemberShortage, isPast: 
 }
 
 /** This is the short form of the obstacle `tooFew`. With `isPast` it is worded as an event, for the list of changes. */
-export function noMajority(shortage: VoterShortage, isPast: boolean, isSimple: boolean): string {
+export function noMajority(shortage: VoterShortage, isPast: boolean, isSimple: boolean, isStill = false): string {
   const { voters, side, hasLearner } = shortage;
   const noun = (hasLearner || side) && `${isSimple ? 'voting member' : 'voter'}${voters === 1 ? '' : 's'}`;
   const total = [voters, side, noun].filter(Boolean).join(' ');
-  return `${isPast ? 'No majority was left' : 'No majority'}: ${shortageCause(shortage, isPast, total)}.`;
+  const event = isStill ? 'There was still no majority' : 'No majority was left';
+  return `${isPast ? event : 'No majority'}: ${shortageCause(shortage, isPast, total)}.`;
 }
 
 /** `total` names all voters. It is omitted if the sentence has named them already. */

@@ -132,10 +132,11 @@ function activity(news: HeadlineActivity, client: ClientName, style: ActivitySty
       return `${news.member} ${isSimple ? 'stopped leading' : 'stepped down'}: ${cause[news.cause]}.`;
     }
     case 'majorityLost':
-      return noMajority(news, isPast, isSimple);
+      return noMajority(news, isPast, isSimple, news.isStill);
     case 'oldLog':
       return `${list(news.members)} lost the election: ${news.members.length === 1 ? 'its log was' : 'their logs were'} too old.`;
     case 'majorityBack':
+      if (news.only) return `${tense(listWithVerb(news.only, 'reaches', 'reach'), `${list(news.only)} reached`)} a majority again.`;
       return tense('There is a majority again.', 'The majority came back.');
     case 'membership': {
       const parts = [
@@ -225,7 +226,7 @@ function activity(news: HeadlineActivity, client: ClientName, style: ActivitySty
     case 'threw':
       return `${list(news.members)} threw an error.`;
     case 'cutOff':
-      return `${list(news.members)} ${tense('cannot', 'could no longer')} ${news.lost === 'from' ? 'hear' : 'reach'} ${news.lost === 'majority' ? 'a majority' : 'the leader'}.`;
+      return `${list(news.members)} ${tense('cannot', news.wasApart ? 'could not' : 'could no longer')} ${news.lost === 'from' ? 'hear' : 'reach'} ${news.lost === 'majority' ? 'a majority' : 'the leader'}.`;
     default:
       return unreachable(news);
   }

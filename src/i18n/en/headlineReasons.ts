@@ -107,7 +107,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'timeoutIsNoFailure':
       return 'Its client had stopped waiting, and cannot know. A write without a response can still take effect.';
     case 'wonVotes':
-      return `${list(reason.voters)} voted for ${reason.leader}: ${reason.voters.length} of ${reason.members}.`;
+      return `${reason.leader} won with the ${reason.voters.length === 1 ? 'vote' : 'votes'} of ${list(reason.voters)}: ${reason.voters.length} of ${reason.members}.`;
     case 'resent':
       return reason.isSnapshot
         ? `The leader had compacted the missing entries, so it sent ${term('a snapshot', 'a copy of the store')} instead.`

@@ -37,10 +37,11 @@ export function tooFewReached(member: string, { side, have, includesItself, vote
   return `${member} ${isHeard ? `的消息能发出，但只能收到${among}的响应` : `只能连通${among}`}，${rule}`;
 }
 
-export function noMajority(shortage: VoterShortage, isPast: boolean, isSimple: boolean): string {
+export function noMajority(shortage: VoterShortage, isPast: boolean, isSimple: boolean, isStill = false): string {
   const { voters, side, hasLearner } = shortage;
   const total = `${side === undefined ? '' : `${SIDES[side]}的 `}${voters} 个${hasLearner ? (isSimple ? '有投票权的' : '投票') : ''}节点`;
-  return `${isPast ? '集群失去了多数派' : '凑不齐多数派'}：${sentence(shortageCause(shortage, total), isPast)}`;
+  const event = isStill ? '集群仍凑不齐多数派' : '集群失去了多数派';
+  return `${isPast ? event : '凑不齐多数派'}：${sentence(shortageCause(shortage, total), isPast)}`;
 }
 
 function shortageCause({ cause, names, have, needed, hasLearner }: VoterShortage, total = ''): string {

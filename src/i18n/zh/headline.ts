@@ -94,11 +94,11 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
       return `${news.member} ${cause[news.cause]}，不再担任 Leader。`;
     }
     case 'majorityLost':
-      return noMajority(news, isPast, isSimple);
+      return noMajority(news, isPast, isSimple, news.isStill);
     case 'oldLog':
       return `${list(news.members)} 因日志太旧而落选。`;
     case 'majorityBack':
-      return '多数派已恢复。';
+      return news.only ? `${list(news.only)} 重新连上了多数派。` : '多数派已恢复。';
     case 'membership': {
       const parts = [
         news.added.length > 0 && `${list(news.added)} 成为投票节点`,

@@ -98,7 +98,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'timeoutIsNoFailure':
       return '客户端已不再等待，无从得知结果。没收到响应的写入仍可能生效。';
     case 'wonVotes':
-      return `${list(reason.voters)} 投票给了 ${reason.leader}：共 ${reason.members} 个节点，得 ${reason.voters.length} 票。`;
+      return `${reason.leader} 收到 ${list(reason.voters)} 的选票后当选：共 ${reason.members} 个节点，得 ${reason.voters.length} 票。`;
     case 'resent':
       return reason.isSnapshot
         ? `缺少的条目已被 Leader 压缩，所以改为发送${term('快照', '完整的数据副本')}。`

@@ -59,7 +59,7 @@ function merge(earlier: Change, later: ChangeData, elapsed: number, { electionTi
   // A watch that fails at once has never watched.
   if (earlier.type === 'watching' && later.type === 'result' && later.call === earlier.call) return later;
   if (earlier.type === 'majorityLost' && (later.type === 'majorityLost' || later.type === 'majorityBack') && elapsed < ONE_ACTION)
-    return later;
+    return later.type === 'majorityLost' ? { ...later, isStill: earlier.isStill } : later;
   if (earlier.type === 'watchEvents' && later.type === 'watchEvents' && earlier.isLate === later.isLate) {
     if (deepEqual(earlier.clients, later.clients)) return { ...later, count: earlier.count + later.count };
     return earlier.count === later.count ? { ...later, clients: union(earlier.clients, later.clients) } : undefined;

@@ -1,18 +1,36 @@
 /** Compares a frame's members, leadership, majority and configuration with the facts from before. It does not ask what caused a difference. */
 
 import { hasLink, isFailedStart } from '../../sim/index.ts';
-import { absenceOf, countVoters, hears, leaderWithQuorum, reaches, reachesQuorum, voterShortageOf } from '../availability/index.ts';
+import {
+  absenceOf,
+  countVoters,
+  hears,
+  isActive,
+  leaderWithQuorum,
+  reaches,
+  reachesQuorum,
+  voterShortageOf,
+} from '../availability/index.ts';
 import { activeFaultsOf } from '../fold/faults/table.ts';
 import type { ActionChange, ChangeData, ClusterFacts, MemberFacts, Presence, VoterShortage } from '../frame/changeTypes.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { hasNewerLog } from '../frame/lookup.ts';
+import { hasNewerLog, namesOf, ordinalsOf } from '../frame/lookup.ts';
 import { membershipStatusOf, presentOrdinals } from '../frame/membership.ts';
 import { existingLinks } from '../frame/messageRules.ts';
 import { safetyBreachOf } from '../selectors/safetyBreach.ts';
+import { arrivedVoters } from './arrivedVotes.ts';
 import { withNetworkAction } from './networkChanges.ts';
 
 const NO_REPAIRS: readonly string[] = ['cut', 'isolate', 'stop', 'pause', 'shutdown', 'call'];
-const NEW_MEMBER: MemberFacts = { presence: 'absent', since: 0, arrival: 'joined', leads: 0, campaigns: 0 };
+const NEW_MEMBER: MemberFacts = {
+  presence: 'absent',
+  since: 0,
+  arrival: 'joined',
+  leads: 0,
+  campaigns: 0,
+  reached: [],
+  reachesQuorum: false,
+};
 
 /** `actions` are those of the frame's instant, and are among the changes. */
 export function compareCluster(
@@ -29,7 +47,7 @@ export function compareCluster(
   const pairs = frame.members.map((member) => {
     const old = before.members[member.ordinal - 1] ?? NEW_MEMBER;
     const presence = presenceOf(frame, member, old, leader, shortage === undefined);
-    return { member, old, now: factsOf(member, old, presence, mayBeRepaired) };
+    return { member, old, now: factsOf(frame, member, old, presence, mayBeRepaired) };
   });
   const winner = pairs.find(({ old, now }) => now.leads > 0 && old.leads === 0)?.member;
   const begun = pairs.flatMap(({ old, now }) => (now.campaigns > old.campaigns ? now.campaigns : []));
@@ -59,9 +77,8 @@ export function compareCluster(
     isJoint && !before.isJoint && { type: 'joint' },
     membershipChange(before, facts, frame),
     ...pairs.map(({ member, old, now }) => leadershipEnd(frame, member, old, now)),
-    ...pairs.map(({ member, old, now }) => presenceChange(frame, member, old, now, leader)),
-    shortageKey(shortage) !== shortageKey(before.shortage) &&
-      (shortage ? { type: 'majorityLost', ...shortage } : { type: 'majorityBack' }),
+    ...pairs.map(({ member, old, now }) => presenceChange(frame, member, old, now, before)),
+    majorityChange(frame, before.shortage, shortage),
     winner && splitVoteBefore(frame, winner.term, before),
     winner && rejectedCandidates(frame, winner, before),
     ...pairs.map(({ member, old, now }) => electionChange(frame, member, old, now, before)),
@@ -72,17 +89,21 @@ export function compareCluster(
   return { facts, changes: changes.flatMap((change) => change || []) };
 }
 
+function majorityChange(frame: Frame, old: VoterShortage | undefined, shortage: VoterShortage | undefined): ChangeData | false {
+  if (shortageKey(shortage) === shortageKey(old)) return false;
+  if (shortage !== undefined) return { type: 'majorityLost', ...shortage, isStill: old !== undefined };
+  const running = frame.members.filter((member) => member.isVoter && isActive(frame, member));
+  const only = namesOf(running.filter((member) => reachesQuorum(frame, member)));
+  return only.length > 0 && only.length < running.length ? { type: 'majorityBack', only } : { type: 'majorityBack' };
+}
+
 /** A lost majority is listed again when its sentence changes, and that counts only the running voters. */
 function shortageKey(shortage: VoterShortage | undefined): string | undefined {
   return shortage && `${shortage.cause} ${shortage.names} ${shortage.voters} ${shortage.cause === 'processes' && shortage.have}`;
 }
 
-function factsOf(
-  { role, term, since, former }: MemberFrame,
-  old: MemberFacts,
-  presence: Presence,
-  mayBeRepaired: boolean,
-): MemberFacts {
+function factsOf(frame: Frame, member: MemberFrame, old: MemberFacts, presence: Presence, mayBeRepaired: boolean): MemberFacts {
+  const { role, term, since, former } = member;
   const hasStayed = (old.presence === 'blocked' || (old.presence === 'cutOff' && !mayBeRepaired)) && since === old.since;
   const isOtherLeader = presence !== 'cutOff' && (hasStayed || (old.presence === 'returning' && old.arrival === 'otherLeader'));
   const isNew = presence === 'absent' || (old.arrival === 'joined' && old.presence !== 'present');
@@ -92,6 +113,8 @@ function factsOf(
     arrival: isNew ? 'joined' : isOtherLeader ? 'otherLeader' : 'back',
     leads: role === 'leader' && former === undefined ? term : 0,
     campaigns: role === 'candidate' && former === undefined ? term : 0,
+    reached: ordinalsOf(frame.members.filter((other) => reaches(frame, member, other))),
+    reachesQuorum: reachesQuorum(frame, member),
   };
 }
 
@@ -123,8 +146,9 @@ function presenceChange(
   member: MemberFrame,
   old: MemberFacts,
   { presence, since, arrival }: MemberFacts,
-  leader: MemberFrame | undefined,
+  before: ClusterFacts,
 ): ChangeData | false | undefined {
+  const leader = leaderWithQuorum(frame);
   const members = [member.name];
   const isOtherProcess = since !== old.since;
   if (member.health !== 'up' && isOtherProcess && !['crash', 'shutdown', 'removed'].includes(member.ending ?? 'crash'))
@@ -140,12 +164,28 @@ function presenceChange(
     case 'present':
       // A member that has only waited for its disk has never left its leader.
       if (old.presence === 'blocked' && !isOtherProcess) return undefined;
+      // Neither has one whose leader has regained its majority.
+      if (old.presence === 'cutOff' && !isOtherProcess && old.reached.includes(member.leader)) return undefined;
       return leader && leader !== member && { type: 'follows', members, leader: leader.name, arrival, isLearner: member.isLearner };
     case 'cutOff':
-      return { type: presence, members, lost: leader === undefined ? 'majority' : hears(frame, leader, member) ? 'from' : 'to' };
+      return cutOffChange(frame, member, old, before);
     default:
       return { type: presence, members };
   }
+}
+
+/** A member that runs on is not listed for lacking what it lacked before. */
+function cutOffChange(frame: Frame, member: MemberFrame, old: MemberFacts, before: ClusterFacts): ChangeData | false {
+  const leader = leaderWithQuorum(frame);
+  const members = [member.name];
+  const isBack = old.reached.length === 0 || old.since !== member.since;
+  if (leader === undefined)
+    return (isBack || old.reachesQuorum) && { type: 'cutOff', members, lost: 'majority', wasApart: !old.reachesQuorum };
+  const wasApart = !old.reached.includes(leader.ordinal);
+  const leaderBefore = before.members[leader.ordinal - 1] ?? NEW_MEMBER;
+  const hasRegainedQuorum = leaderBefore.leads > 0 && leaderBefore.reached.length > 0 && !leaderBefore.reachesQuorum;
+  if (wasApart && hasRegainedQuorum && !isBack) return false;
+  return { type: 'cutOff', members, lost: hears(frame, leader, member) ? 'from' : 'to', wasApart };
 }
 
 /** A leader that stops is listed as a member that is down. */
@@ -167,15 +207,16 @@ function electionChange(
   now: MemberFacts,
   before: ClusterFacts,
 ): ChangeData | false {
-  const { name, term, ordinal } = member;
+  const { name, term } = member;
   const isFirst = !before.hasHadLeader && frame.lastFault === undefined;
   if (now.campaigns > old.campaigns) return { type: 'campaigned', members: [name], term };
+  if (now.leads === 0 || old.leads > 0) return false;
   const { transfer } = before;
-  const voters = frame.members.filter((each) => each.term === term && each.vote === ordinal).map((each) => each.name);
+  const voters = namesOf(arrivedVoters(frame, member, before));
   const electorate =
     frame.members.filter(({ name: each, isVoter }) => isVoter || voters.includes(each)).length + frame.config.unplacedVoters;
   const from = transfer?.to === name && transfer.term + 1 === term ? transfer.from : undefined;
-  return now.leads > 0 && old.leads === 0 && { type: 'elected', leader: name, term, voters, electorate, from, isFirst };
+  return { type: 'elected', leader: name, term, voters, electorate, from, isFirst };
 }
 
 function splitVoteBefore({ members }: Frame, wonTerm: number, { campaigns }: ClusterFacts): ChangeData | false {
@@ -203,10 +244,10 @@ function rejectedCandidates(frame: Frame, winner: MemberFrame, { rejections }: C
 }
 
 function membershipChange(before: ClusterFacts, after: ClusterFacts, { quorum, config }: Frame): ChangeData | false {
-  const namesOf = (ordinals: readonly number[], ...others: readonly (readonly number[])[]) =>
+  const namesIn = (ordinals: readonly number[], ...others: readonly (readonly number[])[]) =>
     ordinals.filter((ordinal) => !others.flat().includes(ordinal)).map((ordinal) => `n${ordinal}`);
-  const [added, learners] = [namesOf(after.voters, before.voters), namesOf(after.learners, before.learners)];
-  const removed = namesOf([...before.voters, ...before.learners], after.voters, after.learners);
+  const [added, learners] = [namesIn(after.voters, before.voters), namesIn(after.learners, before.learners)];
+  const removed = namesIn([...before.voters, ...before.learners], after.voters, after.learners);
   const voters = config.voters.length + config.unplacedVoters;
   return (
     added.length + learners.length + removed.length > 0 && { type: 'membership', added, learners, removed, needed: quorum, voters }
@@ -219,7 +260,7 @@ function withEffect(change: ActionChange, before: ClusterFacts, frame: Frame): A
   const links = sources.flatMap((source) => ('links' in source ? source.links : []));
   const { is, text, members } = described;
   if (is === 'call' || change.network !== undefined) return change;
-  const isActive = activeFaultsOf(frame).some(({ description: each, undo: [undo] }) => {
+  const isLasting = activeFaultsOf(frame).some(({ description: each, undo: [undo] }) => {
     const hasSameLinks = undo !== undefined && 'links' in undo && undo.links.every((link) => hasLink(links, ...link));
     return each.is === is && each.text === text && (`${each.members}` === `${members}` || (members.length === 0 && hasSameLinks));
   });
@@ -227,5 +268,5 @@ function withEffect(change: ActionChange, before: ClusterFacts, frame: Frame): A
   const action = namesLinks ? { ...described, links: existingLinks(links, presentOrdinals(frame)) } : described;
   const leads = members.length === 1 ? (before.members[(members[0] ?? 0) - 1]?.leads ?? 0) : 0;
   const isLeader = leads > 0 && before.members.every((other) => other.leads <= leads);
-  return { ...change, action, isActive, isLeader };
+  return { ...change, action, isActive: isLasting, isLeader };
 }

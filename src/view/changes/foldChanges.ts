@@ -2,6 +2,7 @@
  * Folds the list of changes. A row that may change a fact marks its instant, and the facts are compared once all rows of that instant
  * are folded. Lateness is checked at a deadline that the rows determine. So the list does not depend on where the playhead has stopped.
  */
+
 import { cloneChunks } from '../../base/index.ts';
 import {
   AnswerRow,
@@ -28,6 +29,7 @@ import type { Frame } from '../frame/frame.ts';
 import { logTerm } from '../frame/lookup.ts';
 import { MESSAGE_TYPE_OF } from '../frame/messageTypes.ts';
 import { lateAfter } from '../frame/timing.ts';
+import { withSentVote } from './arrivedVotes.ts';
 import { withChanges } from './changeList.ts';
 import { compareCluster } from './clusterChanges.ts';
 import { beginCommandCall, endCommandCall, waitingRequests, withTimeoutCause } from './commandChanges.ts';
@@ -100,6 +102,7 @@ export function afterRow(fold: Fold, row: Row, context: FoldContext): void {
       state.mayClusterDiffer = true;
       break;
     case ROW_KIND.send:
+      if (SendRow.code(row) === MESSAGE_CODE.voteGranted) state.cluster = withSentVote(state.cluster, row);
       if (SendRow.code(row) !== MESSAGE_CODE.timeoutNow) return;
       state.cluster = { ...state.cluster, transfer: { from: `n${row.a}`, to: `n${row.b}`, term: row.term } };
       addChange(fold, { type: 'transfer', to: `n${row.b}` });

@@ -1,11 +1,13 @@
 /** Makes one action of the cuts and heals of an instant, because one gesture may send several, and only their sum has an effect. */
+
 import type { Action } from '../../sim/index.ts';
 import { describeAction } from '../fold/faults/table.ts';
-import type { ActionChange, NetworkEffect } from '../frame/changeTypes.ts';
+import type { ActionChange } from '../frame/changeTypes.ts';
 import type { Frame } from '../frame/frame.ts';
 import { cutState } from '../frame/links.ts';
 import { presentOrdinals } from '../frame/membership.ts';
 import { networkChange } from '../frame/networkChange.ts';
+import type { NetworkEffect } from '../frame/networkTypes.ts';
 import { complexNetworkOf } from '../selectors/statedNetwork.ts';
 
 export function isCutOrHeal({ type }: Action): boolean {

@@ -20,7 +20,7 @@ import {
   explainShutdown,
   explainTransfer,
 } from './members.ts';
-import { explainNetworkAction, explainShapeWithoutMajority } from './network.ts';
+import { explainNetworkAction, explainPartialMajority, explainShapeWithoutMajority } from './network.ts';
 import { explainLock, explainResult, explainWatch } from './results.ts';
 import type { Situation } from './situation.ts';
 
@@ -86,7 +86,8 @@ export function explainChange(change: Change, situation: Situation): Finding | u
     case 'majorityLost':
       return explainShapeWithoutMajority(situation) ?? explainShortage(frame);
     case 'majorityBack':
-      return isStuck(situation) ? undefined : { activity };
+      if (isStuck(situation)) return undefined;
+      return change.only === undefined ? { activity } : explainPartialMajority(change.only, situation);
     case 'elected': {
       if (change.isFirst || change.leader !== leader?.name || change.term !== leader.term) return mainCondition(situation);
       const votes = { type: 'wonVotes', leader: change.leader, voters: change.voters, members: change.electorate } as const;

@@ -1,8 +1,9 @@
 /** States the network's shape in the large line. The small line names its parts, and whom it costs the leader or a majority. */
-import type { NetworkEffect } from '../frame/changeTypes.ts';
-import type { NetworkShape } from '../frame/networkShape.ts';
+import { reachesQuorum } from '../availability/index.ts';
+import type { NetworkEffect, NetworkShape } from '../frame/networkTypes.ts';
 import { complexNetworkOf, statedNetworkOf } from '../selectors/statedNetwork.ts';
-import type { ClusterActivity, Finding } from './explanation.ts';
+import { explainElection } from './election.ts';
+import type { ClusterActivity, Finding, Rationale } from './explanation.ts';
 import { explainCutOff, explainLogConflict } from './members.ts';
 import type { Situation } from './situation.ts';
 
@@ -23,6 +24,15 @@ export function explainShapeWithoutMajority(situation: Situation): Finding | und
   const action = frame.changeList.findLast((change) => change.type === 'action');
   if (action?.network === undefined || frame.clusterFacts.shortage?.cause !== 'links') return undefined;
   return explainNetwork(complexNetworkOf(frame), situation);
+}
+
+/** Only these members reach the majority that has come back. The small line follows their campaign, or states the shape. */
+export function explainPartialMajority(only: readonly string[], { frame }: Situation): Finding | undefined {
+  const members = frame.members.filter(({ name }) => only.includes(name));
+  if (!members.every((member) => reachesQuorum(frame, member))) return undefined;
+  const shape = statedNetworkOf(frame);
+  const network: Rationale = shape ? { type: 'condition', condition: { type: 'network', shape } } : { type: 'none' };
+  return { activity: { type: 'majorityBack', only }, why: explainElection(frame, members)?.why ?? network };
 }
 
 function explainNetwork(shape: NetworkShape | undefined, situation: Situation): Finding | undefined {

@@ -9,8 +9,7 @@ import type { LockContender } from './lockContenders.ts';
 import type { CommittedLoss, NewCluster, SafetyBreach } from './logTypes.ts';
 import type { MembershipRequest } from './memberRequests.ts';
 import type { VoteRejection } from './missingVotes.ts';
-import type { NetworkChange } from './networkChange.ts';
-import type { NetworkShape } from './networkShape.ts';
+import type { NetworkEffect } from './networkTypes.ts';
 
 /** A change is a user's action, or a fact that became different. Ids ascend along the list. */
 export type Change = { readonly id: number; readonly at: number; readonly history?: CommittedHistory } & ChangeData;
@@ -39,12 +38,6 @@ export interface ActionChange {
   /** A command began with this call. */
   readonly call?: number;
   readonly client?: number;
-}
-
-export interface NetworkEffect {
-  readonly change: NetworkChange;
-  /** The shape that resulted, if it needs words (`complexNetworkOf`). */
-  readonly shape: NetworkShape | undefined;
 }
 
 /** The fold has no responses and no tables of keys, so these changes only point at them. */
@@ -88,6 +81,7 @@ export type StatedChange =
       readonly type: 'elected';
       readonly leader: string;
       readonly term: number;
+      /** Their votes had arrived when it won. */
       readonly voters: readonly string[];
       /** The cluster had this many voters. */
       readonly electorate: number;
@@ -116,8 +110,10 @@ export type StatedChange =
   | { readonly type: 'splitVote'; readonly term: number }
   /** The leader sent MsgTimeoutNow to its successor. Thesis §3.10. */
   | { readonly type: 'transfer'; readonly to: string }
-  | ({ readonly type: 'majorityLost' } & VoterShortage)
-  | { readonly type: 'majorityBack' }
+  /** With `isStill`, there was no majority before either, and only the numbers or the cause differ. */
+  | ({ readonly type: 'majorityLost'; readonly isStill?: boolean | undefined } & VoterShortage)
+  /** `only` names the members that reach a majority, unless all running ones do. */
+  | { readonly type: 'majorityBack'; readonly only?: readonly string[] }
   /** `added` includes promoted learners. */
   | {
       readonly type: 'membership';
@@ -136,9 +132,10 @@ export type StatedChange =
   | ({ readonly type: 'dropped'; readonly message: string; readonly from: string; readonly others: number } & OfMembers)
   /**
    * These members are cut off. `lost` is 'to' if their messages to the leader are lost, and 'from' if only the leader's messages to
-   * them are lost. It is 'majority' if there is no working leader and they reach no majority.
+   * them are lost. It is 'majority' if there is no working leader and they reach no majority. With `wasApart`, they have lost
+   * nothing: the leader is new, or they were not running.
    */
-  | ({ readonly type: 'cutOff'; readonly lost: 'to' | 'from' | 'majority' } & OfMembers)
+  | ({ readonly type: 'cutOff'; readonly lost: 'to' | 'from' | 'majority'; readonly wasApart?: boolean } & OfMembers)
   /** These members began to follow the leader after a start, a pause or a cut. */
   | ({
       readonly type: 'follows';
@@ -267,6 +264,9 @@ export interface MemberFacts {
   /** The member leads the term `leads`, or is a candidate in the term `campaigns`. Otherwise they are 0. */
   readonly leads: number;
   readonly campaigns: number;
+  /** The member exchanges messages with these members. They include itself, unless it handles no messages. */
+  readonly reached: readonly number[];
+  readonly reachesQuorum: boolean;
 }
 
 /** The fold keeps these facts about members, leadership and the majority, to compare the next ones with them. */
@@ -289,6 +289,13 @@ export interface ClusterFacts {
   readonly breach: SafetyBreach['type'] | undefined;
   /** These votes and pre-votes were rejected for an old log since the last election. */
   readonly rejections: readonly { readonly voter: number; readonly candidate: number }[];
+  /** These votes were sent to each candidate in its latest term. `flight` is the id of the message. */
+  readonly sentVotes: readonly {
+    readonly flight: number;
+    readonly voter: number;
+    readonly candidate: number;
+    readonly term: number;
+  }[];
   /** Each campaign since the last election adds its term. Only those of the latest two terms are kept. */
   readonly campaigns: readonly number[];
   /** The latest MsgTimeoutNow began this transfer. */

@@ -1,16 +1,10 @@
 /** Says what a gesture did to the network, by comparing the links before and after it. The causes of the cuts play no part. */
+
 import { deepEqual } from '../../base/index.ts';
 import { isCut, type Links, linksAmong } from '../../sim/index.ts';
 import { existingLinks } from './messageRules.ts';
 import { type Groups, type NetworkShape, networkShape } from './networkShape.ts';
-
-export type NetworkChange =
-  /** One member left its group for that of the members `to`. */
-  | { readonly type: 'moved'; readonly member: number; readonly to: readonly number[] }
-  /** Cuts have formed these groups. */
-  | { readonly type: 'partitioned'; readonly groups: Groups }
-  /** Anything else. Both lists are empty if the actions had no effect, or cancelled each other. */
-  | { readonly type: 'links'; readonly cut: Links; readonly healed: Links | 'all' };
+import type { NetworkChange } from './networkTypes.ts';
 
 export function cutLinksAmong(cut: readonly boolean[], members: readonly number[]): Links {
   return linksAmong(members).filter((link) => isCut(cut, ...link));

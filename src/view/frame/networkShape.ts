@@ -2,30 +2,14 @@
  * Derives the shape of the network from the links that work. The picture and every sentence about the network use this one shape,
  * whichever actions have led to it. A crashed member keeps its links, so a crash does not change the shape.
  */
+
 import { connectedComponents, isCut, isLinked, type Links, linkTable } from '../../sim/index.ts';
 import type { Frame } from './frame.ts';
 import type { Sides } from './links.ts';
 import { presentOrdinals } from './membership.ts';
+import type { Groups, NetworkShape, Outline } from './networkTypes.ts';
 
-/** Groups, and the members in each, are sorted by ordinal. */
-export type Groups = readonly (readonly number[])[];
-
-type Outline =
-  /** No message passes between two groups, in either direction. */
-  | { readonly type: 'groups'; readonly groups: Groups }
-  /** All links within a side work, and so does one between the sides. Its lower ordinal is first. */
-  | { readonly type: 'joinedByLink'; readonly sides: Sides; readonly link: Links[number] }
-  /** All links within a side work, and so do all those of one member, which is on neither side. */
-  | { readonly type: 'joinedByMember'; readonly sides: Sides; readonly member: number }
-  /** Every link of one member works in the same single direction. */
-  | { readonly type: 'oneWay'; readonly member: number; readonly canOnly: 'send' | 'receive' }
-  /** Anything else. Without `otherCuts`, the network is whole. */
-  | { readonly type: 'links' };
-
-export type NetworkShape = Outline & {
-  /** The directed links that are cut besides those that the type implies, such as a link within a group. */
-  readonly otherCuts: Links;
-};
+export type { Groups, NetworkShape };
 
 export function networkOf(frame: Frame): NetworkShape {
   return networkShape(frame.cut, presentOrdinals(frame));

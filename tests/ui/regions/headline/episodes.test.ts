@@ -207,7 +207,7 @@ test('a heal says who is back, and that the leader and the term are the same', a
   await type('fault heal', 12);
   expect(largeLine()).toMatchObject({ type: 'follows', members: ['n2'], leader: 'n3', arrival: 'back', isLearner: false });
   expect(latest()).toMatchObject([
-    { type: 'action', action: { is: 'heal', links: Array(8).fill(expect.arrayContaining([2])) } },
+    { type: 'action', network: { change: { healed: Array(8).fill(expect.arrayContaining([2])) } } },
     { type: 'follows', members: ['n2'], leader: 'n3', arrival: 'back', isLearner: false },
   ]);
   expect(now()).toMatchObject({
@@ -302,7 +302,7 @@ test('a lost majority stays in Now after a later command', async () => {
 test('the two lines have one subject, and the small one does not repeat the large', async () => {
   const { type, largeLine, smallLine } = openCluster(5);
   await type('fault stop 1');
-  expect(await type('fault cut 1-3')).toMatchObject([{ type: 'fault', fault: { is: 'cut', members: [1, 3] }, isActive: true }]);
+  expect(await type('fault cut 1-3')).toMatchObject([{ type: 'network', shape: { type: 'links' } }]);
   await type('fault isolate leader', 15);
   expect(largeLine()).toMatchObject({ type: 'elected', leader: 'n5', term: 2, from: undefined });
   expect(smallLine()).toMatchObject({ type: 'wonVotes', leader: 'n5', voters: ['n2', 'n4', 'n5'], members: 5 });

@@ -26,9 +26,9 @@ function factOf(activity: ClusterActivity, owner: number | undefined): Fact {
 
 export const typesOf = (facts: readonly Fact[]) => facts.map(({ type }) => type);
 
-export function openCluster(members: number, settings: Partial<Scenario> = {}) {
+export function openCluster(members: number, settings: Partial<Scenario> = {}, { actsAtOnce = true } = {}) {
   const electionTimeouts = { 1: [19], 2: [18], 3: [10], 4: [17], 5: [16] };
-  const run = openInlineRun({ ...freshScenario(members, 7), electionTimeouts, ...settings }, [], 8 * SECOND);
+  const run = openInlineRun({ ...freshScenario(members, 7), electionTimeouts, ...settings }, [], 8 * SECOND, { actsAtOnce });
   const consoles = consolesOf(run, members);
   function largeLine(options: HeadlineOptions = {}): Fact {
     const { activity, owner, leaderStatus } = explain(run.frame(), options);

@@ -151,7 +151,7 @@ test.each<[string, Rationale]>([
   ],
   ['n1 is down, so it cannot respond.', { type: 'request', state: { type: 'notRunning', member: 'n1', isPaused: false } }],
   ['n3 still led an older term, and became a follower when it saw term 4.', { type: 'sawLaterTerm', old: 'n3', term: 4 }],
-  ['n2, n4 and n5 voted for n5: 3 of 5.', { type: 'wonVotes', leader: 'n5', voters: ['n2', 'n4', 'n5'], members: 5 }],
+  ['n5 won with the votes of n2, n4 and n5: 3 of 5.', { type: 'wonVotes', leader: 'n5', voters: ['n2', 'n4', 'n5'], members: 5 }],
   ['The leader sends a heartbeat every 100\u00a0ms.', { type: 'heartbeats', heartbeat: 100_000 }],
   ['A follower that gets no heartbeat starts an election. n2 times out first.', { type: 'firstTimer', member: 'n2' }],
   [
@@ -237,6 +237,7 @@ const QUIET: Now = {
   stillLeads: false,
   isRemoved: false,
   shortage: undefined,
+  network: undefined,
   tolerance: undefined,
   oldData: [],
   clients: [],
