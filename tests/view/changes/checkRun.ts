@@ -21,7 +21,7 @@ export interface Verdict {
 const MAX_ROWS = 6_000;
 
 /** The list does not change at an instant with only such rows, unless something becomes late. */
-const IDLE_ROWS: readonly number[] = [ROW_KIND.send, ROW_KIND.timer, ROW_KIND.lost, ROW_KIND.durable];
+export const IDLE_ROWS: readonly number[] = [ROW_KIND.send, ROW_KIND.timer, ROW_KIND.lost, ROW_KIND.durable];
 
 /** Without `languages`, only the changes are checked. Most of the time goes into what the page displays. */
 export function checkRun({ scenario, journal, ...recorded }: RecordedRun, languages?: readonly Messages[]): Verdict {

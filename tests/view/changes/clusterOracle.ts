@@ -8,6 +8,8 @@ import type { Instant } from './realHistory.ts';
 /** Otherwise who reaches whom depends on the availability model, which `sim --claims` tests by experiment. */
 export const isCountable = ({ after, past }: Instant) => after.isPlain && past.isSafe;
 
+export const wasCountable = (instant: Instant): boolean => isCountable(instant) && instant.before.isPlain && instant.time > 0;
+
 export function checkShortage(stated: VoterShortage, instant: Instant) {
   const real = isCountable(instant) ? shortageIn(instant.after) : stated;
   return {
@@ -27,6 +29,33 @@ export function isCutOff(member: number, lost: 'to' | 'from' | 'majority', insta
   if (!isCountable(instant)) return true;
   if (lost === 'majority') return 2 * voters.filter((voter) => reaches(member, voter)).length <= voters.length;
   return leader !== undefined && (lost === 'to' ? isCut(member, leader.ordinal) : isCut(leader.ordinal, member));
+}
+
+/** Whether the member already lacked, before this instant, what it is said to be cut off from. Undefined if that cannot be counted. */
+export function wasCutOff(member: number, instant: Instant): boolean | undefined {
+  const { before, after } = instant;
+  if (!wasCountable(instant)) return undefined;
+  return after.leader ? !before.reaches(member, after.leader.ordinal) : !before.hasQuorum(member);
+}
+
+export function checkMajorityBack({ only }: { readonly only?: readonly string[] }, instant: Instant) {
+  const { active, voters, hasQuorum, hasMajority } = instant.after;
+  const real = namesOf(active.filter(({ ordinal }) => voters.includes(ordinal) && hasQuorum(ordinal)));
+  return { type: !isCountable(instant) || hasMajority, only: !isCountable(instant) || deepEqual(only ?? real, real) };
+}
+
+/** The winner had counted all but the deciding vote before this instant, and that one came over a link that works. */
+export function areArrivedVotes(voters: readonly string[], leader: string, instant: Instant): boolean {
+  const { before, after, past } = instant;
+  const winner = memberIn(before, leader);
+  if (winner === undefined || !past.isSafe) return voters.includes(leader);
+  const counted = namesOf(after.members.filter(({ id }) => winner.campaigns && winner.countedVotes.includes(id)));
+  const deciding = after.members.filter(({ name }) => voters.includes(name) && !counted.includes(name) && name !== leader);
+  const hasVoted = ({ isUp, term, vote }: RealMember): boolean => !isUp || term > winner.term || vote === winner.id;
+  if (!counted.every((name) => voters.includes(name)) || !deciding.every(hasVoted)) return false;
+  // A member that resumes finds several votes waiting.
+  if (winner.isPaused || !isCountable(instant)) return true;
+  return 2 * voters.length > after.voters.length && deciding.every(({ ordinal }) => !before.isCut(ordinal, winner.ordinal));
 }
 
 export function isBreach(breach: SafetyBreach, { after, past }: Instant): boolean {

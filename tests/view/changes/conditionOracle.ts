@@ -1,7 +1,8 @@
 import type { ClusterActivity, LeaderStatus, Now } from '../../../src/view/index.ts';
 import { isResult, isWatchBehind } from './clientOracle.ts';
-import { checkShortage, isBreach, isCountable, isCutOff } from './clusterOracle.ts';
+import { checkMajorityBack, checkShortage, isBreach, isCountable, isCutOff } from './clusterOracle.ts';
 import { type Holds, type Results, unchecked } from './fieldChecks.ts';
+import { isShape } from './networkOracle.ts';
 import { lockQueueAt, memberIn, ordinalOf, type RealMember, termAt } from './realCluster.ts';
 import { highestApplied, type Instant } from './realHistory.ts';
 
@@ -29,7 +30,9 @@ export function checkActivity(activity: ClusterActivity, instant: Instant): Hold
     case 'majorityLost':
       return Object.values(checkShortage(activity, instant)).every(Boolean);
     case 'majorityBack':
-      return !isCountable(instant) || after.hasMajority;
+      return Object.values(checkMajorityBack(activity, instant)).every(Boolean);
+    case 'network':
+      return isShape(activity.shape, instant);
     case 'cutOff':
       return all(({ ordinal }) => isCutOff(ordinal, activity.lost, instant));
     case 'blocked':
@@ -103,6 +106,7 @@ export function checkNow(now: Now, text: string, instant: Instant): Results & Re
   return {
     leaderStatus: isLeaderStatus(now.leaderStatus, instant),
     shortage: shortage === undefined || Object.values(checkShortage(shortage, instant)).every(Boolean),
+    network: now.network === undefined || isShape(now.network, instant),
     statesLostMajority: !isCountable(instant) || after.hasMajority !== /No majority/.test(text),
     tolerance: now.tolerance === undefined || !isCountable(instant) || now.tolerance.count <= spare,
     oldData: !past.isSafe || now.oldData.every((name) => (past.appliedBy[ordinalOf(name)] ?? 0) < highestApplied(instant)),

@@ -87,6 +87,7 @@ function checkLargeLine({ headline: { activity, leaderStatus, owner, why }, line
     isOneSentence,
     holds: holds === 'event' ? event !== undefined : holds,
     namesClient: isOwner(owner, activity, instant) && lines.every((line) => namesClient(line, owner)),
+    effect: why.type !== 'network' || why.effect === undefined || checkActivity(why.effect, instant) === true,
     outlivesNoLease:
       put === undefined || !past.isSafe || !past.expiries.some(({ at, keys }) => at > put.at && keys.includes(put.key)),
     ...(activity.type === 'command' && {

@@ -2,6 +2,7 @@
  * Compares each field of a change with the real members, links and clients at its instant. It shares no code with `src/view/changes`.
  * A new type or field does not compile without its check.
  */
+
 import { deepEqual } from '../../../src/base/index.ts';
 import {
   isFailedStart,
@@ -17,9 +18,19 @@ import type { VoteRejection } from '../../../src/view/explainHeadline.ts';
 import type { ActionChange } from '../../../src/view/frame/changeTypes.ts';
 import type { Change } from '../../../src/view/index.ts';
 import { isRequestAt, isWatchObstacle, namesWrite } from './clientOracle.ts';
-import { checkShortage, isBreach, isCountable, isCutOff } from './clusterOracle.ts';
+import {
+  areArrivedVotes,
+  checkMajorityBack,
+  checkShortage,
+  isBreach,
+  isCountable,
+  isCutOff,
+  wasCountable,
+  wasCutOff,
+} from './clusterOracle.ts';
 import { type FieldChecks, unchecked } from './fieldChecks.ts';
-import { memberIn, namesOf, ordinalOf, type RealMember, termAt } from './realCluster.ts';
+import { isNetworkEffect } from './networkOracle.ts';
+import { memberIn, ordinalOf, type RealMember, termAt } from './realCluster.ts';
 import { highestApplied, type Instant, tookEffect, watchesOf } from './realHistory.ts';
 
 export const CHANGE_CHECKS: FieldChecks<Change, 'id' | 'at' | 'history'> = {
@@ -27,14 +38,10 @@ export const CHANGE_CHECKS: FieldChecks<Change, 'id' | 'at' | 'history'> = {
   elected({ leader, term, voters, electorate, from, isFirst }, instant) {
     const { before, after, past, run } = instant;
     const now = memberIn(after, leader);
-    const voted = after.members.filter((voter) => voter.term === term && voter.vote === now?.id);
     return {
       leader: now?.leads === true && !memberIn(before, leader)?.leads,
       term: now?.term === term,
-      voters: deepEqual(
-        voters.filter((name) => memberIn(after, name)?.isUp),
-        namesOf(voted),
-      ),
+      voters: areArrivedVotes(voters, leader, instant),
       electorate: electorate >= voters.length && (!isCountable(instant) || electorate === after.voters.length),
       from: from === undefined || past.transferees.get(from) === now?.id,
       isFirst: isFirst
@@ -94,8 +101,11 @@ export const CHANGE_CHECKS: FieldChecks<Change, 'id' | 'at' | 'history'> = {
   transfer: ({ to }, { before, after }) => ({
     to: [...before.members, ...after.members].some(({ transferee }) => transferee === memberIn(after, to)?.id),
   }),
-  majorityLost: checkShortage,
-  majorityBack: (_, instant) => ({ type: !isCountable(instant) || instant.after.hasMajority }),
+  majorityLost: (change, instant) => ({
+    ...checkShortage(change, instant),
+    isStill: !wasCountable(instant) || instant.replaced.length > 0 || change.isStill !== instant.before.hasMajority,
+  }),
+  majorityBack: checkMajorityBack,
   membership({ added, learners, removed, needed, voters }, { before, after, past }) {
     const old = past.config ?? before;
     const isDifference = (names: readonly string[], all: readonly number[], without: readonly number[]) =>
@@ -132,6 +142,7 @@ export const CHANGE_CHECKS: FieldChecks<Change, 'id' | 'at' | 'history'> = {
   cutOff: (change, instant) => ({
     members: everyNew(change, instant, (now) => now.isUp && !now.isPaused),
     lost: everyNew(change, instant, (now) => isCutOff(now.ordinal, change.lost, instant)),
+    wasApart: everyNew(change, instant, (now) => wasCutOff(now.ordinal, instant) !== !change.wasApart),
   }),
   follows(change, instant) {
     const { after, past, run } = instant;
@@ -332,7 +343,8 @@ function each(test: MemberTest) {
   return (change: OfMembers, instant: Instant) => ({ members: everyNew(change, instant, test) });
 }
 
-function checkAction({ action, sources, call, client, isLeader, memberRequest }: ActionChange, { released, before }: Instant) {
+function checkAction({ action, sources, call, client, isLeader, memberRequest, network }: ActionChange, instant: Instant) {
+  const { released, before } = instant;
   const [source] = sources;
   const links = sources.flatMap((one) => ('links' in one ? one.links : []));
   const named = sources.flatMap((one) => ('member' in one ? one.member : []));
@@ -344,6 +356,7 @@ function checkAction({ action, sources, call, client, isLeader, memberRequest }:
       (named.length === 0 || deepEqual([...new Set(named)].sort(), action.members)) &&
       (action.variant !== 'oneWay' || isLink(action.members)) &&
       (typeof action.links !== 'object' || action.links.every(isLink)),
+    network: network === undefined || isNetworkEffect(network, instant),
     call: call === request?.call,
     client: client === request?.client,
     memberRequest: memberRequest === undefined || memberRequest.type.replace('learner', 'member') === request?.request.type,

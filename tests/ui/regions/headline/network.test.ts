@@ -1,0 +1,89 @@
+/** What the headline, the list, Now and the console say about the network. n3 leads the five members. */
+import { expect, test } from 'vitest';
+import { ENGLISH, formatChangeRow, formatNow, loadMessages, type Messages } from '../../../../src/i18n/index.ts';
+import { type Fault, type Links, linksAmong, SECOND } from '../../../../src/sim/index.ts';
+import { loadFaultCommand } from '../../../../src/ui/core/run/faultCommand.ts';
+import { changeRowsOf, explain, type Frame, frameAfter, nowOf } from '../../../../src/view/index.ts';
+import { headlineText } from '../../../view/headlineText.ts';
+import { openCluster } from './typedCluster.ts';
+
+const CHINESE = await loadMessages('zh');
+
+function rowsSince(frame: Frame, time: number, messages: Messages = ENGLISH): readonly string[] {
+  return changeRowsOf(frame)
+    .rows.filter(({ at }) => at >= time)
+    .map((row) => formatChangeRow(messages, row));
+}
+
+/** Plays `fault` lines and waits in seconds, and returns the page's texts from the last line on. */
+async function pageAfter(script: string, messages: Messages = ENGLISH): Promise<string> {
+  const { run } = openCluster(5);
+  const fault = await loadFaultCommand(run, () => ({ messages, language: 'en', hasClient: () => false }));
+  let echo = '';
+  let since = 0;
+  for (const step of script.split('; ')) {
+    if (Number.isNaN(Number(step))) {
+      since = run.live();
+      echo = fault(step).output.trim();
+    }
+    await run.advanceTo(run.live() + (Number(step) || 0.01) * SECOND);
+  }
+  const frame = run.frame();
+  const now = formatNow(messages, nowOf(frame)).join(' · ');
+  const rows = rowsSince(frame, since, messages).map((row) => `row: ${row}`);
+  return [`echo: ${echo}`, `headline: ${headlineText(explain(frame), messages)}`, ...rows, `now: ${now}`].join('\n');
+}
+
+test.each([
+  'split 1,2 | 3,4 | 5',
+  'split 1,2 | 3,4 | 5; 3; heal 2-3',
+  'split 3,4; heal 2-3',
+  'cut 1,3-4,5',
+  'cut 1,2,4,5>3',
+  'cut 1-2; cut 2-3; cut 3-4; cut 4-5; cut 5-1; cut 1-4',
+])('the shape after %s', async (script) => {
+  expect(`${await pageAfter(script)}\n${await pageAfter(script, CHINESE)}`).toMatchSnapshot();
+});
+
+test.each([
+  ['a crashed member joins nothing', 'stop 2; cut 1,3-4,5'],
+  ['a link that drops messages joins nothing', 'drop MsgApp 3>2; cut 3,4-1,5; cut 4-2'],
+  ['a clean split tells its effect', 'split 3,4'],
+  ['only the votes that arrived count', 'cut 3>1,2,4,5; 2.2'],
+  ['a leader’s lost majority is not explained by a campaign', 'cut 3-1,2; 2.5; stop 4; 0.3'],
+  ['a crash is not explained by a disk', 'disk 1 stall; stop 2'],
+  ['a start does not lose the majority again', 'stop 1,2,4,5; start 1'],
+])('%s', async (_, script) => {
+  expect(await pageAfter(script)).toMatchSnapshot();
+});
+
+const around = (...side: readonly number[]): Links =>
+  linksAmong([1, 2, 3, 4, 5]).filter(([a, b]) => side.includes(a) !== side.includes(b));
+
+test.each<[string, Links]>([
+  ['Moved n2 to the side of n4 and n5', around(2, 4, 5)],
+  ['Moved n4 to the side of n1, n2 and n3', around(5)],
+  ['Partition: n1, n5 cut off from the others', around(1, 5)],
+  ['The links stayed as they were', around(4, 5)],
+])('a cut and a heal are one row, also while they are pending: %s', async (text, links) => {
+  const { run, type } = openCluster(5, {}, { actsAtOnce: false });
+  await type('fault split 4,5');
+  const time = run.frame().time;
+  const gesture: readonly Fault[] = [
+    { type: 'cut', cause: 'wall:2', links },
+    { type: 'heal', cause: 'wall:1', links: around(4, 5) },
+  ];
+  const preview = rowsSince(frameAfter(run.frame(), gesture), time);
+  run.actAll(gesture, 'user');
+  await run.advanceTo(run.live() + 100);
+  expect(preview[0]).toBe(text);
+  expect(preview.join()).not.toContain('Healed');
+  expect(rowsSince(run.frame(), time)).toEqual(preview);
+});
+
+test('during the example write, the small line is about the leader', async () => {
+  const { type, smallLine } = openCluster(5);
+  await type('put k v', 0.01, 3);
+  expect(smallLine().type).toBe('counting');
+  expect(smallLine({ resultsAfter: 1_000 }).type).toBe('idle');
+});
