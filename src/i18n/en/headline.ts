@@ -5,12 +5,12 @@ import type { ClusterActivity, LeaderStatus } from '../../view/explainHeadline.t
 import type { ClientName } from './clientName.ts';
 import { noMajority } from './diagnoses.ts';
 import { describeBreach, refused, seconds, why } from './headlineReasons.ts';
-import { list, listWithVerb, plural, uncapitalized } from './lists.ts';
+import { list, listWithVerb, NUMBERS, plural, uncapitalized } from './lists.ts';
 import { FAILED_STARTS } from './recovery.ts';
 import { describeChanges } from './results.ts';
 
-/** Results and faults have their own messages. */
-export type HeadlineActivity = Exclude<ClusterActivity, { type: 'result' | 'lock' | 'fault' }>;
+/** Results, faults and the network have their own messages. */
+export type HeadlineActivity = Exclude<ClusterActivity, { type: 'result' | 'lock' | 'fault' | 'network' }>;
 
 export interface ActivityStyle {
   /** The sentence names this client as the one whose request it is about. */
@@ -33,8 +33,6 @@ export const headline = {
   /** Introduces what a client cannot know. */
   weSee: (fact: string) => `We can see: ${fact}`,
 };
-
-const NUMBERS = ['', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight'];
 
 /** A sentence does not begin with a digit. */
 function counted(count: number): string {
@@ -135,10 +133,11 @@ function activity(news: HeadlineActivity, client: ClientName, style: ActivitySty
       return `${news.member} ${isSimple ? 'stopped leading' : 'stepped down'}: ${cause[news.cause]}.`;
     }
     case 'majorityLost':
-      return noMajority(news, isPast, isSimple);
+      return noMajority(news, isPast, isSimple, news.isStill);
     case 'oldLog':
       return `${list(news.members)} lost the election: ${news.members.length === 1 ? 'its log was' : 'their logs were'} too old.`;
     case 'majorityBack':
+      if (news.only) return `${tense(listWithVerb(news.only, 'reaches', 'reach'), `${list(news.only)} reached`)} a majority again.`;
       return tense('There is a majority again.', 'The majority came back.');
     case 'membership': {
       const parts = [
@@ -235,7 +234,7 @@ function activity(news: HeadlineActivity, client: ClientName, style: ActivitySty
     case 'threw':
       return `${list(news.members)} threw an error.`;
     case 'cutOff':
-      return `${list(news.members)} ${tense('cannot', 'could no longer')} ${news.lost === 'from' ? 'hear' : 'reach'} ${news.lost === 'majority' ? 'a majority' : 'the leader'}.`;
+      return `${list(news.members)} ${tense('cannot', news.wasApart ? 'could not' : 'could no longer')} ${news.lost === 'from' ? 'hear' : 'reach'} ${news.lost === 'majority' ? 'a majority' : 'the leader'}.`;
     default:
       return unreachable(news);
   }

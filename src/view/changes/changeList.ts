@@ -59,7 +59,7 @@ function merge(earlier: Change, later: ChangeData, elapsed: number, { electionTi
   // A watch that fails at once has never watched.
   if (earlier.type === 'watching' && later.type === 'result' && later.call === earlier.call) return later;
   if (earlier.type === 'majorityLost' && (later.type === 'majorityLost' || later.type === 'majorityBack') && elapsed < ONE_ACTION)
-    return later;
+    return later.type === 'majorityLost' ? { ...later, isStill: earlier.isStill } : later;
   if (earlier.type === 'watchEvents' && later.type === 'watchEvents' && earlier.isLate === later.isLate) {
     const resumedCall = earlier.resumedCall ?? later.resumedCall;
     if (deepEqual(earlier.clients, later.clients)) return { ...later, count: earlier.count + later.count, resumedCall };
@@ -96,7 +96,8 @@ function isSettledBy(earlier: Change, later: ChangeData): boolean {
   }
 }
 
-function mergeActions(earlier: Change & ActionChange, { action: other, sources }: ActionChange): Change | undefined {
+function mergeActions(earlier: Change & ActionChange, { action: other, sources, network }: ActionChange): Change | undefined {
+  if (earlier.network || network) return undefined;
   const { id, at, action: one } = earlier;
   // Deliver only this one drops the other copies of a broadcast.
   const isCopy = ({ is, text, members }: ActionDescription) =>

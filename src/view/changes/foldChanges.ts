@@ -29,6 +29,7 @@ import type { Frame } from '../frame/frame.ts';
 import { logTerm } from '../frame/lookup.ts';
 import { MESSAGE_TYPE_OF } from '../frame/messageTypes.ts';
 import { lateAfter } from '../frame/timing.ts';
+import { withSentVote } from './arrivedVotes.ts';
 import { withChanges } from './changeList.ts';
 import { compareCluster } from './clusterChanges.ts';
 import { beginCommandCall, endCommandCall, waitingRequests, withTimeoutCause } from './commandChanges.ts';
@@ -102,6 +103,7 @@ export function afterRow(fold: Fold, row: Row, context: FoldContext): void {
       state.mayClusterDiffer = true;
       break;
     case ROW_KIND.send:
+      if (SendRow.code(row) === MESSAGE_CODE.voteGranted) state.cluster = withSentVote(state.cluster, row);
       if (SendRow.code(row) !== MESSAGE_CODE.timeoutNow) return;
       beginTransfer(fold, row);
       break;

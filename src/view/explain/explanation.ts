@@ -13,6 +13,7 @@ import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { LockStatus } from '../frame/lockTypes.ts';
 import type { SafetyBreach } from '../frame/logTypes.ts';
 import type { VoteRejection } from '../frame/missingVotes.ts';
+import type { NetworkShape } from '../frame/networkShape.ts';
 import type { SnapshotNeed } from '../selectors/catchUp.ts';
 import type { SplitTally, VoteLosses } from '../selectors/election.ts';
 import type { LostWrite } from '../selectors/lostWrite.ts';
@@ -66,6 +67,7 @@ export type ClusterActivity =
     } & Prospect)
   /** A fault or repair has changed no fact. With `isActive`, it is in the list of active faults. */
   | { readonly type: 'fault'; readonly fault: ActionDescription; readonly isActive: boolean }
+  | { readonly type: 'network'; readonly shape: NetworkShape }
   /** These members ask for pre-votes or votes. */
   | { readonly type: 'campaigns'; readonly candidates: readonly string[] }
   /** These members have entries that differ from the leader's. */
@@ -119,6 +121,8 @@ export type Rationale =
       readonly electionTimeout: number;
     }
   | { readonly type: 'wallClock' }
+  /** The small line names the parts of the shape, and then states its `effect` on the cluster. */
+  | { readonly type: 'network'; readonly shape: NetworkShape; readonly effect: ClusterActivity | undefined }
   /** A fault is active, or no member may fail. */
   | ({ readonly type: 'faultTolerance'; readonly running: number; readonly needed: number } & ToleranceCount)
   | { readonly type: 'noElection'; readonly obstacle: ElectionObstacle }
@@ -174,7 +178,7 @@ export type Rationale =
   | { readonly type: 'lostWrite'; readonly write: LostWrite }
   /** These are general rules, each of which explains one type of change. */
   | { readonly type: 'leasesRestarted' | 'lateEvents' | 'watchResumes' | 'watchNeedsLeader' | 'timeoutIsNoFailure' | 'checkQuorum' }
-  /** Instead of a reason, the small line states a condition that the page shows nowhere else. */
+  /** The small line states a condition: the cause of the large line, or one that the page shows nowhere else. */
   | { readonly type: 'condition'; readonly condition: ClusterActivity }
   | { readonly type: 'watchObstacle'; readonly member: string; readonly cause: WatchObstacle }
   /** The entry has revoked an expired lease. */
@@ -222,7 +226,7 @@ export type Rationale =
   | { readonly type: 'shuttingDown'; readonly member: string; readonly isLeader: boolean }
   | { readonly type: 'none' };
 
-/** The data of the two lines. Without an activity, the large line says who leads. Without a reason, the small line gives the state of the quorum. */
+/** The data of the two lines. Without an activity, the large line says who leads. Without a reason, `quorumReason` decides the small line. */
 export interface Finding {
   readonly activity?: ClusterActivity | undefined;
   readonly why?: Rationale | undefined;

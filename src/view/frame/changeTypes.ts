@@ -1,4 +1,5 @@
 /** The types of the list of changes. `../changes` computes it. Members are identified by name, and times are virtual µs. */
+
 import type { Chunks } from '../../base/index.ts';
 import type { Action, FailedStart, StoreNote } from '../../sim/index.ts';
 import type { RequestState } from './callPhase.ts';
@@ -8,6 +9,7 @@ import type { LockContender } from './lockContenders.ts';
 import type { CommittedLoss, NewCluster, SafetyBreach } from './logTypes.ts';
 import type { MembershipRequest } from './memberRequests.ts';
 import type { VoteRejection } from './missingVotes.ts';
+import type { NetworkEffect } from './networkTypes.ts';
 
 /** A change is a user's action, or a fact that became different. Ids ascend along the list. */
 export type Change = { readonly id: number; readonly at: number; readonly history?: CommittedHistory } & ChangeData;
@@ -28,6 +30,8 @@ export interface ActionChange {
   /** The change stands for these actions of the journal, or for pending ones. */
   readonly sources: readonly Action[];
   readonly memberRequest?: MembershipRequest | undefined;
+  /** The cuts and heals of one instant are one action, which is worded from this. */
+  readonly network?: NetworkEffect;
   /** A fault is active if it joined the list of active faults. With `isLeader`, it names only the member that led. */
   readonly isActive?: boolean;
   readonly isLeader?: boolean;
@@ -77,6 +81,7 @@ export type StatedChange =
       readonly type: 'elected';
       readonly leader: string;
       readonly term: number;
+      /** Their votes had arrived when it won. */
       readonly voters: readonly string[];
       /** The cluster had this many voters. */
       readonly electorate: number;
@@ -108,8 +113,10 @@ export type StatedChange =
   | { readonly type: 'transfer'; readonly to: string }
   /** A transfer ended without the election of `to`. With `isTimedOut`, `from` gave up after an election timeout, and still led. */
   | { readonly type: 'transferFailed'; readonly from: string; readonly to: string; readonly isTimedOut: boolean }
-  | ({ readonly type: 'majorityLost' } & VoterShortage)
-  | { readonly type: 'majorityBack' }
+  /** With `isStill`, there was no majority before either, and only the numbers or the cause differ. */
+  | ({ readonly type: 'majorityLost'; readonly isStill?: boolean | undefined } & VoterShortage)
+  /** `only` names the members that reach a majority, unless all running ones do. */
+  | { readonly type: 'majorityBack'; readonly only?: readonly string[] }
   /** `added` includes promoted learners. */
   | {
       readonly type: 'membership';
@@ -128,9 +135,10 @@ export type StatedChange =
   | ({ readonly type: 'dropped'; readonly message: string; readonly from: string; readonly others: number } & OfMembers)
   /**
    * These members are cut off. `lost` is 'to' if their messages to the leader are lost, and 'from' if only the leader's messages to
-   * them are lost. It is 'majority' if there is no working leader and they reach no majority.
+   * them are lost. It is 'majority' if there is no working leader and they reach no majority. With `wasApart`, they have lost
+   * nothing: the leader is new, or they were not running.
    */
-  | ({ readonly type: 'cutOff'; readonly lost: 'to' | 'from' | 'majority' } & OfMembers)
+  | ({ readonly type: 'cutOff'; readonly lost: 'to' | 'from' | 'majority'; readonly wasApart?: boolean } & OfMembers)
   /** These members began to follow the leader after a start, a pause or a cut. */
   | ({
       readonly type: 'follows';
@@ -269,6 +277,9 @@ export interface MemberFacts {
   /** The member leads the term `leads`, or is a candidate in the term `campaigns`. Otherwise they are 0. */
   readonly leads: number;
   readonly campaigns: number;
+  /** The member exchanges messages with these members. They include itself, unless it handles no messages. */
+  readonly reached: readonly number[];
+  readonly reachesQuorum: boolean;
 }
 
 /** The fold keeps these facts about members, leadership and the majority, to compare the next ones with them. */
@@ -277,6 +288,8 @@ export interface ClusterFacts {
   readonly members: readonly MemberFacts[];
   /** The shortage is undefined while there is a majority. */
   readonly shortage: VoterShortage | undefined;
+  /** The table of cut links, as in `Frame`. */
+  readonly cut: readonly boolean[];
   readonly hasHadLeader: boolean;
   /** These are the first two clients that have sent a command. */
   readonly clients: readonly number[];
@@ -289,6 +302,13 @@ export interface ClusterFacts {
   readonly breach: SafetyBreach['type'] | undefined;
   /** These votes and pre-votes were rejected for an old log since the last election. */
   readonly rejections: readonly { readonly voter: number; readonly candidate: number }[];
+  /** These votes were sent to each candidate in its latest term. `flight` is the id of the message. */
+  readonly sentVotes: readonly {
+    readonly flight: number;
+    readonly voter: number;
+    readonly candidate: number;
+    readonly term: number;
+  }[];
   /** Each campaign since the last election adds its term. Only those of the latest two terms are kept. */
   readonly campaigns: readonly number[];
   readonly transfer?: OpenTransfer | undefined;

@@ -1,0 +1,49 @@
+/** States the network's shape in the large line. The small line names its parts, and whom it costs the leader or a majority. */
+import { reachesQuorum } from '../availability/index.ts';
+import type { NetworkEffect, NetworkShape } from '../frame/networkTypes.ts';
+import { complexNetworkOf, statedNetworkOf } from '../selectors/statedNetwork.ts';
+import { explainElection } from './election.ts';
+import type { ClusterActivity, Finding, Rationale } from './explanation.ts';
+import { explainCutOff, explainLogConflict } from './members.ts';
+import type { Situation } from './situation.ts';
+
+export function explainNetworkAction({ change, shape }: NetworkEffect, situation: Situation): Finding | undefined {
+  const { frame, leader, leadership } = situation;
+  const { shortage } = frame.clusterFacts;
+  const isStuckOtherwise = shortage ? shortage.cause !== 'links' : leadership.leaderStatus.type === 'noElection';
+  if (shape !== undefined && !isStuckOtherwise) return explainNetwork(statedNetworkOf(frame), situation);
+  if (leader === undefined) return undefined;
+  const state = explainLogConflict(frame, leader) ?? explainNetwork(statedNetworkOf(frame), situation);
+  if (state !== undefined || change.type !== 'links' || change.healed.length === 0) return state;
+  return { activity: { type: 'fault', fault: { is: 'heal', members: [], text: '', links: change.healed }, isActive: false } };
+}
+
+/** Undefined unless the latest action has left a shape in which no member reaches a majority. */
+export function explainShapeWithoutMajority(situation: Situation): Finding | undefined {
+  const { frame } = situation;
+  const action = frame.changeList.findLast((change) => change.type === 'action');
+  if (action?.network === undefined || frame.clusterFacts.shortage?.cause !== 'links') return undefined;
+  return explainNetwork(complexNetworkOf(frame), situation);
+}
+
+/** Only these members reach the majority that has come back. The small line follows their campaign, or states the shape. */
+export function explainPartialMajority(only: readonly string[], { frame }: Situation): Finding | undefined {
+  const members = frame.members.filter(({ name }) => only.includes(name));
+  if (!members.every((member) => reachesQuorum(frame, member))) return undefined;
+  const shape = statedNetworkOf(frame);
+  const network: Rationale = shape ? { type: 'condition', condition: { type: 'network', shape } } : { type: 'none' };
+  return { activity: { type: 'majorityBack', only }, why: explainElection(frame, members)?.why ?? network };
+}
+
+function explainNetwork(shape: NetworkShape | undefined, situation: Situation): Finding | undefined {
+  return shape && { activity: { type: 'network', shape }, why: { type: 'network', shape, effect: effectOf(situation) } };
+}
+
+function effectOf({ frame, leader, leadership: { leaderStatus } }: Situation): ClusterActivity | undefined {
+  const { shortage } = frame.clusterFacts;
+  if (shortage !== undefined) return shortage.cause === 'links' ? { type: 'majorityLost', ...shortage } : undefined;
+  // A message rule may be what cuts a member off.
+  if (frame.faults.rules.length > 0) return undefined;
+  if (leaderStatus.type === 'cutOffLeader') return { type: 'cutOff', members: [leaderStatus.leader], lost: 'majority' };
+  return leader && explainCutOff(frame, leader)?.activity;
+}
