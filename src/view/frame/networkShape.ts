@@ -3,7 +3,7 @@
  * whichever actions have led to it. A crashed member keeps its links, so a crash does not change the shape.
  */
 
-import { connectedComponents, isCut, isLinked, type Links, linkTable } from '../../sim/index.ts';
+import { connectedComponents, isCut, isLinked, type Links, linksAmong, linkTable } from '../../sim/index.ts';
 import type { Frame } from './frame.ts';
 import type { Sides } from './links.ts';
 import { presentOrdinals } from './membership.ts';
@@ -17,7 +17,7 @@ export function networkOf(frame: Frame): NetworkShape {
 
 /** @param members ascending ordinals */
 export function networkShape(cut: Frame['cut'], members: readonly number[]): NetworkShape {
-  const links = members.flatMap((from) => without(members, from).map((to) => [from, to] as const));
+  const links = linksAmong(members);
   const cuts = links.filter((link) => isCut(cut, ...link));
   if (cuts.length === 0) return { type: 'links', otherCuts: [] };
 
