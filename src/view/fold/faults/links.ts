@@ -3,7 +3,8 @@
 import { type FaultOf, hasLink, type Links, MIDDLE_LINE, MILLISECOND } from '../../../sim/index.ts';
 import type { ActionDescription } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
-import { groupsAcross, isCut, sidesOfWall } from '../../frame/links.ts';
+import { cutState, groupsAcross, isCut, sidesOfWall } from '../../frame/links.ts';
+import { presentOrdinals } from '../../frame/membership.ts';
 import { activeCuts, activeLatencies } from './activeLinks.ts';
 import { linkKey } from './conditions.ts';
 import { endsOf, type FaultViews } from './faultView.ts';
@@ -61,7 +62,10 @@ export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
       fold.faults = { ...fold.faults, cuts: fold.faults.cuts.flatMap((cut) => restOf(cut, cut.cause)) };
       fold.walls = fold.walls.flatMap((wall) => restOf(wall, `wall:${wall.id}`));
     },
-    undo: ({ cause, links }, frame) => cutsOn(frame, links).filter((cut) => cause === 'all' || cut.cause === cause),
+    undo: ({ cause, links }, frame) =>
+      cutsOn(frame, links)
+        .filter((cut) => cause === 'all' || cut.cause === cause)
+        .map((cut) => (isPartialIsolation(frame, cut) ? { ...cut, cause: 'hand' } : cut)),
   },
   slow: {
     describe({ links, latency }) {
@@ -98,6 +102,13 @@ export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
 function directedEndsOf(links: Links): Pick<ActionDescription, 'members' | 'variant'> {
   const [only, another] = links;
   return only !== undefined && another === undefined ? { members: only, variant: 'oneWay' } : { members: endsOf(links) };
+}
+
+/** A cut with such a cause is described and exported as `isolate`, which is false while another link of the member works. */
+function isPartialIsolation(frame: Frame, { cause }: FaultOf<'cut'>): boolean {
+  const present = presentOrdinals(frame);
+  const member = present.find((each) => cause === `isolate:${each}`);
+  return member !== undefined && present.some((other) => other !== member && cutState(frame, member, other) !== 'both');
 }
 
 function withLinks<Cut extends { readonly links: Links }>(cut: Cut, added: Links): Cut {
