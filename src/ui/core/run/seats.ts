@@ -20,6 +20,9 @@ export function isAlone(sides: Sides, member: number): boolean {
   return sides.some((side) => side.length === 1 && side[0] === member);
 }
 
+/** Up to this many members, a wall fits around any one of them. */
+const MAX_ROOMY_RING = 5;
+
 interface Seating {
   /** The ordinals, clockwise from the top. */
   readonly seats: readonly number[];
@@ -28,7 +31,7 @@ interface Seating {
 }
 
 /**
- * Each partition moves members only if two groups would otherwise alternate, so a line drawn across the ring moves nobody.
+ * Each partition moves members only if two groups would otherwise alternate or lack room, so a line drawn across the ring moves nobody.
  *
  * @param ordinals ascending
  */
@@ -37,7 +40,10 @@ export function seatingOf(ordinals: readonly number[], partitions: Partitions): 
     const links = partitions.slice(0, i + 1).flatMap((partition) => partition.links);
     return groupsAcross(links, ordinals);
   });
-  const seats = steps.reduce(seatedApart, ordinals);
+  // On a crowded ring, a member that sits within another group has no room for a wall. No drawn line makes three groups.
+  const [first = []] = steps;
+  const isCrowded = ordinals.length > MAX_ROOMY_RING && first.length > 2 && first.some((group) => countArcs(ordinals, group) > 1);
+  const seats = steps.reduce(seatedApart, isCrowded ? first.flat() : ordinals);
   const candidates = steps.flatMap((groups) => (groups.length > 2 ? groups.toSorted((a, b) => b.length - a.length) : groups));
   return { seats, side: candidates.find((group) => countArcs(seats, group) === 1) ?? [] };
 }
