@@ -16,7 +16,6 @@ import {
   PRESET_FIELDS,
   SECOND,
 } from '../../src/sim/index.ts';
-import { describeVotes, memberView } from '../../src/ui/regions/stage/members/memberView.ts';
 import { answerWhy, nextStep, previousStep, quorumStatusOf, type WhySubject } from '../../src/view/index.ts';
 import { freshRunSetup } from '../../src/workers/shared/runSetup.ts';
 import { observe, putAt } from './observedRun.ts';
@@ -172,15 +171,12 @@ test.each<Action>([
 
 test.each([3, 5])('a candidate among %i saves its own vote before it counts', (members) => {
   const { play, page, frame } = scene(members, 11);
-  const options = { key: '', window: [], shaded: false, roleText: () => '' };
-  const labels = (messages = ENGLISH) =>
-    frame().members.flatMap((member) => describeVotes(memberView(frame(), member, options), messages.stage));
   play(1, timeout((frame().lastLeader % members) + 1));
-  expect([labels()[0], labels(zh)[0]]).toEqual(['saving its vote', '自己的票落盘中']);
   expect(pageSentences(frame(), ['stage']).join()).toContain('saving its vote');
+  expect(pageSentences(frame(), ['stage'], zh).join()).toContain('自己的票落盘中');
   expect(page()).toContain('Its own vote counts once it is on disk.');
   play(3);
   const needed = Math.floor(members / 2) + 1;
-  expect(labels()).toEqual([`1 vote, needs ${needed}`, `has 1, needs ${needed}`, `1, needs ${needed}`]);
-  expect(labels(zh)[0]).toBe(`得 1 票，需 ${needed} 票`);
+  expect(pageSentences(frame(), ['stage']).join()).toContain(`1 vote, needs ${needed}`);
+  expect(pageSentences(frame(), ['stage'], zh).join()).toContain(`得 1 票，需 ${needed} 票`);
 });

@@ -161,7 +161,7 @@ function stepsOf(prng: Prng, run: Run, page: ReturnType<typeof openPage>): reado
   const { tabs, shell, setMember } = page.consoles.getState();
   const { client } = pick(prng, tabs);
   const plan = { line: MIDDLE_LINE, links: bothWays(others.filter(() => chance(prng, 3, 4)).map((other) => [a, other])) };
-  const wall = run.frame().walls[0]?.id ?? 0;
+  const wall = run.frame().walls[0]?.links ?? [];
   const command = () => page.type(pick(prng, COMMANDS));
   const fault = () =>
     page.type(`fault ${pick(prng, FAULT_HELP)[0].replace(/(?<=[ ,>-])\d(?=$|[ ,>-])/g, () => String(pick(prng, [a, b, 1])))}`);
@@ -175,8 +175,12 @@ function stepsOf(prng: Prng, run: Run, page: ReturnType<typeof openPage>): reado
   const linkSteps = [
     ...[() => page.cutLink(a, b, chance(prng, 1, 2)), () => page.healLink(a, b), () => page.slowLink(a, b)],
     ...[() => page.restoreLinkSpeed(a, b), () => page.isolate(a), () => page.rejoin(a), page.healAll, page.partition],
-    ...[() => page.buildWall(plan), () => page.removeWall(wall), () => plan.links.length > 0 && page.moveWall(wall, plan)],
-    () => [wall === 0 && page.partition(), page.moveToOtherSide(a), page.stageTool.getState().leaveSides()],
+    ...[
+      () => page.buildWall(plan),
+      () => page.removeWall(wall),
+      () => wall.length > 0 && plan.links.length > 0 && page.moveWall(wall, plan),
+    ],
+    () => [wall.length === 0 && page.partition(), page.moveToOtherSide(a), page.stageTool.getState().leaveSides()],
     () =>
       page.inject({ type: pick(prng, ['dropMessage', 'duplicateMessage'] as const), links: [[a, b]], message: 'MsgApp', id: 1 }),
   ];

@@ -325,7 +325,7 @@ describe('actions', () => {
     const [wall] = run.frame().walls;
     if (wall === undefined) throw new Error('there is a wall');
     const plan = { line: { x1: 0.1, y1: 0, x2: 0.2, y2: 1 }, links: wall.links.slice(2) };
-    app.actions.moveWall(wall.id, plan);
+    app.actions.moveWall(wall.links, plan);
     const cause = `wall:${wall.id + 1}`;
     expect(acted).toMatchObject([
       { type: 'cut', cause, links: plan.links, wall: plan.line },

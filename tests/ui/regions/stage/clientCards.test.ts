@@ -118,7 +118,7 @@ function problemsOf(cards: readonly ClientCard[], layout: StageLayout, walls: re
 function drawStage(prng: Prng) {
   const [minWidth, maxWidth, minHeight, maxHeight, base] = pick(prng, STAGES);
   const [width, height, count] = [between(prng, minWidth, maxWidth), between(prng, minHeight, maxHeight), between(prng, 1, 9)];
-  const frame = count > 1 && chance(prng, 1, 2) ? drawPartition(prng, count) : { islands: [], walls: [] };
+  const frame = count > 1 && chance(prng, 1, 2) ? drawPartition(prng, count) : { islands: [], cut: [], walls: [] };
   const views = Array.from({ length: between(prng, 1, 4) }, (_, i) => ({
     ...pick(prng, [WATCH, LOCK]),
     ordinal: i + 1,
@@ -127,8 +127,8 @@ function drawStage(prng: Prng) {
   const sceneIn = (box: StageLayout['box'], hasClientList: boolean) => {
     const [ordinals, side] = [Array.from({ length: count }, (_, i) => i + 1), frame.islands[0]?.members ?? []];
     const layout = withLabels(chooseLayout({ ordinals, side, box, base, charWidth: 1, hasClientList }), true);
-    const { walls, captions } = placePartition(frame, layout, messages);
-    return { layout, walls: walls.map(({ segment }) => segment), labels: captions };
+    const { lines, captions } = placePartition(frame, layout, messages);
+    return { layout, walls: lines, labels: captions };
   };
   const name = `${views.length} clients of ${count} members in ${width}×${height}`;
   const beside = sceneIn({ width, height }, false);

@@ -8,10 +8,10 @@ import {
   linkSegment,
   positionOf,
 } from '../../../../src/ui/regions/stage/geometry/layout.ts';
-import { along, crossing, type Segment, sideOf } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
+import { crossing, type Segment, sideOf } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
 import { crossedLinks, placeWall, wallLine, wallSegment } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
 import { separatedIslands } from '../../../../src/ui/regions/stage/walls/islandLayout.ts';
-import { flightOf } from '../../../view/buildFrame.ts';
+import { flightOf, islandOf } from '../../../view/buildFrame.ts';
 
 test('segments cross inside both, not beyond an end', () => {
   const a = { from: { x: 0, y: 0 }, to: { x: 10, y: 0 } };
@@ -80,26 +80,18 @@ describe('the label of a wall', () => {
   const layout = layoutStage(5, { width: 936, height: 522 });
 
   test('lists the islands in screen order', () => {
-    const down = (x: number) => ({ from: { x, y: 0 }, to: { x, y: 522 } });
-    const up = (x: number) => ({ from: { x, y: 522 }, to: { x, y: 0 } });
-    const labelOrder = (left: string, right: string, wall: Segment) => {
-      const { x } = along(wall, 0.5);
-      const on = (isLeft: boolean) => layout.members.filter((place) => place.x < x === isLeft).map(({ ordinal }) => ordinal);
-      return separatedIslands(
-        wall,
-        [
-          { label: left, members: on(true) },
-          { label: right, members: on(false) },
-        ],
-        layout,
-      );
-    };
-    for (const wall of [down(400), up(400), down(540), up(540)]) {
-      expect(labelOrder('A', 'B', wall)).toBe('A | B');
-      expect(labelOrder('B', 'A', wall)).toBe('B | A');
+    const [left, right] = [
+      [4, 5],
+      [1, 2, 3],
+    ];
+    for (const sides of [
+      [left, right],
+      [right, left],
+    ] as const) {
+      expect(separatedIslands(sides, [islandOf('A', left, 5, 0), islandOf('B', right, 5, 0)], layout)).toBe('A | B');
+      expect(separatedIslands(sides, [islandOf('B', left, 5, 0), islandOf('A', right, 5, 0)], layout)).toBe('B | A');
     }
     // One above the other.
-    const horizontal = { from: { x: 0, y: 330 }, to: { x: 936, y: 330 } };
     const lower = layout.members.filter((place) => place.y > 330).map(({ ordinal }) => ordinal);
     const upper = layout.members.filter((place) => place.y <= 330).map(({ ordinal }) => ordinal);
     expect([lower.length, upper.length]).toEqual([2, 3]);
@@ -107,8 +99,8 @@ describe('the label of a wall', () => {
       { label: 'A', members: lower },
       { label: 'B', members: upper },
     ];
-    expect(separatedIslands(horizontal, islands, layout)).toBe('B | A');
-    expect(separatedIslands(horizontal, [{ label: 'A', members: [1, 2, 3, 4, 5] }], layout)).toBe('');
+    expect(separatedIslands([lower, upper], islands, layout)).toBe('B | A');
+    expect(separatedIslands([lower, upper], [{ label: 'A', members: [1, 2, 3, 4, 5] }], layout)).toBe('');
   });
 });
 
@@ -142,7 +134,7 @@ describe('a message', () => {
   test('sent on a cut link is lost at the wall or the cut bars', () => {
     const near = { x: from.x + (to.x - from.x) * 0.3, y: from.y + (to.y - from.y) * 0.3 };
     const segment = { from: { x: near.x - 40, y: near.y }, to: { x: near.x + 40, y: near.y } };
-    const wall = { id: 1, segment, since: 500, links: [[1, 3]] as readonly (readonly [number, number])[] };
+    const wall = { pieces: [segment], links: [[1, 3]] as readonly (readonly [number, number])[] };
     const lossFraction = (lostAt: number, walls: readonly (typeof wall)[]) => {
       const place = flightPosition(flightOf({ lostAt }), 12_000, layout, walls, true);
       expect(place?.fate).toBe('dead');
@@ -152,8 +144,8 @@ describe('a message', () => {
     expect(lossFraction(6_000, [wall])).toBeGreaterThan(0.1);
     expect(lossFraction(1_000, [wall])).toBe(lossFraction(6_000, [wall]));
     // A wall that was built later, or across other links, did not stop it.
-    expect(lossFraction(8_000, [{ ...wall, since: 2_000 }])).toBeCloseTo(0.7);
-    expect(lossFraction(8_000, [{ ...wall, links: [[3, 1]] }])).toBeCloseTo(0.7);
+    expect(lossFraction(8_000, [wall])).toBeCloseTo(0.7);
+    expect(lossFraction(6_000, [{ ...wall, links: [[3, 1]] }])).toBe(lossFraction(6_000, []));
     // A message lost half-way was lost to a single cut link, so it stops before the bars.
     expect(lossFraction(6_000, [])).toBeLessThan(0.5);
     expect(lossFraction(6_000, [])).toBeGreaterThan(0.2);

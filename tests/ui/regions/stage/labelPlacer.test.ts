@@ -38,7 +38,7 @@ function problemsOf(prng: Prng, count: number, box: StageLayout['box'], base: nu
   const layout = chooseLayout({ ordinals, side: frame.islands[0]?.members ?? [], box, base, charWidth: 1 });
   const { members } = layout;
   const partition = placePartition(frame, layout, messages);
-  const walls = partition.walls.map(({ segment }) => segment);
+  const walls = partition.lines;
   const onLinks = placeFaultLabels(faults, layout, walls, partition.captions);
   const values = members.flatMap((place) => valueRect(layout, place) ?? []);
   const captions = partition.islands.flatMap(({ caption }) => caption ?? []);
@@ -60,7 +60,8 @@ function problemsOf(prng: Prng, count: number, box: StageLayout['box'], base: nu
       walls.some((wall) => crossing({ from: members[i] ?? rect, to: centreOf(rect) }, wall) !== undefined),
     ),
     'a wall has no button': partition.walls.some(
-      ({ label, segment }) => label === undefined || distanceToSegment(segment, centreOf(label)) > 1.5 * label.width,
+      ({ label, pieces }) =>
+        label === undefined || pieces.every((piece) => distanceToSegment(piece, centreOf(label)) > 1.5 * label.width),
     ),
   };
   return Object.entries(checks).flatMap(([problem, holds]) => (holds ? [problem] : []));

@@ -15,7 +15,6 @@ import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { WatchAndLeaseCards } from '../../../../src/ui/regions/stage/clients/ClientList.tsx';
 import { layoutStage, type StageLayout } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { MemberLayer } from '../../../../src/ui/regions/stage/members/MemberLayer.tsx';
-import { describeVotes, memberView } from '../../../../src/ui/regions/stage/members/memberView.ts';
 import { useMenus } from '../../../../src/ui/regions/stage/menus/useMenus.ts';
 import { StageA11y } from '../../../../src/ui/regions/stage/StageA11y.tsx';
 import { hasPersistedTerm } from '../../../../src/view/index.ts';
@@ -74,7 +73,7 @@ it.each([
   [5, 360, 330, 42],
   [9, 390, 450, 42],
   [9, 740, 410, 70],
-])('names terms, roles and votes for %i members in %i × %i', (count, width, height, base) => {
+])('names terms and roles for %i members in %i × %i', (count, width, height, base) => {
   const layout = layoutStage(count, { width, height }, base);
   const textsAt = (time: number) => draw(open(count, CRASH, time), layout).map((member) => member.textContent);
   const at = campaignTime(count);
@@ -82,7 +81,6 @@ it.each([
   expect(crashed).toMatch(/down.*(term |T)1|term 1down/);
   expect(candidate).toMatch(/candidate/);
   expect(layout.detail === 'tight' || /(term |T)2/.test(candidate ?? '')).toBe(true);
-  expect(candidate?.includes(`needs ${(count + 1) / 2}`)).toBe(layout.detail !== 'tight');
   for (const follower of followers) expect(follower).toContain('term 1');
   expect(textsAt(at - 5)[1]).toContain('pre-candidate');
   expect(textsAt(4_000)[1]).toContain('term 2');
@@ -109,11 +107,10 @@ it('draws mini logs only on request', () => {
   expect([cells(false), cells(true)]).toEqual([0, 6]);
 });
 
-it('names no number of votes needed in a joint configuration', () => {
-  const frame = open(5, CRASH, campaignTime(5) + 5).frame();
-  const joint = { ...frame, config: { ...frame.config, votersOutgoing: [1, 2, 3] } };
-  const options = { key: '', window: [], shaded: false, roleText: () => '' };
-  expect(frame.members.flatMap((member) => describeVotes(memberView(joint, member, options), ENGLISH.stage))).toEqual(['1 vote']);
+it('counts a candidate’s own vote once it is on disk', () => {
+  const [at, layout] = [campaignTime(5), layoutStage(5, { width: 900, height: 600 })];
+  const roleAt = (time: number) => draw(open(5, CRASH, time), layout)[1]?.querySelector('[data-member-role]')?.textContent;
+  expect([at + 1, at + 5].map(roleAt)).toEqual(['candidate', `candidate, ${ENGLISH.stage.voteCount(1)}`]);
 });
 
 it.each([

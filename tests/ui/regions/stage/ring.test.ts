@@ -2,7 +2,6 @@
 import { describe, expect, test } from 'vitest';
 import { stage as messages } from '../../../../src/i18n/en/stage.ts';
 import { chooseLayout } from '../../../../src/ui/regions/stage/geometry/chooseLayout.ts';
-import { placeWalls } from '../../../../src/ui/regions/stage/geometry/flightPosition.ts';
 import {
   layoutStage,
   linkSegment,
@@ -12,6 +11,7 @@ import {
   scissorsPosition,
 } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { coversMember, hasTermInside, labelRects, leaderMarkRect } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
+import { placeNetwork } from '../../../../src/ui/regions/stage/geometry/networkPicture.ts';
 import {
   distanceTo,
   distanceToPolygon,
@@ -23,7 +23,7 @@ import {
 import { crossedLinks } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
 import { islandArea } from '../../../../src/ui/regions/stage/walls/islandLayout.ts';
 import { placePartition } from '../../../../src/ui/regions/stage/walls/usePartitionViews.ts';
-import type { Island, WallFrame } from '../../../../src/view/index.ts';
+import { allPartitions, partitionFrame } from './partitions.ts';
 
 /** Width, height and base radius. */
 type Stage = readonly [number, number, number];
@@ -148,51 +148,26 @@ describe('the ring', { tags: 'long' }, () => {
   });
 });
 
-/** Every way to divide the members into two or three groups. */
-function partitionsOf(count: number): number[][][] {
-  let partitions: number[][][] = [[]];
-  for (let member = 1; member <= count; member++) {
-    partitions = partitions.flatMap((groups) => [
-      ...groups.map((_, i) => groups.with(i, [...(groups[i] ?? []), member])),
-      ...(groups.length < 3 ? [[...groups, [member]]] : []),
-    ]);
-  }
-  return partitions.filter((groups) => groups.length > 1);
-}
-
-/** The islands of a partition and its walls: one around each group but the last, with the line that a script gives it. */
-function partitionFrame(groups: readonly (readonly number[])[]): { islands: Island[]; walls: WallFrame[] } {
-  const all = groups.flat();
-  const needed = Math.floor(all.length / 2) + 1;
-  const islands = groups.map((members, i) => {
-    return { label: 'ABC'.charAt(i), members, needed, reached: members.length, hasQuorum: members.length >= needed, leader: 0 };
-  });
-  const walls = groups.slice(0, -1).map((group, id) => {
-    const others = all.filter((member) => !group.includes(member));
-    const links = group.flatMap((a) => others.flatMap((b) => [[a, b] as const, [b, a] as const]));
-    return { id, line: { x1: 0.5, y1: 0, x2: 0.5, y2: 1 }, links, since: 0 };
-  });
-  return { islands, walls };
-}
-
 function partitionProblems(layout: StageLayout, groups: readonly (readonly number[])[]): string[] {
-  const { islands, walls } = partitionFrame(groups);
-  const placed = placeWalls(walls, layout);
+  const { islands, ...network } = partitionFrame(groups);
+  const { walls, cells } = placeNetwork(network, layout);
+  const pieces = walls.flatMap((wall) => wall.pieces);
   const problems: string[] = [];
-  for (const { segment, links } of placed) {
-    if (layout.members.some((place) => distanceToSegment(segment, place) < layout.outer + 3))
-      problems.push('a wall is on a member');
-    const [crossed, cut] = [crossedLinks(layout, segment), links].map((list) => list.map(String).sort().join(' '));
-    if (crossed !== cut) problems.push('a wall crosses other links than it cuts');
-  }
-  const lines = placed.map((wall) => wall.segment);
+  if (pieces.some((piece) => layout.members.some((place) => distanceToSegment(piece, place) < layout.outer + 3)))
+    problems.push('a wall is on a member');
+  const crossed = new Set(pieces.flatMap((piece) => crossedLinks(layout, piece)).map(String));
+  const cut = new Set(walls.flatMap(({ links }) => links).map(String));
+  if (String([...crossed].sort()) !== String([...cut].sort())) problems.push('the walls cross other links than they cut');
+  // The area around a bent wall includes the member within it.
+  const enclosed = walls.flatMap((wall) => (wall.pieces.length > 1 ? wall.sides[0] : []));
   for (const island of islands) {
-    const { polygon } = islandArea(island, islands, lines, layout);
+    const { polygon } = islandArea(island, islands, cells, layout);
     if (polygon === undefined) continue;
     for (const place of layout.members) {
       const isRight = island.members.includes(place.ordinal)
         ? inside(polygon, place)
-        : distanceToPolygon(polygon, place) >= layout.outer;
+        : distanceToPolygon(polygon, place) >= layout.outer ||
+          (enclosed.includes(place.ordinal) && !island.members.some((member) => enclosed.includes(member)));
       if (!isRight) problems.push(`the area of ${island.label} is wrong for n${place.ordinal}`);
     }
   }
@@ -201,7 +176,7 @@ function partitionProblems(layout: StageLayout, groups: readonly (readonly numbe
 
 describe('a partition', { tags: 'long' }, () => {
   test.each([3, 4, 5, 6, 7])('of %i members into any two or three groups puts no wall or foreign shading on a member', (count) => {
-    const partitions = partitionsOf(count);
+    const partitions = allPartitions(count, 3);
     expect(partitions).toHaveLength((3 ** (count - 1) - 1) / 2);
     const check = (layout: StageLayout) => partitions.flatMap((groups) => partitionProblems(layout, groups));
     expect(problemsOn(PARTITION_STAGES, count, check)).toEqual([]);
@@ -211,10 +186,10 @@ describe('a partition', { tags: 'long' }, () => {
     const check = (layout: StageLayout) =>
       placedOrdinals(layout).flatMap((first) => {
         const minority = placedOrdinals(layout).filter((m) => (m - first + count) % count < (count - 1) / 2);
-        const { islands, walls } = partitionFrame([minority, placedOrdinals(layout).filter((m) => !minority.includes(m))]);
+        const frame = partitionFrame([minority, placedOrdinals(layout).filter((m) => !minority.includes(m))]);
         const { box, charWidth } = layout;
         const avoided = chooseLayout({ ordinals: placedOrdinals(layout), side: minority, box, base: 56, charWidth });
-        const views = placePartition({ islands, walls }, avoided, messages);
+        const views = placePartition(frame, avoided, messages);
         expect(views.walls.map(({ label }) => label)).toEqual([expect.anything()]);
         // Letters stand in where the wall cannot run from edge to edge.
         if (views.letters.size === 0) expect([...views.shadedMembers]).toEqual(minority);
@@ -241,10 +216,10 @@ describe('a partition', { tags: 'long' }, () => {
     expect([1, 2, 3, 4, 5].map((member) => letters.get(member)).join('')).toBe('ABABB');
   });
 
-  test('without a wall shades an isolated member, and puts the label nearest to it', () => {
+  test('without a drawn line shades an isolated member, and puts the label nearest to it', () => {
     for (const member of placedOrdinals(layout)) {
-      const { islands } = partitionFrame([[member], placedOrdinals(layout).filter((other) => other !== member)]);
-      const views = placePartition({ islands, walls: [] }, layout, messages);
+      const frame = partitionFrame([[member], placedOrdinals(layout).filter((other) => other !== member)]);
+      const views = placePartition({ ...frame, walls: [] }, layout, messages);
       expect([...views.shadedMembers]).toEqual([member]);
       const label = views.islands.find((island) => island.label === 'A')?.caption;
       const [nearest] = label === undefined ? [] : layout.members.toSorted((a, b) => distanceTo(label, a) - distanceTo(label, b));

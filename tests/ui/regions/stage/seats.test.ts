@@ -1,17 +1,16 @@
 /** Members change seats so that every partition in two has a wall. */
 import { describe, expect, test } from 'vitest';
 import { stage as messages } from '../../../../src/i18n/en/stage.ts';
-import { bothWays } from '../../../../src/ui/core/run/linkLists.ts';
+import { linksAcross } from '../../../../src/ui/core/run/linkLists.ts';
 import { seatingOf, sitsRightOf } from '../../../../src/ui/core/run/seats.ts';
 import { chooseLayout } from '../../../../src/ui/regions/stage/geometry/chooseLayout.ts';
 import { positionOf } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { meanOf } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
 import { crossedLinks } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
 import { placePartition } from '../../../../src/ui/regions/stage/walls/usePartitionViews.ts';
+import { partitionFrame, upTo } from './partitions.ts';
 
 type Sides = readonly [readonly number[], readonly number[]];
-
-const upTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
 
 function splitsOf(count: number): Sides[] {
   return upTo(2 ** (count - 1) - 1).map((bits) => {
@@ -20,10 +19,7 @@ function splitsOf(count: number): Sides[] {
   });
 }
 
-function wallBetween([near, far]: Sides) {
-  const links = bothWays(near.flatMap((a) => far.map((b) => [a, b] as const)));
-  return { id: 1, line: { x1: 0.5, y1: 0, x2: 0.5, y2: 1 }, links, since: 0 };
-}
+const wallBetween = (sides: Sides) => ({ links: linksAcross(sides) });
 
 function areNeighbours(seats: readonly number[], side: readonly number[]): boolean {
   return seats.filter((member, i) => side.includes(member) && !side.includes(seats.at(i - 1) ?? 0)).length === 1;
@@ -46,7 +42,7 @@ test('no seating that keeps the sides together moves fewer members', { tags: 'lo
   }
 });
 
-test('only the oldest wall that divides all members in two moves any', () => {
+test('a wall moves members only if it makes groups that alternate on the ring', () => {
   const interleaved = wallBetween([
     [1, 3],
     [2, 4, 5],
@@ -70,10 +66,9 @@ describe.each([
   ['a phone', 390, 330, 42],
 ])('on %s', { tags: 'long' }, (_, width, height, base) => {
   test.each([2, 3, 4, 5, 6, 7, 8, 9])('every split of %i members has a wall, and shades the sides without a quorum', (count) => {
-    const needed = Math.floor(count / 2) + 1;
     const drawn = new Set<string>();
     const problems = splitsOf(count).flatMap((sides) => {
-      const walls = [wallBetween(sides)];
+      const { islands, cut, walls } = partitionFrame(sides);
       const { seats, side } = seatingOf(upTo(count), walls);
       expect(seats.toSorted()).toEqual(upTo(count));
       // Splits that take the same seats differ only in their names.
@@ -81,11 +76,8 @@ describe.each([
       if (drawn.has(taken)) return [];
       drawn.add(taken);
       const layout = chooseLayout({ ordinals: seats, side, box: { width, height }, base, charWidth: 1 });
-      const islands = sides.map((members, i) => {
-        return { label: 'AB'.charAt(i), members, needed, reached: members.length, hasQuorum: members.length >= needed, leader: 0 };
-      });
-      const views = placePartition({ islands, walls }, layout, messages, false);
-      const crossed = views.walls.flatMap(({ segment }) => crossedLinks(layout, segment));
+      const views = placePartition({ islands, cut, walls }, layout, messages, false);
+      const crossed = views.lines.flatMap((segment) => crossedLinks(layout, segment));
       const [nearX = 0, farX = 0] = sides.map((group) => meanOf(group.map((member) => positionOf(layout, member))).x);
       const checks = {
         wall: String(crossed.toSorted()) === String(walls[0]?.links.toSorted()),
