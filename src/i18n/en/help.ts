@@ -13,7 +13,7 @@ export const help = {
   red: 'Red marks an injected fault.',
   controls: 'Controls',
   link: 'Click a link to cut it, and again to heal it.',
-  wall: 'Drag across the background to partition the network. Drag the partition’s label to move it, or click the label to heal it.',
+  wall: 'To partition the network, drag a member away, draw a loop around some, or draw a line. Click the wall’s ✕ to heal it.',
   member: 'Click a member to open its menu.',
   type: 'Type etcdctl commands: put, get, del, watch.',
   time: 'Drag along the timeline to rewind to any point, even before a crash.',

@@ -13,7 +13,7 @@ export const help: typeof english = {
   red: '红色表示注入的故障。',
   controls: '操作方法',
   link: '点击链路可切断，再次点击可修复。',
-  wall: '在空白处拖出一条线可制造网络分区。拖动分区标签可调整位置，点击标签可修复。',
+  wall: '把节点拖开、圈出几个节点或画一条线，都可以制造网络分区。点分区线上的 ✕ 即可修复。',
   member: '点击节点可打开操作菜单。',
   type: '输入 etcdctl 命令：put、get、del、watch。',
   time: '拖动时间线可回看任意时刻，包括宕机之前。',

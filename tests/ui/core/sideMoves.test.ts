@@ -20,7 +20,7 @@ const openRun = (app: AppServices) =>
   importRun(app, 'a.json', readRunFile('{"format":"etcdscope run 1","scenario":{"members":5}}'));
 const runOf = (app: AppServices) => app.runs.getState().run;
 const sidesOf = (app: AppServices) => movableSides(runOf(app).drawnFrame())?.join(' | ');
-const isChoosing = (app: AppServices) => app.stageTool.getState().wallsBeforeMoves !== undefined;
+const isChoosing = (app: AppServices) => app.stageTool.getState().partitionsBeforeMoves !== undefined;
 
 /** Playing, with n1 and n2 cut off. */
 async function partitioned(): Promise<AppServices> {
@@ -45,7 +45,7 @@ it('holds the clock until three seconds after the last move, and records and und
     vi.advanceTimersByTime(CHOOSING_MS - 1);
     expect(run.state()).toMatchObject({ playing: true, isClockHeld: true });
   }
-  expect([sidesOf(app), app.stageTool.getState().wallsBeforeMoves]).toEqual(['1,3 | 2,4,5', walls]);
+  expect([sidesOf(app), app.stageTool.getState().partitionsBeforeMoves]).toEqual(['1,3 | 2,4,5', walls]);
   vi.advanceTimersByTime(1);
   expect([run.state().isClockHeld, isChoosing(app)]).toEqual([false, false]);
   await pass(app, 0.01);

@@ -59,7 +59,7 @@ function seatedApart(seats: readonly number[], groups: Groups): readonly number[
 }
 
 /** The number of runs of neighbours that a group has on the ring; 0 if it fills the ring. */
-function countArcs(seats: readonly number[], group: readonly number[]): number {
+export function countArcs(seats: readonly number[], group: readonly number[]): number {
   return seats.filter((member, i) => group.includes(member) && !group.includes(seats.at(i - 1) ?? 0)).length;
 }
 

@@ -24,8 +24,8 @@ export interface StageToolState {
   readonly mode: StageToolMode;
   /** Every member shows its button for changing sides, and not only on hover or focus. */
   readonly showsMoveButtons: boolean;
-  /** During a series of moves, the walls from before it, which still decide the seats. */
-  readonly wallsBeforeMoves: Partitions | undefined;
+  /** During a series of moves, the partitions from before it, which still decide the seats. */
+  readonly partitionsBeforeMoves: Partitions | undefined;
   enter(mode: StageToolMode): void;
   leave(): void;
   /**
@@ -48,7 +48,7 @@ export function createStageToolStore(): StageToolStore {
       series = undefined;
       stopWatching();
       run.holdClock(false);
-      set({ wallsBeforeMoves: undefined });
+      set({ partitionsBeforeMoves: undefined });
     }
     const enter = (mode: StageToolMode) => {
       get().leaveSides();
@@ -57,12 +57,12 @@ export function createStageToolStore(): StageToolStore {
     return {
       mode: 'none',
       showsMoveButtons: false,
-      wallsBeforeMoves: undefined,
+      partitionsBeforeMoves: undefined,
       enter,
       leave: () => enter('none'),
       continueMoves(run, move) {
         series?.stopWatching();
-        set({ showsMoveButtons: true, wallsBeforeMoves: get().wallsBeforeMoves ?? partitionsOf(run.drawnFrame()) });
+        set({ showsMoveButtons: true, partitionsBeforeMoves: get().partitionsBeforeMoves ?? partitionsOf(run.drawnFrame()) });
         run.holdClock(true);
         move();
         const wallIds = () => String(run.drawnFrame().walls.map(({ id }) => id));

@@ -103,7 +103,7 @@ function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<St
   const moves = useSideMoves();
   const showsMoves = useStageTool((tool) => tool.showsMoveButtons) && moves !== undefined;
   const { note, captions } = useSidesNote(layout, partitions.lines, partitions.captions, showsMoves);
-  const isChoosing = useStageTool((state) => state.wallsBeforeMoves !== undefined);
+  const isChoosing = useStageTool((state) => state.partitionsBeforeMoves !== undefined);
   const drag = useStageDrag(layout);
   const tip = useFlightTooltip(layout, menus.setMessage);
   const pressTarget = useActionTarget();

@@ -170,7 +170,8 @@ function describeMember(
   if (drawn.notes && catchUp(frame, member) !== undefined) parts.push(messages.catchingUp);
   const votes = drawn.votes && health === 'up' ? voteMarks(frame, member) : [];
   const granted = votes.filter((vote) => vote === 'granted').length;
-  if (votes.length > 0)
+  // In a joint configuration, no single number of votes wins.
+  if (votes.length > 0 && frame.config.votersOutgoing.length === 0)
     parts.push(
       granted === 0 && member.role === 'candidate'
         ? messages.savingVote

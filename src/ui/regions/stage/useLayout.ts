@@ -59,9 +59,9 @@ function useLabels<Layout extends StageLayout | undefined>(layout: Layout): Stag
 
 function useLayoutOfBox(hasMiniLogs: boolean, hasRevisions: boolean): (box: Box, hasClientList: boolean) => StageLayout {
   const { tokens } = useApp();
-  const wallsBeforeMoves = useStageTool((tool) => tool.wallsBeforeMoves);
+  const partitionsBeforeMoves = useStageTool((tool) => tool.partitionsBeforeMoves);
   const { seats: ordinals, side } = useFrame(
-    (frame) => seatingOf(presentOrdinals(frame), wallsBeforeMoves ?? partitionsOf(frame)),
+    (frame) => seatingOf(presentOrdinals(frame), partitionsBeforeMoves ?? partitionsOf(frame)),
     deepEqual,
   );
   const drawn = useDrawn();

@@ -6,8 +6,8 @@
 import { areTogether, type Frame, type Groups, type Sides } from '../../../../view/index.ts';
 import { type Links, MIDDLE_LINE, type WallLine } from '../../../../workers/index.ts';
 import { linksAcross } from '../../../core/run/linkLists.ts';
-import { placedOrdinals, positionOf, type StageLayout } from './layout.ts';
-import { clipSegment, extendToBox, meanOf, type Point, type Segment, sideOf } from './primitives.ts';
+import { middleOf, placedOrdinals, positionOf, type StageLayout } from './layout.ts';
+import { clipSegment, extendToBox, type Point, type Segment, sideOf } from './primitives.ts';
 import { hasRoomForWall, isClearOfValues, linesAround, placeWall, trimWall } from './wallPosition.ts';
 
 /** A mark that stands for several cuts. Their messages stop at it. */
@@ -48,7 +48,7 @@ export function divideStage(groups: Groups, drawnWalls: Frame['walls'], stage: S
     if (line === undefined) continue;
     const halves = sides.map((side) => {
       const innerGroups = groups.filter((group) => group.some((member) => side.includes(member)));
-      const middle = meanOf(side.map((member) => positionOf(layout, member)));
+      const middle = middleOf(layout, side);
       return boundedBy(divideStage(innerGroups, drawnWalls, layout), line, middle, layout);
     });
     const wall = { sides, links, pieces: [trimWall(line, layout)], isInnermost: groups.length === 2 };
@@ -59,7 +59,7 @@ export function divideStage(groups: Groups, drawnWalls: Frame['walls'], stage: S
 
 export function cellAt(point: Point, cells: readonly StageCell[], layout: StageLayout): StageCell | undefined {
   return cells.find(({ members, bounds }) => {
-    const middle = meanOf(members.map((member) => positionOf(layout, member)));
+    const middle = middleOf(layout, members);
     return bounds.every((line) => sideOf(line, point) * sideOf(line, middle) > 0);
   });
 }

@@ -4,7 +4,7 @@
  */
 import type { MemberPosition, RingLayout } from './layoutTypes.ts';
 import { labelDepth, roleLineRect } from './memberBounds.ts';
-import { along, type Box, distanceTo, distanceToSegment, type Point, type Segment } from './primitives.ts';
+import { along, type Box, distanceTo, distanceToSegment, meanOf, type Point, type Segment } from './primitives.ts';
 import { fitRing, type RingOptions } from './ring.ts';
 
 export type { MemberPosition } from './layoutTypes.ts';
@@ -106,6 +106,10 @@ export function positionOf(layout: RingLayout, ordinal: number): MemberPosition 
   const place = layout.members.find((each) => each.ordinal === ordinal);
   if (place === undefined) throw new Error(`no member ${ordinal} on a stage of ${layout.members.length}`);
   return place;
+}
+
+export function middleOf(layout: RingLayout, members: readonly number[]): Point {
+  return meanOf(members.map((member) => positionOf(layout, member)));
 }
 
 export function isPlaced(layout: RingLayout, ordinal: number): boolean {

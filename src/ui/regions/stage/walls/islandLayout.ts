@@ -1,10 +1,11 @@
 /** Computes the area of each island on the stage, as a pure function of the layout and the walls. */
 
 import type { Island, Sides } from '../../../../view/index.ts';
+import { countArcs } from '../../../core/run/seats.ts';
 import { cellAt, type StageCell } from '../geometry/divideStage.ts';
-import { positionOf, type StageLayout } from '../geometry/layout.ts';
+import { middleOf, type StageLayout } from '../geometry/layout.ts';
 import { discOutline, memberOutline } from '../geometry/memberBounds.ts';
-import { clipPolygon, corners, distanceToPolygon, hull, meanOf, type Point } from '../geometry/primitives.ts';
+import { clipPolygon, corners, distanceToPolygon, hull, type Point } from '../geometry/primitives.ts';
 
 export interface IslandArea {
   /** Convex. It touches no member of another island, except one that a wall bends around. Undefined if there is no such area, as for interleaved islands. */
@@ -37,8 +38,8 @@ export function islandArea(island: Group, islands: readonly Group[], cells: read
   const hasCellAlone = running.every((place) => (cellAt(place, cells, layout) === cell) === own.includes(place));
   if (hasCellAlone) return { polygon: side, walled: true };
 
-  const arcs = running.filter((place, i) => own.includes(place) && !own.includes(running.at(i - 1) ?? place)).length;
-  if (arcs > 1) return { polygon: undefined, walled: false };
+  const seats = running.map(({ ordinal }) => ordinal);
+  if (countArcs(seats, island.members) > 1) return { polygon: undefined, walled: false };
   const outline = hull(own.flatMap((place) => memberOutline(layout, place)));
   const size = 2 * HULL_PADDING;
   const withLabels = hull(outline.flatMap(({ x, y }) => corners({ x: x - size / 2, y: y - size / 2, width: size, height: size })));
@@ -51,7 +52,7 @@ export function islandArea(island: Group, islands: readonly Group[], cells: read
 export function separatedIslands(sides: Sides, islands: readonly Pick<Island, 'label' | 'members'>[], layout: StageLayout): string {
   const [one, other] = sides.map((side) => {
     const onSide = islands.filter(({ members }) => members.some((member) => side.includes(member)));
-    const middle = meanOf(side.map((member) => positionOf(layout, member)));
+    const middle = middleOf(layout, side);
     return { ...middle, letters: onSide.map(({ label }) => label).join('') };
   });
   if (!one?.letters || !other?.letters || one.letters === other.letters) return '';
