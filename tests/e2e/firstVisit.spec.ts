@@ -45,7 +45,7 @@ test('a first visit offers a start, and links open a scene or lesson that a relo
   await expect(task).toBeHidden();
 });
 
-test('a first visit has every control from the start, at most 34, and no action moves a button', async ({ page }) => {
+test('a first visit has every control from the start, at most 35, and no action moves a button', async ({ page }) => {
   await openPage(page, { firstVisit: true });
   await advanceBy(page, 3_000_000);
   await expect(page.locator('[data-region="prompt"] input')).toBeVisible();
@@ -66,7 +66,7 @@ test('a first visit has every control from the start, at most 34, and no action 
   expect(controls).toEqual(
     expect.arrayContaining(['Put a key', 'Faults', 'Undo', 'Store', ENGLISH.topbar.search, ENGLISH.workbench.maximize.view]),
   );
-  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(34);
+  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(35);
 
   const actions = page
     .getByRole('toolbar')

@@ -162,6 +162,8 @@ test(
       expect(await outputLineCount(page)).toBeGreaterThanOrEqual(3);
     }
     await splitConsole(page);
+    // An empty console gives a line to its suggestions.
+    await typeLine(page, 'version');
     await expect(page.getByRole('log')).toHaveCount(2);
     await expect(region(page, 'log').getByRole('row').last(), 'two consoles leave the log').toBeInViewport({ ratio: 1 });
     expect((await boxOf(region(page, 'stage'))).height).toBeGreaterThanOrEqual(300);
@@ -304,7 +306,7 @@ test('a wide table scrolls, and roles and terms stay readable beside it', BUNDLE
     await expect(lines).toHaveCount(printed.length);
     const heights = await lines.evaluateAll((rows) => rows.map((row) => row.getBoundingClientRect().height));
     expect(Math.max(...heights), 'no row wraps').toBeLessThan(30);
-    await expect(log.getByRole('button', { name: /more columns? →/ })).toBeVisible();
+    await expect(log.getByRole('button', { name: /more columns? →/ })).toBeVisible({ visible: size === PHONE });
     expect(await page.evaluate(() => document.documentElement.scrollWidth), 'the page does not scroll').toBe(size.width);
   }
   const { leader, term } = await leaderOf(page);

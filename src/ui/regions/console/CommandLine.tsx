@@ -90,7 +90,7 @@ export function CommandLine({
     onTyping: (isTyping) => run.setTyping(isTyping),
     onTxnForm: () => openTxnForm(app),
   });
-  const hasSuggestionRow = useHasSuggestionRow(editor);
+  const hasSuggestionRow = useHasSuggestionRow(editor) && open && !isTouch;
   const pending = usePendingRequest(tab.client);
   const { diagnoses } = useDisclosure();
 
@@ -111,7 +111,7 @@ export function CommandLine({
   );
 
   return (
-    <div className={styles.prompt} data-surface>
+    <div className={styles.prompt} data-surface data-has-suggestions={hasSuggestionRow || undefined}>
       <div className={styles.line} data-busy={busy || undefined}>
         <InputLine
           key={tab.client}
@@ -147,7 +147,7 @@ export function CommandLine({
       </div>
       {hasNoteRow && noteText}
       {open && isTouch && <AccessoryKeys editor={editor} />}
-      {open && !isTouch && hasSuggestionRow && <SuggestionRow editor={editor} />}
+      {hasSuggestionRow && <SuggestionRow editor={editor} />}
     </div>
   );
 }

@@ -44,8 +44,8 @@ export function ConsoleToolbar({
 
   const sides = onOpenSides && {
     id: 'sides',
-    // An open console's tabs can scroll instead.
-    hideAt: open ? undefined : 7,
+    // The tabs of an open console can scroll instead, unless it has only half the width.
+    hideAt: open && !isSplit ? undefined : 7,
     menuItems: () => [plainItem('sides', messages.sides, onOpenSides)],
     content: (
       <Button
