@@ -33,9 +33,11 @@ export function beginCommandCall({ changeState: state, calls }: Fold, action: Ca
   const key = isKeepAlive ? `${client} ${formatHex(request.id)}` : `${client} ${blocking ?? ''}`;
   const last = state.commands.get(key);
   const isStart = blocking === undefined ? !isKeepAlive && text === last?.text : request.type === 'leaseGrant';
-  const isPart = last?.name === name && time >= last.from && time <= last.until && !isStart;
+  const endpointCount = endpointCountOf(name, action);
+  const hasOtherEndpoints = last?.endpointCount !== undefined && last.endpointCount !== endpointCount;
+  const isPart = last?.name === name && time >= last.from && time <= last.until && !isStart && !hasOtherEndpoints;
   const command: TypedCommand = isPart ? last : { name, firstCall: id, text, from: time, until: time };
-  state.commands.set(key, { ...command, from: time, until: blocking || part || isKeepAlive ? FOREVER : -1 });
+  state.commands.set(key, { ...command, endpointCount, from: time, until: blocking || part || isKeepAlive ? FOREVER : -1 });
   const isAutomatic = isKeepAlive && isPart;
   const waitsByDesign = observedElection(blocking) !== undefined || call.partOf?.step === 'wait';
   state.calls.set(id, {
@@ -62,6 +64,14 @@ export function beginCommandCall({ changeState: state, calls }: Fold, action: Ca
   const argument = request.type === 'leaseGrant' ? ` ${request.ttl}` : request.type === 'compaction' ? ` ${request.revision}` : '';
   const description = { is: 'call', members: [], text: blocking ?? part?.name ?? `${callLabel(action)}${argument}` } as const;
   state.actions = [...state.actions, { type: 'action', action: description, sources: [action], memberRequest, call: id, client }];
+}
+
+/** Undefined unless the command asks each of its endpoints, and this call is one of those requests. */
+function endpointCountOf(name: string, action: CallAction): number | undefined {
+  if (!name.startsWith('endpoint') && name !== 'defrag') return undefined;
+  const count = commandPartOf(action)?.count ?? 1;
+  const isPreparation = count === 1 && ['authenticate', 'memberList'].includes(action.request.type);
+  return isPreparation ? undefined : count;
 }
 
 export function endCommandCall(fold: Fold, call: CallFrame, { time }: Row, context: FoldContext): void {

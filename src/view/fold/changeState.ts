@@ -59,6 +59,8 @@ export interface TypedCommand {
   readonly firstCall: number;
   /** The command's first call has this text. */
   readonly text: string;
+  /** The number of endpoints that it asks one by one, once it has begun to. */
+  readonly endpointCount?: number | undefined;
   /** A later call is a part of the command only if it begins in this interval. */
   readonly from: number;
   readonly until: number;
