@@ -22,6 +22,8 @@ const RELATED_REASONS: Readonly<Partial<Record<ClusterActivity['type'], Reasons>
 
 /** Without an activity, the large line says who leads, so the quorum is its subject. */
 export function quorumReason(activity: ClusterActivity | undefined, { frame, leader, leadership }: Situation): Rationale {
+  // A client's fault leaves the quorum as it was.
+  if (activity?.type === 'fault' && activity.fault.is.endsWith('Client')) return { type: 'none' };
   const why = leader === undefined ? leadership.why : explainTolerance(frame, leader);
   return activity === undefined || RELATED_REASONS[activity.type]?.includes(why.type) ? why : { type: 'none' };
 }
