@@ -41,7 +41,8 @@ export const chrome = {
   removed: (name: string) => `Removing ${name}`,
   replaced: (name: string, replacement: string) =>
     `Replacing ${name} with ${replacement} (joint consensus; not available in etcdctl)`,
-  refused: (reason: string) => `Rejected: ${reason}`,
+  /** The reason may be a timeout, after which the request can still take effect. */
+  refused: (reason: string) => `Error: ${reason}`,
   refusedUntil: (reason: string, clock: string) => `Rejected: ${reason}. Retry at ${clock}, 5 s after a quorum connected`,
   movedLeader: (name: string) => `Transferring leadership to ${name}`,
   noResponse: 'No member responds',

@@ -160,5 +160,5 @@ export const diagnoses = {
     committed: '',
     none: '',
   },
-  afterRead: 'A linearizable read depends on the leader and a quorum; --consistency=s reads the member’s local store.',
+  afterRead: 'A linearizable read depends on the leader and a quorum; get --consistency=s reads the member’s local store.',
 };

@@ -36,7 +36,7 @@ export const chrome: typeof english = {
   promoted: (name) => `正在把 ${name} 提升为投票节点`,
   removed: (name) => `正在移除 ${name}`,
   replaced: (name, by) => `正在用 ${by} 替换 ${name}（联合共识，etcdctl 不支持）`,
-  refused: (reason) => `被拒绝：${reason}`,
+  refused: (reason) => `出错：${reason}`,
   refusedUntil: (reason, clock) => `被拒绝：${reason}。请在多数派连接满 5 秒后（${clock}）重试`,
   movedLeader: (name) => `正在把 Leader 转移给 ${name}`,
   noResponse: '所有节点均无响应',

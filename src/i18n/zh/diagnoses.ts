@@ -137,5 +137,5 @@ export const diagnoses: typeof english = {
     committed: '',
     none: '',
   },
-  afterRead: '线性一致读依赖 Leader 和多数派；加 --consistency=s 可直接读节点的本地存储。',
+  afterRead: '线性一致读依赖 Leader 和多数派；get --consistency=s 可直接读节点的本地存储。',
 };
