@@ -351,7 +351,7 @@ describe('a write whose leader fails', () => {
     ask(put('x', 'second'), 3, 4_000);
     expect(ask(put('x', 'new'))).toContain('(entry 17)');
     expect(wait(1_000)).toBe(
-      '“put x second” timed out. The write was lost, but its client cannot know that. n3 appended the write as the leader, but no majority acknowledged it.',
+      '“put x second” timed out. The write was lost, but its client cannot know that. n3 appended the write as the leader, but got too few acknowledgements.',
     );
     expect(clientCalls(frame(), 3, 0)).toMatchObject([{ value: 'second' }]);
   });

@@ -88,6 +88,13 @@ const CAMPAIGN_FAILURES = {
   noQuorum: 'it reached no majority',
 };
 
+const LOST_CONTACTS = {
+  to: 'reach the leader',
+  from: 'hear the leader',
+  majority: 'reach a majority',
+  replies: 'get replies from a majority',
+};
+
 function activity(news: HeadlineActivity, client: ClientName, style: ActivityStyle): string {
   const { owner, isSimple, isPast = false, place = 'start' } = style;
   const whose = owner === undefined ? { start: 'The', within: 'the' }[place] : `${client(owner, place)}’s`;
@@ -234,7 +241,7 @@ function activity(news: HeadlineActivity, client: ClientName, style: ActivitySty
     case 'threw':
       return `${list(news.members)} threw an error.`;
     case 'cutOff':
-      return `${list(news.members)} ${tense('cannot', news.wasApart ? 'could not' : 'could no longer')} ${news.lost === 'from' ? 'hear' : 'reach'} ${news.lost === 'majority' ? 'a majority' : 'the leader'}.`;
+      return `${list(news.members)} ${tense('cannot', news.wasApart ? 'could not' : 'could no longer')} ${LOST_CONTACTS[news.lost]}.`;
     default:
       return unreachable(news);
   }

@@ -45,7 +45,7 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
     case 'appended': {
       const { leader } = state;
       const appended = member === leader ? `${leader} appended the write` : `${member} forwarded the write. ${leader} appended it`;
-      return ['waits for a majority', `${appended} as the leader, but no majority ${tense('has ', '')}acknowledged it.`];
+      return ['waits for a majority', `${appended} as the leader, but ${tense('has', 'got')} too few acknowledgements.`];
     }
     case 'uncommitted':
       return ['waiting', `${state.leader} appended the write as the leader, but ${has} not committed it.`];

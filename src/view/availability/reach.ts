@@ -111,6 +111,11 @@ export function isHeardByQuorum(frame: Frame, member: MemberFrame): boolean {
   );
 }
 
+/** What a member without a quorum lacks. If its own messages arrive, it would mislead to say that it cannot reach a majority. */
+export function quorumLossOf(frame: Frame, member: MemberFrame): 'majority' | 'replies' {
+  return isHeardByQuorum(frame, member) ? 'replies' : 'majority';
+}
+
 /** Whether it is a voter and has applied the change that made it one. Until then it does not campaign. */
 export function mayCampaign(frame: Frame, member: MemberFrame): boolean {
   const hasConfig = member.config !== undefined || member.wasJoining !== true;

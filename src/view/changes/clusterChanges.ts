@@ -7,6 +7,7 @@ import {
   hears,
   isActive,
   leaderWithQuorum,
+  quorumLossOf,
   reaches,
   reachesQuorum,
   voterShortageOf,
@@ -180,7 +181,9 @@ function cutOffChange(frame: Frame, member: MemberFrame, old: MemberFacts, befor
   const members = [member.name];
   const isBack = old.reached.length === 0 || old.since !== member.since;
   if (leader === undefined)
-    return (isBack || old.reachesQuorum) && { type: 'cutOff', members, lost: 'majority', wasApart: !old.reachesQuorum };
+    return (
+      (isBack || old.reachesQuorum) && { type: 'cutOff', members, lost: quorumLossOf(frame, member), wasApart: !old.reachesQuorum }
+    );
   const wasApart = !old.reached.includes(leader.ordinal);
   const leaderBefore = before.members[leader.ordinal - 1] ?? NEW_MEMBER;
   const hasRegainedQuorum = leaderBefore.leads > 0 && leaderBefore.reached.length > 0 && !leaderBefore.reachesQuorum;

@@ -1,5 +1,5 @@
 /** States the network's shape in the large line. The small line names its parts, and whom it costs the leader or a majority. */
-import { reachesQuorum } from '../availability/index.ts';
+import { activeLeaders, quorumLossOf, reachesQuorum } from '../availability/index.ts';
 import type { NetworkEffect, NetworkShape } from '../frame/networkTypes.ts';
 import { complexNetworkOf, statedNetworkOf } from '../selectors/statedNetwork.ts';
 import { explainElection } from './election.ts';
@@ -44,6 +44,8 @@ function effectOf({ frame, leader, leadership: { leaderStatus } }: Situation): C
   if (shortage !== undefined) return shortage.cause === 'links' ? { type: 'majorityLost', ...shortage } : undefined;
   // A message rule may be what cuts a member off.
   if (frame.faults.rules.length > 0) return undefined;
-  if (leaderStatus.type === 'cutOffLeader') return { type: 'cutOff', members: [leaderStatus.leader], lost: 'majority' };
+  const [current] = activeLeaders(frame);
+  if (current !== undefined && leaderStatus.type === 'cutOffLeader')
+    return { type: 'cutOff', members: [current.name], lost: quorumLossOf(frame, current) };
   return leader && explainCutOff(frame, leader)?.activity;
 }

@@ -135,10 +135,10 @@ export type StatedChange =
   | ({ readonly type: 'dropped'; readonly message: string; readonly from: string; readonly others: number } & OfMembers)
   /**
    * These members are cut off. `lost` is 'to' if their messages to the leader are lost, and 'from' if only the leader's messages to
-   * them are lost. It is 'majority' if there is no working leader and they reach no majority. With `wasApart`, they have lost
-   * nothing: the leader is new, or they were not running.
+   * them are lost. It is 'majority' if there is no working leader and they reach no majority, or 'replies' if a majority still
+   * hears them. With `wasApart`, they have lost nothing: the leader is new, or they were not running.
    */
-  | ({ readonly type: 'cutOff'; readonly lost: 'to' | 'from' | 'majority'; readonly wasApart?: boolean } & OfMembers)
+  | ({ readonly type: 'cutOff'; readonly lost: 'to' | 'from' | 'majority' | 'replies'; readonly wasApart?: boolean } & OfMembers)
   /** These members began to follow the leader after a start, a pause or a cut. */
   | ({
       readonly type: 'follows';

@@ -24,10 +24,12 @@ export function checkShortage(stated: VoterShortage, instant: Instant) {
   };
 }
 
-export function isCutOff(member: number, lost: 'to' | 'from' | 'majority', instant: Instant): boolean {
+export function isCutOff(member: number, lost: 'to' | 'from' | 'majority' | 'replies', instant: Instant): boolean {
   const { leader, voters, reaches, isCut } = instant.after;
   if (!isCountable(instant)) return true;
-  if (lost === 'majority') return 2 * voters.filter((voter) => reaches(member, voter)).length <= voters.length;
+  if (lost === 'replies' && 2 * voters.filter((voter) => !isCut(member, voter)).length <= voters.length) return false;
+  if (lost === 'majority' || lost === 'replies')
+    return 2 * voters.filter((voter) => reaches(member, voter)).length <= voters.length;
   return leader !== undefined && (lost === 'to' ? isCut(member, leader.ordinal) : isCut(leader.ordinal, member));
 }
 
