@@ -88,7 +88,7 @@ function addRow(state: TimelineBuilder, row: Row, recording: Recording): void {
     case ROW_KIND.action: {
       const action = recording.actions.get(row.ref);
       const event = action === undefined ? undefined : eventOf(asTyped(state, action), row.time);
-      if (event !== undefined) state.events.push(event);
+      if (event !== undefined) state.events.push(asPartOfMove(event, state.events.at(-1)));
       if (action?.type === 'workload' && action.rate > 0) state.workload ??= [];
       if (action?.type === 'crash') state.crashed.add(action.member);
       else if (action !== undefined && isStart(action)) state.crashed.delete(action.member);
@@ -208,6 +208,12 @@ function eventOf(action: Action, time: number): TimelineEvent | undefined {
   if (action.type === 'call') return { ...event, kind: 'call', fault: false, members: action.endpoints };
   const members = 'links' in action ? membersOf(action.links) : description.members;
   return { ...event, kind: kindOf(action), fault: isHarmful(action), members };
+}
+
+/** A move builds a wall, and at once removes the old one. The network is still split then, so the removal must not read as a repair. */
+function asPartOfMove(event: TimelineEvent, previous: TimelineEvent | undefined): TimelineEvent {
+  const isMove = event.kind === 'unwall' && previous?.time === event.time && previous.action?.is === 'split';
+  return isMove ? { ...previous, kind: event.kind, members: event.members } : event;
 }
 
 function kindOf(fault: Fault): TimelineEvent['kind'] {

@@ -172,6 +172,7 @@ for (const pointer of ['mouse', 'touch'] as const)
     await advanceBy(page, 10_000);
     await expect.poll(() => islands(page)).toEqual(['1', '2 3 4', '5']);
     await expect(actionRows).toHaveCount(3);
+    expect(await inPage(page, (run) => run.timeline().events.at(-1)?.action?.is)).toBe('split');
     await undoButton(page).click();
     await expect.poll(() => islands(page)).toEqual(['1 2', '3 4', '5']);
     await undoButton(page).click();

@@ -2,11 +2,12 @@
  * Lays out the replicated log as a grid of members and indexes: which entry each member holds, and in which state. It reads only
  * the visible columns and never scans a whole log.
  */
+
 import type { Chunks } from '../../base/index.ts';
 import { entryText, entryTextOn } from '../frame/entryTexts.ts';
-import type { Fill, Frame, Health, MemberFrame, Role } from '../frame/frame.ts';
+import type { Fill, Frame, Health, Island, MemberFrame, Role } from '../frame/frame.ts';
 import { islandOf } from '../frame/islands.ts';
-import { isLinked } from '../frame/links.ts';
+import { isCut, isLinked } from '../frame/links.ts';
 import type { LockContender } from '../frame/lockContenders.ts';
 import type { EntryKind, EntryText } from '../frame/logTypes.ts';
 import { highestTermLeader, logEnd, logTerm } from '../frame/lookup.ts';
@@ -94,6 +95,8 @@ export interface LogGrid {
   readonly entriesAfter: number;
   /** One group per island; a single group while the cluster is not partitioned. */
   readonly groups: readonly LogGroup[];
+  /** Messages still pass in one direction between two islands. */
+  readonly isPartlySplit: boolean;
 }
 
 export interface LogWindow {
@@ -172,6 +175,7 @@ export function logGrid(frame: Frame, window: LogWindow): LogGrid {
     last,
     highestCommitIndex: frame.highestCommitIndex,
     entriesAfter: Math.max(0, newest - last),
+    isPartlySplit: isPartlySplit(frame),
     groups: groupMembers(frame).map(({ members, ...group }) => ({ ...group, rows: members.map(row) })),
   };
 }
@@ -254,17 +258,24 @@ export function isCompacted(member: MemberFrame, index: number): boolean {
   return index >= 1 && index < member.firstIndex;
 }
 
+function isPartlySplit(frame: Frame): boolean {
+  const sends = (from: Island, to: Island): boolean => from.members.some((a) => to.members.some((b) => !isCut(frame, a, b)));
+  return frame.islands.some((from) => frame.islands.some((to) => from !== to && sends(from, to)));
+}
+
 interface MemberGroup extends Omit<LogGroup, 'rows'> {
   readonly members: readonly MemberFrame[];
 }
 
-/** Groups members by island. A stopped member goes with the first island to which it has an intact link. */
+/** Groups members by island. A stopped member goes with the island to which it has the most intact links. */
 function groupMembers(frame: Frame): readonly MemberGroup[] {
   const members = frame.members.filter(isPresent);
   if (frame.islands.length < 2) return [{ label: '', hasQuorum: frame.islands[0]?.hasQuorum ?? false, members }];
   const islandLabelOf = (member: MemberFrame): string => {
     const own = islandOf(frame, member.ordinal);
-    const near = own ?? frame.islands.find((island) => island.members.some((other) => isLinked(frame, member.ordinal, other)));
+    const linkCountTo = (island: Island): number => island.members.filter((other) => isLinked(frame, member.ordinal, other)).length;
+    const linked = frame.islands.filter((island) => linkCountTo(island) > 0);
+    const near = own ?? linked.sort((a, b) => linkCountTo(b) - linkCountTo(a))[0];
     return near?.label ?? '';
   };
   const groups: MemberGroup[] = frame.islands.map(({ label, hasQuorum }) => ({

@@ -307,7 +307,12 @@ export function ReplicatedLog({ range, isEnlarged = false, form }: ReplicatedLog
           <Axis layout={layout} keyOffset={keyOffset} isStreaming={isStreaming} />
           <DrawnContext value={drawnInRows}>
             {grid.groups.map((group, at) => (
-              <tbody key={group.label} data-island={group.label === '' ? undefined : group.label} data-quorum={group.hasQuorum}>
+              <tbody
+                key={group.label}
+                data-island={group.label === '' ? undefined : group.label}
+                data-quorum={group.hasQuorum}
+                data-partly-split={grid.isPartlySplit || undefined}
+              >
                 {group.rows.map((row, position) => (
                   <MemberRow
                     key={row.member}

@@ -20,6 +20,8 @@ interface LayoutRequest extends Omit<RingOptions, 'apart'> {
 /** Base radii of an enlarged picture, px, and the share of it that a member must keep. */
 const LARGE_BASES = [96, 84, 72, 65];
 const MIN_RADIUS_SHARE = 0.6;
+/** On a narrower stage, a wall that bends around a member leaves no room for its client, so the ring makes way instead; px. */
+const MIN_WIDTH_FOR_BENT_WALL = 420;
 
 export function chooseLayout({ ordinals, side, box, base, charWidth, mayEnlarge, ...options }: LayoutRequest): StageLayout {
   // An enlarged picture has no mini logs.
@@ -31,7 +33,8 @@ export function chooseLayout({ ordinals, side, box, base, charWidth, mayEnlarge,
     }) ?? base;
   const regular = layoutStage(ordinals, box, size, charWidth, options);
   const others = ordinals.filter((member) => !side.includes(member));
-  const [single] = [side, others].find((group) => group.length === 1) ?? [];
+  const canBend = box.width >= MIN_WIDTH_FOR_BENT_WALL;
+  const [single] = [side, others].find((group) => canBend && group.length === 1) ?? [];
   const isEnough = (ring: RingLayout) =>
     hasRoomForWall(ring, side) || (single !== undefined && linesAround(single, ring) !== undefined);
   return isEnough(regular)

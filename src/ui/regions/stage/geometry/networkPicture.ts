@@ -43,10 +43,10 @@ export function placeNetwork({ cut, walls: drawnWalls }: NetworkState, layout: S
 }
 
 function divisionOf(shape: NetworkShape, drawnWalls: Frame['walls'], layout: StageLayout): Division {
-  const division = divideStage(groupsOf(shape, placedOrdinals(layout)), drawnWalls, layout);
+  const groups = shape.type === 'joinedByLink' ? shape.sides : groupsOf(shape, placedOrdinals(layout));
+  const division = divideStage(groups, drawnWalls, layout);
   if (shape.type !== 'joinedByLink') return division;
-  const { walls } = divideStage(shape.sides, drawnWalls, layout);
-  return { ...division, walls: walls.map((wall) => withGap(wall, shape.link, layout)) };
+  return { ...division, walls: division.walls.map((wall) => withGap(wall, shape.link, layout)) };
 }
 
 /** Opens the wall widely enough for the link's messages. */
