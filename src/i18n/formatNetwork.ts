@@ -1,5 +1,5 @@
 /** Puts the network's shape into words, for the headline, the list of changes, Now, the console and screen readers. */
-import { unreachable } from '../base/index.ts';
+import { deepEqual, unreachable } from '../base/index.ts';
 import { type ActionDescription, countLinks, groupsIn, type NetworkEffect, type NetworkShape } from '../view/index.ts';
 import { groupLinks } from './en/actionTexts.ts';
 import { capitalized } from './en/lists.ts';
@@ -49,10 +49,12 @@ function detailClauses({ network }: Messages, shape: NetworkShape): readonly str
   return otherCuts.length === 0 ? [outline] : [outline, network.alsoCut(nameLinks(otherCuts))];
 }
 
-/** Words what a gesture did, and the shape that resulted unless that is said already. */
+/** Words what a gesture did, and the shape that resulted unless that is said already or the new cuts are no part of it. */
 export function formatNetworkEffect(messages: Messages, { change, shape }: NetworkEffect, isPast: boolean): string {
   const text = formatChange(messages, change);
   if (shape === undefined || shape.type === 'links' || change.type === 'partitioned') return text;
+  const isOtherCut = (link: Links[number]): boolean => shape.otherCuts.some((other) => deepEqual(other, link));
+  if (change.type === 'links' && change.healed.length === 0 && change.cut.every(isOtherCut)) return text;
   return messages.network.withShape(text, networkClause(messages, shape, isPast));
 }
 

@@ -1,7 +1,7 @@
 /** The log grid: entry states, visible columns, conflicting entries, and grouping by island. */
 import { describe, expect, it } from 'vitest';
 import { fillAt, logGrid, logWindow, termRuns } from '../../src/view/index.ts';
-import { cutBetween, frameOf, islandOf, logOf, memberOf, textsOf } from './buildFrame.ts';
+import { cutBetween, cutLinks, frameOf, islandOf, logOf, memberOf, textsOf } from './buildFrame.ts';
 
 const leader = { role: 'leader' } as const;
 
@@ -111,4 +111,21 @@ it('finds the term runs of a long log without scanning it', () => {
     [1, 305],
     [306, 705],
   ]);
+});
+
+describe('the wall between islands', () => {
+  const window = { columns: 4, last: undefined };
+
+  it('is partial while messages pass in one direction', () => {
+    const oneWay = cutLinks([1, 3], [1, 4], [1, 5], [2, 3], [2, 4], [2, 5]);
+    expect(logGrid(partition(), window).isPartlySplit).toBe(false);
+    expect(logGrid({ ...partition(), cut: oneWay }, window).isPartlySplit).toBe(true);
+  });
+
+  it('leaves a stopped member with the island to which it has the most links', () => {
+    const members = [1, 2, 3, 4, 5].map((ordinal) => memberOf(ordinal, '1', 1, ordinal === 5 ? { health: 'stopped' } : {}));
+    const islands = [islandOf('A', [1], 5, 0), islandOf('B', [2, 3, 4], 5, 0)];
+    const { groups } = logGrid(frameOf(members, { islands, cut: cutBetween([1], [2, 3, 4]) }), window);
+    expect(groups.map(({ rows }) => rows.length)).toEqual([1, 4]);
+  });
 });

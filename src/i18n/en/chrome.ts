@@ -44,7 +44,7 @@ export const chrome = {
   /** The reason may be a timeout, after which the request can still take effect. */
   refused: (reason: string) => `Error: ${reason}`,
   refusedUntil: (reason: string, clock: string) => `Rejected: ${reason}. Retry at ${clock}, 5 s after a quorum connected`,
-  movedLeader: (name: string) => `Transferring leadership to ${name}`,
+  movedLeader: (name: string) => `Asked to transfer leadership to ${name}`,
   noResponse: 'No member responds',
   pressPlay: (reason: string) => `${reason} Press Play to begin.`,
   reset: 'Reset cluster',

@@ -38,7 +38,7 @@ export const chrome: typeof english = {
   replaced: (name, by) => `正在用 ${by} 替换 ${name}（联合共识，etcdctl 不支持）`,
   refused: (reason) => `出错：${reason}`,
   refusedUntil: (reason, clock) => `被拒绝：${reason}。请在多数派连接满 5 秒后（${clock}）重试`,
-  movedLeader: (name) => `正在把 Leader 转移给 ${name}`,
+  movedLeader: (name) => `已请求把 Leader 转移给 ${name}`,
   noResponse: '所有节点均无响应',
   pressPlay: (reason) => `${reason}点“播放”开始。`,
   reset: '重置集群',

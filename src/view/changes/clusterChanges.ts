@@ -22,7 +22,7 @@ import { safetyBreachOf } from '../selectors/safetyBreach.ts';
 import { arrivedVoters } from './arrivedVotes.ts';
 import { withNetworkAction } from './networkChanges.ts';
 
-const NO_REPAIRS: readonly string[] = ['cut', 'isolate', 'stop', 'pause', 'shutdown', 'call'];
+const NO_REPAIRS: readonly string[] = ['cut', 'isolate', 'stop', 'pause', 'shutdown', 'call', 'drop', 'hold'];
 const NEW_MEMBER: MemberFacts = {
   presence: 'absent',
   since: 0,
@@ -44,7 +44,7 @@ export function compareCluster(
   const leader = leaderWithQuorum(frame);
   const breach = safetyBreachOf(frame);
   const isJoint = config.votersOutgoing.length > 0;
-  const mayBeRepaired = actions.some(({ action }) => !NO_REPAIRS.includes(action.is));
+  const mayBeRepaired = actions.some(mayRepair);
   const pairs = frame.members.map((member) => {
     const old = before.members[member.ordinal - 1] ?? NEW_MEMBER;
     const presence = presenceOf(frame, member, old, leader, shortage === undefined);
@@ -101,6 +101,11 @@ function majorityChange(frame: Frame, old: VoterShortage | undefined, shortage: 
 /** A lost majority is listed again when its sentence changes, and that counts only the running voters. */
 function shortageKey(shortage: VoterShortage | undefined): string | undefined {
   return shortage && `${shortage.cause} ${shortage.names} ${shortage.voters} ${shortage.cause === 'processes' && shortage.have}`;
+}
+
+function mayRepair({ action, sources }: ActionChange): boolean {
+  const losesAll = sources.some((source) => source.type === 'loss' && source.percent === 100);
+  return !NO_REPAIRS.includes(action.is) && !losesAll;
 }
 
 function factsOf(frame: Frame, member: MemberFrame, old: MemberFacts, presence: Presence, mayBeRepaired: boolean): MemberFacts {

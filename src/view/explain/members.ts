@@ -84,9 +84,13 @@ export function explainAbsent(frame: Frame, type: 'stopped' | 'paused' | 'blocke
   return { activity: { type, members: namesOf(members) } };
 }
 
+export function cutOffMembers(frame: Frame, leader: MemberFrame): readonly MemberFrame[] {
+  return membersWhere(frame, (member) => isActive(frame, member) && !reaches(frame, leader, member));
+}
+
 /** Names the members that have no link to the leader. The small line follows their campaign. */
 export function explainCutOff(frame: Frame, leader: MemberFrame): Finding | undefined {
-  const members = membersWhere(frame, (member) => isActive(frame, member) && !reaches(frame, leader, member));
+  const members = cutOffMembers(frame, leader);
   if (members.length === 0) return undefined;
   const unheard = members.filter((member) => !hears(frame, leader, member));
   const named = unheard.length > 0 ? unheard : members;

@@ -4,7 +4,7 @@ import type { NetworkEffect, NetworkShape } from '../frame/networkTypes.ts';
 import { complexNetworkOf, statedNetworkOf } from '../selectors/statedNetwork.ts';
 import { explainElection } from './election.ts';
 import type { ClusterActivity, Finding, Rationale } from './explanation.ts';
-import { explainCutOff, explainLogConflict } from './members.ts';
+import { cutOffMembers, explainCutOff, explainLogConflict } from './members.ts';
 import type { Situation } from './situation.ts';
 
 export function explainNetworkAction({ change, shape }: NetworkEffect, situation: Situation): Finding | undefined {
@@ -47,5 +47,8 @@ function effectOf({ frame, leader, leadership: { leaderStatus } }: Situation): C
   const [current] = activeLeaders(frame);
   if (current !== undefined && leaderStatus.type === 'cutOffLeader')
     return { type: 'cutOff', members: [current.name], lost: quorumLossOf(frame, current) };
-  return leader && explainCutOff(frame, leader)?.activity;
+  if (leader === undefined) return undefined;
+  // The sentence has one direction. A member that it left out would seem to have recovered.
+  const effect = explainCutOff(frame, leader)?.activity;
+  return effect?.type === 'cutOff' && effect.members.length === cutOffMembers(frame, leader).length ? effect : undefined;
 }

@@ -52,6 +52,8 @@ test.each([
   ['only the votes that arrived count', 'cut 3>1,2,4,5; 2.2'],
   ['a leader’s lost majority is not explained by a campaign', 'cut 3-1,2; 2.5; stop 4; 0.3'],
   ['a crash is not explained by a disk', 'disk 1 stall; stop 2'],
+  ['a cut is not credited with an older shape, and no cut-off member is left out', 'cut 2,3,4,5>1; 0.2; cut 2>3,4,5'],
+  ['a lossy link brings no member back', 'split 3,5; 0.1; heal 3-4; 0.1; loss 3-4 100%; 4'],
   ['a start does not lose the majority again', 'stop 1,2,4,5; start 1'],
 ])('%s', async (_, script) => {
   expect(await pageAfter(script)).toMatchSnapshot();
