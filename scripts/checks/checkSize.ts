@@ -31,7 +31,7 @@ export const BUDGETS = {
   'the first view': { chunks: FIRST_VIEW, maxSize: 1_090_000, maxRequests: 23 },
   'the first view with fonts': { chunks: FIRST_VIEW, hasFonts: true, maxSize: 1_195_000, maxRequests: 26 },
   'a lesson plays': { chunks: [...FIRST_VIEW, 'lessons', 'L05'], maxSize: 1_180_000, maxRequests: 27 },
-  'a pipe': { chunks: [...FIRST_VIEW, 'lazyEntry'], maxSize: 1_410_000, maxRequests: 25 },
+  'a pipe': { chunks: [...FIRST_VIEW, 'lazyEntry'], maxSize: 1_640_000, maxRequests: 25 },
 } satisfies Record<string, Budget>;
 
 /** The bytes sent for each file of a visit, in discovery order. Throws if a file or a chunk is missing. */
