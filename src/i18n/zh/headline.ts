@@ -186,7 +186,7 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
     case 'threw':
       return `${list(news.members)} 异常退出。`;
     case 'cutOff':
-      return `${list(news.members)} ${tense('', '当时')}${{ to: '连不上 Leader', from: '收不到 Leader 的消息', majority: '连不上多数派', replies: '收不到多数派的回复' }[news.lost]}。`;
+      return `${list(news.members)} ${tense('', '当时')}${{ to: '连不上 Leader', from: '收不到 Leader 的消息', majority: '连不上多数派', replies: '收不到多数派的响应' }[news.lost]}。`;
     default:
       return unreachable(news);
   }
