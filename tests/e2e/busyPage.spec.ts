@@ -88,7 +88,8 @@ test('a busy page has one layout for each publish tick, and renders only a part 
   expect(layouts, 'the counter works').toBeGreaterThan(TICKS / 2);
   // A bar that is fitted again, or a lazy-loaded chunk, adds a few.
   expect.soft(layouts).toBeLessThanOrEqual(1.5 * ((await publishTicks()) - before));
-  expect(await list.getByRole('option').count()).toBeLessThanOrEqual(50);
+  // The newest blocks have up to 33 rows. Up to three blocks that have just left the view stay until the next render.
+  expect(await list.getByRole('option').count()).toBeLessThanOrEqual(63);
   expect(await list.locator('*').count()).toBeLessThanOrEqual(300);
 
   await inPage(page, (run) => run.pause());

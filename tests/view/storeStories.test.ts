@@ -42,7 +42,7 @@ it('reports an expiry with the deleted keys, but not a client’s revocation', (
 });
 
 it('reports an automatic compaction, and the scenario’s own heartbeat interval', () => {
-  const { texts } = play(6_500, [[6_400, { type: 'pauseClient', client: 1 }]], {
+  const { texts } = play(6_500, [[6_400, { type: 'heal', cause: 'all', links: [[1, 2]] }]], {
     heartbeatInterval: 50_000,
     electionTimeout: 500_000,
     autoCompaction: { mode: 'periodic', period: 1_000_000 },

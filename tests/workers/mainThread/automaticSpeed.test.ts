@@ -23,7 +23,9 @@ function open(journal: Parameters<typeof openInlineRun>[1] = []) {
   vi.stubGlobal('requestAnimationFrame', () => 0);
   const run = openInlineRun(freshScenario(5, 1), journal, 4 * SECOND);
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
-  const { submit, shell } = consolesOf(app).getState();
+  const { add, setMember, submit, shell } = consolesOf(app).getState();
+  add();
+  setMember(2, 2);
   let nowMs = 0;
   run.play();
 

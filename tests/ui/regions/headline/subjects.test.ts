@@ -11,7 +11,7 @@ test('a leader whose messages arrive lacks only the replies', async () => {
   const { run, type, latest } = openCluster(3);
   await type('fault cut 1,2>3');
   expect(headlineText(explain(run.frame()))).toContain('n3 cannot get replies from a majority.');
-  expect(headlineText(explain(run.frame()), CHINESE)).toContain('n3 收不到多数派的回复。');
+  expect(headlineText(explain(run.frame()), CHINESE)).toContain('n3 收不到多数派的响应。');
   expect(latest().at(-1)).toMatchObject({ type: 'cutOff', members: ['n3'], lost: 'replies' });
 });
 
