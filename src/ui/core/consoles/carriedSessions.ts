@@ -1,11 +1,13 @@
 /** Continues console sessions in another run. Files stay if a restore or `etcd` has started that run; stored sessions lose them. */
 import {
   createSession,
+  queuedCommands,
   requeueRunningCommand,
   type Scripts,
   type SessionLine,
   type SessionState,
   type SharedFiles,
+  stepSession,
 } from '../../../console/index.ts';
 import { createScripts } from '../../../shell/index.ts';
 import type { Run } from '../../../workers/index.ts';
@@ -29,7 +31,7 @@ export function carrySessions(previous: Run, next: Run, { tabs, panes, active, o
   if (open) focusRequests.add(next);
   const carry = (tab: ConsoleTab): ConsoleTab => {
     const member = tab.member <= next.scenario.members ? tab.member : 1;
-    const { env, history, lines, nextLine, nextCommand } = tab.session;
+    const { env, history, lines, nextLine, nextCommand } = withNotRunHint(tab.session);
     const transcript = lines.map(withoutRun);
     const session = { ...createSession([], env), history, lines: transcript, nextLine, nextCommand };
     return {
@@ -42,6 +44,12 @@ export function carrySessions(previous: Run, next: Run, { tabs, panes, active, o
     };
   };
   return { tabs: tabs.map(carry), panes, active, open };
+}
+
+function withNotRunHint(session: SessionState): SessionState {
+  const commands = queuedCommands(session.queue);
+  if (commands.length === 0) return session;
+  return stepSession(session, { type: 'hint', hint: { code: 'notRun', commands }, isBackground: true, at: 0 }).state;
 }
 
 /** A line's time and revision would refer to the wrong run. */

@@ -33,8 +33,9 @@ export function startMember(app: AppServices, { urls, restored, hint }: MemberSt
     ...(restored && { snapshot: restored.data, restoreOptions: options.value }),
   };
   const run = openPlannedRun({ scenario, openAt: OPEN_AT });
+  const withoutQueue = (tab: ConsoleTab): ConsoleTab => ({ ...tab, session: { ...tab.session, queue: [] } });
   const sessions = carrySessions(runs.getState().run, run, {
-    tabs: consoles.tabs,
+    tabs: consoles.tabs.map((tab) => (tab.client === client ? withoutQueue(tab) : tab)),
     panes: withShown(consoles.panes, client),
     active: client,
     open: arrangement.getState().isConsoleOpen,
