@@ -17,9 +17,9 @@ const TEXT_ARGUMENT_COUNTS: ReadonlyMap<string, number> = new Map([
   ['role grant-permission', 3],
   ['role revoke-permission', 2],
 ]);
-/** `!12` or `!put` as a command; `!!` or `!$` as any word. */
+/** Matches bash's history expansion, which this shell lacks: `!12` or `!put` as a command, and `!!` or `!$` as any word. */
 const HISTORY_EXPANSION = /^\s*![\w?-]|(?<!\S)![!$^*](?![^\s:|;])/;
-/** What a Chinese input method types for the punctuation of keys and addresses. */
+/** Maps the full-width punctuation of a Chinese input method (IME) to the ASCII of keys and addresses. */
 const IME_PUNCTUATION: Readonly<Record<string, string>> = { '、': '/', '／': '/', '。': '.' };
 
 /** Returns the line with `#` in place of another language's comment marker; undefined if it has none. */

@@ -111,7 +111,7 @@ export function isHeardByQuorum(frame: Frame, member: MemberFrame): boolean {
   );
 }
 
-/** What a member without a quorum lacks. If its own messages arrive, it would mislead to say that it cannot reach a majority. */
+/** Classifies a member's loss of quorum: 'replies' if a majority still receives its messages, and otherwise 'majority'. */
 export function quorumLossOf(frame: Frame, member: MemberFrame): 'majority' | 'replies' {
   return isHeardByQuorum(frame, member) ? 'replies' : 'majority';
 }

@@ -273,9 +273,10 @@ function groupMembers(frame: Frame): readonly MemberGroup[] {
   if (frame.islands.length < 2) return [{ label: '', hasQuorum: frame.islands[0]?.hasQuorum ?? false, members }];
   const islandLabelOf = (member: MemberFrame): string => {
     const own = islandOf(frame, member.ordinal);
+    if (own !== undefined) return own.label;
     const linkCountTo = (island: Island): number => island.members.filter((other) => isLinked(frame, member.ordinal, other)).length;
     const linked = frame.islands.filter((island) => linkCountTo(island) > 0);
-    const near = own ?? linked.sort((a, b) => linkCountTo(b) - linkCountTo(a))[0];
+    const near = linked.sort((a, b) => linkCountTo(b) - linkCountTo(a))[0];
     return near?.label ?? '';
   };
   const groups: MemberGroup[] = frame.islands.map(({ label, hasQuorum }) => ({

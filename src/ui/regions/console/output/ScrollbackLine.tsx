@@ -4,6 +4,7 @@ import { type CSSProperties, memo, type ReactNode } from 'react';
 import { isLogOrProgressLine, type SessionLine } from '../../../../console/index.ts';
 import type { Landmark } from './restingPosition.ts';
 import styles from './Scrollback.module.css';
+import { isHintLine } from './transcript.ts';
 
 /** Lines with their own wrapping rules: rows and borders of etcdctl tables, JSON, name-description pairs in help output, and a txn's here-document. */
 const FORMATS = {
@@ -34,7 +35,7 @@ interface ScrollbackLineProps {
 /** Memoized, because the scrollback renders with each line of output. */
 export const ScrollbackLine = memo(function ScrollbackLine(props: ScrollbackLineProps) {
   const { line, prompt, landmark, isCollapsed, isRelated, isSelected, hasCursor, children } = props;
-  const kind = line.kind === 'said' ? 'hint' : line.kind;
+  const kind = isHintLine(line) ? 'hint' : line.kind;
   const diagnosticForm = isCollapsed ? 'collapsed' : 'whole';
   // The client's warning is a line of JSON, and the error after it says the same.
   const isRedundant = line.kind === 'stderr' && line.text.includes('retrying of unary invoker failed');
