@@ -1,7 +1,7 @@
 /** A goal that is set on the page, shared as a link and solved. Verdicts and the editor's errors are tested without a browser. */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, closeToast, inPage, openPage, pauseWhenReady, prompt, SECOND } from './helpers.ts';
+import { advanceBy, closeToast, inPage, openPage, pauseWhenReady, prompt, replacing, SECOND } from './helpers.ts';
 import { actionButton, chooseMenuItem, linkField } from './navigation.ts';
 
 test('set a goal from a template, open its link, miss it, try again and reach it', async ({ page }) => {
@@ -23,8 +23,7 @@ test('set a goal from a template, open its link, miss it, try again and reach it
   await expect(bar.getByRole('status')).toHaveText('Time is up.');
   await bar.getByRole('button', { name: 'Hint' }).click();
 
-  await bar.getByRole('button', { name: 'Start over' }).click();
-  await pauseWhenReady(page);
+  await replacing(page, () => bar.getByRole('button', { name: 'Start over' }).click());
   await expect(bar).toHaveAttribute('data-challenge', 'open');
   await expect(bar).toContainText('A new election begins a new term.');
   expect(await inPage(page, (run) => run.live())).toBeLessThan(6 * SECOND);

@@ -69,6 +69,14 @@ export async function pauseWhenReady(page: Page): Promise<void> {
   await whenIdle(page);
 }
 
+/** Performs an action that replaces the run, and waits until the new run is ready and paused. */
+export async function replacing(page: Page, action: () => Promise<unknown>): Promise<void> {
+  const old = await page.evaluateHandle(() => window.etcdscope?.run());
+  await action();
+  await page.waitForFunction((run) => window.etcdscope?.run() !== run, old);
+  await pauseWhenReady(page);
+}
+
 /** Waits until the run is ready and the page is idle, with its console loaded. A run that plays keeps playing. */
 export async function ready(page: Page): Promise<void> {
   await page.waitForFunction(() => window.etcdscope?.run().state().phase === 'ready');

@@ -18,6 +18,7 @@ import {
   openUnseeded,
   pauseWhenReady,
   ready,
+  replacing,
   runLine,
   SECOND,
   storedKeys,
@@ -51,14 +52,6 @@ function smallLink(): string {
   const address = read.ok ? encodeRunLink(read.value.run) : read;
   if (!address.ok) throw new Error(JSON.stringify(address.error));
   return `#run=${address.value}`;
-}
-
-/** Performs an action that replaces the run, and waits until the new run is ready. */
-async function replacing(page: Page, action: () => Promise<unknown>): Promise<void> {
-  const old = await page.evaluateHandle(() => window.etcdscope?.run());
-  await action();
-  await page.waitForFunction((run) => window.etcdscope?.run() !== run, old);
-  await pauseWhenReady(page);
 }
 
 /** Enters a command. It waits for play, which is enough to make the run the user's work. */

@@ -15,6 +15,7 @@ import {
   openPage,
   pauseWhenReady,
   prompt,
+  replacing,
   SECOND,
   typeLine,
 } from './helpers.ts';
@@ -123,8 +124,7 @@ test('a restored cluster has the same hashes, and the previous cluster can be br
   });
 
   await test.step('the previous cluster comes back unchanged', async () => {
-    await chooseMenuItem(page, 'runs', 'backToMyRun');
-    await pauseWhenReady(page);
+    await replacing(page, () => chooseMenuItem(page, 'runs', 'backToMyRun'));
     expect(await inPage(page, (run) => run.scenario.snapshot === undefined && run.scenario.members === 5)).toBe(true);
     await prompt(page).focus();
     expect((await consoleLines(page)).length).toBe(before.lines);
@@ -170,8 +170,7 @@ test('a dropped snapshot', async ({ page }) => {
       .click();
     await expect(page.getByText('Restored from cluster.db')).toBeVisible();
     await pauseWhenReady(page);
-    await undoButton(page).click();
-    await pauseWhenReady(page);
+    await replacing(page, () => undoButton(page).click());
     expect(await inPage(page, (run) => run.scenario.snapshot === undefined)).toBe(true);
   });
 
