@@ -121,7 +121,8 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
     branchWithout: ({ name }) => `${name} not isolated`,
   },
   split: {
-    active: ({ names }) => `Partition: ${names.join(', ')} cut off from the others`,
+    active: ({ names, text }) =>
+      text ? `Partition into ${text} groups` : `Partition: ${names.join(', ')} cut off from the others`,
     label: () => ['partition'],
     done: () => 'Network partitioned',
     branch: () => 'partitioned',

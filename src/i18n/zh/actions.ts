@@ -126,7 +126,7 @@ export const actions: typeof english = {
     branchWithout: ({ name }) => `未隔离 ${name}`,
   },
   split: {
-    active: ({ names }) => `网络分区：${names.join('、')} 与其他节点断开`,
+    active: ({ names, text }) => (text ? `网络分区：分成 ${text} 组` : `网络分区：${names.join('、')} 与其他节点断开`),
     label: () => ['分区'],
     done: () => '网络已分区',
     branch: () => '网络分区',

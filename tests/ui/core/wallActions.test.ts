@@ -14,7 +14,7 @@ import { allLinks, linksAcross } from '../../../src/ui/core/run/linkLists.ts';
 import { partitionsOf, seatingOf } from '../../../src/ui/core/run/seats.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
 import { exportActionsToPlayhead } from '../../../src/ui/persistence/importExport/exportRun.ts';
-import { isCut } from '../../../src/view/index.ts';
+import { activeFaultsOf, isCut } from '../../../src/view/index.ts';
 import type { Run } from '../../../src/workers/index.ts';
 import { openInlineRun } from '../inlineRun.ts';
 import { parseGroups, upTo } from '../regions/stage/partitions.ts';
@@ -61,7 +61,7 @@ function openCluster() {
       await run.advanceTo(run.live() + 10 * MILLISECOND);
     }
   }
-  return { run, perform };
+  return { app, run, perform };
 }
 
 it('moves nobody while single links are cut, even into alternating groups', async () => {
@@ -114,4 +114,18 @@ it.each<[string, readonly Step[], Step, readonly string[]]>([
     text,
   ).toEqual([before.cuts]);
   expect(remarks).toEqual([]);
+});
+
+it('seats two isolated members together as soon as one is dragged to the other', async () => {
+  const { app, run, perform } = openCluster();
+  await perform(isolateN3, (actions) => actions.isolate(1));
+  app.actions.joinGroup(1, 3);
+  expect(app.stageTool.getState().partitionsBeforeMoves).toBeUndefined();
+  expect(seatingOf(upTo(5), partitionsOf(run.drawnFrame())).seats).toEqual([1, 3, 2, 4, 5]);
+});
+
+it('lists a partition into three groups as one fault', async () => {
+  const { run, perform } = openCluster();
+  await perform((actions) => actions.inject({ type: 'cut', cause: 'hand', links: across('12|34|5') }));
+  expect(activeFaultsOf(run.frame()).map(({ description }) => description)).toEqual([{ is: 'split', members: [], text: '3' }]);
 });

@@ -251,8 +251,11 @@ function wallActions(injector: Injector, stageTool: StageToolStore): WallActions
     const before = groupsNow();
     if (areTogether(before, member, host)) return;
     const groups = withMemberMoved(before, member, host);
+    const move = (): void => regroup(groups, ({ chrome }) => chrome.movedToOtherSide(name(member)));
     if (groups.length === 1) removeWall(linksAcross(before));
-    else stageTool.getState().continueMoves(run(), () => regroup(groups, ({ chrome }) => chrome.movedToOtherSide(name(member))));
+    // Only two sides have move buttons, which must stay in place between presses.
+    else if (before.length === 2) stageTool.getState().continueMoves(run(), move);
+    else move();
   }
 
   /** A line that does not partition the cluster cuts the links that it crosses as individual cuts. */

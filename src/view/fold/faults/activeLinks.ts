@@ -2,8 +2,9 @@
 import { type CutCause, hasLink, type Links, MILLISECOND } from '../../../sim/index.ts';
 import type { ActionDescription, ActiveFault } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
-import { isCut } from '../../frame/links.ts';
+import { groupsAcross, isCut } from '../../frame/links.ts';
 import { presentOrdinals } from '../../frame/membership.ts';
+import { areTogether } from '../../frame/networkShape.ts';
 import { membersOf } from './faultView.ts';
 
 /** A partition or an isolation that has been healed in part is listed link by link. */
@@ -36,18 +37,15 @@ export function activeLatencies(frame: Frame): readonly ActiveFault[] {
   });
 }
 
-/** Undefined unless the links separate one group of members from all others. A partition names its smaller side. */
+/** Undefined unless the links are exactly those between some groups. A partition in two names its smaller side. */
 function describeWhole(frame: Frame, cause: CutCause, links: Links): ActionDescription | undefined {
-  const present = presentOrdinals(frame);
-  const isIsolation = cause.startsWith('isolate');
-  const member = isIsolation ? Number(cause.slice('isolate:'.length)) : (present[0] ?? 0);
-  const near = present.filter((other) => other === member || !hasLink(links, member, other));
-  const far = present.filter((other) => !near.includes(other));
-  const isSeparated = far.length > 0 && near.every((a) => far.every((b) => hasLink(links, a, b) && hasLink(links, b, a)));
-  if (cause === 'hand' || !isSeparated) return undefined;
-  return isIsolation
-    ? { is: 'isolate', members: [member], text: '' }
-    : { is: 'split', members: far.length < near.length ? far : near, text: '' };
+  const groups = groupsAcross(links, presentOrdinals(frame));
+  const [near = [], far] = groups;
+  if (far === undefined || links.some((link) => areTogether(groups, ...link))) return undefined;
+  if (groups.length > 2) return { is: 'split', members: [], text: String(groups.length) };
+  if (cause === 'hand') return undefined;
+  if (cause.startsWith('isolate')) return { is: 'isolate', members: [Number(cause.slice('isolate:'.length))], text: '' };
+  return { is: 'split', members: far.length < near.length ? far : near, text: '' };
 }
 
 /** Groups the two directions of each link. */
