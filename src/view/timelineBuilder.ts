@@ -31,6 +31,8 @@ export interface TimelineBuilder {
   /** The members that were crashed and not started since. */
   readonly crashed: Set<number>;
   readonly bands: TermBand[];
+  /** The highest term that a member of the latest generation has entered. It has no band while an earlier leader leads. */
+  highestTerm: number;
   /** The members of the latest generation, whose terms make the bands from `firstBand` on; undefined in the first generation. */
   newCluster: { readonly generation: number; readonly firstBand: number; readonly members: Set<number> } | undefined;
   readonly events: TimelineEvent[];
@@ -49,6 +51,7 @@ export function createTimelineBuilder(members: number): TimelineBuilder {
     current: new Array<number>(members).fill(-1),
     crashed: new Set(),
     bands: [],
+    highestTerm: 0,
     newCluster: undefined,
     events: [],
     contenders: new Set(),
@@ -103,8 +106,10 @@ function addRow(state: TimelineBuilder, row: Row, recording: Recording): void {
       if (state.workload !== undefined) sampleWorkload(state.workload, row);
       return;
     case ROW_KIND.boot:
-      if (BootRow.isForced(row))
+      if (BootRow.isForced(row)) {
         state.newCluster = { generation: BootRow.generation(row), firstBand: state.bands.length, members: new Set() };
+        state.highestTerm = 0;
+      }
       if (BootRow.generation(row) === state.newCluster?.generation) state.newCluster.members.add(row.a);
       // A crash in the instant of a start has its stop row before the rows of the boot.
       if (!state.crashed.has(row.a)) beginSegment(state, row.a, row.time, 0, 'follower');
@@ -113,10 +118,11 @@ function addRow(state: TimelineBuilder, row: Row, recording: Recording): void {
       if (StopRow.reason(row) === 'threw')
         state.events.push({ time: row.time, kind: 'threw', fault: true, members: [row.a], text: '' });
       beginSegment(state, row.a, row.time, 0, 'stopped');
+      beginLeaderlessBand(state, row.time);
       return;
     case ROW_KIND.role: {
       const role = ROLES[RoleRow.code(row)] ?? 'follower';
-      const current = state.segments[state.current[row.a - 1] ?? -1];
+      const current = currentSegment(state, row.a);
       const isChanged = current?.role !== role || current.term !== row.term;
       if (isChanged && !state.crashed.has(row.a)) beginSegment(state, row.a, row.time, row.term, role);
       updateTermBands(state, row);
@@ -188,17 +194,39 @@ function endLeadership({ bands }: TimelineBuilder, { member, term }: LaneSegment
 }
 
 function updateTermBands(state: TimelineBuilder, row: Row): void {
-  const { newCluster } = state;
-  if (newCluster?.members.has(row.a) === false) return;
-  const last = state.bands.at(-1);
-  if (row.term > (state.bands.length === newCluster?.firstBand ? 0 : (last?.term ?? 0))) {
-    if (last !== undefined) state.bands[state.bands.length - 1] = { ...last, to: row.time };
-    state.bands.push({ from: row.time, to: Number.POSITIVE_INFINITY, term: row.term, leader: 0 });
+  if (state.newCluster?.members.has(row.a) === false) return;
+  state.highestTerm = Math.max(state.highestTerm, row.term);
+  if (!RoleRow.isLeader(row)) {
+    beginLeaderlessBand(state, row.time);
+    return;
   }
-  if (!RoleRow.isLeader(row)) return;
+  beginBand(state, row.term, row.time);
   const at = state.bands.findLastIndex((band) => band.term === row.term);
   const band = state.bands[at];
   if (band !== undefined && band.leader !== row.a) state.bands[at] = { ...band, leader: row.a, ledUntil: undefined };
+}
+
+/** Begins the band of the highest term, unless the current band's leader still leads. */
+function beginLeaderlessBand(state: TimelineBuilder, time: number): void {
+  const leader = currentBand(state)?.leader ?? 0;
+  if (currentSegment(state, leader)?.role !== 'leader') beginBand(state, state.highestTerm, time);
+}
+
+/** Does nothing unless `term` is higher than the current band's. */
+function beginBand(state: TimelineBuilder, term: number, time: number): void {
+  if (term <= (currentBand(state)?.term ?? 0)) return;
+  const last = state.bands.at(-1);
+  if (last !== undefined) state.bands[state.bands.length - 1] = { ...last, to: time };
+  state.bands.push({ from: time, to: Number.POSITIVE_INFINITY, term, leader: 0 });
+}
+
+/** The last band, if it belongs to the latest generation. */
+function currentBand({ bands, newCluster }: TimelineBuilder): TermBand | undefined {
+  return bands.length === newCluster?.firstBand ? undefined : bands.at(-1);
+}
+
+function currentSegment({ segments, current }: TimelineBuilder, member: number): LaneSegment | undefined {
+  return segments[current[member - 1] ?? -1];
 }
 
 function eventOf(action: Action, time: number): TimelineEvent | undefined {

@@ -28,7 +28,10 @@ export interface LaneSegment {
   readonly role: Role | 'stopped';
 }
 
-/** The interval of one term: from when the first member entered it until the first member entered a higher one. */
+/**
+ * The interval of one term. It begins when the first member enters the term. If the previous band's leader still leads then, it
+ * begins only when that leadership ends or the term elects a leader. A term that is superseded before then has no band.
+ */
 export interface TermBand {
   readonly from: number;
   readonly to: number;

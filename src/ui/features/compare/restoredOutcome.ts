@@ -31,8 +31,8 @@ export async function restoredOutcome(run: Run, violation: Violation): Promise<r
   const { term } = violation;
   const index = (first?.type === 'logged' ? first.previous?.index : undefined) ?? violation.index;
   if (facts.some(({ type }) => type === 'elected' || type === 'voted' || type === 'leaderLacks')) {
-    const band = run.timeline().bands.find((each) => each.term === term && each.leader !== 0);
-    outcome.push({ type: 'leader', term, member: band?.leader ?? 0 });
+    const leadership = run.timeline().segments.find((each) => each.term === term && each.role === 'leader');
+    outcome.push({ type: 'leader', term, member: leadership?.member ?? 0 });
   }
   if (index > 0) {
     const frame = run.frame();
