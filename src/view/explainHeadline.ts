@@ -15,6 +15,7 @@ import { quorumReason } from './explain/quorumReason.ts';
 import type { Situation } from './explain/situation.ts';
 import { withUnsafeSwitches } from './explain/unsafeRuns.ts';
 import type { Change } from './frame/changeTypes.ts';
+import { memoize } from './frame/discreteState.ts';
 import type { Frame } from './frame/frame.ts';
 import { lateAfter } from './frame/timing.ts';
 
@@ -36,16 +37,22 @@ export function explain(frame: Frame, { resultsAfter = 0, isWithheld = false, st
   const situation = situationOf(frame, isWithheld);
   const { leadership } = situation;
   if (leadership.leaderStatus.type === 'splitBrain') return leadership;
-  const change = chooseChange(situation, resultsAfter);
-  const { activity, why } = (change && explainChange(change, situation)) ?? mainCondition(situation, resultsAfter);
+  const { activity, why } = findingOf(situation, resultsAfter);
   const other = standsAlone ? otherCondition(situation, activity) : undefined;
   return withUnsafeSwitches(frame, {
     leaderStatus: leadership.leaderStatus,
     activity,
     owner: activity && ownerOf(frame, activity),
-    why: other ?? why ?? quorumReason(activity, situation),
+    why: other ?? why,
   });
 }
+
+/** Cached, because the headline and the key in question both need it. */
+const findingOf = memoize((situation: Situation, exampleCalls: number) => {
+  const change = chooseChange(situation, exampleCalls);
+  const { activity, why } = (change && explainChange(change, situation)) ?? mainCondition(situation, exampleCalls);
+  return { activity, why: why ?? quorumReason(activity, situation) };
+});
 
 /** An action always takes the large line, so the changes before the latest action do not matter. */
 function chooseChange(situation: Situation, exampleCalls: number): Change | undefined {

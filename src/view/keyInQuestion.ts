@@ -2,15 +2,14 @@
 
 import { type ClusterActivity, explain } from './explainHeadline.ts';
 import { singleKeyOf } from './fold/calls.ts';
-import { memoize } from './frame/discreteState.ts';
 import type { Frame } from './frame/frame.ts';
 
 /** The key that the headline speaks of, or else the one that a command has named last. It is '' after a `lock` or `elect`. */
-export const keyInQuestion = memoize((frame: Frame, isWithheld: boolean): string | undefined => {
+export function keyInQuestion(frame: Frame, isWithheld: boolean, resultsAfter = 0): string | undefined {
   if (frame.askedKey === '') return '';
-  const { activity } = explain(frame, { isWithheld });
+  const { activity } = explain(frame, { isWithheld, resultsAfter });
   return (activity && keyOf(frame, activity)) ?? frame.askedKey;
-});
+}
 
 function keyOf(frame: Frame, activity: ClusterActivity): string | undefined {
   switch (activity.type) {
