@@ -126,6 +126,8 @@ function activity(news: HeadlineActivity, client: ClientName, style: ActivitySty
       return tense(`The votes are split: no one wins term ${news.term}.`, `The votes of term ${news.term} were split: no one won.`);
     case 'notElected':
       return `${news.candidate} was not elected${news.cause ? `: ${CAMPAIGN_FAILURES[news.cause]}` : ''}.`;
+    case 'campaignFailed':
+      return `${list(news.members)} did not win the election for term ${news.term}.`;
     case 'campaigned':
       return `${list(news.members)} started an election, for term ${news.term}.`;
     case 'elected':

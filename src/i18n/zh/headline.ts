@@ -85,6 +85,8 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
       return `任期 ${news.term} 的选票被瓜分，无人当选。`;
     case 'notElected':
       return `${news.candidate} 竞选失败${news.cause ? `：${CAMPAIGN_FAILURES[news.cause]}` : ''}。`;
+    case 'campaignFailed':
+      return `${list(news.members)} 未能赢得任期 ${news.term} 的选举。`;
     case 'campaigned':
       return `${list(news.members)} 发起了任期 ${news.term} 的选举。`;
     case 'elected':

@@ -56,17 +56,17 @@ export function noteStore({ config, member, emitted }: Host, time: SimTime, note
   notes.push({ time, member: config.ordinal, ...store });
 }
 
-/** Adds a note if the member's status has changed. */
-export function noteStatus({ config, member, emitted }: Host, time: SimTime, notes: StatusNote[]): void {
+/** Adds a note if the member's status has changed. `target` is the ordinal of Raft's `leadTransferee`. */
+export function noteStatus({ config, member, emitted }: Host, time: SimTime, target: number, notes: StatusNote[]): void {
   const requestId = member.changes.publication?.requestId;
   let publication: StatusNote['publication'];
   if (requestId !== undefined)
     publication = member.writes.waitingProposals.some((each) => each.requestId === requestId) ? 'waiting' : 'proposed';
-  const isTransferring = member.raft.leadTransferee !== ZERO_ID;
+  const transferee = member.raft.leadTransferee === ZERO_ID ? undefined : target;
   const isRemoved = member.changes.stopAt !== undefined;
   const last = emitted.status;
-  if (last?.isTransferring === isTransferring && last.publication === publication && last.isRemoved === isRemoved) return;
-  emitted.status = { time, member: config.ordinal, publication, isTransferring, isRemoved };
+  if (last?.isRemoved === isRemoved && last.publication === publication && last.transferee === transferee) return;
+  emitted.status = { time, member: config.ordinal, publication, transferee, isRemoved };
   notes.push(emitted.status);
 }
 

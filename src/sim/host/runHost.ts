@@ -20,7 +20,7 @@ import { monotonicTime, wallClockError } from '../environment/machine.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND } from '../run/trace.ts';
 import { bootstrapEntries, noteChanges, noteOf, noteStatus, noteStore } from './displayNotes.ts';
-import { emitChosenTimeout, emitRestoredLog, emitRow, emitStateRows } from './emitRows.ts';
+import { emitChosenTimeout, emitRestoredLog, emitRow, emitStateRows, ordinalOf } from './emitRows.ts';
 import { changeMachines, clockOf, createSync, tickInput, tickLengthOf } from './machineTiming.ts';
 import {
   createEffects,
@@ -101,7 +101,7 @@ export function bootHost(
     handleOutputs(host, effects, takeOutputs(member), now);
     emitStateRows(host, effects, now);
     noteStore(host, now, effects.stores);
-    noteStatus(host, now, effects.statuses);
+    noteStatus(host, now, ordinalOf(host, host.member.raft.leadTransferee), effects.statuses);
     // No leader appends the bootstrap entries, so their notes are added here.
     if (forcedFrom !== undefined || (config.incarnation === 1 && !isJoining))
       for (const entry of bootstrapEntries(member.raft, forcedFrom?.commit ?? 0)) effects.notes.push(noteOf(entry));
@@ -178,7 +178,7 @@ export function runHost(
       }
       emitStateRows(host, effects, time);
       noteStore(host, time, effects.stores);
-      noteStatus(host, time, effects.statuses);
+      noteStatus(host, time, ordinalOf(host, host.member.raft.leadTransferee), effects.statuses);
       if (effects.hasExited)
         return { ...resultOf(undefined, effects, handled, { exitedAt: time }), lastLines: hostLines(host, time, time + 1) };
     } catch (error) {

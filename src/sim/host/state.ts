@@ -142,8 +142,8 @@ export interface StatusNote {
   readonly member: number;
   /** The proposal of its attributes, until which it serves no client. 'waiting': for a leader. Undefined: it has been applied. */
   readonly publication: 'waiting' | 'proposed' | undefined;
-  /** It is a leader that drops proposals, because it is transferring its leadership. */
-  readonly isTransferring: boolean;
+  /** It is transferring its leadership to the member with this ordinal (0 if that has none), and drops proposals meanwhile. */
+  readonly transferee: number | undefined;
   /** A peer has told it that it is removed, so it is about to exit. */
   readonly isRemoved: boolean;
 }

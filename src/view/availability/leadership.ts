@@ -89,7 +89,7 @@ function mayBeReplaced(model: Model, leader: MemberFrame): boolean {
     lostAt === undefined && (kind === 'timeoutNow' || (term > leader.term && kind !== 'preVote'));
   return (
     hasPendingChange(model, groupOf(model, leader)) ||
-    statusOf(model, leader)?.isTransferring === true ||
+    statusOf(model, leader)?.transferee !== undefined ||
     hasPendingRequest(model, [leader], 'leader') ||
     (model.frame.lastLedTerm === leader.term && model.frame.newCluster === undefined
       ? model.frame

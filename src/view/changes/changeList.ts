@@ -80,6 +80,10 @@ function isSettledBy(earlier: Change, later: ChangeData): boolean {
   switch (earlier.type) {
     case 'campaigned':
       return later.type === 'elected' && later.term === earlier.term;
+    case 'campaignFailed':
+      if (later.type === 'oldLog') return earlier.members.every((name) => later.members.includes(name));
+      if (later.type === 'notElected') return deepEqual(earlier.members, [later.candidate]);
+      return (later.type === 'splitVote' || later.type === 'elected') && later.term === earlier.term;
     case 'transfer':
       return later.type === 'transfer' || (later.type === 'elected' && later.from !== undefined);
     case 'starting':

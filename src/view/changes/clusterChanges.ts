@@ -78,6 +78,7 @@ export function compareCluster(
     isJoint && !before.isJoint && { type: 'joint' },
     membershipChange(before, facts, frame),
     ...pairs.map(({ member, old, now }) => leadershipEnd(frame, member, old, now)),
+    ...pairs.map(({ member, old, now }) => campaignEnd(frame, member, old, now)),
     ...pairs.map(({ member, old, now }) => presenceChange(frame, member, old, now, before)),
     majorityChange(frame, before.shortage, shortage),
     winner && splitVoteBefore(frame, winner.term, before),
@@ -206,6 +207,18 @@ function leadershipEnd(frame: Frame, member: MemberFrame, old: MemberFacts, now:
     term: member.term,
     cause: member.term > old.leads ? 'laterTerm' : isVoter ? 'noQuorum' : 'removed',
   };
+}
+
+/** Ends a listed election, unless its candidate has stopped, or a winner, a later election or a stated failure ends it. */
+function campaignEnd(frame: Frame, member: MemberFrame, old: MemberFacts, now: MemberFacts): ChangeData | false {
+  const term = old.campaigns;
+  if (term === 0 || now.campaigns > 0 || now.since !== old.since || member.former !== undefined) return false;
+  if (frame.lastLedTerm >= term) return false;
+  const begunAt = frame.changeList.findLastIndex((change) => change.type === 'campaigned' && change.members.includes(member.name));
+  const later = frame.changeList.slice(begunAt + 1);
+  if (later.some((change) => change.type === 'campaigned' && change.term > term)) return false;
+  if (later.some((change) => change.type === 'notElected' && change.candidate === member.name)) return false;
+  return { type: 'campaignFailed', members: [member.name], term };
 }
 
 function electionChange(

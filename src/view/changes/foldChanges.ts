@@ -46,7 +46,7 @@ export function beforeRow(fold: Fold, row: Row, context: FoldContext): void {
   const member = fold.members[row.a - 1];
   switch (row.kind) {
     case ROW_KIND.role: {
-      const isElection = RoleRow.code(row) >= ROLE_CODE.StateCandidate || member?.role === 'leader';
+      const isElection = RoleRow.code(row) >= ROLE_CODE.StateCandidate || member?.role === 'leader' || member?.role === 'candidate';
       const isBack = state.cluster.members[row.a - 1]?.presence === 'returning' && RoleRow.leader(row) > 0;
       state.mayClusterDiffer ||= isElection || isBack;
       if (RoleRow.code(row) === ROLE_CODE.StateLeader && fold.members.some(({ wasWiped }) => wasWiped)) keepHistory(fold);
@@ -104,8 +104,7 @@ export function afterRow(fold: Fold, row: Row, context: FoldContext): void {
       break;
     case ROW_KIND.send:
       if (SendRow.code(row) === MESSAGE_CODE.voteGranted) state.cluster = withSentVote(state.cluster, row);
-      if (SendRow.code(row) !== MESSAGE_CODE.timeoutNow) return;
-      beginTransfer(fold, row);
+      if (!beginTransfer(fold, row, context)) return;
       break;
     case ROW_KIND.refusal: {
       const { rejections } = state.cluster;

@@ -1,7 +1,8 @@
-/** Follows a leadership transfer from its MsgTimeoutNow, until the successor is elected or the transfer has failed. Thesis §3.10. */
-import type { Row } from '../../sim/index.ts';
+/** Follows a leadership transfer until the successor is elected or the transfer has failed. Thesis §3.10. */
+import { deepEqual } from '../../base/index.ts';
+import { MESSAGE_CODE, type Row, SendRow } from '../../sim/index.ts';
 import { modelOf, statusOf } from '../availability/index.ts';
-import type { Fold } from '../fold/state.ts';
+import { type Fold, type FoldContext, isFormer } from '../fold/state.ts';
 import type { ChangeData, OpenTransfer } from '../frame/changeTypes.ts';
 import type { Frame } from '../frame/frame.ts';
 import { transferOf } from '../frame/membership.ts';
@@ -9,14 +10,32 @@ import { addChange, type Instant } from './instant.ts';
 
 type TransferState = 'open' | 'completed' | 'timedOut' | 'failed';
 
-/** Call for the row that sends a MsgTimeoutNow. */
-export function beginTransfer(fold: Fold, row: Row): void {
+/** Call for each row that sends a message. Returns whether it shows a new transfer. */
+export function beginTransfer(fold: Fold, row: Row, context: FoldContext): boolean {
+  const successor = successorAt(fold, row, context);
+  if (successor === 0) return false;
   const state = fold.changeState;
   const earlier = state.cluster.transfer;
-  const transfer: OpenTransfer = { from: `n${row.a}`, to: `n${row.b}`, term: row.term };
+  const transfer: OpenTransfer = { from: `n${row.a}`, to: `n${successor}`, term: row.term };
+  if (deepEqual(earlier, transfer)) return false;
   if (earlier !== undefined && earlier.to !== transfer.to) addChange(fold, failureOf(earlier, 'failed'));
   state.cluster = { ...state.cluster, transfer };
   addChange(fold, { type: 'transfer', to: transfer.to });
+  return true;
+}
+
+/**
+ * The member to which the row's sender is handing over; 0 = none. A lagging successor gets no MsgTimeoutNow until it has caught up,
+ * so that transfer is read from the leader's status at its next heartbeat.
+ */
+function successorAt(fold: Fold, row: Row, { statuses }: FoldContext): number {
+  const code = SendRow.code(row);
+  if (code === MESSAGE_CODE.timeoutNow) return row.b;
+  if (code !== MESSAGE_CODE.heartbeat && code !== MESSAGE_CODE.heartbeatRead) return 0;
+  const sender = fold.members[row.a - 1];
+  // The transfer of a replaced leader has ended, although that leader may not know it.
+  if (sender === undefined || isFormer(fold, sender) || row.a !== fold.led.member || row.term !== fold.led.term) return 0;
+  return statuses.findLast(({ member, time }) => member === row.a && time <= row.time)?.transferee ?? 0;
 }
 
 /** Call at every row while a transfer is open. Giving up has no row, but the leader sends heartbeats at the same tick. */
@@ -41,7 +60,7 @@ function stateOf(frame: Frame, { from, to, term }: OpenTransfer): TransferState 
   if (isInNextTerm && successor.role === 'leader') return 'completed';
   if (frame.lastLedTerm > term) return 'failed';
   if (leader?.role === 'leader' && leader.term === term) {
-    if (statusOf(modelOf(frame), leader)?.isTransferring) return 'open';
+    if (statusOf(modelOf(frame), leader)?.transferee !== undefined) return 'open';
     // A leader also drops the transfer to a member that it has removed.
     return successor?.isVoter ? 'timedOut' : 'failed';
   }

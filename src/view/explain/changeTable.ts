@@ -71,6 +71,7 @@ const CHANGE_TABLE: Readonly<Record<Change['type'] | 'command' | 'network', Chan
   dropped: { rank: 'member', isWithheld: false },
   action: { rank: 'fault', isWithheld: false },
   campaigned: { rank: 'none', isWithheld: false },
+  campaignFailed: { rank: 'none', isWithheld: false },
   splitVote: { rank: 'none', isWithheld: false },
   oldLog: { rank: 'none', isWithheld: false },
   storedOn: { rank: 'none', isWithheld: true },

@@ -10,6 +10,7 @@ import { explainAction } from './actions.ts';
 import { activityOf } from './changeRows.ts';
 import { explainCommand, explainFirstEntry } from './clientRequests.ts';
 import { explainAlarm, explainLateWatches, explainShortage, mainCondition } from './conditions.ts';
+import { explainElection } from './election.ts';
 import type { Finding, Rationale } from './explanation.ts';
 import {
   explainAbsent,
@@ -27,7 +28,7 @@ import type { Situation } from './situation.ts';
 const NO_REASON: Rationale = { type: 'none' };
 
 export function explainChange(change: Change, situation: Situation): Finding | undefined {
-  const { frame, leader, leadership, isWithheld } = situation;
+  const { frame, leader, isWithheld } = situation;
   if (change.type === 'action' && change.network) return explainNetworkAction(change.network, situation);
   if (change.type === 'action')
     return change.call === undefined ? explainAction(change, situation) : explainCommand(change.call, situation);
@@ -79,6 +80,7 @@ export function explainChange(change: Change, situation: Situation): Finding | u
     case 'dropped':
     case 'storedOn':
     case 'campaigned':
+    case 'campaignFailed':
     case 'splitVote':
     case 'oldLog':
       return event();
@@ -107,8 +109,11 @@ export function explainChange(change: Change, situation: Situation): Finding | u
       const session = frame.lockSessions?.findLast(({ key }) => key === change.contender.key);
       return explainLock(frame, session) ?? explainCommand(session?.calls[0] ?? 0, situation);
     }
-    case 'transfer':
-      return frame.clusterFacts.transfer && event(leader ? explainTransfer(frame, leader) : leadership.why);
+    case 'transfer': {
+      if (frame.clusterFacts.transfer === undefined) return undefined;
+      const successor = frame.members.filter(({ name }) => name === change.to);
+      return event(leader ? explainTransfer(frame, leader) : explainElection(frame, successor)?.why);
+    }
     case 'shuttingDown':
       return explainShutdown(frame);
     case 'breach':

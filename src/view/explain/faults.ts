@@ -24,6 +24,12 @@ export function explainActiveFaults(frame: Frame, question: (model: Model) => An
   return faults.length === 0 ? undefined : { type: 'faults', faults, isBlocking: false };
 }
 
+/** Names only the active faults that involve one member. */
+export function explainFaultsOf(frame: Frame, ordinal: number): Rationale | undefined {
+  const faults = memberFaultsOf(modelOf(frame), isAvailable).filter(({ members }) => members.includes(ordinal));
+  return faults.length === 0 ? undefined : { type: 'faults', faults, isBlocking: false };
+}
+
 /** Names the message or disk faults that rule something out, if there are any. */
 export function explainObstacle(frame: Frame, isPossible: (model: Model) => boolean): Rationale | undefined {
   const faults = obstaclesTo(modelOf(frame), isPossible);

@@ -23,9 +23,8 @@ import {
 import { memoize } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { timingOf } from '../frame/machineSelectors.ts';
-import { canSucceed, hasFailedEarlier } from '../selectors/election.ts';
+import { hasFailedEarlier, isCampaigning } from '../selectors/election.ts';
 import { oldClusterLeader } from '../selectors/safetyBreach.ts';
-import { isSplitInTwo } from '../selectors/statedNetwork.ts';
 import { mainVoteRejection } from '../selectors/voteRejections.ts';
 import { explainElection, explainUnelectable } from './election.ts';
 import type { Explanation, LeaderStatus, Rationale } from './explanation.ts';
@@ -64,7 +63,9 @@ function explainNoLeader(frame: Frame): Explanation {
   const former = frame.members[frame.lastLeader - 1] ?? suspended;
   const absence = former && absenceOf(frame, former);
   if (former !== undefined && absence === 'blocked') {
-    const why = explainElection(frame)?.why ?? { type: 'noHeartbeats', leader: former.name, first: firstTimer(frame)?.name };
+    const hasAnyTimedOut = frame.members.some((member) => isCampaigning(frame, member));
+    const first = hasAnyTimedOut ? undefined : firstTimer(frame)?.name;
+    const why: Rationale = { type: 'noHeartbeats', leader: former.name, first };
     return { leaderStatus: { type: 'blockedLeader', leader: former.name }, why };
   }
   const obstacle = electionObstacleOf(frame);
@@ -130,10 +131,6 @@ function explainCutOffLeader(frame: Frame, leader: MemberFrame): Explanation {
   const { name, term } = leader;
   const claims = claimNoCommit(modelOf(frame), [leader]);
   const leaderStatus: LeaderStatus = { type: 'cutOffLeader', leader: name, term, claims };
-  // Across a clean split, the majority that it has lost is replacing it. Any other campaign is another subject.
-  const successors = frame.members.filter((member) => reachesQuorum(frame, member) && canSucceed(frame, member));
-  const election = isSplitInTwo(frame) && !frame.clusterFacts.shortage ? explainElection(frame, successors) : undefined;
-  if (election !== undefined) return { leaderStatus, why: election.why };
   const sinceQuorumContact = timeSinceQuorumContact(frame, leader);
   const shortage = memberShortageOf(frame, leader);
   const obstacle = explainSyncingVoters(frame, absentMembers(frame, 'blocked')) ?? explainCommitDelay(frame, leader);

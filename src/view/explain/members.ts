@@ -24,7 +24,7 @@ import { isSnapshotArriving, laggingMembers, snapshotNeedOf } from '../selectors
 import { fateOf } from '../selectors/entryFate.ts';
 import { explainElection } from './election.ts';
 import type { Finding, Rationale } from './explanation.ts';
-import { explainActiveFaults, explainObstacle } from './faults.ts';
+import { explainActiveFaults, explainFaultsOf, explainObstacle } from './faults.ts';
 
 /** Reachable members have entries that conflict with the leader's, each from its own index on. Raft §5.3. */
 export function explainLogConflict(frame: Frame, leader: MemberFrame, members = frame.members): Finding | undefined {
@@ -50,8 +50,11 @@ export function explainTransfer(frame: Frame, leader: MemberFrame): Rationale | 
   const transfer = transferOf(frame);
   const target = transfer?.from === leader.ordinal ? frame.members[transfer.to - 1] : undefined;
   if (target === undefined || !isActive(frame, target)) {
-    if (statusOf(modelOf(frame), leader)?.isTransferring !== true) return undefined;
-    return explainElection(frame)?.why ?? explainActiveFaults(frame) ?? { type: 'transferTimeout' };
+    const transferee = statusOf(modelOf(frame), leader)?.transferee;
+    if (transferee === undefined) return undefined;
+    // A transfer skips PreVote, so a successor's pre-vote has another cause.
+    const successor = frame.members.filter(({ ordinal, role }) => ordinal === transferee && role === 'candidate');
+    return explainElection(frame, successor)?.why ?? explainFaultsOf(frame, transferee) ?? { type: 'transferTimeout' };
   }
   const obstacle = explainObstacle(frame, (model) => carries(model, 'MsgTimeoutNow', leader.ordinal, target.ordinal) !== 'no');
   return obstacle ?? { type: 'transfer', leader: leader.name, to: target.name, term: leader.term };

@@ -107,9 +107,11 @@ export type StatedChange =
   | ({ readonly type: 'oldLog' } & OfMembers)
   /** These members raised the term. The election of a leader in that term replaces this change. */
   | ({ readonly type: 'campaigned'; readonly term: number } & OfMembers)
+  /** These members ceased to be candidates in `term` without winning, and no other change had ended their election. */
+  | ({ readonly type: 'campaignFailed'; readonly term: number } & OfMembers)
   /** Several members were candidates in `term`, and none won. It is listed with the next election. Raft §5.2. */
   | { readonly type: 'splitVote'; readonly term: number }
-  /** The leader sent MsgTimeoutNow to its successor. Thesis §3.10. */
+  /** The leader began to transfer its leadership. Thesis §3.10. */
   | { readonly type: 'transfer'; readonly to: string }
   /** A transfer ended without the election of `to`. With `isTimedOut`, `from` gave up after an election timeout, and still led. */
   | { readonly type: 'transferFailed'; readonly from: string; readonly to: string; readonly isTimedOut: boolean }
@@ -314,7 +316,7 @@ export interface ClusterFacts {
   readonly transfer?: OpenTransfer | undefined;
 }
 
-/** The leader of `term` has sent a MsgTimeoutNow, and the transfer has no outcome yet. */
+/** The leader of `term` has begun a transfer, which has no outcome yet. */
 export interface OpenTransfer {
   readonly from: string;
   readonly to: string;

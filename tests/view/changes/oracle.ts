@@ -83,6 +83,10 @@ export const CHANGE_CHECKS: FieldChecks<Change, 'id' | 'at' | 'history'> = {
     members: everyNew(change, instant, (now) => now.campaigns),
     term: everyNew(change, instant, (now) => now.term === change.term),
   }),
+  campaignFailed: (change, instant) => ({
+    members: everyNew(change, instant, (now, old) => old?.campaigns === true && now.isUp && !now.campaigns && !now.leads),
+    term: everyNew(change, instant, (_, old) => old?.term === change.term),
+  }),
   splitVote: ({ term }, { after, past }) => ({
     term:
       !after.members.some((member) => member.term === term && (member.leads || member.campaigns)) &&
