@@ -180,6 +180,22 @@ it('says the same of a member as of its side, before and after the election', ()
   expect(abilities().sort()).toEqual(['elect', 'elect', 'none']);
 });
 
+it('says "cannot commit" only once no direction works between a member and those that commit', () => {
+  const { fault, put, frame } = cluster(5);
+  const ofIslands = () => frame().islands.map((island) => islandAbility(frame(), island));
+  const ofMembers = () => frame().members.map((member) => endpointAbility(frame(), member));
+  const commitIndexOfN2 = () => frame().members[1]?.commitIndex ?? 0;
+  fault('cut 2,3,4,5>1', 'cut 2>3,4,5');
+  const before = commitIndexOfN2();
+  put(1);
+  expect(commitIndexOfN2()).toBe(before + 1);
+  expect(ofIslands()).toEqual(['uncertain', 'uncertain', 'commit']);
+  expect(ofMembers()[0]).toBe('uncertain');
+  fault('split 1,2');
+  expect(ofIslands()).toEqual(['none', 'none', 'commit']);
+  expect(ofMembers()[0]).toBe('none');
+});
+
 /** n1 has forced a new cluster beside n2 and n3. Both clusters are in term 3. */
 function splitBrain() {
   const both = cluster(3, { electionTimeouts: { 1: [10], 2: [13], 3: [17] } });

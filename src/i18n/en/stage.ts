@@ -200,7 +200,7 @@ export const stage = {
   clockWaits: 'The clock waits while you choose.',
   removeWall: (sides: string) => `Heal partition ${sides}`,
   /** Label of one side of a partition. `elect`: it has a quorum but no leader yet. */
-  groupAbility: { commit: 'can commit', elect: 'can elect', none: 'cannot commit', uncertain: 'uncertain' },
+  groupAbility: { commit: 'can commit', elect: 'can elect', none: 'cannot commit' },
   island: (label: string, names: string, reached: number, needed: number, ability: IslandAbility) =>
     `Group ${label}: ${names}; ${reached} ${reached === 1 ? 'voter' : 'voters'}, quorum is ${needed}, ${{ commit: 'can commit', elect: 'can elect a leader', none: 'cannot commit', uncertain: 'may or may not commit' }[ability]}`,
 

@@ -179,7 +179,7 @@ export const stage: typeof english = {
   howToChooseSides: '点 ⇄ 移动节点，或拖出分区线。',
   clockWaits: '调整分区期间，时钟暂停。',
   removeWall: (sides) => `修复分区 ${sides}`,
-  groupAbility: { commit: '可写入', elect: '可选主', none: '不可写入', uncertain: '不确定' },
+  groupAbility: { commit: '可写入', elect: '可选主', none: '不可写入' },
   island: (label, names, reached, needed, power) =>
     `分区 ${label}：${names}；需要 ${needed} 个投票节点，现有 ${reached} 个，${{ commit: '可写入', elect: '可选主', none: '不可写入', uncertain: '能否写入不确定' }[power]}`,
 

@@ -55,7 +55,7 @@ export function IslandShading({ islands }: { readonly islands: readonly IslandVi
   );
 }
 
-/** Labels each island with its letter, its quorum dots and whether it can commit. */
+/** Labels each island with its letter, its quorum dots and, if that is certain, whether it can commit. */
 export function IslandLabels({ islands, layout }: { readonly islands: readonly IslandView[]; readonly layout: StageLayout }) {
   const messages = useMessages().stage;
   if (!useDisclosure().explanations) return undefined;
@@ -81,7 +81,9 @@ export function IslandLabels({ islands, layout }: { readonly islands: readonly I
               ))}
             </span>
           )}{' '}
-          {caption.form !== 'brief' && <b className={styles.capability}>{messages.groupAbility[ability]}</b>}
+          {caption.form !== 'brief' && ability !== 'uncertain' && (
+            <b className={styles.capability}>{messages.groupAbility[ability]}</b>
+          )}
         </div>
       ),
   );
