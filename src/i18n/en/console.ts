@@ -16,6 +16,8 @@ export const console = {
   second: 'Open a second console',
   sides: 'Console on each side',
   sidesShort: 'Both sides',
+  twoOfSides: 'Consoles on two of the sides',
+  twoOfSidesShort: 'Two consoles',
   /** @param letter of a partition's group, as on the stage */
   side: (letter: string) => `side ${letter}`,
   /** A tab has these before and after its member's name. */

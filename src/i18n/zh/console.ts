@@ -20,6 +20,8 @@ export const console: typeof english = {
   add: '新建终端',
   sides: '两侧各开一个终端',
   sidesShort: '两侧终端',
+  twoOfSides: '在其中两组各开一个终端',
+  twoOfSidesShort: '两个终端',
   side: (letter) => `${letter} 侧`,
   clientAt: (client) => `${client} · `,
   onSide: (letter) => `，${letter} 侧`,

@@ -1,9 +1,11 @@
 /** The controls of the whole console: a console on each side, maximize and collapse, and a menu with split and Go code. */
 
+import { groupsIn, networkOf } from '../../../view/index.ts';
 import { Button, IconButton } from '../../components/Button.tsx';
 import { Bar } from '../../components/bar/Bar.tsx';
 import { MaximizeButton } from '../../components/MaximizeButton.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useFrame } from '../../core/hooks.ts';
 import { plainItem } from '../../core/menuItem.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './ConsolePane.module.css';
@@ -35,6 +37,7 @@ export function ConsoleToolbar({
   const { actions, arrangement, overlay } = useApp();
   const isTouch = useIsTouchForm();
   const drawn = useDrawn();
+  const hasManySides = useFrame((frame) => frame.islands.length > 2 || groupsIn(networkOf(frame)).length > 2);
   const showGoCode = () => overlay.getState().open('goCode');
 
   function heal(): void {
@@ -42,20 +45,21 @@ export function ConsoleToolbar({
     onToggleOpen?.();
   }
 
+  const sidesTitle = hasManySides ? messages.twoOfSides : messages.sides;
   const sides = onOpenSides && {
     id: 'sides',
     // The tabs of an open console can scroll instead, unless it has only half the width.
     hideAt: open && !isSplit ? undefined : 7,
-    menuItems: () => [plainItem('sides', messages.sides, onOpenSides)],
+    menuItems: () => [plainItem('sides', sidesTitle, onOpenSides)],
     content: (
       <Button
         kind={isTouch ? 'primary' : 'quiet'}
         className={styles.sides}
         data-action="side-consoles"
-        title={messages.sides}
+        title={sidesTitle}
         onClick={onOpenSides}
       >
-        {messages.sidesShort}
+        {hasManySides ? messages.twoOfSidesShort : messages.sidesShort}
       </Button>
     ),
   };

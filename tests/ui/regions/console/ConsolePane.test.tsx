@@ -399,3 +399,12 @@ it('announces results while collapsed, and a timeout without its JSON', { tags: 
   await press('/', {}, document.body);
   expect(page.querySelector('[data-diagnostic]')?.getAttribute('aria-hidden')).toBe('true');
 });
+
+it.each([
+  ['1,2 | 3,4,5', ENGLISH.console.sidesShort],
+  ['1,2 | 3,4 | 5', ENGLISH.console.twoOfSidesShort],
+])('after the partition %s, offers "%s"', { tags: 'long' }, async (groups, offer) => {
+  await enter(`fault split ${groups}`);
+  await advanceBy(100_000);
+  expect(textsOf('[data-action="side-consoles"]')).toEqual([offer]);
+});
