@@ -1,6 +1,6 @@
 /** Puts the network's shape into words, for the headline, the list of changes, Now, the console and screen readers. */
-import { deepEqual, unreachable } from '../base/index.ts';
-import { type ActionDescription, countLinks, groupsIn, type NetworkEffect, type NetworkShape } from '../view/index.ts';
+import { unreachable } from '../base/index.ts';
+import { type ActionDescription, countLinks, groupsIn, hasLink, type NetworkEffect, type NetworkShape } from '../view/index.ts';
 import { groupLinks } from './en/actionTexts.ts';
 import { capitalized } from './en/lists.ts';
 import type { Messages } from './en/messages.ts';
@@ -53,7 +53,7 @@ function detailClauses({ network }: Messages, shape: NetworkShape): readonly str
 export function formatNetworkEffect(messages: Messages, { change, shape }: NetworkEffect, isPast: boolean): string {
   const text = formatChange(messages, change);
   if (shape === undefined || shape.type === 'links' || change.type === 'partitioned') return text;
-  const isOtherCut = (link: Links[number]): boolean => shape.otherCuts.some((other) => deepEqual(other, link));
+  const isOtherCut = (link: Links[number]): boolean => hasLink(shape.otherCuts, ...link);
   if (change.type === 'links' && change.healed.length === 0 && change.cut.every(isOtherCut)) return text;
   return messages.network.withShape(text, networkClause(messages, shape, isPast));
 }

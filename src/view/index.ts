@@ -26,6 +26,7 @@ export {
   DEFAULT_WORKLOAD,
   drawChaos,
   exitErrorOf,
+  hasLink,
   isWorkloadCall,
   type LinkMessageType,
   linksWithRules,
@@ -86,6 +87,7 @@ export { progressOf } from './frame/flightProgress.ts';
 export type * from './frame/frame.ts';
 export {
   type CutState,
+  cutLinksAmong,
   cutPairs,
   cutState,
   groupsAcross,

@@ -2,7 +2,15 @@
  * Selectors for a frame's links: which are cut, in which direction, and whether by a partition. Only `sim` knows the table's
  * layout.
  */
-import { connectedComponents, hasLink, isCut as isCutIn, isLinked as isLinkedIn, type Links, linkTable } from '../../sim/index.ts';
+import {
+  connectedComponents,
+  hasLink,
+  isCut as isCutIn,
+  isLinked as isLinkedIn,
+  type Links,
+  linksAmong,
+  linkTable,
+} from '../../sim/index.ts';
 import type { Frame, WallFrame } from './frame.ts';
 import { presentOrdinals } from './membership.ts';
 
@@ -14,6 +22,10 @@ export function isCut(frame: Pick<Frame, 'cut'>, from: number, to: number): bool
 /** Messages between the two get through in both directions. */
 export function isLinked(frame: Frame, a: number, b: number): boolean {
   return isLinkedIn(frame.cut, a, b);
+}
+
+export function cutLinksAmong(cut: Frame['cut'], members: readonly number[]): Links {
+  return linksAmong(members).filter((link) => isCutIn(cut, ...link));
 }
 
 /** Of a link between a < b: messages from a to b are lost (`forward`), from b to a (`backward`), or both. */
@@ -34,7 +46,7 @@ export function cutPairs(frame: Frame): number {
 
 /** Whether a partition cuts the link. Its wall is drawn anyway, so the link needs no cut marker of its own. */
 export function isWalled(frame: { readonly walls: readonly Pick<WallFrame, 'links'>[] }, a: number, b: number): boolean {
-  return frame.walls.some((wall) => wall.links.some(([from, to]) => (from === a && to === b) || (from === b && to === a)));
+  return frame.walls.some(({ links }) => hasLink(links, a, b) || hasLink(links, b, a));
 }
 
 /** The groups that cutting these links would make of a whole network. */
@@ -45,11 +57,17 @@ export function groupsAcross(links: Links, members: readonly number[]): readonly
 
 export type Sides = readonly [readonly number[], readonly number[]];
 
-/** The two groups between which a wall cuts every link, the first member's first. Undefined if it does not divide the members in two. */
-export function sidesOfWall(ordinals: readonly number[], { links }: Pick<WallFrame, 'links'>): Sides | undefined {
-  const isApart = (a: number, b: number) => links.some((link) => link.includes(a) && link.includes(b) && a !== b);
-  const far = ordinals.filter((member) => isApart(ordinals[0] ?? 0, member));
-  const near = ordinals.filter((member) => !far.includes(member));
-  const isInTwo = ordinals.every((a) => ordinals.every((b) => isApart(a, b) === (far.includes(a) !== far.includes(b))));
-  return isInTwo && far.length > 0 ? [near, far] : undefined;
+/** Undefined unless the members form two groups, and exactly the links between those are cut. */
+export function cleanSides(cut: Frame['cut'], members: readonly number[]): Sides | undefined {
+  const [one, other, third] = connectedComponents(cut, members);
+  if (one === undefined || other === undefined || third !== undefined) return undefined;
+  const isAcross = (a: number, b: number): boolean => one.includes(a) !== one.includes(b);
+  const isClean = linksAmong(members).every((link) => isCutIn(cut, ...link) === isAcross(...link));
+  return isClean ? [one, other] : undefined;
+}
+
+/** The two sides that a wall would make of a whole network. */
+export function sidesOfWall(ordinals: readonly number[], wall: Pick<WallFrame, 'links'>): Sides | undefined {
+  const cut = linkTable((from, to) => isWalled({ walls: [wall] }, from, to));
+  return cleanSides(cut, ordinals);
 }

@@ -3,22 +3,20 @@
  * whichever actions have led to it. A crashed member keeps its links, so a crash does not change the shape.
  */
 
-import { connectedComponents, isCut, isLinked, type Links, linksAmong, linkTable } from '../../sim/index.ts';
+import { connectedComponents, isCut, isLinked, linksAmong, linkTable } from '../../sim/index.ts';
+import { memoize } from './discreteState.ts';
 import type { Frame } from './frame.ts';
-import type { Sides } from './links.ts';
+import { cleanSides, cutLinksAmong } from './links.ts';
 import { presentOrdinals } from './membership.ts';
 import type { Groups, NetworkShape, Outline } from './networkTypes.ts';
 
 export type { Groups, NetworkShape };
 
-export function networkOf(frame: Frame): NetworkShape {
-  return networkShape(frame.cut, presentOrdinals(frame));
-}
+export const networkOf = memoize((frame: Frame): NetworkShape => networkShape(frame.cut, presentOrdinals(frame)));
 
 /** @param members ascending ordinals */
 export function networkShape(cut: Frame['cut'], members: readonly number[]): NetworkShape {
-  const links = linksAmong(members);
-  const cuts = links.filter((link) => isCut(cut, ...link));
+  const cuts = cutLinksAmong(cut, members);
   if (cuts.length === 0) return { type: 'links', otherCuts: [] };
 
   const cutBothWays = linkTable((from, to) => isCut(cut, from, to) && isCut(cut, to, from));
@@ -28,7 +26,7 @@ export function networkShape(cut: Frame['cut'], members: readonly number[]): Net
   const oneWay = oneWayMember(cut, members);
   if (oneWay !== undefined) return { ...oneWay, otherCuts: cuts.filter((link) => !link.includes(oneWay.member)) };
 
-  const joined = joiningLink(cut, members, links) ?? joiningMember(cut, members);
+  const joined = joiningLink(cut, members) ?? joiningMember(cut, members);
   return joined === undefined ? { type: 'links', otherCuts: cuts } : { ...joined, otherCuts: [] };
 }
 
@@ -46,10 +44,10 @@ function oneWayMember(cut: Frame['cut'], members: readonly number[]): Extract<Ou
   return undefined;
 }
 
-function joiningLink(cut: Frame['cut'], members: readonly number[], links: Links): Outline | undefined {
+function joiningLink(cut: Frame['cut'], members: readonly number[]): Outline | undefined {
   // In a chain of three, either link would qualify. The member in the middle describes it better.
   if (members.length <= 3) return undefined;
-  for (const link of links.filter(([a, b]) => a < b && isLinked(cut, a, b))) {
+  for (const link of linksAmong(members).filter(([a, b]) => a < b && isLinked(cut, a, b))) {
     const cutWithLink = linkTable((from, to) => isCut(cut, from, to) || areTogether([link], from, to));
     const sides = cleanSides(cutWithLink, members);
     if (sides !== undefined) return { type: 'joinedByLink', sides, link };
@@ -62,15 +60,6 @@ function joiningMember(cut: Frame['cut'], members: readonly number[]): Outline |
   if (member === undefined) return undefined;
   const sides = cleanSides(cut, without(members, member));
   return sides && { type: 'joinedByMember', sides, member };
-}
-
-/** Undefined unless the members form two groups, and exactly the links between those are cut. */
-function cleanSides(cut: Frame['cut'], members: readonly number[]): Sides | undefined {
-  const [one, other, third] = connectedComponents(cut, members);
-  if (one === undefined || other === undefined || third !== undefined) return undefined;
-  const sides: Sides = [one, other];
-  const isClean = members.every((a) => without(members, a).every((b) => isCut(cut, a, b) !== areTogether(sides, a, b)));
-  return isClean ? sides : undefined;
 }
 
 function without(members: readonly number[], member: number): readonly number[] {

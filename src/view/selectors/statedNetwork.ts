@@ -3,9 +3,8 @@ import { hasLink } from '../../sim/index.ts';
 import { hears } from '../availability/index.ts';
 import { memoize } from '../frame/discreteState.ts';
 import type { Frame } from '../frame/frame.ts';
-import { cutPairs } from '../frame/links.ts';
+import { cutLinksAmong, cutPairs } from '../frame/links.ts';
 import { presentOrdinals } from '../frame/membership.ts';
-import { cutLinksAmong } from '../frame/networkChange.ts';
 import { type NetworkShape, networkOf } from '../frame/networkShape.ts';
 
 /** Undefined if no link is cut. A shape that would claim a connection that carries nothing gives way to the plain list of cuts. */

@@ -1,6 +1,6 @@
 /** Computes the position of an in-flight message at a given time, and the point at which a lost message stops. */
 
-import { type Flight, progressOf } from '../../../../view/index.ts';
+import { type Flight, hasLink, progressOf } from '../../../../view/index.ts';
 import type { Barrier } from './divideStage.ts';
 import { isPlaced, linkSegment, positionOf, type StageLayout, scissorsFraction } from './layout.ts';
 import { along, crossing, distanceBetween, nearestOn, type Segment } from './primitives.ts';
@@ -75,7 +75,7 @@ function lossFraction(flight: Flight, layout: StageLayout, segment: Segment, bar
   const at = (lostAt - flight.sentAt) / Math.max(1, flight.arrivesAt - flight.sentAt);
   // A message that is sent on a cut link is lost at once, or half-way. Any other is lost where it was.
   if (at > 0 && Math.abs(at - 0.5) >= 0.002) return Math.min(1, at);
-  const barrier = barriers.find(({ links }) => links.some(([from, to]) => from === flight.from && to === flight.to));
+  const barrier = barriers.find(({ links }) => hasLink(links, flight.from, flight.to));
   const centres = { from: positionOf(layout, flight.from), to: positionOf(layout, flight.to) };
   const [crossed] = barrier?.pieces.flatMap((piece) => crossing(centres, piece) ?? []) ?? [];
   const length = Math.max(1, distanceBetween(segment.from, segment.to));
