@@ -98,7 +98,7 @@ function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<St
   const { width, height } = layout.box;
   const listHeight = box.height - height;
   const isListed = hasSideList || listHeight > 0;
-  const partitions = usePartitionViews(layout);
+  const partitions = usePartitionViews(layout, listHeight > 0);
   const menus = useMenus(layout);
   const moves = useSideMoves();
   const showsMoves = useStageTool((tool) => tool.showsMoveButtons) && moves !== undefined;
@@ -166,6 +166,7 @@ function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<St
               layout={layout}
               menus={menus}
               hasRevisions={hasRevisions}
+              walls={partitions.lines}
               shaded={partitions.shadedMembers}
             />
             <g className={styles.members}>
@@ -179,7 +180,7 @@ function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<St
           }
         </StageCanvas>
       </ClientCardsProvider>
-      {isListed && <ClientList layout={layout} walls={partitions.lines} height={listHeight} />}
+      {isListed && <ClientList layout={layout} walls={partitions.lines} occupied={captions} height={listHeight} />}
       <svg className={styles.badges} width={width} height={height} aria-hidden="true">
         {layout.members.map((position) => (
           <MemberBadges

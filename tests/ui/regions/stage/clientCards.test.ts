@@ -145,7 +145,7 @@ function drawStage(prng: Prng) {
   const own = briefListHeight(height, views.map(outlineOf), font);
   const { layout, walls } = sceneIn({ width, height: height - own }, true);
   const clients = views.map((view) => ({ view }));
-  const cards = listCards(clients, layout, walls, own, font, messages.knownKeys);
+  const cards = listCards(clients, { layout, walls, labels: [] }, own, font, messages.knownKeys);
   const isSilentlyCut = cards.length < views.length && !cards.some((card) => textOf(card).includes('not shown'));
   return {
     name,

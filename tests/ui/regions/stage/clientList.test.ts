@@ -4,9 +4,12 @@ import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { rowWidth } from '../../../../src/ui/regions/stage/clients/cardRows.ts';
 import { knownRows } from '../../../../src/ui/regions/stage/clients/knownRows.ts';
 import { type ListedClient, listCards, listHeight } from '../../../../src/ui/regions/stage/clients/listCards.ts';
+import { chooseLayout } from '../../../../src/ui/regions/stage/geometry/chooseLayout.ts';
 import { layoutStage, positionOf } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { distanceTo, rectsOverlap } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
+import { placePartition } from '../../../../src/ui/regions/stage/walls/usePartitionViews.ts';
 import type { KnownKeys } from '../../../../src/view/index.ts';
+import { partitionFrame, upTo } from './partitions.ts';
 
 const MESSAGES = ENGLISH.stage.knownKeys;
 const PODS = '/registry/pods/default/';
@@ -47,7 +50,7 @@ test.each([
   const own = listHeight(height, 4, font);
   for (const members of [3, 5]) {
     const layout = layoutStage(members, { width, height: height - own }, base, 1, { hasClientList: true });
-    const cards = listCards(CLIENTS, layout, [], own, font, MESSAGES);
+    const cards = listCards(CLIENTS, { layout, walls: [], labels: [] }, own, font, MESSAGES);
     expect(cards).toHaveLength(4);
     expect(cards.flatMap(({ rows }) => rows.map(({ text }) => text)).join(' ')).toMatch(/redis-0 = up.*redis-1 = x+….*redis-2/);
     for (const card of cards) {
@@ -61,6 +64,19 @@ test.each([
       expect(line.filter(({ x }) => x < 0 || x > width)).toEqual([]);
     }
   }
+});
+
+test('the label of a side makes way for a client’s line, and a line that would cross a label is left out', () => {
+  const side = [4, 5];
+  const box = { width: 390, height: 170 };
+  const layout = chooseLayout({ ordinals: upTo(5), side, box, base: 42, charWidth: 1, hasClientList: true });
+  const clients = CLIENTS.slice(-1).map(({ view }) => ({ view: { ...view, member: 4 } }));
+  const lineOf = (makesWay: boolean) => {
+    const { lines, captions } = placePartition(partitionFrame([[1, 2, 3], side]), layout, ENGLISH.stage, true, makesWay);
+    return listCards(clients, { layout, walls: lines, labels: captions }, 50, layout, MESSAGES)[0]?.line;
+  };
+  expect(lineOf(true)).toBeDefined();
+  expect(lineOf(false)).toBeUndefined();
 });
 
 test('a shortened list has the prefix once, keeps marked keys, and counts the others', () => {

@@ -9,12 +9,14 @@ import { zh } from '../../../../src/i18n/zh/index.ts';
 import { labelRectAt } from '../../../../src/ui/regions/stage/canvas/paintLabels.ts';
 import { groupFlights, readableFlights } from '../../../../src/ui/regions/stage/flightLabels/groupFlights.ts';
 import { createLabeller, MAX_LABELS } from '../../../../src/ui/regions/stage/flightLabels/labeller.ts';
-import { layoutStage, linkSegment } from '../../../../src/ui/regions/stage/geometry/layout.ts';
+import { layoutStage, linkSegment, scissorsPosition } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { coversMember } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
-import { rectCrossesSegment, rectsOverlap } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
+import { placeNetwork } from '../../../../src/ui/regions/stage/geometry/networkPicture.ts';
+import { distanceTo, grow, rectCrossesSegment, rectsOverlap } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
 import type { Flight, Frame } from '../../../../src/view/index.ts';
-import { flightOf, quietFrame } from '../../../view/buildFrame.ts';
+import { cutLinks, flightOf, quietFrame } from '../../../view/buildFrame.ts';
 import { createSceneRun } from '../../inlineRun.ts';
+import { partitionFrame } from './partitions.ts';
 
 const SLOW = 1 / 50;
 
@@ -109,7 +111,9 @@ describe.for([
       const report = (problem: string) => problems.push(`${frame.time}: ${problem}`);
       shown += rects.length;
       if (rects.length > MAX_LABELS) report('too many');
-      if (speed === 0 && groups.length > 0 && groups[0]?.label === undefined) report(`no room for ${groups[0]?.text}`);
+      // A lost message stops at a cut, which its label must not cover.
+      const needsLabel = speed === 0 && groups[0]?.flights.some(({ lostAt }) => lostAt === undefined);
+      if (needsLabel && groups[0]?.label === undefined) report(`no room for ${groups[0]?.text}`);
       for (const [i, rect] of rects.entries()) {
         if (layout.members.some((member) => coversMember(layout, member, rect))) report('on a member');
         if (rects.slice(0, i).some((other) => rectsOverlap(rect, other))) report('on a label');
@@ -122,6 +126,31 @@ describe.for([
     }
     expect(problems).toEqual([]);
     expect(shown).toBeGreaterThan(30);
+  });
+
+  /** The labels of a lost message from n4 to each of n1, n2 and n3, at several points on its way. */
+  function lostLabels(network: Partial<Frame>) {
+    const rects = [1, 2, 3].flatMap((to) => {
+      const frame = { ...frameWith({ kind: 'vote', from: 4, to, sentAt: 0, lostAt: 5_000, arrivesAt: 10_000 }), ...network };
+      return [1_000, 3_000, 6_000].flatMap((time) => {
+        const [group] = createLabeller(layout, [], messages)(frame, time, 0);
+        return group?.label ? labelRectAt(group.label, time) : [];
+      });
+    });
+    expect(rects).not.toEqual([]);
+    return rects;
+  }
+
+  test('the label of a lost message covers no wall', () => {
+    const network = partitionFrame([[1, 2], [3], [4, 5]]);
+    const walls = placeNetwork(network, layout).walls.flatMap(({ pieces }) => pieces);
+    expect(lostLabels(network).filter((rect) => walls.some((wall) => rectCrossesSegment(grow(rect, 3), wall)))).toEqual([]);
+  });
+
+  test('the label of a lost message covers no cut mark', () => {
+    const marks = [1, 2, 3].map((to) => scissorsPosition(layout, 4, to));
+    const rects = lostLabels({ cut: cutLinks([4, 1], [4, 2], [4, 3]) });
+    expect(rects.filter((rect) => marks.some((mark) => distanceTo(rect, mark) < 8))).toEqual([]);
   });
 });
 

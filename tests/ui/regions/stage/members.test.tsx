@@ -44,7 +44,16 @@ function campaignTime(count: number): number {
 }
 
 function Members({ layout }: { readonly layout: StageLayout }) {
-  return <MemberLayer className={undefined} layout={layout} menus={useMenus(layout)} hasRevisions={false} shaded={new Set()} />;
+  return (
+    <MemberLayer
+      className={undefined}
+      layout={layout}
+      walls={[]}
+      menus={useMenus(layout)}
+      hasRevisions={false}
+      shaded={new Set()}
+    />
+  );
 }
 
 function draw(run: Run, layout: StageLayout): readonly Element[] {

@@ -18,7 +18,14 @@ import {
 } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { roleLineRect } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
 import { placeNetwork } from '../../../../src/ui/regions/stage/geometry/networkPicture.ts';
-import { along, distanceTo, type Point, type Segment } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
+import {
+  along,
+  distanceTo,
+  type Point,
+  rectCrossesSegment,
+  type Segment,
+} from '../../../../src/ui/regions/stage/geometry/primitives.ts';
+import { roleSpan } from '../../../../src/ui/regions/stage/geometry/roleSpan.ts';
 import { crossedLinks } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
 import { linkView } from '../../../../src/ui/regions/stage/links/linkView.ts';
 import { areTogether, type Frame, type Groups, isCut } from '../../../../src/view/index.ts';
@@ -87,6 +94,23 @@ describe.each([
     );
     expect(roomy).not.toEqual([]);
     expect(roomy.filter((link) => !isFree(scissorsPosition(layout, ...link)))).toEqual([]);
+  });
+
+  test('no wall between five members runs through a role that has room beside it', () => {
+    const crossed = allPartitions(5).filter((groups) => {
+      const frame = quietFrame(5, 1, partitionFrame(groups));
+      const { seats, side } = seatingOf(upTo(5), partitionsOf(frame));
+      const layout = layoutOf(seats, side);
+      const walls = placeNetwork(frame, layout).walls.flatMap(({ pieces }) => pieces);
+      return layout.members.some((place) => {
+        const { left, right } = roleSpan(layout, place, walls);
+        const role = { ...roleLineRect(layout, place), x: place.x - left, width: left + right };
+        return walls.some((wall) => rectCrossesSegment(role, wall));
+      });
+    });
+    // On a phone, this partition's wall passes too close to the middle of a role.
+    const withoutRoom = width < 400 ? ['1,2,4 | 3 | 5'] : [];
+    expect(crossed.map((groups) => groups.join(' | '))).toEqual(withoutRoom);
   });
 
   test.each([5, 7, 9])('a partition of %i members by one action has walls in place of all its cuts', (count) => {

@@ -14,11 +14,11 @@ import { type ListedClient, listCards, sideCards, stackCards } from './listCards
 import { useListedClients, useListFont } from './useListedClients.ts';
 
 /** The list has this height below the members. Without a height, it stands on both sides of them. */
-export function ClientList({ layout, walls, height }: Pick<FaultLabelsProps, 'layout' | 'walls'> & { readonly height: number }) {
+export function ClientList({ layout, walls, occupied, height }: FaultLabelsProps & { readonly height: number }) {
   const clients = useListedClients();
   const [font, { knownKeys }] = [useListFont(), useMessages().stage];
-  const cards =
-    height > 0 ? listCards(clients, layout, walls, height, font, knownKeys) : sideCards(clients, layout, walls, font, knownKeys);
+  const scene = { layout, walls, labels: occupied };
+  const cards = height > 0 ? listCards(clients, scene, height, font, knownKeys) : sideCards(clients, scene, font, knownKeys);
   return <Cards clients={clients} cards={cards} width={layout.box.width} />;
 }
 

@@ -93,9 +93,8 @@ export function bestPlace(
       if (line === undefined) continue;
       const hidesLink = links.some((link) => [0.25, 0.75].every((at) => distanceTo(rect, along(link, at)) < glyph * 0.3));
       const isAstray = hidesLink || members.some((other) => distanceTo(rect, other) < distance);
-      const isCrossed =
-        labels.some((label) => rectCrossesSegment(label, line)) || lines.some((other) => crossing(line, other) !== undefined);
-      if (isCrossed || (isAstray && freedom < ASTRAY) || !isLineClear(line, owner, layout, walls)) continue;
+      const isCrossed = lines.some((other) => crossing(line, other) !== undefined);
+      if (isCrossed || (isAstray && freedom < ASTRAY) || !isLineClear(line, owner, { layout, walls, labels })) continue;
       const cost =
         nearCost +
         3 * Number(rectCrossesSegment(roleRect(layout, owner), line)) +
@@ -127,12 +126,13 @@ function lineTo(rect: Rect, owner: MemberPosition, layout: StageLayout): Segment
   return { from: along({ from: owner, to }, start / length), to };
 }
 
-/** Whether a line crosses no wall, and no other member with its role and value. */
-export function isLineClear(line: Segment, owner: Point, layout: StageLayout, walls: readonly Segment[]): boolean {
+/** Whether a line crosses no wall, no label, and no other member with its role and value. */
+export function isLineClear(line: Segment, owner: Point, { layout, walls, labels }: CardScene): boolean {
   const isInTheWay = (other: Point) =>
     distanceToSegment(line, other) < reachOf(layout) || labelRects(layout, other).some((rect) => rectCrossesSegment(rect, line));
   return (
     !walls.some((wall) => crossing(line, wall) !== undefined) &&
+    !labels.some((label) => rectCrossesSegment(label, line)) &&
     !layout.members.some((other) => other !== owner && isInTheWay(other))
   );
 }

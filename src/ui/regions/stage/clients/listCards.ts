@@ -3,11 +3,10 @@
 import { clamp } from '../../../../base/index.ts';
 import type { KnownKeys } from '../../../../view/index.ts';
 import type { TextFont } from '../../../core/format/textWidth.ts';
-import type { StageLayout } from '../geometry/layout.ts';
 import { lineHeight, roleRect, valueRect } from '../geometry/memberBounds.ts';
-import { along, type Box, extendToBox, type Rect, type Segment, segmentsOf } from '../geometry/primitives.ts';
+import { along, type Box, extendToBox, type Rect, segmentsOf } from '../geometry/primitives.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
-import { isLineClear } from './cardPlace.ts';
+import { type CardScene, isLineClear } from './cardPlace.ts';
 import { type CardForm, cardRows } from './cardRows.ts';
 import type { CardOutline, ClientCard } from './clientCards.ts';
 import type { ClientView } from './clientViews.ts';
@@ -97,8 +96,7 @@ export function stackCards(
  */
 export function listCards(
   clients: readonly ListedClient[],
-  layout: StageLayout,
-  walls: readonly Segment[],
+  { layout, walls, labels }: CardScene,
   height: number,
   font: TextFont,
   messages: StageMessages['knownKeys'],
@@ -128,7 +126,7 @@ export function listCards(
     const end = { x: middle + (side * width) / 2, y: card.y + (lineHeight(font) + PADDING) / 2 };
     const line = [{ x: x + side * radius, y }, { x: lineX, y }, { x: lineX, y: end.y }, end];
     const isOutside = side * (lineX - x) > Math.max(outer, ((layout.hasValues && valueRect(layout, owner)?.width) || 0) / 2);
-    return isOutside && segmentsOf(line).every((segment) => isLineClear(segment, owner, layout, endless))
+    return isOutside && segmentsOf(line).every((segment) => isLineClear(segment, owner, { layout, walls: endless, labels }))
       ? { ...card, line }
       : card;
   });
@@ -143,11 +141,11 @@ export function sideWidth({ width }: Box, { fontSize }: TextFont): number {
 /** Each card stands on its member's side, and level with it as far as the other cards allow. */
 export function sideCards(
   clients: readonly ListedClient[],
-  layout: StageLayout,
-  walls: readonly Segment[],
+  scene: CardScene,
   font: TextFont,
   messages: StageMessages['knownKeys'],
 ): readonly ClientCard[] {
+  const { layout } = scene;
   const ownerOf = ({ view }: ListedClient) => layout.members.find(({ ordinal }) => ordinal === view.member);
   const ordered = clients.toSorted((a, b) => (ownerOf(a)?.y ?? 0) - (ownerOf(b)?.y ?? 0));
   const { box } = layout;
@@ -166,7 +164,7 @@ export function sideCards(
       const y = card.y + shift;
       const to = { x: card.x + (side === 0 ? card.width : 0), y: clamp(owner.y, y + GAP, y + card.height - GAP) };
       const from = along({ from: owner, to }, layout.radius / Math.hypot(to.x - owner.x, to.y - owner.y));
-      return { ...card, y, line: isLineClear({ from, to }, owner, layout, walls) ? [from, to] : undefined };
+      return { ...card, y, line: isLineClear({ from, to }, owner, scene) ? [from, to] : undefined };
     });
   });
 }

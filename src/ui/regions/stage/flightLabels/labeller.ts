@@ -44,7 +44,7 @@ export function createLabeller(
       return groups;
     const isContinued = isPlaying && last?.isPlaying === true && time >= last.time;
     last = { flights: frame.flights, time, isPlaying, cards };
-    const { barriers } = placeNetwork(frame, layout);
+    const { barriers, cutMarks } = placeNetwork(frame, layout);
     const positionAt = (flight: Flight, at: number) => flightPosition(flight, at, layout, barriers, true);
     const fateOf = (flight: Flight) => {
       const fate = positionAt(flight, time)?.fate;
@@ -63,6 +63,7 @@ export function createLabeller(
       layout,
       occupied: [...occupied, ...(cards ?? [])],
       walls: barriers.flatMap(({ pieces }) => pieces),
+      cutMarks,
       marksAt(at: number) {
         const found = marks.get(at) ?? drawnFlights(frame.flights, drawn).flatMap((each) => positionAt(each, at) ?? []);
         marks.set(at, found);

@@ -1,12 +1,12 @@
 /**
  * Places the label of a group of messages for the rest of their flight. It keeps one offset from one copy, and waits where that would
- * take it onto a member or another label. Candidates are compared at a few sample times.
+ * take it onto a member, a cut or another label. Candidates are compared at a few sample times.
  */
 import { type Flight, memoize } from '../../../../view/index.ts';
 import { textWidth } from '../../../core/format/textWidth.ts';
 import { isReply } from '../canvas/messageMarks.ts';
 import { type FlightLabel, labelRectAt, labelRowHeight } from '../canvas/paintLabels.ts';
-import { isClear } from '../geometry/labelPlacer.ts';
+import { isClear, WALL_CLEARANCE } from '../geometry/labelPlacer.ts';
 import { linkSegment, memberPairs, placedOrdinals, type StageLayout } from '../geometry/layout.ts';
 import { crownAndTextRect } from '../geometry/memberBounds.ts';
 import {
@@ -30,6 +30,8 @@ import type { FlightGroup } from './groupFlights.ts';
 export interface FlightLabelScene {
   readonly layout: StageLayout;
   readonly walls: readonly Segment[];
+  /** The centres of the bars on cut links. */
+  readonly cutMarks: readonly Point[];
   /** The labels of walls, islands and faults. */
   readonly occupied: readonly Rect[];
   /** Returns the marks of all messages, which a label should not hide. */
@@ -55,7 +57,6 @@ const COST = {
   twoRows: 0.3,
   nameOnly: 9,
   hiddenMark: 4,
-  onWall: 4,
   onOtherLink: 4,
   behindWall: 3,
   lostCopy: 2,
@@ -63,6 +64,8 @@ const COST = {
 } as const;
 /** Clearance from other labels. While playing it also allows for the movement between two samples; px. */
 const MARGIN = { playing: 6, paused: 2 } as const;
+/** How far the bars of a cut link reach from their centre, px. */
+const CUT_MARK_RADIUS = 12;
 
 /** Undefined if there is no room. */
 export function placeFlightLabel(
@@ -107,7 +110,7 @@ export function placeFlightLabel(
         const stops = samples.map(({ time, mark, labels }) => {
           const rect = rectAround({ x: mark.x + offset.x, y: mark.y + offset.y }, form);
           const spaced = grow(rect, MARGIN[mode]);
-          const isFree = isClear(layout, occupied, scene.isPlaying ? grow(rect, 2) : rect);
+          const isFree = isClear(layout, occupied, scene.isPlaying ? grow(rect, 2) : rect) && !coversCut(rect, scene);
           return isFree && !labels.some((other) => rectsOverlap(spaced, other)) ? { time, x: rect.x, y: rect.y } : undefined;
         });
         const [start, end] = longestRun(stops);
@@ -122,7 +125,6 @@ export function placeFlightLabel(
             (labels.some((other) => rectsOverlap(grow(rect, MARGIN[mode]), other)) ? Number.POSITIVE_INFINITY : 0) +
             COST.hiddenMark * marks.filter((each) => distanceTo(rect, each) < layout.glyph * 0.4).length +
             COST.onOtherLink * Math.sqrt(crossed.length) +
-            (walls.some((wall) => rectCrossesSegment(rect, wall)) ? COST.onWall : 0) +
             (walls.some((wall) => crossing({ from: mark, to: centreOf(rect) }, wall) !== undefined) ? COST.behindWall : 0);
           cost += (distanceTo(rect, mark) / layout.glyph + flaws) / samples.length;
           if (cost >= bestCost) break;
@@ -132,6 +134,13 @@ export function placeFlightLabel(
     }
   }
   return best;
+}
+
+function coversCut(rect: Rect, { layout, walls, cutMarks }: FlightLabelScene): boolean {
+  const spaced = grow(rect, WALL_CLEARANCE * layout.scale);
+  return (
+    walls.some((wall) => rectCrossesSegment(spaced, wall)) || cutMarks.some((mark) => distanceTo(rect, mark) < CUT_MARK_RADIUS)
+  );
 }
 
 /** The copies that may carry the label, starting with the one that has it. */

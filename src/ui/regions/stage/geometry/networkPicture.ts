@@ -1,10 +1,10 @@
 /** Places the marks that show the network's shape: walls between groups, a gap for a joining link, and the arc of a one-way member. */
 
-import { areTogether, type Frame, type NetworkShape, networkShape } from '../../../../view/index.ts';
+import { areTogether, cutLinksAmong, type Frame, hasLink, type NetworkShape, networkShape } from '../../../../view/index.ts';
 import type { Links } from '../../../../workers/index.ts';
 import { groupsOf, linksAcross } from '../../../core/run/linkLists.ts';
 import { type Barrier, type Division, divideStage, type PlacedWall } from './divideStage.ts';
-import { placedOrdinals, positionOf, type StageLayout } from './layout.ts';
+import { placedOrdinals, positionOf, type StageLayout, scissorsPosition } from './layout.ts';
 import { roleLineRect } from './memberBounds.ts';
 import {
   along,
@@ -23,6 +23,8 @@ export interface NetworkPicture extends Division {
   readonly shape: NetworkShape;
   readonly oneWayArc: Barrier | undefined;
   readonly barriers: readonly Barrier[];
+  /** The positions of the cuts that no barrier stands for. */
+  readonly cutMarks: readonly Point[];
 }
 
 /** `walls` only suggests positions. */
@@ -37,7 +39,11 @@ export function placeNetwork({ cut, walls: drawnWalls }: NetworkState, layout: S
   const shape = networkShape(cut, placedOrdinals(layout));
   const { walls, cells } = divisionOf(shape, drawnWalls, layout);
   const oneWayArc = shape.type === 'oneWay' ? arcAround(shape.member, layout) : undefined;
-  const picture = { shape, walls, cells, oneWayArc, barriers: oneWayArc === undefined ? walls : [oneWayArc] };
+  const barriers = oneWayArc === undefined ? walls : [oneWayArc];
+  const cutMarks = cutLinksAmong(cut, placedOrdinals(layout))
+    .filter((link) => !barriers.some(({ links }) => hasLink(links, ...link)))
+    .map((link) => scissorsPosition(layout, ...link));
+  const picture = { shape, walls, cells, oneWayArc, barriers, cutMarks };
   pictures.set(layout, { cut, walls: drawnWalls, picture });
   return picture;
 }

@@ -7,6 +7,7 @@ import { useFrame, useRunState, useSelection, useSites } from '../../../core/hoo
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { isPlaced, positionOf, type StageLayout } from '../geometry/layout.ts';
 import { hasOneRoleLine, hasTermInside, MINI_LOG } from '../geometry/memberBounds.ts';
+import type { Segment } from '../geometry/primitives.ts';
 import type { Menus } from '../menus/useMenus.ts';
 import { drawnMember, drawnRoleLabel } from './drawnMember.ts';
 import { MemberNode } from './MemberNode.tsx';
@@ -23,13 +24,14 @@ import {
 interface MemberLayerProps {
   readonly className: string | undefined;
   readonly layout: StageLayout;
+  readonly walls: readonly Segment[];
   readonly menus: Menus;
   readonly hasRevisions: boolean;
   /** Members in islands without a quorum, whose background is shaded. */
   readonly shaded: ReadonlySet<number>;
 }
 
-export function MemberLayer({ className, layout, menus, hasRevisions, shaded }: MemberLayerProps) {
+export function MemberLayer({ className, layout, walls, menus, hasRevisions, shaded }: MemberLayerProps) {
   const { selection } = useApp();
   const messages = useMessages().stage;
   const drawn = useDrawn();
@@ -78,6 +80,7 @@ export function MemberLayer({ className, layout, menus, hasRevisions, shaded }: 
             view={view}
             position={positionOf(layout, view.ordinal)}
             layout={layout}
+            walls={walls}
             selected={selectedMember === view.ordinal}
             hovered={hovered?.type === 'member' && hovered.member === view.ordinal}
             tabbable={roving.tabbable === String(view.ordinal)}

@@ -7,6 +7,8 @@ import { useMention } from '../../../core/useMention.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
 import { hasTermInside, roleRect } from '../geometry/memberBounds.ts';
+import type { Segment } from '../geometry/primitives.ts';
+import { roleSpan } from '../geometry/roleSpan.ts';
 import { Name } from './LeaderMarkAndName.tsx';
 import styles from './MemberNode.module.css';
 import { MemberRole } from './MemberRole.tsx';
@@ -19,6 +21,7 @@ interface MemberNodeProps {
   readonly view: MemberView;
   readonly position: MemberPosition;
   readonly layout: StageLayout;
+  readonly walls: readonly Segment[];
   readonly selected: boolean;
   readonly hovered: boolean;
   readonly tabbable: boolean;
@@ -30,7 +33,7 @@ interface MemberNodeProps {
 }
 
 export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
-  const { view, position: place, layout, selected, hovered, tabbable, label, buttonRef, onSelect, onHover, onMove } = props;
+  const { view, position: place, layout, walls, selected, hovered, tabbable, label, buttonRef, onSelect, onHover, onMove } = props;
   const { gap, small } = layout;
   const drawn = useDrawn();
   // The role and the value touch the outermost ring that is drawn.
@@ -91,7 +94,7 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
         <NumberText kind={view.revision === undefined ? 'term' : 'revision'} value={view.revision ?? view.term} layout={layout} />
       )}
       <CentredBounds layout={layout} />
-      <MemberRole view={view} layout={layout} rim={rim} />
+      <MemberRole view={view} layout={layout} rim={rim} span={roleSpan(layout, place, walls)} />
       <MemberValue view={view} layout={layout} rim={rim} />
     </g>
   );
@@ -108,6 +111,7 @@ function sameProps(a: MemberNodeProps, b: MemberNodeProps): boolean {
   return (
     sameView(a.view, b.view) &&
     a.layout === b.layout &&
+    a.walls === b.walls &&
     a.position === b.position &&
     a.selected === b.selected &&
     a.hovered === b.hovered &&

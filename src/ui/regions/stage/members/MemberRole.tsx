@@ -1,10 +1,12 @@
 /** The place above a member: the leader's crown, and one line for any role but follower, or for a fault. */
+import { clamp } from '../../../../base/index.ts';
 import { AnimatedChange } from '../../../components/AnimatedChange.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
 import { textWidth } from '../../../core/format/textWidth.ts';
 import { shorten } from '../geometry/fitText.ts';
 import type { StageLayout } from '../geometry/layout.ts';
-import { crownBand, hasTermInside, leaderMarkRect, roleLineHeight, roleRect } from '../geometry/memberBounds.ts';
+import { crownBand, hasTermInside, leaderMarkRect, roleLineHeight } from '../geometry/memberBounds.ts';
+import type { RoleSpan } from '../geometry/roleSpan.ts';
 import { round } from '../geometry/svgPaths.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
 import { FittedText } from './FittedText.tsx';
@@ -23,10 +25,10 @@ export interface MemberPlaceProps {
 /** Between the text and the sides of its box, px. */
 const PADDING = 5;
 
-export function MemberRole({ view, layout, rim }: MemberPlaceProps) {
+export function MemberRole({ view, layout, rim, span }: MemberPlaceProps & { readonly span: RoleSpan }) {
   const messages = useMessages().stage;
   const font = { ...layout, fontSize: layout.smallFontSize };
-  const room = roleRect(layout, { x: 0, y: 0 }).width - PADDING;
+  const room = span.left + span.right - 2 * PADDING;
   const leads = view.role === 'leader' && view.health === 'up';
   const word = view.roleText || (view.health === 'up' ? '' : view.membership === 'joining' ? messages.joining : messages.down);
   const forms = layout.detail === 'none' ? [] : formsOf(view, word, layout, messages);
@@ -35,6 +37,7 @@ export function MemberRole({ view, layout, rim }: MemberPlaceProps) {
   const width = Math.min(room + 2 * PADDING, textWidth(text, font, 600) + 2 * PADDING);
   // The word "leader" is in the crown if it fits. Otherwise a word lifts the crown into the second line, and a term stands above it.
   const band = leads && word === messages.leader ? crownBand(layout) : undefined;
+  const middle = band ? 0 : clamp(0, width / 2 - span.left, span.right - width / 2);
   const isRaised = leads && word !== '' && text !== '' && !band;
   const crown = leaderMarkRect(layout, { x: 0, y: 0 });
   const bottom = band ? -layout.radius : leads && !isRaised ? crown.y : -rim;
@@ -53,8 +56,14 @@ export function MemberRole({ view, layout, rim }: MemberPlaceProps) {
       </AnimatedChange>
       {text !== '' && (
         <g className={styles.role} data-member-role data-tone={tone}>
-          {!band && <rect x={round(-width / 2)} y={round(top)} width={round(width)} height={line} rx={line / 2} />}
-          <FittedText text={text} y={round(top + line / 2 + font.fontSize * 0.35)} maxWidth={room} layout={font} />
+          {!band && <rect x={round(middle - width / 2)} y={round(top)} width={round(width)} height={line} rx={line / 2} />}
+          <FittedText
+            text={text}
+            x={round(middle)}
+            y={round(top + line / 2 + font.fontSize * 0.35)}
+            maxWidth={room}
+            layout={font}
+          />
         </g>
       )}
     </>

@@ -63,12 +63,14 @@ export interface IslandCaption extends Rect {
  *
  * @param statuses all that it may show, so that it need not move when its status changes
  * @param areas those of the other islands
+ * @param hasListBelow the clients are listed below the stage, so their lines run sideways from the members and then down
  */
 export function islandLabel(
   island: Pick<Island, 'members' | 'needed'> & IslandArea,
   statuses: readonly string[],
   areas: readonly (readonly Point[])[],
   layout: StageLayout,
+  hasListBelow: boolean,
 ): Label<IslandCaption> {
   const { box, members, fontSize } = layout;
   const own = members.filter(({ ordinal }) => island.members.includes(ordinal));
@@ -85,7 +87,9 @@ export function islandLabel(
     ['brief', letter + dots, line],
   ] as const;
   // Far from other members if walls bound the area, where it cannot be taken for part of a member's label.
-  const costOf = (rect: Rect) => (island.walled ? -distanceFrom(members, rect) : distanceFrom(own, rect));
+  const distanceCostOf = (rect: Rect) => (island.walled ? -distanceFrom(members, rect) : distanceFrom(own, rect));
+  const linesTop = hasListBelow ? Math.min(...own.map(({ y }) => y)) - fontSize / 2 : box.height;
+  const costOf = (rect: Rect) => distanceCostOf(rect) + (rect.y + rect.height > linesTop ? box.width : 0);
   const buttons = moveButtonRects(layout);
   function* candidates() {
     for (const [form, width, height] of forms)

@@ -30,14 +30,14 @@ interface PartitionViews {
   readonly letters: ReadonlyMap<number, string>;
 }
 
-export function usePartitionViews(layout: StageLayout): PartitionViews {
+export function usePartitionViews(layout: StageLayout, hasListBelow: boolean): PartitionViews {
   const messages = useMessages().stage;
   const { quorum = false } = useDrawn();
   const frame = useFrame((current) => current, isSamePartitioning);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the frame changes with every message, and `islandsKey` covers what matters
   const placed = useMemo(
-    () => placePartition(frame, layout, messages, quorum),
-    [islandsKey(frame), frame.cut, frame.walls, layout, messages, quorum],
+    () => placePartition(frame, layout, messages, quorum, hasListBelow),
+    [islandsKey(frame), frame.cut, frame.walls, layout, messages, quorum, hasListBelow],
   );
   return useMemo(() => {
     const islands = placed.islands.map((before): IslandView => {
@@ -70,6 +70,7 @@ export function placePartition(
   layout: StageLayout,
   messages: Pick<Messages['stage'], 'groupAbility' | 'oneWay'>,
   hasIslandLabels = true,
+  hasListBelow = false,
 ) {
   const { shape, walls: placedWalls, cells, oneWayArc } = placeNetwork(frame, layout);
   const groups = namedIslands(frame, shape);
@@ -98,7 +99,7 @@ export function placePartition(
         other === island || other.polygon === undefined || (other.hasQuorum && !other.walled) ? [] : [other.polygon],
       );
       const caption = hasIslandLabels
-        ? placerAmong(lines)(islandLabel(island, Object.values(messages.groupAbility), areas, layout))
+        ? placerAmong(lines)(islandLabel(island, Object.values(messages.groupAbility), areas, layout, hasListBelow))
         : undefined;
       if (caption !== undefined) captions.push(caption);
       return { ...island, caption };
