@@ -1,14 +1,11 @@
 /** Says what a gesture did to the network, by comparing the links before and after it. The causes of the cuts play no part. */
 
 import { deepEqual } from '../../base/index.ts';
-import { isCut, type Links, linksAmong } from '../../sim/index.ts';
+import { isCut, type Links } from '../../sim/index.ts';
+import { cutLinksAmong } from './links.ts';
 import { existingLinks } from './messageRules.ts';
 import { type Groups, type NetworkShape, networkShape } from './networkShape.ts';
 import type { NetworkChange } from './networkTypes.ts';
-
-export function cutLinksAmong(cut: readonly boolean[], members: readonly number[]): Links {
-  return linksAmong(members).filter((link) => isCut(cut, ...link));
-}
 
 export function networkChange(before: readonly boolean[], after: readonly boolean[], members: readonly number[]): NetworkChange {
   const cut = cutLinksAmong(after, members).filter((link) => !isCut(before, ...link));

@@ -20,7 +20,7 @@ export function complexNetworkOf(frame: Frame): NetworkShape | undefined {
   return cutPairs(frame) > 1 && !isSplitInTwo(frame) ? statedNetworkOf(frame) : undefined;
 }
 
-export function isSplitInTwo(frame: Frame): boolean {
+function isSplitInTwo(frame: Frame): boolean {
   const shape = statedNetworkOf(frame);
   return shape?.type === 'groups' && shape.groups.length === 2 && shape.otherCuts.length === 0;
 }
