@@ -1,10 +1,14 @@
 /** What must stay when a built-in lesson is rewritten, and how positions and votes from its earlier versions are read. */
+
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { type Lesson, loadLesson } from '../../src/lessons/index.ts';
 import type { Mark } from '../../src/runs/index.ts';
+import type { LessonVersion } from '../../src/ui/core/stores/activity.ts';
 import { lessonQuestionKey, questionKey } from '../../src/ui/learn/classroom/presentationPosition.ts';
 import { createLessonLibrary } from '../../src/ui/learn/lessons/player/lessonLibrary.ts';
 import { isCurrentVersion, migratePlace, versionOf } from '../../src/ui/learn/lessons/player/lessonVersion.ts';
+import { INDEXED_QUESTIONS } from '../../src/ui/learn/lessons/player/releasedQuestions.ts';
 import { questionSteps, stepsOf } from '../../src/ui/learn/lessons/player/steps.ts';
 import { saveProgress } from '../../src/ui/persistence/courseProgress.ts';
 import { hasEarlierVersion, storeAssignment } from '../../src/ui/persistence/storedAssignments.ts';
@@ -12,10 +16,53 @@ import { stubWebStorage } from '../ui/persistence/stubWebStorage.ts';
 import { RELEASED_COURSE, RELEASED_LESSON_IDS, releasedLesson } from './course.ts';
 
 const questionsOf = ({ scenes }: Lesson) => scenes.flatMap(({ marks }) => marks.filter((mark) => mark.type === 'question'));
+const answersAt = (steps: readonly number[]) => steps.map((step, question) => [step, question + 1] as const);
 
 function withMarks(lesson: Lesson, change: (mark: Mark) => Mark | readonly Mark[]): Lesson {
   return { ...lesson, scenes: lesson.scenes.map((scene) => ({ ...scene, marks: scene.marks.flatMap(change) })) };
 }
+
+interface IndexedLesson {
+  readonly id: string;
+  readonly version: LessonVersion;
+  readonly questions: readonly { readonly letters: readonly boolean[] }[];
+}
+
+const INDEXED: readonly IndexedLesson[] = JSON.parse(readFileSync('tests/released/recorded/b20cb4c2/questions.json', 'utf8'));
+
+describe.each(INDEXED)('the current $id', async ({ id, version, questions }) => {
+  const lesson = await loadLesson(id);
+  const steps = stepsOf(lesson);
+  const ids = INDEXED_QUESTIONS[id] ?? [];
+  const kept = ids.map((each) => steps.findIndex((step) => step.type === 'ask' && step.mark.id === each));
+  const unversioned = RELEASED_LESSON_IDS.includes(id) ? releasedLesson(id) : undefined;
+
+  it('keeps the released questions in order, each with its number of answers and its right letter', () => {
+    const released = questionsOf(lesson).filter((mark) => ids.includes(mark.id ?? ''));
+    expect(released.map((mark) => mark.id)).toEqual(ids);
+    expect(released.map(({ answers }) => answers.map(({ isRight }) => isRight))).toEqual(questions.map(({ letters }) => letters));
+  });
+
+  it('resumes at each released question, with the answers', () => {
+    function expectResumed(stored: LessonVersion | undefined, oldSteps: readonly number[]): void {
+      for (const [i, step] of oldSteps.entries()) {
+        const place = migratePlace(lesson, { id, step, chosen: answersAt(oldSteps), version: stored });
+        expect(place).toMatchObject({ step: kept[i], chosen: answersAt(kept) });
+      }
+    }
+    expectResumed(version, version.questions);
+    if (unversioned) expectResumed(undefined, questionSteps(stepsOf(unversioned)));
+  });
+
+  it('gives released votes to their questions, and to no new one', () => {
+    const byIndex = ids.map((_, i) => `${id} ${i}`);
+    const byText = unversioned ? [questionsOf(unversioned).map(questionKey)] : [];
+    for (const stored of [byIndex, ...byText]) {
+      const found = questionSteps(steps).map((at) => stored.indexOf(lessonQuestionKey({ lesson, steps, at }, stored)));
+      expect(found).toEqual(questionSteps(steps).map((at) => kept.indexOf(at)));
+    }
+  });
+});
 
 describe.each(RELEASED_LESSON_IDS)('%s', (id) => {
   const released = releasedLesson(id);
@@ -26,16 +73,10 @@ describe.each(RELEASED_LESSON_IDS)('%s', (id) => {
   const before = questionSteps(stepsOf(released));
   const after = questionSteps(stepsOf(rewritten));
 
-  it('keeps its questions in order, each with its number of answers and its right letter', async () => {
-    const lettersOf = (lesson: Lesson) => questionsOf(lesson).map(({ answers }) => answers.map(({ isRight }) => isRight));
-    expect(lettersOf(await loadLesson(id)).slice(0, before.length)).toEqual(lettersOf(released));
-  });
-
   it.each([
     ['a release that stored no version', released, undefined, rewritten, before, after],
     ['a version with more steps', rewritten, versionOf(rewritten), released, after, before],
   ])('resumes every step of %s at the last question reached, with its answers', (_, from, version, to, oldSteps, newSteps) => {
-    const answersAt = (steps: readonly number[]) => steps.map((step, question) => [step, question + 1] as const);
     let expected: number | undefined = 0;
     for (const step of stepsOf(from).keys()) {
       if (oldSteps.includes(step)) expected = newSteps[oldSteps.indexOf(step)];
@@ -75,7 +116,7 @@ it('Continue migrates only the step of another version, and starts a completed l
   const version = versionOf(await loadLesson('L02'));
   const library = createLessonLibrary(expect.unreachable);
   for (const [progress, step] of [
-    [{ step: 6 }, version.questions[1]],
+    [{ step: 6 }, version.questions[version.questionKeys?.indexOf('timedOutPut') ?? -1]],
     [{ step: 3, version }, 3],
     [{ isMet: true }, 3],
     [{ isDone: true }, 0],

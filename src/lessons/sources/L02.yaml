@@ -86,6 +86,7 @@ steps:
   - ask:
       en: "Your put timed out. What happens to `pet=dog` if one crashed member restarts?"
       zh: "你的 put 超时了。如果重启一个宕机的节点，`pet=dog` 会怎样？"
+    id: timedOutPut
     of: log
     draw: [-elapsed]
     answers:

@@ -99,6 +99,7 @@ steps:
   - ask:
       en: "n7’s entries 4 to 11 have terms 2 and 3, unlike the leader’s. What happens to them?"
       zh: "n7 的条目 4 到 11 属于任期 2 和 3，与 Leader 的不同。它们会怎样？"
+    id: staleEntries
     of: log
     draw: [-votes]
     answers:

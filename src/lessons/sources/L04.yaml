@@ -62,6 +62,7 @@ steps:
   - ask:
       en: "n1 has nobody else to ask. In which term will it become the leader?"
       zh: "集群里没有别的节点可问。n1 会在哪个任期成为 Leader？"
+    id: firstTerm
     of: stage
     answers:
       - text: {en: "Term 1", zh: "任期 1"}
@@ -106,6 +107,7 @@ steps:
   - ask:
       en: "The log ends at entry 4. If you run put, get, del and get, how many entries does that add?"
       zh: "日志目前写到条目 4。如果依次执行 put、get、del、get，会新增几个条目？"
+    id: loggedCommands
     of: log
     answers:
       - text: {en: "None: del removes the entry of put", zh: "0 个：del 删掉了 put 的条目"}

@@ -29,6 +29,7 @@ steps:
   - ask:
       en: "n2 and n5 each reach one neighbour first, over a fast 12 ms link. Who wins term 2?"
       zh: "n2 和 n5 各有一条 12 ms 的快链路，能抢先联系到一个邻居。谁会在任期 2 当选？"
+    id: whoWins
     of: stage
     draw: [+latencies]
     answers:
@@ -80,6 +81,7 @@ steps:
   - ask:
       en: "The tie between n2 and n5 is a *split vote*. How does the cluster get a leader?"
       zh: "n2 和 n5 打成平手，这就是*选票瓜分*。集群怎样才能选出 Leader？"
+    id: afterTie
     of: stage
     answers:
       - text: {en: "n3 or n4 changes its vote", zh: "n3 或 n4 改投"}

@@ -36,6 +36,7 @@ steps:
   - ask:
       en: "Each timeout has raised n3’s term, now to 5. What happens when n3 reconnects?"
       zh: "n3 每超时一次，任期就加 1，现在已是 5。它恢复连接后会怎样？"
+    id: higherTermReturns
     of: n3
     answers:
       - text: {en: "n3 becomes leader: its term is the highest", zh: "n3 当选：它的任期最大"}
@@ -88,6 +89,7 @@ steps:
   - ask:
       en: "n3 has missed a write. Its link keeps returning briefly, then failing again. Does n1 stay the leader?"
       zh: "n3 错过了一次写入。假如这条链路反复短暂恢复又断开，n1 能一直当 Leader 吗？"
+    id: flakyLink
     of: stage
     draw: [+values]
     answers:

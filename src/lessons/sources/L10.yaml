@@ -53,6 +53,7 @@ steps:
   - ask:
       en: "Entry 2 of term 2 is on a majority: n1, n2 and n3. Can it still be lost?"
       zh: "任期 2 的条目 2 已复制到多数派：n1、n2、n3。它还可能丢失吗？"
+    id: onMajority
     of: log
     draw: [-appends]
     answers:

@@ -65,6 +65,7 @@ steps:
   - ask:
       en: "After the same error, n2 has `pet=cat`, but n3’s election timer will run out first. What will the key’s value be?"
       zh: "报错和上次一样。n2 存有 `pet=cat`，但 n3 会先选举超时。这个 key 最终的值是什么？"
+    id: sameError
     of: log
     draw: [-replies, +timers]
     answers:

@@ -21,6 +21,7 @@ steps:
   - ask:
       en: "n1 is still the leader, but can reach only n2. What happens to `put pet dog` on n1?"
       zh: "n1 仍是 Leader，但只有 n2 还能与它通信。此时向 n1 发送 `put pet dog` 会怎样？"
+    id: minorityPut
     of: n1
     answers:
       - text: {en: "n1 and n2 append it, but cannot commit it", zh: "n1 和 n2 会追加条目，但无法提交"}

@@ -35,6 +35,7 @@ steps:
   - ask:
       en: "`pet=cat` got OK, and `pet=dog` an error. Once all three members restart, what can the key’s value be?"
       zh: "写入 `pet=cat` 返回了 OK，写入 `pet=dog` 却报了错。3 个节点全部重启后，这个 key 的值可能是什么？"
+    id: afterOutage
     of: log
     answers:
       - text: {en: "`cat`, or `dog` if n1 is elected", zh: "`cat`；若 n1 当选则是 `dog`"}

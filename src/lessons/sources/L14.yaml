@@ -44,6 +44,7 @@ steps:
   - ask:
       en: "Bob sends n3 a default `get x`. Carol adds `--consistency=s`, for a *serializable* read. What do they get?"
       zh: "Bob 向 n3 发送默认的 `get x`；Carol 加上了 `--consistency=s`，即*串行化读*。两人各读到什么？"
+    id: twoReads
     of: n3
     draw: [+clients]
     answers:
@@ -128,6 +129,7 @@ steps:
   - ask:
       en: "Alice got OK for `new`. If n1 answered its two readers without asking anyone, what would they get?"
       zh: "Alice 写入 `new`，收到了 OK。如果 n1 直接读本地数据，连着它的两个客户端会读到什么？"
+    id: localRead
     of: n1
     draw: [+clients, -values]
     answers:

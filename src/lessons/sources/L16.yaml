@@ -49,6 +49,7 @@ steps:
   - ask:
       en: "Bob’s txn has the same compare, and both are under way at once. Who gets the lock?"
       zh: "Bob 的事务条件相同，两个事务同时在处理。谁会拿到锁？"
+    id: racingTxns
     show: {view: store, command: lb}
     answers:
       - text: {en: "Neither gets it: they conflict", zh: "都拿不到：两者冲突"}
@@ -143,6 +144,7 @@ steps:
   - ask:
       en: "Alice sends the same txn again. Which value will `order` have afterwards?"
       zh: "Alice 把同一个事务原样再发一次。之后 `order` 的值是什么？"
+    id: retriedTxn
     show: {view: store, command: a2}
     answers:
       - text: {en: "paid: to etcd it is a new request", zh: "paid：对 etcd 来说这是新请求"}

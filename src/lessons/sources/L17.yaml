@@ -41,6 +41,7 @@ steps:
   - ask:
       en: "Next come a delete, `del pet`, and `put pet fish`. What are the version and create_revision of `pet` then?"
       zh: "接着执行 `del pet` 和 `put pet fish`。之后 `pet` 的 version 和 create_revision 各是多少？"
+    id: recreatedKey
     show: store
     draw: [-modRevisions]
     answers:
@@ -71,6 +72,7 @@ steps:
   - ask:
       en: "`pet` was deleted, and is now `fish`. What does `get pet --rev=4` return?"
       zh: "`pet` 被删除过，现在的值是 `fish`。`get pet --rev=4` 会返回什么？"
+    id: pastRead
     show: store
     draw: [-storeDetails]
     answers:

@@ -69,6 +69,7 @@ steps:
   - ask:
       en: "The app also knows n3’s address. If n2 crashes and a job is then added, what happens to that event?"
       zh: "应用也配置了 n3 的地址。如果 n2 宕机，随后又写入一个 job，这个事件会怎样？"
+    id: missedEvent
     of: stage
     answers:
       - text: {en: "Delivered once, a little later", zh: "只收到一次，但稍有延迟"}

@@ -49,6 +49,7 @@ steps:
   - ask:
       en: "The app is paused and cannot renew. When the last second has passed, who deletes `/svc/a`?"
       zh: "应用被暂停，无法续约。最后 1 秒过去后，`/svc/a` 由谁来删除？"
+    id: whoDeletes
     show: store
     of: log
     answers:
@@ -88,6 +89,7 @@ steps:
   - ask:
       en: "If the leader, n1, crashes now, what does the next leader do with the lease of `/svc/b`?"
       zh: "如果 Leader n1 现在宕机，新 Leader 会怎么处理 `/svc/b` 的租约？"
+    id: leaseAfterElection
     show: store
     answers:
       - text: {en: "Revokes it at once: its time is up", zh: "立即撤销：时间已经到了"}

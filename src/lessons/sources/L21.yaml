@@ -32,6 +32,7 @@ steps:
   - ask:
       en: "*Compaction* at revision 5 discards the history of revisions 2 to 4. Which command will still work?"
       zh: "在 revision 5 *压缩*，会丢弃 revision 2 到 4 的历史。之后哪条命令还能成功？"
+    id: afterCompaction
     show: store
     answers:
       - text: {en: "`get size --rev=4`", zh: "`get size --rev=4`"}

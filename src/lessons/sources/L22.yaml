@@ -46,6 +46,7 @@ steps:
   - ask:
       en: "n3 has crashed again, and n4 never started. Can the other two still commit?"
       zh: "n3 再次宕机，n4 从未启动。剩下的两个节点还能提交吗？"
+    id: addedFirst
     of: stage
     answers:
       - text: {en: "Yes, after we remove n3", zh: "能，移除 n3 就行"}
@@ -96,6 +97,7 @@ steps:
   - ask:
       en: "n4 is added as a *learner*, a member without a vote, and has not started yet. Does a put succeed?"
       zh: "n4 以 *Learner*（不投票的节点）的身份加入，尚未启动。现在 put 能成功吗？"
+    id: learnerPut
     of: n4
     answers:
       - text: {en: "Yes: n1 and n2 are the quorum", zh: "能：n1 和 n2 就是多数派"}

@@ -39,6 +39,7 @@ steps:
   - ask:
       en: "n3 needs entry 2 next, but n1 has discarded it. How will n3 catch up once we reconnect it?"
       zh: "n3 接下来需要条目 2，但 n1 已经把它丢弃了。恢复连接后，n3 怎样追上？"
+    id: discardedEntries
     of: log
     answers:
       - text: {en: "It must be removed and added again", zh: "只能移除后重新添加"}
@@ -76,6 +77,7 @@ steps:
   - ask:
       en: "Entry 2, which wrote `cat`, is gone. What does n3 return if we ask for that write’s revision: `get pet --rev=2`?"
       zh: "写入 `cat` 的条目 2 已被丢弃。在 n3 上按那次写入的 revision 读取，`get pet --rev=2` 会得到什么？"
+    id: revisionAfterSnapshot
     of: log
     draw: [-appends]
     answers:

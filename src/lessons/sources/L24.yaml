@@ -35,6 +35,7 @@ steps:
   - ask:
       en: "Suppose Alice's process pauses for a long time, just before her write. What happens to the lock?"
       zh: "假设 Alice 正要写入，进程却长时间暂停了。这把锁会怎样？"
+    id: pausedHolder
     show: store
     answers:
       - text: {en: "She keeps it until she releases it", zh: "一直归她，直到她主动释放"}
@@ -63,6 +64,7 @@ steps:
   - ask:
       en: "Alice will resume, unaware that she lost the lock, and send `put report stale`. What happens?"
       zh: "Alice 即将恢复。她不知道锁已丢失，会接着发送 `put report stale`。结果会怎样？"
+    id: unfencedWrite
     show: store
     answers:
       - text: {en: "It fails: her lease has expired", zh: "失败：她的租约已过期"}
@@ -112,6 +114,7 @@ steps:
   - ask:
       en: "Alice will resume and send: “if my key's create_revision is still 2, then put.” What happens?"
       zh: "Alice 即将恢复并发送：“如果我的 key 的 create_revision 仍是 2，就写入。”结果会怎样？"
+    id: fencedWrite
     show: store
     answers:
       - text: {en: "The compare is false, so nothing is written", zh: "条件不成立，什么也不写"}

@@ -64,6 +64,7 @@ steps:
   - ask:
       en: "Only now will the balancer watch the prefix, from revision 3 (`--rev=3`). Which servers will the watch report?"
       zh: "负载均衡器现在才去 watch 这个前缀，并指定从 revision 3 开始（`--rev=3`）。它会收到哪些服务器的注册通知？"
+    id: lateWatch
     show: store
     answers:
       - text: {en: "None: it is too late", zh: "都收不到：已经晚了"}
@@ -91,6 +92,7 @@ steps:
   - ask:
       en: "web1 is about to lose its network connection. When will the balancer be told?"
       zh: "web1 马上要断网了。负载均衡器什么时候会得到通知？"
+    id: lostServer
     show: store
     answers:
       - text: {en: "At once", zh: "立刻"}
@@ -145,6 +147,7 @@ steps:
   - ask:
       en: "You will change `discount` to `25%`. When you get OK, must web1 and web2 know it already?"
       zh: "你要把 `discount` 改成 `25%`。收到 OK 时，web1 和 web2 一定都知道新值了吗？"
+    id: configDelay
     show: store
     answers:
       - text: {en: "No, they may be told a little later", zh: "不一定，通知可能稍后才到"}

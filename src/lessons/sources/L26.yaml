@@ -72,6 +72,7 @@ steps:
   - ask:
       en: "api1 now sends an upgrade to `v2`, still based on resourceVersion 2. What happens?"
       zh: "api1 要把 Pod 升级到 `v2`，但依据的还是 resourceVersion 2。结果会怎样？"
+    id: staleUpdate
     show: {view: store, command: stale}
     answers:
       - text: {en: "It overwrites api2’s change", zh: "覆盖 api2 的修改"}
@@ -141,6 +142,7 @@ steps:
   - ask:
       en: "To save space, Kubernetes will *compact* etcd: discard the history before revision 5. What happens when api2 reconnects?"
       zh: "为了节省空间，Kubernetes 将*压缩*（compact）etcd，丢弃 revision 5 之前的历史。api2 重连后会怎样？"
+    id: compactedWatch
     show: {view: store, command: w}
     answers:
       - text: {en: "It receives revisions 4 and 5", zh: "收到 revision 4 和 5"}
@@ -182,6 +184,7 @@ steps:
   - ask:
       en: "In another cluster, etcd has lost its majority. What happens to the pods that are running?"
       zh: "另一个集群的 etcd 失去了多数派。正在运行的 Pod 会怎样？"
+    id: podsWithoutQuorum
     of: stage
     draw: [links, roles]
     answers:

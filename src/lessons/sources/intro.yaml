@@ -203,6 +203,7 @@ steps:
   - ask:
       en: "The majority commits `fish`. Once n2 is reconnected, what will `pet` be?"
       zh: "多数派提交了 `fish`。n2 恢复连接后，`pet` 会是什么？"
+    id: afterPartition
     of: log
     draw: [-clients]
     answers:

@@ -58,7 +58,7 @@ export interface LessonVersion {
   readonly digest: string;
   /** The step index of each question. */
   readonly questions: readonly number[];
-  /** Identifies each question of a teacher's lesson, whose edits may add, drop and reorder them. */
+  /** Identifies each question across edits, which may add, drop and reorder them. */
   readonly questionKeys?: readonly string[];
 }
 

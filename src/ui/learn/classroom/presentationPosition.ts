@@ -6,7 +6,8 @@ import { annotationsAt, isRevealed, type RunPosition } from '../../core/run/anno
 import { FILE_LESSON_ID } from '../../core/stores/activity.ts';
 import { fileLessonDigest } from '../lessons/player/fileLesson.ts';
 import type { LessonState } from '../lessons/player/lessonState.ts';
-import { LEGACY_QUESTIONS, versionOf } from '../lessons/player/lessonVersion.ts';
+import { versionOf } from '../lessons/player/lessonVersion.ts';
+import { INDEXED_QUESTIONS, LEGACY_QUESTIONS } from '../lessons/player/releasedQuestions.ts';
 import { buttonOf } from '../lessons/player/steps.ts';
 import { nextOnPath } from '../lessons/storedPath.ts';
 import type { ProjectorState } from './channelProtocol.ts';
@@ -66,8 +67,15 @@ export function lessonQuestionKey(
   keys: readonly string[],
 ): string {
   const question = steps.slice(0, at + 1).filter(({ type }) => type === 'ask').length - 1;
-  const key = `${lesson.id} ${versionOf(lesson).questionKeys?.[question] ?? question}`;
+  const id = versionOf(lesson).questionKeys?.[question];
+  const key = `${lesson.id} ${id ?? question}`;
   if (lesson.id === FILE_LESSON_ID && !keys.includes(key)) return `${key} ${fileLessonDigest(lesson)}`;
-  const legacy = LEGACY_QUESTIONS[lesson.id]?.voteKeys[question];
-  return keys.find((each) => legacy !== undefined && each.startsWith(legacy)) ?? key;
+  const index = id === undefined ? question : INDEXED_QUESTIONS[lesson.id]?.indexOf(id);
+  return keys.find((each) => index !== undefined && isReleasedKey(each, lesson.id, index)) ?? key;
+}
+
+/** @param index the question's index in the releases that had no question ids */
+function isReleasedKey(key: string, lessonId: string, index: number): boolean {
+  const prefix = LEGACY_QUESTIONS[lessonId]?.voteKeys[index];
+  return key === `${lessonId} ${index}` || (prefix !== undefined && key.startsWith(prefix));
 }

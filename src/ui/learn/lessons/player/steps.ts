@@ -3,7 +3,7 @@ import type { Lesson } from '../../../../lessons/index.ts';
 import type { Mark } from '../../../../workers/index.ts';
 import { type Subject, subjectOf } from '../../../core/views/subject.ts';
 
-type Question = Extract<Mark, { readonly type: 'question' }>;
+export type Question = Extract<Mark, { readonly type: 'question' }>;
 
 export type PlayerStep =
   | { readonly type: 'caption'; readonly scene: number; readonly at: number; readonly mark: Mark }
