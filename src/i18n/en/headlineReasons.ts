@@ -183,7 +183,7 @@ export function snapshotNeed(need: Omit<Reason<'snapshot'>, 'type' | 'claims'>, 
 function onMajority({ index, endpoint, follows, cannotHearLeader, claims }: Reason<'onMajority'>, term: ChooseWords): string {
   const mayRespond = `, so ${endpoint} can respond${follows ? ' once it has applied it' : ''}`;
   const then =
-    endpoint === undefined ? '' : cannotHearLeader ? `, but ${endpoint} is cut off and does not know it yet` : mayRespond;
+    endpoint === undefined ? '' : cannotHearLeader ? `, but ${endpoint} cannot hear the leader and does not know it` : mayRespond;
   return `A majority has entry ${index} on disk${then}.${claims.length > 0 ? ` ${term('The commit index reaches the followers', 'The followers hear of the commit')} next.` : ''}`;
 }
 
