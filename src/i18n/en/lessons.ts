@@ -23,7 +23,15 @@ export const lessons = {
   ended: (title: string) => `You have finished “${title}”.`,
   ungradedTasks: 'Try it, if you like. This is not graded.',
   tasks: (done: number, count: number) => `Your turn: ${done} of ${count} ${count === 1 ? 'task' : 'tasks'} done`,
-  challenge: 'The challenge starts on a new cluster.',
+  score({ rightCount, answeredCount, questionCount }: Record<'rightCount' | 'answeredCount' | 'questionCount', number>): string {
+    if (answeredCount === 0) return 'You have not answered a question yet.';
+    const unanswered = answeredCount < questionCount ? `, with ${questionCount - answeredCount} unanswered` : '';
+    return `You got ${rightCount} of ${questionCount} ${questionCount === 1 ? 'question' : 'questions'} right${unanswered}.`;
+  },
+  review: (count: number): string => (count === 1 ? 'Review question' : 'Review questions'),
+  reviewQuestion: (number: number) => `Review question ${number}`,
+  backToResult: 'Back to your result',
+  practise: 'Practice exercises',
   explore: 'Explore this cluster',
   tryIt: 'Try the challenge',
   choosePath: 'Choose what to learn next:',

@@ -24,7 +24,15 @@ export const lessons: typeof english = {
   ended: (title) => `你已学完《${title}》。`,
   ungradedTasks: '可以动手试试，这部分不计分。',
   tasks: (done, count) => `轮到你了：已完成 ${done}/${count} 个任务`,
-  challenge: '挑战会在一个新集群上进行。',
+  score({ rightCount, answeredCount, questionCount }) {
+    if (answeredCount === 0) return '你还没有答题。';
+    const unanswered = answeredCount < questionCount ? `，${questionCount - answeredCount} 题未答` : '';
+    return `共 ${questionCount} 题，答对 ${rightCount} 题${unanswered}。`;
+  },
+  review: () => '回顾题目',
+  reviewQuestion: (number) => `回顾第 ${number} 题`,
+  backToResult: '返回答题结果',
+  practise: '做配套练习',
   explore: '自由操作这个集群',
   tryIt: '开始挑战',
   choosePath: '接下来想学什么？',

@@ -1,13 +1,16 @@
 /** Persists the progress in lessons and drills in localStorage. It never leaves the browser. */
 
 import { boolean, integer, objectOf, optional } from './parsers.ts';
-import { parseLessonVersion, WEB_STORAGE } from './storage.ts';
+import { parseChosenAnswers, parseLessonVersion, WEB_STORAGE } from './storage.ts';
 import { MAP } from './storedRecord.ts';
 
 const parseProgress = objectOf({
   /** The step seen last, from 0. */
   step: integer,
-  /** The version of the lesson that `step` refers to. */
+  chosen: optional(parseChosenAnswers),
+  /** When the user reached `step`, in ms since 1970. */
+  reachedAt: optional(integer),
+  /** The version of the lesson that `step` and `chosen` refer to. */
   version: optional(parseLessonVersion),
   isDone: boolean,
   /** Its challenge was met. */
@@ -28,16 +31,15 @@ export function readProgress(): ProgressByLesson {
   return Object.fromEntries(record.entries());
 }
 
-/** `isDone` and `isMet` never go back to false. */
+/** A new `step` replaces the whole position. `isDone` and `isMet` never go back to false. */
 export function saveProgress(id: string, now: Partial<LessonProgress>): void {
   const before = record.read(id);
-  const { step = 0, isDone = false, isMet = false } = before ?? {};
-  const version = now.step === undefined ? before?.version : now.version;
+  const position = now.step === undefined ? before : now;
   const next: LessonProgress = {
-    step: now.step ?? step,
-    ...(version && { version }),
-    isDone: isDone || now.isDone === true,
-    isMet: isMet || now.isMet === true,
+    step: 0,
+    ...position,
+    isDone: before?.isDone === true || now.isDone === true,
+    isMet: before?.isMet === true || now.isMet === true,
   };
   record.write(next, id);
 }

@@ -24,10 +24,13 @@ export const parseLessonVersion = objectOf({
   questionKeys: optional(arrayOf(string)),
 });
 
+/** Pairs of step index and answer index. */
+export const parseChosenAnswers = arrayOf((json) => [integer(array(json)[0]), integer(array(json)[1])] as const);
+
 const parseLessonPosition = objectOf({
   id: string,
   step: (json) => (json === 'challenge' ? json : integer(json)),
-  chosen: arrayOf((json) => [integer(array(json)[0]), integer(array(json)[1])] as const),
+  chosen: parseChosenAnswers,
   doneTaskCount: optional(integer),
   version: optional(parseLessonVersion),
   isAway: optional(boolean),

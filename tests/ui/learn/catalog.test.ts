@@ -31,12 +31,16 @@ test.each([undefined, ...PATH_IDS])('the lessons of the path %s count from 1, an
   expect(idsOf(LESSONS).filter((id) => !ids.includes(id) && lessonNumber(id, path) !== 0)).toEqual([]);
 });
 
-test('the next lesson of a path is one in progress, or else the first that is not completed', () => {
+test('a path continues from the lesson that the user was in last', () => {
   const lessons = lessonsOf('operators');
   const started = { step: 2, isDone: false, isMet: false };
   const done = { ...started, isDone: true };
   expect(nextLesson(lessons, { L01: started })?.id).toBe('L02');
   expect(nextLesson(lessons, { L02: done })?.id).toBe('L07');
   expect(nextLesson(lessons, { L02: done, L21: started })?.id).toBe('L21');
+  expect(nextLesson(lessons, { L07: done })?.id).toBe('L13');
+  expect(nextLesson(lessons, { L23: done })?.id).toBe('L02');
+  expect(nextLesson(lessons, { L07: { ...done, reachedAt: 20 }, L22: { ...started, reachedAt: 10 } })?.id).toBe('L13');
+  expect(nextLesson(lessons, { L07: { ...started, reachedAt: 20 }, L22: { ...done, reachedAt: 10 } })?.id).toBe('L07');
   expect(nextLesson(lessons, Object.fromEntries(lessons.map(({ id }) => [id, done])))).toBeUndefined();
 });

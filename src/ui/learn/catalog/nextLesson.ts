@@ -2,7 +2,12 @@
 import type { LessonSummary } from '../../../lessons/index.ts';
 import { isInProgress, type ProgressByLesson } from '../../persistence/courseProgress.ts';
 
-/** The first lesson in progress, or else the first that is not completed. */
+/** The lesson that the user was in last, or the next one that is not completed. The ones that they skipped come last. */
 export function nextLesson(lessons: readonly LessonSummary[], progress: ProgressByLesson): LessonSummary | undefined {
-  return lessons.find(({ id }) => isInProgress(progress[id])) ?? lessons.find(({ id }) => progress[id]?.isDone !== true);
+  // Earlier releases stored no time. Among their lessons, one in progress counts as later than a completed one.
+  const recencyOf = ({ id }: LessonSummary): number => progress[id]?.reachedAt ?? Number(isInProgress(progress[id]));
+  const begun = lessons.filter(({ id }) => progress[id]?.isDone || isInProgress(progress[id]));
+  const latest = begun.toSorted((a, b) => recencyOf(a) - recencyOf(b)).at(-1);
+  const onwards = latest === undefined ? [] : lessons.slice(lessons.indexOf(latest));
+  return [...onwards, ...lessons].find(({ id }) => progress[id]?.isDone !== true);
 }

@@ -3,14 +3,14 @@ import { isOwnLessonId } from '../../../base/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import type { LessonState } from './player/lessonState.ts';
-import { storedStep } from './player/storedPosition.ts';
+import { storedPlace } from './player/storedPosition.ts';
 import styles from './StepContent.module.css';
 import { useLessonPlayer } from './useLessonPlayer.ts';
 
 export function ContinueOffer({ current: { lesson, assigned } }: { readonly current: LessonState }) {
   const messages = useMessages().lessons;
   const player = useLessonPlayer();
-  const step = storedStep(lesson, assigned);
+  const { step } = storedPlace(lesson, assigned);
   if (step === 0) return undefined;
   return (
     <Button

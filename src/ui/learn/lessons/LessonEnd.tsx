@@ -1,15 +1,19 @@
-/** The last step of a lesson: any tasks to try, its summary, and its challenge or else the next lesson. */
+/** The last step of a lesson: any tasks to try, its summary, the score, and what to do next. */
 
 import { INTRO_ID, type PathId } from '../../../lessons/index.ts';
+import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
-import { useMessages } from '../../core/appContext.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
+import { useTextForm } from '../../core/views/textForm.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { ContinueButton } from '../challenge/ContinueButton.tsx';
+import { exerciseKindsOf } from '../practice/prerequisites.ts';
 import { EntryPaths } from './EntryPaths.tsx';
 import { endingActions } from './endingActions.ts';
-import { isHandedOver, type LessonState } from './player/lessonState.ts';
+import { LessonScore } from './LessonScore.tsx';
+import { areTasksDone, isHandedOver, type LessonState } from './player/lessonState.ts';
 import styles from './StepContent.module.css';
 import { nextLessonAfter, pathChoice } from './storedPath.ts';
 import { useLessonPlayer } from './useLessonPlayer.ts';
@@ -19,12 +23,14 @@ export function LessonEnd({ current, isBrief }: { readonly current: LessonState;
   const messages = useMessages().lessons;
   const language = useLanguage();
   const player = useLessonPlayer();
-  const { lesson, doneTaskCount } = current;
-  const { challenge, summary } = lesson;
+  const { lesson } = current;
+  const { summary } = lesson;
   const actions = endingActions(current, player);
   // The header has the primary action in place of Next, unless the cluster was handed over.
   const ownActions = isHandedOver(current) ? actions : actions.slice(1);
-  const isFinished = lesson.try?.[doneTaskCount]?.done === undefined;
+  const isFinished = areTasksDone(current);
+  // On a phone, an open task needs the room.
+  const hasScore = useTextForm() !== 'compact' || isFinished;
 
   function startPath(path: PathId): void {
     pathChoice.write(path);
@@ -35,19 +41,16 @@ export function LessonEnd({ current, isBrief }: { readonly current: LessonState;
   return (
     <div className={styles.ending} data-marked="end" data-is-ongoing={isHandedOver(current)} tabIndex={-1}>
       {lesson.try !== undefined && <Tasks current={current} />}
-      {isFinished && (
-        <p className={styles.success}>
-          <Icon name="check" /> {messages.ended(localize(language, lesson.title))}
-        </p>
-      )}
+      {isFinished && <p className={styles.finished}>{messages.ended(localize(language, lesson.title))}</p>}
       {isFinished && summary !== undefined && (
         <p className={styles.summary}>
           <InlineMarkup>{localize(language, summary)}</InlineMarkup>
         </p>
       )}
-      {challenge !== undefined && <p className={styles.note}>{messages.challenge}</p>}
+      {hasScore && <LessonScore current={current} />}
       {ownActions.length > 0 && (
         <div className={styles.actions}>
+          <PracticeButton lessonId={lesson.id} />
           {ownActions.map((action) =>
             lesson.id === INTRO_ID && action.id === 'nextLesson' ? (
               <EntryPaths key={action.id} onChoose={startPath} />
@@ -58,6 +61,21 @@ export function LessonEnd({ current, isBrief }: { readonly current: LessonState;
         </div>
       )}
     </div>
+  );
+}
+
+function PracticeButton({ lessonId }: { readonly lessonId: string }) {
+  const app = useApp();
+  const messages = useMessages().lessons;
+  const kinds = exerciseKindsOf(lessonId);
+  if (kinds.length === 0) return undefined;
+  function open(): void {
+    import('../practice/practiceStore.ts').then(({ openPractice }) => openPractice(app, kinds), app.actions.reportChunkError);
+  }
+  return (
+    <Button data-action="practiseLesson" onClick={open}>
+      {messages.practise}
+    </Button>
   );
 }
 

@@ -35,6 +35,8 @@ export interface LessonPlayer {
   setAssigned(lessons: readonly AssignedLesson[]): void;
   next(): void;
   back(): void;
+  /** Goes from the ending to the question at this step. Its explanation leads back to the ending. */
+  review(step: number): void;
   /** Locks in an answer and plays its result. */
   choose(answer: number): void;
   /** Turns automatic advancing on or off. */
@@ -76,6 +78,10 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     setAssigned: library.setAssigned,
     next: () => dispatch({ type: 'next', isPresenter: overlay.getState().opened.projector !== undefined }),
     back: () => dispatch({ type: 'back' }),
+    review(step) {
+      beginOpenRequest(app);
+      dispatch({ type: 'review', step });
+    },
     choose(answer) {
       const { current } = store.getState();
       dispatch({ type: 'choose', answer, committed: current?.assigned && committedAnswers(current.assigned, current.steps) });

@@ -6,7 +6,7 @@ import { type Action, expandControls, type PicturePart, type Run } from '../../.
 import type { AppServices } from '../../core/appContext.tsx';
 import { type LessonView, type Subject, subjectOf, viewOfSubject } from '../../core/views/subject.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
-import { isHandedOver, isInScene, type LessonState } from './player/lessonState.ts';
+import { isHandedOver, isInScene, type LessonState, returnsToEnding } from './player/lessonState.ts';
 import type { LessonStore } from './player/playerState.ts';
 import { buttonOf, stepAfter, stepAt, subjectAt, usesStore } from './player/steps.ts';
 import { storeNeedsOf } from './storeNeeds.ts';
@@ -59,7 +59,7 @@ function previousStopTime(steps: LessonState['steps'], index: number): number {
   return steps.findLast((step) => step.scene === scene && step.at < at)?.at ?? at - FIRST_STOP_SPAN;
 }
 
-/** Decided for the whole lesson and by its English text, so that the type and the button do not change from step to step. */
+/** Decided for the whole lesson and by its English text, so that the type does not change from step to step. */
 function hasShortCaptions({ steps }: LessonState): boolean {
   return steps.every((step) => step.type !== 'caption' || isShortText(localize('en', step.mark.text)));
 }
@@ -104,7 +104,9 @@ function partsAt({ steps }: LessonState, at: number): readonly PicturePart[] {
 }
 
 /** The action that the step's button names: the first one after it. */
-function actionOf({ where, lesson, steps, at }: LessonState): Action | undefined {
+function actionOf(current: LessonState): Action | undefined {
+  if (returnsToEnding(current)) return undefined;
+  const { where, lesson, steps, at } = current;
   const step = steps[at];
   if (where !== 'step' || step === undefined || buttonOf(step) === undefined) return undefined;
   return lesson.scenes[step.scene]?.journal.find((entry) => entry.at >= step.at)?.action;

@@ -3,6 +3,7 @@ import { unreachable } from '../../../base/index.ts';
 import type { Language, Messages } from '../../../i18n/index.ts';
 import { lettersOf } from '../../components/question/answerLetters.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
+import { resultOf } from './player/lessonResult.ts';
 import { answerAt, answersToExplain, type LessonState } from './player/lessonState.ts';
 
 export function stepPlainText(
@@ -37,7 +38,9 @@ export function stepPlainText(
       const { lesson, doneTaskCount } = current;
       const task = lesson.try?.[doneTaskCount];
       if (task?.done !== undefined) return `${messages.lessons.tasks(doneTaskCount, lesson.try?.length ?? 0)}. ${translate(task)}`;
-      return `${messages.lessons.ended(translate(lesson.title))} ${translate(lesson.summary ?? '')}`.trim();
+      const result = resultOf(current);
+      const score = result.answeredCount > 0 ? messages.lessons.score(result) : '';
+      return [messages.lessons.ended(translate(lesson.title)), translate(lesson.summary ?? ''), score].filter(Boolean).join(' ');
     }
     default:
       return unreachable(step);

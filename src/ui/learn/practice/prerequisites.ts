@@ -6,7 +6,8 @@ const LESSON_IDS: Readonly<Record<ExerciseKind, string>> = {
   vote: 'L08',
   append: 'L03',
   commit: 'L10',
-  termAndRole: 'L05',
+  // Its messages have all the fields of AppendEntries and RequestVote.
+  termAndRole: 'L08',
   possible: 'L08',
   electable: 'L08',
   safe: 'L10',
@@ -19,4 +20,10 @@ const LESSON_IDS: Readonly<Record<ExerciseKind, string>> = {
 
 export function prerequisiteOf(kind: ExerciseKind): LessonSummary {
   return LESSONS.find(({ id }) => id === LESSON_IDS[kind]) as LessonSummary; // a test checks each id
+}
+
+/** The kinds of exercise that a lesson prepares for. */
+export function exerciseKindsOf(lessonId: string): readonly ExerciseKind[] {
+  const kinds = Object.keys(LESSON_IDS) as ExerciseKind[]; // the table has no other keys
+  return kinds.filter((kind) => LESSON_IDS[kind] === lessonId);
 }

@@ -50,7 +50,7 @@ test('homework opens no further than its first open question, records each answe
     expect(JSON.stringify(run().state().annotations)).not.toContain('isRight');
     player.choose(answer);
   }
-  expect(session?.store.getState().progress.items[0]?.answers).toEqual([0, 1]);
+  expect(session?.store.getState().progress.items[0]?.answers.slice(0, 2)).toEqual([0, 1]);
   await player.leave();
   await session?.openItem(0);
   expect([shown()?.at, readProgress()]).toEqual([SECOND_QUESTION, {}]);
@@ -152,4 +152,36 @@ test('a jump to another step wakes the scheduler', async () => {
   const wake = vi.spyOn(app.scheduler, 'wake');
   player.back();
   expect(wake).toHaveBeenCalled();
+});
+
+test('Continue restores the answers after another lesson was opened', async () => {
+  const { player, shown } = openPage();
+  await player.open('L03', { step: FIRST_QUESTION });
+  player.choose(1);
+  await player.open('L01');
+  await player.open('L03', { step: 'stored' });
+  expect(shown()?.chosen).toEqual(new Map([[FIRST_QUESTION, 1]]));
+});
+
+test.each([
+  ['L03', 'step'],
+  ['intro', 'branch'],
+])('the ending of %s leads to a missed question and back, and the lesson stays completed', async (id, whereAtEnd) => {
+  const { player, shown, run } = openPage();
+  const steps = stepsOf(await loadLesson(id));
+  const [asked = 0] = questionSteps(steps);
+  const explained = steps.findIndex(({ type }) => type === 'explain');
+  const arrive = (at: number, where: string) =>
+    vi.waitUntil(() => shown()?.at === at && shown()?.where === where, { interval: 1, timeout: WAIT_TIMEOUT_MS });
+  await player.open(id, { step: Infinity });
+  player.review(asked);
+  await arrive(asked, 'step');
+  player.choose(0);
+  for (let at = asked + 1; at <= explained; at++) {
+    if (run().state().playing) player.next();
+    await arrive(at, 'step');
+    player.next();
+  }
+  await arrive(steps.length - 1, whereAtEnd);
+  expect([shown()?.chosen.get(asked), shown()?.reviewed, readProgress()[id]?.isDone]).toEqual([0, undefined, true]);
 });

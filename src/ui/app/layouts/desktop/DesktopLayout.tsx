@@ -2,7 +2,7 @@
 import { type CSSProperties, memo } from 'react';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
 import { ResizeHandle } from '../../../components/ResizeHandle.tsx';
-import { useArrangement, useFrame, useIsStarting, usePageState } from '../../../core/hooks.ts';
+import { useArrangement, useFrame, useIsStarting } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { TextFormContext } from '../../../core/views/textForm.ts';
 import { TopBar } from '../../../regions/topbar/TopBar.tsx';
@@ -54,10 +54,9 @@ export const DesktopLayout = memo(function DesktopLayout() {
 const Task = memo(function Task({ hasHeadline }: { readonly hasHeadline: boolean }) {
   const isColumn = useArrangement(({ desktop }) => desktop.text === 'task');
   const hasTask = useArrangement((shown) => shown.hasTask);
-  const isShort = usePageState((page) => page.lessonView?.hasShortCaptions);
   return (
     <TextFormContext value={isColumn ? 'column' : 'wide'}>
-      <section className={styles.task} data-has-task={hasTask || undefined} data-short={isShort || undefined}>
+      <section className={styles.task} data-has-task={hasTask || undefined}>
         <LessonHeader>{!isColumn && <LessonNavigation />}</LessonHeader>
         <div className={styles.taskText} data-region="task">
           <TaskText />

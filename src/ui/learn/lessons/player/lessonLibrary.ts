@@ -5,7 +5,7 @@ import type { LessonPlace } from '../../../core/stores/activity.ts';
 import type { AssignedLesson, PlayedLesson } from './assignedLesson.ts';
 import { type LessonStart, type LessonState, stateAt } from './lessonState.ts';
 import { migratePlace } from './lessonVersion.ts';
-import { storedStep } from './storedPosition.ts';
+import { storedPlace } from './storedPosition.ts';
 
 export interface LessonLibrary {
   setAssigned(lessons: readonly AssignedLesson[]): void;
@@ -38,7 +38,9 @@ export function createLessonLibrary(onLoadError: () => void): LessonLibrary {
         typeof source === 'string'
           ? await find(assignedLessons.find(({ copyOf }) => copyOf === source)?.lesson.id ?? source)
           : { lesson: source, assigned: undefined };
-      return lesson && stateAt(lesson, assigned, step === 'stored' ? storedStep(lesson, assigned) : step, []);
+      if (lesson === undefined) return undefined;
+      const place = step === 'stored' ? storedPlace(lesson, assigned) : { step, chosen: [] };
+      return stateAt(lesson, assigned, place.step, place.chosen);
     },
     async load(place) {
       const { lesson, assigned } = await find(place.id, place.version?.digest);

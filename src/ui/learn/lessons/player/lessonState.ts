@@ -1,11 +1,11 @@
 /** The position in a lesson: its current step and the chosen answers. Pure. */
 
-import type { Mark, SavedRun } from '../../../../workers/index.ts';
+import type { SavedRun } from '../../../../workers/index.ts';
 import type { LessonActivity, LessonPlace } from '../../../core/stores/activity.ts';
 import type { AssignedLesson, PlayedLesson } from './assignedLesson.ts';
 import { committedAnswers, lastAllowedStep } from './assignedLesson.ts';
 import { isCurrentVersion, versionOf } from './lessonVersion.ts';
-import type { PlayerStep } from './steps.ts';
+import type { PlayerStep, Question } from './steps.ts';
 import { stepsOf } from './steps.ts';
 
 export interface LessonStart {
@@ -31,6 +31,8 @@ export interface LessonState {
   readonly isTakenOver: boolean;
   /** Of the tasks in a cluster that was handed over. */
   readonly doneTaskCount: number;
+  /** The question that the user has gone back to from the ending. */
+  readonly reviewed?: Question | undefined;
 }
 
 export function placeOf({ lesson, at, chosen, doneTaskCount }: LessonState): LessonPlace {
@@ -60,6 +62,17 @@ export function sceneOf({ lesson, steps, at }: LessonState): SavedRun | undefine
 /** A lesson with things to try ends by handing its run over to the user, who then acts in it as in a branch. */
 export function isHandedOver({ lesson, steps, at, where }: LessonState): boolean {
   return lesson.try !== undefined && steps[at]?.type === 'end' && where === 'branch';
+}
+
+/** Whether the ending has no task left that can be ticked off. */
+export function areTasksDone({ lesson, doneTaskCount }: LessonState): boolean {
+  return lesson.try?.[doneTaskCount]?.done === undefined;
+}
+
+/** At the explanation of a question under review, Next returns to the ending. */
+export function returnsToEnding({ steps, at, where, reviewed }: LessonState): boolean {
+  const step = steps[at];
+  return where === 'step' && step?.type === 'explain' && step.mark === reviewed;
 }
 
 export function lastStepOf({ assigned, steps, chosen }: LessonState): number {
@@ -94,7 +107,7 @@ export function answerAt({ steps, at, chosen }: Pick<LessonState, 'steps' | 'at'
   return chosen.get(steps[at]?.type === 'explain' ? steps.slice(0, at).findLastIndex(({ type }) => type === 'ask') : at);
 }
 
-type Answer = Extract<Mark, { readonly type: 'question' }>['answers'][number];
+type Answer = Question['answers'][number];
 
 /** Indexes of the answers to explain: the chosen one, then every other correct one. */
 export function answersToExplain(answers: readonly Answer[], chosen: number | undefined): readonly number[] {

@@ -59,6 +59,8 @@ export type LessonEvent =
   /** A presenter may pass a question, because the class votes instead. */
   | { readonly type: 'next'; readonly isPresenter: boolean }
   | { readonly type: 'back' }
+  /** Goes from the ending to the question at this step. */
+  | { readonly type: 'review'; readonly step: number }
   /** `committed`: the homework's answers, to which another tab may have added. */
   | { readonly type: 'choose'; readonly answer: number; readonly committed: LessonState['chosen'] | undefined }
   | { readonly type: 'setAutoplay'; readonly isAutoplay: boolean }

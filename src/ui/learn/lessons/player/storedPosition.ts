@@ -37,16 +37,18 @@ export function saveLessonPosition({ runs }: AppServices, state: LessonState | u
 }
 
 /** Writes the progress in the course or the assignment. */
-export function saveLessonProgress({ lesson, assigned, steps, at }: LessonState): void {
+export function saveLessonProgress({ lesson, assigned, steps, at, chosen }: LessonState): void {
   if (lesson.id === FILE_LESSON_ID) return;
   const isDone = steps[at]?.type === 'end';
-  if (assigned === undefined) saveProgress(lesson.id, { step: at, version: versionOf(lesson), isDone });
+  if (assigned === undefined)
+    saveProgress(lesson.id, { step: at, chosen: [...chosen], reachedAt: Date.now(), version: versionOf(lesson), isDone });
   else assigned.onStep(at, isDone);
 }
 
-/** The step at which the user left off; 0 if the lesson is new or finished. */
-export function storedStep(lesson: PlayedLesson, assigned: AssignedLesson | undefined): number {
-  if (assigned !== undefined) return assigned.storedStep();
+/** Where the user left off, with their answers; the start if the lesson is new or finished. Homework has its own record of answers. */
+export function storedPlace(lesson: PlayedLesson, assigned: AssignedLesson | undefined): Pick<LessonPlace, 'step' | 'chosen'> {
+  if (assigned !== undefined) return { step: assigned.storedStep(), chosen: [] };
   const progress = readProgress()[lesson.id];
-  return progress && isInProgress(progress) ? migratePlace(lesson, { ...progress, id: lesson.id, chosen: [] }).step : 0;
+  if (progress === undefined || !isInProgress(progress)) return { step: 0, chosen: [] };
+  return migratePlace(lesson, { id: lesson.id, chosen: [], ...progress });
 }

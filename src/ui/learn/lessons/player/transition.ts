@@ -1,6 +1,15 @@
 /** The lesson player's state machine: a state and an event give the next state and its effects. Pure. */
 import { unreachable } from '../../../../base/index.ts';
-import { isHandedOver, isInScene, type LessonStart, type LessonState, lastStepOf, withEarlierAnswers } from './lessonState.ts';
+import {
+  areTasksDone,
+  isHandedOver,
+  isInScene,
+  type LessonStart,
+  type LessonState,
+  lastStepOf,
+  returnsToEnding,
+  withEarlierAnswers,
+} from './lessonState.ts';
 import type { LessonEvent, Load, Playback, PlayerEffect, PlayerEvent, PlayerState, Transition } from './playerState.ts';
 import { stepAfter, stepAt, stepBefore } from './steps.ts';
 
@@ -20,7 +29,7 @@ export function transition(before: PlayerState, event: PlayerEvent, playback: Pl
 
 /** A link or a reload must not overwrite the step that the user has reached. */
 function isProgress(before: PlayerState, current: LessonState, event: PlayerEvent): boolean {
-  if (current.steps[current.at]?.type === 'end') return true;
+  if (current.steps[current.at]?.type === 'end' || event.type === 'choose') return true;
   const start = event.type === 'loaded' ? event.load.start : undefined;
   if (start !== undefined) return start.step !== undefined && !start.isPreview;
   return event.type !== 'enter' && event.type !== 'open' && current.at !== before.current?.at;
@@ -56,6 +65,8 @@ function handleInLesson(state: OpenState, event: LessonEvent, playback: Playback
       return next(state, event.isPresenter, playback);
     case 'back':
       return back(state, playback);
+    case 'review':
+      return review(state, event.step, playback);
     case 'choose':
       return choose(state, event, playback);
     case 'setAutoplay': {
@@ -96,6 +107,7 @@ function next(state: OpenState, isPresenter: boolean, playback: Playback): Trans
   const { assigned, steps, at, where, chosen, isAutoplay } = state.current;
   const shown = where === 'step' ? steps[at]?.type : undefined;
   if (shown === 'end') return to(state);
+  if (returnsToEnding(state.current)) return goTo(state, steps.length - 1, playback, false);
   const mayPass = assigned === undefined && (isPresenter || isAutoplay);
   if (shown === 'ask' && !chosen.has(at) && !mayPass) return to(state, { type: 'focusAnswers' });
   return goTo(state, stepAfter(steps, at, playback.playhead), playback, !playback.playing);
@@ -106,6 +118,15 @@ function back(state: OpenState, playback: Playback): Transition {
   const { steps, at } = state.current;
   const step = state.skip === undefined ? stepBefore(steps, at, playback.playhead) : Math.max(0, at - 1);
   return goTo(change(state, { isAutoplay: false }), step, playback, false);
+}
+
+function review(state: OpenState, step: number, playback: Playback): Transition {
+  const { current } = state;
+  const question = current.steps[step];
+  if (question?.type !== 'ask') return to(state);
+  const reviewing = { ...current, at: step, where: 'between', reviewed: question.mark } as const;
+  // The ending's run may be another scene, or may have been handed over.
+  return load(change(state, { isAutoplay: false }), reviewing, playback);
 }
 
 /** A press while another lesson or the challenge is starting was meant for that one. */
@@ -137,9 +158,10 @@ function show(state: OpenState, step: number, { live }: Playback): Transition {
 }
 
 function arrive(state: OpenState, at: number, ...effects: readonly PlayerEffect[]): Transition {
-  const handedOver = change(state, { at, where: 'branch', isAutoplay: false, isTakenOver: false });
+  const reviewed = state.current.steps[at]?.type === 'end' ? undefined : state.current.reviewed;
+  const handedOver = change(state, { at, reviewed, where: 'branch', isAutoplay: false, isTakenOver: false });
   if (isHandedOver(handedOver.current)) return to(handedOver, ...effects, { type: 'play' });
-  return to(change(state, { at, where: 'step' }), ...effects);
+  return to(change(state, { at, reviewed, where: 'step' }), ...effects);
 }
 
 /** Takes the position from the playhead, which the scrubber and the step keys also move. */
@@ -209,7 +231,8 @@ function positionAfter({ current, previous }: PlayerState, { target, start }: Lo
     ...target,
     chosen: current.chosen,
     isTakenOver: false,
-    doneTaskCount: 0,
+    // Tasks build on each other, so a new run starts them over. A review need not repeat them once all are done.
+    doneTaskCount: target.reviewed !== undefined && areTasksDone(current) ? current.doneTaskCount : 0,
     isAutoplay: current.isAutoplay && isInScene(target),
   };
 }
