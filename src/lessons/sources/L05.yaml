@@ -13,90 +13,107 @@ steps:
   - do: wait 5ms
   - expect: ok(w) && all(n => kv(n, pet) == cat) && inFlight(MsgHeartbeat) == 2
   - say:
-      en: "Leader n1 keeps sending heartbeats. Each one resets a follower’s *election timer*, the ring around it."
-      zh: "Leader n1 不断发送心跳。Follower 每收到一次，就重置*选举计时器*（外圈的圆环）。"
+      en: "The rings around n2 and n3 are their *election timers*. Each heartbeat from the leader resets them."
+      zh: "n2 和 n3 外圈的圆环是*选举计时器*，每收到一次 Leader 的心跳就重置。"
     of: stage
     draw: [links, roles, terms, heartbeats, timers, votes, messageLabels, timeouts]
+    button: {en: "Crash n1", zh: "让 n1 宕机"}
+  - do: [wait 30ms, stop n1, wait 20ms]
   - ask:
-      en: "The heartbeat interval is 100 ms, the election timeout 1 s. If n1 crashes, how long is there no leader?"
-      zh: "心跳间隔 100 ms，选举超时 1 秒。如果 n1 宕机，集群会有多久没有 Leader？"
+      en: "n1 has crashed. The heartbeat interval is 100 ms, and the election timeout 1 s. How long is there no leader?"
+      zh: "n1 刚刚宕机。心跳间隔 100 ms，选举超时 1 秒，集群会有多久没有 Leader？"
     id: leaderless
     of: stage
     answers:
-      - text: {en: "1 to 2 seconds", zh: "1 到 2 秒"}
+      - text: {en: "Between 1 and 2 seconds", zh: "大约 1 到 2 秒"}
         isRight: true
         why:
           en: "n2 waited a random time, between one and two times the configured 1 s. Its election took only two round trips."
           zh: "n2 等待的时间是随机的，为配置值（1 秒）的 1 到 2 倍。选举本身只用了两个来回。"
-      - text: {en: "About 100 ms: one missed heartbeat", zh: "约 100 ms：丢一次心跳"}
+      - text: {en: "About 100 milliseconds", zh: "大约 100 毫秒"}
         why: {en: "One missed heartbeat proves nothing: networks drop packets.", zh: "网络本来就会丢包，丢一次心跳不能说明 Leader 故障。"}
-      - text: {en: "Until an operator intervenes", zh: "直到人工介入"}
-        why: {en: "The other two are a quorum and elect a leader on their own.", zh: "剩下两个节点构成多数派，会自动选出新 Leader。"}
-  - do: wait 30ms
-  - expect: all(n => commit(n) == 2)
-  - say:
-      en: "n1 has committed one write, `pet=cat`. Now crash n1, and time the election."
-      zh: "n1 已提交一条写入 `pet=cat`。现在让它宕机，给选举计时。"
-    of: stage
-    draw: [+values, -heartbeats, -timeouts]
-    button: {en: "Crash n1", zh: "让 n1 宕机"}
-  - do: [stop n1, wait 1s]
+      - text: {en: "Until someone removes n1", zh: "直到 n1 被手动移除"}
+        why: {en: "n1 still counts as a member, but two of three are a quorum and can elect a leader.", zh: "n1 虽然仍算在集群里，但剩下两个节点已是多数派，能自行选出 Leader。"}
+  - do: wait 980ms
   - expect: all(n => role(n) == follower) && !inFlight(MsgHeartbeat)
   - say:
       en: "Without heartbeats, the timers run down. Each has a *random length*, and n2’s is shorter."
       zh: "心跳停了，计时器不再重置。它们的*时长是随机的*，n2 的更短。"
     of: stage
-    draw: [+elapsed, -values]
+    draw: [+elapsed, -heartbeats, -timeouts]
+  - until: leader() == n2
+  - expect: since() >= 1s && since() <= 2s && term(n2) == 2
+  - reveal:
+    of: stage
+    draw: [-timers]
+
+  - scene: {}
+  - until: leader() == n1 && all(n => commit(n) >= 1)
+  - do: [w = n1$ put pet cat, wait 100ms]
+  - until: inFlight(MsgHeartbeat) == 0
+  - until: inFlight(MsgHeartbeat) == 2
+  - do: wait 5ms
+  - do: [wait 30ms, stop n1]
   - until: role(n2) == preCandidate
   - do: wait 5ms
   - expect: inFlight(MsgPreVote) && term(n2) == 1
   - say:
-      en: "n2 times out first, and sends *PreVote*: “Would you vote for me in term 2?”"
-      zh: "n2 先超时，发出 *PreVote*：“任期 2 你愿意选我吗？”"
+      en: "We replay that election step by step. n2 times out, and sends *PreVote*: “Would you vote for me in term 2?”"
+      zh: "逐步回放这次选举。n2 先超时，发出 *PreVote*：“任期 2 你愿意选我吗？”"
     of: stage
-  - until: inFlight(MsgPreVoteResp)
-  - do: wait 5ms
-  - expect: inFlight(MsgPreVoteResp) && term(n3) == 1
-  - say:
-      en: "n3, which no longer hears from a leader either, answers yes. The PreVote to the crashed member is lost."
-      zh: "n3 同样收不到 Leader 的心跳，它表示同意。发给宕机节点的 PreVote 则丢失了。"
-    of: stage
-    draw: [-timers]
   - until: inFlight(MsgVote)
   - do: wait 5ms
   - expect: role(n2) == candidate && term(n2) == 2 && vote(n2) == n2 && inFlight(MsgVote)
   - say:
-      en: "Now n2 becomes a *candidate*: it starts term 2, votes for itself, and sends RequestVote."
-      zh: "n2 成为 *Candidate*：进入任期 2，投自己一票，再发出 RequestVote。"
+      en: "After a yes, n2 is a *candidate*: it raises its term (*currentTerm*) to 2, votes for itself, and sends RequestVote."
+      zh: "得到同意后，n2 成为 *Candidate*：把当前任期（*currentTerm*）加到 2，投自己一票，再发出 RequestVote。"
     of: stage
   - until: inFlight(MsgVoteResp)
   - do: wait 7ms
   - expect: vote(n3) == n2 && leader() == 0 && quorum() == 2
   - say:
-      en: "n3 grants its vote. Once it arrives, n2 has two of the three votes: a *majority*."
-      zh: "n3 投票给 n2。这一票送到后，n2 就拿到了 3 票中的 2 票，达到*多数派*。"
-    of: stage
-  - until: leader() == n2
-  - expect: since() >= 1s && since() <= 2s && term(n2) == 2
-  - reveal:
+      en: "n3 adopts term 2 and grants its vote. It saves both first: a member keeps its term, vote and log *on disk*."
+      zh: "n3 进入任期 2 并投出一票，回复前先把两者*落盘*。节点要持久化的是任期、投票和日志。"
     of: stage
   - until: commit(n3) == 3
-  - expect: kv(n2, pet) == cat
+  - expect: leader() == n2 && all(n => kv(n, pet) == cat)
   - say:
-      en: "The committed write `pet=cat` has survived: it is in the log of the new leader, n2."
-      zh: "已提交的 `pet=cat` 没有丢：它就在新 Leader n2 的日志里。"
-    of: log
-    draw: [-elapsed, -votes, +log, +commit, +internalEntries]
+      en: "Two votes of three make n2 the leader. It has `pet=cat`, a write that was committed before the crash."
+      zh: "n2 拿到 3 票中的 2 票，当选 Leader。宕机前已提交的写入 `pet=cat`，它也有。"
+    of: stage
+    draw: [-elapsed, -votes, +values]
   - say:
       en: "n3 has `pet=cat` too, so it would only have voted for a candidate with that write."
       zh: "这不是巧合：n3 也存着 `pet=cat`，它只会投票给同样有这条写入的节点。"
-    of: log
-    button: {en: "Restart n1", zh: "重启 n1"}
-  - do: [start n1, wait 1500ms]
+    of: stage
+  - ask:
+      en: "n1 crashed as the leader. We now restart it from its disk. What is it, before any message reaches it?"
+      zh: "n1 宕机时还是 Leader。现在用磁盘上的数据重启它。在收到任何消息之前，它是什么状态？"
+    id: roleAfterRestart
+    of: stage
+    draw: [-values]
+    answers:
+      - text: {en: "The leader of term 1", zh: "任期 1 的 Leader"}
+        why:
+          en: "The disk holds the term, the vote and the log, but not the role. Leadership ends with the process."
+          zh: "磁盘上有任期、投票和日志，但没有角色。进程一退出，Leader 身份就没了。"
+      - text: {en: "A follower in term 1", zh: "任期 1 的 Follower"}
+        isRight: true
+        why:
+          en: "n1 read currentTerm 1 from its disk. The role is not saved, so every member starts as a follower."
+          zh: "n1 从磁盘读出 currentTerm 为 1。角色不落盘，所以节点启动时都是 Follower。"
+      - text: {en: "A candidate in term 2", zh: "任期 2 的 Candidate"}
+        why:
+          en: "A former leader does not try to win its role back. Like any member, it first waits for its election timer."
+          zh: "原 Leader 不会急着夺回位置。它和别的节点一样，要等选举超时才会参选。"
+  - do: [start n1, wait 3ms]
+  - expect: role(n1) == follower && term(n1) == 1
+  - reveal:
+  - do: wait 1500ms
   - expect: leader() == n2 && role(n1) == follower && term(n1) == 2
   - say:
-      en: "The old leader n1 restarts as a follower, like any member. It learns of term 2, and follows n2."
-      zh: "节点重启后都是 Follower，原 Leader n1 也不例外。它得知任期已是 2，便跟随 n2。"
+      en: "Then n1 hears from the leader. The message’s term is above its currentTerm, so n1 adopts term 2."
+      zh: "随后 n1 收到 Leader 的消息，其中的任期比自己的 currentTerm 大，于是更新为 2。"
     id: oldLeaderReturns
     of: stage
     button: {en: "Transfer leadership to n1", zh: "将 Leader 转移到 n1"}
@@ -105,10 +122,33 @@ steps:
   - do: wait 5ms
   - expect: inFlight(MsgTimeoutNow) && leader() == n2
   - say:
-      en: "A planned transfer (`etcdctl move-leader`) skips the wait: n2 sends *TimeoutNow*, “Start an election at once.”"
-      zh: "计划内的转移（`etcdctl move-leader`）不必等超时。n2 发出 *TimeoutNow*：“立即发起选举。”"
+      en: "A running leader can hand over with `etcdctl move-leader`. It sends one message to its successor: *TimeoutNow*."
+      zh: "运行中的 Leader 可以用 `etcdctl move-leader` 主动交接：它向接任者发一条 *TimeoutNow* 消息。"
     of: stage
     draw: [+elapsed, +votes]
+  - ask:
+      en: "n2 leads term 2, and has chosen n1 to succeed it. What does n1 do when this message arrives?"
+      zh: "任期 2 的 Leader n2 指定 n1 接任。n1 收到这条消息后会怎么做？"
+    id: afterTimeoutNow
+    of: stage
+    answers:
+      - text: {en: "It leads for the rest of term 2", zh: "直接接任，沿用任期 2"}
+        why:
+          en: "A term has at most one leader, and term 2 has had n2. A new leader needs a new term."
+          zh: "一个任期最多只有一个 Leader，任期 2 已经有 n2 了。换 Leader 就得换任期。"
+      - text: {en: "It leads term 3 without a vote", zh: "直接接任，进入任期 3"}
+        why:
+          en: "A leader cannot appoint another. Only a majority’s votes rule out a second leader in term 3."
+          zh: "Leader 无权任命下一任。只有拿到多数派的选票，才能保证任期 3 没有第二个 Leader。"
+      - text: {en: "It asks for votes in term 3", zh: "在任期 3 发起选举"}
+        isRight: true
+        why:
+          en: "n1 is a candidate in term 3. It skipped the timer and PreVote, but every leader needs a majority’s votes."
+          zh: "n1 成了任期 3 的 Candidate。它不用等超时，也跳过了 PreVote，但仍要拿到多数派的选票。"
+  - until: inFlight(MsgVote)
+  - do: wait 5ms
+  - expect: role(n1) == candidate && term(n1) == 3 && inFlight(MsgVote) == 2
+  - reveal:
   - until: leader() == n1
   - do: wait 3ms
   - expect: term(n1) == 3

@@ -1,4 +1,4 @@
-title: {en: "A split vote", zh: "选票瓜分"}
+title: {en: "Two timeouts at once", zh: "两个节点同时超时"}
 chapter: 2
 minutes: 4
 summary:
@@ -27,70 +27,86 @@ steps:
     of: stage
     draw: [+timers]
   - ask:
+      en: "n2 and n5 will both send PreVote, a poll that binds nobody. Each needs three pre-votes. Who becomes a candidate?"
+      zh: "n2 和 n5 都将发出 PreVote，这只是试探，没有约束力。各自需要 3 票才能通过，谁会成为 Candidate？"
+    id: whoPassesPreVote
+    of: stage
+    answers:
+      - text: {en: "Only the faster one", zh: "只有较快的那个"}
+        why:
+          en: "Granting a pre-vote changes nothing on a member, so the slower request gets the same answer."
+          zh: "同意 PreVote 不会改变节点的状态，所以后到的请求也会得到同样的答复。"
+      - text: {en: "Both of them", zh: "两个都会"}
+        isRight: true
+        why:
+          en: "n2 and n5 are both candidates. A member can grant *several pre-votes*, so PreVote stops neither."
+          zh: "n2 和 n5 都成了 Candidate。PreVote 票*可以同时给多个节点*，所以谁也不会被拦下。"
+      - text: {en: "Neither of them", zh: "两个都不会"}
+        why:
+          en: "They do not have to share four pre-votes: each member can say yes to both."
+          zh: "它们不必争这 4 票：每个节点都可以对两边都表示同意。"
+  - until: role(n2) == preCandidate && role(n5) == preCandidate
+  - until: role(n2) == candidate && role(n5) == candidate
+  - do: wait 7ms
+  - expect: role(n2) == candidate && role(n5) == candidate
+  - reveal:
+    draw: [-timers]
+  - expect: vote(n2) == n2 && vote(n5) == n5 && inFlight(MsgVote) >= 6
+  - say:
+      en: "n2 and n5 each vote for themselves. Each RequestVote carries term 2 and the sender’s id, *candidateId*."
+      zh: "n2 和 n5 各投自己一票。它们发出的 RequestVote 带着任期 2 和自己的 ID（*candidateId*）。"
+    of: stage
+  - ask:
       en: "n2 and n5 each reach one neighbour first, over a fast 12 ms link. Who wins term 2?"
       zh: "n2 和 n5 各有一条 12 ms 的快链路，能抢先联系到一个邻居。谁会在任期 2 当选？"
     id: whoWins
     of: stage
     draw: [+latencies]
     answers:
-      - text: {en: "Nobody", zh: "谁都不能当选"}
+      - text: {en: "Neither of the candidates", zh: "两个都不能当选"}
         isRight: true
         why: {en: "n2 and n5 each have two votes and need three. No running member has a vote left.", zh: "n2 和 n5 各得 2 票，当选却要 3 票，而运行中的节点都已投过票。"}
-      - text: {en: "The one with the lower id", zh: "ID 较小的那个"}
+      - text: {en: "The candidate with the lower id", zh: "ID 较小的当选"}
         why: {en: "Ids play no role. A member votes for the first suitable candidate that asks.", zh: "投票与 ID 无关：哪个合格的 Candidate 先来请求，就投给谁。"}
-      - text: {en: "Both: two of four are enough", zh: "都当选：4 票里得 2 票就够"}
+      - text: {en: "Both of the candidates", zh: "两个都能当选"}
         why:
           en: "The quorum of five is three, even while one is down. A term never has two leaders."
           zh: "5 个节点中要有 3 个才构成多数派，宕机一个也不变。同一任期不会有两个 Leader。"
-  - until: role(n2) == preCandidate && role(n5) == preCandidate
-  - until: inFlight(MsgPreVoteResp) == 4
-  - do: wait 29ms
-  - expect: inFlight(MsgPreVoteResp) == 4 && all(n => term(n) == 1)
-  - say:
-      en: "n2 and n5 both collect pre-votes. PreVote stops neither, because a member may grant *several pre-votes*."
-      zh: "n2 和 n5 都在收集 PreVote 票。这种票*可以同时给多个节点*，所以谁也不会被拦下。"
-    of: stage
-    draw: [-timers]
-  - until: role(n2) == candidate && role(n5) == candidate
-  - do: wait 9ms
-  - expect: vote(n2) == n2 && vote(n5) == n5 && inFlight(MsgVote) >= 6
-  - say:
-      en: "Now term 2 has *two candidates*, n2 and n5. Each votes for itself, and sends RequestVote."
-      zh: "任期 2 出现了*两个 Candidate*：n2 和 n5。它们各投自己一票，并发出 RequestVote。"
-    of: stage
   - until: vote(n3) == n2 && vote(n4) == n5
   - do: wait 10ms
   - expect: inFlight(MsgVoteResp) == 2
   - say:
-      en: "n3 and n4 each vote for their nearer candidate. The requests on slower links are still travelling."
-      zh: "n3 和 n4 各自投给了离自己近的 Candidate。慢链路上的请求还没送到。"
+      en: "n3 and n4 each vote for the nearer candidate: they save its id as *votedFor*, and reply with *voteGranted* true."
+      zh: "n3 和 n4 各自投给较近的 Candidate：把它的 ID 记入 *votedFor*，并回复 *voteGranted* 为 true。"
     of: stage
+  - until: inFlight(MsgVoteResp) == 0
+  - expect: leader() == 0 && count(n => vote(n) == n2) == 2 && count(n => vote(n) == n5) == 2
+  - reveal:
+    draw: [-latencies]
   - until: inFlight(MsgVoteResp) == 4
   - do: wait 29ms
   - expect: inFlight(MsgVoteResp) == 4
   - say:
-      en: "n2 and n5 get only rejections from the rest: a member has just *one vote per term*."
-      zh: "n2 和 n5 后到的请求都被拒绝：每个节点*一个任期只有一票*。"
+      en: "All later requests get voteGranted false, because votedFor names someone else: *one vote per term*."
+      zh: "后到的请求都被拒绝（voteGranted 为 false），因为 votedFor 已是别的节点：*一个任期只有一票*。"
     of: stage
-    draw: [-latencies]
   - do: wait 60ms
   - expect:
       - role(n2) == candidate && role(n5) == candidate && leader() == 0
       - all(n => term(n) == 2) && vote(n3) == n2 && vote(n4) == n5
-  - reveal:
   - ask:
       en: "The tie between n2 and n5 is a *split vote*. How does the cluster get a leader?"
       zh: "n2 和 n5 打成平手，这就是*选票瓜分*。集群怎样才能选出 Leader？"
     id: afterTie
     of: stage
     answers:
-      - text: {en: "n3 or n4 changes its vote", zh: "n3 或 n4 改投"}
+      - text: {en: "n3 or n4 changes its vote", zh: "n3 或 n4 改投另一方"}
         why: {en: "A vote is persisted and final. Otherwise a term could have two leaders.", zh: "选票已落盘，不能更改，否则同一任期可能出现两个 Leader。"}
-      - text: {en: "n1 must restart and break the tie", zh: "等 n1 重启，投出决胜票"}
+      - text: {en: "n1 must restart and break the tie", zh: "等 n1 重启后投决胜票"}
         why: {en: "Four of five are a quorum, so they do not need n1.", zh: "4 个节点已构成多数派，不需要 n1。"}
-      - text: {en: "A timeout starts another election", zh: "有节点超时，重新选举"}
+      - text: {en: "A timeout starts a new election", zh: "等某个节点超时，再重新选举一次"}
         isRight: true
-        why: {en: "n3 timed out and started term 3, in which every member has a new vote.", zh: "n3 超时后进入任期 3，每个节点又可以投一票。"}
+        why: {en: "n3 timed out and started term 3. A new term clears votedFor, so every member can vote again.", zh: "n3 超时后进入任期 3。新任期会清空 votedFor，每个节点又可以投一票。"}
   - do: wait 750ms
   - expect: role(n3) == follower && all(n => term(n) == 2)
   - say:
@@ -100,7 +116,7 @@ steps:
     draw: [+timers]
   - until: all(n => term(n) == 3 && vote(n) == n3)
   - do: wait 29ms
-  - expect: leader() == 0 && inFlight(MsgVoteResp)
+  - expect: role(n3) == candidate && term(n3) == 3 && role(n1) == stopped && inFlight(MsgVoteResp)
   - reveal:
     draw: [-timers]
   - until: leader() > 0

@@ -39,12 +39,12 @@ steps:
     id: higherTermReturns
     of: n3
     answers:
-      - text: {en: "n3 becomes leader: its term is the highest", zh: "n3 当选：它的任期最大"}
+      - text: {en: "n3 takes over as the leader", zh: "n3 接任，成为 Leader"}
         why: {en: "n3 has missed a write, so nobody else votes for it.", zh: "n3 缺少一条写入，别的节点不会投票给它。"}
-      - text: {en: "n1 steps down, and an election follows", zh: "n1 退位，重新选举"}
+      - text: {en: "n1 steps down for a new election", zh: "n1 退位，集群重新选举"}
         isRight: true
         why: {en: "n1 has seen term 5, so it is now a follower. A response with a higher term deposes any leader.", zh: "n1 看到任期 5，变成了 Follower。Leader 只要在响应里看到更大的任期就会退位。"}
-      - text: {en: "Nothing: n3 has no new data", zh: "没有影响：n3 没有新数据"}
+      - text: {en: "n1 leads on, and n3 follows it", zh: "n1 不受影响，n3 跟随它"}
         why:
           en: "Logs decide who gets votes, but a response with a higher term makes any leader step down."
           zh: "日志只决定谁能得票；Leader 只要收到任期更大的响应，就会退位。"
@@ -85,37 +85,36 @@ steps:
       zh: "换一个新集群，这次只有 n1 和 n3 之间的链路断开。PreVote 仍然关闭。"
     of: stage
     draw: [links, roles, terms, votes, messageLabels, preVote]
-  - expect: kv(n1, pet) == cat && last(n3) < last(n1)
-  - ask:
-      en: "n3 has missed a write. Its link keeps returning briefly, then failing again. Does n1 stay the leader?"
-      zh: "n3 错过了一次写入。假如这条链路反复短暂恢复又断开，n1 能一直当 Leader 吗？"
-    id: flakyLink
-    of: stage
-    draw: [+values]
-    answers:
-      - text: {en: "Yes: together with n2, it has a quorum", zh: "能：它与多数派连通"}
-        why: {en: "Whenever the link works, n3's higher term reaches n1.", zh: "链路每恢复一次，n3 更大的任期就会传到 n1。"}
-      - text: {en: "No: it steps down again and again", zh: "不能：它会反复退位"}
-        isRight: true
-        why: {en: "On the timeline, n1 led three times (solid bars). Each time, the higher term of candidate n3 (striped) deposed it.", zh: "时间线上的三段实心条是 n1 在任的时间。n3 一直在参选（条纹），每次都用更大的任期迫使它退位。"}
-      - text: {en: "No: n3 takes over", zh: "不能：n3 会接任"}
-        why:
-          en: "While n2 hears from a leader, it ignores n3's requests. After that, n3's log is too old."
-          zh: "n2 能收到 Leader 的心跳时会忽略 n3 的请求；等到重新选举，n3 的日志又已落后。"
   - do: wait 2900ms
   - expect: leader() == n1 && term(n1) == 1 && term(n2) == 1 && term(n3) == 3
   - say:
       en: "n3’s term rises with each timeout. n2 still hears the leader, so it ignores n3’s vote requests."
       zh: "n3 每超时一次，任期就加 1。n2 仍能收到 Leader 的心跳，所以忽略 n3 的投票请求。"
     of: stage
-    draw: [-values]
-    button: {en: "Restore the link", zh: "恢复链路"}
+  - expect: kv(n1, pet) == cat && last(n3) < last(n1)
+  - ask:
+      en: "n3 has missed a write. Its link to n1 will now return briefly and fail again, several times. What happens?"
+      zh: "n3 错过了一次写入。接下来，它与 n1 的链路会反复短暂恢复又断开。结果会怎样？"
+    id: flakyLink
+    of: stage
+    draw: [+values]
+    answers:
+      - text: {en: "n1 stays the leader throughout", zh: "n1 始终在任"}
+        why: {en: "Whenever the link works, n3's higher term reaches n1.", zh: "链路每恢复一次，n3 更大的任期就会传到 n1。"}
+      - text: {en: "n1 steps down again and again", zh: "n1 一次又一次退位"}
+        isRight: true
+        why: {en: "On the timeline, n1 led three times (solid bars). Each time, the higher term of candidate n3 (striped) deposed it.", zh: "时间线上的三段实心条是 n1 在任的时间。n3 一直在参选（条纹），每次都用更大的任期迫使它退位。"}
+      - text: {en: "n3 takes over as the leader", zh: "n3 取代 n1"}
+        why:
+          en: "While n2 hears from a leader, it ignores n3's requests. After that, n3's log is too old."
+          zh: "n2 能收到 Leader 的心跳时会忽略 n3 的请求；等到重新选举，n3 的日志又已落后。"
   - do: [heal 1-3, wait 300ms]
   - expect: leader() == 0 && term(n1) == 3
   - say:
       en: "The link returns. n1 sees term 3 and steps down, so the cluster has *no leader*."
       zh: "链路一恢复，n1 就看到任期 3 并退位，集群*没有 Leader* 了。"
     of: stage
+    draw: [-values]
     button: {en: "Repeat twice", zh: "再重复两次"}
   - do: [cut 1-3, wait 3s]
   - expect: leader() == n1
@@ -139,17 +138,29 @@ steps:
   - do: cut 1-3
   - until: role(n3) == preCandidate
   - do: wait 20ms
-  - expect: inFlight(MsgPreVote) && term(n3) == 1
-  - say:
-      en: "n3 times out, but *stays in term 1*: it only asks who would vote for it in term 2."
-      zh: "n3 超时了，但*仍留在任期 1*：它只是先问问，任期 2 谁愿意选它。"
+  - expect: inFlight(MsgPreVote) && term(n3) == 1 && last(n3) == last(n1)
+  - ask:
+      en: "This time n3 has missed no write. It times out, and its PreVote asks n2: “Would you vote for me?” What becomes of n3?"
+      zh: "这次 n3 没有错过任何写入。它超时后用 PreVote 问 n2：“你愿意选我吗？”n3 接下来会怎样？"
+    id: preVoteWithLiveLeader
     of: stage
-  - do: wait 50ms
-  - expect: role(n3) == preCandidate && leader() == n1
-  - say:
-      en: "n2 still hears the leader, so it *ignores the PreVote*. Without a majority, n3 cannot raise its term."
-      zh: "n2 仍能收到 Leader 的心跳，所以*忽略了 PreVote*。得不到多数派同意，n3 就不能增加任期。"
-    of: stage
+    answers:
+      - text: {en: "It stays in term 1, and keeps asking", zh: "留在任期 1，只能一次次再问"}
+        isRight: true
+        why:
+          en: "n2 still hears the leader, so it *ignores the PreVote*. Without a majority, n3 cannot raise its term."
+          zh: "n2 仍能收到 Leader 的心跳，所以*忽略了 PreVote*。得不到多数派同意，n3 就不能增加任期。"
+      - text: {en: "It starts term 2, and wins the vote", zh: "进入任期 2，并且赢得选举"}
+        why:
+          en: "A complete log is not enough. A member that still hears its leader helps nobody to replace it."
+          zh: "光有完整的日志还不够。节点只要还能收到 Leader 的心跳，就不会支持别人参选。"
+      - text: {en: "It starts term 2, but gets no vote", zh: "进入任期 2，但是拉不到票"}
+        why:
+          en: "That happened without PreVote. Now a member raises its term only after a majority has agreed."
+          zh: "关闭 PreVote 时才是这样。现在要先得到多数派同意，才能增加任期。"
+  - do: wait 100ms
+  - expect: role(n3) == preCandidate && leader() == n1 && all(n => term(n) == 1) && !inFlight(MsgPreVoteResp)
+  - reveal:
     button: {en: "Restore and cut twice", zh: "恢复、再断开，重复两次"}
   - do: [heal 1-3, wait 300ms, cut 1-3, wait 3s, heal 1-3, wait 300ms, cut 1-3, wait 3s]
   - expect: leader() == n1 && all(n => term(n) == 1) && role(n3) == preCandidate

@@ -36,60 +36,66 @@ steps:
         why:
           en: "Voters never compare commit indexes: a member may not have heard of a commit yet."
           zh: "投票时不比较 commit index：节点可能只是还没收到提交的消息。"
-      - text: {en: "n1: its log is longer", zh: "n1：日志更长"}
+      - text: {en: "n1: its log has more entries", zh: "n1：日志里的条目更多"}
         why: {en: "Length counts only if the last entries have the same term.", zh: "只有最后一个条目的任期相同，才比较长度。"}
-      - text: {en: "n2: its last entry has a higher term", zh: "n2：末尾条目的任期更大"}
+      - text: {en: "n2: its last entry’s term is higher", zh: "n2：末尾条目的任期更大"}
         isRight: true
         why:
-          en: "Voters compare last entries by term, and only then by index. n2’s entry 3, of term 2, beats any of term 1."
-          zh: "投票时比较最后一个条目，先比任期，再比索引。n2 的条目 3 属于任期 2，胜过任期 1 的任何条目。"
+          en: "n2’s own PreVote is granted. Voters compare last entries by term, and only then by index, so its entry 3 wins."
+          zh: "n2 自己的 PreVote 则通过了。投票时比较末尾条目，先比任期，再比索引，所以它的条目 3 胜出。"
   - until: role(n1) == preCandidate
-  - do: wait 21ms
-  - expect: inFlight(MsgPreVote) && role(n2) == follower
-  - say:
-      en: "n1 times out first, and sends PreVote. Its log ends with entry 4, of term 1."
-      zh: "n1 先超时，发出 PreVote。它的日志末尾是条目 4，属于任期 1。"
-    of: stage
-    draw: [+votes]
   - until: inFlight(MsgPreVoteResp)
   - do: wait 20ms
   - expect: leader() == 0 && term(n1) == 2 && role(n2) == follower
   - say:
-      en: "n2 says no. Its log is shorter, but more *up-to-date*: it ends with entry 3, of term 2."
-      zh: "n2 拒绝了。它的日志虽短，却*比对方的新*：末尾的条目 3 属于任期 2。"
+      en: "n1 sends PreVote first, and n2 says no. n2’s log is shorter, but more *up-to-date*: it ends with term 2."
+      zh: "n1 先发出 PreVote，被 n2 拒绝了。n2 的日志虽短，却*比对方的新*：末尾条目属于任期 2。"
     id: voteRejected
     of: stage
+    draw: [+votes]
   - until: role(n2) == preCandidate
   - until: inFlight(MsgPreVoteResp)
   - do: wait 10ms
   - expect: role(n2) == preCandidate && inFlight(MsgPreVoteResp)
-  - say:
-      en: "Then n2 times out and sends its own PreVote. n1 grants it."
-      zh: "随后 n2 超时，也发出 PreVote。n1 同意了。"
+  - reveal:
     of: stage
   - until: role(n2) == candidate && inFlight(MsgVote)
   - do: wait 24ms
   - expect: term(n2) == 3 && inFlight(MsgVote)
   - say:
-      en: "So n2 becomes a candidate, and asks for votes in term 3."
-      zh: "于是 n2 成为 Candidate，发起任期 3 的选举。"
+      en: "n2’s RequestVote describes the end of its log, entry 3: *lastLogIndex* is 3, and *lastLogTerm* is 2."
+      zh: "n2 的 RequestVote 带着日志末尾（条目 3）的索引和任期：*lastLogIndex* 为 3，*lastLogTerm* 为 2。"
     of: stage
   - until: inFlight(MsgVoteResp)
   - do: wait 10ms
   - expect: vote(n1) == n2 && leader() == 0
   - say:
-      en: "n1 votes for n2, because n2’s log is more up-to-date than its own."
-      zh: "n1 投票给 n2，因为 n2 的日志比自己的新。"
+      en: "A candidate’s log must be *at least as up-to-date* as the voter’s. n1’s entry 4 has only term 1, so n1 votes yes."
+      zh: "Candidate 的日志必须*至少和投票者的一样新*。n1 末尾的条目 4 只是任期 1 的，所以它投了赞成票。"
     of: stage
-  - expect: terms(n1) == 1111 && terms(n2) == 112
-  - reveal:
+  - ask:
+      en: "n2 is about to lead term 3. Its entry 3, of term 2, was never committed. What does n2 do with it?"
+      zh: "n2 即将成为任期 3 的 Leader。它的条目 3 属于任期 2，从未提交。n2 会怎么处理这个条目？"
+    id: leadersOldEntry
     of: log
+    answers:
+      - text: {en: "It keeps the entry exactly as it is", zh: "原样保留这个条目"}
+        isRight: true
+        why:
+          en: "A leader only appends to its log. n2 keeps entry 3 with term 2, and adds its no-op as entry 4."
+          zh: "Leader 对自己的日志只追加、不修改。n2 的条目 3 仍属于任期 2，新的空条目是条目 4。"
+      - text: {en: "It relabels the entry as term 3", zh: "把它的任期改成 3"}
+        why:
+          en: "An entry keeps the term in which it was written. Members identify it by its index and that term."
+          zh: "条目的任期在写入时就定了，节点要靠索引和任期来识别它。"
+      - text: {en: "It overwrites the entry with a no-op", zh: "用新的空条目覆盖它"}
+        why:
+          en: "A new leader cannot always tell which of its entries are committed, so it never removes any."
+          zh: "新 Leader 未必知道自己的哪些条目已经提交，所以一个也不能删。"
   - until: leader() == n2
   - do: wait 3ms
-  - say:
-      en: "n2 is the leader. It begins term 3 with its no-op, entry 4."
-      zh: "n2 当选任期 3 的 Leader，先追加一个空条目，即条目 4。"
-    of: log
+  - expect: leader() == n2 && terms(n2) == 1123
+  - reveal:
     draw: [-votes]
   - expect: terms(n1) == 1111 && terms(n2) == 1123 && commit(n1) == 2
   - say:
@@ -124,6 +130,53 @@ steps:
   - say:
       en: "n1 wins instead, and copies entries 3 and 4 to n3. Every committed entry has survived."
       zh: "最终 n1 当选，并把条目 3、4 复制给 n3。已提交的条目一个也没丢。"
+    of: log
+    draw: [-votes]
+
+  - scene:
+      members: 5
+      uneven: {}
+      electionTimeouts: {1: [19], 2: [19], 3: [12], 4: [19], 5: [19]}
+      logs:
+        1: {terms: [1, 2, 2], term: 2, vote: 1, commit: 2}
+        2: {terms: [1, 2], term: 2, vote: 1, commit: 2}
+        3: {terms: [1, 2], term: 2, vote: 1, commit: 2}
+        4: {terms: [1, 1, 1, 1], term: 2, commit: 1}
+        5: {terms: [1], term: 2, commit: 1}
+  - say:
+      en: "This new cluster of five has no leader. n1 has the most up-to-date log, which ends with entry 3."
+      zh: "换一个 5 节点集群，目前没有 Leader。n1 的日志最新，末尾是条目 3。"
+    of: log
+  - ask:
+      en: "n3 will time out first, and ask all four others for their votes. How does its election end?"
+      zh: "n3 将最先超时，并向其余 4 个节点拉票。选举结果会怎样？"
+    id: winWithoutBestLog
+    of: log
+    answers:
+      - text: {en: "It loses, and n1 wins later", zh: "它落选，之后由 n1 当选"}
+        why:
+          en: "Nobody has a veto. A candidate needs a majority, not the most up-to-date log of all."
+          zh: "谁都没有否决权。Candidate 只需得到多数派的支持，日志不必是全集群最新的。"
+      - text: {en: "It wins, and two members refuse", zh: "它当选，有两个节点拒绝"}
+        why:
+          en: "n2 has an equal log, and n4’s longer log ends with a lower term. Both vote yes, as n5 does."
+          zh: "n2 的日志和它一样新；n4 的虽长，末尾任期却更小。它们和 n5 都会投赞成票。"
+      - text: {en: "It wins, and one member refuses", zh: "它当选，只有一个节点拒绝"}
+        isRight: true
+        why:
+          en: "Only n1 refuses: its log ends with the same term, but a higher index. The other four are a majority."
+          zh: "只有 n1 拒绝：末尾任期相同，而它的索引更大。其余 4 票已构成多数派。"
+  - until: leader() > 0
+  - do: wait 3ms
+  - expect: leader() == n3 && count(n => vote(n) == n3) == 4 && vote(n1) == 0
+  - reveal:
+    of: stage
+    draw: [+votes]
+  - until: all(n => commit(n) == 3)
+  - expect: all(n => terms(n) == 123)
+  - say:
+      en: "n1’s old entry 3 is overwritten, but it was never committed. A winner is only sure to have every *committed* entry."
+      zh: "n1 原来的条目 3 被覆盖了，不过它从未提交。选举限制只保证当选者拥有全部*已提交*的条目。"
     of: log
     draw: [-votes]
 challenge:
