@@ -11,8 +11,8 @@ steps:
   - do: [alice@n1$ put size tiny, wait 30ms, alice@n1$ put color red, wait 30ms]
   - expect: rev(n1) == 3
   - say:
-      en: "Alice keeps an app’s settings in etcd. So far, each of the two keys has one version."
-      zh: "Alice 把应用的配置存在 etcd 里。目前，两个 key 各只有一个版本。"
+      en: "etcd holds two settings, `color` and `size`. So far, each has one version."
+      zh: "etcd 里存着两项配置：`color` 和 `size`，目前各只有一个版本。"
     show: store
     draw: [clients]
     button: {en: "Change `size` three times", zh: "把 `size` 修改 3 次"}
@@ -30,20 +30,20 @@ steps:
       zh: "所以 Alice 仍能读到 revision 4 时的值 `small`。不过，每个旧版本都要占用空间。"
     show: store
   - ask:
-      en: "*Compaction* at revision 5 discards the history of revisions 2 to 4. Which command will still work?"
-      zh: "在 revision 5 *压缩*，会丢弃 revision 2 到 4 的历史。之后哪条命令还能成功？"
+      en: "*Compaction* frees space by discarding history. We will compact at revision 5. What can a client still do then?"
+      zh: "*压缩*通过丢弃历史来腾出空间。我们要在 revision 5 压缩，之后客户端还能做什么？"
     id: afterCompaction
     show: store
     answers:
-      - text: {en: "`get size --rev=4`", zh: "`get size --rev=4`"}
+      - text: {en: "Read `small`, written at revision 4", zh: "读取 revision 4 写入的 `small`"}
         why:
-          en: "Revisions below 5 can no longer be read."
-          zh: "小于 5 的 revision 都不能再读了。"
-      - text: {en: "`watch size --rev=2`", zh: "`watch size --rev=2`"}
+          en: "At revision 5, `small` was replaced by `big`, so that version is discarded."
+          zh: "到 revision 5 时，`small` 已被 `big` 覆盖，这个旧版本会被丢弃。"
+      - text: {en: "Watch `size` from revision 2", zh: "从 revision 2 开始 watch `size`"}
         why:
           en: "The events that it needs are gone, so the watch is canceled."
           zh: "它需要的事件已被丢弃，watch 会被取消。"
-      - text: {en: "`get color`", zh: "`get color`"}
+      - text: {en: "Read `red`, written at revision 3", zh: "读取 revision 3 写入的 `red`"}
         isRight: true
         why:
           en: "The app still reads `color`. It dates from revision 3, but compaction keeps every key’s current value."
@@ -51,20 +51,36 @@ steps:
   - do: [alice@n1$ compaction 5, wait 50ms]
   - expect: compacted(n1) == 5 && rev(n1) == 6
   - say:
-      en: "Alice compacts. The hatched revisions 2 to 4 can no longer be read, and two old versions of `size` are gone."
-      zh: "Alice 执行了压缩。画斜线的 revision 2 到 4 都不能再读，`size` 的两个旧版本没有了。"
+      en: "The hatched revisions 2 to 4 are now compacted, and two old versions of `size` are gone."
+      zh: "画斜线的 revision 2 到 4 已被压缩，`size` 的两个旧版本没有了。"
     show: store
     button: "`get color`"
   - do: [kept = app@n1$ get color, wait 30ms]
   - expect: prints(kept) == 'color red'
   - reveal:
     show: store
-    button: "`get size --rev=4`"
-  - do: [at4 = app@n1$ get size --rev=4, wait 30ms]
+  - ask:
+      en: "`color` has never changed. What does the app get if it now sends `get color --rev=4`?"
+      zh: "`color` 从未被修改过。应用现在执行 `get color --rev=4`，会得到什么？"
+    id: keptKeyAtCompactedRevision
+    show: store
+    answers:
+      - text: {en: "An error message", zh: "一条报错信息"}
+        isRight: true
+        why:
+          en: "etcd refuses every read at revision 4, even of a value that it has kept. Retrying will never help."
+          zh: "revision 4 已被压缩，即使值还在，etcd 也一律拒绝读取。重试多少次都没用。"
+      - text: {en: "The value `red`", zh: "值 `red`"}
+        why:
+          en: "`red` is kept, but only for reads at revision 5 or later."
+          zh: "`red` 确实还在，但只能在 revision 5 及之后读到。"
+      - text: {en: "An empty result", zh: "空的结果"}
+        why:
+          en: "That would wrongly say that the key did not exist then."
+          zh: "空结果表示这个 key 当时不存在，这与事实不符。"
+  - do: [at4 = app@n1$ get color --rev=4, wait 30ms]
   - expect: "error(at4) == 'etcdserver: mvcc: required revision has been compacted'"
-  - say:
-      en: "The app’s get at revision 4 now fails. That revision is compacted, so retrying will never help."
-      zh: "应用再读 revision 4 就报错了。这个 revision 已被压缩，重试多少次都没用。"
+  - reveal:
     show: store
     button: "`get size --rev=5`"
   - do: [at5 = app@n1$ get size --rev=5, wait 30ms]
@@ -79,8 +95,8 @@ steps:
   - do: wait 20ms
   - expect: prints(late) == ''
   - say:
-      en: "The app tries to watch from revision 2. That revision is compacted, so the watch ends with an error."
-      zh: "应用想从 revision 2 开始 watch。这个 revision 已被压缩，所以 watch 报错结束。"
+      en: "The app watches for the changes from revision 2 on. That revision is compacted, so the watch ends with an error."
+      zh: "应用想 watch 从 revision 2 起的所有修改。这个 revision 已被压缩，所以 watch 报错结束。"
     show: {view: store, command: late}
     button: "`get size`"
   - do: [list = app@n1$ get size, wait 30ms]
@@ -89,19 +105,35 @@ steps:
       en: "To recover, the app reads the current value, at revision 6. Kubernetes calls this a *relist*."
       zh: "为了恢复，应用先读取当前值，此时是 revision 6。Kubernetes 把这叫作 *relist*。"
     show: store
-    button: "`watch size --rev=7`"
-  - do: [resumed = app@n1$ watch size --rev=7, wait 30ms]
-  - expect: waits(resumed)
-  - say:
-      en: "Then the app watches from just after revision 6, with `--rev=7`, so that it misses no later change."
-      zh: "应用再用 `--rev=7` 紧接着 revision 6 开始 watch，之后的修改就不会漏掉。"
+    button: {en: "Alice: `put size giant`", zh: "Alice：`put size giant`"}
+  - do: [alice@n1$ put size giant, wait 30ms]
+  - expect: mod(n1, size) == 7
+  - ask:
+      en: "`size` changed again before the app could watch. Which watch will bring it just the changes since its get?"
+      zh: "应用还没来得及 watch，`size` 又变了。要不重不漏地收到 get 之后的修改，该用哪条命令？"
+    id: watchAfterRelist
+    show: store
+    answers:
+      - text: {en: "`watch size`", zh: "`watch size`"}
+        why:
+          en: "It reports only future changes, so it would miss `giant`."
+          zh: "它只通知今后的修改，会漏掉 `giant`。"
+      - text: {en: "`watch size --rev=6`", zh: "`watch size --rev=6`"}
+        why:
+          en: "A watch includes the revision that it names, so `huge` would come again."
+          zh: "watch 包含指定的那个 revision，会重复收到 `huge`。"
+      - text: {en: "`watch size --rev=7`", zh: "`watch size --rev=7`"}
+        isRight: true
+        why:
+          en: "The app starts at revision 7, one after that of its get, and receives only `giant`."
+          zh: "应用从 get 的下一个 revision，即 revision 7 开始 watch，恰好只收到 `giant`。"
+  - do: [resumed = app@n1$ watch size --rev=7, wait 300ms]
+  - expect: waits(resumed) && prints(resumed) == 'PUT size giant'
+  - reveal:
     show: {view: store, command: resumed}
-    button: "`put size giant`"
-  - do: [alice@n1$ put size giant, wait 50ms]
-  - expect: prints(resumed) == 'PUT size giant'
   - say:
-      en: "The app receives `size=giant` and is up to date. But it will never get the events that were compacted."
-      zh: "应用收到了 `size=giant`，已同步到最新。但被压缩掉的那些事件，它再也收不到了。"
+      en: "The app is up to date again. But it will never get the events that were compacted."
+      zh: "应用已同步到最新。但被压缩掉的那些事件，它再也收不到了。"
     show: {view: store, command: resumed}
 challenge:
   text:

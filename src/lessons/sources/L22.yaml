@@ -1,4 +1,4 @@
-title: {en: "Replacing a member: remove it first", zh: "替换故障节点：先移除，再添加"}
+title: {en: "Replacing a failed member", zh: "替换故障节点"}
 chapter: 6
 minutes: 7
 clients: {alice: Alice}
@@ -49,13 +49,13 @@ steps:
     id: addedFirst
     of: stage
     answers:
-      - text: {en: "Yes, after we remove n3", zh: "能，移除 n3 就行"}
+      - text: {en: "Yes, once Alice removes n3", zh: "能，先移除 n3 就行"}
         why: {en: "A removal is a log entry too, and needs three of the four voters.", zh: "移除节点也要提交一个条目，同样需要 4 个节点中的 3 个。"}
-      - text: {en: "Yes: n4 counts only once it starts", zh: "能：n4 启动后才计入"}
+      - text: {en: "Yes, n4 does not count yet", zh: "能，n4 启动后才计入"}
         why: {en: "A voter counts as soon as the change is applied, whether it runs or not.", zh: "成员变更一经应用，新节点就计入总数，与是否启动无关。"}
-      - text: {en: "No: four voters need three", zh: "不能：4 个节点需要 3 票"}
+      - text: {en: "No, they are too few", zh: "不能，节点数不够"}
         isRight: true
-        why: {en: "A new member is a voter by default, even before it starts. `pet=cat` has only two copies, so Alice waits.", zh: "新节点默认是投票节点，没启动也算数。`pet=cat` 只有 2 份副本，Alice 只能等待。"}
+        why: {en: "A new member is a voter even before it starts, and four voters need three. `pet=cat` has two copies, so Alice waits.", zh: "新节点没启动也算投票节点，4 个节点需要 3 票。`pet=cat` 只有 2 份副本，Alice 只能等待。"}
   - do: [w1 = alice@n1$ put pet cat, wait 200ms]
   - expect: waits(w1) && quorum() == 3 && last(n2) == 3 && commit(n1) == 2
   - reveal:
@@ -100,12 +100,12 @@ steps:
     id: learnerPut
     of: n4
     answers:
-      - text: {en: "Yes: n1 and n2 are the quorum", zh: "能：n1 和 n2 就是多数派"}
+      - text: {en: "Yes, n1 and n2 are a quorum", zh: "能，n1 和 n2 就是多数派"}
         isRight: true
-        why: {en: "As a learner, n4 will copy the data but not vote. The quorum is still two, so Alice gets OK.", zh: "n4 是 Learner，只同步数据，不参与投票。多数派仍是 2 个，所以 Alice 收到 OK。"}
-      - text: {en: "No: a cluster needs three voters", zh: "不能：至少要 3 个投票节点"}
+        why: {en: "Adding n4 as a learner has left the quorum at two, so Alice gets OK.", zh: "n4 以 Learner 身份加入，多数派仍是 2 个，所以 Alice 收到 OK。"}
+      - text: {en: "No, a cluster needs three voters", zh: "不能，至少要 3 个投票节点"}
         why: {en: "Two voters can commit. They just tolerate no failure.", zh: "2 个投票节点也能提交，只是不能容忍任何故障。"}
-      - text: {en: "No: n4 must catch up first", zh: "不能：要等 n4 追上日志"}
+      - text: {en: "No, n4 must catch up first", zh: "不能，要等 n4 追上日志"}
         why: {en: "A commit never waits for a learner.", zh: "提交从不等待 Learner。"}
   - do: [v1 = alice@n1$ put pet cat, wait 200ms]
   - expect: ok(v1) && quorum() == 2
@@ -116,23 +116,45 @@ steps:
   - do: start n4
   - until: kv(n4, pet) == cat && match(n1, n4) == last(n1)
   - do: wait 100ms
-  - say:
-      en: "n4 has caught up: it has `pet=cat` too. Only now can it be promoted to a voter."
-      zh: "n4 已追上进度，也有了 `pet=cat`。这时 etcd 才允许把它提升为投票节点。"
-    of: n4
-    button: {en: "Ask n1 to promote n4", zh: "请求 n1 提升 n4"}
+  - ask:
+      en: "n4 has caught up. Now n2 will crash, and Alice will send `put pet hen`. What happens to her write?"
+      zh: "n4 已追上进度。现在让 n2 宕机，Alice 再执行 `put pet hen`。这次写入会怎样？"
+    id: caughtUpLearner
+    of: stage
+    draw: [+log, -internalEntries]
+    answers:
+      - text: {en: "It commits with the learner’s copy", zh: "算上 Learner 的副本，提交成功"}
+        why:
+          en: "A quorum is a majority of the voters. A learner’s copy does not count."
+          zh: "多数派只算投票节点，Learner 的副本不算数。"
+      - text: {en: "It waits despite having two copies", zh: "有 2 份副本，仍要等待"}
+        isRight: true
+        why:
+          en: "n1 and n4 have entry 6, but only voters count. Even a learner that has caught up must first be *promoted*."
+          zh: "n1 和 n4 都有条目 6，但只有投票节点才算数。Learner 即使追上了进度，也得先*提升*。"
+      - text: {en: "It commits after n4 takes n2’s vote", zh: "n4 接替 n2 投票，提交成功"}
+        why:
+          en: "etcd never makes a learner a voter by itself. That change needs a quorum too."
+          zh: "etcd 不会自动把 Learner 变成投票节点，而且这种变更同样需要多数派。"
+  - do: [stop n2, held = alice@n1$ put pet hen, wait 200ms]
+  - expect: waits(held) && isLearner(n4) && match(n1, n4) == 6 && commit(n1) == 5
+  - reveal:
+    of: log
+    button: {en: "Restart n2, promote n4", zh: "重启 n2，提升 n4"}
+  - do: [start n2, wait 6s]
+  - expect: ok(held) && leader() == n1
   - do: [promote = alice@n1$ member promote $n4, wait 200ms]
   - expect: ok(promote) && voters() == 3 && isVoter(n4) && quorum() == 2
   - say:
-      en: "Alice has promoted n4. Three voters are running again, so any one of them may fail."
-      zh: "Alice 提升了 n4。现在又有 3 个投票节点在运行，可以容忍任意 1 个故障。"
+      en: "Alice has promoted n4, which etcd allows only once it has caught up. Three voters are running again."
+      zh: "Alice 提升了 n4（追上进度后 etcd 才允许提升）。现在又有 3 个投票节点在运行。"
     of: n4
     button: {en: "Crash n2, then put", zh: "让 n2 宕机，再写入"}
   - do: [stop n2, v2 = alice@n1$ put pet dog, wait 200ms]
   - expect: ok(v2) && all(n => kv(n, pet) == dog)
   - say:
-      en: "n1 and n4 are a quorum, and commit `pet=dog`. The cluster has survived a second failure."
-      zh: "n1 和 n4 构成多数派，照样提交了 `pet=dog`：集群挺过了第二次故障。"
+      en: "This time n1 and n4 are a quorum, and commit `pet=dog`. The cluster tolerates a failure again."
+      zh: "这次 n1 和 n4 构成多数派，提交了 `pet=dog`：集群又能容忍 1 个节点故障了。"
     of: stage
 challenge:
   text:

@@ -1,4 +1,4 @@
-title: {en: "Too far behind: a snapshot", zh: "落后太多：发送快照"}
+title: {en: "A follower that is far behind", zh: "严重落后的节点"}
 chapter: 6
 minutes: 4
 clients: {alice: Alice}
@@ -42,12 +42,12 @@ steps:
     id: discardedEntries
     of: log
     answers:
-      - text: {en: "It must be removed and added again", zh: "只能移除后重新添加"}
+      - text: {en: "It is removed and added again", zh: "把它移除，再重新加入集群"}
         why: {en: "A new member would need the discarded entries just as much.", zh: "新节点同样缺少这些已丢弃的条目。"}
       - text: {en: "The leader sends its whole store", zh: "Leader 发送整个存储"}
         isRight: true
-        why: {en: "n1 sends n3 a fresh copy, a *snapshot*. It stands for the whole log up to entry 5.", zh: "n1 给 n3 发送存储的最新副本，即*快照*，它代替了条目 5 及之前的全部日志。"}
-      - text: {en: "The leader rebuilds the entry", zh: "Leader 从数据库还原该条目"}
+        why: {en: "n1 sends a fresh copy of its store, a *snapshot*. It holds the result of everything up to entry 5.", zh: "n1 发送存储的最新副本，即*快照*，其中是执行到条目 5 为止的结果。"}
+      - text: {en: "The leader rebuilds the entry", zh: "Leader 从存储还原该条目"}
         why: {en: "The database holds the results of entries, not the entries themselves.", zh: "数据库里存的是条目执行的结果，不是条目本身。"}
   - do: rejoin n3
   - until: inFlight(MsgSnap)
@@ -56,13 +56,30 @@ steps:
   - reveal:
     of: stage
     draw: [+appends, +messageLabels]
+  - ask:
+      en: "n3 is about to install the snapshot. Once it has caught up, which of the entries that it missed will be in its log?"
+      zh: "n3 即将安装快照。等它追上进度，错过的那些条目，哪些会出现在它的日志里？"
+    id: logAfterSnapshot
+    of: log
+    answers:
+      - text: {en: "None of the four entries", zh: "四条全都没有"}
+        isRight: true
+        why:
+          en: "n3 replaces its store and log with the snapshot. It has the result, `pet=owl`, so it needs none of those entries."
+          zh: "n3 用快照替换了自己的存储和日志。结果 `pet=owl` 已经有了，那些条目就不需要了。"
+      - text: {en: "The two that n1 has kept", zh: "n1 还留着的那两条"}
+        why:
+          en: "The snapshot already includes their results, so n1 does not send them."
+          zh: "快照已经包含这两条的结果，n1 不会再发送它们。"
+      - text: {en: "All four, from the snapshot", zh: "从快照解出的全部四条"}
+        why:
+          en: "A snapshot is a copy of the store, not an archive of entries."
+          zh: "快照是存储的副本，不是打包起来的日志。"
   - until: snaps(n3) == 1 && applied(n3) == 5
   - do: wait 50ms
-  - expect: first(n3) == 6 && all(n => kv(n, pet) == owl && term(n) == 1)
-  - say:
-      en: "n3 replaces its store and log with the snapshot. It has `pet=owl` too, without receiving the entries that it missed."
-      zh: "n3 用快照替换了自己的存储和日志。它没收到错过的那些条目，却也有了 `pet=owl`。"
-    of: stage
+  - expect: first(n3) == 6 && last(n3) == 5 && all(n => kv(n, pet) == owl && term(n) == 1)
+  - reveal:
+    of: log
     button: "`put pet bee`"
   - do: alice@n1$ put pet bee
   - until: last(n1) == 6
@@ -81,9 +98,9 @@ steps:
     of: log
     draw: [-appends]
     answers:
-      - text: {en: "An error: it has been compacted", zh: "报错：已被压缩"}
+      - text: {en: "A “compacted” error", zh: "“已被压缩”的报错"}
         why: {en: "Only the Raft log was compacted, not the history of the keys.", zh: "被压缩的只是 Raft 日志，不是 key 的历史版本。"}
-      - text: {en: "The old value, `cat`", zh: "旧值 `cat`"}
+      - text: {en: "The earlier value, `cat`", zh: "当时写入的值 `cat`"}
         isRight: true
         why: {en: "The snapshot held the whole store with its history, so Alice can read revision 2. (Revisions equal indexes here only by coincidence.)", zh: "快照包含整个存储及其历史版本，所以 Alice 能读到 revision 2。（这里 revision 与索引相等只是巧合。）"}
       - text: {en: "The latest value, `bee`", zh: "最新的值 `bee`"}

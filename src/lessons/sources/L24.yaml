@@ -40,10 +40,10 @@ steps:
     answers:
       - text: {en: "She keeps it until she releases it", zh: "一直归她，直到她主动释放"}
         why: {en: "Then a crashed holder would block everyone forever. The lease prevents that.", zh: "那样的话，持有者一崩溃，别人就永远等下去。租约正是为了避免这一点。"}
-      - text: {en: "Bob gets it when her lease expires", zh: "她的租约过期后，Bob 拿到锁"}
+      - text: {en: "Bob gets it after a few seconds", zh: "过几秒，Bob 拿到锁"}
         isRight: true
         why: {en: "Alice stopped renewing, so etcd deleted her key. Bob's is now the oldest.", zh: "Alice 不再续约，etcd 删除了她的 key。现在 Bob 的 key 最早。"}
-      - text: {en: "Bob gets it at once", zh: "Bob 立刻拿到锁"}
+      - text: {en: "Bob gets it as soon as she pauses", zh: "她一暂停，Bob 就拿到锁"}
         why: {en: "etcd cannot see the pause. It only sees the lease run out.", zh: "etcd 察觉不到进程暂停，只能等租约到期。"}
   - do: [pause client alice, wait 2s]
   - expect: keys(n1, 'job/') == 2 && !kv(n1, report)
@@ -53,7 +53,7 @@ steps:
     show: store
   - until: keys(n1, 'job/') == 1
   - do: wait 250ms
-  - expect: rev(n1) == 4
+  - expect: rev(n1) == 4 && keys(n1, 'job/') == 1 && leases(n1) == 1
   - reveal:
   - until: kv(n1, report) == fresh
   - do: wait 60ms
@@ -67,11 +67,11 @@ steps:
     id: unfencedWrite
     show: store
     answers:
-      - text: {en: "It fails: her lease has expired", zh: "失败：她的租约已过期"}
+      - text: {en: "It fails with a lease error", zh: "报错，提示租约过期"}
         why: {en: "Only her lock key had that lease. The put does not mention it.", zh: "绑定租约的只是她的锁 key，这个 put 与租约无关。"}
-      - text: {en: "It waits until Bob releases the lock", zh: "等到 Bob 释放锁才执行"}
+      - text: {en: "It waits for Bob's unlock", zh: "等 Bob 解锁后执行"}
         why: {en: "Only a client that asks for the lock waits for it.", zh: "只有申请锁的客户端才会等锁。"}
-      - text: {en: "It overwrites Bob's report", zh: "覆盖 Bob 的报告"}
+      - text: {en: "It overwrites Bob's new report", zh: "覆盖 Bob 刚写的报告"}
         isRight: true
         why:
           en: "Without the lock, Alice wrote `report=stale`, and got OK. etcd does not know which keys a lock protects."
@@ -79,7 +79,7 @@ steps:
   - do: resume client alice
   - until: kv(n1, report) == stale
   - do: wait 60ms
-  - expect: keys(n1, 'job/') == 1 && ver(n1, report) == 2
+  - expect: kv(n1, report) == stale && keys(n1, 'job/') == 1 && ver(n1, report) == 2
   - reveal:
 
   # $ETCD_LOCK_REV would not do for Bob: a waiter gets the revision at which it acquired the lock.
@@ -117,12 +117,12 @@ steps:
     id: fencedWrite
     show: store
     answers:
-      - text: {en: "The compare is false, so nothing is written", zh: "条件不成立，什么也不写"}
+      - text: {en: "The txn ends without writing", zh: "事务结束，什么也不写"}
         isRight: true
-        why: {en: "Alice's key is gone, and a missing key's create_revision counts as 0.", zh: "Alice 的 key 已被删除；key 不存在时，create_revision 按 0 算。"}
-      - text: {en: "It writes: her key was created at revision 2", zh: "写入成功：她的 key 确实创建于 revision 2"}
-        why: {en: "A compare reads the current store, not its history.", zh: "条件比较的是当前数据，不是历史版本。"}
-      - text: {en: "It waits until she has the lock again", zh: "等她重新拿到锁再执行"}
+        why: {en: "The compare is false: Alice's key is gone, and a missing key's create_revision counts as 0.", zh: "条件不成立：Alice 的 key 已被删除；key 不存在时，create_revision 按 0 算。"}
+      - text: {en: "The txn writes her report", zh: "事务写入她的报告"}
+        why: {en: "Her key was created at revision 2, but a compare reads the current store, not its history.", zh: "她的 key 确实创建于 revision 2，但条件比较的是当前数据，不是历史版本。"}
+      - text: {en: "The txn waits until she has the lock", zh: "事务等她重新拿到锁再执行"}
         why: {en: "A txn never waits for its compare to become true.", zh: "事务不会等待条件成立。"}
   - do: resume client alice
   - until: applied(n1) == 8

@@ -67,14 +67,14 @@ steps:
     id: lateWatch
     show: store
     answers:
-      - text: {en: "None: it is too late", zh: "都收不到：已经晚了"}
+      - text: {en: "Neither server", zh: "两台都收不到"}
         why: {en: "That happens only if the watch names no revision.", zh: "不指定 revision 才会漏掉 web2。"}
       - text: {en: "Only web2", zh: "只有 web2"}
         isRight: true
         why:
           en: "etcd keeps past changes, so it sends revision 3 to the balancer as an event (the dot)."
           zh: "etcd 保留着修改历史，把 revision 3 的修改作为事件（圆点）补发给了负载均衡器。"
-      - text: {en: "web1 and web2", zh: "web1 和 web2"}
+      - text: {en: "Both servers", zh: "web1 和 web2"}
         why: {en: "web1 registered before revision 3.", zh: "web1 在 revision 3 之前就注册了。"}
   - do:
       - renew2 = web2@n2$ lease keep-alive $lease2
@@ -95,11 +95,11 @@ steps:
     id: lostServer
     show: store
     answers:
-      - text: {en: "At once", zh: "立刻"}
+      - text: {en: "As soon as the connection drops", zh: "连接一断开就通知"}
         why: {en: "A lost connection does not end a lease: web1 might reconnect.", zh: "连接断开不会终止租约，web1 还可能连回来。"}
-      - text: {en: "Never: web1 cannot delete its key", zh: "永远不会：web1 没法删除自己的 key"}
+      - text: {en: "Not until web1 deletes its key", zh: "等 web1 自己删除 key"}
         why: {en: "That would be so without a lease.", zh: "没有绑定租约才会这样。"}
-      - text: {en: "After several seconds", zh: "过几秒之后"}
+      - text: {en: "Several seconds after it is cut off", zh: "断网几秒之后"}
         isRight: true
         why:
           en: "web1’s keep-alives no longer arrived, so its lease expired. etcd deleted its key, and the watch told the balancer."
@@ -145,24 +145,24 @@ steps:
       zh: "web1 和 web2 都读到了 `10%`，并从下一个 revision 开始 watch 这个 key。"
     of: stage
   - ask:
-      en: "You will change `discount` to `25%`. When you get OK, must web1 and web2 know it already?"
-      zh: "你要把 `discount` 改成 `25%`。收到 OK 时，web1 和 web2 一定都知道新值了吗？"
+      en: "You will change `discount` to `25%`, and wait for OK. How do web1 and web2 learn the new value?"
+      zh: "你要把 `discount` 改成 `25%`，并等待 OK。web1 和 web2 怎样得知新值？"
     id: configDelay
     show: store
     answers:
-      - text: {en: "No, they may be told a little later", zh: "不一定，通知可能稍后才到"}
+      - text: {en: "etcd tells them, independently of your OK", zh: "etcd 通知它们，与返回 OK 互不等待"}
         isRight: true
         why:
           en: "You have your OK, but web2 still has `10%`. A put does not wait for watches."
           zh: "你已收到 OK，web2 手里却还是 `10%`。put 不会等 watch 通知送达。"
-      - text: {en: "Yes, etcd tells them first", zh: "一定，etcd 会先通知它们"}
+      - text: {en: "etcd tells them before it sends your OK", zh: "etcd 先通知到它们，再返回 OK"}
         why: {en: "OK means that a majority of etcd’s members has saved the write.", zh: "OK 只表示 etcd 的多数派节点已保存这次写入。"}
-      - text: {en: "No, they must be restarted first", zh: "不会，要重启后才知道"}
+      - text: {en: "They read it after you restart them", zh: "你重启它们，它们再重新读取"}
         why: {en: "Their watches tell them while they run.", zh: "有了 watch，运行中就能收到通知。"}
   - do: change = you@n1$ put discount 25%
   - until: ok(change) && prints(watch1) != ''
   - do: wait 2ms
-  - expect: prints(watch1) == 'PUT discount 25%' && prints(watch2) == ''
+  - expect: ok(change) && prints(watch1) == 'PUT discount 25%' && prints(watch2) == ''
   - reveal:
     of: stage
   - do: wait 100ms

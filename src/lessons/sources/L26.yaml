@@ -6,12 +6,13 @@
 # - A pod's real key is /registry/pods/NAMESPACE/NAME, as in the challenge, and its value is long and binary.
 # - Each plain put here is really a txn; a create compares the mod_revision with 0. A real compaction keeps the last five minutes.
 # - Every API server has a watch cache, and may use any member. Status updates and compact_rev_key are left out.
+# - host1 stands for a kubelet, which lists and watches only its own pods.
 # - A real update also gets the key in its failure branch.
 # - An API server that already knows that a resourceVersion is stale answers 409 without a txn. A patch that names none is retried.
 title: {en: "How Kubernetes uses etcd", zh: "Kubernetes 如何使用 etcd"}
 chapter: 5
 minutes: 8
-clients: {api1: api1, api2: api2}
+clients: {api1: api1, api2: api2, host1: host1}
 summary:
   en: "Each Kubernetes *object*, such as a pod, is a key (really under `/registry/`). Its resourceVersion is the mod_revision. After 409, read again; after 410, list again. Without etcd’s majority, pods keep running, but writes and ordinary reads fail."
   zh: "Pod 等 Kubernetes 对象各对应一个 key（实际在 `/registry/` 下），resourceVersion 就是 mod_revision。遇到 409 要重读再改，遇到 410 要重新 list。etcd 失去多数派时，Pod 照常运行，但写入和普通的读取都会失败。"
@@ -75,9 +76,9 @@ steps:
     id: staleUpdate
     show: {view: store, command: stale}
     answers:
-      - text: {en: "It overwrites api2’s change", zh: "覆盖 api2 的修改"}
+      - text: {en: "etcd overwrites api2’s change", zh: "etcd 覆盖 api2 的修改"}
         why: {en: "A plain put would, and `host1` would be lost.", zh: "普通的 put 才会这样，`host1` 就丢了。"}
-      - text: {en: "Nothing is written", zh: "什么也不写"}
+      - text: {en: "etcd leaves the pod as it is", zh: "etcd 不写入任何内容"}
         isRight: true
         why:
           en: "The pod changed at revision 3, so api1’s compare is false. Kubernetes calls this `409 Conflict`."
@@ -173,34 +174,40 @@ steps:
   - scene: {}
   - *ready
   - do: |
-      api2@n2$ put /pods/db v1,host2
+      api2@n2$ put /pods/db v1,host1
       wait 100ms
       api2@n2$ put /pods/web v1,host1
       wait 100ms
-      stop n1
-      stop n3
+      pods = host1@n2$ get /pods/ --prefix
+      wait 100ms
+      changes = host1@n2$ watch /pods/ --prefix --rev=4
       wait 1100ms
-  - expect: count(n => true) < quorum() && leaders() == 0
+  - expect: prints(pods) == '/pods/db v1,host1 /pods/web v1,host1' && waits(changes)
+  - say:
+      en: "In another cluster, host1 runs the two pods on its card. It watches for changes (really through an API server)."
+      zh: "另一个集群里，机器 host1 运行着卡片上的两个 Pod，并 watch 它们的变化（实际要经过 API Server）。"
+    of: stage
   - ask:
-      en: "In another cluster, etcd has lost its majority. What happens to the pods that are running?"
-      zh: "另一个集群的 etcd 失去了多数派。正在运行的 Pod 会怎样？"
+      en: "Two members will crash, so etcd loses its majority. What happens to the pods on host1?"
+      zh: "两个节点即将宕机，etcd 会失去多数派。host1 上的 Pod 会怎样？"
     id: podsWithoutQuorum
     of: stage
-    draw: [links, roles]
     answers:
-      - text: {en: "They keep running", zh: "继续运行"}
+      - text: {en: "They keep running there", zh: "在原机器上继续运行"}
         isRight: true
         why:
-          en: "The records of `db` and `web` are unchanged, and still name their hosts. Nothing tells the hosts to stop them."
-          zh: "`db` 和 `web` 的记录没有变，仍然写着各自的主机。没有谁通知这两台主机停止它们。"
-      - text: {en: "They are stopped", zh: "被停止"}
-        why: {en: "Nothing tells their machines to stop them.", zh: "没有谁通知那两台机器停止它们。"}
+          en: "Its watch fails, but host1 still has both pods. It needs etcd only to learn of changes, and nothing tells it to stop them."
+          zh: "watch 断了，但 host1 上的两个 Pod 都还在。etcd 只负责告知变化，没有谁通知它停止 Pod。"
+      - text: {en: "They are stopped by their machine", zh: "被所在的机器停止"}
+        why: {en: "A machine follows its last instructions, even while etcd is unavailable.", zh: "即使 etcd 不可用，机器也会按最后收到的指令运行。"}
       - text: {en: "They move to other machines", zh: "迁移到别的机器"}
         why: {en: "That takes new pods, and creating a pod is a write.", zh: "迁移要创建新 Pod，而创建就得写入 etcd。"}
-  - do: wait 100ms
-  - expect: keys(n2, '/pods/') == 2 && rev(n2) == 3
+  - do: [stop n1, stop n3]
+  - until: failed(changes)
+  - do: wait 20ms
+  - expect: count(n => true) < quorum() && leaders() == 0 && keys(n2, '/pods/') == 2 && rev(n2) == 3 && prints(changes) == ''
   - reveal:
-    show: {view: store, member: n2}
+    of: stage
     button: {en: "Create a third pod", zh: "创建第三个 Pod"}
   - do: stuck = api2@n2$ put /pods/mail v1
   - until: failed(stuck)
@@ -208,8 +215,7 @@ steps:
   - say:
       en: "But api2’s write times out. Until etcd has a majority again, Kubernetes cannot add, change or replace a pod."
       zh: "但 api2 的写入超时了。etcd 恢复多数派之前，Kubernetes 无法新建、修改或替换任何 Pod。"
-    show: {view: store, member: n2, command: stuck}
-    draw: [+clients]
+    of: stage
 challenge:
   text:
     en: "The object `…/web` asks for 7 pods (`replicas`). With `txn…`{prompt}, make it 8, only if its resourceVersion is unchanged."
