@@ -33,31 +33,48 @@ steps:
   - do: [stop n1, wait 20ms]
   - expect: failed(dog)
   - ask:
-      en: "`pet=cat` got OK, and `pet=dog` an error. Once all three members restart, what can the key’s value be?"
-      zh: "写入 `pet=cat` 返回了 OK，写入 `pet=dog` 却报了错。3 个节点全部重启后，这个 key 的值可能是什么？"
+      en: "n1 was the leader of term 1 when it lost power. All three members will now restart. In which state does n1 start?"
+      zh: "断电时，n1 是任期 1 的 Leader。现在重启全部 3 个节点，n1 刚启动时是什么状态？"
+    id: roleAfterRestart
+    of: stage
+    answers:
+      - text: {en: "As the leader of term 1", zh: "任期 1 的 Leader"}
+        why:
+          en: "The role is not saved. For all n1 knows, the others have elected a new leader meanwhile."
+          zh: "角色不落盘。n1 无从知道宕机期间是否已经选出了新 Leader。"
+      - text: {en: "As a follower in term 1", zh: "任期 1 的 Follower"}
+        isRight: true
+        why:
+          en: "n1 reads its term and vote from disk. The role is not saved, so every member starts as a follower."
+          zh: "n1 从磁盘恢复任期和投票。角色不落盘，所以每个节点都以 Follower 身份启动。"
+      - text: {en: "As a candidate in term 2", zh: "任期 2 的 Candidate"}
+        why:
+          en: "That would disturb a leader, if there were one. n1 first waits for its election timer."
+          zh: "如果集群里已有 Leader，这样会打扰它。n1 要先等选举计时器超时。"
+  - do: ["start n1,n2,n3", wait 50ms]
+  - expect: all(n => role(n) == follower && term(n) == 1) && last(n1) == 3
+  - reveal:
+    of: stage
+    draw: [-clients]
+  - ask:
+      en: "`pet=cat` got OK, and `pet=dog` an error. Once the cluster works again, what can the key’s value be?"
+      zh: "写入 `pet=cat` 返回了 OK，写入 `pet=dog` 却报了错。等集群恢复服务后，这个 key 的值会是什么？"
     id: afterOutage
     of: log
     answers:
-      - text: {en: "`cat`, or `dog` if n1 is elected", zh: "`cat`；若 n1 当选则是 `dog`"}
+      - text: {en: "`cat` or `dog`: the election decides", zh: "`cat` 或 `dog`：由选举结果决定"}
         isRight: true
         why:
           en: "Here n1 was elected, and committed `pet=dog` together with its no-op."
           zh: "这次 n1 当选，`pet=dog` 随它的空条目一并提交了。"
-      - text: {en: "Not set: everything in memory is lost", zh: "不存在：内存数据都丢了"}
+      - text: {en: "Not set: the data in memory was lost", zh: "不存在：内存里的数据都丢了"}
         why:
-          en: "A member persists its term, vote and log before it responds."
-          zh: "节点在响应之前，就已把任期、投票和日志落盘。"
-      - text: {en: "Always `cat`", zh: "一定是 `cat`"}
+          en: "A member saves its log before it responds, and can rebuild its data from that log."
+          zh: "节点先把日志落盘再响应，重启后可以靠日志恢复数据。"
+      - text: {en: "Only `cat`: the other write failed", zh: "只会是 `cat`：另一次写入失败了"}
         why:
           en: "Bob’s error did not remove `dog` from n1’s disk."
           zh: "Bob 虽然收到报错，`dog` 却还在 n1 的磁盘上。"
-  - do: ["start n1,n2,n3", wait 50ms]
-  - expect: all(n => role(n) == follower && term(n) == 1) && last(n1) == 3
-  - say:
-      en: "n1, n2 and n3 restart as followers, each with the term and log from its disk."
-      zh: "n1、n2、n3 都以 Follower 身份重启，从各自的磁盘恢复了任期和日志。"
-    of: stage
-    draw: [-clients]
   - until: leader() == n1
   - do: wait 6ms
   - expect: terms(n1) == 1112 && last(n2) == 2
@@ -66,6 +83,7 @@ steps:
       zh: "这次碰巧是 n1 当选。它保留 `pet=dog`，再追加一个空条目，即条目 4。"
     of: log
   - until: all(n => kv(n, pet) == dog)
+  - expect: leader() == n1 && all(n => commit(n) == 4 && kv(n, pet) == dog)
   - reveal:
     of: log
     draw: [+values]
@@ -82,17 +100,33 @@ steps:
       - wait 20ms
   - expect: last(n1) == 3 && last(n2) == 2
   - say:
-      en: "We *rewind* to the outage, with `pet=dog` on n1 alone. This time n1 will restart last."
-      zh: "现在*倒回*断电的那一刻，`pet=dog` 只在 n1 上。这次让 n1 最后重启。"
+      en: "We *rewind* to the outage. All three members are down, and `pet=dog` is on n1 alone."
+      zh: "现在*倒回*断电的那一刻：3 个节点都已宕机，`pet=dog` 只在 n1 上。"
     of: log
     draw: [-values, +clients]
-    button: {en: "Restart n2 and n3", zh: "重启 n2 和 n3"}
+  - ask:
+      en: "This time only n2 and n3 will restart. The member with the longest log stays down. What do the two do?"
+      zh: "这次只重启 n2 和 n3，日志最长的节点仍然宕机。这两个节点会怎么做？"
+    id: restartWithoutLongestLog
+    of: log
+    answers:
+      - text: {en: "Elect nobody until n1 is back", zh: "等 n1 恢复后才选出 Leader"}
+        why:
+          en: "A candidate’s log is compared only with its voters’ logs, and two voters are a majority."
+          zh: "Candidate 只需和投票者比较日志，而 2 票已是多数派。"
+      - text: {en: "Elect a leader, and reserve index 3 for `dog`", zh: "选出 Leader，把 index 3 留给 `dog`"}
+        why:
+          en: "Neither has heard of `dog`, and a log has no gaps."
+          zh: "它们都不知道有 `dog` 这次写入，日志里也不允许有空洞。"
+      - text: {en: "Elect a leader, and commit a new entry 3", zh: "选出 Leader，提交新的条目 3"}
+        isRight: true
+        why:
+          en: "n2 and n3 are a majority, and know nothing of `dog`. The new leader commits its own no-op as entry 3."
+          zh: "n2 和 n3 已构成多数派，且都不知道有 `dog`。新 Leader 提交的条目 3 是自己的空条目。"
   - do: start n2,n3
   - until: leader() == n2 && commit(n3) == 3
-  - expect: terms(n2) == 112 && terms(n1) == 111
-  - say:
-      en: "n2 is elected without the uncommitted write. It commits its own no-op as entry 3."
-      zh: "n2 当选。它没有那条未提交的写入，它提交的条目 3 是自己的空条目。"
+  - expect: commit(n2) == 3 && terms(n2) == 112 && terms(n1) == 111
+  - reveal:
     of: log
     button: {en: "Restart n1", zh: "重启 n1"}
   - do: [start n1, wait 500ms]

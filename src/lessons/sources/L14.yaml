@@ -48,16 +48,16 @@ steps:
     of: n3
     draw: [+clients]
     answers:
-      - text: {en: "Bob gets `new`, Carol `old`", zh: "Bob 读到 `new`，Carol 读到 `old`"}
+      - text: {en: "Bob gets `new`; Carol gets `old`", zh: "Bob 读到 `new`，Carol 读到 `old`"}
         why:
           en: "No message reaches n3, so it cannot know about `new`."
           zh: "n3 收不到其他节点的消息，不可能读到 `new`。"
       - text: {en: "Bob waits; Carol gets `old`", zh: "Bob 一直等待，Carol 读到 `old`"}
         isRight: true
         why:
-          en: "n3 answers Carol by itself. To answer Bob, it needs the leader."
-          zh: "n3 自己就能响应 Carol；要响应 Bob，却得先问 Leader。"
-      - text: {en: "Both get `old`", zh: "都读到 `old`"}
+          en: "n3 answers Carol by itself. It cannot answer Bob while it is isolated."
+          zh: "n3 自己就能响应 Carol；但只要还被隔离，它就无法响应 Bob。"
+      - text: {en: "Bob gets `old`; Carol gets `old`", zh: "Bob 读到 `old`，Carol 读到 `old`"}
         why:
           en: "A default get never misses a write that has already got OK."
           zh: "默认的 get 不会漏掉已经返回 OK 的写入。"
@@ -77,16 +77,29 @@ steps:
   - do: rejoin n3
   - until: kv(n3, x) == new
   - expect: waits(plain)
-  - say:
-      en: "n3 catches up to `new`. Bob still waits: n3 cannot tell whether that is the latest value."
-      zh: "n3 同步到了 `new`。但它不确定这是不是最新的值，所以 Bob 还得等。"
+  - ask:
+      en: "n3 has caught up to `new`, yet Bob still waits. What will n3 find out before it answers him?"
+      zh: "n3 已同步到 `new`，Bob 却还在等。响应他之前，n3 还要弄清什么？"
+    id: beforeLinearizableRead
     of: stage
+    answers:
+      - text: {en: "Which value every other member stores", zh: "其他每个节点存的是什么值"}
+        why:
+          en: "Then one crashed member would block all reads. A write finishes without waiting for every member."
+          zh: "那样只要一个节点宕机，就谁也读不了。写入完成本来就不用等所有节点。"
+      - text: {en: "Which entry the leader committed last", zh: "Leader 目前提交到了哪个条目"}
+        isRight: true
+        why:
+          en: "n3 cannot tell whether it missed more writes. It asks the leader for its commit index: a *ReadIndex* request."
+          zh: "n3 不知道自己是否还漏了别的写入，所以向 Leader 询问 commit index，这个请求叫 *ReadIndex*。"
+      - text: {en: "Which entry the leader adds for the get", zh: "Leader 把这个 get 写成了哪个条目"}
+        why:
+          en: "A get changes nothing, so etcd adds no entry for it."
+          zh: "get 不修改数据，etcd 不会为它追加条目。"
   - until: inFlight(MsgReadIndex)
   - do: wait 5ms
   - expect: waits(plain) && kv(n3, x) == new && inFlight(MsgReadIndex)
-  - say:
-      en: "For Bob’s read, n3 must ask the leader for its commit index: a *ReadIndex* request."
-      zh: "为了响应 Bob，n3 必须向 Leader 询问 commit index，这个请求叫 *ReadIndex*。"
+  - reveal:
     of: stage
     draw: [+heartbeats]
   - until: inFlight(MsgReadIndexResp)
@@ -98,7 +111,7 @@ steps:
     of: stage
     draw: [+replies]
   - until: ok(plain)
-  - expect: prints(plain) == 'x new'
+  - expect: prints(plain) == 'x new' && all(n => last(n) == 3)
   - say:
       en: "Bob gets `new`. A linearizable read may wait or fail, but is never stale."
       zh: "Bob 读到了 `new`。线性一致读可能等待，也可能失败，但不会读到旧值。"
@@ -127,21 +140,21 @@ steps:
   - until: ok(write) && kv(n3, x) == new
   - expect: role(n1) == leader && term(n1) == 1
   - ask:
-      en: "Alice got OK for `new`. If n1 answered its two readers without asking anyone, what would they get?"
-      zh: "Alice 写入 `new`，收到了 OK。如果 n1 直接读本地数据，连着它的两个客户端会读到什么？"
+      en: "Alice got OK for `new`. Carol will now send n1 a serializable get, which it handles alone. What does she get?"
+      zh: "Alice 写入 `new`，收到了 OK。Carol 接着向 n1 发起串行化读，由它独自处理。她会读到什么？"
     id: localRead
     of: n1
     draw: [+clients, -values]
     answers:
-      - text: {en: "`old`: the previous value", zh: "`old`：之前的值"}
+      - text: {en: "`old`: n1 still serves what it last stored", zh: "`old`：n1 照常返回自己之前存下的值"}
         isRight: true
         why:
-          en: "Carol tries it with `--consistency=s`, and reads `x=old`, although the newer write has finished."
-          zh: "Carol 用 `--consistency=s` 试了一下：新值已经写入成功，她却读到 `x=old`。"
-      - text: {en: "An error: it is no longer the leader", zh: "报错：它已不是 Leader"}
+          en: "Carol reads `x=old`, although the newer write has finished. Even a leader’s own data can be stale."
+          zh: "新值已经写入成功，Carol 却读到 `x=old`。即使是 Leader，本地数据也可能过时。"
+      - text: {en: "An error: n1 is no longer the leader", zh: "报错：n1 已经不是 Leader 了"}
         why:
-          en: "n1 has not seen the new term yet."
-          zh: "n1 还不知道已经有了新任期。"
+          en: "n1 has not seen the new term yet, and a serializable get needs no leader."
+          zh: "n1 还不知道有了新任期，何况串行化读也不需要 Leader。"
       - text: {en: "`new`: a leader is always up to date", zh: "`new`：Leader 的数据总是最新的"}
         why:
           en: "n1 receives no messages from the other side."

@@ -10,8 +10,8 @@ steps:
   - until: leader() == n1 && all(n => applied(n) >= 8)
   - expect: keys(n1, '') == 0
   - say:
-      en: "Alice and Bob both want the same lock. The first to create its key gets it."
-      zh: "Alice 和 Bob 争同一把锁：谁先创建它的 key，锁就归谁。"
+      en: "Alice and Bob both want the same lock. They agree that taking it means creating a key."
+      zh: "Alice 和 Bob 想要同一把锁。两人约定：加锁就是创建一个 key。"
     of: stage
     draw: [links, roles, clients]
     button: {en: "Both try at once", zh: "两人同时抢锁"}
@@ -43,8 +43,8 @@ steps:
       zh: "Alice 的事务分三部分：条件（*if*）成立就写入她的名字（*then*），否则读取这个 key（*else*）。"
     show: {view: store, command: la}
   - say:
-      en: "Alice’s condition is called a *compare*. `create(\"lock\") = \"0\"` means “this key does not exist”."
-      zh: "Alice 的*条件*（compare）是 `create(\"lock\") = \"0\"`，意思是“这个 key 不存在”。"
+      en: "The condition is called a *compare*. `create(\"lock\") = \"0\"` means “no such key”, which is true for now."
+      zh: "这个*条件*（compare）写作 `create(\"lock\") = \"0\"`，意思是“这个 key 不存在”，目前是成立的。"
     show: {view: store, command: la}
   - ask:
       en: "Bob’s txn has the same compare, and both are under way at once. Who gets the lock?"
@@ -52,15 +52,15 @@ steps:
     id: racingTxns
     show: {view: store, command: lb}
     answers:
-      - text: {en: "Neither gets it: they conflict", zh: "都拿不到：两者冲突"}
+      - text: {en: "Neither: the two txns conflict", zh: "都拿不到：两个事务冲突"}
         why:
           en: "Transactions are applied one at a time, so the first in the log finds no key."
           zh: "事务是逐条应用的，日志里靠前的那个一定看不到这个 key。"
-      - text: {en: "Both get the lock: neither txn sees the key", zh: "都拿到锁：两个事务都看不到这个 key"}
+      - text: {en: "Both: neither txn sees the key", zh: "都拿到：两个事务都看不到这个 key"}
         why:
           en: "The compare is checked when the entry is applied, not when the request arrives."
           zh: "条件是在应用条目时判断的，而不是在收到请求时。"
-      - text: {en: "Exactly one gets it", zh: "恰好一个拿到锁"}
+      - text: {en: "One: the other txn sees the key", zh: "一人拿到：另一个事务会看到这个 key"}
         isRight: true
         why:
           en: "Txns run one at a time. Alice’s was first, and created `lock`. SUCCESS means that “then” ran, FAILURE that “else” ran."
@@ -82,6 +82,30 @@ steps:
       en: "Bob’s txn came second, so its compare was false. That is no error: its *failure branch* (else) read `lock`."
       zh: "Bob 的事务排在后面，所以条件不成立。这不是报错：它执行 *failure 分支*（else），读取了 `lock`。"
     show: {view: store, command: lb}
+  - ask:
+      en: "Alice still holds the lock. Bob will now send a plain `put lock Bob`, without a txn. What happens to his put?"
+      zh: "锁还在 Alice 手里。Bob 这次不用事务，直接发送 `put lock Bob`。这个 put 会怎样？"
+    id: putWithoutCompare
+    show: store
+    draw: [-createRevisions]
+    answers:
+      - text: {en: "It waits until Alice deletes the key", zh: "阻塞，直到 Alice 删除 key"}
+        why:
+          en: "Alice’s txn is over, and blocks nothing. It left only an ordinary key."
+          zh: "Alice 的事务已经结束，不会阻塞任何请求，它只留下了一个普通的 key。"
+      - text: {en: "It replaces Alice’s value at once", zh: "成功，覆盖 Alice 的值"}
+        isRight: true
+        why:
+          en: "To etcd, `lock` is an ordinary key. It works as a lock only if every client uses the compare."
+          zh: "对 etcd 来说，`lock` 只是普通的 key。所有客户端都带上条件，它才能起到锁的作用。"
+      - text: {en: "It fails while Alice’s key exists", zh: "失败，Alice 的值保持不变"}
+        why:
+          en: "A compare guards only its own txn. A plain put has no condition."
+          zh: "条件只约束它所在的事务，普通的 put 不带任何条件。"
+  - do: [plain = bob@n3$ put lock Bob, wait 100ms]
+  - expect: ok(plain) && all(n => kv(n, lock) == Bob)
+  - reveal:
+    show: {view: store, command: plain}
 
   - scene: {}
   - until: leader() == n1 && all(n => applied(n) >= 8)
@@ -90,7 +114,7 @@ steps:
   - say:
       en: "On a new cluster, Alice orders from Bob’s shop. The *mod_revision* of `order`, 2, is the revision of its last write."
       zh: "换一个新集群，Alice 在 Bob 的店里下单。`order` 的 *mod_revision* 是 2，即它最近一次写入的 revision。"
-    draw: [-createRevisions, +modRevisions]
+    draw: [+modRevisions]
     show: store
     button: {en: "Alice pays", zh: "Alice 付款"}
   - do: |
@@ -147,15 +171,15 @@ steps:
     id: retriedTxn
     show: {view: store, command: a2}
     answers:
-      - text: {en: "paid: to etcd it is a new request", zh: "paid：对 etcd 来说这是新请求"}
+      - text: {en: "`paid`: to etcd it is a new request", zh: "`paid`：etcd 把它当作新请求"}
         why:
           en: "It is new, and a plain put would undo Bob's change. The compare prevents that."
           zh: "它确实是新请求，换成普通 put 就会覆盖 Bob 的修改；但条件挡住了它。"
-      - text: {en: "shipped: etcd detects the duplicate", zh: "shipped：etcd 能识别重复请求"}
+      - text: {en: "`shipped`: etcd detects the duplicate", zh: "`shipped`：etcd 能识别重复请求"}
         why:
           en: "etcd does not deduplicate requests. The retry gets a log entry of its own."
           zh: "etcd 不会对请求去重，重试会产生一个新的条目。"
-      - text: {en: "shipped: the compare is now false", zh: "shipped：条件已不成立"}
+      - text: {en: "`shipped`: the compare is false", zh: "`shipped`：条件已不成立"}
         isRight: true
         why:
           en: "The mod_revision of `order` is 4, no longer 2, so Alice’s txn takes its failure branch."
@@ -181,15 +205,29 @@ steps:
       wait 150ms
   - expect: mod(n2, order) == 5 && create(n2, '/req/41') == 5
   - say:
-      en: "Alice’s next txn closes the order. It also writes `/req/41`, a key that stands for this one request."
-      zh: "Alice 的下一个事务关闭订单，同时写入 `/req/41`：这个 key 是本次请求的唯一标识。"
+      en: "Alice’s next txn closes the order and creates `/req/41`, a key for this one request, but only if that key is absent."
+      zh: "Alice 的下一个事务以 `/req/41` 不存在为条件，关闭订单并创建这个 key，它是本次请求的唯一标识。"
     show: {view: store, command: t1}
     draw: [-modRevisions]
-  - say:
-      en: "Alice’s compare is different too: the txn wrote only because `/req/41` did not exist yet."
-      zh: "Alice 的条件也换了：正因为 `/req/41` 当时还不存在，事务才写入。"
+  - ask:
+      en: "Suppose that Alice missed this response too. She will send the same txn again. What does the new response tell her?"
+      zh: "假设这次的响应也丢了，Alice 把同一个事务再发一次。她能从新的响应得知什么？"
+    id: retryWithRequestKey
     show: {view: store, command: t1}
-    button: {en: "Retry it", zh: "原样重试"}
+    answers:
+      - text: {en: "SUCCESS: her first attempt took effect", zh: "SUCCESS：上一次已经生效"}
+        why:
+          en: "etcd does not repeat an earlier response. It checks the compare again, and now the key exists."
+          zh: "etcd 不会重放之前的响应，而是重新判断条件，此时 key 已经存在。"
+      - text: {en: "FAILURE: her first attempt took effect", zh: "FAILURE：上一次已经生效"}
+        isRight: true
+        why:
+          en: "The retry finds `/req/41` and changes nothing. Only her own txn writes that key, so she knows that it took effect."
+          zh: "重试发现 `/req/41` 已存在，什么也不改。只有她自己的事务会写这个 key，可见上一次已经生效。"
+      - text: {en: "FAILURE: again, she cannot be sure", zh: "FAILURE：仍不知是否生效"}
+        why:
+          en: "Anyone’s write to the order could make the earlier compare false. This key belongs to her request alone."
+          zh: "之前那个条件，谁改了订单都会让它不成立；而这个 key 只属于她的这次请求。"
   - do: |
       t2 = alice@n2$ txn <<EOF
       create("/req/41") = "0"
@@ -200,11 +238,13 @@ steps:
 
       EOF
       wait 150ms
-  - expect: prints(t2) == FAILURE && rev(n2) == 5
-  - say:
-      en: "A retry finds `/req/41` and changes nothing. Had Alice missed the response, this would prove that she closed the order."
-      zh: "重试发现 `/req/41` 已存在，什么也不改。即使上次的响应丢了，Alice 也能据此确认订单是自己关闭的。"
+  - expect: prints(t2) == FAILURE && rev(n2) == 5 && kv(n2, order) == closed
+  - reveal:
     show: {view: store, command: t2}
+  - say:
+      en: "Both keys changed together, at revision 5. A txn is *atomic*, so the request’s key is a reliable receipt."
+      zh: "两个 key 在 revision 5 一起写入。事务是*原子的*，所以请求的 key 可以当作生效的凭据。"
+    show: store
 challenge:
   text:
     en: "In one `txn…`{prompt}, set `order` to `paid` and create `/req/42`. Then send the same transaction again: it must change nothing."

@@ -76,7 +76,7 @@ steps:
     show: store
     draw: [-storeDetails]
     answers:
-      - text: {en: "`dog`", zh: "`dog`"}
+      - text: {en: "`dog`: the delete left the old values intact", zh: "`dog`：删除之后旧值仍然保留"}
         isRight: true
         why:
           en: "The get reads `pet` as it was at revision 4, along the vertical line."
@@ -85,7 +85,7 @@ steps:
         why:
           en: "`--rev` is a revision of the store, not a version of the key."
           zh: "`--rev` 指的是整个存储的 revision，不是 key 的 version。"
-      - text: {en: "Nothing: the delete erased it", zh: "没有结果：旧值已被删除"}
+      - text: {en: "Nothing: the delete erased the old values", zh: "没有结果：旧值已被一并删除"}
         why:
           en: "A delete only adds a marker, a tombstone. Earlier versions stay until old history is discarded."
           zh: "删除只是追加一个墓碑标记（tombstone），旧版本在历史被清理之前一直保留。"
@@ -118,12 +118,29 @@ steps:
     show: store
     of: log
     draw: [+log, +commit, +storeDetails]
-    button: "`del hobby`"
+  - ask:
+      en: "Alice will send `del hobby`, but there is no such key. What does her request add?"
+      zh: "Alice 要执行 `del hobby`，但这个 key 并不存在。这个请求会新增什么？"
+    id: deleteOfMissingKey
+    show: store
+    of: log
+    answers:
+      - text: {en: "A log entry and a new revision", zh: "新增日志条目，也新增 revision"}
+        why:
+          en: "The revision counts changes to the store, and this delete changes nothing."
+          zh: "revision 是存储的修改计数，而这次删除什么也没改。"
+      - text: {en: "A log entry, but no new revision", zh: "新增日志条目，revision 不变"}
+        isRight: true
+        why:
+          en: "The delete is logged first, as entry 6. It then finds nothing to change, so the store stays at revision 2."
+          zh: "删除请求先写入日志，成为条目 6；执行时没有 key 可删，所以存储还停在 revision 2。"
+      - text: {en: "No log entry and no new revision", zh: "日志和 revision 都不变"}
+        why:
+          en: "Every write goes through the log. Only afterwards does etcd look for the key."
+          zh: "写请求都要先进日志，之后 etcd 才去查 key 是否存在。"
   - do: [none = alice@n1$ del hobby, wait 30ms]
   - expect: prints(none) == '0' && rev(n1) == 2 && last(n1) == 6
-  - say:
-      en: "There is no key `hobby`. Deleting it adds entry 6 to the log, but the store stays at revision 2."
-      zh: "`hobby` 这个 key 不存在。删除它仍会追加日志条目 6，但存储还停在 revision 2。"
+  - reveal:
     show: store
     of: log
     button: "`put pet dog`"

@@ -1,4 +1,4 @@
-title: {en: "/cron/jobs: prefixes, and resuming a watch", zh: "/cron/jobs：前缀查询与 watch 断线续传"}
+title: {en: "/cron/jobs: prefixes and watches", zh: "/cron/jobs：前缀查询与 watch"}
 chapter: 5
 minutes: 7
 clients: {alice: Alice, app: {en: "App", zh: "应用"}}
@@ -21,16 +21,16 @@ steps:
     show: store
     id: getWithoutPrefix
     answers:
-      - text: {en: "Nothing", zh: "没有输出"}
+      - text: {en: "An empty result, without an error", zh: "空结果，也不报错"}
         isRight: true
         why:
           en: "The app finds no key that is exactly `/cron/jobs`. A slash is an ordinary character."
           zh: "应用什么也没查到：没有哪个 key 恰好是 `/cron/jobs`，斜杠只是普通字符。"
-      - text: {en: "Both jobs", zh: "两个 job"}
+      - text: {en: "Both jobs, with their values", zh: "两个 job 及其值"}
         why:
           en: "That needs `--prefix`."
           zh: "那需要加 `--prefix`。"
-      - text: {en: "An error: it is a directory", zh: "报错：这是目录"}
+      - text: {en: "An error about a directory", zh: "“这是目录”的报错"}
         why:
           en: "etcd v3 has no directories."
           zh: "etcd v3 没有目录。"
@@ -59,50 +59,62 @@ steps:
       en: "job2 changes, and the app receives a PUT *event*, the filled dot, without asking again."
       zh: "job2 一变，应用就收到一个 PUT *事件*（实心点），不用轮询。"
     show: {view: store, command: w}
-    button: {en: "Delete job2", zh: "删除 job2"}
-  - do: [alice@n1$ del /cron/jobs/job2, wait 100ms]
-  - expect: prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job2' && rev(n2) == 5
+  - ask:
+      en: "Alice will delete everything with one `del /cron/jobs/ --prefix`. What happens to the app’s watch?"
+      zh: "Alice 要用一条 `del /cron/jobs/ --prefix` 全部删掉。应用的 watch 会怎样？"
+    id: deleteOfWatchedPrefix
+    show: {view: store, command: w}
+    answers:
+      - text: {en: "It gets one event, and stays open", zh: "收到 1 个事件，继续监听"}
+        why:
+          en: "An event is about one key, not one command. There is no directory whose deletion it could report."
+          zh: "事件对应的是 key，不是命令，也不存在“目录被删除”这种事件。"
+      - text: {en: "It gets two events, and is then closed", zh: "收到 2 个事件，随后被关闭"}
+        why:
+          en: "A watch is on a range of possible keys, which is still there when it is empty."
+          zh: "watch 监听的是一段范围，范围里没有 key 也照样有效。"
+      - text: {en: "It gets two events, and stays open", zh: "收到 2 个事件，继续监听"}
+        isRight: true
+        why:
+          en: "job1 and job2 each have a DELETE event, which makes three events so far. The watch goes on, although its range is empty."
+          zh: "job1 和 job2 各产生一个 DELETE 事件，累计 3 个。范围虽然空了，watch 仍在等待新的变化。"
+  - do: [alice@n1$ del /cron/jobs/ --prefix, wait 100ms]
+  - expect: prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job1 DELETE /cron/jobs/job2' && rev(n2) == 5 && waits(w)
+  - reveal:
+    show: {view: store, command: w}
   - say:
-      en: "A delete is an event too. The app receives events in order: revision 4, then revision 5."
-      zh: "删除也是事件。应用按顺序收到事件：先是 revision 4，再是 revision 5。"
+      en: "Events arrive in order, and each carries its revision. Both deletes have revision 5, because one request made them."
+      zh: "事件按顺序到达，各自带着 revision。两次删除出自同一个请求，所以都在 revision 5。"
     show: {view: store, command: w}
   - ask:
-      en: "The app also knows n3’s address. If n2 crashes and a job is then added, what happens to that event?"
-      zh: "应用也配置了 n3 的地址。如果 n2 宕机，随后又写入一个 job，这个事件会怎样？"
+      en: "n2 will crash, and the app will switch to n3. Just then, Alice adds a job. What happens to that event?"
+      zh: "n2 即将宕机，应用会改连 n3。恰在此时，Alice 写入一个新 job。这个事件会怎样？"
     id: missedEvent
     of: stage
     answers:
-      - text: {en: "Delivered once, a little later", zh: "只收到一次，但稍有延迟"}
+      - text: {en: "It arrives once, after the switch", zh: "切换后收到一次"}
         isRight: true
         why:
-          en: "The app’s etcd library resumed the watch from revision 6, and received job3."
-          zh: "应用里的 etcd 客户端库从 revision 6 续传，收到了 job3。"
-      - text: {en: "Delivered twice", zh: "收到两次"}
+          en: "The app’s etcd library remembers how far it got. It resumed the watch from revision 6, and received job3."
+          zh: "应用里的 etcd 客户端库记着收到了哪里，它从 revision 6 续传，收到了 job3。"
+      - text: {en: "It arrives twice, after the switch", zh: "切换后收到两次"}
         why:
           en: "The app resumes from exactly the next revision."
           zh: "应用正好从下一个 revision 续传，不会重复。"
-      - text: {en: "Lost", zh: "会丢"}
+      - text: {en: "It is lost during the switch", zh: "在切换时丢失"}
         why:
           en: "The app remembers the last revision it received."
           zh: "应用记着自己收到的最后一个 revision。"
-  - say:
-      en: "The app remembers how far it has got: its last event was the DELETE, at revision 5."
-      zh: "应用记着自己的进度：最后收到的事件是 revision 5 的 DELETE。"
-    show: {view: store, command: w}
-    button: {en: "Crash n2, put job3", zh: "让 n2 宕机，写入 job3"}
   - do: [stop n2, third = alice@n1$ put /cron/jobs/job3 clean]
   - until: ok(third)
-  - expect: rev(n1) == 6 && prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job2'
+  - expect: rev(n1) == 6 && prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job1 DELETE /cron/jobs/job2'
   - say:
-      en: "n2 has crashed, so the app has reconnected to n3. Its card still shows its last event."
-      zh: "n2 宕机后，应用已改连 n3，卡片上还是上一个事件。"
-    of: stage
-  - say:
-      en: "The event for job3, the hollow dot, is on its way to the app."
-      zh: "job3 的事件（空心点）正在发往应用。"
+      en: "The app has reconnected to n3. It has not received the event for job3, the hollow dot."
+      zh: "应用已改连 n3，此刻还没收到 job3 的事件（空心点）。"
     show: {view: store, command: w}
-  - until: prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job2 PUT /cron/jobs/job3 clean'
+  - until: prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job1 DELETE /cron/jobs/job2 PUT /cron/jobs/job3 clean'
   - do: wait 20ms
+  - expect: prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job1 DELETE /cron/jobs/job2 PUT /cron/jobs/job3 clean'
   - reveal:
     show: {view: store, command: w}
   - say:

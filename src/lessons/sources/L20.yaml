@@ -47,28 +47,29 @@ steps:
   - do: [pause client app, wait 3950ms]
   - expect: all(n => kv(n, '/svc/a') == up)
   - ask:
-      en: "The app is paused and cannot renew. When the last second has passed, who deletes `/svc/a`?"
-      zh: "应用被暂停，无法续约。最后 1 秒过去后，`/svc/a` 由谁来删除？"
+      en: "The app has stopped renewing. When the last second has passed, who deletes `/svc/a`?"
+      zh: "应用不再续约了。最后 1 秒过去后，`/svc/a` 由谁来删除？"
     id: whoDeletes
     show: store
     of: log
     answers:
-      - text: {en: "The app itself", zh: "应用自己"}
-        why: {en: "The app is paused. That is a case that leases are for.", zh: "应用已被暂停，租约正是为这种情况设计的。"}
+      - text: {en: "The app’s etcd library, by a timer", zh: "应用的 etcd 客户端库定时删除"}
+        why: {en: "The library pauses or crashes with the app. A lease must expire without it.", zh: "客户端库会随应用一起暂停或崩溃，租约过期不能靠它。"}
       - text: {en: "Each member, by its own clock", zh: "各节点按自己的时钟删除"}
         why: {en: "Clocks differ, so the members' data would differ too.", zh: "各节点的时钟不一致，数据也会跟着不一致。"}
       - text: {en: "The leader, through the log", zh: "Leader 通过日志删除"}
         isRight: true
         why:
-          en: "The app’s bar shows the countdown of the leader, n1. At zero, n1 added entry 4, which ends (*revokes*) the lease."
-          zh: "应用卡片上的倒计时由 Leader n1 维护。到期后，它追加了撤销租约的条目 4。"
+          en: "Only the leader counts down. At zero it adds entry 4, which ends (*revokes*) the lease, and sends it to the followers."
+          zh: "只有 Leader 在倒计时。到期后，它追加*撤销*（revoke）租约的条目 4，并发给 Follower。"
   - until: last(n1) == 4
     within: 2s
   - do: wait 5ms
-  - expect: last(n2) == 3
+  - expect: leader() == n1 && last(n1) == 4 && last(n2) == 3 && inFlight(MsgApp) == 2 && all(n => kv(n, '/svc/a') == up)
   - reveal:
     of: log
     show: store
+    draw: [+appends]
   - until: all(n => applied(n) == 4)
   - expect: all(n => kv(n, '/svc/a') == '' && rev(n) == 3)
   - say:
@@ -76,29 +77,51 @@ steps:
       zh: "每个节点都执行条目 4，所以都在 revision 3 删除这个 key。"
     show: store
     of: log
+    draw: [-appends]
 
   - scene: {}
   - until: leader() == n1 && all(n => applied(n) >= 1) && now() >= 1.3s
-  - do: [g = app@n3$ lease grant 5, wait 100ms, app@n3$ put /svc/b up --lease=$g, wait 3900ms]
+  - do: [g = app@n3$ lease grant 5, wait 100ms, app@n3$ put /svc/b up --lease=$g, wait 3770ms]
   - expect: all(n => kv(n, '/svc/b') == up)
-  - say:
-      en: "On a new cluster, the app has put `/svc/b` and never renews its lease. One second is left."
-      zh: "换一个新集群。应用写入 `/svc/b` 后一直没有续约，租约还剩 1 秒。"
+  - ask:
+      en: "On a new cluster, the 5 s lease of `/svc/b` is running out. The app will put the key again, with that lease. How long is left then?"
+      zh: "换一个新集群，`/svc/b` 的 5 秒租约快到期了。应用要带上同一个租约再 put 一次，之后这个 key 还能存活多久？"
+    id: putWithSameLease
     show: store
     draw: [-log]
+    answers:
+      - text: {en: "About 5 s: the put renews the lease", zh: "约 5 秒：put 会顺带续约"}
+        why:
+          en: "A put only attaches the key to the lease. Renewing takes a keep-alive."
+          zh: "put 只是把 key 绑定到租约上，续约要靠 keep-alive。"
+      - text: {en: "About 1 s: the countdown just goes on", zh: "约 1 秒：原来的倒计时照常继续"}
+        isRight: true
+        why:
+          en: "`/svc/b` is written again, but still has 1 s. The countdown belongs to the lease, and a put is no keep-alive."
+          zh: "`/svc/b` 重新写入了，但仍只剩 1 秒。倒计时属于租约，put 不等于续约。"
+      - text: {en: "About 6 s: the put adds another TTL", zh: "约 6 秒：put 会再加一个 TTL"}
+        why:
+          en: "A put brings no time of its own. All keys of a lease share its one countdown."
+          zh: "put 不会带来额外的时间，同一个租约上的 key 共用一个倒计时。"
+  - do: [app@n3$ put /svc/b up --lease=$g, wait 80ms, left = app@n3$ lease timetolive $g, wait 50ms]
+  - expect:
+      - all(n => ver(n, '/svc/b') == 2)
+      - prints(left) == 'lease 4dc99b76daa80001 granted with TTL(5s), remaining(1s)'
+  - reveal:
+    show: store
   - ask:
       en: "If the leader, n1, crashes now, what does the next leader do with the lease of `/svc/b`?"
       zh: "如果 Leader n1 现在宕机，新 Leader 会怎么处理 `/svc/b` 的租约？"
     id: leaseAfterElection
     show: store
     answers:
-      - text: {en: "Revokes it at once: its time is up", zh: "立即撤销：时间已经到了"}
+      - text: {en: "Revokes it as soon as it is elected", zh: "当选后立即撤销"}
         why: {en: "The owner may have sent renewals while nobody could accept them.", zh: "没有 Leader 的这段时间里，持有者可能一直在尝试续约。"}
       - text: {en: "Counts down the last second", zh: "把剩下的 1 秒数完"}
         why:
           en: "Only the old leader knew the time left, because renewals are not in the log."
           zh: "续约不写日志，所以剩余时间只有旧 Leader 知道。"
-      - text: {en: "Restarts the countdown", zh: "重新开始倒计时"}
+      - text: {en: "Starts the whole countdown again", zh: "从头开始倒计时"}
         isRight: true
         why:
           en: "n2 gives the app’s lease 6 s: the full TTL of 5 s, plus 1 s to allow for the election."
@@ -110,7 +133,7 @@ steps:
       zh: "这 1 秒已经过去，但没有 Leader 为应用的租约计时，`/svc/b` 还在。"
     show: store
     draw: [+elapsed]
-  - until: leader() == n2 && applied(n2) == 4
+  - until: leader() == n2 && applied(n2) == 5
   - expect: kv(n2, '/svc/b') == up
   - reveal:
     of: stage
