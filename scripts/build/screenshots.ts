@@ -151,7 +151,8 @@ const SCENES: Readonly<Record<string, Scene>> = {
       const headline = page.locator('[data-region="task"]');
       await page.waitForSelector('[data-action="nextInLesson"]');
       while (!/sends the entry to both|发给两个 Follower/.test(await headline.innerText())) {
-        await page.click('[data-action="nextInLesson"]');
+        // Unlike Next, a clicker's key passes a question.
+        await page.keyboard.press('PageDown');
         await evaluate(page, '');
       }
     },

@@ -25,7 +25,8 @@ test('the introduction works by keyboard, and explains each term before it shows
   for (const [at, step] of STEPS.slice(0, -1).entries()) {
     await page.locator(`[data-lesson="intro"][data-step="${at}"][data-where="step"]`).waitFor();
     await page.evaluate(() => window.etcdscope?.whenIdle());
-    for (const term of termsIn(await page.locator('[data-marked] h2').innerText())) explained.add(term);
+    const sentences = await page.locator('[data-marked] :is(h2, [data-verdict="right"])').allInnerTexts();
+    for (const term of termsIn(sentences.join(' '))) explained.add(term);
     sections.add(await page.locator('[data-lesson] b').innerText());
     const picture = page
       .locator('[data-region="stage"] text, [data-region="log"], [data-region="store"]')
@@ -39,7 +40,7 @@ test('the introduction works by keyboard, and explains each term before it shows
       `stop ${at + 1}: ${texts}`,
     ).toEqual([]);
 
-    if (at === 4 || (step.type === 'explain' && ++reveals === 1))
+    if (at === 5 || (step.type === 'explain' && ++reveals === 2))
       await test.step('an image has the caption or the answer without its markup, and only the parts of the stop', async () => {
         const caption = await page.locator('[data-marked] h2').innerText();
         await openShare(page);

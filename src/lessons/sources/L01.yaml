@@ -32,6 +32,13 @@ steps:
     of: log
     # With `commit`, the client's card would give away the next answer.
     draw: [+log, +clients]
+  - do: wait 2ms
+  - expect: inFlight(MsgApp) == 2
+  - say:
+      en: "*Phase one*, replication: n1 sends entry 2 to both followers at once."
+      zh: "*第一阶段*是复制：n1 把条目 2 同时发给两个 Follower。"
+    of: stage
+    draw: [+appends, +elapsed]
   - expect: waits(w)
   - ask:
       en: "n2 is 10 ms away, and n3 80 ms. When does your put get its OK?"
@@ -39,26 +46,19 @@ steps:
     id: whenOk
     of: stage
     answers:
-      - text: {en: "As soon as n1 has it", zh: "n1 写完就返回"}
+      - text: {en: "Right away, with just n1’s own copy", zh: "马上返回，n1 自己存下就够了"}
         why:
           en: "A single copy would be lost with n1. It takes a majority: two of three."
           zh: "只有一份副本，n1 一坏就可能丢失；3 个节点中要有 2 个才构成多数派。"
       - text: {en: "After n2 acknowledges, about 20 ms", zh: "n2 确认后，约 20 ms"}
         isRight: true
         why: {en: "10 ms to n2 and 10 ms back, plus a little for the disk and your connection. The slow link is not needed.", zh: "到 n2 一来一回各 10 ms，落盘和客户端通信再花几毫秒。不用等慢链路。"}
-      - text: {en: "At the next heartbeat", zh: "下一次心跳时"}
+      - text: {en: "At the next heartbeat, within 100 ms", zh: "下一次心跳时，100 ms 以内"}
         why:
-          en: "Entries are sent immediately. A heartbeat carries none."
-          zh: "日志会立即发送，不用等心跳；心跳也不携带条目。"
+          en: "Neither the entry nor the OK waits for a heartbeat."
+          zh: "发送条目和返回 OK 都不用等心跳。"
       - text: {en: "After n3 acknowledges, about 160 ms", zh: "n3 也确认后，约 160 ms"}
         why: {en: "A slow minority never delays a commit.", zh: "少数慢节点不会拖慢提交。"}
-  - do: wait 2ms
-  - expect: inFlight(MsgApp) == 2
-  - say:
-      en: "*Phase one*, replication: n1 sends entry 2 to both followers at once."
-      zh: "*第一阶段*是复制：n1 把条目 2 同时发给两个 Follower。"
-    of: stage
-    draw: [+appends, +commit, +elapsed]
   - until: inFlight(MsgAppResp)
   - do: wait 5ms
   - expect: last(n2) == 2 && last(n3) == 1 && commit(n1) == 1 && inFlight(MsgAppResp) == 1
@@ -66,28 +66,27 @@ steps:
       en: "n2 has saved entry 2, and replies. The other copy is still on the slow link."
       zh: "n2 已保存条目 2，正在返回确认。另一份还在慢链路上。"
     of: stage
-    draw: [+replies]
-  - until: commit(n1) == 2
-  - expect: last(n2) == 2 && last(n3) == 1
-  - say:
-      en: "Two of three have entry 2: a majority, or *quorum*. So the leader *commits* it: its cell turns solid."
-      zh: "3 个节点中有 2 个存下了条目 2，达到*多数派*。于是 Leader *提交*它，格子变成实心。"
-    of: log
-    draw: [-replies, -appends]
+    draw: [+replies, +commit]
   - until: ok(w)
   - expect: took(w) >= 20ms && took(w) <= 60ms && last(n3) == 1
   - reveal:
     of: stage
+    draw: [-replies, -appends]
+  - expect: commit(n1) == 2 && last(n2) == 2 && last(n3) == 1
+  - say:
+      en: "Two of three have entry 2: a majority, or *quorum*. So the leader has *committed* it: its cell is solid."
+      zh: "3 个节点中有 2 个存下了条目 2，达到*多数派*，所以 Leader 已*提交*它，格子变成了实心。"
+    of: log
   - expect: commit(n1) == 2 && commit(n2) == 1
   - say:
-      en: "Each bar marks a *commit index*: how far that member knows the log is committed. n2’s is still at entry 1."
-      zh: "竖线是 *commit index*：表示该节点知道日志已提交到哪里。n2 的还停在条目 1。"
+      en: "A bar is a member’s *commit index* (`commitIndex`): the last entry it knows is committed. n2’s is still at entry 1."
+      zh: "竖线是 *commit index*（`commitIndex`）：该节点知道日志已提交到哪里。n2 的还停在条目 1。"
     of: log
-  - do: wait 4ms
+  - do: wait 3ms
   - expect: commit(n2) == 1 && inFlight(MsgApp) == 3
   - say:
-      en: "*Phase two*: n1 tells the followers that entry 2 is committed. You already have your OK."
-      zh: "*第二阶段*：n1 通知 Follower，条目 2 已提交。此时你已经收到 OK 了。"
+      en: "*Phase two*: n1 sends the followers its commit index, now 2. The Raft paper calls this field `leaderCommit`."
+      zh: "*第二阶段*：n1 把自己的 commit index（现在是 2）发给 Follower。Raft 论文称这个字段为 `leaderCommit`。"
     id: phaseTwo
     of: stage
     draw: [+appends]
@@ -95,16 +94,33 @@ steps:
   - do: wait 30ms
   - expect: commit(n2) == 2 && !kv(n3, name)
   - say:
-      en: "n2 has moved its bar and *applied* the entry: it now stores `name=etcd`, like the leader."
-      zh: "n2 推进了 commit index，并*应用*这个条目：和 Leader 一样存下了 `name=etcd`。"
+      en: "n2 has moved its bar, so it *applies* the entry: it now stores `name=etcd`, like the leader."
+      zh: "n2 推进了 commit index，于是*应用*这个条目：和 Leader 一样存下了 `name=etcd`。"
     of: stage
     draw: [+values]
+  - ask:
+      en: "You already have your OK, and the first message to n3 is about to arrive. What does n3 do with its entry?"
+      zh: "你早已收到 OK，而发给 n3 的第一条消息才快要到达。n3 会怎样处理其中的条目？"
+    id: lateEntry
+    of: stage
+    answers:
+      - text: {en: "Saves it, but does not apply it yet", zh: "记入日志，暂不应用"}
+        isRight: true
+        why:
+          en: "Entry 2 was sent before the commit, with `leaderCommit` 1. n3 cannot apply it until the next message moves its bar."
+          zh: "条目 2 发出时还没提交，消息里的 `leaderCommit` 是 1。n3 要等下一条消息推进竖线，才能应用。"
+      - text: {en: "Saves it, and applies it immediately", zh: "记入日志，并立即应用"}
+        why:
+          en: "The entry is committed, but this follower does not know that yet."
+          zh: "条目确实已提交，但这个 Follower 还不知道。"
+      - text: {en: "Drops it, now that a quorum has it", zh: "直接丢弃，多数派已保存"}
+        why:
+          en: "A quorum is enough for the OK, but every member keeps the whole log."
+          zh: "多数派保存后就能返回 OK，但每个节点仍要保存完整的日志。"
   - until: last(n3) == 2
   - do: wait 3ms
-  - expect: commit(n3) == 1 && !kv(n3, name)
-  - say:
-      en: "Only now does n3 have entry 2. It cannot apply it until “committed” arrives."
-      zh: "直到现在，n3 才收到条目 2。要等“已提交”的通知到了，它才能应用。"
+  - expect: last(n3) == 2 && commit(n3) == 1 && !kv(n3, name)
+  - reveal:
     of: stage
   - do: wait 200ms
   - expect: all(n => applied(n) == 2 && kv(n, name) == etcd) && !inFlight(MsgApp)
@@ -123,20 +139,36 @@ steps:
       zh: "写入可以发给任意节点。n2 是 Follower，会把它*转发*给 Leader。"
     of: stage
     draw: [+elapsed, -values]
+  - ask:
+      en: "Your put on n1 took 24 ms. This time n2 answers you, once it has applied the entry. How long will the put take?"
+      zh: "发给 n1 的 put 用了 24 ms。这次由 n2 在应用条目后回复你，一共要多久？"
+    id: forwardedPut
+    of: stage
+    answers:
+      - text: {en: "About 24 ms", zh: "约 24 ms"}
+        why:
+          en: "By then the follower has saved the entry, but only the leader can commit it."
+          zh: "那时 Follower 刚存下条目，而只有 Leader 能决定提交。"
+      - text: {en: "About 34 ms", zh: "约 34 ms"}
+        why:
+          en: "By then the leader has committed, but the follower hears of that 10 ms later."
+          zh: "那时 Leader 刚提交，Follower 还要再过 10 ms 才知道。"
+      - text: {en: "About 44 ms", zh: "约 44 ms"}
+        isRight: true
+        why:
+          en: "Two trips of 10 ms are added: the put goes to n1, and the new commit index comes back to n2."
+          zh: "多了两趟 10 ms：put 先转发给 n1，新的 commit index 再传回 n2。"
   - until: ok(f)
   - expect: took(f) >= took(w) + 20ms && took(f) < 100ms
-  - say:
-      en: "This OK took 44 ms instead of 24: forwarding added a round trip between n2 and n1."
-      zh: "这次用了 44 ms，而不是 24 ms：转发让 n2 和 n1 之间多了一个来回。"
+  - reveal:
     of: stage
-    draw: [-appends, -replies]
   - do: wait 300ms
   - expect: all(n => commit(n) == 3 && kv(n, name) == raft)
   - say:
       en: "Every write goes through the leader, so all logs have entries 2 and 3 in the same order."
       zh: "所有写入都经过 Leader，所以条目 2、3 在每份日志里的顺序都相同。"
     of: log
-    draw: [-elapsed]
+    draw: [-elapsed, -appends]
 challenge:
   text:
     en: "Make a put take at least 160\u00a0ms. `--endpoints=n2:2379` sends a command to n2."

@@ -1,7 +1,7 @@
 title: {en: "Why 2N+1?", zh: "为什么是 2N+1？"}
 chapter: 1
 minutes: 6
-clients: {you: {en: "You", zh: "你"}}
+clients: {alice: Alice, bob: Bob}
 summary:
   en: "2N+1 members survive N crashes. Adding one more member only raises the quorum. A write that timed out may still be committed, so retry with care."
   zh: "2N+1 个节点容忍 N 个故障，再加一个节点只会抬高多数派的门槛。超时的写入仍可能提交，重试时要考虑这一点。"
@@ -16,11 +16,11 @@ steps:
     of: stage
     draw: [links, roles]
     button: {en: "Crash n3, then put", zh: "让 n3 宕机，再写入"}
-  - do: [stop n3, three = you@n1$ put pet cat, wait 100ms]
+  - do: [stop n3, three = alice@n1$ put pet cat, wait 100ms]
   - expect: ok(three) && count(n => kv(n, pet) == cat) == 2
   - say:
-      en: "n1 and n2 store `pet=cat`, and you get OK. Three members survive one crash."
-      zh: "n1 和 n2 存下了 `pet=cat`，你收到 OK。3 个节点能容忍 1 个故障。"
+      en: "n1 and n2 store `pet=cat`, and Alice gets OK. Three members survive one crash."
+      zh: "n1 和 n2 存下了 `pet=cat`，Alice 收到 OK。3 个节点能容忍 1 个故障。"
     of: stage
     draw: [+values, +clients]
 
@@ -33,71 +33,62 @@ steps:
     of: stage
     draw: [-values, -clients]
     answers:
-      - text: {en: "Two members", zh: "2 个"}
+      - text: {en: "Two, leaving half of them", zh: "2 个，剩下一半就行"}
         why:
-          en: "Two of four is not a majority: the two halves could commit conflicting entries."
-          zh: "2 个只是一半，没有过半：两边可能各自提交相互冲突的条目。"
-      - text: {en: "Three members", zh: "3 个"}
+          en: "The quorum grows with the cluster: two was enough for three members, but not for four."
+          zh: "多数派的门槛随集群变大：3 节点时 2 个就够，4 节点时不够。"
+      - text: {en: "Three, leaving the leader", zh: "3 个，Leader 还在就行"}
         why:
-          en: "Then any member could commit alone, and their logs could diverge."
-          zh: "那样每个节点都能独自提交，数据就会不一致。"
-      - text: {en: "One member", zh: "1 个"}
+          en: "A leader cannot commit alone: its only copy would be lost with it."
+          zh: "Leader 不能独自提交：只有一份副本，它一坏数据就丢了。"
+      - text: {en: "One, leaving three of them", zh: "1 个，剩下 3 个就行"}
         isRight: true
         why:
-          en: "The quorum is three, so n1 and n2 are not enough. Four members survive no more crashes than three do."
-          zh: "多数派需要 3 个节点，只剩 n1 和 n2 不够。4 节点集群和 3 节点一样，只能容忍 1 个故障。"
+          en: "With two down, `pet=dog` reaches only half of the logs, which is no quorum. Four members survive no more crashes than three."
+          zh: "宕机 2 个后，`pet=dog` 只进了一半的日志，不算多数派。4 节点和 3 节点一样，只能容忍 1 个故障。"
   - do: [stop n4, wait 50ms]
-  - say:
-      en: "n4 crashes first. The cluster still has four members, and three of them are running."
-      zh: "先让 n4 宕机。集群仍是 4 个节点，其中 3 个在运行。"
-    of: stage
-    button: "`put pet cat`"
-  - do: [cat = you@n1$ put pet cat, wait 100ms]
+  - do: [cat = alice@n1$ put pet cat, wait 100ms]
   - expect: ok(cat) && count(n => commit(n) == 2) == 3
   - say:
-      en: "Three of four logs have `pet=cat`. That is more than half, so it is committed."
-      zh: "4 份日志里有 3 份存有 `pet=cat`，超过一半，所以提交了。"
+      en: "One member crashes, and Alice puts `pet=cat`. It reaches three of four logs, more than half, and is committed."
+      zh: "先宕机 1 个，Alice 再写入 `pet=cat`。4 份日志里有 3 份存下了它，超过一半，提交成功。"
     of: log
     draw: [+log, +commit, +clients]
     button: {en: "Crash n3, then put", zh: "让 n3 宕机，再写入"}
-  - do: [stop n3, dog = you@n1$ put pet dog, wait 300ms]
+  - do: [stop n3, dog = alice@n1$ put pet dog, wait 300ms]
   - expect: waits(dog) && count(n => last(n) == 3) == 2 && commit(n1) == 2 && quorum() == 3
-  - say:
-      en: "`pet=dog` reaches only two of four logs. Half is not a quorum, so it stays uncommitted."
-      zh: "`pet=dog` 只进了 2 份日志。刚好一半不算多数派，所以无法提交。"
-    of: log
   - reveal:
-    of: stage
+    of: log
   - until: leader() == 0
   - expect: waits(dog)
   - say:
-      en: "n1 no longer hears from a quorum, so it steps down (*CheckQuorum*). You are still waiting."
-      zh: "n1 迟迟收不到多数派的响应，于是退位（*CheckQuorum*）。你还在等待。"
+      en: "n1 no longer hears from a quorum, so it steps down (*CheckQuorum*). The put is still waiting."
+      zh: "n1 迟迟收不到多数派的响应，于是退位（*CheckQuorum*）。put 还在等待。"
     of: stage
   - until: failed(dog)
   - expect:
       - took(dog) == 5s && error(dog) == "context deadline exceeded"
       - leader() == 0 && commit(n1) == 2 && last(n1) == 3
   - say:
-      en: "After 5 s you stop waiting: the put has timed out."
-      zh: "5 秒后你不再等待：put 超时了。"
+      en: "After 5 s, Alice stops waiting: her put has *timed out*."
+      zh: "5 秒后，Alice 不再等待：她的 put *超时*了。"
     of: stage
     draw: [+elapsed]
   - ask:
-      en: "Your put timed out. What happens to `pet=dog` if one crashed member restarts?"
-      zh: "你的 put 超时了。如果重启一个宕机的节点，`pet=dog` 会怎样？"
+      en: "Alice got an error. What happens to `pet=dog` when we restart one of the two crashed members?"
+      zh: "Alice 收到了报错。现在重启两个宕机节点中的一个，`pet=dog` 会怎样？"
     id: timedOutPut
     of: log
     draw: [-elapsed]
     answers:
-      - text: {en: "It may still be committed", zh: "仍可能提交"}
+      - text: {en: "It is committed despite the error", zh: "虽然报了错，仍然会被提交"}
         isRight: true
         why:
           en: "The new leader has copied `pet=dog` to a third log, and committed it."
           zh: "新 Leader 把 `pet=dog` 复制到第三份日志后，就提交了它。"
-      - text: {en: "Nothing, until both are back", zh: "要等两个节点都恢复"}
+      - text: {en: "It waits until both are back", zh: "要等两个节点都恢复"}
         why: {en: "3 of 4 is a quorum again.", zh: "4 个节点恢复到 3 个，已经构成多数派。"}
-      - text: {en: "It is discarded: the client saw an error", zh: "被丢弃：客户端已收到报错"}
+      - text: {en: "It is discarded as a failed write", zh: "作为失败的写入被丢弃"}
         why: {en: "A client timeout does not remove the entry from the log.", zh: "客户端超时并不会删除日志里的条目。"}
   - do: start n3
   - until: leader() > 0
@@ -108,14 +99,45 @@ steps:
       zh: "又有 3 个节点在运行，它们选出了 n2。它的日志里还留着 `pet=dog`，后面是新加的空白条目。"
     of: log
   - until: all(n => kv(n, pet) == dog)
+  - expect: count(n => commit(n) >= 3) == 3 && role(n4) == stopped
   - reveal:
     of: log
   - expect: failed(dog) && kv(n3, pet) == dog
   - say:
-      en: "`pet` is `dog` after all, but nobody tells you. A timeout means *unknown*, not failed."
-      zh: "`pet` 最终成了 `dog`，但你不会收到通知。超时表示*结果未知*，不代表失败。"
+      en: "`pet` is `dog` after all, but nobody tells Alice. A timeout means *unknown*, not failed."
+      zh: "`pet` 最终成了 `dog`，但 Alice 不会收到通知。超时表示*结果未知*，不代表失败。"
     of: stage
     draw: [+values]
+
+  - scene: {members: 6, electionTimeouts: {1: [10], 2: [19], 3: [19], 4: [19], 5: [19], 6: [19]}}
+  - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
+  - do: ["split 1,2,3|4,5,6", wait 50ms]
+  - ask:
+      en: "Six members are all running, but a network fault splits them in two. We send a put to each side. Where does it succeed?"
+      zh: "换成 6 个节点：都在运行，但被网络故障隔成了两边。向两边各发一个 put，哪边能成功？"
+    id: evenSplit
+    of: stage
+    draw: [links, roles]
+    answers:
+      - text: {en: "On neither side", zh: "两边都不能"}
+        isRight: true
+        why:
+          en: "A quorum of six is four, so Alice and Bob both time out. Split an odd number in two, and one side always has a quorum."
+          zh: "6 个节点的多数派是 4 个，Alice 和 Bob 都超时了。如果节点数是奇数，分成两边总有一边过半。"
+      - text: {en: "On the leader’s side", zh: "只有 Leader 那边能"}
+        why:
+          en: "The leader does not break a tie. It counts as one member, like any other."
+          zh: "Leader 也只算一个节点，不能打破平局。"
+      - text: {en: "On both sides", zh: "两边都能成功"}
+        why:
+          en: "A quorum is counted over all six, reachable or not. Otherwise the sides would commit conflicting writes."
+          zh: "多数派按全部 6 个节点计算，失联的也算在内，否则两边会提交相互冲突的写入。"
+  - do: [near = alice@n1$ put pet cat, far = bob@n5$ put pet dog]
+  - until: failed(near) && failed(far)
+  - expect: quorum() == 4 && leader() == 0 && count(n => commit(n) == 1) == 6
+  - reveal:
+    of: stage
+    draw: [+clients]
 
   - scene: {members: 7, electionTimeouts: {1: [10], 2: [19], 3: [19], 4: [19], 5: [19], 6: [19], 7: [19]}}
   - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
@@ -125,11 +147,11 @@ steps:
     of: stage
     draw: [links, roles]
     button: {en: "Crash three, then put", zh: "宕机 3 个，再写入"}
-  - do: ["stop n5,n6,n7", seven = you@n1$ put pet cat, wait 100ms]
+  - do: ["stop n5,n6,n7", seven = alice@n1$ put pet cat, wait 100ms]
   - expect: ok(seven) && count(n => kv(n, pet) == cat) == 4
   - say:
-      en: "Four of seven are still a quorum: they store `pet=cat`, and you get OK."
-      zh: "7 个里剩下 4 个，仍是多数派：它们存下 `pet=cat`，你收到 OK。"
+      en: "Four of seven are still a quorum: they store `pet=cat`, and Alice gets OK."
+      zh: "7 个里剩下 4 个，仍是多数派：它们存下 `pet=cat`，Alice 收到 OK。"
     of: stage
     draw: [+values, +clients]
 challenge:

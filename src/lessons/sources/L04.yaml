@@ -21,12 +21,29 @@ steps:
       zh: "n1 超时了。它仍在任期 1，先发出 *PreVote*：“任期 2 你愿意选我吗？”"
     of: stage
     draw: [-timers]
+  - ask:
+      en: "n2 and n3 are about to answer yes. What is their state just after that?"
+      zh: "n2 和 n3 马上会回答“愿意”。刚回答完时，它们处于什么状态？"
+    id: afterPreVote
+    of: stage
+    answers:
+      - text: {en: "In term 1, with no vote cast", zh: "仍在任期 1，尚未投票"}
+        isRight: true
+        why:
+          en: "A *pre-vote* only says “I would”. n2 and n3 keep their term, and are still free to vote for anyone."
+          zh: "*PreVote 票*只是表个态。n2 和 n3 的任期不变，正式的一票仍可以投给任何节点。"
+      - text: {en: "In term 2, with no vote cast yet", zh: "进入任期 2，但尚未投票"}
+        why:
+          en: "Term 2 has not begun: even the member that asks is still in term 1."
+          zh: "任期 2 还没开始：连发问的节点都还在任期 1。"
+      - text: {en: "In term 2, having voted for n1", zh: "进入任期 2，已投给 n1"}
+        why:
+          en: "PreVote only tests the chances. Votes are cast in the real election, which comes next."
+          zh: "PreVote 只是试探能否当选，接下来的正式选举才投票。"
   - until: inFlight(MsgPreVoteResp) == 2
   - do: wait 4ms
   - expect: inFlight(MsgPreVoteResp) == 2 && all(n => term(n) == 1 && vote(n) == 0)
-  - say:
-      en: "n2 and n3 both agree. Their answers, called *pre-votes*, are still on the way."
-      zh: "n2 和 n3 都同意。它们的 *PreVote 票*还在路上。"
+  - reveal:
     of: stage
   - until: inFlight(MsgVote) == 2
   - do: wait 5ms
@@ -110,11 +127,11 @@ steps:
     id: loggedCommands
     of: log
     answers:
-      - text: {en: "None: del removes the entry of put", zh: "0 个：del 删掉了 put 的条目"}
+      - text: {en: "None: del undoes the put", zh: "0 个：del 抵消了 put"}
         why: {en: "A committed entry is never undone. The delete is a new entry.", zh: "已提交的条目不会撤销，删除会追加一个新条目。"}
       - text: {en: "Four: one per command", zh: "4 个：每条命令一个"}
         why: {en: "A get changes nothing, and etcd serves it without a log entry.", zh: "get 不修改数据，etcd 处理它不需要写日志。"}
-      - text: {en: "Two: put and del", zh: "2 个：put 和 del"}
+      - text: {en: "Two: the put and the del", zh: "2 个：put、del 各一个"}
         isRight: true
         why: {en: "They are entries 5 and 6. Only writes go through the Raft log, and a delete is a write.", zh: "新增的是条目 5、6。只有写操作才进入 Raft 日志，删除也是写操作。"}
   - do:

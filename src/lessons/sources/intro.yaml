@@ -26,8 +26,8 @@ steps:
   - until: ok(first)
   - expect: kv(n1, pet) == cat
   - say:
-      en: "Your write got OK: under the *key* `pet`, n1 stores the *value* `cat` for apps to read."
-      zh: "收到 OK：n1 在 *key*（键）`pet` 下存入了*值* `cat`，供其他程序读取。"
+      en: "Your write got OK: under the *key* `pet`, n1 has saved the *value* `cat` on its disk."
+      zh: "收到 OK：n1 已把 *key*（键）`pet` 和它的*值* `cat` 存到了磁盘上。"
     of: stage
     draw: [+values, +clients]
   - do: read = app@n1$ get pet
@@ -40,13 +40,38 @@ steps:
     button: {en: "Crash n1", zh: "让 n1 宕机（停止运行）"}
   - do: [stop n1, wait 10ms]
   - expect: count(n => true) == 0
-  - say:
-      en: "n1 has crashed, so no program can read its data. We need copies."
-      zh: "n1 宕机了，所有程序都读不到数据，所以得多存几份。（点带虚线的词可看解释。）"
+  - ask:
+      en: "n1 has crashed. We try one read now, and another after restarting n1 a while later. Which of them gets `cat`?"
+      zh: "n1 宕机了。现在读一次，过一阵重启 n1 后再读一次。哪一次能读到 `cat`？"
+    id: onlyServerDown
     of: stage
     draw: [-clients]
+    answers:
+      - text: {en: "Both of the reads", zh: "两次都能读到"}
+        why:
+          en: "The value is on the disk, but only a running server can answer you."
+          zh: "数据虽然在磁盘上，但服务器不运行，就没法响应你。"
+      - text: {en: "Neither of the reads", zh: "两次都读不到"}
+        why:
+          en: "A crash stops the server, but does not erase its disk."
+          zh: "宕机只是停止运行，不会清空磁盘。"
+      - text: {en: "Only the second", zh: "只有第二次"}
+        isRight: true
+        why:
+          en: "Your read failed while n1 was down, but its disk kept `pet=cat` for the app. To avoid such a gap, we need more servers."
+          zh: "n1 宕机时你读不到；重启后，应用读到了磁盘上的 `pet=cat`。想让服务不中断，就得多用几台服务器。"
+  - do: whileDown = you@n1$ get pet
+  - until: failed(whileDown)
+  - do: start n1
+  - until: leader() == n1 && applied(n1) >= 3
+  - do: afterRestart = app@n1$ get pet
+  - until: ok(afterRestart)
+  - expect: failed(whileDown) && prints(afterRestart) == 'pet cat'
+  - reveal:
+    of: stage
+    draw: [+clients]
 
-  - scene: {members: 3, uneven: {1-3: 0.03, 2-3: 0.015}, electionTimeouts: {1: [10, 19, 19, 19, 19, 19], 2: [13, 13], 3: [17, 17, 12, 12]}}
+  - scene: {members: 3, uneven: {1-3: 0.04, 2-3: 0.015}, electionTimeouts: {1: [10, 19, 19, 19, 19, 19], 2: [13, 13], 3: [17, 17, 12, 12]}}
   - until: leader() == n1 && all(n => applied(n) >= 1) && now() >= 1.3s
   - say:
       en: "Start again with three connected servers: a *cluster* of three *members*."
@@ -73,7 +98,7 @@ steps:
   - expect: last(n2) == 1 && last(n3) == 1
   - say:
       en: "The leader saves your write in its log, as entry 2. (Underlined words have a definition.)"
-      zh: "Leader 先把你的写入记进自己的日志，成为条目 2。"
+      zh: "Leader 先把你的写入记进自己的日志，成为条目 2。（点带虚线的词可看解释。）"
     of: log
     draw: [+clients]
   - do: wait 4ms
@@ -83,29 +108,44 @@ steps:
       zh: "写入还没返回，Leader 正把这个条目发给两个 Follower。"
     of: stage
     draw: [+appends]
-  - until: last(n2) == 2
-  - do: wait 6ms
-  - expect: inFlight(MsgAppResp) == 1 && commit(n1) == 1 && last(n3) == 1
-  - say:
-      en: "Entry 2 reaches n2 first. n2 saves it and replies."
-      zh: "n2 先收到条目 2，保存后告诉 Leader。"
+  - ask:
+      en: "OK promises that your write survives even if any one server is destroyed. What is the earliest that n1 can say OK?"
+      zh: "OK 是一个承诺：任何一台服务器彻底损坏，这次写入都不会丢。n1 最早什么时候能回复 OK？"
+    id: enoughCopies
+    of: stage
+    answers:
+      - text: {en: "Now, with both messages sent", zh: "现在就行，消息都已发出"}
+        why:
+          en: "Messages can get lost, and then the leader has the only copy."
+          zh: "消息可能在路上丢失，那样就只有 Leader 这一份。"
+      - text: {en: "Once one follower has saved it", zh: "一个 Follower 保存后"}
+        isRight: true
+        why:
+          en: "n2 saved entry 2 and told n1. If either is destroyed, one copy is left, so you already have your OK."
+          zh: "n2 保存条目 2 后告诉了 n1。两份坏掉一份也还剩一份，所以你已经收到 OK。"
+      - text: {en: "Once both followers have saved it", zh: "两个 Follower 都保存后"}
+        why:
+          en: "Two copies are enough. Waiting for all three would let one crash stop every write."
+          zh: "两份就够了。如果非要等齐三份，一台宕机就再也写不了。"
+  - until: ok(cat)
+  - expect: last(n2) == 2 && last(n3) == 1 && took(cat) >= 20ms
+  - reveal:
     of: stage
     draw: [+replies]
-  - until: commit(n1) == 2
-  - expect: last(n2) == 2 && last(n3) == 1
+  - expect: commit(n1) == 2 && last(n3) == 1
   - say:
-      en: "A *majority*, two of three, has entry 2. The leader *commits* it: solid entries, left of the bar, are final."
-      zh: "两个节点已保存条目 2，过半即构成*多数派*。Leader 于是*提交*它：竖线左边的实心格不再改变。"
+      en: "Two of three is a *majority*, so the leader has *committed* entry 2: solid entries, left of the bar, are final."
+      zh: "3 个中有 2 个，过半即是*多数派*，所以 Leader *提交*了条目 2：竖线左边的实心格不再改变。"
     of: log
     draw: [+commit, -appends, -replies]
-  - until: ok(cat) && all(n => kv(n, pet) == cat)
+  - until: all(n => kv(n, pet) == cat)
   - say:
-      en: "You get OK. The followers commit too, and all three store `pet=cat`."
-      zh: "你收到 OK。Follower 也跟着提交，三个节点都存下了 `pet=cat`。"
+      en: "Soon the followers commit too, and all three store `pet=cat`."
+      zh: "随后 Follower 也跟着提交，三个节点都存下了 `pet=cat`。"
     of: stage
     draw: [+values]
 
-  # The same cluster and put again, in a scene that begins without the log.
+  # The same put again, in a scene that begins without the log.
   - scene: {members: 3, uneven: {1-3: 0.03, 2-3: 0.015}, electionTimeouts: {1: [10, 19, 19, 19, 19, 19], 2: [13, 13], 3: [17, 17, 12, 12]}}
   - until: leader() == n1 && all(n => applied(n) >= 1) && now() >= 1.3s
   - do: again = you@n1$ put pet cat
@@ -120,26 +160,39 @@ steps:
     of: stage
     draw: [links, roles, heartbeats]
   - say:
-      en: "The ring around each follower is a *timer*. Every heartbeat refills it."
-      zh: "Follower 外面的圆环是*倒计时*，每收到一次心跳就重新计时。"
+      en: "The ring around each follower is its own *timer*, of random length. Every heartbeat refills it."
+      zh: "圆环是每个 Follower 自己的*倒计时*，长短随机，每收到一次心跳就重新计时。"
     of: stage
     draw: [+timers]
     button: {en: "Crash n1", zh: "让 n1 宕机"}
-  - do: [stop n1, wait 1150ms]
+  - do: [stop n1, wait 50ms]
   - expect: all(n => role(n) == follower) && !inFlight(MsgHeartbeat)
-  - say:
-      en: "No heartbeats now. Each timer has a random length; n2’s is nearly out."
-      zh: "心跳停了。倒计时的长短是随机的，n2 即将超时。"
+  - ask:
+      en: "n1 has just crashed. When will a follower first try to take its place?"
+      zh: "n1 刚刚宕机。什么时候会有 Follower 站出来接替它？"
+    id: noticingTheCrash
     of: stage
     draw: [-heartbeats]
+    answers:
+      - text: {en: "When one of the timers runs out", zh: "任意一个倒计时走完时"}
+        isRight: true
+        why:
+          en: "n2’s timer ran out first. It is now a *pre-candidate*: it asks who would vote for it as leader."
+          zh: "n2 的倒计时先走完。它成为*预候选人*（PreCandidate），先问谁愿意选它当 Leader。"
+      - text: {en: "When both timers have run out", zh: "两个倒计时都走完时"}
+        why:
+          en: "A follower sees only its own timer, so it does not wait for the other."
+          zh: "Follower 只看得到自己的倒计时，不会等另一个。"
+      - text: {en: "When one heartbeat is missing", zh: "刚少收到一次心跳时"}
+        why:
+          en: "One heartbeat can simply be late. A timer lasts for many of them."
+          zh: "一次心跳没到，也许只是网络慢。倒计时足够等很多次心跳。"
   - until: role(n2) == preCandidate
   - do: wait 6ms
-  - expect: role(n3) == follower && inFlight(MsgPreVote)
-  - say:
-      en: "So n2 becomes a *pre-candidate*: it asks who would vote for it as leader."
-      zh: "于是 n2 成为*预候选人*（PreCandidate），先问谁愿意选它当 Leader。"
+  - expect: role(n3) == follower && inFlight(MsgPreVote) && since() > 1s
+  - reveal:
     of: stage
-    draw: [+votes, -timers]
+    draw: [+votes]
   - until: role(n2) == candidate
   - do: wait 6ms
   - expect: term(n2) == 2 && term(n3) == 1 && inFlight(MsgVote)
@@ -147,6 +200,7 @@ steps:
       en: "n3 agreed, so the real vote begins. n2, a *candidate*, needs two votes and has its own."
       zh: "n3 同意了，正式投票开始。n2 成为*候选人*（Candidate）：需要 2 票，已有自己的 1 票。"
     of: stage
+    draw: [-timers]
   - expect: vote(n2) == n2 && quorum() == 2
   - say:
       en: "Each election starts a higher *term* (number and colour): n2 is in term 2. Members ignore leaders of older terms."
@@ -167,12 +221,28 @@ steps:
       zh: "n2 当选新 Leader，`pet=cat` 没有丢。"
     of: stage
     draw: [-votes, +values]
-    button: {en: "Restart n1", zh: "重启 n1"}
+  - ask:
+      en: "n1 was the leader when it crashed, and still has its data. What happens when we restart it?"
+      zh: "n1 宕机前是 Leader，数据也都还在。现在重启它，会发生什么？"
+    id: oldLeaderReturns
+    of: stage
+    answers:
+      - text: {en: "n1 takes over as leader again", zh: "n1 取代 n2，重新担任 Leader"}
+        why:
+          en: "It led term 1. The others are in term 2, and ignore a leader of an older term."
+          zh: "它只是任期 1 的 Leader。其他节点已进入任期 2，不再理会旧 Leader。"
+      - text: {en: "A new election begins", zh: "三个节点重新选举"}
+        why:
+          en: "An election needs a timer to run out, and the new leader’s heartbeats keep refilling them."
+          zh: "倒计时走完才会选举，而新 Leader 的心跳让它不断重新计时。"
+      - text: {en: "n1 becomes n2’s follower", zh: "n1 成为 n2 的 Follower"}
+        isRight: true
+        why:
+          en: "n1 hears heartbeats of a higher term, so it joins term 2 and follows n2."
+          zh: "n1 收到了更高任期的心跳，于是进入任期 2，跟随 n2。"
   - do: [start n1, wait 500ms]
-  - expect: role(n1) == follower && term(n1) == 2
-  - say:
-      en: "n1 sees the higher term, and follows n2."
-      zh: "n1 发现更高的任期，于是跟随 n2。"
+  - expect: role(n1) == follower && leader() == n2 && all(n => term(n) == 2)
+  - reveal:
     of: stage
     button: {en: "Cut n2’s connections", zh: "切断 n2 的连接"}
   - do: [isolate n2, wait 50ms]
@@ -201,15 +271,15 @@ steps:
   - until: ok(fish) && kv(n1, pet) == fish
   - expect: last(n2) == 4 && commit(n2) == 3
   - ask:
-      en: "The majority commits `fish`. Once n2 is reconnected, what will `pet` be?"
-      zh: "多数派提交了 `fish`。n2 恢复连接后，`pet` 会是什么？"
+      en: "One side logged `pet=dog`, then the other `pet=fish`. Which value do the members store once we reconnect them?"
+      zh: "一侧先记下了 `pet=dog`，另一侧后记下了 `pet=fish`。恢复连接后，各节点存的值是什么？"
     id: afterPartition
     of: log
-    draw: [-clients]
+    draw: [-clients, -values]
     answers:
-      - text: {en: "`dog` on all three", zh: "都是 `dog`"}
+      - text: {en: "`dog` on all three members", zh: "三个节点的值都是 `dog`"}
         why: {en: "`dog` came first, but never reached a majority.", zh: "`dog` 写得早，但没能复制到多数派。"}
-      - text: {en: "`fish` on all three", zh: "都是 `fish`"}
+      - text: {en: "`fish` on all three members", zh: "三个节点的值都是 `fish`"}
         isRight: true
         why: {en: "`fish` was committed, so it stays. On n2, the leader’s blank entry 4, of term 3, has replaced `dog`.", zh: "`fish` 已提交，所以保留。在 n2 上，Leader 在任期 3 写的空白条目 4 覆盖了 `dog`。"}
       - text: {en: "`dog` on n2, `fish` on the others", zh: "n2 是 `dog`，其余是 `fish`"}
@@ -219,6 +289,7 @@ steps:
   - expect: terms(n2) == terms(n3) && leader() == n3
   - reveal:
     of: log
+    draw: [+values]
   - say:
       en: "All three agree again, on `pet=fish`. These rules for logs and elections are called *Raft*."
       zh: "三个节点又一致了，都是 `pet=fish`。这套同步日志、选举 Leader 的规则就叫 *Raft*。"
