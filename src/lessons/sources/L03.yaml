@@ -12,7 +12,7 @@ steps:
       en: "All three logs match: each has only entry 1, the leader’s no-op. Let us make one fall behind."
       zh: "三份日志完全一致，都只有条目 1，即 Leader 的空条目。我们让其中一份落后。"
     of: log
-    draw: [links, roles, log, internalEntries]
+    draw: [links, roles, log, internalEntries, commit]
     button: {en: "Isolate n3, put 3 times", zh: "隔离 n3，写入 3 次"}
   - do: [isolate n3, "w = n1$ for pet in cat dog fox; do etcdctl put k $pet; done"]
   - until: ok(w) && commit(n2) == 4
@@ -20,50 +20,61 @@ steps:
   - until: inFlight(MsgHeartbeatResp)
   - do: wait 30ms
   - expect: last(n1) == 4 && last(n3) == 1
-  - ask:
-      en: "n3 missed entries 2 to 4 while isolated. How will it get them once it is reconnected?"
-      zh: "隔离期间，n3 错过了条目 2 到 4。恢复连接后，它怎样补齐日志？"
-    id: missedEntries
+  - say:
+      en: "n3 is isolated, and has missed entries 2 to 4."
+      zh: "n3 被隔离，错过了条目 2 到 4。"
     of: log
-    answers:
-      - text: {en: "It rejects an append; the leader resends", zh: "拒绝追加，Leader 回退重发"}
-        isRight: true
-        why:
-          en: "n1 goes back and resends entries 2 to 5. Without a new write, a heartbeat reply would start this repair."
-          zh: "n1 回退，重发条目 2 到 5。即使没有新的写入，心跳响应也会触发修复。"
-      - text: {en: "It requests them from the leader", zh: "主动向 Leader 拉取"}
-        why: {en: "Followers never fetch entries. They only respond to the leader.", zh: "Follower 不会主动拉取日志，只会响应 Leader。"}
-      - text: {en: "n2 passes them on", zh: "由 n2 转发给它"}
-        why: {en: "In Raft, entries flow only from the leader to its followers.", zh: "Raft 的日志只从 Leader 流向 Follower。"}
+    button: {en: "Reconnect n3, put again", zh: "恢复 n3 的连接，再写入一次"}
   - do: [rejoin n3, n1$ put k owl]
   - until: last(n1) == 5
   - do: wait 5ms
   - expect: inFlight(MsgApp) >= 2 && last(n3) == 1
   - say:
-      en: "The links are back. n1 sends a new write, entry 5, to both followers in *AppendEntries* messages."
-      zh: "网络恢复了。这时来了新的写入，n1 用 *AppendEntries* 消息把条目 5 发给两个 Follower。"
+      en: "n1 sends entry 5 in an *AppendEntries* message, with *prevLogIndex* 4: the index of the entry before it."
+      zh: "n1 用 *AppendEntries* 消息发送条目 5，并带上前一个条目的索引：*prevLogIndex* 为 4。"
     of: stage
     draw: [+appends, +messageLabels]
+  - ask:
+      en: "This message is about to reach n3. How will n3 get entries 2 to 4?"
+      zh: "这条消息即将到达 n3。n3 怎样补齐条目 2 到 4？"
+    id: missedEntries
+    of: log
+    answers:
+      - text: {en: "It rejects the message, and n1 resends", zh: "拒绝这条消息，由 n1 重发"}
+        isRight: true
+        why:
+          en: "A follower’s *nextIndex* is the next entry to send it. n1 moves it back to 2, and resends entries 2 to 5."
+          zh: "n1 为每个 Follower 记录 *nextIndex*，即下一个要发送的条目。它把这个值回退到 2，重发条目 2 到 5。"
+      - text: {en: "It sees the gap, and fetches them from n1", zh: "发现缺口后，主动向 n1 拉取"}
+        why:
+          en: "Followers never fetch entries. Even without a new write, the leader starts the repair, after a heartbeat reply."
+          zh: "Follower 不会主动拉取日志。即使没有新的写入，也是由 Leader 在收到心跳响应后发起修复。"
+      - text: {en: "It waits, and n2 passes them on", zh: "等待 n2 把它们转发过来"}
+        why:
+          en: "In Raft, entries flow only from the leader to its followers."
+          zh: "Raft 的日志只从 Leader 流向 Follower。"
   - until: last(n2) == 5
   - do: wait 6ms
   - expect: inFlight(MsgAppResp) >= 2 && last(n3) == 1
   - say:
-      en: "A follower accepts an entry only if it has the one before. n3 lacks entry 4, and says no."
-      zh: "Follower 必须已有前一个条目，才会接受新条目。n3 缺少条目 4，所以拒绝。"
+      en: "A follower must have the entry at prevLogIndex. n3 lacks entry 4, so it rejects: *success* is false in its reply."
+      zh: "Follower 必须已有 prevLogIndex 处的条目。n3 缺少条目 4，所以拒绝：响应中的 *success* 为 false。"
     of: stage
     draw: [+replies, -appends]
   - until: commit(n1) == 5
   - do: wait 3ms
-  - expect: inFlight(MsgApp) && last(n3) == 1
+  - expect: inFlight(MsgApp) && last(n3) == 1 && match(n1, n3) == 1
   - reveal:
     of: stage
     draw: [-replies, +appends]
-  - until: all(n => commit(n) == 5)
-  - expect: leader() == n1 && all(n => terms(n) == 11111 && kv(n, k) == owl)
+  - until: last(n3) == 5
+  - do: wait 6ms
+  - expect: inFlight(MsgAppResp) && all(n => terms(n) == 11111)
   - say:
-      en: "This time there is no gap, so n3 accepts entries 2 to 5. The logs match again."
-      zh: "这次日志接得上，n3 接受了条目 2 到 5。三份日志又一致了。"
-    of: log
+      en: "n3 accepts. Its reply tells the leader that their logs match up to entry 5, so n3’s *matchIndex* becomes 5."
+      zh: "n3 接受并回复确认。Leader 收到后把它的 *matchIndex* 记为 5，表示双方日志到条目 5 为止都一致。"
+    of: n3
+    draw: [+replies, -appends]
 
   - scene:
       members: 7
@@ -81,73 +92,102 @@ steps:
       en: "Many crashes left these logs (the Raft paper’s Figure 7). Cells show terms: n1’s entry 10 has term 6."
       zh: "换一个多次宕机后的集群（Raft 论文图 7）。格子里的数字是任期，比如 n1 的条目 10 属于任期 6。"
     of: log
-    draw: [-appends, -internalEntries, +terms]
-  - expect: last(n2) < last(n1) && last(n3) < last(n1) && last(n4) > last(n1) && last(n5) > last(n1)
-  - say:
-      en: "Some logs are shorter than the top one, and some are longer. On n7, entries 4 to 11 are different altogether."
-      zh: "有的日志比最上面的短，有的更长。n7 上的条目 4 到 11 则完全不同。"
-    of: log
+    draw: [-replies, -internalEntries, +terms]
   - until: leader() == n1
-  - do: wait 3ms
-  - expect: termAt(n1, 11) == 8 && count(n => vote(n) == n1) == 5 && vote(n4) != n1 && vote(n5) != n1
+  - do: wait 5ms
+  - expect: term(n1) == 8 && terms(n1) == 11144556668 && inFlight(MsgApp) == 6
   - say:
-      en: "Four other members vote for n1. It wins term 8, and appends its no-op, entry 11."
-      zh: "另有 4 个节点投票给 n1。它在任期 8 当选，并追加空条目，即条目 11。"
-    of: stage
-    draw: [+votes]
-  - expect: term(n1) == 8 && terms(n1) == 11144556668 && terms(n7) == 11122233333
+      en: "n1 wins term 8. It sends its no-op with prevLogIndex 10 and *prevLogTerm* 6, the term of its entry 10."
+      zh: "n1 在任期 8 当选，发出空条目。消息中 prevLogIndex 为 10，*prevLogTerm* 为 6，即它的条目 10 的任期。"
+    of: log
+    draw: [+appends]
+    button: {en: "Pause n2 to n6, watch n7", zh: "暂停 n2 到 n6，只看 n7"}
+  # The repair of the other followers would give the answers away.
+  - do: ["pause n2,n3,n4,n5,n6", wait 10ms]
+  - expect: inFlight(MsgAppResp) == 1 && terms(n7) == 11122233333
+  - say:
+      en: "n7 does have an entry 10, but of term 3. That differs from prevLogTerm, 6, so n7 rejects the message."
+      zh: "n7 虽然有条目 10，但任期是 3，与 prevLogTerm（6）不符，所以拒绝。"
+    of: log
+    draw: [+replies, -appends]
+  - say:
+      en: "In etcd, the rejection carries a *hint* that saves retries: “At index 10 (rejectHint), I have term 3 (logTerm).”"
+      zh: "为了减少重试，etcd 的拒绝响应里带有*提示*：“我在索引 10（rejectHint）处的任期是 3（logTerm）。”"
+    show: {view: inspector, message: MsgAppResp, member: n7}
   - ask:
-      en: "n7’s entries 4 to 11 have terms 2 and 3, unlike the leader’s. What happens to them?"
-      zh: "n7 的条目 4 到 11 属于任期 2 和 3，与 Leader 的不同。它们会怎样？"
+      en: "n1 will move nextIndex back just far enough for n7 to accept. Which entries will it send?"
+      zh: "n1 将回退 nextIndex，退到 n7 刚好能接受为止。它会发送哪些条目？"
+    id: resendFrom
+    of: log
+    answers:
+      - text: {en: "Entries 3 to 11", zh: "条目 3 到 11"}
+        why:
+          en: "Entry 3 already matches. It is the one at prevLogIndex, so it is checked but not sent."
+          zh: "条目 3 本来就一致。它位于 prevLogIndex 处，只用于检查，不必重发。"
+      - text: {en: "Entries 4 to 11", zh: "条目 4 到 11"}
+        isRight: true
+        why:
+          en: "The logs of n1 and n7 last agree at entry 3. The hint let n1 skip all its entries of terms above 3 in one step."
+          zh: "n1 和 n7 最后一个一致的是条目 3。借助提示，n1 一次跳过了所有任期大于 3 的条目。"
+      - text: {en: "Entries 10 and 11", zh: "条目 10、11"}
+        why:
+          en: "Then prevLogIndex would be 9, where the terms differ too. n7 would reject again."
+          zh: "那样 prevLogIndex 就是 9，那里的任期也不同，n7 还会拒绝。"
+  - until: inFlight(MsgApp)
+  - do: wait 4ms
+  - expect: inFlight(MsgApp) == 1 && termAt(n1, 3) == termAt(n7, 3) && termAt(n1, 4) > termAt(n7, 10)
+  - reveal:
+    of: log
+    draw: [+appends, -replies]
+  - ask:
+      en: "n7 has its own entries 4 to 11. What happens to them when the leader’s arrive?"
+      zh: "n7 自己也有条目 4 到 11。收到 Leader 的条目后，原有的会怎样？"
     id: staleEntries
     of: log
-    draw: [-votes]
     answers:
-      - text: {en: "They move behind n1's entries", zh: "挪到 n1 的条目之后"}
-        why: {en: "An entry is identified by its index and term, so it never moves.", zh: "条目由索引和任期唯一确定，不能挪动位置。"}
-      - text: {en: "They are sent to n1", zh: "回传给 n1"}
+      - text: {en: "They move behind n1’s entries", zh: "挪到 n1 的条目之后"}
+        why:
+          en: "An entry is identified by its index and term, so it never moves."
+          zh: "条目由索引和任期唯一确定，不能挪动位置。"
+      - text: {en: "They are sent to n1 to merge", zh: "回传给 n1 合并"}
         why:
           en: "A leader never takes entries from a follower, and never overwrites its own."
           zh: "Leader 不会从 Follower 获取日志，也不会覆盖自己的日志。"
-      - text: {en: "They are overwritten", zh: "被 n1 的日志覆盖"}
+      - text: {en: "They are overwritten with n1’s", zh: "被 n1 覆盖"}
         isRight: true
         why:
           en: "n7’s entries 4 to 11 are now the leader’s. Had the old ones been committed, nobody could have won without them."
           zh: "n7 的条目 4 到 11 已换成 Leader 的。旧条目假如提交过，缺少它们的节点就不可能当选。"
-  # n7 is repaired last, so its messages are alone on the stage.
-  - do: slow 1-7 200ms
-  - until: count(n => commit(n) == 11) == 6
-  - expect: count(n => terms(n) == terms(n1)) == 6 && terms(n7) == 11122233333
-  - say:
-      en: "Five followers already match the leader. We have slowed the link to n7, to see its repair."
-      zh: "5 个 Follower 已与 Leader 一致。我们调慢了 n7 的链路，来细看它的修复过程。"
-    of: log
-  # The label of the slow link would cover the messages. A reset before the next heartbeat would cause duplicate appends.
-  - do: [wait 45ms, slow 1-7, wait 1ms]
-  - expect: inFlight(MsgAppResp) == 1 && termAt(n7, 10) == 3 && termAt(n1, 10) == 6
-  - say:
-      en: "n7 rejects the new entry, because entry 10 before it differs: term 3 on n7, but term 6 on n1."
-      zh: "n7 拒绝了新条目，因为前面的条目 10 不匹配：在 n7 上属于任期 3，在 n1 上属于任期 6。"
-    of: log
-    draw: [+replies]
-  - expect: termAt(n1, 4) > 3 && termAt(n1, 3) == termAt(n7, 3)
-  - say:
-      en: "n7’s entries have term 3 at most. n1’s entries 4 to 10 have higher terms, so none can match."
-      zh: "n7 的条目任期最大只到 3。n1 的条目 4 到 10 任期都更大，不可能匹配。"
-    of: log
-  - until: inFlight(MsgApp)
-  - do: wait 16ms
-  - expect: inFlight(MsgApp) == 1 && terms(n7) == 11122233333
-  - say:
-      en: "So n1 goes back to entry 3, where their logs agree, and sends n7 everything after it."
-      zh: "于是 n1 回退到双方一致的条目 3，把之后的条目全部发给 n7。"
-    of: log
-    draw: [+appends, -replies]
-  - until: terms(n7) == terms(n1)
-  - do: wait 3ms
+  - do: wait 10ms
+  - expect: terms(n7) == 11144556668 && terms(n5) == 111445566677
   - reveal:
     of: log
     draw: [-appends]
+  - ask:
+      en: "Now n5 resumes, and gets the leader’s no-op for index 11, with prevLogIndex 10 and prevLogTerm 6. What does it do?"
+      zh: "现在让 n5 恢复运行。它将收到索引 11 的空条目，prevLogIndex 为 10，prevLogTerm 为 6。它会怎么做？"
+    id: longerLog
+    of: log
+    answers:
+      - text: {en: "It replaces entry 11, and keeps 12", zh: "替换条目 11，保留条目 12"}
+        why:
+          en: "An entry of term 7 cannot follow one of term 8. Everything after a conflict is deleted too."
+          zh: "任期 7 的条目不能排在任期 8 的后面。冲突位置之后的条目要一并删除。"
+      - text: {en: "It replaces entry 11, and deletes 12", zh: "替换条目 11，删除条目 12"}
+        isRight: true
+        why:
+          en: "The check at index 10 passes. n5’s entry 11 conflicted, so n5 deleted it and everything after it."
+          zh: "索引 10 处的检查通过。n5 原来的条目 11 有冲突，所以连同之后的条目一并删除。"
+      - text: {en: "It rejects, and keeps 11 and 12", zh: "拒绝，保留条目 11 和 12"}
+        why:
+          en: "Only the entry at prevLogIndex is checked, and it has term 6. A longer log is no reason to reject."
+          zh: "检查只看 prevLogIndex 处的条目，它的任期正是 6。日志更长不是拒绝的理由。"
+  - do: [resume n5, wait 7ms]
+  - expect: terms(n5) == 11144556668
+  - reveal:
+    of: log
+    button: {en: "Resume the others", zh: "恢复其余节点"}
+  - do: resume n2,n3,n4,n6
   - until: all(n => commit(n) == 11)
   - do: wait 300ms
   - expect: leader() == n1 && all(n => terms(n) == 11144556668)

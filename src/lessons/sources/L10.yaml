@@ -1,4 +1,4 @@
-title: {en: "Figure 8: on a majority, yet not committed", zh: "论文图 8：已复制到多数派，却未提交"}
+title: {en: "Figure 8: entries from earlier terms", zh: "论文图 8：旧任期的条目"}
 chapter: 3
 minutes: 7
 summary:
@@ -21,7 +21,7 @@ steps:
       zh: "格子里的数字是条目的任期。n1 曾是任期 2 的 Leader，它的条目 2 只复制给了 n2。"
     id: conflictingEntries
     of: log
-    draw: [links, roles, terms, log, internalEntries, commit, messageLabels]
+    draw: [links, roles, terms, log, commit, messageLabels]
   - say:
       en: "Then n5 led term 3. It wrote a different entry 2, which reached no other member."
       zh: "随后 n5 在任期 3 当选，写下了另一个条目 2，但没能复制出去。"
@@ -51,49 +51,44 @@ steps:
   - until: match(n1, n3) == 2
   - expect: count(n => termAt(n, 2) == 2) == 3 && commit(n1) == 1
   - ask:
-      en: "Entry 2 of term 2 is on a majority: n1, n2 and n3. Can it still be lost?"
-      zh: "任期 2 的条目 2 已复制到多数派：n1、n2、n3。它还可能丢失吗？"
+      en: "Entry 2 of term 2 is on n1, n2 and n3. Now n1 crashes, and the two stopped members restart. Can the entry be lost?"
+      zh: "任期 2 的条目 2 已在 n1、n2、n3 上。现在让 n1 宕机，再重启停机的两个节点。这个条目会丢失吗？"
     id: onMajority
     of: log
     draw: [-appends]
     answers:
-      - text: {en: "No: three of five members have it", zh: "不会：5 个节点中已有 3 个存了它"}
+      - text: {en: "No, three of five members have it", zh: "不会，5 个节点中有 3 个存了它"}
         why:
           en: "A majority had it, but that did not keep n5 from being elected."
           zh: "多数派存了它，却没能阻止 n5 当选。"
-      - text: {en: "Only if three disks fail", zh: "除非三块磁盘都损坏"}
+      - text: {en: "Yes, but only if three disks fail", zh: "会，但前提是三块磁盘都损坏"}
         why:
           en: "No disk failed: followers overwrite entries that conflict with the leader’s."
           zh: "磁盘都没坏：与 Leader 冲突的条目会被直接覆盖。"
-      - text: {en: "Yes: n5 may be elected and overwrite it", zh: "会：n5 可能当选并覆盖它"}
+      - text: {en: "Yes, if n5 is the next leader", zh: "会，只要接下来 n5 当选"}
         isRight: true
         why:
-          en: "On n2 and n3, entry 2 now has term 3. The old write is lost, so an OK would have been wrong. This is the Raft paper’s Figure 8(d)."
-          zh: "n2 和 n3 的条目 2 已换成任期 3 的。原来的写入丢了，所以当时不能返回 OK。这就是 Raft 论文图 8 的 (d)。"
+          en: "On every running member, entry 2 now has term 3. The new leader has overwritten the old write."
+          zh: "所有运行中的节点上，条目 2 都已是任期 3 的。原来的写入被新 Leader 覆盖了。"
   - expect: commit(n1) == 1 && last(n3) == 2
-  - say:
-      en: "n1 has not committed entry 2. Suppose it crashes now, before its no-op reaches a majority."
-      zh: "n1 并没有提交条目 2。假设它此刻宕机，空条目还没复制到多数派。"
-    of: log
-    button: {en: "Crash n1, restart n4 and n5", zh: "让 n1 宕机，重启 n4 和 n5"}
   - do: [isolate n1, stop n1, wait 100ms, heal all, start n4, start n5]
   - until: leader() == n5
   - do: wait 3ms
   - expect: terms(n5) == 135 && vote(n3) == n5 && vote(n4) == n5 && vote(n2) != n5
   - say:
-      en: "n5 wins term 5 with the votes of n3 and n4: its entry 2, of term 3, is newer than anything they have."
-      zh: "n5 靠 n3 和 n4 的票在任期 5 当选：它的条目 2 属于任期 3，比它们的日志都新。"
+      en: "n5 wins term 5: its entry 2, of term 3, is newer than anything its two voters have."
+      zh: "n5 在任期 5 当选：它的条目 2 属于任期 3，比两个投票者的日志都新。"
     of: stage
     draw: [+votes]
-  - expect: termAt(n2, 2) == 2 && termAt(n3, 2) == 2
-  - say:
-      en: "On n2 and n3, entry 2 has term 2. It *conflicts* with the new leader’s, which has term 3."
-      zh: "n2 和 n3 的条目 2 属于任期 2，新 Leader 的却属于任期 3，两者*冲突*。"
+  - until: all(n => termAt(n, 2) == 3)
+  - do: wait 3ms
+  - expect: leader() == n5 && termAt(n2, 2) == 3 && termAt(n3, 2) == 3
+  - reveal:
     of: log
     draw: [-votes]
-  - do: wait 300ms
-  - expect: all(n => terms(n) == 135)
-  - reveal:
+  - say:
+      en: "n1 never committed its entry 2, so no client got an OK for the lost write. This is the Raft paper’s Figure 8(d)."
+      zh: "n1 从未提交它的条目 2，所以这条丢失的写入没有返回过 OK。这就是 Raft 论文图 8 的 (d)。"
     of: log
 
   - scene: {}
@@ -110,32 +105,61 @@ steps:
     of: log
   - do: wait 5ms
   - expect: last(n3) == 2 && inFlight(MsgApp)
-  - say:
-      en: "This time n1 keeps running. Entry 3, its no-op, is on its way to n3."
-      zh: "这一次 n1 没有宕机，它的空条目（条目 3）正发往 n3。"
+  - ask:
+      en: "This time the leader keeps running, and its no-op, entry 3, will reach n3. What will the leader then commit?"
+      zh: "这一次 Leader 不宕机，它的空条目（条目 3）即将到达 n3。之后 Leader 会提交哪些条目？"
+    id: ownTermCommit
     of: stage
     draw: [+appends]
-  - until: commit(n1) == 3
-  - expect: count(n => terms(n) == 124) == 3
-  - say:
-      en: "Entry 3 is on a majority, and is from the leader’s *own term*. So the leader commits it."
-      zh: "条目 3 复制到了多数派，而且属于 Leader 的*当前任期*，于是 Leader 提交了它。"
+    answers:
+      - text: {en: "Both entry 2 and entry 3", zh: "条目 2 和 3 都提交"}
+        isRight: true
+        why:
+          en: "Entry 3 is from n1’s *own term*, so a majority is enough. A commit covers all earlier entries too."
+          zh: "条目 3 属于 n1 的*当前任期*，复制到多数派即可提交，之前的条目也随之提交。"
+      - text: {en: "Entry 3, but not 2", zh: "只提交条目 3"}
+        why:
+          en: "A commit index cannot skip an entry: everything left of the bar is committed."
+          zh: "commit index 不能跳过条目：竖线左侧的全部算作已提交。"
+      - text: {en: "Neither, until n5 is repaired", zh: "都不提交，先等 n5 修复"}
+        why:
+          en: "n1 need not wait for stopped members. For an entry of its own term, three of five are enough."
+          zh: "n1 不必等停机的节点。当前任期的条目，5 个节点中有 3 个存了就够。"
+  - until: match(n1, n3) == 3
+  - expect: commit(n1) == 3 && count(n => terms(n) == 124) == 3
+  - reveal:
     of: log
     draw: [-appends]
   - until: commit(n2) == 3 && commit(n3) == 3
   - say:
-      en: "A commit covers all earlier entries, so n1 has committed entry 2 too. That is why leaders append a no-op."
-      zh: "提交一个条目，之前的条目也随之提交，所以 n1 的条目 2 也提交了。这正是新 Leader 追加空条目的原因。"
+      en: "That is why a new leader appends a no-op: n1 has committed the old entry 2 without waiting for a new write."
+      zh: "这正是新 Leader 追加空条目的原因：不必等新的写入，n1 就提交了旧的条目 2。"
     of: log
-    button: {en: "Crash n1, restart n4 and n5", zh: "让 n1 宕机，重启 n4 和 n5"}
+  - ask:
+      en: "Again the leader crashes, and the two stopped members restart. n5 asks for pre-votes. Who grants one?"
+      zh: "再次让 Leader 宕机，并重启停机的两个节点。n5 发起 PreVote，谁会同意？"
+    id: votesAfterCommit
+    of: log
+    answers:
+      - text: {en: "n3 and n4", zh: "n3 和 n4"}
+        why:
+          en: "n3 did last time, when its log ended in term 2. Now it ends in term 4, which beats n5’s term 3."
+          zh: "上次 n3 同意，是因为它最后的条目属于任期 2。现在是任期 4，比 n5 的任期 3 新。"
+      - text: {en: "n4 alone", zh: "只有 n4"}
+        isRight: true
+        why:
+          en: "n2 and n3 reject it: their entry 3, of term 4, is newer. Two of five cannot elect a leader."
+          zh: "n2 和 n3 都拒绝：它们的条目 3 属于任期 4，比对方的新。5 票中只得 2 票，无法当选。"
+      - text: {en: "Nobody else", zh: "没有节点同意"}
+        why:
+          en: "n4 does not know what has been committed. It compares n5’s log only with its own, which is older."
+          zh: "n4 不知道哪些条目已提交。它只拿自己的日志和 n5 比，而它的更旧。"
   - do: [isolate n1, stop n1, wait 100ms, heal all, start n4, start n5]
   - until: role(n5) == preCandidate && term(n5) == 4
   - until: inFlight(MsgPreVoteResp) == 3
   - do: wait 15ms
-  - expect: role(n5) == preCandidate && leader() == 0 && terms(n2) == 124 && terms(n3) == 124
-  - say:
-      en: "This time n2 and n3 both have entry 3, of term 4. They reject the pre-candidate, so it cannot win."
-      zh: "这回 n2 和 n3 都有任期 4 的条目 3。它们拒绝了 PreVote，日志较旧的节点就凑不够多数派。"
+  - expect: role(n5) == preCandidate && leader() == 0 && terms(n2) == 124 && terms(n3) == 124 && terms(n5) == 13 && terms(n4) == 1
+  - reveal:
     of: stage
     draw: [+votes]
   - until: leader() == n3 || leader() == n2

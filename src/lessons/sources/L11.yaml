@@ -1,7 +1,7 @@
 title: {en: "A write with no response", zh: "没收到响应的写入"}
 chapter: 3
 minutes: 5
-clients: {alice: Alice}
+clients: {alice: Alice, bob: Bob}
 summary:
   en: "After a lost connection or a timeout, a write may still take effect, even after a read has missed it. So make the retry idempotent: harmless if it runs twice."
   zh: "连接中断或超时后，写入仍可能生效；即使暂时没读到，它也可能稍后才提交。所以重试必须幂等，即执行两次也不出错。"
@@ -49,36 +49,54 @@ steps:
       en: "In a new cluster, n1’s messages reach only n2, and no reply returns. So the red line still sets n1 apart."
       zh: "换一个新集群。这次 n1 的消息只能送到 n2，响应却送不回来，所以红线仍把 n1 隔开。"
     of: stage
-    button: {en: "Alice: `put pet cat`", zh: "Alice：`put pet cat`"}
+  - ask:
+      en: "Alice will send n1 `put pet cat`, and n2 will save it too. While n1 leads, who commits it?"
+      zh: "Alice 将向 n1 发送 `put pet cat`，n2 也会保存它。n1 在任期间，谁会提交它？"
+    id: lostReply
+    of: stage
+    answers:
+      - text: {en: "Both n1 and n2", zh: "n1 和 n2 都提交"}
+        why:
+          en: "Two of three have it, but n1 does not know that. A leader learns of copies only from replies."
+          zh: "3 个节点中确实有 2 个存了它，但 n1 并不知道。Leader 只能靠响应来统计副本。"
+      - text: {en: "n2, but not n1", zh: "只有 n2 提交"}
+        why:
+          en: "A follower never counts copies. It commits only what the leader says is committed."
+          zh: "Follower 不统计副本数，要等 Leader 通知才提交。"
+      - text: {en: "Neither n1 nor n2", zh: "两者都不提交"}
+        isRight: true
+        why:
+          en: "A majority has `pet=cat`, but the reply, “saved”, is lost. So the leader cannot commit, and Alice waits."
+          zh: "多数派都存了 `pet=cat`，但确认在途中丢失。Leader 无法提交，Alice 只能等待。"
   - do: second = alice@n1$ put pet cat
   - until: last(n2) == 2
   - do: wait 5ms
-  - expect: waits(second) && commit(n1) == 1 && last(n3) == 1
-  - say:
-      en: "n2 saves `pet=cat` too. Its reply, “saved”, is lost, so the leader cannot commit."
-      zh: "n2 也保存了 `pet=cat`，但它的确认在途中丢失，Leader 无法提交。"
+  - expect: waits(second) && all(n => commit(n) == 1) && last(n3) == 1
+  - reveal:
     of: stage
     draw: [+replies]
     button: {en: "Crash n1, heal the links", zh: "让 n1 宕机，修复链路"}
-  - do: [stop n1, heal all, wait 900ms]
+  - do: wait 50ms
+  - expect: waits(second) && all(n => commit(n) == 1)
+  - do: [stop n1, heal all, wait 850ms]
   - expect: failed(second) && role(n3) == follower && last(n2) == 2 && last(n3) == 1
   - ask:
-      en: "After the same error, n2 has `pet=cat`, but n3’s election timer will run out first. What will the key’s value be?"
-      zh: "报错和上次一样。n2 存有 `pet=cat`，但 n3 会先选举超时。这个 key 最终的值是什么？"
+      en: "After the same error, n2 has `pet=cat`, but n3’s election timer will run out first. What becomes of the write?"
+      zh: "报错和上次一样。n2 存有 `pet=cat`，但 n3 会先选举超时。这条写入最终会怎样？"
     id: sameError
     of: log
     draw: [-replies, +timers]
     answers:
-      - text: {en: "`cat`: the write is committed after all", zh: "`cat`：写入最终提交了"}
+      - text: {en: "The next leader commits it", zh: "由下一任 Leader 提交"}
         isRight: true
         why:
-          en: "The new leader committed `pet=cat` together with its no-op."
-          zh: "新 Leader 提交空条目时，一并提交了 `pet=cat`。"
-      - text: {en: "Not set: n2 deletes it after the error", zh: "不存在：报错后 n2 会删掉它"}
+          en: "n2 is elected instead, and commits `pet=cat` together with its no-op. The write took effect despite the error."
+          zh: "当选的是 n2，它提交空条目时一并提交了 `pet=cat`。虽然报了错，写入却生效了。"
+      - text: {en: "n2 deletes it after the error", zh: "报错之后被 n2 删除"}
         why:
           en: "n2 does not know about Alice’s error."
           zh: "n2 并不知道 Alice 收到了报错。"
-      - text: {en: "Not set, as in the first run", zh: "不存在，和第一次一样"}
+      - text: {en: "The next leader overwrites it", zh: "被下一任 Leader 覆盖掉"}
         why:
           en: "This time n3 could not win: n2’s log was more up-to-date."
           zh: "这次 n3 无法当选：n2 的日志比它新。"
@@ -90,27 +108,46 @@ steps:
       zh: "n3 向另外两个节点发出 PreVote：一个未运行，n2 则拒绝了它，因为 n3 缺少条目 2。"
     of: stage
     draw: [-timers, -clients, +votes]
-  - until: leader() == n2
-  - do: wait 3ms
-  - expect: terms(n2) == 112 && commit(n2) == 1
-  - say:
-      en: "n2 is elected instead. It keeps `pet=cat`, and appends its no-op as entry 3."
-      zh: "当选的是 n2。它保留 `pet=cat`，再追加一个空条目，即条目 3。"
-    of: log
-    draw: [-votes]
-  - until: all(n => kv(n, pet) == cat)
+  - until: all(n => applied(n) == 3)
+  - expect: leader() == n2 && all(n => terms(n) == 112 && kv(n, pet) == cat)
   - reveal:
     of: log
-    draw: [+values, +clients]
-    button: {en: "Alice: `get pet`", zh: "Alice：`get pet`"}
-  - do: read = alice@n2$ get pet
-  - until: ok(read)
-  - do: wait 20ms
-  - expect: prints(read) == 'pet cat'
+    draw: [-votes, +values, +clients]
+    button: {en: "Bob: `put pet dog`", zh: "Bob：`put pet dog`"}
+  - do: [dog = bob@n2$ put pet dog, wait 60ms]
+  - expect: ok(dog) && all(n => kv(n, pet) == dog)
   - say:
-      en: "Alice reads `cat`: her write took effect, despite the error."
-      zh: "Alice 读到了 `cat`：虽然报了错，写入却生效了。"
+      en: "Bob then writes `pet=dog`, and gets OK. Alice has still seen nothing but her error."
+      zh: "随后 Bob 写入 `pet=dog`，收到 OK。而 Alice 看到的仍然只有那条报错。"
     of: stage
+  - ask:
+      en: "Alice will retry `put pet cat` on n2. Her request holds just the key and the value. What is the result?"
+      zh: "Alice 将向 n2 重试 `put pet cat`，请求里只有 key 和值。结果会怎样？"
+    id: blindRetry
+    draw: [-internalEntries]
+    of: log
+    answers:
+      - text: {en: "She gets OK, and `dog` stays", zh: "返回 OK，值仍是 `dog`"}
+        why:
+          en: "etcd cannot skip it as a duplicate: nothing in the request says that it is a retry."
+          zh: "etcd 无法去重：请求里没有任何信息表明这是重试。"
+      - text: {en: "She gets OK, and `cat` is back", zh: "返回 OK，值又变回 `cat`"}
+        isRight: true
+        why:
+          en: "A retry looks like any new put, so it becomes entry 5. Alice’s write ran twice, and undid Bob’s."
+          zh: "重试和新的 put 没有区别，于是成了条目 5。Alice 的写入执行了两次，还覆盖了 Bob 的值。"
+      - text: {en: "She gets an error, and `dog` stays", zh: "返回错误，值仍是 `dog`"}
+        why:
+          en: "A plain put does not check whether somebody has changed the key in the meantime."
+          zh: "普通的 put 不会检查 key 在此期间是否被别人改过。"
+  - do: [retry = alice@n2$ put pet cat, wait 60ms]
+  - expect: ok(retry) && all(n => commit(n) == 5 && kv(n, pet) == cat)
+  - reveal:
+    of: log
+  - say:
+      en: "Entries 2 and 5 are the same write. A safe retry puts only if the key is unchanged, which takes a *transaction*."
+      zh: "条目 2 和 5 是同一条写入。要安全地重试，得用*事务*：只在 key 没被改过时才写入。"
+    of: log
 challenge:
   text:
     en: "Make a put of `x` survive two leader changes before it is committed. Right-click or long-press a link to cut one direction."

@@ -24,16 +24,16 @@ steps:
     id: minorityPut
     of: n1
     answers:
-      - text: {en: "n1 and n2 append it, but cannot commit it", zh: "n1 和 n2 会追加条目，但无法提交"}
+      - text: {en: "n1 appends it, but cannot commit", zh: "n1 追加条目，但无法提交"}
         isRight: true
         why:
           en: "`pet=dog` is on 2 of 5 members. That is no quorum, so Alice waits."
           zh: "5 个节点中只有 2 个存了 `pet=dog`，不够多数派，Alice 只能等待。"
-      - text: {en: "n1 commits it, because the leader decides", zh: "n1 会提交它，因为 Leader 说了算"}
+      - text: {en: "n1 appends it, and commits it", zh: "n1 追加条目，并自行提交"}
         why:
           en: "Without a quorum, a leader can append entries but not commit them."
           zh: "得不到多数派确认，Leader 只能追加条目，不能提交。"
-      - text: {en: "n1 rejects it immediately", zh: "n1 立即拒绝"}
+      - text: {en: "n1 rejects it, and appends nothing", zh: "n1 立即拒绝，不追加条目"}
         why:
           en: "n1 has not detected the partition yet."
           zh: "n1 还没有察觉网络分区。"
@@ -58,13 +58,29 @@ steps:
       zh: "现在有两个 Leader：n4 在任期 2 当选；n1 是*旧 Leader*，还不知道这个任期。"
     of: stage
     draw: [-votes]
-    button: {en: "Bob: `put pet fish` on n4", zh: "Bob：向 n4 发送 `put pet fish`"}
+  - ask:
+      en: "Alice’s earlier write is still waiting. Bob will now send `put pet fish` to n4. When does he get OK?"
+      zh: "Alice 先发出的写入还在等待。现在 Bob 向 n4 发送 `put pet fish`，他何时收到 OK？"
+    id: majorityPut
+    of: stage
+    answers:
+      - text: {en: "Once n1 has stepped down", zh: "等 n1 退位之后"}
+        why:
+          en: "n4 need not wait: n1 cannot commit anything, because every majority includes a member of term 2."
+          zh: "n4 不必等：任何多数派里都有任期 2 的节点，n1 什么也提交不了。"
+      - text: {en: "Once n3 and n5 have replied", zh: "等 n3、n5 确认之后"}
+        isRight: true
+        why:
+          en: "`pet=fish` is on three of five, a quorum, so Bob gets OK. There are two leaders, but only one can commit."
+          zh: "`pet=fish` 存到了 3 个节点上，达到多数派，Bob 收到 OK。Leader 有两个，能提交的只有一个。"
+      - text: {en: "Once Alice’s put has ended", zh: "等 Alice 的 put 结束之后"}
+        why:
+          en: "Her write is not in n4’s log, so it holds nothing up there."
+          zh: "她的写入不在 n4 的日志里，不会阻塞那边的提交。"
   - do: fish = bob@n4$ put pet fish
   - until: ok(fish) && count(n => commit(n) == 4) == 3
-  - expect: waits(dog) && commit(n1) == 2
-  - say:
-      en: "Bob’s `pet=fish` is on three of five, a quorum, so he gets OK. Now `pet=dog` can never commit: it is lost."
-      zh: "Bob 的 `pet=fish` 存到了 3 个节点上，达到多数派，他收到 OK。`pet=dog` 再也无法提交，注定丢失。"
+  - expect: waits(dog) && role(n1) == leader && commit(n1) == 2
+  - reveal:
     of: stage
   - until: role(n1) != leader
   - expect: term(n1) == 1
@@ -78,27 +94,34 @@ steps:
       en: "Alice’s put times out: `pet=dog` never reached a quorum."
       zh: "Alice 的 put 超时了：`pet=dog` 始终没能复制到多数派。"
     of: stage
-  - say:
-      en: "The two sides conflict at entry 3: the minority has her write, and the majority has a committed no-op."
-      zh: "两侧的条目 3 有冲突：少数派存的是她的写入，多数派存的是已提交的空条目。"
+  - ask:
+      en: "Now we crash n4, which leaves two members on each side, and heal the partition. Who can be elected?"
+      zh: "现在让 n4 宕机，两侧各剩 2 个节点，再修复分区。谁能当选？"
+    id: healWithoutLeader
     of: log
-    button: {en: "Heal the partition", zh: "修复分区"}
-  - do: heal all
-  - until: term(n1) == 2 && inFlight(MsgApp) == 2
-  - do: wait 5ms
-  - expect: termAt(n1, 3) == 1 && termAt(n2, 3) == 1
-  - say:
-      en: "No manual repair is needed: n4 sends its entries 3 and 4 to the two members that lack them."
-      zh: "无需人工修复：n4 把自己的条目 3、4 发给缺少它们的两个节点。"
-    of: stage
-    draw: [+appends, +messageLabels]
-  - do: wait 500ms
-  - expect: all(n => kv(n, pet) == fish && termAt(n, 3) == 2) && leaders() == 1
-  - say:
-      en: "All logs now agree on entry 3. Losing Alice’s write violates no guarantee: it was never committed."
-      zh: "各节点的条目 3 恢复一致，Alice 的写入被覆盖了。这不违反保证：它从未提交。"
+    answers:
+      - text: {en: "Any of the four", zh: "4 个节点都可以"}
+        why:
+          en: "n1 and n2 need a third vote. n3 and n5 refuse, because their own logs are more up-to-date."
+          zh: "n1 和 n2 还差一票，而 n3 和 n5 的日志比它们新，不会投票。"
+      - text: {en: "None of them", zh: "4 个节点都不行"}
+        why:
+          en: "Members do not vote by side. n1 and n2 will vote for a candidate whose log is more up-to-date."
+          zh: "投票不分阵营。只要候选者的日志比自己的新，n1 和 n2 就可以投给它。"
+      - text: {en: "Only n3 or n5", zh: "只有 n3 或 n5"}
+        isRight: true
+        why:
+          en: "Only a member with the entries of term 2 can get three votes. The winner has overwritten entry 3 on n1 and n2."
+          zh: "只有存了任期 2 条目的节点才能拿到 3 票。新 Leader 覆盖了 n1 和 n2 的条目 3。"
+  - do: [stop n4, wait 20ms, heal all]
+  - until: all(n => commit(n) == 5)
+  - expect: (leader() == n3 || leader() == n5) && leaders() == 1 && all(n => termAt(n, 3) == 2 && kv(n, pet) == fish)
+  - reveal:
     of: log
-    draw: [-appends]
+  - say:
+      en: "The committed `pet=fish` is in every log. Losing Alice’s write violates no guarantee: it was never committed."
+      zh: "已提交的 `pet=fish` 在每份日志里都有。Alice 的写入丢了，但这不违反保证：它从未提交。"
+    of: log
 challenge:
   text:
     en: "Partition the cluster for three seconds, and keep n1 the leader. A member's menu can isolate it."
