@@ -1,5 +1,6 @@
 /** Chooses the member for the unused console session of a client that a lesson has named. */
 import type { Run } from '../../../workers/index.ts';
+import { isStudentName } from '../format/isStudentName.ts';
 
 /**
  * The member of the client's latest request up to the playhead, or else of its first. Undefined: it has no name or no request.
@@ -9,7 +10,7 @@ export function memberOfNamedClient(run: Run, client: number): number | undefine
   const { clients, challenge } = run.state().annotations;
   const name = clients?.find((each) => each.client === client)?.name;
   if (name === undefined) return undefined;
-  const isStudent = (typeof name === 'string' ? name : name.en) === 'You';
+  const isStudent = isStudentName(typeof name === 'string' ? name : name.en);
   if (client === 1 && (challenge !== undefined || (isStudent && run.frame().members[0]?.health === 'up'))) return 1;
   const calls = run
     .journal()

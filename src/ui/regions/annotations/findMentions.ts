@@ -1,6 +1,7 @@
 /** Finds the members, entries, revisions, keys and clients that a text names, in English and in Chinese. The function is pure. */
 
 import { escapeRegExp } from '../../../base/index.ts';
+import { isStudentName } from '../../core/format/isStudentName.ts';
 import type { TargetId } from '../../core/stores/mentions.ts';
 
 /** A text can mention only what its run contains. */
@@ -20,7 +21,6 @@ export interface Mention {
 
 /** No log or Store shows more of a range than this. */
 const MAX_RANGE = 100;
-const READER = ['you', '你', '您'];
 
 const CODE = /`([^`]+)`(\{prompt\})?/g;
 const QUOTED_COMMAND = /["“「](?:etcdctl|put|get|del|watch|txn|lock|elect|lease|member|move-leader|fault) [^"”」]*["”」]/g;
@@ -80,7 +80,7 @@ function namesOf({ memberCount, clients, keys }: RunContents): readonly Name[] {
     ...Array.from({ length: memberCount }, (_, i): Name => ({ name: `n${i + 1}`, targets: [`member ${i + 1}`] })),
     ...clients.map(({ client, name }): Name => ({ name, targets: [`client ${client}`], ignoresCase: true })),
     ...[...keyOfSegment].flatMap(([name, key]): Name | [] => (key ? { name, targets: [`key ${key}`, `value ${key}`] } : [])),
-  ].filter(({ name }) => name.trim() !== '' && !READER.includes(name.toLowerCase()));
+  ].filter(({ name }) => name.trim() !== '' && !isStudentName(name));
 }
 
 function targetsNamed(word: string, names: readonly Name[]): readonly TargetId[] {

@@ -116,31 +116,34 @@ it.each([
   expect(initialMembers(run)).toEqual(expected);
 });
 
-it('connects a named client to its member at the playhead, until the user chooses one', () => {
-  const calls = [
-    [1, 3],
-    [2, 1],
-    [2, 3],
-  ] as const;
-  const journal = calls.map(([client, member], order) => ({
-    at: (order + 1) * SECOND,
-    order,
-    action: { ...put(order + 1, member, 'a', 'b'), client },
-  }));
-  const run = openInlineRun(freshScenario(3, 1), journal, 4 * SECOND);
-  const annotations = {
-    ...run.state().annotations,
-    clients: ['You', 'App'].map((en, at) => ({ client: at + 1, name: { en, zh: en } })),
-  };
-  const consoles = createConsoles({ ...run, journal: () => journal, state: () => ({ ...run.state(), annotations }) }, options);
-  const endpoints = () => consoles.getState().tabs.map(({ member, session }) => `${member} ${session.endpoints}`);
-  expect(endpoints()).toEqual(['1 n1:2379', '3 n3:2379']);
-  run.seek(2.5 * SECOND);
-  expect(endpoints()).toEqual(['1 n1:2379', '1 n1:2379']);
-  consoles.getState().setMember(2, 2);
-  run.seek(3.5 * SECOND);
-  expect(endpoints()).toEqual(['1 n1:2379', '2 n2:2379']);
-});
+it.each(['You', '你'])(
+  'connects a named client other than %s to its member at the playhead, until the user chooses one',
+  (student) => {
+    const calls = [
+      [1, 3],
+      [2, 1],
+      [2, 3],
+    ] as const;
+    const journal = calls.map(([client, member], order) => ({
+      at: (order + 1) * SECOND,
+      order,
+      action: { ...put(order + 1, member, 'a', 'b'), client },
+    }));
+    const run = openInlineRun(freshScenario(3, 1), journal, 4 * SECOND);
+    const annotations = {
+      ...run.state().annotations,
+      clients: [student, 'App'].map((en, at) => ({ client: at + 1, name: { en, zh: en } })),
+    };
+    const consoles = createConsoles({ ...run, journal: () => journal, state: () => ({ ...run.state(), annotations }) }, options);
+    const endpoints = () => consoles.getState().tabs.map(({ member, session }) => `${member} ${session.endpoints}`);
+    expect(endpoints()).toEqual(['1 n1:2379', '3 n3:2379']);
+    run.seek(2.5 * SECOND);
+    expect(endpoints()).toEqual(['1 n1:2379', '1 n1:2379']);
+    consoles.getState().setMember(2, 2);
+    run.seek(3.5 * SECOND);
+    expect(endpoints()).toEqual(['1 n1:2379', '2 n2:2379']);
+  },
+);
 
 describe('a restored session', () => {
   it.each([
