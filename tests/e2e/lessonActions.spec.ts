@@ -56,6 +56,7 @@ test('a step’s action on the stage advances the lesson, whose cluster is the u
   await pageDownUntil(() => ending.isVisible());
   await expect.poll(() => inPage(page, (run) => run.state().playing)).toBe(true);
   await expect(ending.getByRole('listitem')).toHaveCount(1);
+  await expect(page.getByPlaceholder(/^etcdctl/)).toHaveAttribute('placeholder', 'etcdctl …');
   await page.keyboard.type('/get pet\n');
   await expect(ending.locator('[data-task="done"]')).toHaveCount(1);
   await expect(page.locator('[data-client-at]')).toContainText(['You', 'App']);

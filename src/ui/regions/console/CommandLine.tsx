@@ -20,7 +20,7 @@ import { InspectButton } from './InspectButton.tsx';
 import { LineButtons } from './LineButtons.tsx';
 import { MoreLinesButton } from './output/MoreLinesButton.tsx';
 import type { OutputScroll } from './output/useOutputScroll.ts';
-import { placeholderOf } from './placeholder.ts';
+import { ANY_COMMAND, placeholderOf } from './placeholder.ts';
 import { AccessoryKeys } from './prompt/AccessoryKeys.tsx';
 import { SuggestionRow, useHasSuggestionRow } from './prompt/SuggestionRow.tsx';
 import { useIsTouchForm } from './prompt/touchForm.ts';
@@ -62,9 +62,9 @@ export function CommandLine({
   const atLive = useRunState((state) => state.atLive);
   const removed = useRemovedEndpoint(tab.member);
   const followedKey = usePageState((state) => exampleKeyOf(run, state.followedKey));
-  // An arbitrary put could fail the attempt.
-  const isChallenge = usePageState((state) => state.challengeActions !== undefined);
-  const example = isChallenge ? `etcdctl get ${followedKey}` : messages.console.example(followedKey);
+  // An example would contradict the task, and an arbitrary put could fail a challenge.
+  const hasTask = usePageState((state) => state.challengeActions !== undefined || state.lessonView?.phase === 'handedOver');
+  const example = hasTask ? ANY_COMMAND : messages.console.example(followedKey);
   // A request that has been sent by stepping no longer waits for play.
   const isWaitingForPlay = useRunState((state) => !state.playing && state.waiting.some((action) => action.type === 'call'));
   const isPaused = useFrame(({ faults }) => faults.pausedClients.includes(tab.client));

@@ -3,6 +3,8 @@ import { unclosedQuoteIn, waitingCommands, wantsInput, wantsSecret } from '../..
 import type { Messages } from '../../../i18n/index.ts';
 import type { ConsoleTab } from '../../core/consoles/consoles.ts';
 
+export const ANY_COMMAND = 'etcdctl …';
+
 interface PlaceholderOptions {
   readonly time: 'live' | 'paused' | 'past';
   readonly example: string;
@@ -25,7 +27,7 @@ export function placeholderOf(
     return quote === undefined ? console.continuation : console.openQuote(quote);
   }
   const { running, queue } = session;
-  if (running === undefined) return session.lines.length === 0 ? example : isOpen ? '' : 'etcdctl …';
+  if (running === undefined) return session.lines.length === 0 ? example : isOpen ? '' : ANY_COMMAND;
   if (wantsSecret(session)) return console.passwordInput;
   if (wantsInput(session)) return console.readingInput;
   const next = isOpen ? [] : waitingCommands(queue);
