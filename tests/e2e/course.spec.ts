@@ -10,7 +10,7 @@ import { mentionsByStop } from '../lessons/mentions.ts';
 import { test } from './fixtures.ts';
 import { boxOf } from './helpers.ts';
 import { builtInLesson, LESSONS, walkTo } from './lessonFixtures.ts';
-import { expectSubject } from './subjectChecks.ts';
+import { expectSubject, findFilledMarks } from './subjectChecks.ts';
 import { findTextDefects } from './textDefects.ts';
 
 const LAPTOP = { width: 1366, height: 657 };
@@ -46,6 +46,7 @@ for (const { id } of LESSONS)
       await page.evaluate(walkTo, { id, at });
       // The page marks a word only once the picture has marked its target.
       await expect(page.locator('mark[data-mention]'), `stop ${at + 1}`).toHaveText(mentions[at]?.map(({ words }) => words) ?? []);
+      expect(await page.evaluate(findFilledMarks), `stop ${at + 1}`).toEqual([]);
       const subject = subjectAt(steps, at);
       if (subject !== undefined) {
         await expectSubject(page, `${id}-${at + 1}`, subject);

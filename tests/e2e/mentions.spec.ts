@@ -18,9 +18,9 @@ steps:
   - do: [app@n1$ put /jobs/job1 a, wait 1s]
   - {say: "The app wrote *job1* at revision 2.", show: store}
   - do: [${'n1$ put pet cat, wait 50ms, '.repeat(60)}wait 1s]
-  - {say: "n3 has entry 2.", of: log, draw: [+log]}
+  - {say: "n3 has entries 2 and 3.", of: log, draw: [+log]}
   - do: [wait 20s]
-  - ask: Who has revision 3?
+  - ask: Who has revisions 3 to 4, and revision 5?
     show: store
     answers:
       - {text: n2, why: Not only n2.}
@@ -65,20 +65,22 @@ test('a lesson points at what it says', async ({ page }) => {
     await expect(frame).toHaveCount(0);
   });
 
-  await test.step('the log scrolls to an entry, which is marked only in the row of its member', async () => {
+  await test.step('the log scrolls to entries, which share a mark, only in the row of their member', async () => {
     await next();
     await expect(page.locator('[data-earlier]')).toHaveText('The app wrote job1 at revision 2.');
     await expect(page.locator('[data-mention], [data-mentioned]')).toHaveCount(0);
     await skip();
-    await expect(logCell(page, 3, 2)).toHaveAttribute('data-mentioned');
-    await expect(page.locator('td[data-mentioned]')).toHaveCount(1);
+    await expect(logCell(page, 3, 2)).toHaveAttribute('data-mentioned', 'continues');
+    await expect(logCell(page, 3, 3)).toHaveAttribute('data-mentioned', 'ends');
+    await expect(page.locator('td[data-mentioned]')).toHaveCount(2);
   });
 
   await test.step('the Store scrolls to a revision without the earlier request, and only the right answer marks', async () => {
     await next();
     await skip();
-    await expect(words).toHaveText(['revision 3']);
-    await expect(page.locator('[data-mentioned]')).toHaveText(['3']);
+    await expect(words).toHaveText(['revisions 3 to 4', 'revision 5']);
+    await expect(page.locator('[data-mentioned]')).toHaveText(['3', '4', '5']);
+    await expect(store.locator('[data-column]:has([data-range])')).toHaveText(['3']);
     await expect(store.locator('[data-request]')).toHaveCount(0);
     await page.locator('[data-answer]', { hasText: 'n2' }).click();
     await expect(words).toHaveText(['n1']);

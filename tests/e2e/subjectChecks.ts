@@ -45,6 +45,19 @@ async function problemsOf({
   return problems;
 }
 
+/** Runs in the page. Returns the marked things, other than names, that have the mark's colour as a fill. */
+export function findFilledMarks(): string[] {
+  const word = document.querySelector('mark[data-mention]');
+  const colour = word && getComputedStyle(word).backgroundColor;
+  const isFilled = (element: Element) =>
+    [null, '::before', '::after'].some((pseudo) => {
+      const { fill, backgroundColor } = getComputedStyle(element, pseudo);
+      return fill === colour || backgroundColor === colour;
+    });
+  const parts = document.querySelectorAll('[data-mentioned]:not(b), [data-mentioned] :not(b)');
+  return [...parts].filter(isFilled).map(({ outerHTML }) => outerHTML.slice(0, 100));
+}
+
 export async function expectInView(
   page: Page,
   name: string,
@@ -64,7 +77,7 @@ export async function expectInView(
 
 export function expectSubject(page: Page, name: string, { region, member }: Subject): Promise<void> {
   if (region === 'stage' && member !== undefined)
-    return expectInView(page, name, `[data-stage-member="${member}"][data-mentioned] > [data-halo]`, 30);
+    return expectInView(page, name, `[data-stage-member="${member}"][data-mentioned] > [data-mark-outline]`, 30);
   const selector = SELECTORS[region] ?? `[data-region="${region}"], [data-region="panel"][data-panel="${region}"]`;
   return expectInView(page, name, selector, MIN_HEIGHTS[region] ?? 100, true);
 }

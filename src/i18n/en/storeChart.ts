@@ -26,7 +26,7 @@ export const storeChart = {
   compacted: 'compacted',
   gaps: { deleted: 'deleted', expired: 'lease expired', revoked: 'lease revoked' },
   notch: (isSingleKey: boolean): string => (isSingleKey ? 'no such key' : 'no key in this range'),
-  /** Below a key: its part in the request. */
+  /** The part of a key or a version in the request. */
   roles: {
     read: 'returned',
     written: 'written',
@@ -35,10 +35,11 @@ export const storeChart = {
     counted: 'counted',
     omitted: 'left out',
     compared: 'compared',
+    inRange: 'in range',
     inCompare: 'in the compare',
     watched: 'watched',
   },
-  inRange: (role: string | undefined) => (role === undefined ? 'in range' : `in range, ${role}`),
+  status: (status: string) => `(${status})`,
   paused: 'paused',
   isolated: 'cut off',
   lockState: ({ kind, state }: LockRole) => (kind === 'lock' ? LOCK_STATES : ELECTION_STATES)[state],

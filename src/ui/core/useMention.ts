@@ -30,7 +30,7 @@ export function useMention(...targets: readonly TargetId[]): true | undefined {
 }
 
 /** Returns the numbers or keys of one kind that the text names, in its order, whether or not they are in view. */
-export function useNamed(kind: 'member' | 'entry' | 'revision' | 'key'): readonly string[] {
+export function useNamed(kind: 'member' | 'client' | 'entry' | 'revision' | 'key'): readonly string[] {
   return useMentions(
     ({ named }) => named.flatMap(({ target }) => (target.startsWith(kind) ? target.slice(kind.length + 1) : [])),
     shallow,

@@ -10,6 +10,8 @@ export type TargetId = `${'member' | 'client' | 'entry' | 'revision'} ${number}`
 
 export interface Registration {
   readonly target: TargetId;
+  /** The next target that the same words name, as in "revisions 2 to 4". */
+  readonly next?: TargetId | undefined;
   readonly region?: SubjectRegion | undefined;
 }
 

@@ -15,7 +15,7 @@ export function MarkedText({ children: text, isPlain }: Readonly<{ children: str
   const clients = useRunState(({ annotations }) => annotations.clients)?.map(({ client }) => ({ client, name: nameOf(client) }));
   const mentions = useFrame((frame) => findMentions(text, contentsOf(frame, clients)), deepEqual);
   useLayoutEffect(() => {
-    const named = mentions.flatMap(({ targets }) => targets.map((target) => ({ target })));
+    const named = mentions.flatMap(({ targets }) => targets.map((target, i) => ({ target, next: targets[i + 1] })));
     return register(store, 'named', named);
   }, [store, mentions]);
   const shown = useMentions(

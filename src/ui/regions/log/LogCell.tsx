@@ -32,8 +32,8 @@ interface LogCellProps {
   /** Highlighted because this entry, or something related to it, is selected or hovered anywhere on the page. */
   readonly highlighted: boolean;
   readonly selected: boolean;
-  /** The text of a stop names this entry. */
-  readonly isMarked?: boolean;
+  /** The text of a stop names this entry. Its mark continues if the text also names the next one. */
+  readonly mark?: 'continues' | 'ends' | undefined;
   /** This cell is the grid's tab stop. */
   readonly tabbable: boolean;
   readonly motion: CellMotion | undefined;
@@ -56,7 +56,7 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
       tabIndex={foldsEntries ? undefined : tabIndex}
       aria-selected={selected}
       data-member={member}
-      data-mentioned={props.isMarked || undefined}
+      data-mentioned={props.mark}
       data-related={highlighted || undefined}
       {...(!isStreaming && {
         'aria-colindex': cell.index,

@@ -32,6 +32,8 @@ export function MemberRow(props: MemberRowProps) {
     return kind === 'put' ? [`entry ${index}`, `value ${key}=${value}`] : [`entry ${index}`];
   };
   const marks = useMarks(() => row.cells.flatMap(targetsOf));
+  const markedCells = row.cells.map((cell) => marks.some((mark) => targetsOf(cell).includes(mark)));
+  const markAt = (at: number) => (markedCells[at + 1] ? 'continues' : 'ends');
   const markerX = !drawn.commit || row.commitIndex === undefined ? undefined : commitX(row.commitIndex, layout);
   const role = drawn.roles ? roleOf(row, messages.log) : '';
   return (
@@ -80,7 +82,7 @@ export function MemberRow(props: MemberRowProps) {
               column={column}
               tabbable={tabbable?.member === row.member && tabbable.index === cell.index}
               highlighted={isHighlighted(highlighted, cell, column.isStartUp)}
-              isMarked={marks.some((mark) => targetsOf(cell).includes(mark))}
+              mark={markedCells[at] ? markAt(at) : undefined}
               selected={isSelected(selected, cell)}
               motion={motion.cells.find(({ index }) => index === cell.index)}
             />

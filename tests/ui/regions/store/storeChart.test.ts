@@ -148,12 +148,14 @@ describe('the words', () => {
     const { ask, chart } = startRun();
     ask(get('a', { rangeEnd: 'd', revision: 3, limit: 1 }));
     const data = chart({ rows: 4, firstRow: 0 });
-    expect(data.rows.map((row, at) => keyCaption(ENGLISH, data, row, at))).toEqual([
-      'in range, returned',
-      'in range, left out',
-      'in range, absent',
-      '',
-    ]);
+    expect(data.rows.map((row, at) => keyCaption(ENGLISH, data, row, at))).toEqual(['(in range)', '(left out)', '(absent)', '']);
+  });
+
+  it.each([get('a'), put('a', 'w')])('leave out the status of a key whose bar shows the $type', (request) => {
+    const { ask, chart } = startRun();
+    ask(request);
+    const data = chart({ rows: 1, firstRow: 0 });
+    expect(data.rows.map((row, at) => keyCaption(ENGLISH, data, row, at))).toEqual(['']);
   });
 
   it('name the member and the revision of a stale read', () => {

@@ -8,8 +8,9 @@ import { useMention } from '../../../core/useMention.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
+import { MarkOutline } from '../MarkOutline.tsx';
 import styles from './Card.module.css';
-import { CARD_PADDING, type CardRow, indentOf, rowWidth } from './cardRows.ts';
+import { CARD_PADDING, type CardRow, indentOf } from './cardRows.ts';
 import type { ClientCard } from './clientCards.ts';
 
 /** React's types lack this attribute for SVG. */
@@ -27,7 +28,6 @@ export function Card({ card }: { readonly card: ClientCard }) {
   const topOf = (row: number) => (card.height - rows.length * line) / 2 + row * line;
   const keysRow = rows.findIndex(({ kind }) => kind === 'heading');
   const isMarked = useMention(`client ${view.ordinal}`);
-  const nameWidth = Math.min(card.width - 8, rowWidth({ kind: 'title', name: view.name, text: '' }, font) - CARD_PADDING);
   const open = () => inspect({ type: 'call', call: view.id });
   const button = {
     role: 'button',
@@ -52,8 +52,8 @@ export function Card({ card }: { readonly card: ClientCard }) {
       data-event={view.transit?.type === 'event' || undefined}
       {...(hasInspector && view.id !== 0 ? button : { 'aria-hidden': true })}
     >
+      {isMarked && <MarkOutline x={-CARD_PADDING} y={0} width={card.width} height={card.height} rx={7} />}
       <rect className={styles.card} x={-CARD_PADDING} width={round(card.width)} height={card.height} rx={7} />
-      {isMarked && <rect data-halo x={-3} y={round(topOf(0))} width={round(nameWidth)} height={line} rx={4} />}
       {rows[0]?.name !== undefined && (
         <path d={PERSON_PATH} transform={`translate(0 ${round(topOf(0) + size * 0.08)}) scale(${round(size / 16)})`} />
       )}

@@ -15,16 +15,19 @@ import type { Transit } from './clientViews.ts';
 
 /** They are drawn first, so that they pass behind roles. */
 export function CardLines({ cards }: { readonly cards: readonly ClientCard[] }) {
-  const marked = useNamed('member');
+  const members = useNamed('member');
+  const clients = useNamed('client');
   return cards.map((card) => {
     const { line, view, font } = card;
     if (line === undefined) return undefined;
     const segments = segmentsOf(line);
-    // The mark of a member would cover a request at the very end of the line.
-    const inset = marked.includes(String(view.member)) ? 0.7 * font.fontSize : 0;
-    const way = segments.map((each, i) =>
-      i === 0 && inset > 0 ? { ...each, from: along(each, Math.min(0.5, inset / lengthOf(each))) } : each,
-    );
+    // The mark of a member or a card would cover an arrowhead at the very end of the line.
+    const startInset = members.includes(String(view.member)) ? 0.7 * font.fontSize : 0;
+    const endInset = clients.includes(String(view.ordinal)) ? 0.4 * font.fontSize : 0;
+    const way = segments.map((each, i) => ({
+      from: i === 0 && startInset > 0 ? along(each, Math.min(0.5, startInset / lengthOf(each))) : each.from,
+      to: i === segments.length - 1 && endInset > 0 ? along(each, Math.max(0.75, 1 - endInset / lengthOf(each))) : each.to,
+    }));
     return (
       <g key={cardKey(card)} data-client-line={view.member}>
         <path className={styles.line} data-broken={view.isDisconnected} d={pathOf(segments, view.isDisconnected, font.fontSize)} />

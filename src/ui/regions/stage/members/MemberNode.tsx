@@ -9,6 +9,7 @@ import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
 import { hasTermInside, roleRect } from '../geometry/memberBounds.ts';
 import type { Segment } from '../geometry/primitives.ts';
 import { roleSpan } from '../geometry/roleSpan.ts';
+import { MarkOutline } from '../MarkOutline.tsx';
 import { Name } from './LeaderMarkAndName.tsx';
 import styles from './MemberNode.module.css';
 import { MemberRole } from './MemberRole.tsx';
@@ -41,9 +42,7 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
   const rim = hasRing ? layout.outer + 1 : layout.radius - 1;
   const isSubject = useArrangement(({ subject }) => subject?.member === view.ordinal);
   const isMarked = useMention(`member ${view.ordinal}`) || isSubject;
-  const reach = rim + Math.max(7, layout.radius / 4);
-  // A round mark would look like one more election timer.
-  const plate = { x: -reach, y: -reach, width: 2 * reach, height: 2 * reach, rx: drawn.timers ? reach / 2 : reach };
+  const reach = rim + Math.max(3, layout.radius / 8);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter' || event.key === ' ') {
       event.preventDefault();
@@ -86,7 +85,8 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
     >
       <circle className={styles.clear} r={gap} />
       <circle className={styles.halo} r={gap} />
-      {isMarked && <rect data-halo {...plate} opacity={view.health === 'up' ? 1 : 0.6} />}
+      {/* A round mark would look like an election timer, or like the colour of a term. */}
+      {isMarked && <MarkOutline x={-reach} y={-reach} width={2 * reach} height={2 * reach} rx={reach / 3} />}
       <circle className={styles.focus} r={gap + 2} />
       <MemberShape view={drawn.notes ? view : { ...view, votes: [] }} layout={layout} />
       <Name view={view} layout={layout} isAlone={!drawn.terms && !view.showsTerm} />

@@ -6,6 +6,7 @@ import { fits, MEMBER_WEIGHT, shorten, shorterPaths } from '../geometry/fitText.
 import type { StageLayout } from '../geometry/layout.ts';
 import { hasOneRoleLine, MIN_VALUE_SHARE, MINI_LOG, valueHeight, valueRect } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
+import { MarkOutline } from '../MarkOutline.tsx';
 import type { StageMessages } from '../menus/menuItems.ts';
 import { FittedText } from './FittedText.tsx';
 import styles from './MemberLabel.module.css';
@@ -58,9 +59,7 @@ export function ValueBox({ view, layout, top, isMarked }: ValueBoxProps) {
       data-mentioned={isMarked || undefined}
       data-old={view.isValueOld && view.pendingValue === undefined}
     >
-      {isMarked && (
-        <rect data-halo x={round(-width / 2 - 4)} y={round(top - 4)} width={round(width + 8)} height={height + 8} rx={8} />
-      )}
+      {isMarked && <MarkOutline x={-width / 2} y={top} width={width} height={height} rx={5} />}
       <rect x={round(-width / 2)} y={round(top)} width={round(width)} height={height} rx={5} />
       <FittedText text={text} translate="no" y={round(top + height / 2 + layout.fontSize * 0.35)} maxWidth={room} layout={layout}>
         {parts[0]}

@@ -4,9 +4,10 @@ import type { KeyboardEvent, PointerEvent } from 'react';
 import { clamp } from '../../../../base/index.ts';
 import type { StoreChartData } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
+import { useMentions } from '../../../core/hooks.ts';
 import { useMarks } from '../../../core/useMention.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
-import { type ChartColumns, inEm, RULER_HEIGHT, revisionAtX } from './chartLayout.ts';
+import { type ChartColumns, columnSpan, inEm, RULER_HEIGHT, revisionAtX } from './chartLayout.ts';
 import styles from './StoreChart.module.css';
 
 interface ChartRulerProps {
@@ -25,6 +26,11 @@ export function ChartRuler({ data, columns, font, marked, chosen, onChoose }: Ch
   const drawn = useDrawn();
   // The chart of an exercise has no member, and a lesson behind it does not speak of it.
   const marks = useMarks(() => (data.member === 0 ? [] : data.columns.map(({ revision }) => `revision ${revision}` as const)));
+  const named = useMentions((mentions) => mentions.named);
+  const joinsNext = (revision: number) =>
+    named.some(
+      ({ target, next }) => target === `revision ${revision}` && next === `revision ${revision + 1}` && marks.includes(next),
+    );
   const newest = data.revision;
   const oldest = Math.min(newest, Math.max(data.minRevision, data.compactRevision));
   const value = clamp(chosen ?? newest, oldest, newest);
@@ -69,6 +75,9 @@ export function ChartRuler({ data, columns, font, marked, chosen, onChoose }: Ch
       </div>
       {data.columns.map(({ revision, entry }, at) => (
         <div key={revision} className={styles.tick} style={inEm({ width: columns.widths[at] ?? 0 })} data-column={revision}>
+          {joinsNext(revision) && (
+            <i className={styles.range} style={inEm({ width: columnSpan(columns, revision, revision + 2).width / 2 })} data-range />
+          )}
           <b
             data-mentioned={marks.includes(`revision ${revision}`) || undefined}
             data-marked={revision === marked || undefined}

@@ -42,7 +42,6 @@ export function RequestLabel({ request, store, share, width, sender, nameOf }: R
       <div
         className={styles.request}
         data-request={state}
-        data-sender-marked={isMarked}
         data-stacked={width <= MAX_STACKED_WIDTH || undefined}
         data-compares={shown.length > 0 || undefined}
       >

@@ -6,7 +6,7 @@ import { useMessages } from '../../../core/appContext.tsx';
 import type { SelectedBar } from '../../../core/arrangement/opened.ts';
 import { textWidth } from '../../../core/format/textWidth.ts';
 import { useMarks } from '../../../core/useMention.ts';
-import { type ChartScroll, columnSpan, hasRow, inEm, type StoreChartLayout } from './chartLayout.ts';
+import { type ChartScroll, hasRow, inEm, type StoreChartLayout } from './chartLayout.ts';
 import { barNear, type ChartCursor, clampCursor, initialCursor, moveCursor, scrollBy, scrollToCursor } from './chartNavigation.ts';
 import { keyCaption, lockOwner, markedRevision, pastReads } from './chartTexts.ts';
 import { VersionBar } from './VersionBar.tsx';
@@ -70,16 +70,15 @@ export function VersionGrid(props: VersionGridProps) {
     >
       <tbody>
         {layout.rows.map(({ row, index, prefix, name, top, height }) => {
-          const caption = keyCaption(allMessages, data, row, index, layout.isOneLine);
+          const caption = keyCaption(allMessages, data, row, index);
           const hidesCaption = layout.isOneLine && textWidth(caption) > layout.captionWidth;
           const pastRead = pastReads(data.request).find(({ range }) => hasRow(range, index));
           return (
             <tr
               key={row.bytes}
               className={styles.row}
-              style={inEm({ top, height, '--row-end': columnSpan(layout, layout.end, layout.end).left })}
+              style={inEm({ top, height })}
               aria-rowindex={index + 1}
-              data-mentioned={marks.includes(`key ${utf8Decode(row.bytes)}`) || undefined}
               data-one-line={layout.isOneLine || undefined}
               data-high={height >= HIGH_ROW || undefined}
             >
@@ -93,7 +92,7 @@ export function VersionGrid(props: VersionGridProps) {
                 data-prefixed={prefix !== '' || undefined}
                 onClick={() => moveTo({ row: index, revision: Math.max(row.bars.at(-1)?.from ?? 0, layout.first) })}
               >
-                <code translate="no">{name}</code>{' '}
+                <code translate="no">{marks.includes(`key ${utf8Decode(row.bytes)}`) ? <b data-mentioned>{name}</b> : name}</code>{' '}
                 {!hidesCaption && (
                   <span>{marks.includes(`client ${lockOwner(row)}`) ? <b data-mentioned>{caption}</b> : caption}</span>
                 )}

@@ -127,22 +127,29 @@ export function clientFault(messages: ChartMessages, data: StoreChartData, clien
   ]);
 }
 
-/** The caption of a key: its part in the request, or else its owner, its lease or that it is watched. */
+/** The caption of a key: its owner, or else its status. A bare word below a key would read as its value, so a status is in parentheses. */
 export function keyCaption(
   { storeChart: messages, clientName }: Messages,
   data: StoreChartData,
   row: StoreRow,
   index: number,
-  isShort = false,
 ): string {
-  const { roles } = messages;
-  const newest = row.bars.filter(({ kind }) => kind === 'value').at(-1);
   const owner = lockOwner(row);
   if (owner > 0) return joinParts([clientName(owner), clientFault(messages, data, owner)]);
+  const status = keyStatus(messages, data, row, index);
+  return status && messages.status(status);
+}
+
+/** A key's part in the request, unless an emphasized bar shows that; or else its lease, or that it is watched. */
+function keyStatus(messages: ChartMessages, data: StoreChartData, row: StoreRow, index: number): string {
+  const { roles } = messages;
+  const newest = row.bars.findLast(({ kind }) => kind === 'value');
   const operation = data.request?.operations.find(({ range }) => hasRow(range, index));
-  const role = row.bars.find(({ emphasis }) => emphasis)?.emphasis ?? (operation && whyNotReturned(data, row, operation));
-  if (!isShort && operation !== undefined && operation.range.kind !== 'key') return messages.inRange(role && roles[role]);
-  if (role !== undefined) return roles[role];
+  const isEmphasized = row.bars.some(({ emphasis }) => emphasis);
+  const reason = !isEmphasized && operation && whyNotReturned(data, row, operation);
+  if (reason) return roles[reason];
+  if (operation !== undefined && operation.range.kind !== 'key') return roles.inRange;
+  if (isEmphasized) return '';
   if (data.request?.compares.some(({ range }) => hasRow(range, index))) return roles.inCompare;
   if (newest !== undefined && newest.lease !== '') return messages.lease(shortHex(newest.lease));
   return data.watches.some(({ range, end }) => end === undefined && hasRow(range, index)) ? roles.watched : '';
