@@ -8,7 +8,7 @@ import { useMention } from '../../../core/useMention.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
-import { MarkOutline } from '../MarkOutline.tsx';
+import { MarkOutline } from '../members/MarkOutline.tsx';
 import styles from './Card.module.css';
 import { CARD_PADDING, type CardRow, indentOf } from './cardRows.ts';
 import type { ClientCard } from './clientCards.ts';

@@ -6,9 +6,9 @@ import { fits, MEMBER_WEIGHT, shorten, shorterPaths } from '../geometry/fitText.
 import type { StageLayout } from '../geometry/layout.ts';
 import { hasOneRoleLine, MIN_VALUE_SHARE, MINI_LOG, valueHeight, valueRect } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
-import { MarkOutline } from '../MarkOutline.tsx';
 import type { StageMessages } from '../menus/menuItems.ts';
 import { FittedText } from './FittedText.tsx';
+import { MarkOutline } from './MarkOutline.tsx';
 import styles from './MemberLabel.module.css';
 import type { MemberPlaceProps } from './MemberRole.tsx';
 import { MiniLog } from './MiniLog.tsx';

@@ -1,5 +1,5 @@
 /** Outlines a member, a value or a card that the text names. */
-import { round } from './geometry/svgPaths.ts';
+import { round } from '../geometry/svgPaths.ts';
 
 /** From the box to the middle of the outline, px. */
 const OFFSET = 2.5;
