@@ -92,7 +92,7 @@ export function barDetail(
     ]),
     ...(renewed && !bar.lock ? [joinParts([owner, left, renewed, expected])] : []),
     joinParts([version, owner, left, expected]),
-    joinParts([version, owner, left, compare && messages.roles.compared]),
+    joinParts([version, owner, left, compare && messages.status(messages.roles.compared)]),
     ...(bar.lock && seconds ? [joinParts([version, shortLeft])] : []),
     ...(bar.lock?.state === 'waits' && version ? [version] : []),
     ...(owner ? [joinParts([owner, left]), joinParts([owner, shortLeft])] : []),
