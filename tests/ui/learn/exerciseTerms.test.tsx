@@ -3,14 +3,15 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { createStore } from 'zustand/vanilla';
-import { ENGLISH } from '../../../src/i18n/index.ts';
+import { ENGLISH, type Language } from '../../../src/i18n/index.ts';
 import { zh } from '../../../src/i18n/zh/index.ts';
-import { LESSONS } from '../../../src/lessons/index.ts';
-import { EXERCISE_KINDS, generateExercise } from '../../../src/practice/index.ts';
+import { LESSONS, loadLesson } from '../../../src/lessons/index.ts';
+import { EXERCISE_KINDS, type Exercise, generateExercise } from '../../../src/practice/index.ts';
 import { GlossaryText } from '../../../src/ui/components/glossary/GlossaryText.tsx';
 import { AppProvider, type AppServices, MessagesProvider } from '../../../src/ui/core/appContext.tsx';
 import { ExerciseCard } from '../../../src/ui/learn/practice/ExerciseCard.tsx';
 import { prerequisiteOf } from '../../../src/ui/learn/practice/prerequisites.ts';
+import { localize } from '../../../src/ui/regions/annotations/annotationHelpers.ts';
 import { seedsOf } from '../../scale.ts';
 import { createTestRoot } from '../testRoot.ts';
 
@@ -20,32 +21,51 @@ const TERM =
 
 const EXERCISES = EXERCISE_KINDS.flatMap((kind) => seedsOf(8).map((seed) => generateExercise(kind, seed)));
 
-test.each(EXERCISE_KINDS)('%s has a lesson to take first', (kind) => {
+const FIGURE_2_VARIABLE =
+  /\b(?:currentTerm|votedFor|(?:commit|next|match)Index|lastApplied|(?:prev|last)Log(?:Index|Term)|leader(?:Id|Commit)|candidateId|voteGranted|success)\b/g;
+
+/** A card reads only these stores. */
+const appIn = (language: Language) =>
+  ({ settings: createStore(() => ({ language })), arrangement: createStore(() => ({})) }) as unknown as AppServices;
+
+function markupOf(exercise: Exercise, language: Language): string {
+  return renderToStaticMarkup(
+    <AppProvider app={appIn(language)}>
+      <MessagesProvider messages={language === 'zh' ? zh : ENGLISH}>
+        <ExerciseCard exercise={exercise} choice={undefined} onAnswer={() => undefined} />
+      </MessagesProvider>
+    </AppProvider>,
+  );
+}
+
+test.each(EXERCISE_KINDS)('%s uses only the variables of Figure 2 that its lesson or an earlier one introduces', async (kind) => {
   expect(LESSONS).toContain(prerequisiteOf(kind));
+  const taken = LESSONS.slice(0, LESSONS.indexOf(prerequisiteOf(kind)) + 1);
+  const lessons = await Promise.all(taken.map(({ id }) => loadLesson(id)));
+  const marks = lessons.flatMap(({ scenes }) => scenes.flatMap((scene) => scene.marks));
+  const rightAnswers = marks.flatMap((mark) => (mark.type === 'question' ? mark.answers.filter(({ isRight }) => isRight) : []));
+  const texts = [...marks.map(({ text }) => text), ...rightAnswers.map(({ why }) => why)];
+  const used = new Set(seedsOf(24).flatMap((seed) => markupOf(generateExercise(kind, seed), 'en').match(FIGURE_2_VARIABLE) ?? []));
+  for (const language of ['en', 'zh'] as const) {
+    const taught = texts.flatMap((text) => localize(language, text).match(FIGURE_2_VARIABLE) ?? []);
+    expect(
+      [...used].filter((name) => !taught.includes(name)),
+      language,
+    ).toEqual([]);
+  }
 });
 
-test.each([
-  ['en', ENGLISH],
-  ['zh', zh],
-] as const)('%s: each term of a question is a button with its definition', async (language, messages) => {
-  // A card reads only these stores.
-  const app = { settings: createStore(() => ({ language })), arrangement: createStore(() => ({})) } as unknown as AppServices;
+test.each(['en', 'zh'] as const)('%s: each term of a question is a button with its definition', async (language) => {
   const loader = document.createElement('div');
   createTestRoot(loader, { usesAct: false }).render(
-    <AppProvider app={app}>
+    <AppProvider app={appIn(language)}>
       <GlossaryText>Raft</GlossaryText>
     </AppProvider>,
   );
   await expect.poll(() => loader.querySelector('button')).not.toBeNull();
 
   for (const exercise of EXERCISES) {
-    const markup = renderToStaticMarkup(
-      <AppProvider app={app}>
-        <MessagesProvider messages={messages}>
-          <ExerciseCard exercise={exercise} choice={undefined} onAnswer={() => undefined} />
-        </MessagesProvider>
-      </AppProvider>,
-    );
+    const markup = markupOf(exercise, language);
     const buttons = [...markup.matchAll(/aria-expanded="false">(.*?)</g)].map(([, text]) => text);
     const termsIn = (text: string) => new Set(text.match(TERM));
     const used = termsIn(markup.replace(/<.*?>/g, ' '));

@@ -5,7 +5,7 @@ import type { LessonActivity, LessonPlace } from '../../../core/stores/activity.
 import type { AssignedLesson, PlayedLesson } from './assignedLesson.ts';
 import { committedAnswers, lastAllowedStep } from './assignedLesson.ts';
 import { isCurrentVersion, versionOf } from './lessonVersion.ts';
-import type { PlayerStep, Question } from './steps.ts';
+import type { LessonQuestion, PlayerStep } from './steps.ts';
 import { stepsOf } from './steps.ts';
 
 export interface LessonStart {
@@ -32,7 +32,7 @@ export interface LessonState {
   /** Of the tasks in a cluster that was handed over. */
   readonly doneTaskCount: number;
   /** The question that the user has gone back to from the ending. */
-  readonly reviewed?: Question | undefined;
+  readonly reviewed?: LessonQuestion | undefined;
 }
 
 export function placeOf({ lesson, at, chosen, doneTaskCount }: LessonState): LessonPlace {
@@ -107,7 +107,7 @@ export function answerAt({ steps, at, chosen }: Pick<LessonState, 'steps' | 'at'
   return chosen.get(steps[at]?.type === 'explain' ? steps.slice(0, at).findLastIndex(({ type }) => type === 'ask') : at);
 }
 
-type Answer = Question['answers'][number];
+type Answer = LessonQuestion['answers'][number];
 
 /** Indexes of the answers to explain: the chosen one, then every other correct one. */
 export function answersToExplain(answers: readonly Answer[], chosen: number | undefined): readonly number[] {

@@ -3,11 +3,10 @@
  * The questions of a built-in lesson are matched by their ids, and those of a teacher's lesson by their content. Pure.
  */
 import { digestOf, isOwnLessonId } from '../../../../base/index.ts';
-import { LESSONS } from '../../../../lessons/index.ts';
-import type { LessonPlace, LessonVersion } from '../../../core/stores/activity.ts';
+import { FILE_LESSON_ID, type LessonPlace, type LessonVersion } from '../../../core/stores/activity.ts';
 import type { PlayedLesson } from './assignedLesson.ts';
 import { INDEXED_QUESTIONS, LEGACY_QUESTIONS } from './releasedQuestions.ts';
-import { type Question, questionSteps, stepsOf } from './steps.ts';
+import { type LessonQuestion, questionSteps, stepsOf } from './steps.ts';
 
 const versions = new WeakMap<PlayedLesson, LessonVersion>();
 
@@ -27,13 +26,13 @@ function computeVersion(lesson: PlayedLesson): LessonVersion {
   }
   const digest = digestOf(lesson.scenes);
   const ids = marks.flatMap(({ id }) => id ?? []);
-  // The lesson of an assignment or of a run file never changes, so it needs no keys.
-  const hasKeys = LESSONS.some(({ id }) => id === lesson.id) && ids.length === marks.length;
+  // A run file never changes, and earlier releases stored its votes by index.
+  const hasKeys = lesson.id !== FILE_LESSON_ID && ids.length === marks.length;
   return hasKeys ? { digest, questions, questionKeys: ids } : { digest, questions };
 }
 
 /** Identical questions cannot be told apart after an edit, so their keys hold for one version only. */
-function contentKeysOf(marks: readonly Question[], digest: string): readonly string[] {
+function contentKeysOf(marks: readonly LessonQuestion[], digest: string): readonly string[] {
   const keys = marks.map((mark) => digestOf([mark.text, mark.answers.map(({ text, isRight }) => [text, isRight])]));
   return keys.map((key, i) => (keys.indexOf(key) === keys.lastIndexOf(key) ? key : `${digest}/${i}`));
 }

@@ -3,13 +3,13 @@ import type { Lesson } from '../../../../lessons/index.ts';
 import type { Mark } from '../../../../workers/index.ts';
 import { type Subject, subjectOf } from '../../../core/views/subject.ts';
 
-export type Question = Extract<Mark, { readonly type: 'question' }>;
+export type LessonQuestion = Extract<Mark, { readonly type: 'question' }>;
 
 export type PlayerStep =
   | { readonly type: 'caption'; readonly scene: number; readonly at: number; readonly mark: Mark }
-  | { readonly type: 'ask'; readonly scene: number; readonly at: number; readonly mark: Question }
+  | { readonly type: 'ask'; readonly scene: number; readonly at: number; readonly mark: LessonQuestion }
   /** Explains the question in `mark` after its result has been played. */
-  | { readonly type: 'explain'; readonly scene: number; readonly at: number; readonly mark: Question }
+  | { readonly type: 'explain'; readonly scene: number; readonly at: number; readonly mark: LessonQuestion }
   /** Offers the challenge and the next lesson. */
   | { readonly type: 'end'; readonly scene: number; readonly at: number };
 
