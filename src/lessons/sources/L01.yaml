@@ -79,14 +79,14 @@ steps:
     of: log
   - expect: commit(n1) == 2 && commit(n2) == 1
   - say:
-      en: "A bar is a member’s *commit index* (`commitIndex`): the last entry it knows is committed. n2’s is still at entry 1."
-      zh: "竖线是 *commit index*（`commitIndex`）：该节点知道日志已提交到哪里。n2 的还停在条目 1。"
+      en: "A bar is a member’s *commit index* (*commitIndex*): the last entry it knows is committed. n2’s is still at entry 1."
+      zh: "竖线是 *commit index*（*commitIndex*）：该节点知道日志已提交到哪里。n2 的还停在条目 1。"
     of: log
   - do: wait 3ms
   - expect: commit(n2) == 1 && inFlight(MsgApp) == 3
   - say:
-      en: "*Phase two*: n1 sends the followers its commit index, now 2. The Raft paper calls this field `leaderCommit`."
-      zh: "*第二阶段*：n1 把自己的 commit index（现在是 2）发给 Follower。Raft 论文称这个字段为 `leaderCommit`。"
+      en: "*Phase two*: n1 sends the followers its commit index, now 2. The Raft paper calls this field *leaderCommit*."
+      zh: "*第二阶段*：n1 把自己的 commit index（现在是 2）发给 Follower。Raft 论文称这个字段为 *leaderCommit*。"
     id: phaseTwo
     of: stage
     draw: [+appends]
@@ -99,24 +99,24 @@ steps:
     of: stage
     draw: [+values]
   - ask:
-      en: "You already have your OK, and the first message to n3 is about to arrive. What does n3 do with its entry?"
-      zh: "你早已收到 OK，而发给 n3 的第一条消息才快要到达。n3 会怎样处理其中的条目？"
+      en: "You already have your OK, and the message with entry 2 is only now reaching n3. What will n3 do with the entry?"
+      zh: "你早已收到 OK，而带着条目 2 的消息才快要到达 n3。n3 会怎样处理这个条目？"
     id: lateEntry
     of: stage
     answers:
       - text: {en: "Saves it, but does not apply it yet", zh: "记入日志，暂不应用"}
         isRight: true
         why:
-          en: "Entry 2 was sent before the commit, with `leaderCommit` 1. n3 cannot apply it until the next message moves its bar."
-          zh: "条目 2 发出时还没提交，消息里的 `leaderCommit` 是 1。n3 要等下一条消息推进竖线，才能应用。"
+          en: "Entry 2 was sent before the commit, with leaderCommit 1. n3 cannot apply it until the next message moves its bar."
+          zh: "条目 2 发出时还没提交，消息里的 leaderCommit 是 1。n3 要等下一条消息推进竖线，才能应用。"
       - text: {en: "Saves it, and applies it immediately", zh: "记入日志，并立即应用"}
         why:
           en: "The entry is committed, but this follower does not know that yet."
           zh: "条目确实已提交，但这个 Follower 还不知道。"
       - text: {en: "Drops it, now that a quorum has it", zh: "直接丢弃，多数派已保存"}
         why:
-          en: "A quorum is enough for the OK, but every member keeps the whole log."
-          zh: "多数派保存后就能返回 OK，但每个节点仍要保存完整的日志。"
+          en: "A quorum is enough for the OK, but every member needs the write for its own copy of the data."
+          zh: "多数派保存后就能返回 OK，但每个节点都要靠这条写入更新自己的数据。"
   - until: last(n3) == 2
   - do: wait 3ms
   - expect: last(n3) == 2 && commit(n3) == 1 && !kv(n3, name)
@@ -141,7 +141,7 @@ steps:
     draw: [+elapsed, -values]
   - ask:
       en: "Your put on n1 took 24 ms. This time n2 answers you, once it has applied the entry. How long will the put take?"
-      zh: "发给 n1 的 put 用了 24 ms。这次由 n2 在应用条目后回复你，一共要多久？"
+      zh: "发给 n1 的 put 用了 24 ms。这次由 n2 在应用条目后返回响应，一共要多久？"
     id: forwardedPut
     of: stage
     answers:
@@ -151,8 +151,8 @@ steps:
           zh: "那时 Follower 刚存下条目，而只有 Leader 能决定提交。"
       - text: {en: "About 34 ms", zh: "约 34 ms"}
         why:
-          en: "By then the leader has committed, but the follower hears of that 10 ms later."
-          zh: "那时 Leader 刚提交，Follower 还要再过 10 ms 才知道。"
+          en: "That is when the leader commits. n2 hears of it 10 ms later, and only then can it answer you."
+          zh: "那时只有 Leader 提交了。n2 再过 10 ms 才得知，之后才能响应。"
       - text: {en: "About 44 ms", zh: "约 44 ms"}
         isRight: true
         why:

@@ -2,8 +2,8 @@ title: {en: "How a leader repairs logs", zh: "Leader 如何修复日志"}
 chapter: 3
 minutes: 6
 summary:
-  en: "The leader moves a follower’s nextIndex, the next entry to send, back to where their logs agree. It replaces everything after that with its own entries."
-  zh: "Leader 把 Follower 的 nextIndex（下一个要发送的条目）回退到双方日志一致的位置，之后的内容一律以自己的日志为准。"
+  en: "The leader moves a follower’s nextIndex back to just after the last entry on which their logs agree. From there on, its entries replace the follower’s."
+  zh: "Leader 把 Follower 的 nextIndex 回退到双方最后一个一致条目的下一位，从那里起一律以自己的日志为准。"
 scenario: {electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
@@ -72,7 +72,7 @@ steps:
   - expect: inFlight(MsgAppResp) && all(n => terms(n) == 11111)
   - say:
       en: "n3 accepts. Its reply tells the leader that their logs match up to entry 5, so n3’s *matchIndex* becomes 5."
-      zh: "n3 接受并回复确认。Leader 收到后把它的 *matchIndex* 记为 5，表示双方日志到条目 5 为止都一致。"
+      zh: "n3 接受并返回确认。Leader 收到后把它的 *matchIndex* 记为 5，表示双方日志到条目 5 为止都一致。"
     of: n3
     draw: [+replies, -appends]
 
@@ -80,25 +80,25 @@ steps:
       members: 7
       electionTimeouts: {1: [10], 2: [19], 3: [18], 4: [17], 5: [16], 6: [15], 7: [14]}
       logs:
-        1: {terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6], term: 7, commit: 3}
-        2: {terms: [1, 1, 1, 4, 4, 5, 5, 6, 6], term: 7, commit: 3}
-        3: {terms: [1, 1, 1, 4], term: 7, commit: 3}
-        4: {terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6], term: 7, commit: 3}
-        5: {terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7], term: 7, commit: 3}
-        6: {terms: [1, 1, 1, 4, 4, 4, 4], term: 7, commit: 3}
-        7: {terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], term: 7, commit: 3}
+        1: {terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6], term: 7, commit: 1}
+        2: {terms: [1, 1, 1, 4, 4, 5, 5, 6, 6], term: 7, commit: 1}
+        3: {terms: [1, 1, 1, 4], term: 7, commit: 1}
+        4: {terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6], term: 7, commit: 1}
+        5: {terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7], term: 7, commit: 1}
+        6: {terms: [1, 1, 1, 4, 4, 4, 4], term: 7, commit: 1}
+        7: {terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], term: 7, commit: 1}
   - expect: termAt(n1, 10) == 6
   - say:
-      en: "Many crashes left these logs (the Raft paper’s Figure 7). Cells show terms: n1’s entry 10 has term 6."
-      zh: "换一个多次宕机后的集群（Raft 论文图 7）。格子里的数字是任期，比如 n1 的条目 10 属于任期 6。"
+      en: "Many crashes left these logs (the Raft paper’s Figure 7). Cells show terms, which can *never decrease* along a log."
+      zh: "换一个多次宕机后的集群（Raft 论文图 7）。格子里的数字是任期，在一份日志里从左到右*绝不会减小*。"
     of: log
     draw: [-replies, -internalEntries, +terms]
   - until: leader() == n1
   - do: wait 5ms
   - expect: term(n1) == 8 && terms(n1) == 11144556668 && inFlight(MsgApp) == 6
   - say:
-      en: "n1 wins term 8. It sends its no-op with prevLogIndex 10 and *prevLogTerm* 6, the term of its entry 10."
-      zh: "n1 在任期 8 当选，发出空条目。消息中 prevLogIndex 为 10，*prevLogTerm* 为 6，即它的条目 10 的任期。"
+      en: "n1 wins term 8, and must make all logs match. It sends a no-op with prevLogIndex 10 and *prevLogTerm* 6, the term of entry 10."
+      zh: "n1 在任期 8 当选，要让所有日志与自己一致。它发出空条目：prevLogIndex 为 10，*prevLogTerm* 为 6，即条目 10 的任期。"
     of: log
     draw: [+appends]
     button: {en: "Pause n2 to n6, watch n7", zh: "暂停 n2 到 n6，只看 n7"}
@@ -106,8 +106,8 @@ steps:
   - do: ["pause n2,n3,n4,n5,n6", wait 10ms]
   - expect: inFlight(MsgAppResp) == 1 && terms(n7) == 11122233333
   - say:
-      en: "n7 does have an entry 10, but of term 3. That differs from prevLogTerm, 6, so n7 rejects the message."
-      zh: "n7 虽然有条目 10，但任期是 3，与 prevLogTerm（6）不符，所以拒绝。"
+      en: "We have paused the other followers to focus on n7. Its entry 10 has term 3, but prevLogTerm is 6, so it rejects the message."
+      zh: "我们暂停了其他 Follower，只看 n7。它的条目 10 属于任期 3，与 prevLogTerm（6）不符，所以拒绝。"
     of: log
     draw: [+replies, -appends]
   - say:
@@ -164,8 +164,8 @@ steps:
     of: log
     draw: [-appends]
   - ask:
-      en: "Now n5 resumes, and gets the leader’s no-op for index 11, with prevLogIndex 10 and prevLogTerm 6. What does it do?"
-      zh: "现在让 n5 恢复运行。它将收到索引 11 的空条目，prevLogIndex 为 10，prevLogTerm 为 6。它会怎么做？"
+      en: "We will resume n5. It will get the no-op of term 8, with prevLogIndex 10 and prevLogTerm 6. What will it do?"
+      zh: "接下来让 n5 恢复运行。它将收到任期 8 的空条目，prevLogIndex 为 10，prevLogTerm 为 6。它会怎么做？"
     id: longerLog
     of: log
     answers:

@@ -59,7 +59,7 @@ steps:
   - expect: inFlight(MsgPreVote) && term(n2) == 1
   - say:
       en: "We replay that election step by step. n2 times out, and sends *PreVote*: “Would you vote for me in term 2?”"
-      zh: "逐步回放这次选举。n2 先超时，发出 *PreVote*：“任期 2 你愿意选我吗？”"
+      zh: "逐步重放这次选举。n2 先超时，发出 *PreVote*：“任期 2 你愿意选我吗？”"
     of: stage
   - until: inFlight(MsgVote)
   - do: wait 5ms
@@ -73,7 +73,7 @@ steps:
   - expect: vote(n3) == n2 && leader() == 0 && quorum() == 2
   - say:
       en: "n3 adopts term 2 and grants its vote. It saves both first: a member keeps its term, vote and log *on disk*."
-      zh: "n3 进入任期 2 并投出一票，回复前先把两者*落盘*。节点要持久化的是任期、投票和日志。"
+      zh: "n3 进入任期 2 并投出一票，响应前先把两者*落盘*。节点要持久化的是任期、投票和日志。"
     of: stage
   - until: commit(n3) == 3
   - expect: leader() == n2 && all(n => kv(n, pet) == cat)
@@ -87,16 +87,16 @@ steps:
       zh: "这不是巧合：n3 也存着 `pet=cat`，它只会投票给同样有这条写入的节点。"
     of: stage
   - ask:
-      en: "n1 crashed as the leader. We now restart it from its disk. What is it, before any message reaches it?"
-      zh: "n1 宕机时还是 Leader。现在用磁盘上的数据重启它。在收到任何消息之前，它是什么状态？"
+      en: "n1 crashed as the leader, and we will restart it. Which role and term will it have before any message reaches it?"
+      zh: "n1 宕机时还是 Leader。接下来重启它。在收到任何消息之前，它的角色和任期是什么？"
     id: roleAfterRestart
     of: stage
     draw: [-values]
     answers:
       - text: {en: "The leader of term 1", zh: "任期 1 的 Leader"}
         why:
-          en: "The disk holds the term, the vote and the log, but not the role. Leadership ends with the process."
-          zh: "磁盘上有任期、投票和日志，但没有角色。进程一退出，Leader 身份就没了。"
+          en: "A member does not save its role on disk. Leadership ends with the process."
+          zh: "节点不会把角色存到磁盘上。进程一退出，Leader 身份就没了。"
       - text: {en: "A follower in term 1", zh: "任期 1 的 Follower"}
         isRight: true
         why:

@@ -14,8 +14,8 @@ scenario:
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - say:
-      en: "n1 leads a cluster of five. Crash it, and the other four must elect a new leader."
-      zh: "5 节点集群，Leader 是 n1。让它宕机，其余 4 个节点就得重新选举。"
+      en: "n1 leads a cluster of five. If it crashes, the election will begin with *PreVote*, a poll that changes nobody’s term or vote."
+      zh: "5 节点集群，Leader 是 n1。它宕机后，选举将从 *PreVote* 开始：这一步只是询问，不改变任期和投票记录。"
     of: stage
     draw: [links, roles, terms, votes, messageLabels]
     button: {en: "Crash n1", zh: "让 n1 宕机"}
@@ -27,8 +27,8 @@ steps:
     of: stage
     draw: [+timers]
   - ask:
-      en: "n2 and n5 will both send PreVote, a poll that binds nobody. Each needs three pre-votes. Who becomes a candidate?"
-      zh: "n2 和 n5 都将发出 PreVote，这只是试探，没有约束力。各自需要 3 票才能通过，谁会成为 Candidate？"
+      en: "n2 and n5 will both send PreVote. Each needs three pre-votes, counting its own. Who will become a candidate?"
+      zh: "n2 和 n5 都将发出 PreVote，算上自己，各需 3 票才能通过。谁会成为 Candidate？"
     id: whoPassesPreVote
     of: stage
     answers:
@@ -77,7 +77,7 @@ steps:
   - expect: inFlight(MsgVoteResp) == 2
   - say:
       en: "n3 and n4 each vote for the nearer candidate: they save its id as *votedFor*, and reply with *voteGranted* true."
-      zh: "n3 和 n4 各自投给较近的 Candidate：把它的 ID 记入 *votedFor*，并回复 *voteGranted* 为 true。"
+      zh: "n3 和 n4 各自投给较近的 Candidate：把它的 ID 记入 *votedFor*，响应中的 *voteGranted* 为 true。"
     of: stage
   - until: inFlight(MsgVoteResp) == 0
   - expect: leader() == 0 && count(n => vote(n) == n2) == 2 && count(n => vote(n) == n5) == 2

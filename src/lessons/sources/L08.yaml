@@ -41,8 +41,8 @@ steps:
       - text: {en: "n2: its last entry’s term is higher", zh: "n2：末尾条目的任期更大"}
         isRight: true
         why:
-          en: "n2’s own PreVote is granted. Voters compare last entries by term, and only then by index, so its entry 3 wins."
-          zh: "n2 自己的 PreVote 则通过了。投票时比较末尾条目，先比任期，再比索引，所以它的条目 3 胜出。"
+          en: "n2’s own PreVote is granted: its entry 3 has the higher term. Voters compare last entries by term, and only then by index."
+          zh: "n2 自己的 PreVote 则通过了：它的条目 3 任期更大。投票时比较末尾条目，先比任期，再比索引。"
   - until: role(n1) == preCandidate
   - until: inFlight(MsgPreVoteResp)
   - do: wait 20ms
@@ -148,20 +148,20 @@ steps:
       zh: "换一个 5 节点集群，目前没有 Leader。n1 的日志最新，末尾是条目 3。"
     of: log
   - ask:
-      en: "n3 will time out first, and ask all four others for their votes. How does its election end?"
+      en: "n3 will time out first, and ask all four others for their votes. How will its election end?"
       zh: "n3 将最先超时，并向其余 4 个节点拉票。选举结果会怎样？"
     id: winWithoutBestLog
     of: log
     answers:
-      - text: {en: "It loses, and n1 wins later", zh: "它落选，之后由 n1 当选"}
+      - text: {en: "n3 loses, and n1 wins later", zh: "n3 落选，之后由 n1 当选"}
         why:
           en: "Nobody has a veto. A candidate needs a majority, not the most up-to-date log of all."
           zh: "谁都没有否决权。Candidate 只需得到多数派的支持，日志不必是全集群最新的。"
-      - text: {en: "It wins, and two members refuse", zh: "它当选，有两个节点拒绝"}
+      - text: {en: "n3 wins, and two members refuse", zh: "n3 当选，有两个节点拒绝"}
         why:
           en: "n2 has an equal log, and n4’s longer log ends with a lower term. Both vote yes, as n5 does."
           zh: "n2 的日志和它一样新；n4 的虽长，末尾任期却更小。它们和 n5 都会投赞成票。"
-      - text: {en: "It wins, and one member refuses", zh: "它当选，只有一个节点拒绝"}
+      - text: {en: "n3 wins, and one member refuses", zh: "n3 当选，只有一个节点拒绝"}
         isRight: true
         why:
           en: "Only n1 refuses: its log ends with the same term, but a higher index. The other four are a majority."
@@ -175,7 +175,7 @@ steps:
   - until: all(n => commit(n) == 3)
   - expect: all(n => terms(n) == 123)
   - say:
-      en: "n1’s old entry 3 is overwritten, but it was never committed. A winner is only sure to have every *committed* entry."
+      en: "n1’s old entry 3 is overwritten, but it was never committed. A winner has every *committed* entry, but can lack others."
       zh: "n1 原来的条目 3 被覆盖了，不过它从未提交。选举限制只保证当选者拥有全部*已提交*的条目。"
     of: log
     draw: [-votes]

@@ -51,8 +51,8 @@ steps:
   - until: match(n1, n3) == 2
   - expect: count(n => termAt(n, 2) == 2) == 3 && commit(n1) == 1
   - ask:
-      en: "Entry 2 of term 2 is on n1, n2 and n3. Now n1 crashes, and the two stopped members restart. Can the entry be lost?"
-      zh: "任期 2 的条目 2 已在 n1、n2、n3 上。现在让 n1 宕机，再重启停机的两个节点。这个条目会丢失吗？"
+      en: "Entry 2 of term 2 is on n1, n2 and n3. Next, n1 will crash, and the two stopped members will restart. Can the entry be lost?"
+      zh: "任期 2 的条目 2 已在 n1、n2、n3 上。接下来让 n1 宕机，再重启未运行的两个节点。这个条目会丢失吗？"
     id: onMajority
     of: log
     draw: [-appends]
@@ -124,7 +124,7 @@ steps:
       - text: {en: "Neither, until n5 is repaired", zh: "都不提交，先等 n5 修复"}
         why:
           en: "n1 need not wait for stopped members. For an entry of its own term, three of five are enough."
-          zh: "n1 不必等停机的节点。当前任期的条目，5 个节点中有 3 个存了就够。"
+          zh: "n1 不必等未运行的节点。当前任期的条目，5 个节点中有 3 个存了就够。"
   - until: match(n1, n3) == 3
   - expect: commit(n1) == 3 && count(n => terms(n) == 124) == 3
   - reveal:
@@ -136,8 +136,8 @@ steps:
       zh: "这正是新 Leader 追加空条目的原因：不必等新的写入，n1 就提交了旧的条目 2。"
     of: log
   - ask:
-      en: "Again the leader crashes, and the two stopped members restart. n5 asks for pre-votes. Who grants one?"
-      zh: "再次让 Leader 宕机，并重启停机的两个节点。n5 发起 PreVote，谁会同意？"
+      en: "The leader will crash again, and the two stopped members will restart. Which other members will grant n5 a pre-vote?"
+      zh: "接下来再让 Leader 宕机，并重启未运行的两个节点。n5 将发起 PreVote，其他节点中谁会同意？"
     id: votesAfterCommit
     of: log
     answers:
@@ -150,7 +150,7 @@ steps:
         why:
           en: "n2 and n3 reject it: their entry 3, of term 4, is newer. Two of five cannot elect a leader."
           zh: "n2 和 n3 都拒绝：它们的条目 3 属于任期 4，比对方的新。5 票中只得 2 票，无法当选。"
-      - text: {en: "Nobody else", zh: "没有节点同意"}
+      - text: {en: "None of them", zh: "没有节点同意"}
         why:
           en: "n4 does not know what has been committed. It compares n5’s log only with its own, which is older."
           zh: "n4 不知道哪些条目已提交。它只拿自己的日志和 n5 比，而它的更旧。"

@@ -25,8 +25,8 @@ steps:
   - do: [stop n1, heal all, wait 20ms]
   - expect: failed(first)
   - say:
-      en: "Alice gets an error: “disconnected”. It does not say what became of her write."
-      zh: "Alice 收到连接断开的报错，但报错没说这条写入是否生效。"
+      en: "n1 has crashed, so Alice gets an error: “disconnected”. It does not say what became of her write."
+      zh: "n1 宕机了，Alice 收到连接断开的报错，但报错没说这条写入是否生效。"
     of: stage
   - until: leader() == n3 && commit(n2) == 2
   - expect: terms(n1) == 11 && terms(n3) == 12
@@ -46,11 +46,11 @@ steps:
   - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
   - do: [cut 1>3 2>1, wait 1ms]
   - say:
-      en: "In a new cluster, n1’s messages reach only n2, and no reply returns. So the red line still sets n1 apart."
-      zh: "换一个新集群。这次 n1 的消息只能送到 n2，响应却送不回来，所以红线仍把 n1 隔开。"
+      en: "In this new cluster, n1’s messages cross the red line only to n2, and n2’s replies are lost."
+      zh: "换一个新集群。这次 n1 的消息能越过红线，但只能送到 n2，而 n2 的响应会丢失。"
     of: stage
   - ask:
-      en: "Alice will send n1 `put pet cat`, and n2 will save it too. While n1 leads, who commits it?"
+      en: "Alice will send `put pet cat` to n1, and n2 will save it too. While n1 leads, who will commit it?"
       zh: "Alice 将向 n1 发送 `put pet cat`，n2 也会保存它。n1 在任期间，谁会提交它？"
     id: lostReply
     of: stage
@@ -81,8 +81,8 @@ steps:
   - do: [stop n1, heal all, wait 850ms]
   - expect: failed(second) && role(n3) == follower && last(n2) == 2 && last(n3) == 1
   - ask:
-      en: "After the same error, n2 has `pet=cat`, but n3’s election timer will run out first. What becomes of the write?"
-      zh: "报错和上次一样。n2 存有 `pet=cat`，但 n3 会先选举超时。这条写入最终会怎样？"
+      en: "n1 has crashed, and Alice got the same error. n2 has `pet=cat`, but n3 will time out first. What will become of the write?"
+      zh: "n1 宕机了，Alice 收到同样的报错。n2 存有 `pet=cat`，但 n3 会先选举超时。这条写入最终会怎样？"
     id: sameError
     of: log
     draw: [-replies, +timers]
@@ -121,27 +121,30 @@ steps:
       zh: "随后 Bob 写入 `pet=dog`，收到 OK。而 Alice 看到的仍然只有那条报错。"
     of: stage
   - ask:
-      en: "Alice will retry `put pet cat` on n2. Her request holds just the key and the value. What is the result?"
-      zh: "Alice 将向 n2 重试 `put pet cat`，请求里只有 key 和值。结果会怎样？"
-    id: blindRetry
+      en: "To avoid writing twice, Alice will read `pet`, and retry only if it is not `cat`. Where will her write be in n2’s log?"
+      zh: "为了避免重复写入，Alice 将先读 `pet`，不是 `cat` 才重试。最终 n2 的日志里，哪些条目是她的写入？"
+    id: readBeforeRetry
     draw: [-internalEntries]
     of: log
     answers:
-      - text: {en: "She gets OK, and `dog` stays", zh: "返回 OK，值仍是 `dog`"}
+      - text: {en: "In entry 2 alone", zh: "只有条目 2"}
         why:
-          en: "etcd cannot skip it as a duplicate: nothing in the request says that it is a retry."
-          zh: "etcd 无法去重：请求里没有任何信息表明这是重试。"
-      - text: {en: "She gets OK, and `cat` is back", zh: "返回 OK，值又变回 `cat`"}
+          en: "Bob’s value hides her write from the read. So she retries, and etcd treats the retry like any new put."
+          zh: "她的值已被 Bob 覆盖，读不到了，于是她会重试。在 etcd 看来，重试就是一次新的 put。"
+      - text: {en: "In entries 2 and 5", zh: "条目 2 和 5"}
         isRight: true
         why:
-          en: "A retry looks like any new put, so it becomes entry 5. Alice’s write ran twice, and undid Bob’s."
-          zh: "重试和新的 put 没有区别，于是成了条目 5。Alice 的写入执行了两次，还覆盖了 Bob 的值。"
-      - text: {en: "She gets an error, and `dog` stays", zh: "返回错误，值仍是 `dog`"}
+          en: "Alice read `dog` and retried, which added entry 5. Despite her check, her write ran twice, and undid Bob’s."
+          zh: "Alice 读到 `dog`，于是重试，产生了条目 5。虽然事先检查过，写入还是执行了两次，并覆盖了 Bob 的值。"
+      - text: {en: "In entry 5 alone", zh: "只有条目 5"}
         why:
-          en: "A plain put does not check whether somebody has changed the key in the meantime."
-          zh: "普通的 put 不会检查 key 在此期间是否被别人改过。"
+          en: "Entry 2 is committed. Later puts change the key’s value, but do not replace that entry."
+          zh: "条目 2 已经提交。之后的 put 只会改变 key 的值，不会替换这个条目。"
+  - do: check = alice@n2$ get pet
+  - until: ok(check)
+  - expect: prints(check) == "pet dog"
   - do: [retry = alice@n2$ put pet cat, wait 60ms]
-  - expect: ok(retry) && all(n => commit(n) == 5 && kv(n, pet) == cat)
+  - expect: ok(retry) && all(n => commit(n) == 5 && ver(n, pet) == 3 && kv(n, pet) == cat)
   - reveal:
     of: log
   - say:

@@ -59,7 +59,7 @@ steps:
     of: stage
     draw: [-votes]
   - ask:
-      en: "Alice’s earlier write is still waiting. Bob will now send `put pet fish` to n4. When does he get OK?"
+      en: "Alice’s earlier write is still waiting. Bob will now send `put pet fish` to n4. When will he get OK?"
       zh: "Alice 先发出的写入还在等待。现在 Bob 向 n4 发送 `put pet fish`，他何时收到 OK？"
     id: majorityPut
     of: stage
@@ -68,17 +68,19 @@ steps:
         why:
           en: "n4 need not wait: n1 cannot commit anything, because every majority includes a member of term 2."
           zh: "n4 不必等：任何多数派里都有任期 2 的节点，n1 什么也提交不了。"
-      - text: {en: "Once n3 and n5 have replied", zh: "等 n3、n5 确认之后"}
+      - text: {en: "Once both n3 and n5 reply", zh: "等 n3、n5 都确认之后"}
         isRight: true
         why:
           en: "`pet=fish` is on three of five, a quorum, so Bob gets OK. There are two leaders, but only one can commit."
           zh: "`pet=fish` 存到了 3 个节点上，达到多数派，Bob 收到 OK。Leader 有两个，能提交的只有一个。"
-      - text: {en: "Once Alice’s put has ended", zh: "等 Alice 的 put 结束之后"}
+      - text: {en: "Once either n3 or n5 replies", zh: "等 n3、n5 之一确认之后"}
         why:
-          en: "Her write is not in n4’s log, so it holds nothing up there."
-          zh: "她的写入不在 n4 的日志里，不会阻塞那边的提交。"
+          en: "Two copies are a majority of this side only. A quorum is counted over all five members, reachable or not."
+          zh: "2 份副本只在这一侧过半。多数派要按全部 5 个节点计算，失联的也算在内。"
   - do: fish = bob@n4$ put pet fish
-  - until: ok(fish) && count(n => commit(n) == 4) == 3
+  - until: ok(fish)
+  - expect: match(n4, n3) == 4 && match(n4, n5) == 4 && quorum() == 3
+  - until: count(n => commit(n) == 4) == 3
   - expect: waits(dog) && role(n1) == leader && commit(n1) == 2
   - reveal:
     of: stage
@@ -95,8 +97,8 @@ steps:
       zh: "Alice 的 put 超时了：`pet=dog` 始终没能复制到多数派。"
     of: stage
   - ask:
-      en: "Now we crash n4, which leaves two members on each side, and heal the partition. Who can be elected?"
-      zh: "现在让 n4 宕机，两侧各剩 2 个节点，再修复分区。谁能当选？"
+      en: "The partition will heal, but n4 will crash just before that. Which of the other four members can be elected?"
+      zh: "分区即将修复，但 n4 会在修复前一刻宕机。其余 4 个节点中，谁能当选？"
     id: healWithoutLeader
     of: log
     answers:
@@ -107,7 +109,7 @@ steps:
       - text: {en: "None of them", zh: "4 个节点都不行"}
         why:
           en: "Members do not vote by side. n1 and n2 will vote for a candidate whose log is more up-to-date."
-          zh: "投票不分阵营。只要候选者的日志比自己的新，n1 和 n2 就可以投给它。"
+          zh: "投票不分阵营。只要 Candidate 的日志比自己的新，n1 和 n2 就可以投给它。"
       - text: {en: "Only n3 or n5", zh: "只有 n3 或 n5"}
         isRight: true
         why:

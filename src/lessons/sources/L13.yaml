@@ -33,28 +33,28 @@ steps:
   - do: [stop n1, wait 20ms]
   - expect: failed(dog)
   - ask:
-      en: "n1 was the leader of term 1 when it lost power. All three members will now restart. In which state does n1 start?"
-      zh: "断电时，n1 是任期 1 的 Leader。现在重启全部 3 个节点，n1 刚启动时是什么状态？"
-    id: roleAfterRestart
-    of: stage
+      en: "All three members will now restart. What will n1 do with its uncommitted entry 3 as it starts, before any election?"
+      zh: "接下来重启全部 3 个节点。n1 刚启动、还没选举时，会怎样处理未提交的条目 3？"
+    id: uncommittedAtRestart
+    of: log
     answers:
-      - text: {en: "As the leader of term 1", zh: "任期 1 的 Leader"}
+      - text: {en: "Keep it, and apply it to its store", zh: "留在日志里，并应用到存储"}
         why:
-          en: "The role is not saved. For all n1 knows, the others have elected a new leader meanwhile."
-          zh: "角色不落盘。n1 无从知道宕机期间是否已经选出了新 Leader。"
-      - text: {en: "As a follower in term 1", zh: "任期 1 的 Follower"}
+          en: "Being on disk is not enough. After a restart too, a member applies only committed entries."
+          zh: "光落盘还不够。重启之后，节点同样只应用已提交的条目。"
+      - text: {en: "Keep it, but not apply it", zh: "留在日志里，但不应用"}
         isRight: true
         why:
-          en: "n1 reads its term and vote from disk. The role is not saved, so every member starts as a follower."
-          zh: "n1 从磁盘恢复任期和投票。角色不落盘，所以每个节点都以 Follower 身份启动。"
-      - text: {en: "As a candidate in term 2", zh: "任期 2 的 Candidate"}
+          en: "n1 reads its log back from disk. Entry 3 is still beyond its commit bar, so it is not applied."
+          zh: "n1 从磁盘读回日志。条目 3 仍在 commit index（竖线）之后，所以不会应用。"
+      - text: {en: "Roll it back, out of its log", zh: "回滚，从日志里删除"}
         why:
-          en: "That would disturb a leader, if there were one. n1 first waits for its election timer."
-          zh: "如果集群里已有 Leader，这样会打扰它。n1 要先等选举计时器超时。"
+          en: "For all n1 knows, the others got the entry and have committed it, so n1 cannot just drop it."
+          zh: "n1 无从知道其他节点是否已收到并提交了它，所以不能擅自删除。"
   - do: ["start n1,n2,n3", wait 50ms]
-  - expect: all(n => role(n) == follower && term(n) == 1) && last(n1) == 3
+  - expect: all(n => role(n) == follower && term(n) == 1) && last(n1) == 3 && applied(n1) == 2 && kv(n1, pet) == cat
   - reveal:
-    of: stage
+    of: log
     draw: [-clients]
   - ask:
       en: "`pet=cat` got OK, and `pet=dog` an error. Once the cluster works again, what can the key’s value be?"
@@ -88,7 +88,9 @@ steps:
     of: log
     draw: [+values]
 
-  - scene: {}
+  - scene: {electionTimeouts: {1: [16], 2: [12], 3: [18]}}
+  # n1 leads first, although n2 has the shortest timeout.
+  - do: timeout n1
   - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
   - do:
       - alice@n1$ put pet cat
@@ -101,35 +103,59 @@ steps:
   - expect: last(n1) == 3 && last(n2) == 2
   - say:
       en: "We *rewind* to the outage. All three members are down, and `pet=dog` is on n1 alone."
-      zh: "现在*倒回*断电的那一刻：3 个节点都已宕机，`pet=dog` 只在 n1 上。"
+      zh: "现在*倒回*断电的那一刻：3 个节点都未运行，`pet=dog` 只在 n1 上。"
     of: log
     draw: [-values, +clients]
   - ask:
-      en: "This time only n2 and n3 will restart. The member with the longest log stays down. What do the two do?"
-      zh: "这次只重启 n2 和 n3，日志最长的节点仍然宕机。这两个节点会怎么做？"
-    id: restartWithoutLongestLog
+      en: "This time we want `pet=dog` to be committed, no matter who times out first. Which restart guarantees that?"
+      zh: "这次我们希望无论谁先选举超时，`pet=dog` 都能提交。怎样重启才能保证这一点？"
+    id: restartThatKeepsWrite
     of: log
     answers:
-      - text: {en: "Elect nobody until n1 is back", zh: "等 n1 恢复后才选出 Leader"}
+      - text: {en: "Restarting all three at once", zh: "同时重启 3 个节点"}
         why:
-          en: "A candidate’s log is compared only with its voters’ logs, and two voters are a majority."
-          zh: "Candidate 只需和投票者比较日志，而 2 票已是多数派。"
-      - text: {en: "Elect a leader, and reserve index 3 for `dog`", zh: "选出 Leader，把 index 3 留给 `dog`"}
+          en: "n2 and n3 are a majority without n1, so one of them can win and overwrite `dog`."
+          zh: "n2 和 n3 不靠 n1 也能构成多数派，其中一个可能当选并覆盖 `dog`。"
+      - text: {en: "No restart guarantees it", zh: "怎样重启都无法保证"}
         why:
-          en: "Neither has heard of `dog`, and a log has no gaps."
-          zh: "它们都不知道有 `dog` 这次写入，日志里也不允许有空洞。"
-      - text: {en: "Elect a leader, and commit a new entry 3", zh: "选出 Leader，提交新的条目 3"}
+          en: "Timers decide only who asks first. If just two members run, a candidate needs the other’s vote."
+          zh: "计时器只决定谁先拉票。只有 2 个节点运行时，Candidate 必须得到对方的一票。"
+      - text: {en: "Restarting just n1 and n2", zh: "只重启 n1 和 n2"}
         isRight: true
         why:
-          en: "n2 and n3 are a majority, and know nothing of `dog`. The new leader commits its own no-op as entry 3."
-          zh: "n2 和 n3 已构成多数派，且都不知道有 `dog`。新 Leader 提交的条目 3 是自己的空条目。"
-  - do: start n2,n3
-  - until: leader() == n2 && commit(n3) == 3
-  - expect: commit(n2) == 3 && terms(n2) == 112 && terms(n1) == 111
+          en: "n2 timed out first, but it lacked entry 3, so n1 refused it. Only n1 could win, and it has committed `dog`."
+          zh: "n2 先超时，但它缺少条目 3，被 n1 拒绝。能当选的只有 n1，它提交了 `dog`。"
+  - do: start n1,n2
+  - until: role(n2) == preCandidate
+  - do: wait 50ms
+  - expect: role(n1) == follower && term(n2) == 1
+  - until: all(n => kv(n, pet) == dog)
+  - expect: leader() == n1 && all(n => terms(n) == 1112)
   - reveal:
     of: log
-    button: {en: "Restart n1", zh: "重启 n1"}
-  - do: [start n1, wait 500ms]
+    draw: [-clients]
+
+  - scene: {electionTimeouts: {1: [16], 2: [12], 3: [18]}}
+  # n1 leads first, although n2 has the shortest timeout.
+  - do: timeout n1
+  - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
+  - do:
+      - alice@n1$ put pet cat
+      - wait 300ms
+      - stop n2,n3
+      - bob@n1$ put pet dog
+      - wait 50ms
+      - stop n1
+      - wait 20ms
+  - do: start n1,n2,n3
+  - until: leader() == n2
+  - do: wait 3ms
+  - expect: vote(n3) == n2 && vote(n1) != n2 && terms(n1) == 111 && terms(n2) == 112
+  - say:
+      en: "We rewind again, and restart all three. Now n2 wins with n3’s vote, and appends its no-op."
+      zh: "再倒回一次，重启全部 3 个节点。这次 n2 靠 n3 的一票当选，并追加了空条目。"
+    of: log
+  - do: wait 500ms
   - expect: all(n => terms(n) == 112 && kv(n, pet) == cat)
   - say:
       en: "On n1, the no-op has overwritten entry 3. But `pet=cat` was committed, so it survives under any leader."

@@ -58,7 +58,7 @@ steps:
       - text: {en: "Only the second", zh: "只有第二次"}
         isRight: true
         why:
-          en: "Your read failed while n1 was down, but its disk kept `pet=cat` for the app. To avoid such a gap, we need more servers."
+          en: "Your read failed while n1 was down. After the restart, the app got `pet=cat` from the disk. To avoid the gap, we need more servers."
           zh: "n1 宕机时你读不到；重启后，应用读到了磁盘上的 `pet=cat`。想让服务不中断，就得多用几台服务器。"
   - do: whileDown = you@n1$ get pet
   - until: failed(whileDown)
@@ -109,8 +109,8 @@ steps:
     of: stage
     draw: [+appends]
   - ask:
-      en: "OK promises that your write survives even if any one server is destroyed. What is the earliest that n1 can say OK?"
-      zh: "OK 是一个承诺：任何一台服务器彻底损坏，这次写入都不会丢。n1 最早什么时候能回复 OK？"
+      en: "Once you get OK, your write must survive the loss of any one server and its disk. How soon can n1 say OK?"
+      zh: "一旦返回 OK，即使任意一台服务器连同磁盘一起损坏，写入也不能丢。n1 最早何时能返回 OK？"
     id: enoughCopies
     of: stage
     answers:
@@ -174,12 +174,12 @@ steps:
     of: stage
     draw: [-heartbeats]
     answers:
-      - text: {en: "When one of the timers runs out", zh: "任意一个倒计时走完时"}
+      - text: {en: "When one of the timers expires", zh: "任意一个倒计时走完时"}
         isRight: true
         why:
-          en: "n2’s timer ran out first. It is now a *pre-candidate*: it asks who would vote for it as leader."
+          en: "n2’s timer expired first. It is now a *pre-candidate*: it asks who would vote for it as leader."
           zh: "n2 的倒计时先走完。它成为*预候选人*（PreCandidate），先问谁愿意选它当 Leader。"
-      - text: {en: "When both timers have run out", zh: "两个倒计时都走完时"}
+      - text: {en: "When both timers have expired", zh: "两个倒计时都走完时"}
         why:
           en: "A follower sees only its own timer, so it does not wait for the other."
           zh: "Follower 只看得到自己的倒计时，不会等另一个。"
@@ -233,7 +233,7 @@ steps:
           zh: "它只是任期 1 的 Leader。其他节点已进入任期 2，不再理会旧 Leader。"
       - text: {en: "A new election begins", zh: "三个节点重新选举"}
         why:
-          en: "An election needs a timer to run out, and the new leader’s heartbeats keep refilling them."
+          en: "An election needs a timer to expire, and the new leader’s heartbeats keep refilling them."
           zh: "倒计时走完才会选举，而新 Leader 的心跳让它不断重新计时。"
       - text: {en: "n1 becomes n2’s follower", zh: "n1 成为 n2 的 Follower"}
         isRight: true
