@@ -42,8 +42,8 @@ steps:
   - do: [plain = bob@n3$ get x, local = carol@n3$ get x --consistency=s, wait 0.05ms]
   - expect: waits(plain) && waits(local)
   - ask:
-      en: "Bob sends n3 a default `get x`. Carol adds `--consistency=s`, for a *serializable* read. What do they get?"
-      zh: "Bob 向 n3 发送默认的 `get x`；Carol 加上了 `--consistency=s`，即*串行化读*。两人各读到什么？"
+      en: "Bob and Carol read from n3. His default get involves the leader; her *serializable* get does not. What do they get?"
+      zh: "Bob 和 Carol 都从 n3 读取。Bob 用默认的 get，需要 Leader 参与；Carol 用*串行化读*，不需要。两人各读到什么？"
     id: twoReads
     of: n3
     draw: [+clients]
@@ -66,8 +66,8 @@ steps:
   - reveal:
     of: stage
   - say:
-      en: "For Carol’s *serializable* read, n3 asks no other member. That is fast, but the value can be stale."
-      zh: "处理 Carol 的*串行化读*时，n3 不询问其他节点：速度快，但可能读到旧值。"
+      en: "Carol chose a serializable read with `--consistency=s`. n3 asks no other member: that is fast, but the value can be stale."
+      zh: "Carol 用 `--consistency=s` 指定了串行化读。n3 不询问其他节点：速度快，但可能读到旧值。"
     of: stage
   - say:
       en: "Bob’s read is *linearizable*: it must see every write that finished before it began. So he waits."
@@ -78,8 +78,8 @@ steps:
   - until: kv(n3, x) == new
   - expect: waits(plain)
   - ask:
-      en: "n3 has caught up to `new`, yet Bob still waits. What will n3 find out before it answers him?"
-      zh: "n3 已同步到 `new`，Bob 却还在等。响应他之前，n3 还要弄清什么？"
+      en: "n3 is reconnected and now stores `new`, yet Bob still waits. What will n3 find out before it answers him?"
+      zh: "n3 已恢复连接并同步到 `new`，Bob 却还在等。响应他之前，n3 还要弄清什么？"
     id: beforeLinearizableRead
     of: stage
     answers:
@@ -94,8 +94,8 @@ steps:
           zh: "n3 不知道自己是否还漏了别的写入，所以向 Leader 询问 commit index，这个请求叫 *ReadIndex*。"
       - text: {en: "Which entry the leader adds for the get", zh: "Leader 把这个 get 写成了哪个条目"}
         why:
-          en: "A get changes nothing, so etcd adds no entry for it."
-          zh: "get 不修改数据，etcd 不会为它追加条目。"
+          en: "Reads do not go through the log. A get changes nothing, so the leader adds no entry for it."
+          zh: "读请求不经过日志。get 不修改数据，Leader 不会为它追加条目。"
   - until: inFlight(MsgReadIndex)
   - do: wait 5ms
   - expect: waits(plain) && kv(n3, x) == new && inFlight(MsgReadIndex)

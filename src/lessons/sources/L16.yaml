@@ -205,8 +205,8 @@ steps:
       wait 150ms
   - expect: mod(n2, order) == 5 && create(n2, '/req/41') == 5
   - say:
-      en: "Alice’s next txn closes the order and creates `/req/41`, a key for this one request, but only if that key is absent."
-      zh: "Alice 的下一个事务以 `/req/41` 不存在为条件，关闭订单并创建这个 key，它是本次请求的唯一标识。"
+      en: "Alice’s next txn has a key of its own, `/req/41`. If that key is absent, the txn both creates it and closes the order."
+      zh: "Alice 的下一个事务有个专属的 key：`/req/41`。只有它不存在时，事务才会创建它并关闭订单。"
     show: {view: store, command: t1}
     draw: [-modRevisions]
   - ask:
@@ -215,10 +215,10 @@ steps:
     id: retryWithRequestKey
     show: {view: store, command: t1}
     answers:
-      - text: {en: "SUCCESS: her first attempt took effect", zh: "SUCCESS：上一次已经生效"}
+      - text: {en: "SUCCESS: the order is closed once more", zh: "SUCCESS：订单又关闭了一次"}
         why:
-          en: "etcd does not repeat an earlier response. It checks the compare again, and now the key exists."
-          zh: "etcd 不会重放之前的响应，而是重新判断条件，此时 key 已经存在。"
+          en: "A plain put would write again. This txn checks its compare first, and now the key exists."
+          zh: "普通的 put 才会再写一次。事务要先判断条件，而此时 key 已经存在。"
       - text: {en: "FAILURE: her first attempt took effect", zh: "FAILURE：上一次已经生效"}
         isRight: true
         why:
@@ -242,8 +242,8 @@ steps:
   - reveal:
     show: {view: store, command: t2}
   - say:
-      en: "Both keys changed together, at revision 5. A txn is *atomic*, so the request’s key is a reliable receipt."
-      zh: "两个 key 在 revision 5 一起写入。事务是*原子的*，所以请求的 key 可以当作生效的凭据。"
+      en: "A txn is *atomic*: both keys changed together, at revision 5. So if `/req/41` exists, the order was closed too."
+      zh: "事务是*原子的*：两个 key 在 revision 5 一起写入。所以只要 `/req/41` 存在，就说明订单也关闭了。"
     show: store
 challenge:
   text:

@@ -49,15 +49,15 @@ steps:
   - do: ["w = app@n2$ watch --prefix /cron/jobs/ --endpoints=n2:2379,n3:2379", wait 60ms]
   - expect: waits(w) && prints(w) == '' && rev(n2) == 3
   - say:
-      en: "The app opens a *watch* on n2. It waits for changes in that range, from the next revision on."
-      zh: "应用在 n2 上创建了一个 *watch*，从下一个 revision 起等待这个范围内的变化。"
+      en: "The app opens a *watch* on n2. It waits for changes to any key in that range, existing or new, from the next revision on."
+      zh: "应用在 n2 上创建了一个 *watch*，从下一个 revision 起监听这个范围内的所有 key，包括以后新建的。"
     show: {view: store, command: w}
     button: {en: "Change job2", zh: "修改 job2"}
   - do: [alice@n1$ put /cron/jobs/job2 email, wait 100ms]
   - expect: prints(w) == 'PUT /cron/jobs/job2 email'
   - say:
-      en: "job2 changes, and the app receives a PUT *event*, the filled dot, without asking again."
-      zh: "job2 一变，应用就收到一个 PUT *事件*（实心点），不用轮询。"
+      en: "job2 changes, and the app receives an *event*, the filled dot, without asking again. An event is a PUT or DELETE of one key."
+      zh: "job2 一变，应用就收到一个*事件*（实心点），不用轮询。每个事件对应一个 key 的 PUT 或 DELETE。"
     show: {view: store, command: w}
   - ask:
       en: "Alice will delete everything with one `del /cron/jobs/ --prefix`. What happens to the app’s watch?"
@@ -65,7 +65,7 @@ steps:
     id: deleteOfWatchedPrefix
     show: {view: store, command: w}
     answers:
-      - text: {en: "It gets one event, and stays open", zh: "收到 1 个事件，继续监听"}
+      - text: {en: "It gets one event, and is then closed", zh: "收到 1 个事件，随后被关闭"}
         why:
           en: "An event is about one key, not one command. There is no directory whose deletion it could report."
           zh: "事件对应的是 key，不是命令，也不存在“目录被删除”这种事件。"

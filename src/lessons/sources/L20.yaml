@@ -20,15 +20,15 @@ steps:
   - do: [p = app@n1$ put /svc/a up --lease=$g, wait 100ms]
   - expect: all(n => kv(n, '/svc/a') == up && last(n) == 3)
   - say:
-      en: "The app puts `/svc/a` (“this service is up”) with the lease’s ID. When the lease expires, the key is deleted."
-      zh: "应用带上租约 ID 写入 `/svc/a`，表示“服务在线”。租约一到期，这个 key 就会被删除。"
+      en: "The app puts `/svc/a` (“this service is up”) with the lease’s ID. The countdown belongs to the lease; at zero, the key is deleted."
+      zh: "应用带上租约 ID 写入 `/svc/a`，表示“服务在线”。倒计时属于租约，一旦归零，这个 key 就会被删除。"
     show: {view: store, command: p}
     id: registered
   - do: wait 2900ms
   - expect: kv(n1, '/svc/a') == up
   - say:
-      en: "Under 2 s are left. To keep `/svc/a`, the app must renew the lease."
-      zh: "只剩不到 2 秒了。要保住 `/svc/a`，应用就得续约。"
+      en: "Under 2 s are left. To keep `/svc/a`, the app must renew the lease, which takes a special request."
+      zh: "只剩不到 2 秒了。要保住 `/svc/a`，应用必须发送专门的请求来续约。"
     show: store
     button: {en: "Renew the lease", zh: "续约"}
   - do: [k = app@n1$ lease keep-alive --once $g, wait 20ms]
@@ -81,37 +81,39 @@ steps:
 
   - scene: {}
   - until: leader() == n1 && all(n => applied(n) >= 1) && now() >= 1.3s
-  - do: [g = app@n3$ lease grant 5, wait 100ms, app@n3$ put /svc/b up --lease=$g, wait 3770ms]
-  - expect: all(n => kv(n, '/svc/b') == up)
+  - do: [g = app@n3$ lease grant 5, wait 100ms, app@n3$ put /svc/a up --lease=$g, wait 3730ms]
+  - expect: all(n => kv(n, '/svc/a') == up)
   - ask:
-      en: "On a new cluster, the 5 s lease of `/svc/b` is running out. The app will put the key again, with that lease. How long is left then?"
-      zh: "换一个新集群，`/svc/b` 的 5 秒租约快到期了。应用要带上同一个租约再 put 一次，之后这个 key 还能存活多久？"
-    id: putWithSameLease
+      en: "On a new cluster, the 5 s lease of `/svc/a` has 1 s left. The app will put a new key with that lease. When are the keys due to expire?"
+      zh: "换一个新集群，`/svc/a` 的 5 秒租约只剩 1 秒。应用要用同一个租约再写入一个新 key。两个 key 各还剩多久？"
+    id: secondKeyOfLease
     show: store
     draw: [-log]
     answers:
-      - text: {en: "About 5 s: the put renews the lease", zh: "约 5 秒：put 会顺带续约"}
+      - text: {en: "Old key in 5 s, new key in 5 s", zh: "旧 key 剩 5 秒，新 key 剩 5 秒"}
         why:
           en: "A put only attaches the key to the lease. Renewing takes a keep-alive."
           zh: "put 只是把 key 绑定到租约上，续约要靠 keep-alive。"
-      - text: {en: "About 1 s: the countdown just goes on", zh: "约 1 秒：原来的倒计时照常继续"}
+      - text: {en: "Old key in 1 s, new key in 1 s", zh: "旧 key 剩 1 秒，新 key 剩 1 秒"}
         isRight: true
         why:
-          en: "`/svc/b` is written again, but still has 1 s. The countdown belongs to the lease, and a put is no keep-alive."
-          zh: "`/svc/b` 重新写入了，但仍只剩 1 秒。倒计时属于租约，put 不等于续约。"
-      - text: {en: "About 6 s: the put adds another TTL", zh: "约 6 秒：put 会再加一个 TTL"}
+          en: "`/svc/a` and `/svc/b` share the lease’s countdown, so both have 1 s left. A put does not renew the lease."
+          zh: "`/svc/a` 和 `/svc/b` 共用租约的倒计时，都只剩 1 秒。put 不会续约。"
+      - text: {en: "Old key in 1 s, new key in 5 s", zh: "旧 key 剩 1 秒，新 key 剩 5 秒"}
         why:
-          en: "A put brings no time of its own. All keys of a lease share its one countdown."
-          zh: "put 不会带来额外的时间，同一个租约上的 key 共用一个倒计时。"
-  - do: [app@n3$ put /svc/b up --lease=$g, wait 80ms, left = app@n3$ lease timetolive $g, wait 50ms]
+          en: "A key has no countdown of its own. It is deleted when its lease expires, however new it is."
+          zh: "key 没有自己的倒计时。不管写入得多晚，租约一到期它就会被删除。"
+  - do: [app@n3$ put /svc/b up --lease=$g, wait 60ms, left = app@n3$ lease timetolive $g, wait 60ms]
+  # Replaces "1 s left" on the app's card, which would contradict the later countdown.
+  - do: [app@n3$ get /svc/b, wait 50ms]
   - expect:
-      - all(n => ver(n, '/svc/b') == 2)
+      - all(n => keys(n, '/svc/') == 2 && leaseOf(n, '/svc/b') != '' && leaseOf(n, '/svc/b') == leaseOf(n, '/svc/a'))
       - prints(left) == 'lease 4dc99b76daa80001 granted with TTL(5s), remaining(1s)'
   - reveal:
     show: store
   - ask:
-      en: "If the leader, n1, crashes now, what does the next leader do with the lease of `/svc/b`?"
-      zh: "如果 Leader n1 现在宕机，新 Leader 会怎么处理 `/svc/b` 的租约？"
+      en: "If the leader, n1, crashes now, what does the next leader do with the app’s lease?"
+      zh: "如果 Leader n1 现在宕机，新 Leader 会怎么处理应用的租约？"
     id: leaseAfterElection
     show: store
     answers:
@@ -129,8 +131,8 @@ steps:
   - do: [stop n1, wait 1100ms]
   - expect: leaders() == 0 && kv(n2, '/svc/b') == up
   - say:
-      en: "That second has passed, but without a leader nobody counts down the app’s lease. `/svc/b` stays."
-      zh: "这 1 秒已经过去，但没有 Leader 为应用的租约计时，`/svc/b` 还在。"
+      en: "That second has passed, but without a leader nobody counts down the app’s lease. `/svc/a` and `/svc/b` stay."
+      zh: "这 1 秒已经过去，但没有 Leader 为应用的租约计时，`/svc/a` 和 `/svc/b` 都还在。"
     show: store
     draw: [+elapsed]
   - until: leader() == n2 && applied(n2) == 5
@@ -140,14 +142,14 @@ steps:
   - do: wait 2700ms
   - expect: since() > 4s && since() < 4100ms && all(n => kv(n, '/svc/b') == up)
   - say:
-      en: "The app’s lease had one second left, yet 4 s after the crash, `/svc/b` is still there."
-      zh: "应用的租约本来只剩 1 秒，但宕机 4 秒后，`/svc/b` 还在。"
+      en: "The app’s lease had one second left, yet 4 s after the crash, `/svc/a` and `/svc/b` are still there."
+      zh: "应用的租约本来只剩 1 秒，但宕机 4 秒后，`/svc/a` 和 `/svc/b` 还在。"
     show: store
   - until: all(n => kv(n, '/svc/b') == '')
-  - expect: since() > 7s && since() < 8500ms
+  - expect: since() > 7s && since() < 8500ms && all(n => keys(n, '/svc/') == 0)
   - say:
-      en: "`/svc/b` is deleted only now, over 7 s after the crash. A TTL is a minimum."
-      zh: "直到宕机 7 秒多以后，`/svc/b` 才被删除。TTL 只是下限。"
+      en: "`/svc/a` and `/svc/b` are deleted only now, over 7 s after the crash. A TTL is a minimum."
+      zh: "直到宕机 7 秒多以后，`/svc/a` 和 `/svc/b` 才一起被删除。TTL 只是下限。"
     show: store
 challenge:
   text:

@@ -3,8 +3,8 @@ chapter: 5
 minutes: 4
 clients: {alice: Alice, app: {en: "App", zh: "应用"}}
 summary:
-  en: "Compaction discards old versions, never current values. A client that needs a discarded one gets the error “required revision has been compacted”. It must read again and watch from there."
-  zh: "压缩丢弃旧版本，但保留当前值。请求已丢弃的历史会报错 required revision has been compacted，这时应重新读取，再接着 watch。"
+  en: "Compaction discards old versions, never current values. A client that needs a discarded one gets the error “required revision has been compacted”. It must read again and watch from the next revision."
+  zh: "压缩丢弃旧版本，但保留当前值。请求已丢弃的历史会报错 required revision has been compacted，这时应重新读取，再从下一个 revision 开始 watch。"
 scenario: {members: 1, boot: etcd, electionTimeouts: {1: [10]}}
 steps:
   - until: leader() == n1 && applied(n1) >= 4
@@ -59,36 +59,42 @@ steps:
   - expect: prints(kept) == 'color red'
   - reveal:
     show: store
+    button: "`get size --rev=4`"
+  - do: [gone = app@n1$ get size --rev=4, wait 30ms]
+  - expect: "error(gone) == 'etcdserver: mvcc: required revision has been compacted'"
+  - say:
+      en: "Reading `size` at revision 4 now fails. etcd checks the requested revision before it looks for the key."
+      zh: "现在读取 revision 4 时的 `size` 会报错。etcd 先检查请求的 revision，再查找 key。"
+    show: store
   - ask:
-      en: "`color` has never changed. What does the app get if it now sends `get color --rev=4`?"
-      zh: "`color` 从未被修改过。应用现在执行 `get color --rev=4`，会得到什么？"
-    id: keptKeyAtCompactedRevision
+      en: "`color` has never changed. The app will try `get color` at several revisions. Which is the earliest that returns `red`?"
+      zh: "`color` 从未被修改过。应用要在不同的 revision 上执行 `get color`，最早能在哪里读到 `red`？"
+    id: oldestReadableRevision
     show: store
     answers:
-      - text: {en: "An error message", zh: "一条报错信息"}
+      - text: {en: "`--rev=5`, the compaction point", zh: "`--rev=5`，即压缩时指定的位置"}
         isRight: true
         why:
-          en: "etcd refuses every read at revision 4, even of a value that it has kept. Retrying will never help."
-          zh: "revision 4 已被压缩，即使值还在，etcd 也一律拒绝读取。重试多少次都没用。"
-      - text: {en: "The value `red`", zh: "值 `red`"}
+          en: "Compaction keeps revision 5, the one that we named. Every read before it fails, even of `color`, whose value was kept."
+          zh: "压缩会保留指定的 revision 5。更早的 revision 一律读不了，即使 `color` 的值还在。"
+      - text: {en: "`--rev=3`, the key’s only write", zh: "`--rev=3`，即写入它的位置"}
         why:
-          en: "`red` is kept, but only for reads at revision 5 or later."
-          zh: "`red` 确实还在，但只能在 revision 5 及之后读到。"
-      - text: {en: "An empty result", zh: "空的结果"}
+          en: "`red` is kept, but etcd refuses a compacted revision for every key."
+          zh: "`red` 确实还在，但只要 revision 已被压缩，读哪个 key 都会报错。"
+      - text: {en: "`--rev=6`, the current revision", zh: "`--rev=6`，即存储当前的位置"}
         why:
-          en: "That would wrongly say that the key did not exist then."
-          zh: "空结果表示这个 key 当时不存在，这与事实不符。"
-  - do: [at4 = app@n1$ get color --rev=4, wait 30ms]
-  - expect: "error(at4) == 'etcdserver: mvcc: required revision has been compacted'"
+          en: "That works, but is not the earliest. Only the history before revision 5 is gone."
+          zh: "它能读到，但不是最早的。被丢弃的只是 revision 5 之前的历史。"
+  - do:
+      - at3 = app@n1$ get color --rev=3
+      - wait 30ms
+      - at4 = app@n1$ get color --rev=4
+      - wait 30ms
+      - at5 = app@n1$ get color --rev=5
+      - wait 30ms
+  - expect: error(at3) == error(gone) && error(at4) == error(gone) && prints(at5) == 'color red'
   - reveal:
-    show: store
-    button: "`get size --rev=5`"
-  - do: [at5 = app@n1$ get size --rev=5, wait 30ms]
-  - expect: prints(at5) == 'size big'
-  - say:
-      en: "At revision 5 the app still reads `big`: compaction keeps the revision that you name."
-      zh: "应用在 revision 5 仍能读到 `big`：压缩会保留你指定的那个 revision。"
-    show: store
+    show: {view: store, command: at5}
     button: "`watch size --rev=2`"
   - do: late = app@n1$ watch size --rev=2
   - until: failed(late)

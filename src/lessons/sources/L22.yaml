@@ -70,8 +70,8 @@ steps:
   - until: failed(w1) && failed(remove)
   - expect: leader() == 0 && voters() == 4 && quorum() == 3
   - say:
-      en: "The leader steps down, and Alice’s request times out. Nothing can be committed until n3 or n4 starts."
-      zh: "Leader 退位，Alice 的请求也超时了。除非 n3 或 n4 能启动，否则集群再也无法提交。"
+      en: "The leader steps down, and Alice’s request times out. With two of four voters running, nothing can be committed."
+      zh: "Leader 退位，Alice 的请求也超时了。4 个投票节点只有 2 个在运行，集群什么都提交不了。"
     of: stage
 
   - scene: {}
@@ -102,7 +102,7 @@ steps:
     answers:
       - text: {en: "Yes, n1 and n2 are a quorum", zh: "能，n1 和 n2 就是多数派"}
         isRight: true
-        why: {en: "Adding n4 as a learner has left the quorum at two, so Alice gets OK.", zh: "n4 以 Learner 身份加入，多数派仍是 2 个，所以 Alice 收到 OK。"}
+        why: {en: "n1 and n2 are still the only voters. Both have the write, so Alice gets OK.", zh: "投票节点仍然只有 n1 和 n2。两者都保存了这次写入，所以 Alice 收到 OK。"}
       - text: {en: "No, a cluster needs three voters", zh: "不能，至少要 3 个投票节点"}
         why: {en: "Two voters can commit. They just tolerate no failure.", zh: "2 个投票节点也能提交，只是不能容忍任何故障。"}
       - text: {en: "No, n4 must catch up first", zh: "不能，要等 n4 追上日志"}
@@ -116,23 +116,28 @@ steps:
   - do: start n4
   - until: kv(n4, pet) == cat && match(n1, n4) == last(n1)
   - do: wait 100ms
+  - expect: all(n => last(n) == 5 && commit(n) == 5)
+  - say:
+      en: "n4 has started and copied the log. Entry 5 tells the cluster its name and address, its *attributes* (attrs)."
+      zh: "n4 已启动并同步了日志。条目 5 向集群公布它的名称和地址，即节点*属性*（attrs）。"
+    of: log
+    draw: [+log]
   - ask:
-      en: "n4 has caught up. Now n2 will crash, and Alice will send `put pet hen`. What happens to her write?"
-      zh: "n4 已追上进度。现在让 n2 宕机，Alice 再执行 `put pet hen`。这次写入会怎样？"
+      en: "n4 has caught up. Now n2 will crash, and Alice will send `put pet hen`. When is her write committed?"
+      zh: "n4 已追上进度。现在让 n2 宕机，Alice 再执行 `put pet hen`。这次写入何时提交？"
     id: caughtUpLearner
     of: stage
-    draw: [+log, -internalEntries]
     answers:
-      - text: {en: "It commits with the learner’s copy", zh: "算上 Learner 的副本，提交成功"}
+      - text: {en: "When n4 has saved a copy", zh: "等 n4 保存了副本"}
         why:
           en: "A quorum is a majority of the voters. A learner’s copy does not count."
           zh: "多数派只算投票节点，Learner 的副本不算数。"
-      - text: {en: "It waits despite having two copies", zh: "有 2 份副本，仍要等待"}
+      - text: {en: "When n2 is running again", zh: "等 n2 重新运行起来"}
         isRight: true
         why:
-          en: "n1 and n4 have entry 6, but only voters count. Even a learner that has caught up must first be *promoted*."
-          zh: "n1 和 n4 都有条目 6，但只有投票节点才算数。Learner 即使追上了进度，也得先*提升*。"
-      - text: {en: "It commits after n4 takes n2’s vote", zh: "n4 接替 n2 投票，提交成功"}
+          en: "n1 and n4 have entry 6, but the commit needs both voters. Even a learner that has caught up counts only once it is *promoted*."
+          zh: "n1 和 n4 都有条目 6，但还得等另一个投票节点。Learner 即使追上了进度，也要*提升*之后才算数。"
+      - text: {en: "When n4 has taken over n2’s vote", zh: "等 n4 接替 n2 投票"}
         why:
           en: "etcd never makes a learner a voter by itself. That change needs a quorum too."
           zh: "etcd 不会自动把 Learner 变成投票节点，而且这种变更同样需要多数派。"

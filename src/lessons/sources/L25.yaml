@@ -4,7 +4,7 @@ chapter: 5
 minutes: 7
 clients: {web1: web1, web2: web2, balancer: {en: "Balancer", zh: "负载均衡器"}, you: {en: "You", zh: "你"}}
 summary:
-  en: "Servers register under a prefix, each with its own lease. Others read those keys, then watch from the revision after the response’s. Settings work the same way, without a lease."
+  en: "Servers register under a prefix, each with its own lease. Others read those keys at one revision, then watch from the next. Settings work the same way, without a lease."
   zh: "服务器把地址注册到同一前缀下，各自绑定租约；使用方先读取，再从响应的 revision 加 1 开始 watch。配置也这样下发，只是不绑定租约。"
 scenario: {electionTimeouts: {1: [10], 2: [13], 3: [17]}}
 steps:
