@@ -102,7 +102,7 @@ export async function openLinkedContent(app: AppServices, link: UrlLink, signal:
 
 async function loadOpener({ kind }: UrlLink): Promise<(app: AppServices, id: string, signal: AbortSignal) => unknown> {
   if (kind === 'logs') return (await import('../features/logEditor/draft.ts')).openLinkedLogs;
-  if (kind === 'practice') return (await import('../learn/practice/practiceStore.ts')).openLinkedPractice;
+  if (kind === 'practice') return (await import('../learn/practice/state/practiceStore.ts')).openLinkedPractice;
   const { openContent } = await import('../learn/openContent.ts');
   return (app, id, signal) => openContent(app, { kind, id }, signal);
 }

@@ -2,7 +2,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import { EXERCISE_KINDS, GENERATOR_1_KINDS } from '../../../src/practice/index.ts';
 import { readUrlParams } from '../../../src/ui/app/urlParams.ts';
-import { createPractice } from '../../../src/ui/learn/practice/practiceStore.ts';
+import { createPractice } from '../../../src/ui/learn/practice/state/practiceStore.ts';
 import { stubWebStorage } from '../persistence/stubWebStorage.ts';
 
 beforeEach(() => void stubWebStorage('sessionStorage'));

@@ -12,7 +12,7 @@ import { classRecord } from '../../../src/ui/learn/classroom/storedClass.ts';
 import { listDrafts, storeDraft } from '../../../src/ui/learn/editor/lessonDrafts.ts';
 import { loadLessonPosition } from '../../../src/ui/learn/lessons/player/storedPosition.ts';
 import { chosenPath, pathChoice } from '../../../src/ui/learn/lessons/storedPath.ts';
-import { createPractice } from '../../../src/ui/learn/practice/practiceStore.ts';
+import { createPractice } from '../../../src/ui/learn/practice/state/practiceStore.ts';
 import { ROWS } from '../../../src/ui/learn/tutorial/rows/table.ts';
 import { readProgress as readVisits, saveVisit } from '../../../src/ui/learn/tutorial/storedProgress.ts';
 import { parseDelta } from '../../../src/ui/persistence/autosaveRecords.ts';

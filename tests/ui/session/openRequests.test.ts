@@ -16,7 +16,7 @@ import { lessonPlayerOf } from '../../../src/ui/learn/lessons/lessonPlayer.ts';
 import { openLesson } from '../../../src/ui/learn/lessons/openLesson.ts';
 import { whenLoaded } from '../../../src/ui/learn/lessons/player/driver.ts';
 import { openContent } from '../../../src/ui/learn/openContent.ts';
-import { openPractice } from '../../../src/ui/learn/practice/practiceStore.ts';
+import { openPractice } from '../../../src/ui/learn/practice/state/practiceStore.ts';
 import { endTutorial } from '../../../src/ui/learn/tutorial/openRow.ts';
 import { readProgress } from '../../../src/ui/persistence/courseProgress.ts';
 import { createBranchManager } from '../../../src/ui/session/branches/branchManager.ts';

@@ -22,7 +22,7 @@ import { plainText } from '../../regions/annotations/annotationHelpers.ts';
 import { openLesson } from '../lessons/openLesson.ts';
 import { pathChoice, titleInCourse } from '../lessons/storedPath.ts';
 import { openContent } from '../openContent.ts';
-import { openPractice, practiceOf, scoreOf } from '../practice/practiceStore.ts';
+import { openPractice, practiceOf, scoreOf } from '../practice/state/practiceStore.ts';
 import { nextLesson } from './nextLesson.ts';
 
 export interface CatalogRow {

@@ -9,11 +9,11 @@ import { useTextForm } from '../../core/views/textForm.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { ContinueButton } from '../challenge/ContinueButton.tsx';
-import { exerciseKindsOf } from '../practice/prerequisites.ts';
 import { EntryPaths } from './EntryPaths.tsx';
 import { endingActions } from './endingActions.ts';
 import { LessonScore } from './LessonScore.tsx';
 import { areTasksDone, isHandedOver, type LessonState } from './player/lessonState.ts';
+import { exerciseKindsOf } from './prerequisites.ts';
 import styles from './StepContent.module.css';
 import { nextLessonAfter, pathChoice } from './storedPath.ts';
 import { useLessonPlayer } from './useLessonPlayer.ts';
@@ -70,7 +70,7 @@ function PracticeButton({ lessonId }: { readonly lessonId: string }) {
   const kinds = exerciseKindsOf(lessonId);
   if (kinds.length === 0) return undefined;
   function open(): void {
-    import('../practice/practiceStore.ts').then(({ openPractice }) => openPractice(app, kinds), app.actions.reportChunkError);
+    import('../practice/state/practiceStore.ts').then(({ openPractice }) => openPractice(app, kinds), app.actions.reportChunkError);
   }
   return (
     <Button data-action="practiseLesson" onClick={open}>

@@ -11,7 +11,7 @@ import { openSaved } from '../../session/importRun.ts';
 import { ExerciseCard } from './ExerciseCard.tsx';
 import styles from './Practice.module.css';
 import { PrerequisiteLink } from './PrerequisiteLink.tsx';
-import { MAX_SEED_DIGITS, practiceOf, scoreOf } from './practiceStore.ts';
+import { MAX_SEED_DIGITS, practiceOf, scoreOf } from './state/practiceStore.ts';
 import { useExercise } from './useExercise.tsx';
 
 const MAX_QUOTED_LENGTH = 30;

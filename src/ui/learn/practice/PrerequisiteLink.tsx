@@ -4,9 +4,9 @@ import type { ExerciseKind } from '../../../practice/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import { openLesson } from '../lessons/openLesson.ts';
+import { prerequisiteOf } from '../lessons/prerequisites.ts';
 import { chosenPath } from '../lessons/storedPath.ts';
 import styles from './PrerequisiteLink.module.css';
-import { prerequisiteOf } from './prerequisites.ts';
 
 interface PrerequisiteLinkProps {
   readonly kind: ExerciseKind;

@@ -7,12 +7,12 @@ import {
   type ExerciseResult,
   GENERATOR_1_KINDS,
   nextExercise,
-} from '../../../practice/index.ts';
-import type { AppServices } from '../../core/appContext.tsx';
-import { perApp } from '../../core/perApp.ts';
-import { array, arrayOf, boolean, integer, mismatch, objectOf, oneOf, optional } from '../../persistence/parsers.ts';
-import { WEB_STORAGE } from '../../persistence/storage.ts';
-import { showPractice } from '../../session/openRequests.ts';
+} from '../../../../practice/index.ts';
+import type { AppServices } from '../../../core/appContext.tsx';
+import { perApp } from '../../../core/perApp.ts';
+import { array, arrayOf, boolean, integer, mismatch, objectOf, oneOf, optional } from '../../../persistence/parsers.ts';
+import { WEB_STORAGE } from '../../../persistence/storage.ts';
+import { showPractice } from '../../../session/openRequests.ts';
 
 /** Every such number is a safe integer. */
 export const MAX_SEED_DIGITS = 15;
