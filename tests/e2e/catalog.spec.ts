@@ -32,7 +32,7 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
         await showAllControls(page);
         await learnButton(page).press('Enter');
         await expect(button('Continue: Introduction to etcd')).toBeFocused();
-        await expect(button(/^Introduction to etcd/)).toContainText('in progress · 8 min');
+        await expect(button(/^Introduction to etcd/)).toContainText('in progress · 9 min');
         await expect(button('My lessons')).toHaveCount(0);
         await expectAccessible(page, { within: 'dialog' });
         await tabTo(page, button(/^Practice$/), 'Shift+Tab');

@@ -1,10 +1,21 @@
 /** docs/curriculum.md lists exactly the catalog, and the paths through the course are consistent. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { DRILLS, LESSONS, lessonAfter, lessonNumber, lessonsOf, PATH_IDS, PATHS, SCENES } from '../../src/lessons/index.ts';
+import {
+  DRILLS,
+  LESSONS,
+  lessonAfter,
+  lessonNumber,
+  lessonsOf,
+  loadLesson,
+  PATH_IDS,
+  PATHS,
+  SCENES,
+} from '../../src/lessons/index.ts';
 import { EXERCISE_KINDS } from '../../src/practice/index.ts';
 import { ETCD_SWITCHES, PAPER_SWITCHES } from '../../src/sim/index.ts';
 import { CLUSTER_PRESETS } from '../../src/sim/run/clusterKind.ts';
+import { stepsOf } from '../../src/ui/learn/lessons/player/steps.ts';
 
 const read = (doc: string) => readFileSync(new URL(`../../docs/${doc}`, import.meta.url), 'utf8');
 const PAGE = read('curriculum.md');
@@ -45,14 +56,19 @@ it('lists each path with its lessons and minutes', () => {
 it.each([
   ['Lecture 1: Raft', '第一讲：Raft'],
   ['Lecture 2: etcd', '第二讲：etcd'],
-])('fills 90 minutes with what the catalog has, in both languages: %s', (heading, chineseHeading) => {
+])('fills 90 minutes with what the catalog has, in both languages: %s', async (heading, chineseHeading) => {
   const rows = rowsOf(heading, read('guide/lectures.md'));
-  const planOf = (table: typeof rows) => table.map(([minutes, content]) => [minutes, content?.match(/http[^)]+/g)]);
+  const planOf = (table: typeof rows) =>
+    table.map(([minutes, content, votes]) => [minutes, content?.match(/http[^)]+/g), votes?.match(/\d+/g)]);
   expect(planOf(rowsOf(chineseHeading, read('guide/lectures.zh-CN.md')))).toEqual(planOf(rows));
   expect(sum(rows.map(([minutes]) => Number(minutes)))).toBe(90);
   const presets = CLUSTER_PRESETS.map((id) => linkTo('preset', id, id));
   const catalog = [PAGE, SWITCHES_PAGE, ...presets].join('\n');
-  for (const [minutes, content = ''] of rows) {
+  for (const [minutes, content = '', votes = ''] of rows) {
+    for (const [i, id] of (content.match(/(?<=lesson=)\w+/g) ?? []).entries()) {
+      const step = Number(votes.split('; ')[i]) - 1;
+      expect(stepsOf(await loadLesson(id))[step]?.type, `the vote in ${id}`).toBe('ask');
+    }
     for (const [url] of content.matchAll(/\(http[^)]+\)/g)) if (!PRACTICE_LINK.test(url)) expect(catalog).toContain(url);
     const timed = [...LESSONS, ...DRILLS].filter(({ id }) => content.includes(`=${id})`));
     expect(Number(minutes), content).toBeGreaterThanOrEqual(sum(timed.map((each) => each.minutes)));

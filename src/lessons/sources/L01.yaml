@@ -1,6 +1,6 @@
 title: {en: "One write, two phases", zh: "一次写入，两个阶段"}
 chapter: 1
-minutes: 4
+minutes: 6
 clients: {you: {en: "You", zh: "你"}}
 summary:
   en: "The leader commits a new write once a majority has saved it: any other majority then includes a copy. Followers are told afterwards and cannot veto, so this is not two-phase commit (2PC)."

@@ -1,6 +1,6 @@
 title: {en: "Why 2N+1?", zh: "为什么是 2N+1？"}
 chapter: 1
-minutes: 6
+minutes: 5
 clients: {alice: Alice, bob: Bob}
 summary:
   en: "2N+1 members survive N crashes. Adding one more member only raises the quorum. A write that timed out may still be committed, so retry with care."

@@ -1,6 +1,6 @@
 title: {en: "The leader crashes", zh: "Leader 宕机"}
 chapter: 2
-minutes: 4
+minutes: 5
 summary:
   en: "After a leader crashes, a follower times out and a majority elects it, usually in 1 to 2 s. Nobody can win without the committed writes. A running leader can transfer leadership with no timeout."
   zh: "Leader 宕机后，Follower 超时并由多数派选为新 Leader，通常需要 1 到 2 秒。缺少已提交写入的节点无法当选。Leader 还在运行时可以主动转移，不必等超时。"

@@ -1,6 +1,6 @@
 title: {en: "Two timeouts at once", zh: "两个节点同时超时"}
 chapter: 2
-minutes: 4
+minutes: 5
 summary:
   en: "Candidates that start together can split the vote, and that term has no leader. Random timeouts make a second tie unlikely."
   zh: "多个 Candidate 同时参选可能瓜分选票，这个任期就没有 Leader。超时是随机的，所以很难再次打平。"

@@ -1,6 +1,6 @@
 title: {en: "PreVote and a flaky link", zh: "PreVote 与时断时续的链路"}
 chapter: 2
-minutes: 7
+minutes: 6
 summary:
   en: "PreVote keeps a member that cannot win from deposing a healthy leader. In 2020, a partly failed switch left Cloudflare’s etcd without a stable leader. That triggered database failovers, which degraded its API for over six hours."
   zh: "PreVote 防止无法当选的节点迫使正常的 Leader 退位。2020 年，Cloudflare 的一台交换机部分失效，etcd 一度选不出稳定的 Leader；由此触发的数据库切换使 API 受影响超过 6 小时。"

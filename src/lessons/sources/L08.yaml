@@ -1,6 +1,6 @@
 title: {en: "The election restriction", zh: "选举限制：谁能当 Leader"}
 chapter: 3
-minutes: 4
+minutes: 6
 summary:
   en: "A member refuses any candidate whose log is less up-to-date than its own. A majority has each committed entry, so nobody can win without it."
   zh: "节点不会投票给日志比自己旧的 Candidate。已提交的条目都在多数派上，缺少它的节点不可能当选。"

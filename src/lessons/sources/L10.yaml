@@ -1,6 +1,6 @@
 title: {en: "Figure 8: entries from earlier terms", zh: "论文图 8：旧任期的条目"}
 chapter: 3
-minutes: 7
+minutes: 6
 summary:
   en: "A leader counts replicas only for entries of its own term. An older entry is committed together with one of those; until then, it can be overwritten even on a majority."
   zh: "Leader 只对当前任期的条目按副本数提交，旧任期的条目随之一并提交。在那之前，旧条目即使已在多数派上，也可能被覆盖。"

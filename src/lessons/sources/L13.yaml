@@ -1,6 +1,6 @@
 title: {en: "A full power outage", zh: "整个集群断电"}
 chapter: 4
-minutes: 4
+minutes: 5
 clients: {alice: Alice, bob: Bob}
 summary:
   en: "A write that got OK is on a majority of disks, and survives a full outage. Any other write may or may not survive."

@@ -1,6 +1,6 @@
 title: {en: "Linearizable and serializable reads", zh: "线性一致读与串行化读"}
 chapter: 4
-minutes: 7
+minutes: 6
 clients: {alice: Alice, bob: Bob, carol: Carol}
 summary:
   en: "A default get is linearizable: it needs a quorum, and is never stale. A serializable get is weaker: it reads one member, which may be behind."

@@ -1,6 +1,6 @@
 title: {en: "Transactions: one lock, one retry", zh: "事务：一把锁，一次重试"}
 chapter: 4
-minutes: 6
+minutes: 7
 clients: {alice: Alice, bob: Bob}
 summary:
   en: "A txn compares and writes in one step, which decides between competing clients and makes retries safe. At the prompt, `txn…` opens a form for one."

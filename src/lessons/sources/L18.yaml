@@ -1,6 +1,6 @@
 title: {en: "/cron/jobs: prefixes and watches", zh: "/cron/jobs：前缀查询与 watch"}
 chapter: 5
-minutes: 7
+minutes: 5
 clients: {alice: Alice, app: {en: "App", zh: "应用"}}
 summary:
   en: "A prefix selects a range of sorted keys. A watch delivers changes in order and resumes after a crash, so etcd suits distributing configuration."

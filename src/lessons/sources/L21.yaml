@@ -1,6 +1,6 @@
 title: {en: "Compaction: discarding history", zh: "压缩：丢弃历史版本"}
 chapter: 5
-minutes: 4
+minutes: 5
 clients: {alice: Alice, app: {en: "App", zh: "应用"}}
 summary:
   en: "Compaction discards old versions, never current values. A client that needs a discarded one gets the error “required revision has been compacted”. It must read again and watch from the next revision."

@@ -1,6 +1,6 @@
 title: {en: "Replacing a failed member", zh: "替换故障节点"}
 chapter: 6
-minutes: 7
+minutes: 5
 clients: {alice: Alice}
 summary:
   en: "Remove the failed member, add a learner, then promote it. A new voter can raise the quorum even before it runs; a learner never does."

@@ -1,6 +1,6 @@
 title: {en: "A follower that is far behind", zh: "严重落后的节点"}
 chapter: 6
-minutes: 4
+minutes: 5
 clients: {alice: Alice}
 summary:
   en: "A follower gets a snapshot if the leader has discarded the entries that it needs. By default, etcd keeps 5,000 entries for slow followers."

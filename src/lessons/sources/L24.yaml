@@ -1,6 +1,6 @@
 title: {en: "Locks and fencing", zh: "分布式锁与 fencing"}
 chapter: 5
-minutes: 7
+minutes: 5
 clients: {alice: Alice, bob: Bob}
 summary:
   en: "A client can lose its lock without noticing. So guard each write with the lock key's create_revision. Storage outside etcd must itself check this number, the *fencing token*."

@@ -1,7 +1,7 @@
 # Assumes only the introduction.
 title: {en: "Service discovery and configuration", zh: "服务发现与配置中心"}
 chapter: 5
-minutes: 7
+minutes: 6
 clients: {web1: web1, web2: web2, balancer: {en: "Balancer", zh: "负载均衡器"}, you: {en: "You", zh: "你"}}
 summary:
   en: "Servers register under a prefix, each with its own lease. Others read those keys at one revision, then watch from the next. Settings work the same way, without a lease."

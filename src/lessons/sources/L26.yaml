@@ -11,7 +11,7 @@
 # - An API server that already knows that a resourceVersion is stale answers 409 without a txn. A patch that names none is retried.
 title: {en: "How Kubernetes uses etcd", zh: "Kubernetes 如何使用 etcd"}
 chapter: 5
-minutes: 8
+minutes: 6
 clients: {api1: api1, api2: api2, host1: host1}
 summary:
   en: "Each Kubernetes *object*, such as a pod, is a key (really under `/registry/`). Its resourceVersion is the mod_revision. After 409, read again; after 410, list again. Without etcd’s majority, pods keep running, but writes and ordinary reads fail."

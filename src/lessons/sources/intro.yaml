@@ -1,6 +1,6 @@
 title: {en: "Introduction to etcd", zh: "etcd 入门"}
 chapter: 1
-minutes: 8
+minutes: 9
 clients: {you: {en: "You", zh: "你"}, app: {en: "App", zh: "应用"}}
 summary: {en: "A write needs a majority: three members survive one crash, but after two, no put gets OK.", zh: "写入需要多数派：3 个节点宕机 1 个仍可用，宕机 2 个就收不到 OK 了。"}
 try:

@@ -1,4 +1,4 @@
-// Estimates how long lessons take in class: reading aloud, a vote on each question, and playback between steps.
+// Estimates how long lessons take in class: reading aloud, time to think about each question, one vote, and playback between steps.
 import { expect, it } from 'vitest';
 import { LANGUAGES, type Language, loadMessages } from '../../../../src/i18n/index.ts';
 import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
@@ -7,8 +7,10 @@ import { readingTime } from '../../../../src/ui/learn/lessons/readingTime.ts';
 import { MAX_STEP_WAIT_MS } from '../../../../src/ui/learn/lessons/speedUp.ts';
 import { stepPlainText } from '../../../../src/ui/learn/lessons/stepPlainText.ts';
 
-/** To think, to raise hands and to count them, ms. */
-const VOTE = 30_000;
+/** To think about a question, ms. */
+const THINKING = 10_000;
+/** To raise hands and to count them, ms. */
+const VOTE = 20_000;
 const MINUTE = 60_000;
 
 async function timeFor(id: string, language: Language): Promise<number> {
@@ -22,8 +24,8 @@ async function timeFor(id: string, language: Language): Promise<number> {
   return steps.reduce((sum, step, at) => {
     const waitMs = step.at === steps[at - 1]?.at ? 0 : MAX_STEP_WAIT_MS;
     const text = stepPlainText({ lesson, steps, at, chosen, doneTaskCount: lesson.try?.length ?? 0 }, messages, language);
-    return sum + waitMs + readingTime(text) + (step.type === 'ask' ? VOTE : 0);
-  }, 0);
+    return sum + waitMs + readingTime(text) + (step.type === 'ask' ? THINKING : 0);
+  }, VOTE);
 }
 
 it.each(LANGUAGES.map(({ language }) => language))('%s: each lesson has the minutes that it needs', async (language) => {
