@@ -173,7 +173,7 @@ export const stage = {
   reason: {
     noLeader: 'There is no leader',
     notRunning: (name: string) => `${name} is not running`,
-    unreachable: (leader: string, name: string) => `${leader} cannot reach ${name}`,
+    unreachable: (leader: string, name: string) => `${leader} cannot get acknowledgements from ${name}`,
     behind: (name: string) => `${name} is still catching up`,
     aloneOnSide: (name: string) => `${name} is the only member on its side`,
     lastVoter: 'It is the only voter',

@@ -154,7 +154,7 @@ export const stage: typeof english = {
   reason: {
     noLeader: '当前没有 Leader',
     notRunning: (name) => `${name} 未运行`,
-    unreachable: (leader, name) => `${leader} 与 ${name} 失联`,
+    unreachable: (leader, name) => `${leader} 收不到 ${name} 的确认`,
     behind: (name) => `${name} 还在追赶日志`,
     aloneOnSide: (name) => `这一侧只剩 ${name}`,
     lastVoter: '它是唯一的投票节点',
