@@ -58,7 +58,7 @@ steps:
           en: "Neither the entry nor the OK waits for a heartbeat."
           zh: "发送条目和返回 OK 都不用等心跳。"
       - text: {en: "After n3 acknowledges, about 160 ms", zh: "n3 也确认后，约 160 ms"}
-        why: {en: "A slow minority never delays a commit.", zh: "少数慢节点不会拖慢提交。"}
+        why: {en: "The leader does not wait for a slow minority.", zh: "Leader 不必等少数慢节点。"}
   - until: inFlight(MsgAppResp)
   - do: wait 5ms
   - expect: last(n2) == 2 && last(n3) == 1 && commit(n1) == 1 && inFlight(MsgAppResp) == 1
@@ -100,7 +100,7 @@ steps:
     draw: [+values]
   - ask:
       en: "You already have your OK, and the message with entry 2 is only now reaching n3. What will n3 do with the entry?"
-      zh: "你早已收到 OK，而带着条目 2 的消息才快要到达 n3。n3 会怎样处理这个条目？"
+      zh: "你早已收到 OK，而带着条目 2 的消息这时才传到 n3。n3 会怎样处理这个条目？"
     id: lateEntry
     of: stage
     answers:

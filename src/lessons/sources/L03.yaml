@@ -80,13 +80,13 @@ steps:
       members: 7
       electionTimeouts: {1: [10], 2: [19], 3: [18], 4: [17], 5: [16], 6: [15], 7: [14]}
       logs:
-        1: {terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6], term: 7, commit: 1}
-        2: {terms: [1, 1, 1, 4, 4, 5, 5, 6, 6], term: 7, commit: 1}
-        3: {terms: [1, 1, 1, 4], term: 7, commit: 1}
-        4: {terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6], term: 7, commit: 1}
-        5: {terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7], term: 7, commit: 1}
-        6: {terms: [1, 1, 1, 4, 4, 4, 4], term: 7, commit: 1}
-        7: {terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], term: 7, commit: 1}
+        1: {terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6], term: 7, commit: 9}
+        2: {terms: [1, 1, 1, 4, 4, 5, 5, 6, 6], term: 7, commit: 9}
+        3: {terms: [1, 1, 1, 4], term: 7, commit: 4}
+        4: {terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6], term: 7, commit: 9}
+        5: {terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7], term: 7, commit: 9}
+        6: {terms: [1, 1, 1, 4, 4, 4, 4], term: 7, commit: 5}
+        7: {terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], term: 7, commit: 2}
   - expect: termAt(n1, 10) == 6
   - say:
       en: "Many crashes left these logs (the Raft paper’s Figure 7). Cells show terms, which can *never decrease* along a log."
@@ -128,7 +128,7 @@ steps:
         isRight: true
         why:
           en: "The logs of n1 and n7 last agree at entry 3. The hint let n1 skip all its entries of terms above 3 in one step."
-          zh: "n1 和 n7 最后一个一致的是条目 3。借助提示，n1 一次跳过了所有任期大于 3 的条目。"
+          zh: "n1 和 n7 的日志到条目 3 为止都一致。借助提示，n1 一次跳过了所有任期大于 3 的条目。"
       - text: {en: "Entries 10 and 11", zh: "条目 10、11"}
         why:
           en: "Then prevLogIndex would be 9, where the terms differ too. n7 would reject again."

@@ -130,7 +130,7 @@ steps:
       - text: {en: "None: del undoes the put", zh: "0 个：del 抵消了 put"}
         why: {en: "A committed entry is never undone. The delete is a new entry.", zh: "已提交的条目不会撤销，删除会追加一个新条目。"}
       - text: {en: "Four: one per command", zh: "4 个：每条命令一个"}
-        why: {en: "Reads do not go through the log: a get changes nothing, so it adds no entry.", zh: "读请求不经过日志：get 不修改数据，所以不产生条目。"}
+        why: {en: "Reads do not go through the log, so a get adds no entry.", zh: "读请求不经过日志，所以 get 不产生条目。"}
       - text: {en: "Two: the put and the del", zh: "2 个：put、del 各一个"}
         isRight: true
         why: {en: "They are entries 5 and 6. Only writes go through the Raft log, and a delete is a write.", zh: "新增的是条目 5、6。只有写操作才进入 Raft 日志，删除也是写操作。"}

@@ -128,7 +128,7 @@ steps:
     draw: [+elapsed, +votes]
   - ask:
       en: "n2 leads term 2, and has chosen n1 to succeed it. What does n1 do when this message arrives?"
-      zh: "任期 2 的 Leader n2 指定 n1 接任。n1 收到这条消息后会怎么做？"
+      zh: "n2 是任期 2 的 Leader，它指定 n1 接任。n1 收到这条消息后会怎么做？"
     id: afterTimeoutNow
     of: stage
     answers:
@@ -136,7 +136,7 @@ steps:
         why:
           en: "A term has at most one leader, and term 2 has had n2. A new leader needs a new term."
           zh: "一个任期最多只有一个 Leader，任期 2 已经有 n2 了。换 Leader 就得换任期。"
-      - text: {en: "It leads term 3 without a vote", zh: "直接接任，进入任期 3"}
+      - text: {en: "It leads term 3 without a vote", zh: "不经投票，在任期 3 接任"}
         why:
           en: "A leader cannot appoint another. Only a majority’s votes rule out a second leader in term 3."
           zh: "Leader 无权任命下一任。只有拿到多数派的选票，才能保证任期 3 没有第二个 Leader。"

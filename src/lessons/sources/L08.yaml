@@ -3,7 +3,7 @@ chapter: 3
 minutes: 6
 summary:
   en: "A member refuses any candidate whose log is less up-to-date than its own. A majority has each committed entry, so nobody can win without it."
-  zh: "节点不会投票给日志比自己旧的 Candidate。已提交的条目都在多数派上，缺少它的节点不可能当选。"
+  zh: "节点不会投票给日志比自己旧的 Candidate。已提交的条目都在多数派上，缺少这些条目的节点不可能当选。"
 scenario:
   # With these latencies, messages to the member that is down have faded by each stop.
   uneven: {1-2: 0.04, 2-3: 0.002}
@@ -88,7 +88,7 @@ steps:
         why:
           en: "An entry keeps the term in which it was written. Members identify it by its index and that term."
           zh: "条目的任期在写入时就定了，节点要靠索引和任期来识别它。"
-      - text: {en: "It overwrites the entry with a no-op", zh: "用新的空条目覆盖它"}
+      - text: {en: "It replaces it with a no-op", zh: "用新的空条目覆盖它"}
         why:
           en: "A new leader cannot always tell which of its entries are committed, so it never removes any."
           zh: "新 Leader 未必知道自己的哪些条目已经提交，所以一个也不能删。"
@@ -160,7 +160,7 @@ steps:
       - text: {en: "n3 wins, and two members refuse", zh: "n3 当选，有两个节点拒绝"}
         why:
           en: "n2 has an equal log, and n4’s longer log ends with a lower term. Both vote yes, as n5 does."
-          zh: "n2 的日志和它一样新；n4 的虽长，末尾任期却更小。它们和 n5 都会投赞成票。"
+          zh: "n2 的日志和 n3 的一样新；n4 的虽长，末尾任期却更小。它们和 n5 都会投赞成票。"
       - text: {en: "n3 wins, and one member refuses", zh: "n3 当选，只有一个节点拒绝"}
         isRight: true
         why:

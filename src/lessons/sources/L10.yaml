@@ -153,7 +153,7 @@ steps:
       - text: {en: "None of them", zh: "没有节点同意"}
         why:
           en: "n4 does not know what has been committed. It compares n5’s log only with its own, which is older."
-          zh: "n4 不知道哪些条目已提交。它只拿自己的日志和 n5 比，而它的更旧。"
+          zh: "n4 不知道哪些条目已提交。它只比较双方的日志，而 n5 的比它的新。"
   - do: [isolate n1, stop n1, wait 100ms, heal all, start n4, start n5]
   - until: role(n5) == preCandidate && term(n5) == 4
   - until: inFlight(MsgPreVoteResp) == 3

@@ -121,8 +121,8 @@ steps:
       zh: "随后 Bob 写入 `pet=dog`，收到 OK。而 Alice 看到的仍然只有那条报错。"
     of: stage
   - ask:
-      en: "To avoid writing twice, Alice will read `pet`, and retry only if it is not `cat`. Where will her write be in n2’s log?"
-      zh: "为了避免重复写入，Alice 将先读 `pet`，不是 `cat` 才重试。最终 n2 的日志里，哪些条目是她的写入？"
+      en: "To avoid writing twice, Alice will read `pet` on n2, and retry only if it is not `cat`. Where will her write be in the log?"
+      zh: "为了避免重复写入，Alice 将先从 n2 读 `pet`，不是 `cat` 才重试。最终的日志里，哪些条目是她的写入？"
     id: readBeforeRetry
     draw: [-internalEntries]
     of: log

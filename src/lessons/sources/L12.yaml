@@ -97,27 +97,27 @@ steps:
       zh: "Alice 的 put 超时了：`pet=dog` 始终没能复制到多数派。"
     of: stage
   - ask:
-      en: "The partition will heal, but n4 will crash just before that. Which of the other four members can be elected?"
-      zh: "分区即将修复，但 n4 会在修复前一刻宕机。其余 4 个节点中，谁能当选？"
+      en: "n4 and n5 will crash, and then the partition will heal. Which write will the other three members keep?"
+      zh: "n4 和 n5 即将宕机，随后分区修复。剩下的 3 个节点会保留哪条写入？"
     id: healWithoutLeader
     of: log
     answers:
-      - text: {en: "Any of the four", zh: "4 个节点都可以"}
+      - text: {en: "Alice’s, whoever times out first", zh: "Alice 的，无论谁先超时"}
         why:
-          en: "n1 and n2 need a third vote. n3 and n5 refuse, because their own logs are more up-to-date."
-          zh: "n1 和 n2 还差一票，而 n3 和 n5 的日志比它们新，不会投票。"
-      - text: {en: "None of them", zh: "4 个节点都不行"}
+          en: "Two of the three have it, but copies are not votes. A winner needs n3’s vote, and n3’s log is more up-to-date."
+          zh: "3 个节点中有 2 个存了它，但副本不等于选票。当选需要 n3 的一票，而 n3 的日志比它们的新。"
+      - text: {en: "That of the first to time out", zh: "先超时的节点存的那条"}
         why:
-          en: "Members do not vote by side. n1 and n2 will vote for a candidate whose log is more up-to-date."
-          zh: "投票不分阵营。只要 Candidate 的日志比自己的新，n1 和 n2 就可以投给它。"
-      - text: {en: "Only n3 or n5", zh: "只有 n3 或 n5"}
+          en: "n1 or n2 can ask first, but a quorum of five is still three, and n3 refuses them."
+          zh: "n1 或 n2 可以先拉票，但多数派仍是 3 个节点，而 n3 不会投给它们。"
+      - text: {en: "Bob’s, whoever times out first", zh: "Bob 的，无论谁先超时"}
         isRight: true
         why:
-          en: "Only a member with the entries of term 2 can get three votes. The winner has overwritten entry 3 on n1 and n2."
-          zh: "只有存了任期 2 条目的节点才能拿到 3 票。新 Leader 覆盖了 n1 和 n2 的条目 3。"
-  - do: [stop n4, wait 20ms, heal all]
+          en: "Only n3 can get all three votes, because its log ended in term 2. It has overwritten entry 3 on n1 and n2."
+          zh: "只有 n3 的日志以任期 2 结尾，也只有它能拿到全部 3 票。它覆盖了 n1 和 n2 的条目 3。"
+  - do: ["stop n4,n5", wait 20ms, heal all, timeout n1]
   - until: all(n => commit(n) == 5)
-  - expect: (leader() == n3 || leader() == n5) && leaders() == 1 && all(n => termAt(n, 3) == 2 && kv(n, pet) == fish)
+  - expect: leader() == n3 && leaders() == 1 && all(n => termAt(n, 3) == 2 && kv(n, pet) == fish)
   - reveal:
     of: log
   - say:

@@ -79,14 +79,14 @@ steps:
   - expect: waits(plain)
   - ask:
       en: "n3 is reconnected and now stores `new`, yet Bob still waits. What will n3 find out before it answers him?"
-      zh: "n3 已恢复连接并同步到 `new`，Bob 却还在等。响应他之前，n3 还要弄清什么？"
+      zh: "n3 已恢复连接并同步到 `new`，Bob 却还在等。返回结果之前，n3 还要弄清什么？"
     id: beforeLinearizableRead
     of: stage
     answers:
-      - text: {en: "Which value every other member stores", zh: "其他每个节点存的是什么值"}
+      - text: {en: "Which value a majority of members stores", zh: "多数派存的是什么值"}
         why:
-          en: "Then one crashed member would block all reads. A write finishes without waiting for every member."
-          zh: "那样只要一个节点宕机，就谁也读不了。写入完成本来就不用等所有节点。"
+          en: "Stores can lag behind logs. When Alice got OK, two of three still had `old`."
+          zh: "存储可能落后于日志：Alice 收到 OK 时，还有 2 个节点存着 `old`。"
       - text: {en: "Which entry the leader committed last", zh: "Leader 目前提交到了哪个条目"}
         isRight: true
         why:
@@ -94,8 +94,8 @@ steps:
           zh: "n3 不知道自己是否还漏了别的写入，所以向 Leader 询问 commit index，这个请求叫 *ReadIndex*。"
       - text: {en: "Which entry the leader adds for the get", zh: "Leader 把这个 get 写成了哪个条目"}
         why:
-          en: "Reads do not go through the log. A get changes nothing, so the leader adds no entry for it."
-          zh: "读请求不经过日志。get 不修改数据，Leader 不会为它追加条目。"
+          en: "Reads do not go through the log, so the leader adds no entry for a get."
+          zh: "读请求不经过日志，Leader 不会为 get 追加条目。"
   - until: inFlight(MsgReadIndex)
   - do: wait 5ms
   - expect: waits(plain) && kv(n3, x) == new && inFlight(MsgReadIndex)

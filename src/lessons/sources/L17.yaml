@@ -120,7 +120,7 @@ steps:
     draw: [+log, +commit, +storeDetails]
   - ask:
       en: "Alice will send `del hobby`, but there is no such key. What does her request add?"
-      zh: "Alice 要执行 `del hobby`，但这个 key 并不存在。这个请求会新增什么？"
+      zh: "Alice 要执行 `del hobby`，但这个 key 并不存在。日志和 revision 会怎样变化？"
     id: deleteOfMissingKey
     show: store
     of: log

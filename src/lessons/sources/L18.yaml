@@ -4,7 +4,7 @@ minutes: 5
 clients: {alice: Alice, app: {en: "App", zh: "应用"}}
 summary:
   en: "A prefix selects a range of sorted keys. A watch delivers changes in order and resumes after a crash, so etcd suits distributing configuration."
-  zh: "key 是按序排列的字节串，前缀选中其中连续的一段。watch 按顺序推送变化，节点宕机后还能续传，所以 etcd 适合做配置分发。"
+  zh: "key 按序排列，前缀选中其中连续的一段。watch 按顺序推送变化，节点宕机后还能续传，所以 etcd 适合做配置分发。"
 scenario: {boot: etcd, electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:
   - until: leader() == n1 && all(n => applied(n) >= 8)
@@ -60,31 +60,31 @@ steps:
       zh: "job2 一变，应用就收到一个*事件*（实心点），不用轮询。每个事件对应一个 key 的 PUT 或 DELETE。"
     show: {view: store, command: w}
   - ask:
-      en: "Alice will delete everything with one `del /cron/jobs/ --prefix`. What happens to the app’s watch?"
-      zh: "Alice 要用一条 `del /cron/jobs/ --prefix` 全部删掉。应用的 watch 会怎样？"
+      en: "Alice will delete both jobs with one atomic request, `del /cron/jobs/ --prefix`. What will the app’s watch receive?"
+      zh: "Alice 要用一个原子请求 `del /cron/jobs/ --prefix` 删掉两个 job。应用的 watch 会收到什么？"
     id: deleteOfWatchedPrefix
     show: {view: store, command: w}
     answers:
-      - text: {en: "It gets one event, and is then closed", zh: "收到 1 个事件，随后被关闭"}
+      - text: {en: "One event for the whole prefix", zh: "整个前缀的 1 个事件"}
         why:
           en: "An event is about one key, not one command. There is no directory whose deletion it could report."
           zh: "事件对应的是 key，不是命令，也不存在“目录被删除”这种事件。"
-      - text: {en: "It gets two events, and is then closed", zh: "收到 2 个事件，随后被关闭"}
+      - text: {en: "Two events, at revisions 5 and 6", zh: "2 个事件，分别在 revision 5、6"}
         why:
-          en: "A watch is on a range of possible keys, which is still there when it is empty."
-          zh: "watch 监听的是一段范围，范围里没有 key 也照样有效。"
-      - text: {en: "It gets two events, and stays open", zh: "收到 2 个事件，继续监听"}
+          en: "Then a read at revision 5 would see half of the delete. A request changes the store in one step."
+          zh: "那样在 revision 5 就会读到只删了一半的状态。一个请求对存储的修改是一步完成的。"
+      - text: {en: "Two events, both at revision 5", zh: "2 个事件，都在 revision 5"}
         isRight: true
         why:
-          en: "job1 and job2 each have a DELETE event, which makes three events so far. The watch goes on, although its range is empty."
-          zh: "job1 和 job2 各产生一个 DELETE 事件，累计 3 个。范围虽然空了，watch 仍在等待新的变化。"
+          en: "One request makes one revision, but job1 and job2 each have a DELETE event. With the PUT, that is three events."
+          zh: "一个请求只产生一个 revision，但 job1 和 job2 各有一个 DELETE 事件。加上之前的 PUT，共 3 个。"
   - do: [alice@n1$ del /cron/jobs/ --prefix, wait 100ms]
   - expect: prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job1 DELETE /cron/jobs/job2' && rev(n2) == 5 && waits(w)
   - reveal:
     show: {view: store, command: w}
   - say:
-      en: "Events arrive in order, and each carries its revision. Both deletes have revision 5, because one request made them."
-      zh: "事件按顺序到达，各自带着 revision。两次删除出自同一个请求，所以都在 revision 5。"
+      en: "Events arrive in order, and each carries its revision. The range is empty after revision 5, but the watch stays open."
+      zh: "事件按顺序到达，各自带着 revision。revision 5 之后范围空了，但 watch 仍在继续。"
     show: {view: store, command: w}
   - ask:
       en: "n2 will crash, and the app will switch to n3. Just then, Alice adds a job. What happens to that event?"
@@ -96,7 +96,7 @@ steps:
         isRight: true
         why:
           en: "The app’s etcd library remembers how far it got. It resumed the watch from revision 6, and received job3."
-          zh: "应用里的 etcd 客户端库记着收到了哪里，它从 revision 6 续传，收到了 job3。"
+          zh: "应用里的 etcd 客户端库记录了接收进度，它从 revision 6 续传，收到了 job3。"
       - text: {en: "It arrives twice, after the switch", zh: "切换后收到两次"}
         why:
           en: "The app resumes from exactly the next revision."

@@ -84,8 +84,8 @@ steps:
   - do: [g = app@n3$ lease grant 5, wait 100ms, app@n3$ put /svc/a up --lease=$g, wait 3730ms]
   - expect: all(n => kv(n, '/svc/a') == up)
   - ask:
-      en: "On a new cluster, the 5 s lease of `/svc/a` has 1 s left. The app will put a new key with that lease. When are the keys due to expire?"
-      zh: "换一个新集群，`/svc/a` 的 5 秒租约只剩 1 秒。应用要用同一个租约再写入一个新 key。两个 key 各还剩多久？"
+      en: "On a new cluster, the 5 s lease of `/svc/a` has about 1 s left. The app will put a new key with that lease. When are the keys due to expire?"
+      zh: "换一个新集群，`/svc/a` 的 5 秒租约只剩约 1 秒。应用要用同一个租约再写入一个新 key。写入后，两个 key 各自还有多久过期？"
     id: secondKeyOfLease
     show: store
     draw: [-log]

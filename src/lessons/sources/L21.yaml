@@ -67,33 +67,34 @@ steps:
       zh: "现在读取 revision 4 时的 `size` 会报错。etcd 先检查请求的 revision，再查找 key。"
     show: store
   - ask:
-      en: "`color` has never changed. The app will try `get color` at several revisions. Which is the earliest that returns `red`?"
-      zh: "`color` 从未被修改过。应用要在不同的 revision 上执行 `get color`，最早能在哪里读到 `red`？"
-    id: oldestReadableRevision
+      en: "Compaction has kept `red`, which was written at revision 3. What will `get color --rev=3` return?"
+      zh: "压缩保留了 revision 3 写入的 `red`。`get color --rev=3` 会返回什么？"
+    id: keptValueAtCompactedRevision
     show: store
     answers:
-      - text: {en: "`--rev=5`, the compaction point", zh: "`--rev=5`，即压缩时指定的位置"}
+      - text: {en: "An error message", zh: "一条报错信息"}
         isRight: true
         why:
-          en: "Compaction keeps revision 5, the one that we named. Every read before it fails, even of `color`, whose value was kept."
-          zh: "压缩会保留指定的 revision 5。更早的 revision 一律读不了，即使 `color` 的值还在。"
-      - text: {en: "`--rev=3`, the key’s only write", zh: "`--rev=3`，即写入它的位置"}
+          en: "etcd refuses revision 3 for every key, even for `color`, whose value it has kept."
+          zh: "revision 3 已被压缩，读哪个 key 都会报错，即使 `color` 的值还在。"
+      - text: {en: "The value `red`", zh: "值 `red`"}
         why:
-          en: "`red` is kept, but etcd refuses a compacted revision for every key."
-          zh: "`red` 确实还在，但只要 revision 已被压缩，读哪个 key 都会报错。"
-      - text: {en: "`--rev=6`, the current revision", zh: "`--rev=6`，即存储当前的位置"}
+          en: "`red` is kept, but only for reads at a revision that is not compacted."
+          zh: "`red` 确实还在，但只能在未被压缩的 revision 上读到。"
+      - text: {en: "An empty result", zh: "空的结果"}
         why:
-          en: "That works, but is not the earliest. Only the history before revision 5 is gone."
-          zh: "它能读到，但不是最早的。被丢弃的只是 revision 5 之前的历史。"
-  - do:
-      - at3 = app@n1$ get color --rev=3
-      - wait 30ms
-      - at4 = app@n1$ get color --rev=4
-      - wait 30ms
-      - at5 = app@n1$ get color --rev=5
-      - wait 30ms
-  - expect: error(at3) == error(gone) && error(at4) == error(gone) && prints(at5) == 'color red'
+          en: "That would wrongly say that the key did not exist then."
+          zh: "空结果表示这个 key 当时不存在，这与事实不符。"
+  - do: [at3 = app@n1$ get color --rev=3, wait 30ms]
+  - expect: error(at3) == error(gone)
   - reveal:
+    show: {view: store, command: at3}
+    button: "`get color --rev=5`"
+  - do: [at5 = app@n1$ get color --rev=5, wait 30ms]
+  - expect: prints(at5) == 'color red'
+  - say:
+      en: "At revision 5 the app reads `red`: compaction keeps the revision that you name."
+      zh: "在 revision 5 就能读到 `red`：压缩会保留你指定的那个 revision。"
     show: {view: store, command: at5}
     button: "`watch size --rev=2`"
   - do: late = app@n1$ watch size --rev=2
@@ -101,8 +102,8 @@ steps:
   - do: wait 20ms
   - expect: prints(late) == ''
   - say:
-      en: "The app watches for the changes from revision 2 on. That revision is compacted, so the watch ends with an error."
-      zh: "应用想 watch 从 revision 2 起的所有修改。这个 revision 已被压缩，所以 watch 报错结束。"
+      en: "The app watches for the changes from revision 2 on (`--rev=2`). That revision is compacted, so the watch ends with an error."
+      zh: "应用想 watch 从 revision 2 起的所有修改（`--rev=2`）。这个 revision 已被压缩，所以 watch 报错结束。"
     show: {view: store, command: late}
     button: "`get size`"
   - do: [list = app@n1$ get size, wait 30ms]

@@ -28,7 +28,7 @@ steps:
   - do: [start n3, wait 6s]
   - say:
       en: "n3 has been back for more than 5 s, so etcd considers the cluster healthy again."
-      zh: "n3 恢复连接已超过 5 秒，etcd 认为集群又健康了。"
+      zh: "n3 恢复运行已超过 5 秒，etcd 认为集群又健康了。"
     of: stage
     draw: [-clients, +elapsed]
     button: "`member add n4`"
@@ -119,7 +119,7 @@ steps:
   - expect: all(n => last(n) == 5 && commit(n) == 5)
   - say:
       en: "n4 has started and copied the log. Entry 5 tells the cluster its name and address, its *attributes* (attrs)."
-      zh: "n4 已启动并同步了日志。条目 5 向集群公布它的名称和地址，即节点*属性*（attrs）。"
+      zh: "n4 已启动并同步了日志。条目 5 向集群公布它的名称和地址，即*节点信息*（attrs）。"
     of: log
     draw: [+log]
   - ask:

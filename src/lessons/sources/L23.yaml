@@ -62,7 +62,7 @@ steps:
     id: logAfterSnapshot
     of: log
     answers:
-      - text: {en: "None of the four entries", zh: "四条全都没有"}
+      - text: {en: "None of the four entries", zh: "一条也没有"}
         isRight: true
         why:
           en: "n3 replaces its store and log with the snapshot. It has the result, `pet=owl`, so it needs none of those entries."

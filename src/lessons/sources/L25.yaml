@@ -21,7 +21,7 @@ steps:
   - expect: ok(lease1) && all(n => leases(n) == 1)
   - say:
       en: "To announce itself, web1 first gets a *lease*: a countdown with a time to live (*TTL*) of 10 seconds."
-      zh: "为了让别人找到自己，web1 先申请一个*租约*（lease）：这是一个倒计时，有效期（*TTL*）为 10 秒。"
+      zh: "为了让别人找到自己，web1 先申请一个*租约*（lease）：这是一个倒计时，存活时间（*TTL*）为 10 秒。"
     of: stage
     button: {en: "Put web1’s address", zh: "写入 web1 的地址"}
   - do: ["first = web1@n3$ put /services/shop/web1 10.0.0.1 --lease=$lease1", wait 100ms]

@@ -197,7 +197,7 @@ steps:
         isRight: true
         why:
           en: "Its watch fails, but host1 still has both pods. It needs etcd only to learn of changes, and nothing tells it to stop them."
-          zh: "watch 断了，但 host1 上的两个 Pod 都还在。etcd 只负责告知变化，没有谁通知它停止 Pod。"
+          zh: "watch 断了，但 host1 上的两个 Pod 都还在。它只靠 etcd 获知变化，并没有收到停止 Pod 的指令。"
       - text: {en: "They are stopped by their machine", zh: "被所在的机器停止"}
         why: {en: "A machine follows its last instructions, even while etcd is unavailable.", zh: "即使 etcd 不可用，机器也会按最后收到的指令运行。"}
       - text: {en: "They move to other machines", zh: "迁移到别的机器"}

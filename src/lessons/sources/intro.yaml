@@ -118,15 +118,15 @@ steps:
         why:
           en: "Messages can get lost, and then the leader has the only copy."
           zh: "消息可能在路上丢失，那样就只有 Leader 这一份。"
-      - text: {en: "Once one follower has saved it", zh: "一个 Follower 保存后"}
+      - text: {en: "Once one follower confirms it", zh: "一个 Follower 确认保存后"}
         isRight: true
         why:
           en: "n2 saved entry 2 and told n1. If either is destroyed, one copy is left, so you already have your OK."
           zh: "n2 保存条目 2 后告诉了 n1。两份坏掉一份也还剩一份，所以你已经收到 OK。"
-      - text: {en: "Once both followers have saved it", zh: "两个 Follower 都保存后"}
+      - text: {en: "Once both followers confirm it", zh: "两个 Follower 都确认保存后"}
         why:
           en: "Two copies are enough. Waiting for all three would let one crash stop every write."
-          zh: "两份就够了。如果非要等齐三份，一台宕机就再也写不了。"
+          zh: "两份就够了。如果非要等齐三份，只要一台宕机就无法写入。"
   - until: ok(cat)
   - expect: last(n2) == 2 && last(n3) == 1 && took(cat) >= 20ms
   - reveal:
@@ -169,7 +169,7 @@ steps:
   - expect: all(n => role(n) == follower) && !inFlight(MsgHeartbeat)
   - ask:
       en: "n1 has just crashed. When will a follower first try to take its place?"
-      zh: "n1 刚刚宕机。什么时候会有 Follower 站出来接替它？"
+      zh: "n1 刚刚宕机。最早什么时候会有 Follower 尝试接替它？"
     id: noticingTheCrash
     of: stage
     draw: [-heartbeats]
@@ -183,10 +183,10 @@ steps:
         why:
           en: "A follower sees only its own timer, so it does not wait for the other."
           zh: "Follower 只看得到自己的倒计时，不会等另一个。"
-      - text: {en: "When one heartbeat is missing", zh: "刚少收到一次心跳时"}
+      - text: {en: "When one heartbeat is missing", zh: "一次心跳没收到时"}
         why:
           en: "One heartbeat can simply be late. A timer lasts for many of them."
-          zh: "一次心跳没到，也许只是网络慢。倒计时足够等很多次心跳。"
+          zh: "一次心跳没到，也许只是网络慢。倒计时比心跳间隔长得多。"
   - until: role(n2) == preCandidate
   - do: wait 6ms
   - expect: role(n3) == follower && inFlight(MsgPreVote) && since() > 1s
@@ -233,8 +233,8 @@ steps:
           zh: "它只是任期 1 的 Leader。其他节点已进入任期 2，不再理会旧 Leader。"
       - text: {en: "A new election begins", zh: "三个节点重新选举"}
         why:
-          en: "An election needs a timer to expire, and the new leader’s heartbeats keep refilling them."
-          zh: "倒计时走完才会选举，而新 Leader 的心跳让它不断重新计时。"
+          en: "No timer expires, because the new leader’s heartbeats keep refilling them."
+          zh: "新 Leader 的心跳不断重置倒计时，所以没有节点发起选举。"
       - text: {en: "n1 becomes n2’s follower", zh: "n1 成为 n2 的 Follower"}
         isRight: true
         why:
