@@ -5,6 +5,7 @@ import { releasedLesson } from '../released/course.ts';
 import { expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
 import { serveReleasedLesson, walkTo } from './lessonFixtures.ts';
+import { whenAutosaving } from './navigation.ts';
 
 test('a wrong answer gets no tick until it has been reviewed', async ({ page }) => {
   const id = 'L10';
@@ -29,6 +30,9 @@ test('a wrong answer gets no tick until it has been reviewed', async ({ page }) 
   await expectAccessibleInBothThemes(page, '[data-marked="end"]');
 
   await page.getByRole('button', { name: 'Review question 1' }).press('Enter');
+  await expect(page.locator('[data-answer][aria-pressed="false"]')).toHaveCount(answers.length);
+  await whenAutosaving(page);
+  await page.reload();
   await answer(true);
   await page.getByRole('button', { name: 'Back to your result' }).click();
   await expect(score).toHaveText('You got 1 of 1 question right.');

@@ -20,7 +20,7 @@ export const lessons = {
   experimenting: 'The cluster is yours to try things on. The lesson is unchanged.',
   takeOver: 'Try it yourself',
   backToLesson: 'Back to the lesson',
-  ended: (title: string) => `You have finished “${title}”.`,
+  ended: (title: string) => `You have finished “${title}”${/[.?!]$/.test(title) ? '' : '.'}`,
   ungradedTasks: 'Try it, if you like. This is not graded.',
   tasks: (done: number, count: number) => `Your turn: ${done} of ${count} ${count === 1 ? 'task' : 'tasks'} done`,
   score({ rightCount, answeredCount, questionCount }: Record<'rightCount' | 'answeredCount' | 'questionCount', number>): string {

@@ -32,6 +32,7 @@ const parseLessonPosition = objectOf({
   step: (json) => (json === 'challenge' ? json : integer(json)),
   chosen: parseChosenAnswers,
   doneTaskCount: optional(integer),
+  reviewed: optional(integer),
   version: optional(parseLessonVersion),
   isAway: optional(boolean),
   /** The query string: a different one means that the page has a different run. */

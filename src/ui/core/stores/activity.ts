@@ -49,6 +49,8 @@ export interface LessonPlace {
   readonly chosen: readonly (readonly [number, number])[];
   /** Of the ending's tasks. Omitted: none. */
   readonly doneTaskCount?: number;
+  /** The step of the question that the user has gone back to from the ending. */
+  readonly reviewed?: number;
   /** The version that the indexes refer to. Earlier releases did not store it. */
   readonly version?: LessonVersion | undefined;
 }

@@ -5,15 +5,17 @@ import { useTextForm } from '../../core/views/textForm.ts';
 import styles from './EntryPaths.module.css';
 
 interface EntryPathsProps {
+  /** Leaves out the descriptions. */
+  readonly isBrief: boolean;
   readonly onChoose: (path: PathId) => void;
 }
 
-export function EntryPaths({ onChoose }: EntryPathsProps) {
+export function EntryPaths({ isBrief, onChoose }: EntryPathsProps) {
   const { catalog, lessons, tutorial } = useMessages();
   const { open } = useApp().overlay.getState();
   const { paths } = catalog;
   return (
-    <div className={styles.paths} data-form={useTextForm()}>
+    <div className={styles.paths} data-form={useTextForm()} data-brief={isBrief || undefined}>
       <p>{lessons.choosePath}</p>
       {ENTRY_PATH_IDS.map((id) => (
         <button key={id} type="button" data-path={id} onClick={() => onChoose(id)}>

@@ -12,7 +12,7 @@ import { ContinueButton } from '../challenge/ContinueButton.tsx';
 import { EntryPaths } from './EntryPaths.tsx';
 import { endingActions } from './endingActions.ts';
 import { LessonScore } from './LessonScore.tsx';
-import { areTasksDone, isHandedOver, type LessonState } from './player/lessonState.ts';
+import { isHandedOver, type LessonState } from './player/lessonState.ts';
 import { exerciseKindsOf } from './prerequisites.ts';
 import styles from './StepContent.module.css';
 import { nextLessonAfter, pathChoice } from './storedPath.ts';
@@ -23,14 +23,15 @@ export function LessonEnd({ current, isBrief }: { readonly current: LessonState;
   const messages = useMessages().lessons;
   const language = useLanguage();
   const player = useLessonPlayer();
-  const { lesson } = current;
+  const { lesson, doneTaskCount } = current;
   const { summary } = lesson;
   const actions = endingActions(current, player);
   // The header has the primary action in place of Next, unless the cluster was handed over.
   const ownActions = isHandedOver(current) ? actions : actions.slice(1);
-  const isFinished = areTasksDone(current);
-  // On a phone, an open task needs the room.
-  const hasScore = useTextForm() !== 'compact' || isFinished;
+  const isFinished = lesson.try?.[doneTaskCount]?.done === undefined;
+  const isCompact = useTextForm() === 'compact';
+  // A review replaces the cluster, on which the tasks build. On a phone, an open task also needs the room.
+  const canReview = isFinished || (doneTaskCount === 0 && !isCompact);
 
   function startPath(path: PathId): void {
     pathChoice.write(path);
@@ -47,13 +48,13 @@ export function LessonEnd({ current, isBrief }: { readonly current: LessonState;
           <InlineMarkup>{localize(language, summary)}</InlineMarkup>
         </p>
       )}
-      {hasScore && <LessonScore current={current} />}
+      <LessonScore current={current} canReview={canReview} />
       {ownActions.length > 0 && (
         <div className={styles.actions}>
           <PracticeButton lessonId={lesson.id} />
           {ownActions.map((action) =>
             lesson.id === INTRO_ID && action.id === 'nextLesson' ? (
-              <EntryPaths key={action.id} onChoose={startPath} />
+              <EntryPaths key={action.id} isBrief={!isFinished} onChoose={startPath} />
             ) : (
               <ContinueButton key={action.id} next={action} isPrimary={isFinished && action === actions[0]} />
             ),

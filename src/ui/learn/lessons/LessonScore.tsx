@@ -8,7 +8,7 @@ import type { LessonState } from './player/lessonState.ts';
 import styles from './StepContent.module.css';
 import { useLessonPlayer } from './useLessonPlayer.ts';
 
-export function LessonScore({ current }: { readonly current: LessonState }) {
+export function LessonScore({ current, canReview }: { readonly current: LessonState; readonly canReview: boolean }) {
   const messages = useMessages().lessons;
   const player = useLessonPlayer();
   // A class votes on only some of the questions, so it gets no score.
@@ -21,7 +21,7 @@ export function LessonScore({ current }: { readonly current: LessonState }) {
         {result.missed.length === 0 && <Icon name="check" />}
         {messages.score(result)}
       </p>
-      {result.missed.length > 0 && (
+      {canReview && result.missed.length > 0 && (
         <div className={styles.missed}>
           <span aria-hidden="true">{messages.review(result.missed.length)}</span>
           {result.missed.map(({ number, step }) => (

@@ -46,8 +46,9 @@ export function createLessonLibrary(onLoadError: () => void): LessonLibrary {
       const { lesson, assigned } = await find(place.id, place.version?.digest);
       if (lesson === undefined) return undefined;
       // An assignment's copy never changes.
-      const { step, chosen } = assigned === undefined ? migratePlace(lesson, place) : place;
-      return stateAt(lesson, assigned, step, chosen);
+      const { step, chosen, reviewed, doneTaskCount = 0 } = assigned === undefined ? migratePlace(lesson, place) : place;
+      const state = stateAt(lesson, assigned, step, chosen);
+      return reviewed === undefined ? state : { ...state, reviewed, doneTaskCount };
     },
   };
 }

@@ -31,12 +31,19 @@ export interface LessonState {
   readonly isTakenOver: boolean;
   /** Of the tasks in a cluster that was handed over. */
   readonly doneTaskCount: number;
-  /** The question that the user has gone back to from the ending. */
-  readonly reviewed?: LessonQuestion | undefined;
+  /** The step of the question that the user has gone back to from the ending. */
+  readonly reviewed?: number | undefined;
 }
 
-export function placeOf({ lesson, at, chosen, doneTaskCount }: LessonState): LessonPlace {
-  return { id: lesson.id, step: at, chosen: [...chosen], version: versionOf(lesson), ...(doneTaskCount > 0 && { doneTaskCount }) };
+export function placeOf({ lesson, at, chosen, doneTaskCount, reviewed }: LessonState): LessonPlace {
+  return {
+    id: lesson.id,
+    step: at,
+    chosen: [...chosen],
+    version: versionOf(lesson),
+    ...(doneTaskCount > 0 && { doneTaskCount }),
+    ...(reviewed !== undefined && { reviewed }),
+  };
 }
 
 export function lessonActivity(state: LessonState): LessonActivity {
@@ -64,15 +71,13 @@ export function isHandedOver({ lesson, steps, at, where }: LessonState): boolean
   return lesson.try !== undefined && steps[at]?.type === 'end' && where === 'branch';
 }
 
-/** Whether the ending has no task left that can be ticked off. */
-export function areTasksDone({ lesson, doneTaskCount }: LessonState): boolean {
-  return lesson.try?.[doneTaskCount]?.done === undefined;
-}
-
 /** At the explanation of a question under review, Next returns to the ending. */
 export function returnsToEnding({ steps, at, where, reviewed }: LessonState): boolean {
-  const step = steps[at];
-  return where === 'step' && step?.type === 'explain' && step.mark === reviewed;
+  return where === 'step' && steps[at]?.type === 'explain' && questionStepBefore(steps, at) === reviewed;
+}
+
+function questionStepBefore(steps: readonly PlayerStep[], at: number): number {
+  return steps.slice(0, at).findLastIndex(({ type }) => type === 'ask');
 }
 
 export function lastStepOf({ assigned, steps, chosen }: LessonState): number {
@@ -104,7 +109,7 @@ export function stateAt(
 
 /** The answer to a question, for its own step and for the one that explains it. */
 export function answerAt({ steps, at, chosen }: Pick<LessonState, 'steps' | 'at' | 'chosen'>): number | undefined {
-  return chosen.get(steps[at]?.type === 'explain' ? steps.slice(0, at).findLastIndex(({ type }) => type === 'ask') : at);
+  return chosen.get(steps[at]?.type === 'explain' ? questionStepBefore(steps, at) : at);
 }
 
 type Answer = LessonQuestion['answers'][number];

@@ -1,7 +1,6 @@
 /** The lesson player's state machine: a state and an event give the next state and its effects. Pure. */
 import { unreachable } from '../../../../base/index.ts';
 import {
-  areTasksDone,
   isHandedOver,
   isInScene,
   type LessonStart,
@@ -120,13 +119,12 @@ function back(state: OpenState, playback: Playback): Transition {
   return goTo(change(state, { isAutoplay: false }), step, playback, false);
 }
 
+/** Asks a question again, in a new run, because the ending's may have been handed over. In homework, the first answer stays. */
 function review(state: OpenState, step: number, playback: Playback): Transition {
   const { current } = state;
-  const question = current.steps[step];
-  if (question?.type !== 'ask') return to(state);
-  const reviewing = { ...current, at: step, where: 'between', reviewed: question.mark } as const;
-  // The ending's run may be another scene, or may have been handed over.
-  return load(change(state, { isAutoplay: false }), reviewing, playback);
+  const chosen = new Map(current.chosen);
+  if (current.assigned === undefined) chosen.delete(step);
+  return load(change(state, { isAutoplay: false }), { ...current, at: step, where: 'between', chosen, reviewed: step }, playback);
 }
 
 /** A press while another lesson or the challenge is starting was meant for that one. */
@@ -229,10 +227,9 @@ function positionAfter({ current, previous }: PlayerState, { target, start }: Lo
   if (start !== undefined || current === undefined) return target;
   return {
     ...target,
-    chosen: current.chosen,
+    chosen: target.reviewed === target.at ? target.chosen : current.chosen,
     isTakenOver: false,
-    // Tasks build on each other, so a new run starts them over. A review need not repeat them once all are done.
-    doneTaskCount: target.reviewed !== undefined && areTasksDone(current) ? current.doneTaskCount : 0,
+    doneTaskCount: target.reviewed === undefined ? 0 : current.doneTaskCount,
     isAutoplay: current.isAutoplay && isInScene(target),
   };
 }
