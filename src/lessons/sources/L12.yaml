@@ -102,15 +102,15 @@ steps:
     id: healWithoutLeader
     of: log
     answers:
-      - text: {en: "Alice’s, whoever times out first", zh: "Alice 的，无论谁先超时"}
+      - text: {en: "Alice’s, with any order of timeouts", zh: "Alice 的，无论谁先超时"}
         why:
           en: "Two of the three have it, but copies are not votes. A winner needs n3’s vote, and n3’s log is more up-to-date."
           zh: "3 个节点中有 2 个存了它，但副本不等于选票。当选需要 n3 的一票，而 n3 的日志比它们的新。"
-      - text: {en: "That of the first to time out", zh: "先超时的节点存的那条"}
+      - text: {en: "That of the first member to time out", zh: "先超时的节点存的那条"}
         why:
           en: "n1 or n2 can ask first, but a quorum of five is still three, and n3 refuses them."
           zh: "n1 或 n2 可以先拉票，但多数派仍是 3 个节点，而 n3 不会投给它们。"
-      - text: {en: "Bob’s, whoever times out first", zh: "Bob 的，无论谁先超时"}
+      - text: {en: "Bob’s, with any order of timeouts", zh: "Bob 的，无论谁先超时"}
         isRight: true
         why:
           en: "Only n3 can get all three votes, because its log ended in term 2. It has overwritten entry 3 on n1 and n2."

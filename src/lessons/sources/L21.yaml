@@ -94,7 +94,7 @@ steps:
   - expect: prints(at5) == 'color red'
   - say:
       en: "At revision 5 the app reads `red`: compaction keeps the revision that you name."
-      zh: "在 revision 5 就能读到 `red`：压缩会保留你指定的那个 revision。"
+      zh: "应用在 revision 5 就能读到 `red`：压缩会保留你指定的那个 revision。"
     show: {view: store, command: at5}
     button: "`watch size --rev=2`"
   - do: late = app@n1$ watch size --rev=2
