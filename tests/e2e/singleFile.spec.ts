@@ -76,7 +76,7 @@ test('the single file runs from disk with a worker per member, and requests noth
     await expect((await follow('Licences')).getByRole('main')).toContainText(/Apache License.*==== react /s);
     const guide = await follow('Read the user guide');
     await guide.getByRole('link', { name: 'teaching' }).click();
-    await guide.locator('a[href$="lectures.html"]').click();
+    await guide.locator('a[href$="lectures.html"]').first().click();
     await guide.locator('a[href="?lesson=L05"]').first().click();
     await ready(guide);
     await expect.poll(() => guide.evaluate(() => sessionStorage.getItem('etcdscope.lesson'))).toContain('L05');
