@@ -67,6 +67,7 @@ test('the introduction works by keyboard, and explains each term before it shows
       await next.press('Enter');
       await expect(page.locator('[data-answer]').first()).toBeFocused();
       await page.keyboard.press('Enter');
+      await expect(next).toBeFocused();
     } else if ((await next.innerText()).includes('Crash n1') && ++crashes === 2) {
       await stageMember(page, 1).press('Enter');
       await expect(stageMember(page, 1)).not.toHaveAttribute('data-health', 'up');
