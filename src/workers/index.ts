@@ -12,6 +12,7 @@ export type {
   Mark,
   MarkText,
   PicturePart,
+  Question,
   QuickAction,
   ReadRun,
   RunChallenge,

@@ -1,4 +1,5 @@
 /** Messages of the lesson player. The lessons' own text is in `src/lessons/`. */
+import { plural } from './lists.ts';
 
 export const lessons = {
   region: (number: number, title: string) => (number === 0 ? title : `Lesson ${number}: ${title}`),
@@ -22,11 +23,11 @@ export const lessons = {
   backToLesson: 'Back to the lesson',
   ended: (title: string) => `You have finished “${title}”${/[.?!]$/.test(title) ? '' : '.'}`,
   ungradedTasks: 'Try it, if you like. This is not graded.',
-  tasks: (done: number, count: number) => `Your turn: ${done} of ${count} ${count === 1 ? 'task' : 'tasks'} done`,
+  tasks: (done: number, count: number) => `Your turn: ${done} of ${plural(count, 'task')} done`,
   score({ rightCount, answeredCount, questionCount }: Record<'rightCount' | 'answeredCount' | 'questionCount', number>): string {
     if (answeredCount === 0) return 'You have not answered a question yet.';
     const unanswered = answeredCount < questionCount ? `, with ${questionCount - answeredCount} unanswered` : '';
-    return `You got ${rightCount} of ${questionCount} ${questionCount === 1 ? 'question' : 'questions'} right${unanswered}.`;
+    return `You got ${rightCount} of ${plural(questionCount, 'question')} right${unanswered}.`;
   },
   review: (count: number): string => (count === 1 ? 'Review question' : 'Review questions'),
   reviewQuestion: (number: number) => `Review question ${number}`,

@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import type { Language } from '../../../i18n/index.ts';
-import type { Mark } from '../../../workers/index.ts';
+import type { Question } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { AnswerList } from '../../components/question/AnswerList.tsx';
 import { lettersOf } from '../../components/question/answerLetters.ts';
@@ -19,7 +19,6 @@ import { useRemote } from './useRemote.ts';
 import { VoteBars } from './VoteBars.tsx';
 import { VoteCountField } from './VoteCountField.tsx';
 
-type QuestionMark = Extract<Mark, { type: 'question' }>;
 type SendCommand = (command: PresenterCommand) => void;
 
 export function PresenterNotes({ name }: { readonly name: string }) {
@@ -82,12 +81,12 @@ function CurrentAnnotations({ projectorState, press }: PartProps) {
     // biome-ignore lint/suspicious/noArrayIndexKey: two annotations may have the same text
     <div key={i} className={styles.mark}>
       <p className={styles.text}>{plainText(language, mark.text)}</p>
-      {mark.type === 'question' && <Question question={mark} projectorState={projectorState} press={press} />}
+      {mark.type === 'question' && <QuestionNotes question={mark} projectorState={projectorState} press={press} />}
     </div>
   ));
 }
 
-function Question({ question, projectorState, press }: PartProps & { readonly question: QuestionMark }) {
+function QuestionNotes({ question, projectorState, press }: PartProps & { readonly question: Question }) {
   const messages = useMessages().classroom;
   const { language, rounds, isAnswered } = projectorState;
   const { answers } = question;
@@ -113,7 +112,7 @@ function Question({ question, projectorState, press }: PartProps & { readonly qu
 }
 
 /** @param rightAnswer the words that mark a right answer. Undefined: no verdicts or explanations. */
-function listed({ answers }: QuestionMark, language: Language, rightAnswer?: string) {
+function listed({ answers }: Question, language: Language, rightAnswer?: string) {
   const letters = lettersOf(answers.map(({ text }) => plainText(language, text)));
   return answers.map(({ text, isRight, why }, i) => ({
     letter: letters[i],

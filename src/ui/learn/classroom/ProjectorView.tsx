@@ -4,7 +4,7 @@
 import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
-import type { Mark } from '../../../workers/index.ts';
+import type { Question } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useModal } from '../../components/useModal.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -18,8 +18,6 @@ import { classRecord } from './storedClass.ts';
 import { useRemote } from './useRemote.ts';
 import { VoteBars } from './VoteBars.tsx';
 import { VoteCountField } from './VoteCountField.tsx';
-
-type Question = Extract<Mark, { readonly type: 'question' }>;
 
 export function ProjectorView() {
   const app = useApp();

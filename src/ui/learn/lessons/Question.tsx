@@ -2,6 +2,7 @@
 
 import type { CSSProperties } from 'react';
 import { estimateTextWidth } from '../../../base/index.ts';
+import type { Question } from '../../../workers/index.ts';
 import { AnswerList } from '../../components/question/AnswerList.tsx';
 import { lettersOf } from '../../components/question/answerLetters.ts';
 import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
@@ -12,7 +13,6 @@ import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { MarkedText } from '../../regions/annotations/MarkedText.tsx';
 import { answerAt, answersToExplain, type LessonState } from './player/lessonState.ts';
-import type { LessonQuestion } from './player/steps.ts';
 import { useLessonPlayer } from './useLessonPlayer.ts';
 
 /** The characters that fit above the Next button in the smallest type, and those that a paragraph's last line leaves unused. */
@@ -21,7 +21,7 @@ const LAST_LINE = 20;
 
 interface QuestionProps {
   readonly current: LessonState;
-  readonly question: LessonQuestion;
+  readonly question: Question;
 }
 
 export function AnswerChoices({ current, question }: QuestionProps) {

@@ -1,5 +1,4 @@
-/** The question of an annotation, which may be answered again. */
-import type { Mark } from '../../../workers/index.ts';
+import type { Question } from '../../../workers/index.ts';
 import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useArrangement, useLanguage, usePageState } from '../../core/hooks.ts';
@@ -7,7 +6,7 @@ import styles from './Annotations.module.css';
 import { localize } from './annotationHelpers.ts';
 import { MarkedText } from './MarkedText.tsx';
 
-export function AnnotationQuestion({ question }: { readonly question: Extract<Mark, { readonly type: 'question' }> }) {
+export function AnnotationQuestion({ question }: { readonly question: Question }) {
   const messages = useMessages();
   const language = useLanguage();
   const { pageState } = useApp();

@@ -1,11 +1,11 @@
 /** The position in a lesson: its current step and the chosen answers. Pure. */
 
-import type { SavedRun } from '../../../../workers/index.ts';
+import type { Question, SavedRun } from '../../../../workers/index.ts';
 import type { LessonActivity, LessonPlace } from '../../../core/stores/activity.ts';
 import type { AssignedLesson, PlayedLesson } from './assignedLesson.ts';
 import { committedAnswers, lastAllowedStep } from './assignedLesson.ts';
 import { isCurrentVersion, versionOf } from './lessonVersion.ts';
-import type { LessonQuestion, PlayerStep } from './steps.ts';
+import type { PlayerStep } from './steps.ts';
 import { stepsOf } from './steps.ts';
 
 export interface LessonStart {
@@ -112,7 +112,7 @@ export function answerAt({ steps, at, chosen }: Pick<LessonState, 'steps' | 'at'
   return chosen.get(steps[at]?.type === 'explain' ? questionStepBefore(steps, at) : at);
 }
 
-type Answer = LessonQuestion['answers'][number];
+type Answer = Question['answers'][number];
 
 /** Indexes of the answers to explain: the chosen one, then every other correct one. */
 export function answersToExplain(answers: readonly Answer[], chosen: number | undefined): readonly number[] {

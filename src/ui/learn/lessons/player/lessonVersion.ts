@@ -3,10 +3,11 @@
  * The questions of a built-in lesson are matched by their ids, and those of a teacher's lesson by their content. Pure.
  */
 import { digestOf, isOwnLessonId } from '../../../../base/index.ts';
+import type { Question } from '../../../../workers/index.ts';
 import { FILE_LESSON_ID, type LessonPlace, type LessonVersion } from '../../../core/stores/activity.ts';
 import type { PlayedLesson } from './assignedLesson.ts';
 import { INDEXED_QUESTIONS, LEGACY_QUESTIONS } from './releasedQuestions.ts';
-import { type LessonQuestion, questionSteps, stepsOf } from './steps.ts';
+import { questionSteps, stepsOf } from './steps.ts';
 
 const versions = new WeakMap<PlayedLesson, LessonVersion>();
 
@@ -32,7 +33,7 @@ function computeVersion(lesson: PlayedLesson): LessonVersion {
 }
 
 /** Identical questions cannot be told apart after an edit, so their keys hold for one version only. */
-function contentKeysOf(marks: readonly LessonQuestion[], digest: string): readonly string[] {
+function contentKeysOf(marks: readonly Question[], digest: string): readonly string[] {
   const keys = marks.map((mark) => digestOf([mark.text, mark.answers.map(({ text, isRight }) => [text, isRight])]));
   return keys.map((key, i) => (keys.indexOf(key) === keys.lastIndexOf(key) ? key : `${digest}/${i}`));
 }

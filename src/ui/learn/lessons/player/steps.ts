@@ -1,15 +1,13 @@
 /** Flattens a lesson's scenes into steps, and navigates between them. Pure. */
 import type { Lesson } from '../../../../lessons/index.ts';
-import type { Mark } from '../../../../workers/index.ts';
+import type { Mark, Question } from '../../../../workers/index.ts';
 import { type Subject, subjectOf } from '../../../core/views/subject.ts';
-
-export type LessonQuestion = Extract<Mark, { readonly type: 'question' }>;
 
 export type PlayerStep =
   | { readonly type: 'caption'; readonly scene: number; readonly at: number; readonly mark: Mark }
-  | { readonly type: 'ask'; readonly scene: number; readonly at: number; readonly mark: LessonQuestion }
+  | { readonly type: 'ask'; readonly scene: number; readonly at: number; readonly mark: Question }
   /** Explains the question in `mark` after its result has been played. */
-  | { readonly type: 'explain'; readonly scene: number; readonly at: number; readonly mark: LessonQuestion }
+  | { readonly type: 'explain'; readonly scene: number; readonly at: number; readonly mark: Question }
   /** Offers the challenge and the next lesson. */
   | { readonly type: 'end'; readonly scene: number; readonly at: number };
 
