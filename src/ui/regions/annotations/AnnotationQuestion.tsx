@@ -1,3 +1,4 @@
+/** The question of an annotation, which may be answered again. */
 import type { Question } from '../../../workers/index.ts';
 import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
