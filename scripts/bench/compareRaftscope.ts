@@ -45,7 +45,8 @@ const log = (line: string) => process.stderr.write(`${line}\n`);
 
 async function main(folder: string): Promise<void> {
   if (process.env.ETCDSCOPE_BUILT !== '1') await build({ logLevel: 'error' });
-  const [own, other] = [await serve({ root: 'dist' }), await serve({ root: folder })];
+  const own = await serve({ root: 'dist' });
+  const other = await serve({ root: folder });
   const peers = [raftscope(other.url), etcdscope(own.url)];
   const figures: BenchFigure[] = [];
   try {
@@ -63,7 +64,8 @@ async function main(folder: string): Promise<void> {
       }
       for (const [name, rounds] of found) {
         if (rounds.length === 0) continue;
-        const [stage, mainThread] = [rounds.map((round) => round.stage), rounds.map((round) => round.mainThread)];
+        const stage = rounds.map((round) => round.stage);
+        const mainThread = rounds.map((round) => round.mainThread);
         figures.push(...frameFigures(each, name, stage), ...mainThreadFigures(each, name, mainThread));
       }
     }

@@ -114,7 +114,8 @@ async function loadAsClass(server: ChildProcess, url: string, paths: readonly st
       }).on('error', reject);
     });
   const agents = Array.from({ length: CLASS_SIZE }, () => new Agent({ keepAlive: true, maxSockets: CONNECTIONS }));
-  const [cpuBefore, start] = [await cpuMs(), performance.now()];
+  const cpuBefore = await cpuMs();
+  const start = performance.now();
   await Promise.all(agents.flatMap((agent) => paths.map((path) => download(path, agent))));
   const id = `ui/load/students=${CLASS_SIZE}`;
   return [

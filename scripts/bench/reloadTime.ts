@@ -46,7 +46,8 @@ try {
 }
 
 function putAt(i: number): JournalEntry {
-  const [key, value] = [`key${i % 50}`, `value ${i}`];
+  const key = `key${i % 50}`;
+  const value = `value ${i}`;
   const flags = { lease: ZERO_ID, prevKv: false, ignoreValue: false, ignoreLease: false };
   const request = { type: 'put' as const, key: utf8Encode(key), value: utf8Encode(value), ...flags };
   const call = { client: 3 + (i % 4), call: i + 1, endpoints: [1], timeout: 5 * SECOND, requireLeader: false };

@@ -7,6 +7,7 @@ export function uiImportError(from: string, target: string): string | undefined 
   const [other = '', otherFeature] = target.split('/').slice(2);
   if (own === 'features' && other === 'features' && ownFeature !== otherFeature)
     return `features/${ownFeature} must not import features/${otherFeature}: features are independent`;
-  const [ownRank, otherRank] = [UI_FOLDERS.indexOf(own), UI_FOLDERS.indexOf(other)];
+  const ownRank = UI_FOLDERS.indexOf(own);
+  const otherRank = UI_FOLDERS.indexOf(other);
   return otherRank >= 0 && otherRank < ownRank ? `ui/${own} must not import ui/${other}: imports point down` : undefined;
 }

@@ -24,7 +24,8 @@ export function buildEtcd(folder: string): boolean {
 
 /** Prepares the Python and Java clients, skipping a language that is not installed. */
 export function buildOthers(folder: string): readonly Client[] {
-  const [python, jars] = [join(folder, 'python'), join(folder, 'jars')];
+  const python = join(folder, 'python');
+  const jars = join(folder, 'jars');
   const hasPython = make('Python', [
     ['python3', '-m', 'venv', python],
     [join(python, 'bin/pip'), 'install', '--quiet', ETCD3GW],

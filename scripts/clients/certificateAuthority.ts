@@ -25,7 +25,8 @@ export function createAuthority(folder: string, name: string): Authority {
     ...own,
     issue(subject) {
       const { cert, key } = filesOf(`${name}-${subject}`);
-      const [request, extensions] = [`${cert}.request`, `${cert}.more`];
+      const request = `${cert}.request`;
+      const extensions = `${cert}.more`;
       writeFileSync(extensions, 'subjectAltName=IP:127.0.0.1\n');
       openssl(['req', ...FRESH_KEY, '-subj', `/CN=${subject}`, '-keyout', key, '-out', request]);
       const issuer = ['-CA', own.cert, '-CAkey', own.key, '-CAcreateserial'];

@@ -27,7 +27,8 @@ const TOKEN_TTL = 2;
 const TIMEOUT_MS = 30_000;
 
 const folder = mkdtempSync(join(tmpdir(), 'etcdscope-guarded-'));
-const [ours, others] = [createAuthority(folder, 'ours'), createAuthority(folder, 'others')];
+const ours = createAuthority(folder, 'ours');
+const others = createAuthority(folder, 'others');
 const server = ours.issue('member');
 const root = ours.issue('root');
 const first = await freePorts(2);
@@ -40,7 +41,8 @@ const AS_ROOT = [...TLS, '--user=root', '--password=secret'] as const;
 
 /** Starts etcd. @param args additional flags */
 async function start(...args: readonly string[]): Promise<void> {
-  const [clients, peers] = [`https://${endpoint}`, `http://127.0.0.1:${first + 1}`];
+  const clients = `https://${endpoint}`;
+  const peers = `http://127.0.0.1:${first + 1}`;
   const log = openSync(join(folder, 'log'), 'a');
   member = spawn(
     etcd as string, // checked at startup

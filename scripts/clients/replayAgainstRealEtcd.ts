@@ -21,7 +21,8 @@ const { members, quota, authToken, steps } = JSON.parse(readFileSync(process.arg
 
 const first = await freePorts(2 * members);
 const folder = mkdtempSync(join(tmpdir(), 'etcdscope-real-'));
-const [stepsFile, out] = [join(folder, 'steps.json'), join(folder, 'out.json')];
+const stepsFile = join(folder, 'steps.json');
+const out = join(folder, 'out.json');
 writeFileSync(stepsFile, JSON.stringify({ groups: [{ name: 'session', steps }] }));
 const { status } = spawnSync(
   process.execPath,

@@ -13,16 +13,24 @@ const START = /\{[\s>]*"format"\s*:[\s>]*"etcdscope submission /g;
 
 export function* findSubmissionJson(text: string): Generator<JsonText> {
   const starts = Array.from(text.matchAll(START), ({ index }) => index);
-  let [linesBefore, lineStart, at] = [0, 0, 0];
+  let linesBefore = 0;
+  let lineStart = 0;
+  let at = 0;
   for (const [i, start] of starts.entries()) {
-    for (; at < start; at++) if (text[at] === '\n') [linesBefore, lineStart] = [linesBefore + 1, at + 1];
+    for (; at < start; at++)
+      if (text[at] === '\n') {
+        linesBefore = linesBefore + 1;
+        lineStart = at + 1;
+      }
     yield { text: firstObject(text.slice(start, starts[i + 1])), linesBefore, columnsBefore: start - lineStart };
   }
 }
 
 /** Mail programs indent with `>` and no-break spaces. These become spaces, which changes no string, as none spans lines. */
 function firstObject(text: string): string {
-  let [depth, end, isInString] = [0, 0, false];
+  let depth = 0;
+  let end = 0;
+  let isInString = false;
   do {
     const character = text[end++];
     if (character === '"') isInString = !isInString;

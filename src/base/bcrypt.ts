@@ -130,7 +130,9 @@ function encodeBase64(bytes: Bytes): string {
   let out = '';
   for (let at = 0; at < bytes.length; at += 3) {
     // NaN is 0 in bitwise operations.
-    const [a, b, c] = [bytes.charCodeAt(at), bytes.charCodeAt(at + 1), bytes.charCodeAt(at + 2)] as const;
+    const a = bytes.charCodeAt(at);
+    const b = bytes.charCodeAt(at + 1);
+    const c = bytes.charCodeAt(at + 2);
     const four = [a >> 2, ((a & 3) << 4) | (b >> 4), ((b & 15) << 2) | (c >> 6), c & 63];
     const used = Math.min(3, bytes.length - at) + 1;
     for (const digit of four.slice(0, used)) out += ALPHABET.charAt(digit);

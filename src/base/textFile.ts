@@ -44,7 +44,8 @@ export function withLineFeeds(text: string): string {
 function readUtf16(file: Bytes, start: number, order: 'little' | 'big'): Result<string, TextDecodeError> {
   const parts: string[] = [];
   for (let at = start; at + 1 < file.length; at += 2) {
-    const [first, second] = [file.charCodeAt(at), file.charCodeAt(at + 1)];
+    const first = file.charCodeAt(at);
+    const second = file.charCodeAt(at + 1);
     parts.push(String.fromCharCode(order === 'big' ? first * 256 + second : second * 256 + first));
   }
   const text = parts.join('');

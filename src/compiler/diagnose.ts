@@ -80,7 +80,10 @@ function diagnose(text: string, error: LessonError, key: string, read: (text: st
     if (next === undefined) return repair;
     const index = next.line - 1;
     if (next instanceof UnreadableLine || next instanceof SyntaxMistake) {
-      if (next.line > reached && next.line >= end) [furthest, reached] = [repair, next.line];
+      if (next.line > reached && next.line >= end) {
+        furthest = repair;
+        reached = next.line;
+      }
     } else if (next.line > error.line && index > (lineFrom(end)?.index ?? end)) {
       // Keys are not checked in the order of their lines, so a later error may only hide the first one.
       if (past === undefined && (isUnreadable || errorIn(repaired.slice(0, index)) === undefined)) past = repair;

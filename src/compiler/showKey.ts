@@ -56,7 +56,8 @@ export function resolveShow(
     return hasLogged(run, owner, text, frame.time) ? { view, member: owner, line: text } : `n${owner} has not logged “${text}”`;
   }
   if (entry !== undefined) {
-    const [index, log] = [Number(entry.text()), frame.members[owner - 1]?.log];
+    const index = Number(entry.text());
+    const log = frame.members[owner - 1]?.log;
     const term = log === undefined ? 0 : logTerm(log, index);
     return term > 0 ? { view, entry: { term, index } } : `n${owner} has no entry ${index}`;
   }

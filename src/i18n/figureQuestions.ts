@@ -64,7 +64,8 @@ export function figureQuestions(
 ): readonly QuestionItem[] {
   const { logs, term, names } = figure;
   const inBoth = (wording: Wording) => {
-    const [en, zh] = [wording(languages.en), wording(languages.zh)];
+    const en = wording(languages.en);
+    const zh = wording(languages.zh);
     return en === zh ? en : { en, zh };
   };
   return topicsOf(figure, verdict)

@@ -13,7 +13,8 @@ export function formatAction(
 ): FormattedAction {
   const subject = subjectOf(description, { member: nameOf, client: messages.clientName });
   const texts = messages.actions[description.is];
-  const [label, done] = [texts.label(subject), texts.done(subject)];
+  const label = texts.label(subject);
+  const done = texts.done(subject);
   return {
     label,
     pending: texts.pending?.(subject) ?? label[0] ?? '',

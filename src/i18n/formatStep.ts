@@ -18,7 +18,8 @@ export function formatStep(
   clock: (time: number) => string,
   resultOf?: (call: number) => string | undefined,
 ): string {
-  const [texts, { name, summary }] = [messages.why, formatWhy(messages, nameOf, clock)];
+  const texts = messages.why;
+  const { name, summary } = formatWhy(messages, nameOf, clock);
   function sentenceOf(subject: StepSubject): string {
     if (subject.type === 'event') return resultOf?.(subject.endedCall ?? 0) ?? summary(subject.reason);
     const { members, use, received } = subject;

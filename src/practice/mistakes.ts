@@ -45,7 +45,8 @@ function figureRules(exercise: FigureExercise, choice: Choice): readonly RuleId[
 function raftMistakes<Kind extends RaftKind>(kind: Kind, exercise: ExerciseContent<Kind>, choice: number): Mistakes {
   const definition: RaftKindDefinition<Kind> = RAFT_KINDS[kind];
   const { question, options, answer } = exercise;
-  const [chosen, right] = [options[choice], options[answer]];
+  const chosen = options[choice];
+  const right = options[answer];
   const specific = chosen && right && definition.mistakesOf?.(chosen, right, question);
   return specific ?? { rules: definition.cases[definition.caseOf(question) ?? '']?.rules ?? [], unchanged: [] };
 }

@@ -37,14 +37,16 @@ export function encodeLink(json: string, version: number, format: LinkFormat): R
     return fail({ code: 'long', unit: 'bytes', count: text.length, most: format.maxJsonBytes });
   const payload = `${version}${toBase64Url(compress(text, format.model()))}`;
   const linkText = payload + checksum(payload);
-  const [count, most] = [linkText.length, format.maxCharacters];
+  const count = linkText.length;
+  const most = format.maxCharacters;
   return count > most ? fail({ code: 'long', unit: 'characters', count, most }) : ok(linkText);
 }
 
 /** Ignores white space and trailing punctuation. @returns the JSON */
 export function decodeLink(text: string, format: LinkFormat): Result<string, RunReadError> {
   const { latestVersion, maxJsonBytes } = format;
-  const [count, most] = [text.length, format.maxCharacters];
+  const count = text.length;
+  const most = format.maxCharacters;
   if (count > most) return fail({ code: 'long', unit: 'characters', count, most });
   const linkText = text.replace(/\s/g, '').replace(/[^\w]+$/, '');
   const version = Number(/^[1-9]/.exec(linkText)?.[0] ?? 0);

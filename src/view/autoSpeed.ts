@@ -201,7 +201,8 @@ function isElectingUnderLoad(frame: Frame): boolean {
 }
 
 function isDecisive(frame: Frame, flight: Flight): boolean {
-  const [from, to] = [frame.members[flight.from - 1], frame.members[flight.to - 1]];
+  const from = frame.members[flight.from - 1];
+  const to = frame.members[flight.to - 1];
   if (from === undefined || to === undefined) return false;
   switch (flight.kind) {
     case 'heartbeat':

@@ -97,7 +97,8 @@ export function withoutMarks(known: KnownKeys): KnownKeys {
 function receivedGets({ clients }: Monitor, client: number, until: SimTime): readonly ReceivedGet[] {
   return [...clients.byCall.values()].flatMap(({ action, returned, outcome }) => {
     if (action.client !== client || returned >= until || outcome?.type !== 'ok') return [];
-    const [{ request }, { response }] = [action, outcome];
+    const { request } = action;
+    const { response } = outcome;
     return request.type === 'range' && response.type === 'range' && !request.countOnly ? { time: returned, request, response } : [];
   });
 }

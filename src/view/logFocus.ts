@@ -56,11 +56,13 @@ export function followedRange(frame: Frame, columns: number, marked?: MemberFram
     return logWindow(frame, { columns, last: Math.min(Math.max(range.last, ...named), Math.min(...named) + columns - 1) });
   const indexes = markedIndexes(marked);
   if (marked === undefined || indexes.length === 0) return range;
-  let [first, last] = [Math.min(...indexes), Math.max(...indexes)];
+  let first = Math.min(...indexes);
+  let last = Math.max(...indexes);
   if (last - first >= columns) {
     const next = marked.progress[latestRepair(marked) - 1]?.next;
     if (next === undefined) return range;
-    [first, last] = [Math.max(1, next - 1), next];
+    first = Math.max(1, next - 1);
+    last = next;
   }
   const end = Math.max(last, Math.min(range.last, first + columns - 1));
   return logWindow(frame, { columns, last: end });
@@ -71,7 +73,8 @@ export function followedRange(frame: Frame, columns: number, marked?: MemberFram
  * version, up to any other entry among them. 0 if there are none, or if one cell could not stand for them in every member's row.
  */
 export function startUpEnd(frame: Frame): number {
-  let [end, added] = [0, 0];
+  let end = 0;
+  let added = 0;
   const published = new Set<string>();
   while (published.size <= added) {
     if (end >= frame.highestCommitIndex) return 0;

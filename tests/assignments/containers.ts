@@ -47,7 +47,8 @@ export function pack(content: Bytes | Buffer): PackedEntry {
 export function zip(entries: Readonly<Record<Bytes, Bytes | PackedEntry>>): Bytes {
   const uint16s = (...values: number[]) => values.map((value) => String.fromCharCode(value & 255, (value >>> 8) & 255)).join('');
   const uint32s = (...values: number[]) => values.map((value) => uint16s(value, value >>> 16)).join('');
-  let [files, directory] = ['', ''];
+  let files = '';
+  let directory = '';
   for (const [name, entry] of Object.entries(entries)) {
     const { packed, size, crc, flags = 0, method = 8 } = typeof entry === 'string' ? pack(entry) : entry;
     const header = uint16s(20, flags, method, 0, 33) + uint32s(crc, packed.length, size) + uint16s(name.length, 0);

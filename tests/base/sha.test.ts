@@ -23,7 +23,8 @@ test('HMAC matches Node’s, with keys below, at and above the block size', () =
     ['SHA-512', 'sha512'],
   ] as const)
     for (const size of [0, 1, 63, 64, 65, 127, 128, 129, 200]) {
-      const [key, text] = [bytesOf(size), bytesOf(150 - (size % 3))];
+      const key = bytesOf(size);
+      const text = bytesOf(150 - (size % 3));
       const wanted = createHmac(node, Buffer.from(key, 'latin1')).update(text, 'latin1').digest('binary');
       expect(hmac(name, key, text), `${name} ${size}`).toBe(wanted);
     }

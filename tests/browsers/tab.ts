@@ -60,7 +60,8 @@ async function clickablePoint(selector: string, text: string): Promise<object | 
     element.scrollIntoView({ block: 'nearest' });
     const box = element.getBoundingClientRect();
     await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
-    const [x, y] = [Math.round(box.x + box.width / 2), Math.round(box.y + box.height / 2)];
+    const x = Math.round(box.x + box.width / 2);
+    const y = Math.round(box.y + box.height / 2);
     const isStill = JSON.stringify(box) === JSON.stringify(element.getBoundingClientRect());
     if (isStill && element.contains(document.elementFromPoint(x, y))) return { x, y };
   }

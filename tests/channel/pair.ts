@@ -8,7 +8,8 @@ export function connectEnds(): readonly [Channel, Channel] {
     send: (text: string) => queueMicrotask(() => ends[other]?.receive(text)),
     close: () => queueMicrotask(() => ends[other]?.onSocketClose()),
   });
-  const [page, server] = [createChannel('page', socketTo(1)), createChannel('server', socketTo(0))];
+  const page = createChannel('page', socketTo(1));
+  const server = createChannel('server', socketTo(0));
   ends.push(page, server);
   return [page, server];
 }

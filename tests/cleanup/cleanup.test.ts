@@ -17,7 +17,8 @@ it.for([1, 2])('starts test %i without the stubs and listeners of the other', ()
 });
 
 it('lets a short timeout fire, and ends every kind of loop', async () => {
-  const [short, tick] = [vi.fn(), vi.fn()];
+  const short = vi.fn();
+  const tick = vi.fn();
   const frame = (): void => tick(requestAnimationFrame(frame));
   const poll = (): void => tick(setTimeout(poll));
   frame();

@@ -68,7 +68,8 @@ test('a run that was saved at its budget replays to its end, and one that goes f
   const run = createInlineRun(scenario, { journal, maxRows: 1_000 });
   advanceInline(run, 60 * SECOND);
   const end = run.kernel.now / SECOND;
-  const [whole, longer] = [fileOf({ journal: [WORKLOAD, { at: end, stop: 1 }] }), fileOf({ journal: [WORKLOAD], end: 5 })];
+  const whole = fileOf({ journal: [WORKLOAD, { at: end, stop: 1 }] });
+  const longer = fileOf({ journal: [WORKLOAD], end: 5 });
   expect(JSON.parse(sim(whole, '--max-rows', '1000', '--json').output).ranMicroseconds).toBe(run.kernel.now);
   for (const format of FORMATS) {
     expect(trace(whole, '--max-rows', '1000', '--format', format).length).toBeGreaterThan(100);

@@ -53,7 +53,8 @@ it.each([
 it('parses the etcdctl line of any read, write or transaction back to that request', { tags: 'long' }, () => {
   const text = fc.constantFrom('', 'a', 'b', 'a b', '-k', "it's", '"$x" \\', '#', 'EOF', '颜色').map(utf8Encode);
   const range = { key: text, rangeEnd: fc.oneof(text, fc.constantFrom('', '\0')) };
-  const [flag, number] = [fc.boolean(), fc.constantFrom(0, 0, 1, 7)];
+  const flag = fc.boolean();
+  const number = fc.constantFrom(0, 0, 1, 7);
   const lease = fc.constantFrom(0n, 0x1fn, (1n << 64n) - 2n).map(toId64);
   const operation = fc.oneof(
     fc.record({ type: fc.constant('put'), key: text, value: text, lease, prevKv: flag, ignoreValue: flag, ignoreLease: flag }),

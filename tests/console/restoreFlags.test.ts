@@ -2,7 +2,8 @@
 import { expect, it } from 'vitest';
 import { checkPeerUrls } from '../../src/console/commands/restoreFlags.ts';
 
-const [LOCAL, OTHER] = ['http://localhost:2380', 'http://127.0.0.2:2380'];
+const LOCAL = 'http://localhost:2380';
+const OTHER = 'http://127.0.0.2:2380';
 const MISSING = `--initial-cluster has a=${OTHER} but missing from --initial-advertise-peer-urls=${LOCAL}`;
 
 it.each([

@@ -97,7 +97,8 @@ test('a submission from either tab holds everything that was done in both', asyn
       await test.step(`seed ${seed}: ${step} in tab ${tab === page ? 1 : 2}`, async () => {
         await showHandIn(observerTab); // it is open before the change
         if (step === 'answer') {
-          const [question, choice] = [model.answers.lastIndexOf(undefined), below(prng, 2)];
+          const question = model.answers.lastIndexOf(undefined);
+          const choice = below(prng, 2);
           await answer(tab, question, choice);
           model.answers[question] = choice;
         } else if (step === 'attempt') model.actions = [...(await attempt(tab, 2 + below(prng, 4)))];

@@ -49,7 +49,8 @@ const tabId = (page: Page) => page.evaluate(() => sessionStorage.getItem('etcdsc
 
 /** Waits until the run and its branch tree are committed. A tab that closes may lose a write in progress. @param present the active branch */
 async function waitUntilStored(page: Page, present: number): Promise<void> {
-  const [tab, live] = [await tabId(page), await inPage(page, (run) => run.live())];
+  const tab = await tabId(page);
+  const live = await inPage(page, (run) => run.live());
   await expect.poll(() => storedValue(page, 'etcdscope', 'places', tab)).toMatchObject({ live });
   await expect.poll(() => storedValue(page, 'etcdscope.branches', 'trees', tab)).toMatchObject({ tree: { present } });
 }

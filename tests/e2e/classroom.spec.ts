@@ -48,7 +48,8 @@ test('the notes window controls the presentation, which shows no controls', asyn
   for (const name of ['Play', 'Replay', 'Theme', 'Keys']) await expect(page.getByRole('button', { name })).toHaveCount(0);
 
   // Vote, discuss, vote again.
-  const [first, second] = [notes.getByLabel('Votes', { exact: true }), notes.getByLabel('Votes after discussion')];
+  const first = notes.getByLabel('Votes', { exact: true });
+  const second = notes.getByLabel('Votes after discussion');
   await expect(first).toHaveAttribute('placeholder', /such as 12 5$/);
   await first.fill('5 12 1');
   await first.press('Enter');

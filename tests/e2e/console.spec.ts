@@ -167,7 +167,8 @@ test('the console opens on request, keeps its height, never covers the stage, an
     return box;
   };
   const expectNoOverlap = async () => {
-    const [stage, console] = [await boxOf('stage'), await boxOf('prompt')];
+    const stage = await boxOf('stage');
+    const console = await boxOf('prompt');
     expect(stage.x + stage.width).toBeLessThanOrEqual(console.x);
     expect(stage.height).toBeGreaterThan(149);
     return console.height;

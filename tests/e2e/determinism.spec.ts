@@ -22,7 +22,9 @@ interface LiveState {
 function readLiveState(page: Page): Promise<LiveState> {
   return inPage(page, async (run) => {
     await run.prove();
-    const [at, hash, digests] = [run.live(), run.traceHash(), await run.digests()];
+    const at = run.live();
+    const hash = run.traceHash();
+    const digests = await run.digests();
     return { at, hash, digests, plan: { scenario: run.scenario, journal: run.journal() }, proof: run.state().proof };
   });
 }
@@ -69,7 +71,8 @@ test(
 );
 
 test('chaos injects the faults of its seed, and the workers agree with Node on every kind', MEMBER_WORKERS, async ({ page }) => {
-  const [seed, duration] = [4330, 18];
+  const seed = 4330;
+  const duration = 18;
   await openPage(page);
   await advanceBy(page, 1_000);
   await expectMemberWorkers(page, 5);

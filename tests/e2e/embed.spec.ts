@@ -84,11 +84,9 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
   test('touches go to the host page until the frame is tapped', async ({ page, baseURL }) => {
     const [frame] = await openSlide(page, baseURL, 1);
-    const [capturesInput, hitTagName] = [
-      () => frame?.locator('main').getAttribute('data-held'),
-      // A point on a link or a member.
-      () => frame?.evaluate(() => document.elementFromPoint(200, 120)?.tagName),
-    ];
+    const capturesInput = () => frame?.locator('main').getAttribute('data-held');
+    // A point on a link or a member.
+    const hitTagName = () => frame?.evaluate(() => document.elementFromPoint(200, 120)?.tagName);
     expect([await capturesInput(), await hitTagName()]).toEqual(['false', 'MAIN']);
     await frame?.locator('main').tap({ position: { x: 10, y: 10 } });
     await expect.poll(capturesInput).toBe('true');

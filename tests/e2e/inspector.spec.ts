@@ -73,7 +73,8 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
       await expect(inspector.locator('[data-holds="false"]')).toContainText('version("stock") > "0"');
       await expect(inspector.locator('[data-taken="true"]')).toContainText('put refused yes');
       // The console stays open, below the inspector.
-      const [box, output] = [await inspector.boundingBox(), await scrollback.boundingBox()];
+      const box = await inspector.boundingBox();
+      const output = await scrollback.boundingBox();
       if (box === null || output === null) throw new Error('the inspector or the console has no box');
       expect(box.y + box.height).toBeLessThan(output.y);
       expect(box.height).toBeGreaterThan(300);
@@ -157,7 +158,8 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
   });
 
   // Term 2 is long over.
-  const [election, rival] = [button('Why did n3 win term 2?'), button('Why did n3 win term 2 and not n2?')];
+  const election = button('Why did n3 win term 2?');
+  const rival = button('Why did n3 win term 2 and not n2?');
   await ask(page, 'why did n3 win and not n2?', {
     clicks: [...viewControls(page, 'inspector'), election, rival],
     byKeyboard: () => fromOverview(election, rival),

@@ -77,7 +77,8 @@ test('the second click of a double click is ignored if the button has changed', 
   await openPage(page);
   const box = await actionButton(page, 'split').boundingBox();
   if (box === null) throw new Error('the button has no box');
-  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+  const x = box.x + box.width / 2;
+  const y = box.y + box.height / 2;
   const countWalls = async () => {
     await advanceBy(page, 1_000);
     return inPage(page, (run) => run.frame().walls.length);

@@ -295,7 +295,9 @@ function findCoveredControls(page: Page): Promise<string[]> {
     if (members.length === 0) covered.push('the cluster is not there');
     for (const member of members) {
       const circle = member.querySelector('circle')?.getBoundingClientRect() ?? member.getBoundingClientRect();
-      const [x, y, r] = [circle.x + circle.width / 2, circle.y + circle.height / 2, circle.width * 0.3];
+      const x = circle.x + circle.width / 2;
+      const y = circle.y + circle.height / 2;
+      const r = circle.width * 0.3;
       const offsets = [
         [0, 0],
         [r, 0],

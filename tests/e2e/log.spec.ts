@@ -81,7 +81,8 @@ test('Figure 7', async ({ page }) => {
 test('in free play a row is one line, and the start-up entries are one cell that opens', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 657 });
   await openPage(page);
-  const [first, second] = [await logCell(page, 1, 14).boundingBox(), await logCell(page, 2, 14).boundingBox()];
+  const first = await logCell(page, 1, 14).boundingBox();
+  const second = await logCell(page, 2, 14).boundingBox();
   expect((second?.y ?? 0) - (first?.y ?? 0)).toBe(26);
   await expect(logCell(page, 1, 14).getByText('color=red')).toBeInViewport({ ratio: 0.99 });
   const startUp = page.getByRole('grid', { name: 'Raft log' }).getByRole('button', { name: 'start-up' });

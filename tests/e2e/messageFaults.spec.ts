@@ -13,7 +13,8 @@ test('one AppendEntries is dropped in the past, and the leader repairs the log',
   await typeLine(page, 'put lost 1');
   await advanceUntil(page, (run) => run.frame().flights.some(({ kind }) => kind === 'append'), { stride: 4_000 });
   const { id, to } = await inPage(page, async (run) => {
-    const [inFlightAt, flight] = [run.live(), run.frame().flights.find(({ kind }) => kind === 'append')];
+    const inFlightAt = run.live();
+    const flight = run.frame().flights.find(({ kind }) => kind === 'append');
     // The run gets ahead, so that the message has long arrived there.
     await run.advanceTo(inFlightAt + 200_000);
     run.seek(inFlightAt);

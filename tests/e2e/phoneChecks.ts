@@ -14,7 +14,8 @@ function obscured(selectors: readonly string[]): string[] {
     if (elements.length === 0) return `no ${selector}`;
     return elements.flatMap((element) => {
       const { left, right, top, bottom } = element.getBoundingClientRect();
-      const [x, y] = [(left + right) / 2, (top + bottom) / 2];
+      const x = (left + right) / 2;
+      const y = (top + bottom) / 2;
       const isAt = (atX: number, atY: number) => element.contains(document.elementFromPoint(atX, atY));
       const isWhole = isAt(x, top + 3) && isAt(x, bottom - 3) && isAt(left + 3, y) && isAt(right - 3, y);
       return isWhole ? [] : `${selector}: ${element.textContent?.slice(0, 30)}`;

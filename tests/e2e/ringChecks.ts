@@ -50,7 +50,8 @@ export function inspectRing(page: Page): Promise<RingReport> {
       y: from.y + (to.y - from.y) * t,
     });
     const distance = (line: ReturnType<typeof endsOf>, { x, y }: Point) => {
-      const [dx, dy] = [line.to.x - line.from.x, line.to.y - line.from.y];
+      const dx = line.to.x - line.from.x;
+      const dy = line.to.y - line.from.y;
       const near = along(line, Math.max(0, Math.min(1, ((x - line.from.x) * dx + (y - line.from.y) * dy) / (dx * dx + dy * dy))));
       return Math.hypot(near.x - x, near.y - y);
     };
@@ -109,7 +110,8 @@ export function inspectRing(page: Page): Promise<RingReport> {
     // The labels of messages are on the canvas, and their text version has their bounds.
     for (const element of all('[data-flight-label]')) {
       const [x = 0, y = 0, width = 0, height = 0] = (element.getAttribute('data-flight-label') ?? '').split(',').map(Number);
-      const [left, top] = [box.x + x, box.y + y];
+      const left = box.x + x;
+      const top = box.y + y;
       labels.push({ element, name: `"${element.textContent}"`, owner: null, left, top, right: left + width, bottom: top + height });
     }
     const distanceFrom = ({ left, right, top, bottom }: (typeof labels)[number], { x, y }: Point) =>

@@ -59,10 +59,14 @@ test('the members move gradually into the room that the log leaves', async ({ pa
   // Each frame lasts 16 ms, however slow the machine is.
   await page.addInitScript(() => {
     const request = window.requestAnimationFrame;
-    let [real, now] = [0, performance.now()];
+    let real = 0;
+    let now = performance.now();
     window.requestAnimationFrame = (callback) =>
       request((time) => {
-        if (time !== real) [real, now] = [time, now + 16];
+        if (time !== real) {
+          real = time;
+          now = now + 16;
+        }
         callback(now);
       });
   });

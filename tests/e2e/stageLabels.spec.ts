@@ -78,7 +78,9 @@ function drawSituation(prng: Prng, members: number, turn: number) {
   const first = between(prng, 0, members - 1);
   const ring = Array.from({ length: members }, (_, i) => ((first + i) % members) + 1);
   const size = between(prng, 1, Math.ceil(members / 2) - 1);
-  const [one = 0, other = 0, reader = 0] = [ring[0], ring.at(-1), ring.at(-2)];
+  const one = ring[0] ?? 0;
+  const other = ring.at(-1) ?? 0;
+  const reader = ring.at(-2) ?? 0;
   const wall = { x1: between(prng, 0, 10) / 10, y1: 0, x2: between(prng, 0, 10) / 10, y2: 1 };
   // The reader keeps running, so that its result is known.
   const faults = [0, 1, 2, 3].flatMap((i) => {

@@ -24,7 +24,8 @@ test('the tutorial’s session with keys and values drawn from a seed', async ({
 });
 
 async function playSession(page: Page, { name, value, folder, jobs, values, changed }: Session): Promise<void> {
-  const [first, second] = [`${folder}${jobs[0]}`, `${folder}${jobs[1]}`];
+  const first = `${folder}${jobs[0]}`;
+  const second = `${folder}${jobs[1]}`;
   const parent = folder.slice(0, -1);
   expect(await runLine(page, `put ${name} ${value}`)).toEqual(['OK']);
   expect(await runLine(page, `get ${name}`)).toEqual([name, value]);

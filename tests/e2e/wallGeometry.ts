@@ -28,12 +28,14 @@ export async function wallBetween(page: Page, side: readonly number[]): Promise<
     });
     const near = centres.filter(({ member }) => side.includes(member));
     const far = centres.filter(({ member }) => !side.includes(member));
-    const [a, b] = [centroid(near), centroid(far)];
+    const a = centroid(near);
+    const b = centroid(far);
     const length = Math.hypot(a.x - b.x, a.y - b.y);
     const across = { x: (a.x - b.x) / length, y: (a.y - b.y) / length };
     const along = { x: -across.y, y: across.x };
     const depth = ({ x, y }: { x: number; y: number }) => x * across.x + y * across.y;
-    const [front, back] = [Math.min(...near.map(depth)), Math.max(...far.map(depth))];
+    const front = Math.min(...near.map(depth));
+    const back = Math.max(...far.map(depth));
     if (front <= back) throw new Error('no straight line separates these members');
     const pointAt = (shift: number, distance: number) => {
       const d = (front + back) / 2 + shift - depth(a);

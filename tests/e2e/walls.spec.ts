@@ -15,7 +15,8 @@ async function dragLabel(page: Page, offset: { readonly x: number; readonly y: n
   await expect(label).toHaveCount(1);
   const box = await label.boundingBox();
   if (box === null) throw new Error('the wall has no label');
-  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+  const x = box.x + box.width / 2;
+  const y = box.y + box.height / 2;
   await page.mouse.move(x, y);
   await page.mouse.down();
   // The stage captures the pointer with the first move, which must therefore stay on it.
@@ -86,7 +87,8 @@ test('choosing the sides', async ({ page }) => {
     const [minority = [], majority = []] = before.map((members) => members?.split(' ') ?? []).sort((a, b) => a.length - b.length);
     const mean = (members: readonly string[], axis: 0 | 1) =>
       members.reduce((sum, member) => sum + (centres[Number(member) - 1]?.[axis] ?? 0), 0) / members.length;
-    const [x, y] = [mean(majority, 0) - mean(minority, 0), mean(majority, 1) - mean(minority, 1)];
+    const x = mean(majority, 0) - mean(minority, 0);
+    const y = mean(majority, 1) - mean(minority, 1);
     await dragLabel(page, { x: 0.7 * x, y: 0.7 * y });
     await expect(page.locator('[data-wall]')).toHaveCount(1);
     await expect.poll(() => islands(page)).not.toEqual(before);

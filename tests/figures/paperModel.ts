@@ -13,7 +13,8 @@ export function keyOf(logs: Logs): string {
 }
 
 function grantsVote(voter: Terms, candidate: Terms): boolean {
-  const [mine, theirs] = [voter.at(-1) ?? 0, candidate.at(-1) ?? 0];
+  const mine = voter.at(-1) ?? 0;
+  const theirs = candidate.at(-1) ?? 0;
   return theirs > mine || (theirs === mine && candidate.length >= voter.length);
 }
 

@@ -8,9 +8,12 @@ import { attemptChallenge, txn } from './attemptChallenge.ts';
 
 const attempt = (commands: readonly string[]) => attemptChallenge('L24', commands);
 
-const [FRESH, STALE] = ['put report fresh', 'put report stale'];
-const [BOB_HOLDS, ALICE_HOLDS] = ['create("job/bob") = "3"', 'create("job/alice") = "2"'];
-const [BOB, ALICE] = [txn(BOB_HOLDS, FRESH), txn(ALICE_HOLDS, STALE)];
+const FRESH = 'put report fresh';
+const STALE = 'put report stale';
+const BOB_HOLDS = 'create("job/bob") = "3"';
+const ALICE_HOLDS = 'create("job/alice") = "2"';
+const BOB = txn(BOB_HOLDS, FRESH);
+const ALICE = txn(ALICE_HOLDS, STALE);
 
 const nestedRange = JSON.stringify({
   success: [

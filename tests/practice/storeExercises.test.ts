@@ -93,7 +93,8 @@ const sumOf = (outcome: StoreOutcome) =>
 /** Whether the numbers contradict each other, whatever the commands were. */
 function isImpossible(outcome: StoreOutcome): boolean {
   if (outcome.type !== 'metadata') return false;
-  const [updates, laterRevisions] = [outcome.version - 1, outcome.modRevision - outcome.createRevision];
+  const updates = outcome.version - 1;
+  const laterRevisions = outcome.modRevision - outcome.createRevision;
   return updates > laterRevisions || updates < Math.min(1, laterRevisions);
 }
 

@@ -26,7 +26,8 @@ function damage(text: string, prng: Prng, letters: string): string {
     const at = below(prng, damaged.length + 1);
     const letter = letters[below(prng, letters.length)] ?? '';
     const length = below(prng, 12);
-    const [head, tail] = [damaged.slice(0, at), damaged.slice(at)];
+    const head = damaged.slice(0, at);
+    const tail = damaged.slice(at);
     const mutations = [
       head + letter + tail.slice(1),
       head + letter + tail,

@@ -87,7 +87,8 @@ test('random values differ between calls and repeat in the same run', async () =
     `awk 'BEGIN { srand(); print rand(), srand() }' | put awk`,
     `printf '%(%F %T)T %(%s)T' | put time`,
   ].join('\n');
-  const [first, second] = [openPrompt(), openPrompt()];
+  const first = openPrompt();
+  const second = openPrompt();
   await first.paste(script);
   await second.paste(script);
   const store = await first.store();

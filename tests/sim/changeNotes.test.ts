@@ -20,7 +20,8 @@ test.each(seedsOf(4))('seed %i', (seed) => {
   const draw = drawFrom(seed);
   let compared = 0;
   for (let step = 0; step < 60; step++) {
-    const [leader, [follower = 0]] = [leaderOf(cluster), followersOf(cluster)];
+    const leader = leaderOf(cluster);
+    const [follower = 0] = followersOf(cluster);
     if (leader !== 0) ask(cluster, requestOf(draw, step), [leader]);
     if (step % 20 === 10) act(cluster, { type: 'crash', member: follower });
     if (step % 20 === 19) for (const ordinal of [1, 2, 3]) act(cluster, { type: 'restart', member: ordinal });

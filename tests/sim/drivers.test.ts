@@ -183,7 +183,8 @@ describe('a copy of a run', () => {
   test('can diverge', () => {
     const original = createInlineRun({ ...plan.scenario, uneven: {} });
     advanceInline(original, 5 * SECOND);
-    const [left, right] = [cloneInlineRun(original), cloneInlineRun(original)];
+    const left = cloneInlineRun(original);
+    const right = cloneInlineRun(original);
     for (const member of [1, 2, 3]) actInline(left, { type: 'crash', member });
     advanceInline(left, 9 * SECOND);
     advanceInline(right, 9 * SECOND);

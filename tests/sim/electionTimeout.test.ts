@@ -20,7 +20,8 @@ import {
 } from '../../src/sim/index.ts';
 import { act, ask, type Cluster, createCluster, createLedCluster, followersOf, leaderOf, pass, put } from './support.ts';
 
-const [CANDIDATE, LEADER] = [2, 3];
+const CANDIDATE = 2;
+const LEADER = 3;
 
 const termOf = ({ run }: Cluster, member: number) => run.hosts.get(member)?.member.raft.term ?? 0;
 const roles = (rows: readonly Row[], role: number, term: number) =>

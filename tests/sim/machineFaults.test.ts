@@ -149,7 +149,8 @@ test.each([
   { type: 'disk', syncTime: 730 * MILLISECOND },
 ] as const)('the election timer expires when its row says, with %j', (fault) => {
   const cluster = createLedCluster(3);
-  const [leader, [member = 0, other = 0]] = [leaderOf(cluster), followersOf(cluster)];
+  const leader = leaderOf(cluster);
+  const [member = 0, other = 0] = followersOf(cluster);
   act(cluster, { ...fault, member });
   ask(cluster, put('a', '1'), [leader]);
   pass(cluster, 15 * MILLISECOND);

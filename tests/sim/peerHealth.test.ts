@@ -111,9 +111,11 @@ const medianGap = (times: readonly number[]) =>
 
 /** Expects the same lines, which begin at the same time and repeat at the same interval, given the phase of etcd's timers. */
 function expectSameLog(ours: Log, real: Log, end: number): void {
-  const [found, expected] = [timesByLine(ours, end), timesByLine(real, end)];
+  const found = timesByLine(ours, end);
+  const expected = timesByLine(real, end);
   for (const line of new Set([...found.keys(), ...expected.keys()])) {
-    const [ourTimes, times] = [found.get(line) ?? [], expected.get(line) ?? []];
+    const ourTimes = found.get(line) ?? [];
+    const times = expected.get(line) ?? [];
     // The prober reports every 30 s while all is well, and the leader asks for versions every 4 s.
     const tolerance = line.includes('prober') ? 30 : 5;
     expect.soft(Math.abs((ourTimes[0] ?? end) - (times[0] ?? end)), `first ${line}`).toBeLessThan(tolerance);
@@ -122,7 +124,8 @@ function expectSameLog(ours: Log, real: Log, end: number): void {
 }
 
 test.each(Object.keys(CASES).filter((name) => name !== 'no catch-up entries'))('%s', (name) => {
-  const [steps = [], real] = [CASES[name], RECORDED[name]];
+  const steps = CASES[name] ?? [];
+  const real = RECORDED[name];
   if (real === undefined) throw new Error('the case has not been recorded');
   const ours = play(steps, real.times);
   // After a heal, etcd's streams wait for TCP's next retransmission, and may break once more.

@@ -99,7 +99,9 @@ it('shows a client on each side of a partition, and tells an old and an uncommit
 it('captions the last step of a txn with the branch that ran', () => {
   const compare = [{ key: 'a', rangeEnd: '', target: 'version', result: 'equal', version: 1 }] as const;
   const action = askAt(1, 1, { type: 'txn', compare, success: [], failure: [get('a')] });
-  const [scenario, journal, end] = [freshScenario(1, 1), [{ at: 3 * SECOND, order: 0, action }], 4 * SECOND];
+  const scenario = freshScenario(1, 1);
+  const journal = [{ at: 3 * SECOND, order: 0, action }];
+  const end = 4 * SECOND;
   const history = createHistory(scenario);
   replayHistory(history, journal, end);
   const frame = open(scenario, journal, end).frame();
@@ -124,7 +126,8 @@ it.each(['healed', 'election'] as const)('ends a term’s leadership when its le
 
 it('finds the first difference of two runs in a commit index, long before their roles differ', async () => {
   const { scenario, journal, end } = (await loadLabRun('commit-old-term-entries')).run;
-  const [unsafe, restored] = [open(scenario, journal, end), open(withSwitches(scenario, []), journal, end)];
+  const unsafe = open(scenario, journal, end);
+  const restored = open(withSwitches(scenario, []), journal, end);
   const first = firstDifference(unsafe, restored) ?? 0;
   const differingAt = (time: number) => {
     for (const run of [unsafe, restored]) run.seek(time);

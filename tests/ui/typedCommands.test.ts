@@ -33,7 +33,9 @@ function openConsole(settings: Partial<Scenario> = {}) {
     said,
     /** Returns the command's result, and checks that no inner request had one before it. */
     async type(line: string, interruptAfter = Number.POSITIVE_INFINITY) {
-      const [seen, before, since] = [new Set<string | undefined>(), said(), run.live()];
+      const seen = new Set<string | undefined>();
+      const before = said();
+      const since = run.live();
       void store.getState().shell(1)?.enter(line);
       do {
         await wait(run.live() - since < SECOND / 5 ? 0.002 : 0.1);

@@ -42,7 +42,8 @@ describe('the chart of a client history', () => {
   });
 
   it('puts a read after the write that it saw, even if their points are at the same instant', () => {
-    const [read, write] = [getX(1, [0, 10], 'a', 2), putX(2, [1, 9], 'a', 2)];
+    const read = getX(1, [0, 10], 'a', 2);
+    const write = putX(2, [1, 9], 'a', 2);
     const { linearization } = chartOf([read, write]);
     expect(linearization.map(({ operation }) => operation)).toEqual([write, read]);
     expect(linearization[0]?.point).toBeLessThan(linearization[1]?.point ?? 0);

@@ -29,7 +29,9 @@ describe('a vote can be split', () => {
   });
 
   test('unless one log is newer: its member may win', () => {
-    const [old, newer, newest] = [memberOf(1, '1 1 1', 1), memberOf(2, '1 1 2', 1), memberOf(3, '1 1 2 2', 1)];
+    const old = memberOf(1, '1 1 1', 1);
+    const newer = memberOf(2, '1 1 2', 1);
+    const newest = memberOf(3, '1 1 2 2', 1);
     expect(memberWithNewestLog([old, old, old])).toBeUndefined();
     expect(memberWithNewestLog([old, newer])).toBe(newer);
     expect(memberWithNewestLog([newer, newest, old])).toBe(newest);

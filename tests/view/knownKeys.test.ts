@@ -102,7 +102,8 @@ test('under random faults, it equals a client that reads its responses into a ma
     list();
     watch(5);
     const states = Array.from({ length: 60 }, (_, step) => {
-      const [roll, key] = [between(prng, 0, 9), pick(prng, [...'abcd'])];
+      const roll = between(prng, 0, 9);
+      const key = pick(prng, [...'abcd']);
       if (roll < 3) {
         ask(put(key, `${step}`));
         store.set(key, `${step}`);
@@ -125,7 +126,8 @@ test('under random faults, it equals a client that reads its responses into a ma
           else copy.delete(kv.key);
       }
       const keys = [...'abcd'].flatMap((each) => {
-        const [own, real] = [copy.get(each), store.get(each)];
+        const own = copy.get(each);
+        const real = store.get(each);
         if (own === undefined) return real === undefined ? [] : `${each} missing`;
         return each + own + (own === real ? '' : real === undefined ? ' deleted' : ' changed');
       });

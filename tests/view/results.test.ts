@@ -66,7 +66,8 @@ const PREFIX = { rangeEnd: prefixEnd('/a/') };
 function start({ scenario, journal, exampleCalls, nextCall } = freshRunSetup(5, 7)) {
   const run = createInlineRun(scenario, { journal });
   const createBuilder = () => createFrameBuilder(createRecording(scenario.members, scenario), ['n1', 'n2', 'n3', 'n4', 'n5']);
-  const [builder, checkpoint] = [createBuilder(), createViewCheckpoint(scenario.members)];
+  const builder = createBuilder();
+  const checkpoint = createViewCheckpoint(scenario.members);
   const context = createViewCheckpointContext(checkpoint, scenario, (order) => builder.recording.actions.get(order));
   let call = nextCall - 1;
   const frame = (time = run.kernel.now - 1) => project(builder, time);
@@ -121,7 +122,8 @@ describe('a result', () => {
   });
 
   it('has a Kubernetes key and a short JSON value in full', () => {
-    const [key, value] = ['/registry/pods/kube-system/coredns-5d78c', '{"phase":"Running","node":"a"}'];
+    const key = '/registry/pods/kube-system/coredns-5d78c';
+    const value = '{"phase":"Running","node":"a"}';
     expect(start().ask(put(key, value))).toContain(`${key} = ${value}.`);
   });
 
@@ -158,10 +160,8 @@ describe('a result', () => {
 
   it('tells an expired lease from a revoked and an unknown one', () => {
     const { ask, wait, label } = start();
-    const [grant, keepAlive] = [
-      { type: 'leaseGrant', id: LEASE, ttl: 3 },
-      { type: 'leaseKeepAlive', id: LEASE },
-    ] as const;
+    const grant = { type: 'leaseGrant', id: LEASE, ttl: 3 } as const;
+    const keepAlive = { type: 'leaseKeepAlive', id: LEASE } as const;
     const timeToLive = { type: 'leaseTimeToLive', id: LEASE, keys: false } as const;
     expect(ask(keepAlive)).toBe('Lease abc was not found.');
     expect(ask(grant)).toBe('A lease of 3 s was granted. Its id is abc (entry 16).');
@@ -182,10 +182,8 @@ describe('a result', () => {
   it('does not take a refused grant or revocation for the end of a lease', () => {
     const { ask, wait } = start();
     const grant = { type: 'leaseGrant', id: LEASE, ttl: 3 } as const;
-    const [revoke, keepAlive] = [
-      { type: 'leaseRevoke', id: LEASE },
-      { type: 'leaseKeepAlive', id: LEASE },
-    ] as const;
+    const revoke = { type: 'leaseRevoke', id: LEASE } as const;
+    const keepAlive = { type: 'leaseKeepAlive', id: LEASE } as const;
     ask({ ...grant, ttl: 1e10 });
     ask(revoke);
     expect(ask(keepAlive)).toBe('Lease abc was not found.');

@@ -55,7 +55,8 @@ it('of a put at a follower: forwarded, appended, persisted by the leader, then b
     };
     let frame = advance(6 * SECOND);
     const leader = leaderInline(run);
-    const [endpoint, request] = [leader === 1 ? 2 : 1, PUT];
+    const endpoint = leader === 1 ? 2 : 1;
+    const request = PUT;
     const call = { type: 'call', client: 1, call: 1, endpoints: [endpoint], request } as const;
     actInline(run, { ...call, timeout: 5 * SECOND, requireLeader: false, text: 'put' });
     const seen: string[] = [];

@@ -106,7 +106,8 @@ it('counts successes, errors and latency by second, also after a checkpoint', ()
   const checkpoint = createViewCheckpoint(3);
   const context = createViewCheckpointContext(checkpoint, run.kernel.scenario, (order) => run.kernel.journal[order]?.action);
   for (const output of outputs) updateViewCheckpoint(checkpoint, output, context);
-  const [restored, builder] = [createFrameBuilder(createRecording(3), NAMES), createTimelineBuilder(3)];
+  const restored = createFrameBuilder(createRecording(3), NAMES);
+  const builder = createTimelineBuilder(3);
   restoreRecording(restored, builder, checkpoint, run.kernel.journal, 9 * SECOND);
   expect(updateTimeline(builder, restored.recording).workload).toEqual(timeline.workload);
 });

@@ -267,7 +267,8 @@ export const VARIANTS: Readonly<Record<string, Readonly<Record<string, Incident>
       ...restoreBackup,
       async beforePaste(machines, lines, host, earlier) {
         if (host !== 3 || !MOVE.test(lines)) return;
-        const [backup, elsewhere] = [machines.path(3, 'backup.db'), machines.path(WORKSTATION, 'backup.db')];
+        const backup = machines.path(3, 'backup.db');
+        const elsewhere = machines.path(WORKSTATION, 'backup.db');
         renameSync(backup, elsewhere);
         await assert.rejects(machines.run(lines, host), /no such file/);
         renameSync(elsewhere, backup);

@@ -45,7 +45,8 @@ export async function runDrills(programs: string, report: (line: string) => void
 }
 
 async function casesOf(id: string): Promise<readonly Case[]> {
-  const [incident, steps] = [incidentOf(id), await commandsOf(id)];
+  const incident = incidentOf(id);
+  const steps = await commandsOf(id);
   const repairs = { 'on a new cluster': incident, 'with password auth': { ...incident, hasAuth: true }, ...VARIANTS[id] };
   return [
     ...Object.entries(repairs).map(

@@ -69,6 +69,7 @@ function byQuality(a: readonly Found[], b: readonly Found[]): number {
     -found.filter(({ read }) => !read.ok).length,
     Number(found.some(({ read }) => read.ok || read.error.code !== 'empty')),
   ];
-  const [first, second] = [scoresOf(a), scoresOf(b)];
+  const first = scoresOf(a);
+  const second = scoresOf(b);
   return second.map((score, i) => score - (first[i] ?? 0)).find((difference) => difference !== 0) ?? 0;
 }

@@ -39,7 +39,8 @@ export async function startEtcd(program: string): Promise<ClusterProcess> {
   const url = (i: number) => `http://127.0.0.1:${ports[i]}`;
   const peers = Array.from({ length: MEMBERS }, (_, i) => `m${i}=${url(i + MEMBERS)}`).join(',');
   const members = Array.from({ length: MEMBERS }, (_, i) => {
-    const [client, peer] = [url(i), url(i + MEMBERS)];
+    const client = url(i);
+    const peer = url(i + MEMBERS);
     const args = [
       ...['--name', `m${i}`, '--data-dir', join(folder, `m${i}`), '--log-level', 'error', '--initial-cluster', peers],
       ...['--listen-client-urls', client, '--advertise-client-urls', client],

@@ -78,7 +78,8 @@ export async function measureServeMemory(log: (line: string) => void): Promise<r
 
 /** Median latency in ms from a put at one member to its watch event at another. */
 async function watchDelay([first = '', second = '']: readonly string[]): Promise<number> {
-  const [writer, watcher] = [connect(`http://${first}`), connect(`http://${second}`)];
+  const writer = connect(`http://${first}`);
+  const watcher = connect(`http://${second}`);
   const stream = open(watcher, '/etcdserverpb.Watch/Watch');
   stream.write(encodeFrame(bytesField(1, bytesField(1, 'watched'))));
   const nextMessage = () => new Promise((fulfil) => stream.once('data', fulfil));

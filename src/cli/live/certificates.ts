@@ -13,7 +13,8 @@ export function readCertificates(pathOf: (option: 'cacert' | 'cert' | 'key') => 
   const ca = caPath === '' ? undefined : readFile('--cacert', caPath);
   if (ca !== undefined) certificateIn(ca, `--cacert ${caPath}`);
   if (certPath === '') return { ca };
-  const [cert, key] = [readFile('--cert', certPath), readFile('--key', keyPath)];
+  const cert = readFile('--cert', certPath);
+  const key = readFile('--key', keyPath);
   if (!certificateIn(cert, `--cert ${certPath}`).checkPrivateKey(keyIn(key, `--key ${keyPath}`)))
     throw new UsageError(`the key in --key ${keyPath} does not match --cert ${certPath}`);
   return { ca, cert, key };

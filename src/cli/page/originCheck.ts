@@ -20,6 +20,7 @@ export function newKey(): string {
 
 /** Compares in constant time. */
 export function isKey(given: string, key: string): boolean {
-  const [one, other] = [Buffer.from(given), Buffer.from(key)];
+  const one = Buffer.from(given);
+  const other = Buffer.from(key);
   return one.length === other.length && timingSafeEqual(one, other);
 }

@@ -26,7 +26,8 @@ export function openControl(execute: (line: string) => Promise<ControlResponse>,
     });
   });
   async function route(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const [path = '', rest] = [request.url?.slice(0, key.length), request.url?.slice(key.length)];
+    const path = request.url?.slice(0, key.length) ?? '';
+    const rest = request.url?.slice(key.length);
     if (!isKey(path, key)) sendError(response, 403, 'the key in the URL is missing or wrong');
     else if (request.method === 'POST' && rest === '') await executeLines(request, response, execute);
     else if (request.method === 'GET' && rest === '/run') sendRun(response, save());

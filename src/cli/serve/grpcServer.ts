@@ -130,7 +130,8 @@ function timeoutOf(headers: IncomingHttpHeaders): number | string | undefined {
   if (text === undefined) return undefined;
   if (text.length < 2 || text.length > 9)
     return `transport: timeout string is too ${text.length < 2 ? 'short' : 'long'}: "${text}"`;
-  const [amount, unit] = [text.slice(0, -1), TIMEOUT_UNITS[text.slice(-1)]];
+  const amount = text.slice(0, -1);
+  const unit = TIMEOUT_UNITS[text.slice(-1)];
   if (unit === undefined) return `transport: timeout unit is not recognized: "${text}"`;
   return /^\d+$/.test(amount) ? Number(amount) * unit : `strconv.ParseUint: parsing "${amount}": invalid syntax`;
 }

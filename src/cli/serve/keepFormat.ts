@@ -65,7 +65,8 @@ export function* snapshotRecords({ snapshot, state }: SnapshotRecord, options: S
     bytes += versionSize(version);
     if (bytes < BATCH_BYTES) continue;
     yield { type: 'versions', rows };
-    [rows, bytes] = [[], 0];
+    rows = [];
+    bytes = 0;
   }
   if (rows.length > 0) yield { type: 'versions', rows };
 }

@@ -177,7 +177,8 @@ function readCommand(step: Reader, members: number): TranscriptStep {
 
 function expandRepeat(repeat: Reader, { length }: readonly Json[]): string {
   if (length !== 2) return repeat.reject('is not [text, times]');
-  const [text, times] = [repeat.at(0).parse(string), repeat.at(1).parse(integer(0, 10_000_000))];
+  const text = repeat.at(0).parse(string);
+  const times = repeat.at(1).parse(integer(0, 10_000_000));
   return text.length * times > MAX_REPEATED_CHARACTERS ? repeat.reject('is more than 100 million characters') : text.repeat(times);
 }
 

@@ -222,7 +222,9 @@ export function* resolveTls(
   endpoints: readonly string[],
   specs: Readonly<Record<'cert' | 'key' | 'cacert' | 'insecureTransport', FlagSpec>> & { readonly insecureSkipVerify?: FlagSpec },
 ): Steps<Result<Connection['tls'], ExitCode>> {
-  const [cert, key, cacert] = [textFlag(flags, specs.cert), textFlag(flags, specs.key), textFlag(flags, specs.cacert)];
+  const cert = textFlag(flags, specs.cert);
+  const key = textFlag(flags, specs.key);
+  const cacert = textFlag(flags, specs.cacert);
   const file = [cert, key, cacert].find((name) => name !== '' && !CERTIFICATE.test(name)) ?? '';
   const skipsVerify = specs.insecureSkipVerify !== undefined && boolFlag(flags, specs.insecureSkipVerify);
   const usesTls = cert !== '' || cacert !== '' || (skipsVerify && endpoints.some((endpoint) => /^https:/i.test(endpoint)));

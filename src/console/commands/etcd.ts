@@ -58,7 +58,8 @@ export function* etcd(typed: readonly string[], env: Readonly<Record<string, str
 }
 
 function* openDataDirectory(path: string): Steps<MemberStart['restored'] | 'invalid' | 'withoutWal'> {
-  const [dbPath, walPath] = [`${path}/${DB_FILE}`, `${path}/member/wal/${WAL_NAME}`];
+  const dbPath = `${path}/${DB_FILE}`;
+  const walPath = `${path}/member/wal/${WAL_NAME}`;
   const db = yield { type: 'openSnapshot', path: dbPath };
   const found = db.type === 'snapshot' ? db.found : undefined;
   if (typeof found !== 'object') return found;

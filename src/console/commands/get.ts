@@ -88,7 +88,8 @@ export function* getRequest(context: Pick<CommandContext, 'name' | 'flags' | 'ar
     ['CreateRev', GET.minCreateRev, GET.maxCreateRev],
     ['ModRev', GET.minModRev, GET.maxModRev],
   ] as const) {
-    const [min, max] = [bigFlag(flags, minFlag), bigFlag(flags, maxFlag)];
+    const min = bigFlag(flags, minFlag);
+    const max = bigFlag(flags, maxFlag);
     if (max > 0n && min > max)
       return fail(yield* exitWithUsage(context, `getMin${what}(=${min}) > getMax${what}(=${max})`, EXIT.badFeature));
   }

@@ -107,7 +107,8 @@ function lookalikesIn(line: string, corrected: string): string {
 export function suggestCompare(line: string): string | undefined {
   const [, target = '', key = '', operator = '', value = ''] =
     COMPARE.exec(withAsciiSyntax(line).trim()) ?? COMPARE.exec(toAscii(line).trim()) ?? [];
-  const [known, sign] = [lookUp(TARGETS, target.toLowerCase().replace(/[_-]/g, '')), lookUp(OPERATORS, operator)];
+  const known = lookUp(TARGETS, target.toLowerCase().replace(/[_-]/g, ''));
+  const sign = lookUp(OPERATORS, operator);
   if (known === undefined || sign === undefined) return undefined;
   const suggestionText = `${VALID_TARGET.test(target) ? target : known}(${inQuotes(key)}) ${sign} ${inQuotes(value)}`;
   return parseCompare(utf8Encode(suggestionText)).ok ? suggestionText : undefined;

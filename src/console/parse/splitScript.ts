@@ -26,7 +26,11 @@ export function splitScript(script: string): ScriptCommand[] {
   let stderr: Sink | undefined;
   const end = (next: ScriptCommand['after'], at: number): void => {
     if (text.trim() !== '') commands.push({ text, at: from, after, stdout, stderr });
-    [after, from, text, stdout, stderr] = [next, at, '', undefined, undefined];
+    after = next;
+    from = at;
+    text = '';
+    stdout = undefined;
+    stderr = undefined;
   };
   for (let i = 0; i < script.length; ) {
     const rest = script.slice(i);

@@ -164,7 +164,8 @@ export function* nextStreamEvent(keeper: LeaseKeeper, stream: StreamNumber): Ste
  * @returns the child's exit code, or undefined if an interrupt ended it
  */
 export function* runChildProgram(keeper: LeaseKeeper, child: Program, ignoresInterrupts = false): Steps<number | undefined> {
-  const [calls, streams] = [keeper.calls + CHILD_NUMBER_OFFSET, keeper.streams + CHILD_NUMBER_OFFSET];
+  const calls = keeper.calls + CHILD_NUMBER_OFFSET;
+  const streams = keeper.streams + CHILD_NUMBER_OFFSET;
   const open = new Set<StreamNumber>();
   let catchesInterrupts = false;
   let step = child.next({ type: 'done' });

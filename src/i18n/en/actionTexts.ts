@@ -68,7 +68,8 @@ export function nameFaults(
   faults: readonly ActionDescription[],
 ): { readonly named: readonly string[]; readonly more: number } {
   const named = faults.slice(0, NAMED_FAULTS).map((fault) => {
-    const [texts, subject] = [actions[fault.is], subjectOf(fault, { member: (member) => `n${member}`, client: String })];
+    const texts = actions[fault.is];
+    const subject = subjectOf(fault, { member: (member) => `n${member}`, client: String });
     return texts.active?.(subject) ?? texts.done(subject);
   });
   return { named, more: faults.length - named.length };

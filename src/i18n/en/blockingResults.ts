@@ -55,7 +55,8 @@ export function describeBlocking(result: BlockingResult, names: Names): Wording 
 
 export function describeLock(status: LockStatus, client: ClientName, isPast = false): Wording {
   const isLock = status.kind === 'lock';
-  const [subject, target] = [client(status.client, 'start'), isLock ? `lock ${status.name}` : election(status.name)];
+  const subject = client(status.client, 'start');
+  const target = isLock ? `lock ${status.name}` : election(status.name);
   const holds = isPast ? (isLock ? 'got' : 'won') : isLock ? 'holds' : 'has won';
   switch (status.state) {
     case 'waiting': {

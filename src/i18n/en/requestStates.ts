@@ -13,7 +13,9 @@ export function describeRequest(state: RequestState, isPast = false, isSimple = 
 export function wordRequest(state: RequestState, isPast = false, isSimple = false): RequestWording {
   const term = termsFor(isSimple);
   const tense = (now: string, past: string) => (isPast ? past : now);
-  const [is, has, waits] = [tense('is', 'was'), tense('has', 'had'), tense('waits', 'waited')];
+  const is = tense('is', 'was');
+  const has = tense('has', 'had');
+  const waits = tense('waits', 'waited');
   if (state.type === 'notConnected')
     return ['not connected', `The client ${is} ${state.isCutOff ? 'cut off from all members' : 'waiting to reconnect'}.`];
   const { member } = state;

@@ -36,7 +36,8 @@ function describe(result: CommandResult, names: Names): ResultWording {
 
 /** Returns the result's statement with the name of its client. */
 function withClient(result: CommandResult, names: Names): string {
-  const [client, member] = [names.client(result.client, 'start'), names.member(result.member)];
+  const client = names.client(result.client, 'start');
+  const member = names.member(result.member);
   const [, statement] = describe(result, names);
   if (namesItsClient(result)) return statement;
   if ((result.type === 'get' || result.type === 'txn') && result.stale !== undefined)
@@ -172,7 +173,8 @@ function describeBranch({ succeeded, compareCount, falseCompare }: ResultOfType<
 }
 
 function describeGet({ count, returned, pair, range, revision, isPast }: ResultOfType<'get'>, member: string): ResultWording {
-  const [keys, at] = [plural(count, 'key'), `At revision ${revision}`];
+  const keys = plural(count, 'key');
+  const at = `At revision ${revision}`;
   if (isEmptyRange(range)) return ['empty range', `The range was empty, so ${member} returned no key.`, EMPTY_RANGE];
   if (count === 0) return ['no key', `${member} found ${range?.rangeEnd ? 'no key in that range' : 'no such key'}.`, `${at}.`];
   if (returned === undefined) return [keys, `${member} counted ${keys}.`, `${at}.`];

@@ -51,7 +51,8 @@ export function describeBlocking(result: BlockingResult, names: Names): ResultWo
 
 export function describeLock(status: LockStatus, client: ClientName, isPast = false): ResultWording {
   const isLock = status.kind === 'lock';
-  const [subject, target] = [client(status.client), isLock ? `锁 ${status.name}` : election(status.name)];
+  const subject = client(status.client);
+  const target = isLock ? `锁 ${status.name}` : election(status.name);
   const holds = isLock ? `${isPast ? '获得了' : '持有'}${target}` : `已在${target}中当选`;
   switch (status.state) {
     case 'waiting': {

@@ -27,7 +27,8 @@ function describe(result: CommandResult, names: Names): ResultWording {
 }
 
 function withClient(result: CommandResult, names: Names): string {
-  const [client, [, statement]] = [names.client(result.client), describe(result, names)];
+  const client = names.client(result.client);
+  const [, statement] = describe(result, names);
   if (namesItsClient(result)) return statement;
   if (result.type === 'put' || ('stale' in result && result.stale !== undefined)) return spaced`${client}${statement}`;
   if (result.type === 'failed' && result.effect !== 'diverged') return spaced`${client}的${statement}`;
@@ -126,7 +127,8 @@ function describeBranch({ succeeded, compareCount, falseCompare }: ResultOfType<
 }
 
 function describeGet({ count, returned, pair, range, revision, isPast }: ResultOfType<'get'>, member: string): ResultWording {
-  const [keys, at] = [`${count} 个 key`, `读自 revision ${revision}`];
+  const keys = `${count} 个 key`;
+  const at = `读自 revision ${revision}`;
   if (isEmptyRange(range)) return ['范围为空', `范围为空，${member} 没有返回任何 key。`, EMPTY_RANGE];
   if (count === 0) return ['没有查到 key', `${member} 没有查到匹配的 key。`, `${at}。`];
   if (returned === undefined) return [keys, `${member} 上共匹配 ${keys}。`, `${at}。`];

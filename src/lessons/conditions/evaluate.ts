@@ -107,7 +107,8 @@ function evaluate(expression: Expression, environment: ConditionEnvironment, bin
     }
     case 'binary': {
       const { operator, left, right } = expression;
-      const [a, b] = [evaluate(left, environment, bindings), evaluate(right, environment, bindings)];
+      const a = evaluate(left, environment, bindings);
+      const b = evaluate(right, environment, bindings);
       if (operator === '&&' || operator === '||') return combine([toBoolean(a), toBoolean(b)], operator === '||');
       return isNoValue(a) ? a : isNoValue(b) ? b : applyOperator(operator, a, b);
     }
@@ -119,7 +120,8 @@ function evaluate(expression: Expression, environment: ConditionEnvironment, bin
 function applyOperator(operator: Exclude<Operator, '&&' | '||'>, left: Value, right: Value): Value | NoValue {
   // A stored value is a string and may be compared with a computed number.
   if (operator === '==' || operator === '!=') return (String(left) === String(right)) === (operator === '==');
-  const [a, b] = [toNumber(left), toNumber(right)];
+  const a = toNumber(left);
+  const b = toNumber(right);
   if (Math.min(Math.abs(a), Math.abs(b)) > Number.MAX_SAFE_INTEGER && a === b)
     return { reason: 'numbers beyond 2^53 cannot be compared exactly' };
   switch (operator) {

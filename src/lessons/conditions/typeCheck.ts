@@ -123,7 +123,8 @@ class Checker {
   #binary(node: Extract<Syntax, { type: 'binary' }>): TypedExpression {
     const { operator } = node;
     if (operator === '&&' || operator === '||') {
-      const [left, right] = [this.condition(node.left), this.condition(node.right)];
+      const left = this.condition(node.left);
+      const right = this.condition(node.right);
       return { expression: { type: 'binary', operator, left, right, texts: node.texts }, result: 'boolean' };
     }
     // The operand whose type is known decides how a literal on the other side is read.

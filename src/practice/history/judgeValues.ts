@@ -47,7 +47,8 @@ export function findOrder(history: readonly KeyOperation[], answer?: number): re
 
 /** A put and the gets of its value are adjacent in any order, so one precedence between two such groups orders them whole. */
 function ruleOut(history: readonly KeyOperation[], value: number): ValueVerdict {
-  const [get, put] = [askedGet(history), putOf(history, value)];
+  const get = askedGet(history);
+  const put = putOf(history, value);
   if (put && precedes(get, put)) return { value, type: 'notYetWritten', put };
   const withValue = (wanted: number | undefined) => history.filter((each) => each.value === wanted);
   const reasons = history

@@ -35,7 +35,9 @@ function whyChosen(verdict: Exclude<ValueVerdict, { type: 'possible' }>): Histor
 
 /** Both values are possible. */
 function whyLeftOut(history: readonly KeyOperation[], value: number, preferred: number): HistoryMisconception {
-  const [get, put, other] = [askedGet(history), putOf(history, value), putOf(history, preferred)];
+  const get = askedGet(history);
+  const put = putOf(history, value);
+  const other = putOf(history, preferred);
   // A put that an earlier get has read has taken effect, even if it has not returned.
   const isPending = (write: KeyOperation) => !history.some((each) => each.value === write.value && precedes(each, get));
   if (put && isPending(put)) return put.isTimedOut ? 'timeoutFails' : 'effectAtReturn';

@@ -113,7 +113,9 @@ function openWatch(kv: Kv, command: ReadCommand): () => AskedRequests {
 }
 
 function runTxn(kv: Kv, command: TxnCommand) {
-  const [compare, success, failure] = [compareOf(command), requestOf(command.success), requestOf(getCommand(command.key))];
+  const compare = compareOf(command);
+  const success = requestOf(command.success);
+  const failure = requestOf(getCommand(command.key));
   const succeeded = compareHolds(kv, compare);
   const response = execute(kv, succeeded ? success : failure);
   assert(response !== undefined, 'a txn reads only the current revision');

@@ -12,7 +12,8 @@ const MAX_UINT32 = 0xffff_ffff;
 /** @param text must not contain a zero byte @param model the model, which is updated in place */
 export function compress(text: Bytes, model: CompressionModel): Bytes {
   const out: number[] = [];
-  let [low, high] = [0, MAX_UINT32];
+  let low = 0;
+  let high = MAX_UINT32;
   for (let at = 0; at <= text.length; at++) {
     const symbol = at === text.length ? END : text.charCodeAt(at);
     for (let shift = 7; shift >= 0; shift--) {
@@ -38,7 +39,9 @@ export function compress(text: Bytes, model: CompressionModel): Bytes {
 /** @param model in the same state as for {@link compress} @returns undefined as soon as the text exceeds `maxBytes` bytes */
 export function decompress(bytes: Bytes, model: CompressionModel, maxBytes: number): Bytes | undefined {
   const out: string[] = [];
-  let [low, high, value] = [0, MAX_UINT32, 0];
+  let low = 0;
+  let high = MAX_UINT32;
+  let value = 0;
   let at = 0;
   const next = () => (at < bytes.length ? bytes.charCodeAt(at++) : 0);
   for (let i = 0; i < 4; i++) value = ((value << 8) | next()) >>> 0;

@@ -146,7 +146,10 @@ function finishByte(model: CompressionModel, byte: number): void {
   model.bits = 1;
   const isLetter = byte >= 128 || ((byte | 32) >= 97 && (byte | 32) <= 122);
   if (isLetter) model.word = mix(model.word + byte);
-  else if (model.word !== 0) [model.previousWord, model.word] = [model.word, 0];
+  else if (model.word !== 0) {
+    model.previousWord = model.word;
+    model.word = 0;
+  }
   if (byte === QUOTE) {
     if (model.isQuoted) model.previousQuote = model.quote;
     model.isQuoted = !model.isQuoted;

@@ -204,6 +204,7 @@ function withDescription(schema: JsonObject, description: string | undefined): J
 
 function isSame(a: Json, b: Json): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
-  const [left, right] = [Object.entries(a), Object.entries(b)];
+  const left = Object.entries(a);
+  const right = Object.entries(b);
   return left.length === right.length && left.every(([name, item], i) => name === right[i]?.[0] && isSame(item, right[i][1]));
 }

@@ -41,7 +41,8 @@ export async function runLocked(host: ShellHost, args: readonly string[], contex
 
 function readOptions(args: readonly string[]): FlockOptions {
   let at = 0;
-  let [timeout, conflictExitCode]: [number | undefined, number] = [undefined, 1];
+  let timeout: number | undefined;
+  let conflictExitCode = 1;
   for (; args[at]?.startsWith('-') === true; at++) {
     const [, short, long, joined] = /^(?:-\w*([wE])|--(wait|timeout|conflict-exit-code))(?:=?(.+))?$/.exec(args[at] ?? '') ?? [];
     if (short === undefined && long === undefined) continue;

@@ -16,7 +16,8 @@ export async function runWithTimeout(host: ShellHost, args: readonly string[], c
   if (!parsed.ok) return host.show(parsed.error, streams);
   const options = new Map(parsed.value.options);
   const [limit = '', name, ...rest] = parsed.value.operands;
-  const [duration, killAfter] = [parseDuration(limit), parseDuration(options.get('k') ?? '0')];
+  const duration = parseDuration(limit);
+  const killAfter = parseDuration(options.get('k') ?? '0');
   if (name === undefined) return host.show(failed('timeout: missing operand', USAGE_ERROR), streams);
   if (duration === undefined || killAfter === undefined)
     return host.show(

@@ -12,7 +12,8 @@ export const TESTED = '__tested';
 
 /** Whether a script sets an ERR trap, and whether functions inherit it (`set -E`). */
 export function errorTrapIn(script: TreeNode): { readonly isSet: boolean; readonly isInherited: boolean } {
-  let [isSet, isInherited] = [false, false];
+  let isSet = false;
+  let isInherited = false;
   const scan = (node: unknown): void => {
     if (Array.isArray(node)) node.forEach(scan);
     else if (typeof node === 'object' && node !== null) {

@@ -21,11 +21,14 @@ export function findExecCommand(words: readonly string[], isKnown: (name: string
   const dashes = words.indexOf('--');
   const before = dashes < 0 ? words : words.slice(0, dashes);
   let kind = endlessCommand(before);
-  let [etcdctlWords, command] = [before, dashes < 0 ? [] : words.slice(dashes + 1)];
+  let etcdctlWords = before;
+  let command = dashes < 0 ? [] : words.slice(dashes + 1);
   // `lock NAME ./job.sh`
   for (let at = 2; dashes < 0 && at < words.length; at++) {
     if (endlessCommand(words.slice(0, at)) !== 'lock' || words[at]?.startsWith('-')) continue;
-    [kind, etcdctlWords, command] = ['lock', words.slice(0, at), words.slice(at)];
+    kind = 'lock';
+    etcdctlWords = words.slice(0, at);
+    command = words.slice(at);
     break;
   }
   const [name, option, text = ''] = command;

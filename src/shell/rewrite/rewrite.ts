@@ -226,8 +226,10 @@ export function rewrite(script: ScriptNode, context: AnalysisContext, jobs: Stat
     };
     const [called = '', ...args] = wordsOf(node);
     const usageError = defined.has(called) ? undefined : checkBuiltinOptions(called, args);
-    if (usageError !== undefined)
-      [node.name, node.args] = [word(INTERNAL_COMMANDS.usageError), [quotedWord(usageError.stderr.trim())]];
+    if (usageError !== undefined) {
+      node.name = word(INTERNAL_COMMANDS.usageError);
+      node.args = [quotedWord(usageError.stderr.trim())];
+    }
     const name = literalOf(node.name);
     if (name === 'export' && /^-\w*f/.test(literalOf(node.args[0]) ?? '')) node.name = word(INTERNAL_COMMANDS.exportFunction);
     if (name === 'eval') node.args = [substitution(INTERNAL_COMMANDS.text, node.args)];

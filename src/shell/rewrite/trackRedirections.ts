@@ -48,13 +48,20 @@ export function redirected(streams: Streams, redirections: readonly Redirection[
   for (const { operator, fd, target } of redirections) {
     const to = target.type === 'Word' ? literalOf(target) : undefined;
     if (operator.startsWith('<')) {
-      if ((fd ?? 0) === 0) [input, isFile] = [true, operator === '<' || operator === '<>'];
-    } else if (operator.startsWith('&>')) [output, errors] = [true, true];
-    else if (operator === '>&' && to !== undefined && /^[\d-]+$/.test(to)) {
+      if ((fd ?? 0) === 0) {
+        input = true;
+        isFile = operator === '<' || operator === '<>';
+      }
+    } else if (operator.startsWith('&>')) {
+      output = true;
+      errors = true;
+    } else if (operator === '>&' && to !== undefined && /^[\d-]+$/.test(to)) {
       if (fd === 2) errors = to === '1' ? output : true;
       else if ((fd ?? 1) === 1) [output, isError] = to === '2' && !errors ? [false, true] : [true, false];
-    } else if (operator === '>&' && fd === null) [output, errors] = [true, true];
-    else if (fd === 2) errors = true;
+    } else if (operator === '>&' && fd === null) {
+      output = true;
+      errors = true;
+    } else if (fd === 2) errors = true;
     else if ((fd ?? 1) === 1) output = true;
   }
   return { ...streams, input, isFile, output, errors, isError };

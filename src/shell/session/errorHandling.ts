@@ -12,7 +12,8 @@ export function rewriteErrorHandling(ast: ScriptNode, session: SessionState): vo
   const { isSet, isInherited } = errorTrapIn(ast);
   session.sharesErrorTrap ||= isInherited;
   const names = ast.statements.map(firstCommandName);
-  const [begin, end] = [names.indexOf(INTERNAL_COMMANDS.begin), names.lastIndexOf(INTERNAL_COMMANDS.end)];
+  const begin = names.indexOf(INTERNAL_COMMANDS.begin);
+  const end = names.lastIndexOf(INTERNAL_COMMANDS.end);
   const userStatements = ast.statements.filter((each, at) => isDefinition(each) || (at > begin && (end < 0 || at < end)));
   const functions = new Set(session.functions);
   collectFunctions(ast, functions);

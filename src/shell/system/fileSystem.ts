@@ -126,7 +126,8 @@ export async function runDd(
   if (unsupported !== undefined) return fail(`unrecognized operand '${unsupported}'`);
   const flags = args.find((arg) => /^(?:conv|iflag|oflag)=(?!(?:(?:f(?:data)?sync|fullblock|direct|dsync)(?:,|$))+$)/.test(arg));
   if (flags !== undefined) return fail(`${flags} is not supported in this shell`);
-  const [block, count] = [sizeOf(options.get('bs') ?? '512'), sizeOf(options.get('count') ?? 'all')];
+  const block = sizeOf(options.get('bs') ?? '512');
+  const count = sizeOf(options.get('count') ?? 'all');
   if (Number.isNaN(block)) return fail(`invalid number: '${options.get('bs')}'`);
   const from = options.get('if');
   const path = from === undefined ? undefined : files.resolvePath(folder, from);

@@ -86,7 +86,8 @@ function forceStringComparisons(given: readonly string[]): readonly string[] {
   };
   for (const [at, token] of given.entries()) {
     if (!/^(?:[=!<>]=|[<>])$/.test(token)) continue;
-    const [first, last] = [edgeOf(at, -1), edgeOf(at, 1)];
+    const first = edgeOf(at, -1);
+    const last = edgeOf(at, 1);
     const operands = [given.slice(first, at), given.slice(at + 1, last + 1)].map((operand) => operand.join('').trim());
     const statement = given.slice(given.findLastIndex((each, index) => index < at && /^[{;\n]$/.test(each)) + 1, at);
     const isInParentheses = given[first - 1] === '(' || given[last + 1] === ')';
@@ -129,7 +130,9 @@ function rewriteSeparators(given: readonly string[]): string {
     const next = token === 'FS' || token === 'split' ? nextAfter(at) : -1;
     if (token === 'FS' && given[next] === '=') {
       const end = endOf(next + 1);
-      [tokens[at], tokens[next], tokens[end]] = ['__setFS(', '', `)${tokens[end] ?? ''}`];
+      tokens[at] = '__setFS(';
+      tokens[next] = '';
+      tokens[end] = `)${tokens[end] ?? ''}`;
     } else if (token === 'FS') tokens[at] = '__FS';
     else if (token === 'split' && given[next] === '(') {
       const textEnd = endOf(next + 1);
@@ -142,7 +145,10 @@ function rewriteSeparators(given: readonly string[]): string {
           .trim() || '__FS';
       if (separator.startsWith('/')) continue;
       tokens.fill('', arrayEnd, end);
-      [tokens[next], tokens[textEnd], tokens[end]] = ['(__cut(', `, ${separator}),`, `, __mark${tokens[end] ?? ''}`];
+      const closing = tokens[end] ?? '';
+      tokens[next] = '(__cut(';
+      tokens[textEnd] = `, ${separator}),`;
+      tokens[end] = `, __mark${closing}`;
     }
   }
   return tokens.join('');

@@ -38,7 +38,8 @@ export function calculate(script: string, usesMathLibrary: boolean): ExecResult 
     ['obase', integer(10n)],
   ]);
   let exitCode = 0;
-  let [stdout, stderr] = ['', ''];
+  let stdout = '';
+  let stderr = '';
   for (const line of script.replace(/#.*|\/\*[\s\S]*?\*\/|\\\n/g, '').split(/[;\n]/)) {
     if (line.trim() === '') continue;
     if (/^\s*(?:quit|halt)\s*$/.test(line)) break;
@@ -102,7 +103,8 @@ function evaluate(expression: string, variables: ReadonlyMap<string, Decimal>): 
 
 function apply(operator: string, a: Decimal, b: Decimal, places: number): Decimal {
   const scale = Math.max(a.scale, b.scale);
-  const [left, right] = [atScale(a, scale).digits, atScale(b, scale).digits];
+  const left = atScale(a, scale).digits;
+  const right = atScale(b, scale).digits;
   const fromBoolean = (condition: boolean): Decimal => ({ digits: condition ? 1n : 0n, scale: 0 });
   switch (operator) {
     case '+':
@@ -173,9 +175,11 @@ function wrap(number: string): string {
 
 function show({ digits, scale }: Decimal, base: number): string {
   if (digits === 0n) return '0';
-  const [magnitude, one] = [digits < 0n ? -digits : digits, 10n ** BigInt(scale)];
+  const magnitude = digits < 0n ? -digits : digits;
+  const one = 10n ** BigInt(scale);
   // The fraction gets as many digits as it takes to match the decimal precision.
-  let [places, unit] = [0, 1n];
+  let places = 0;
+  let unit = 1n;
   for (; unit < one; unit *= BigInt(base)) places++;
   const whole = magnitude < one ? '' : (magnitude / one).toString(base);
   const fraction = (((magnitude % one) * unit) / one).toString(base).padStart(places, '0');

@@ -93,7 +93,9 @@ export function evaluateArithmetic(text: string, scope: ArithmeticScope, depth =
     if (operators === undefined) return unary();
     let term = binary(level + 1);
     for (let next = accept(...operators); next !== undefined; next = accept(...operators)) {
-      const [operator, left, right] = [next, term.value, binary(next === '**' ? level : level + 1).value];
+      const operator = next;
+      const left = term.value;
+      const right = binary(next === '**' ? level : level + 1).value;
       if (operator === '||') term = { value: () => BigInt(left() !== 0n || right() !== 0n) };
       else if (operator === '&&') term = { value: () => BigInt(left() !== 0n && right() !== 0n) };
       else term = { value: () => apply(operator, left(), right()) };
@@ -103,7 +105,8 @@ export function evaluateArithmetic(text: string, scope: ArithmeticScope, depth =
   const assignment = (): Term => {
     const left = binary(0);
     if (accept('?')) {
-      const [ifTrue, ifFalse] = [parseUntil(':'), assignment()];
+      const ifTrue = parseUntil(':');
+      const ifFalse = assignment();
       return { value: () => (left.value() === 0n ? ifFalse : ifTrue).value() };
     }
     return ASSIGNMENT.test(tokens[0] ?? '') ? update(left, tokens.shift()?.slice(0, -1) ?? '', assignment().value) : left;

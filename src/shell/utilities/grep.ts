@@ -117,7 +117,8 @@ function translate(pattern: string, syntax: 'fixed' | 'basic' | 'extended' | 'pe
     if (syntax === 'extended') return plain;
     // Basic syntax swaps the escaped and the plain form of these, and takes `*`, `^` and `$` literally where they cannot be operators.
     if (/^\\?[+?(){}|]/.test(token)) return token.startsWith('\\') ? plain.slice(1) : `\\${token}`;
-    const [before, after] = [pattern.slice(0, at), pattern.slice(at + 1)];
+    const before = pattern.slice(0, at);
+    const after = pattern.slice(at + 1);
     const isLiteral =
       (token === '*' && /(?:^\^?|\\[(|])$/.test(before)) ||
       (token === '^' && !/(?:^|\\[(|])$/.test(before)) ||

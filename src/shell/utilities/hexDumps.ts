@@ -48,7 +48,8 @@ export function hexdump(flags: readonly string[], data: Bytes): Bytes | undefine
   return collapse(data, showsRepeats, offset, (row) => {
     const codes = hexOf(row);
     if (!isCanonical) return ` ${wordsOf(row, 16, 4).join(' ').padEnd(39)}`;
-    const [firstHalf, secondHalf] = [codes.slice(0, 8).join(' '), codes.slice(8).join(' ')];
+    const firstHalf = codes.slice(0, 8).join(' ');
+    const secondHalf = codes.slice(8).join(' ');
     return `  ${firstHalf.padEnd(23)}  ${secondHalf.padEnd(23)}  |${visible(row)}|`;
   });
 }

@@ -15,7 +15,9 @@ const FILTER_FAILED = 5;
 const CAUGHT = '__caught_error__';
 
 export async function runJq(args: readonly string[], run: RunOriginal, read: ReadText, fs: IFileSystem): Promise<ExecResult> {
-  const [options, operands, variables]: [string[], string[], string[]] = [[], [], ['ENV', 'ARGS', '__loc__']];
+  const options: string[] = [];
+  const operands: string[] = [];
+  const variables = ['ENV', 'ARGS', '__loc__'];
   for (const rest = [...args]; rest.length > 0; ) {
     const [arg = '', name = ''] = rest;
     if (/^(?:-[a-zA-Z]*[aC]|--ascii|--color)/.test(arg)) return unsupported('jq', arg);

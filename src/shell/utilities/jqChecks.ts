@@ -86,15 +86,26 @@ function guardOperands(tokens: readonly string[]): readonly string[] {
 
 /** Passes the products of an expression through `__multiply`, because just-bash repeats a string only if it is the left operand. */
 function commuteProducts(tokens: readonly string[]): string {
-  let [done, left, operator, right] = ['', '', '', ''];
+  let done = '';
+  let left = '';
+  let operator = '';
+  let right = '';
   const term = () =>
     operator.trim() === '*' && !/^\s*[\d.]*\d$/.test(right)
       ? ` ((${right}) as $__right | (${left}) | [., $__right] | __multiply)`
       : left + operator + right;
   for (const token of tokens) {
     if (!isOperator(token) || right === '') right += token;
-    else if (/[-+]/.test(token)) [done, left, operator, right] = [done + term() + token, '', '', ''];
-    else [left, operator, right] = [term(), token, ''];
+    else if (/[-+]/.test(token)) {
+      done = done + term() + token;
+      left = '';
+      operator = '';
+      right = '';
+    } else {
+      left = term();
+      operator = token;
+      right = '';
+    }
   }
   return done + term();
 }
@@ -137,7 +148,8 @@ export function addChecks(filter: string, standIns: ReadonlyMap<string, string>)
    * @param isAssignedValue reads only the right side of an assignment
    */
   const readUntil = (closer: string, isAssignedValue = false): string => {
-    let [done, separator] = ['', ''];
+    let done = '';
+    let separator = '';
     let openIfs = 0;
     let tokens: string[] = [];
     while (at < filter.length) {
@@ -153,7 +165,8 @@ export function addChecks(filter: string, standIns: ReadonlyMap<string, string>)
       } else if (token === closer || SEPARATOR.test(token)) {
         done += `${checkOperand(tokens, separator, token, closer === '')} ${token}`;
         if (token === closer) return done;
-        [tokens, separator] = [[], token];
+        tokens = [];
+        separator = token;
       } else if (token === '"') tokens.push(readString());
       else if ('([{'.includes(token)) tokens.push(token + readUntil(')]}'.charAt('([{'.indexOf(token))));
       else if (!/^[\s#]/.test(token)) tokens.push(standIns.get(token) ?? token);
@@ -178,7 +191,8 @@ export function addChecks(filter: string, standIns: ReadonlyMap<string, string>)
       ACCEPTED.has(name) && isPlain && after !== ':' && !new RegExp(`def\\s+${name}\\b`).test(filter);
     let needsInput = false;
     const checked = tokens.map((token, index) => {
-      const [previous = '', next = ''] = [tokens[index - 1], tokens[index + 1]];
+      const previous = tokens[index - 1] ?? '';
+      const next = tokens[index + 1] ?? '';
       const isSuffix = token.startsWith('[') && /[\w.)\]}"?]$/.test(previous) && !mayBePath;
       // just-bash evaluates an index with the indexed value as its input. Two rewrites rely on that, the third corrects it.
       if (isSuffix && /^\[\s*\]$/.test(token) && next !== '?') return '[__indexes]';

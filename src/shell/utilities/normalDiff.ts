@@ -2,8 +2,10 @@
 
 /** @param unified with any context @returns commands as `2,3c2`, with the lines that differ */
 export function toNormalDiff(unified: string): string {
-  let [left, right] = [0, 0];
-  let [removed, added]: [string[], string[]] = [[], []];
+  let left = 0;
+  let right = 0;
+  let removed: string[] = [];
+  let added: string[] = [];
   let out = '';
   const flush = (): void => {
     if (removed.length + added.length === 0) return;
@@ -11,7 +13,8 @@ export function toNormalDiff(unified: string): string {
     const count = (lines: readonly string[]): number => lines.filter((line) => !line.startsWith('\\')).length;
     out += `${rangeOf(left, count(removed))}${operation}${rangeOf(right, count(added))}\n${removed.join('')}`;
     out += `${operation === 'c' ? '---\n' : ''}${added.join('')}`;
-    [removed, added] = [[], []];
+    removed = [];
+    added = [];
   };
   for (const line of unified.split('\n').slice(0, -1)) {
     const hunk = /^@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@/.exec(line);

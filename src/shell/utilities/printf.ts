@@ -16,7 +16,10 @@ export async function runPrintf(args: readonly string[], run: (args: string[]) =
   if (format === undefined) return await run([...args]);
   const passed: string[] = [];
   const warnings: string[] = [];
-  let [unrolled, next, isFailed, isInvalid] = ['', 0, false, false];
+  let unrolled = '';
+  let next = 0;
+  let isFailed = false;
+  let isInvalid = false;
 
   const integer = (text: string, isSigned: boolean): bigint => {
     const { value, isFullyParsed } = parseInteger(text);
@@ -36,7 +39,8 @@ export async function runPrintf(args: readonly string[], run: (args: string[]) =
     }
     const first = next;
     const size = (given: string) => Number(given === '*' ? (operands[next++] ?? 0) : given);
-    const [width, precision] = [size(givenWidth), givenPrecision === undefined ? -1 : size(givenPrecision)];
+    const width = size(givenWidth);
+    const precision = givenPrecision === undefined ? -1 : size(givenPrecision);
     const operand = operands[next++] ?? '';
     if (operand === '--help' && /[sbqc]/.test(type)) {
       const text = operand.slice(0, type === 'c' ? 1 : precision < 0 ? undefined : precision);

@@ -23,7 +23,8 @@ export function eventsOfCall(windows: Windows, call: number, until: SimTime): Ca
   const openIn = ({ kernel }: RunBetweenAdvances) => kernel.clients.get(client)?.client.calls.get(call);
   const isActive: SpanFilter = (before, after) => {
     if (before.kernel.now <= begin.at) return true;
-    const [earlier, later] = [openIn(before), openIn(after)];
+    const earlier = openIn(before);
+    const later = openIn(after);
     if (earlier === undefined) return false;
     return (
       !earlier.isSettled || !later?.isSettled || earlier.attempt !== later.attempt || earlier.nextRevision !== later.nextRevision

@@ -93,7 +93,8 @@ function enclosingEvent({ events }: Window, { id, at }: EventRef): CausalEvent |
   const [, kind, ordinal, detail] =
     /^(cut|heal|progress|tally|apply|append|truncate|fsync|commit|snapshot|compact|config):n(\d+):\d+(?::(\d+))?$/.exec(id) ?? [];
   if (kind === undefined) return undefined;
-  const [member, peer] = [Number(ordinal), Number(detail)];
+  const member = Number(ordinal);
+  const peer = Number(detail);
   const instant = events.filter((event) => event.at === at);
   if (kind === 'cut' || kind === 'heal') {
     return instant.find(

@@ -97,6 +97,7 @@ export function changeFilter(read: (run: RunBetweenAdvances) => unknown): SpanFi
 
 /** A filter for the span in which a message was sent. */
 export function sendFilter(flight: number): SpanFilter {
-  const [sender, number] = [Math.floor(flight / MESSAGE_IDS_PER_MEMBER), flight % MESSAGE_IDS_PER_MEMBER];
+  const sender = Math.floor(flight / MESSAGE_IDS_PER_MEMBER);
+  const number = flight % MESSAGE_IDS_PER_MEMBER;
   return changeFilter(({ kernel }) => (kernel.members[sender - 1]?.sent ?? 0) > number);
 }

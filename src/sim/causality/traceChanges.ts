@@ -60,7 +60,8 @@ export function traceCopiedEntries(trace: MemberTrace, entries: readonly Entry[]
 export function traceCommit(trace: MemberTrace, cause: () => EventRef): EventRef | undefined {
   const { host, seen, ordinal: member } = trace;
   const { raft } = host.member;
-  const [previous, index] = [seen.commit, raft.log.committed];
+  const previous = seen.commit;
+  const index = raft.log.committed;
   if (index === previous) return undefined;
   seen.commit = index;
   const term = raftTermAt(raft, index) ?? 0;

@@ -200,14 +200,16 @@ function traceElection(
     state.role === step.state.role && state.term === step.state.term && raft.lead === step.lead && raft.vote === step.vote;
   const isRequest = message.type === 'MsgVote' || message.type === 'MsgPreVote';
   if (isSame && !isRequest) return undefined;
-  const [before, after] = [roleStateOf(step.state), roleStateOf(state)];
+  const before = roleStateOf(step.state);
+  const after = roleStateOf(state);
   if (!isRequest) return traceRole(trace, cause(), reasonOf(message, before, after), before, after, step);
   // A request of a higher term first makes the voter a follower without a vote.
   const undecided = after.term > before.term ? { ...after, vote: voteInNewTerm(trace, step) } : before;
   if (undecided !== before) traceRole(trace, cause(), 'higherTerm', before, undecided, step);
   const check = voteCheckOf(host, message, step);
   const outcome = check.type === 'voteGranted' ? 'granted' : raft.refusals.at(-1)?.isAnswered ? 'rejected' : 'ignored';
-  const [candidate, isPreVote] = [ordinalOf(host, message.from), message.type === 'MsgPreVote'];
+  const candidate = ordinalOf(host, message.from);
+  const isPreVote = message.type === 'MsgPreVote';
   const vote = emit(trace, cause(), { kind: 'vote', member, candidate, term: message.term, isPreVote, outcome, check }, candidate);
   if (outcome !== 'granted' || isPreVote) return vote;
   mark(trace, 'reset', vote);

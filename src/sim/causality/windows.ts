@@ -154,9 +154,11 @@ export function* windowsWhere(
   direction: 'forward' | 'backward' = 'forward',
 ): Generator<Window> {
   const { source, length } = windows;
-  const [begin, end] = [Math.max(from, beginOf(windows)), Math.min(to, endOf(windows))];
+  const begin = Math.max(from, beginOf(windows));
+  const end = Math.min(to, endOf(windows));
   if (begin >= end) return;
-  const [first, last] = [Math.floor(begin / length), Math.floor((end - 1) / length)];
+  const first = Math.floor(begin / length);
+  const last = Math.floor((end - 1) / length);
   const step = direction === 'forward' ? 1 : -1;
   let number = step > 0 ? first : last;
   while (number >= first && number <= last) {

@@ -156,7 +156,8 @@ function commitOutput(kernel: Kernel, member: KernelMember, { time, sequence, ou
     }
     case 'leaseTimer': {
       const { lease, ttl, endsAt, isInherited } = output;
-      const [p, q] = [Number.parseInt(lease.slice(0, 8), 16) | 0, Number.parseInt(lease.slice(8), 16) | 0];
+      const p = Number.parseInt(lease.slice(0, 8), 16) | 0;
+      const q = Number.parseInt(lease.slice(8), 16) | 0;
       const fields = { a: member.ordinal, index: Math.min(ttl, 2 ** 31 - 1), p, q, r: isInherited ? 1 : 0, ref: endsAt };
       addRow(kernel, member.ordinal, sequence, makeRow(time, ROW_KIND.lease, fields));
       return;

@@ -192,7 +192,10 @@ function waitFor(monitored: MonitoredRun, wait: ScheduleStep['wait'], roles: Rol
 
 function actionsOf(run: InlineRun, { operation, target, seed }: ScheduleStep, roles: Roles): Action[] {
   const leader = leaderInline(run);
-  if (leader !== 0 && leader !== roles.leader) [roles.formerLeader, roles.leader] = [roles.leader, leader];
+  if (leader !== 0 && leader !== roles.leader) {
+    roles.formerLeader = roles.leader;
+    roles.leader = leader;
+  }
   const prng = createPrng(seed, 'step');
   const members = [...run.kernel.places.values()].filter((ordinal) => ordinal > 0);
   roles.same = target === 'successor' ? successorOf(run, roles, members, prng) : memberFor(target, roles, members, prng);

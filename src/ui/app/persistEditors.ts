@@ -7,7 +7,8 @@ import { WEB_STORAGE } from '../persistence/storage.ts';
 export async function persistEditors(app: AppServices, resumed: Promise<void> | undefined): Promise<void> {
   const { overlay, pageState, runs } = app;
   const { lessonEditor, noteDraft } = WEB_STORAGE;
-  const [editor, note] = [lessonEditor.read(), noteDraft.read()];
+  const editor = lessonEditor.read();
+  const note = noteDraft.read();
   overlay.subscribe(({ opened }, before) => {
     if ('lessonEditor' in before.opened && !('lessonEditor' in opened)) lessonEditor.write(undefined);
   });

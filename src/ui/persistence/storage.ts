@@ -128,7 +128,8 @@ function jsonKey(area: Area, key: Key, keepCopy = (_text: string, _id?: string) 
 function workKey(area: Area, key: Key): JsonKey {
   const copies = textItem(area, 'etcdscope.unreadable');
   return jsonKey(area, key, (text, id) => {
-    const [lines = '', line] = [copies.read(), `${JSON.stringify({ key: nameOf(key), id, text })}\n`];
+    const lines = copies.read() ?? '';
+    const line = `${JSON.stringify({ key: nameOf(key), id, text })}\n`;
     return lines.includes(line) || copies.write(lines + line);
   });
 }

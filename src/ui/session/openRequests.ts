@@ -9,7 +9,8 @@ const latestOf = perApp(() => ({ controller: new AbortController() }));
 
 export function beginOpenRequest(app: AppServices): AbortSignal {
   const latest = latestOf(app);
-  const [superseded, controller] = [latest.controller, new AbortController()];
+  const superseded = latest.controller;
+  const controller = new AbortController();
   latest.controller = controller;
   superseded.abort();
   return controller.signal;

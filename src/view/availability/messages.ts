@@ -71,7 +71,8 @@ export function isOpen(model: Model, from: number, to: number): boolean {
 
 /** 'yes' if the link carries every type in time in both directions, 'no' if it carries none in either. */
 export function connects(model: Model, a: number, b: number): Answer {
-  const [forward, backward] = [linkAnswers(model, a, b), linkAnswers(model, b, a)];
+  const forward = linkAnswers(model, a, b);
+  const backward = linkAnswers(model, b, a);
   return forward.length === 1 && backward.length === 1 && forward[0] === backward[0] ? allOf(...forward) : 'uncertain';
 }
 

@@ -67,7 +67,8 @@ function merge(earlier: Change, later: ChangeData, elapsed: number, { electionTi
     return earlier.count === later.count ? { ...later, clients: union(earlier.clients, later.clients) } : undefined;
   }
   if (earlier.type === 'leaseExpired' && later.type === 'leaseExpired') {
-    const [one, other] = [earlier.changes.deleted, later.changes.deleted];
+    const one = earlier.changes.deleted;
+    const other = later.changes.deleted;
     const total = one.names.length + one.more + other.names.length + other.more;
     const names = [...one.names, ...other.names].slice(0, total > 2 ? 1 : 2);
     const changes = { ...later.changes, deleted: { names, more: total - names.length } };

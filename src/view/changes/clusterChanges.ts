@@ -267,7 +267,8 @@ function rejectedCandidates(frame: Frame, winner: MemberFrame, { rejections }: C
 function membershipChange(before: ClusterFacts, after: ClusterFacts, { quorum, config }: Frame): ChangeData | false {
   const namesIn = (ordinals: readonly number[], ...others: readonly (readonly number[])[]) =>
     ordinals.filter((ordinal) => !others.flat().includes(ordinal)).map((ordinal) => `n${ordinal}`);
-  const [added, learners] = [namesIn(after.voters, before.voters), namesIn(after.learners, before.learners)];
+  const added = namesIn(after.voters, before.voters);
+  const learners = namesIn(after.learners, before.learners);
   const removed = namesIn([...before.voters, ...before.learners], after.voters, after.learners);
   const voters = config.voters.length + config.unplacedVoters;
   return (

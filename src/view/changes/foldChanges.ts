@@ -191,7 +191,8 @@ function listChanges(fold: Fold, time: number, context: FoldContext): void {
     if (fold.highestCommitIndex < state.applied) rewindReplicas(fold);
     // Leases may be lost with their entries. The next leader starts those again that it has.
     if (facts.generation !== state.cluster.generation || facts.loss?.since !== state.cluster.loss?.since) state.leases.clear();
-    [state.cluster, first] = [facts, changes];
+    state.cluster = facts;
+    first = changes;
   }
   const changes = [
     ...first,

@@ -69,7 +69,8 @@ function noteQueues(fold: Fold, changes: readonly ChangeNote[], index: number): 
 
 export function startLeaseTimer(fold: Fold, { term }: FoldedMember, row: Row): void {
   const state = fold.changeState;
-  const [id, endsAt] = [LeaseRow.id(row), LeaseRow.endsAt(row)];
+  const id = LeaseRow.id(row);
+  const endsAt = LeaseRow.endsAt(row);
   const old = state.leases.get(id);
   // A leader starts them again for each no-op that it applies, which can be several at one instant.
   if (LeaseRow.isInherited(row) ? old?.term === term && old.endsAt === endsAt : term < (old?.term ?? 0)) return;

@@ -14,7 +14,8 @@ function update(fold: Fold, { id, watch }: CallFrame, fields: Partial<WatchProgr
 
 export function receiveOnWatch(fold: Fold, call: CallFrame, row: Row): void {
   const { id, client, member, watch } = call;
-  const [count, nextRevision] = [ReceiveRow.events(row), ReceiveRow.nextRevision(row)];
+  const count = ReceiveRow.events(row);
+  const nextRevision = ReceiveRow.nextRevision(row);
   if (call.watched === undefined || nextRevision === 0) return;
   const started = { type: 'watching', call: id, client, member } as const;
   if (watch === undefined) {

@@ -46,7 +46,10 @@ export function createCompressedScale(
 
 function interpolate(inputs: readonly number[], outputs: readonly number[], input: number): number {
   const next = firstWhere(inputs.length, (i) => (inputs[i] ?? 0) > input);
-  const [x0, x1, y0, y1] = [inputs[next - 1], inputs[next], outputs[next - 1], outputs[next]];
+  const x0 = inputs[next - 1];
+  const x1 = inputs[next];
+  const y0 = outputs[next - 1];
+  const y1 = outputs[next];
   if (x0 === undefined || x1 === undefined || y0 === undefined || y1 === undefined) return y0 ?? y1 ?? 0;
   return y0 + ((input - x0) / (x1 - x0)) * (y1 - y0);
 }

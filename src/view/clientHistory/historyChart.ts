@@ -54,7 +54,10 @@ export function chartHistory(
   const idle: MinDistance[] = [];
   let busyUntil: number | undefined;
   for (const operation of operations) {
-    const [from, to, point, width] = [operation.called, endOf(operation), pointTimes.get(operation), widthOf(operation)];
+    const from = operation.called;
+    const to = endOf(operation);
+    const point = pointTimes.get(operation);
+    const width = widthOf(operation);
     distances.push({ from, to, distance: width });
     if (point !== undefined && point < to) distances.push({ from, to: point, distance: width / 2 });
     if (operation.status === 'unknown') distances.push({ from: to, to: tailEndOf(operation), distance: TAIL });
@@ -70,7 +73,8 @@ export function chartHistory(
   for (const operation of operations) {
     const pointTime = pointTimes.get(operation);
     const point = pointTime === undefined ? undefined : scale.positionOf(pointTime);
-    const [from, to] = [scale.positionOf(operation.called), scale.positionOf(endOf(operation))];
+    const from = scale.positionOf(operation.called);
+    const to = scale.positionOf(endOf(operation));
     const tailTo = Math.max(scale.positionOf(tailEndOf(operation)), point ?? 0);
     const ends = rowEnds.get(operation.client) ?? [];
     const free = ends.findIndex((end) => end < from);

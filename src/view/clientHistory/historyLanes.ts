@@ -64,7 +64,8 @@ export function historyLanes(
 function rowsOf(bars: readonly HistoryBar[]): Row[] {
   const rows = new Map<string, Row>();
   for (const bar of bars) {
-    const [{ client }, { row }] = [bar.operation, bar];
+    const { client } = bar.operation;
+    const { row } = bar;
     const found = rows.get(`${client} ${row}`) ?? { client, row, bars: [] };
     found.bars.push(bar);
     rows.set(`${client} ${row}`, found);

@@ -17,7 +17,8 @@ export function explainTolerance(frame: Frame, leader: MemberFrame): Rationale {
   // Nothing else on the page explains a stalled disk or a message rule, so they take precedence over a count.
   const named = explainStalledVoter(frame) ?? (frame.faults.rules.length > 0 ? explainActiveFaults(frame) : undefined);
   if (named !== undefined || !tolerance?.isServing) return named ?? explainActiveFaults(frame) ?? { type: 'heartbeats', heartbeat };
-  const [tolerated, critical] = [tolerance.tolerated, tolerance.critical.map(({ name }) => name)];
+  const tolerated = tolerance.tolerated;
+  const critical = tolerance.critical.map(({ name }) => name);
   const running = tolerance.voters.length;
   const learners = frame.members.filter((member) => member.isLearner);
   const counts = { members: voters.length, learners: learners.length, tolerated, critical, claims: claimTolerance(tolerance) };

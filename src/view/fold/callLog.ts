@@ -69,7 +69,8 @@ export function logCalls(
     if (action.type !== 'call') continue;
     const { call, client, request } = action;
     const command = enclosingCommand(action) ?? contenderOf(action)?.command;
-    const [part, endpoint] = [commandPartOf(action), action.endpoints[0]];
+    const part = commandPartOf(action);
+    const endpoint = action.endpoints[0];
     open.set(call, { call, client, request, ...(command && { command }), part, endpoint, begunAt, member: 0, generation: 0 });
   }
   for (const row of rows) logRow(log, row);

@@ -105,7 +105,8 @@ function responseFacts(request: ApiRequest, response: UnaryResponse): ResultFact
       return response.ttl > 0 ? { type: 'leaseRenewed', lease, ttl: response.ttl } : { type: 'leaseMissing', lease };
     }
     case 'leaseTimeToLive': {
-      const [lease, ttl] = [formatHex(response.id), response.ttl];
+      const lease = formatHex(response.id);
+      const ttl = response.ttl;
       return response.grantedTtl > 0 ? { type: 'leaseRemaining', lease, ttl } : { type: 'leaseMissing', lease };
     }
     case 'leaseLeases':

@@ -10,7 +10,8 @@ import type { Fold, FoldedMember } from './state.ts';
 
 export function withContents(fold: Fold, flight: Flight): Flight {
   const { kind, from, to, index } = flight;
-  const [sender, receiver] = [fold.members[from - 1], fold.members[to - 1]];
+  const sender = fold.members[from - 1];
+  const receiver = fold.members[to - 1];
   if (sender === undefined || receiver === undefined) return flight;
   if (kind === 'append') return { ...flight, entryTerm: leaderEntryTerm(sender, flight) };
   if (kind === 'reject') {
@@ -46,7 +47,8 @@ export function attachCommitIndex(fold: Fold, row: Row): void {
 
 /** Adds the reason to its response, or queues it until that is sent. */
 export function attachRefusal(fold: Fold, row: Row): void {
-  const [voter, refusal] = [fold.members[row.a - 1], refusalOf(row)];
+  const voter = fold.members[row.a - 1];
+  const refusal = refusalOf(row);
   if (voter === undefined || row.b === 0 || !refusal?.isAnswered) return;
   const flight = sentBefore(fold, row).find((each) => each.kind !== 'commit' && each.to === row.b && each.refusal === undefined);
   if (flight === undefined) voter.unsentRefusals = [...(voter.unsentRefusals ?? []), { candidate: row.b, refusal }];

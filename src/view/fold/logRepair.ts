@@ -7,7 +7,8 @@ import type { Fold } from './state.ts';
 /** Records the send row of a rejected AppendEntries, unless the leader will ignore it as stale. */
 export function foldRejection(fold: Fold, row: Row): void {
   const { a, b, term, index: rejected, time } = row;
-  const [follower, leader] = [fold.members[a - 1], fold.members[b - 1]];
+  const follower = fold.members[a - 1];
+  const leader = fold.members[b - 1];
   const progress = leader?.progress[a - 1];
   if (follower === undefined || leader?.term !== term || progress === undefined) return;
   const { match, next, state, repair } = progress;

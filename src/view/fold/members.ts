@@ -306,7 +306,8 @@ function configOf(row: Row): ConfigFrame | undefined {
 function foldConfig(fold: Fold, config: ConfigFrame, reporter: FoldedMember): void {
   if (config.index < fold.config.index || JSON.stringify(config) === JSON.stringify(fold.config)) return;
   const slotsOf = ({ voters, votersOutgoing, learners }: ConfigFrame) => [...voters, ...votersOutgoing, ...learners];
-  const [before, after] = [slotsOf(fold.config), slotsOf(config)];
+  const before = slotsOf(fold.config);
+  const after = slotsOf(config);
   fold.members.forEach((member, i) => {
     if (!after.includes(i + 1)) Object.assign(member, { isAdded: false, isReAdded: false });
     else if (before.includes(i + 1)) return;

@@ -47,7 +47,8 @@ export function keepAliveDeadline({ renewalCall, renewedAt, ttl }: LockSession):
 /** The contender that the call enqueues, if any. */
 export function contenderOf({ client, request, timeout }: CallAction): LockContender | undefined {
   if (request.type !== 'txn' || timeout !== undefined) return undefined;
-  const [[compare], [put, ownerQuery]] = [request.compare, request.success];
+  const [compare] = request.compare;
+  const [put, ownerQuery] = request.success;
   if (compare?.target !== 'create' || put?.type !== 'put' || put.key !== compare.key) return undefined;
   const { key, lease, value } = put;
   if (!key.endsWith(`/${formatHex(lease)}`)) return undefined;

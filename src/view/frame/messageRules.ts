@@ -29,7 +29,8 @@ function scopeOf(links: Links): Pick<ActionDescription, 'members' | 'variant'> {
   const [first, second] = links;
   if (first === undefined) return { members: [] };
   if (second === undefined) return { members: first, variant: 'oneWay' };
-  const [[from, to], group] = [first, [...new Set(links.flat())].sort()];
+  const [from, to] = first;
+  const group = [...new Set(links.flat())].sort();
   if (covers(links, group)) return { members: group.length === MAX_MEMBERS ? [] : group, variant: 'all' };
   if (links.every((link) => link[0] === from)) return { members: [from], variant: 'outbound' };
   if (links.every((link) => link[1] === to)) return { members: [to], variant: 'inbound' };

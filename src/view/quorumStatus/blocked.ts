@@ -59,7 +59,8 @@ export function blockedCallStatus(frame: Frame): QuorumStatusData | undefined {
   const model = modelOf(frame);
   for (const call of frame.calls) {
     if (call.state !== 'open' || call.answer !== undefined || call.kind === 'watch' || !hasPassed(frame, call.arrivesAt)) continue;
-    const [member, state] = [frame.members[call.member - 1], requestStateOf(frame, call)];
+    const member = frame.members[call.member - 1];
+    const state = requestStateOf(frame, call);
     if (member === undefined || state === undefined || state.type === 'notConnected') continue;
     // A member that knows of the commit responds after applying it, regardless of its links.
     if (state.type === 'committed' && member.commitIndex >= state.index) continue;

@@ -29,7 +29,8 @@ function lockResult(frame: Frame, session: LockSession, call: number): CommandRe
     const result = frame.callIndex.byCall.get(id ?? 0)?.result;
     return result !== undefined && result.at <= frame.time ? result : undefined;
   };
-  const [first, last] = [endOf(session.calls[0]), endOf(session.calls.at(-1))];
+  const first = endOf(session.calls[0]);
+  const last = endOf(session.calls.at(-1));
   // A waiter cancels its own watch when the key before it is deleted.
   const hasFailed = last?.type === 'failed' && (last.cause !== 'canceled' || session.step !== 'wait');
   if (first?.type !== 'txn' || hasFailed || (session.step === 'release' && call === session.calls.at(-1) && !last))

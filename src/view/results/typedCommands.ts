@@ -54,6 +54,7 @@ export function changedMember({ callIndex, members }: Frame, { begunAt, at, requ
   if (before === undefined || after === undefined || others.length > 0) return undefined;
   const [changed] = ordinalsIn((before.voters ^ after.voters) | (before.learners ^ after.learners));
   const added = request === 'memberAdd' ? members[(changed ?? 0) - 1] : undefined;
-  const [voters, learners] = [ordinalsIn(after.voters).length, ordinalsIn(after.learners).length];
+  const voters = ordinalsIn(after.voters).length;
+  const learners = ordinalsIn(after.learners).length;
   return { changed, voters, learners, awaitsStart: added !== undefined && membershipStatusOf(added) === 'joining' };
 }

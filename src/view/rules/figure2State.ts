@@ -59,7 +59,8 @@ function persistentStateOf(storage: MemoryStorage, votedFor: number): Persistent
 function termRunsOf(raft: Raft, lastIndex: number): Figure2State['log'] {
   const runs: { term: number; first: number; last: number }[] = [];
   for (let index = raftFirstIndex(raft); index <= lastIndex; index++) {
-    const [term, run] = [raftTermAt(raft, index) ?? 0, runs.at(-1)];
+    const term = raftTermAt(raft, index) ?? 0;
+    const run = runs.at(-1);
     if (run?.term === term) run.last = index;
     else runs.push({ term, first: index, last: index });
   }
@@ -69,7 +70,8 @@ function termRunsOf(raft: Raft, lastIndex: number): Figure2State['log'] {
 /** The disk may still have entries that the member has replaced in memory. Compacted entries count as equal. */
 function lastCommonIndex(raft: Raft, storage: MemoryStorage, from: number): number {
   for (let index = from; index > 0; index--) {
-    const [inMemory, stored] = [raftTermAt(raft, index), storedTermAt(storage, index)];
+    const inMemory = raftTermAt(raft, index);
+    const stored = storedTermAt(storage, index);
     if (inMemory === undefined || stored === undefined || inMemory === stored) return index;
   }
   return 0;

@@ -33,7 +33,8 @@ export interface SnapshotNeed {
 
 /** Returns undefined unless the leader has compacted the entries that the member lacks, or a snapshot is in flight. */
 export function snapshotNeedOf(frame: Frame, leader: MemberFrame, member: MemberFrame): SnapshotNeed | undefined {
-  const [compacted, index] = [leader.firstIndex - 1, snapshotInFlight(frame, leader, member)];
+  const compacted = leader.firstIndex - 1;
+  const index = snapshotInFlight(frame, leader, member);
   const isNeeded = matchingIndex(frame, member, leader) < compacted || index !== undefined;
   return isNeeded ? { leader: leader.name, member: member.name, compacted, index } : undefined;
 }

@@ -83,7 +83,8 @@ export interface VoteLosses {
 export function voteLossesOf(frame: Frame, candidate: MemberFrame): VoteLosses | undefined {
   const namesIn = (state: BallotState) =>
     frame.members.filter((member) => ballotState(frame, candidate, member) === state).map(({ name }) => name);
-  const [grants, requests] = [namesIn('grantLost'), namesIn('requestLost')];
+  const grants = namesIn('grantLost');
+  const requests = namesIn('requestLost');
   if (grants.length + requests.length === 0) return undefined;
   return { candidate: candidate.name, isPreVote: candidate.role === 'preCandidate', grants, requests };
 }

@@ -27,7 +27,8 @@ export function lockStatusOf(frame: Frame, contender: LockContender, applied = h
   const own = lifetimes[at];
   if (own === undefined) return undefined;
   const subject = { kind: contender.kind, name: readableKey(contender.name), client: contender.client };
-  const [older, newer] = [lifetimes.slice(0, at), lifetimes.slice(at + 1)];
+  const older = lifetimes.slice(0, at);
+  const newer = lifetimes.slice(at + 1);
   const ahead = older.filter(({ deleted }) => deleted >= own.deleted);
   const [holder] = ahead;
   if (Number.isFinite(own.deleted)) {

@@ -23,10 +23,12 @@ export function storeLagOf(frame: Frame, ordinal: number): StoreLag | undefined 
   const member = frame.members[ordinal - 1];
   if (member?.health !== 'up' || (member.former ?? member.lost) !== undefined) return undefined;
   const { revisionAt, flights, timing } = frame;
-  let [first, last] = [member.appliedIndex + 1, highestAppliedIndex(frame)];
+  let first = member.appliedIndex + 1;
+  let last = highestAppliedIndex(frame);
   while (first <= last && !revisionAt.has(first)) first++;
   while (last > first && !revisionAt.has(last)) last--;
-  const [missing, clusterRevision] = [revisionAt.get(first), revisionAt.get(last)];
+  const missing = revisionAt.get(first);
+  const clusterRevision = revisionAt.get(last);
   if (first > last || missing === undefined || clusterRevision === undefined) return undefined;
   const isReplicating = flights.some(
     ({ kind, to, sentAt, arrivesAt, lostAt }) =>

@@ -33,7 +33,8 @@ export function activityAt(index: SequenceIndex, time: number, filter: SequenceF
     for (let count = 0; ; count++) {
       id = adjacentSequenceId(index, id, direction, active);
       if (id === undefined) break;
-      const [begins, ends] = [at[id] ?? 0, endOf(id)];
+      const begins = at[id] ?? 0;
+      const ends = endOf(id);
       if (ends < from - MAX_PAUSE || begins > to + MAX_PAUSE) break;
       isTruncated ||= count === MAX_EVENTS;
       if (count === MAX_EVENTS) break;

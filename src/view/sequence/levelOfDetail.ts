@@ -13,10 +13,12 @@ export interface Detail {
 
 /** Lists at most `budget` events. The most numerous kinds are folded first. */
 export function detailOf(index: SequenceIndex, range: TimeRange, filter: SequenceFilter, budget: number): Detail {
-  const [firstId, endId] = [firstIdFrom(index, range.from), firstIdAfter(index, range.to)];
+  const firstId = firstIdFrom(index, range.from);
+  const endId = firstIdAfter(index, range.to);
   const kinds = shownKinds(filter).map((kind) => {
     const { ids, latestEnd } = kindIndexOf(index, kind);
-    const [first, end] = [positionOfId(ids, firstId), positionOfId(ids, endId)];
+    const first = positionOfId(ids, firstId);
+    const end = positionOfId(ids, endId);
     const firstInFlight = firstWhere(first, (i) => (latestEnd[i] ?? 0) >= range.from);
     const inFlight = ids.slice(firstInFlight, first).filter((id) => (index.columns.end[id] ?? 0) >= range.from);
     return { kind, count: inFlight.length + end - first, list: () => [...inFlight, ...ids.slice(first, end)] };

@@ -133,7 +133,8 @@ function bodyOf(index: SequenceIndex, id: number, row: Row): SequenceEventBody {
         loss: lossOf(index, id),
       };
     case ROW_KIND.answer: {
-      const [arrivesAt, outcome] = [AnswerRow.arrivesAt(row), AnswerRow.outcome(row)];
+      const arrivesAt = AnswerRow.arrivesAt(row);
+      const outcome = AnswerRow.outcome(row);
       return { type: 'response', client: a, member: b, call: ref, text: textOf(index, ref), arrivesAt, outcome };
     }
     case ROW_KIND.end:

@@ -37,7 +37,8 @@ const STEP_EVENTS: readonly EventKind[] = ['action', 'boot', 'stop', 'response',
 /** The items of the steps from `from` on, by the step's time, from the events before `to`. A step at or after `to` is incomplete. */
 export function stepContents(log: EventLog, from: SimTime, to: SimTime): Map<SimTime, StepItem[]> {
   const steps = new Map<SimTime, StepItem[]>();
-  const [delayOf, isIdleHeartbeat] = [createDelays(log), createHeartbeatFilter(log)];
+  const delayOf = createDelays(log);
+  const isIdleHeartbeat = createHeartbeatFilter(log);
   const isFirstIgnored = createIgnoredRequestFilter();
   let lastActivity = Number.NEGATIVE_INFINITY;
   for (const event of log.between(Math.max(0, from - LOOKBACK), to)) {
@@ -90,7 +91,8 @@ function createDelays(log: EventLog): (event: CausalEvent) => SimTime {
     const sent = sentAt.get(at) ?? [...log.between(at, at + 1)].filter((event) => event.kind === 'message');
     sentAt.set(at, sent);
     const copies = sent.filter((other) => other.from === from && other.message.type === message.type);
-    let [groupEnd, last] = [0, arrivesAt];
+    let groupEnd = 0;
+    let last = arrivesAt;
     for (const arrival of copies.map((copy) => copy.arrivesAt).sort((a, b) => a - b)) {
       if (arrival >= groupEnd && arrival > arrivesAt) break;
       // A group ends before the response to its first copy can be back.

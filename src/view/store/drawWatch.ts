@@ -40,7 +40,8 @@ export function drawWatch(kv: Kv, keys: readonly Bytes[], watch: WatchDescriptio
   const expectsMore = isOpen && !watch.isEnding && (unknownFrom === 0 || unsentFrom !== undefined);
   const matches = ({ key, version }: KeyValue) =>
     rangeContains(request, key) && !(version === 0 ? request.noDelete : request.noPut);
-  let [pending, pendingFrom] = [unread.length, unread[0]?.modRevision ?? 0];
+  let pending = unread.length;
+  let pendingFrom = unread[0]?.modRevision ?? 0;
   if (expectsMore)
     visitChanges(kv, next, Number.POSITIVE_INFINITY, (change) => {
       if (matches(change) && pending++ === 0) pendingFrom = change.modRevision;

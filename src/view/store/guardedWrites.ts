@@ -19,9 +19,12 @@ export function countGuardedWrites(
   appliedIndex: number,
   write: GuardedWrite,
 ): number {
-  const [key, value, guard] = [utf8Encode(write.key), utf8Encode(write.value), utf8Encode(write.guard)];
+  const key = utf8Encode(write.key);
+  const value = utf8Encode(write.value);
+  const guard = utf8Encode(write.guard);
   const requests = appliedRequests(frame, journal, appliedIndex);
-  const [replayed, legacy] = [replayedStore(frame, requests), legacyStore(frame, requests)];
+  const replayed = replayedStore(frame, requests);
+  const legacy = legacyStore(frame, requests);
   return [...requests].filter(([index, request]) => {
     if (request.type !== 'txn') return false;
     // A guard that is gone is tested on the last store that had it.
@@ -50,7 +53,8 @@ export function hasComparedModRevision(
   const requests = appliedRequests(frame, journal, appliedIndex);
   const request = last && requests.get(last.index);
   if (last?.value === undefined || request?.type !== 'txn') return false;
-  const [key, store] = [utf8Encode(name), replayedStore(frame, requests)];
+  const key = utf8Encode(name);
+  const store = replayedStore(frame, requests);
   // The earliest and the latest revision that a competing write could have.
   return [frame.revisionAt.get(last.index) ?? 0, Number.MAX_SAFE_INTEGER].every((modRevision) => {
     const rewritten: KeyReader = (each, at) => {

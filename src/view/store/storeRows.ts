@@ -24,7 +24,8 @@ export function slashPrefix(key: string): string {
 
 /** Looks at the whole store by binary search, so that a key is printed the same way in every window. */
 export function describeKey(keys: readonly Bytes[], bytes: Bytes): Omit<StoreRow, 'bars'> {
-  const [row, ownPrefix] = [rowOfKey(keys, bytes), slashPrefix(bytes)];
+  const row = rowOfKey(keys, bytes);
+  const ownPrefix = slashPrefix(bytes);
   const start = rowOfKey(keys, ownPrefix);
   const siblings = keys.slice(start, start + MAX_SIBLINGS).filter((key) => slashPrefix(key) === ownPrefix);
   return {
@@ -38,7 +39,8 @@ export function describeKey(keys: readonly Bytes[], bytes: Bytes): Omit<StoreRow
 
 function sharedPrefix(keys: readonly Bytes[], segment: Bytes): Bytes {
   if (segment === '') return '';
-  const [first = '', last = ''] = [keys[rowOfKey(keys, segment)], keys[rowOfKey(keys, prefixEnd(segment)) - 1]];
+  const first = keys[rowOfKey(keys, segment)] ?? '';
+  const last = keys[rowOfKey(keys, prefixEnd(segment)) - 1] ?? '';
   if (first === last) return '';
   const difference = firstWhere(first.length, (i) => !last.startsWith(first.slice(0, i + 1)));
   return slashPrefix(first.slice(0, difference + 1));

@@ -147,7 +147,8 @@ function latestCall(frame: Frame): number {
 function keepAliveAfter({ callIndex, lockSessions = [], time }: Frame, { client, at }: CommandResult): number | undefined {
   if (lockSessions.some((session) => session.client === client)) return undefined;
   const calls = [...callIndex.renewals.values()].flatMap((renewals) => {
-    const [first, last] = [renewals[countUntil(renewals, at - 1)], renewals[countUntil(renewals, time) - 1]];
+    const first = renewals[countUntil(renewals, at - 1)];
+    const last = renewals[countUntil(renewals, time) - 1];
     if (first?.client !== client || first.at > time || last?.type !== 'leaseRenewed') return [];
     return time - last.at < (last.ttl * SECOND) / 2 ? first.call : 0;
   });
@@ -160,7 +161,8 @@ function countUntil(results: readonly CommandResult[], time: number): number {
 
 /** Revisions are used again in a new cluster, and after lost entries, so an earlier call says nothing about the store. */
 function isOfCurrentCluster({ newCluster, losses, callIndex: { byCall, log } }: Frame, call: number): boolean {
-  const [ended, open] = [byCall.get(call), log.open.get(call)];
+  const ended = byCall.get(call);
+  const open = log.open.get(call);
   const begunAt = (ended?.result ?? open)?.begunAt ?? 0;
   if (losses?.some(({ since }) => begunAt < since)) return false;
   if (newCluster === undefined) return true;

@@ -8,7 +8,8 @@ export function windowStarts(
   length: number,
   wanted: readonly number[],
 ): { readonly lowest: number; readonly highest: number } {
-  let [lowest, highest] = [min, Math.max(min, max - length + 1)];
+  let lowest = min;
+  let highest = Math.max(min, max - length + 1);
   for (const each of wanted) {
     const position = Math.max(min, Math.min(max, each));
     if (position < lowest || position >= highest + length) continue;

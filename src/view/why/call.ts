@@ -106,7 +106,9 @@ function pendingStep(log: EventLog, cluster: ClusterState, call: number, events:
   if (request?.kind !== 'request') return { reasons: [{ type: 'reconnecting' }], cause: events.at(-1) ?? null };
   const { member } = request;
   const find = (...kinds: CausalEvent['kind'][]) => attempt.findLast(({ kind }) => kinds.includes(kind));
-  const [arrival, response, failure] = [find('arrival'), find('response'), find('failure', 'requestLoss')];
+  const arrival = find('arrival');
+  const response = find('response');
+  const failure = find('failure', 'requestLoss');
   if (failure !== undefined) return { reasons: [reasonOf(log, failure), { type: 'reconnecting' }], cause: failure };
   const isWatch = request.request.type === 'watch';
   if (response !== undefined && !isWatch) return { reasons: [reasonOf(log, response)], cause: response.cause };
@@ -125,7 +127,8 @@ function pendingStep(log: EventLog, cluster: ClusterState, call: number, events:
   const { frame } = cluster.model;
   const open = frame.calls.find(({ id }) => id === call);
   const waits = open && requestStateOf(frame, open);
-  const [entry, proposal] = [entryOf(attempt), attempt.findLast((event) => event.kind === 'proposal')];
+  const entry = entryOf(attempt);
+  const proposal = attempt.findLast((event) => event.kind === 'proposal');
   const history = entry === undefined ? [] : log.eventsOfEntry(entry.term, entry.index, cluster.time, entry);
   // The frame has no calls of the workload, and no state for a request that bypasses Raft.
   const ofWrite = open === undefined && !firstCommit(history) ? (entry ? 'appended' : proposal && 'forwarded') : undefined;

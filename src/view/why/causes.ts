@@ -31,7 +31,8 @@ function* causesFrom(context: WhyContext, first: EventRef): Generator<CausalEven
   for (let event = log.get(first); event !== undefined; ) {
     yield event;
     const cause: EventRef | null = (effect && sourceOfTerm(log, event, effect)) ?? directCause(context, event);
-    [effect, event] = [event, cause === null ? undefined : log.get(cause)];
+    effect = event;
+    event = cause === null ? undefined : log.get(cause);
   }
 }
 
@@ -80,9 +81,12 @@ function foldTimeouts(log: EventLog, events: readonly CausalEvent[]): WhyStep[] 
     if (!isTimeout(event)) return stepOf(log, event);
     if (isTimeout(events[i - 1])) return [];
     const since = events.find((each, at) => at > i && !isTimeout(each))?.at ?? 0;
-    let [first, count] = [event, 1];
-    for (let timer = previousTimeout(log, event); timer !== undefined && timer.at > since; timer = previousTimeout(log, timer))
-      [first, count] = [timer, count + 1];
+    let first = event;
+    let count = 1;
+    for (let timer = previousTimeout(log, event); timer !== undefined && timer.at > since; timer = previousTimeout(log, timer)) {
+      first = timer;
+      count = count + 1;
+    }
     if (count === 1) return stepOf(log, event);
     const facts = { member: event.member, count, until: event.at, term: first.term, lastTerm: event.term };
     return { ref: { id: first.id, at: first.at }, reason: { type: 'repeatedTimeouts', ...facts } };

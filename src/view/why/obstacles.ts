@@ -34,7 +34,8 @@ const REQUESTS = {
 
 /** Whether `other` responds to the member's request. It must persist an entry or a vote first. */
 function responds(model: Model, request: RaftRequest, member: number, other: number): Answer {
-  const [from, to] = [model.frame.members[member - 1], model.frame.members[other - 1]];
+  const from = model.frame.members[member - 1];
+  const to = model.frame.members[other - 1];
   if (from === undefined || to === undefined) return 'no';
   const needsDisk = request === 'MsgApp' || request === 'MsgVote';
   return needsDisk && canPersist(model, to) === 'no' ? 'no' : exchanges(model, request, from, to);

@@ -54,7 +54,8 @@ export function advanceReplay(
   elapsedMs: number,
   stop: SimTime,
 ): { time: SimTime; factor: number } | undefined {
-  const [last, next] = [replay.moments[replay.index], replay.moments[replay.index + 1]];
+  const last = replay.moments[replay.index];
+  const next = replay.moments[replay.index + 1];
   if (last === undefined || next === undefined) return undefined;
   const { time, timing } = frame;
   const context = CONTEXT_STEPS * timing.slowestStep;

@@ -238,8 +238,10 @@ export function openPageRun(
     }
     update({ isWaitingToStart: isWaitingToStart() });
     if (state().isWaitingToStart) return;
-    const [before, { frame }] = [trace.playhead(), frameBuilder];
-    const [stop, discrete] = [trace.nextStop(before), trace.publisher.reuse(frame)];
+    const before = trace.playhead();
+    const { frame } = frameBuilder;
+    const stop = trace.nextStop(before);
+    const discrete = trace.publisher.reuse(frame);
     const budget = frameBudget(clock, nowMs, frame, Number.isFinite(stop), waits.poll(discrete), discrete);
     update({ factor: displayFactor(clock), isWaitingForTyping: clock.typingWaitMs > 0, isScriptSpedUp: clock.mode === 'script' });
     if (budget === 0) return;

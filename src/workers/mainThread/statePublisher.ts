@@ -91,7 +91,8 @@ export function createStatePublisher(
 
   function publishNow(changes: Partial<RunState>): void {
     const { frame, revision } = current({ ...state, ...changes });
-    const [before, hasMoved] = [state, frame.time !== published.time];
+    const before = state;
+    const hasMoved = frame.time !== published.time;
     const isJump = isJumpMarked || frame.time < published.time || state.phase !== 'ready';
     isJumpMarked = false;
     const hasChanged = isChange({ frame, revision });

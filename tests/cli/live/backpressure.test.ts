@@ -97,7 +97,8 @@ function takeSnapshot(target: ConsoleTarget, onBytes: (count: number) => void): 
 }
 
 it('pauses a snapshot at the member while the page does not read', async () => {
-  const [slow, quick] = [await openPage(), await openPage()];
+  const slow = await openPage();
+  const quick = await openPage();
   let receivedBytes = 0;
   const end = takeSnapshot(slow.target, (count) => {
     receivedBytes += count;

@@ -24,7 +24,8 @@ test('TLS files must have the right content, and the key must match the certific
     const certAndKeyPath = fileURLToPath(new URL('member.pem', import.meta.url));
     const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
     const other = (locked: object) => String(privateKey.export({ type: 'pkcs8', format: 'pem', ...locked }));
-    const [key, locked] = [file('key', other({})), file('locked', other({ cipher: 'aes-256-cbc', passphrase: 'secret' }))];
+    const key = file('key', other({}));
+    const locked = file('locked', other({ cipher: 'aes-256-cbc', passphrase: 'secret' }));
     const read = async (...words: readonly string[]) =>
       (await readConnectionConfig(parseCommandLine(['--endpoints=127.0.0.1:1', ...words], CONNECTION_OPTIONS), {})).security;
     expect(

@@ -78,7 +78,8 @@ const TXN = 'value("name") = "etcd"\n\nput a b\nget name\n\ndel name\n\n';
 
 describe('etcdctl', () => {
   it('prints the same over HTTP/2 as against the simulated cluster', async () => {
-    const [real, simulated] = [open(server.endpoints).connect(), simulatedCluster.connect().target];
+    const real = open(server.endpoints).connect();
+    const simulated = simulatedCluster.connect().target;
     const commands: readonly (readonly [line: string, how?: { stdin?: string; lines?: number }])[] = [
       ['put name etcd'],
       ['put name Zürich --prev-kv'],

@@ -27,7 +27,8 @@ beforeAll(() => {
 afterEach(async () => {
   for (const client of clients) client.close();
   await Promise.all(servers.map((server) => server.close()));
-  [clients, servers] = [[], []];
+  clients = [];
+  servers = [];
 });
 
 afterAll(() => rmSync(folder, { recursive: true }));

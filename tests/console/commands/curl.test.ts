@@ -108,7 +108,8 @@ describe('with a cluster', () => {
       const { out: text } = terminal.type('curl n1:2379/metrics');
       return Number(new RegExp(`^${name} (\\S+)$`, 'm').exec(text)?.[1]);
     };
-    const [puts, txns] = [metric('etcd_mvcc_put_total'), metric('etcd_mvcc_txn_total')];
+    const puts = metric('etcd_mvcc_put_total');
+    const txns = metric('etcd_mvcc_txn_total');
     terminal.type(put);
     terminal.type('put a b');
     terminal.type(`curl -d '{"success":[{"request_put":{"key":"YQ=="}},{"request_put":{"key":"Yg=="}}]}' n2:2379/v3/kv/txn`);

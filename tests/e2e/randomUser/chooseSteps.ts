@@ -74,7 +74,8 @@ export function randomSteps(seed: number, stepCount: number): StepSource {
 }
 
 function resize(prng: Prng): Step {
-  const [width, height] = [drawLength(prng, WIDTHS), drawLength(prng, HEIGHTS)];
+  const width = drawLength(prng, WIDTHS);
+  const height = drawLength(prng, HEIGHTS);
   // Only a window in landscape is lower than the least height.
   return ['resize', width, width < MIN_LANDSCAPE_WIDTH ? Math.max(height, HEIGHTS.min) : height];
 }

@@ -75,7 +75,8 @@ export async function observe({ frameCount, speed, marker, maxRuns }: ObserveOpt
     window.controls = new Map();
     return [...document.querySelectorAll<HTMLElement>(CONTROLS)].flatMap((element) => {
       const { left, top, width, height } = element.getBoundingClientRect();
-      const [x, y] = [Math.round(left + width / 2), Math.round(top + height / 2)];
+      const x = Math.round(left + width / 2);
+      const y = Math.round(top + height / 2);
       if (width < 2 || element.matches(':disabled') || !element.contains(document.elementFromPoint(x, y))) return [];
       const label = nameOf(element);
       let name = label;

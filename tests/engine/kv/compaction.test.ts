@@ -213,7 +213,8 @@ describe('snapshots', () => {
     const kv = createKv();
     const keys = new Set<string>();
     for (let i = 0; i < 60; i++) {
-      const [next, again] = [`foo-${i}`, `foo-${below(prng, i + 1)}`];
+      const next = `foo-${i}`;
+      const again = `foo-${below(prng, i + 1)}`;
       put(kv, next, 'bar');
       keys.add(next);
       const kind = below(prng, 3);

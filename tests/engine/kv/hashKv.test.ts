@@ -131,7 +131,8 @@ describe('hashKv', () => {
     const before = [7, 8].map((revision) => must(hashKv(kv, revision)));
     compactStep(kv, 5000);
     expect([7, 8].map((revision) => must(hashKv(kv, revision)))).toEqual(before);
-    const [plain, leased] = [createKv(), createKv()];
+    const plain = createKv();
+    const leased = createKv();
     put(plain, 'a', '1');
     put(leased, 'a', '1', { lease: LEASE });
     expect(must(hashKv(plain, 0)).hash).not.toBe(must(hashKv(leased, 0)).hash);

@@ -149,7 +149,8 @@ describe('one key', () => {
   test('TestKeyIndexCompactAndKeep: at every revision, each after the one before, with gaps, and alone', () => {
     const original = threeGenerations();
     put(original, 'filler', '');
-    const [continuous, jumping] = [cloneKv(original), cloneKv(original)];
+    const continuous = cloneKv(original);
+    const jumping = cloneKv(original);
     for (const [revision, kept, expected] of COMPACTED) {
       const isDeletion = [6, 12, 16].includes(revision);
       const freshCopy = cloneKv(original);

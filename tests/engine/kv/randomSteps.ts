@@ -82,7 +82,9 @@ export function drawStep(prng: Prng, variant: RunProfile, model: Model): Step {
     }
     case 'watch': {
       const startRevision = chance(prng, 1, 2) ? 0 : Math.max(1, drawRevision(prng, depth, model));
-      const [prevKv, noPut, noDelete] = [chance(prng, 1, 2), chance(prng, 1, 4), chance(prng, 1, 4)];
+      const prevKv = chance(prng, 1, 2);
+      const noPut = chance(prng, 1, 4);
+      const noDelete = chance(prng, 1, 4);
       return { type, id: between(prng, 1, 8), options: { ...drawKeys(prng, keys), startRevision, prevKv, noPut, noDelete } };
     }
     case 'cancel':

@@ -45,7 +45,8 @@ test('every change of any kind changes the digest, and only a change does', () =
 });
 
 test('stores with the same history have the same digest, and so does a clone until it diverges', () => {
-  const [kv, copy] = [filled(), filled()];
+  const kv = filled();
+  const copy = filled();
   const early = cloneKv(kv);
   expect(kvDigest(early)).toBe(kvDigest(kv));
   for (const each of [kv, copy, early]) {

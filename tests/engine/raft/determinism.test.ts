@@ -123,7 +123,8 @@ function compact(raft: Raft): void {
 describe('determinism', () => {
   test('the same seed gives the same trace', () => {
     for (let seed = 1; seed <= 20; seed++) {
-      const [one, other] = [createWorld(seed), createWorld(seed)];
+      const one = createWorld(seed);
+      const other = createWorld(seed);
       play(one, 600);
       play(other, 600);
       expect(digestOf(other.trace)).toBe(digestOf(one.trace));

@@ -42,12 +42,10 @@ import {
 } from './harness.ts';
 import { act, at, cluster, cut, deliver, heal, isolate, type Network, network, roles, terms } from './network.ts';
 
-const [FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER] = [
-  'StateFollower',
-  'StatePreCandidate',
-  'StateCandidate',
-  'StateLeader',
-] as const;
+const FOLLOWER = 'StateFollower';
+const PRE_CANDIDATE = 'StatePreCandidate';
+const CANDIDATE = 'StateCandidate';
+const LEADER = 'StateLeader';
 const PRE_VOTE = { config: { preVote: true } };
 const CHECK_QUORUM = { config: { checkQuorum: true } };
 const BOTH = { config: { preVote: true, checkQuorum: true } };

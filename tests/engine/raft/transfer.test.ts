@@ -21,7 +21,8 @@ import {
 } from './harness.ts';
 import { act, at, cluster, deliver, heal, isolate, type Network, roles } from './network.ts';
 
-const [FOLLOWER, LEADER] = ['StateFollower', 'StateLeader'] as const;
+const FOLLOWER = 'StateFollower';
+const LEADER = 'StateLeader';
 
 /** Role, leader and pending target of member 1. */
 const state = (raft: Raft) => [raft.role, raft.lead, raft.leadTransferee];

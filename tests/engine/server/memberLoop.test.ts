@@ -267,7 +267,8 @@ describe('a process', () => {
       takeOutputs(member);
       return member;
     };
-    const [one, two] = [restart(), restart()];
+    const one = restart();
+    const two = restart();
     expect(memberDigest(one)).toBe(memberDigest(two));
     expect(one.raft.log.committed).toBeGreaterThanOrEqual(5);
     let now = cluster.now;

@@ -50,7 +50,8 @@ test('the lesson editor links to the how-to of its language', () => {
 test.each(['README', 'docs/guide', ...TASK_NAMES])(
   '%s has the same outline and pictures in both languages, and links to existing files',
   (name) => {
-    const [en, zh] = [read(`${name}.md`), read(`${name}.zh-CN.md`)];
+    const en = read(`${name}.md`);
+    const zh = read(`${name}.zh-CN.md`);
     const outline = (text: string) => matches(text, /^(#+ |\| |- |\d\. |!\[)/gm);
     const images = (text: string, language: string) => matches(text, new RegExp(`images/${language}/([^)]+)`, 'g'));
     expect(outline(zh)).toEqual(outline(en));

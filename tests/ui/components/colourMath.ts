@@ -72,7 +72,8 @@ export function difference(first: string, second: string, vision: Matrix): numbe
 export function ciede2000([l1, a1, b1]: Triple, [l2, a2, b2]: Triple): number {
   const saturation = (chroma: number) => Math.sqrt(chroma ** 7 / (chroma ** 7 + 25 ** 7));
   const stretch = 1.5 - saturation((Math.hypot(a1, b1) + Math.hypot(a2, b2)) / 2) / 2;
-  const [p, q] = [toPolar(a1 * stretch, b1), toPolar(a2 * stretch, b2)];
+  const p = toPolar(a1 * stretch, b1);
+  const q = toPolar(a2 * stretch, b2);
   const turn = ((q.hue - p.hue + 540) % 360) - 180;
   const hue = (p.hue + turn / 2 + 360) % 360;
   const chroma = (p.chroma + q.chroma) / 2;

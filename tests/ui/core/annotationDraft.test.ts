@@ -60,7 +60,9 @@ it('round-trips through a run file', () => {
 });
 
 it('inserts an annotation after others at the same time, and keeps its position when edited', () => {
-  const [a, b, c] = [caption(1, 'a'), caption(2, 'b'), caption(3, 'c')];
+  const a = caption(1, 'a');
+  const b = caption(2, 'b');
+  const c = caption(3, 'c');
   expect(withAnnotation([a, b, c], caption(2, 'new')).map(({ text }) => text)).toEqual(['a', 'b', 'new', 'c']);
   expect(withAnnotation([a, b, c], caption(2, 'new'), b).map(({ text }) => text)).toEqual(['a', 'new', 'c']);
   expect(withAnnotation([a, b, c], { ...a, at: 3 }, a).map(({ text }) => text)).toEqual(['b', 'c', 'a']);

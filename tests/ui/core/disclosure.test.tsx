@@ -105,7 +105,8 @@ const setChallenge = (isDrill: boolean) => async (app: AppServices) => {
   annotate(app, { challenge: { ...rules, at: runOf(app).live(), setup: [...runOf(app).journal()] } });
   challengeSessionOf(app);
 };
-const [challenge, drill] = [setChallenge(false), setChallenge(true)];
+const challenge = setChallenge(false);
+const drill = setChallenge(true);
 
 type Fact = keyof Disclosure;
 const QUESTION: Fact[] = ['status', 'explanations', 'outcomes', 'predictions', 'names'];

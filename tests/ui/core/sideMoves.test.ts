@@ -39,7 +39,8 @@ async function partitioned(): Promise<AppServices> {
 it('holds the clock until three seconds after the last move, and records and undoes the series as one step', async () => {
   const app = await partitioned();
   const run = runOf(app);
-  const [walls, recorded] = [run.frame().walls.map(({ links }) => ({ links })), run.journal().length];
+  const walls = run.frame().walls.map(({ links }) => ({ links }));
+  const recorded = run.journal().length;
   for (const member of [3, 2]) {
     app.actions.moveToOtherSide(member);
     vi.advanceTimersByTime(CHOOSING_MS - 1);

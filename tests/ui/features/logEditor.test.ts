@@ -20,7 +20,8 @@ describe('the draft', () => {
   beforeEach(() => void stubWebStorage('localStorage'));
 
   it('keeps what another tab has stored as undo steps, once', () => {
-    const [first, second] = [createDraft(), createDraft()];
+    const first = createDraft();
+    const second = createDraft();
     first.getState().edit('1 1');
     first.getState().replace('1 2');
     for (const text of ['3', '3 3']) second.getState().edit(text);
@@ -87,7 +88,8 @@ it.each([
   ['S1: 5', '5\n1'],
   ['a: 5\nb: 6\nc: -', 'a: 5\nb: 6\nc: -'],
 ])('pastes %j into a cell', (text, expected) => {
-  const [figure, pasted] = [parseFigure('1(a) 2(b) 3 / 1'), parseFigure(text)];
+  const figure = parseFigure('1(a) 2(b) 3 / 1');
+  const pasted = parseFigure(text);
   expect(figure.ok && pasted.ok && formatFigure(withPasted(figure.value, { member: 1, index: 2 }, pasted.value))).toBe(expected);
 });
 

@@ -272,7 +272,8 @@ describe.each(Object.entries(CONTRACTS))('%s', (name, { at: [area, key], write, 
   });
 
   test('reads damaged JSON and wrong shapes as missing, and keeps them if it holds work', () => {
-    const [missing, written] = [resultOf().value, resultOf(1).value];
+    const missing = resultOf().value;
+    const written = resultOf(1).value;
     for (const text of ['{"a', '', 'null', '7', '[null]', '"x"', '{}', '{"a":null}', '[[null]]']) {
       if (name === 'clientSpeed' && text === '7') continue; // a valid speed
       clearStorage();
@@ -334,7 +335,8 @@ describe.each(Object.entries(CONTRACTS))('%s', (name, { at: [area, key], write, 
   if (!hasEntries) return;
 
   test('keeps the entries of another tab, also when it stores what was in memory', () => {
-    const [other, both] = [resultOf(2), resultOf(2, 1)];
+    const other = resultOf(2);
+    const both = resultOf(2, 1);
     const full = fillWebStorage(area);
     write(1);
     areas[area].set(key, other.text);
@@ -345,7 +347,8 @@ describe.each(Object.entries(CONTRACTS))('%s', (name, { at: [area, key], write, 
   });
 
   test('leaves an entry of a later release in place, and reads the others', () => {
-    const [one, both] = [resultOf(1), resultOf(1, 2)];
+    const one = resultOf(1);
+    const both = resultOf(1, 2);
     const json: object = JSON.parse(one.text);
     const later = { id: 'later', key: 'later', digest: 'later', format: 99 };
     areas[area].set(key, JSON.stringify(Array.isArray(json) ? [later, ...json] : { later, ...json }));

@@ -13,7 +13,8 @@ beforeEach(() => void vi.useFakeTimers());
 it('commits the latest value of every key, whichever attempts fail', async () => {
   const write = fc.record({ key: fc.constantFrom('a', 'b'), value: fc.option(fc.nat(), { nil: undefined }), waitMs: fc.nat(500) });
   const property = fc.asyncProperty(fc.array(write), fc.array(fc.boolean()), async (writes, failures) => {
-    const [stored, expected] = [new Map<string, number | undefined>(), new Map<string, number | undefined>()];
+    const stored = new Map<string, number | undefined>();
+    const expected = new Map<string, number | undefined>();
     const attempts = failures.values();
     const queue = createWriteQueue<number>(
       async (batch) => {

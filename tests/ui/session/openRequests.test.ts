@@ -111,7 +111,8 @@ test('a lesson’s next scene does not supersede the user’s request', async ()
   const player = lessonPlayerOf(app);
   const step = player.store.getState().current?.steps.findLastIndex(({ scene }) => scene === 0) ?? 0;
   await player.open('L03', { step });
-  const [request, { clusterKey }] = [beginOpenRequest(app), app.runs.getState()];
+  const request = beginOpenRequest(app);
+  const { clusterKey } = app.runs.getState();
   player.next();
   await whenLoaded(player.store);
   expect([app.runs.getState().clusterKey, request.aborted]).toEqual([clusterKey + 1, false]);

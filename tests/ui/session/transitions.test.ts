@@ -304,7 +304,8 @@ it.each([true, false])(
   'after the student has acted in a lesson, leaving it returns to their cluster (playing: %s)',
   async (isPlaying) => {
     const app = await openPage(false);
-    const [player, current] = [lessonPlayerOf(app), () => app.runs.getState().run];
+    const player = lessonPlayerOf(app);
+    const current = () => app.runs.getState().run;
     app.settings.setState({ visits: 2 });
     app.arrangement.dispatch({ type: 'set', view: 'store', storeMember: 1, isConsoleOpen: true });
     consolesOf(app);

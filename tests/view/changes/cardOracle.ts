@@ -11,7 +11,8 @@ export function checkCard(card: ClientView, instant: Instant): Results {
   const { id, ordinal, state, fault = '' } = card;
   const leases = (card.leases ?? []).every((bar) => isLeaseBar(bar.id, bar.forms.at(-1) ?? '', instant));
   if (ordinal === 0) return { leases };
-  const [action, outcome] = [past.calls.get(id), past.outcomes.get(id)];
+  const action = past.calls.get(id);
+  const outcome = past.outcomes.get(id);
   return {
     leases,
     name: card.name === `client ${ordinal}`,

@@ -80,7 +80,8 @@ function collectResults(now: () => number): { readonly report: Report; readonly 
       for (const field in results) {
         const holds = results[field];
         if (holds === true) continue;
-        const [check, time] = [`${subject}: ${field}`, now()];
+        const check = `${subject}: ${field}`;
+        const time = now();
         const fail = () => problems.has(check) || problems.set(check, `${check} fails at ${time} µs: ${JSON.stringify(data)}`);
         if (holds) deferred.push(() => holds() || fail());
         else fail();

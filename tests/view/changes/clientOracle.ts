@@ -61,7 +61,8 @@ export function isRequestAt(state: RequestState, call: number, instant: Instant)
 /** This checks the outcome of a command. `sim --claims` checks the details of results against a model of the store. */
 export function isResult(result: CommandResult, instant: Instant): Holds {
   const { past } = instant;
-  const [action, outcome] = [past.calls.get(result.call), past.outcomes.get(result.call)];
+  const action = past.calls.get(result.call);
+  const outcome = past.outcomes.get(result.call);
   const response = outcome?.type === 'ok' ? outcome.response : undefined;
   if (action?.client !== result.client) return false;
   switch (result.type) {

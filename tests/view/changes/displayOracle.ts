@@ -43,7 +43,8 @@ function readDisplay(
   languages: readonly Messages[],
   previous?: { readonly frame: Frame; readonly rows: readonly ChangeRow[] },
 ) {
-  const [headline, now] = [explain(frame), nowOf(frame)];
+  const headline = explain(frame);
+  const now = nowOf(frame);
   const rows = frame.changeList === previous?.frame.changeList ? previous.rows : changeRowsOf(frame).rows;
   return {
     ...{ frame, headline, now, rows },

@@ -72,7 +72,8 @@ export const CHANGE_CHECKS: FieldChecks<Change, 'id' | 'at' | 'history'> = {
   }),
 
   steppedDown({ member, term, cause }, { before, after }) {
-    const [old, now] = [memberIn(before, member), memberIn(after, member)];
+    const old = memberIn(before, member);
+    const now = memberIn(after, member);
     return {
       member: old?.leads === true && now?.isUp === true && !now.leads,
       term: term === now?.term,

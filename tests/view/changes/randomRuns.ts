@@ -63,7 +63,8 @@ export function randomRun(seed: number): RecordedRun {
   const prng = createPrng(seed, 'changes');
   const run = createInlineRun(scenario, { maxRows: MAX_ROWS });
   const monitor = createMonitor(run);
-  const [random, own] = [createRandomConsoles(run), createConsoles(run)];
+  const random = createRandomConsoles(run);
+  const own = createConsoles(run);
   const member = () => 1 + below(prng, scenario.members);
   const agenda: { readonly at: number; readonly act: () => unknown }[] = [];
   const add = (at: number, act: () => unknown) => agenda.push({ at, act });
@@ -81,7 +82,8 @@ export function randomRun(seed: number): RecordedRun {
     add(at + below(prng, 3 * SECOND), () => actInline(run, { type: end, client }));
   }
   add(START - below(prng, SECOND), () => own.enter(LEASE_CLIENT, `lease grant ${2 + below(prng, 6)}`, [member()]));
-  const [from, to] = [member(), member()];
+  const from = member();
+  const to = member();
   if (from !== to) add(END, () => actInline(run, { type: 'dropNext', message: 'MsgHeartbeat', links: [[from, to]] }));
   add(END + 4 * SECOND, () => undefined);
   const rows: Row[] = [];

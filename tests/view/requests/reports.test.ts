@@ -45,7 +45,8 @@ const valueIs = (key: string, value: string): Compare => ({ key, rangeEnd: '', r
 describe('time', { tags: 'long' }, () => {
   it('follows a put, a read and a watch through a healthy cluster', () => {
     const cluster = createLedCluster(3, { scenario: { jitter: 0 } });
-    const [leader, follower = 0] = [leaderOf(cluster), ...followersOf(cluster)];
+    const leader = leaderOf(cluster);
+    const [follower = 0] = followersOf(cluster);
     const [direct = 0, forwarded = 0, read = 0, local = 0, stream = 0] = (
       [
         [put('a', '1'), leader],
@@ -76,7 +77,8 @@ describe('time', { tags: 'long' }, () => {
     pass(cluster, 10 * MILLISECOND);
     const early = ask(cluster, put('a', '1'), [1]);
     pass(cluster, 4 * SECOND);
-    const [leader, first = 0, second = 0] = [leaderOf(cluster), ...followersOf(cluster)];
+    const leader = leaderOf(cluster);
+    const [first = 0, second = 0] = followersOf(cluster);
     act(cluster, { type: 'crash', member: first });
     const retried = ask(cluster, put('a', '2'), [first, leader]);
     pass(cluster, 200 * MILLISECOND);

@@ -66,7 +66,8 @@ function workloadRun(seed: number): History {
 
 /** The decisions of each step up to `end`. */
 function stepsOf(history: History, end: number): Decision[][] {
-  const [log, run] = [eventLogOf(history), rerun(history)];
+  const log = eventLogOf(history);
+  const run = rerun(history);
   const steps: Decision[][] = [];
   while (run.kernel.now < end) {
     const previousStop = run.kernel.now - 1;

@@ -105,7 +105,9 @@ function checkRun(seed: number, seen: Set<string>): void {
     const request = chance(prng, 1, 6) ? pick(prng, rare) : randomOperation(prng, kv.revision, `v${latest}`);
     ask(request, { member: between(prng, 1, 3), client: request === watch ? 2 : 1, ms: pick(prng, [2, 15, 25, 100, 400]) });
 
-    const [time, received, stored] = [run.kernel.now, notifications.slice(), reachableChanges(kv)];
+    const time = run.kernel.now;
+    const received = notifications.slice();
+    const stored = reachableChanges(kv);
     for (const call of [latest, between(prng, 1, latest)]) {
       const end = received.find((each) => each.call === call && each.type === 'end');
       const response = end?.type === 'end' && end.outcome.type === 'ok' ? end.outcome.response : undefined;
@@ -174,7 +176,8 @@ it('emphasizes the versions that were read, written or deleted, and fills the do
 
 /** The action that starts a fault, and the one that ends it. */
 function randomFault(prng: Prng): readonly [Action, Action] {
-  const [client, member] = [between(prng, 1, 3), between(prng, 2, 3)];
+  const client = between(prng, 1, 3);
+  const member = between(prng, 2, 3);
   return pick<readonly [Action, Action]>(prng, [
     [
       { type: 'pauseClient', client },

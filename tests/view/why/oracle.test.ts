@@ -115,7 +115,8 @@ function refute(reason: Reason, asOf: number, runAt: (time: number) => InlineRun
 
 /** The instants, as `member:time`, in which a member handled several inputs or stopped. Its state within them cannot be read from outside. */
 function crowdedInstants(events: readonly CausalEvent[]): Set<string> {
-  const [once, twice] = [new Set<string>(), new Set<string>()];
+  const once = new Set<string>();
+  const twice = new Set<string>();
   for (const event of events) {
     const isLocal = event.kind === 'fsync' || event.kind === 'arrival' || event.kind === 'stop';
     const member = event.kind === 'receive' ? event.to : isLocal ? event.member : 0;

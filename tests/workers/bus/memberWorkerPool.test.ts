@@ -138,7 +138,8 @@ it('keeps a member inline if its worker fails during the migration', async () =>
 
 it('keeps the members inline if the browser refuses to create their workers', async () => {
   const scenario = freshScenario(3, 1);
-  const [kernel, inline] = [createKernel(scenario), createInlineRun(scenario)];
+  const kernel = createKernel(scenario);
+  const inline = createInlineRun(scenario);
   const pool = createMemberPool(() => {
     throw new DOMException('The operation is insecure.', 'SecurityError');
   });

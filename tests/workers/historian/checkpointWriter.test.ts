@@ -36,7 +36,8 @@ function contentOf(checkpoint: Checkpoint): unknown {
 test('a history from a checkpoint matches that of the whole run', () => {
   fc.assert(
     fc.property(fc.nat(1_000), fc.integer({ min: 1, max: END }), fc.integer({ min: 1, max: END }), (seed, a, b) => {
-      const [at, later] = [Math.min(a, b), Math.max(a, b)];
+      const at = Math.min(a, b);
+      const later = Math.max(a, b);
       const options = { members: 3, duration: 12 * SECOND, clients: 3, rate: 6 };
       const { scenario, journal } = planRun({ ...options, seed, faults: new Set(FAULT_KINDS) });
       const whole = createCheckpointWriter(scenario);

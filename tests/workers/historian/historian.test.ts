@@ -14,7 +14,8 @@ function connect() {
 
 it('holds the queries that need the part before its checkpoint', { tags: 'long' }, async () => {
   const scenario = freshScenario(1, 5);
-  const [whole, resumed] = [connect(), connect()];
+  const whole = connect();
+  const resumed = connect();
   await whole.start(scenario);
   await whole.replay([], 3 * SECOND);
   await resumed.start(scenario, await whole.checkpointAt(2 * SECOND, []));

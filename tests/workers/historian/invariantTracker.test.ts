@@ -50,7 +50,8 @@ test('a paused run publishes its violations, and answers for the playhead', asyn
 });
 
 test('a resumed run finds the violations before its checkpoint, during its backfill, and after it', async () => {
-  const [whole, resumed] = [connect(), connect()];
+  const whole = connect();
+  const resumed = connect();
   await whole.start(scenario);
   await whole.replay(between(0, 4), 4 * SECOND);
   await resumed.start(scenario, await whole.checkpointAt(3.5 * SECOND, []));

@@ -34,7 +34,9 @@ function open(seed: number) {
   const { ordinal: old = 0, term = 0 } = leader() ?? {};
   const times: { elected?: number; steppedDown?: number } = {};
   const shortLines: string[] = [];
-  let [nowMs, line, since] = [0, '', -Infinity];
+  let nowMs = 0;
+  let line = '';
+  let since = -Infinity;
   run.play();
 
   /** Call it right after the user has acted, which may replace the line at once. It returns the real seconds since the first action. */
@@ -49,7 +51,8 @@ function open(seed: number) {
       const { statement } = formatHeadline(ENGLISH, explain(run.frame()));
       if (statement !== line) {
         if (nowMs - since < 1_500) shortLines.push(`${nowMs - since} ms: ${line} -> ${statement}`);
-        [since, line] = [line === '' ? since : nowMs, statement];
+        since = line === '' ? since : nowMs;
+        line = statement;
       }
       if ((leader()?.ordinal ?? old) !== old) times.elected ??= nowMs / 1000;
       if (run.frame().members[old - 1]?.role !== 'leader') times.steppedDown ??= nowMs / 1000;

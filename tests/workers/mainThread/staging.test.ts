@@ -46,7 +46,8 @@ describe('while paused', () => {
 
   it.each(['stop', 'pause', 'isolate'] as const)('Put a key avoids the console’s member after %s', (fault) => {
     const { app, run, leader } = open();
-    const [member, submit] = [(leader % 5) + 1, vi.fn()];
+    const member = (leader % 5) + 1;
+    const submit = vi.fn();
     app.pageState.getState().setPrompt({ focus() {}, fill() {}, activateIdle: () => member, submit });
     app.actions[fault](member);
     app.actions.putNext();
@@ -100,7 +101,8 @@ describe('Again', () => {
     run.play();
     submit(1, 'put a 1');
     await animate(0.3);
-    const [live, from] = [run.live(), (run.journal()[0]?.at ?? 0) - run.frame().timing.slowestStep];
+    const live = run.live();
+    const from = (run.journal()[0]?.at ?? 0) - run.frame().timing.slowestStep;
     for (let i = 0; i < 2; i++) {
       run.replayLastAction();
       await animate(0.5);

@@ -32,7 +32,8 @@ function noWorker(): never {
 
 /** Returns each advance's batch, and the members' final digests. */
 async function play(from: BusStartState | undefined, goals: readonly number[]) {
-  const [control, rows] = [new MessageChannel(), new MessageChannel()];
+  const control = new MessageChannel();
+  const rows = new MessageChannel();
   ports.push(control.port1, rows.port1);
   startBus(noWorker)({ control: control.port2, rows: rows.port2 });
   const bus = wrap<BusControl>(control.port1);

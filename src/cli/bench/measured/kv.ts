@@ -137,7 +137,8 @@ function measureSearchCost(kv: Kv, keys: readonly Bytes[]): BenchFigure[] {
 
 /** Cost per operation at the largest size, relative to the smallest. O(log n) gives 2. */
 function measureGrowth(figures: readonly BenchFigure[]): BenchFigure[] {
-  const [smallest, largest] = [SIZES[0], SIZES[SIZES.length - 1]];
+  const smallest = SIZES[0];
+  const largest = SIZES[SIZES.length - 1];
   const rates = new Map(figures.filter(({ unit }) => unit === '1/s').map(({ id, value }) => [id, value]));
   return [...rates].flatMap(([id, rate]) => {
     const name = id.replace(`/keys=${smallest}`, '');

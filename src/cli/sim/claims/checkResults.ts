@@ -104,7 +104,8 @@ function addFact(
   result: CommandResult,
   context: () => Pick<FalseResult, 'time' | 'command' | 'journal'>,
 ): void {
-  const [stated, actual] = [JSON.stringify(statedValue ?? null), JSON.stringify(actualValue ?? null)];
+  const stated = JSON.stringify(statedValue ?? null);
+  const actual = JSON.stringify(actualValue ?? null);
   // All calls of a `lock` have the same result.
   const command = `${result.client} ${result.begunAt}`;
   const key = `${command} ${fact} ${stated}`;

@@ -62,7 +62,8 @@ export function createRandomConsoles(run: InlineRun): RandomConsoles {
     dispatch: ({ notifications, actions }) => callers.dispatch(notifications, kernel.now, actions),
     act(model) {
       for (const id of model.leases.keys()) leases.add(formatHex(id));
-      const [roll, client] = [below(prng, 20), pick(prng, CONTENDERS)];
+      const roll = below(prng, 20);
+      const client = pick(prng, CONTENDERS);
       if (roll < 4) startOrInterrupt(client, chance(prng, 3, 4) ? 'lock job --ttl=3' : `elect db c${client}`);
       else if (roll < 5) actInline(run, { type: pick(prng, ['pauseClient', 'resumeClient'] as const), client });
       else if (roll < 6) startOrInterrupt(pick(prng, WATCHERS), `watch ${drawRange(prng)}`);

@@ -87,9 +87,11 @@ export function optionsError(options: ServerOptions): string | undefined {
   const isCost = Number.isInteger(bcryptCost) && bcryptCost >= BCRYPT_MIN_COST && bcryptCost <= BCRYPT_MAX_COST;
   if (!isCost) return 'bcrypt-cost is between 4 and 31';
   if (options.authTokenTtl !== undefined && !isPositiveInteger(options.authTokenTtl)) return 'auth-token-ttl is a count of seconds';
-  const [tick, election] = [tickIntervalOf(options), options.electionTimeout ?? 1_000_000];
+  const tick = tickIntervalOf(options);
+  const election = options.electionTimeout ?? 1_000_000;
   if (!isPositiveInteger(tick) || !isPositiveInteger(election)) return '--heartbeat-interval and --election-timeout must be >0';
-  const [tickMs, electionMs] = [tick / 1_000, election / 1_000];
+  const tickMs = tick / 1_000;
+  const electionMs = election / 1_000;
   if (5 * tick > election)
     return `--election-timeout[${electionMs}ms] should be at least as 5 times as --heartbeat-interval[${tickMs}ms]`;
   if (electionMs > MAX_ELECTION_MS)

@@ -33,7 +33,8 @@ export function resultDifference(expected: ModelResponse, observed: ModelRespons
 
 function listDifference(expected: readonly KeyValue[], observed: readonly KeyValue[]): Difference | undefined {
   for (let i = 0; i < Math.max(expected.length, observed.length); i++) {
-    const [wanted, found] = [expected[i], observed[i]];
+    const wanted = expected[i];
+    const found = observed[i];
     if (wanted === undefined || found === undefined || wanted.key === found.key) {
       const difference = pairDifference(wanted, found);
       if (difference !== undefined) return difference;

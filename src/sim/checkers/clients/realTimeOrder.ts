@@ -80,7 +80,8 @@ export function checkAgainstWrites(
 
 /** The value that a write stored and the value that a read of its key returned, as far as request and response show it. */
 function keyFacts(write: Operation, read: Operation, result: ModelResponse): ClientContradiction['facts'] {
-  const [writeRequest, readRequest] = [write.action.request, read.action.request];
+  const writeRequest = write.action.request;
+  const readRequest = read.action.request;
   const isPlain =
     readRequest.type === 'range' && !readRequest.keysOnly && result.type === 'range' && result.count === result.kvs.length;
   if (!isPlain || (writeRequest.type === 'put' && writeRequest.ignoreValue)) return [responseFact(write), responseFact(read)];

@@ -144,7 +144,8 @@ function gapBefore(
   upTo: number,
 ): ClientContradiction {
   const { watch, events } = message;
-  const [previous, found] = [events[position - 1]?.kv, events[position]?.kv];
+  const previous = events[position - 1]?.kv;
+  const found = events[position]?.kv;
   if (found !== undefined && found.modRevision < change.modRevision) return unexpectedEvent(checker, message, position);
   const state = storeFact(checker, change.modRevision, valueDetail(change));
   const nearest = found ?? previous;

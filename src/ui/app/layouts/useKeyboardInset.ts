@@ -8,7 +8,8 @@ const MIN_KEYBOARD_HEIGHT = 100;
 export function useKeyboardInset(isEnabled: boolean): boolean {
   const [hasKeyboard, setHasKeyboard] = useState(false);
   useLayoutEffect(() => {
-    const [viewport, page] = [window.visualViewport, document.getElementById('root')];
+    const viewport = window.visualViewport;
+    const page = document.getElementById('root');
     if (!isEnabled || !viewport || page === null) return;
     function resizePage(isOpen: boolean): void {
       setHasKeyboard(isOpen);

@@ -116,7 +116,9 @@ function applyFit(bar: HTMLElement, items: readonly BarItem[], isMenuNeeded: boo
   }
   Object.assign(bar.style, { width: '', minWidth: '' });
   bar.toggleAttribute('data-measuring', true);
-  const [full, available, short] = [measure('full'), widthOf(bar), measure('short')];
+  const full = measure('full');
+  const available = widthOf(bar);
+  const short = measure('short');
   bar.toggleAttribute('data-measuring', false);
 
   const measured = items.map((item, i) => ({

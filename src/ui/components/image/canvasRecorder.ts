@@ -137,7 +137,8 @@ export function createCanvasRecorder(measure?: Pick<CanvasRenderingContext2D, 'f
     // Supports right-angled corners only, where the arc starts and ends one radius from the corner.
     arcTo: (x1: number, y1: number, x2: number, y2: number, radius: number) => {
       const last = /(-?[\d.]+) (-?[\d.]+)$/.exec(d);
-      const [x0, y0] = [Number(last?.[1] ?? x1), Number(last?.[2] ?? y1)];
+      const x0 = Number(last?.[1] ?? x1);
+      const y0 = Number(last?.[2] ?? y1);
       const incomingLength = Math.hypot(x0 - x1, y0 - y1) || 1;
       const outgoingLength = Math.hypot(x2 - x1, y2 - y1) || 1;
       lineTo(x1 + ((x0 - x1) / incomingLength) * radius, y1 + ((y0 - y1) / incomingLength) * radius);

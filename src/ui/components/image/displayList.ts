@@ -118,7 +118,10 @@ export function formatPx(value: number): string {
 export function boxPath(x: number, y: number, width: number, height: number, radii: readonly number[] = []): string {
   const max = Math.min(width, height) / 2;
   const [a = 0, b = 0, c = 0, d = 0] = radii.map((radius) => Math.max(0, Math.min(max, radius)));
-  const [left, top, right, bottom] = [x, y, x + width, y + height];
+  const left = x;
+  const top = y;
+  const right = x + width;
+  const bottom = y + height;
   const corner = (radius: number, toX: number, toY: number) =>
     radius < 0.01 ? '' : `A${formatPx(radius)} ${formatPx(radius)} 0 0 1 ${formatPx(toX)} ${formatPx(toY)}`;
   return [
@@ -144,7 +147,8 @@ export function arcPath(x: number, y: number, radius: number, from: number, to: 
       : mod(to - from, fullTurn);
   const at = (angle: number) => `${formatPx(x + radius * Math.cos(angle))} ${formatPx(y + radius * Math.sin(angle))}`;
   const sweepFlag = sweep > 0 ? 1 : 0;
-  const [r, half] = [formatPx(radius), from + sweep / 2];
+  const r = formatPx(radius);
+  const half = from + sweep / 2;
   return `A${r} ${r} 0 0 ${sweepFlag} ${at(half)}A${r} ${r} 0 0 ${sweepFlag} ${at(from + sweep)}`;
 }
 

@@ -45,7 +45,8 @@ export function MultipleChoice(props: MultipleChoiceProps) {
   const group = useRef<HTMLFieldSetElement>(null);
   const texts = options.map(({ text }) => text);
   // In class, B is a remote's blank button.
-  const [letters, keys] = [lettersOf(texts), useArrangement((shown) => shown.isProjected) ? [] : keysOf(texts)];
+  const letters = lettersOf(texts);
+  const keys = useArrangement((shown) => shown.isProjected) ? [] : keysOf(texts);
   const canSubmit = !isFinal && chosen.length > 0;
   const toggle = (index: number) => [...options.keys()].filter((i) => chosen.includes(i) !== (i === index));
   useShortcut('chooseAnswer', ({ key, target }) => {

@@ -70,7 +70,8 @@ export function createArrangement(sources: Sources, openConsoles: WeakMap<Run, b
 
   function refresh(isResize = false): void {
     if (isResize) size = measureWindow(sources);
-    const [current, now] = [runs.getState(), readInputs(sources, size, isEmbedded)];
+    const current = runs.getState();
+    const now = readInputs(sources, size, isEmbedded);
     if (current.run === run && Object.keys(changedFields(inputs, now)).length === 0) return;
     const next = current.clusterKey === clusterKey ? state : replaceCluster(state, sessions(current.run)?.open ?? false);
     if (current.run !== run) {

@@ -113,7 +113,8 @@ function storeHeightBelowStage({ storeNeeds, width, height, isPresentationMode, 
   if (height < LOW_HEIGHT && !storeNeeds.hasClients) return undefined;
   const heightWith = (font: number) =>
     STORE_HEADER + font * (CHART_HEIGHT.fixed + CHART_HEIGHT.line * Math.max(2, storeNeeds.lines));
-  const [smallestFont, limit] = [isPresentationMode ? 16 : 12, MAX_STORE_SHARE * height];
+  const smallestFont = isPresentationMode ? 16 : 12;
+  const limit = MAX_STORE_SHARE * height;
   const fits = heightWith(smallestFont) <= limit && width >= MIN_WIDTH_FOR_STORE_BELOW * smallestFont;
   const font = Math.max(smallestFont, height / (memberCount === 1 ? 26 : 36));
   return fits ? Math.round(Math.min(limit, heightWith(font))) : undefined;

@@ -63,7 +63,8 @@ export function annotationFromDraft(draft: AnnotationDraft, at: number): Mark | 
 
 /** A text filled in for one language only becomes a plain string, which is shown in both. */
 function toStoredText({ en, zh }: DraftText): MarkText {
-  const [english, chinese] = [en.trim(), zh.trim()];
+  const english = en.trim();
+  const chinese = zh.trim();
   if (english === '' || chinese === '' || english === chinese) return english || chinese;
   return { en: english, zh: chinese };
 }

@@ -20,9 +20,11 @@ type RecordedRun = Pick<Run, 'timeline' | 'recording'>;
 
 /** The first time, in µs, at which the runs differ in an action or in what `frameDifferences` compares. Undefined if they never do. */
 export function firstDifference(left: RecordedRun, right: RecordedRun): number | undefined {
-  const [a, b] = [left.recording(), right.recording()];
+  const a = left.recording();
+  const b = right.recording();
   const firstAction = firstActionDifference(left.timeline().events, right.timeline().events);
-  const [builderA, builderB] = [createFrameBuilder(a, []), createFrameBuilder(b, [])];
+  const builderA = createFrameBuilder(a, []);
+  const builderB = createFrameBuilder(b, []);
   const timeAt = (recording: Recording, position: number) =>
     position < recording.count ? recordedRow(recording, position).time : Number.POSITIVE_INFINITY;
   // Equal rows fold into equal frames.

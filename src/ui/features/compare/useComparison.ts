@@ -25,7 +25,8 @@ interface OutcomeComparison {
 }
 
 function compareOutcomes(leftRun: Run, rightRun: Run): OutcomeComparison {
-  const [left, right] = [outcomesOf(leftRun.recording()), outcomesOf(rightRun.recording())];
+  const left = outcomesOf(leftRun.recording());
+  const right = outcomesOf(rightRun.recording());
   return { difference: firstOutcomeDifference(left, right), firstLeaders: [left.firstLeader, right.firstLeader] };
 }
 

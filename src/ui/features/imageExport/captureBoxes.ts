@@ -23,7 +23,8 @@ function pseudoElementRect(
   parent: Element,
 ): Rect {
   const px = (value: string) => Number.parseFloat(value) || 0;
-  const [width, height] = [px(pseudoStyle.width), px(pseudoStyle.height)];
+  const width = px(pseudoStyle.width);
+  const height = px(pseudoStyle.height);
   const inner = { x: box.x + px(parentStyle.borderLeftWidth), y: box.y + px(parentStyle.borderTopWidth) };
   if (pseudoStyle.position === 'absolute')
     return { x: inner.x + px(pseudoStyle.left), y: inner.y + px(pseudoStyle.top), width, height };

@@ -56,7 +56,9 @@ function pathOf(element: SVGGeometryElement, style: CSSStyleDeclaration): string
     case 'path':
       return element.getAttribute('d') ?? '';
     case 'circle': {
-      const [x, y, r] = [px('cx'), px('cy'), formatPx(px('r'))];
+      const x = px('cx');
+      const y = px('cy');
+      const r = formatPx(px('r'));
       if (Number(r) <= 0) return '';
       const ends = [formatPx(x - Number(r)), formatPx(x + Number(r))];
       return `M${ends[0]} ${formatPx(y)}A${r} ${r} 0 0 1 ${ends[1]} ${formatPx(y)}A${r} ${r} 0 0 1 ${ends[0]} ${formatPx(y)}Z`;

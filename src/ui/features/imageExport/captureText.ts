@@ -45,7 +45,8 @@ export function captureSvgText(element: SVGTextElement, opacity: number): readon
     const parent = node.parentElement;
     if (text === '' || parent === null) continue;
     if (at + text.length > element.getNumberOfChars()) break; // never laid out
-    const [from, to] = [element.getStartPositionOfChar(at), element.getEndPositionOfChar(at + text.length - 1)];
+    const from = element.getStartPositionOfChar(at);
+    const to = element.getEndPositionOfChar(at + text.length - 1);
     at += text.length;
     const style = getComputedStyle(parent);
     const isMiddle = style.textAnchor === 'middle';

@@ -6,7 +6,9 @@ import { plainText } from '../../regions/annotations/annotationHelpers.ts';
 
 /** @param hasMarkup the annotations are a lesson's, whose inline markup only the lesson player renders */
 export function freezeRun(run: Run, hasMarkup: boolean): Run {
-  const [frame, playhead, live] = [run.drawnFrame(), run.playhead(), run.live()];
+  const frame = run.drawnFrame();
+  const playhead = run.playhead();
+  const live = run.live();
   const { annotations } = run.state();
   const marks = hasMarkup ? annotations.marks.map(withoutMarkup) : annotations.marks;
   const state = { ...run.state(), playing: false, annotations: { ...annotations, marks } };

@@ -38,7 +38,8 @@ export function defaultRange(frame: Frame, messages: Messages, layout: LayoutWit
 
 /** Parses the two fields. Full-width digits count as digits. */
 export function parseRange(from: string, to: string, newest: number): IndexRange | 'outside' | 'reversed' | 'tooMany' {
-  const [first, last] = [Number(from.normalize('NFKC')), Number(to.normalize('NFKC'))];
+  const first = Number(from.normalize('NFKC'));
+  const last = Number(to.normalize('NFKC'));
   if (![first, last].every((index) => Number.isInteger(index) && index >= 1 && index <= newest)) return 'outside';
   if (first > last) return 'reversed';
   return last - first + 1 > MAX_INDEXES ? 'tooMany' : { first, last };

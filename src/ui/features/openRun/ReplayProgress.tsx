@@ -19,7 +19,8 @@ export function ReplayProgress() {
   const shown = useRun();
   const run = pendingBranch?.run ?? shown;
   function cancelOpening(): void {
-    const [sessions, { activity }] = [app.sessions(run), app.runs.getState()];
+    const sessions = app.sessions(run);
+    const { activity } = app.runs.getState();
     returnToPreviousRun(app, { disposesPrevious: true });
     const undo = () => replaceRun(app, { run: run.recreate(), activity, sessions });
     app.toasts.getState().show({ text: ({ persistence }) => persistence.openCancelled, undo, tone: 'done' });

@@ -204,7 +204,8 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
     const signal = beginOpenRequest(app);
     overlay.getState().close('assignmentTasks');
     app.arrangement.dispatch({ type: 'set', phoneTab: 'stage' });
-    const [lesson, challenge] = [lessons[index]?.lesson, challengeAt(index)];
+    const lesson = lessons[index]?.lesson;
+    const challenge = challengeAt(index);
     if (store.getState().challengeAt === index) {
       const { run } = runs.getState();
       if (!run.state().playing) run.play();

@@ -22,7 +22,8 @@ export interface MyLesson {
 
 /** Drafts come first, the latest with its compiled lesson. */
 export function myLessons(): readonly MyLesson[] {
-  const [drafts, stored] = [listDrafts(), listStoredLessons()];
+  const drafts = listDrafts();
+  const stored = listStoredLessons();
   const draftOf = ({ kind, lesson }: StoredLesson) => kind === 'own' && drafts.find(({ lessonId }) => lessonId === lesson.id);
   return [
     ...drafts.map((draft): MyLesson => ({ kind: 'draft', ...stored.find((row) => draftOf(row) === draft), key: draft.id, draft })),

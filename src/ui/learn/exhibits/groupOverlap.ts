@@ -28,7 +28,8 @@ export function groupOverlap(members: number, [a, b]: readonly [number, number])
   const sizes = [ordinalsOf(a).length, ordinalsOf(b).length] as const;
   const all = Array.from({ length: 2 ** members }, (_, group) => group);
   const groupsOf = (size: number) => all.filter((group) => ordinalsOf(group).length === size);
-  const [likeA, likeB] = [groupsOf(sizes[0]), groupsOf(sizes[1])];
+  const likeA = groupsOf(sizes[0]);
+  const likeB = groupsOf(sizes[1]);
   return {
     sizes,
     areMajorities: [sizes[0] >= majorityOf(members), sizes[1] >= majorityOf(members)],

@@ -27,7 +27,8 @@ export function isSameLesson(a: OwnLesson, b: OwnLesson): boolean {
 
 /** Own lessons come first. Of a received one, the version that this tab opened last is listed. */
 export function listStoredLessons(): readonly StoredLesson[] {
-  const [own, kept] = [ownLessons.all(), keptLessons.all()];
+  const own = ownLessons.all();
+  const kept = keptLessons.all();
   const isIn = (list: readonly OwnLesson[], lesson: OwnLesson) => list.some((each) => isSameLesson(each, lesson));
   const received = [...receivedLessons.all(), ...kept].filter((lesson) => !isIn(own, lesson));
   return [

@@ -54,7 +54,8 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
   const save = () => {
     const written = annotationFromDraft(draft, at);
     if (typeof written === 'string') return setError(written);
-    const [clock, before] = [formatClock(at), mark === 'new' ? undefined : mark];
+    const clock = formatClock(at);
+    const before = mark === 'new' ? undefined : mark;
     const show = opensStore === openedStore ? view : opensStore ? ({ view: 'store' } as const) : undefined;
     const kept = before?.type === written.type ? before : { of: before?.of, draw: before?.draw };
     actions.setAnnotations(

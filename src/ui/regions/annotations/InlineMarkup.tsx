@@ -16,7 +16,8 @@ interface InlineMarkupProps {
 export function InlineMarkup({ children: text, decorate = (from, to, render) => render(text.slice(from, to)) }: InlineMarkupProps) {
   let end = 0;
   return text.split(MARKUP).map((piece, i, pieces) => {
-    const [key, start] = [`${i} ${piece}`, end];
+    const key = `${i} ${piece}`;
+    const start = end;
     end += piece.length;
     const taken = pieces[i - 1]?.endsWith('}') ? closingPunctuation(piece) : '';
     if (i % 2 === 0) return <Fragment key={key}>{decorate(start + taken.length, end, prose)}</Fragment>;

@@ -28,7 +28,8 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
     const element = strip.current;
     if (element === null) return;
     const observer = new ResizeObserver(() => {
-      const [outer, tab] = [element.getBoundingClientRect(), element.querySelector('[data-active]')?.getBoundingClientRect()];
+      const outer = element.getBoundingClientRect();
+      const tab = element.querySelector('[data-active]')?.getBoundingClientRect();
       if (tab !== undefined) element.scrollLeft += Math.min(tab.left - outer.left, Math.max(0, tab.right - outer.right));
     });
     for (const each of [element, ...element.children]) observer.observe(each);

@@ -85,7 +85,8 @@ export function createHistoryController({ runs, selection, scheduler, tokens }: 
     if (call === revealed && bounds.width === painted?.bounds.width) return;
     revealed = call;
     if (call === undefined) return;
-    const [bar, before] = [barOf(chart, call), viewport];
+    const bar = barOf(chart, call);
+    const before = viewport;
     if (bar !== undefined) viewport = revealPositions(viewport, bounds, partOf(bounds), bar.from, bar.to);
     else if (bounds.hasEarlier || bounds.hasLater)
       viewport = { ...viewport, centre: findRequest(sequenceOf(run().recording()), call)?.at ?? viewport.centre };
@@ -94,7 +95,8 @@ export function createHistoryController({ runs, selection, scheduler, tokens }: 
 
   function positionAt(x: number): number {
     if (painted === undefined) return 0;
-    const [{ plot }, { left, width }] = [painted.scene, partOf(painted.bounds)];
+    const { plot } = painted.scene;
+    const { left, width } = partOf(painted.bounds);
     return left + Math.max(0, Math.min(1, (x - plot.x) / plot.width)) * width;
   }
 
@@ -130,8 +132,11 @@ export function createHistoryController({ runs, selection, scheduler, tokens }: 
         ...{ live: until, selected: selectedCall(), pointColour: tokens.text('--focus') },
       };
       const bounds = { scale: chart.scale, width: historyPlot(base).width / style.fontSize, hasEarlier, hasLater };
-      if (painted !== undefined && painted.shown.isOnlyConflict !== isOnlyConflict)
-        [viewport, pinnedAt, revealed] = [FOLLOWING, undefined, undefined];
+      if (painted !== undefined && painted.shown.isOnlyConflict !== isOnlyConflict) {
+        viewport = FOLLOWING;
+        pinnedAt = undefined;
+        revealed = undefined;
+      }
       if (isOnlyConflict && viewport === FOLLOWING) viewport = { ...FOLLOWING, zoom: fittingZoom(bounds) };
       if (operations.length > 0) revealSelection(chart, bounds);
       const part = partOf(bounds);

@@ -79,7 +79,8 @@ export function historyTexts(messages: Messages, frame: Frame, hidesOutcomes = f
     isStale: (operation) => isStale(resultOf(operation)),
     client: (client) => lane(-client),
     bar(operation) {
-      const [label, command] = [labelOf(operation), commandOf(operation)];
+      const label = labelOf(operation);
+      const command = commandOf(operation);
       const shorter = [label, command, command.split(' ')[0] ?? ''];
       if (isStale(resultOf(operation))) return [label, `${command} (${texts.stale})`, texts.stale];
       return operation.staleness === undefined ? shorter : [`${label} (${texts.serializable})`, ...shorter];

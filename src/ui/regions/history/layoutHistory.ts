@@ -117,7 +117,10 @@ function barShapes(
   const scale = Math.min(fontSize / 12, box.height / 8);
   const stroke = { type: 'line', colour, width: call === selected ? 3 : (isConflicting ? 2 : 1) * scale } as const;
   const dash = staleness === undefined ? undefined : [2 * scale, 2.5 * scale];
-  const [left, right, top, bottom] = [box.x, box.x + box.width, box.y, box.y + box.height];
+  const left = box.x;
+  const right = box.x + box.width;
+  const top = box.y;
+  const bottom = box.y + box.height;
   const edge = (x1: number, y1: number, x2: number, y2: number): Primitive => ({
     ...stroke,
     dash,
@@ -185,9 +188,11 @@ function edgeNotes(
   xAt: (position: number) => number,
 ): Primitive[] {
   const note = { type: 'text', y: plot.y + fontSize, font: 'plain', colour: palette.muted } as const;
-  const [first, last] = [xAt(0) - fontSize / 2, xAt(chart.scale.length) + fontSize / 2];
+  const first = xAt(0) - fontSize / 2;
+  const last = xAt(chart.scale.length) + fontSize / 2;
   const fitting = (text: string, available: number) => (measure(text, 'plain') <= available ? text : '…');
-  const [earlier, later] = [fitting(`← ${texts.earlier}`, first - plot.x), fitting(`${texts.later} →`, plot.x + plot.width - last)];
+  const earlier = fitting(`← ${texts.earlier}`, first - plot.x);
+  const later = fitting(`${texts.later} →`, plot.x + plot.width - last);
   return [
     ...(hasEarlier ? [{ ...note, text: earlier, x: first - measure(earlier, 'plain') }] : []),
     ...(hasLater ? [{ ...note, text: later, x: last }] : []),

@@ -84,7 +84,8 @@ export function ProgressMarkers({ leader, member, selected, layout }: ProgressMa
 
 /** Scrolls a log that is too low for its rows to the row of these markers. `scrollIntoView` would also scroll an embedding page. */
 function revealRow(track: HTMLElement): void {
-  const [row, body] = [track.closest('tr'), track.closest('table')?.parentElement];
+  const row = track.closest('tr');
+  const body = track.closest('table')?.parentElement;
   if (row === null || body == null) return;
   const { top, bottom } = body.getBoundingClientRect();
   body.scrollTop += Math.max(0, track.getBoundingClientRect().bottom - bottom) + Math.min(0, row.getBoundingClientRect().top - top);

@@ -43,7 +43,8 @@ export function nextMotion(motion: RowMotion, before: LogRow, row: LogRow, layou
     const kept = motion.cells.find((cell) => cell.index === index);
     return kept ?? (term !== 0 && index > before.lastIndex ? { index, overwritten: undefined } : []);
   });
-  const [from, to] = [commitX(before.commitIndex, layout), commitX(row.commitIndex, layout)];
+  const from = commitX(before.commitIndex, layout);
+  const to = commitX(row.commitIndex, layout);
   if (to === undefined) return { cells, glide: 0 };
   return { cells, glide: before.commitIndex === row.commitIndex ? motion.glide : to - (from ?? layout.cellsAt) };
 }

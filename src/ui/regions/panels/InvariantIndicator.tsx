@@ -20,7 +20,8 @@ const QUALIFIED_ICONS = {
 
 /** Whether an invariant is violated, holds only with a qualification, or can no longer be checked. */
 export function useHasInvariantReport(): boolean {
-  const [latest, exception] = [useLatestViolation(), useInvariantCaveat()];
+  const latest = useLatestViolation();
+  const exception = useInvariantCaveat();
   // The monitor is also off while a run starts, which needs no report.
   const hasStopped = useRunState(({ phase, replayCheck }) => phase === 'failed' || replayCheck === 'differs');
   return latest !== undefined || exception !== undefined || hasStopped;

@@ -147,7 +147,8 @@ export function createController({ arrangement, runs, selection, sequence, sched
       const { follow, filter } = sequence.getState();
       setRange(range, follow);
       const { live, segments } = disclosedTimeline(run(), arrangement.getState().disclosure);
-      const [playhead, members] = [run().playhead(), run().frame().members.length];
+      const playhead = run().playhead();
+      const members = run().frame().members.length;
       const pxOf = (time: number) =>
         Math.max(-1, Math.min(2 * width + 1, Math.round((2 * width * (time - range.from)) / spanOf(range))));
       const times = [range.from, range.to, pxOf(live), pxOf(playhead), firstIdAfter(index, range.to)];

@@ -32,7 +32,8 @@ export function createDiagramCanvas(tokens: Tokens): DiagramCanvas {
     paint(canvas, { width, height }, scene, { fontSize, palette }) {
       const context = canvas.getContext('2d');
       if (context === null) return;
-      const [pixelWidth, pixelHeight] = [Math.round(width * devicePixelRatio), Math.round(height * devicePixelRatio)];
+      const pixelWidth = Math.round(width * devicePixelRatio);
+      const pixelHeight = Math.round(height * devicePixelRatio);
       if (canvas.width !== pixelWidth || canvas.height !== pixelHeight)
         Object.assign(canvas, { width: pixelWidth, height: pixelHeight });
       context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);

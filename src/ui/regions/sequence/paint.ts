@@ -107,7 +107,8 @@ export function paintShape(pen: Pen, shape: Exclude<Primitive, { readonly type: 
 
 function paintLine(pen: Pen, { from, to, width, dash, head = 0 }: Extract<Primitive, { readonly type: 'line' }>): void {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
-  const [dx, dy] = [((to.x - from.x) / length) * head, ((to.y - from.y) / length) * head];
+  const dx = ((to.x - from.x) / length) * head;
+  const dy = ((to.y - from.y) / length) * head;
   pen.lineWidth = width;
   if (dash !== undefined) pen.setLineDash([...dash]);
   line(pen, [from.x, from.y], [to.x - 0.8 * dx, to.y - 0.8 * dy]);

@@ -219,7 +219,9 @@ const A11yDescription = memo(function A11yDescription({ past }: { readonly past:
   const [frame, setFrame] = useState(run.publishedFrame);
   const described = useRef({ state: frame, atMs: Number.NEGATIVE_INFINITY });
   usePainter((shown, nowMs) => {
-    const [state, next, { playing }] = [shown.discreteFrame(), shown.drawnFrame(), shown.state()];
+    const state = shown.discreteFrame();
+    const next = shown.drawnFrame();
+    const { playing } = shown.state();
     if (playing && nowMs - described.current.atMs < SCREEN_READER_INTERVAL_MS) return;
     // Besides the discrete state, it has the leases' countdowns and the number of messages.
     if (state === described.current.state && next.leases.length === 0 && next.flights.length === frame.flights.length) return;

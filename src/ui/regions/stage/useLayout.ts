@@ -72,7 +72,8 @@ function useLayoutOfBox(hasMiniLogs: boolean, hasRevisions: boolean): (box: Box,
   const tokenVersion = tokens.version();
   // biome-ignore lint/correctness/useExhaustiveDependencies: `tokenVersion` changes when the token values do
   return useMemo(() => {
-    const [base, charWidth] = [tokens.px('--member-radius') || 56, tokens.fontWidthFactor()];
+    const base = tokens.px('--member-radius') || 56;
+    const charWidth = tokens.fontWidthFactor();
     const hasRoomForClients = (layout: StageLayout) =>
       namedClientsAtStops(run).every((members) =>
         fitsAll(

@@ -28,7 +28,8 @@ export function LiveStoreChart() {
   const takesFocus = useArrangement((shown) => shown.focusTarget === 'bar');
   const [capacity, setCapacity] = useState<ChartCapacity>({ rows: 6, columns: 7 });
   const [position, setPosition] = useState<Omit<StoreWindow, keyof ChartCapacity>>(FOLLOW_REQUEST);
-  const [keys, revisions] = [useNamed('key'), useNamed('revision')];
+  const keys = useNamed('key');
+  const revisions = useNamed('revision');
   const data = useStoreChart({ ...capacity, ...position, named: { keys: keys.map(utf8Encode), revisions: revisions.map(Number) } });
   useEffect(() => setPosition((own) => (keys.length + revisions.length > 0 ? FOLLOW_REQUEST : own)), [keys, revisions]);
   const isEmpty = useTimedFrame(({ changes, initialStore }) => changes.size + initialStore.values.size) === 0;

@@ -74,7 +74,8 @@ export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
   const drop = (mark: Mark) => {
     const to = drag.current?.to;
     if (to === undefined) return;
-    const [before, after] = [formatClock(mark.at), formatClock(to)];
+    const before = formatClock(mark.at);
+    const after = formatClock(to);
     actions.setAnnotations(
       (messages) => messages.annotations.moved(before, after),
       withAnnotation(marks, { ...mark, at: to }, mark),

@@ -23,7 +23,8 @@ interface ChartView {
 
 export function paintChart(ctx: CanvasRenderingContext2D, view: ChartView, tokens: Tokens): void {
   const { samples, plot, playhead, live, height } = view;
-  const [barsBase, latencyBase] = [Math.round(height * 0.52), height - 1];
+  const barsBase = Math.round(height * 0.52);
+  const latencyBase = height - 1;
   const maxCount = Math.max(1, ...samples.map(({ ok, errors }) => ok + errors));
   const maxLatency = Math.max(MIN_LATENCY_SCALE, ...samples.map((sample) => meanLatency(sample) ?? 0));
   ctx.clearRect(0, 0, plot.right, height);

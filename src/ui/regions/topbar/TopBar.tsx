@@ -27,12 +27,10 @@ export const TopBar = memo(function TopBar({ isCompact = false }: { readonly isC
   // Only a lesson has buttons of its own to continue with.
   const hasPlay = useActivity(({ type }) => type !== 'lesson') || drawn.play;
   const { again, buttons, clock, speed, live } = usePlaybackItems(false);
-  const [back, viewSwitch, language, { search, share, help }] = [
-    useBackToMyRun(isCompact),
-    useViewSwitch(),
-    useLanguageButton(),
-    useTools(),
-  ];
+  const back = useBackToMyRun(isCompact);
+  const viewSwitch = useViewSwitch();
+  const language = useLanguageButton();
+  const { search, share, help } = useTools();
   const shortenAt = priorityOf('padding');
   const menu = (id: 'teach' | 'runs' | 'view'): BarItem => ({
     id,
@@ -116,7 +114,9 @@ function useBackToMyRun(isCompact: boolean): BarItem | false {
 function useTools(): Readonly<Record<'search' | 'share' | 'help', BarItem>> {
   const { chrome, persistence, topbar } = useMessages();
   const { open } = useApp().overlay.getState();
-  const [search, share, help] = [() => open('palette', { query: '' }), () => open('share'), () => open('help')];
+  const search = () => open('palette', { query: '' });
+  const share = () => open('share');
+  const help = () => open('help');
   const priorities = { shortenAt: priorityOf('ornaments'), hideAt: priorityOf('tools') };
   return {
     search: {

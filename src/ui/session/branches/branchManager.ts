@@ -59,7 +59,8 @@ export function createBranchManager(app: AppServices): BranchManager {
   runs.subscribe(({ run }, { run: old }) => {
     if (run === old) return;
     branches.getState().pending?.cancel();
-    const [currentBranch, left] = [branchOfRun.get(run), branchOfRun.get(old)];
+    const currentBranch = branchOfRun.get(run);
+    const left = branchOfRun.get(old);
     // Serialize the branch that was replaced.
     if (left !== undefined && hasReplayed(old)) {
       const { branchSet, id } = left;

@@ -68,7 +68,8 @@ test('all conditions, including nested ones, are evaluated before any operation'
 test('all conditions must hold, and an empty list is true', () => {
   const branch = (...conditions: readonly Compare[]) => run(txn(conditions, [get('a')])).succeeded;
   const { version: currentVersion = 0 } = must(call(cluster, 1, get('a')), 'range').kvs[0] ?? {};
-  const [yes, no] = [version('a', currentVersion), version('a', currentVersion + 1)];
+  const yes = version('a', currentVersion);
+  const no = version('a', currentVersion + 1);
   expect([branch(), branch(yes, yes), branch(yes, no), branch(no, yes)]).toEqual([true, true, false, false]);
 });
 

@@ -278,7 +278,9 @@ test('TestAuthLeaseKeepAlive, TestAuthLeaseTimeToLive, TestAuthLeaseGrantLeases:
   const root = login(cluster, 1, 'root', 'rootpw');
   const alice = login(cluster, 2, 'alice', 'pw1');
   const grantBy = (token: Bytes) => must(call(cluster, 2, { type: 'leaseGrant', id: ZERO_ID, ttl: 60 }, token), 'leaseGrant').id;
-  const [mine, others, readable] = [grantBy(alice), grantBy(alice), grantBy(alice)];
+  const mine = grantBy(alice);
+  const others = grantBy(alice);
+  const readable = grantBy(alice);
   must(call(cluster, 1, put('mine', 'v', { lease: mine }), alice), 'put');
   must(call(cluster, 1, put('other', 'v', { lease: others }), root), 'put');
   must(call(cluster, 1, put('pub/a', 'v', { lease: readable }), root), 'put');

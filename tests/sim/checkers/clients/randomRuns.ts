@@ -113,7 +113,8 @@ function drawKeys(prng: Prng): { readonly key: string; readonly rangeEnd: string
 }
 
 function drawPut(prng: Prng, key = pick(prng, KEYS)): Extract<TxnOperation, { type: 'put' }> {
-  const [ignoreValue, ignoreLease] = [chance(prng, 1, 12), chance(prng, 1, 12)];
+  const ignoreValue = chance(prng, 1, 12);
+  const ignoreLease = chance(prng, 1, 12);
   const lease = !ignoreLease && chance(prng, 1, 3) ? pick(prng, LEASES) : ZERO_ID;
   const value = ignoreValue ? '' : `${below(prng, 4)}`;
   return { type: 'put', key, value, lease, prevKv: chance(prng, 1, 2), ignoreValue, ignoreLease };

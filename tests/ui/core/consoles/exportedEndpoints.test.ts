@@ -7,7 +7,8 @@ import { createSceneRun } from '../../inlineRun.ts';
 import { consolesOf, createInlineApp, pass } from '../../learn/tutorial/inlineApp.ts';
 
 test('the prompt follows ETCDCTL_ENDPOINTS, until another member is chosen', async () => {
-  const [app, run] = [createInlineApp(false), createSceneRun('open')];
+  const app = createInlineApp(false);
+  const run = createSceneRun('open');
   replaceRun(app, { run, activity: { type: 'free' } });
   await pass(app, 0.1);
   const consoles = consolesOf(app).getState;

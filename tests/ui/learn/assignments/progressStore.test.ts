@@ -84,7 +84,8 @@ test('every tab ends with the last name, the first answers and the best attempt'
         name = below(prng, 4) === 0 ? '' : `李 ${now}`;
         tab.change((progress) => withName(progress, name, now));
       } else if (step <= 2) {
-        const [question, answer] = [below(prng, 3), below(prng, 3)];
+        const question = below(prng, 3);
+        const answer = below(prng, 3);
         firsts[question] ??= answer;
         tab.change(inItem(question, (item) => withAnswer(item, 0, answer, now)));
       } else if (step <= 4) {
@@ -154,7 +155,8 @@ describe('the name that exercises are drawn from', () => {
 
   test('is fixed in every tab and after a reload, as are the first answers', () => {
     stubWebStorage('localStorage');
-    const [first, second] = [open(), open()];
+    const first = open();
+    const second = open();
     first.change((progress) => withFixedName(progress, ' ', 1));
     first.change((progress) => withFixedName(progress, ' Ann ', 2));
     first.change((progress) => withExerciseAnswer(progress, 'Ann', 0, 0, 1, 3));
@@ -170,7 +172,8 @@ describe('the name that exercises are drawn from', () => {
 
   test('is discarded with all work by starting over, and no other tab brings them back', () => {
     stubWebStorage('localStorage');
-    const [first, second] = [open(), open()];
+    const first = open();
+    const second = open();
     // The clock is set back in between.
     for (const [name, now] of [
       ['Ann', 9],

@@ -48,12 +48,14 @@ test.each([TEXT, TEXT.replace(/^ {2}/gm, '')])(
 );
 
 test('the preview shows only the latest text, and none that cannot be played', async () => {
-  const [good, bad] = [await compileOwnLesson(TEXT), await compileOwnLesson('title: T')];
+  const good = await compileOwnLesson(TEXT);
+  const bad = await compileOwnLesson('title: T');
   const failing = await compileOwnLesson(TEXT.replace('do: wait 1ms', 'expect: leader() == 0'));
   expect([failing.lesson, failing.problems.map(({ line }) => line)]).toEqual([undefined, [11]]);
   vi.useFakeTimers();
   const pending: ((result: CompileResult) => void)[] = [];
-  const [show, onStatus] = [vi.fn(), vi.fn()];
+  const show = vi.fn();
+  const onStatus = vi.fn();
   let line = 10;
   const preview = createPreview(
     { text: () => TEXT, cursorLine: () => line },

@@ -13,7 +13,8 @@ import { releasedLesson } from '../../../released/course.ts';
 import { LAPTOP, PHONE, TALL, visit } from '../../core/arrangement/page.ts';
 
 function playerOf(id: string, size = LAPTOP) {
-  const [page, lesson] = [visit(size), releasedLesson(id)];
+  const page = visit(size);
+  const lesson = releasedLesson(id);
   const steps = stepsOf(lesson);
   const firstStopOn = (region: string) => steps.findIndex((_, at) => subjectAt(steps, at)?.region === region);
   return { ...page, steps, firstStopOn, go: page.goTo.bind(undefined, lesson) };
@@ -103,7 +104,9 @@ it.each([
 );
 
 it('offers the action that a button names, and only at its step', async () => {
-  const [page, store, lesson] = [visit(), createLessonStore(), await loadLesson('intro')];
+  const page = visit();
+  const store = createLessonStore();
+  const lesson = await loadLesson('intro');
   publishLessonView(page, store);
   const actionAt = (at: number, where: 'step' | 'between') => {
     store.setState({ current: { ...stateAt(lesson, undefined, at, []), where } });

@@ -108,7 +108,8 @@ export class SimulatedPage {
       this.#set({ playing: false, playhead: this.playback.live });
     }
     if (effect.type === 'showRun') {
-      [this.shown, this.skip] = [effect.state, undefined];
+      this.shown = effect.state;
+      this.skip = undefined;
       this.#set({ phase: 'ready', playing: false, playhead: effect.state.steps[effect.state.at]?.at ?? 0, live: 0 });
     }
   }

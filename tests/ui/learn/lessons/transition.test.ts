@@ -53,12 +53,10 @@ const placeOf = ({ state: { current } }: SimulatedPage) => `${current?.lesson.id
 
 function actAndCheck(page: SimulatedPage, action: string, n: number): void {
   const before = page.state.current;
-  const [effectCount, loadCount, committed, progress] = [
-    page.effects.length,
-    page.loads.length,
-    [...page.committed],
-    [...page.progress],
-  ];
+  const effectCount = page.effects.length;
+  const loadCount = page.loads.length;
+  const committed = [...page.committed];
+  const progress = [...page.progress];
   const latest = page.effects.findLast((effect) => effect.type === 'load')?.load;
   ACTIONS[action]?.(page, n);
   const { current } = page.state;
@@ -180,7 +178,8 @@ test.each([
 });
 
 test('an answer may be changed, except in homework, where that of another tab counts too', () => {
-  const [course, homework] = [pageAt('course', 1), pageAt('homework', 1)];
+  const course = pageAt('course', 1);
+  const homework = pageAt('homework', 1);
   course.choose(1);
   course.moveTo(20);
   homework.committed.set(1, 1);

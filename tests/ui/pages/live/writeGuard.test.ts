@@ -21,7 +21,9 @@ beforeEach(() => {
   const run = createInlineRun(freshScenario(1, 1));
   advanceInline(run, 5 * SECOND);
   driver = createInlineDriver(run, () => 1);
-  [mayWrite, isConfirmed, counts] = [true, true, []];
+  mayWrite = true;
+  isConfirmed = true;
+  counts = [];
   target = withWriteGuard(driver.createTarget(), {
     mayWrite: () => mayWrite,
     errorText: (what) => what,

@@ -139,7 +139,8 @@ test('a fault that waits for Play has its actor and its links', async () => {
 
 test('Detailed counts an open entry, and keeps that line until a row takes its place', async () => {
   const app = await openCluster();
-  const [read, readSimple] = [show(app), show(app, 'simple')];
+  const read = show(app);
+  const readSimple = show(app, 'simple');
   expect(read('[data-tally]')).toEqual([]);
   await enter(app, 'put pet cat --endpoints=n2:2379', 0.001);
   const seen: string[] = [];

@@ -46,7 +46,8 @@ it('redraws twice a second and leaves the cells in their columns, until one is f
   };
   const firstIndex = () => Number(page.querySelector('section')?.dataset.first);
   await load(0);
-  const [element, index] = [page.querySelector('td'), firstIndex()];
+  const element = page.querySelector('td');
+  const index = firstIndex();
   await load(100);
   expect(firstIndex()).toBe(index);
   await load(500);

@@ -65,8 +65,11 @@ describe('columns', () => {
       return 1 + (seed % most);
     };
     for (let round = 0; round < 300; round++) {
-      const [count, shared, term] = [2 + upTo(5), 3 + upTo(120), upTo(7)];
-      const [key, common] = ['abcdef'.slice(0, upTo(6)), `${term} `.repeat(shared)];
+      const count = 2 + upTo(5);
+      const shared = 3 + upTo(120);
+      const term = upTo(7);
+      const key = 'abcdef'.slice(0, upTo(6));
+      const common = `${term} `.repeat(shared);
       const older = Array.from({ length: upTo(shared) - 1 }, (_, at) => put(term, shared - at, 'k'.repeat(upTo(30)), 'old'));
       const lost = put(term, shared + 1, key, 'uvwxyz'.slice(0, upTo(6)));
       const kept = put(term + 1, shared + 2, key, 'mnopqr'.slice(0, upTo(6)));

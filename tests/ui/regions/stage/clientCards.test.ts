@@ -117,7 +117,9 @@ function problemsOf(cards: readonly ClientCard[], layout: StageLayout, walls: re
 /** As `useLayout` does: beside the members if the cards fit there, and else in the list. */
 function drawStage(prng: Prng) {
   const [minWidth, maxWidth, minHeight, maxHeight, base] = pick(prng, STAGES);
-  const [width, height, count] = [between(prng, minWidth, maxWidth), between(prng, minHeight, maxHeight), between(prng, 1, 9)];
+  const width = between(prng, minWidth, maxWidth);
+  const height = between(prng, minHeight, maxHeight);
+  const count = between(prng, 1, 9);
   const frame = count > 1 && chance(prng, 1, 2) ? drawPartition(prng, count) : { islands: [], cut: [], walls: [] };
   const views = Array.from({ length: between(prng, 1, 4) }, (_, i) => ({
     ...pick(prng, [WATCH, LOCK]),
@@ -125,7 +127,8 @@ function drawStage(prng: Prng) {
     member: between(prng, 1, count),
   }));
   const sceneIn = (box: StageLayout['box'], hasClientList: boolean) => {
-    const [ordinals, side] = [Array.from({ length: count }, (_, i) => i + 1), frame.islands[0]?.members ?? []];
+    const ordinals = Array.from({ length: count }, (_, i) => i + 1);
+    const side = frame.islands[0]?.members ?? [];
     const layout = withLabels(chooseLayout({ ordinals, side, box, base, charWidth: 1, hasClientList }), true);
     const { lines, captions } = placePartition(frame, layout, messages);
     return { layout, walls: lines, labels: captions };

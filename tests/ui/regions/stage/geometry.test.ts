@@ -80,10 +80,8 @@ describe('the label of a wall', () => {
   const layout = layoutStage(5, { width: 936, height: 522 });
 
   test('lists the islands in screen order', () => {
-    const [left, right] = [
-      [4, 5],
-      [1, 2, 3],
-    ];
+    const left = [4, 5];
+    const right = [1, 2, 3];
     for (const sides of [
       [left, right],
       [right, left],

@@ -117,7 +117,8 @@ it('draws mini logs only on request', () => {
 });
 
 it('counts a candidate’s own vote once it is on disk', () => {
-  const [at, layout] = [campaignTime(5), layoutStage(5, { width: 900, height: 600 })];
+  const at = campaignTime(5);
+  const layout = layoutStage(5, { width: 900, height: 600 });
   const roleAt = (time: number) => draw(open(5, CRASH, time), layout)[1]?.querySelector('[data-member-role]')?.textContent;
   expect([at + 1, at + 5].map(roleAt)).toEqual(['candidate', `candidate, ${ENGLISH.stage.voteCount(1)}`]);
 });

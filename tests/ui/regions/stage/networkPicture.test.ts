@@ -78,7 +78,8 @@ describe.each([
     ['two-way', 5, subsetsOf(memberPairs(5)).map(bothWays)],
     ['one-way', 3, subsetsOf(bothWays(memberPairs(3)))],
   ])('every %s network of %i members shows its cuts, and has no wall on a working link', (_kind, count, networks) => {
-    const [whole, layout] = [quietFrame(count, 1), layoutOf(upTo(count))];
+    const whole = quietFrame(count, 1);
+    const layout = layoutOf(upTo(count));
     const problems = networks.flatMap((cuts) =>
       problemsOf({ ...whole, cut: cutLinks(...cuts) }, layout).map((problem) => `without ${cuts.join(' ')}: ${problem}`),
     );

@@ -67,7 +67,8 @@ test('branches diverge where their histories do, even after others were deleted'
       for (const a of tree.branches)
         for (const b of tree.branches) {
           if (a === b) continue;
-          const [one, other] = [lineages.get(a.id) ?? [], lineages.get(b.id) ?? []];
+          const one = lineages.get(a.id) ?? [];
+          const other = lineages.get(b.id) ?? [];
           expect(divergenceTime(tree, a.id, b.id)).toBe(one.findIndex((writer, second) => writer !== other[second]));
         }
       expect(branchOf(tree, tree.present)).toBeDefined();

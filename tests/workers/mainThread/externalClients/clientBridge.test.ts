@@ -48,7 +48,8 @@ it('makes clients wait when the request budget is used up', async () => {
   );
   const [page, server] = connectEnds();
   server.offer(TAB, () => ({ onMessage() {}, onEnd() {} }));
-  const [full, next] = [runWith(MAX_EXTERNAL_REQUESTS), runWith(0)];
+  const full = runWith(MAX_EXTERNAL_REQUESTS);
+  const next = runWith(0);
   let state: ClientBridgeState | undefined;
   const bridge = openClientBridge(page, full.run, {
     ports: [],

@@ -93,7 +93,8 @@ function StageTab({ grid, hasControls, hasConsole }: StageTabProps) {
   // The companion's text takes the headline's place, as a lesson's step does.
   const isInCompanion = useActivity(({ type }) => type === 'tutorial');
   const { explanations } = useDisclosure();
-  const [isStep, isTyping] = [grid === 'step', grid === 'typing'];
+  const isStep = grid === 'step';
+  const isTyping = grid === 'typing';
   const hasActions = parts.hasActions && !isTyping && !isStep;
   const isBrief = isTyping || (grid === 'task' && (isInLesson || !explanations));
   const isOmitted = parts.sentences === 'blank' || (isInCompanion && isStep);

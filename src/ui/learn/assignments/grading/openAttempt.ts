@@ -7,7 +7,9 @@ import { challengeSessionOf } from '../../challenge/challengeSession.ts';
 
 /** @param index the challenge's position among the items */
 export function openAttempt(app: AppServices, { items }: Assignment, graded: Graded, index: number): void {
-  const [item, result, work] = [items[index], graded.items[index], graded.submission.items[index]];
+  const item = items[index];
+  const result = graded.items[index];
+  const work = graded.submission.items[index];
   if (item?.type !== 'challenge' || result?.type !== 'challenge' || !result.verdict || !work?.attempt) return;
   // Whichever feature had opened this challenge must not take the student's verdict for the user's own.
   challengeSessionOf(app).attach(item.challenge, {});

@@ -35,7 +35,8 @@ export function committedAnswers(assigned: AssignedLesson, steps: readonly Playe
   const answers = assigned.answers();
   return new Map(
     questionSteps(steps).flatMap((at, question) => {
-      const [step, answer] = [steps[at], answers[question] ?? -1];
+      const step = steps[at];
+      const answer = answers[question] ?? -1;
       return step?.type === 'ask' && step.mark.answers[answer] !== undefined ? [[at, answer] as const] : [];
     }),
   );

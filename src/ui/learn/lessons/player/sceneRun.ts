@@ -29,7 +29,8 @@ export function sceneUpTo(scene: SavedRun, at: number): OpenedScene {
 export function runAt(state: LessonState, playsLeadIn: boolean): (Partial<OpenedScene> & Pick<OpenedScene, 'run'>) | undefined {
   const { lesson, assigned, steps, at, where } = state;
   if (where === 'challenge') return lesson.challenge && { run: playingChallenge(lesson.challenge) };
-  const [step, scene] = [steps[at], sceneOf(state)];
+  const step = steps[at];
+  const scene = sceneOf(state);
   if (step === undefined || scene === undefined) return undefined;
   const from = playsLeadIn && steps[at - 1]?.scene !== step.scene ? Math.min(scene.place.at, step.at) : step.at;
   return sceneUpTo({ ...(assigned ? withoutTexts(scene, lesson) : scene), title: '' }, from);

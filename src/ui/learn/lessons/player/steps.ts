@@ -31,7 +31,8 @@ export function stepsOf({ scenes }: Pick<Lesson, 'scenes'>): readonly PlayerStep
 
 /** Undefined for the ending, and for an annotation with neither `of` nor `show`. */
 export function subjectAt(steps: readonly PlayerStep[], at: number): Subject | undefined {
-  const [step, next] = [steps[at], steps[at + 1]];
+  const step = steps[at];
+  const next = steps[at + 1];
   if (step === undefined || step.type === 'end') return undefined;
   const { of, show } = step.mark;
   // The quorum card would give the answer away, and is hidden.

@@ -105,7 +105,8 @@ export function useLineEditor(options: LineEditorOptions): LineEditor {
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs after each change of the text
   useLayoutEffect(() => {
-    const [element, pending] = [inputRef.current, pendingSelection.current];
+    const element = inputRef.current;
+    const pending = pendingSelection.current;
     if (element === null || pending === undefined) return;
     element.setSelectionRange(pending.from, pending.to);
     if (pending.to === input.length) element.scrollLeft = element.scrollWidth;

@@ -103,7 +103,8 @@ function layoutConeCaptions(context: LayoutContext, y: number, playhead: Extent)
 export function layoutPlayhead(context: AxisContext, fadesAfterPlayhead: boolean): Extent {
   const { playhead, range, plot, palette, frame, scale, labels, live } = context;
   if (playhead === undefined) return [0, 0];
-  const [x, y] = [clampedX(context, playhead), plot.y / 2];
+  const x = clampedX(context, playhead);
+  const y = plot.y / 2;
   if (playhead < live && fadesAfterPlayhead) {
     const width = clampedX(context, live) + 8 - x;
     if (playhead < range.to) context.layers.labels.push({ type: 'box', ...plot, x, width, colour: palette.background, alpha: 0.5 });

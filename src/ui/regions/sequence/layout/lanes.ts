@@ -60,7 +60,8 @@ function layoutSegments(context: LayoutContext, { y, name }: LaneRow, segments: 
   let drawnUntil = Number.NEGATIVE_INFINITY;
   let firstTerm = 0;
   for (const segment of segments) {
-    const [from, to] = [clampedX(context, segment.from), clampedX(context, segment.to)];
+    const from = clampedX(context, segment.from);
+    const to = clampedX(context, segment.to);
     if (to < drawnUntil + 1) continue;
     const { role, term } = segment;
     const colour = role === 'stopped' ? palette.muted : palette.term(term);
@@ -74,7 +75,8 @@ function layoutSegments(context: LayoutContext, { y, name }: LaneRow, segments: 
       firstTerm = term;
     }
     if (isFirst && role === 'follower') continue;
-    const [roleText, termText] = [labels.role(role), labels.term(term)];
+    const roleText = labels.role(role);
+    const termText = labels.term(term);
     const withTerm = role === 'follower' ? [termText, String(term)] : [`${roleText} · ${termText}`, roleText, String(term)];
     context.labelRequests.push({
       texts: hasTerm && term !== firstTerm ? withTerm : [roleText],

@@ -194,10 +194,8 @@ export function layoutFaults(context: LayoutContext, events: readonly LaneEvent[
     if (event.type !== 'fault') continue;
     const x = context.xOf(event.at);
     const colour = event.isHarmful ? palette.fault : palette.muted;
-    const [from, to] = [
-      { x, y: plot.y },
-      { x, y: plot.y + plot.height },
-    ];
+    const from = { x, y: plot.y };
+    const to = { x, y: plot.y + plot.height };
     const width = (emphasisOf(context, event) === 'selected' ? 3 : 1.25) * scale;
     layers.bands.push({ type: 'line', from, to, width, colour, dash: event.isHarmful ? undefined : [5, 3] });
     context.targets.push({ id: event.id, from, to });

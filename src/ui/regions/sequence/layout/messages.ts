@@ -46,7 +46,8 @@ export function layoutMessages(sheet: LayoutContext, events: readonly ArrowEvent
 
 function arrowOf(sheet: LayoutContext, event: ArrowEvent): Arrow | undefined {
   const { index, plot, pitch, palette, live } = sheet;
-  const [fromY, toY] = [sheet.yOf(index.columns.from[event.id] ?? 0), sheet.yOf(index.columns.to[event.id] ?? 0)];
+  const fromY = sheet.yOf(index.columns.from[event.id] ?? 0);
+  const toY = sheet.yOf(index.columns.to[event.id] ?? 0);
   if (fromY === undefined || toY === undefined) return undefined;
   const loss = event.type === 'response' || (event.loss?.at ?? 0) > live ? undefined : event.loss;
   const isHeld = loss === undefined && !Number.isFinite(event.arrivesAt);
@@ -58,8 +59,10 @@ function arrowOf(sheet: LayoutContext, event: ArrowEvent): Arrow | undefined {
     const crossedGaps = Math.min(gaps - 1, Math.floor((gaps * (endsAt - event.at)) / (event.arrivesAt - event.at)));
     endY = fromY + Math.sign(toY - fromY) * (crossedGaps + 0.5) * pitch;
   }
-  const [fromX, endX] = [sheet.xOf(event.at), sheet.xOf(endsAt)];
-  const [left, right] = [Math.max(fromX, plot.x), Math.min(endX, plot.x + plot.width, sheet.xOf(live))];
+  const fromX = sheet.xOf(event.at);
+  const endX = sheet.xOf(endsAt);
+  const left = Math.max(fromX, plot.x);
+  const right = Math.min(endX, plot.x + plot.width, sheet.xOf(live));
   if (right < left) return undefined;
   const pointAt = (x: number) => ({ x, y: fromY + ((x - fromX) / (endX - fromX)) * (endY - fromY) });
   const emphasis = emphasisOf(sheet, event);

@@ -23,7 +23,8 @@ export function createOccupancy(bounds: DiagramBox): Occupancy {
   const rowOf = (y: number) => Math.max(0, Math.min(rows - 1, Math.floor((y - bounds.y) / CELL)));
   return {
     addBox({ x, y, width, height }) {
-      const [first, last] = [columnOf(x), columnOf(x + width)];
+      const first = columnOf(x);
+      const last = columnOf(x + width);
       for (let row = rowOf(y); row <= rowOf(y + height); row++)
         cells.fill(RESERVED, row * columns + first, row * columns + last + 1);
     },
@@ -42,7 +43,10 @@ export function createOccupancy(bounds: DiagramBox): Occupancy {
       const isInside =
         x >= bounds.x && y >= bounds.y && x + width <= bounds.x + bounds.width && y + height <= bounds.y + bounds.height;
       if (!isInside) return Number.POSITIVE_INFINITY;
-      const [first, last, top, bottom] = [columnOf(x), columnOf(x + width), rowOf(y), rowOf(y + height)];
+      const first = columnOf(x);
+      const last = columnOf(x + width);
+      const top = rowOf(y);
+      const bottom = rowOf(y + height);
       let crossed = 0;
       for (let row = top; row <= bottom; row++) {
         for (let column = first; column <= last; column++) {

@@ -24,7 +24,8 @@ export function Card({ card }: { readonly card: ClientCard }) {
   const { inspect } = useApp();
   const drawn = useDrawn();
   const hasInspector = useHasInspector() && drawn.panels;
-  const [line, size] = [lineHeight(font), font.fontSize];
+  const line = lineHeight(font);
+  const size = font.fontSize;
   const topOf = (row: number) => (card.height - rows.length * line) / 2 + row * line;
   const keysRow = rows.findIndex(({ kind }) => kind === 'heading');
   const isMarked = useMention(`client ${view.ordinal}`);

@@ -45,7 +45,8 @@ function pathOf(segments: readonly Segment[], isBroken: boolean | undefined, siz
       const { from, to } = segment;
       if (!isBroken || i > 0) return `M${at(from)}L${at(to)}`;
       const unit = size / lengthOf(segment);
-      const [dx, dy] = [(from.y - to.y) * unit * 0.45, (to.x - from.x) * unit * 0.45];
+      const dx = (from.y - to.y) * unit * 0.45;
+      const dy = (to.x - from.x) * unit * 0.45;
       const halfTo = (end: Point, { x, y }: Point) =>
         `M${at(end)}L${at({ x, y })}M${at({ x: x - dx, y: y - dy })}l${at({ x: 2 * dx, y: 2 * dy })}`;
       return halfTo(from, along(segment, 0.6 - unit / 4)) + halfTo(to, along(segment, 0.6 + unit / 4));
@@ -94,7 +95,8 @@ export function markTransform(
 
 /** An arrowhead whose tip is the origin: solid for a request, hollow for a response, and double for a watch event. */
 export function TransitMark({ type, size }: { readonly type: Transit['type']; readonly size: number }) {
-  const [length, half] = [round(size * (type === 'event' ? 0.65 : 0.85)), round(size * 0.45)];
+  const length = round(size * (type === 'event' ? 0.65 : 0.85));
+  const half = round(size * 0.45);
   const head = `l${-length} ${-half}v${2 * half}z`;
   return <path className={styles.transit} data-transit={type} d={`M0 0${head}${type === 'event' ? `M${-length} 0${head}` : ''}`} />;
 }

@@ -16,7 +16,8 @@ import { useListedClients, useListFont } from './useListedClients.ts';
 /** The list has this height below the members. Without a height, it stands on both sides of them. */
 export function ClientList({ layout, walls, occupied, height }: FaultLabelsProps & { readonly height: number }) {
   const clients = useListedClients();
-  const [font, { knownKeys }] = [useListFont(), useMessages().stage];
+  const font = useListFont();
+  const { knownKeys } = useMessages().stage;
   const scene = { layout, walls, labels: occupied };
   const cards = height > 0 ? listCards(clients, scene, height, font, knownKeys) : sideCards(clients, scene, font, knownKeys);
   return <Cards clients={clients} cards={cards} width={layout.box.width} />;

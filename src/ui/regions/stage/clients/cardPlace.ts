@@ -47,8 +47,12 @@ export interface CardPlace extends Rect {
 /** From a member to its card, em. */
 const DISTANCES = [2.5, 1.8, 3.5, 4.6, 6, 8];
 const DIRECTIONS = Array.from({ length: 24 }, (_, i) => polar(1, i * 15));
-/** Where a card may stand: outside the ring, also on its links, or also nearer to another member or over most of a link. */
-export const [OUTSIDE, INSIDE, ASTRAY] = [0, 1, 2];
+/** The card may stand only outside the ring. */
+export const OUTSIDE = 0;
+/** The card may also stand on the ring's links. */
+export const INSIDE = 1;
+/** The card may also stand nearer to another member, or over most of a link. */
+export const ASTRAY = 2;
 
 /** Undefined if there is none. @param cards those that are placed already */
 export function bestPlace(
@@ -100,7 +104,10 @@ export function bestPlace(
         3 * Number(rectCrossesSegment(roleRect(layout, owner), line)) +
         covered(rect, links) +
         8 * covered(rect, cutLinks);
-      if (cost < least) [best, least] = [{ ...rect, line: [line.from, line.to] }, cost];
+      if (cost < least) {
+        best = { ...rect, line: [line.from, line.to] };
+        least = cost;
+      }
     }
   return best;
 }
@@ -113,7 +120,8 @@ function lineTo(rect: Rect, owner: MemberPosition, layout: StageLayout): Segment
     y: clamp(owner.y, rect.y + margin, rect.y + rect.height - margin),
   });
   // It ends clear of the card's round corners.
-  const [edge, inner] = [nearest(0), nearest(inset)];
+  const edge = nearest(0);
+  const inner = nearest(inset);
   const to = Math.abs(edge.x - owner.x) > Math.abs(edge.y - owner.y) ? { x: edge.x, y: inner.y } : { x: inner.x, y: edge.y };
   const length = Math.hypot(to.x - owner.x, to.y - owner.y);
   const [, value] = labelRects(layout, owner);

@@ -129,7 +129,10 @@ export function placeFlightLabel(
           cost += (distanceTo(rect, mark) / layout.glyph + flaws) / samples.length;
           if (cost >= bestCost) break;
         }
-        if (cost < bestCost) [best, bestCost] = [label, cost];
+        if (cost < bestCost) {
+          best = label;
+          bestCost = cost;
+        }
       }
     }
   }
@@ -188,10 +191,15 @@ function samplesOf(
 
 /** The first and last item of the longest run without a gap. */
 function longestRun<Item>(items: readonly (Item | undefined)[]): readonly [Item | undefined, Item | undefined] {
-  let [first, length, run] = [0, 0, 0];
+  let first = 0;
+  let length = 0;
+  let run = 0;
   for (const [i, item] of items.entries()) {
     run = item === undefined ? 0 : run + 1;
-    if (run > length) [first, length] = [i - run + 1, run];
+    if (run > length) {
+      first = i - run + 1;
+      length = run;
+    }
   }
   return [items[first], items[first + length - 1]];
 }

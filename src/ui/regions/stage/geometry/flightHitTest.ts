@@ -29,7 +29,8 @@ export function hitTestFlights(
     const at = flightPosition(flight, time, layout, barriers, false);
     if (at === undefined) continue;
     const earlier = flightPosition(flight, Math.max(flight.sentAt, time - lag), layout, barriers, false) ?? at;
-    const [x, y] = [at.x - point.x, at.y - point.y];
+    const x = at.x - point.x;
+    const y = at.y - point.y;
     // How far back along its path the message passed the point most closely.
     const lagDistance = Math.min(Math.max(0, x * at.dx + y * at.dy), at.travelled - earlier.travelled);
     const distance = Math.hypot(x, y);

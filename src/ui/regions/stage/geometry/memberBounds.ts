@@ -54,7 +54,8 @@ export function roleRect(sizes: MemberSizes, { x, y }: Point): Rect {
   if (sizes.detail === 'none') return crown;
   const line = roleLineHeight(sizes);
   const ems = sizes.small && sizes.detail === 'role' ? SMALL_ROLE_WIDTH : WIDTHS[sizes.detail][0];
-  const [width, height] = [Math.round(ems * sizes.fontSize), (hasOneRoleLine(sizes) ? 1 : 2) * line];
+  const width = Math.round(ems * sizes.fontSize);
+  const height = (hasOneRoleLine(sizes) ? 1 : 2) * line;
   return { x: x - width / 2, y: y - sizes.outer - height, width, height };
 }
 
@@ -138,7 +139,8 @@ export function leaderMarkRect(sizes: MemberSizes, { x, y }: Point): Rect {
 export function crownAndTextRect(sizes: MemberSizes, place: Point): Rect {
   const crown = leaderMarkRect(sizes, place);
   if (!hasOneRoleLine(sizes)) return crown;
-  const [width, line] = [4 * sizes.smallFontSize, roleLineHeight(sizes)];
+  const width = 4 * sizes.smallFontSize;
+  const line = roleLineHeight(sizes);
   return { x: place.x - width / 2, y: crown.y - line, width, height: crown.height + line };
 }
 

@@ -191,8 +191,10 @@ export function rectsOverlap(a: Rect, b: Rect): boolean {
 
 export function rectCrossesSegment(rect: Rect, segment: Segment): boolean {
   const { from, to } = segment;
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
-  const [x, y] = [rect.x + (rect.width - from.x - to.x) / 2, rect.y + (rect.height - from.y - to.y) / 2];
+  const dx = to.x - from.x;
+  const dy = to.y - from.y;
+  const x = rect.x + (rect.width - from.x - to.x) / 2;
+  const y = rect.y + (rect.height - from.y - to.y) / 2;
   // The separating axis test, on the two axes and the segment's normal.
   return (
     2 * Math.abs(x) <= rect.width + Math.abs(dx) &&

@@ -144,12 +144,11 @@ function placeOnEllipse(
   const labels = labelRects(sizes, ORIGIN);
   const reach = sizes.detail === 'none' ? sizes.gap : reachOf(sizes);
   const side = sizes.detail === 'none' ? reach : Math.max(reach, ...labels.map(({ width }) => width / 2)) + EDGE.x / 2;
-  const [top, bottom] = [
-    Math.max(reach, hasOneRoleLine(sizes) ? -crownAndTextRect(sizes, ORIGIN).y : 0, ...labels.map(({ y }) => -y)),
-    Math.max(reach, ...labels.map(({ y, height }) => y + height)),
-  ];
+  const top = Math.max(reach, hasOneRoleLine(sizes) ? -crownAndTextRect(sizes, ORIGIN).y : 0, ...labels.map(({ y }) => -y));
+  const bottom = Math.max(reach, ...labels.map(({ y, height }) => y + height));
   const right = Math.max(...points.map(({ x }) => Math.abs(x)));
-  const [high, low] = [Math.min(...points.map(({ y }) => y)), Math.max(...points.map(({ y }) => y))];
+  const high = Math.min(...points.map(({ y }) => y));
+  const low = Math.max(...points.map(({ y }) => y));
   const maxX = Math.max(1, box.width / 2 - side) / right;
   const radiusIn = (height: number) => Math.min(Math.max(1, height) / (low - high), maxX / MIN_ASPECT, base * MAX_RING_RADIUS);
   // The members at the sides have the corners above them, so the lowest ones decide.
@@ -190,7 +189,8 @@ function labelsAreClear(ring: RingLayout): boolean {
 /** Whether the links between neighbours are long enough to click, and the links that skip a member pass outside it. */
 function linksAreClear({ members, gap, radius }: RingLayout): boolean {
   return members.every((place, i) => {
-    const [from = place, to = place] = [members.at(i - 1), members[(i + 1) % members.length]];
+    const from = members.at(i - 1) ?? place;
+    const to = members[(i + 1) % members.length] ?? place;
     const isLong = to === place || Math.hypot(to.x - place.x, to.y - place.y) >= 2 * gap + MIN_LINK_LENGTH * radius;
     return isLong && (from === to || distanceToSegment({ from, to }, place) >= gap + (members.length > 7 ? 2 : 7));
   });

@@ -21,7 +21,8 @@ export function leaderMarkPath(width: number): string {
 
 /** A crown on a disc around the origin, with a band of this width and height for a word, and points of this height above that. */
 export function bandedCrownPath(radius: number, { width, height }: Box, points: number): string {
-  const [half, top] = [width / 2, -radius - height];
+  const half = width / 2;
+  const top = -radius - height;
   const foot = { x: 0.88 * half, y: -Math.sqrt(radius ** 2 - (0.88 * half) ** 2) };
   const right = [{ x: 0.5 * half, y: top }, { x: 1.14 * half, y: top - 0.7 * points }, foot];
   const left = right.map(({ x, y }) => ({ x: -x, y })).reverse();

@@ -82,7 +82,8 @@ function besideLink<Label extends Rect>(label: Label, layout: StageLayout, link:
   const { from, to } = linkSegment(layout, ...link);
   const middle = meanOf(layout.members);
   const angle = Math.atan2(to.y - from.y, to.x - from.x);
-  const [dx, dy] = [Math.sin(angle), -Math.cos(angle)];
+  const dx = Math.sin(angle);
+  const dy = -Math.cos(angle);
   const side = dx * (from.x - middle.x) + dy * (from.y - middle.y) < 0 ? -1 : 1;
   const distance =
     (side * factor * (Math.abs(dx) * (label.width + layout.glyph) + Math.abs(dy) * (label.height + layout.glyph))) / 2;

@@ -39,7 +39,8 @@ export const MemberBadges = memo(function MemberBadges({
       catchingUp: drawn.notes && member && catchUp(frame, member),
     };
   }, shallow);
-  const [offset, size] = [badgeOffset(layout), badgeRadius(layout)];
+  const offset = badgeOffset(layout);
+  const size = badgeRadius(layout);
   return (
     <g transform={`translate(${x} ${y})`} data-hue={termHue(term)}>
       {site !== undefined && (
@@ -71,7 +72,8 @@ export function SiteBadge({
   const { fontSize, radius } = layout;
   const width = round(textWidth(text, { ...layout, charWidth: 1 }, 600) + 6);
   const height = fontSize + 3;
-  const [offset, size] = [badgeOffset(layout), badgeRadius(layout)];
+  const offset = badgeOffset(layout);
+  const size = badgeRadius(layout);
   const isCovered = hasNeighbour && width / 2 > offset - size;
   const top = round(Math.max(termLine(layout).baseline + 4, isCovered ? offset + size : radius * 0.9 - height / 2));
   return (

@@ -129,7 +129,8 @@ export function clockTextOf(frame: Frame, ordinal: number): string | undefined {
 
 /** The faults of a member's disk and clock, in a few words each. */
 export function describeMachine(frame: Frame, ordinal: number, { machine }: StageMessages): readonly string[] {
-  const [disk, clock] = [diskFaultOf(frame, ordinal), clockTextOf(frame, ordinal)];
+  const disk = diskFaultOf(frame, ordinal);
+  const clock = clockTextOf(frame, ordinal);
   return [...(disk === undefined ? [] : [machine[disk]]), ...(clock === undefined ? [] : [machine.clock(clock)])];
 }
 

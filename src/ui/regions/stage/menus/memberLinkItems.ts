@@ -13,7 +13,8 @@ export function memberLinkItems(member: MemberFrame, context: MenuContext): read
 
 /** Cuts or heals one link, since the links of a large cluster lie too close together for a finger. */
 function singleLinkItem(member: MemberFrame, peer: MemberFrame, { frame, messages, actions, onDone }: MenuContext): StageMenuItem {
-  const [a, b] = [Math.min(member.ordinal, peer.ordinal), Math.max(member.ordinal, peer.ordinal)];
+  const a = Math.min(member.ordinal, peer.ordinal);
+  const b = Math.max(member.ordinal, peer.ordinal);
   const kind = cutState(frame, a, b) === 'none' ? 'cut' : 'heal';
   const act = () => {
     if (kind === 'cut') actions.cutLink(a, b);

@@ -34,12 +34,16 @@ export const moveButtonRects = memoize((layout: StageLayout): readonly (Rect & {
     const inwards = Math.atan2(middle.y - place.y, middle.x - place.x);
     const at = (angle: number, distance: number) =>
       square({ x: place.x + distance * Math.cos(angle), y: place.y + distance * Math.sin(angle) }, size);
-    let [button, least] = [at(inwards, outer), Number.POSITIVE_INFINITY];
+    let button = at(inwards, outer);
+    let least = Number.POSITIVE_INFINITY;
     for (const { turn, share } of CANDIDATES) {
       const rect = at(inwards + turn, outer + share * size);
       // A button is round, so its square may touch a label.
       const cost = costOf(grow(rect, -2));
-      if (cost < least) [button, least] = [rect, cost];
+      if (cost < least) {
+        button = rect;
+        least = cost;
+      }
       if (cost === 0) break;
     }
     occupied.push(button);

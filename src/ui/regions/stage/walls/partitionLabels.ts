@@ -78,7 +78,9 @@ export function islandLabel(
   // The area around a bent wall includes the member within it.
   const foreignAreas = areas.filter((area) => !own.some((place) => inside(area, place)));
   const distanceFrom = (places: readonly Point[], rect: Rect) => Math.min(...places.map((place) => distanceTo(rect, place)));
-  const [letter, dots, line] = [1.2 * fontSize, island.needed * fontSize, lineHeight(layout)];
+  const letter = 1.2 * fontSize;
+  const dots = island.needed * fontSize;
+  const line = lineHeight(layout);
   const status = Math.max(...statuses.map((text) => textWidth(text, layout)));
   const forms = [
     ['line', letter + dots + 0.4 * fontSize + status, line],

@@ -13,7 +13,8 @@ interface ScrollButtonsProps {
 
 export function ScrollButtons({ data, columns: { first, end, keyWidth }, onStep }: ScrollButtonsProps) {
   const messages = useMessages().storeChart;
-  const [above, below] = [data.firstRow, data.rowCount - data.firstRow - data.rows.length];
+  const above = data.firstRow;
+  const below = data.rowCount - data.firstRow - data.rows.length;
   const button = (text: string, label: string, down: number, right: number, props?: ComponentProps<'button'>) => (
     <button
       {...props}

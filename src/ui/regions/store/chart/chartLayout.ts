@@ -143,7 +143,8 @@ export function layoutChart(queried: StoreChartData, space: ChartSpace): StoreCh
   const withCaption = isOneLine ? Math.min(namesWidth + CAPTION_WIDTH, space.width * KEY_SHARE.withCaption) : 0;
   const keyWidth = Math.max(MIN_KEY_WIDTH, namesWidth, withCaption);
   const available = space.width - keyWidth;
-  let [data, widths] = [withRows, columnWidths(withRows, available, isOneLine)];
+  let data = withRows;
+  let widths = columnWidths(withRows, available, isOneLine);
   while (widths.length > 1 && sum(widths) > available + 1e-6) {
     data = cropColumns(withRows, widths.length - 1);
     widths = columnWidths(data, available, isOneLine);
@@ -215,7 +216,8 @@ export function bracketOf(
   range: RowRange,
 ): (ChartBand & { readonly isOpenAbove: boolean; readonly isOpenBelow: boolean }) | undefined {
   const inside = layout.rows.filter(({ index }) => hasRow(range, index));
-  const [first, last] = [inside[0], inside.at(-1)];
+  const first = inside[0];
+  const last = inside.at(-1);
   if (first === undefined || last === undefined) return undefined;
   return {
     top: first.top,

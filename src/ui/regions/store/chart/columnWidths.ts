@@ -34,7 +34,8 @@ export function columnWidths(data: StoreChartData, available: number, isOneLine:
   const spare = () => Math.max(0, available - sum(widths));
   /** Widens the last changed column of a span, which most other bars cross too, or else its last column. */
   function widen(from: number, to: number, width: number, limit = available): void {
-    const [start, stop] = [from - first, Math.min(to, end) - first];
+    const start = from - first;
+    const stop = Math.min(to, end) - first;
     const changed = isChanged.lastIndexOf(true, stop - 1);
     const at = changed >= start ? changed : stop - 1;
     const missing = Math.min(width, available) - sum(widths.slice(start, stop));

@@ -31,7 +31,8 @@ export function useChartSpace(
 ): MeasuredSpace {
   const [measured, setMeasured] = useState<Measured>();
   useLayoutEffect(() => {
-    const [outer, lower] = [box.current, footer.current];
+    const outer = box.current;
+    const lower = footer.current;
     if (outer === null || lower === null) return;
     const measure = () => {
       const width = outer.clientWidth;

@@ -80,7 +80,8 @@ const GAP = 10;
 
 function placeRow(row: HTMLElement, { left, right, xOf }: TrackScale, { forkAt }: Branch, end: number): void {
   const clampedX = (time: number) => Math.max(left, Math.min(right, xOf(time)));
-  const [from, to] = [clampedX(forkAt), clampedX(end)];
+  const from = clampedX(forkAt);
+  const to = clampedX(end);
   row.style.setProperty('--from', `${Math.round(from)}px`);
   row.style.setProperty('--to', `${Math.round(Math.max(from, to))}px`);
   row.dataset.fork = String(from === xOf(forkAt));
