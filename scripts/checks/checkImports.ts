@@ -13,19 +13,13 @@ import { join, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { checkCitations } from './citedPaths.ts';
 import { findCycles } from './cycles.ts';
-import { type ImportEdge, importEdgeOf } from './importGraph.ts';
+import { importEdgeOf } from './importGraph.ts';
 import { LAYERS, type Layer } from './layers.ts';
 import { checkOwnBox } from './ownBox.ts';
 import { isNode, type Node, parse, textOf, walk } from './syntaxTree.ts';
 import { findSharedTypeNames } from './typeNames.ts';
 import { uiImportError } from './uiFolders.ts';
-
-/** One broken rule. `file` is relative to the root of the tree, with forward slashes; `line` counts from 1. */
-export interface Violation {
-  readonly file: string;
-  readonly line: number;
-  readonly why: string;
-}
+import type { Import, Source, Violation } from './violation.ts';
 
 /** Checks `<root>/src`. Returns the number of files and their violations, sorted by file and line. */
 export function checkTree(root: string): { readonly files: number; readonly violations: readonly Violation[] } {
@@ -44,18 +38,6 @@ export function checkTree(root: string): { readonly files: number; readonly viol
   ];
   violations.sort((a, b) => (a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1));
   return { files: sources.length, violations };
-}
-
-export interface Import extends ImportEdge {
-  readonly line: number;
-}
-
-export interface Source {
-  /** Relative to the root, with forward slashes. */
-  readonly file: string;
-  readonly imports: readonly Import[];
-  readonly exportedTypes: readonly { readonly name: string; readonly line: number }[];
-  readonly misuses: readonly Violation[];
 }
 
 /** A longer file must justify its length in its header comment, with the words `400 lines`. */

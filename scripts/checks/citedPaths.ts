@@ -5,8 +5,8 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import type { Violation } from './checkImports.ts';
 import { commentsOf } from './syntaxTree.ts';
+import type { Violation } from './violation.ts';
 
 /** Folders to scan: the comments of source files, and the whole text of Markdown files. */
 const ROOTS = ['src', 'tests', 'scripts', 'docs', '.'];

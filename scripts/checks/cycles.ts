@@ -1,6 +1,6 @@
 /** Finds import cycles among files, and among folders (a folder counts only the files directly in it). */
 import { posix } from 'node:path';
-import type { Source, Violation } from './checkImports.ts';
+import type { Source, Violation } from './violation.ts';
 
 /** An edge of the import graph, with the location of its import. */
 interface Edge {

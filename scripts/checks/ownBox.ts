@@ -3,7 +3,7 @@
  * and units, flags on the root element, and selectors for attributes that another folder writes. It matches text, without comments.
  */
 import { posix } from 'node:path';
-import type { Violation } from './checkImports.ts';
+import type { Violation } from './violation.ts';
 
 /** Path prefixes in `src/ui`. */
 const LAYOUTS = [

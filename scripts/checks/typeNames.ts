@@ -1,5 +1,5 @@
 /** Finds exported types that share a name, so that a search for a type's name finds one declaration. */
-import type { Source, Violation } from './checkImports.ts';
+import type { Source, Violation } from './violation.ts';
 
 /** Returns a violation for each exported type or interface whose name an earlier file exports too. */
 export function findSharedTypeNames(sources: readonly Source[]): readonly Violation[] {
