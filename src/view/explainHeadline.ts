@@ -26,18 +26,18 @@ export type { VoteRejection } from './frame/missingVotes.ts';
 
 export interface HeadlineOptions {
   /** The page has made the calls up to this one by itself, so the large line leaves them out. */
-  readonly resultsAfter?: number;
+  readonly exampleCalls?: number;
   /** The headline leaves out what would answer a challenge: results, lost data, and who can still commit. */
   readonly isWithheld?: boolean;
   /** No list of changes is drawn, so the small line may name another condition. */
   readonly standsAlone?: boolean;
 }
 
-export function explain(frame: Frame, { resultsAfter = 0, isWithheld = false, standsAlone }: HeadlineOptions = {}): Explanation {
+export function explain(frame: Frame, { exampleCalls = 0, isWithheld = false, standsAlone }: HeadlineOptions = {}): Explanation {
   const situation = situationOf(frame, isWithheld);
   const { leadership } = situation;
   if (leadership.leaderStatus.type === 'splitBrain') return leadership;
-  const { activity, why } = findingOf(situation, resultsAfter);
+  const { activity, why } = findingOf(situation, exampleCalls);
   const other = standsAlone ? otherCondition(situation, activity) : undefined;
   return withUnsafeSwitches(frame, {
     leaderStatus: leadership.leaderStatus,

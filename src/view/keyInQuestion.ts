@@ -5,9 +5,9 @@ import { singleKeyOf } from './fold/calls.ts';
 import type { Frame } from './frame/frame.ts';
 
 /** The key that the headline speaks of, or else the one that a command has named last. It is '' after a `lock` or `elect`. */
-export function keyInQuestion(frame: Frame, isWithheld: boolean, resultsAfter = 0): string | undefined {
+export function keyInQuestion(frame: Frame, isWithheld: boolean, exampleCalls = 0): string | undefined {
   if (frame.askedKey === '') return '';
-  const { activity } = explain(frame, { isWithheld, resultsAfter });
+  const { activity } = explain(frame, { isWithheld, exampleCalls });
   return (activity && keyOf(frame, activity)) ?? frame.askedKey;
 }
 

@@ -36,8 +36,8 @@ export function largeLineOf({ frame, fold }: FrameBuilder, discrete: Frame, exam
 }
 
 /** `isRoutine` means that the line is about a request that goes well. Replication alone does not replace such a line. */
-const statementOf = memoize((frame: Frame, resultsAfter: number) => {
-  const { activity, owner, leaderStatus } = explain(frame, { resultsAfter });
+const statementOf = memoize((frame: Frame, exampleCalls: number) => {
+  const { activity, owner, leaderStatus } = explain(frame, { exampleCalls });
   // The key omits a request's phase and claims, because the large line does not show them.
   const worded = (name: string, value: unknown) => (name === 'phase' || name === 'claims' ? undefined : value);
   const isHealthy = leaderStatus.type === 'leads' && activeFaultsOf(frame).length === 0;

@@ -39,7 +39,7 @@ function openConsoles() {
     },
     isRunning: (client: number) => store.getState().tabs.find((tab) => tab.client === client)?.session.running !== undefined,
     firstKey: () => [...run.frame().changes.keys()][0] ?? '',
-    headline: (messages: Messages = ENGLISH) => headlineText(explain(run.frame(), { resultsAfter: 0 }), messages),
+    headline: (messages: Messages = ENGLISH) => headlineText(explain(run.frame(), { exampleCalls: 0 }), messages),
     /** The texts of a member's log for the clients' entries other than leases. */
     cells(member: number, messages: Messages = ENGLISH, showsOutcomes = true) {
       const { groups } = drawnGrid(logGrid(run.frame(), { columns: 12, last: undefined }), DEFAULT_DRAWN, showsOutcomes);

@@ -30,7 +30,7 @@ import { createSceneRun, openInlineRun } from '../ui/inlineRun.ts';
 import { pageSentences } from './pageSentences.tsx';
 
 const SELECTORS: Record<string, (frame: Frame) => unknown> = {
-  headline: (frame) => explain(frame, { resultsAfter: 0 }),
+  headline: (frame) => explain(frame, { exampleCalls: 0 }),
   key: (frame) => keyInQuestion(frame, false),
   quorumCard: quorumStatusOf,
   now: (frame) => [nowOf(frame), recoveryOf(frame)],

@@ -82,7 +82,7 @@ test('the headline names dropped messages, unless a member crashes at the same i
   const { frame } = advance(3 * SECOND + 3 * MILLISECOND);
   const appends = frame.flights.filter(({ kind }) => kind === 'append').slice(1);
   const drops = appends.map(({ id, to }): Fault => ({ type: 'dropMessage', id, message: 'MsgApp', links: [[from, to]] }));
-  const after = (faults: readonly Fault[]) => explain(frameAfter(frame, faults), { resultsAfter: 0 });
+  const after = (faults: readonly Fault[]) => explain(frameAfter(frame, faults), { exampleCalls: 0 });
   const to = appends.map((flight) => `n${flight.to}`).sort();
   expect(to).toHaveLength(3);
   expect(after(drops).activity).toEqual({ type: 'dropped', message: 'MsgApp', from: `n${from}`, members: to, others: 0 });

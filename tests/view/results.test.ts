@@ -71,7 +71,7 @@ function start({ scenario, journal, exampleCalls, nextCall } = freshRunSetup(5, 
   const context = createViewCheckpointContext(checkpoint, scenario, (order) => builder.recording.actions.get(order));
   let call = nextCall - 1;
   const frame = (time = run.kernel.now - 1) => project(builder, time);
-  const line = (shown: Frame = frame()) => headlineText(explain(shown, { resultsAfter: exampleCalls }));
+  const line = (shown: Frame = frame()) => headlineText(explain(shown, { exampleCalls }));
   /** Returns both lines of the headline, as `act` and `ask` do. */
   function wait(ms: number): string {
     const released = advanceInline(run, run.kernel.now + ms * MILLISECOND);

@@ -5,7 +5,7 @@ import { type Frame, followedKey, hasPassed, isKeyKnown, keyInQuestion } from '.
 import { clusterKindOf, stopsOf } from '../../workers/index.ts';
 import { useApp } from './appContext.tsx';
 import { useDisclosure } from './disclosureContext.tsx';
-import { useEarlierCalls, useFrame, usePageState, useRun, useRunState } from './hooks.ts';
+import { useExampleCalls, useFrame, usePageState, useRun, useRunState } from './hooks.ts';
 
 /** The key that "Put a key here" writes. */
 export function useFollowedKey(): string {
@@ -35,9 +35,9 @@ function useShownKeySelector(): (frame: Frame) => string {
   const storedKey = usePageState((state) => (isAboutLogs || hasPutKey ? '' : state.followedKey));
   const lastStop = useRunState(({ annotations }) => stopsOf(annotations.marks).at(-1)?.at ?? -1);
   const isWithheld = !useDisclosure().outcomes;
-  const resultsAfter = useEarlierCalls();
+  const exampleCalls = useExampleCalls();
   return (frame) => {
-    const asked = hasPassed(frame, lastStop + 1) ? keyInQuestion(frame, isWithheld, resultsAfter) : undefined;
+    const asked = hasPassed(frame, lastStop + 1) ? keyInQuestion(frame, isWithheld, exampleCalls) : undefined;
     const key = asked ?? followedKey(frame) ?? storedKey;
     return key !== '' && isKeyKnown(frame, key) ? key : '';
   };

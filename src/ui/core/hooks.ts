@@ -229,7 +229,7 @@ export function useSites(): readonly Site[] {
 }
 
 /** The calls up to this one are the page's example, or belong to an earlier topic of the companion. */
-export function useEarlierCalls(): number {
+export function useExampleCalls(): number {
   const run = useRun();
-  return usePageState(({ earlierCalls }) => earlierCalls?.get(run)) ?? run.exampleCalls;
+  return usePageState(({ exampleCalls }) => exampleCalls?.get(run)) ?? run.exampleCalls;
 }

@@ -26,7 +26,7 @@ function headlineOf(
   const { now, journal } = cluster.run.kernel;
   const unnamed = clusterStateAt(sourceOf(cluster), now).model.frame;
   const frame = { ...unnamed, members: unnamed.members.map((member) => ({ ...member, name: `n${member.ordinal}` })) };
-  const explanation = explain(frame, { resultsAfter: 0 });
+  const explanation = explain(frame, { exampleCalls: 0 });
   return {
     explanation,
     text: headlineText(explanation),
@@ -246,7 +246,7 @@ it('asks nothing about a crash that waits for Play, which the run cannot explain
   const cluster = ledByN1();
   const { now, journal } = cluster.run.kernel;
   const frame = frameAfter(clusterStateAt(sourceOf(cluster), now).model.frame, [crash(1)]);
-  const explanation = explain(frame, { resultsAfter: 0 });
+  const explanation = explain(frame, { exampleCalls: 0 });
   expect(explanation.activity).toBeUndefined();
   expect(explanation).toMatchObject({ leaderStatus: { type: 'noLeader', stopped: 'n1' }, why: { type: 'firstTimer' } });
   expect(headlineQuestions(frame, explanation, journal)).toEqual([]);

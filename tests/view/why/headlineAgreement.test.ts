@@ -94,7 +94,7 @@ it('answers each question about a headline, in agreement with it and with more t
   // Seed 23 has a split vote that names no timer.
   for (const seed of seedsOf(9, [23]))
     for (const { run, frame } of momentsOf(drawPlan(seed), 12)) {
-      const explanation = explain(frame, { resultsAfter: 0 });
+      const explanation = explain(frame, { exampleCalls: 0 });
       const { now, journal } = run.kernel;
       const headline = headlineText(explanation);
       for (const subject of headlineQuestions(frame, explanation, journal)) {

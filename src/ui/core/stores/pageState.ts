@@ -6,7 +6,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Action, ChallengeRules, ClientBridgeState, Mark } from '../../../workers/index.ts';
 import type { AnnotationDraft } from '../run/annotationDraft.ts';
 import { DEFAULT_KEY } from '../run/drill.ts';
-import type { EarlierCalls } from '../run/earlierCalls.ts';
+import type { ExampleCallsByRun } from '../run/exampleCalls.ts';
 import type { LessonView, Subject } from '../views/subject.ts';
 
 export type ChallengeActions = Pick<ChallengeRules, 'allowed' | 'hiddenActions'>;
@@ -51,7 +51,7 @@ export interface PageState {
   readonly lessonView: LessonView | undefined;
   /** The subject of the tutorial's row that was opened last. */
   readonly tutorialSubject: { readonly row: number; readonly subject: Subject | undefined } | undefined;
-  readonly earlierCalls?: EarlierCalls;
+  readonly exampleCalls?: ExampleCallsByRun;
   /** The steps to recover a cluster are shown. */
   readonly showsRecovery: boolean;
   /** The log marks the leader's nextIndex and matchIndex for each follower. */

@@ -47,9 +47,9 @@ export function ComparePane({ name, run, playback }: ComparePaneProps) {
 
 function PaneContent({ name, phone }: { readonly name: string; readonly phone: boolean }) {
   const messages = useMessages();
-  const { exampleCalls: resultsAfter } = useRun();
+  const { exampleCalls } = useRun();
   const isWithheld = !useDisclosure().outcomes;
-  const sentence = useFrame((frame) => formatHeadline(messages, explain(frame, { resultsAfter, isWithheld })).statement);
+  const sentence = useFrame((frame) => formatHeadline(messages, explain(frame, { exampleCalls, isWithheld })).statement);
   const unsafe = useShownSwitches(useRun().scenario.unsafe);
   const committed = useFrame((frame) => frame.highestCommitIndex);
   return (

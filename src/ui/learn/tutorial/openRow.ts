@@ -4,7 +4,7 @@ import { deepEqual } from '../../../base/index.ts';
 import { loadScene } from '../../../lessons/index.ts';
 import { loadRunFormat, openSavedRun, type SavedRun } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { earlierCallsOf } from '../../core/run/earlierCalls.ts';
+import { exampleCallsOf } from '../../core/run/exampleCalls.ts';
 import { FREE, originOf } from '../../core/stores/activity.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
@@ -43,7 +43,7 @@ export async function showRow({ pageState, runs }: AppServices, id: number): Pro
   const { run } = runs.getState();
   pageState.setState({ tutorialSubject: { row: id, subject: subjectOfRow(target) } });
   await whenStarted(run);
-  if (target.scenario?.firstMemberUrls !== undefined) pageState.setState({ earlierCalls: earlierCallsOf(run) });
+  if (target.scenario?.firstMemberUrls !== undefined) pageState.setState({ exampleCalls: exampleCallsOf(run) });
   if (target.isRealTime === true) run.setSpeed(1);
 }
 

@@ -3,14 +3,14 @@ import { useCallback } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { type Explanation, explain, type Frame } from '../../../view/index.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useEarlierCalls, useFrame } from '../../core/hooks.ts';
+import { useExampleCalls, useFrame } from '../../core/hooks.ts';
 
 export function useExplanation(standsAlone = false): Explanation {
-  const resultsAfter = useEarlierCalls();
+  const exampleCalls = useExampleCalls();
   const isWithheld = !useDisclosure().outcomes;
   const select = useCallback(
-    (frame: Frame) => explain(frame, { isWithheld, standsAlone, resultsAfter }),
-    [isWithheld, standsAlone, resultsAfter],
+    (frame: Frame) => explain(frame, { isWithheld, standsAlone, exampleCalls }),
+    [isWithheld, standsAlone, exampleCalls],
   );
   return useFrame(select, deepEqual);
 }

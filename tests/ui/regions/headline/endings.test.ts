@@ -60,7 +60,7 @@ test.each([
   const reasons = new Set<string>();
   while (run.frame().lastLedTerm === 1) {
     await run.advanceTo(run.live() + SECOND / 200);
-    const { activity, leaderStatus, why } = explain(run.frame(), { resultsAfter: 1_000 });
+    const { activity, leaderStatus, why } = explain(run.frame(), { exampleCalls: 1_000 });
     if (activity === undefined && leaderStatus.type === status) reasons.add(why.type);
   }
   expect([...reasons]).toEqual([reason]);

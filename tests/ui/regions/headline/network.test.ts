@@ -87,5 +87,5 @@ test('during the example write, the small line is about the leader', async () =>
   const { type, smallLine } = openCluster(5);
   await type('put k v', 0.01, 3);
   expect(smallLine().type).toBe('counting');
-  expect(smallLine({ resultsAfter: 1_000 }).type).toBe('idle');
+  expect(smallLine({ exampleCalls: 1_000 }).type).toBe('idle');
 });

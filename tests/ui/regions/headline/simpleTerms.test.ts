@@ -16,7 +16,7 @@ const CHINESE = await loadMessages('zh');
 
 test('Simple words the same facts without the terms that Detailed uses', { timeout: scaled(60_000) }, () => {
   const explanations = seedsOf(12).flatMap((seed) =>
-    Array.from(momentsOf(drawPlan(2_000 + seed), 30), ({ frame }) => explain(frame, { resultsAfter: 0 })),
+    Array.from(momentsOf(drawPlan(2_000 + seed), 30), ({ frame }) => explain(frame, { exampleCalls: 0 })),
   );
   const untaught = (isSimple: boolean) =>
     explanations

@@ -68,7 +68,7 @@ const MAX_CARDS = 8;
 interface ViewOptions {
   readonly run: Run;
   /** The calls up to this one get no card once they have ended. */
-  readonly earlierCalls?: number;
+  readonly exampleCalls?: number;
   readonly messages: Messages;
   readonly disclosure: Disclosure;
   readonly drawn: Drawn;
@@ -106,7 +106,7 @@ export function clientViews(frame: Frame, options: ViewOptions): readonly Client
 
 /** Each client that is named, or has a fault, a lease or an open command; and at each member the latest of the others. */
 function singleClients(frame: Frame, options: ViewOptions, leases: readonly LeaseCountdown[]): readonly ClientView[] {
-  const { run, messages, watchers = [], earlierCalls = run.exampleCalls } = options;
+  const { run, messages, watchers = [], exampleCalls = run.exampleCalls } = options;
   const { pausedClients, isolatedClients } = frame.faults;
   const named = new Set([
     ...namedClientsAt(run, frame.time).map(({ client }) => client),
@@ -116,7 +116,7 @@ function singleClients(frame: Frame, options: ViewOptions, leases: readonly Leas
   ]);
   const isPastStops = stopsOf(run.state().annotations.marks).every(({ at }) => at < frame.time);
   const members = presentOrdinals(frame);
-  const callsAt = (member: number) => clientCalls(frame, member, earlierCalls).filter(({ id }) => !isWorkloadCall(id));
+  const callsAt = (member: number) => clientCalls(frame, member, exampleCalls).filter(({ id }) => !isWorkloadCall(id));
   const connected = members.flatMap((member) => {
     const calls = callsAt(member);
     const lasts = (call: CallFrame) =>

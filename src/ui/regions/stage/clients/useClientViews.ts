@@ -4,7 +4,7 @@ import { deepEqual } from '../../../../base/index.ts';
 import type { Frame } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
-import { useEarlierCalls, useRun, useRunState, useTimedFrame } from '../../../core/hooks.ts';
+import { useExampleCalls, useRun, useRunState, useTimedFrame } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { type ClientView, clientViews } from './clientViews.ts';
 
@@ -18,7 +18,7 @@ export function useClientViews<Selected>(
 ): Selected {
   const options = {
     run: useRun(),
-    earlierCalls: useEarlierCalls(),
+    exampleCalls: useExampleCalls(),
     messages: useMessages(),
     disclosure: useDisclosure(),
     drawn: useDrawn(),
