@@ -11,7 +11,10 @@ process.env.CHROME = chromium.path;
 /** A page lives for a few seconds, in which V8's optimizing compilers cost more than they save. */
 const NO_OPTIMIZER = '--js-flags=--no-maglev --no-turbofan';
 
-/** A navigation keeps its frame and compositor instead of creating new ones. This replaces Playwright's flag, so it repeats those features. */
+/**
+ * A navigation keeps its frame and compositor instead of creating new ones. This replaces Playwright's flag, so it repeats those
+ * features.
+ */
 const REUSE_FRAMES =
   '--enable-features=RenderDocument:level/crashed-frame,CDPScreenshotNewSurface,SkipListAccountsWithoutGaiaCookies';
 
@@ -26,7 +29,10 @@ function withoutUndefined(env: NodeJS.ProcessEnv): Record<string, string> {
   return Object.fromEntries(Object.entries(env).flatMap(([name, value]) => (value === undefined ? [] : [[name, value]])));
 }
 
-/** Specs that leave behind what a reset does not clear (a service worker, a quota, storage of frames or files), and so need a fresh context. */
+/**
+ * Specs that leave behind what a reset does not clear (a service worker, a quota, storage of frames or files), and so need a fresh
+ * context.
+ */
 const FRESH_CONTEXT_SPECS = /(embed|offline|randomUser|singleFile|tabCrash)\.spec\.ts$/;
 /** The tag of tests/e2e/fixtures.ts. */
 const MEMBER_WORKERS = /@member-workers/;

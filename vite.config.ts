@@ -194,8 +194,8 @@ export default defineConfig({
     rolldownOptions: QUIET,
     // A file inlined as a data: address would be refused by the policy.
     assetsInlineLimit: 0,
-    // In kB. Two chunks exceed Vite's 500 on purpose: the first view is one script, whose budget scripts/checks/checkSize.ts enforces,
-    // and just-bash is a prebuilt bundle of 1,400 that is lazy-loaded with the shell.
+    // In kB. Two chunks exceed Vite's 500 on purpose: the first view is one script, whose budget scripts/checks/checkSize.ts
+    // enforces, and just-bash is a prebuilt bundle of 1,400 that is lazy-loaded with the shell.
     chunkSizeWarningLimit: 1_500,
   },
 });

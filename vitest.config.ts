@@ -14,7 +14,10 @@ const COMMON = {
   allowOnly: false, // by default only in CI
 };
 
-/** Tests run much code for a short time each, so the optimizing compiler takes a third of the CPU unless it inlines less and starts later. */
+/**
+ * Tests run much code for a short time each, so the optimizing compiler takes a third of the CPU unless it inlines less and starts
+ * later.
+ */
 const V8_FLAGS = ['--max-inlined-bytecode-size-cumulative=100', '--max-semi-space-size=64'];
 // About five times the default. Other versions of Node may reject the flag.
 if (process.versions.node.startsWith('20.')) V8_FLAGS.push('--interrupt-budget=350000');

@@ -1,6 +1,7 @@
 /**
- * Shows an error message instead of a blank page if the browser is too old, `index.html` is opened from disk, a script fails to load, or startup throws.
- * This file is not transpiled and has no dependencies. It is written in ES5 so that any browser can parse it.
+ * Shows an error message instead of a blank page if the browser is too old, `index.html` is opened from disk, a script fails to
+ * load, or startup throws. This file is not transpiled and has no dependencies. It is written in ES5 so that any browser can parse
+ * it.
  */
 (function () {
   var root = document.getElementById('root');

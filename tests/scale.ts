@@ -1,4 +1,7 @@
-/** The cases of randomized tests. `TEST_SCALE=10` runs ten times as many, and PROPERTY_SEED draws others. The weekly workflow sets both. */
+/**
+ * The cases of randomized tests. `TEST_SCALE=10` runs ten times as many, and PROPERTY_SEED draws others. The weekly workflow sets
+ * both.
+ */
 
 const SCALE = Number(process.env.TEST_SCALE || 1);
 if (!(SCALE >= 1 && Number.isFinite(SCALE)))
@@ -30,7 +33,7 @@ export function seedsOf(count: number, named: readonly number[] = []): readonly 
 }
 
 /**
- * How long a unit test waits for a state. A wait may include loading modules, unless an earlier file has loaded them, so this is just
- * under the test's own timeout.
+ * How long a unit test waits for a state. A wait may include loading modules, unless an earlier file has loaded them, so this is
+ * just under the test's own timeout.
  */
 export const WAIT_TIMEOUT_MS = scaled(100_000);

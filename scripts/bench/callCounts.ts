@@ -1,4 +1,7 @@
-/** Counts the function calls on the page's main thread with V8's precise coverage. Unlike a time, a count hardly depends on the machine. */
+/**
+ * Counts the function calls on the page's main thread with V8's precise coverage. Unlike a time, a count hardly depends on the
+ * machine.
+ */
 import type { Page } from 'playwright';
 
 const STEPS = 40;

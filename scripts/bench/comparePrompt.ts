@@ -3,8 +3,8 @@
  *
  *     tsx scripts/bench/comparePrompt.ts [--turns N] [FOLDER]
  *
- * A keystroke's cost is the main thread's CPU time, including the work that follows a worker's reply, and its latency is the time to
- * the end of the next frame. The waits at automatic speed follow the clock rather than the machine, so they are measured once.
+ * A keystroke's cost is the main thread's CPU time, including the work that follows a worker's reply, and its latency is the time
+ * to the end of the next frame. The waits at automatic speed follow the clock rather than the machine, so they are measured once.
  */
 import type { Browser, Page } from 'playwright';
 import { SECOND } from '../../src/sim/index.ts';

@@ -1,5 +1,6 @@
 /**
- * Measures the main thread's CPU time during playback, and the time until a lesson plays, for `dist/` and any other builds in turns.
+ * Measures the main thread's CPU time during playback, and the time until a lesson plays, for `dist/` and any other builds in
+ * turns.
  *
  *     tsx scripts/bench/compareWork.ts [--turns N] [FOLDER]
  */

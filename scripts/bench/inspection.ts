@@ -1,4 +1,7 @@
-/** Measures the sequence diagram and the inspector on a page with a long, paused run. Times run to the end of the frame with the result. */
+/**
+ * Measures the sequence diagram and the inspector on a page with a long, paused run. Times run to the end of the frame with the
+ * result.
+ */
 import type { Page } from 'playwright';
 import { ROW_KIND } from '../../src/sim/index.ts';
 
@@ -94,8 +97,8 @@ export async function measureDiagram(page: Page): Promise<DiagramTimes> {
 }
 
 /**
- * Selects an AppendEntries in the open diagram at times all over the run, and measures from Enter until the inspector shows its fields.
- * The first sample includes loading the inspector's code.
+ * Selects an AppendEntries in the open diagram at times all over the run, and measures from Enter until the inspector shows its
+ * fields. The first sample includes loading the inspector's code.
  */
 export async function measureInspector(page: Page, end: number): Promise<number[]> {
   const times: number[] = [];

@@ -1,4 +1,6 @@
-/** An HTTP proxy on loopback that behaves like a classroom's network: one link for all connections, a round trip, and plain http. */
+/**
+ * An HTTP proxy on loopback that behaves like a classroom's network: one link for all connections, a round trip, and plain http.
+ */
 import { once } from 'node:events';
 import { createServer, get, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';

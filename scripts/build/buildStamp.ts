@@ -1,6 +1,6 @@
 /**
- * Tells whether `dist/` is a complete build of the current sources. Every build ends by writing a stamp: a hash of its inputs, and a
- * listing of its output. So a build that was interrupted, or changed afterwards, never matches.
+ * Tells whether `dist/` is a complete build of the current sources. Every build ends by writing a stamp: a hash of its inputs, and
+ * a listing of its output. So a build that was interrupted, or changed afterwards, never matches.
  */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';

@@ -1,7 +1,7 @@
 /**
  * Vite plugin that makes one chunk of each group of modules that are loaded together. By default every set of modules that lazy
- * chunks share gets its own file, and a lesson then takes 170 requests. A throwaway build finds what each group imports, because the
- * module graph does not tell which re-exports of an index.ts are used.
+ * chunks share gets its own file, and a lesson then takes 170 requests. A throwaway build finds what each group imports, because
+ * the module graph does not tell which re-exports of an index.ts are used.
  */
 import { resolve } from 'node:path';
 import { build, type InlineConfig, normalizePath, type Plugin, type Rolldown } from 'vite';

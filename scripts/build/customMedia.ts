@@ -1,4 +1,6 @@
-/** A PostCSS plugin that expands custom media queries such as `(--phone)`, so that scripts and style sheets share one definition. */
+/**
+ * A PostCSS plugin that expands custom media queries such as `(--phone)`, so that scripts and style sheets share one definition.
+ */
 import { CUSTOM_MEDIA } from '../../src/ui/core/theme/mediaQueries.ts';
 
 export const customMedia = {

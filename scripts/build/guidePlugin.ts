@@ -25,7 +25,9 @@ const INDEXES = {
   en: { name: 'index.html', title: 'User guide' },
   'zh-CN': { name: 'zh-CN.html', title: '使用指南' },
 };
-/** The shipped docs by their path in `docs/`, each with its name in the build. A link to any other doc is rendered as plain text. */
+/**
+ * The shipped docs by their path in `docs/`, each with its name in the build. A link to any other doc is rendered as plain text.
+ */
 export const PAGES: ReadonlyMap<string, string> = new Map([
   ['guide.md', INDEXES.en.name],
   ['guide.zh-CN.md', INDEXES['zh-CN'].name],

@@ -247,7 +247,10 @@ async function type(page: Page, line: string): Promise<void> {
   await page.press(PROMPT, 'Enter');
 }
 
-/** Draws the numbers that the guides' table of regions refers to. @param regions each with its number's position across its width, 0 to 1 */
+/**
+ * Draws the numbers that the guides' table of regions refers to.
+ * @param regions each with its number's position across its width, 0 to 1
+ */
 async function numberRegions(page: Page, regions: Readonly<Record<string, number>>): Promise<void> {
   await page.evaluate(`${JSON.stringify(Object.entries(regions))}.forEach(([region, across], i) => {
     const box = document.querySelector('[data-region="' + region + '"]').getBoundingClientRect();

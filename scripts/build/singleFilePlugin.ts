@@ -1,6 +1,6 @@
 /**
- * Vite plugin that adds `dist/etcdscope.html` to the site: the same page, with its workers, fonts, guide and licences, as one file that
- * unpacks itself and runs from file://.
+ * Vite plugin that adds `dist/etcdscope.html` to the site: the same page, with its workers, fonts, guide and licences, as one file
+ * that unpacks itself and runs from file://.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';

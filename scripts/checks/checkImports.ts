@@ -1,9 +1,9 @@
 /**
- * Enforces the architecture (scripts/checks/layers.ts, ARCHITECTURE.md): imports point down and go through a layer's index, files and
- * folders form no cycles, deterministic layers use nothing nondeterministic, exports are named, exported types have distinct names,
- * long files give a reason, cited paths exist, trace columns are read through accessors, only `ui/persistence` accesses browser
- * storage, only `ui/session` replaces the run, only layouts know the window (scripts/checks/ownBox.ts), and no style sheet uses
- * `:has()`. Prints each violation as `file:line reason`, then a count.
+ * Enforces the architecture (scripts/checks/layers.ts, ARCHITECTURE.md): imports point down and go through a layer's index, files
+ * and folders form no cycles, deterministic layers use nothing nondeterministic, exports are named, exported types have distinct
+ * names, long files give a reason, cited paths exist, trace columns are read through accessors, only `ui/persistence` accesses
+ * browser storage, only `ui/session` replaces the run, only layouts know the window (scripts/checks/ownBox.ts), and no style sheet
+ * uses `:has()`. Prints each violation as `file:line reason`, then a count.
  *
  *     npm run tidy
  */
@@ -147,7 +147,9 @@ function ownedNameError(node: Node, parent: Node | undefined, field: string, fil
   return owner === undefined || owner === file || isDeclaration ? undefined : `uses ${node.name}: go through ${owner}`;
 }
 
-/** Finds `row.p` and `{ p } = row`. The check knows no types, so no other object may have a property `p`, `q` or `r` that is read. */
+/**
+ * Finds `row.p` and `{ p } = row`. The check knows no types, so no other object may have a property `p`, `q` or `r` that is read.
+ */
 function rawColumnOf(node: Node, parent: Node | undefined, field: string, file: string): string | undefined {
   const isRead = node.type === 'MemberExpression' || (parent?.type === 'ObjectPattern' && field === 'properties');
   const key = isRead && node.computed !== true ? (node.property ?? node.key) : undefined;

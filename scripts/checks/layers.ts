@@ -107,7 +107,9 @@ export const LAYERS: readonly Layer[] = [
   ),
 ];
 
-/** The folders of `src/ui` from the top down: imports point down this list. The folders inside `features` do not import each other. */
+/**
+ * The folders of `src/ui` from the top down: imports point down this list. The folders inside `features` do not import each other.
+ */
 export const UI_FOLDERS: readonly string[] = [
   'app',
   'pages',

@@ -1,6 +1,7 @@
 /**
- * Checks that only layouts know the window, and that a region knows only its own box. Elsewhere in `src/ui`, it rejects window queries
- * and units, flags on the root element, and selectors for attributes that another folder writes. It matches text, without comments.
+ * Checks that only layouts know the window, and that a region knows only its own box. Elsewhere in `src/ui`, it rejects window
+ * queries and units, flags on the root element, and selectors for attributes that another folder writes. It matches text, without
+ * comments.
  */
 import { posix } from 'node:path';
 import type { Violation } from './violation.ts';

@@ -24,7 +24,10 @@ function isSupportedNode(version) {
 
 /** @typedef {{ version?: string, optional?: boolean, os?: string[], cpu?: string[] }} LockedPackage */
 
-/** @param {string} lockfile @returns {Record<string, LockedPackage>} the packages by folder; none if the file is missing or damaged */
+/**
+ * @param {string} lockfile
+ * @returns {Record<string, LockedPackage>} the packages by folder; none if the file is missing or damaged
+ */
 function packagesOf(lockfile) {
   try {
     return JSON.parse(require('node:fs').readFileSync(lockfile, 'utf8')).packages || {};

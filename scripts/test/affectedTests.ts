@@ -1,9 +1,10 @@
 /**
  * Chooses the unit and simulation tests that a change can reach, by following the import graph backwards from the changed files.
  *
- * Tests also read files and start programs, which imports do not show. A module therefore also depends on each file or folder that one
- * of its strings names. If a path is computed, the module depends on the folder before the computed part, or else on every file with
- * that extension. A module that starts processes depends on all commands. If nothing names a changed file, all tests are chosen.
+ * Tests also read files and start programs, which imports do not show. A module therefore also depends on each file or folder that
+ * one of its strings names. If a path is computed, the module depends on the folder before the computed part, or else on every file
+ * with that extension. A module that starts processes depends on all commands. If nothing names a changed file, all tests are
+ * chosen.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';

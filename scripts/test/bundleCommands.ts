@@ -1,6 +1,7 @@
 /**
  * Bundles the npm scripts that run a file of `src/cli`, for tests that start many processes: a bundle starts several times faster
- * than tsx. Unlike the package's `bin/`, it behaves like the checkout. Writes `NAME.js` for each script, and an `npm` that runs them.
+ * than tsx. Unlike the package's `bin/`, it behaves like the checkout. Writes `NAME.js` for each script, and an `npm` that runs
+ * them.
  *
  *     tsx scripts/test/bundleCommands.ts FOLDER
  */

@@ -101,7 +101,9 @@ function rootPrefix(machine: Machine, software: string): readonly string[] | und
   return machine.confirm(`Run "sudo apt-get update" and "sudo apt-get install" to install ${software}?`) ? ['sudo'] : undefined;
 }
 
-/** Returns a function that runs apt-get as root; undefined on other systems, or without the user's consent to install `software`. */
+/**
+ * Returns a function that runs apt-get as root; undefined on other systems, or without the user's consent to install `software`.
+ */
 export function aptGet(machine: Machine, software: string): ((...args: string[]) => boolean) | undefined {
   const prefix = isDebian(machine) ? rootPrefix(machine, software) : undefined;
   if (prefix === undefined) return undefined;

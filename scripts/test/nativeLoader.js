@@ -1,7 +1,7 @@
 /**
- * Lets Node import the project's sources in unit tests: `node --import ./scripts/test/nativeLoader.js`. It strips types and otherwise
- * leaves the code as it is. The alternatives slow hot loops: Vite's module runner turns every use of an import into a property
- * lookup, and tsx defines the `name` of every closure that is created.
+ * Lets Node import the project's sources in unit tests: `node --import ./scripts/test/nativeLoader.js`. It strips types and
+ * otherwise leaves the code as it is. The alternatives slow hot loops: Vite's module runner turns every use of an import into a
+ * property lookup, and tsx defines the `name` of every closure that is created.
  */
 import { readFileSync } from 'node:fs';
 import { register } from 'node:module';

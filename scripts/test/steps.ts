@@ -1,4 +1,6 @@
-/** The steps of a suite. Each starts a checker or a test runner. A runner leaves its report and its list of failures in `REPORTS`. */
+/**
+ * The steps of a suite. Each starts a checker or a test runner. A runner leaves its report and its list of failures in `REPORTS`.
+ */
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

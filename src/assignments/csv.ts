@@ -10,7 +10,10 @@ export function writeCsv(rows: readonly (readonly CsvCell[])[]): Bytes {
 
 /** A formula's first character, also at full width. Excel splits at `;` where the comma is the decimal sign. */
 const FORMULA = /(?<=^|;)(?=[\s"]*[=+\-@＝＋－＠])/g;
-/** A student number that a spreadsheet would change: it drops leading zeros, shows 12 digits with an exponent, and reads 21E034 as one. */
+/**
+ * A student number that a spreadsheet would change: it drops leading zeros, shows 12 digits with an exponent, and reads 21E034 as
+ * one.
+ */
 const LOSSY_NUMBER = /^\s*(?:0\d+|\d{12,}|\d+e\d+)\s*$/i;
 
 function fieldOf(cell: CsvCell): string {

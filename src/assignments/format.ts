@@ -63,8 +63,8 @@ import {
 } from './model.ts';
 
 /**
- * Version 2 added `chooseAll`, `figure`, `practice` items and lists of chosen answers. Versions 3 to 5 added runs of those versions,
- * and version 4 also `summary`, `try` and `isLesson`.
+ * Version 2 added `chooseAll`, `figure`, `practice` items and lists of chosen answers. Versions 3 to 5 added runs of those
+ * versions, and version 4 also `summary`, `try` and `isLesson`.
  */
 export const LATEST_VERSION = 5;
 /** Version 2 added lists of chosen answers, and version 3 the actions of version 5 of a run. */
@@ -202,7 +202,10 @@ function formatName(type: Document['type'], version: number): string {
   return `etcdscope ${type} ${version}`;
 }
 
-/** The oldest version that can hold the content. It is the one that is written, so digests stay and older releases read what they can. */
+/**
+ * The oldest version that can hold the content. It is the one that is written, so digests stay and older releases read what they
+ * can.
+ */
 export function versionOf(content: Assignment | Submission): number {
   if ('name' in content) {
     if (content.items.some(({ attempt }) => journalVersionOf(attempt?.journal ?? []) >= 5)) return 3;
@@ -292,7 +295,9 @@ function withoutFormat<T extends { readonly format: string }>({ format: _, ...co
   return content;
 }
 
-/** The start of the SHA-256 of the JSON, without defaults and white space and with sorted keys. A file and its link have the same. */
+/**
+ * The start of the SHA-256 of the JSON, without defaults and white space and with sorted keys. A file and its link have the same.
+ */
 export function digestOf(content: Assignment | Submission): string {
   const sorted = (_: string, json: Json): Json =>
     isObject(json) ? Object.fromEntries(Object.entries(json).sort(([a], [b]) => (a < b ? -1 : 1))) : json;

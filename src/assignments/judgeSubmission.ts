@@ -1,4 +1,7 @@
-/** Grades a submission. Challenges are replayed from the assignment's own start, and exercises are generated again. Answers can only be taken as reported. */
+/**
+ * Grades a submission. Challenges are replayed from the assignment's own start, and exercises are generated again. Answers can only
+ * be taken as reported.
+ */
 import type { Challenge } from '../lessons/challenges/challenge.ts';
 import { judgeChallenge, replayChallenge } from '../lessons/challenges/judgeChallenge.ts';
 import type { ChallengeVerdict } from '../lessons/challenges/verdict.ts';

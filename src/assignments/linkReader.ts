@@ -1,4 +1,6 @@
-/** Decodes the links that were found in a text. A link has no end mark, so its end is the first place where its checksum is right. */
+/**
+ * Decodes the links that were found in a text. A link has no end mark, so its end is the first place where its checksum is right.
+ */
 import { fail, type Result } from '../base/index.ts';
 import type { RunReadError } from '../runs/index.ts';
 import type { LinkText } from './findLinks.ts';

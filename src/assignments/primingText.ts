@@ -1,6 +1,6 @@
 /**
- * The text that primes the compression of links, after that of runs: the formats' keys and common words. Links of version 1 can be decoded
- * only with exactly these bytes.
+ * The text that primes the compression of links, after that of runs: the formats' keys and common words. Links of version 1 can be
+ * decoded only with exactly these bytes.
  */
 import { primedModelWith } from '../runs/index.ts';
 

@@ -15,8 +15,8 @@ export function editDistance(a: string, b: string): number {
 }
 
 /**
- * The name that `typed` is most likely a misspelling of, ignoring case. Long names may be two edits away. Short names may be only one edit
- * or one swap away, because two edits turn most short words into unrelated ones.
+ * The name that `typed` is most likely a misspelling of, ignoring case. Long names may be two edits away. Short names may be only
+ * one edit or one swap away, because two edits turn most short words into unrelated ones.
  */
 export function suggestName(typed: string, names: readonly string[]): string | undefined {
   const word = typed.toLowerCase();

@@ -18,7 +18,8 @@
  * become null in arrays. Flow control is per subchannel: when {@link Subchannel.send} returns false, a service waits for {@link
  * SubchannelHandler.onDrain}. So a slow page buffers little, and does not affect other pages.
  *
- * Only a page that this server served can connect (`src/cli/page/originCheck.ts`), so a service may treat requests as the user's own.
+ * Only a page that this server served can connect (`src/cli/page/originCheck.ts`), so a service may treat requests as the user's
+ * own.
  */
 export interface Channel {
   /** Registers a service, to which the other end may open subchannels. */

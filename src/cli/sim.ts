@@ -62,7 +62,10 @@ Excused damage, such as a write lost to a wipe, and undecided checks leave it at
 `;
 
 const BATCH = 100;
-/** From this many calls, a run saves memory by collecting garbage more often. V8 otherwise lets the heap grow to four times what is live. */
+/**
+ * From this many calls, a run saves memory by collecting garbage more often. V8 otherwise lets the heap grow to four times what is
+ * live.
+ */
 const MANY_CALLS = 20_000;
 
 /** Labels of the counts, in print order. */

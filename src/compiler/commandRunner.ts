@@ -165,8 +165,8 @@ export class CommandRunner {
   }
 
   /**
-   * Waits until every command has exited or is waiting for virtual time, so that the shell's asynchronous work takes no virtual time and
-   * the run stays deterministic. Throws a `LessonError` for a command that cannot run.
+   * Waits until every command has exited or is waiting for virtual time, so that the shell's asynchronous work takes no virtual
+   * time and the run stays deterministic. Throws a `LessonError` for a command that cannot run.
    */
   async settle(): Promise<void> {
     while (this.#isBusy()) await nextTask();

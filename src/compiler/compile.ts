@@ -58,7 +58,8 @@ export async function compile(
   for (const scene of scenes) {
     const { player, opensAt, marks } = await playScene(scene, report, options);
     const run = toRun(player, title, opensAt, marks, clients);
-    // Only the lesson player simulates from stop to stop. Other runs open fully simulated, and keep the times that earlier releases wrote.
+    // Only the lesson player simulates from stop to stop. Other runs open fully simulated, and keep the times that earlier releases
+    // wrote.
     runs.push(withDigests(isInCourse || formatVersionOf(run) >= 3 ? placeStops(run) : run, player));
     await player.drainCommands();
   }

@@ -1,6 +1,6 @@
 /**
- * Finds the mistake behind an error by trial: it makes small repairs near the error, and reports the one with which the lesson can be read.
- * A parser fails where the text stops making sense, which is often neither the line nor the cause of the mistake.
+ * Finds the mistake behind an error by trial: it makes small repairs near the error, and reports the one with which the lesson can
+ * be read. A parser fails where the text stops making sense, which is often neither the line nor the cause of the mistake.
  */
 import { LessonError, SyntaxMistake, UnreadableLine } from './lessonError.ts';
 import { extractYaml } from './sourceText.ts';
@@ -66,7 +66,8 @@ function diagnose(text: string, error: LessonError, key: string, read: (text: st
       throw next;
     }
   }
-  // The lesson may have other mistakes, so a repair counts by how far it gets. An error well past it, or above it, is one of those others.
+  // The lesson may have other mistakes, so a repair counts by how far it gets. An error well past it, or above it, is one of those
+  // others.
   let past: Diagnosis | undefined;
   let parsed: Diagnosis | undefined;
   let furthest: Diagnosis | undefined;
@@ -109,7 +110,10 @@ function stray({ index, text }: Line, lines: readonly Line[]): readonly Diagnosi
     : [];
 }
 
-/** The last two of the first `count` lines, then their ancestors, each with its previous and its first sibling. The nearest is first. */
+/**
+ * The last two of the first `count` lines, then their ancestors, each with its previous and its first sibling. The nearest is
+ * first.
+ */
 function outlineAt(lines: readonly Line[], count: number): readonly Line[] {
   const outline: Line[] = [];
   const upwards = lines.filter(({ index }) => index < count).reverse();

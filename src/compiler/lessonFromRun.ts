@@ -1,4 +1,6 @@
-/** Writes a run as a lesson. It plays the lesson with several timings, and takes the most readable one that has the run's outcome. */
+/**
+ * Writes a run as a lesson. It plays the lesson with several timings, and takes the most readable one that has the run's outcome.
+ */
 import { assert, fail, ok, type Result } from '../base/index.ts';
 import type { Language } from '../i18n/index.ts';
 import { environmentOf } from '../lessons/index.ts';

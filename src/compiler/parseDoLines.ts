@@ -88,7 +88,8 @@ function readActionLine(node: YamlNode): ActionLine {
   const [, name = text, clientName, member, command] = COMMAND.exec(text) ?? [];
   if (command !== undefined) {
     if (command === '') node.fail('the command is missing');
-    // The prompt accepts any punctuation in a Chinese word. A full-width operator, or an ideographic space before a flag, is still a mistake.
+    // The prompt accepts any punctuation in a Chinese word. A full-width operator, or an ideographic space before a flag, is still
+    // a mistake.
     const found = lookalikeIn(command)?.found ?? /[｜＄＆＜＞]|\u3000(?=[!-~])/.exec(command.replace(/'[^']*'|"[^"]*"/g, ''))?.[0];
     if (found !== undefined) {
       const why = describeFullWidth(found) ?? describeFullWidth(command) ?? `${found} is not ASCII`;

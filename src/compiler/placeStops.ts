@@ -1,11 +1,14 @@
 /**
- * Moves each stop to an instant without events. An advance excludes its end, and a frame includes its time, so the events of a stop's own
- * instant would be missing when it is played to, and present when it is returned to.
+ * Moves each stop to an instant without events. An advance excludes its end, and a frame includes its time, so the events of a
+ * stop's own instant would be missing when it is played to, and present when it is returned to.
  */
 import { type Mark, type MarkStop, type SavedRun, stopsOf } from '../runs/index.ts';
 import { advanceInline, createInlineRun, type InlineRun, nextEvent, type SimTime } from '../sim/index.ts';
 
-/** Each stop moves to the first such instant from its own, usually by at most 1 µs. The journal and the end, and so the trace, stay as they are. */
+/**
+ * Each stop moves to the first such instant from its own, usually by at most 1 µs. The journal and the end, and so the trace, stay
+ * as they are.
+ */
 export function placeStops(scene: SavedRun): SavedRun {
   const { scenario, journal, marks, place, end } = scene;
   const run = createInlineRun(scenario, { journal });

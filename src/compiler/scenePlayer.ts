@@ -1,6 +1,6 @@
 /**
- * Plays one scene on an inline cluster. The clock moves in whole milliseconds: the frame at `at` includes everything up to and including
- * that instant, and the next action comes a millisecond later, so a mark never shows the action that follows it.
+ * Plays one scene on an inline cluster. The clock moves in whole milliseconds: the frame at `at` includes everything up to and
+ * including that instant, and the next action comes a millisecond later, so a mark never shows the action that follows it.
  */
 import { formatHex, ZERO_ID } from '../base/index.ts';
 import { describeApiError, memberAt } from '../console/index.ts';

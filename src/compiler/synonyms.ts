@@ -1,4 +1,7 @@
-/** The words that authors try in place of a lesson's own. A word that is spelled like them is rarely the one they mean: `put` is not `cut`. */
+/**
+ * The words that authors try in place of a lesson's own. A word that is spelled like them is rarely the one they mean: `put` is not
+ * `cut`.
+ */
 import { describeUnknown } from '../lessons/index.ts';
 
 /** By key, action, command, kind of action or quick action. Of those that are possible at a place, the first applies. */

@@ -1,6 +1,6 @@
 /**
- * Reads a lesson's YAML into nodes that know their line, so that every error is reported as `FILE:LINE`. Where YAML would silently change
- * a text (a leading `!` or `&`, a `#`, a full-width colon, `3.10`), the text is either preserved or rejected.
+ * Reads a lesson's YAML into nodes that know their line, so that every error is reported as `FILE:LINE`. Where YAML would silently
+ * change a text (a leading `!` or `&`, a `#`, a full-width colon, `3.10`), the text is either preserved or rejected.
  */
 import {
   type Document,
@@ -281,7 +281,9 @@ function checkKeySyntax(file: YamlFile, document: Document, keys: readonly strin
   }
 }
 
-/** Rejects an alias without an anchor (`*Note*`) and an unused anchor on a text (`&more`): both are probably the start of a text. */
+/**
+ * Rejects an alias without an anchor (`*Note*`) and an unused anchor on a text (`&more`): both are probably the start of a text.
+ */
 function resolveAliases(file: YamlFile, document: Document): void {
   const anchors = new Map<string, Node>();
   const unused = new Set<Node>();

@@ -1,4 +1,7 @@
-/** The rules that can be checked on the logs alone, without a search. An unknown log breaks none, and grants every vote, like an empty one. */
+/**
+ * The rules that can be checked on the logs alone, without a search. An unknown log breaks none, and grants every vote, like an
+ * empty one.
+ */
 import { commonLength, compareLogs, lastTerm, majorityOf, startsWith } from './elections.ts';
 import type { BrokenRule, Cell, Figure, Terms } from './types.ts';
 

@@ -1,4 +1,6 @@
-/** Decides which rows are members by comparing them with each other. A row that could be read in two ways refuses the whole text. */
+/**
+ * Decides which rows are members by comparing them with each other. A row that could be read in two ways refuses the whole text.
+ */
 import { ok, type Result } from '../base/index.ts';
 import { countsUp, type Heading, refuse, type TypedLog } from './readRow.ts';
 import { hasRole, isUsualName, namesNoMember, namesSeveralMembers, patternOf } from './rowWords.ts';

@@ -11,8 +11,8 @@ export interface HistorySearchOptions {
   /** The last term of a history; may be infinite. */
   readonly lastTerm: number;
   /**
-   * Entries that are in no log of the figure: `none`, `one` per term, or `any`. The last allows more than Raft does (see the README),
-   * so it can only prove that there is no history.
+   * Entries that are in no log of the figure: `none`, `one` per term, or `any`. The last allows more than Raft does (see the
+   * README), so it can only prove that there is no history.
    */
   readonly lostEntries: 'none' | 'one' | 'any';
   /** The most leaders in terms of which the figure has no entry; may be infinite. */

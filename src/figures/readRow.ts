@@ -26,8 +26,8 @@ export interface Heading {
 export type RowContent = { readonly term: number } | { readonly heading: Heading } | { readonly log: TypedLog };
 
 /**
- * `S1:`, `S1 = [`, `(a)`, `S1 `, `S1 (leader) ` and a word before a tab or comma. Another word needs its colon: in `Server 1 1 2`, the
- * first 1 may be part of the name. `T1 T2` is two entries.
+ * `S1:`, `S1 = [`, `(a)`, `S1 `, `S1 (leader) ` and a word before a tab or comma. Another word needs its colon: in `Server 1 1 2`,
+ * the first 1 may be part of the name. `T1 T2` is two entries.
  */
 const NAME =
   /^(?:[^:]*:|[^=]+=(?= *[[{])|\p{L}+\d+ *=|\(_*\)|(?!t\d+[\s,]+t\d)(?:\p{L}+\d+(?: \(_*\)(?=[\s,]+\S))?(?=[\s,]|$)|\p{L}[^\t,]*(?=\t)|\p{L}+(?: \d+(?=,\S))?(?=,)))/iu;

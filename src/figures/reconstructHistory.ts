@@ -33,7 +33,8 @@ export function matchMembers(logs: readonly Log[], sets: readonly LogSet[]): rea
 }
 
 /**
- * Extends a matching of the known logs to the whole figure: each set that is left over gives its least up-to-date log to an unknown row.
+ * Extends a matching of the known logs to the whole figure: each set that is left over gives its least up-to-date log to an unknown
+ * row.
  * @returns the last two arguments of {@link stepsOf}
  */
 export function withUnknownLogs(

@@ -86,7 +86,8 @@ class Future {
     const ahead = this.members.filter((member) => member !== holder && compareLogs(this.log(member), this.log(candidate)) > 0);
     const withPrefix = ahead.filter((member) => startsWith(this.log(member), prefix));
     if (this.members.length - 1 - withPrefix.length < majorityOf(this.members.length)) {
-      // The holder cannot truncate a log that has the prefix, so the rival overwrites those first. A new entry keeps the holder electable.
+      // The holder cannot truncate a log that has the prefix, so the rival overwrites those first. A new entry keeps the holder
+      // electable.
       if (compareLogs(this.log(rival), this.log(holder)) > 0) this.lead(holder, 1, [], 0);
       this.lead(rival, 0, withPrefix, prefix.length);
     }

@@ -1,4 +1,6 @@
-/** Words a figure of logs for exams and homework: its text alternative, its solution, and the questions with their right answers. */
+/**
+ * Words a figure of logs for exams and homework: its text alternative, its solution, and the questions with their right answers.
+ */
 import type { QuestionFigure, QuestionItem } from '../assignments/index.ts';
 import {
   type Figure,
@@ -160,8 +162,8 @@ function safeOptions(figure: Figure, verdict: FullVerdict): readonly Option[] {
 }
 
 /**
- * All indexes of the logs, or if a question cannot hold so many, those that a mistake leads to. The neighbours of each fill the rest,
- * so that a run of consecutive indexes does not give the right one away.
+ * All indexes of the logs, or if a question cannot hold so many, those that a mistake leads to. The neighbours of each fill the
+ * rest, so that a run of consecutive indexes does not give the right one away.
  */
 function offeredIndexes({ logs }: Figure, safeIndex: number): readonly number[] {
   const lengths = logs.map(({ length }) => length);

@@ -1,4 +1,6 @@
-/** Puts the headline and the list of changes into words. Results and faults have the wording that they have elsewhere on the page. */
+/**
+ * Puts the headline and the list of changes into words. Results and faults have the wording that they have elsewhere on the page.
+ */
 
 import type { ChangeRow, ClusterActivity, Explanation, Now, Rationale } from '../view/index.ts';
 import type { ActivityStyle } from './en/headline.ts';

@@ -37,7 +37,10 @@ export const CATALOG: Catalog = catalogJson;
 /** The introduction is the first lesson, and the others are in the order of their chapters. */
 export const { lessons: LESSONS, drills: DRILLS, scenes: SCENES } = CATALOG;
 
-/** A lesson's number on the path, or else in the whole course, from 1. It is 0 for the introduction, and for a lesson that is not there. */
+/**
+ * A lesson's number on the path, or else in the whole course, from 1. It is 0 for the introduction, and for a lesson that is not
+ * there.
+ */
 export function lessonNumber(id: string, path?: PathId): number {
   const numbered = lessonsOf(path).filter((lesson) => lesson.id !== INTRO_ID);
   return numbered.findIndex((lesson) => lesson.id === id) + 1;

@@ -1,4 +1,6 @@
-/** An exercise: what the student sees, the options, and the answer. Members are ordinals, and variables have the names of Figure 2. */
+/**
+ * An exercise: what the student sees, the options, and the answer. Members are ordinals, and variables have the names of Figure 2.
+ */
 import type { Figure, FigureVerdict, Terms } from '../figures/index.ts';
 import type { JournalEntry, Scenario, SimTime } from '../sim/index.ts';
 import type { Decision } from '../view/index.ts';
@@ -6,7 +8,9 @@ import type { KeyOperation } from './history/operations.ts';
 import type { StoreExerciseKind, StoreSource } from './store/storeExercise.ts';
 import type { StoreOutcome, StoreQuestion } from './store/storeQuestion.ts';
 
-/** The latest version. Version 2 only added kinds. A kind and a seed give the same question, options and answer in every release. */
+/**
+ * The latest version. Version 2 only added kinds. A kind and a seed give the same question, options and answer in every release.
+ */
 export const GENERATOR_VERSION = 2;
 
 /** The kinds on Raft. Practice asks these unless others are chosen. */

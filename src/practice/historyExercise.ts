@@ -65,8 +65,8 @@ function hasPutAfterTimeout(history: readonly KeyOperation[]): boolean {
 }
 
 /**
- * At each step a random client ends its operation, or calls the next one. It calls nothing after a timeout. The gets return different
- * values, so that a label names one operation; the history need not be linearizable.
+ * At each step a random client ends its operation, or calls the next one. It calls nothing after a timeout. The gets return
+ * different values, so that a label names one operation; the history need not be linearizable.
  */
 function randomHistory(prng: Prng, putCount: number, getCount: number, timedOutValue?: number): readonly KeyOperation[] {
   const values = Array.from({ length: putCount }, (_, i) => i + 1);

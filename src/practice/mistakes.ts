@@ -1,4 +1,6 @@
-/** Finds what is wrong with an answer: the rules of Figure 2 that it misses, what it changes without a rule, or its misconceptions. */
+/**
+ * Finds what is wrong with an answer: the rules of Figure 2 that it misses, what it changes without a rule, or its misconceptions.
+ */
 import type { BrokenRule } from '../figures/index.ts';
 import type { RuleId } from '../view/index.ts';
 import { type Choice, type Exercise, type ExerciseContent, type FigureExercise, isRightAnswer, type RaftKind } from './exercise.ts';

@@ -37,7 +37,9 @@ export function findRaftExercise<Kind extends RaftKind>(kind: Kind, prng: Prng):
   return undefined;
 }
 
-/** Leaves out what the question neither shows nor asks: etcd's departures, the entries sent next, and earlier refusals of a vote. */
+/**
+ * Leaves out what the question neither shows nor asks: etcd's departures, the entries sent next, and earlier refusals of a vote.
+ */
 function asInQuestion(decision: Decision): Decision {
   const uses = decision.uses
     .filter(({ rule }) => rule !== 'replicate' && RULE_IDS.some((id) => id === rule))

@@ -1,4 +1,6 @@
-/** Draws a short run that starts from random logs, with forced elections, puts, and a network that repeats and reorders messages. */
+/**
+ * Draws a short run that starts from random logs, with forced elections, puts, and a network that repeats and reorders messages.
+ */
 import { between, chance, next, type Prng, pick } from '../base/index.ts';
 import type { Terms } from '../figures/index.ts';
 import {

@@ -12,9 +12,9 @@ export interface ExerciseResult {
 const RETRY_GAP = 2;
 
 /**
- * The next exercise of free practice. A kind whose latest answer was wrong comes back after {@link RETRY_GAP} others, or as soon after
- * that as earlier misses allow. Otherwise it is one of the kinds that were asked least often. So is every third exercise, so that
- * misses cannot crowd out the other kinds.
+ * The next exercise of free practice. A kind whose latest answer was wrong comes back after {@link RETRY_GAP} others, or as soon
+ * after that as earlier misses allow. Otherwise it is one of the kinds that were asked least often. So is every third exercise, so
+ * that misses cannot crowd out the other kinds.
  *
  * @param kinds not empty
  * @param results of all exercises so far, in order
@@ -31,8 +31,8 @@ export function nextExercise(seed: number, kinds: readonly ExerciseKind[], resul
 }
 
 /**
- * A student's exercises for one item of an assignment. Each kind comes up equally often, give or take one. Names that differ only in
- * case, character width, white space or invisible characters get the same exercises.
+ * A student's exercises for one item of an assignment. Each kind comes up equally often, give or take one. Names that differ only
+ * in case, character width, white space or invisible characters get the same exercises.
  */
 export function assignedExercises(
   assignmentDigest: string,

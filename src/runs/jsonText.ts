@@ -22,7 +22,10 @@ export function parseJsonText(text: string): Result<Json, RunReadError> {
 /** How far from a syntax error its cause is looked for, in characters. */
 const CAUSE_DISTANCE = 200;
 
-/** The parser stops after a string that a typographic quote should have closed, and before a literal with a non-ASCII character in it. */
+/**
+ * The parser stops after a string that a typographic quote should have closed, and before a literal with a non-ASCII character in
+ * it.
+ */
 function causeOf(text: string, at: number): number {
   const before = text.slice(Math.max(0, at - CAUSE_DISTANCE), at);
   const afterQuote = /"[^"“\n]*([“”＂] *(?:[:,}\]：，][^"\n]*"?)?)$/.exec(before)?.[1];

@@ -1,6 +1,6 @@
 /**
- * Digest of a run's observable results (client responses and member state), for comparison across releases. The trace digest changes
- * with every new kind of row; this one changes only if the run behaves differently.
+ * Digest of a run's observable results (client responses and member state), for comparison across releases. The trace digest
+ * changes with every new kind of row; this one changes only if the run behaves differently.
  */
 import { assert, createHash, type Hash, hashDigest, hashNumber, hashValue } from '../base/index.ts';
 import { currentRevision, DEFAULT_RANGE_OPTIONS, range } from '../engine/kv/index.ts';

@@ -115,7 +115,10 @@ export interface Callers {
   isWaiting(): boolean;
   /** The earliest time later than `after` at which a `sleep` ends; Infinity if there is none. */
   nextWake(after: SimTime): SimTime;
-  /** Delivers notifications to their calls' callbacks, then ends the sleeps that are due. @param executed the actions since the last call */
+  /**
+   * Delivers notifications to their calls' callbacks, then ends the sleeps that are due.
+   * @param executed the actions since the last call
+   */
   dispatch(notifications: readonly ClientNotification[], now: SimTime, executed?: readonly JournalEntry[]): void;
   /**
    * Resumes a command that was running when its run was saved. Its first requests are matched, in order, to the calls that it had

@@ -1,6 +1,6 @@
 /**
- * Finds the locks and elections in a member's store. etcd has no such objects: a contender puts `NAME/LEASE_ID` under its lease in a txn,
- * and of all keys below `NAME/` the one with the lowest create revision wins.
+ * Finds the locks and elections in a member's store. etcd has no such objects: a contender puts `NAME/LEASE_ID` under its lease in
+ * a txn, and of all keys below `NAME/` the one with the lowest create revision wins.
  *
  * @see etcd-io/etcd:client/v3/concurrency/mutex.go, election.go
  */

@@ -185,7 +185,10 @@ export function isSyncingBriefly(frame: Frame, member: MemberFrame): boolean {
   return member.durableIndex < member.log.end - 1 && (syncTimeOf(frame, member.ordinal) ?? 0) <= MAX_WATCHED_SYNC;
 }
 
-/** How long a user's call is followed in slow motion beside a workload or a script, virtual µs. A normal one takes less than half of it. */
+/**
+ * How long a user's call is followed in slow motion beside a workload or a script, virtual µs. A normal one takes less than half of
+ * it.
+ */
 const FOLLOWED_CALL_TIME = 120_000;
 
 function isFollowed(frame: Frame, { state, kind, begunAt }: CallFrame): boolean {

@@ -38,8 +38,8 @@ export function memberWithNewestLog(members: readonly MemberFrame[]): MemberFram
 }
 
 /**
- * The leader that all other voters hear, or have heard within an election timeout, even if it has crashed since. With CheckQuorum they
- * ignore any candidate in the meantime. Thesis §4.2.3.
+ * The leader that all other voters hear, or have heard within an election timeout, even if it has crashed since. With CheckQuorum
+ * they ignore any candidate in the meantime. Thesis §4.2.3.
  */
 export function leaderHeardByOthers(frame: Frame, member: MemberFrame): MemberFrame | undefined {
   const others = frame.members.filter((other) => other.isVoter && other !== member && reaches(frame, member, other));

@@ -1,9 +1,10 @@
 /**
  * Chooses the headline above the stage. The result is data (`explain/explanation.ts`), which each language formats.
  *
- * The large line follows the list of changes: each change replaces the one before it, unless that one ranks higher and both happened
- * together. If the chosen change began a condition, the line reads that condition from the frame. Once the condition is over, the line
- * states the cluster's main condition, and does not return to an earlier change. The small line is the reason for the large one.
+ * The large line follows the list of changes: each change replaces the one before it, unless that one ranks higher and both
+ * happened together. If the chosen change began a condition, the line reads that condition from the frame. Once the condition is
+ * over, the line states the cluster's main condition, and does not return to an earlier change. The small line is the reason for
+ * the large one.
  */
 import { isNews, ownerOf } from './explain/changeRows.ts';
 import { outranks, traitsOf } from './explain/changeTable.ts';

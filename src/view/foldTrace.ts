@@ -44,8 +44,8 @@ export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
 }
 
 /**
- * Whether work that visits every message in flight is due. With thousands of them the interval grows in proportion, or folding a run
- * whose messages multiply would take quadratic time and memory.
+ * Whether work that visits every message in flight is due. With thousands of them the interval grows in proportion, or folding a
+ * run whose messages multiply would take quadratic time and memory.
  */
 export function isDue({ position, flights }: Fold, interval: number): boolean {
   return position % (flights.size > MANY_FLIGHTS ? Math.max(interval, 2 ** Math.ceil(Math.log2(flights.size))) : interval) === 0;

@@ -1,4 +1,7 @@
-/** Previews the faults that wait for playback to resume, so that the page can draw them, and a menu or a `fault` line can build on them. */
+/**
+ * Previews the faults that wait for playback to resume, so that the page can draw them, and a menu or a `fault` line can build on
+ * them.
+ */
 import { chunkTruncate, cloneChunks } from '../base/index.ts';
 import { type Action, chosenTimeoutTicks, type Fault, hasLink, isFault, isStart, linkTable } from '../sim/index.ts';
 import { modelAfter, modelOf } from './availability/model.ts';
@@ -22,7 +25,10 @@ export function isDrawnAtOnce(action: Action): boolean {
   return isFault(action) && !isStart(action) && !NOT_DRAWN.includes(action.type);
 }
 
-/** The frame with its processes, timers, links, messages and faults as `actions` will leave them. Nothing that follows from them is predicted. */
+/**
+ * The frame with its processes, timers, links, messages and faults as `actions` will leave them. Nothing that follows from them is
+ * predicted.
+ */
 export function frameAfter(frame: Frame, actions: readonly Action[]): Frame {
   const faults = actions.filter(isFault);
   const last = faults.at(-1);

@@ -13,7 +13,9 @@ import {
 } from './availability/index.ts';
 import type { Frame, Island, MemberFrame } from './frame/frame.ts';
 
-/** Whether an island can commit under its leader, can elect a leader first, or can do neither. A label says nothing if `uncertain`. */
+/**
+ * Whether an island can commit under its leader, can elect a leader first, or can do neither. A label says nothing if `uncertain`.
+ */
 export type IslandAbility = 'commit' | 'elect' | 'none' | 'uncertain';
 
 export function groupLabelOf(frame: Frame, island: Pick<Island, 'members'>): WithClaims & { readonly ability: IslandAbility } {

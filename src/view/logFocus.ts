@@ -45,7 +45,8 @@ function unsettledRange(frame: Frame, exampleCalls: number): IndexRange {
 }
 
 /**
- * The `columns` indexes shown unless the user scrolls: those at the highest commit index, or around an index that the headline names.
+ * The `columns` indexes shown unless the user scrolls: those at the highest commit index, or around an index that the headline
+ * names.
  *
  * @param marked the leader whose progress markers take precedence: all of them if they fit, or else those of the latest repair
  * @param named the indexes that a text names, which come before all others
@@ -105,7 +106,8 @@ export const entriesAt = memoize((frame: Frame, index: number): readonly (EntryT
 
 /**
  * Up to `limit` indexes of the writes whose text matters most, in that order: the one that the headline names, each member's
- * newest, those of waiting requests, the first at which the logs differ, the latest requests for a lock, and the one before the newest.
+ * newest, those of waiting requests, the first at which the logs differ, the latest requests for a lock, and the one before the
+ * newest.
  */
 export function importantIndexes(frame: Frame, limit: number): readonly number[] {
   const newestOn = ({ log }: MemberFrame, upTo = logEnd(log)): number => {

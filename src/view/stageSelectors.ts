@@ -83,8 +83,8 @@ export function stopLabelOf({
 }
 
 /**
- * Whether the term of a member that is down is certainly the one on its disk. The trace does not say when a term is synced, but that
- * takes at most the fsync that is running and the next.
+ * Whether the term of a member that is down is certainly the one on its disk. The trace does not say when a term is synced, but
+ * that takes at most the fsync that is running and the next.
  */
 export function hasPersistedTerm(frame: Frame, { ordinal, term, termAgeAtStop }: MemberFrame): boolean {
   const slowSync = syncTimeOf(frame, ordinal) ?? 0;
@@ -147,8 +147,8 @@ const LOOK_BACK = 4_000;
 
 /**
  * The key whose value is shown under every member: that of the latest put in the most up-to-date log (Raft §5.4.1), applied or not,
- * so that a write is followed from the moment any member has it. The entries of a scenario's preset logs do not count. Undefined if there is
- * no put and the initial store is empty.
+ * so that a write is followed from the moment any member has it. The entries of a scenario's preset logs do not count. Undefined if
+ * there is no put and the initial store is empty.
  */
 export function followedKey(frame: Frame): string | undefined {
   let first: MemberFrame | undefined;

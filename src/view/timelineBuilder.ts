@@ -238,7 +238,9 @@ function eventOf(action: Action, time: number): TimelineEvent | undefined {
   return { ...event, kind: kindOf(action), fault: isHarmful(action), members };
 }
 
-/** A move builds a wall, and at once removes the old one. The network is still split then, so the removal must not read as a repair. */
+/**
+ * A move builds a wall, and at once removes the old one. The network is still split then, so the removal must not read as a repair.
+ */
 function asPartOfMove(event: TimelineEvent, previous: TimelineEvent | undefined): TimelineEvent {
   const isMove = event.kind === 'unwall' && previous?.time === event.time && previous.action?.is === 'split';
   return isMove ? { ...previous, kind: event.kind, members: event.members } : event;

@@ -34,7 +34,10 @@ import { sampleWorkload } from './frame/workload.ts';
 export interface ViewCheckpoint {
   readonly fold: Fold;
   readonly calls: CallLog;
-  /** The boot, stop and role rows. With the user actions, they make up the timeline. Also the rows of `addToTables` once stores can differ. */
+  /**
+   * The boot, stop and role rows. With the user actions, they make up the timeline. Also the rows of `addToTables` once stores can
+   * differ.
+   */
   readonly turns: Chunks<Row>;
   readonly workload: WorkloadSample[];
   readonly entries: Chunks<EntryRecord>;

@@ -20,7 +20,10 @@ export function firstViolations(violations: readonly Violation[]): readonly Firs
   return firsts;
 }
 
-/** The latest of the {@link firstViolations} up to `time`; a risk only if there is no damage. At one instant, a lost write goes first. */
+/**
+ * The latest of the {@link firstViolations} up to `time`; a risk only if there is no damage. At one instant, a lost write goes
+ * first.
+ */
 export function latestViolation(violations: readonly Violation[], time: number): FirstViolation | undefined {
   const past = firstViolations(violations).filter(({ violation }) => violation.time <= time);
   const breaches = past.filter(({ isRisk }) => !isRisk);

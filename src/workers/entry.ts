@@ -1,7 +1,7 @@
 /**
- * The entry point of the bus, member, historian, search, exhibit, grader, figure and exercise workers. The worker's name selects its role,
- * whose code is imported on demand, so that all workers share the same chunks. Messages that arrive before the role has loaded
- * are buffered.
+ * The entry point of the bus, member, historian, search, exhibit, grader, figure and exercise workers. The worker's name selects
+ * its role, whose code is imported on demand, so that all workers share the same chunks. Messages that arrive before the role has
+ * loaded are buffered.
  */
 import { loadService } from './services.ts';
 import { createNestedWorker } from './shared/createWorker.ts';

@@ -1,4 +1,7 @@
-/** Calls a worker of services.ts, one request at a time. Its work is synchronous, so a superseded request is ended by terminating it. */
+/**
+ * Calls a worker of services.ts, one request at a time. Its work is synchronous, so a superseded request is ended by terminating
+ * it.
+ */
 import { expose, wrap } from 'comlink';
 import { fail, ok, type Result } from '../base/index.ts';
 import type { Services } from './services.ts';

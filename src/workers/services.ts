@@ -32,7 +32,9 @@ const LOADERS: { readonly [Role in ServiceRole]: () => Promise<Service<Role>> } 
   },
 };
 
-/** Progress is a call back to the page on the same port. A comlink `proxy` has a port of its own, so the reply could overtake it. */
+/**
+ * Progress is a call back to the page on the same port. A comlink `proxy` has a port of its own, so the reply could overtake it.
+ */
 export async function loadService<Role extends ServiceRole>(role: Role): Promise<(init: WorkerInit) => void> {
   const service = await LOADERS[role]();
   return ({ control }) => {

@@ -4,8 +4,8 @@ import { WebSocket } from 'ws';
 import { type Driver, type StartProgram, WINDOW_SIZE } from './driver.ts';
 
 /**
- * While the driver listens for new workers, about one `new Worker` in a hundred never returns if a worker calls it (Firefox 153, on any
- * page). This script removes the listener, which a browser without a driver does not have either.
+ * While the driver listens for new workers, about one `new Worker` in a hundred never returns if a worker calls it (Firefox 153, on
+ * any page). This script removes the listener, which a browser without a driver does not have either.
  */
 const REMOVE_WORKER_LISTENER = `ChromeUtils.unregisterProcessActor('WebDriverWorkerListener')`;
 

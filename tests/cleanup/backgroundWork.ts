@@ -1,4 +1,7 @@
-/** Work that can outlast a test. `tests/setup.ts` waits for it after each file, so that it imports nothing while the worker shuts down. */
+/**
+ * Work that can outlast a test. `tests/setup.ts` waits for it after each file, so that it imports nothing while the worker shuts
+ * down.
+ */
 const waiters: (() => Promise<unknown>)[] = [];
 
 export function awaitAfterFile(whenDone: () => Promise<unknown>): void {

@@ -47,7 +47,9 @@ const DIVERGING: ReadonlyMap<string, string> = new Map([
   ['random_650214.3.json', 'compacted'],
 ]);
 
-/** Replays a run under the invariant monitor, and returns its first violation with the entry at that index and its call's outcome. */
+/**
+ * Replays a run under the invariant monitor, and returns its first violation with the entry at that index and its call's outcome.
+ */
 function firstViolationOf({ kernel: { scenario, journal, now } }: InlineRun): object {
   const run = createInlineRun(scenario, { journal });
   const monitor = createMonitor(run);
@@ -92,7 +94,9 @@ test.each(names)('%s', (name) => {
   logged += text.split('retrying of unary invoker failed').length - 1;
 });
 
-/** Sessions recorded for the page's console (tests/e2e/recordedSessions.spec.ts types some of them), without the client's log lines. */
+/**
+ * Sessions recorded for the page's console (tests/e2e/recordedSessions.spec.ts types some of them), without the client's log lines.
+ */
 const typed = new URL('../e2e/typed/', import.meta.url);
 
 test.each(readdirSync(typed).sort())('typed: %s', (name) => {

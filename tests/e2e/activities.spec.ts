@@ -1,4 +1,7 @@
-/** Each activity shows its own banner or header and no other, also after a reload. tests/ui/session/transitions.test.ts has every activity. */
+/**
+ * Each activity shows its own banner or header and no other, also after a reload. tests/ui/session/transitions.test.ts has every
+ * activity.
+ */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { drop, inPage, openUnseeded, pauseWhenReady, storedKeys, typeLine } from './helpers.ts';

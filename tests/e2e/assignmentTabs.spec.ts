@@ -1,4 +1,7 @@
-/** One assignment in two tabs, checked against a model, and with storage that is full or blocked. progressStore.test.ts tries more orders. */
+/**
+ * One assignment in two tabs, checked against a model, and with storage that is full or blocked. progressStore.test.ts tries more
+ * orders.
+ */
 import { expect, type Page } from '@playwright/test';
 import { type Assignment, challengeItem, encodeDocumentLink, readDocuments } from '../../src/assignments/index.ts';
 import { below, createPrng, utf8Encode } from '../../src/base/index.ts';

@@ -47,7 +47,10 @@ async function stopInPast(page: Page): Promise<void> {
 /** The tab's id, under which its run is autosaved. */
 const tabId = (page: Page) => page.evaluate(() => sessionStorage.getItem('etcdscope.tab') ?? '');
 
-/** Waits until the run and its branch tree are committed. A tab that closes may lose a write in progress. @param present the active branch */
+/**
+ * Waits until the run and its branch tree are committed. A tab that closes may lose a write in progress.
+ * @param present the active branch
+ */
 async function waitUntilStored(page: Page, present: number): Promise<void> {
   const tab = await tabId(page);
   const live = await inPage(page, (run) => run.live());

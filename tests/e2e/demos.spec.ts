@@ -1,4 +1,7 @@
-/** Plays the demos of the teacher's guide with its labels and commands. The page's own clock runs, and the tests only wait for what it shows. */
+/**
+ * Plays the demos of the teacher's guide with its labels and commands. The page's own clock runs, and the tests only wait for what
+ * it shows.
+ */
 import { readFileSync } from 'node:fs';
 import { expect as baseExpect, type Page } from '@playwright/test';
 import { progressOf } from '../../src/view/index.ts';

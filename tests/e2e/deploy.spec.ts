@@ -1,4 +1,5 @@
-// The build as a static site: it works at the root and under a sub-path, with its Content-Security-Policy, and contacts no other host.
+// The build as a static site: it works at the root and under a sub-path, with its Content-Security-Policy, and contacts no other
+// host.
 import { expect, test } from '@playwright/test';
 import { serve } from '../../src/cli/page/staticServer.ts';
 

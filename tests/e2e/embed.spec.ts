@@ -16,7 +16,11 @@ test.afterEach(() => {
   host?.closeAllConnections();
 });
 
-/** The slide handles keys itself and does not scroll, because a click on a moving frame would miss. @param count of frames @param hash the first frame's run */
+/**
+ * The slide handles keys itself and does not scroll, because a click on a moving frame would miss.
+ * @param count of frames
+ * @param hash the first frame's run
+ */
 async function openSlide(page: Page, baseURL: string | undefined, count: number, hash = ''): Promise<readonly Frame[]> {
   const frame = (query: string) => `<iframe src="${baseURL}?embed=${query}" width="800" height="420"></iframe>`;
   const content = [

@@ -1,8 +1,9 @@
 /**
- * The `test` of most specs. Each test starts with empty storage, the bundled fonts apply however late they load, and toasts do not time
- * out. Unless a test is tagged {@link MEMBER_WORKERS}, two things make it cheaper. Its members run in the bus worker. And its pages are
- * transparent (except with `--headed`): Chromium lays them out and hit-tests them as usual, but does not rasterize and composite them,
- * which without a GPU is a quarter of the work. Specs about the first paint or about frames of another origin use Playwright's own `test`.
+ * The `test` of most specs. Each test starts with empty storage, the bundled fonts apply however late they load, and toasts do not
+ * time out. Unless a test is tagged {@link MEMBER_WORKERS}, two things make it cheaper. Its members run in the bus worker. And its
+ * pages are transparent (except with `--headed`): Chromium lays them out and hit-tests them as usual, but does not rasterize and
+ * composite them, which without a GPU is a quarter of the work. Specs about the first paint or about frames of another origin use
+ * Playwright's own `test`.
  */
 import { type BrowserContext, test as base, expect, type Page, type TestInfo } from '@playwright/test';
 import { ignoreFontDeadlines, keepToasts } from './realTime.ts';
@@ -47,7 +48,10 @@ export async function chooseInlineMembers(context: BrowserContext): Promise<void
   });
 }
 
-/** Waits until there are this many member workers. They start a second after the run first advances; until then, its members run inline. */
+/**
+ * Waits until there are this many member workers. They start a second after the run first advances; until then, its members run
+ * inline.
+ */
 export async function expectMemberWorkers(page: Page, count: number): Promise<void> {
   testsThatCountedWorkers.add(test.info());
   const countWorkers = async () => {
@@ -63,13 +67,17 @@ async function deleteDatabases(page: Page, url: string): Promise<void> {
   await devtools.detach();
 }
 
-/** Leaves the app and empties sessionStorage, so that the next visit is that of a new tab. A real tab would start another process. */
+/**
+ * Leaves the app and empties sessionStorage, so that the next visit is that of a new tab. A real tab would start another process.
+ */
 export async function resetTab(page: Page): Promise<void> {
   await page.goto('./run-1.schema.json'); // the same origin, without the app
   await page.evaluate(() => sessionStorage.clear());
 }
 
-/** Like {@link resetTab}, and empties all other storage, so that the next visit is that of another browser, but with a warm cache. */
+/**
+ * Like {@link resetTab}, and empties all other storage, so that the next visit is that of another browser, but with a warm cache.
+ */
 export async function resetBrowser(page: Page): Promise<void> {
   await resetTab(page);
   await page.evaluate(() => localStorage.clear());

@@ -182,7 +182,9 @@ export async function typeLine(page: Page, line: string): Promise<void> {
   await prompt(page).press('Enter');
 }
 
-/** Advances time until the running command has ended. The shell loads in real time, so a script starts at any point of an advance. */
+/**
+ * Advances time until the running command has ended. The shell loads in real time, so a script starts at any point of an advance.
+ */
 export async function waitForPrompt(page: Page): Promise<void> {
   const waiting = async () => {
     await advanceBy(page, SECOND / 10);

@@ -1,4 +1,5 @@
-// Enter and Esc that an input method has processed do nothing else. Safari sends them after the composition has ended, with key code 229.
+// Enter and Esc that an input method has processed do nothing else. Safari sends them after the composition has ended, with key
+// code 229.
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { openPage, prompt } from './helpers.ts';

@@ -54,7 +54,10 @@ function countRenders(): void {
   });
 }
 
-/** Playwright measures an element that it waits for, which forces a layout if it comes before the next frame. Its scripts have no URL. */
+/**
+ * Playwright measures an element that it waits for, which forces a layout if it comes before the next frame. Its scripts have no
+ * URL.
+ */
 function isForcedByPage({ name, args }: TraceEvent): boolean {
   const [caller] = args.beginData?.stackTrace ?? [];
   return name === 'Layout' && Boolean(caller?.url);

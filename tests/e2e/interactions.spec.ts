@@ -1,4 +1,5 @@
-// Keys, clicks and taps have their usual effect and no other: the space bar, double clicks, menus, stepping, links and the timeline.
+// Keys, clicks and taps have their usual effect and no other: the space bar, double clicks, menus, stepping, links and the
+// timeline.
 import { expect, type Locator, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import {

@@ -277,8 +277,8 @@ export async function expectUnscrolled(page: Page, regions: readonly string[]): 
 }
 
 /**
- * Members, links, buttons and inputs that a click at their centre would miss. Links cross each other, so one free point on a link is
- * enough.
+ * Members, links, buttons and inputs that a click at their centre would miss. Links cross each other, so one free point on a link
+ * is enough.
  */
 export function coveredControls(page: Page): Promise<string[]> {
   return whileVisible(page, () => findCoveredControls(page));

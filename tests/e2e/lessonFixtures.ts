@@ -1,4 +1,6 @@
-/** Lessons for browser tests. A test that names a lesson's texts, times or controls uses a released version, which never changes. */
+/**
+ * Lessons for browser tests. A test that names a lesson's texts, times or controls uses a released version, which never changes.
+ */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { type CompiledLesson, readLesson } from '../../src/lessons/load.ts';

@@ -60,7 +60,8 @@ export const recoverButton = (page: Page) => page.getByRole('status').getByRole(
 export const branchList = (page: Page) => page.getByRole('list', { name: 'Branches of this run' });
 
 /**
- * Waits until a page without `?seed=` has started autosave, which on a first visit may be after it is idle. An earlier reload loses the run.
+ * Waits until a page without `?seed=` has started autosave, which on a first visit may be after it is idle. An earlier reload loses
+ * the run.
  *
  * @returns the name under which the tab's run is stored
  */

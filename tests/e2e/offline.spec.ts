@@ -1,4 +1,5 @@
-// The service worker: after one visit the page opens offline, under any path, and an update is installed only when the user accepts it.
+// The service worker: after one visit the page opens offline, under any path, and an update is installed only when the user accepts
+// it.
 
 import { once } from 'node:events';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

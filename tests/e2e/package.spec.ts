@@ -1,5 +1,5 @@
-// The package, installed into an empty folder from a tarball and from a git URL: without the checkout, the program runs its commands
-// and serves the page.
+// The package, installed into an empty folder from a tarball and from a git URL: without the checkout, the program runs its
+// commands and serves the page.
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -21,7 +21,9 @@ function npm(cwd: string, args: readonly string[], env = {}, expectedStatus = 0)
   return stderr;
 }
 
-/** Samples of each kind: direct and indirect dependencies, code in workers and lazy chunks, fonts, and a library inside just-bash. */
+/**
+ * Samples of each kind: direct and indirect dependencies, code in workers and lazy chunks, fonts, and a library inside just-bash.
+ */
 const BUNDLED = {
   dist: ['react', 'scheduler', 'comlink', '@noble/hashes', 'uqr', 'just-bash', 're2js', '@fontsource-variable/inter'],
   bin: ['ws', '@noble/hashes', 'just-bash', 'minimatch', 're2js'],

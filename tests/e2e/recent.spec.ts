@@ -1,7 +1,7 @@
 /**
- * The user's work survives whatever replaces it. A seeded model-based test opens other runs, undoes and reloads, and checks that every run
- * that was worked in stays reachable. The other tests cover the limit, the tutorial, duplicated tabs without Web Locks, failed writes, the ids
- * of saved runs and the eviction notice.
+ * The user's work survives whatever replaces it. A seeded model-based test opens other runs, undoes and reloads, and checks that
+ * every run that was worked in stays reachable. The other tests cover the limit, the tutorial, duplicated tabs without Web Locks,
+ * failed writes, the ids of saved runs and the eviction notice.
  */
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';

@@ -414,8 +414,8 @@ test('npm start shows a build error, and serves nothing', () => {
 });
 
 /**
- * Copies the sources to a temporary folder, so that a build does not rewrite the dist/ that other tests are using. The page there is
- * only a title, because the global set-up already builds the real one.
+ * Copies the sources to a temporary folder, so that a build does not rewrite the dist/ that other tests are using. The page there
+ * is only a title, because the global set-up already builds the real one.
  */
 function copyOfCheckout(): string {
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-start-'));

@@ -1,4 +1,7 @@
-/** Checks on the rendered stage, by geometry and hit tests: the cluster is a ring, its links can be clicked, and its labels are free. */
+/**
+ * Checks on the rendered stage, by geometry and hit tests: the cluster is a ring, its links can be clicked, and its labels are
+ * free.
+ */
 import type { Page } from '@playwright/test';
 
 interface RingReport {

@@ -1,6 +1,8 @@
 /** What a reader sees of a scrolling box, for Chromium's tests and for those of tests/browsers. */
 
-/** Runs in the page. Waits until a smooth scroll has ended, and returns the first visible row with its distance from the box's top. */
+/**
+ * Runs in the page. Waits until a smooth scroll has ended, and returns the first visible row with its distance from the box's top.
+ */
 export async function settledView(rowSelector: string): Promise<{ id: string; text: string; top: number }> {
   const rowsNow = () => [...document.querySelectorAll<HTMLElement>(rowSelector)];
   let box = rowsNow()[0]?.parentElement;

@@ -1,7 +1,7 @@
 /**
- * The subjects and texts of lesson steps, challenges, drills and tutorial rows are marked or outlined, and unclipped, on a laptop and a phone.
- * That each subject is shown is a property of the arrangement (tests/ui/core/arrangement). Here the longest text of each kind and of
- * each region is measured; with TEST_SCALE, all are. course.spec.ts measures the lesson steps on a laptop.
+ * The subjects and texts of lesson steps, challenges, drills and tutorial rows are marked or outlined, and unclipped, on a laptop
+ * and a phone. That each subject is shown is a property of the arrangement (tests/ui/core/arrangement). Here the longest text of
+ * each kind and of each region is measured; with TEST_SCALE, all are. course.spec.ts measures the lesson steps on a laptop.
  */
 
 import { expect } from '@playwright/test';

@@ -26,8 +26,8 @@ interface Item {
 }
 
 /**
- * Runs in the page, in one pass over the DOM. The signs of clipping are an ellipsis, a mask, scroll shadows, and `data-says-more` on a
- * container whose hidden content is counted beside it. A scrollbar is none, because many systems hide it.
+ * Runs in the page, in one pass over the DOM. The signs of clipping are an ellipsis, a mask, scroll shadows, and `data-says-more`
+ * on a container whose hidden content is counted beside it. A scrollbar is none, because many systems hide it.
  */
 export function findTextDefects(): string[] {
   const POPUPS = 'dialog, [role="dialog"], [role="menu"], [role="tooltip"], [role="status"] [data-tone]';

@@ -1,6 +1,6 @@
 /**
- * Types the steps of a recorded session (tests/recorded/etcdctl/README.md) into the page's console. Background commands get their own
- * tabs. Steps that sleep, await a command or inject a fault are not supported.
+ * Types the steps of a recorded session (tests/recorded/etcdctl/README.md) into the page's console. Background commands get their
+ * own tabs. Steps that sleep, await a command or inject a fault are not supported.
  */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { quoteWord } from '../../src/console/index.ts';

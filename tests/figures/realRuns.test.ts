@@ -14,7 +14,9 @@ function logsOf({ run }: Cluster): Terms[] {
   );
 }
 
-/** Restarts a member and forces an election in a random majority. The network fails a moment later, and the leader takes a write. */
+/**
+ * Restarts a member and forces an election in a random majority. The network fails a moment later, and the leader takes a write.
+ */
 function disturb(cluster: Cluster, prng: Prng): void {
   const members = shuffled(
     prng,

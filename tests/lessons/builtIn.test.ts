@@ -1,6 +1,6 @@
 /**
- * The compiled built-in lessons and scenes match their sources and meet their expectations, also with slightly slower links. Each run
- * replays to its digests from its journal alone. tests/ui/learn/everyStop.test.ts also steps back.
+ * The compiled built-in lessons and scenes match their sources and meet their expectations, also with slightly slower links. Each
+ * run replays to its digests from its journal alone. tests/ui/learn/everyStop.test.ts also steps back.
  *
  * @module-tag long
  */

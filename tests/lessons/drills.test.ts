@@ -1,5 +1,6 @@
 /**
- * Shortcuts that must not pass a drill, runbooks that must, and the restore of a backup within a run. `builtIn.test.ts` plays the solutions.
+ * Shortcuts that must not pass a drill, runbooks that must, and the restore of a backup within a run. `builtIn.test.ts` plays the
+ * solutions.
  *
  * @module-tag long
  */

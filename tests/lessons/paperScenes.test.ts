@@ -1,4 +1,6 @@
-/** The scenes on the Raft paper's cluster, and the endings of Figure 8. `builtIn.test.ts` checks the `expect` before each caption. */
+/**
+ * The scenes on the Raft paper's cluster, and the endings of Figure 8. `builtIn.test.ts` checks the `expect` before each caption.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { playScene } from '../../src/compiler/compile.ts';

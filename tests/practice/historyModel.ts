@@ -1,9 +1,10 @@
 /**
- * Decides which values a get may return without searching for an order. It shares no code with the generator, and sees only the bars.
+ * Decides which values a get may return without searching for an order. It shares no code with the generator, and sees only the
+ * bars.
  *
- * Each value is written once, so in any valid order a put and the gets of its value are adjacent, the put first. One such group must
- * precede another if any of its operations returned before one of the other's was called. A history is linearizable exactly if these
- * constraints have no cycle, and no get returned before its put was called.
+ * Each value is written once, so in any valid order a put and the gets of its value are adjacent, the put first. One such group
+ * must precede another if any of its operations returned before one of the other's was called. A history is linearizable exactly if
+ * these constraints have no cycle, and no get returned before its put was called.
  */
 import assert from 'node:assert/strict';
 

@@ -1,6 +1,6 @@
 /**
- * Grading generates a student's exercises again, so these values must never change. If this fails, submissions would be graded against
- * other questions than their authors saw: undo the change, or add a generator version beside this one.
+ * Grading generates a student's exercises again, so these values must never change. If this fails, submissions would be graded
+ * against other questions than their authors saw: undo the change, or add a generator version beside this one.
  */
 import { expect, it } from 'vitest';
 import { sha256 } from '../../src/base/index.ts';

@@ -1,6 +1,7 @@
 /**
  * Each command line recorded for a release (`RELEASE/commands.txt`) still has the same exit code and output. Output may gain
- * fields, and error messages may be reworded. For speed, `npm run` starts a bundle of the sources; one line also runs with npm itself.
+ * fields, and error messages may be reworded. For speed, `npm run` starts a bundle of the sources; one line also runs with npm
+ * itself.
  *
  * @module-tag long
  */

@@ -1,4 +1,7 @@
-/** The lessons as release 2a0f1a36 issued them in an assignment. Tests of the player use them as fixtures, because they never change. */
+/**
+ * The lessons as release 2a0f1a36 issued them in an assignment. Tests of the player use them as fixtures, because they never
+ * change.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readDocuments } from '../../src/assignments/index.ts';

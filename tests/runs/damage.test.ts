@@ -1,6 +1,6 @@
 /**
- * A corrupted file or link is either rejected with a located error or read as a playable run. The reader never throws and never reads
- * past its input.
+ * A corrupted file or link is either rejected with a located error or read as a playable run. The reader never throws and never
+ * reads past its input.
  */
 import { describe, expect, it } from 'vitest';
 import { below, createPrng, fail, type Prng, type Result } from '../../src/base/index.ts';

@@ -1,6 +1,6 @@
 /**
- * Checks that every listed upstream test and every trap (tests/console/etcdPitfalls.test.ts) has a counterpart here. A test cites its
- * counterparts before the first colon of its title.
+ * Checks that every listed upstream test and every trap (tests/console/etcdPitfalls.test.ts) has a counterpart here. A test cites
+ * its counterparts before the first colon of its title.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

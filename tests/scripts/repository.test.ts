@@ -1,4 +1,6 @@
-/** The repository's own configuration: line endings in a Windows checkout, the CI script, and the deployment without GitHub Pages. */
+/**
+ * The repository's own configuration: line endings in a Windows checkout, the CI script, and the deployment without GitHub Pages.
+ */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

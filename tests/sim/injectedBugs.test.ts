@@ -1,6 +1,6 @@
 /**
- * Injects broken rules, one at a time, into random runs: those of unsafe switches, and some that have no switch. The checkers must detect each, and report
- * nothing for the same run with the correct rules.
+ * Injects broken rules, one at a time, into random runs: those of unsafe switches, and some that have no switch. The checkers must
+ * detect each, and report nothing for the same run with the correct rules.
  *
  * @module-tag long
  */

@@ -1,6 +1,7 @@
 /**
- * Runs for UI tests: the page's real `Run` over the real engine, with the bus and the historian in the test's own thread. The bus responds
- * synchronously, so an action is in the frame when `act` returns. Each scene opens paused at its key moment; n1 is elected first, in term 2.
+ * Runs for UI tests: the page's real `Run` over the real engine, with the bus and the historian in the test's own thread. The bus
+ * responds synchronously, so an action is in the frame when `act` returns. Each scene opens paused at its key moment; n1 is elected
+ * first, in term 2.
  */
 import { utf8Encode, ZERO_ID } from '../../src/base/index.ts';
 import {
@@ -125,7 +126,8 @@ export function openInlineRun(
     }),
   );
   run.pause();
-  // The historian lazy-loads the invariant monitor for its replay, and answers a query only after that. A disposed run never answers.
+  // The historian lazy-loads the invariant monitor for its replay, and answers a query only after that. A disposed run never
+  // answers.
   awaitAfterFile(async () => {
     if (!isDisposed) await run.query('digests', 0).finally(run.dispose);
   });

@@ -1,6 +1,7 @@
 /**
- * In random runs with all faults, what the page derives once per discrete state equals what it derives from a new copy of each exact
- * frame, for which nothing is cached. Each selector has its own pass, so that the predicates of one cannot make up for those of another.
+ * In random runs with all faults, what the page derives once per discrete state equals what it derives from a new copy of each
+ * exact frame, for which nothing is cached. Each selector has its own pass, so that the predicates of one cannot make up for those
+ * of another.
  *
  * @module-tag long
  */

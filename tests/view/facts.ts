@@ -1,4 +1,7 @@
-/** Compares the plain facts in the data of the headline and the quorum card with the real members. Predictions are tested by `sim --claims`. */
+/**
+ * Compares the plain facts in the data of the headline and the quorum card with the real members. Predictions are tested by
+ * `sim --claims`.
+ */
 import { deepEqual } from '../../src/base/index.ts';
 import type { Moment } from '../../src/cli/sim/claims/moments.ts';
 import { raftFirstIndex, raftLastIndex, raftTermAt } from '../../src/engine/raft/index.ts';

@@ -1,5 +1,6 @@
 /**
- * The trace's rows do not carry the contents of messages, so the view derives them. Compares them with the real messages of random runs.
+ * The trace's rows do not carry the contents of messages, so the view derives them. Compares them with the real messages of random
+ * runs.
  *
  * @module-tag long
  */

@@ -1,5 +1,6 @@
 /**
- * In random runs with wipes, learners, unsafe switches and all faults, each member's labels and revision are those of its own store.
+ * In random runs with wipes, learners, unsafe switches and all faults, each member's labels and revision are those of its own
+ * store.
  *
  * @module-tag long
  */
@@ -33,7 +34,10 @@ import { seedsOf } from '../scale.ts';
 
 const KEYS = ['x', 'y', 'z'];
 
-/** A minority misses some writes. Then all crash, and it starts again with enough wiped members to elect a leader. The others return later. */
+/**
+ * A minority misses some writes. Then all crash, and it starts again with enough wiped members to elect a leader. The others return
+ * later.
+ */
 function drawLoss(seed: number, size: number): PlanStep[] {
   const prng = createPrng(seed, 'loss');
   const members = shuffled(prng, ordinalsUpTo(size));

@@ -126,7 +126,10 @@ const restoreBackup: Incident = {
   },
 };
 
-/** Pastes a restore with a mistake, which leaves no data directory. A database file is also tried with the hash check, which leaves half of one. */
+/**
+ * Pastes a restore with a mistake, which leaves no data directory. A database file is also tried with the hash check, which leaves
+ * half of one.
+ */
 async function failRestore(machines: Machines, lines: string, host: number): Promise<void> {
   if (!lines.includes('snapshot restore')) return;
   await assert.rejects(machines.run(lines.replace('--name n', '--name typo'), host), /couldn't find local name/);

@@ -1,4 +1,6 @@
-/** Runs command lines that are written for the machines n1 to n6 on real etcd processes, on loopback and in one folder per machine. */
+/**
+ * Runs command lines that are written for the machines n1 to n6 on real etcd processes, on loopback and in one folder per machine.
+ */
 import assert from 'node:assert/strict';
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -8,8 +10,8 @@ import { promisify } from 'node:util';
 
 const MACHINE_COUNT = 6;
 /**
- * Each machine has a client port and a peer port, two apart. Linux gives ports of the other parity to outgoing connections, which could
- * take one while its member is stopped.
+ * Each machine has a client port and a peer port, two apart. Linux gives ports of the other parity to outgoing connections, which
+ * could take one while its member is stopped.
  */
 export const PORT_COUNT = 4 * MACHINE_COUNT;
 /** The operator's own machine, which runs no member. */
@@ -38,7 +40,10 @@ export class Machines {
     return join(this.#folder, `host${host}`, file);
   }
 
-  /** Runs the lines in bash. As in a terminal, they go on after a failed command; the promise then rejects. @returns their output */
+  /**
+   * Runs the lines in bash. As in a terminal, they go on after a failed command; the promise then rejects.
+   * @returns their output
+   */
   async run(commands: string, host = WORKSTATION): Promise<string> {
     const [, start] = START.exec(commands) ?? [];
     const marker = this.path(host, 'start-reached');

@@ -1,4 +1,6 @@
-/** Follows a runbook as its reader does: pastes each block on the host that it names, and fills in placeholders from earlier output. */
+/**
+ * Follows a runbook as its reader does: pastes each block on the host that it names, and fills in placeholders from earlier output.
+ */
 import assert from 'node:assert/strict';
 import { commandBlocksOf } from '../../../src/lessons/index.ts';
 import { type Machines, WORKSTATION } from './machines.ts';

@@ -1,4 +1,7 @@
-/** Turns HTML, or the XML of an Office document, into text with its links. Uses htmlparser2's tokenizer, which keeps no tree. Lazy-loaded. */
+/**
+ * Turns HTML, or the XML of an Office document, into text with its links. Uses htmlparser2's tokenizer, which keeps no tree.
+ * Lazy-loaded.
+ */
 import { Tokenizer } from 'htmlparser2';
 import { MAX_DOCUMENT_LINK_CHARACTERS } from '../documents.ts';
 import { findLinks } from '../findLinks.ts';

@@ -1,6 +1,6 @@
 /**
- * Reads whatever a teacher has collected: files, folders, mails, mailboxes and ZIP archives, also inside each other. Each file, mail,
- * attachment and entry gives at least one result.
+ * Reads whatever a teacher has collected: files, folders, mails, mailboxes and ZIP archives, also inside each other. Each file,
+ * mail, attachment and entry gives at least one result.
  */
 import { type Bytes, bytesOfOctets, fail, octetsOf, readText, utf8Encode } from '../../base/index.ts';
 import { MAX_FILE_BYTES } from '../../runs/index.ts';
@@ -55,7 +55,8 @@ async function readFile(file: InputFile): Results {
   const budget = { unpacked: LIMITS.unpacked, parts: LIMITS.parts, lines: LIMITS.lines, readLink: documentLinkReader() };
   const received = await readData(data, { source, depth: 0, budget });
   const [first, second] = received;
-  // The teacher's own file or link often lies among the submissions. In a mail or a page, it is what a student has sent instead of one.
+  // The teacher's own file or link often lies among the submissions. In a mail or a page, it is what a student has sent instead of
+  // one.
   const isAssignment = first?.read.ok === true && first.read.value.type === 'assignment' && second === undefined;
   return isAssignment && isHandout(data) ? [{ ...first, role: 'extra' }] : received;
 }
@@ -98,7 +99,9 @@ async function readData(data: Uint8Array, readContext: ReadContext): Results {
   return readTexts(source, hasMarkup(text) ? [await textOfHtml(text), text] : withFieldLinks(text), budget);
 }
 
-/** Word's fields have a link as `HYPERLINK "page" \l "fragment"`. They make a second version, as the text may have a longer link. */
+/**
+ * Word's fields have a link as `HYPERLINK "page" \l "fragment"`. They make a second version, as the text may have a longer link.
+ */
 function withFieldLinks(text: string): readonly string[] {
   const joined = text.replace(/\\l\s+"(?=submission=|assignment=)/g, '#');
   return joined === text ? [text] : [text, joined];

@@ -25,14 +25,19 @@ export function withRepeatsSkipped(
 
 /** Moodle begins the names of a student's files, or of their folders, with `NAME_ID_assignsubmission_`. */
 const MOODLE_ATTEMPT = /^.*?_\d+_assignsubmission(?=_)/;
-/** Blackboard names a receipt `TITLE_USER_attempt_DATE.txt`, and its files `TITLE_USER_attempt_DATE_NAME`. "attempt" may be translated. */
+/**
+ * Blackboard names a receipt `TITLE_USER_attempt_DATE.txt`, and its files `TITLE_USER_attempt_DATE_NAME`. "attempt" may be
+ * translated.
+ */
 const BLACKBOARD_ATTEMPT = /^.*?[^_]_\p{L}+_\d{4}(?:-\d\d){5}(?=_|\.txt$)/u;
 
 function attemptOf({ source }: Received): string | undefined {
   return (MOODLE_ATTEMPT.exec(source) ?? BLACKBOARD_ATTEMPT.exec(source.replace(/ #\d+$/, '')))?.[0];
 }
 
-/** A receipt or an online text has what the student typed, which may be a link. An attempt without any submission remains a failure. */
+/**
+ * A receipt or an online text has what the student typed, which may be a link. An attempt without any submission remains a failure.
+ */
 export function withReceiptsSkipped(received: readonly Received[]): readonly Received[] {
   const submitted = new Set(received.filter(({ read }) => read.ok && read.value.type === 'submission').map(attemptOf));
   const marked = received.map((each): Received => {

@@ -45,7 +45,9 @@ export interface BuiltInChallenge {
   readonly file: CompiledFile;
 }
 
-/** Reads every source without playing it. Lessons follow the introduction by chapter, drills and scenes by `order`, and ties by id. */
+/**
+ * Reads every source without playing it. Lessons follow the introduction by chapter, drills and scenes by `order`, and ties by id.
+ */
 export function readCatalog(): Catalog {
   const ids = readdirSync(join(FOLDER, 'sources'), { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.yaml'));
   const readFolder = <T>(folder: string, read: (text: string, file: string) => T) =>

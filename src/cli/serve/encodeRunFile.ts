@@ -1,4 +1,6 @@
-/** Encodes a served run as a run file. A run that exceeds the file's limits is replaced by one that starts from the current store. */
+/**
+ * Encodes a served run as a run file. A run that exceeds the file's limits is replaced by one that starts from the current store.
+ */
 import { isUtf8 } from 'node:buffer';
 import { compact, compactStep, restoreKv, snapshotKv } from '../../engine/kv/index.ts';
 import { encodeSnapshotFile, type StateSnapshot } from '../../engine/server/index.ts';

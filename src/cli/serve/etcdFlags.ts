@@ -1,6 +1,6 @@
 /**
- * Lets `serve` start with a command line that was written for etcd 3.6 (etcd-io/etcd:server/etcdmain/help.go). Each of etcd's flags is applied
- * (`memberFlags.ts`), translated to a flag of ours, reported as having no effect, or refused with what to use instead.
+ * Lets `serve` start with a command line that was written for etcd 3.6 (etcd-io/etcd:server/etcdmain/help.go). Each of etcd's flags
+ * is applied (`memberFlags.ts`), translated to a flag of ours, reported as having no effect, or refused with what to use instead.
  */
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -76,7 +76,10 @@ export const ETCD_OPTIONS: Required<KnownOptions> = {
   singleDash: withOlderNames(ALL),
 };
 
-/** Replaces etcd's flags by ours, and creates the `--data-dir`. Throws {@link UsageError}. @param warn takes a line for standard error */
+/**
+ * Replaces etcd's flags by ours, and creates the `--data-dir`. Throws {@link UsageError}.
+ * @param warn takes a line for standard error
+ */
 export function translateEtcdFlags(args: ParsedArgs, warn: (line: string) => void): ParsedArgs {
   const values = new Map<string, string>();
   const ignored: string[] = [];

@@ -1,13 +1,15 @@
 /**
- * Locks a keep file for one process, as etcd locks its data directory. Node.js has no lock that ends with its process, so each process creates
- * a lock file with its own id and start time, and only then looks for other lock files: of two that start at once, at most one continues.
- * The lock file of a dead process is removed, which is safe because no other process can ever use that name.
+ * Locks a keep file for one process, as etcd locks its data directory. Node.js has no lock that ends with its process, so each
+ * process creates a lock file with its own id and start time, and only then looks for other lock files: of two that start at once,
+ * at most one continues. The lock file of a dead process is removed, which is safe because no other process can ever use that name.
  */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { FileError } from './outputFiles.ts';
 
-/** A process's start time in any unit, which tells it from a later process with the same id. undefined: there is no such process. */
+/**
+ * A process's start time in any unit, which tells it from a later process with the same id. undefined: there is no such process.
+ */
 type StartTime = (pid: number) => string | undefined;
 
 /** Throws {@link FileError} if another process holds the lock, or the lock file cannot be created. @returns releases the lock */

@@ -7,8 +7,9 @@ import type { GuardedConnection } from './guardConnection.ts';
 import { requestOf, runGateway } from './jsonGatewayServer.ts';
 
 /**
- * A server with an `upgrade` listener gets every request with an `Upgrade` header there, without its body. This class limits that to WebSockets of the
- * gateway, so that `Upgrade: h2c` (`curl --http2`, Java's HttpClient) stays an ordinary request. Node 20 has no `shouldUpgradeCallback`.
+ * A server with an `upgrade` listener gets every request with an `Upgrade` header there, without its body. This class limits that
+ * to WebSockets of the gateway, so that `Upgrade: h2c` (`curl --http2`, Java's HttpClient) stays an ordinary request. Node 20 has
+ * no `shouldUpgradeCallback`.
  */
 export class GatewayRequest extends IncomingMessage {
   // `declare`, because the base constructor calls the setter before fields are initialized.

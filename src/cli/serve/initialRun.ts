@@ -16,7 +16,9 @@ import {
 import { exceedsRunFile } from './encodeRunFile.ts';
 import { withSettings } from './memberFlags.ts';
 
-/** Virtual time before the ports open: a leader is elected, and members have been connected long enough to allow reconfiguration. */
+/**
+ * Virtual time before the ports open: a leader is elected, and members have been connected long enough to allow reconfiguration.
+ */
 const HEAD_START = 10 * SECOND;
 
 /** Latencies of loopback and a fast disk, in µs: a response takes about as long as its computation. */

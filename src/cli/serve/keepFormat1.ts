@@ -1,6 +1,6 @@
 /**
- * Parser for version 1 of the keep file: a line with the scenario, then a member's disk records as JSON. It has no checksums, so damage is
- * found only where it breaks the structure: the JSON, the sequence of indexes and terms, an entry's size or its encoding.
+ * Parser for version 1 of the keep file: a line with the scenario, then a member's disk records as JSON. It has no checksums, so
+ * damage is found only where it breaks the structure: the JSON, the sequence of indexes and terms, an entry's size or its encoding.
  */
 import { decodeConfChange, type Entry, makeEntry } from '../../engine/raft/index.ts';
 import { type DiskRecord, decodeClusterCommand, decodeCommand, findInvalidPath } from '../../engine/server/index.ts';

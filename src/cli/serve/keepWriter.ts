@@ -1,6 +1,6 @@
 /**
- * Writes the keep file of `serve --keep`: every applied entry is appended before any client gets a response. When the log has outgrown the
- * store, the file is replaced atomically by a snapshot of the applied state. docs/durability.md has the guarantees.
+ * Writes the keep file of `serve --keep`: every applied entry is appended before any client gets a response. When the log has
+ * outgrown the store, the file is replaced atomically by a snapshot of the applied state. docs/durability.md has the guarantees.
  */
 import { closeSync, fstatSync, fsyncSync, ftruncateSync, openSync, renameSync, statSync, writeSync } from 'node:fs';
 import { assert } from '../../base/index.ts';
@@ -70,7 +70,10 @@ export function createKeepWriter(path: string, warn: (message: string) => void =
     savedMember = member;
   }
 
-  /** If the path no longer leads to the open file as it was written, the next start would not see an append. @returns whether it rewrote */
+  /**
+   * If the path no longer leads to the open file as it was written, the next start would not see an append.
+   * @returns whether it rewrote
+   */
   function recreateIfChanged(member: Member): boolean {
     if (file === undefined) return false;
     const openStats = fstatSync(file, { bigint: true });
@@ -159,7 +162,10 @@ function appliedEntriesAfter({ raft, appliedIndex }: Member, index: number): rea
   return entries;
 }
 
-/** Writes records at the tail, then the new line count into the header: a crash in between leaves the count too low, which is harmless. */
+/**
+ * Writes records at the tail, then the new line count into the header: a crash in between leaves the count too low, which is
+ * harmless.
+ */
 function writeRecords(file: number, tail: Tail, records: Iterable<KeepRecord>): Tail {
   let { size, lines, crc } = tail;
   let pending = '';

@@ -1,4 +1,7 @@
-/** The flags that change how members behave: the cluster settings, and further flags of etcd. `etcdFlags.ts` handles the rest of etcd's flags. */
+/**
+ * The flags that change how members behave: the cluster settings, and further flags of etcd. `etcdFlags.ts` handles the rest of
+ * etcd's flags.
+ */
 import { parseGoDuration } from '../../base/index.ts';
 import { type FeatureGate, type ServerOptions as MemberOptions, optionsError } from '../../engine/server/index.ts';
 import { applySettings, SETTINGS, type SettingError, type SettingValues } from '../../runs/index.ts';

@@ -67,8 +67,8 @@ export function isSameFile(a: string, b: string): boolean {
 }
 
 /**
- * Replaces a file atomically: fills a temporary file, syncs it, and renames it over the target. The mode stays, and so does the owner if
- * this process may set it. If this throws, the target is unchanged and the temporary file is removed.
+ * Replaces a file atomically: fills a temporary file, syncs it, and renames it over the target. The mode stays, and so does the
+ * owner if this process may set it. If this throws, the target is unchanged and the temporary file is removed.
  *
  * @param target not a symbolic link
  * @param temporary in the target's folder; a leftover of that name is removed
@@ -112,7 +112,10 @@ export function attempt(operation: () => void): void {
   }
 }
 
-/** Writes a run file, or falls back to the system's temporary folder. @returns a message for the user; undefined: the run is at `path` */
+/**
+ * Writes a run file, or falls back to the system's temporary folder.
+ * @returns a message for the user; undefined: the run is at `path`
+ */
 export function saveRun(path: string, run: Buffer): string | undefined {
   const failure = tryWrite(path, run);
   if (failure === undefined) return undefined;

@@ -1,4 +1,7 @@
-/** Runs a started server as a process: control lines on standard input, and `--save` on every way of ending that a process can catch. */
+/**
+ * Runs a started server as a process: control lines on standard input, and `--save` on every way of ending that a process can
+ * catch.
+ */
 import { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { inspect } from 'node:util';
@@ -86,8 +89,9 @@ export function runUntilExit(server: Server, savePath: string | undefined): void
 }
 
 /**
- * The end of a pipe means that the parent process is gone or wants the server to stop (npx forwards no signals). A server in the background
- * reads from a file or /dev/null and must go on. Tests the kind of stream, because `isFIFO` and `isSocket` are always false on Windows.
+ * The end of a pipe means that the parent process is gone or wants the server to stop (npx forwards no signals). A server in the
+ * background reads from a file or /dev/null and must go on. Tests the kind of stream, because `isFIFO` and `isSocket` are always
+ * false on Windows.
  */
 export function isPipe(input: NodeJS.ReadableStream): boolean {
   return input instanceof Socket && !('isTTY' in input && input.isTTY === true);

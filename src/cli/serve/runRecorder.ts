@@ -1,6 +1,6 @@
 /**
- * Records the actions of a served run for `--save`, in bounded memory. The journal is split into segments, each with the store that it
- * started from, and only the last two stay. A recording that lacks the first segment starts from a new cluster with that store.
+ * Records the actions of a served run for `--save`, in bounded memory. The journal is split into segments, each with the store that
+ * it started from, and only the last two stay. A recording that lacks the first segment starts from a new cluster with that store.
  */
 import { captureState, type Member, type StateSnapshot } from '../../engine/server/index.ts';
 import { isSlowedLink } from '../../runs/index.ts';

@@ -95,7 +95,10 @@ export function planRun(options: PlanOptions): Plan {
   return { scenario, journal, healedAt: end, nextCall, faults: chaos.kinds };
 }
 
-/** The options that a seed chooses under `--faults chaos`. A mix that omits some faults reaches states that all of them together rarely do. */
+/**
+ * The options that a seed chooses under `--faults chaos`. A mix that omits some faults reaches states that all of them together
+ * rarely do.
+ */
 export function drawMix(seed: number): Required<Pick<PlanOptions, 'members' | 'faults' | 'storage' | 'snapshotCount'>> {
   const prng = createPrng(seed, 'mix');
   return {

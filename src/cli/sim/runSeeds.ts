@@ -1,4 +1,6 @@
-/** Runs the seeds of `etcdscope sim`, in this process or in `--jobs` child processes. The results are the same, and in seed order. */
+/**
+ * Runs the seeds of `etcdscope sim`, in this process or in `--jobs` child processes. The results are the same, and in seed order.
+ */
 import type { ChildProcess } from 'node:child_process';
 import { SECOND, type SimTime } from '../../sim/index.ts';
 import { forkChildren, sendToParent, showProgress } from '../shared/childProcesses.ts';

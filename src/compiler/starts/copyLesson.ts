@@ -1,4 +1,6 @@
-/** Copies a built-in lesson's source with its texts in one language. It edits the text in place, which keeps comments and layout. */
+/**
+ * Copies a built-in lesson's source with its texts in one language. It edits the text in place, which keeps comments and layout.
+ */
 import { isNode, isPair, isScalar, parseDocument, visit } from 'yaml';
 import type { Language } from '../../i18n/index.ts';
 import { headerLines, START_TEXTS } from './texts.ts';

@@ -87,7 +87,9 @@ function roundTo(time: SimTime, unit: SimTime): SimTime {
   return Math.round(time / unit) * unit;
 }
 
-/** Random timeouts often tie, and then any edit can change the winner. These are two ticks apart, in the order of the run's leaders. */
+/**
+ * Random timeouts often tie, and then any edit can change the winner. These are two ticks apart, in the order of the run's leaders.
+ */
 function rankedTimeouts(
   { members, electionTimeouts, options }: Scenario,
   leaders: readonly number[],

@@ -288,7 +288,11 @@ export function* askPassword({ options }: CommandContext, prompt: Bytes): Steps<
   return (password ?? '').trim();
 }
 
-/** Makes a call, and on failure prints the error as etcdctl does. @param timeout µs @param revision the requested one, for the hint */
+/**
+ * Makes a call, and on failure prints the error as etcdctl does.
+ * @param timeout µs
+ * @param revision the requested one, for the hint
+ */
 export function* callOrExit<R extends UnaryRequest>(
   client: ClientConfig,
   request: R,

@@ -1,4 +1,7 @@
-/** `etcd [flags]`: starts a single member with etcd 3.6's defaults (etcd-io/etcd:server/embed/config.go), on a page that can replace its cluster. */
+/**
+ * `etcd [flags]`: starts a single member with etcd 3.6's defaults (etcd-io/etcd:server/embed/config.go), on a page that can replace
+ * its cluster.
+ */
 import { fail, ok, type Result, utf8Encode } from '../../base/index.ts';
 import { DB_FILE, procedureHint, readRestoredDirectory, WAL_NAME } from '../../view/index.ts';
 import { ETCDCTL_VERSION } from '../parse/help.ts';

@@ -75,8 +75,8 @@ export function* beginStream(exchange: HttpExchange, parts: (send: StreamSink) =
 }
 
 /**
- * Runs steps with a timeout, returning `timeoutResult` if it expires. Steps that catch interrupts get one so that they can clean up; others
- * are abandoned and their streams closed.
+ * Runs steps with a timeout, returning `timeoutResult` if it expires. Steps that catch interrupts get one so that they can clean
+ * up; others are abandoned and their streams closed.
  *
  * @param timeout µs; undefined = none
  */

@@ -36,8 +36,8 @@ export function isEtcdctl(name: string): boolean {
 }
 
 /**
- * Returns the index of the real command after `sudo -E`, or of etcdctl or `sh -c` after `docker exec NAME` and the like. The console
- * has one machine and no permissions, so wrappers are skipped.
+ * Returns the index of the real command after `sudo -E`, or of etcdctl or `sh -c` after `docker exec NAME` and the like. The
+ * console has one machine and no permissions, so wrappers are skipped.
  */
 export function locateCommand(words: readonly string[]): number {
   let first = 0;
@@ -63,7 +63,9 @@ export function locateAssignments(words: readonly string[]): readonly number[] {
   return words.slice(0, locateCommand(words)).flatMap((word, at) => (ASSIGNMENT.test(word) ? at : []));
 }
 
-/** The indexes of a skipped container tool and of the words that may name its container. `run` starts a new one, so it has no name. */
+/**
+ * The indexes of a skipped container tool and of the words that may name its container. `run` starts a new one, so it has no name.
+ */
 export function locateContainer(words: readonly string[]): readonly number[] {
   const skipped = words.slice(0, locateCommand(words));
   const tool = skipped.findIndex((word) => CONTAINER_TOOLS.test(word));

@@ -1,4 +1,7 @@
-/** Recognizes the output of etcdctl, etcdutl, members and `ls` when it is pasted below a command without prompts to separate the two. */
+/**
+ * Recognizes the output of etcdctl, etcdutl, members and `ls` when it is pasted below a command without prompts to separate the
+ * two.
+ */
 import { utf8Decode } from '../../base/index.ts';
 import { isCommandLine, parseEtcdctlLine } from './classifyLine.ts';
 import { GET } from './commandTable.ts';

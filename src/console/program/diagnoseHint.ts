@@ -15,7 +15,10 @@ import {
 import { endpointOf, isUnsimulatedPort, memberAt } from './endpointAddress.ts';
 import type { Failure, Hint } from './hints.ts';
 
-/** The model answers for reads and writes. These requests can fail for reasons of their own, so they get advice only on how to regain a leader. */
+/**
+ * The model answers for reads and writes. These requests can fail for reasons of their own, so they get advice only on how to
+ * regain a leader.
+ */
 const UNMODELLED_REQUESTS = /^(?:member(?!List)|moveLeader)/;
 
 /** @param ownEndpoint the address that localhost resolves to @param client the client that sent the request */

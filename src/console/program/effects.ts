@@ -177,8 +177,8 @@ export type StreamEvent =
 /** The reply to an effect. Every effect except `receive` has exactly one kind of reply. */
 export type Reply =
   /**
-   * To `write`, `hint`, `open`, `close`, `begin`, `clientFailure`, `sleep`, `catchInterrupt`, `save`, `writeFile`, `offerRestore` and
-   * `startMember`. Also passed to start a program, which ignores it.
+   * To `write`, `hint`, `open`, `close`, `begin`, `clientFailure`, `sleep`, `catchInterrupt`, `save`, `writeFile`, `offerRestore`
+   * and `startMember`. Also passed to start a program, which ignores it.
    */
   | { readonly type: 'done' }
   /** To an effect that waits, after `catchInterrupt`. */

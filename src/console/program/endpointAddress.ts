@@ -50,7 +50,9 @@ export function resolveLoopback(endpoint: string, ownEndpoint: string): string {
   return bare?.endsWith(`:${PORT}`) && LOOPBACK_HOST.test(bare.slice(0, -`:${PORT}`.length)) ? ownEndpoint : endpoint;
 }
 
-/** Wraps a target so that localhost resolves to the member at `ownEndpoint`. Failed attempts report the endpoint as it was typed. */
+/**
+ * Wraps a target so that localhost resolves to the member at `ownEndpoint`. Failed attempts report the endpoint as it was typed.
+ */
 export function withLocalhostAs(target: ConsoleTarget, ownEndpoint: string | undefined): ConsoleTarget {
   if (ownEndpoint === undefined) return target;
   const resolve = <T extends { readonly endpoints: readonly string[] }>(request: T): T => ({

@@ -1,7 +1,10 @@
 /** Declares what each hint reveals, so that the page can hide it in an exercise. */
 import type { Hint } from './hints.ts';
 
-/** 'diagnoses': it says why the cluster failed a request, which etcdctl cannot know. 'nothing': it is about the command or its output. */
+/**
+ * 'diagnoses': it says why the cluster failed a request, which etcdctl cannot know. 'nothing': it is about the command or its
+ * output.
+ */
 type HintReveals = 'diagnoses' | 'nothing';
 
 const REVEALS: Readonly<Record<Hint['code'], HintReveals>> = {

@@ -3,7 +3,9 @@
 import type { ApiError, ApiErrorCode } from '../../engine/server/api/errors.ts';
 import type { CommandResult, Diagnosis, ProcedureHint, UnreachableVoters, WriteOutcome } from '../../view/index.ts';
 
-/** Discriminated by `code`. Run files store a hint's text, but autosave stores this data, so codes and fields keep their spelling. */
+/**
+ * Discriminated by `code`. Run files store a hint's text, but autosave stores this data, so codes and fields keep their spelling.
+ */
 export type Hint =
   | ProcedureHint
   /** The response to a bare `help`: the basic commands, with an example each. */
@@ -90,7 +92,9 @@ export type Hint =
       readonly member?: number | undefined;
       readonly addresses?: readonly string[];
     }
-  /** A command for a member's host. `lines` are the faults that do the same, with `N` if it names no member, or the `absent` one. */
+  /**
+   * A command for a member's host. `lines` are the faults that do the same, with `N` if it names no member, or the `absent` one.
+   */
   | { readonly code: 'faultInstead'; readonly name: string; readonly lines: readonly string[]; readonly absent?: string }
   /** The same, in a challenge that does not allow those faults. */
   | { readonly code: 'faultForbidden' }
@@ -227,7 +231,9 @@ export interface Failure {
     | { readonly type: 'isolatedClient'; readonly client: number };
   readonly diagnosis?: Diagnosis;
   readonly outcome?: WriteOutcome;
-  /** If the outcome was unknown: the call's id, and once it is decided, the index at which it was committed, or 0 if it was lost. */
+  /**
+   * If the outcome was unknown: the call's id, and once it is decided, the index at which it was committed, or 0 if it was lost.
+   */
   readonly open?: { readonly call: number; readonly became?: number | undefined };
 }
 

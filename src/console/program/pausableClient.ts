@@ -1,4 +1,6 @@
-/** Pauses a client as SIGSTOP pauses a process: its timers do not fire, it sends nothing, and responses queue up until it resumes. */
+/**
+ * Pauses a client as SIGSTOP pauses a process: its timers do not fire, it sends nothing, and responses queue up until it resumes.
+ */
 import type { ConsoleTarget, TargetHandle } from './consoleTarget.ts';
 
 /** Requests that were sent before the pause still reach the cluster, and virtual time goes on. */

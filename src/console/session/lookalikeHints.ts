@@ -1,4 +1,6 @@
-/** Emits one hint for a line with text that only looks like syntax, when its command starts waiting on a stream or input, or exits. */
+/**
+ * Emits one hint for a line with text that only looks like syntax, when its command starts waiting on a stream or input, or exits.
+ */
 
 import { hasHistoryExpansion, imePunctuationIn, withShellComment } from '../parse/foreignSyntax.ts';
 import { suspectCharacterIn } from '../parse/lookalikeCharacters.ts';

@@ -1,4 +1,7 @@
-/** Marks the requests of an input after its first. The page plays those of a script or a paste faster, and Again goes back to the first. */
+/**
+ * Marks the requests of an input after its first. The page plays those of a script or a paste faster, and Again goes back to the
+ * first.
+ */
 import type { ConsoleTarget } from '../program/consoleTarget.ts';
 
 /** Shared by the commands of one Enter or paste, and by their background jobs. */

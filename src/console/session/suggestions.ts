@@ -1,4 +1,7 @@
-/** The prompt's suggestions: Tab completion, narrowed to the usual choices and ordered by likelihood, and the arguments still to come. Pure. */
+/**
+ * The prompt's suggestions: Tab completion, narrowed to the usual choices and ordered by likelihood, and the arguments still to
+ * come. Pure.
+ */
 import { quoteWord } from '../parse/tokenize.ts';
 import { type CommandPosition, type Completion, type CompletionData, commonPrefix, complete } from './tabCompletion.ts';
 

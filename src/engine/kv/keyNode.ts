@@ -6,11 +6,11 @@ import type { Owner, Version } from './versionLog.ts';
 /**
  * A leaf or inner node of the key index.
  *
- * In a large store nearly every key access is a cache miss. Each node therefore stores an abbreviated key (`abbreviations`) per key: the
- * three bytes after the node's common prefix of `skip` bytes. A search compares these contiguous numbers, and reads a full key only
- * on a tie. This is valid if the search key has the same prefix, which holds if all keys between the node's bounds share at least
- * `skip` bytes. That length (`shared`) is tracked during the descent. If the bounds have widened, searches compare full keys until
- * the node is next modified.
+ * In a large store nearly every key access is a cache miss. Each node therefore stores an abbreviated key (`abbreviations`) per
+ * key: the three bytes after the node's common prefix of `skip` bytes. A search compares these contiguous numbers, and reads a full
+ * key only on a tie. This is valid if the search key has the same prefix, which holds if all keys between the node's bounds share
+ * at least `skip` bytes. That length (`shared`) is tracked during the descent. If the bounds have widened, searches compare full
+ * keys until the node is next modified.
  */
 export type KeyNode = KeyLeaf | KeyInner;
 

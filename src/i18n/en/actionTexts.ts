@@ -45,7 +45,10 @@ export function subjectOf({ is: _, members, ...rest }: ActionDescription, { memb
   };
 }
 
-/** Takes the member with the most links, and all members that have the same ones, and then groups the rest. Two-way links come first. */
+/**
+ * Takes the member with the most links, and all members that have the same ones, and then groups the rest. Two-way links come
+ * first.
+ */
 export function groupLinks(links: readonly (readonly [number, number])[], nameOf: Names['member']): readonly string[] {
   const twoWay = links.filter(([from, to]) => links.some(([a, b]) => a === to && b === from));
   const [chosen, sign] = twoWay.length > 0 ? [twoWay, twoWay.length > 2 ? '↔' : '–'] : [links, '→'];

@@ -1,4 +1,6 @@
-/** The results of `lock`, `elect` and `watch`. An election's winner is never called the leader, which is Raft's word on this page. */
+/**
+ * The results of `lock`, `elect` and `watch`. An election's winner is never called the leader, which is Raft's word on this page.
+ */
 import type { CommandResult, LockDeparture, LockOwner, LockStatus } from '../../view/index.ts';
 import type { ClientName, NamePlace, Names } from './clientName.ts';
 import { plural } from './lists.ts';

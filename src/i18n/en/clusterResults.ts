@@ -1,4 +1,6 @@
-/** The wording of the results of commands about the cluster: `endpoint`, `member`, `move-leader`, `defrag`, `alarm` and the rest. */
+/**
+ * The wording of the results of commands about the cluster: `endpoint`, `member`, `move-leader`, `defrag`, `alarm` and the rest.
+ */
 import type { CommandResult, EndpointReport } from '../../view/index.ts';
 import { list, listWithVerb, plural } from './lists.ts';
 

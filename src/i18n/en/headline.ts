@@ -1,4 +1,7 @@
-/** The sentences of the headline's large line and of the list of changes. They are read aloud, and use the terms of Raft that the introduction teaches. */
+/**
+ * The sentences of the headline's large line and of the list of changes. They are read aloud, and use the terms of Raft that the
+ * introduction teaches.
+ */
 
 import { durationText, unreachable } from '../../base/index.ts';
 import type { ClusterActivity, LeaderStatus } from '../../view/explainHeadline.ts';

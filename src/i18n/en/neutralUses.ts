@@ -1,4 +1,6 @@
-/** For *Find the bug*: the facts of each rule that `brokenUse` judges, in the same words whether or not the member has followed it. */
+/**
+ * For *Find the bug*: the facts of each rule that `brokenUse` judges, in the same words whether or not the member has followed it.
+ */
 import { formatMatchIndexes, formatRange, type RuleUseTexts } from './ruleUseParts.ts';
 import { count, entries, its, own, rejected, ruleUses } from './ruleUses.ts';
 import { position, voteNoun } from './whyWording.ts';

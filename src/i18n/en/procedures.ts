@@ -7,7 +7,9 @@ interface HintOperands {
   readonly names: string;
   readonly numbers: string;
   readonly directories: string;
-  /** The command that moves the directories aside. A hint first says that this wipes the members: moving them back restores nothing. */
+  /**
+   * The command that moves the directories aside. A hint first says that this wipes the members: moving them back restores nothing.
+   */
   readonly moveAside: string;
   /** The command that saves a snapshot of the first member. */
   readonly saveSnapshot: string;

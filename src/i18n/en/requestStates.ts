@@ -1,4 +1,7 @@
-/** Says where a request without a response is. The headline, the clients' cards, the quorum card, the hints and Why? share these words. */
+/**
+ * Says where a request without a response is. The headline, the clients' cards, the quorum card, the hints and Why? share these
+ * words.
+ */
 import type { RequestState } from '../../view/explainHeadline.ts';
 import { termsFor } from './simpleTerms.ts';
 

@@ -202,7 +202,10 @@ function orStale(wording: ResultWording, result: ResultOfType<'get' | 'txn'>, me
   ];
 }
 
-/** The value that a stale read returned for the changed key; null if it found no key. Undefined if that would not show the difference. */
+/**
+ * The value that a stale read returned for the changed key; null if it found no key. Undefined if that would not show the
+ * difference.
+ */
 export function staleAnswer(result: ResultOfType<'get' | 'txn'>): string | null | undefined {
   if (result.type !== 'get') return undefined;
   const { count, pair, stale } = result;

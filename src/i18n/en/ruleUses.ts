@@ -1,4 +1,6 @@
-/** The short and the full sentence for each use of a rule. They report what the member did, which an unsafe switch may have changed. */
+/**
+ * The short and the full sentence for each use of a rule. They report what the member did, which an unsafe switch may have changed.
+ */
 import type { IndexRange, RuleUseOf } from '../../view/index.ts';
 import { list, plural } from './lists.ts';
 import {

@@ -1,4 +1,6 @@
-/** The Chinese sentences for each state that keeps a member from leading, an entry from committing, or a request from completing. */
+/**
+ * The Chinese sentences for each state that keeps a member from leading, an entry from committing, or a request from completing.
+ */
 import type { StateReason } from '../../view/index.ts';
 import { duration, type SentenceTable } from '../en/whyWording.ts';
 import { foundByCompare } from './compareResults.ts';

@@ -1,7 +1,7 @@
 /**
- * Decides an attempt from its trace. The conditions are evaluated at fixed moments: after each instant that changes the cluster, every
- * `SAMPLE_INTERVAL` from the start, and at the time limit. So the verdict does not depend on how the trace arrives: frame by frame on
- * the page, or in large steps in a replay.
+ * Decides an attempt from its trace. The conditions are evaluated at fixed moments: after each instant that changes the cluster,
+ * every `SAMPLE_INTERVAL` from the start, and at the time limit. So the verdict does not depend on how the trace arrives: frame by
+ * frame on the page, or in large steps in a replay.
  */
 import { type JournalEntry, MILLISECOND, ROW_KIND, type SimTime } from '../../sim/index.ts';
 import { createFrameBuilder, type FrameBuilder, project, type Recording, recordedRow } from '../../view/index.ts';
@@ -16,7 +16,9 @@ import type { ChallengeVerdict, Outcome } from './verdict.ts';
 const SAMPLE_INTERVAL = 100 * MILLISECOND;
 /** Bounds the cost of a verdict. Nine idle members stay below it for the longest limit. */
 const MAX_ATTEMPT_ROWS = 600_000;
-/** Duplication can multiply messages without end (docs/dev/simulation.md), and each moment costs time for every message in flight. */
+/**
+ * Duplication can multiply messages without end (docs/dev/simulation.md), and each moment costs time for every message in flight.
+ */
 const MAX_COPIES_IN_FLIGHT = 2_000;
 
 export class Judge {

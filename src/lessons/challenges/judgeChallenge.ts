@@ -17,7 +17,10 @@ import { checkJournal } from './checkJournal.ts';
 import { Judge } from './judge.ts';
 import type { ChallengeVerdict } from './verdict.ts';
 
-/** How far the replay runs ahead of the judge, in time and in rows. Messages that multiply can reach any number of rows within a second. */
+/**
+ * How far the replay runs ahead of the judge, in time and in rows. Messages that multiply can reach any number of rows within a
+ * second.
+ */
 const MAX_STEP = SECOND;
 const STEP_ROWS = 5_000;
 

@@ -1,4 +1,7 @@
-/** The functions that conditions can call on a cluster. They read only the current frame and the journal, so the page can evaluate them. */
+/**
+ * The functions that conditions can call on a cluster. They read only the current frame and the journal, so the page can evaluate
+ * them.
+ */
 import { assert, deepEqual } from '../../base/index.ts';
 import type { JournalEntry } from '../../sim/index.ts';
 import {
@@ -96,7 +99,9 @@ const FUNCTIONS = {
       return request !== undefined && txns.some((earlier) => earlier.call < id && deepEqual(earlier.request, request));
     });
   },
-  /** Number of txns that a member has applied which put this value only while the key `guard` exists, whichever branch they took. */
+  /**
+   * Number of txns that a member has applied which put this value only while the key `guard` exists, whichever branch they took.
+   */
   guarded: (point: RunPoint, n: Value, key: Value, value: Value, guard: Value) =>
     countGuardedWrites(point.frame, point.journal, memberOf(point, n)?.appliedIndex ?? 0, {
       key: String(key),
@@ -114,7 +119,9 @@ const FUNCTIONS = {
   /** Number of actions of this kind so far. */
   did: ({ journal }: RunPoint, verb: Value) =>
     journal.filter(({ action }) => action.type === (ACTION_TYPES[String(verb)] ?? verb)).length,
-  /** Number of terms between the entry that last changed a key and the next committed entry: how long the write stayed undecided. */
+  /**
+   * Number of terms between the entry that last changed a key and the next committed entry: how long the write stayed undecided.
+   */
   outlived: ({ frame }: RunPoint, key: Value) => {
     // On the page, `changes` also holds those of later moments.
     const applied = Math.max(...frame.members.map(({ appliedIndex }) => appliedIndex));
@@ -236,7 +243,9 @@ export function environmentOf(point: RunPoint): ConditionEnvironment {
 
 /** The functions that need a store's whole history, which a frame lacks after a restore. */
 const REVISIONS: readonly string[] = ['rev', 'ver', 'create', 'mod', 'compacted', 'guarded', 'comparedMod', 'leaseOf'];
-/** The functions that read a member's volatile state. Its term, vote and log are on its disk, and can be read while it is stopped. */
+/**
+ * The functions that read a member's volatile state. Its term, vote and log are on its disk, and can be read while it is stopped.
+ */
 const VOLATILE: ReadonlySet<string> = new Set(['commit', 'applied', 'match', 'kv', 'keys', 'inherited', ...REVISIONS]);
 
 function whyNoValue(point: RunPoint, name: string, args: readonly Value[]): string | undefined {

@@ -6,8 +6,8 @@ import type { OperandTexts, Operator } from './parse.ts';
 export type Value = number | string | boolean;
 
 /**
- * The result of a call that has no answer, such as `commit(n3)` while n3 is stopped. It propagates as in three-valued logic: neither a
- * condition that depends on it nor its negation holds.
+ * The result of a call that has no answer, such as `commit(n3)` while n3 is stopped. It propagates as in three-valued logic:
+ * neither a condition that depends on it nor its negation holds.
  */
 export interface NoValue {
   readonly reason: string;

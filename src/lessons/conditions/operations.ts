@@ -20,7 +20,10 @@ export function removalCount(frame: Frame, journal: readonly JournalEntry[]): nu
   return committedRequests(frame, journal, ['memberRemove']).length;
 }
 
-/** Whether a voter, or the learner that was added last, has no machine's peer URL. Frames omit such learners, so the journal is read. */
+/**
+ * Whether a voter, or the learner that was added last, has no machine's peer URL. Frames omit such learners, so the journal is
+ * read.
+ */
 export function hasWrongPeerUrl(frame: Frame, journal: readonly JournalEntry[]): boolean {
   if (frame.config.unplacedVoters > 0) return true;
   const newClusterAt = journal.findLastIndex(({ action }) => action.type === 'restore' || action.type === 'forceNewCluster');
@@ -44,7 +47,10 @@ export function timeSinceAlarm(frame: Frame): SimTime {
   return frame.time - (frame.stores.findLast(({ time }) => time <= frame.time)?.time ?? 0);
 }
 
-/** The `--bump-revision` of the latest restore; 0 unless it was of the backup, and the current cluster has begun at the backup's index. */
+/**
+ * The `--bump-revision` of the latest restore; 0 unless it was of the backup, and the current cluster has begun at the backup's
+ * index.
+ */
 export function restoreBump({ newCluster, initialStore }: Frame, journal: readonly JournalEntry[]): number {
   const action = journal.findLast((entry) => entry.action.type === 'restore')?.action;
   if (action?.type !== 'restore' || action.snapshot !== undefined) return 0;

@@ -1,6 +1,6 @@
 /**
- * Recursive-descent parser for lesson conditions such as `leader() == n1 && all(n => commit(n) >= 2)`. It builds a syntax tree only:
- * `typeCheck.ts` decides what bare words and literals mean.
+ * Recursive-descent parser for lesson conditions such as `leader() == n1 && all(n => commit(n) >= 2)`. It builds a syntax tree
+ * only: `typeCheck.ts` decides what bare words and literals mean.
  */
 import { fail, ok, type Result } from '../../base/index.ts';
 import type { BilingualText } from '../../runs/index.ts';

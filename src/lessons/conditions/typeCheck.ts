@@ -1,6 +1,6 @@
 /**
- * Type checker for lesson conditions. A literal takes its meaning from where it is used: `n1` is a member in `role(n1)` and a string in
- * `kv(n2, x) == n1`. The result is an `Expression` in which all literals are resolved.
+ * Type checker for lesson conditions. A literal takes its meaning from where it is used: `n1` is a member in `role(n1)` and a
+ * string in `kv(n2, x) == n1`. The result is an `Expression` in which all literals are resolved.
  */
 import { fail, ok, type Result, unreachable, utf8Encode } from '../../base/index.ts';
 import { type BilingualText, FAULTS } from '../../runs/index.ts';

@@ -28,7 +28,10 @@ export function judgeValues(history: readonly KeyOperation[]): readonly ValueVer
   });
 }
 
-/** An order that respects real time, in which each get returns the latest put's value. @param answer of the get that is asked about */
+/**
+ * An order that respects real time, in which each get returns the latest put's value.
+ * @param answer of the get that is asked about
+ */
 export function findOrder(history: readonly KeyOperation[], answer?: number): readonly KeyOperation[] | undefined {
   function search(rest: readonly KeyOperation[], current: number | undefined): readonly KeyOperation[] | undefined {
     if (rest.length === 0) return [];

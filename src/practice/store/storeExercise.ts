@@ -62,8 +62,8 @@ export function findStoreExercise(kind: StoreExerciseKind, prng: Prng): FoundSto
 }
 
 /**
- * The outcomes with neither, either and both of two misconceptions. If each wrong option had one mistake, the right one would be the
- * one that is most like the others. An error or an empty result hides a second mistake, so it stands beside single ones.
+ * The outcomes with neither, either and both of two misconceptions. If each wrong option had one mistake, the right one would be
+ * the one that is most like the others. An error or an empty result hides a second mistake, so it stands beside single ones.
  */
 function optionsWith(
   prng: Prng,

@@ -1,6 +1,6 @@
 /**
- * Arithmetic coder for links, driven by a primed model ({@link CompressionModel}). DEFLATE's output is more than twice as long for a short run, and
- * the browser's implementation is asynchronous, which is too late for a click that copies a link.
+ * Arithmetic coder for links, driven by a primed model ({@link CompressionModel}). DEFLATE's output is more than twice as long for
+ * a short run, and the browser's implementation is asynchronous, which is too late for a click that copies a link.
  */
 import type { Bytes } from '../../base/index.ts';
 import { type CompressionModel, learn, predict } from './model.ts';

@@ -1,6 +1,7 @@
 /**
- * Context-mixing model for link compression. Each context (the last byte, the last two, …) predicts the next bit, and a mixer weights the
- * predictions by their past accuracy. It uses only floating-point sums, products and quotients, which are the same on every machine.
+ * Context-mixing model for link compression. Each context (the last byte, the last two, …) predicts the next bit, and a mixer
+ * weights the predictions by their past accuracy. It uses only floating-point sums, products and quotients, which are the same on
+ * every machine.
  *
  * A link can be decoded only by the model that encoded it: changing any number in this file requires a new link version.
  */

@@ -1,6 +1,6 @@
 /**
- * The text that primes the compression model: the format's keys and the tutorial's values, with the most common last. Links of version 1
- * can be decoded only with exactly these bytes.
+ * The text that primes the compression model: the format's keys and the tutorial's values, with the most common last. Links of
+ * version 1 can be decoded only with exactly these bytes.
  */
 import { utf8Encode } from '../../base/index.ts';
 import { type CompressionModel, cloneModel, trainModel } from './model.ts';

@@ -1,6 +1,7 @@
 /**
  * A lower bound of the trace rows that a run produces, from its scenario and journal alone, so that a run far above the row budget
- * is refused without a replay. It counts Raft's rows only while the cluster is certain to work, and at less than their measured rates.
+ * is refused without a replay. It counts Raft's rows only while the cluster is certain to work, and at less than their measured
+ * rates.
  */
 import { deepEqual, fail, type Result } from '../../base/index.ts';
 import {

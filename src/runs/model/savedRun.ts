@@ -4,7 +4,10 @@ import type { RunChallenge } from './challenge.ts';
 import type { PicturePart } from './pictureParts.ts';
 import type { ShownView } from './shownView.ts';
 
-/** A version is added when a release writes files that earlier releases cannot read. A run is written in the oldest that can express it. */
+/**
+ * A version is added when a release writes files that earlier releases cannot read. A run is written in the oldest that can express
+ * it.
+ */
 export type FormatVersion = 1 | 2 | 3 | 4 | 5;
 export const LATEST_FORMAT_VERSION = 5 satisfies FormatVersion;
 
@@ -154,8 +157,8 @@ export interface Question extends MarkStop {
   /** Two or more; at least one is correct. */
   readonly answers: readonly QuestionOption[];
   /**
-   * The stop that explains the answers. Captions may come before it, but no other question. With neither `of` nor `show`, it keeps the
-   * question's subject. Without a reveal, the answers are explained at the next mark.
+   * The stop that explains the answers. Captions may come before it, but no other question. With neither `of` nor `show`, it keeps
+   * the question's subject. Without a reveal, the answers are explained at the next mark.
    */
   readonly reveal?: ButtonStop | undefined;
 }

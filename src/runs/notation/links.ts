@@ -1,6 +1,6 @@
 /**
- * Parses and prints sets of directed links: `1-3` is both directions, `1>3` one direction, `1,2-3,4,5` all links between two groups,
- * `1,2,3` all links within a group, and `all` every possible link. Parts are separated by spaces.
+ * Parses and prints sets of directed links: `1-3` is both directions, `1>3` one direction, `1,2-3,4,5` all links between two
+ * groups, `1,2,3` all links within a group, and `all` every possible link. Parts are separated by spaces.
  */
 import { type Links, linksAmong, MAX_MEMBERS, ordinalsUpTo } from '../../sim/index.ts';
 import { errorAt, type Shape } from '../validation/shape.ts';

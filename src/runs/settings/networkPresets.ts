@@ -1,4 +1,7 @@
-/** Network presets: members in zones, with one latency within a zone and another between zones. A scenario stores only the latencies. */
+/**
+ * Network presets: members in zones, with one latency within a zone and another between zones. A scenario stores only the
+ * latencies.
+ */
 import { deepEqual } from '../../base/index.ts';
 import { MAX_MEMBERS, ordinalsUpTo, type Scenario, type SimTime } from '../../sim/index.ts';
 
@@ -23,8 +26,8 @@ export const NETWORK_NAMES = Object.keys(NETWORK_PRESETS) as readonly NetworkNam
 type Network = Pick<Scenario, 'latency' | 'jitter' | 'uneven'>;
 
 /**
- * A member's zone, from 0. The founding members of a zone are neighbours on the stage, so that one line can partition it off. Members
- * that join later go round the zones.
+ * A member's zone, from 0. The founding members of a zone are neighbours on the stage, so that one line can partition it off.
+ * Members that join later go round the zones.
  */
 export function zoneOf({ zones }: NetworkPreset, members: number, ordinal: number): number {
   return ordinal <= members ? Math.floor(((ordinal - 1) * zones) / members) : (ordinal - 1) % zones;

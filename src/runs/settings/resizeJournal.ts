@@ -81,7 +81,10 @@ interface LinkCopy {
   readonly link: Link;
 }
 
-/** A member on the largest side of a cut, and never the isolated one. Of equal ones the last, which is next to the additional members. */
+/**
+ * A member on the largest side of a cut, and never the isolated one. Of equal ones the last, which is next to the additional
+ * members.
+ */
 function leastCutMember({ links, cause }: { readonly links: Links; readonly cause: string }, members: number): number {
   const cuts = (ordinal: number) =>
     cause === `isolate:${ordinal}` ? Number.POSITIVE_INFINITY : links.filter((link) => link.includes(ordinal)).length;

@@ -1,6 +1,6 @@
 /**
- * The table of cluster settings, which feeds the page's dialog, the flags of `serve` and the validation of both. A setting is named by its
- * flag, has its value as text, and is stored in existing fields of the scenario.
+ * The table of cluster settings, which feeds the page's dialog, the flags of `serve` and the validation of both. A setting is named
+ * by its flag, has its value as text, and is stored in existing fields of the scenario.
  */
 import { fail, ok, type Result } from '../../base/index.ts';
 import { electionTicks, optionsError, tickIntervalOf } from '../../engine/server/index.ts';
@@ -149,7 +149,9 @@ export function changedSettings(a: Scenario, b: Scenario): readonly Setting[] {
   return SETTINGS.filter(({ read }) => read(a) !== read(b));
 }
 
-/** The scenario with the given settings, or what is wrong with them. A setting that keeps its value leaves its fields as they are. */
+/**
+ * The scenario with the given settings, or what is wrong with them. A setting that keeps its value leaves its fields as they are.
+ */
 export function applySettings(base: Scenario, given: Partial<SettingValues>): Result<Scenario, readonly SettingError[]> {
   const before = settingsOf(base);
   const errors: SettingError[] = [];

@@ -1,4 +1,7 @@
-/** Stands in for `wget` and `tar` on an etcd release. They create empty files, so that the `ln`, `mv` and `cd` of an installation guide work. */
+/**
+ * Stands in for `wget` and `tar` on an etcd release. They create empty files, so that the `ln`, `mv` and `cd` of an installation
+ * guide work.
+ */
 import type { ExecResult } from 'just-bash/browser';
 import type { ReleaseStep } from '../../console/index.ts';
 import type { Context, ShellHost } from '../session/scriptHostInterface.ts';

@@ -55,7 +55,9 @@ import { repeatCommand } from './watch.ts';
 
 const BUNDLED: ReadonlySet<string> = new Set(getCommandNames());
 
-/** Every ITERATIONS_PER_PAUSE loop iterations take PAUSE_DURATION µs of virtual time, so that Ctrl-C can interrupt an infinite loop. */
+/**
+ * Every ITERATIONS_PER_PAUSE loop iterations take PAUSE_DURATION µs of virtual time, so that Ctrl-C can interrupt an infinite loop.
+ */
 const ITERATIONS_PER_PAUSE = 50;
 const PAUSE_DURATION = 25_000;
 

@@ -52,7 +52,10 @@ export function rewriteArithmetic(script: ScriptNode, parse: (text: string) => S
     return result;
   };
 
-  /** `${0:0:LENGTH}`, which is empty. Its length raises an arithmetic error after a failed call, and that aborts the command as in bash. */
+  /**
+   * `${0:0:LENGTH}`, which is empty. Its length raises an arithmetic error after a failed call, and that aborts the command as in
+   * bash.
+   */
   const abortOnError = (): Part => {
     const number = (value: number) => ({ type: 'ArithNumber', value }) as const;
     const length: Expression['expression'] = {
@@ -78,7 +81,10 @@ export function rewriteArithmetic(script: ScriptNode, parse: (text: string) => S
 
   const call = (name: string, ...args: WordNode[]): Part[] => [substitution({ ...command(name), args }), abortOnError()];
 
-  /** Surrounds just-bash's own evaluation with the dry run. A command substitution must run once, so then the variables are checked after. */
+  /**
+   * Surrounds just-bash's own evaluation with the dry run. A command substitution must run once, so then the variables are checked
+   * after.
+   */
   const guarded = <T>(text: string, native: T, check: (text: WordNode) => T[]): T[] => {
     const plain = text.replace(SUBSTITUTION, '0');
     if (plain === text) return [...check(quoted(text)), native];
@@ -99,7 +105,9 @@ export function rewriteArithmetic(script: ScriptNode, parse: (text: string) => S
     return group(guarded<CommandNode>(text, { type: 'ArithmeticCommand', expression, redirections: [] }, check).map(toStatement));
   };
 
-  /** `INIT; __first=1; while (( __first )) || UPDATE; __first=; CONDITION; do BODY; done`, so that `continue` reaches the update. */
+  /**
+   * `INIT; __first=1; while (( __first )) || UPDATE; __first=; CONDITION; do BODY; done`, so that `continue` reaches the update.
+   */
   const loop = ({ init, condition, update, body }: CommandNode & { type: 'CStyleFor' }): CommandNode => {
     const either = (first: CommandNode, second: CommandNode) => statement([pipeline(first), pipeline(second)], ['||']);
     const orTrue = (expression: Expression | null) => (expression === null ? command(':') : evaluation(expression));

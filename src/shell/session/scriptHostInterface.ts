@@ -29,7 +29,10 @@ export interface ShellHost {
   takeTyped(): { readonly data: Bytes; readonly isClosed: boolean };
   /** Signals the foreground program without ending the script. @returns false if there is none */
   signalProgram(signal: 'SIGINT' | 'SIGKILL'): boolean;
-  /** Ends the script if the foreground program has died from Ctrl-C, as opposed to {@link signalProgram}. @returns whether it did */
+  /**
+   * Ends the script if the foreground program has died from Ctrl-C, as opposed to {@link signalProgram}.
+   * @returns whether it did
+   */
   propagateInterrupt(program: RunningProgram, exit: ProgramExit | undefined): boolean;
   stop(signal: 'SIGINT' | 'SIGKILL'): void;
   /** Registers a callback for {@link stop}, to end a program that is not in the foreground. */

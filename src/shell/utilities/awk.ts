@@ -1,6 +1,6 @@
 /**
- * Wraps just-bash's awk, which reads every field separator as a regular expression, ignores `-v` for built-in variables, and silently
- * skips what it does not implement.
+ * Wraps just-bash's awk, which reads every field separator as a regular expression, ignores `-v` for built-in variables, and
+ * silently skips what it does not implement.
  */
 import type { ExecResult } from 'just-bash/browser';
 import { parseOptions, unsupported } from './options.ts';
@@ -16,7 +16,8 @@ const UNSUPPORTED_VARIABLES = /^(?:RS|RT|FPAT|FIELDWIDTHS|IGNORECASE|CONVFMT|PRO
 
 /**
  * In awk a separator of one character is literal and a longer one is a regular expression. just-bash reads FS always as a regular
- * expression, so the program sees `__FS` instead. Its `split` reads a string always literally, so `__cut` replaces the matches by `__mark`.
+ * expression, so the program sees `__FS` instead. Its `split` reads a string always literally, so `__cut` replaces the matches by
+ * `__mark`.
  */
 const FUNCTIONS_ADDED = String.raw`
 function __text(value) { return "!" value }
@@ -71,7 +72,10 @@ export async function runAwk(args: readonly string[], run: RunOriginal, read: Re
 /** The tokens that bind less tightly than a comparison. */
 const ENDS_OPERAND = /^(?:[&|{};,?:~\n=]|#.*|[-+*/%^]=|printf?|return|else|do|in)$/;
 
-/** A comparison with a string literal compares strings, but just-bash compares numbers if both look like one. `__text` prevents that. */
+/**
+ * A comparison with a string literal compares strings, but just-bash compares numbers if both look like one. `__text` prevents
+ * that.
+ */
 function forceStringComparisons(given: readonly string[]): readonly string[] {
   const tokens = [...given];
   /** The position of the operand's outermost token. */

@@ -1,6 +1,6 @@
 /**
- * Wraps just-bash's grep, which keeps only the last `-e`, and whose `-o` fails on patterns that can match the empty string and prefers
- * the first alternative to the longest. just-bash still selects the lines; the matches within them are extracted here.
+ * Wraps just-bash's grep, which keeps only the last `-e`, and whose `-o` fails on patterns that can match the empty string and
+ * prefers the first alternative to the longest. just-bash still selects the lines; the matches within them are extracted here.
  */
 import type { ExecResult } from 'just-bash/browser';
 import { escapeRegExp } from '../../base/index.ts';
@@ -115,7 +115,8 @@ function translate(pattern: string, syntax: 'fixed' | 'basic' | 'extended' | 'pe
     if (token === '\\<' || token === '\\>') return token === '\\<' ? '\\b(?=\\w)' : '\\b(?<=\\w)';
     const plain = token.replace('{,', '{0,');
     if (syntax === 'extended') return plain;
-    // Basic syntax swaps the escaped and the plain form of these, and takes `*`, `^` and `$` literally where they cannot be operators.
+    // Basic syntax swaps the escaped and the plain form of these, and takes `*`, `^` and `$` literally where they cannot be
+    // operators.
     if (/^\\?[+?(){}|]/.test(token)) return token.startsWith('\\') ? plain.slice(1) : `\\${token}`;
     const before = pattern.slice(0, at);
     const after = pattern.slice(at + 1);

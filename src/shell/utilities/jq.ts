@@ -1,4 +1,6 @@
-/** Wraps just-bash's jq: rejects the options it ignores, adds type checks, and passes 64-bit ids through unrounded as jq 1.7 does. */
+/**
+ * Wraps just-bash's jq: rejects the options it ignores, adds type checks, and passes 64-bit ids through unrounded as jq 1.7 does.
+ */
 import type { ExecResult, IFileSystem } from 'just-bash/browser';
 import { failed } from '../system/commandResult.ts';
 import { withTemporaryFile } from '../system/fileSystem.ts';

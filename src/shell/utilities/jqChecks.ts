@@ -25,7 +25,9 @@ def __computed: if . == null then error("the operands of an arithmetic operator 
 /** The error that a filter raises where a stand-in or a rounded integer would lead to a wrong result. */
 export const INEXACT = '__inexact__';
 
-/** `__exact` guards an operand, `__digits` restores the integers in a string, and `__parsed` gives parsed integers their stand-ins. */
+/**
+ * `__exact` guards an operand, `__digits` restores the integers in a string, and `__parsed` gives parsed integers their stand-ins.
+ */
 function integerDefinitions(standIns: ReadonlyMap<string, string>): string {
   const table = (map: ReadonlyMap<string, string>) => JSON.stringify(Object.fromEntries(map));
   return `

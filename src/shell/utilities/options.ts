@@ -10,8 +10,8 @@ export interface ParsedOptions {
 }
 
 /**
- * @param specification options separated by spaces, each with its aliases: `q,quiet n,lines=`. A trailing `=` takes a value. A leading
- * `+` ends the options at the first operand.
+ * @param specification options separated by spaces, each with its aliases: `q,quiet n,lines=`. A trailing `=` takes a value. A
+ * leading `+` ends the options at the first operand.
  */
 export function parseOptions(command: string, specification: string, args: readonly string[]): Result<ParsedOptions, ExecResult> {
   const known = specification
@@ -43,7 +43,9 @@ export function unsupported(command: string, feature: string): ExecResult {
   return failed(`${command}: ${feature} is not supported in this shell`, 2);
 }
 
-/** For the utilities that would otherwise skip an option they do not know. An option that changes nothing here counts as supported. */
+/**
+ * For the utilities that would otherwise skip an option they do not know. An option that changes nothing here counts as supported.
+ */
 const SUPPORTED: ReadonlyMap<string, string> = new Map(
   Object.entries({
     basename: 'a,multiple s,suffix=',

@@ -3,7 +3,9 @@ import type { ExecResult } from 'just-bash/browser';
 import { failed } from '../system/commandResult.ts';
 
 const DIRECTIVE = /%(?:%|([-+ #0']*)(\*|\d*)(?:\.(\*|\d*))?(?:\([^)]*\)(?=T)|[hjlLtz]*)(.?))/gs;
-/** just-bash prints its help if any argument is `--help`, so such an operand is written into the format, and such a format escaped. */
+/**
+ * just-bash prints its help if any argument is `--help`, so such an operand is written into the format, and such a format escaped.
+ */
 const ESCAPED_HELP = '\\x2d-help';
 const RADIX: Readonly<Record<string, number>> = { d: 10, i: 10, u: 10, o: 8, x: 16, X: 16 };
 

@@ -1,4 +1,7 @@
-/** Lets utilities that compute with doubles order 64-bit integers: each is replaced by a distinct double, its stand-in, in the same order. */
+/**
+ * Lets utilities that compute with doubles order 64-bit integers: each is replaced by a distinct double, its stand-in, in the same
+ * order.
+ */
 
 const LONG_INTEGER = /(?<![\w.])[1-9]\d{15,20}(?![\w.])/g;
 

@@ -100,7 +100,9 @@ type RequestCheck =
   | { readonly type: 'forwarded'; readonly lead: number }
   /** `transfer`: a leadership transfer is pending. `removed`: the leader has applied its own removal. */
   | { readonly type: 'dropped'; readonly reason: 'noLeader' | 'transfer' | 'removed' | 'tooLarge' }
-  /** The leader noted its commit index, and confirms its leadership before it responds, unless it is the only voter. Thesis §6.4. */
+  /**
+   * The leader noted its commit index, and confirms its leadership before it responds, unless it is the only voter. Thesis §6.4.
+   */
   | { readonly type: 'readAccepted'; readonly index: number; readonly needsQuorum: boolean }
   /** The leader has not committed an entry of its own term yet. Raft §8. */
   | { readonly type: 'readPostponed'; readonly term: number; readonly committed: LogPosition }

@@ -53,7 +53,9 @@ export function eventsOfEntry(windows: Windows, entry: LogPosition, until: SimTi
   return candidates.find((events) => events.some(({ id }) => known === undefined || id === known.id)) ?? [];
 }
 
-/** For a forward search. Unless indexes are reused, a member is ignored once it has applied the index, so its restarts cost nothing. */
+/**
+ * For a forward search. Unless indexes are reused, a member is ignored once it has applied the index, so its restarts cost nothing.
+ */
 function entryFilter({ term, index }: LogPosition, isReused: boolean): SpanFilter {
   const finished = new Set<number>();
   const memberState = ({ kernel, hosts }: RunBetweenAdvances, ordinal: number) => {

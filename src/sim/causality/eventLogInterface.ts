@@ -41,8 +41,9 @@ export interface EventLog {
   /** The last change of a member's role or term before `time` (for `role`, also of its term), or the last change of any kind. */
   lastRoleChange(member: number, time: SimTime, field: 'role' | 'term' | 'any'): EventOf<'role'> | undefined;
   /**
-   * The role changes into, within and out of a term, the votes and pre-votes for it, and its campaigns' timers, before `until`. If a
-   * forced new cluster has reused the term, they are those of `member`'s cluster, or else of the latest one that elected a leader in it.
+   * The role changes into, within and out of a term, the votes and pre-votes for it, and its campaigns' timers, before `until`. If
+   * a forced new cluster has reused the term, they are those of `member`'s cluster, or else of the latest one that elected a leader
+   * in it.
    */
   eventsOfTerm(term: number, until?: SimTime, member?: number): CausalEvent[];
   /** A member's Raft state just before `time`; undefined if it was not running. */

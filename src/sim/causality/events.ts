@@ -43,7 +43,10 @@ type RunEvent =
         readonly isJoining: boolean;
         readonly state: RaftState;
       })
-  /** Cause: the crash action, the shutdown action, the start that failed, the news of its removal, or the input that threw. Entries after `state.durable` are lost. */
+  /**
+   * Cause: the crash action, the shutdown action, the start that failed, the news of its removal, or the input that threw. Entries
+   * after `state.durable` are lost.
+   */
   | (MemberFields & { readonly kind: 'stop'; readonly reason: StopReason; readonly state: RaftState | undefined });
 
 type TimerEvent = { readonly kind: 'timer' } & (

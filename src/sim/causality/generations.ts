@@ -1,4 +1,7 @@
-/** Tells apart the events of clusters that use the same terms and indexes: those before and after a forced new cluster (`KernelMember.generation`). */
+/**
+ * Tells apart the events of clusters that use the same terms and indexes: those before and after a forced new cluster
+ * (`KernelMember.generation`).
+ */
 import type { SimTime } from '../run/scenario.ts';
 import type { CausalEvent, EventOf } from './events.ts';
 import { changeFilter } from './recording.ts';

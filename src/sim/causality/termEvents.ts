@@ -7,7 +7,10 @@ import { roleVersionOf } from './memberTrace.ts';
 import { changeFilter, type RunBetweenAdvances, type SpanFilter } from './recording.ts';
 import { resolvePlaceholders, searchUnit, stateBefore, type Windows, windowsBetween, windowsWhere } from './windows.ts';
 
-/** A repeated PreVote round changes no state, so it is found only this many `searchUnit`s before a change. It covers an election timeout. */
+/**
+ * A repeated PreVote round changes no state, so it is found only this many `searchUnit`s before a change. It covers an election
+ * timeout.
+ */
 const LOOKBACK = 2;
 
 function versionOf({ kernel, hosts }: RunBetweenAdvances, member: number): string {
@@ -68,7 +71,10 @@ export function eventsOfTerm(windows: Windows, term: number, until: SimTime, mem
   return found.findLast((events) => events.some(isWin)) ?? found.at(-1) ?? [];
 }
 
-/** The spans in which a member that is in the term, or enters or passes it, changes its role. If terms are reused, they also fall at a boot. */
+/**
+ * The spans in which a member that is in the term, or enters or passes it, changes its role. If terms are reused, they also fall at
+ * a boot.
+ */
 function termFilter(term: number, isReused: boolean): SpanFilter {
   return (before, after) =>
     after.kernel.members.some(

@@ -1,4 +1,7 @@
-/** Takes a new baseline when an operator has discarded data, and records the committed entries and acknowledged writes that are lost. */
+/**
+ * Takes a new baseline when an operator has discarded data, and records the committed entries and acknowledged writes that are
+ * lost.
+ */
 
 import { chunkAt, chunkTruncate, createChunks } from '../../base/index.ts';
 import { eventRefOfRow, START_REF } from '../causality/eventRef.ts';

@@ -1,4 +1,7 @@
-/** Adds the verdicts of the client checkers (`clients/`) to the monitor's findings, and excuses those that a wipe or a clock can have caused. */
+/**
+ * Adds the verdicts of the client checkers (`clients/`) to the monitor's findings, and excuses those that a wipe or a clock can
+ * have caused.
+ */
 import { utf8Decode } from '../../base/index.ts';
 import { callRef, memberRef, START_REF } from '../causality/eventRef.ts';
 import type { ClientContradiction, ClientFact, VerdictListener } from './clients/findings.ts';

@@ -1,4 +1,6 @@
-/** The checkers' model of the cluster, built from trace rows: each member's log and role, and what was committed and applied first. */
+/**
+ * The checkers' model of the cluster, built from trace rows: each member's log and role, and what was committed and applied first.
+ */
 import { type Chunks, chunkDrop, createChunks } from '../../base/index.ts';
 import type { KeyValue } from '../../engine/kv/index.ts';
 import type { Entry } from '../../engine/raft/index.ts';
@@ -90,7 +92,9 @@ export interface MemberModel {
 /** The state that a wipe has erased, and its consequences. See `wipes.ts`. */
 export interface Wipe {
   readonly excuse: Excuse;
-  /** The member's erased state: its highest term, the candidate that it voted for in it (0 = none), its log and its commit index. */
+  /**
+   * The member's erased state: its highest term, the candidate that it voted for in it (0 = none), its log and its commit index.
+   */
   readonly term: number;
   readonly vote: number;
   readonly log: Chunks<LogSlot>;

@@ -1,4 +1,6 @@
-/** Records what is committed, and checks that no index is committed twice differently, or without a majority of disks. Raft §5.3. */
+/**
+ * Records what is committed, and checks that no index is committed twice differently, or without a majority of disks. Raft §5.3.
+ */
 
 import { chunkAt, chunkPush, createChunks } from '../../base/index.ts';
 import { BootRow } from '../run/rowFields.ts';

@@ -85,7 +85,9 @@ export interface Baseline {
   /** The member that was wiped or forced; 0 for a restore. */
   readonly member: number;
   readonly event: EventRef;
-  /** Undefined if nothing committed was lost, and for a run that starts restored, which does not know what came after its snapshot. */
+  /**
+   * Undefined if nothing committed was lost, and for a run that starts restored, which does not know what came after its snapshot.
+   */
   readonly loss: LostEntries | undefined;
   /** For a restore: the revision at which the store starts. */
   readonly revision?: number;

@@ -64,8 +64,8 @@ export function noteLeader(model: ClusterModel, follower: MemberModel, term: num
 }
 
 /**
- * The wipe because of which a leader may count a member as holding an entry that it lacks: the wipe has erased it, or the member has
- * committed another entry there, and acknowledges the index without comparing.
+ * The wipe because of which a leader may count a member as holding an entry that it lacks: the wipe has erased it, or the member
+ * has committed another entry there, and acknowledges the index without comparing.
  */
 export function excuseOfCopy(model: ClusterModel, member: MemberModel, index: number, slot: LogSlot): Excuse | undefined {
   const erased = wipesOf(model, member).findLast(({ log }) => index < log.start || isSameEntry(slot, chunkAt(log, index)));

@@ -1,6 +1,6 @@
 /**
- * Simulates the same writes and the same crash on three kinds of store, and reads back what is left. The crash destroys n1's machine:
- * its process, its disk and the messages that it is still sending.
+ * Simulates the same writes and the same crash on three kinds of store, and reads back what is left. The crash destroys n1's
+ * machine: its process, its disk and the messages that it is still sending.
  */
 
 import { assert, prefixEnd } from '../../base/index.ts';

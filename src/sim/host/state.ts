@@ -102,7 +102,10 @@ export interface EntryNote {
   readonly generation?: number;
 }
 
-/** Display summary of an applied entry's change to one key. Until a wipe, and without unsafe switches, it is the same on every member. */
+/**
+ * Display summary of an applied entry's change to one key. Until a wipe, and without unsafe switches, it is the same on every
+ * member.
+ */
 export interface ChangeNote {
   /** Not a change by an entry, but a key of a snapshot that was restored within the run. */
   readonly isRestored?: true;

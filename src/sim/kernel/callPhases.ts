@@ -1,4 +1,6 @@
-/** Records how far each call has come, as phase rows. A forwarded proposal is matched to its call by the request id in its entry. */
+/**
+ * Records how far each call has come, as phase rows. A forwarded proposal is matched to its call by the request id in its entry.
+ */
 import type { Id64 } from '../../base/index.ts';
 import type { Message } from '../../engine/raft/index.ts';
 import { requestIdOf, type TimedOutput } from '../host/index.ts';

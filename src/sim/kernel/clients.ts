@@ -158,7 +158,10 @@ export function notifyClient(
   pushEvent(client.inbox, { time, source, sequence, event });
 }
 
-/** The client that has the call open at `time`, unless it is isolated. A member may have run ahead of it, past a deadline that is still queued. */
+/**
+ * The client that has the call open at `time`, unless it is isolated. A member may have run ahead of it, past a deadline that is
+ * still queued.
+ */
 export function ownerOf(
   kernel: Kernel,
   call: number,

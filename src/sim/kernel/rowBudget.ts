@@ -10,8 +10,8 @@ import type { Kernel } from './state.ts';
 export const MAX_RUN_ROWS = 10_000_000;
 
 /**
- * Rows within one virtual second that also end a run. Multiplying messages are all in flight at once, and would fill the memory before
- * the budget. It grows in proportion to a raised budget.
+ * Rows within one virtual second that also end a run. Multiplying messages are all in flight at once, and would fill the memory
+ * before the budget. It grows in proportion to a raised budget.
  */
 const MAX_ROWS_PER_SECOND = 1_000_000;
 
@@ -41,7 +41,10 @@ export function isNearRowBudget(kernel: Kernel): boolean {
   return kernel.pendingRows.length >= rowsLeft(kernel);
 }
 
-/** How far a node may run ahead of the earliest pending event: a round trip on the fastest link, or without limit if there is no budget. */
+/**
+ * How far a node may run ahead of the earliest pending event: a round trip on the fastest link, or without limit if there is no
+ * budget.
+ */
 export function maxLeadOf({ maxRows, scenario }: Kernel): SimTime {
   return Number.isFinite(maxRows) ? 2 * Math.min(scenario.latency, ...Object.values(scenario.uneven)) : Number.POSITIVE_INFINITY;
 }

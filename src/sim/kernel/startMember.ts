@@ -50,7 +50,8 @@ function bootstrap(kernel: Kernel, member: KernelMember, isExisting: boolean, at
   const config = hostConfigOf(kernel, member).member;
   const isJoining = isExisting || config.isJoining;
   const peers = respondingPeers(kernel, member);
-  // etcd asks the first that responds. A process takes longer to start than a peer to apply `member add`, but here it takes no time.
+  // etcd asks the first that responds. A process takes longer to start than a peer to apply `member add`, but here it takes no
+  // time.
   const peer = (isJoining ? peers.find(({ memberList }) => isListed(memberList, member)) : undefined) ?? peers[0];
   const failure = checkBootstrap({ ...config, isJoining }, peer?.memberList);
   if (failure === undefined) {
@@ -81,7 +82,10 @@ function isListed(members: readonly MemberInfo[], member: KernelMember): boolean
   return members.some(({ id }) => id === member.id);
 }
 
-/** Boots the first member of a cluster that replaces the old one: a forced one, or one that is bootstrapped after all data was wiped. */
+/**
+ * Boots the first member of a cluster that replaces the old one: a forced one, or one that is bootstrapped after all data was
+ * wiped.
+ */
 function* beginGeneration(kernel: Kernel, member: KernelMember, forceNewCluster: boolean, at: SimTime): WorkGenerator {
   const commit = diskRecords(member.disk).findLast((record) => record.type === 'hardState')?.hardState.commit ?? 0;
   const forcedFrom = { generation: member.generation, commit };

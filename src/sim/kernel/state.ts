@@ -360,7 +360,9 @@ function createMember(ordinal: number, id: MemberId, records: readonly DiskRecor
   };
 }
 
-/** An insertion that would move more entries is left to one sort, or a round in which messages multiply would take quadratic time. */
+/**
+ * An insertion that would move more entries is left to one sort, or a round in which messages multiply would take quadratic time.
+ */
 const MAX_MOVED_ENTRIES = 32;
 
 export function enqueue(member: KernelMember, queued: QueuedDelivery): void {

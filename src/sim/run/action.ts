@@ -21,8 +21,8 @@ export const MIDDLE_LINE: WallLine = { x1: 0.5, y1: 0, x2: 0.5, y2: 1 };
 /** A fault of one client, or its repair. */
 export type ClientFault =
   /**
-   * Pauses the client's programs as SIGSTOP does. They run outside the simulation, so this changes nothing in it: `consoleClients.ts`
-   * passes it on at its time.
+   * Pauses the client's programs as SIGSTOP does. They run outside the simulation, so this changes nothing in it:
+   * `consoleClients.ts` passes it on at its time.
    */
   | { readonly type: 'pauseClient'; readonly client: number }
   | { readonly type: 'resumeClient'; readonly client: number }
@@ -46,13 +46,15 @@ export type Fault =
    */
   | { readonly type: 'startExisting'; readonly member: number }
   | { readonly type: 'forceNewCluster'; readonly member: number }
-  /** Sends SIGTERM: the member refuses new clients, transfers its leadership and exits. No effect on a member that is not running. */
+  /**
+   * Sends SIGTERM: the member refuses new clients, transfers its leadership and exits. No effect on a member that is not running.
+   */
   | { readonly type: 'shutdown'; readonly member: number }
   /** Deletes the data directory. No effect on a running member. `isDestroyed`: the machine is gone too, and never starts again. */
   | { readonly type: 'wipe'; readonly member: number; readonly isDestroyed?: boolean | undefined }
   /**
-   * Starts a cluster of `size` members from a snapshot. A `bumpRevision` above 0 also marks earlier revisions as compacted. No effect
-   * unless every member is wiped.
+   * Starts a cluster of `size` members from a snapshot. A `bumpRevision` above 0 also marks earlier revisions as compacted. No
+   * effect unless every member is wiped.
    */
   | {
       readonly type: 'restore';
@@ -72,7 +74,10 @@ export type Fault =
    * them, it waits for those, which would reset the timers. No effect on a leader, a learner or a member that is not running.
    */
   | { readonly type: 'electionTimeout'; readonly members: readonly number[] }
-  /** Sets the election timeout of every running member to `chosenTimeoutTicks`, until Raft draws its next one. No timer is restarted. */
+  /**
+   * Sets the election timeout of every running member to `chosenTimeoutTicks`, until Raft draws its next one. No timer is
+   * restarted.
+   */
   | { readonly type: 'timeoutFirst'; readonly member: number }
   /**
    * Sets how long an fsync takes on a member's machine, in µs, including the one in progress. `stall`: it does not return. Omitted:
@@ -146,8 +151,9 @@ export function isStart(action: Action): action is FaultOf<'restart' | 'startExi
 }
 
 /**
- * The election timeout that `timeoutFirst` gives its member, or the longest possible one for the others. With CheckQuorum, voters ignore
- * a candidate for `electionTicks` after the last heartbeat; two more ticks allow for the phase of their ticks and for jitter.
+ * The election timeout that `timeoutFirst` gives its member, or the longest possible one for the others. With CheckQuorum, voters
+ * ignore a candidate for `electionTicks` after the last heartbeat; two more ticks allow for the phase of their ticks and for
+ * jitter.
  */
 export function chosenTimeoutTicks(electionTicks: number, isFirst: boolean): number {
   const longest = 2 * electionTicks - 1;

@@ -1,4 +1,7 @@
-/** The kinds of cluster: etcd's, the Raft paper's, or a mixture. A scenario does not store its kind, which follows from three fields. */
+/**
+ * The kinds of cluster: etcd's, the Raft paper's, or a mixture. A scenario does not store its kind, which follows from three
+ * fields.
+ */
 import type { Scenario } from './scenario.ts';
 
 export type KindFields = Pick<Scenario, 'boot' | 'preVote' | 'checkQuorum'>;

@@ -1,4 +1,7 @@
-/** The faults that act on messages, and the rules that they leave in effect. The kernel and the view keep the rules with the same code. */
+/**
+ * The faults that act on messages, and the rules that they leave in effect. The kernel and the view keep the rules with the same
+ * code.
+ */
 import type { SimTime } from './scenario.ts';
 
 /** Directed links, as [from, to] ordinals. */
@@ -34,7 +37,10 @@ export type SingleMessageFault = { readonly links: Links; readonly message: Link
   | { readonly type: 'duplicateMessage' }
 );
 
-/** A fault that stays in effect. On each link, it replaces an earlier rule for the same thing; a `percent` or `delay` of 0 only ends that. */
+/**
+ * A fault that stays in effect. On each link, it replaces an earlier rule for the same thing; a `percent` or `delay` of 0 only ends
+ * that.
+ */
 export type MessageRule =
   /** Drops the next message of the type that is sent on each of the links. These add up. */
   | { readonly type: 'dropNext'; readonly links: Links; readonly message: LinkMessageType }

@@ -66,7 +66,9 @@ export function nextWorkloadCall(seed: number, { rate, reads, keys, endpoints }:
   }
 }
 
-/** The `index` column of a workload's call row, which has no journal entry to describe it: the key's number, negative for a read. */
+/**
+ * The `index` column of a workload's call row, which has no journal entry to describe it: the key's number, negative for a read.
+ */
 export function encodeWorkloadRequest(request: ApiRequest): number {
   const key = 'key' in request ? Number(request.key.slice(WORKLOAD_KEY_PREFIX.length)) : 0;
   return request.type === 'range' ? -key : key;

@@ -1,4 +1,6 @@
-/** Executes a schedule or a journal under the monitor, up to the first violation or the row budget, and tests whether it ends stuck. */
+/**
+ * Executes a schedule or a journal under the monitor, up to the first violation or the row budget, and tests whether it ends stuck.
+ */
 
 import { createPrng, type Prng, pick } from '../../base/index.ts';
 import { checkReleased, createMonitor, type Monitor } from '../checkers/monitor.ts';
@@ -45,7 +47,9 @@ interface Roles {
   formerLeader: number;
 }
 
-/** The budget of one execution. Messages can multiply without end (docs/dev/simulation.md), so virtual time alone bounds nothing. */
+/**
+ * The budget of one execution. Messages can multiply without end (docs/dev/simulation.md), so virtual time alone bounds nothing.
+ */
 const MAX_EXECUTION_ROWS = 30_000;
 /** How long a step waits for its event: an election, or a few round trips. */
 const MAX_WAIT: Readonly<Record<Trigger, SimTime>> = {

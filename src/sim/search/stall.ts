@@ -1,4 +1,7 @@
-/** The verdict "stuck": a majority is running and connected, but commits nothing. Its cause is read from the members' state and rules. */
+/**
+ * The verdict "stuck": a majority is running and connected, but commits nothing. Its cause is read from the members' state and
+ * rules.
+ */
 import { ZERO_ID } from '../../base/index.ts';
 import { type Raft, raftEntryAt, raftLastIndex } from '../../engine/raft/index.ts';
 import type { InlineRun } from '../driver/inlineDriver.ts';
@@ -14,7 +17,9 @@ interface LogEnd {
 }
 
 export type StallCause =
-  /** Two members refuse each other's votes. With `crossedLogs`, the first has the later last term, and the second the longer log. */
+  /**
+   * Two members refuse each other's votes. With `crossedLogs`, the first has the later last term, and the second the longer log.
+   */
   | { readonly type: 'keptVotes' | 'equalLogs' | 'crossedLogs'; readonly pair: readonly [LogEnd, LogEnd] }
   /** The leader's first uncommitted entry, which is from an older term. */
   | { readonly type: 'olderEntry'; readonly leader: number; readonly index: number; readonly term: number };

@@ -28,7 +28,10 @@ interface RestoredTab {
 /** A page takes its name once, however often it tries to open the database. */
 let tabName: Promise<string> | undefined;
 
-/** The name is taken last, after the database has opened and the chunks have loaded: until then a reload still finds the tab's stored run. */
+/**
+ * The name is taken last, after the database has opened and the chunks have loaded: until then a reload still finds the tab's
+ * stored run.
+ */
 async function openDb(takeName: () => Promise<string>): Promise<AutosaveDb> {
   // Autosave overwrites the stored run when another replaces it, so the code that keeps a replaced run must be loaded first.
   const chunks = Promise.all([import('../session/recentRuns/manager.ts'), import('../session/branches/branchManager.ts')]);

@@ -1,4 +1,7 @@
-/** The names that scripts use for members of `Run` and `Frame` that the source calls differently. They are public API (`docs/scripting.md`). */
+/**
+ * The names that scripts use for members of `Run` and `Frame` that the source calls differently. They are public API
+ * (`docs/scripting.md`).
+ */
 import { type Frame, type LineFilter, lastFaultOrElectionAt } from '../../view/index.ts';
 import type { Run, RunState } from '../../workers/index.ts';
 

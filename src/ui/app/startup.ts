@@ -1,4 +1,7 @@
-/** Chooses the first run of the page: a link, the run that the tab had before a reload, or a fresh cluster, which needs no lazy chunk. */
+/**
+ * Chooses the first run of the page: a link, the run that the tab had before a reload, or a fresh cluster, which needs no lazy
+ * chunk.
+ */
 import type { Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 import { whenStarted } from '../core/stores/runs.ts';
@@ -72,7 +75,9 @@ export function openLinksOnHashChange(app: AppServices, isEmbedded: boolean): vo
   });
 }
 
-/** Resumes the tab's assignment, and opens the assignment or submission in the URL, or else that of a homework file. Never rejects. */
+/**
+ * Resumes the tab's assignment, and opens the assignment or submission in the URL, or else that of a homework file. Never rejects.
+ */
 export async function openAssignments(app: AppServices, signal: AbortSignal, homework?: string): Promise<void> {
   const { hash } = window.location;
   const link = isDocumentLink(hash) ? hash : undefined;
@@ -93,7 +98,9 @@ export async function returnToAssignment(app: AppServices, digest: string, signa
     .catch(app.actions.reportChunkError);
 }
 
-/** Opens a URL's lesson, scene, logs or practice, and removes the parameter, so that a reload continues instead of starting over. */
+/**
+ * Opens a URL's lesson, scene, logs or practice, and removes the parameter, so that a reload continues instead of starting over.
+ */
 export async function openLinkedContent(app: AppServices, link: UrlLink, signal: AbortSignal): Promise<void> {
   const [open] = await Promise.all([loadOpener(link), whenStarted(app.runs.getState().run)]);
   removeUrlParams(CONTENT_PARAMS);
@@ -107,7 +114,9 @@ async function loadOpener({ kind }: UrlLink): Promise<(app: AppServices, id: str
   return (app, id, signal) => openContent(app, { kind, id }, signal);
 }
 
-/** Removes the link and the names of its switches from the URL, so that a reload continues the run instead of reopening the link. */
+/**
+ * Removes the link and the names of its switches from the URL, so that a reload continues the run instead of reopening the link.
+ */
 function removeLinkFromUrl(): void {
   const { pathname, search } = window.location;
   const others = search.replace(/([?&])unsafe=[^&]*&?/, '$1').replace(/[?&]$/, '');

@@ -19,7 +19,10 @@ interface UrlParams {
   readonly notes: string | undefined;
   /** `?live` opens the page for a real etcd cluster. */
   readonly isLive: boolean;
-  /** `?lesson=ID`, `?drill=ID`, `?scene=ID` or `?lab=SWITCH` opens that lesson, drill, scene or prepared run; `?logs=ROWS` the log editor; `?practice=KINDS,SEED` practice. */
+  /**
+   * `?lesson=ID`, `?drill=ID`, `?scene=ID` or `?lab=SWITCH` opens that lesson, drill, scene or prepared run; `?logs=ROWS` the log
+   * editor; `?practice=KINDS,SEED` practice.
+   */
   readonly contentLink: UrlLink | undefined;
 }
 

@@ -1,4 +1,7 @@
-/** Finds the keys, values and command lines that a sentence quotes, so that neither the glossary nor a browser's translator takes them for words. */
+/**
+ * Finds the keys, values and command lines that a sentence quotes, so that neither the glossary nor a browser's translator takes
+ * them for words.
+ */
 import type { ReactNode } from 'react';
 import { escapeRegExp } from '../../base/index.ts';
 

@@ -14,9 +14,9 @@ export function useFollowedKey(): string {
 }
 
 /**
- * The key whose value is shown below every member; '' if no member has it. A scenario with preset logs, like the Raft paper's cluster,
- * is about terms and indexes, so it shows no key until one is put. Up to a run's last stop it is the key of the newest put, which the
- * texts may name.
+ * The key whose value is shown below every member; '' if no member has it. A scenario with preset logs, like the Raft paper's
+ * cluster, is about terms and indexes, so it shows no key until one is put. Up to a run's last stop it is the key of the newest
+ * put, which the texts may name.
  */
 export function useShownKey(): string {
   return useFrame(useShownKeySelector());

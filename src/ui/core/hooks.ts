@@ -58,8 +58,9 @@ export function useRunState<T>(select: (state: RunState) => T, equal?: Equal<T>)
 }
 
 /**
- * Selects from the drawn frame whenever its discrete state changes. Its time and heartbeats may be earlier ones: compare the time with
- * `hasPassed`, or use {@link useTimedFrame} or {@link usePainter}. Pass `equal` (e.g. zustand's `shallow`) if `select` builds objects.
+ * Selects from the drawn frame whenever its discrete state changes. Its time and heartbeats may be earlier ones: compare the time
+ * with `hasPassed`, or use {@link useTimedFrame} or {@link usePainter}. Pass `equal` (e.g. zustand's `shallow`) if `select` builds
+ * objects.
  */
 export function useFrame<T>(select: (frame: Frame) => T, equal?: Equal<T>): T {
   const run = useRun();
@@ -149,8 +150,8 @@ export function usePainter(painter: Painter, rate: PaintRate = 'publish'): void 
 }
 
 /**
- * Like {@link useFrame}, for data that also changes with time alone. The frame is that of the latest publish tick, so a render between
- * ticks selects the same value. Otherwise a query keyed by the time would be repeated by the render of its own result.
+ * Like {@link useFrame}, for data that also changes with time alone. The frame is that of the latest publish tick, so a render
+ * between ticks selects the same value. Otherwise a query keyed by the time would be repeated by the render of its own result.
  */
 export function useTimedFrame<T>(select: (frame: Frame) => T, equal?: Equal<T>): T {
   const run = useRun();

@@ -3,7 +3,9 @@
 /** The `keyCode` of a key that an input method has processed. */
 const PROCESS_KEY_CODE = 229;
 
-/** Keeps an input method's keys from every other handler. Must be called before any other `keydown` listener is added to `window`. */
+/**
+ * Keeps an input method's keys from every other handler. Must be called before any other `keydown` listener is added to `window`.
+ */
 export function blockInputMethodKeys(): void {
   window.addEventListener('keydown', blockInputMethodKey, true);
 }

@@ -1,4 +1,6 @@
-/** Keeps forms working in a sandboxed frame. Without `allow-forms`, the browser fires no `submit` event, so the page dispatches it. */
+/**
+ * Keeps forms working in a sandboxed frame. Without `allow-forms`, the browser fires no `submit` event, so the page dispatches it.
+ */
 
 /** A page cannot read the sandbox flags of a frame from another origin, so every frame is treated as sandboxed. */
 export function isInFrame(): boolean {

@@ -21,7 +21,10 @@ export function showCallInStore({ arrangement }: AppServices, call: number): voi
   arrangement.dispatch({ type: 'showRegion', region: 'store' });
 }
 
-/** Keeps the current selection only until the next command is sent, in this branch or a new one, so that the chart goes on to draw that. */
+/**
+ * Keeps the current selection only until the next command is sent, in this branch or a new one, so that the chart goes on to draw
+ * that.
+ */
 export function deselectAtNextCommand({ branches, runs, selection }: AppServices): void {
   const { run, activity } = runs.getState();
   // A lesson's own commands must not replace the request that its stop names.

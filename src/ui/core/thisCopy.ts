@@ -1,4 +1,7 @@
-/** The capabilities of this copy of etcdscope. It is the site or the single file, and is opened from a host, from localhost or from disk. */
+/**
+ * The capabilities of this copy of etcdscope. It is the site or the single file, and is opened from a host, from localhost or from
+ * disk.
+ */
 
 import { SINGLE_FILE } from '../../workers/index.ts';
 import { hostParamsOf, withHostParams } from './hostQuery.ts';

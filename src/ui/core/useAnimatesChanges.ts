@@ -4,7 +4,10 @@ import type { RunState } from '../../workers/index.ts';
 import { useFrame, useMedia, useRunState } from './hooks.ts';
 import { REDUCED_MOTION } from './theme/mediaQueries.ts';
 
-/** The highest fixed speed at which changes are far enough apart to animate. The automatic speed slows down for each, except in a script. */
+/**
+ * The highest fixed speed at which changes are far enough apart to animate. The automatic speed slows down for each, except in a
+ * script.
+ */
 const MAX_SPEED = 1 / 4;
 /** With more requests open, one animation would not end before the next begins. */
 const MAX_OPEN_CALLS = 4;
@@ -13,8 +16,8 @@ const MAX_OPEN_CALLS = 4;
 export const CHANGE_TRANSITION = { duration: 0.25, ease: 'easeOut' } as const;
 
 /**
- * True if the playhead reached the published frame by a step forward or by slow playback, in a cluster that is not busy. It changes in
- * the same render as the values of `useFrame`. It stays true afterwards, so animate when a value changes, not when this does.
+ * True if the playhead reached the published frame by a step forward or by slow playback, in a cluster that is not busy. It changes
+ * in the same render as the values of `useFrame`. It stays true afterwards, so animate when a value changes, not when this does.
  */
 export function useAnimatesChanges(): boolean {
   const isReduced = useMedia(REDUCED_MOTION);

@@ -1,7 +1,7 @@
 /**
  * Protects clicks from changes of the page under the pointer, such as a late query result that scrolls a list. A click goes to the
- * pressed control even if that has moved away before the release. The second click of a double click is ignored if the control under
- * the pointer, or its label, has changed since the first.
+ * pressed control even if that has moved away before the release. The second click of a double click is ignored if the control
+ * under the pointer, or its label, has changed since the first.
  */
 import { useEffect } from 'react';
 

@@ -1,4 +1,7 @@
-/** Makes the writes of an IndexedDB transaction atomic even if issuing one of them throws, which would otherwise commit those before it. */
+/**
+ * Makes the writes of an IndexedDB transaction atomic even if issuing one of them throws, which would otherwise commit those before
+ * it.
+ */
 
 interface Transaction {
   readonly done: Promise<void>;

@@ -34,7 +34,9 @@ export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean):
     before = [];
   });
 
-  /** A run that failed through a simulator bug would fail again on every reload, so the last state before the failure stays stored. */
+  /**
+   * A run that failed through a simulator bug would fail again on every reload, so the last state before the failure stays stored.
+   */
   function canSave(run: Run): boolean {
     const { phase, isPartMissing } = run.state();
     return hasReplayed(run) && (phase !== 'failed' || isPartMissing);

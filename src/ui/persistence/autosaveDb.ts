@@ -61,7 +61,10 @@ export interface AutosaveDb {
   markAsStored(run: Run): void;
   /** Sets the digests that are written with this run from now on. */
   setDigests(run: Run, digests: StoredDigests): void;
-  /** Writes what has changed since the last time. After a rejection the next call writes it again. @param checkpoint a new one of this run */
+  /**
+   * Writes what has changed since the last time. After a rejection the next call writes it again.
+   * @param checkpoint a new one of this run
+   */
   write(run: Run, context: RunContext, checkpoint?: Checkpoint): Promise<void>;
   /** Like `write`, but stashes the changes synchronously because the page is unloading. */
   writeOnUnload(run: Run, context: RunContext): void;

@@ -1,6 +1,6 @@
 /**
- * The branch store: runs with their branches, by key. A key is a tab's name (its other branches), `saved <id>` (a saved run), or the key of a
- * recent run, which also has a summary. Writes are queued and retried; reads see queued writes.
+ * The branch store: runs with their branches, by key. A key is a tab's name (its other branches), `saved <id>` (a saved run), or
+ * the key of a recent run, which also has a summary. Writes are queued and retried; reads see queued writes.
  */
 import type { DBSchema, IDBPDatabase } from 'idb';
 import type { SerializedTree } from '../core/stores/branches.ts';
@@ -15,7 +15,9 @@ interface Schema extends DBSchema {
   readonly trees: { key: string; value: StoredRecord; indexes: { savedAt: number } };
 }
 
-/** Summaries share the object store: a new one would need a new database version, which locks out tabs that run an earlier release. */
+/**
+ * Summaries share the object store: a new one would need a new database version, which locks out tabs that run an earlier release.
+ */
 const SUMMARY_PREFIX = 'summary ';
 /** A temporary tree whose tab has no run any more is deleted after a day, ms. */
 const ORPHAN_LIFETIME_MS = 24 * 3_600_000;

@@ -18,8 +18,8 @@ export function versionConflict(): VersionConflict | undefined {
 }
 
 /**
- * Rejects if IndexedDB is unavailable, or on a {@link VersionConflict}. The connection closes when a newer release in another tab needs
- * to upgrade the database.
+ * Rejects if IndexedDB is unavailable, or on a {@link VersionConflict}. The connection closes when a newer release in another tab
+ * needs to upgrade the database.
  * @param upgrade creates the object stores added since `oldVersion`, which is 0 for a new database
  */
 export async function openDatabase<Schema extends DBSchema>(

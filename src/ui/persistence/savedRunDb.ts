@@ -27,8 +27,8 @@ export interface SavedRunDb {
 }
 
 /**
- * 52 random bits. An id must never be reused, because Undo (in any tab) and the stored branches still refer to a deleted run by it. Counting
- * on from the highest stored id would reuse it.
+ * 52 random bits. An id must never be reused, because Undo (in any tab) and the stored branches still refer to a deleted run by it.
+ * Counting on from the highest stored id would reuse it.
  */
 function newSavedId(): number {
   const [high = 0, low = 0] = crypto.getRandomValues(new Uint32Array(2));

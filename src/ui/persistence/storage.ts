@@ -1,6 +1,7 @@
 /**
- * Lists everything that the page stores in the browser, and is the only file that accesses web storage. The names and record formats
- * are released: a new format needs a migration or a new name. The first paint loads this file, so its imports must stay small.
+ * Lists everything that the page stores in the browser, and is the only file that accesses web storage. The names and record
+ * formats are released: a new format needs a migration or a new name. The first paint loads this file, so its imports must stay
+ * small.
  */
 import { array, arrayOf, boolean, integer, number, object, objectOf, optional, string } from './parsers.ts';
 import { attempt, createRecord, type EntryParser, type JsonRecord, type RecordOptions, type StorageItem } from './storedRecord.ts';
@@ -69,14 +70,20 @@ export const WEB_STORAGE = {
 
   /** The name under which this tab's run is autosaved. */
   tabName: textItem('sessionStorage', autosaveKey('etcdscope.tab')),
-  /** Present while a page uses the tab name. A reload finds it removed; a duplicate inherits it, even from a tab too busy to answer a ping. */
+  /**
+   * Present while a page uses the tab name. A reload finds it removed; a duplicate inherits it, even from a tab too busy to answer
+   * a ping.
+   */
   tabNameInUse: textItem('sessionStorage', 'etcdscope.tab.inUse'),
   /** The key of this tab's branch tree, if it has one, so that a reload knows without opening the branch database. */
   branchTreeKey: textItem('sessionStorage', autosaveKey('etcdscope.branches')),
   /** IndexedDB writes are lost on unload, so the last changes go here synchronously. The next page moves them into the database. */
   pendingAutosave: workKey('sessionStorage', autosaveKey('etcdscope.tail')),
   pendingBranches: workKey('sessionStorage', 'etcdscope.branches.tail.3'),
-  /** Left by pages with earlier versions of the branch database. Such a page reads its own even if it is locked out, so they are never written. */
+  /**
+   * Left by pages with earlier versions of the branch database. Such a page reads its own even if it is locked out, so they are
+   * never written.
+   */
   pendingBranchesVersion2: workKey('sessionStorage', 'etcdscope.branches.tail.2'),
   pendingBranchesVersion1: workKey('sessionStorage', 'etcdscope.branches.tail'),
   /** The step and answers of the tab's lesson. They belong to the tab: a page that opens another run offers to return to them. */

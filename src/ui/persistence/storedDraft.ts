@@ -1,4 +1,6 @@
-/** Persists the teacher's draft of an assignment in localStorage. Each field is an entry, since another tab may change the others. */
+/**
+ * Persists the teacher's draft of an assignment in localStorage. Each field is an entry, since another tab may change the others.
+ */
 import { deepEqual } from '../../base/index.ts';
 import type { ExerciseKind } from '../../practice/index.ts';
 import { arrayOf, boolean, objectOf, oneOf, optional, type Parser, string } from './parsers.ts';

@@ -1,6 +1,6 @@
 /**
- * A JSON record in web storage: a single value, or entries with ids. Each access rereads the key, which other tabs share, and a write
- * replaces only its own entry. What storage refuses stays in memory. The first paint loads this file.
+ * A JSON record in web storage: a single value, or entries with ids. Each access rereads the key, which other tabs share, and a
+ * write replaces only its own entry. What storage refuses stays in memory. The first paint loads this file.
  */
 import { guardUnload } from './guardUnload.ts';
 import { array, object, string } from './parsers.ts';

@@ -1,6 +1,6 @@
 /**
- * Gives each tab a name of its own, under which its run is persisted. A duplicated tab inherits the name with sessionStorage and must take a
- * new one. Web Locks detect that; on plain http and on disk, a flag in sessionStorage and a BroadcastChannel do.
+ * Gives each tab a name of its own, under which its run is persisted. A duplicated tab inherits the name with sessionStorage and
+ * must take a new one. Web Locks detect that; on plain http and on disk, a flag in sessionStorage and a BroadcastChannel do.
  */
 import { randomId } from '../core/stores/recentRuns.ts';
 import { thisCopy } from '../core/thisCopy.ts';

@@ -1,4 +1,6 @@
-/** Persistent storage. Without it a browser may delete the site's data when it needs space, and Safari after a week without a visit. */
+/**
+ * Persistent storage. Without it a browser may delete the site's data when it needs space, and Safari after a week without a visit.
+ */
 import { useEffect, useState } from 'react';
 
 /**

@@ -140,7 +140,9 @@ export function createBrowserHistory(
   };
 }
 
-/** The rows of the tutorial share an entry. So do the runs of one lesson, the attempts at one challenge, and the user's own runs. */
+/**
+ * The rows of the tutorial share an entry. So do the runs of one lesson, the attempts at one challenge, and the user's own runs.
+ */
 function continuesActivity(app: AppServices, replaced: Run): boolean {
   const { run, activity } = app.runs.getState();
   const before = activityToRestore(app, replaced);

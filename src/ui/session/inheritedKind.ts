@@ -8,7 +8,10 @@ export function inheritedKind({ runs }: AppServices): KindFields {
   return activity.type === 'free' || clusterKindOf(run.scenario) === 'paper' ? newClusterKind(run.scenario) : PRESET_FIELDS.etcd;
 }
 
-/** With PreVote and CheckQuorum, a new cluster also boots like etcd. No setting changes `boot`, so this is the way back to the default. */
+/**
+ * With PreVote and CheckQuorum, a new cluster also boots like etcd. No setting changes `boot`, so this is the way back to the
+ * default.
+ */
 export function newClusterKind({ boot, preVote, checkQuorum }: KindFields): KindFields {
   return { boot: preVote && checkQuorum ? 'etcd' : boot, preVote, checkQuorum };
 }

@@ -1,6 +1,7 @@
 /**
- * The latest request to open something wins. A request begins at the user's click, before anything is awaited, and aborts the signal
- * of the one before. Code that awaits a chunk, a file or a database passes its signal on, and checks it before it changes the page.
+ * The latest request to open something wins. A request begins at the user's click, before anything is awaited, and aborts the
+ * signal of the one before. Code that awaits a chunk, a file or a database passes its signal on, and checks it before it changes
+ * the page.
  */
 import type { AppServices } from '../core/appContext.tsx';
 import { perApp } from '../core/perApp.ts';

@@ -1,6 +1,6 @@
 /**
- * The predictions and advice that the page may state, as plain data, and the functions that make them. Each returns its claim only if
- * the model is certain of it, and otherwise none.
+ * The predictions and advice that the page may state, as plain data, and the functions that make them. Each returns its claim only
+ * if the model is certain of it, and otherwise none.
  */
 import type { Fault } from '../../sim/index.ts';
 import type { MemberFrame } from '../frame/frame.ts';
@@ -14,8 +14,8 @@ import { canServe, isAvailable, type RequestKind, servesImmediately, type Tolera
 /**
  * Each claim is about the `HORIZON` election timeouts after its frame, in which no fault is added or repaired except as it says.
  * Without PreVote, an event that it predicts may take `HORIZON_WITHOUT_PRE_VOTE`.
- * Members are ordinals. A request is a new put or linearizable get, from a client that is connected and authorized. It is *served* if
- * one of the attempts, of which the client starts one every election timeout, returns OK.
+ * Members are ordinals. A request is a new put or linearizable get, from a client that is connected and authorized. It is *served*
+ * if one of the attempts, of which the client starts one every election timeout, returns OK.
  */
 export type Claim =
   /** After `repairs`, a request at `member` is served; undefined: at some member. `isAtOnce`: the first attempt returns OK. */
@@ -35,7 +35,10 @@ export type Claim =
     }
   /** `member`, as the leader of `term`, commits the entry that it has at `index`; or it does not. */
   | { readonly type: 'commitsEntry' | 'entryBlocked'; readonly member: number; readonly term: number; readonly index: number }
-  /** In its present campaign and before `until`, `member` becomes the leader of `term`, or with `isPreVote` a candidate in it; or it does not. */
+  /**
+   * In its present campaign and before `until`, `member` becomes the leader of `term`, or with `isPreVote` a candidate in it; or it
+   * does not.
+   */
   | {
       readonly type: 'wins' | 'loses';
       readonly member: number;

@@ -1,6 +1,6 @@
 /**
- * Finds why a cluster without a leader elects none. It reads links, logs and configurations, which no campaign changes, so its answer
- * lasts until a fault or a repair.
+ * Finds why a cluster without a leader elects none. It reads links, logs and configurations, which no campaign changes, so its
+ * answer lasts until a fault or a repair.
  */
 
 import type { VoterShortage } from '../frame/changeTypes.ts';
@@ -19,11 +19,15 @@ import { guarantees } from './switches.ts';
 
 type ElectionFact =
   | ({ readonly type: 'tooFew' } & VoterShortage)
-  /** These voters reach a quorum, but have not applied the change that made them voters. `oldLogs` names the others that reach one. */
+  /**
+   * These voters reach a quorum, but have not applied the change that made them voters. `oldLogs` names the others that reach one.
+   */
   | { readonly type: 'unpromoted'; readonly names: readonly string[]; readonly oldLogs: readonly string[] }
   /** Only these voters reach a quorum, and too many of its logs are newer than theirs. Raft §5.4.1. */
   | { readonly type: 'oldLogs'; readonly names: readonly string[] }
-  /** The best-placed candidate gets its votes after `roundTrip`, when its election timer may have run out. Times are µs. Raft §5.6. */
+  /**
+   * The best-placed candidate gets its votes after `roundTrip`, when its election timer may have run out. Times are µs. Raft §5.6.
+   */
   | { readonly type: 'slow'; readonly roundTrip: number; readonly minTimeout: number; readonly maxTimeout: number };
 
 /** Without claims it is only a fact, and a leader may still be elected. */

@@ -62,7 +62,10 @@ export function hasPendingRequest({ frame }: Model, group: Group, change: CallFr
   );
 }
 
-/** Whether a configuration change has been requested of the group, or is in or on its way to one of its logs, and none of its members has applied it. */
+/**
+ * Whether a configuration change has been requested of the group, or is in or on its way to one of its logs, and none of its
+ * members has applied it.
+ */
 export const hasPendingChange = memoize((model: Model, group: Group): boolean => {
   if (hasPendingRequest(model, group, 'members')) return true;
   const { frame } = model;

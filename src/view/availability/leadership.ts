@@ -1,6 +1,7 @@
 /**
  * Questions about leadership. A `no` follows from counting every message that may arrive. A `yes` needs one of two arguments: the
- * leader cannot be deposed (`isStable`), or the group's links either work or are dead, so that Raft elects one (`electableMembers`).
+ * leader cannot be deposed (`isStable`), or the group's links either work or are dead, so that Raft elects one
+ * (`electableMembers`).
  */
 import { hasExpired, hasPassed, memoize, withHeartbeats } from '../frame/discreteState.ts';
 import type { Flight, MemberFrame } from '../frame/frame.ts';
@@ -150,8 +151,8 @@ export const isStable = memoize((model: Model, leader: MemberFrame): boolean => 
 });
 
 /**
- * Whether `old` leads an earlier term, and never learns of the present one, so that it never campaigns. With PreVote and CheckQuorum
- * both off, the followers of `leader` ignore its messages.
+ * Whether `old` leads an earlier term, and never learns of the present one, so that it never campaigns. With PreVote and
+ * CheckQuorum both off, the followers of `leader` ignore its messages.
  */
 function staysStaleLeader(model: Model, old: MemberFrame, leader: MemberFrame, following: Group): boolean {
   const { timing } = model.frame;
@@ -289,7 +290,10 @@ export function sourceOfNewerTerm(model: Model, old: MemberFrame): MemberFrame |
   );
 }
 
-/** The members of a later term whose reply would depose this leader. Unlike Figure 2, etcd sends it only with PreVote or CheckQuorum. */
+/**
+ * The members of a later term whose reply would depose this leader. Unlike Figure 2, etcd sends it only with PreVote or
+ * CheckQuorum.
+ */
 export function membersIgnoring(model: Model, old: MemberFrame): Group {
   const { members, timing } = model.frame;
   if (timing.preVote || timing.checkQuorum || !guarantees(model, 'termCheck') || !guarantees(model, 'stepDown')) return [];

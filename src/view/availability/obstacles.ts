@@ -34,8 +34,8 @@ export function minimalSubset<T>(items: readonly T[], isEnough: (some: readonly 
 }
 
 /**
- * The message and disk faults that have to end before `isPossible` holds, followed by any others without which they would do no harm.
- * Empty if it holds now, or if their end is not enough.
+ * The message and disk faults that have to end before `isPossible` holds, followed by any others without which they would do no
+ * harm. Empty if it holds now, or if their end is not enough.
  */
 export function obstaclesTo(model: Model, isPossible: (model: Model) => boolean): readonly ActionDescription[] {
   if ((model.rules.length === 0 && model.frame.faults.machines === undefined) || isPossible(model)) return [];

@@ -16,7 +16,9 @@ function mayHaveUnread(model: Model, member: MemberFrame): boolean {
   return isInFaultySync(model.frame, member) && canRun(model, member) !== 'no';
 }
 
-/** Whether the leader counts the voter for `index`: itself once synced, and another once its acknowledgement has arrived. Raft §5.3. */
+/**
+ * Whether the leader counts the voter for `index`: itself once synced, and another once its acknowledgement has arrived. Raft §5.3.
+ */
 export function isCounted(leader: MemberFrame, voter: MemberFrame, index: number): boolean {
   return (voter === leader ? leader.durableIndex : (leader.progress[voter.ordinal - 1]?.match ?? 0)) >= index;
 }

@@ -1,6 +1,6 @@
 /**
- * The model's facts about the present: who takes part, and who reaches whom. They predict nothing, because a link counts as long as it
- * may carry some type of message. Only direct links count, because Raft does not relay messages.
+ * The model's facts about the present: who takes part, and who reaches whom. They predict nothing, because a link counts as long as
+ * it may carry some type of message. Only direct links count, because Raft does not relay messages.
  */
 import { memoize, withHeartbeats } from '../frame/discreteState.ts';
 import type { ConfigFrame, Frame, MemberFrame } from '../frame/frame.ts';
@@ -11,7 +11,10 @@ import { conditionsOf, configOf, isVoterIn } from './members.ts';
 import { carries, isOpen } from './messages.ts';
 import { modelOf } from './model.ts';
 
-/** Why a member takes no part in a quorum. 'blocked': it waits for an fsync that outlasts an election timeout. 'joining': it has never run. */
+/**
+ * Why a member takes no part in a quorum. 'blocked': it waits for an fsync that outlasts an election timeout. 'joining': it has
+ * never run.
+ */
 export type Absence = 'stopped' | 'joining' | 'paused' | 'blocked';
 
 const absenceOfProcess = memoize((frame: Frame, member: MemberFrame): Absence | undefined => {

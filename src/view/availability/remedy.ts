@@ -69,7 +69,10 @@ export function remediesOf(model: Model, member?: MemberFrame, request: RequestK
   return [];
 }
 
-/** Describes sets of equal size as the members of all, and any few of the rest. If that would allow other sets, only the first is kept. */
+/**
+ * Describes sets of equal size as the members of all, and any few of the rest. If that would allow other sets, only the first is
+ * kept.
+ */
 function describeChoices(choices: readonly Faults[]): { readonly starts: readonly Starts[]; readonly choices: readonly Faults[] } {
   const [first = []] = choices;
   const always = first.filter((fault) => choices.every((some) => some.includes(fault)));

@@ -1,4 +1,7 @@
-/** Finds why no member reaches a majority. The list of changes, the headline, the quorum card, the hints and Why? all use this answer. */
+/**
+ * Finds why no member reaches a majority. The list of changes, the headline, the quorum card, the hints and Why? all use this
+ * answer.
+ */
 import type { VoterShortage } from '../frame/changeTypes.ts';
 import { memoize } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
@@ -15,8 +18,8 @@ import {
 } from './reach.ts';
 
 /**
- * Returns undefined if some member reaches a majority. Otherwise the cause is the first of these that costs the majority: stopped or
- * paused processes, links, stalled disks, slow disks. So a disk is blamed only if its repair would bring the majority back.
+ * Returns undefined if some member reaches a majority. Otherwise the cause is the first of these that costs the majority: stopped
+ * or paused processes, links, stalled disks, slow disks. So a disk is blamed only if its repair would bring the majority back.
  */
 export const voterShortageOf = memoize((frame: Frame): VoterShortage | undefined => {
   if (leaderWithQuorum(frame) !== undefined) return undefined;

@@ -13,7 +13,10 @@ export function isCommitStuck(model: Pick<Model, 'frame'>, { log, commitIndex, t
   return !guarantees(model, 'olderEntries') && commitIndex < logEnd(log) && logTerm(log, commitIndex + 1) < term;
 }
 
-/** Whether this leader has kept its role in a later term, and has no entry of that term. Until it has, it commits nothing and postpones reads. */
+/**
+ * Whether this leader has kept its role in a later term, and has no entry of that term. Until it has, it commits nothing and
+ * postpones reads.
+ */
 export function lacksOwnEntry(model: Pick<Model, 'frame'>, { log, term }: MemberFrame): boolean {
   return !guarantees(model, 'stepDown') && logTerm(log, logEnd(log)) < term;
 }

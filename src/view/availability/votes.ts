@@ -23,7 +23,9 @@ function hasVotedFor(voter: MemberFrame, member: MemberFrame): boolean {
   return member.role === 'candidate' && voter.vote === member.ordinal && voter.term === member.term;
 }
 
-/** Whether every vote of this voter arrives after the member's election timer has ended the campaign that asked for it. Raft §5.6. */
+/**
+ * Whether every vote of this voter arrives after the member's election timer has ended the campaign that asked for it. Raft §5.6.
+ */
 function isTooLate(model: Model, member: MemberFrame, voter: MemberFrame): boolean {
   const { environment, flights } = model.frame;
   const back = latencyOf(model, voter.ordinal, member.ordinal) - environment.jitter;

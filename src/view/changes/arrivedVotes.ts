@@ -1,4 +1,7 @@
-/** Finds the votes that have reached a winner. The trace has no tally row for the deciding vote, so the votes' messages are followed. */
+/**
+ * Finds the votes that have reached a winner. The trace has no tally row for the deciding vote, so the votes' messages are
+ * followed.
+ */
 import type { Row } from '../../sim/index.ts';
 import type { ClusterFacts } from '../frame/changeTypes.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';

@@ -1,4 +1,7 @@
-/** Compares a frame's members, leadership, majority and configuration with the facts from before. It does not ask what caused a difference. */
+/**
+ * Compares a frame's members, leadership, majority and configuration with the facts from before. It does not ask what caused a
+ * difference.
+ */
 
 import { hasLink, isFailedStart } from '../../sim/index.ts';
 import {

@@ -1,4 +1,7 @@
-/** Lists a command once, although it may make many calls: its start, a request that waits, and its result. The journal has only the calls. */
+/**
+ * Lists a command once, although it may make many calls: its start, a request that waits, and its result. The journal has only the
+ * calls.
+ */
 import { formatHex } from '../../base/index.ts';
 import {
   type CallAction,

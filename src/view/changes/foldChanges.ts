@@ -1,6 +1,7 @@
 /**
- * Folds the list of changes. A row that may change a fact marks its instant, and the facts are compared once all rows of that instant
- * are folded. Lateness is checked at a deadline that the rows determine. So the list does not depend on where the playhead has stopped.
+ * Folds the list of changes. A row that may change a fact marks its instant, and the facts are compared once all rows of that
+ * instant are folded. Lateness is checked at a deadline that the rows determine. So the list does not depend on where the playhead
+ * has stopped.
  */
 
 import { cloneChunks } from '../../base/index.ts';
@@ -178,7 +179,8 @@ function listChanges(fold: Fold, time: number, context: FoldContext): void {
     isLate(since, isObstructed = false) {
       // Behind a known obstacle, only the messages that are under way can still arrive.
       const allowance = isObstructed ? 4 * timing.slowestStep : lateAfter(timing);
-      // The first instant past it. A stop may be exactly that long after an action, and the run pauses before the instant of a stop.
+      // The first instant past it. A stop may be exactly that long after an action, and the run pauses before the instant of a
+      // stop.
       const deadline = since + allowance + 1;
       if (deadline > time) state.deadline = Math.min(state.deadline, deadline);
       return deadline <= time;

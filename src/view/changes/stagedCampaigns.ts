@@ -1,4 +1,7 @@
-/** Follows a campaign that the user has staged, until it has failed or a leader is elected. Any other failed pre-vote is routine, and is not listed. */
+/**
+ * Follows a campaign that the user has staged, until it has failed or a leader is elected. Any other failed pre-vote is routine,
+ * and is not listed.
+ */
 import { MESSAGE_CODE, ROW_KIND, type Row, SendRow } from '../../sim/index.ts';
 import { isActive, reachesQuorum } from '../availability/index.ts';
 import type { Fold } from '../fold/state.ts';

@@ -1,4 +1,6 @@
-/** Places a client history's operations as bars on a compressed time scale, in a row per client. Positions and widths are in ems. */
+/**
+ * Places a client history's operations as bars on a compressed time scale, in a row per client. Positions and widths are in ems.
+ */
 import type { HistoryOperation } from '../../sim/index.ts';
 import { type CompressedScale, createCompressedScale, type MinDistance } from './compressedScale.ts';
 

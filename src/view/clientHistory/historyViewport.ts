@@ -1,4 +1,6 @@
-/** The visible part of a client history's chart. It is anchored to a time, because positions change whenever operations are loaded. */
+/**
+ * The visible part of a client history's chart. It is anchored to a time, because positions change whenever operations are loaded.
+ */
 import type { CompressedScale } from './compressedScale.ts';
 
 export interface HistoryViewport {

@@ -1,4 +1,6 @@
-/** Finds what a client can do about a member that does not respond. Each piece of advice is a claim that the model has confirmed. */
+/**
+ * Finds what a client can do about a member that does not respond. Each piece of advice is a claim that the model has confirmed.
+ */
 import { canServe, claimSuccess, type Model, type RequestKind, remediesOf, servesImmediately } from '../availability/index.ts';
 import type { MemberFrame } from '../frame/frame.ts';
 import type { Advice } from './types.ts';

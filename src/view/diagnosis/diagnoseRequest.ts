@@ -1,4 +1,6 @@
-/** Diagnoses a request without a response: its recorded state, the obstacle in the frame, and the advice that the model confirms. */
+/**
+ * Diagnoses a request without a response: its recorded state, the obstacle in the frame, and the advice that the model confirms.
+ */
 import { canServe, memberFaultsOf, modelOf, type RequestKind } from '../availability/index.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { requestStateOf } from '../selectors/requestState.ts';

@@ -1,4 +1,7 @@
-/** Finds the fact that keeps a member from serving requests, if one fact does. Partial loss and single message types are named as faults instead. */
+/**
+ * Finds the fact that keeps a member from serving requests, if one fact does. Partial loss and single message types are named as
+ * faults instead.
+ */
 import {
   canCommit,
   configOf,

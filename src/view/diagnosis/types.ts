@@ -1,4 +1,6 @@
-/** The diagnosis of a request that gets no response, for the quorum card and the console's hints. Members are identified by name. */
+/**
+ * The diagnosis of a request that gets no response, for the quorum card and the console's hints. Members are identified by name.
+ */
 import type { ElectionObstacle, MemberShortage, Remedy, WithClaims } from '../availability/index.ts';
 import type { RequestState } from '../frame/callPhase.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';

@@ -119,7 +119,9 @@ function isStatedBy({ type, at }: Change, activity: ClusterActivity | undefined)
   );
 }
 
-/** Returns the data of a change's sentence, as of its time. Some changes have none, such as the end of one request among several. */
+/**
+ * Returns the data of a change's sentence, as of its time. Some changes have none, such as the end of one request among several.
+ */
 export function activityOf(frame: Frame, change: Exclude<Change, ActionChange>): ClusterActivity | undefined {
   const then = (): Frame => ({ ...frameAt(frame, change), calls: [], lockSessions: [] });
   switch (change.type) {

@@ -25,7 +25,9 @@ interface ChangeTraits {
   readonly isLasting?: true;
 }
 
-/** An action has the row `command` if it makes a request, `network` if it leaves a shape that needs words, and otherwise `action`. */
+/**
+ * An action has the row `command` if it makes a request, `network` if it leaves a shape that needs words, and otherwise `action`.
+ */
 const CHANGE_TABLE: Readonly<Record<Change['type'] | 'command' | 'network', ChangeTraits>> = {
   committedLoss: { rank: 'lostData', isWithheld: true, isLasting: true },
   writeLost: { rank: 'lostData', isWithheld: true, isLasting: true },

@@ -1,4 +1,7 @@
-/** Reads conditions from the frame, for the headline and for Now. A condition holds at the playhead, and is never looked up in the list of changes. */
+/**
+ * Reads conditions from the frame, for the headline and for Now. A condition holds at the playhead, and is never looked up in the
+ * list of changes.
+ */
 import { watchObstacleOf } from '../changes/watchChanges.ts';
 import { alarmAt } from '../frame/alarms.ts';
 import type { Frame } from '../frame/frame.ts';

@@ -1,6 +1,7 @@
 /**
- * Gives the headline's two lines for one change. An event is explained only by what the fold has recorded with it, so both lines stay
- * true. For a change that begins a condition, both lines are read from the frame, and there are none once the condition is over.
+ * Gives the headline's two lines for one change. An event is explained only by what the fold has recorded with it, so both lines
+ * stay true. For a change that begins a condition, both lines are read from the frame, and there are none once the condition is
+ * over.
  */
 
 import { unreachable } from '../../base/index.ts';

@@ -21,7 +21,10 @@ import type { LostWrite } from '../selectors/lostWrite.ts';
 /** Says who leads. The large line shows this status when the explanation has no `activity`. */
 export type LeaderStatus =
   | { readonly type: 'leads'; readonly leader: string; readonly term: number }
-  /** Several members consider themselves leader. `canCommit` is true if only `current` can commit, false if none can, and undefined if that is uncertain. */
+  /**
+   * Several members consider themselves leader. `canCommit` is true if only `current` can commit, false if none can, and undefined
+   * if that is uncertain.
+   */
   | {
       readonly type: 'twoLeaders';
       readonly leaders: number;
@@ -128,7 +131,9 @@ export type Rationale =
   | { readonly type: 'noElection'; readonly obstacle: ElectionObstacle }
   | { readonly type: 'firstTimer'; readonly member: string }
   | ({ readonly type: 'preVote'; readonly term: number } & VoteCount)
-  /** The candidate collects votes. Those of `votesInFlight` are on their way, and the members `unaware` have not heard of the term. */
+  /**
+   * The candidate collects votes. Those of `votesInFlight` are on their way, and the members `unaware` have not heard of the term.
+   */
   | ({ readonly type: 'votes'; readonly votesInFlight: readonly string[]; readonly unaware: readonly string[] } & VoteCount)
   | { readonly type: 'refused'; readonly refused: VoteRejection }
   | { readonly type: 'votesLost'; readonly losses: VoteLosses }
@@ -142,9 +147,9 @@ export type Rationale =
   | { readonly type: 'request'; readonly state: RequestState }
   | { readonly type: 'readChecks'; readonly leader: string; readonly claims: readonly Claim[] }
   /**
-   * The entry is committed. `claims`: the reachable members that do not know yet learn of it. `asked`: the member that will respond; undefined if
-   * it has stopped. `follows`: it is a follower, and must apply the entry first. `cannotHearLeader`: it has not learned of the commit and
-   * cannot hear the leader.
+   * The entry is committed. `claims`: the reachable members that do not know yet learn of it. `asked`: the member that will
+   * respond; undefined if it has stopped. `follows`: it is a follower, and must apply the entry first. `cannotHearLeader`: it has
+   * not learned of the commit and cannot hear the leader.
    */
   | {
       readonly type: 'onMajority';
@@ -211,7 +216,10 @@ export type Rationale =
   | { readonly type: 'joint'; readonly old: number; readonly new: number }
   /** The sentence says what still works during the alarm, and how to clear it. */
   | { readonly type: 'alarm'; readonly alarm: Alarm }
-  /** With `isBlocking`, these faults stop what the headline describes. Otherwise they are all active faults, and nothing is predicted. */
+  /**
+   * With `isBlocking`, these faults stop what the headline describes. Otherwise they are all active faults, and nothing is
+   * predicted.
+   */
   | { readonly type: 'faults'; readonly faults: readonly ActionDescription[]; readonly isBlocking: boolean }
   /** `old` leads the original cluster; `forced` was started with `--force-new-cluster`. */
   | { readonly type: 'splitBrain'; readonly old: string; readonly forced: string }
@@ -226,7 +234,10 @@ export type Rationale =
   | { readonly type: 'shuttingDown'; readonly member: string; readonly isLeader: boolean }
   | { readonly type: 'none' };
 
-/** The data of the two lines. Without an activity, the large line says who leads. Without a reason, `quorumReason` decides the small line. */
+/**
+ * The data of the two lines. Without an activity, the large line says who leads. Without a reason, `quorumReason` decides the small
+ * line.
+ */
 export interface Finding {
   readonly activity?: ClusterActivity | undefined;
   readonly why?: Rationale | undefined;

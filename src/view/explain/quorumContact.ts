@@ -5,7 +5,10 @@ import { hasPassed, withHeartbeats } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { hasQuorum } from '../frame/quorum.ts';
 
-/** Time since the latest response of the voter that completes a majority, µs, rounded down to 100 ms, or to 10 ms if the election timeout is below 500 ms. */
+/**
+ * Time since the latest response of the voter that completes a majority, µs, rounded down to 100 ms, or to 10 ms if the election
+ * timeout is below 500 ms.
+ */
 export function timeSinceQuorumContact(frame: Frame, leader: MemberFrame): number {
   const heardAt = (ordinal: number) => (ordinal === leader.ordinal ? frame.time : leader.heardAt[ordinal - 1] || leader.changedAt);
   const ordinals = withHeartbeats(frame).members.map(({ ordinal }) => ordinal);

@@ -1,4 +1,6 @@
-/** Fills the small line of a finding that has no reason of its own with the state of the quorum, if that is about the same subject. */
+/**
+ * Fills the small line of a finding that has no reason of its own with the state of the quorum, if that is about the same subject.
+ */
 import type { ClusterActivity, Rationale } from './explanation.ts';
 import { explainTolerance } from './faultTolerance.ts';
 import type { Situation } from './situation.ts';

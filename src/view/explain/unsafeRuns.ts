@@ -1,4 +1,6 @@
-/** The headline of an unsafe run states a breach of safety, and cites no rule that is off. Its predictions are left to the model. */
+/**
+ * The headline of an unsafe run states a breach of safety, and cites no rule that is off. Its predictions are left to the model.
+ */
 import { needsPaperCluster, type UnsafeSwitch } from '../../sim/index.ts';
 import { activeLeaders, isCommitStuck } from '../availability/index.ts';
 import type { Frame } from '../frame/frame.ts';

@@ -1,6 +1,6 @@
 /**
- * Looks up what an apply row did to keys and alarms. The page and the historian fill it from the same notes, and adding a note again
- * changes nothing, so their folds agree.
+ * Looks up what an apply row did to keys and alarms. The page and the historian fill it from the same notes, and adding a note
+ * again changes nothing, so their folds agree.
  */
 import { ApplyRow, type ChangeNote, type Row, type StoreNote } from '../../sim/index.ts';
 import { append } from './logTables.ts';

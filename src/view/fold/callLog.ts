@@ -1,6 +1,6 @@
 /**
- * Records what results are derived from: the ended calls, except the workload's, and when each entry was first committed and applied.
- * The log is plain data, and part of a checkpoint. The index is rebuilt from it.
+ * Records what results are derived from: the ended calls, except the workload's, and when each entry was first committed and
+ * applied. The log is plain data, and part of a checkpoint. The index is rebuilt from it.
  */
 
 import { type Chunks, chunkPush, chunkSlice, cloneChunks, createChunks } from '../../base/index.ts';

@@ -28,7 +28,9 @@ export function withContents(fold: Fold, flight: Flight): Flight {
   return { ...flight, refusal: oldest?.refusal };
 }
 
-/** The term of the entry at `index` while the member led `term`. A leader only appends, and only entries of its own term. Raft §5.3. */
+/**
+ * The term of the entry at `index` while the member led `term`. A leader only appends, and only entries of its own term. Raft §5.3.
+ */
 function leaderEntryTerm({ elected, log }: FoldedMember, { term, index }: Flight): number {
   return logTerm(elected?.term === term ? elected.log : log, index) || term;
 }

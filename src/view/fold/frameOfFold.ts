@@ -1,4 +1,6 @@
-/** Builds a frame from the fold alone. `../frameBuilder.ts` adds the recording's tables, and reuses the parts that have not changed. */
+/**
+ * Builds a frame from the fold alone. `../frameBuilder.ts` adds the recording's tables, and reuses the parts that have not changed.
+ */
 import { cloneChunks } from '../../base/index.ts';
 import type { ConfigFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { quorumOf } from '../frame/quorum.ts';

@@ -48,7 +48,8 @@ export function endLockCall(fold: Fold, call: CallFrame | undefined): void {
     if (each.key !== key || call.begunAt < (each.streamFailedAt ?? 0)) return each;
     if (call.state !== 'ok') return { ...each, streamFailedAt: call.endedAt };
     if (fold.faults.pausedClients.includes(call.client)) return each;
-    // A late response does not revive a session that the client has given up. A later request shows that it has not, until its next poll.
+    // A late response does not revive a session that the client has given up. A later request shows that it has not, until its next
+    // poll.
     const deadline = keepAliveDeadline(each);
     const validUntil = call.begunAt <= deadline ? deadline : call.begunAt + POLL_INTERVAL;
     return call.endedAt >= validUntil ? each : { ...each, renewalCall: call.id, renewedAt: call.endedAt };

@@ -1,6 +1,6 @@
 /**
- * Builds the lookup tables for the contents of the log. Members share one set for as long as they apply the same changes. A forced new
- * cluster begins another, and so does a member whose store departs from its tables, which takes a wipe or an unsafe switch.
+ * Builds the lookup tables for the contents of the log. Members share one set for as long as they apply the same changes. A forced
+ * new cluster begins another, and so does a member whose store departs from its tables, which takes a wipe or an unsafe switch.
  */
 
 import { deepEqual } from '../../base/index.ts';
@@ -65,7 +65,10 @@ export function addToTables(
   }
 }
 
-/** A quorum that has forgotten a term may use it again. Earlier frames, and the members that have the earlier entries, keep their texts. */
+/**
+ * A quorum that has forgotten a term may use it again. Earlier frames, and the members that have the earlier entries, keep their
+ * texts.
+ */
 function addText(versions: TextVersion[], entry: EntryRecord): void {
   const { term, index, time } = entry;
   const latest = versions.at(-1)?.texts ?? new Map();

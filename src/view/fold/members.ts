@@ -312,8 +312,8 @@ function foldConfig(fold: Fold, config: ConfigFrame, reporter: FoldedMember): vo
     if (!after.includes(i + 1)) Object.assign(member, { isAdded: false, isReAdded: false });
     else if (before.includes(i + 1)) return;
     else if (member.startedAt === undefined) Object.assign(member, { isAdded: true, config: undefined });
-    // It runs, or has exited by itself. Running members also enter the configuration in a bootstrap, in term 1, and when they replay
-    // their own log.
+    // It runs, or has exited by itself. Running members also enter the configuration in a bootstrap, in term 1, and when they
+    // replay their own log.
     else member.isReAdded = member !== reporter && (member.health !== 'up' || Math.max(member.term, reporter.term) > 1);
   });
   fold.config = config;

@@ -100,7 +100,10 @@ export interface CallIndex {
   /** For each call with a `step`, the ended calls of its command; and those of each client's latest such command. */
   readonly callsOfCommand: Map<number, readonly EndedCall[]>;
   readonly latestCommands: Map<number, EndedCall[]>;
-  /** The calls other than automatic keep-alives, and the writes whose clients do not know their effect; in the order in which they ended. */
+  /**
+   * The calls other than automatic keep-alives, and the writes whose clients do not know their effect; in the order in which they
+   * ended.
+   */
   readonly commands: EndedCall[];
   readonly unknownWrites: EndedCall[];
   /** The txns that their member has refused because of a read, which the other members skip. */

@@ -84,8 +84,9 @@ export type ResultFacts =
       /** A writing txn has failed with an error that one of its gets may have caused. */
       readonly refusedRead?: 'compacted' | 'futureRevision' | 'permissionDenied';
       /**
-       * 'none': a read, or a refused write. The client cannot tell the others apart. 'applied': it wrote `revision`; 'committed': its
-       * entry was applied and changed no key; 'lost': its entry can never be committed; 'diverged': only the other members apply it.
+       * 'none': a read, or a refused write. The client cannot tell the others apart. 'applied': it wrote `revision`; 'committed':
+       * its entry was applied and changed no key; 'lost': its entry can never be committed; 'diverged': only the other members
+       * apply it.
        */
       readonly effect: 'none' | 'unknown' | 'applied' | 'committed' | 'lost' | 'diverged';
     }

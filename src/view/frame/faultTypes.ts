@@ -22,7 +22,9 @@ export interface ActiveFaults {
 }
 
 export interface PartitionOrigin {
-  /** The links of the one action that partitioned the network, also if some have been healed since. They decide the members' seats. */
+  /**
+   * The links of the one action that partitioned the network, also if some have been healed since. They decide the members' seats.
+   */
   readonly originalLinks?: Links;
 }
 

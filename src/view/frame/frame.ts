@@ -145,7 +145,9 @@ export interface MemberFrame {
   readonly wasWiped?: boolean | undefined;
   /** Its log has entries that were committed, but that a later leader lacks: the first index, and the texts for its own log. */
   readonly lost?: { readonly from: number; readonly texts: Frame['texts'] } | undefined;
-  /** How long its last process had had its term when it ended, or began an fsync that never returned, µs. Undefined: since its boot. */
+  /**
+   * How long its last process had had its term when it ended, or began an fsync that never returned, µs. Undefined: since its boot.
+   */
   readonly termAgeAtStop?: number | undefined;
   /** Its machine is gone, and never starts again. */
   readonly isDestroyed?: boolean | undefined;
@@ -182,7 +184,9 @@ export interface Flight {
   readonly from: number;
   readonly to: number;
   readonly term: number;
-  /** Appends: index of the last entry carried, or of the preceding one; acks: the index accepted; snapshots: their index; else 0. */
+  /**
+   * Appends: index of the last entry carried, or of the preceding one; acks: the index accepted; snapshots: their index; else 0.
+   */
   readonly index: number;
   /** Entries carried. */
   readonly count: number;
@@ -362,7 +366,10 @@ export interface Frame {
   readonly internalWrites: readonly InternalWrite[];
   /** Entries by `${term}/${index}`: read with `entryText`. Grows; shared by all frames. */
   readonly texts: ReadonlyMap<string, EntryText>;
-  /** Index of the entry that created each revision of the latest leader's store; see `tablesOn` for another's. Grows; shared by all frames. */
+  /**
+   * Index of the entry that created each revision of the latest leader's store; see `tablesOn` for another's. Grows; shared by all
+   * frames.
+   */
   readonly revisions: ReadonlyMap<number, number>;
   /** The inverse of `revisions`: the revision that the entry at an index created. Grows; shared by all frames. */
   readonly revisionAt: ReadonlyMap<number, number>;

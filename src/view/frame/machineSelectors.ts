@@ -28,7 +28,9 @@ export function timingOf(frame: Frame, ordinal: number): RaftTiming {
   return { ...frame.timing, heartbeat: scale(frame.timing.heartbeat), electionTimeout: scale(frame.timing.electionTimeout) };
 }
 
-/** Whether etcd's Ready loop waits for an fsync on a faulty disk. The member then sends nothing, applies nothing and does not tick. */
+/**
+ * Whether etcd's Ready loop waits for an fsync on a faulty disk. The member then sends nothing, applies nothing and does not tick.
+ */
 export function isInFaultySync(
   { faults }: Pick<Frame, 'faults'>,
   { ordinal, health, since }: Pick<MemberFrame, 'ordinal' | 'health' | 'since'>,

@@ -1,4 +1,6 @@
-/** The statements that each unsafe switch makes untrue: rules, guarantees of the availability model, and reasons in the headline. */
+/**
+ * The statements that each unsafe switch makes untrue: rules, guarantees of the availability model, and reasons in the headline.
+ */
 import type { UnsafeSwitch } from '../../sim/index.ts';
 
 export type Guarantee =

@@ -1,4 +1,7 @@
-/** The files of a data directory at the prompt. Those of a restored one hold the snapshot and the flags; all others are empty placeholders. */
+/**
+ * The files of a data directory at the prompt. Those of a restored one hold the snapshot and the flags; all others are empty
+ * placeholders.
+ */
 import type { Bytes } from '../../base/index.ts';
 import type { MemberFrame } from '../frame/frame.ts';
 

@@ -1,4 +1,6 @@
-/** The operator's files as plain data, which autosave stores. Deleted files stay, so that a branch from an earlier time has them. */
+/**
+ * The operator's files as plain data, which autosave stores. Deleted files stay, so that a branch from an earlier time has them.
+ */
 import type { Bytes } from '../../base/index.ts';
 import type { SimTime } from '../../sim/index.ts';
 import type { FileTree } from './dataDirectory.ts';

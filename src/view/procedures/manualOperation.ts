@@ -1,6 +1,6 @@
 /**
- * The operator's side of a challenge with `manual: true`: one set of files for all consoles, which includes the members' data directories.
- * File commands and fault lines pass through it, on the page and in the lesson compiler.
+ * The operator's side of a challenge with `manual: true`: one set of files for all consoles, which includes the members' data
+ * directories. File commands and fault lines pass through it, on the page and in the lesson compiler.
  */
 import { fail, ok, type Result } from '../../base/index.ts';
 import type { Fault, Scenario, SimTime } from '../../sim/index.ts';

@@ -14,8 +14,9 @@ export interface Restore {
 }
 
 /**
- * The ordinals that `--initial-cluster` names, by host or else by name. An entry that names none, such as `m1=http://10.0.0.1:2380`,
- * gets the first free machine that is not destroyed. Without the flag: the scenario's initial members that are not destroyed.
+ * The ordinals that `--initial-cluster` names, by host or else by name. An entry that names none, such as
+ * `m1=http://10.0.0.1:2380`, gets the first free machine that is not destroyed. Without the flag: the scenario's initial members
+ * that are not destroyed.
  */
 export function membersToRestore({ members }: Frame, scenario: Scenario, initialCluster: string | undefined): readonly number[] {
   const machines = Array.from({ length: MAX_MEMBERS }, (_, i) => i + 1).filter((ordinal) => !members[ordinal - 1]?.isDestroyed);

@@ -154,7 +154,9 @@ export type QuorumStatusData =
       readonly diagnosis: Diagnosis;
       /** The member certainly serves no such request. */
       readonly fails: boolean;
-      /** `safe`: not committed, but every member that can be elected has it. `safeButBlocked`: and no present leader can commit it. */
+      /**
+       * `safe`: not committed, but every member that can be elected has it. `safeButBlocked`: and no present leader can commit it.
+       */
       readonly outcome: WriteOutcome | 'safe' | 'safeButBlocked';
       readonly claims: readonly Claim[];
     }

@@ -47,7 +47,10 @@ export function isMissedBy(frame: Frame, entry: EntryRecord, { result, generatio
   return committedAt < result.begunAt && settledFateOf(frame, entry) === 'committed';
 }
 
-/** Whether a leader has reused committed indexes, up to `index` or beyond, by the end of a call. The call log then mixes two histories. */
+/**
+ * Whether a leader has reused committed indexes, up to `index` or beyond, by the end of a call. The call log then mixes two
+ * histories.
+ */
 export function isOverwritten({ callIndex, losses }: Frame, { result, generation }: EndedCall, index = 0): boolean {
   if (losses?.some(({ since, to }) => since <= result.at && to >= index)) return true;
   return callIndex.log.terms.some(

@@ -1,4 +1,7 @@
-/** Finds a false compare of a failed txn. The response does not name one, so they are evaluated against the recorded changes of keys. */
+/**
+ * Finds a false compare of a failed txn. The response does not name one, so they are evaluated against the recorded changes of
+ * keys.
+ */
 import { formatHex, truncate, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import { type Compare, pairHolds } from '../../engine/kv/index.ts';
 import { MAX_NOTED_VALUE_SIZE } from '../../sim/index.ts';

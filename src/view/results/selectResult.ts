@@ -1,4 +1,7 @@
-/** Selects results at a frame, and adds the facts that a response lacks: entry, version, staleness, and the effect of a failed write. */
+/**
+ * Selects results at a frame, and adds the facts that a response lacks: entry, version, staleness, and the effect of a failed
+ * write.
+ */
 
 import { firstWhere } from '../../base/index.ts';
 import type { EntryRecord, HistoryOperation } from '../../sim/index.ts';

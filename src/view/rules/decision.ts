@@ -42,7 +42,10 @@ interface TermCheck {
   currentTerm: number;
 }
 
-/** `isForced`: the user made the timer expire. `term` is the one before the campaign. `leader` (0 = none) was last heard `silence` ago. */
+/**
+ * `isForced`: the user made the timer expire. `term` is the one before the campaign. `leader` (0 = none) was last heard `silence`
+ * ago.
+ */
 interface Timeout {
   timeout: SimTime;
   isForced: boolean;
@@ -81,7 +84,9 @@ interface ValuesByRule {
   snapshotSend: { to: number; firstIndex: number };
   /** A snapshot of an older term is not answered. */
   snapshotTerm: TermCheck;
-  /** It decides if the log is kept, because the snapshot's last entry is `committed` here or `inLog`. `commit` is the earlier one. */
+  /**
+   * It decides if the log is kept, because the snapshot's last entry is `committed` here or `inLog`. `commit` is the earlier one.
+   */
   snapshotRetain: { snapshot: LogPosition; commit: number; reason: 'committed' | 'inLog' | undefined };
   /** `lastIndex` is that of the discarded log. */
   snapshotReplace: { snapshot: LogPosition; lastIndex: number };
@@ -95,7 +100,10 @@ interface ValuesByRule {
 
   /** `term` is the new one. */
   startElection: { term: number; last: LogPosition };
-  /** A vote was counted. It always decides; `config.quorum` is the quorum that the member used. Only a switch counts a vote of an `olderTerm`. */
+  /**
+   * A vote was counted. It always decides; `config.quorum` is the quorum that the member used. Only a switch counts a vote of an
+   * `olderTerm`.
+   */
   winElection: VoteCount & { term: number; isWon: boolean; olderTerm?: number };
   /** A candidate or pre-candidate heard from the leader of its own term. */
   leaderFound: { leader: number; term: number };

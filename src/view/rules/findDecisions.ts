@@ -45,8 +45,8 @@ export function decisionsOfStep(log: EventLog, previousStop: SimTime, playhead: 
 }
 
 /**
- * A script's step does not stop where a follower accepts entries, but at the fsync after it, so an fsync is preceded by the checks of
- * the request whose result it has made durable.
+ * A script's step does not stop where a follower accepts entries, but at the fsync after it, so an fsync is preceded by the checks
+ * of the request whose result it has made durable.
  */
 function withContext(log: EventLog, main: Decision): Decision {
   return withApplies(log, { ...main, uses: [...persistedUses(log, main), ...main.uses] });

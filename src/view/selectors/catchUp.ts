@@ -8,7 +8,10 @@ import { isRoutineTraffic } from '../frame/workload.ts';
 /** A member counts as catching up from this many entries behind; fewer are normally in flight. */
 const CATCH_UP_LAG = 4;
 
-/** How a lagging member catches up. Undefined if it is up to date, or if it is not certain that it does and no snapshot is on its way. */
+/**
+ * How a lagging member catches up. Undefined if it is up to date, or if it is not certain that it does and no snapshot is on its
+ * way.
+ */
 export function catchUp(frame: Frame, member: MemberFrame): 'snapshot' | 'log' | undefined {
   const leader = leaderWithQuorum(frame);
   if (leader === undefined || leader === member || !reaches(frame, leader, member)) return undefined;

@@ -60,8 +60,8 @@ function hasSlowLink(frame: Frame): boolean {
 }
 
 /**
- * Whether a process recently started or stopped behind a cut that its peer had not noticed yet. The peer may then still count the old
- * connection, which the frame does not record.
+ * Whether a process recently started or stopped behind a cut that its peer had not noticed yet. The peer may then still count the
+ * old connection, which the frame does not record.
  */
 function hasUnnoticedRestart(frame: Frame): boolean {
   const { members, linkCutAt } = frame;

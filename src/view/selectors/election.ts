@@ -103,7 +103,10 @@ export function isCampaigning(frame: Frame, member: MemberFrame): boolean {
   return (member.role === 'candidate' || member.role === 'preCandidate') && isActive(frame, member);
 }
 
-/** Whether the member's campaign had failed before the latest heal or change of leadership. Its failure does not explain the present. */
+/**
+ * Whether the member's campaign had failed before the latest heal or change of leadership. Its failure does not explain the
+ * present.
+ */
 export function hasFailedEarlier(frame: Frame, member: MemberFrame): boolean {
   const { lastFault, leadershipChangedAt = 0 } = frame;
   const since = Math.max(leadershipChangedAt, lastFault?.description.is === 'heal' ? lastFault.at : 0);

@@ -76,7 +76,10 @@ export function finalFateOf(
 /** A call's entry, and the member that was asked. */
 export type CallEntry = Pick<CallFrame, 'member' | 'term' | 'index'>;
 
-/** The fate of a call's entry. A cluster that was replaced reuses the new one's terms and indexes, so there only the member's log counts. */
+/**
+ * The fate of a call's entry. A cluster that was replaced reuses the new one's terms and indexes, so there only the member's log
+ * counts.
+ */
 export function callFateOf(frame: Frame, { member, term, index }: CallEntry): EntryFate {
   const endpoint = frame.members[member - 1];
   if (endpoint?.former === undefined) return fateOf(frame, term, index);

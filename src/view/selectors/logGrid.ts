@@ -20,7 +20,9 @@ import { lockStatusOf } from './lockStatus.ts';
 /** The leader icon: solid for the current leader, hollow for a deposed leader that does not know it yet. */
 export type LeaderMarkStyle = 'none' | 'current' | 'stale';
 
-/** An entry of a `lock` or `elect` command. A request is `asked` until it is applied, which decides whether its client has to wait. */
+/**
+ * An entry of a `lock` or `elect` command. A request is `asked` until it is applied, which decides whether its client has to wait.
+ */
 interface LockEntry extends Pick<LockContender, 'kind' | 'client'> {
   readonly step: 'asked' | 'holding' | 'waiting' | 'released';
 }

@@ -71,7 +71,9 @@ function hasStopped({ health }: MemberFrame): boolean {
   return health === 'stopped' || health === 'threw';
 }
 
-/** A write has this outcome when its client stops waiting. It is `none` if the request is not a write, or if no member has read it. */
+/**
+ * A write has this outcome when its client stops waiting. It is `none` if the request is not a write, or if no member has read it.
+ */
 export type WriteOutcome = 'committed' | 'lost' | 'open' | 'none';
 
 export function writeOutcomeOf(frame: Frame, call: CallFrame): WriteOutcome {

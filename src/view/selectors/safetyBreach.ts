@@ -1,4 +1,7 @@
-/** Detects the states of an unsafe run or a forced cluster that Raft rules out. The headline and the quorum status would misread them. */
+/**
+ * Detects the states of an unsafe run or a forced cluster that Raft rules out. The headline and the quorum status would misread
+ * them.
+ */
 
 import { isActive, reaches, reachesQuorum } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';

@@ -15,7 +15,10 @@ export const statedNetworkOf = memoize((frame: Frame): NetworkShape | undefined 
   return isConnectedAsShaped(frame, shape) ? shape : { type: 'links', otherCuts };
 });
 
-/** Also undefined for a single cut link and for a clean split in two. Those are plain to see, so the page tells their effects instead. */
+/**
+ * Also undefined for a single cut link and for a clean split in two. Those are plain to see, so the page tells their effects
+ * instead.
+ */
 export function complexNetworkOf(frame: Frame): NetworkShape | undefined {
   return cutPairs(frame) > 1 && !isSplitInTwo(frame) ? statedNetworkOf(frame) : undefined;
 }

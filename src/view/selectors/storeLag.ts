@@ -45,7 +45,9 @@ export function haveRevisionsDiverged({ callIndex, entryOfCall, revisionAt, newC
   );
 }
 
-/** Undefined if it is down, or the trace does not tell: in a restored store before its first write, and after a txn has diverged. */
+/**
+ * Undefined if it is down, or the trace does not tell: in a restored store before its first write, and after a txn has diverged.
+ */
 export function memberRevision(frame: Frame, member: MemberFrame): number | undefined {
   if (member.health !== 'up' || haveRevisionsDiverged(frame)) return undefined;
   const { revisionAt } = tablesOn(frame, member);

@@ -24,7 +24,10 @@ export function mainVoteRejection(frame: Frame, candidate: MemberFrame): VoteRej
   return toVoteRejection(frame, candidate, followers[0] ?? first, followers);
 }
 
-/** A voter can follow its leader beyond the election timeout, because it counts ticks, and misses them in fsync, in a pause or with a slow clock. */
+/**
+ * A voter can follow its leader beyond the election timeout, because it counts ticks, and misses them in fsync, in a pause or with
+ * a slow clock.
+ */
 function overdueCause({ timing }: Frame, refusal: Refusal): 'fsync' | 'ticks' | undefined {
   if (refusal.type !== 'hearsLeader' || refusal.ago <= timing.electionTimeout) return undefined;
   return refusal.wasBlocked === true ? 'fsync' : 'ticks';

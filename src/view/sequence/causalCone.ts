@@ -1,6 +1,6 @@
 /**
- * The causal past and future of an event under Lamport's happens-before relation: the order on each lane, and each delivered message.
- * All events of one instant on a lane count as one step.
+ * The causal past and future of an event under Lamport's happens-before relation: the order on each lane, and each delivered
+ * message. All events of one instant on a lane count as one step.
  */
 import type { Lane } from './events.ts';
 import { firstIdAfter, firstIdFrom } from './readEvents.ts';
@@ -16,7 +16,10 @@ export interface CausalCone {
   pastUntil(lane: Lane): number;
   /** The first instant on a lane that the event happened before; Infinity if there is none. */
   futureFrom(lane: Lane): number;
-  /** Whether an event is in the past or the future. A message is in the past if it arrived there, and in the future if it was sent there. */
+  /**
+   * Whether an event is in the past or the future. A message is in the past if it arrived there, and in the future if it was sent
+   * there.
+   */
   includes(id: number): boolean;
 }
 

@@ -1,4 +1,6 @@
-/** The events of the sequence diagram and the event list, as plain records. Times are virtual µs; members and clients are ordinals. */
+/**
+ * The events of the sequence diagram and the event list, as plain records. Times are virtual µs; members and clients are ordinals.
+ */
 import type { Fault, LossEffect, MessageFaultEffect, Row, StopReason } from '../../sim/index.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { FlightKind, Role } from '../frame/frame.ts';

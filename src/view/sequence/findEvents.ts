@@ -35,7 +35,9 @@ export function findAppend(index: SequenceIndex, term: number, entry: number): S
   return id === undefined ? undefined : sequenceEventAt(index, id);
 }
 
-/** The event that a causal event is drawn as. A message's arrival or loss is part of its arrow, and a call's action is its request. */
+/**
+ * The event that a causal event is drawn as. A message's arrival or loss is part of its arrow, and a call's action is its request.
+ */
 export function findEventOfRef(index: SequenceIndex, ref: EventRef): SequenceEvent | undefined {
   const action = index.recording.actions.get(Number(/^action:(\d+)$/.exec(ref.id)?.[1]));
   if (action?.type === 'call') return findRequest(index, action.call);

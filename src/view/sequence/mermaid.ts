@@ -37,7 +37,10 @@ export function mermaidText(
   return `${[...mermaidLines(index, range, filter, labels, until)].join('\n')}\n`;
 }
 
-/** The lines of the events that begin in the range. Clients come first, then the members. Events and losses after `until` are left out. */
+/**
+ * The lines of the events that begin in the range. Clients come first, then the members. Events and losses after `until` are left
+ * out.
+ */
 export function* mermaidLines(
   index: SequenceIndex,
   range: TimeRange,

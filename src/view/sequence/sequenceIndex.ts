@@ -162,8 +162,8 @@ function reserve(index: SequenceIndex, added: number): void {
 }
 
 /**
- * Within an instant, the trace has a member's messages first and its role last, which reads as an acknowledgement before its fsync and
- * an append before the election. The events are in causal order instead: actions and roles (0), the log (1), messages (2).
+ * Within an instant, the trace has a member's messages first and its role last, which reads as an acknowledgement before its fsync
+ * and an append before the election. The events are in causal order instead: actions and roles (0), the log (1), messages (2).
  */
 function phaseOf(rows: RowBatch, i: number): number {
   switch (rows.kind[i]) {

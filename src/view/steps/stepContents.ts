@@ -1,6 +1,6 @@
 /**
- * Assigns the events of a run to the steps of Next step and Previous step. A step's time depends only on earlier events, so stepping
- * at live never has to simulate past it, and both directions find the same steps.
+ * Assigns the events of a run to the steps of Next step and Previous step. A step's time depends only on earlier events, so
+ * stepping at live never has to simulate past it, and both directions find the same steps.
  */
 import {
   type CausalEvent,
@@ -34,7 +34,9 @@ const LOOKBACK = SECOND;
 /** The events that are a step without a decision. */
 const STEP_EVENTS: readonly EventKind[] = ['action', 'boot', 'stop', 'response', 'end'];
 
-/** The items of the steps from `from` on, by the step's time, from the events before `to`. A step at or after `to` is incomplete. */
+/**
+ * The items of the steps from `from` on, by the step's time, from the events before `to`. A step at or after `to` is incomplete.
+ */
 export function stepContents(log: EventLog, from: SimTime, to: SimTime): Map<SimTime, StepItem[]> {
   const steps = new Map<SimTime, StepItem[]>();
   const delayOf = createDelays(log);
@@ -80,8 +82,8 @@ export function isNotable(use: RuleUse, { uses }: Decision): boolean {
 }
 
 /**
- * Returns a function to call with each event in order: how much later its step is. A receipt waits for the last copy of its broadcast,
- * and its effects by the same time, so that the members' equal decisions fall into one step.
+ * Returns a function to call with each event in order: how much later its step is. A receipt waits for the last copy of its
+ * broadcast, and its effects by the same time, so that the members' equal decisions fall into one step.
  */
 function createDelays(log: EventLog): (event: CausalEvent) => SimTime {
   const delayed = new Map<string, { readonly receivedAt: SimTime; readonly delay: SimTime }>();
@@ -137,8 +139,9 @@ interface HeartbeatRound {
 }
 
 /**
- * Returns a function to call with each event in order: whether it sends or receives the heartbeats of an idle cluster. There the next
- * decision may be minutes away. A leader that is partitioned or lacks a majority is not idle, and steps go on to what follows from that.
+ * Returns a function to call with each event in order: whether it sends or receives the heartbeats of an idle cluster. There the
+ * next decision may be minutes away. A leader that is partitioned or lacks a majority is not idle, and steps go on to what follows
+ * from that.
  */
 function createHeartbeatFilter(log: EventLog): (event: CausalEvent, isQuiet: boolean) => boolean {
   const rounds = new Map<number, HeartbeatRound>();

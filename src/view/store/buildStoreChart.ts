@@ -1,4 +1,6 @@
-/** Builds the chart's data from an MVCC store. It needs no cluster. It lists all keys once, and reads versions only in the window. */
+/**
+ * Builds the chart's data from an MVCC store. It needs no cluster. It lists all keys once, and reads versions only in the window.
+ */
 import { type Bytes, formatHex, truncate, ZERO_ID } from '../../base/index.ts';
 import {
   compactRevision,

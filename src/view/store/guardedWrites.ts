@@ -42,7 +42,9 @@ export function countGuardedWrites(
   }).length;
 }
 
-/** Whether the key's last write up to `appliedIndex` is a txn's put that would not have run if the key had had a later mod_revision. */
+/**
+ * Whether the key's last write up to `appliedIndex` is a txn's put that would not have run if the key had had a later mod_revision.
+ */
 export function hasComparedModRevision(
   frame: Frame,
   journal: readonly JournalEntry[],

@@ -98,7 +98,8 @@ export type LeaseClock =
   | { readonly type: 'ended' };
 
 /**
- * A lease's remaining time by the leader's clock, rounded down as by `lease timetolive`: to tenths in its last 10 s, or else to seconds.
+ * A lease's remaining time by the leader's clock, rounded down as by `lease timetolive`: to tenths in its last 10 s, or else to
+ * seconds.
  *
  * @param now virtual µs
  */

@@ -1,4 +1,7 @@
-/** Evaluates txns on the store before any entry. The trace says which keys an entry changed, and its request gives their values and leases. */
+/**
+ * Evaluates txns on the store before any entry. The trace says which keys an entry changed, and its request gives their values and
+ * leases.
+ */
 import { type Bytes, firstWhere, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import { type Compare, type KeyValue, pairHolds, rangeContains } from '../../engine/kv/index.ts';
 import type { ApiRequest, PutRequest, TxnOperation, TxnRequest } from '../../engine/server/index.ts';

@@ -166,7 +166,9 @@ export interface DrawnCompare {
   readonly revision: number;
   /** Undefined: it was not evaluated, or its result is unknown. */
   readonly holds: boolean | undefined;
-  /** The deciding version's row, `from` and compared field; 'absent' if the range had no key; undefined if this store cannot tell. */
+  /**
+   * The deciding version's row, `from` and compared field; 'absent' if the range had no key; undefined if this store cannot tell.
+   */
   readonly found: { readonly row: number; readonly from: number; readonly actual: string } | 'absent' | undefined;
 }
 

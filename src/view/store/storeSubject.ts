@@ -141,8 +141,8 @@ function latestCall(frame: Frame): number {
 }
 
 /**
- * The keep-alive with which a client followed its command, unless a lock sent it. The first stands for its repetitions, so that they
- * displace no other command. 0 once half of the TTL has passed without one, when "renewed" would mislead.
+ * The keep-alive with which a client followed its command, unless a lock sent it. The first stands for its repetitions, so that
+ * they displace no other command. 0 once half of the TTL has passed without one, when "renewed" would mislead.
  */
 function keepAliveAfter({ callIndex, lockSessions = [], time }: Frame, { client, at }: CommandResult): number | undefined {
   if (lockSessions.some((session) => session.client === client)) return undefined;

@@ -169,7 +169,9 @@ function roleReason({ member, reason, after: { role, term, vote, lead } }: Event
   return { type: 'roleChanged', member, term, role };
 }
 
-/** Of several watch events in the response, describes the first from `revision` on, or the first of those for the key `wantedKey`. */
+/**
+ * Of several watch events in the response, describes the first from `revision` on, or the first of those for the key `wantedKey`.
+ */
 export function responseReason(
   event: EventOf<'response'>,
   cause: CausalEvent | undefined,

@@ -1,4 +1,6 @@
-/** Asks the availability model what keeps a member from its leader or a quorum. Where it is uncertain, the faults are only named. */
+/**
+ * Asks the availability model what keeps a member from its leader or a quorum. Where it is uncertain, the faults are only named.
+ */
 import { deepEqual } from '../../base/index.ts';
 import { actionRef, type EventRef, type MemberRaftState } from '../../sim/index.ts';
 import {

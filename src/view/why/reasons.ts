@@ -118,7 +118,10 @@ interface StateFacts {
   firstTimer: { member: number; resetAt: number; dueAt: number; next: { member: number; dueAt: number } | undefined };
   /** Of the voters that the leader of `term` reaches, those `ahead` are in a later term, and the others are `accepting`. */
   laterTerm: { member: number; term: number; ahead: readonly number[]; accepting: QuorumCount; isUnanswered: boolean };
-  /** `reached`: the running voters that it can exchange messages with. `isOneWay`: further voters get its messages, but cannot respond. */
+  /**
+   * `reached`: the running voters that it can exchange messages with. `isOneWay`: further voters get its messages, but cannot
+   * respond.
+   */
   noQuorum: { member: number; reached: QuorumCount; isOneWay: boolean };
   noElection: { obstacle: ElectionObstacle; remedies: readonly Remedy[] };
   reaches: { member: number; reached: QuorumCount };

@@ -78,7 +78,10 @@ export interface WhyAnswer {
   readonly question: WhyQuestion;
   readonly statements: readonly WhyStatement[];
   readonly optionEffects: readonly OptionEffect[];
-  /** Latest first. The direct cause and the user's action behind it; or, if requested, all causes back to an action, a timer or the start. */
+  /**
+   * Latest first. The direct cause and the user's action behind it; or, if requested, all causes back to an action, a timer or the
+   * start.
+   */
   readonly chain: readonly WhyStep[];
   /** The whole chain has more steps than the short one. */
   readonly hasMoreCauses: boolean;

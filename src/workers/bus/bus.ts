@@ -40,7 +40,9 @@ import { validateAction, validateAdvance } from '../shared/validateMessages.ts';
 import { failureOf } from '../shared/workerFailure.ts';
 import { createMemberPool } from './memberWorkerPool.ts';
 
-/** Delay from the run's opening to the start of the member workers, ms. Loading their code earlier would slow the page's startup. */
+/**
+ * Delay from the run's opening to the start of the member workers, ms. Loading their code earlier would slow the page's startup.
+ */
 const MEMBER_WORKER_DELAY_MS = 1_000;
 
 /**

@@ -1,6 +1,6 @@
 /**
- * The worker pool of the bus. A member's worker is started when its member boots and terminated when it stops; requests are matched to
- * responses by number. Loading a worker takes longer than electing a leader, so the members of a new run start inline in the bus
+ * The worker pool of the bus. A member's worker is started when its member boots and terminated when it stops; requests are matched
+ * to responses by number. Loading a worker takes longer than electing a leader, so the members of a new run start inline in the bus
  * and migrate when their workers are ready. A member behaves identically in both places.
  */
 import { pack } from '../../base/index.ts';

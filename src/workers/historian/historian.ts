@@ -1,4 +1,6 @@
-/** The historian worker: replays the run inline (`sim/replayHistory.ts`), writes checkpoints and runs the queries of `queries.ts`. */
+/**
+ * The historian worker: replays the run inline (`sim/replayHistory.ts`), writes checkpoints and runs the queries of `queries.ts`.
+ */
 import { expose, transfer } from 'comlink';
 import {
   batchBuffers,

@@ -151,7 +151,10 @@ const QUERIES = {
   },
   /** The leases, by the leader's clock. */
   leases: ({ history }, time): PastLeases => leasesOf(history, time),
-  /** The keys that start with `prefix`, leases, members, users and roles that a member knows. `isSample`: a sample of all those keys, not the first ones. */
+  /**
+   * The keys that start with `prefix`, leases, members, users and roles that a member knows. `isSample`: a sample of all those
+   * keys, not the first ones.
+   */
   names({ history }, time, member: number, prefix: string, isSample?: boolean): PastNames {
     const { keys, leases, members, users, roles } = namesAt(history, member, time, utf8Encode(prefix), isSample ? 0 : MAX_KEYS);
     return {

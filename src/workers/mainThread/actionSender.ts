@@ -21,7 +21,8 @@ interface Dependencies {
 
 interface ActionSender {
   /**
-   * Returns false, and does nothing, while the playhead is in the past, after the run has failed or reached a limit, or if the guard refuses.
+   * Returns false, and does nothing, while the playhead is in the past, after the run has failed or reached a limit, or if the
+   * guard refuses.
    *
    * @param isAutomatic a program or the page acts, and not the user
    */

@@ -24,7 +24,9 @@ const TYPING_WAIT_MS = 10_000;
 
 /** A new large line of the headline stays for this many ms: 1.5 s to read it, plus the time to render it. */
 const READING_MS = 1_550;
-/** While the speed follows the headline, a cut-off leader is slowed down only for this long, so that a write can be sent to it; ms. */
+/**
+ * While the speed follows the headline, a cut-off leader is slowed down only for this long, so that a write can be sent to it; ms.
+ */
 const CUT_OFF_MS = 6_000;
 
 export interface Clock {

@@ -1,6 +1,6 @@
 /**
- * `Run`, the UI's handle on a simulated cluster. Each of its four parts is documented in `run/`. Code that needs only one part takes
- * that part's type.
+ * `Run`, the UI's handle on a simulated cluster. Each of its four parts is documented in `run/`. Code that needs only one part
+ * takes that part's type.
  */
 import type { Recording } from '../../view/index.ts';
 import type { RunActions } from './run/actionsInterface.ts';

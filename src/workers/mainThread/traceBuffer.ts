@@ -32,7 +32,10 @@ export interface TraceBuffer {
   readonly publisher: StatePublisher;
   playhead(): number;
   drawnFrame(): Frame;
-  /** Appends a batch; a playhead at live follows it, and playback pauses if the run has reached a limit. Returns the previous playhead. */
+  /**
+   * Appends a batch; a playhead at live follows it, and playback pauses if the run has reached a limit. Returns the previous
+   * playhead.
+   */
   append(batch: Batch): number;
   movePlayhead(time: number): void;
   /** Moves the playhead, clamped to the recorded range, and publishes the change. Ends a replay. */

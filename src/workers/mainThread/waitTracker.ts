@@ -1,4 +1,6 @@
-/** Collects the automatic speed's inputs that are not in the frame: the consoles' scripts and timers, and the historian's leases. */
+/**
+ * Collects the automatic speed's inputs that are not in the frame: the consoles' scripts and timers, and the historian's leases.
+ */
 import type { Action, Callers, SimTime, StopAt } from '../../sim/index.ts';
 import { type Frame, largeLineOf, type PastLease, type Waits } from '../../view/index.ts';
 import { plannedEntries, type RunSetup } from '../shared/runSetup.ts';
@@ -61,7 +63,10 @@ export function createWaitTracker({ setup, clock, trace, callers, query, hasActe
     );
   }
 
-  /** Passes the headline's large line to the clock, except in lessons, challenges, scripts, workloads and chaos, and before an annotation. */
+  /**
+   * Passes the headline's large line to the clock, except in lessons, challenges, scripts, workloads and chaos, and before an
+   * annotation.
+   */
   function followHeadline(discrete: Frame): void {
     const { frame } = trace.frameBuilder;
     const follows =

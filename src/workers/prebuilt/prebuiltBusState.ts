@@ -1,6 +1,7 @@
 /**
  * The bus state at the end of the default run's opening sequence. The bus resumes from it, because the page already has the rows up
- * to there (`src/workers/prebuilt/prebuiltBatch.ts`). The build replaces this module with its evaluated exports, so no visit simulates it.
+ * to there (`src/workers/prebuilt/prebuiltBatch.ts`). The build replaces this module with its evaluated exports, so no visit
+ * simulates it.
  */
 import { type Packed, pack } from '../../base/index.ts';
 import { advanceInline, createInlineRun, serializeCluster } from '../../sim/index.ts';

@@ -13,7 +13,10 @@ declare const etcdscopeWorkerScript: (() => void) | undefined;
 
 let ownScriptUrl: string | undefined;
 
-/** Starts this worker's own script again. From file://, Chromium allows only a blob that the worker has made, and WebKit only a data URL. */
+/**
+ * Starts this worker's own script again. From file://, Chromium allows only a blob that the worker has made, and WebKit only a data
+ * URL.
+ */
 export function createNestedWorker(name: string): Worker {
   if (typeof etcdscopeWorkerScript === 'undefined') return createWorker(location.href, name);
   const source = (): string => `(${etcdscopeWorkerScript})()`;

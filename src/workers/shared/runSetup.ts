@@ -1,7 +1,7 @@
 /**
  * Builds the `RunSetup` from which a run is opened: fresh, restored from a snapshot, or saved. A fresh etcd cluster opens with an
- * elected leader; the page's first one also with two keys written and one more example put about to start. The paper's waits before its
- * first election.
+ * elected leader; the page's first one also with two keys written and one more example put about to start. The paper's waits before
+ * its first election.
  */
 import { type Bytes, utf8Encode } from '../../base/index.ts';
 import type { RestoreOptions } from '../../engine/server/index.ts';

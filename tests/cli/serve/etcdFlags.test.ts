@@ -1,4 +1,5 @@
-// Command lines that were written for etcd: each flag is applied, translated, reported as having no effect, or refused with the alternative.
+// Command lines that were written for etcd: each flag is applied, translated, reported as having no effect, or refused with the
+// alternative.
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

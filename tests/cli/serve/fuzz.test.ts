@@ -1,5 +1,5 @@
-// Seeded fuzzing of what a member's port parses: gRPC frames, protobuf, JSON, HTTP paths and control lines. Nothing may throw or hang, and the member
-// must still run afterwards.
+// Seeded fuzzing of what a member's port parses: gRPC frames, protobuf, JSON, HTTP paths and control lines. Nothing may throw or
+// hang, and the member must still run afterwards.
 // @module-tag long
 import { once } from 'node:events';
 import { request } from 'node:http';

@@ -1,5 +1,5 @@
-// The transports of a member's port: gRPC headers and frames, HTTP/1.1 connections, and the gateway over WebSocket. Expected statuses and texts are
-// those of etcd 3.6.14.
+// The transports of a member's port: gRPC headers and frames, HTTP/1.1 connections, and the gateway over WebSocket. Expected
+// statuses and texts are those of etcd 3.6.14.
 // @module-tag long
 import { once } from 'node:events';
 import { Agent, get, type IncomingMessage } from 'node:http';

@@ -1,6 +1,7 @@
 /**
- * Init scripts that make the page independent of the machine's speed. Its clock, timers and animation frames advance only in `tick`, and
- * only while no asynchronous work is pending. Playwright sends each function as text, so it cannot use anything else in this module.
+ * Init scripts that make the page independent of the machine's speed. Its clock, timers and animation frames advance only in
+ * `tick`, and only while no asynchronous work is pending. Playwright sends each function as text, so it cannot use anything else in
+ * this module.
  */
 
 interface PendingWork {

@@ -1,4 +1,6 @@
-/** One visit of the random user, in a new browser context: performs steps, and checks the page after each until one finds a defect. */
+/**
+ * One visit of the random user, in a new browser context: performs steps, and checks the page after each until one finds a defect.
+ */
 import type { Browser, Page } from '@playwright/test';
 import { chooseInlineMembers, makeTransparent, whileVisible } from '../fixtures.ts';
 import { ignoreFontDeadlines } from '../realTime.ts';

@@ -147,7 +147,9 @@ describe('hashKv', () => {
     expect(must(hashKv(kv, 6))).toMatchObject({ compactRevision: 6, hashRevision: 6 });
   });
 
-  /** Hash, compact revision and revision, each before a compaction at that revision; recorded by etcd's own tests on its own store. */
+  /**
+   * Hash, compact revision and revision, each before a compaction at that revision; recorded by etcd's own tests on its own store.
+   */
   test.each([
     [
       'TestHashByRevValue',

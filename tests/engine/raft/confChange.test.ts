@@ -1,5 +1,6 @@
 /**
- * Tests proposing and applying conf changes (Raft §6, thesis §4). Titles cite checklist.ts; property tests are in quorumProperties.test.ts.
+ * Tests proposing and applying conf changes (Raft §6, thesis §4). Titles cite checklist.ts; property tests are in
+ * quorumProperties.test.ts.
  */
 import { describe, expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';

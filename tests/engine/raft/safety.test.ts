@@ -1,7 +1,7 @@
 /**
- * Checks Raft's safety properties (safetyChecker.ts) under random scripts of member, disk and link faults (chaos.ts): Election Safety,
- * Log Matching, Leader Completeness, State Machine Safety, equal committed prefixes and linearizable reads. A failing script is
- * shrunk and printed. TEST_SCALE multiplies the number of scripts, and PROPERTY_SEED selects others.
+ * Checks Raft's safety properties (safetyChecker.ts) under random scripts of member, disk and link faults (chaos.ts): Election
+ * Safety, Log Matching, Leader Completeness, State Machine Safety, equal committed prefixes and linearizable reads. A failing
+ * script is shrunk and printed. TEST_SCALE multiplies the number of scripts, and PROPERTY_SEED selects others.
  *
  * @module-tag long
  */

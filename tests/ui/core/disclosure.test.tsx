@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 /**
- * One cluster is shown in each activity. Each surface of the page has a secret, which must be in the DOM exactly if the activity does
- * not withhold it.
+ * One cluster is shown in each activity. Each surface of the page has a secret, which must be in the DOM exactly if the activity
+ * does not withhold it.
  *
  * @module-tag long
  */
@@ -43,7 +43,10 @@ import { createTestRoot } from '../testRoot.ts';
 const SWITCH = 'keep-vote';
 const runOf = (app: AppServices) => app.runs.getState().run;
 
-/** n1 leads, and n3 is cut off. A request to n3 has failed, a read there was stale, and a client that is cut off has missed an event. */
+/**
+ * n1 leads, and n3 is cut off. A request to n3 has failed, a read there was stale, and a client that is cut off has missed an
+ * event.
+ */
 async function openCluster(): Promise<AppServices> {
   const app = createInlineApp(false);
   vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }));

@@ -1,5 +1,8 @@
 // @vitest-environment happy-dom
-/** A box follows its end until the user scrolls away. happy-dom has no layout, so the test computes the sizes and reports each layout. */
+/**
+ * A box follows its end until the user scrolls away. happy-dom has no layout, so the test computes the sizes and reports each
+ * layout.
+ */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createEndFollower, type FollowOptions, type FollowStatus } from '../../../src/ui/core/rendering/endFollower.ts';
 

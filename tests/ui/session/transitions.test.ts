@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 /**
- * Every transition from one activity to another, on a laptop and on a phone: nothing of the first remains, the second is in view, and
- * "Back to my cluster" still leads to the user's run. Every activity also survives a reload.
+ * Every transition from one activity to another, on a laptop and on a phone: nothing of the first remains, the second is in view,
+ * and "Back to my cluster" still leads to the user's run. Every activity also survives a reload.
  *
  * @module-tag long
  */

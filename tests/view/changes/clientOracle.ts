@@ -1,4 +1,7 @@
-/** Judges statements about a client's request, result, watch or lock, by what the client has sent and received and what the members hold. */
+/**
+ * Judges statements about a client's request, result, watch or lock, by what the client has sent and received and what the members
+ * hold.
+ */
 import type { RequestState } from '../../../src/view/explainHeadline.ts';
 import type { WatchAt, WatchObstacle } from '../../../src/view/frame/changeTypes.ts';
 import type { LockStatus } from '../../../src/view/frame/lockTypes.ts';
@@ -106,7 +109,9 @@ export function isWatchObstacle({ client, member, cause }: WatchAt & { readonly 
   return cause === 'behind' || cause === 'disconnected';
 }
 
-/** The count is exact only for a watch that has no unread events, and has seen neither a workload nor a replay of older revisions. */
+/**
+ * The count is exact only for a watch that has no unread events, and has seen neither a workload nor a replay of older revisions.
+ */
 export function isWatchBehind(client: number, count: number, instant: Instant): boolean {
   const { past, run } = instant;
   return (

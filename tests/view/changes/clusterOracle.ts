@@ -33,7 +33,9 @@ export function isCutOff(member: number, lost: 'to' | 'from' | 'majority' | 'rep
   return leader !== undefined && (lost === 'to' ? isCut(member, leader.ordinal) : isCut(leader.ordinal, member));
 }
 
-/** Whether the member already lacked, before this instant, what it is said to be cut off from. Undefined if that cannot be counted. */
+/**
+ * Whether the member already lacked, before this instant, what it is said to be cut off from. Undefined if that cannot be counted.
+ */
 export function wasCutOff(member: number, instant: Instant): boolean | undefined {
   const { before, after } = instant;
   if (!wasCountable(instant)) return undefined;

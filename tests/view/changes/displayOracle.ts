@@ -1,4 +1,7 @@
-/** Reads the headline, Now, the list and the clients' cards from the page's `Run` as the components do, and judges them and their sequence. */
+/**
+ * Reads the headline, Now, the list and the clients' cards from the page's `Run` as the components do, and judges them and their
+ * sequence.
+ */
 import { deepEqual } from '../../../src/base/index.ts';
 import { formatChangeRow, formatHeadline, formatNow } from '../../../src/i18n/formatHeadline.ts';
 import { ENGLISH, type Messages } from '../../../src/i18n/index.ts';

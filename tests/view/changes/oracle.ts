@@ -1,6 +1,6 @@
 /**
- * Compares each field of a change with the real members, links and clients at its instant. It shares no code with `src/view/changes`.
- * A new type or field does not compile without its check.
+ * Compares each field of a change with the real members, links and clients at its instant. It shares no code with
+ * `src/view/changes`. A new type or field does not compile without its check.
  */
 
 import { deepEqual } from '../../../src/base/index.ts';

@@ -1,4 +1,7 @@
-/** Random runs for the tests of the list of changes: the disturbances and commands of `sim --claims`, with lasting watches and leases. */
+/**
+ * Random runs for the tests of the list of changes: the disturbances and commands of `sim --claims`, with lasting watches and
+ * leases.
+ */
 import { below, chance, createPrng, pick } from '../../../src/base/index.ts';
 import { createRandomConsoles } from '../../../src/cli/sim/claims/drawCommands.ts';
 import { drawSteps, END, START } from '../../../src/cli/sim/claims/drawSteps.ts';

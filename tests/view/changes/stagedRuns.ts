@@ -1,6 +1,6 @@
 /**
- * Plays what a teacher would show, in a random order and at random members. In a random run the next command soon takes the large line,
- * and some situations hardly ever arise. Here each one has the time to play out.
+ * Plays what a teacher would show, in a random order and at random members. In a random run the next command soon takes the large
+ * line, and some situations hardly ever arise. Here each one has the time to play out.
  */
 import { createPrng, formatHex } from '../../../src/base/index.ts';
 

@@ -1,6 +1,6 @@
 /**
- * In random runs with all faults, each field of each change is true of the real cluster, and no change is missing. At every discrete state,
- * the headline, Now and the clients' cards are true too. For 40 other runs of each kind:
+ * In random runs with all faults, each field of each change is true of the real cluster, and no change is missing. At every
+ * discrete state, the headline, Now and the clients' cards are true too. For 40 other runs of each kind:
  *
  *     PROPERTY_SEED=2 TEST_SCALE=40 npm run test:unit -- tests/view/changes/truth.test.ts
  *

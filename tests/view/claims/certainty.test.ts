@@ -1,5 +1,6 @@
 /**
- * Silence is no way to be right: in the situations that a class tries first, the availability model has an answer to every question.
+ * Silence is no way to be right: in the situations that a class tries first, the availability model has an answer to every
+ * question.
  *
  * @module-tag long
  */

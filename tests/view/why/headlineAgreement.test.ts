@@ -1,5 +1,6 @@
 /**
- * In seeded random situations, every question offered beside the headline has an answer that agrees with it and adds to it. For 180 runs:
+ * In seeded random situations, every question offered beside the headline has an answer that agrees with it and adds to it. For 180
+ * runs:
  *
  *     TEST_SCALE=20 npm run test:unit -- tests/view/why/headlineAgreement.test.ts
  *

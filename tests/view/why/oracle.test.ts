@@ -113,7 +113,10 @@ function refute(reason: Reason, asOf: number, runAt: (time: number) => InlineRun
   }
 }
 
-/** The instants, as `member:time`, in which a member handled several inputs or stopped. Its state within them cannot be read from outside. */
+/**
+ * The instants, as `member:time`, in which a member handled several inputs or stopped. Its state within them cannot be read from
+ * outside.
+ */
 function crowdedInstants(events: readonly CausalEvent[]): Set<string> {
   const once = new Set<string>();
   const twice = new Set<string>();

@@ -39,7 +39,9 @@ function open(seed: number) {
   let since = -Infinity;
   run.play();
 
-  /** Call it right after the user has acted, which may replace the line at once. It returns the real seconds since the first action. */
+  /**
+   * Call it right after the user has acted, which may replace the line at once. It returns the real seconds since the first action.
+   */
   async function playUntil(isDone: () => unknown): Promise<number> {
     since = -Infinity;
     while (!isDone()) {
@@ -65,8 +67,8 @@ function open(seed: number) {
   return { ...app, run, consoles, old, times, shortLines, playUntil, playOn, hasCall, splitVotes };
 }
 
-// The limits were measured on these 50 seeds, and other elections can take longer, so PROPERTY_SEED does not apply. The sample is spread
-// over the interval of the quorum check, and seed 28 has two split votes.
+// The limits were measured on these 50 seeds, and other elections can take longer, so PROPERTY_SEED does not apply. The sample is
+// spread over the interval of the quorum check, and seed 28 has two split votes.
 const SEEDS = IS_EXHAUSTIVE ? Array.from({ length: 50 }, (_, i) => i + 1) : [1, 8, 15, 28, 37, 45];
 
 describe.each(SEEDS)('seed %i', (seed) => {

@@ -21,7 +21,9 @@ import { electionTimeoutOf, MAX_ROWS } from './fork.ts';
 import { type ClaimsPlan, followRun } from './moments.ts';
 import { type ComparedFact, type FactKind, requestFacts } from './requestFacts.ts';
 
-/** All results so far are compared after this many steps, because a result can change, or become false, after its call has ended. */
+/**
+ * All results so far are compared after this many steps, because a result can change, or become false, after its call has ended.
+ */
 const STEPS_PER_CHECK = 5;
 
 export interface FalseResult {

@@ -39,7 +39,9 @@ export interface SeedResult {
   readonly claims: Readonly<Partial<Record<Claim['type'], number>>>;
   readonly undecided: number;
   readonly moments: number;
-  /** Moments at which the model cannot tell whether the cluster serves writes, and whether each voter serves each kind of request. */
+  /**
+   * Moments at which the model cannot tell whether the cluster serves writes, and whether each voter serves each kind of request.
+   */
   readonly uncertainCluster: number;
   readonly uncertainMember: number;
   readonly falseClaims: readonly FalseClaim[];
@@ -89,7 +91,10 @@ function candidatesOf(frame: Frame, run: InlineRun): readonly Candidate[] {
   });
 }
 
-/** Takes one claim of each kind in turn, so that the rare kinds are tested whenever they occur. Advice, and advice with a repair left out, count as kinds. */
+/**
+ * Takes one claim of each kind in turn, so that the rare kinds are tested whenever they occur. Advice, and advice with a repair
+ * left out, count as kinds.
+ */
 function sample(prng: Prng, candidates: readonly Candidate[]): readonly Candidate[] {
   const kindOf = ({ claim }: Candidate) => `${claim.type} ${'repairs' in claim && claim.repairs.length > 0}`;
   const chosen = new Set<Candidate>();

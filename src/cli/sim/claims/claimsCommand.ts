@@ -1,4 +1,7 @@
-/** `etcdscope sim --claims`: tests the page's predictions and advice by experiment, and its results against a model. Prints those that are false. */
+/**
+ * `etcdscope sim --claims`: tests the page's predictions and advice by experiment, and its results against a model. Prints those
+ * that are false.
+ */
 import { runEndingAt, writeRunFile } from '../../../runs/index.ts';
 import { SECOND } from '../../../sim/index.ts';
 import { checkWritable, saveRun } from '../../serve/outputFiles.ts';

@@ -1,4 +1,7 @@
-/** Draws the cluster of a seed of `sim --claims`: the defaults, or other values for one, two or many settings. Some have unsafe switches. */
+/**
+ * Draws the cluster of a seed of `sim --claims`: the defaults, or other values for one, two or many settings. Some have unsafe
+ * switches.
+ */
 import { assert, type Bytes, below, chance, createPrng, type Prng, pick } from '../../../base/index.ts';
 import { captureState, encodeSnapshotFile } from '../../../engine/server/index.ts';
 import { applySettings, type SettingFlag, type SettingValues } from '../../../runs/index.ts';
@@ -60,7 +63,10 @@ export function drawScenario(seed: number, hasBackup: boolean, isPaper: boolean)
   return switches.length === 0 ? drawn : withSwitches(drawn, [...switchesOf(drawn), ...switches]);
 }
 
-/** Every third seed takes the next etcd switch in turn, and every fourth on the paper's cluster a paper switch. Some take a second one. */
+/**
+ * Every third seed takes the next etcd switch in turn, and every fourth on the paper's cluster a paper switch. Some take a second
+ * one.
+ */
 function drawSwitches(prng: Prng, seed: number, isPaper: boolean): readonly UnsafeSwitch[] {
   const draw = (names: readonly UnsafeSwitch[], turn: number) => [
     ...names.filter((_, i) => i === turn % names.length),

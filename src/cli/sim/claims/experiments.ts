@@ -1,4 +1,7 @@
-/** Tests a claim by experiment on forks of the run. It reads only the members and the clients' results, never the availability model. */
+/**
+ * Tests a claim by experiment on forks of the run. It reads only the members and the clients' results, never the availability
+ * model.
+ */
 import { type Prng, unreachable } from '../../../base/index.ts';
 import { raftLastIndex, raftTermAt } from '../../../engine/raft/index.ts';
 import type { Member } from '../../../engine/server/index.ts';

@@ -305,7 +305,10 @@ function removeError(member: Member, id: Id64): ApiErrorCode | undefined {
   return 'unhealthyCluster';
 }
 
-/** Logs and returns the error for a change after which the started members would be no quorum. @param excludedId a voter to exclude */
+/**
+ * Logs and returns the error for a change after which the started members would be no quorum.
+ * @param excludedId a voter to exclude
+ */
 function rejectUnstarted(
   member: Member,
   change: 'add' | 'remove' | 'promote',

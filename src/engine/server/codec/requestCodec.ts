@@ -72,7 +72,9 @@ function decodeEntry(data: Bytes): readonly [RequestHeader, LoggedRequest | Clus
 
 type EntryFields = readonly [header?: RequestHeader, request?: LoggedRequest | ClusterChange];
 
-/** Recently decoded entries, by their data. In one thread, the kernel and every member would otherwise decode the same entry again. */
+/**
+ * Recently decoded entries, by their data. In one thread, the kernel and every member would otherwise decode the same entry again.
+ */
 const decoded = new Map<Bytes, EntryFields>();
 const MAX_DECODED = 256;
 const MAX_DECODED_BYTES = 1_024;

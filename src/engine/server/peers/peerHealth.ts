@@ -1,6 +1,7 @@
 /**
- * Tracks the peer connections that responses depend on, and probes the peers' health (etcd-io/etcd:server/etcdserver/util.go). A cut
- * ends a connection here much sooner than in etcd (docs/compatibility.md); the log and the metrics follow `peerStreams.ts` instead.
+ * Tracks the peer connections that responses depend on, and probes the peers' health (etcd-io/etcd:server/etcdserver/util.go). A
+ * cut ends a connection here much sooner than in etcd (docs/compatibility.md); the log and the metrics follow `peerStreams.ts`
+ * instead.
  */
 import { formatHex, type Id64 } from '../../../base/index.ts';
 import { reportUnreachable } from '../../raft/index.ts';

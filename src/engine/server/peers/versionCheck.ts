@@ -1,6 +1,6 @@
 /**
- * The leader's periodic `GET /version` at each peer in turn (etcd-io/etcd:server/etcdserver/cluster_util.go). Only its failures have
- * an effect here: they are the first warnings about a dead network, and the only ones about a paused peer.
+ * The leader's periodic `GET /version` at each peer in turn (etcd-io/etcd:server/etcdserver/cluster_util.go). Only its failures
+ * have an effect here: they are the first warnings about a dead network, and the only ones about a paused peer.
  */
 import type { MemberInfo } from '../api/index.ts';
 import { logUnknownVersion, type RequestError } from '../logging/peerLog.ts';

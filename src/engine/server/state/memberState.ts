@@ -1,7 +1,7 @@
 /**
  * The state of one member, with cloning and digests: its Raft node, its state machine, and plain data grouped by feature
- * (`../localState/`). Add a new field to its group and to that group's `create…` function. Clones and digests then include it: mutable
- * state that a clone would share does not compile, and the digest omits only what it names.
+ * (`../localState/`). Add a new field to its group and to that group's `create…` function. Clones and digests then include it:
+ * mutable state that a clone would share does not compile, and the digest omits only what it names.
  */
 import { digestOf, type Id64 } from '../../../base/index.ts';
 import { cloneKv } from '../../kv/index.ts';

@@ -1,4 +1,6 @@
-/** The types of a fault's fields. Each has a shape in a run file, and one in memory, by which actions from scripts are validated. */
+/**
+ * The types of a fault's fields. Each has a shape in a run file, and one in memory, by which actions from scripts are validated.
+ */
 import type { CutCause, Links, SimTime, WallLine } from '../../../sim/index.ts';
 import { MAX_MEMBERS } from '../../../sim/index.ts';
 import { LINKS } from '../../notation/links.ts';

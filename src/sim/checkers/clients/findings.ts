@@ -56,7 +56,10 @@ export type ClientFact = FactBase &
     | { readonly type: 'response'; readonly called: SimTime }
     /** The first member applied the entry at `index`, after which the store is at `revision` and holds `detail`. */
     | { readonly type: 'storeState'; readonly term: number; readonly index: number }
-    /** A watch delivered the event `detail` of `revision`, reported progress up to it, or was canceled because of a compaction at it. */
+    /**
+     * A watch delivered the event `detail` of `revision`, reported progress up to it, or was canceled because of a compaction at
+     * it.
+     */
     | { readonly type: 'watchMessage'; readonly message: 'event' | 'progress' | 'compacted' }
     /** A grant or keep-alive that was sent at `called` was acknowledged with `ttl` seconds. */
     | { readonly type: 'leaseRenewed'; readonly lease: Id64; readonly ttl: number; readonly called: SimTime }

@@ -1,4 +1,6 @@
-/** Checks etcd's watch guarantees on every message that a client receives: ordered, unique, reliable, atomic, resumable, progress. */
+/**
+ * Checks etcd's watch guarantees on every message that a client receives: ordered, unique, reliable, atomic, resumable, progress.
+ */
 import { chunkAt } from '../../../base/index.ts';
 import type { KeyValue, WatchEvent, WatchRequest, WatchResponse } from '../../../engine/server/index.ts';
 import type { CallAction } from '../../run/action.ts';

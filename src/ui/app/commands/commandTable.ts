@@ -1,6 +1,6 @@
 /**
- * The command table. Each row is an item of a menu in the top bar and a result of the palette, so a new action is one row here. Lazy-loaded
- * after the first paint. paletteEntries.ts adds the groups that have no menu.
+ * The command table. Each row is an item of a menu in the top bar and a result of the palette, so a new action is one row here.
+ * Lazy-loaded after the first paint. paletteEntries.ts adds the groups that have no menu.
  */
 
 import { LANGUAGES } from '../../../i18n/index.ts';

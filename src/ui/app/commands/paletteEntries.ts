@@ -1,4 +1,6 @@
-/** Lists everything that the palette finds: the menus' commands and the groups that have no menu, with their texts in all languages. */
+/**
+ * Lists everything that the palette finds: the menus' commands and the groups that have no menu, with their texts in all languages.
+ */
 import type { Messages } from '../../../i18n/index.ts';
 import { DRILLS, LESSONS, numberedTitle, SCENES } from '../../../lessons/index.ts';
 import { glossarySections } from '../../components/glossary/glossary.ts';

@@ -32,7 +32,9 @@ const SYNONYMS: readonly (readonly string[])[] = [
 const FILLER_WORDS = ['a', 'an', 'the', 'to', 'of', 'is', 'what', '的', '把', '让'];
 const WEIGHTS = { titles: 4, categories: 3, notes: 1 } as const;
 const SYNONYM_FACTOR = 0.8;
-/** Added if the query is most of a title, so that "term" comes before "term of an entry". Smaller shares leave the order as it is. */
+/**
+ * Added if the query is most of a title, so that "term" comes before "term of an entry". Smaller shares leave the order as it is.
+ */
 const COVERAGE_BONUS = 3;
 const MIN_COVERAGE = 0.7;
 

@@ -11,8 +11,8 @@ const LESSON_NAME = /\.ya?ml(?:\.txt)?$/i;
 const MAY_HOLD_DOCUMENTS_NAME = /\.(?:eml|emlx|mbox|msg|html?|mht|rar|7z)$/i;
 
 /**
- * If one of them is a folder or may hold an assignment or a submission, or grading is open, all go there. Otherwise only the first is
- * opened: a run or a lesson at once, and any other file in the snapshot restore dialog, which may reject it.
+ * If one of them is a folder or may hold an assignment or a submission, or grading is open, all go there. Otherwise only the first
+ * is opened: a run or a lesson at once, and any other file in the snapshot restore dialog, which may reject it.
  */
 export async function openUserFiles(app: AppServices, files: readonly (File | FileSystemEntry)[]): Promise<void> {
   const [file] = files;

@@ -1,4 +1,6 @@
-/** Requests the chunks that the URL and the language call for while the main bundle loads. It would discover them one after another. */
+/**
+ * Requests the chunks that the URL and the language call for while the main bundle loads. It would discover them one after another.
+ */
 import { browserLanguage, parseSettings } from '../../core/stores/settings.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { initialRunSource } from '../initialRunSource.ts';

@@ -58,8 +58,8 @@ export function OperatorLayout({ isEmbedded }: { readonly isEmbedded: boolean })
 }
 
 /**
- * When the full layout takes over, a user who is typing keeps the prompt, or the rest of the line would act as shortcuts. After Reveal
- * the console collapses, which leaves the height to the cluster diagram.
+ * When the full layout takes over, a user who is typing keeps the prompt, or the rest of the line would act as shortcuts. After
+ * Reveal the console collapses, which leaves the height to the cluster diagram.
  */
 function useConsoleHandover(): void {
   const { pageState } = useApp();

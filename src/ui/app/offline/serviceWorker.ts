@@ -70,7 +70,8 @@ async function cacheFiles(files: readonly string[]): Promise<void> {
 }
 
 /**
- * Deletes the caches of other versions, unless one may be in use: by an open tab, which can be any number of versions behind, or by an update.
+ * Deletes the caches of other versions, unless one may be in use: by an open tab, which can be any number of versions behind, or by
+ * an update.
  *
  * @param openingTabId the tab that is loading this version
  */
@@ -90,7 +91,8 @@ async function response(request: Request): Promise<Response> {
   const address = isPage ? urlOf('index.html') : origin + pathname;
   const cached = (await cache.match(address)) ?? (await caches.match(address));
   if (cached === undefined) return fetch(request);
-  // Browsers reject a redirected response to a navigation, and many hosts redirect /index.html to ./. A copy is not marked as redirected.
+  // Browsers reject a redirected response to a navigation, and many hosts redirect /index.html to ./. A copy is not marked as
+  // redirected.
   return cached.redirected ? new Response(cached.body, cached) : cached;
 }
 

@@ -1,6 +1,6 @@
 /**
- * A row of controls that overflows into a menu. Where the width is short, items take their short form and then move into the menu, in
- * the order of their priorities. The forms are attributes that are written outside React, so measuring renders nothing.
+ * A row of controls that overflows into a menu. Where the width is short, items take their short form and then move into the menu,
+ * in the order of their priorities. The forms are attributes that are written outside React, so measuring renders nothing.
  */
 import { type ComponentProps, type ReactNode, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { useMessages } from '../../core/appContext.tsx';

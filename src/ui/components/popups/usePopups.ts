@@ -1,4 +1,6 @@
-/** Lazy-loads the popups, which keeps Base UI out of the first view. A popup that is opened earlier appears when they have loaded. */
+/**
+ * Lazy-loads the popups, which keeps Base UI out of the first view. A popup that is opened earlier appears when they have loaded.
+ */
 import { afterFirstPaint } from '../../core/lazy/afterFirstPaint.ts';
 import { useLazyValue } from '../../core/lazy/useLazyValue.ts';
 

@@ -31,7 +31,10 @@ export interface Dispatcher {
   recordIrreversible(text: LocalizedText): void;
   /** Withdraws actions that are pending while the run is paused. @returns whether any were withdrawn */
   cancelPending(waiting: readonly Action[]): boolean;
-  /** Shows a toast. For pending actions that are not drawn it says so, and is updated once they have run. @param before the actions pending earlier */
+  /**
+   * Shows a toast. For pending actions that are not drawn it says so, and is updated once they have run.
+   * @param before the actions pending earlier
+   */
   announce(before: readonly Action[], text: LocalizedText, undo: (() => void) | undefined): void;
   showToast(text: LocalizedText, undo: (() => void) | undefined): void;
   showError(text: LocalizedText): void;

@@ -1,4 +1,7 @@
-/** The user's faults and repairs. Toasts and inverses come from `view/fold/faults/table.ts`, unless an action combines several faults. */
+/**
+ * The user's faults and repairs. Toasts and inverses come from `view/fold/faults/table.ts`, unless an action combines several
+ * faults.
+ */
 
 import { deepEqual } from '../../../base/index.ts';
 import { formatAction } from '../../../i18n/index.ts';
@@ -79,7 +82,9 @@ interface LinkActions {
 interface WallActions {
   /** Builds a wall that cuts off the leader, with its site or in a minority. */
   partition(): void;
-  /** Moves a member across the only wall, unless it is alone on its side. Moves that wait for the clock are merged into one step. */
+  /**
+   * Moves a member across the only wall, unless it is alone on its side. Moves that wait for the clock are merged into one step.
+   */
   moveToOtherSide(member: number): void;
   /** Moves a member into the group of `host`, among any number of groups. */
   joinGroup(member: number, host: number): void;

@@ -1,4 +1,6 @@
-/** Recognizes that the user does what the lesson's primary button would do, so that the lesson advances instead of branching. Pure. */
+/**
+ * Recognizes that the user does what the lesson's primary button would do, so that the lesson advances instead of branching. Pure.
+ */
 import { deepEqual } from '../../../base/index.ts';
 import type { Action } from '../../../workers/index.ts';
 import type { ClusterRequests } from './clusterRequests.ts';

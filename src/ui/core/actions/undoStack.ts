@@ -3,7 +3,10 @@ import type { Action, Run } from '../../../workers/index.ts';
 import type { RunStore } from '../stores/runs.ts';
 
 interface UndoEntry {
-  /** The run that was acted on, or that was replaced. The entry applies while that run is the current one, or the previous one of the run that replaced it. */
+  /**
+   * The run that was acted on, or that was replaced. The entry applies while that run is the current one, or the previous one of
+   * the run that replaced it.
+   */
   readonly run: Run;
   readonly isReplacement: boolean;
   readonly actions: readonly Action[];

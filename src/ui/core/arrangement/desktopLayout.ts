@@ -106,7 +106,10 @@ const MAX_STORE_SHARE = 0.47;
 const MIN_WIDTH_FOR_STORE_BELOW = 72;
 const MAX_MEMBERS_ABOVE_STORE = 5;
 
-/** The Store stands below the cluster if all its lines fit there in the smallest type. It takes more height for a larger type if it may. */
+/**
+ * The Store stands below the cluster if all its lines fit there in the smallest type. It takes more height for a larger type if it
+ * may.
+ */
 function storeHeightBelowStage({ storeNeeds, width, height, isPresentationMode, memberCount }: LayoutInput): number | undefined {
   if (storeNeeds === undefined || memberCount > MAX_MEMBERS_ABOVE_STORE) return undefined;
   // In a low window, only clients are worth the smaller members.

@@ -1,4 +1,7 @@
-/** Decides what the page may reveal. Each open exercise withholds the facts that would answer it, and regions leave those out of the DOM. Pure. */
+/**
+ * Decides what the page may reveal. Each open exercise withholds the facts that would answer it, and regions leave those out of the
+ * DOM. Pure.
+ */
 import type { Mark, RunChallenge } from '../../../workers/index.ts';
 import { isRevealed } from '../run/annotationNavigation.ts';
 import type { Activity } from '../stores/activity.ts';

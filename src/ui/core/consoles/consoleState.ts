@@ -41,8 +41,8 @@ export interface Consoles {
   activate(client: number): void;
   setMember(client: number, member: number): void;
   /**
-   * Activates an idle session that is not paused, preferably a visible one, or adds one. It stays in the background if both panes show
-   * blocked sessions. With `member`, it is connected to that member and always shown.
+   * Activates an idle session that is not paused, preferably a visible one, or adds one. It stays in the background if both panes
+   * show blocked sessions. With `member`, it is connected to that member and always shown.
    *
    * @returns its client number
    */

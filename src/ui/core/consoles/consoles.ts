@@ -368,7 +368,10 @@ function isCustomized(tab: ConsoleTab): boolean {
   return isUsed(tab) || tab.asked.length > 1;
 }
 
-/** A member other than `taken`, and not on its side: one that can commit if there is one, otherwise one that is running. `preferred` wins a tie. */
+/**
+ * A member other than `taken`, and not on its side: one that can commit if there is one, otherwise one that is running. `preferred`
+ * wins a tie.
+ */
 function otherMember(run: Run, taken: number, preferred: number | undefined): number {
   const frame = run.frame();
   const others = frame.members

@@ -4,7 +4,8 @@ import { isStudentName } from '../format/isStudentName.ts';
 
 /**
  * The member of the client's latest request up to the playhead, or else of its first. Undefined: it has no name or no request.
- * Tasks are written for a first console on n1, so that one stays there in a challenge, and while it is the student's own and n1 runs.
+ * Tasks are written for a first console on n1, so that one stays there in a challenge, and while it is the student's own and n1
+ * runs.
  */
 export function memberOfNamedClient(run: Run, client: number): number | undefined {
   const { clients, challenge } = run.state().annotations;

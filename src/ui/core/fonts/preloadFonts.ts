@@ -12,7 +12,9 @@ const SLOW_MBITS = 5;
 export const PRELOADED_FONTS: Promise<readonly FontFace[]> | undefined =
   speedOf(performance.getEntriesByType('resource')) < SLOW_MBITS ? undefined : loadFontFaces(WEB_FONTS);
 
-/** The speed at which the largest file has arrived, without latency, Mbit/s. The browser's own estimate is a guess on a first visit. */
+/**
+ * The speed at which the largest file has arrived, without latency, Mbit/s. The browser's own estimate is a guess on a first visit.
+ */
 function speedOf(entries: readonly PerformanceEntry[]): number {
   const files = entries.filter((entry) => entry instanceof PerformanceResourceTiming);
   const [largest] = files.sort((a, b) => b.encodedBodySize - a.encodedBodySize);

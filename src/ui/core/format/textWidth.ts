@@ -1,4 +1,7 @@
-/** Measures text for the stage and the charts from tables of the bundled fonts, so it needs no canvas and is the same in every thread. */
+/**
+ * Measures text for the stage and the charts from tables of the bundled fonts, so it needs no canvas and is the same in every
+ * thread.
+ */
 
 export interface TextFont {
   readonly fontSize: number;

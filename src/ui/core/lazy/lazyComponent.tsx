@@ -1,6 +1,6 @@
 /**
- * Lazy-loads a component: when it is first rendered, but not before the first paint. `React.lazy` is not used, because React keeps a
- * `Suspense` fallback for at least 300 ms, however soon the chunk arrives.
+ * Lazy-loads a component: when it is first rendered, but not before the first paint. `React.lazy` is not used, because React keeps
+ * a `Suspense` fallback for at least 300 ms, however soon the chunk arrives.
  */
 import { type ComponentType, createElement, useLayoutEffect, useState } from 'react';
 import { afterFirstPaint } from './afterFirstPaint.ts';

@@ -1,4 +1,6 @@
-/** Tracks when the user last used the pointer or a key, so that a slow page can answer that before it renders the next publish tick. */
+/**
+ * Tracks when the user last used the pointer or a key, so that a slow page can answer that before it renders the next publish tick.
+ */
 
 /** A click or a key press is over, and a slow machine has painted its result, within this time; ms. */
 const RECENT_MS = 400;

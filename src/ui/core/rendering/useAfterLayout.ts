@@ -2,8 +2,8 @@
 import { type DependencyList, type RefObject, useCallback, useEffectEvent, useLayoutEffect, useRef } from 'react';
 
 /**
- * Calls back between the browser's layout and its paint: after each change of `deps`, and whenever the element is resized. It relies
- * on a ResizeObserver, which reports once for an element that it starts to observe.
+ * Calls back between the browser's layout and its paint: after each change of `deps`, and whenever the element is resized. It
+ * relies on a ResizeObserver, which reports once for an element that it starts to observe.
  *
  * @param deps must also change when another element is mounted at `ref`
  * @returns a function that requests a call after the next layout

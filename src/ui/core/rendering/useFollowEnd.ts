@@ -1,4 +1,6 @@
-/** Attaches an end follower (endFollower.ts) to a scrolling box. The consoles, the list of changes and the server log all use it. */
+/**
+ * Attaches an end follower (endFollower.ts) to a scrolling box. The consoles, the list of changes and the server log all use it.
+ */
 import { type RefCallback, type RefObject, useCallback, useRef, useState } from 'react';
 import { createEndFollower, type EndFollower, type FollowOptions, type FollowStatus } from './endFollower.ts';
 

@@ -1,4 +1,7 @@
-/** Finds the calls that the companion's earlier topics made in the same run. They count as example calls, like the page's own, so the headline leaves their results out. */
+/**
+ * Finds the calls that the companion's earlier topics made in the same run. They count as example calls, like the page's own, so
+ * the headline leaves their results out.
+ */
 import { isWorkloadCall } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 

@@ -31,7 +31,8 @@ interface Seating {
 }
 
 /**
- * Each partition moves members only if two groups would otherwise alternate or lack room, so a line drawn across the ring moves nobody.
+ * Each partition moves members only if two groups would otherwise alternate or lack room, so a line drawn across the ring moves
+ * nobody.
  *
  * @param ordinals ascending
  */
@@ -63,7 +64,9 @@ export function countArcs(seats: readonly number[], group: readonly number[]): n
   return seats.filter((member, i) => group.includes(member) && !group.includes(seats.at(i - 1) ?? 0)).length;
 }
 
-/** The side takes the adjacent seats on which most of its members already are, and the rest swap. No seating moves fewer members. */
+/**
+ * The side takes the adjacent seats on which most of its members already are, and the rest swap. No seating moves fewer members.
+ */
 function withSideTogether(ordinals: readonly number[], side: readonly number[]): readonly number[] {
   const arcs = ordinals.map((_, first) => [...ordinals, ...ordinals].slice(first, first + side.length));
   const strangersIn = (arc: readonly number[]) => arc.filter((member) => !side.includes(member));

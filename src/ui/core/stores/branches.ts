@@ -60,7 +60,9 @@ export interface BranchManager {
   rename(id: number, name: string): void;
   /** Deletes a branch other than the current one, with Undo. @param name its display name */
   remove(id: number, name: string): void;
-  /** Serializes a run with all its branches and consoles. Undefined: it has not finished starting and was not reopened from storage. */
+  /**
+   * Serializes a run with all its branches and consoles. Undefined: it has not finished starting and was not reopened from storage.
+   */
   snapshot(run: Run, isPlaying?: boolean): SerializedTree | undefined;
   /** Gives a reopened run the branches that were stored with it. */
   attach(run: Run, stored: SerializedTree): void;

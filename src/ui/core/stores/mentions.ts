@@ -1,6 +1,7 @@
 /**
- * Links the words of a stop to the picture. A text on screen registers the targets that it names. A part of the picture marks itself if
- * it is named, and registers that mark. The text then marks only the words whose target is marked, so what is not drawn stays plain text.
+ * Links the words of a stop to the picture. A text on screen registers the targets that it names. A part of the picture marks
+ * itself if it is named, and registers that mark. The text then marks only the words whose target is marked, so what is not drawn
+ * stays plain text.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { SubjectRegion } from '../views/subject.ts';

@@ -15,8 +15,8 @@ export interface RunInfo {
 }
 
 /**
- * 'guided': an edited run of a lesson or the tutorial. 'scene': an edited scene. 'own': any other edited run. 'untouched': not edited, and
- * kept only as the way back from an activity. 'visited': not edited, and kept only for the browser's Back and Forward.
+ * 'guided': an edited run of a lesson or the tutorial. 'scene': an edited scene. 'own': any other edited run. 'untouched': not
+ * edited, and kept only as the way back from an activity. 'visited': not edited, and kept only for the browser's Back and Forward.
  */
 export type RecentKind = RunOrigin | 'untouched' | 'visited';
 

@@ -1,6 +1,6 @@
 /**
- * The store of what is open: the current run and its activity. A replaced run stays in memory, paused, until the next replacement, so
- * that Undo can bring it back. Only session/replaceRun.ts changes the run.
+ * The store of what is open: the current run and its activity. A replaced run stays in memory, paused, until the next replacement,
+ * so that Undo can bring it back. Only session/replaceRun.ts changes the run.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { type Bytes, deepEqual } from '../../../base/index.ts';

@@ -1,4 +1,7 @@
-/** The selected and the hovered item, which every region highlights. The arrangement holds the selected one, which a subject may name. */
+/**
+ * The selected and the hovered item, which every region highlights. The arrangement holds the selected one, which a subject may
+ * name.
+ */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { deepEqual } from '../../../base/index.ts';
 import type { EventRef } from '../../../view/index.ts';

@@ -1,4 +1,7 @@
-/** The media queries that scripts evaluate. The build also writes the layouts' queries into the style sheets, as in `@media (--phone)`. */
+/**
+ * The media queries that scripts evaluate. The build also writes the layouts' queries into the style sheets, as in
+ * `@media (--phone)`.
+ */
 
 /** The window has room for all regions together. */
 const DESKTOP = '(((min-width: 720px) and (min-height: 560px)) or ((min-width: 900px) and (min-height: 460px)))';

@@ -47,7 +47,10 @@ export interface LessonView {
   readonly keptStoreMember?: number | undefined;
   /** The next stop's subject is the Store. */
   readonly isStoreNext: boolean;
-  /** In this scene the Store has at most this many lines, and some stop may draw clients. It is undefined if the Store needs the full height. */
+  /**
+   * In this scene the Store has at most this many lines, and some stop may draw clients. It is undefined if the Store needs the
+   * full height.
+   */
   readonly storeNeeds?: { readonly lines: number; readonly hasClients: boolean } | undefined;
   /** The Store leaves out a request from before this time, unless `show` names it. */
   readonly requestsFrom?: number;

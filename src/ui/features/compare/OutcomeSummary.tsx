@@ -1,4 +1,6 @@
-/** Above a comparison of settings: the first action whose outcome differs, and how the actions were adapted to the other cluster. */
+/**
+ * Above a comparison of settings: the first action whose outcome differs, and how the actions were adapted to the other cluster.
+ */
 import { formatAction } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import type { SameActions } from '../../core/stores/branches.ts';

@@ -18,7 +18,9 @@ import type { Run } from '../../../workers/index.ts';
 
 type RecordedRun = Pick<Run, 'timeline' | 'recording'>;
 
-/** The first time, in µs, at which the runs differ in an action or in what `frameDifferences` compares. Undefined if they never do. */
+/**
+ * The first time, in µs, at which the runs differ in an action or in what `frameDifferences` compares. Undefined if they never do.
+ */
 export function firstDifference(left: RecordedRun, right: RecordedRun): number | undefined {
   const a = left.recording();
   const b = right.recording();

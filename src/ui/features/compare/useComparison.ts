@@ -1,4 +1,6 @@
-/** Hook that replays two runs to the end of the longer one and puts their shared playhead at the first difference, or a violation. */
+/**
+ * Hook that replays two runs to the end of the longer one and puts their shared playhead at the first difference, or a violation.
+ */
 import { useEffect, useRef, useState } from 'react';
 import { outcomesOf, type Violation } from '../../../view/index.ts';
 import { openSavedRun, type Run } from '../../../workers/index.ts';

@@ -1,4 +1,6 @@
-/** The legend of every shape on the stage, in the log and in the sequence diagram. A row without a sample or a text is a type error. */
+/**
+ * The legend of every shape on the stage, in the log and in the sequence diagram. A row without a sample or a text is a type error.
+ */
 import { type ReactNode, useState } from 'react';
 import type { EntryKind, Fill } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';

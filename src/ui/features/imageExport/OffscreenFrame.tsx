@@ -57,7 +57,10 @@ function copyStoreChoices(page: AppServices, image: AppServices): void {
   if (selected?.type !== 'member') image.selection.getState().select(selected);
 }
 
-/** Animation frames to wait before capturing, after any lazy component or query has loaded, so that components can measure their layout and redraw. */
+/**
+ * Animation frames to wait before capturing, after any lazy component or query has loaded, so that components can measure their
+ * layout and redraw.
+ */
 const SETTLE_FRAMES = 4;
 
 /** Captures one image per mount. Change its React `key` to capture another. */

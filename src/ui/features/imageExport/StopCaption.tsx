@@ -1,4 +1,6 @@
-/** The text of a lesson's stop in an image: a caption, a question with its options, or the right answers with their explanations. */
+/**
+ * The text of a lesson's stop in an image: a caption, a question with its options, or the right answers with their explanations.
+ */
 import { AnswerList } from '../../components/question/AnswerList.tsx';
 import { lettersOf } from '../../components/question/answerLetters.ts';
 import { useLanguage } from '../../core/hooks.ts';

@@ -109,7 +109,10 @@ interface Stripes {
   readonly d: string;
 }
 
-/** Converts the page's two gradients to lines: the hatching of compacted entries, and the diagonal that strikes out an entry or a voter. */
+/**
+ * Converts the page's two gradients to lines: the hatching of compacted entries, and the diagonal that strikes out an entry or a
+ * voter.
+ */
 function stripesOf(image: string, { x, y, width, height }: Rect): Stripes | undefined {
   if (!image.includes('linear-gradient')) return undefined;
   const colours = image.match(/(?:rgba?|color)\([^)]*\)/g) ?? [];

@@ -1,4 +1,6 @@
-/** The figure as a grid of inputs with one tab stop. Each row ends in an empty cell that appends an entry, or is one cell with `?`. */
+/**
+ * The figure as a grid of inputs with one tab stop. Each row ends in an empty cell that appends an entry, or is one cell with `?`.
+ */
 import { type KeyboardEvent, useState } from 'react';
 import { type Cell, type Figure, MAX_INDEX } from '../../../figures/index.ts';
 import { CloseButton } from '../../components/Button.tsx';
@@ -9,7 +11,11 @@ import { FieldInput } from './FieldInput.tsx';
 import { type CellMark, Entry, LogTable } from './LogTable.tsx';
 
 export interface FigureEditor {
-  /** Applies a keystroke's result, or shows why it cannot. @param figure undefined: the input is not a term @returns whether it was applied */
+  /**
+   * Applies a keystroke's result, or shows why it cannot.
+   * @param figure undefined: the input is not a term
+   * @returns whether it was applied
+   */
   edit(figure: Figure | undefined): boolean;
   /** Applies a change that Undo can take back. */
   replace(figure: Figure): void;
@@ -115,7 +121,9 @@ export function parseTerm(text: string): number | undefined {
   return parseWholeNumber(text, 1, Number.MAX_SAFE_INTEGER);
 }
 
-/** Arrow keys leave an input where its caret can go no further. Enter goes to the next cell, and so do Space and comma after a term. */
+/**
+ * Arrow keys leave an input where its caret can go no further. Enter goes to the next cell, and so do Space and comma after a term.
+ */
 function moveFocus(event: KeyboardEvent<HTMLTableElement>): void {
   const { target: input, key } = event;
   if (!(input instanceof HTMLInputElement) || event.shiftKey || event.altKey || event.ctrlKey || event.metaKey) return;

@@ -1,4 +1,7 @@
-/** The log editor. The draft's text is the only state of the figure: the grid and the fields show it parsed, and write it back formatted. */
+/**
+ * The log editor. The draft's text is the only state of the figure: the grid and the fields show it parsed, and write it back
+ * formatted.
+ */
 import { useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import {

@@ -1,4 +1,6 @@
-/** Logs as a table with a row for each member and a column for each index. The editable grid and the steps of a history share it. */
+/**
+ * Logs as a table with a row for each member and a column for each index. The editable grid and the steps of a history share it.
+ */
 import type { ComponentProps, CSSProperties, ReactNode } from 'react';
 import type { Cell } from '../../../figures/index.ts';
 import { useMessages } from '../../core/appContext.tsx';

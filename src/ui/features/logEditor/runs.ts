@@ -24,7 +24,9 @@ export function figureOfFrame(frame: Pick<Frame, 'members'>): Result<Figure, Unf
   return ok({ logs, names: voters.map(({ name }) => name), term: highestTerm(frame) || undefined });
 }
 
-/** Every member starts in the current term. Without one, that is the last term of the history, which may be later than any entry's. */
+/**
+ * Every member starts in the current term. Without one, that is the last term of the history, which may be later than any entry's.
+ */
 export function scenarioOfFigure(
   figure: Figure,
   verdict: FigureVerdict,

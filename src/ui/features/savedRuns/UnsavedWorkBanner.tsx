@@ -1,4 +1,7 @@
-/** The banner shown for as long as autosave fails and work is at risk. Its button opens "Saved runs", which exports the work as files. */
+/**
+ * The banner shown for as long as autosave fails and work is at risk. Its button opens "Saved runs", which exports the work as
+ * files.
+ */
 import { Banner, BannerText } from '../../components/Banner.tsx';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';

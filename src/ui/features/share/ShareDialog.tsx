@@ -1,4 +1,7 @@
-/** The share dialog: offers the current state of the run as a file, as a link if this copy makes links, and as a QR code if a phone can open that. */
+/**
+ * The share dialog: offers the current state of the run as a file, as a link if this copy makes links, and as a QR code if a phone
+ * can open that.
+ */
 
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { formatRunReadError } from '../../../i18n/index.ts';

@@ -1,6 +1,6 @@
 /**
- * Fetches the URLs at which other machines reach this page. The build ships `network-addresses.txt` empty; `etcdscope --host 0.0.0.0` answers
- * it with one URL a line (`src/cli/page/staticServer.ts`).
+ * Fetches the URLs at which other machines reach this page. The build ships `network-addresses.txt` empty;
+ * `etcdscope --host 0.0.0.0` answers it with one URL a line (`src/cli/page/staticServer.ts`).
  */
 import { thisCopy } from '../../core/thisCopy.ts';
 

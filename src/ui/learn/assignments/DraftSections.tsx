@@ -1,4 +1,7 @@
-/** The sections of the assignment form: lessons and drills, the teacher's own challenges and questions, questions about figures, and exercises. */
+/**
+ * The sections of the assignment form: lessons and drills, the teacher's own challenges and questions, questions about figures, and
+ * exercises.
+ */
 
 import { type ReactNode, useMemo, useState } from 'react';
 import { formatItemTitle } from '../../../i18n/index.ts';

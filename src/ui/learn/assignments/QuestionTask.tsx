@@ -1,4 +1,6 @@
-/** A teacher's question in the task list. The right answer and the explanations are rendered only after the student has committed. */
+/**
+ * A teacher's question in the task list. The right answer and the explanations are rendered only after the student has committed.
+ */
 import { useId } from 'react';
 import { type Choice, indexesOf, isRightChoice, type QuestionItem } from '../../../assignments/index.ts';
 import { AnswerList } from '../../components/question/AnswerList.tsx';

@@ -1,4 +1,7 @@
-/** Opens assignments for the student and submissions for grading, from links and files, and resumes the tab's assignment after a reload. */
+/**
+ * Opens assignments for the student and submissions for grading, from links and files, and resumes the tab's assignment after a
+ * reload.
+ */
 
 import { type Assignment, digestOf, documentOfLesson, readDocuments } from '../../../assignments/index.ts';
 import { utf8Encode } from '../../../base/index.ts';
@@ -35,7 +38,10 @@ export async function openDocumentLink(app: AppServices, hash: string, signal: A
   else await (await import('./grading/openGrading.ts')).openGrading(app, { link: hash });
 }
 
-/** After a reload, the tab resumes by itself. Opening the file's content again would cover the student's task, or restart the lesson. */
+/**
+ * After a reload, the tab resumes by itself. Opening the file's content again would cover the student's task, or restart the
+ * lesson.
+ */
 function isResumed(embedded: Assignment): boolean {
   const digest = digestOf(embedded);
   const openDigest = WEB_STORAGE.openAssignment.read();

@@ -1,6 +1,7 @@
 /**
  * A student's progress in an assignment, and the rules for changing it: the first answer and the best attempt count. Pure.
- * Each part has the time of its change, in ms since 1970, so that copies merge in any order. Version 0.2 stored no times; they count as 0.
+ * Each part has the time of its change, in ms since 1970, so that copies merge in any order. Version 0.2 stored no times; they
+ * count as 0.
  */
 import {
   type Assignment,

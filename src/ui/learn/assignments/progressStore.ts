@@ -62,7 +62,9 @@ export function createProgressStore(
 }
 
 interface OpenProgress extends ProgressStore {
-  /** Stops following the other tabs. Progress that is not stored stays in memory, and returns when the assignment is opened again. */
+  /**
+   * Stops following the other tabs. Progress that is not stored stays in memory, and returns when the assignment is opened again.
+   */
   close(): void;
 }
 

@@ -1,4 +1,7 @@
-/** Persists the progress in each assignment in localStorage. Answers and attempts are stored as a submission file, which has a version. */
+/**
+ * Persists the progress in each assignment in localStorage. Answers and attempts are stored as a submission file, which has a
+ * version.
+ */
 import { type Assignment, readDocuments, writeDocumentFile } from '../../../assignments/index.ts';
 import { arrayOf, boolean, integer, number, objectOf, optional, string } from '../../persistence/parsers.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';

@@ -1,6 +1,6 @@
 /**
- * Judges the current run while it holds a challenge (`RunState.annotations.challenge`). Each run, and so each branch, is an attempt of its
- * own. The judge reads the recorded trace, so neither the speed nor the playhead affects the verdict. Until there is one,
+ * Judges the current run while it holds a challenge (`RunState.annotations.challenge`). Each run, and so each branch, is an attempt
+ * of its own. The judge reads the recorded trace, so neither the speed nor the playhead affects the verdict. Until there is one,
  * the run refuses the actions that the challenge forbids.
  */
 
@@ -42,7 +42,9 @@ export interface Continuation {
   readonly run: (() => void) | undefined;
 }
 
-/** The feature that has opened a challenge: a lesson, an assignment or grading. It applies to every run that holds the challenge. */
+/**
+ * The feature that has opened a challenge: a lesson, an assignment or grading. It applies to every run that holds the challenge.
+ */
 export interface ChallengeOwner {
   /** Called once for each attempt that ends, including branches and retries. */
   readonly onVerdict?: (attempt: Attempt) => void;

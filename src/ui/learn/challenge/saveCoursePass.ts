@@ -1,6 +1,6 @@
 /**
- * Stores the pass of a built-in drill or of a lesson's challenge. A run does not store which one it came from, so it is recognized by
- * its story, or its rules and scenario. That also works after a reload, and for a recent or saved run.
+ * Stores the pass of a built-in drill or of a lesson's challenge. A run does not store which one it came from, so it is recognized
+ * by its story, or its rules and scenario. That also works after a reload, and for a recent or saved run.
  */
 import { DRILLS, LESSONS, loadDrill, loadLesson } from '../../../lessons/index.ts';
 import type { Run } from '../../../workers/index.ts';

@@ -137,7 +137,9 @@ function Next({ projectorState }: Omit<PartProps, 'press'>) {
   );
 }
 
-/** Only Chromium delegates the key press, and not between files on disk. Otherwise this focuses the projector, and returns false. */
+/**
+ * Only Chromium delegates the key press, and not between files on disk. Otherwise this focuses the projector, and returns false.
+ */
 function requestFullScreen(): boolean {
   const canDelegate =
     window.opener && navigator.userAgent.includes('Chrome/') && window.origin !== 'null' && navigator.userActivation?.isActive;

@@ -61,7 +61,10 @@ export function questionKey({ at, text }: Mark): string {
   return `${at} ${typeof text === 'string' ? text : text.en}`;
 }
 
-/** The same for a lesson, whose times and texts may change. @param keys those in use, of which one from an earlier release is kept */
+/**
+ * The same for a lesson, whose times and texts may change.
+ * @param keys those in use, of which one from an earlier release is kept
+ */
 export function lessonQuestionKey(
   { lesson, steps, at }: Pick<LessonState, 'lesson' | 'steps' | 'at'>,
   keys: readonly string[],

@@ -1,4 +1,7 @@
-/** The panel at the left of the player: the ways to start a lesson, or one draft. It is outside the layout, which a new run remounts. */
+/**
+ * The panel at the left of the player: the ways to start a lesson, or one draft. It is outside the layout, which a new run
+ * remounts.
+ */
 import { useEffect, useMemo, useState } from 'react';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';

@@ -35,7 +35,10 @@ export function titleOf({ lesson, draft }: MyLesson, messages: Messages, languag
   return lesson?.title[language] || draft?.title || messages.lessonEditor.untitled;
 }
 
-/** The row's available actions: Play, Present and Edit. They must be called from a click or a key press, because Present opens a window. */
+/**
+ * The row's available actions: Play, Present and Edit. They must be called from a click or a key press, because Present opens a
+ * window.
+ */
 export function actionsOf(app: AppServices, { lesson, draft }: MyLesson) {
   const { isPhone, isProjected } = app.arrangement.getState();
   const { isInAssignment } = app.runs.getState();

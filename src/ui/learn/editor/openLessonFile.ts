@@ -1,4 +1,7 @@
-/** Opens a lesson's YAML file as a draft. It plays at once, unless it has a problem or the editor is open. It asks before it replaces a lesson. */
+/**
+ * Opens a lesson's YAML file as a draft. It plays at once, unless it has a problem or the editor is open. It asks before it
+ * replaces a lesson.
+ */
 import type { OwnLesson } from '../../../assignments/index.ts';
 import { digestOf } from '../../../base/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';

@@ -1,4 +1,7 @@
-/** Compiles the text after a pause in typing, and shows the stop under the cursor. A text that cannot be played leaves the player as it is. */
+/**
+ * Compiles the text after a pause in typing, and shows the stop under the cursor. A text that cannot be played leaves the player as
+ * it is.
+ */
 import type { CompileResult } from '../../../compiler/index.ts';
 import type { Lesson } from '../../../lessons/index.ts';
 import { stepAtLine } from './stepLines.ts';

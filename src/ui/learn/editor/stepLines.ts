@@ -1,4 +1,6 @@
-/** Finds the steps of a lesson's YAML by indentation, which also works while the text has errors. Lines are counted from 1. Pure. */
+/**
+ * Finds the steps of a lesson's YAML by indentation, which also works while the text has errors. Lines are counted from 1. Pure.
+ */
 import type { Insertion } from './tools/codeEditor.ts';
 
 interface StepList {
@@ -52,7 +54,8 @@ export function stepAtLine(text: string, line: number, stepLines: readonly numbe
 }
 
 /**
- * A step goes after the step at `line`, or after the last one if that line is outside the steps. A challenge goes after the last step.
+ * A step goes after the step at `line`, or after the last one if that line is outside the steps. A challenge goes after the last
+ * step.
  *
  * @param snippet has its selection in «»
  */

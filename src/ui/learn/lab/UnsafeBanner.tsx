@@ -1,4 +1,6 @@
-/** Marks a run with unsafe switches, so that it is not mistaken for etcd: in a banner above the page, and in the document's title. */
+/**
+ * Marks a run with unsafe switches, so that it is not mistaken for etcd: in a banner above the page, and in the document's title.
+ */
 import { hasUnsafeSwitch } from '../../../workers/index.ts';
 import styles from '../../components/Banner.module.css';
 import { Banner, BannerText } from '../../components/Banner.tsx';

@@ -1,4 +1,7 @@
-/** The lesson's buttons: Try it yourself, Autoplay, Back and Next, or the way back from a branch. A projector shows only the story's action. */
+/**
+ * The lesson's buttons: Try it yourself, Autoplay, Back and Next, or the way back from a branch. A projector shows only the story's
+ * action.
+ */
 
 import { Button, IconButton } from '../../components/Button.tsx';
 import { focusConsole } from '../../core/actions/focusConsole.ts';

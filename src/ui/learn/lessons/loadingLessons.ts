@@ -1,4 +1,6 @@
-/** Tracks the lessons that are loading. A class's remote and the companion's primary button wait, because a press would cancel them. */
+/**
+ * Tracks the lessons that are loading. A class's remote and the companion's primary button wait, because a press would cancel them.
+ */
 import { createStore } from 'zustand/vanilla';
 import type { AppServices } from '../../core/appContext.tsx';
 import { perApp } from '../../core/perApp.ts';

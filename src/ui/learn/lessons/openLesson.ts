@@ -17,12 +17,18 @@ export const loadLessonPlayer = lazyService(async (app) => {
   return chunk.lessonPlayerOf(app);
 });
 
-/** Defined once a lesson has opened or resumed. A lazy component would suspend, and show the headline, which may give an answer away. */
+/**
+ * Defined once a lesson has opened or resumed. A lazy component would suspend, and show the headline, which may give an answer
+ * away.
+ */
 export function loadedLessonViews(): typeof chunk {
   return chunk;
 }
 
-/** Continues the lesson of the tab or of a restored run, or closes it. @param assignmentsOpened an assignment has its own lessons */
+/**
+ * Continues the lesson of the tab or of a restored run, or closes it.
+ * @param assignmentsOpened an assignment has its own lessons
+ */
 export async function resumeLesson(app: AppServices, cause: ResumeCause, assignmentsOpened?: Promise<void>): Promise<void> {
   const signal = currentOpenRequest(app);
   const { clusterKey } = app.runs.getState();
@@ -33,7 +39,10 @@ export async function resumeLesson(app: AppServices, cause: ResumeCause, assignm
   if (hasFailed && now.clusterKey === clusterKey) closeGuidedRun(app);
 }
 
-/** Resolves when the lesson is on screen, or has been superseded. @param lesson a teacher's, or an id such as L05; omitted: the first lesson */
+/**
+ * Resolves when the lesson is on screen, or has been superseded.
+ * @param lesson a teacher's, or an id such as L05; omitted: the first lesson
+ */
 export async function openLesson(
   app: AppServices,
   lesson?: string | PlayedLesson,

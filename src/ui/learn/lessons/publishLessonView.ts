@@ -79,7 +79,9 @@ function subjectIn({ where, lesson, steps, at }: LessonState): Subject | undefin
   return last?.region === 'stage' ? undefined : last;
 }
 
-/** The Store stays for the stops of its scene that are about the cluster, until one needs its place for the log or the quorum card. */
+/**
+ * The Store stays for the stops of its scene that are about the cluster, until one needs its place for the log or the quorum card.
+ */
 function keptStoreMember(current: LessonState, at: number): number | undefined {
   const { steps } = current;
   const subject = subjectAt(steps, at);

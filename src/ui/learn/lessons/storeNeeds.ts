@@ -7,7 +7,10 @@ import { subjectAt } from './player/steps.ts';
 
 type Request = Extract<Action, { readonly type: 'call' }>['request'];
 
-/** Counts a line for each key, two for each watch, and room for a txn's compare. The result is undefined if the Store needs the full height. */
+/**
+ * Counts a line for each key, two for each watch, and room for a txn's compare. The result is undefined if the Store needs the full
+ * height.
+ */
 export function storeNeedsOf({ lesson, steps }: LessonState, sceneIndex = 0): LessonView['storeNeeds'] {
   const scene = lesson.scenes[sceneIndex];
   if (scene === undefined || scene.scenario.snapshot !== undefined) return undefined;

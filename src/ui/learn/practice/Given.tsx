@@ -1,4 +1,6 @@
-/** Renders an exercise's data: a member's state and a message, with the names of Figure 2, a figure of logs, commands or a history. */
+/**
+ * Renders an exercise's data: a member's state and a message, with the names of Figure 2, a figure of logs, commands or a history.
+ */
 import type { ReactNode } from 'react';
 import { unreachable } from '../../../base/index.ts';
 import type { Terms } from '../../../figures/index.ts';

@@ -1,4 +1,6 @@
-/** The banner with the current scene's task, which watches for its endings even while hidden. Hiding it is remembered with the run. */
+/**
+ * The banner with the current scene's task, which watches for its endings even while hidden. Hiding it is remembered with the run.
+ */
 
 import { useEffect } from 'react';
 import { loadScene, SCENES } from '../../../lessons/index.ts';

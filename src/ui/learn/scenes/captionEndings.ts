@@ -6,7 +6,8 @@ import type { AppServices } from '../../core/appContext.tsx';
 import { withAnnotation } from '../../regions/annotations/annotationHelpers.ts';
 
 /**
- * Each branch has its own ending. One that begins before the last action of `scene` has none, because the captions could be false there.
+ * Each branch has its own ending. One that begins before the last action of `scene` has none, because the captions could be false
+ * there.
  *
  * @returns a function that stops watching
  */

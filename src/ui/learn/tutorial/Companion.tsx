@@ -151,7 +151,10 @@ interface PrimaryButtonProps {
   readonly onDone: () => void;
 }
 
-/** Does what the row needs next. It waits for a running command and its effects, so that quick clicks neither reorder commands nor skip a result. */
+/**
+ * Does what the row needs next. It waits for a running command and its effects, so that quick clicks neither reorder commands nor
+ * skip a result.
+ */
 function PrimaryButton({ row: { opens }, doneLabel, onDone }: PrimaryButtonProps) {
   const messages = useMessages().tutorial;
   const app = useApp();

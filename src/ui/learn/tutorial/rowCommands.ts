@@ -1,4 +1,6 @@
-/** Derives the progress through a row's commands from the consoles, so that typed commands count and a reload loses nothing. Pure. */
+/**
+ * Derives the progress through a row's commands from the consoles, so that typed commands count and a reload loses nothing. Pure.
+ */
 import { canAnyCommit, type Frame, leaderWithQuorum, logEnd, type MemberFrame, modelOf, reaches } from '../../../view/index.ts';
 import { isBlocked } from '../../core/consoles/consolePanes.ts';
 import type { ConsoleTab } from '../../core/consoles/consoles.ts';
@@ -30,7 +32,10 @@ export function progressOf(tabs: readonly ConsoleTab[], commands: readonly strin
   return { lines, enteredCount, failed, isBusy: tabs.some((tab) => tab.session.running !== undefined && !isBlocked(tab)) };
 }
 
-/** Whether nothing is left to watch: no lease runs down, and the leader's entries are applied wherever they can be, or none can be elected. */
+/**
+ * Whether nothing is left to watch: no lease runs down, and the leader's entries are applied wherever they can be, or none can be
+ * elected.
+ */
 export function isSettled(frame: Frame): boolean {
   const leader = leaderWithQuorum(frame);
   if (leader === undefined) return canAnyCommit(modelOf(frame)) === 'no';

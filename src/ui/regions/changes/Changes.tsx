@@ -1,4 +1,6 @@
-/** The list of changes: the user's actions and what changed after each, newest last. Below it, Now says what holds at the playhead. */
+/**
+ * The list of changes: the user's actions and what changed after each, newest last. Below it, Now says what holds at the playhead.
+ */
 import { type KeyboardEvent, memo, type ReactNode, useEffect, useId, useMemo, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { formatNow } from '../../../i18n/index.ts';

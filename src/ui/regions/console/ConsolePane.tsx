@@ -1,4 +1,6 @@
-/** The etcdctl console: one pane of sessions, or two side by side. Collapsed or in its touch form, it shows only the active pane. */
+/**
+ * The etcdctl console: one pane of sessions, or two side by side. Collapsed or in its touch form, it shows only the active pane.
+ */
 import { type KeyboardEvent, useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useApp, useMessages } from '../../core/appContext.tsx';

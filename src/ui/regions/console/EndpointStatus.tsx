@@ -1,4 +1,6 @@
-/** Shows the session's member and whether it can reach a quorum. Used on a phone, where the open console leaves little of the stage. */
+/**
+ * Shows the session's member and whether it can reach a quorum. Used on a phone, where the open console leaves little of the stage.
+ */
 
 import { deepEqual } from '../../../base/index.ts';
 import { endpointAbility, votersReached } from '../../../view/index.ts';

@@ -1,4 +1,7 @@
-/** The scrollback of one console session up to the playhead. Pointing at a line highlights its request or revision elsewhere on the page. */
+/**
+ * The scrollback of one console session up to the playhead. Pointing at a line highlights its request or revision elsewhere on the
+ * page.
+ */
 
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useCallback, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
@@ -205,7 +208,10 @@ export function Scrollback({ tab, names, until, label, scroll, children }: Scrol
   );
 }
 
-/** A file or a link has only the texts of its hints, so any of those may be a diagnosis. @param notice the one other text of that kind */
+/**
+ * A file or a link has only the texts of its hints, so any of those may be a diagnosis.
+ * @param notice the one other text of that kind
+ */
 function revealedBy(line: SessionLine, notice: string): Reveals {
   if (line.kind === 'said') return line.text === notice ? 'nothing' : 'diagnoses';
   return line.kind === 'hint' ? revealedByHint(line.hint) : 'nothing';

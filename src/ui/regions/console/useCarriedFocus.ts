@@ -1,4 +1,6 @@
-/** Gives the focus back to an open console whose sessions were carried into a new cluster, or the next line would act as shortcuts. */
+/**
+ * Gives the focus back to an open console whose sessions were carried into a new cluster, or the next line would act as shortcuts.
+ */
 import { useLayoutEffect } from 'react';
 import { takeFocusRequest } from '../../core/consoles/carriedSessions.ts';
 import { isFocusFree } from '../../core/focusRecovery.ts';

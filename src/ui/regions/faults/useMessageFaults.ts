@@ -1,4 +1,7 @@
-/** The faults of one message, for the inspector and the stage's menu. For one that has already arrived, they start a branch at a time when it was in flight. */
+/**
+ * The faults of one message, for the inspector and the stage's menu. For one that has already arrived, they start a branch at a
+ * time when it was in flight.
+ */
 import { canDuplicate, type MessageDetails, singleMessageFault, timeOfBroadcast, timeOnLink } from '../../../view/index.ts';
 import type { Fault } from '../../../workers/index.ts';
 import { SLOW_LATENCY } from '../../core/actions/faultActions.ts';

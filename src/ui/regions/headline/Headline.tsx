@@ -1,4 +1,7 @@
-/** The headline: a large line with the consequence of the latest event, and a small one with its mechanism. A caption at the playhead replaces both. */
+/**
+ * The headline: a large line with the consequence of the latest event, and a small one with its mechanism. A caption at the
+ * playhead replaces both.
+ */
 
 import { m } from 'framer-motion';
 import { type CSSProperties, type ReactNode, useRef, useState } from 'react';
@@ -29,11 +32,15 @@ const FADE_FROM = { opacity: 0.3 };
 
 export interface HeadlineProps {
   /**
-   * `box` wraps within the height that the layout gives it. Embeds have `row`, with one large line, or `stack`, with two. `compact` has a
-   * phone's type, and `brief` keeps only the statement. These keep their height whatever the sentences are. `column` grows with them.
+   * `box` wraps within the height that the layout gives it. Embeds have `row`, with one large line, or `stack`, with two. `compact`
+   * has a phone's type, and `brief` keeps only the statement. These keep their height whatever the sentences are. `column` grows
+   * with them.
    */
   readonly form: 'box' | 'row' | 'stack' | 'compact' | 'brief' | 'column';
-  /** `statement` leaves the reason out, and `blank` keeps the sentences' space. With `none`, only a tool's hint, the pending actions and the toast are left. */
+  /**
+   * `statement` leaves the reason out, and `blank` keeps the sentences' space. With `none`, only a tool's hint, the pending actions
+   * and the toast are left.
+   */
   readonly sentences: 'shown' | 'statement' | 'blank' | 'none';
   readonly actions?: ReactNode;
   /** The layout has quick actions, here or elsewhere. */

@@ -1,4 +1,7 @@
-/** The notice below the headline after a wipe, a forced new cluster or a panic: what happened, etcd's last log line, and how to recover. */
+/**
+ * The notice below the headline after a wipe, a forced new cluster or a panic: what happened, etcd's last log line, and how to
+ * recover.
+ */
 import { type ReactNode, useLayoutEffect, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { exitErrorOf, nameMembers, type Recovery, reconfigAllowedAt, recoveryOf } from '../../../view/index.ts';

@@ -1,4 +1,6 @@
-/** Connects the client history to the page's run and selection, outside React. It repaints only when something visible has changed. */
+/**
+ * Connects the client history to the page's run and selection, outside React. It repaints only when something visible has changed.
+ */
 import {
   chartHistory,
   findRequest,

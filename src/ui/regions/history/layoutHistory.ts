@@ -103,8 +103,8 @@ export function layoutHistory(input: HistoryInput): HistoryScene {
 }
 
 /**
- * A closed outline for an operation that returned, dotted if it is a serializable read. One that is waiting or has an unknown outcome
- * is open at its end, and the latter continues as a dashed arrow.
+ * A closed outline for an operation that returned, dotted if it is a serializable read. One that is waiting or has an unknown
+ * outcome is open at its end, and the latter continues as a dashed arrow.
  */
 function barShapes(
   { palette, selected, conflicting, fontSize }: HistoryInput,

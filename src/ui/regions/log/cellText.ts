@@ -26,7 +26,9 @@ export function cellText({ log, clientName }: Messages, entry: Command, maxWidth
   return kind === 'put' ? keyTail(key, maxWidth) : log.short[kind];
 }
 
-/** Whether the entry only fills an index of a preset log (`src/sim/run/initialCluster.ts`). It shows just its term, as in the paper. */
+/**
+ * Whether the entry only fills an index of a preset log (`src/sim/run/initialCluster.ts`). It shows just its term, as in the paper.
+ */
 export function isPlaceholder({ kind, key, call }: Pick<LogCell, 'kind' | 'key' | 'call'>): boolean {
   return kind === 'put' && call === 0 && /^i\d+$/.test(key);
 }
@@ -69,7 +71,10 @@ export function keyEnds(key: string, maxWidth: number): string {
   return head.join('') + tail;
 }
 
-/** `key=value` in `maxWidth` characters. The key keeps its end and the value its start; the value gets up to half at the key's expense. */
+/**
+ * `key=value` in `maxWidth` characters. The key keeps its end and the value its start; the value gets up to half at the key's
+ * expense.
+ */
 export function keyAndValue(key: string, value: string, maxWidth: number): string {
   const characters = [...replaceControlChars(value.slice(0, 2 * maxWidth))];
   const shownKey = keyTail(key, maxWidth - 1 - Math.min(columnCount(characters.join('')), Math.floor(maxWidth / 2)));

@@ -135,8 +135,8 @@ export function useLogLayout(
 }
 
 /**
- * While a busy cluster is playing, a recent frame that is replaced every `BUSY_INTERVAL_MS`; otherwise undefined. Dropping it renders
- * every cell, so a pause is painted first, and that render yields to input.
+ * While a busy cluster is playing, a recent frame that is replaced every `BUSY_INTERVAL_MS`; otherwise undefined. Dropping it
+ * renders every cell, so a pause is painted first, and that render yields to input.
  */
 function useBusySample(): Frame | undefined {
   const isPlaying = useRunState((state) => state.playing);

@@ -1,4 +1,6 @@
-/** On a phone, views that share a place, with a button each: the panels without a tab of their own, and the frame for any others. */
+/**
+ * On a phone, views that share a place, with a button each: the panels without a tab of their own, and the frame for any others.
+ */
 import type { ReactNode } from 'react';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useArrangement } from '../../core/hooks.ts';

@@ -1,4 +1,6 @@
-/** Connects the diagram to the page's run, selection and range, outside React. It repaints only when something visible has changed. */
+/**
+ * Connects the diagram to the page's run, selection and range, outside React. It repaints only when something visible has changed.
+ */
 import {
   activityAt,
   adjacentSequenceId,

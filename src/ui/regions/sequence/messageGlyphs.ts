@@ -1,4 +1,7 @@
-/** Draws the diagram's glyph for each message kind. Glyphs are designed in a 24 × 24 box centred on the origin, and scaled to any size. */
+/**
+ * Draws the diagram's glyph for each message kind. Glyphs are designed in a 24 × 24 box centred on the origin, and scaled to any
+ * size.
+ */
 
 import {
   arrow,

@@ -1,4 +1,7 @@
-/** A visually hidden text version of the stage for screen readers and tests: members, the network's shape, slow links, islands, calls and message count. */
+/**
+ * A visually hidden text version of the stage for screen readers and tests: members, the network's shape, slow links, islands,
+ * calls and message count.
+ */
 
 import { formatNetwork } from '../../../i18n/index.ts';
 import {

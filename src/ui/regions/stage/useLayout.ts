@@ -1,4 +1,7 @@
-/** Computes the stage's layout. Where the clients are listed, it leaves room for them on both sides of the members, or else below its box. */
+/**
+ * Computes the stage's layout. Where the clients are listed, it leaves room for them on both sides of the members, or else below
+ * its box.
+ */
 import { useMemo } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { presentOrdinals } from '../../../view/index.ts';

@@ -182,8 +182,8 @@ export function placeLabels(
 }
 
 /**
- * The left end of the playhead's time. It goes right of the playhead, unless a marker is there and the left is free. Pins would hide it,
- * so with pins on both sides it takes the nearest place beside one.
+ * The left end of the playhead's time. It goes right of the playhead, unless a marker is there and the left is free. Pins would
+ * hide it, so with pins on both sides it takes the nearest place beside one.
  */
 export function placeTime(
   head: number,

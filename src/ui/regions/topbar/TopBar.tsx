@@ -77,7 +77,10 @@ function ClusterMenu() {
   return <CommandMenu menu="cluster" label={chrome.sceneMenu(chrome.scene(size))} button={topbar.cluster} />;
 }
 
-/** Appears once a run that the user worked in has been replaced. Beside Play it keeps its space until then, so that Play does not move. */
+/**
+ * Appears once a run that the user worked in has been replaced. Beside Play it keeps its space until then, so that Play does not
+ * move.
+ */
 function useBackToMyRun(isCompact: boolean): BarItem | false {
   const { chrome, persistence } = useMessages();
   const app = useApp();

@@ -1,6 +1,6 @@
 /**
- * Compares two runs of the same actions under different settings. Such runs differ in detail from the first message on, so this compares
- * what each action leads to: the result of its request, and what changes in the cluster until the next action.
+ * Compares two runs of the same actions under different settings. Such runs differ in detail from the first message on, so this
+ * compares what each action leads to: the result of its request, and what changes in the cluster until the next action.
  */
 import type { ActionOutcome, RunOutcomes } from '../../../view/index.ts';
 

@@ -1,4 +1,6 @@
-/** Reads and writes recent runs. Each is two records in the branch store: the run with its branches and consoles, and its summary. */
+/**
+ * Reads and writes recent runs. Each is two records in the branch store: the run with its branches and consoles, and its summary.
+ */
 
 import { switchesOf } from '../../../workers/index.ts';
 import { disclose } from '../../core/arrangement/disclose.ts';
@@ -20,7 +22,10 @@ export function recentKey(tab: string, id: string): string {
   return `recent ${tab} ${id}`;
 }
 
-/** The stored history of a tab, or one inferred from the records of an earlier release. @param isContinued by this page, after a reload */
+/**
+ * The stored history of a tab, or one inferred from the records of an earlier release.
+ * @param isContinued by this page, after a reload
+ */
 export function historyOf(tab: string, run: Omit<TabRun, 'savedAt'>, isContinued: boolean): TabHistory & { activity: Activity } {
   const { info, keys, activity }: TabHistory = run.history ?? {
     info: { id: tab, isGuided: isContinued && WEB_STORAGE.lessonPosition.read() !== undefined, isEdited: looksEdited(run) },

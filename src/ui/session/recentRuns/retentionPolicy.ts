@@ -30,7 +30,10 @@ export function overLimit(all: readonly RecentRun[], current: RunInfo): readonly
   return othersOf(all, current).filter(({ kind }) => ++counts[kind] > RECENT_LIMIT);
 }
 
-/** The target of "Back to my cluster": the last run that the user opened or worked in. A lesson's run is not theirs, and is only listed. */
+/**
+ * The target of "Back to my cluster": the last run that the user opened or worked in. A lesson's run is not theirs, and is only
+ * listed.
+ */
 export function previousRun(ofTab: readonly RecentRun[], current: RunStatus): RecentRun | undefined {
   const runs = othersOf(ofTab, current).filter(({ kind }) => kind !== 'guided' && kind !== 'visited');
   const oldest = runs.at(-1);

@@ -1,6 +1,7 @@
 /**
  * Connects external clients to the run in the page, through ports that the local server opens for the members
- * (`src/cli/serve/tabClusterPorts.ts`). Each connection becomes a simulated client, like a console: its requests are journaled and drawn.
+ * (`src/cli/serve/tabClusterPorts.ts`). Each connection becomes a simulated client, like a console: its requests are journaled and
+ * drawn.
  */
 import {
   type Channel,

@@ -12,7 +12,9 @@ export interface RunActions {
   act(action: Action): boolean;
   /** Like `act`, for several actions: performs all of them or none. The actor is a script unless the caller names another. */
   actAll(actions: readonly Action[], actor?: Actor): boolean;
-  /** Returns who performed an action. The journal does not record that, so it is unknown for actions from before the run was opened. */
+  /**
+   * Returns who performed an action. The journal does not record that, so it is unknown for actions from before the run was opened.
+   */
   actorOf(action: Action): Actor | undefined;
   /** Sets the check that every later action, request and schedule must pass. */
   setGuard(guard: ActionGuard): void;
@@ -29,7 +31,9 @@ export interface RunActions {
    * @returns false if the guard refuses the faults, in which case the earlier schedule stays
    */
   schedule(faults: readonly TimedFault[], isNeeded?: (fault: Fault) => boolean): boolean;
-  /** The target through which a console session sends its requests; one per client. The client's later requests count as `actor`'s. */
+  /**
+   * The target through which a console session sends its requests; one per client. The client's later requests count as `actor`'s.
+   */
   target(client: number, actor?: Actor): ConsoleTarget;
   /**
    * Resumes a console command that was running when the run was saved.

@@ -49,8 +49,8 @@ export interface RunState {
   /** Members that threw: their message and stack. */
   readonly thrown: readonly { readonly member: number; readonly message: string; readonly stack: string }[];
   /**
-   * The first few violations of each rule up to live, in time order. They arrive from the historian: after each advance in an unsafe
-   * run, otherwise within half a second, and in a resumed run when the backfill reaches them.
+   * The first few violations of each rule up to live, in time order. They arrive from the historian: after each advance in an
+   * unsafe run, otherwise within half a second, and in a resumed run when the backfill reaches them.
    */
   readonly violations: readonly Violation[];
   /** The time of the last violation at which playback has stopped. It stops once at the first violation of each invariant. */
@@ -109,13 +109,13 @@ export interface RunPlayback {
   /** Stops the clock at any speed while the user arranges something, or lets it continue. `play` also ends the hold. */
   holdClock(isHeld: boolean): void;
   /**
-   * Next step and Previous step: goes to the adjacent step of `view/steps`, or to an annotation before it, and sets `RunState.step`.
-   * Calls are queued, and the promise resolves when this one is done.
+   * Next step and Previous step: goes to the adjacent step of `view/steps`, or to an annotation before it, and sets
+   * `RunState.step`. Calls are queued, and the promise resolves when this one is done.
    */
   goToStep(direction: StepDirection): Promise<void>;
   /**
-   * The step of scripts, from the trace alone: to the next decision, or to the next heartbeat in an idle cluster; with 'row', to the next trace row. In the past it
-   * steps through the recorded trace and also stops at user actions.
+   * The step of scripts, from the trace alone: to the next decision, or to the next heartbeat in an idle cluster; with 'row', to
+   * the next trace row. In the past it steps through the recorded trace and also stops at user actions.
    */
   step(unit: 'decision' | 'row'): void;
   /** Steps back to the previous decision, or to the start of a write or another action. */
@@ -132,7 +132,8 @@ export interface RunPlayback {
   setSpeed(speed: Speed, isTemporary?: boolean): void;
   /**
    * Call with true at each keystroke, chosen suggestion or form edit in an unfinished command, and with false when it is entered or
-   * abandoned. During playback a keystroke cancels the remaining example puts, and stops the automatic speed for up to 10 real seconds.
+   * abandoned. During playback a keystroke cancels the remaining example puts, and stops the automatic speed for up to 10 real
+   * seconds.
    */
   setTyping(isTyping: boolean): void;
   /** In a lesson or a scene's task, as in a challenge, the automatic speed does not speed up for scripts, `sleep` or leases. */

@@ -1,6 +1,6 @@
 /**
- * Compares message sizes with the `request stats` logged by a real etcd 3.6.14. tests/console/protobufCodec.test.ts covers all message
- * types.
+ * Compares message sizes with the `request stats` logged by a real etcd 3.6.14. tests/console/protobufCodec.test.ts covers all
+ * message types.
  */
 import { expect, test } from 'vitest';
 import { type Id64, toId64 } from '../../../../src/base/index.ts';

@@ -1,4 +1,7 @@
-/** Changes one response, message or note of a correct run. The checkers must name the broken rule, or stay silent if it is still legal. */
+/**
+ * Changes one response, message or note of a correct run. The checkers must name the broken rule, or stay silent if it is still
+ * legal.
+ */
 import { describe, expect, test } from 'vitest';
 import { toId64 } from '../../../../src/base/index.ts';
 import type {

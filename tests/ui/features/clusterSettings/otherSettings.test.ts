@@ -1,5 +1,6 @@
 /**
- * Runs under other settings than the defaults: how they open, what the page says of them, and where a comparison finds a difference.
+ * Runs under other settings than the defaults: how they open, what the page says of them, and where a comparison finds a
+ * difference.
  *
  * @module-tag long
  */

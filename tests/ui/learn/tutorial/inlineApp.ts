@@ -1,4 +1,7 @@
-/** The page's stores and consoles without its components. Workers run in the test's thread, and time passes only when the test says so. */
+/**
+ * The page's stores and consoles without its components. Workers run in the test's thread, and time passes only when the test says
+ * so.
+ */
 
 import { expect, onTestFinished, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';

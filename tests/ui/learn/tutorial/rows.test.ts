@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 /**
- * Walks through the tutorial with the page's own stores: each row opens what it says, after the row before it has been done, and its
- * commands have the promised result. Also the tutorial's installation, pasted at the prompt.
+ * Walks through the tutorial with the page's own stores: each row opens what it says, after the row before it has been done, and
+ * its commands have the promised result. Also the tutorial's installation, pasted at the prompt.
  *
  * @module-tag long
  */

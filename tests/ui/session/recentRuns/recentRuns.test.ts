@@ -1,5 +1,8 @@
 // @vitest-environment happy-dom
-/** Recent runs over scripted clusters: what counts as work, the limits, the way back, and the records of release 7237d82. Without IndexedDB, all records stay in the write queue. */
+/**
+ * Recent runs over scripted clusters: what counts as work, the limits, the way back, and the records of release 7237d82. Without
+ * IndexedDB, all records stay in the write queue.
+ */
 
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';

@@ -1,4 +1,6 @@
-/** The desktop: the top bar, and the columns of the task, the cluster and its data. The regions are the same elements in every grid. */
+/**
+ * The desktop: the top bar, and the columns of the task, the cluster and its data. The regions are the same elements in every grid.
+ */
 import { type CSSProperties, memo } from 'react';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
 import { ResizeHandle } from '../../../components/ResizeHandle.tsx';

@@ -1,4 +1,6 @@
-/** The parts of a task, which the layouts place around the headline: a lesson's header, text and buttons, a challenge, and alerts. */
+/**
+ * The parts of a task, which the layouts place around the headline: a lesson's header, text and buttons, a challenge, and alerts.
+ */
 import type { ReactNode } from 'react';
 import { ChunkError } from '../../../components/ChunkError.tsx';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';

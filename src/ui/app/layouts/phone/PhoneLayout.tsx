@@ -1,4 +1,6 @@
-/** The phone, in portrait and in landscape: one tab at a time. All grids have the same elements, which keep their focus and state. */
+/**
+ * The phone, in portrait and in landscape: one tab at a time. All grids have the same elements, which keep their focus and state.
+ */
 import { memo } from 'react';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
 import { Toasts } from '../../../components/Toasts.tsx';

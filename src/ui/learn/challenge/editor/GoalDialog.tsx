@@ -1,4 +1,6 @@
-/** The goal editor: makes a challenge that starts at the playhead, or changes the current run's, and opens it to be tried or shared. */
+/**
+ * The goal editor: makes a challenge that starts at the playhead, or changes the current run's, and opens it to be tried or shared.
+ */
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import { CLUSTER_FUNCTIONS } from '../../../../lessons/index.ts';
 import { ACTION_KINDS, type Run } from '../../../../workers/index.ts';

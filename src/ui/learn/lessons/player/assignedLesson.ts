@@ -49,8 +49,8 @@ export function lastAllowedStep(steps: readonly PlayerStep[], chosen: ReadonlyMa
 }
 
 /**
- * Keeps only the times of the marks, at which playback stops. The player has the texts, so no link, file, saved run or branch that is
- * made of this run holds an answer or a later caption.
+ * Keeps only the times of the marks, at which playback stops. The player has the texts, so no link, file, saved run or branch that
+ * is made of this run holds an answer or a later caption.
  */
 export function withoutTexts(scene: SavedRun, { title }: PlayedLesson): SavedRun {
   return {

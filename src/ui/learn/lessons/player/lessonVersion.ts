@@ -1,6 +1,6 @@
 /**
- * Migrates what was stored about an earlier version of a lesson. A position is stored with the step indexes of its version's questions.
- * The questions of a built-in lesson are matched by their ids, and those of a teacher's lesson by their content. Pure.
+ * Migrates what was stored about an earlier version of a lesson. A position is stored with the step indexes of its version's
+ * questions. The questions of a built-in lesson are matched by their ids, and those of a teacher's lesson by their content. Pure.
  */
 import { digestOf, isOwnLessonId } from '../../../../base/index.ts';
 import type { Question } from '../../../../workers/index.ts';
@@ -42,7 +42,9 @@ export function isCurrentVersion(lesson: PlayedLesson, version: LessonVersion | 
   return version?.digest === versionOf(lesson).digest;
 }
 
-/** A place in another version moves to the last question that it had reached, or to the start. Answers move with their questions. */
+/**
+ * A place in another version moves to the last question that it had reached, or to the start. Answers move with their questions.
+ */
 export function migratePlace(lesson: PlayedLesson, place: LessonPlace): LessonPlace {
   if (isCurrentVersion(lesson, place.version)) return place;
   const version = versionOf(lesson);

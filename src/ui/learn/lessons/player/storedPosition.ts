@@ -45,7 +45,9 @@ export function saveLessonProgress({ lesson, assigned, steps, at, chosen }: Less
   else assigned.onStep(at, isDone);
 }
 
-/** Where the user left off, with their answers; the start if the lesson is new or finished. Homework has its own record of answers. */
+/**
+ * Where the user left off, with their answers; the start if the lesson is new or finished. Homework has its own record of answers.
+ */
 export function storedPlace(lesson: PlayedLesson, assigned: AssignedLesson | undefined): Pick<LessonPlace, 'step' | 'chosen'> {
   if (assigned !== undefined) return { step: assigned.storedStep(), chosen: [] };
   const progress = readProgress()[lesson.id];

@@ -1,7 +1,10 @@
 /** The article's sections on quorums, the log, elections and Raft's guarantees. */
 import { bilingual, LEAN, N3_ISOLATED, NAME, type Section, section } from './row.ts';
 
-/** n2 acknowledges a put 23 ms after the client sent it, before it reaches n3. The rows pause when no message covers a member's value. */
+/**
+ * n2 acknowledges a put 23 ms after the client sent it, before it reaches n3. The rows pause when no message covers a member's
+ * value.
+ */
 const SLOW_N3 = { ...LEAN, jitter: 0, uneven: { '1-3': 0.035 } };
 
 export const RAFT: readonly Section[] = [

@@ -1,4 +1,7 @@
-/** The companion's content, which follows a Chinese beginner's article point by point: each claim, how to see it here, and a correction where needed. */
+/**
+ * The companion's content, which follows a Chinese beginner's article point by point: each claim, how to see it here, and a
+ * correction where needed.
+ */
 import { DATA_MODEL } from './dataModel.ts';
 import { INTRODUCTION } from './introduction.ts';
 import { RAFT } from './raft.ts';

@@ -1,4 +1,7 @@
-/** A table in the scrollback. If it is too wide, a status table shows its main columns, and any other scrolls and counts the hidden ones. */
+/**
+ * A table in the scrollback. If it is too wide, a status table shows its main columns, and any other scrolls and counts the hidden
+ * ones.
+ */
 import { Fragment, type ReactNode, type RefObject, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { useMessages } from '../../../core/appContext.tsx';
 import { columnsOutside, ERRORS_COLUMN, type StatusSummary, summarizeStatus, type TableLine } from './outputTables.ts';
@@ -112,7 +115,9 @@ function StatusTable({ summary, hasErrorColumn }: { readonly summary: StatusSumm
   );
 }
 
-/** While the browser copies a selection that reaches beyond one cell of the summary, the whole original is selected in its place. */
+/**
+ * While the browser copies a selection that reaches beyond one cell of the summary, the whole original is selected in its place.
+ */
 function useCopyOriginal(root: RefObject<HTMLElement | null>, isSummarized: boolean): void {
   useEffect(() => {
     const table = root.current;

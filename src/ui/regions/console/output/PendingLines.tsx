@@ -1,4 +1,6 @@
-/** The end of the scrollback: the lines that are queued behind the running command, and those of an unfinished multi-line command. */
+/**
+ * The end of the scrollback: the lines that are queued behind the running command, and those of an unfinished multi-line command.
+ */
 import { waitingCommands } from '../../../../console/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import type { ConsoleTab } from '../../../core/consoles/consoles.ts';

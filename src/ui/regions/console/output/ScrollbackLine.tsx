@@ -6,7 +6,10 @@ import type { Landmark } from './restingPosition.ts';
 import styles from './Scrollback.module.css';
 import { isHintLine } from './transcript.ts';
 
-/** Lines with their own wrapping rules: rows and borders of etcdctl tables, JSON, name-description pairs in help output, and a txn's here-document. */
+/**
+ * Lines with their own wrapping rules: rows and borders of etcdctl tables, JSON, name-description pairs in help output, and a txn's
+ * here-document.
+ */
 const FORMATS = {
   table: /^(\|.*\||\+[-+]+\+)$/,
   json: /^[[{]"/,
@@ -88,7 +91,10 @@ function textOf(line: SessionLine, prompt: string): ReactNode {
   }
 }
 
-/** Half of a txn's lines are blank, so they flow like one line. Each line break is drawn as ⏎, as at the prompt, and copied as itself. */
+/**
+ * Half of a txn's lines are blank, so they flow like one line. Each line break is drawn as ⏎, as at the prompt, and copied as
+ * itself.
+ */
 function Txn({ text }: { readonly text: string }) {
   return [...text.matchAll(/\n|[^\n]+/g)].map(({ 0: part, index }) =>
     part === '\n' ? (

@@ -1,4 +1,6 @@
-/** Finds etcdctl's tables among the scrollback's lines, and reads their columns from the text, which is all that a saved run has. */
+/**
+ * Finds etcdctl's tables among the scrollback's lines, and reads their columns from the text, which is all that a saved run has.
+ */
 import type { SessionLine } from '../../../../console/index.ts';
 import { lineFormat } from './ScrollbackLine.tsx';
 

@@ -1,4 +1,7 @@
-/** The row above a phone's keyboard: the suggestions, or else the symbols and shell keys that it lacks. They leave the focus in the input. */
+/**
+ * The row above a phone's keyboard: the suggestions, or else the symbols and shell keys that it lacks. They leave the focus in the
+ * input.
+ */
 import { useMessages } from '../../../core/appContext.tsx';
 import styles from './AccessoryKeys.module.css';
 import { insert, lineOf } from './lineEditing.ts';

@@ -1,4 +1,6 @@
-/** The button in a hint about a txn, which opens the form. The hint's own text cannot offer it, because other consoles have none. */
+/**
+ * The button in a hint about a txn, which opens the form. The hint's own text cannot offer it, because other consoles have none.
+ */
 import { type Hint, txnSketchOf } from '../../../../console/index.ts';
 import { ProposedCommand } from '../../../components/proposal/ProposedCommand.tsx';
 import { useMessages } from '../../../core/appContext.tsx';

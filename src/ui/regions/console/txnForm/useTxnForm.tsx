@@ -1,4 +1,6 @@
-/** Shows the lazy-loaded txn form in place of the console's panes, until it is run or closed, or something else uses the console. */
+/**
+ * Shows the lazy-loaded txn form in place of the console's panes, until it is run or closed, or something else uses the console.
+ */
 import { type ReactNode, useLayoutEffect } from 'react';
 import { flushSync } from 'react-dom';
 import { parseEtcdctlLine, wantsInput } from '../../../../console/index.ts';

@@ -1,4 +1,7 @@
-/** The invariants panel: the latest violation, exceptions, the state of each invariant at the playhead, availability, and discarded data. */
+/**
+ * The invariants panel: the latest violation, exceptions, the state of each invariant at the playhead, availability, and discarded
+ * data.
+ */
 import { useState } from 'react';
 import { type FirstViolation, firstViolations, type InvariantStatus } from '../../../../view/index.ts';
 import { hasUnsafeSwitch } from '../../../../workers/index.ts';

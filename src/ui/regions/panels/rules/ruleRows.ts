@@ -27,7 +27,9 @@ export function isStruckOut(removedBy: Switches): boolean {
   return removedBy.some((name) => SWITCH_TABLE[name].strikesOutRule);
 }
 
-/** A section's rules, each followed by its departures. Without `showsDepartures`, only by those that have decided or are removed. */
+/**
+ * A section's rules, each followed by its departures. Without `showsDepartures`, only by those that have decided or are removed.
+ */
 export function ruleRows(
   section: RuleSection,
   decision: Decision | undefined,

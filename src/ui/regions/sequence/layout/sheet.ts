@@ -125,8 +125,8 @@ export function clampedX({ xOf, plot }: Pick<LayoutContext, 'xOf' | 'plot'>, tim
 }
 
 /**
- * Whether a lane's label may stand above (-1) or below (1) it. Where the lanes are close it stands above only, because a text between
- * two lanes could belong to either.
+ * Whether a lane's label may stand above (-1) or below (1) it. Where the lanes are close it stands above only, because a text
+ * between two lanes could belong to either.
  */
 export function sidesOf({ pitch, fontSize, rows }: LayoutContext, y: number): readonly (1 | -1)[] {
   return pitch > 3.2 * fontSize || y === rows.at(-1)?.y ? [-1, 1] : [-1];
@@ -138,7 +138,10 @@ export function anchorsOnLane({ fontSize }: LayoutContext, y: number, from: numb
   return Array.from({ length: count }, (_, i) => ({ x: from + (i + 0.8) * fontSize, y, side: 'right', onLaneUntil: to }));
 }
 
-/** Places the labels by rank, and within a rank the long texts first, each where it crosses the fewest lines. Omits what does not fit. */
+/**
+ * Places the labels by rank, and within a rank the long texts first, each where it crosses the fewest lines. Omits what does not
+ * fit.
+ */
 export function placeLabels(context: LayoutContext): void {
   const groups = new Map<LabelRequest | string, LabelRequest[]>();
   for (const request of context.labelRequests) {

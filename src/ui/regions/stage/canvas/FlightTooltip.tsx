@@ -1,4 +1,7 @@
-/** Pointer handling and tooltip for in-flight messages. The tooltip gives kind, sender, receiver and term; a click inspects, or opens a menu. */
+/**
+ * Pointer handling and tooltip for in-flight messages. The tooltip gives kind, sender, receiver and term; a click inspects, or
+ * opens a menu.
+ */
 
 import { type PointerEvent, type RefObject, useRef, useState } from 'react';
 import { type Flight, type Frame, toVoteRejection } from '../../../../view/index.ts';

@@ -108,8 +108,8 @@ function ringsOf(frame: Frame): readonly Ring[] {
     .filter((member) => member.health === 'up' && membershipStatusOf(member) === 'voter' && voteMarks(frame, member).length < 2)
     .map(({ ordinal, term, health, timerFrom, timerAt, isTimeoutChosen, heardAt, role }) => {
       const { electionTimeout, heartbeat } = timingOf(frame, ordinal);
-      // A full ring is the member's own timeout. Chosen timeouts share the longest as their scale, so that the first is visibly shorter.
-      // The longest may last almost a tick less than its count, because its first tick comes early.
+      // A full ring is the member's own timeout. Chosen timeouts share the longest as their scale, so that the first is visibly
+      // shorter. The longest may last almost a tick less than its count, because its first tick comes early.
       const fullAt = isTimeoutChosen && timerAt > 0 ? Math.min(timerFrom, timerAt - 2 * (electionTimeout - heartbeat)) : timerFrom;
       return { ordinal, term, health, timerFrom: fullAt, timerAt, heardAt, isLeader: role === 'leader', electionTimeout, voters };
     });

@@ -1,6 +1,6 @@
 /**
- * A client's card: its name and fault, its command, its state in words, its leases and the keys that it knows. It opens the request in
- * the inspector.
+ * A client's card: its name and fault, its command, its state in words, its leases and the keys that it knows. It opens the request
+ * in the inspector.
  */
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useHasInspector } from '../../../core/inspectorContext.ts';

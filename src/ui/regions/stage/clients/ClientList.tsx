@@ -27,7 +27,10 @@ export function ClientList({ layout, walls, occupied, height }: FaultLabelsProps
 const MARGIN = 5;
 const MAX_WATCHERS_HEIGHT = 200;
 
-/** Only the leases and, where known keys are drawn, those and the clients' faults, for a phone that shows the Store in place of the stage. */
+/**
+ * Only the leases and, where known keys are drawn, those and the clients' faults, for a phone that shows the Store in place of the
+ * stage.
+ */
 export function WatchAndLeaseCards() {
   const element = useRef<HTMLDivElement>(null);
   const width = useBox(element)?.width ?? 0;

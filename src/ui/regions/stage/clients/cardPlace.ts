@@ -112,7 +112,10 @@ export function bestPlace(
   return best;
 }
 
-/** From the member's rim to the card, or from its value if the card is right below that. Undefined if it would be too short to see, or graze the value. */
+/**
+ * From the member's rim to the card, or from its value if the card is right below that. Undefined if it would be too short to see,
+ * or graze the value.
+ */
 function lineTo(rect: Rect, owner: MemberPosition, layout: StageLayout): Segment | undefined {
   const inset = layout.smallFontSize;
   const nearest = (margin: number) => ({

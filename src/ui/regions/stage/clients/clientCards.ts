@@ -1,6 +1,6 @@
 /**
- * Chooses the form of each card beside the members. A card that has no room wraps, then has smaller type or shortened rows, then stands
- * inside the ring, and last has two rows.
+ * Chooses the form of each card beside the members. A card that has no room wraps, then has smaller type or shortened rows, then
+ * stands inside the ring, and last has two rows.
  */
 import type { TextFont } from '../../../core/format/textWidth.ts';
 import type { StageLayout } from '../geometry/layout.ts';

@@ -1,4 +1,7 @@
-/** Lays out clients' cards as a list below the members, or on both sides of them in a wide stage. A line runs from each card to its member. */
+/**
+ * Lays out clients' cards as a list below the members, or on both sides of them in a wide stage. A line runs from each card to its
+ * member.
+ */
 
 import { clamp } from '../../../../base/index.ts';
 import type { KnownKeys } from '../../../../view/index.ts';

@@ -21,7 +21,10 @@ export function useListFont(): TextFont {
   return useMemo(() => ({ fontSize, charWidth }), [fontSize, charWidth]);
 }
 
-/** Whether the run's clients are listed, wherever they would fit. A run that draws known keys at any stop has the list at all of them. */
+/**
+ * Whether the run's clients are listed, wherever they would fit. A run that draws known keys at any stop has the list at all of
+ * them.
+ */
 export function useWantsList(isBesideStore: boolean): boolean {
   const drawn = useDrawn();
   const clients = useRunState(({ annotations }) => annotations.clients?.length ?? 0);

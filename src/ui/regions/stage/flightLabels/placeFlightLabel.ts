@@ -1,6 +1,6 @@
 /**
- * Places the label of a group of messages for the rest of their flight. It keeps one offset from one copy, and waits where that would
- * take it onto a member, a cut or another label. Candidates are compared at a few sample times.
+ * Places the label of a group of messages for the rest of their flight. It keeps one offset from one copy, and waits where that
+ * would take it onto a member, a cut or another label. Candidates are compared at a few sample times.
  */
 import { type Flight, memoize } from '../../../../view/index.ts';
 import { textWidth } from '../../../core/format/textWidth.ts';

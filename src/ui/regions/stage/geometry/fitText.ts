@@ -37,7 +37,10 @@ export function shorten(forms: readonly string[], width: number, font: TextFont,
 /** A word with its number and spaces, or a Chinese character with its punctuation. */
 const WORD = /（?(?:\p{Script=Han}|[^\s\p{Script=Han}（]+)(?: \d+\b)?[\s，。：；、）”]*|./gsu;
 
-/** Breaks a text between words. A word that is too long breaks before a slash or an equals sign, or else anywhere. Lines keep their trailing spaces. */
+/**
+ * Breaks a text between words. A word that is too long breaks before a slash or an equals sign, or else anywhere. Lines keep their
+ * trailing spaces.
+ */
 export function wrap(text: string, width: number, font: TextFont): readonly string[] {
   const isShort = (line: string) => textWidth(line.trimEnd(), font) <= width;
   if (isShort(text)) return [text];

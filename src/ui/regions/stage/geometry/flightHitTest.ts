@@ -13,7 +13,8 @@ export interface FlightHit {
 }
 
 /**
- * Of the messages that are within `hitRadius` px of the point, or were during the last `lag` virtual µs, the one that is nearest now.
+ * Of the messages that are within `hitRadius` px of the point, or were during the last `lag` virtual µs, the one that is nearest
+ * now.
  */
 export function hitTestFlights(
   { flights, cut, walls, time }: Pick<Frame, 'flights' | 'cut' | 'walls' | 'time'>,

@@ -18,7 +18,10 @@ export interface FlightPosition {
   readonly opacity: number;
 }
 
-/** A lost message fades for as long as its flight would have taken, so that it is gone when the next round ends, and at most this; µs. */
+/**
+ * A lost message fades for as long as its flight would have taken, so that it is gone when the next round ends, and at most this;
+ * µs.
+ */
 const MAX_FADE = 150_000;
 
 /**

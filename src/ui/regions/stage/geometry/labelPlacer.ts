@@ -1,4 +1,6 @@
-/** Places the labels of walls, islands and faults. Callers pass them in order of priority, and each gets its first free position. */
+/**
+ * Places the labels of walls, islands and faults. Callers pass them in order of priority, and each gets its first free position.
+ */
 import type { RingLayout } from './layoutTypes.ts';
 import { coversMember, crownAndTextRect } from './memberBounds.ts';
 import { centreOf, crossing, grow, type Point, type Rect, rectCrossesSegment, rectsOverlap, type Segment } from './primitives.ts';

@@ -1,6 +1,7 @@
 /**
  * Lays out the stage: members, and the scissors on each link. Units are px, with the origin
- * at the top left. Positions depend only on the seats, the box and a wall's need for room, so members do not move on an election or a crash.
+ * at the top left. Positions depend only on the seats, the box and a wall's need for room, so members do not move on an election or
+ * a crash.
  */
 import type { MemberPosition, RingLayout } from './layoutTypes.ts';
 import { labelDepth, roleLineRect } from './memberBounds.ts';
@@ -45,7 +46,10 @@ const SCISSORS_CLEARANCE = 12;
 /** Candidate positions along a link, from its middle outwards. */
 const SCISSORS_FRACTIONS = Array.from({ length: 25 }, (_, i) => 0.5 + (i % 2 === 0 ? i : -i - 1) * 0.0125);
 
-/** Moves the scissors off the middle of a link where other links cross it, as all diameters of an even ring do, or where a role would cover its cut. */
+/**
+ * Moves the scissors off the middle of a link where other links cross it, as all diameters of an even ring do, or where a role
+ * would cover its cut.
+ */
 function placeScissors(ring: RingLayout): StageLayout['scissors'] {
   const links = memberPairs(placedOrdinals(ring)).map(([a, b]) => ({ key: `${a}-${b}`, ...linkSegment(ring, a, b) }));
   const roles = ring.members.map((place) => roleLineRect(ring, place));
@@ -75,8 +79,8 @@ export function scissorsPosition(layout: StageLayout, a: number, b: number): Poi
 }
 
 /**
- * Interpolates between the layouts before and after a change of membership, seats or box; `fraction` is 0 … 1. New members start at their final
- * position.
+ * Interpolates between the layouts before and after a change of membership, seats or box; `fraction` is 0 … 1. New members start at
+ * their final position.
  */
 export function interpolateLayout(from: StageLayout, to: StageLayout, fraction: number): StageLayout {
   const mix = (a: number, b: number) => a + (b - a) * fraction;

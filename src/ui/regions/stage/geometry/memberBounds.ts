@@ -48,7 +48,10 @@ export function hasOneRoleLine({ detail }: MemberSizes): boolean {
   return detail === 'tight' || detail === 'tiny' || detail === 'role';
 }
 
-/** The place of a member's role: a line of text, and usually another for a crown above it. Without room for words, that of the crown. */
+/**
+ * The place of a member's role: a line of text, and usually another for a crown above it. Without room for words, that of the
+ * crown.
+ */
 export function roleRect(sizes: MemberSizes, { x, y }: Point): Rect {
   const crown = leaderMarkRect(sizes, { x, y });
   if (sizes.detail === 'none') return crown;
@@ -84,7 +87,9 @@ export function valueRect(sizes: MemberSizes, { x, y }: Point): Rect | undefined
 /** The share of its place that the box of a short value takes. */
 export const MIN_VALUE_SHARE = 0.62;
 
-/** The distance from a member's centre at which a line leaves its value, or the word above one that is down; 0 if it misses them. */
+/**
+ * The distance from a member's centre at which a line leaves its value, or the word above one that is down; 0 if it misses them.
+ */
 export function labelDepth(layout: RingLayout, member: number, ux: number, uy: number): number {
   const value = layout.hasValues ? valueRect(layout, { x: 0, y: 0 }) : undefined;
   // Lost messages end at a member that is down, and would hide its word.

@@ -1,4 +1,6 @@
-/** Places the marks that show the network's shape: walls between groups, a gap for a joining link, and the arc of a one-way member. */
+/**
+ * Places the marks that show the network's shape: walls between groups, a gap for a joining link, and the arc of a one-way member.
+ */
 
 import { areTogether, cutLinksAmong, type Frame, hasLink, type NetworkShape, networkShape } from '../../../../view/index.ts';
 import type { Links } from '../../../../workers/index.ts';

@@ -1,6 +1,7 @@
 /**
- * Fits the members into a box, on a regular polygon that may be stretched to a mild ellipse, with room for clients around it. If they
- * do not fit, members shrink, and lose their values and then their roles. Only a wall that has no room between them changes the shape.
+ * Fits the members into a box, on a regular polygon that may be stretched to a mild ellipse, with room for clients around it. If
+ * they do not fit, members shrink, and lose their values and then their roles. Only a wall that has no room between them changes
+ * the shape.
  */
 import { EDGE } from './labelPlacer.ts';
 import type { LabelDetail, MemberSizes, RingLayout } from './layoutTypes.ts';
@@ -23,7 +24,10 @@ const MAX_ASPECT = 1.5;
 const MAX_RING_RADIUS = 5.5;
 /** Minimum visible length of a link, in member radii. */
 const MIN_LINK_LENGTH = 1.3;
-/** The sizes that a ring tries, in order: a detail, the largest and the smallest radius at scale 1, and whether it leaves room for cards. */
+/**
+ * The sizes that a ring tries, in order: a detail, the largest and the smallest radius at scale 1, and whether it leaves room for
+ * cards.
+ */
 type Step = readonly [detail: LabelDetail, largest: number, smallest: number, hasCardRoom?: true];
 const STEPS: readonly Step[] = [
   ['full', Number.POSITIVE_INFINITY, 32, true],

@@ -1,4 +1,6 @@
-/** Animates members to their new positions when one is added or removed, when they change seats, or when a stop resizes the stage. */
+/**
+ * Animates members to their new positions when one is added or removed, when they change seats, or when a stop resizes the stage.
+ */
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
 import { useApp } from '../../../core/appContext.tsx';

@@ -17,7 +17,10 @@ import type { StageLayout } from '../geometry/layout.ts';
 import { placeNetwork } from '../geometry/networkPicture.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
 
-/** How strongly an open link is drawn. `plain`: the picture has no roles, so all are alike. `down`: a member is not running. `joining`: it alone joins two sides. */
+/**
+ * How strongly an open link is drawn. `plain`: the picture has no roles, so all are alike. `down`: a member is not running.
+ * `joining`: it alone joins two sides.
+ */
 export type LinkEmphasis = 'leader' | 'plain' | 'quiet' | 'down' | 'joining';
 
 /** An arrow stands away from the arc, which is around member a or around member b. */

@@ -11,7 +11,10 @@ const MAX_VISITS = 3;
 
 type StageHint = Extract<FirstRunHintId, 'cut'>;
 
-/** The hint to show for the hovered element. Undefined once it is retired, beside the invitation to the introduction, where a challenge forbids it, and on touch screens. */
+/**
+ * The hint to show for the hovered element. Undefined once it is retired, beside the invitation to the introduction, where a
+ * challenge forbids it, and on touch screens.
+ */
 export function useFirstRunHint(at: StageHint | undefined): StageHint | undefined {
   const isPointer = useMedia('(hover: hover)');
   const isNew = useSettings(

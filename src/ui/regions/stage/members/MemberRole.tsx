@@ -35,7 +35,8 @@ export function MemberRole({ view, layout, rim, span }: MemberPlaceProps & { rea
   const text = forms.length === 0 ? '' : shorten(forms, room, font);
   const line = roleLineHeight(layout);
   const width = Math.min(room + 2 * PADDING, textWidth(text, font, 600) + 2 * PADDING);
-  // The word "leader" is in the crown if it fits. Otherwise a word lifts the crown into the second line, and a term stands above it.
+  // The word "leader" is in the crown if it fits. Otherwise a word lifts the crown into the second line, and a term stands above
+  // it.
   const band = leads && word === messages.leader ? crownBand(layout) : undefined;
   const middle = band ? 0 : clamp(0, width / 2 - span.left, span.right - width / 2);
   const isRaised = leads && word !== '' && text !== '' && !band;

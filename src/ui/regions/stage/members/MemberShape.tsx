@@ -1,5 +1,6 @@
 /**
- * Draws a member's role as a shape: a disc (leader), a ring (follower), a tinted disc in a split ring (candidate), dots (learner) or dashes (down).
+ * Draws a member's role as a shape: a disc (leader), a ring (follower), a tinted disc in a split ring (candidate), dots (learner)
+ * or dashes (down).
  */
 import type { RingLayout } from '../geometry/layoutTypes.ts';
 import { polar } from '../geometry/primitives.ts';

@@ -30,7 +30,9 @@ function singleLinkItem(member: MemberFrame, peer: MemberFrame, { frame, message
   };
 }
 
-/** Cuts one direction of every link, or drops the member's AppendEntries. A fault that is in effect on every link offers its repair. */
+/**
+ * Cuts one direction of every link, or drops the member's AppendEntries. A fault that is in effect on every link offers its repair.
+ */
 function allLinkItems(
   { ordinal }: MemberFrame,
   peers: readonly MemberFrame[],

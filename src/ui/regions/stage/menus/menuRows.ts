@@ -1,4 +1,6 @@
-/** Chooses the rows of a menu: those that are offered, those of a member that go under More, and those that stay while it is open. */
+/**
+ * Chooses the rows of a menu: those that are offered, those of a member that go under More, and those that stay while it is open.
+ */
 import type { MemberFrame } from '../../../../view/index.ts';
 import type { ActionKind } from '../../../../workers/index.ts';
 import { isOffered } from '../../../core/offeredActions.ts';
@@ -28,7 +30,10 @@ export function offeredItems(groups: Groups, challenge: ChallengeActions | undef
     .filter(({ length }) => length > 0);
 }
 
-/** The main items, then those for any other kind of action that a challenge allows, then Inspect, as far as they fit. More has the rest. */
+/**
+ * The main items, then those for any other kind of action that a challenge allows, then Inspect, as far as they fit. More has the
+ * rest.
+ */
 export function memberMenu(member: MemberFrame, context: MemberMenuContext, challenge: ChallengeActions | undefined): Groups {
   const [faults = [], ...others] = memberMenuItems(member, context);
   const groups = offeredItems([[...faults, ...memberLinkItems(member, context)], ...others], challenge);
@@ -45,8 +50,8 @@ export function memberMenu(member: MemberFrame, context: MemberMenuContext, chal
 }
 
 /**
- * The rows that a menu opened with, in their current state. A row whose action is gone stays in its place, disabled, so that a click
- * never hits another action. New actions wait until the menu is opened again.
+ * The rows that a menu opened with, in their current state. A row whose action is gone stays in its place, disabled, so that a
+ * click never hits another action. New actions wait until the menu is opened again.
  */
 export function heldRows(opened: Groups, current: Groups, { messages, actions }: MenuContext): Groups {
   const flatten = (groups: Groups): StageMenuItem[] => groups.flat().flatMap((item) => [item, ...flatten(item.submenu ?? [])]);

@@ -149,7 +149,9 @@ export function Walls({ walls, onRemove }: { readonly walls: readonly WallView[]
   );
 }
 
-/** The invisible area by which a wall is dragged. It lies below the links, so that a link can be clicked where the wall crosses it. */
+/**
+ * The invisible area by which a wall is dragged. It lies below the links, so that a link can be clicked where the wall crosses it.
+ */
 export function WallGrip({ walls: [wall] }: { readonly walls: readonly WallView[] }) {
   return wall?.isMovable && <path className={styles.grip} data-wall-grip d={segmentsPath(wall.pieces)} />;
 }

@@ -8,7 +8,10 @@ import { discOutline, memberOutline } from '../geometry/memberBounds.ts';
 import { clipPolygon, corners, distanceToPolygon, hull, type Point } from '../geometry/primitives.ts';
 
 export interface IslandArea {
-  /** Convex. It touches no member of another island, except one that a wall bends around. Undefined if there is no such area, as for interleaved islands. */
+  /**
+   * Convex. It touches no member of another island, except one that a wall bends around. Undefined if there is no such area, as for
+   * interleaved islands.
+   */
   readonly polygon: readonly Point[] | undefined;
   /** The area is bounded by walls; otherwise it is a hull around the members. */
   readonly walled: boolean;
@@ -20,8 +23,8 @@ type Group = Pick<Island, 'members'>;
 const HULL_PADDING = 5;
 
 /**
- * The island's cell, if it has no other island. Otherwise the convex hull of the island's members, if they are neighbours on the ring:
- * with their labels, if that touches no other member.
+ * The island's cell, if it has no other island. Otherwise the convex hull of the island's members, if they are neighbours on the
+ * ring: with their labels, if that touches no other member.
  */
 export function islandArea(island: Group, islands: readonly Group[], cells: readonly StageCell[], layout: StageLayout): IslandArea {
   const { box, members, outer } = layout;

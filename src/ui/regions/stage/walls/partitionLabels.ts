@@ -22,7 +22,10 @@ import {
 import type { IslandArea } from './islandLayout.ts';
 import { moveButtonRects } from './moveButtonRects.ts';
 
-/** The button that removes a wall: on the wall, as near to the stage's edge as possible, or else beside it; preferably clear of other controls. */
+/**
+ * The button that removes a wall: on the wall, as near to the stage's edge as possible, or else beside it; preferably clear of
+ * other controls.
+ */
 export function wallButton(pieces: readonly Segment[], layout: StageLayout): Label<Rect> {
   const { box, scale } = layout;
   const fractions = Array.from({ length: 61 }, (_, i) => i / 60);

@@ -17,7 +17,9 @@ const MAX_COMPARES = 2;
 interface RequestLabelProps {
   readonly request: DrawnRequest;
   readonly store: StoreChartData;
-  /** The line's position, as a share of the chart's width. Dividing the free space in that ratio puts a label of any width under it. */
+  /**
+   * The line's position, as a share of the chart's width. Dividing the free space in that ratio puts a label of any width under it.
+   */
   readonly share: number;
   /** The chart's width, em. */
   readonly width: number;

@@ -60,7 +60,10 @@ export function barTitle(
   return forms.find((text) => textWidth(text) <= width - BAR_PADDING) ?? state;
 }
 
-/** A bar's second line: its version or, in a lock's queue, its create_revision, then as much of its lease and its compare as fits. `isCut`: it began left of the window. */
+/**
+ * A bar's second line: its version or, in a lock's queue, its create_revision, then as much of its lease and its compare as fits.
+ * `isCut`: it began left of the window.
+ */
 export function barDetail(
   { storeChart: messages, clientName }: Messages,
   bar: StoreBar,
@@ -127,7 +130,10 @@ export function clientFault(messages: ChartMessages, data: StoreChartData, clien
   ]);
 }
 
-/** The caption of a key: its owner, or else its status. A bare word below a key would read as its value, so a status is in parentheses. */
+/**
+ * The caption of a key: its owner, or else its status. A bare word below a key would read as its value, so a status is in
+ * parentheses.
+ */
 export function keyCaption(
   { storeChart: messages, clientName }: Messages,
   data: StoreChartData,
@@ -185,7 +191,10 @@ export function pastReads(request: DrawnRequest | undefined): readonly DrawnOper
   return request.operations.filter(({ type, revision }) => type === 'get' && revision > 0 && revision < ranAt);
 }
 
-/** The request's member if the store is another's, and a read that this store could not answer. `namesStore`: the page says whose store it is. */
+/**
+ * The request's member if the store is another's, and a read that this store could not answer. `namesStore`: the page says whose
+ * store it is.
+ */
 export function describeSource(
   { request: words }: ChartMessages,
   data: StoreChartData,

@@ -1,4 +1,6 @@
-/** The locks and elections in a member's store: who holds each, and who waits in which order. Shown above the keys and the leases. */
+/**
+ * The locks and elections in a member's store: who holds each, and who waits in which order. Shown above the keys and the leases.
+ */
 import { replaceControlChars, utf8Encode } from '../../../../base/index.ts';
 import type { PastLock } from '../../../../view/index.ts';
 import { useClientName, useMessages } from '../../../core/appContext.tsx';

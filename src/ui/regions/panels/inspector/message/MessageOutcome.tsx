@@ -1,4 +1,7 @@
-/** A message's status at the playhead: unsent, in flight, or handled, with the deciding rules and the replies. `Why` explains a loss. */
+/**
+ * A message's status at the playhead: unsent, in flight, or handled, with the deciding rules and the replies. `Why` explains a
+ * loss.
+ */
 
 import type { Messages } from '../../../../../i18n/index.ts';
 import { isPaused, type MessageDetails, type MessageFate, type MessageName } from '../../../../../view/index.ts';
