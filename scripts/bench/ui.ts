@@ -437,7 +437,8 @@ async function heapsOf(page: Page): Promise<ReadonlyMap<string, number>> {
   await session.send('Target.setAutoAttach', { autoAttach: true, waitForDebuggerOnStart: false, flatten: false });
   for (const { role, sessionId } of workers) {
     await sendToWorker(session, sessionId, 'HeapProfiler.collectGarbage');
-    heaps.set(role, used((await sendToWorker(session, sessionId, 'Runtime.getHeapUsage')) as Parameters<typeof used>[0])); // the documented CDP result
+    // The CDP documents the type of this result.
+    heaps.set(role, used((await sendToWorker(session, sessionId, 'Runtime.getHeapUsage')) as Parameters<typeof used>[0]));
   }
   await session.detach();
   return heaps;

@@ -38,7 +38,8 @@ export function thirdPartyNotices(): { readonly collect: () => Plugin; readonly 
 
 /** Fails the build for a package without a licence file. */
 function noticeOf(folder: string): string {
-  const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Record<string, string>; // npm's format
+  // These fields are strings in npm's format.
+  const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Record<string, string>;
   const files = readdirSync(folder).filter((file) => /^(licen[cs]e|notice|copying)/i.test(file));
   if (files.length === 0) throw new Error(`${name} is bundled and has no licence file`);
   const texts = files.map((file) => readFileSync(join(folder, file), 'utf8').trim());

@@ -84,7 +84,8 @@ export function textOf(node: unknown): string | undefined {
   if (!isNode(node)) return undefined;
   if (node.type === 'Literal' && typeof node.value === 'string') return node.value;
   if (node.type !== 'TemplateLiteral') return undefined;
-  const quasis = node.quasis as readonly { readonly value: { readonly cooked?: string } }[]; // ESTree: one more than the substitutions
+  // In ESTree, a template has one more of these than it has substitutions.
+  const quasis = node.quasis as readonly { readonly value: { readonly cooked?: string } }[];
   return quasis.length === 1 ? quasis[0]?.value.cooked : undefined;
 }
 

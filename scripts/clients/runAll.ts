@@ -4,7 +4,8 @@
  * `npm test`.
  *
  *     npm run test:clients [-- NAME…]             sessions with these name prefixes, or only `programs` or `tab`
- *     npm run test:clients -- drills              only the drills' runbooks, on a real etcd that it builds; CASES=REGEXP selects by name
+ *     npm run test:clients -- drills              only the drills' runbooks, on a real etcd that it builds;
+ *                                                 CASES=REGEXP selects by name
  *     npm run test:clients -- suite [NAME…]       etcd's own client and API tests: packages, or test name prefixes
  *     ETCD=PATH npm run test:clients -- live      the console's etcdctl against a real etcd, also with TLS and auth
  */

@@ -1,7 +1,8 @@
 /**
  * Runs one suite. The last line is the total, `N passed, N failed`; a skipped test counts as failed. Exits non-zero on any failure.
  *
- *     npm test               types, lint, imports, the build, the tests not tagged `long`, and the browser tests tagged `@main-flow`
+ *     npm test               types, lint, imports, the build, the tests not tagged `long`, and the browser tests
+ *                            tagged `@main-flow`
  *     npm run test:slow      every other test; it builds the page unless ETCDSCOPE_BUILT is 1
  *       -- --shard 2/3       only the second of three parts
  *       -- --failed          only the unit test files and browser tests that failed when they last ran

@@ -10,7 +10,8 @@ export function mergeScenario(base: JsonObject, overrides: YamlNode | undefined)
   if (overrides === undefined || json === null) return base;
   if (!overrides.isMapping()) overrides.failSyntax('expected a mapping, such as {members: 5}');
   const { latency, jitter, uneven, ...withoutNetwork } = base;
-  const scenario = { ...(overrides.entries().has('network') ? withoutNetwork : base), ...(json as JsonObject) }; // a mapping, as checked
+  // The JSON has been checked to be a mapping.
+  const scenario = { ...(overrides.entries().has('network') ? withoutNetwork : base), ...(json as JsonObject) };
   readScenario(overrides, scenario);
   return scenario;
 }

@@ -18,7 +18,8 @@ interface Line {
   readonly stdout?: string;
 }
 
-const lines = JSON.parse(readFileSync(new URL('testdata/commandLines.json', import.meta.url), 'utf8')) as readonly Line[]; // written by us
+// The file is our own, so its shape is not checked.
+const lines = JSON.parse(readFileSync(new URL('testdata/commandLines.json', import.meta.url), 'utf8')) as readonly Line[];
 
 test(`${lines.length} recorded command lines`, () => {
   expect(lines.length).toBeGreaterThan(300);

@@ -8,7 +8,8 @@ export type InlineService = Worker & { readonly isTerminated: boolean };
 export function startInlineService(role: WorkerRole): InlineService {
   const worker = {
     isTerminated: false,
-    postMessage: (init: WorkerInit) => void loadService(role as ServiceRole).then((start) => start(init)), // tests ask only for these
+    // Tests ask only for the roles of services.
+    postMessage: (init: WorkerInit) => void loadService(role as ServiceRole).then((start) => start(init)),
     terminate() {
       worker.isTerminated = true;
     },

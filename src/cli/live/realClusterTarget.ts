@@ -237,7 +237,8 @@ function readerOf(
   let last: UnaryResponse | StreamResponse | undefined;
   return {
     message(bytes) {
-      const read = decodeGrpcResponse(request.type as Parameters<typeof decodeGrpcResponse>[0], bytes); // only gRPC methods were sent
+      // The cast is safe, because only gRPC methods were sent.
+      const read = decodeGrpcResponse(request.type as Parameters<typeof decodeGrpcResponse>[0], bytes);
       if (!read.ok) return refuse(errorOfStatus({ code: INTERNAL, message: read.error }));
       const { value } = read;
       if (value.type === 'leaseKeepAlive') answer(value);

@@ -115,8 +115,9 @@ function* serveUnary(exchange: HttpExchange, decodedRequest: UnaryWireRequest): 
   const request = toApiRequest(decodedRequest);
   if (typeof request === 'string') return yield* sendStatic(exchange, errorResponse(grpcStatusOf({ code: request })));
   const outcome = yield* callWithin(exchange.connection, request, exchange.timeout);
+  // The response is never that of `inspect`.
   if (outcome.ok)
-    return yield* sendResponse(exchange.sink, exchange.method, okResponse(encodeResponse(outcome.response as RpcResponse))); // never `inspect`
+    return yield* sendResponse(exchange.sink, exchange.method, okResponse(encodeResponse(outcome.response as RpcResponse)));
   const end = connectionEnd(outcome.error.code);
   if (end !== undefined) return end;
   return yield* sendResponse(exchange.sink, exchange.method, errorResponse(grpcStatusOf(outcome.error)));

@@ -115,6 +115,7 @@ const CRC_TABLE: readonly number[] = Array.from({ length: 256 }, (_, byte) => {
 
 function crcOf(crc: number, bytes: Bytes): number {
   let out = crc;
-  for (let i = 0; i < bytes.length; i++) out = (out >>> 8) ^ (CRC_TABLE[(out ^ bytes.charCodeAt(i)) & 0xff] as number); // 256 entries
+  // The table has an entry for each of the 256 bytes.
+  for (let i = 0; i < bytes.length; i++) out = (out >>> 8) ^ (CRC_TABLE[(out ^ bytes.charCodeAt(i)) & 0xff] as number);
   return out;
 }

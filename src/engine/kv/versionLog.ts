@@ -266,7 +266,8 @@ function chunkOf(log: VersionLog, position: number): number {
   if (lastFirst === undefined || position >= lastFirst) return Math.max(0, last);
   // The newest chunks are full: count back from the end, then check.
   const guess = last - Math.ceil((lastFirst - position) / CHUNK_SIZE);
-  if (guess >= 0 && (firstPositions[guess] as number) <= position && position < (firstPositions[guess + 1] as number)) return guess; // guess < last
+  // Both indexes are in range, because `guess` is less than `last`.
+  if (guess >= 0 && (firstPositions[guess] as number) <= position && position < (firstPositions[guess + 1] as number)) return guess;
   let low = 0;
   let high = last;
   while (low < high) {

@@ -26,8 +26,8 @@ export const FAULTS: FaultDefinitions<Fault['type']> = {
   ...WORKLOAD_FAULTS,
 };
 
-/** The table as a list, for code that treats all rows alike. */
-export const FAULT_ROWS = Object.entries(FAULTS) as readonly (readonly [Fault['type'], FaultDefinition])[]; // its keys are the types
+/** The table as a list, for code that treats all rows alike. The table's keys are the fault types. */
+export const FAULT_ROWS = Object.entries(FAULTS) as readonly (readonly [Fault['type'], FaultDefinition])[];
 
 /** Why the fault cannot be applied to the cluster as it is now; undefined if it can. */
 export function refusalOf(fault: Fault, context: FaultContext): FaultText | undefined {

@@ -22,7 +22,8 @@ export function journalShape(version: FormatVersion): Shape<readonly JournalEntr
   const entries = list(compactEntryShape(version), { most: MAX_JOURNAL_ENTRIES });
   const read = (json: Json) => expand(entries.read(json));
   return {
-    check: (json, context) => entries.check(json, context) ?? checkOrder(read(json), json as readonly Json[], context), // a list, as checked
+    // The first check ensures that the JSON is a list.
+    check: (json, context) => entries.check(json, context) ?? checkOrder(read(json), json as readonly Json[], context),
     read,
     write: (journal) => entries.write(compact(journal)),
     schema: entries.schema,

@@ -111,7 +111,8 @@ export function findMissingValue(
         return;
       }
       default: {
-        const { redirections = [], ...parts } = node as { readonly redirections?: readonly Redirection[] }; // compound commands have them
+        // Compound commands have redirections.
+        const { redirections = [], ...parts } = node as { readonly redirections?: readonly Redirection[] };
         visit(Object.values(parts), outputOf(redirections, sink));
       }
     }

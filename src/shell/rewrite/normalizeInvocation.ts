@@ -47,7 +47,8 @@ function skipWrappers(command: SimpleCommandNode): void {
   const found = WRAPPERS.exec(wordsOf(command).join(' '))?.[0];
   if (found === undefined) return;
   const count = found.split(' ').length - 1;
-  [command.name = null, ...command.args] = [command.name, ...command.args].slice(count) as [WordNode, ...WordNode[]]; // a word follows the match
+  // A word always follows the match, so the list is not empty.
+  [command.name = null, ...command.args] = [command.name, ...command.args].slice(count) as [WordNode, ...WordNode[]];
 }
 
 /** An equivalent for `su`, `man etcdctl` and loading completions. */

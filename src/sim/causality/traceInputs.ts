@@ -133,7 +133,8 @@ export function traceInput(trace: MemberTrace, input: MemberInput, delivery: Del
     case 'peer': {
       const peer = ordinalOf(host, input.peer) || (delivery?.source ?? 0) - ADDRESS_SOURCE;
       const { isConnected } = input;
-      const isCut = (delivery as Partial<QueuedDelivery> | undefined)?.connection !== undefined; // every delivery comes from an inbox
+      // The cast is safe, because every delivery comes from an inbox.
+      const isCut = (delivery as Partial<QueuedDelivery> | undefined)?.connection !== undefined;
       const cause = () => (isConnected || isCut ? connectionAction(kernel, member, peer, isConnected) : lastStop(recording, peer));
       return notice(isConnected ? 'connected' : 'disconnected', peer, cause);
     }

@@ -48,8 +48,9 @@ export interface Findings {
 }
 
 export function createFindings(): Findings {
+  // The object has a key for every invariant.
   const create = () =>
-    Object.fromEntries(INVARIANTS.map((name): [Invariant, CountSeries] => [name, createSeries()])) as Findings['checks']; // it has every invariant
+    Object.fromEntries(INVARIANTS.map((name): [Invariant, CountSeries] => [name, createSeries()])) as Findings['checks'];
   return { violations: [], excused: [], checks: create(), undecided: create() };
 }
 

@@ -112,8 +112,8 @@ export const ReceiveRow = {
 
 /** The leader starts the countdown of a lease. */
 export const LeaseRow = {
-  /** In hex. */
-  id: (row: Row): string => formatHex([row.p, row.q].map((half) => (half >>> 0).toString(16).padStart(8, '0')).join('') as Id64), // 16 digits
+  /** The id in hex. Its two halves make the 16 digits of an Id64. */
+  id: (row: Row): string => formatHex([row.p, row.q].map((half) => (half >>> 0).toString(16).padStart(8, '0')).join('') as Id64),
   ttl: (row: Row): number => row.index,
   /** The lease expires at this reading of the leader's monotonic clock. */
   endsAt: (row: Row): number => row.ref,

@@ -53,8 +53,10 @@ export type ReferenceChange =
     }
   /** A watch was created, or has replayed past events. */
   | { readonly type: 'watching'; readonly call: number; readonly client: number; readonly member: number }
-  /** The entry at `index` has changed the queue of a lock or election. `isNext`: it has removed a key that may be the only one ahead.
-   * `isPaused`: its client is, and so cannot notice. */
+  /**
+   * The entry at `index` has changed the queue of a lock or election. `isNext` means that it has removed a key that may be the only
+   * one ahead. `isPaused` means that the client is paused, and so cannot notice.
+   */
   | {
       readonly type: 'lock';
       readonly contender: LockContender;

@@ -84,7 +84,8 @@ function diskState(frame: Frame, leader: MemberFrame, member: MemberFrame, index
       flight.index >= index,
   );
   const acksInFlight = acks.filter((flight) => flight.lostAt === undefined);
-  if (acksInFlight.length > 0) return acksInFlight.every(({ fault }) => fault === 'held') ? 'ackHeld' : 'ackSent'; // even if the member has stopped since
+  // An acknowledgement in flight counts even if the member has stopped since it sent it.
+  if (acksInFlight.length > 0) return acksInFlight.every(({ fault }) => fault === 'held') ? 'ackHeld' : 'ackSent';
   const absence = absenceOf(frame, member);
   if (absence !== undefined) return absence;
   const linked = reaches(frame, leader, member);

@@ -53,7 +53,8 @@ export function createBusClient(worker: Worker, examples: number, { onBatch, onF
   /** The response to `start`. It arrives on the control channel, and no batch is processed before it. */
   let started: Promise<unknown> = Promise.resolve();
   worker.onerror = (event) => onFailure(failureOfEvent('bus', event));
-  worker.onmessage = (event: MessageEvent<WorkerFailure>) => onFailure(event.data); // everything but failures arrives on the channels
+  // Everything but failures arrives on the channels.
+  worker.onmessage = (event: MessageEvent<WorkerFailure>) => onFailure(event.data);
   worker.postMessage({ control: control.port2, rows: rows.port2 } satisfies WorkerInit, [control.port2, rows.port2]);
   rows.port1.onmessage = (event: MessageEvent<Batch | WorkerFailure>) => {
     const response = () => handleResponse(event.data);

@@ -100,7 +100,8 @@ function drawScenario(prng: Prng, seed: number): Scenario {
       [6, 6],
     ]).slice(0, below(prng, 5));
   const figure = { logs: ordinalsUpTo(between(prng, 1, 7)).map(terms) };
-  const logs = chance(prng, 1, 5) ? scenarioOfFigure(figure, { possible: undefined } as never, seed) : undefined; // only `possible` is read
+  // Of the second argument, only `possible` is read.
+  const logs = chance(prng, 1, 5) ? scenarioOfFigure(figure, { possible: undefined } as never, seed) : undefined;
   // Tutorial rows and scenes pin their timeouts, and a run file may do so for members that never join.
   const pinned = chance(prng, 1, 6) && {
     electionTimeouts: { 1: [10], 2: [19], 3: [12, 15], 4: [17], 5: [19] },

@@ -29,7 +29,8 @@ type Target = Compare extends infer C ? (C extends Compare ? Omit<C, 'key' | 'ra
 
 function trueResults(target: Target, key: string, rangeEnd = ''): CompareResult[] {
   const kv = store();
-  return RESULTS.filter((result) => compareHolds(kv, { ...target, key, rangeEnd, result } as Compare)); // the same variant, completed
+  // The added fields complete the target's variant of Compare.
+  return RESULTS.filter((result) => compareHolds(kv, { ...target, key, rangeEnd, result } as Compare));
 }
 
 describe('one key', () => {

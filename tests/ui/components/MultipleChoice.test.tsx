@@ -84,7 +84,8 @@ it('leaves the page its own letters unless it has the focus', () => {
   const toggled: string[] = [];
   const arrangement = { dispatch: ({ panel }: { panel: string }) => toggled.push(panel) };
   const overlay = { getState: () => ({ opened: {} }) };
-  const app = { overlay, arrangement, scheduler: { wake: () => undefined } } as unknown as AppServices; // the key I needs only these
+  // The key I needs only these services.
+  const app = { overlay, arrangement, scheduler: { wake: () => undefined } } as unknown as AppServices;
   const event = { key: 'i', shiftKey: false, ctrlKey: false, metaKey: false, altKey: false };
   act(() => void handleShortcut(app, { ...event, target: document.body }));
   expect([toggled, pressed()]).toEqual([['inspector'], []]);
@@ -121,7 +122,8 @@ it('explains every right answer, with a colon only before a reason', () => {
     { text: '5', isRight: true, why: '' },
   ];
   const question = { type: 'question', at: 0, text: 'How many?', answers } as const;
-  const current = { steps: [{ type: 'ask' }, { type: 'explain' }], at: 1, chosen: new Map([[0, 1]]) } as unknown as LessonState; // only these are read
+  // The component reads only these fields.
+  const current = { steps: [{ type: 'ask' }, { type: 'explain' }], at: 1, chosen: new Map([[0, 1]]) } as unknown as LessonState;
   render(<AnswerExplanation current={current} question={question} />, createInlineApp(false));
   expect(textsOf('li')).toEqual(['4 (wrong answer)', '3: (right answer) A majority.', '5 (right answer)']);
 });

@@ -46,7 +46,8 @@ it.each([
   const app = await openPaused();
   app.actions.stop(1);
   await pass(app, 0.1);
-  const find = (wanted: string) => memberCommands({ app, messages: ENGLISH } as never).find(({ id }) => id === wanted); // it reads no other field
+  // `memberCommands` reads no other field.
+  const find = (wanted: string) => memberCommands({ app, messages: ENGLISH } as never).find(({ id }) => id === wanted);
   expect(find(next)).toBeUndefined();
   find(chosen)?.run?.();
   expect([find(chosen), find(next)?.id]).toEqual([undefined, next]);

@@ -158,7 +158,8 @@ test('a fault is on the card of its client, named or not', async () => {
 test('a watcher’s card and its text version have its known keys, which an open question leaves unmarked', async () => {
   const run = open(2_600);
   const flags = { prevKv: false, noPut: false, noDelete: false, progressNotify: false };
-  run.act({ ...put(3, 1, '', ''), request: { type: 'watch', key: 'pet', rangeEnd: '', startRevision: 0, ...flags } } as Action); // a put is a call
+  // A put is a call, so its request can be replaced.
+  run.act({ ...put(3, 1, '', ''), request: { type: 'watch', key: 'pet', rangeEnd: '', startRevision: 0, ...flags } } as Action);
   await run.advanceTo(2_700 * MILLISECOND);
   run.setAnnotations({
     ...run.state().annotations,

@@ -41,7 +41,8 @@ import { consolesOf, createInlineApp, openRowWithId, pass, printed } from '../le
 
 const CHALLENGE = ASSIGNMENT.items.findIndex(({ type }) => type === 'challenge');
 const submission = submissionIn(bytesOf('submission-1.json'));
-const GRADED = gradedOf(ASSIGNMENT, { submission } as never, judgeSubmission({ assignment: ASSIGNMENT, submission })); // only its submission is read
+// Of the second argument, only `submission` is read.
+const GRADED = gradedOf(ASSIGNMENT, { submission } as never, judgeSubmission({ assignment: ASSIGNMENT, submission }));
 const EXERCISE = generateExercise('vote', 1);
 const SCENE = SCENES[0]?.id ?? '';
 

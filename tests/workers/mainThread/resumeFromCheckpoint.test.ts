@@ -13,7 +13,8 @@ const from = { engine: 'a', at: 25, done: 2 } as Checkpoint; // only the fields 
 
 test('a matching checkpoint is accepted', () => {
   expect(checkpointMatches(from, 'a', { journal, openAt: 25 })).toBe(true);
-  expect(checkpointMatches({ ...from, at: 30 }, 'a', { journal, openAt: 40 })).toBe(true); // an action at the checkpoint's time comes after it
+  // An action at the checkpoint's time comes after the checkpoint.
+  expect(checkpointMatches({ ...from, at: 30 }, 'a', { journal, openAt: 40 })).toBe(true);
   expect(checkpointMatches({ ...from, at: 5, done: 0 }, 'a', { journal, openAt: 40 })).toBe(true);
 });
 

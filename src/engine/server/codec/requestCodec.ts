@@ -86,7 +86,8 @@ function fieldsOf(data: Bytes): EntryFields | undefined {
   if (known !== undefined) return known;
   const entry = decode(InternalRaftRequest, data);
   if (!entry.ok) return undefined;
-  const fields = Object.values(entry.value) as unknown as EntryFields; // the header is always first, followed by exactly one request
+  // The header is always first, and exactly one request follows it.
+  const fields = Object.values(entry.value) as unknown as EntryFields;
   if (decoded.size === MAX_DECODED) decoded.clear();
   if (isCached) decoded.set(data, fields);
   return fields;

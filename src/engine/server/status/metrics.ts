@@ -126,7 +126,8 @@ function features({ config }: Member): MetricSample[] {
       ['name', name],
       ['stage', stage],
     ];
-    const value = isDefault || isFeatureEnabled(config.options, name as FeatureGate) ? 1 : 0; // unsupported gates are never in the options
+    // The cast is safe, because unsupported gates are never in the options.
+    const value = isDefault || isFeatureEnabled(config.options, name as FeatureGate) ? 1 : 0;
     return { name: 'etcd_server_feature_enabled', labels, value };
   });
 }

@@ -92,7 +92,8 @@ function draw(root: HTMLElement, members: readonly MemberView[]): void {
   document.body.append(placeholder);
   const box = { width: Math.floor(container.clientWidth), height: Math.floor(container.clientHeight) };
   const ordinals = members.map(({ ordinal }) => ordinal);
-  const layout = fitRing(ordinals, box, tokens.px('--member-radius') || 56, { hasMiniLogs: isPhone }); // positions do not depend on the font
+  // The positions do not depend on the font.
+  const layout = fitRing(ordinals, box, tokens.px('--member-radius') || 56, { hasMiniLogs: isPhone });
   container.append(element(<Cluster members={members} layout={layout} />));
 }
 

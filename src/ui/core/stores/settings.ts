@@ -127,7 +127,8 @@ export function createSettings(
 /** The stored settings, without invalid fields. */
 export function parseSettings(value: unknown): Partial<StoredSettings> {
   if (typeof value !== 'object' || value === null) return {};
-  const { theme, hall, language, visits, chipsDone, sizes, dockView, messageLabels, view } = value as Record<string, unknown>; // checked above to be an object
+  // The line above has checked that the value is an object.
+  const { theme, hall, language, visits, chipsDone, sizes, dockView, messageLabels, view } = value as Record<string, unknown>;
   return {
     ...(theme === 'light' || theme === 'dark' || theme === 'black' || theme === 'system' ? { theme } : {}),
     ...(view === 'simple' ? { view } : {}),

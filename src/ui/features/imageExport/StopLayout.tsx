@@ -28,7 +28,8 @@ export function StopLayout({ size }: { readonly size: Box }) {
     maximized: undefined,
   });
   const { column, panels, isLogBelowStage } = layout;
-  const style = { '--rows': memberCount, '--store-height': `${layout.storeHeight ?? 0}px` } as CSSProperties; // the type omits custom properties
+  // CSSProperties omits custom properties.
+  const style = { '--rows': memberCount, '--store-height': `${layout.storeHeight ?? 0}px` } as CSSProperties;
   return (
     <div className={styles.picture} style={style} data-grid={layout.grid} data-column={column} data-panels={panels}>
       <div className={styles.stage}>

@@ -60,7 +60,8 @@ function Exercises({ session, item, index, onBack }: ExercisesTaskProps) {
   const { name, items } = useAssignmentState(session).progress;
   const answers = items[index]?.answers ?? [];
   const [position, setPosition] = useState(Math.max(0, answers.indexOf(undefined)));
-  const { exercise, placeholder } = useExercise(exercisesOf(session.digest, index, item, name)[position] as ExerciseId); // it has `count`
+  // The list has `item.count` exercises, so the position is in range.
+  const { exercise, placeholder } = useExercise(exercisesOf(session.digest, index, item, name)[position] as ExerciseId);
   const isLast = position === item.count - 1;
   return (
     <>

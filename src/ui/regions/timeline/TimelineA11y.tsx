@@ -35,7 +35,8 @@ export function TimelineA11y({ seek }: { readonly seek: ((time: number) => void)
       <ul data-twin="lanes" aria-label={messages.chrome.timeline}>
         {lanes.map((lane) => {
           const [name = '', role = '', term = '0'] = lane.split(' ');
-          const text = messages.chrome.roles[role as keyof typeof messages.chrome.roles]; // `lanes` was built from memberState above
+          // The role is a valid key, because `lanes` was built from memberState above.
+          const text = messages.chrome.roles[role as keyof typeof messages.chrome.roles];
           return (
             <li key={name} data-member={name} data-role={role} data-term={term}>
               {messages.chrome.lane(name, text, Number(term))}

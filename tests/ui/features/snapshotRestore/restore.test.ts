@@ -116,7 +116,8 @@ describe('a file', () => {
         expect(length).toBeLessThanOrEqual(64);
         return fileOf(from === 0 ? head.padEnd(length, '{') : '\xff'.repeat(length));
       };
-      return { name: 'huge.db', size, slice: bytes, arrayBuffer: () => Promise.reject(new Error('too much')) } as unknown as File; // no other member is used
+      // No other member of File is used.
+      return { name: 'huge.db', size, slice: bytes, arrayBuffer: () => Promise.reject(new Error('too much')) } as unknown as File;
     };
     const overlay = createOverlayStore();
     await offerRestore(overlay, hugeFile(FILE.slice(0, 25)));

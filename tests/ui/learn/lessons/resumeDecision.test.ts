@@ -36,7 +36,8 @@ test.each<[string, Partial<ResumeFacts>, string]>([
   ['Undo to an old scene', { cause: 'restore', ...at('step', OLD) }, 'reopen between 2'],
   ['Undo to an old scene with work', { cause: 'restore', ...at('step', OLD), isEdited: true }, 'offerUpdate between 2'],
   ['Undo after starting homework over', { cause: 'restore', ...at('step', { step: 9 }) }, 'reopen between 2'],
-  ['homework without a version', { ...at('branch', OLD), loaded: { ...loaded, assigned: {} as never } }, 'enter branch 2'], // never read
+  // The contents of `assigned` are never read.
+  ['homework without a version', { ...at('branch', OLD), loaded: { ...loaded, assigned: {} as never } }, 'enter branch 2'],
   ['a file', at('step', { id: 'file' }), 'enter between 2'],
   ['a branch of a file', at('branch', { id: 'file' }), 'release'],
 ])('%s', (_, facts, expected) => {

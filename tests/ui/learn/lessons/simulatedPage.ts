@@ -62,7 +62,8 @@ export class SimulatedPage {
   }
 
   finishLoad(index = -1): void {
-    for (const load of this.loads.splice(index, 1)) this.send({ type: 'loaded', load, opened: {} as never }); // it is only passed on
+    // The value of `opened` is only passed on.
+    for (const load of this.loads.splice(index, 1)) this.send({ type: 'loaded', load, opened: {} as never });
   }
 
   moveTo(playhead: number): void {

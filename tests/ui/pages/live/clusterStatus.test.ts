@@ -3,8 +3,9 @@ import { expect, test } from 'vitest';
 import type { MemberInfo, StatusResponse } from '../../../../src/console/index.ts';
 import { clusterStatusOf } from '../../../../src/ui/pages/live/clusterStatus.ts';
 
+// The ids in this test are shorter than real ones.
 const member = (id: string, port: number): MemberInfo =>
-  ({ id, name: `m${id}`, peerUrls: [], clientUrls: [`http://10.0.0.1:${port}`], isLearner: false }) as unknown as MemberInfo; // ids are short here
+  ({ id, name: `m${id}`, peerUrls: [], clientUrls: [`http://10.0.0.1:${port}`], isLearner: false }) as unknown as MemberInfo;
 
 const status = (memberId: string, raftIndex: number, raftAppliedIndex: number) => ({
   ok: true as const,

@@ -33,7 +33,8 @@ function message(revision: number, part: object, ...changed: readonly number[]):
     prevKv: undefined,
   }));
   const response = { type: 'watch', created: false, canceled: false, cancelReason: '', compactRevision: 0 };
-  return { type: 'message', response: { ...response, header: { ...HEADER, revision }, events, ...part } } as unknown as StreamEvent; // as etcd has them
+  // The fields are those that etcd sends.
+  return { type: 'message', response: { ...response, header: { ...HEADER, revision }, events, ...part } } as unknown as StreamEvent;
 }
 
 test('a watch resumes at its next revision and lists the missed events after the gap', () => {

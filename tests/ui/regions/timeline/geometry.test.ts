@@ -51,7 +51,8 @@ describe('label placement', () => {
           requests.forEach((other, i) => {
             if (i === labelIndex || other.x < x || other.x > x + measure(text)) return;
             expect(covers).toContain(i);
-            expect(other.rank).toBeLessThan((requests[labelIndex] as TimelineLabelRequest).rank); // every placed label has a request
+            // Every placed label has a request.
+            expect(other.rank).toBeLessThan((requests[labelIndex] as TimelineLabelRequest).rank);
           });
         }
       }),

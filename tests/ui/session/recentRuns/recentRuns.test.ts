@@ -201,7 +201,8 @@ it('a run of a lesson that release 0.3.0 has stored is listed as a guided run', 
   const { work, replace } = await openPage();
   work('lesson');
   await replace(SCENE);
-  for (const summary of await listRecent()) writeSummary(summary.key, { ...summary, kind: 'exercise' as never }); // no longer a kind
+  // The kind `exercise` no longer exists.
+  for (const summary of await listRecent()) writeSummary(summary.key, { ...summary, kind: 'exercise' as never });
   expect(await listRecent()).toMatchObject([{ kind: 'guided', title: 'lesson' }]);
 });
 

@@ -23,7 +23,8 @@ export const DesktopLayout = memo(function DesktopLayout() {
   const { quickActions } = useDrawn();
   const memberCount = useFrame(({ members }) => members.length);
   const isHeadlineInText = layout.text !== undefined && layout.grid !== 'maximized';
-  const style = { '--rows': memberCount, '--store-height': `${layout.storeHeight ?? 0}px` } as CSSProperties; // the type omits custom properties
+  // CSSProperties omits custom properties.
+  const style = { '--rows': memberCount, '--store-height': `${layout.storeHeight ?? 0}px` } as CSSProperties;
   return (
     <div className={styles.desktop} data-starting={isStarting} data-maximized={maximized}>
       <ErrorBoundary>{!isProjected && <TopBar />}</ErrorBoundary>
